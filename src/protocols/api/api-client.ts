@@ -35,13 +35,9 @@ import {
 import { timerSubject, usToTimerRange } from '../shared/timer.ts'
 import { type ApiMessage, type ApiReply, type ApiRequest, describeApiMessage } from './messages.ts'
 
-/**
- * The options of `apiClient`, a simulated client that loads a web page by fetching the page's data items from an API.
- * The option names are keys in lab files.
- */
 export const apiClientOptions = defineOptions({
   servers: nodeListOption({ doc: 'The client calls the first server in this list, and ignores any others.' }),
-  // The data is already "at hand", so no network is needed. This is the baseline for the cost of remote calls.
+  // The baseline for the cost of remote calls.
   atHand: booleanOption({ default: false, doc: 'The client keeps all data in local memory and makes no calls.' }),
   items: numberOption({ integer: true, min: 1, default: 1, doc: 'How many items a page has.' }),
   itemsPerCall: numberOption({
@@ -89,28 +85,24 @@ export const apiClientOptions = defineOptions({
 
 type ApiClientConfig = ConfigOf<typeof apiClientOptions>
 
-/** Opening a connection takes two round trips: the TCP handshake and the TLS 1.3 handshake. */
+/** The TCP handshake and the TLS 1.3 handshake. */
 const HANDSHAKE_ROUND_TRIPS = 2
 
-/**
- * The CPU time to read one data item from memory rather than fetch it. It is the usual rough figure for an access to
- * main memory.
- */
+/** The usual rough figure for an access to main memory. */
 const IN_MEMORY_ITEM_NS = 100
 
-/** An operation in progress: a read, which fetches all the data items of a web page, or a write. */
 type PendingOperation = {
   readonly kind: 'read' | 'write'
   readonly key: string
   readonly input: Json
-  /** How many data items to fetch from the server: 0 if the client already has them all, and always 1 for a write. */
+  /** 0 if the client already has all the items, and always 1 for a write. */
   readonly itemsToFetch: number
   phase: 'connecting' | 'fetching' | 'processing'
   nextItemIndex: number
   itemsReceived: number
   calls: number
   inFlight: number
-  /** The ids of the calls that have had a reply, so that a duplicate of that reply is ignored. */
+  /** Kept so that a duplicate of a reply is ignored. */
   answeredCalls: { [callId: string]: true }
   value: Json
   version: number
@@ -129,30 +121,23 @@ type ApiClientMemory = {
   cache: { [key: string]: CachedPage }
   cpuNs: number
   calls: number
-  // How many reads were served from the cache without a request.
   cacheHits: number
   /** When the CPU will have finished its queued work, in nanoseconds of the node's clock. */
   cpuBusyUntilNs: number
 }
-/**
- * The timer that completes an operation once the client's CPU has finished reading the server's replies. The
- * operation's id follows the colon.
- */
+/** `read:<op>` completes the operation once the CPU has finished reading the replies. */
 type ApiClientTimer = `read:${string}`
 type ApiClientState = ProtocolState<null, ApiClientMemory>
 type Out = Outbox<ApiMessage, ApiClientTimer>
 
-/** Queues CPU work. If the node stands for many clients (option `many`), each has a CPU, so the work starts at once. */
+/** If the node stands for many clients, each has a CPU, so the work starts at once. */
 const spendCpu = (memory: ApiClientMemory, ns: number, nowUs: number): void => {
   const nowNs = nowUs * 1000
   memory.cpuNs += ns
   memory.cpuBusyUntilNs = (memory.config.many ? nowNs : Math.max(memory.cpuBusyUntilNs, nowNs)) + ns
 }
 
-/**
- * Drops a web page from the cache after this client has changed it on the server, and stops operations in progress from
- * caching an older version (RFC 9111, section 4.4).
- */
+/** After this client's own write, operations in progress must not cache an older version (RFC 9111, section 4.4). */
 const invalidate = ({ cache, open }: ApiClientMemory, key: string, version: number): void => {
   delete cache[key]
   for (const pending of Object.values(open))
@@ -166,18 +151,14 @@ const finish = (memory: ApiClientMemory, op: string, now: number, out: Out): voi
   const { kind, key, value, version, servedBy } = pending
   const usesCache = memory.config.cacheMs > 0 || memory.config.conditional || memory.config.delta
   if (kind === 'write') invalidate(memory, key, version)
-  // A cache hit (`calls` is 0) must not renew the entry. Nor may a version older than this client's own write
-  // (`minVersion`) be cached.
+  // A cache hit (`calls` is 0) must not renew the entry.
   else if (usesCache && pending.calls > 0 && version >= pending.minVersion)
     memory.cache[key] = { value, version, atUs: now }
   const output = kind === 'read' ? value : null
   out.complete(op as RequestId, { outcome: 'ok', output, ...(servedBy === null ? {} : { servedBy }) })
 }
 
-/**
- * How many data items an operation reads from the client's own memory, for calculating its CPU time. Every item that is
- * not fetched from the server counts. A cache hit has an `itemsToFetch` of 0, so all `items` count.
- */
+/** A cache hit has an `itemsToFetch` of 0, so all `items` count. */
 const countItemsReadFromMemory = (
   { atHand: isAllDataLocal, items }: ApiClientConfig,
   { kind, itemsToFetch }: PendingOperation,
@@ -188,10 +169,7 @@ const countItemsReadFromMemory = (
   return Math.max(0, items - itemsToFetch)
 }
 
-/**
- * Queues the CPU work that remains once an operation has all its data, and sets the timer that completes the operation
- * after that work. `parseNs` is the time to parse the last reply, or 0 if there was no call.
- */
+/** `parseNs` is the time to parse the last reply, or 0 if there was no call. */
 const startFinalProcessing = (
   memory: ApiClientMemory,
   op: string,
@@ -237,14 +215,11 @@ const createApiRequest = (
   }
 }
 
-/** Requests further batches of data items until all are requested or the limit on calls in flight is reached. */
 const sendCalls = (memory: ApiClientMemory, op: string, pending: PendingOperation, out: Out): void => {
   const { chained, coarse, itemsPerCall, callsInFlight, servers } = memory.config
   const to = servers[0]
   if (to === undefined) return
   const batchSize = coarse || itemsPerCall === 0 ? pending.itemsToFetch : itemsPerCall
-  // If each item names the next (`chained`), the client must fetch them one by one, unless the server collects the
-  // whole page in one call (`coarse`).
   const [size, window] = chained && !coarse ? [1, 1] : [batchSize, callsInFlight]
   pending.phase = 'fetching'
   while (pending.inFlight < window && pending.nextItemIndex < pending.itemsToFetch) {
@@ -386,10 +361,6 @@ const view = ({ memory }: ApiClientState): NodeView => {
   }
 }
 
-/**
- * A client that fetches the data items of a web page from `apiServer` or `edgeCache`. Its options set how it batches,
- * pipelines and caches the calls.
- */
 export const apiClient: Protocol<null, ApiClientMemory, ApiMessage, ApiClientTimer, ApiClientConfig> = {
   name: 'api-client',
   revision: 3,

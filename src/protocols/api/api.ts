@@ -32,9 +32,6 @@ import { type EncodingCost, estimateEncodingCost, PAYLOAD_CONTENT_KINDS, type Pa
 
 const fieldPattern = new RegExp(`^\\S+ (${PAYLOAD_CONTENT_KINDS.join('|')}) \\d+$`)
 
-/**
- * The options of the simulated API server. They set the size of its responses and the CPU time that a request costs.
- */
 export const apiServerOptions = defineOptions({
   fields: {
     ...textListOption({
@@ -71,11 +68,11 @@ export const apiServerOptions = defineOptions({
 
 type ApiConfig = ConfigOf<typeof apiServerOptions>
 
-/** What the server stores under a key. `version` counts the writes, and `op` is the id of the latest write. */
+/** `version` counts the writes, and `op` is the latest one. */
 type Resource = { value: Json; version: number; op: RequestId | null }
 /**
- * A request that is queued or being processed. For a read, `reply` is built when work starts, and takes `bufferBytes`
- * of memory until it is sent. For a write, `reply` stays null, because the reply is built only when work ends.
+ * A read's `reply` is built when work starts, and takes `bufferBytes` of memory until it is sent. A write's stays null,
+ * because it is built only when work ends.
  */
 type Job = {
   readonly from: NodeId
@@ -93,19 +90,15 @@ type ApiMemory = {
   calls: number
   /** The requests that wait for a free CPU core, oldest first. */
   waiting: Job[]
-  /** The job that each busy core is processing. */
   working: { [core: string]: Job }
   /** The replies that slow start has sent only in part, by the id of their call. */
   sending: { [id: string]: OutgoingReply }
-  /**
-   * The cache of encoded reply bodies, for the option `keepEncoded`. A simulated body has no real bytes, so an entry is
-   * just its size and CPU cost.
-   */
+  /** For `keepEncoded`. A simulated body has no real bytes, so an entry is just its size and CPU cost. */
   encoded: { [cacheKey: string]: EncodingCost }
   /** The most memory that the replies being built have taken at any one time. */
   peakBytes: number
 }
-/** Fires when a CPU core has finished its job. The core's key in `ApiMemory.working` follows the colon. */
+/** `work:<core>` fires when that core has finished its job. */
 type ApiTimer = `work:${string}`
 type ApiState = ProtocolState<ApiDisk, ApiMemory>
 type Out = Outbox<ApiMessage, ApiTimer>
@@ -145,13 +138,12 @@ const bodyCostOf = (
   return { body, isCached: false }
 }
 
-/** Evicts the encoded replies that are cached for `key`, after a write has made them out of date. */
 const evictEncoded = (memory: ApiMemory, key: string): void => {
   for (const cacheKey of Object.keys(memory.encoded))
     if (JSON.parse(cacheKey)[0] === key) delete memory.encoded[cacheKey]
 }
 
-/** The reply to a read, with the CPU time (`ns`) and the memory that building it takes. */
+/** `ns` is the CPU time that building the reply takes. */
 const prepareReadReply = (
   { disk, memory }: ApiState,
   request: ApiRequest,
@@ -214,7 +206,7 @@ const sendReply = (memory: ApiMemory, { from, request }: Job, reply: ApiReply, o
   sendWindow(memory, request.id, out)
 }
 
-/** Sends as much of a reply as fits in the congestion window. Only the last message has the reply's content. */
+/** Only the last message has the reply's content. */
 const sendWindow = (memory: ApiMemory, id: string, out: Out): void => {
   const outgoing = memory.sending[id]
   if (outgoing === undefined) return
@@ -330,7 +322,6 @@ const view = ({ disk, memory }: ApiState): NodeView => {
   }
 }
 
-/** The API server, which serves the data items of web pages to `apiClient` and `edgeCache`. */
 export const apiServer: Protocol<ApiDisk, ApiMemory, ApiMessage, ApiTimer, ApiConfig> = {
   name: 'api',
   revision: 2,
@@ -340,10 +331,10 @@ export const apiServer: Protocol<ApiDisk, ApiMemory, ApiMessage, ApiTimer, ApiCo
       config,
       cpuNs: 0,
       calls: 0,
-      waiting: [], // Requests that are queued for a CPU core.
-      working: {}, // The job on each busy core.
-      sending: {}, // Replies that TCP slow start has only partly sent.
-      encoded: {}, // The cache of encoded reply bodies.
+      waiting: [],
+      working: {},
+      sending: {},
+      encoded: {},
       peakBytes: 0,
     },
   }),

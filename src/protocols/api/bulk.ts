@@ -41,10 +41,7 @@ export const bulkTransferOptions = defineOptions({
 
 type BulkConfig = ConfigOf<typeof bulkTransferOptions>
 
-/**
- * A transfer is split into messages, called pieces, of at most this size. It is also the capacity of the rate limiter's
- * token bucket, so an idle sender can send one piece without waiting.
- */
+/** Also the capacity of the token bucket, so an idle sender can send one piece without waiting. */
 const PIECE_BYTES = 64_000
 const RETRANSMIT_MS = 2000
 
@@ -52,7 +49,7 @@ type Piece = { readonly t: 'piece'; readonly op: RequestId; readonly n: number; 
 type Ack = { readonly t: 'ack'; readonly op: RequestId; readonly n: number }
 type BulkMessage = Piece | Ack
 
-/** A transfer in progress. `total`, `sent` and `acked` are in bytes. */
+/** `total`, `sent` and `acked` are in bytes. */
 type Transfer = {
   readonly total: number
   sent: number
@@ -64,26 +61,20 @@ type Transfer = {
 
 type BulkMemory = {
   config: BulkConfig
-  /** The transfers in progress, by the id of the write that started them. */
+  /** By the id of the write that started the transfer. */
   open: { [op: string]: Transfer }
   /** The tokens in the rate limiter's bucket, in bytes, as of `bucketAtUs`. */
   bucket: number
   bucketAtUs: number
-  /** The bytes received so far, including duplicates from retransmissions. */
+  /** In bytes, including duplicates from retransmissions. */
   received: number
 }
-/**
- * `more:<op>` fires when the rate limit lets the transfer `op` go on. `again:<op>/<n>` fires when piece `n` of that
- * transfer must be retransmitted.
- */
+/** `more:<op>` fires when the rate limit lets the transfer go on, and `again:<op>/<n>` retransmits piece `n`. */
 type BulkTimer = `more:${string}` | `again:${string}`
 type BulkState = ProtocolState<null, BulkMemory>
 type Out = Outbox<BulkMessage, BulkTimer>
 
-/**
- * Takes `bytes` tokens from the bucket and returns 0. If there are too few tokens, it takes none and returns how many
- * microseconds to wait for them.
- */
+/** Returns 0 on success. If there are too few tokens, it takes none and returns the microseconds to wait for them. */
 const takeTokens = (memory: BulkMemory, bytes: number, now: number): number => {
   const { rateBytesPerS } = memory.config
   if (rateBytesPerS === 0) return 0
@@ -103,7 +94,6 @@ const sendPiece = (memory: BulkMemory, op: string, n: number, bytes: number, out
   out.setTimer(`again:${op}/${n}`, msToTimerRange(RETRANSMIT_MS))
 }
 
-/** Sends as many pieces as the sliding window and the rate limit allow. */
 const sendPieces = (memory: BulkMemory, op: string, now: number, out: Out): void => {
   const transfer = memory.open[op]
   if (transfer === undefined) return
@@ -213,7 +203,6 @@ const describe = (m: BulkMessage): MessageInfo =>
     ? createMessageInfo(`piece ${m.n} ${formatBytes(m.bytes)}`, 'replicate', { payloadBytes: m.bytes, op: m.op })
     : createMessageInfo(`ack ${m.n}`, 'acknowledge', { op: m.op })
 
-/** Either end of a bulk transfer: the sender if the option `to` is set, otherwise the receiver. */
 export const bulkTransfer: Protocol<null, BulkMemory, BulkMessage, BulkTimer, BulkConfig> = {
   name: 'bulk',
   revision: 1,

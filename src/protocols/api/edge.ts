@@ -37,23 +37,18 @@ export const edgeCacheOptions = defineOptions({
 
 type EdgeConfig = ConfigOf<typeof edgeCacheOptions>
 
-/**
- * A cached reply. A write sets `isInvalid`, which forces revalidation. An invalid entry is kept, because the origin may
- * still reply 304.
- */
+/** An entry that a write has made invalid is kept, because the origin may still reply 304. */
 type CacheEntry = { readonly reply: ApiReply; readonly atUs: number; isInvalid: boolean }
 type Waiter = { readonly from: NodeId; readonly request: ApiRequest }
 /**
- * A request to the origin. `isOvertaken` means that a write to the resource completed while this request was in flight.
- * The reply may then be stale, so it is not cached, and no more clients join `waiting`.
+ * `isOvertaken` means that a write to the resource completed while this request was in flight. The reply may then be
+ * stale, so it is not cached, and no more clients join `waiting`.
  */
 type Fetch = { readonly cacheKey: string; readonly waiting: Waiter[]; sentUs: number; isOvertaken: boolean }
 
 type EdgeMemory = {
   config: EdgeConfig
-  /** Cached replies, keyed by the request's parameters. */
   cache: { [cacheKey: string]: CacheEntry }
-  /** For each request to the origin, the clients that wait for its reply. */
   fetching: { [id: string]: Fetch }
   originRequests: number
   hits: number
@@ -62,16 +57,12 @@ type EdgeMemory = {
 type EdgeState = ProtocolState<null, EdgeMemory>
 type Out = Outbox<ApiMessage, never>
 
-/**
- * Once a fetch from the origin has gone unanswered for this long, the next request for the same data sends the fetch
- * again. The value is the default of nginx's `proxy_cache_lock_age`.
- */
+/** The default of nginx's `proxy_cache_lock_age`. */
 const FETCH_OVERDUE_US = 5_000_000
 
 const cacheKeyOf = ({ key, from, count, fields, format, gzip }: ApiRequest): string =>
   JSON.stringify([key, from, count, fields, format, gzip])
 
-/** Sends a reply to a waiting client, or an empty 304 if the client's cached version (`have`) is the same. */
 const sendReply = (reply: ApiReply, { from, request }: Waiter, { config }: EdgeMemory, out: Out): void => {
   const addressed: ApiReply = { ...reply, id: request.id, op: request.op }
   const isUnchanged = request.have !== null && request.have === reply.version && reply.status === 200
@@ -80,19 +71,13 @@ const sendReply = (reply: ApiReply, { from, request }: Waiter, { config }: EdgeM
 
 const sendToOrigin = ({ config, cache }: EdgeMemory, id: string, request: ApiRequest, out: Out): void => {
   if (config.origin === '') return
-  // Apart from its `id`, the edge's request for a read differs from the client's in three ways:
-  // - `cold` is off, because the connection to the origin stays open and needs no slow start.
-  // - `delta` is off, because the edge caches only complete replies and not differences.
-  // - `have` is the edge's own cached version, so that the origin can reply 304.
+  // The connection to the origin stays open, so it is never `cold`. The edge caches only complete replies, so it takes
+  // no `delta`.
   const overrides = { cold: false, delta: false, have: cache[cacheKeyOf(request)]?.reply.version ?? null }
   out.send(config.origin, { ...request, id, ...(request.kind !== 'write' && overrides) })
 }
 
-/**
- * Forwards a request to the origin, or lets it share an identical fetch that is in flight. A fetch is not shared if its
- * resource has been written since it was sent (`isOvertaken`). `cacheKey` is empty for a write, which is never shared
- * or cached.
- */
+/** `cacheKey` is empty for a write, which is never shared or cached. */
 const fetchFromOrigin = (memory: EdgeMemory, cacheKey: string, waiter: Waiter, now: number, out: Out): void => {
   if (memory.config.origin === '') return
   const shared = Object.entries(memory.fetching).find(
@@ -128,10 +113,7 @@ const onRequest = (memory: EdgeMemory, from: NodeId, request: ApiRequest, now: n
   fetchFromOrigin(memory, cacheKey, { from, request }, now, out)
 }
 
-/**
- * Marks the cached replies for the resource `key` as out of date, after a write. Fetches of it that are in flight may
- * bring the old value, so they are marked as overtaken by the write, and their replies will not be cached.
- */
+/** Fetches that are in flight may bring the old value, so their replies must not be cached. */
 const invalidate = ({ cache, fetching }: EdgeMemory, key: string): void => {
   for (const entry of Object.values(cache)) if (entry.reply.key === key) entry.isInvalid = true
   for (const pending of Object.values(fetching)) if (pending.waiting[0]?.request.key === key) pending.isOvertaken = true
@@ -200,7 +182,6 @@ const view = ({ memory }: EdgeState): NodeView => ({
   ],
 })
 
-/** A cache between clients and an API, like a CDN edge. */
 export const edgeCache: Protocol<null, EdgeMemory, ApiMessage, never, EdgeConfig> = {
   name: 'edge',
   revision: 3,

@@ -7,28 +7,20 @@ import type { Fact } from '../../kernel/view.ts'
 import { createMessageInfo } from '../shared/call-message.ts'
 import type { PayloadFormat } from './payload.ts'
 
-/**
- * A message that the client sends to open a connection. Opening takes two round trips, each a `HandshakeHello` that the
- * server answers with a `HandshakeWelcome`.
- */
+/** Opening a connection takes two round trips, each a hello that the server answers with a welcome. */
 export interface HandshakeHello {
   readonly t: 'hello'
   readonly op: RequestId
   /** 1 in the first round trip, which models TCP (RFC 9293). 2 in the second, which models TLS 1.3 (RFC 8446). */
   readonly n: number
 }
-/** The server's reply to a `HandshakeHello`. */
 export interface HandshakeWelcome {
   readonly t: 'welcome'
   readonly op: RequestId
-  /** Which round trip of the handshake this completes, counted from 1. */
   readonly n: number
 }
 
-/**
- * An HTTP request from the API client to the API server, to read or write the resource `key`. A resource is a list of
- * items, such as the entries of a web page, and a read asks for a range of the items.
- */
+/** An HTTP request to read or write the resource `key`. A resource is a list of items, and a read asks for a range. */
 export interface ApiRequest {
   readonly t: 'ask'
   /** Identifies this HTTP request. One operation (`op`) may split its items over several requests. */
@@ -36,71 +28,54 @@ export interface ApiRequest {
   readonly op: RequestId
   readonly kind: 'read' | 'write'
   readonly key: string
-  /** The value to write. A read ignores it. */
   readonly input: Json
-  /** The start of the range to read, as an index into the resource's items. */
+  /** The index of the first item to read. */
   readonly from: number
-  /** How many items to read. */
   readonly count: number
-  /** The fields wanted from each item; empty for all. */
+  /** Empty for all fields. */
   readonly fields: readonly string[]
   readonly format: PayloadFormat
   readonly gzip: boolean
   /**
-   * The version number of the copy in the client's cache, sent like an ETag in `If-None-Match` (RFC 9110, section
-   * 13.1.2). Null if the read is unconditional.
+   * The client's cached version, as in `If-None-Match` (RFC 9110, section 13.1.2). Null if the read is unconditional.
    */
   readonly have: number | null
   /** Whether the client accepts a delta: only what has changed since its cached version (RFC 3229). */
   readonly delta: boolean
-  /** Whether the connection is cold, that is, newly opened. The server must then reply with TCP slow start. */
+  /** Whether the connection is newly opened, so that the server must reply with TCP slow start. */
   readonly cold: boolean
-  /** The simulated size on the wire. It counts only the headers, and ignores the size of a write's `input`. */
+  /** Counts only the headers, and ignores the size of a write's `input`. */
   readonly bytes: number
 }
 
 /** 200 OK, 204 No Content (after a write), 226 IM Used (the body is a delta, RFC 3229) or 304 Not Modified. */
 export type HttpStatus = 200 | 204 | 226 | 304
 
-/**
- * The HTTP response to an `ApiRequest`. The items of the body are not really sent: `count`, `bytes` and `readNs` model
- * their number, size and cost.
- */
+/** The items of the body are not really sent: `count`, `bytes` and `readNs` model their number, size and cost. */
 export interface ApiReply {
   readonly t: 'reply'
-  /** The `id` of the `ApiRequest` that this reply answers. */
   readonly id: string
   readonly op: RequestId
   readonly status: HttpStatus
   readonly key: string
-  /**
-   * The resource's current value, which the client records in the history as the result of the read. This field is the
-   * simulation's bookkeeping and is not part of the HTTP body, so a 304 reply has it too.
-   */
+  /** The result of the read, for the history. It is not part of the HTTP body, so a 304 reply has it too. */
   readonly value: Json
   readonly version: number
   /** How many of the resource's items the request asked for; 0 for a write. */
   readonly count: number
-  /**
-   * The size on the wire: the headers plus the body, after any compression. Bytes that were already sent in
-   * `SlowStartChunk`s are not included.
-   */
+  /** The headers plus the body after any compression, less what was already sent in `SlowStartChunk`s. */
   readonly bytes: number
-  /** The CPU time that the client needs to read the body, that is, to decompress and parse it. */
+  /** The client's CPU time to decompress and parse the body. */
   readonly readNs: number
 }
 
-/**
- * One congestion window's worth of a large reply on a new connection, to model TCP slow start. A chunk has only a size.
- * The content arrives with the last part, which is the `ApiReply` itself.
- */
+/** One congestion window of a large reply. The content arrives with the last part, which is the `ApiReply` itself. */
 export interface SlowStartChunk {
   readonly t: 'chunk'
   readonly id: string
   readonly op: RequestId
   readonly bytes: number
 }
-/** Acknowledges a `SlowStartChunk`, which lets the server send more of the reply. */
 export interface SlowStartChunkAck {
   readonly t: 'more'
   readonly id: string
@@ -115,13 +90,12 @@ const formatRange = ({ from: offset, count }: ApiRequest): string =>
 const formatCondition = ({ have: cachedVersion }: ApiRequest): string =>
   cachedVersion === null ? '' : ` if not v${cachedVersion}`
 
-/** A fact (a labelled value in a node's view) that shows a size in B or kB: `351 kB`. */
 export const bytesFact = (label: string, bytes: number): Fact =>
   bytes < 1000 ? numberFact(label, bytes, ' B') : decimalFact(label, bytes / 1000, bytes < 10_000 ? 1 : 0, ' kB')
 
-/** Formats a size as `512 B`, `1.5 kB` or `351 kB`, where a kB is 1000 bytes. */
+/** `512 B`, `1.5 kB` or `351 kB`, where a kB is 1000 bytes. */
 export const formatBytes = (bytes: number): string =>
-  // Reuse `bytesFact`, so that sizes look the same in message labels as on a node's card.
+  // Sizes look the same in message labels as on a node's card.
   bytesFact('', bytes).value
 
 const STATUS_LABELS: { readonly [status in HttpStatus]: string } = {
@@ -131,10 +105,6 @@ const STATUS_LABELS: { readonly [status in HttpStatus]: string } = {
   304: '304 not modified',
 }
 
-/**
- * Returns the display label, purpose and size of an API message. Calls and replies are labelled in abbreviated HTTP,
- * such as `GET x` or `200 1.5 kB`.
- */
 export const describeApiMessage = (m: ApiMessage): MessageInfo => {
   switch (m.t) {
     case 'hello':

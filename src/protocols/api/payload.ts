@@ -24,12 +24,10 @@ export const PAYLOAD_CONTENT_KINDS = [
   'sealed', // encrypted bytes, which look random and so do not compress
 ] as const
 type ContentKind = (typeof PAYLOAD_CONTENT_KINDS)[number]
-/** How a body is encoded. `binary` stands for Protocol Buffers and the like. */
 export type PayloadFormat = 'json' | 'binary'
 
-/** One part of a response body, with its uncompressed size as JSON. */
+/** `bytes` is the uncompressed size as JSON. */
 export interface PayloadPart {
-  /** The kind of content, which decides how well the part compresses. */
   readonly content: ContentKind
   readonly bytes: number
 }
@@ -106,12 +104,7 @@ const interpolateGzipSize = (content: ContentKind, bytes: number): number => {
   return Math.ceil(y0 + ((bytes - x0) * (y1 - y0)) / (x1 - x0))
 }
 
-/**
- * Estimates the size of one part of a response body after gzip.
- *
- * @param formattedBytes The part's uncompressed size in the response's format, which is JSON or binary.
- * @param jsonBytes The part's uncompressed size as JSON.
- */
+/** `formattedBytes` is the part's uncompressed size in the response's format, which is JSON or binary. */
 const gzippedSize = (content: ContentKind, formattedBytes: number, jsonBytes: number): number => {
   const sizeIfIncompressible = interpolateGzipSize(INCOMPRESSIBLE_CONTENT, formattedBytes)
   const isBinaryImage = content === IMAGE_CONTENT && formattedBytes < jsonBytes
@@ -122,7 +115,6 @@ const gzippedSize = (content: ContentKind, formattedBytes: number, jsonBytes: nu
   return Math.min(interpolateGzipSize(content, jsonBytes), sizeIfIncompressible)
 }
 
-/** A response body's size, and the CPU time to encode and decode it. */
 export interface EncodingCost {
   readonly wireBytes: number
   readonly uncompressedBytes: number
@@ -132,11 +124,7 @@ export interface EncodingCost {
   readonly decodeNs: number
 }
 
-/**
- * Estimates the size of a response body in the given `format`, with or without gzip, and the CPU time to encode and
- * decode it. `jsonParts` gives the size of each part as JSON, whatever the `format`. For an empty body, every size and
- * time is 0.
- */
+/** `jsonParts` gives the size of each part as JSON, whatever the `format`. */
 export const estimateEncodingCost = (
   jsonParts: readonly PayloadPart[],
   format: PayloadFormat,

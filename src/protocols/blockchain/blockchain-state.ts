@@ -28,9 +28,7 @@ export const blockchainOptions = defineOptions({
 
 export type BlockchainConfig = ConfigOf<typeof blockchainOptions>
 
-/**
- * A double spend: the attacker pays a coin to a merchant in public, and pays the same coin to itself on a secret fork.
- */
+/** The attacker pays a coin to a merchant in public, and pays the same coin to itself on a secret fork. */
 export type DoubleSpendAttack = {
   /** The public payment, which the attacker means to undo. */
   readonly payment: Payment
@@ -44,11 +42,10 @@ export type DoubleSpendAttack = {
   secretBlocks: ChainBlock[]
 }
 /**
- * What a blockchain node keeps on disk. `mined` counts the blocks that this node has mined, and supplies their nonces.
- * `deepestReorg` is the largest number of blocks that this node has undone in one switch to a longer chain.
+ * `mined` counts this node's blocks, and supplies their nonces. `deepestReorg` is the most blocks that it has undone in
+ * one switch to a longer chain.
  */
 export type BlockchainDisk = { chain: Blockchain; mined: number; deepestReorg: number }
-/** What a miner or a merchant keeps in memory, and so loses in a crash. */
 export type BlockchainMemory = {
   readonly self: NodeId
   readonly peers: readonly NodeId[]
@@ -60,18 +57,11 @@ export type BlockchainMemory = {
   /** The payments for which this merchant has handed over the goods, by operation id. */
   delivered: string[]
   attack: DoubleSpendAttack | null
-  /**
-   * The local time at which the miner set its `draw` timer. Mining times are random, but a protocol's only source of
-   * randomness is a timer with a random delay. The miner therefore sets such a timer, and uses `now - drawTimerSetAtUs`
-   * as its random number when the timer fires.
-   */
+  /** On the local clock. The random delay of the `draw` timer is measured from here. */
   drawTimerSetAtUs: number
 }
 export type BlockchainNodeState = ProtocolState<BlockchainDisk, BlockchainMemory>
 
-/**
- * How many blocks the secret chain is ahead of the public one; negative if it is behind, and 0 while there are no
- * secret blocks.
- */
+/** In blocks. Negative if the secret chain is behind, and 0 while there are no secret blocks. */
 export const attackerLead = ({ secretBlocks }: DoubleSpendAttack, { height }: Blockchain): number =>
   (secretBlocks.at(-1)?.height ?? height) - height

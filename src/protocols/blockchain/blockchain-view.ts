@@ -10,10 +10,7 @@ const attackFact = (attack: DoubleSpendAttack, chain: Blockchain): Fact => {
   return numberFact('secret', Math.abs(lead), lead < 0 ? ' behind' : ' ahead')
 }
 
-/**
- * What a blockchain node shows on screen. A spent coin appears like a key in a store, with its recipient as the value.
- * That value is tentative until the payment has enough confirmations.
- */
+/** A spent coin appears like a key in a store, with its recipient as the value. */
 export const blockchainView = ({ disk: { chain, deepestReorg, mined }, memory }: BlockchainNodeState): NodeView => {
   const { config, attack } = memory
   const secretTip = attack?.secretBlocks.at(-1)
@@ -36,14 +33,12 @@ export const blockchainView = ({ disk: { chain, deepestReorg, mined }, memory }:
     numberFact('confirmations', mostConfirmations, ` of ${config.confirmations}`),
     numberFact('re-org', deepestReorg),
     numberFact('power', config.power, '%'),
-    // The block on top of which the node is mining.
     { label: 'builds', value: secretTip === undefined ? `block ${chain.height}` : `secret ${secretTip.height}` },
     numberFact('mined', mined),
   ]
   return { role: config.power === 0 ? 'merchant' : 'miner', values, facts }
 }
 
-/** What panels need to draw a node's tree of blocks, including an attacker's secret ones. */
 export const blockchainDetails = ({
   disk: { chain },
   memory: { attack, config, delivered: fulfilledPayments },

@@ -68,12 +68,7 @@ type BlockchainMessage =
 type Timer = 'draw' | 'mine' | 'publish'
 type Out = Outbox<BlockchainMessage, Timer>
 
-/**
- * The longest delay of the timer from which a miner gets the random number for its next mining time. Protocols have no
- * random number generator, so the miner sets a timer with a random delay and measures that delay.
- *
- * Keep this limit small, because mining does not begin until the timer has fired.
- */
+/** Keep this small, because mining does not begin until the `draw` timer has fired. */
 const MAX_RANDOM_DELAY_US = 10_000
 const MAX_MEMPOOL_PAYMENTS = 64
 const MAX_ORPHAN_BLOCKS = 64
@@ -113,10 +108,7 @@ const addToMempool = ({ mempool }: BlockchainMemory, payment: Payment): void => 
   if (mempool.length < MAX_MEMPOOL_PAYMENTS) mempool.push(payment)
 }
 
-/**
- * Makes a merchant deliver the goods, by replying to the payer, for each payment that has enough confirmations. Only
- * nodes without hash power act as merchants.
- */
+/** A merchant (a node without hash power) delivers the goods by replying to the payer. */
 const deliverGoods = ({ disk, memory }: BlockchainNodeState, out: Out): void => {
   const { config, delivered } = memory
   if (config.power > 0) return
@@ -129,10 +121,6 @@ const deliverGoods = ({ disk, memory }: BlockchainNodeState, out: Out): void => 
   }
 }
 
-/**
- * Starts mining the next block, unless the node has no hash power. Mining is simulated by waiting for a random time, so
- * the first step is to request a random number.
- */
 const startMining = (memory: BlockchainMemory, now: number, out: Out): void => {
   out.cancelTimer('mine')
   if (memory.config.power === 0) {
@@ -142,27 +130,18 @@ const startMining = (memory: BlockchainMemory, now: number, out: Out): void => {
   requestRandomNumber(memory, now, out)
 }
 
-/**
- * Starts to draw a random number, which `readRandomNumber` returns when the `draw` timer fires. A protocol's only
- * source of randomness is a timer with a uniformly random delay.
- */
 const requestRandomNumber = (memory: BlockchainMemory, now: number, out: Out): void => {
   memory.drawTimerSetAtUs = now
   out.setTimer('draw', { minUs: 1, maxUs: MAX_RANDOM_DELAY_US })
 }
 
-/**
- * Returns a random number strictly between 0 and 1, by measuring the random delay of the timer that
- * `requestRandomNumber` set. Call this function when that timer fires. Timer delays are a protocol's only source of
- * randomness.
- */
+/** Strictly between 0 and 1. Call this when the `draw` timer fires. */
 const readRandomNumber = ({ drawTimerSetAtUs }: BlockchainMemory, now: number): number =>
   Math.min(MAX_RANDOM_DELAY_US, Math.max(1, now - drawTimerSetAtUs)) / (MAX_RANDOM_DELAY_US + 1)
 
 /**
- * Sets the timer that fires when this miner finds its next block. `uniform` is a random number between 0 and 1, which
- * inverse transform sampling turns into an exponentially distributed mining time. That distribution is memoryless, so
- * the timer can keep running when another miner's block arrives.
+ * Inverse transform sampling turns `uniform` into an exponentially distributed mining time. That distribution is
+ * memoryless, so the timer can keep running when another miner's block arrives.
  */
 const scheduleNextBlock = ({ blockMs, power: hashPowerPercent }: BlockchainConfig, uniform: number, out: Out): void => {
   const meanUs = (blockMs * 1000 * 100) / hashPowerPercent
@@ -175,8 +154,7 @@ const onBlockMined = (state: BlockchainNodeState, now: number, out: Out): void =
   const nonce = ++disk.mined
   if (attack === null || attack.phase === 'won') {
     const { tip, height } = disk.chain
-    // A coin (a payment's `key`) can be spent only once, so skip spent coins and take the first of any conflicting
-    // payments.
+    // A coin (`key`) can be spent only once, so skip spent coins and take the first of any conflicting payments.
     const payments = mempool.filter(
       ({ key }, i) => confirmationsOf(disk.chain, key) === 0 && mempool.findIndex(pending => pending.key === key) === i,
     )
@@ -187,10 +165,7 @@ const onBlockMined = (state: BlockchainNodeState, now: number, out: Out): void =
   startMining(memory, now, out)
 }
 
-/**
- * Stores the blocks and switches to the longest chain. Missing ancestors are requested from `from`, which is null for
- * this node's own blocks.
- */
+/** Missing ancestors are requested from `from`, which is null for this node's own blocks. */
 const receiveBlocks = (
   state: BlockchainNodeState,
   blocks: readonly ChainBlock[],
@@ -357,12 +332,8 @@ const describe = (m: BlockchainMessage): MessageInfo => {
   }
 }
 
-/**
- * The protocol that each node of a proof-of-work blockchain runs. A node with hash power mines blocks. A node without
- * hash power is a merchant, which delivers goods once their payment is confirmed.
- */
 export const blockchain: Protocol<BlockchainDisk, BlockchainMemory, BlockchainMessage, Timer, BlockchainConfig> = {
-  name: 'chain', // The protocol's name in lab files.
+  name: 'chain',
   revision: 1,
   boot: (self, peers, disk, config) => ({
     disk: disk ?? { chain: { blocks: {}, tip: genesisId, height: 0, spent: {} }, mined: 0, deepestReorg: 0 },
@@ -372,9 +343,8 @@ export const blockchain: Protocol<BlockchainDisk, BlockchainMemory, BlockchainMe
       config,
       mempool: [],
       orphans: [],
-      delivered: [], // The ids of the payments for which this merchant has handed over the goods.
+      delivered: [],
       attack: null,
-      // When the `draw` timer was set. The timer's random delay is measured from here, and used as a random number.
       drawTimerSetAtUs: 0,
     },
   }),

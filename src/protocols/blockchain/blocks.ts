@@ -4,26 +4,16 @@ import type { Json } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { digestOf } from '../shared/digest.ts'
 
-/**
- * A payment of one whole coin. It is modelled as a write to a key-value store: `key` is the coin's name, and `value` is
- * the recipient.
- */
+/** A payment of one whole coin, modelled as a write: `key` is the coin's name, and `value` is the recipient. */
 export type Payment = {
   readonly op: RequestId
   readonly key: string
-  /**
-   * The coin's new owner. Clients pay by writing to the coin as to a key, so this is the value that was written, such
-   * as `'bob'`.
-   */
   readonly value: Json
-  /**
-   * The client that paid, to which the merchant replies. The reply must quote `attempt`, the number of the client's
-   * try. Null for an attacker's payment to itself, which needs no reply.
-   */
+  /** The merchant's reply to the payer must quote `attempt`. Null for an attacker's payment to itself. */
   readonly payer: { readonly client: NodeId; readonly attempt: number } | null
 }
 
-/** A block of payments. `id` is the digest of all other fields, so any change to a block can be detected. */
+/** `id` is the digest of all other fields, so any change to a block can be detected. */
 export type ChainBlock = {
   readonly id: string
   readonly parent: string
@@ -36,27 +26,18 @@ export type ChainBlock = {
 
 export const genesisId = 'genesis'
 
-/** Completes a block with its id, which is the digest of `content`. */
 export const createBlock = (content: Omit<ChainBlock, 'id'>): ChainBlock => ({
   id: digestOf(content as Json),
   ...content,
 })
 
-/**
- * Whether the block's `id` matches its other fields. Nothing else is checked, since the proof of work is only
- * simulated.
- */
+/** Nothing else about a block is checked, since the proof of work is only simulated. */
 export const hasValidDigest = ({ id, ...content }: ChainBlock): boolean => digestOf(content as Json) === id
 
-/**
- * A node's view of the blockchain: all blocks that it knows, the tip of the chain that it builds on, and the coins
- * spent on that chain.
- */
 export type Blockchain = {
   blocks: { [id: string]: ChainBlock }
   tip: string
   height: number
-  /** For each spent coin, the payment and the height of its block. */
   spent: { [coin: string]: { readonly payment: Payment; readonly height: number } }
 }
 
@@ -72,11 +53,11 @@ const pruneOldBlocks = ({ blocks, height }: Blockchain): void => {
   for (const block of Object.values(blocks)) if (block.height < height - MAX_DEPTH_BLOCKS) delete blocks[block.id]
 }
 
-/** The height of a block: 0 for the genesis block, and -1 if the block is unknown or has been pruned. */
+/** -1 if the block is unknown or has been pruned. */
 export const heightOf = ({ blocks }: Blockchain, id: string): number =>
   id === genesisId ? 0 : (blocks[id]?.height ?? -1)
 
-/** The block `id` and its nearest known ancestors, oldest first. There are at most `count` blocks. */
+/** At most `count` blocks, oldest first. */
 export const lastBlocksEndingAt = ({ blocks }: Blockchain, id: string, count: number): readonly ChainBlock[] => {
   const path: ChainBlock[] = []
   for (let block = blocks[id]; block !== undefined && path.length < count; block = blocks[block.parent])
@@ -84,13 +65,10 @@ export const lastBlocksEndingAt = ({ blocks }: Blockchain, id: string, count: nu
   return path
 }
 
-/** The blocks that leave the chain when its tip changes (newest first), and the blocks that join it (oldest first). */
+/** `disconnected` is newest first, and `connected` oldest first. */
 type TipChange = { readonly disconnected: readonly ChainBlock[]; readonly connected: readonly ChainBlock[] }
 
-/**
- * Moves the tip to a block whose ancestors are all known: undoes the old branch down to the fork, then applies the new
- * one. It mutates `chain`, including its spent coins, and may prune old blocks.
- */
+/** The new tip's ancestors must all be known. Mutates `chain`, including its spent coins, and may prune old blocks. */
 export const moveTip = (chain: Blockchain, tip: string): TipChange => {
   const disconnected: ChainBlock[] = []
   const connected: ChainBlock[] = []
@@ -115,13 +93,13 @@ export const moveTip = (chain: Blockchain, tip: string): TipChange => {
   return { disconnected, connected }
 }
 
-/** The confirmations of the payment that spends `coin`: 1 if it is in the newest block, 0 if the coin is unspent. */
+/** 1 if the coin's payment is in the newest block, and 0 if the coin is unspent. */
 export const confirmationsOf = ({ spent, height }: Blockchain, coin: string): number => {
   const spend = lookup(spent, coin)
   return spend === undefined ? 0 : height - spend.height + 1
 }
 
-/** Every stored block, on any branch, preceded by a placeholder for the genesis block, which is not stored. */
+/** The genesis block is not stored, so a placeholder stands for it. */
 export const knownBlocks = ({ blocks }: Blockchain): readonly BlockDetails[] => [
   { id: genesisId, parent: '', height: 0, miner: '', payments: [] },
   ...Object.values(blocks),

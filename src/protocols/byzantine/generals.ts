@@ -57,33 +57,23 @@ export const byzantineGeneralsOptions = defineOptions({
 type Config = ConfigOf<typeof byzantineGeneralsOptions>
 type Order = Config['order']
 
-/**
- * An order as reported in an oral message. `path` lists the generals who passed it on, from the commander to the
- * sender.
- */
+/** `path` lists the generals who passed the order on, from the commander to the sender. */
 type OralReport = { readonly path: readonly NodeId[]; readonly order: Order }
 /**
- * What a general signs. The commander signs its order, and a lieutenant countersigns the signed order that it received
- * (v:0 and v:0:j1:...:jk in Lamport et al.). The generals run the algorithm once for each battle, and `battle` says
- * which battle the order is for.
+ * The commander signs its order, and a lieutenant countersigns the signed order that it received (v:0 and v:0:j1:...:jk
+ * in Lamport et al.).
  */
 type OrderToSign = { readonly battle: number; readonly order: Order } | { readonly of: Signed<OrderToSign> }
-/**
- * A message of the oral algorithm, OM(m). The generals run the algorithm once for each battle, and `battle` says which
- * battle the message is about. `said` has the sender's reports for one round.
- */
+/** `said` has the sender's reports for one round. */
 type OralMessage = { readonly t: 'oral'; readonly battle: number; readonly said: readonly OralReport[] }
 type SignedMessage = { readonly t: 'written'; readonly battle: number; readonly letter: Signed<OrderToSign> }
 type GeneralsMessage = OralMessage | SignedMessage
 
-/**
- * A general's state in one battle. Each battle is a separate execution of the algorithm, which ends in a decision to
- * attack or retreat.
- */
+/** A battle is one instance of the algorithm, which ends in a decision to attack or retreat. */
 type BattleState = {
-  /** The battle's number, counted from 1. It is 0 before the first battle. */
+  /** Counted from 1, and 0 before the first battle. */
   readonly number: number
-  /** The current round. The commander sends its order in round 0. */
+  /** The commander sends its order in round 0. */
   round: number
   /** The oral orders received so far, keyed by the generals who passed them on, such as `n1 n3`. */
   received: { [path: string]: Order }
@@ -93,19 +83,17 @@ type BattleState = {
 }
 type Memory = {
   readonly self: NodeId
-  /** All generals, sorted by name. The first is the commander. */
+  /** Sorted by name. The first is the commander. */
   readonly generals: readonly NodeId[]
   config: Config
-  /** The current instance of the algorithm. Lessons call each instance a battle. */
   instance: BattleState
-  /** Messages for the next instance (battle), which has not yet started by this general's clock. */
+  /** Messages for the next battle, which has not yet started by this general's clock. */
   earlyMessages: { readonly from: NodeId; readonly message: GeneralsMessage }[]
 }
-/** `dawn` starts the next battle, that is, the next instance of the algorithm. `round` ends the current round. */
+/** `dawn` starts the next battle, and `round` ends the current round. */
 type Timer = 'dawn' | 'round'
 type Out = Outbox<GeneralsMessage, Timer>
 
-/** How many messages a general buffers for a battle that has not yet started by its clock. Any more are dropped. */
 const MAX_EARLY_MESSAGES = 64
 
 const commanderOf = ({ generals }: Memory): NodeId => generals[0] as NodeId
@@ -115,7 +103,7 @@ const generalsExcept = ({ generals }: Memory, path: readonly NodeId[]): readonly
 
 const isOrder = (order: unknown): order is Order => order === 'attack' || order === 'retreat'
 
-/** Sets the `dawn` timer to the start of the next battle. Battles whose start has passed are skipped. */
+/** Battles whose start has passed are skipped. */
 const scheduleNextBattle = ({ config, instance: currentBattle }: Memory, now: number, out: Out): void => {
   const [firstUs, everyUs] = [msToUs(config.atMs), msToUs(config.everyMs)]
   const number = everyUs === 0 ? 1 : Math.max(currentBattle.number + 1, Math.ceil((now - firstUs) / everyUs) + 1)
@@ -129,10 +117,6 @@ const decide = ({ instance }: Memory, order: Order, out: Out): void => {
   out.note(NOTE_TEXTS.decided, { about: `battle ${instance.number}`, value: order })
 }
 
-/**
- * Starts a battle, which is one instance of the algorithm. The commander sends its order, obeys it, and has nothing
- * more to do.
- */
 const startBattle = (memory: Memory, now: number, out: Out): void => {
   const { config, self } = memory
   const everyUs = msToUs(config.everyMs)
@@ -150,7 +134,7 @@ const startBattle = (memory: Memory, now: number, out: Out): void => {
   for (const { from, message } of earlyMessages) receive(memory, from, message, out)
 }
 
-/** Step (1) of both the oral and the signed algorithm: the commander sends its order to every lieutenant. */
+/** Step (1) of both OM(m) and SM(m). */
 const sendOrder = (memory: Memory, out: Out): void => {
   const { self, instance, config } = memory
   const { algorithm, order } = config
@@ -173,7 +157,6 @@ const endRound = (memory: Memory, out: Out): void => {
   else decide(memory, instance.signedOrders.length === 1 ? (instance.signedOrders[0] as Order) : 'retreat', out)
 }
 
-/** The order received along `path`. A missing message counts as RETREAT. */
 const orderReceivedVia = ({ instance }: Memory, path: readonly NodeId[]): Order => {
   const key = path.join(' ')
   return Object.hasOwn(instance.received, key) ? (instance.received[key] as Order) : 'retreat'
@@ -187,10 +170,7 @@ const pathsOfLength = (memory: Memory, length: number): readonly (readonly NodeI
         generalsExcept(memory, [...path, memory.self]).map(general => [...path, general]),
       )
 
-/**
- * Step (2) of the oral algorithm, OM(m): relays each of this round's orders to the generals who are not yet on that
- * order's path.
- */
+/** Step (2) of OM(m). */
 const relayOrders = (memory: Memory, out: Out): void => {
   const { self, instance } = memory
   const paths = pathsOfLength(memory, instance.round + 1)
@@ -203,9 +183,8 @@ const relayOrders = (memory: Memory, out: Out): void => {
 }
 
 /**
- * Step (3) of the oral algorithm, OM(m). Returns the majority among the order received along `path` and the orders that
- * OM(m-1) yields for each of the other lieutenants. The recursion ends at a path with m relays, and the `tie` option
- * settles a draw.
+ * Step (3) of OM(m): the majority among the order received along `path` and the orders that OM(m-1) yields for each of
+ * the other lieutenants.
  */
 const majorityOrder = (memory: Memory, path: readonly NodeId[]): Order => {
   const { self, config } = memory
@@ -218,16 +197,12 @@ const majorityOrder = (memory: Memory, path: readonly NodeId[]): Order => {
   return attacks > retreats ? 'attack' : 'retreat'
 }
 
-/** Whether `path` starts at the commander and consists of distinct generals other than this one. */
 const isValidPath = (memory: Memory, path: readonly NodeId[]): boolean =>
   path[0] === commanderOf(memory) &&
   new Set(path).size === path.length &&
   path.every(general => general !== memory.self && memory.generals.includes(general))
 
-/**
- * Records the orders that an oral message reports. An order counts only if it arrives in time for its round and is the
- * first to arrive for its path. The sender must be the last general on that path.
- */
+/** An order counts only if it arrives in time for its round, and is the first to arrive for its path. */
 const receiveOral = (memory: Memory, from: NodeId, { said }: OralMessage, out: Out): void => {
   const { instance, config } = memory
   for (const { path, order } of said) {
@@ -239,10 +214,7 @@ const receiveOral = (memory: Memory, from: NodeId, { said }: OralMessage, out: O
   }
 }
 
-/**
- * Checks every signature on an order. Returns the order, the number of the battle that it is for, and its signers
- * (`path`), commander first. Returns undefined if a signature is forged or the content is not an order.
- */
+/** `path` lists the signers, commander first. Undefined if a signature is forged or the content is not an order. */
 const verifySignedOrder = (
   signedOrder: Signed<OrderToSign>,
   out: Out,
@@ -257,11 +229,7 @@ const verifySignedOrder = (
   }
 }
 
-/**
- * Step (2) of the signed algorithm, SM(m). A lieutenant records each valid order that is new to it. Unless the order
- * has already been relayed m times, the lieutenant countersigns it and relays it to the generals who have not signed
- * it.
- */
+/** Step (2) of SM(m). */
 const receiveSigned = (memory: Memory, { letter }: SignedMessage, out: Out): void => {
   const { instance, config, self } = memory
   const verified = verifySignedOrder(letter, out)
@@ -322,10 +290,6 @@ const on = (
   }
 }
 
-/**
- * The labelled values on a lieutenant's card that show which signed orders it holds, or who reported which order. With
- * more than one round of relaying, the card shows just the number of oral reports.
- */
 const evidenceFacts = ({ instance, config }: Memory): readonly Fact[] => {
   if (config.algorithm === 'signed')
     return [textFact('holds', instance.signedOrders.length > 1 ? 'both' : (instance.signedOrders[0] ?? 'nothing'))]
@@ -337,11 +301,8 @@ const evidenceFacts = ({ instance, config }: Memory): readonly Fact[] => {
 }
 
 /**
- * Returns one fact for each other general, with the order that this lieutenant received from that general. Use only
- * with the algorithm OM(1), in which each general reports a single order.
- *
- * For example, lieutenant n2 may show `report 1: n1 attack` and `report 2: n3 -`, where `-` means that nothing has
- * arrived. The labels are numbers instead of names so that one card template fits every lieutenant.
+ * Only for OM(1), in which each general reports a single order. The labels are numbers instead of names so that one
+ * card template fits every lieutenant.
  */
 const reportedOrderFacts = ({ instance, generals, self }: Memory): readonly Fact[] => {
   const orderBySender = new Map(
@@ -370,10 +331,7 @@ const view = ({ memory }: ProtocolState<null, Memory>): NodeView => {
   return { role: 'lieutenant', values, facts }
 }
 
-/**
- * Formats a signed order as in Lamport et al.: `attack:n1:n2` means that the commander n1 ordered an attack and n2
- * relayed the order.
- */
+/** As in Lamport et al.: `attack:n1:n2` means that the commander n1 ordered an attack and n2 relayed the order. */
 const formatSignedOrder = ({ signer, payload }: Signed<OrderToSign>): string =>
   `${'of' in payload ? formatSignedOrder(payload.of) : payload.order}:${signer}`
 
@@ -390,7 +348,6 @@ const describe = (m: GeneralsMessage): MessageInfo => {
   return createMessageInfo(`${path.at(-2)} said ${order}`, 'replicate', { payloadBytes, word: order })
 }
 
-/** The protocol that each general runs: as the commander if it is the first by name, otherwise as a lieutenant. */
 export const byzantineGenerals: Protocol<null, Memory, GeneralsMessage, Timer, Config> = {
   name: 'generals',
   revision: 2,

@@ -48,10 +48,7 @@ export const causalReplicaOptions = defineOptions({
 
 type CausalConfig = ConfigOf<typeof causalReplicaOptions>
 
-/**
- * Identifies one lifetime of a node, from a start until the next crash. The first id is the node's name, such as `n1`.
- * A restart appends its time in microseconds, as in `n1~2500000`.
- */
+/** One lifetime of a node: `n1` at first, and `n1~2500000` after a restart at that time in microseconds. */
 type IncarnationId = string
 
 /** For each writer, the largest n such that its writes 1 to n have all been applied. */
@@ -62,15 +59,9 @@ type Write = {
   readonly by: IncarnationId
   /** The write's sequence number, counted from 1 for each writer. */
   readonly n: number
-  /**
-   * The write's causal dependencies, which must be applied first. This is the writer's vector clock just before the
-   * write.
-   */
+  /** The causal dependencies: the writer's vector clock just before the write. */
   readonly after: VectorClock
-  /**
-   * The write's Lamport timestamp. Vector clocks leave concurrent writes unordered, so replicas compare this timestamp
-   * to agree on which write to a key wins.
-   */
+  /** A Lamport timestamp, by which replicas agree on the winner among concurrent writes to a key. */
   readonly time: number
   readonly key: string
   readonly value: Json
@@ -83,31 +74,28 @@ type ReplicatedWrite = { readonly t: 'write'; readonly write: Write }
  * whose arrival prompted this message, and serves only to label it in the trace.
  */
 type CumulativeAck = { readonly t: 'have'; readonly by: IncarnationId; readonly n: number; readonly op: RequestId }
-/**
- * A node that has started anew after a crash may have lost writes. It asks a peer for all that the peer has applied.
- */
+/** A restarted node may have lost writes, so it asks a peer for all that the peer has applied. */
 type ResyncRequest = { readonly t: 'anew' }
 type ResyncReply = { readonly t: 'all'; readonly writes: readonly Write[] }
 
 export type CausalMessage = Call | CallReply | ReplicatedWrite | CumulativeAck | ResyncRequest | ResyncReply
 
 export type CausalReplicaDisk = {
-  /** This node's incarnation ids, oldest first. Each restart adds one, so that no sequence number is reused. */
+  /** Oldest first. Each restart adds one, so that no sequence number is reused. */
   incarnationIds: IncarnationId[]
-  /** All applied writes, in the order in which they were applied. */
+  /** In the order in which they were applied. */
   applied: Write[]
   /** Writes that have arrived but are waiting for their causal dependencies. */
   heldBack: Write[]
   /**
-   * How many of this node's own writes each peer has acknowledged to this node. Sequence numbers start again with each
-   * of this node's incarnations, so the key is `${peer} ${incarnationId}`.
+   * How many of this node's own writes each peer has acknowledged. Sequence numbers start again with each incarnation,
+   * so the key is `${peer} ${incarnationId}`.
    */
   acknowledged: { [peerAndIncarnation: string]: number }
   /** The peers that have not yet answered the resync request that this node sent after its last restart. */
   recoveringFrom: NodeId[]
 }
 export type CausalReplicaMemory = { readonly self: NodeId; readonly peers: readonly NodeId[]; config: CausalConfig }
-/** `resend` repeats this node's unacknowledged writes and its unanswered resync requests. */
 export type CausalReplicaTimer = 'resend'
 type CausalState = ProtocolState<CausalReplicaDisk, CausalReplicaMemory>
 type Out = Outbox<CausalMessage, CausalReplicaTimer>
@@ -126,7 +114,7 @@ const prefixLength = (writes: readonly Write[], writer: IncarnationId): number =
 const vectorClockOf = (writes: readonly Write[]): VectorClock =>
   Object.fromEntries([...new Set(writes.map(({ by }) => by))].sort().map(by => [by, prefixLength(writes, by)]))
 
-/** The write that determines a key's value: the largest Lamport timestamp wins, then the largest writer id (`by`). */
+/** The largest Lamport timestamp wins, then the largest writer id. */
 const winningWrite = (writes: readonly Write[], key: string): Write | undefined =>
   writes
     .filter(write => write.key === key)
@@ -136,10 +124,7 @@ const winningWrite = (writes: readonly Write[], key: string): Write | undefined 
       undefined,
     )
 
-/**
- * Applies a write. It adds an `applied` note to the trace only if the write becomes the key's visible value, which it
- * does not if an applied write has a later timestamp.
- */
+/** The trace gets an `applied` note only if the write becomes the key's visible value. */
 const applyWrite = ({ disk }: CausalState, write: Write, out: Out): void => {
   const { key, op } = write
   const before = winningWrite(disk.applied, key)
@@ -149,10 +134,7 @@ const applyWrite = ({ disk }: CausalState, write: Write, out: Out): void => {
     out.note(NOTE_TEXTS.applied, { key, op, over: before?.op ?? null, index: `${write.by}:${write.n}` })
 }
 
-/**
- * Whether a write may be applied (Birman et al., section 5.1). It must be the next in sequence from its writer, and all
- * its causal dependencies (`after`) must have been applied. Always true with `waitForCauses` off.
- */
+/** The delivery rule of Birman et al., section 5.1. */
 const isDeliverable = ({ disk, memory }: CausalState, { by, n, after }: Write): boolean =>
   !memory.config.waitForCauses ||
   (prefixLength(disk.applied, by) === n - 1 &&
@@ -169,7 +151,6 @@ const applyDeliverable = (state: CausalState, out: Out): void => {
   }
 }
 
-/** Whether this node made the write, in any of its incarnations, and `peer` has not acknowledged it. */
 const isUnacknowledged = ({ disk }: CausalState, peer: NodeId, write: Write): boolean =>
   disk.incarnationIds.includes(write.by) && write.n > (disk.acknowledged[`${peer} ${write.by}`] ?? 0)
 
@@ -352,7 +333,6 @@ const describe = (m: CausalMessage): MessageInfo => {
   }
 }
 
-/** A replica of a causally consistent store. */
 export const causalReplica: Protocol<
   CausalReplicaDisk,
   CausalReplicaMemory,

@@ -45,10 +45,6 @@ import {
 } from '../shared/retry-policy.ts'
 import { timerSubject } from '../shared/timer.ts'
 
-/**
- * The options of the protocol `client`, the general-purpose client of a data store such as Raft or a quorum store.
- * Other clients, such as PBFT's, declare their own.
- */
 export const storeClientOptions = defineOptions({
   servers: nodeListOption({ doc: 'The nodes that the client may ask, in this order.' }),
   at: nodeOption({
@@ -79,14 +75,11 @@ type ClientConfig = ConfigOf<typeof storeClientOptions>
 
 type OpenOperation = {
   readonly request: ClientRequest
-  /**
-   * The operation's sequence number, the same in all its attempts. Together with the client's name, it is the
-   * idempotency key. Null if the `idempotencyKeys` option is off.
-   */
+  /** With the client's name, the idempotency key. Null if `idempotencyKeys` is off. */
   readonly seq: number | null
-  /** How many calls have been sent, including those after a redirect. This is also the number of the latest attempt. */
+  /** Includes the calls after a redirect. */
   attempts: number
-  /** The attempt in flight; null during the backoff before a retry. */
+  /** Null during the backoff before a retry. */
   currentAttempt: InFlightAttempt | null
   /** Attempts made after a timeout or another failure; following a redirect does not count. */
   retries: number
@@ -101,24 +94,18 @@ type ClientDisk = { seq: number }
 type ClientMemory = {
   readonly self: NodeId
   config: ClientConfig
-  /** The server that gets the next attempt. */
   server: NodeId | null
   open: { [op: string]: OpenOperation }
   retry: RetryState
-  /**
-   * For each key, the latest causal context that the store has sent. A context is the store's record of which versions
-   * this client has seen. It is opaque to the client, which sends it back with each call on that key.
-   */
+  /** For each key, the store's opaque record of the versions that this client has seen. Every call sends it back. */
   contexts: { [key: string]: Json }
 }
 type ClientWireMessage = Call | CallReply
 type ClientState = ProtocolState<ClientDisk, ClientMemory>
 type Out = Outbox<ClientWireMessage, RetryTimer>
 
-/** After this many redirects in a row, the client stops following them and counts the attempt as failed. */
 const MAX_REDIRECTS = 5
 
-/** The servers to try, in order: first the client's home server, then the others unless the client is sticky. */
 const serversOf = ({ servers, at: homeServer, stick: isSticky }: ClientConfig): readonly NodeId[] => {
   if (homeServer === '') return servers
   return isSticky ? [homeServer] : [homeServer, ...servers.filter(server => server !== homeServer)]
@@ -162,10 +149,6 @@ const sendAttempt = (memory: ClientMemory, operation: OpenOperation, to: NodeId,
   operation.currentAttempt = startAttemptTimer(memory, op, { number: operation.attempts, to, generation }, now, out)
 }
 
-/**
- * Makes the next attempt. If there is no server or the circuit breaker is open, it completes the operation instead: as
- * `fail` if no attempt was ever made, and otherwise as `unknown`.
- */
 const startAttempt = (memory: ClientMemory, operation: OpenOperation, now: number, out: Out): void => {
   const { server } = memory
   const outcome = operation.attempts === 0 ? 'fail' : 'unknown'
@@ -196,10 +179,6 @@ const startOperation = ({ disk, memory }: ClientState, request: ClientRequest, n
   startAttempt(memory, operation, now, out)
 }
 
-/**
- * Retries a failed attempt, at another server if there is one, either at once or after a backoff. If no retry is
- * allowed, it completes the operation as `unknown`.
- */
 const retryOrGiveUp = (
   memory: ClientMemory,
   operation: OpenOperation,
@@ -334,7 +313,6 @@ const view = ({ memory }: ClientState): NodeView => {
   }
 }
 
-/** The general-purpose client of a store, with timeouts, retries and redirects. */
 export const storeClientProtocol: Protocol<ClientDisk, ClientMemory, ClientWireMessage, RetryTimer, ClientConfig> = {
   name: 'client',
   revision: 1,

@@ -19,24 +19,14 @@ import { createMessageInfo } from '../shared/call-message.ts'
  * omit the repeated requests and their replies as background traffic.
  */
 type TimeRequest = { readonly askedUs: number; readonly again: boolean }
-/**
- * The time server's reply. It echoes the request, and `serverUs` is the server's clock reading when the request
- * arrived.
- */
+/** `serverUs` is the server's clock reading when the request arrived. */
 export type TimeReply = TimeRequest & { readonly t: 'time'; readonly serverUs: number }
-/** A request for the time (`time?`) or its reply. */
 export type TimeMessage = (TimeRequest & { readonly t: 'time?' }) | TimeReply
 
-/**
- * The result of one query to the time server. Adding `correctionUs` to the local clock gives an estimate of the
- * server's time.
- */
+/** Adding `correctionUs` to the local clock gives an estimate of the server's time. */
 export type ClockSample = { readonly askedUs: number; readonly roundTripUs: number; readonly correctionUs: number }
 
-/**
- * Computes the round trip and the clock correction from a reply that arrives at local time `now`. Assumes that the
- * request and the reply took equally long.
- */
+/** Assumes that the request and the reply took equally long. */
 export const clockSampleOf = ({ askedUs, serverUs }: TimeReply, now: number): ClockSample => ({
   askedUs,
   roundTripUs: now - askedUs,
@@ -47,9 +37,8 @@ export const clockSampleOf = ({ askedUs, serverUs }: TimeReply, now: number): Cl
 const ROUNDING_ERROR_US = 2
 
 /**
- * The most by which the corrected local clock can differ from the time server's clock at local time `now`. This is half
- * the round trip, plus the possible drift since the request. The bound holds only if the local clock drifts by at most
- * `maxDriftPpm` and nobody sets it.
+ * The most by which the corrected clock can differ from the server's. The bound holds only if the local clock drifts by
+ * at most `maxDriftPpm` and nobody sets it.
  */
 export const clockUncertaintyUs = ({ askedUs, roundTripUs }: ClockSample, now: number, maxDriftPpm: number): number => {
   // Divide by slightly less than 1e6, because a slow clock also understates the elapsed time `now - askedUs`.
@@ -59,12 +48,10 @@ export const clockUncertaintyUs = ({ askedUs, roundTripUs }: ClockSample, now: n
 
 const NTP_PACKET_BYTES = 48
 
-/** Returns the label, purpose and size of a request to the time server, or of the server's reply. */
 export const describeTimeMessage = (message: TimeMessage): MessageInfo => {
   const label = message.t === 'time?' ? 'time?' : formatUsAsSeconds(message.serverUs)
   const { again: isPeriodicQuery } = message
   const purpose = message.t === 'time?' ? 'request' : 'reply'
-  // Classify the periodic queries that follow a node's first query as heartbeats, so that diagrams can hide them.
   return createMessageInfo(label, isPeriodicQuery ? 'heartbeat' : purpose, {
     payloadBytes: NTP_PACKET_BYTES,
     word: label,
@@ -73,7 +60,6 @@ export const describeTimeMessage = (message: TimeMessage): MessageInfo => {
 
 export const timeServerOptions = defineOptions({})
 
-/** A server that answers each request for the time with its own clock's reading. */
 export const timeServer: Protocol<null, null, TimeMessage, never, object> = {
   name: 'time-server',
   revision: 1,

@@ -58,40 +58,27 @@ export const lastWriterWinsStoreOptions = defineOptions({
 
 type Config = ConfigOf<typeof lastWriterWinsStoreOptions>
 type Write = { readonly key: string; readonly value: Json; readonly op: RequestId; readonly stampUs: number }
-/**
- * A write that has its timestamp, and is waiting until that timestamp is certainly in the past (Spanner's commit wait).
- */
+/** A write in its commit wait. */
 type PendingWrite = { readonly from: NodeId; readonly call: Call; readonly stampUs: number }
 type Message = Call | CallReply | TimeMessage | { readonly t: 'copy'; readonly write: Write }
-/** `ask` sends the next request to the time server. `commit` fires when the commit wait of a pending write ends. */
+/** `ask` queries the time server, and `commit` ends a commit wait. */
 type Timer = 'ask' | 'commit'
-/**
- * One write per key: the one with the highest timestamp. The most recently applied write comes last, and the node's
- * card shows its timestamp.
- */
+/** One write per key. The most recently applied comes last, and the node's card shows its timestamp. */
 type Disk = { writes: Write[] }
 type Memory = {
   readonly self: NodeId
   readonly peers: readonly NodeId[]
   config: Config
-  // The round trip and clock correction measured from the time server's latest reply. Null before the first reply.
+  // From the time server's latest reply; null before the first.
   sample: ClockSample | null
-  /**
-   * How far the local clock may be off even after the correction from the time server (TrueTime's epsilon). It is
-   * recomputed at each of the node's events, and is always 0 without `commitWait`.
-   */
+  /** TrueTime's epsilon: how far the corrected clock may be off. Always 0 without `commitWait`. */
   uncertaintyUs: number
   /** The lower bound on the true time (TrueTime's `earliest`) at the node's last event. Only for display. */
   earliestUs: number
-  /**
-   * The last two distinct values written through this node, each with its timestamp, so that a panel can compare the
-   * timestamps.
-   */
+  /** The last two distinct values written through this node, so that a panel can compare their timestamps. */
   recentStamps: readonly { readonly valueText: string; readonly stampUs: number }[]
   timeRequests: number
-  /**
-   * The last value that was dropped because the stored write won over it, formatted for display; `nothing` at first.
-   */
+  /** For display: the last value that lost to the stored write. */
   lastDroppedText: string
   pending: PendingWrite[]
 }
@@ -100,10 +87,7 @@ type Out = Outbox<Message, Timer>
 
 const toRoundedMs = (us: number): number => Math.round(us / 1000)
 
-/**
- * Returns the interval that contains the true time, like Spanner's TT.now(), and saves it in `memory` for display.
- * Without `commitWait` the node trusts its clock, so both bounds are equal.
- */
+/** Like Spanner's TT.now(). Without `commitWait` the node trusts its clock, so both bounds are equal. */
 const updateTimeInterval = (memory: Memory, now: number): { readonly earliest: number; readonly latest: number } => {
   const { sample, config } = memory
   memory.uncertaintyUs = sample !== null && config.commitWait ? clockUncertaintyUs(sample, now, config.maxDriftPpm) : 0
@@ -132,10 +116,7 @@ const updateClockCorrection = (memory: Memory, reply: TimeReply, now: number, ou
   out.note('sets its clock', { time: formatUsAsSeconds(now + correctionUs) })
 }
 
-/**
- * Whether `write` has a later timestamp than `rival`. Ties are broken by operation id, so that all replicas choose the
- * same write.
- */
+/** Ties are broken by operation id, so that all replicas choose the same write. */
 const winsOver = (write: Write, rival: Write): boolean =>
   write.stampUs === rival.stampUs ? write.op > rival.op : write.stampUs > rival.stampUs
 
@@ -152,10 +133,6 @@ const applyIfNewer = ({ disk, memory }: Store, write: Write, out: Out): void => 
   }
 }
 
-/**
- * Commits the pending writes whose timestamps are certainly in the past, and sets the timer for the next pending write.
- * Without `commitWait`, it commits all of them at once.
- */
 const commitDue = ({ disk, memory }: Store, now: number, out: Out): void => {
   const { earliest } = updateTimeInterval(memory, now)
   const isDue = ({ stampUs }: PendingWrite): boolean => !memory.config.commitWait || stampUs < earliest
@@ -210,13 +187,8 @@ const view = ({ disk: { writes }, memory }: Store): NodeView => {
   }
 }
 
-/**
- * A replica of a last-writer-wins store. The replica timestamps each write with its physical clock, and for each key
- * keeps only the write with the highest timestamp. Options make the replica synchronise its clock with a time server,
- * and use Spanner's commit wait.
- */
 export const lastWriterWinsStore: Protocol<Disk, Memory, Message, Timer, Config> = {
-  name: 'stamped-store', // The protocol's name in lab files.
+  name: 'stamped-store',
   revision: 1,
   boot: (self, peers, disk, config) => ({
     disk: disk ?? { writes: [] },
@@ -224,13 +196,13 @@ export const lastWriterWinsStore: Protocol<Disk, Memory, Message, Timer, Config>
       self,
       peers: [...peers],
       config,
-      sample: null, // The latest measurement of the local clock against the time server.
+      sample: null,
       uncertaintyUs: 0,
-      earliestUs: 0, // The lower bound on the true time, as in Spanner's TrueTime.
+      earliestUs: 0,
       recentStamps: [],
-      timeRequests: 0, // How many requests have been sent to the time server.
-      lastDroppedText: 'nothing', // For display: the last value that lost to the stored write.
-      pending: [], // The writes that are in their commit wait.
+      timeRequests: 0,
+      lastDroppedText: 'nothing',
+      pending: [],
     },
   }),
   on(state, event, out) {

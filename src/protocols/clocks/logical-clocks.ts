@@ -24,10 +24,7 @@ import { type ConfigOf, defineOptions, enumOption } from '../options.ts'
 
 const CLOCK_KINDS = ['wall', 'lamport', 'vector', 'hybrid'] as const
 
-/**
- * A special key with which a lab tells one node to send a message to another. Writing the value `bob` to this key
- * stores nothing, and instead makes the node send its copy of the data to Bob.
- */
+/** Writing `bob` to this key stores nothing, and instead makes the node send its versions to Bob. */
 const SEND_KEY = 'to'
 
 /** The name for an event that should appear in the space-time diagram with only its timestamp. */
@@ -42,7 +39,7 @@ export const logicalClockPeerOptions = defineOptions({
 type Config = ConfigOf<typeof logicalClockPeerOptions>
 type ClockKind = Config['clock']
 
-/** One event's timestamp on each kind of clock. `wall` and `hybrid.time` are in whole seconds. */
+/** `wall` and `hybrid.time` are in whole seconds. */
 type Stamps = {
   readonly wall: number
   readonly lamport: number
@@ -56,20 +53,16 @@ type Message = { readonly op: RequestId; readonly stamps: Stamps; readonly versi
 type Memory = {
   readonly self: NodeId
   readonly nodes: readonly NodeId[]
-  /** The kind of clock that decides which versions are kept. */
   clock: ClockKind
   /** The latest reading of every kind of clock, so that panels can compare them. */
   stamps: Stamps
-  // The latest version of the shared value. With vector clocks there may be several concurrent versions (siblings).
+  // Only a vector clock can leave several concurrent versions (siblings).
   versions: readonly Version[]
   /** All zero before the first write. Scripts of earlier releases may set it to null. */
   lastWriteStamps: Stamps | null
 }
 
-/**
- * Computes the timestamps of the node's next event, by ticking every clock. If the event is the receipt of a message,
- * pass the message's timestamps as `received`. For any other event, omit `received`.
- */
+/** Pass `received` only if the event is the receipt of a message. */
 const nextStamps = ({ self, nodes, stamps: current }: Memory, nowUs: number, received = current): Stamps => {
   const wall = Math.floor(nowUs / 1e6)
   const time = Math.max(wall, current.hybrid.time, received.hybrid.time)
@@ -94,11 +87,7 @@ const formatKeptVersions = ({ clock, versions }: Memory): readonly string[] =>
     ? versions.map(version => version.value + formatStamp(clock, version.stamps)).sort()
     : valuesOf(versions)
 
-/**
- * Whether `version` is no later than `rival` according to `clock`. A vector clock leaves concurrent versions unordered,
- * so the result is false in both directions. On any other clock, versions with equal timestamps are ordered by their
- * writers' names or, if the writer is the same, by Lamport time.
- */
+/** A vector clock leaves concurrent versions unordered, so the result is false in both directions. */
 const isSameOrOlder = (clock: ClockKind, version: Version, rival: Version): boolean => {
   const [a, b] = [version.stamps, rival.stamps]
   if (clock === 'vector') return a.vector.every((count, index) => count <= (b.vector[index] ?? 0))
@@ -116,18 +105,11 @@ const mergeVersion = (memory: Memory, version: Version): void => {
 
 const valuesOf = (versions: readonly Version[]): string[] => [...new Set(versions.map(({ value }) => value))].sort()
 
-/**
- * The wall, Lamport, vector and hybrid timestamps of the node's latest write, as facts that a lab's panels can show.
- */
 const lastWriteFacts = ({ lastWriteStamps }: Memory): readonly Fact[] =>
   lastWriteStamps === null || lastWriteStamps.lamport === 0
     ? []
     : CLOCK_KINDS.map(clock => textFact(`wrote-${clock}`, formatStamp(clock, lastWriteStamps)))
 
-/**
- * A peer that stamps each write, send and receive with a wall, Lamport, vector and hybrid logical clock. Labs have no
- * operation for sending, so they script a send as a write to the special key `to`, with the recipient as the value.
- */
 export const logicalClockPeer: Protocol<null, Memory, Message, never, Config> = {
   name: 'logical-clocks',
   revision: 2,
@@ -170,8 +152,7 @@ export const logicalClockPeer: Protocol<null, Memory, Message, never, Config> = 
         value: formatStamp(memory.clock, memory.stamps),
         ...(memory.clock === 'wall' || memory.clock === 'lamport' ? { amount: memory.stamps[memory.clock] } : {}),
       },
-      // The vector timestamp of this node's latest write, as one fact per node. `knew-bob` is the number of Bob's
-      // events that this node knew of when it wrote.
+      // `knew-bob` is the number of Bob's events that this node knew of at its latest write.
       ...memory.nodes.map((node, index) => numberFact(`knew-${node}`, memory.lastWriteStamps?.vector[index] ?? 0)),
       ...(memory.clock === 'vector' && memory.versions.length > 0
         ? [textFact('versions', formatKeptVersions(memory).join(' '))]

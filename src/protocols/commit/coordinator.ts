@@ -52,14 +52,13 @@ export const twoPhaseCommitCoordinatorOptions = defineOptions({
 
 type CoordinatorConfig = ConfigOf<typeof twoPhaseCommitCoordinatorOptions>
 
-/** The decision on a transaction, and the participants that have not acknowledged it. */
 type Decision = { readonly commits: boolean; unacknowledged: NodeId[] }
-/** A transaction whose votes are still being collected. `from` is its client. */
+/** `from` is the transaction's client. */
 type UndecidedTransaction = { readonly from: NodeId; readonly call: Call; yesVoters: NodeId[] }
 
 /**
- * Every decision that the coordinator has made, by `op`, the id of the client's operation. None is ever removed. A
- * transaction that is not here is presumed to have aborted, unless its votes are still being collected.
+ * No decision is ever removed. A transaction that is not here is presumed to have aborted, unless its votes are still
+ * being collected.
  */
 export type TwoPhaseCommitCoordinatorDisk = { decisions: { [op: string]: Decision } }
 export type TwoPhaseCommitCoordinatorMemory = {
@@ -73,10 +72,7 @@ type CoordinatorTimer = `votes:${string}` | `repeat:${string}`
 type CoordinatorState = ProtocolState<TwoPhaseCommitCoordinatorDisk, TwoPhaseCommitCoordinatorMemory>
 type Out = Outbox<TwoPhaseCommitMessage, CoordinatorTimer>
 
-/**
- * Phase one: asks every participant to prepare. A read is refused, and a repeated call gets the recorded decision, if
- * there is one yet.
- */
+/** Phase one. */
 const startTransaction = (state: CoordinatorState, from: NodeId, call: Call, out: Out): void => {
   const { disk, memory } = state
   const { op, kind, key, input } = call
@@ -98,7 +94,7 @@ const replyToClient = ({ memory }: CoordinatorState, to: NodeId, call: Call, com
   sendOrReplyWhenDurable(memory, out, to, { t: 'answer', op: call.op, attempt: call.attempt, result })
 }
 
-/** Phase two: records the decision, then announces it to the participants and the client. */
+/** Phase two. */
 const decide = (state: CoordinatorState, op: RequestId, commits: boolean, out: Out): void => {
   const { disk, memory } = state
   const transaction = memory.undecided[op]
@@ -112,7 +108,6 @@ const decide = (state: CoordinatorState, op: RequestId, commits: boolean, out: O
   replyToClient(state, transaction.from, transaction.call, commits, out)
 }
 
-/** Sends the decision to every participant that has not acknowledged it, and schedules a resend. */
 const sendDecision = ({ disk, memory }: CoordinatorState, op: RequestId, out: Out): void => {
   const decision = disk.decisions[op]
   if (decision === undefined || decision.unacknowledged.length === 0) return
@@ -138,9 +133,6 @@ const receiveAck = ({ disk, memory }: CoordinatorState, from: NodeId, op: Reques
 }
 
 /**
- * Answers a participant that asks for the decision on a transaction. There is no reply while votes are still being
- * collected.
- *
  * An unknown transaction is presumed to have aborted. Textbook presumed abort records nothing, but here the abort is
  * recorded. Otherwise the client's retry, which has the same id, could commit the transaction after all.
  */
@@ -204,7 +196,6 @@ const view = ({ disk, memory }: CoordinatorState): NodeView => {
   return { role: 'service', values: {}, facts: [...votes, { label: 'decided', value: decided }] }
 }
 
-/** The coordinator of two-phase commit, with presumed abort. */
 export const twoPhaseCommitCoordinator: Protocol<
   TwoPhaseCommitCoordinatorDisk,
   TwoPhaseCommitCoordinatorMemory,

@@ -46,14 +46,10 @@ export const twoPhaseCommitParticipantOptions = defineOptions({
 
 type ParticipantConfig = ConfigOf<typeof twoPhaseCommitParticipantOptions>
 
-/**
- * What a participant in two-phase commit keeps on disk: its key-value data, and the transactions that it has prepared
- * or committed. Both maps of transactions are keyed by the id of the client operation that the transaction executes.
- */
 export type TwoPhaseCommitParticipantDisk = LocalStore & {
-  /** The transactions on which it has voted yes, and whose decision it has not yet learnt. Each locks its key. */
+  /** The transactions with a yes vote and no known decision. Each locks its keys. */
   prepared: { [op: string]: PreparedTransaction }
-  /** The transactions that it has carried out, so that a duplicate `prepare` cannot make it repeat one. */
+  /** Kept so that a duplicate `prepare` cannot repeat a transaction. */
   committed: { [op: string]: true }
 }
 type PendingRead = { readonly from: NodeId; readonly call: Call }
@@ -173,7 +169,6 @@ const view = ({ disk }: ParticipantState): NodeView => ({
   ],
 })
 
-/** A participant in two-phase commit, which holds data and locks a key from its yes vote until the decision. */
 export const twoPhaseCommitParticipant: Protocol<
   TwoPhaseCommitParticipantDisk,
   TwoPhaseCommitParticipantMemory,

@@ -22,10 +22,6 @@ import { describeCallOrReply } from '../shared/call-message.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { msToTimerRange, timerSubject } from '../shared/timer.ts'
 
-/**
- * The options of a saga's coordinator. Each client write starts a saga, which reserves the written key at every server
- * in `steps`, one after another.
- */
 export const sagaCoordinatorOptions = defineOptions({
   steps: nodeListOption({
     doc: 'The servers on which each saga reserves the written key, in this order. Each must have its own option `deduplicate` on, because the coordinator may send a step twice.',
@@ -43,16 +39,10 @@ type Saga = {
   from: NodeId
   call: Call
   readonly steps: readonly NodeId[]
-  /**
-   * The index in `steps` of the step being executed or compensated. The saga is over when the index passes either end
-   * of `steps`.
-   */
+  /** The step being executed or compensated. The saga is over when the index passes either end of `steps`. */
   stepIndex: number
   isCompensating: boolean
-  /**
-   * The sequence number of the current step or compensation. Together with the coordinator's name, it forms the
-   * idempotency key.
-   */
+  /** With the coordinator's name, the idempotency key of the current step or compensation. */
   seq: number
 }
 /** `sagas` includes finished ones, so that a repeated call gets the same reply. */
@@ -64,20 +54,13 @@ type Out = Outbox<Call | CallReply, Timer>
 
 const CANCEL_SUFFIX = '/cancel'
 
-/**
- * Returns the operation id to send with the saga's current step. A forward step uses the id of the client's write, and
- * a compensation appends `CANCEL_SUFFIX`. Without the suffix, the coordinator could mistake a late reply to a forward
- * step for the reply to that step's compensation.
- */
+/** Without the suffix, a late reply to a forward step could be mistaken for the reply to its compensation. */
 const currentOp = ({ call, isCompensating }: Saga): RequestId =>
   (isCompensating ? call.op + CANCEL_SUFFIX : call.op) as RequestId
 
 const isRunning = ({ steps, stepIndex }: Saga): boolean => steps[stepIndex] !== undefined
 
-/**
- * Sends the saga's current step or compensation. If the saga is over, replies to the client instead. Sending a step
- * again is safe, because its idempotency key stays the same.
- */
+/** Sending a step again is safe, because its idempotency key stays the same. */
 const proceed = ({ memory }: Node, saga: Saga, out: Out): void => {
   const { from, call, isCompensating, seq } = saga
   const server = saga.steps[saga.stepIndex]
@@ -160,16 +143,11 @@ const describeProgress = (saga: Saga | undefined): string => {
   return saga.isCompensating ? 'cancelled' : 'done'
 }
 
-/** On the map, a step is shown with the word `book`, and a compensation with `cancel`. */
 const describe = (message: Call | CallReply): MessageInfo => {
   const info = describeCallOrReply(message)
   return message.t === 'call' ? { ...info, word: message.op.endsWith(CANCEL_SUFFIX) ? 'cancel' : 'book' } : info
 }
 
-/**
- * The coordinator of a saga. It makes a reservation at one server after another, and cancels the earlier reservations
- * if a server refuses.
- */
 export const sagaCoordinator: Protocol<Disk, Memory, Call | CallReply, Timer, Config> = {
   name: 'saga',
   revision: 1,

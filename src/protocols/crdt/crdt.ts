@@ -92,35 +92,26 @@ export type CrdtMessage = Call | CallReply | MergeMessage | DigestsMessage | Ant
 
 export type CrdtDisk = {
   /**
-   * The id under which this replica numbers its changes: the node's name at first, and `<name>~<time of restart>` after
-   * a restart. The id must change because a crash can lose changes that peers have already received. Under the old id,
-   * the replica would give new changes the same numbers as the lost changes.
+   * The id under which this replica numbers its changes. A restart renews it, because a crash can lose changes that
+   * peers have already received, and their numbers must not be reused.
    */
   incarnationId: string
   /**
-   * The state of each key, which is the set of all changes ever made to it. Each `CrdtChange` is stored as one version
-   * of a `VersionedItem`, so that the code for merging and anti-entropy can be shared with the quorum store.
+   * All changes ever made to each key. Each `CrdtChange` is one version of a `VersionedItem`, so that merging and
+   * anti-entropy can be shared with the quorum store.
    */
   items: { [key: string]: VersionedItem }
-  /**
-   * The id of the operation that this replica last applied to each key. Merging does not need this. It is reported in
-   * the trace, where the detectors follow each replica's sequence of writes to find lost writes.
-   */
+  /** Only for the trace, where the detectors follow each replica's sequence of writes to find lost ones. */
   lastAppliedOps: { [key: string]: RequestId }
 }
 export type CrdtMemory = {
   readonly self: NodeId
   readonly peers: readonly NodeId[]
   config: CrdtConfig
-  /**
-   * A counter that grows by 1 in each round of anti-entropy (gossip). A round contacts
-   * `peers[gossipRound % peers.length]`, so the peers take turns.
-   */
   gossipRound: number
   /**
-   * For each peer, the local time at which anti-entropy last showed that this replica had all of the peer's changes. If
-   * the config bounds staleness, the replica serves reads only while every peer has a recent time here. After a restart
-   * there are no times, so reads then fail until the replica has caught up.
+   * The local time at which anti-entropy last showed that this replica had all of a peer's changes. A restart loses
+   * these times, so reads with a bound on staleness fail until the replica has caught up.
    */
   caughtUpUs: { [peer: string]: number }
 }
@@ -129,14 +120,11 @@ type Out = Outbox<CrdtMessage, 'gossip'>
 
 const itemOf = ({ items }: CrdtDisk, key: string): VersionedItem | null => lookup(items, key) ?? null
 
-/** Merges two replicas' copies of one key, and returns the union of their changes. */
+/** The union of the two copies' changes. */
 export const mergeCrdtItems = (a: VersionedItem | null, b: VersionedItem | null): VersionedItem | null =>
   mergeVersionedItems('siblings', a, b)
 
-/**
- * Merges `incoming` into this replica's state of `key`, and adds an `applied` note to the trace for each change that is
- * new to the replica. In a register, the latest change supersedes all others, so only that change can get a note.
- */
+/** In a register, the latest change supersedes all others, so only that change can get an `applied` note. */
 const mergeIntoReplica = ({ disk, memory }: CrdtState, key: string, incoming: VersionedItem, out: Out): void => {
   const before = itemOf(disk, key)
   const after = mergeCrdtItems(before, incoming)
@@ -155,13 +143,12 @@ const mergeIntoReplica = ({ disk, memory }: CrdtState, key: string, incoming: Ve
   }
 }
 
-/** The part of `item` that a client has seen. `seen` is the causal context that came with the client's call. */
+/** `seen` is the causal context that came with the client's call. */
 const seenPart = (item: VersionedItem | null, seen: CausalContext): VersionedItem => ({
   versions: (item?.versions ?? []).filter(({ dot }) => containsDot(seen, dot)),
   context: seen,
 })
 
-/** Whether `item` has every change that the client has seen. */
 const containsAllSeen = (item: VersionedItem | null, seen: CausalContext): boolean => {
   const local = item?.context ?? emptyCausalContext
   return formatCausalContext(mergeCausalContexts(local, seen)) === formatCausalContext(local)
@@ -251,7 +238,6 @@ const receive = (state: CrdtState, from: NodeId, m: CrdtMessage, now: number, ou
   }
 }
 
-/** Starts an anti-entropy round with the next peer, round-robin. */
 const gossip = ({ disk, memory }: CrdtState, out: Out): void => {
   const peer = memory.peers[memory.gossipRound % memory.peers.length]
   memory.gossipRound += 1
@@ -323,7 +309,6 @@ const describe = (m: CrdtMessage): MessageInfo => {
   }
 }
 
-/** A replica of a store of CRDTs: registers, counters, sets or texts, according to its `type` option. */
 export const crdt: Protocol<CrdtDisk, CrdtMemory, CrdtMessage, 'gossip', CrdtConfig> = {
   name: 'crdt',
   revision: 1,
@@ -333,10 +318,9 @@ export const crdt: Protocol<CrdtDisk, CrdtMemory, CrdtMessage, 'gossip', CrdtCon
       self,
       peers: [...peers],
       config,
-      // Start the counter at a different value on each replica. Each round of gossip contacts
-      // `peers[gossipRound % peers.length]`, so with equal values nearly all replicas would contact the same peer.
+      // With equal starting values, nearly all replicas would contact the same peer.
       gossipRound: peers.filter(peer => peer < self).length,
-      caughtUpUs: {}, // For each peer, when this replica was last known to have all of the peer's changes.
+      caughtUpUs: {},
     },
   }),
   on,

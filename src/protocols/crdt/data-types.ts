@@ -10,41 +10,33 @@ import type { VersionedItem } from '../shared/versioned-item.ts'
 export type CrdtTypeName = 'register' | 'counter' | 'set' | 'text'
 
 /**
- * One update to a CRDT, such as adding 2 to a counter. Replicas exchange changes, and compute a key's value from all of
- * the key's changes.
- *
- * The field names are part of the wire format. A message's simulated delay depends on its size as JSON, so renaming a
- * field could change how saved runs replay.
+ * One update to a CRDT. A message's simulated delay depends on its size as JSON, so renaming a field could change how
+ * saved runs replay.
  */
 export type CrdtChange = {
   /**
-   * A name that identifies the change on all replicas. The name is the request's idempotency key if there is one, so
-   * that a request accepted by two replicas counts only once. Otherwise the name is the replica's id plus a sequence
-   * number.
+   * The request's idempotency key if there is one, so that a request accepted by two replicas counts only once.
+   * Otherwise the replica's id plus a sequence number.
    */
   readonly name: ChangeId
   readonly type: CrdtTypeName
-  /** What the change does: the value to store in a register, the amount to add to a counter, or a set or text edit. */
+  /** The value to store in a register, the amount to add to a counter, or a set or text edit. */
   readonly does: ChangeEffect
 }
 type ChangeId = string
 type ChangeEffect = Json
 
-/** Returns the change's effect (the field `does`), with an unchecked cast to `Effect`, such as `number`. */
 const effectAs = <Effect extends ChangeEffect>(change: CrdtChange): Effect => change.does as Effect
 
-/**
- * Returns a key's changes, without duplicates. A CRDT reuses the storage format of versioned values, with one change in
- * each entry of `item.versions`. Those entries are already sorted by timestamp, so the result is oldest first.
- */
+/** Oldest first, because `item.versions` is sorted by timestamp. */
 export const crdtChangesOf = (item: VersionedItem | null, dataType: CrdtTypeName): readonly CrdtChange[] => {
   const changesByName = new Map<ChangeId, CrdtChange>()
   for (const { value } of item?.versions ?? []) {
     const change = value as CrdtChange
     const { name, type } = change
-    // Skip changes for another data type, which exist if the `type` option was switched during the run.
+    // The `type` option may have been switched during the run.
     if (type !== dataType) continue
-    // Skip a duplicate, which exists if two replicas accepted the same client request.
+    // Two replicas may have accepted the same client request.
     if (!changesByName.has(name)) changesByName.set(name, change)
   }
   return [...changesByName.values()]
@@ -55,25 +47,20 @@ type UpdateRequest = Pick<Call, 'kind' | 'input'>
 interface DataType {
   valueOf(changes: readonly CrdtChange[]): Json
   /**
-   * Translates a client's request into the effect to replicate, such as the amount to add to a counter. Returns
-   * undefined if the type does not support the request.
+   * Undefined if the type does not support the request.
    *
-   * `seenByClient` holds the changes that the client had seen, according to the causal context in its request. An
-   * overwrite is translated into a difference from those. For example, if the client saw the set {a} and writes {b},
-   * the effect is "remove a, add b". An element that somebody else has added in the meantime survives.
-   *
-   * `knownToReplica` holds all of this replica's changes. An append needs them to find the end of the text.
+   * An overwrite becomes a difference from `seenByClient`, so an element that somebody else has added in the meantime
+   * survives. An append needs `knownToReplica` to find the end of the text.
    */
   effectOf(
     request: UpdateRequest,
     seenByClient: readonly CrdtChange[],
     knownToReplica: readonly CrdtChange[],
   ): ChangeEffect | undefined
-  /** Short labels for the changes, such as `+milk` for each element added to a set and `-milk` for each one removed. */
+  /** Short labels such as `+milk` and `-milk`. */
   describe?(changes: readonly CrdtChange[]): readonly string[]
 }
 
-/** Whether the request gives the full new value, unlike `add` and `append`. */
 export const isWholeValueWrite = ({ kind }: UpdateRequest): boolean => kind === 'write' || kind === 'put'
 
 /** A last-writer-wins register (Shapiro et al., section 3.2.1): the write with the latest timestamp sets the value. */
@@ -100,10 +87,7 @@ const counter: DataType = {
 /** The unique tag of the `index`th set element or character that a change adds. */
 const uniqueTag = (change: CrdtChange, index: number): string => `${change.name}:${index}`
 
-/**
- * The effect of a change to a set. `add` holds the values to add, and `remove` holds the unique ids (tags) of the
- * elements to remove.
- */
+/** `remove` holds the tags of elements, not their values. */
 type SetChange = { readonly add: readonly Json[]; readonly remove: readonly string[] }
 
 interface Element {
@@ -114,7 +98,7 @@ interface Element {
 const elementsAddedBy = (change: CrdtChange): readonly Element[] =>
   effectAs<SetChange>(change).add.map((value, index) => ({ tag: uniqueTag(change, index), value }))
 
-/** The elements that have been added and not removed. A value added twice appears twice, with different tags. */
+/** A value added twice appears twice, with different tags. */
 const elementsOf = (changes: readonly CrdtChange[]): readonly Element[] => {
   const removed = new Set(changes.flatMap(change => effectAs<SetChange>(change).remove))
   return changes.flatMap(elementsAddedBy).filter(({ tag }) => !removed.has(tag))
@@ -150,11 +134,7 @@ const set: DataType = {
   },
 }
 
-/**
- * The effect of a change to a text. Every character has a unique id, its tag, which is derived from the change that
- * inserted it and its position in `insert`. The string `insert` goes after the character whose tag is `after`, or at
- * the start if `after` is empty. `remove` holds the tags of the characters to delete.
- */
+/** `insert` goes after the character whose tag is `after`, or at the start if that is empty. `remove` holds tags. */
 type TextChange = { readonly after: string; readonly insert: string; readonly remove: readonly string[] }
 
 interface Character {

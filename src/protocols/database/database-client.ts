@@ -29,10 +29,6 @@ import {
 import { msToTimerRange, timerSubject } from '../shared/timer.ts'
 import { type DatabaseMessage, describeDatabaseMessage, formatKeyValuePairs } from './messages.ts'
 
-/**
- * The options of a database client. By default, every request goes to the main database, the first of `servers`. With
- * `at: n2` and `beside: reads`, read-only transactions go to the replica n2 instead.
- */
 export const databaseClientOptions = defineOptions({
   servers: nodeListOption({ doc: 'The databases. The first one is the main one.' }),
   at: nodeOption({
@@ -66,10 +62,8 @@ type OpenTransaction = {
   readonly server: NodeId
   readonly locks: boolean
   attempt: number
-  // The snapshot that this attempt reads, identified by the number of the last commit in it. Null before the attempt's
-  // first read.
+  // The last commit in the snapshot that this attempt reads. Null before its first read.
   snapshotCommit: number | null
-  /** The values read in this attempt. */
   seen: { [key: string]: number }
   // `working` is the pause of `workMs` between reading and committing.
   phase: 'locking' | 'reading' | 'working' | 'committing'
@@ -79,15 +73,9 @@ type Memory = {
   readonly self: NodeId
   config: Config
   open: { [op: string]: OpenTransaction }
-  /**
-   * For the client's card: how much it has withdrawn from each key, such as money from an account. A withdrawal is an
-   * `add` of a negative number.
-   */
+  /** For display. A withdrawal is an `add` of a negative number. */
   withdrawn: { [key: string]: number }
-  /**
-   * Whether one of this client's withdrawals overdrew a key, and the database undid it. The client's next successful
-   * withdrawal clears the flag. Only for display.
-   */
+  /** For display: whether the database undid a withdrawal. The next successful one clears the flag. */
   wasReverted: boolean
 }
 type Timer = `timeout:${string}` | `work:${string}`
@@ -100,10 +88,7 @@ const isStep = (step: Json | undefined): step is Step => {
   return typeof key === 'string' && (f === 'r' || ((f === 'w' || f === 'add') && typeof value === 'number'))
 }
 
-/**
- * Translates a request into transaction steps. Returns null if the database, which stores only numbers, does not
- * support the request. Outside a `txn`, a write or an `add` without a value has the value 1.
- */
+/** Null if the database, which stores only numbers, does not support the request. */
 const stepsOf = ({ kind, key, input }: ClientRequest): readonly Step[] | null => {
   const stepKindOf = { read: 'r', get: 'r', write: 'w', put: 'w', add: 'add', cas: null, append: null, txn: null }
   const steps: Json = kind === 'txn' ? input : [{ f: stepKindOf[kind], key, value: input ?? 1 }]
@@ -114,10 +99,7 @@ const readSetOf = (steps: readonly Step[]): readonly string[] => [
   ...new Set(steps.flatMap(({ f, key }) => (f === 'w' ? [] : [key]))),
 ]
 
-/**
- * Computes the transaction's writes and output from the account balances that it has read (`seen`). Returns null if
- * there is not enough money for a withdrawal, which is a step that adds a negative number.
- */
+/** Null if there is not enough money for a withdrawal. */
 const evaluateSteps = ({ steps, seen }: Pick<OpenTransaction, 'steps' | 'seen'>) => {
   const values = { ...seen }
   const writes: { [key: string]: number } = {}
@@ -192,10 +174,6 @@ const sendCommit = (
   )
 }
 
-/**
- * Reads the next key. Once all keys have been read, it completes a read-only transaction, or else computes the writes
- * and commits them, after `workMs` if anything was read.
- */
 const advance = (memory: Memory, transaction: OpenTransaction, out: Out): void => {
   const { request, steps, seen, attempt, snapshotCommit } = transaction
   const { workMs } = memory.config
@@ -213,7 +191,7 @@ const advance = (memory: Memory, transaction: OpenTransaction, out: Out): void =
   }
   const computed = evaluateSteps(transaction)
   if (computed === null) {
-    // The client itself finds the balance or stock too low for a withdrawal. No server has rejected the transaction.
+    // The client itself refuses the withdrawal. No server has rejected the transaction.
     completeTransaction(memory, transaction, { outcome: 'fail', reason: 'not enough', servedBy: memory.self }, out)
   } else if (workMs === 0 || reads.length === 0) sendCommit(memory, transaction, computed.writes, out)
   else {
@@ -325,7 +303,6 @@ const view = ({ memory }: Node): NodeView => ({
   ],
 })
 
-/** A client that runs transactions on a `database`: it reads, computes and commits, and retries after a conflict. */
 export const databaseClient: Protocol<null, Memory, DatabaseMessage, Timer, Config> = {
   name: 'database-client',
   revision: 3,
@@ -335,8 +312,8 @@ export const databaseClient: Protocol<null, Memory, DatabaseMessage, Timer, Conf
       self,
       config,
       open: {},
-      withdrawn: {}, // For display: the amount that this client has subtracted from each key, as from a bank account.
-      wasReverted: false, // For display: whether the database undid a withdrawal that left a key negative.
+      withdrawn: {},
+      wasReverted: false,
     },
   }),
   on,

@@ -71,7 +71,7 @@ export const databaseOptions = defineOptions({
 
 type Config = ConfigOf<typeof databaseOptions>
 
-/** A committed value, and the operation that wrote it. `op` is null for a key's initial value. */
+/** `op` is null for a key's initial value. */
 type Version = { readonly value: number; readonly op: RequestId | null; readonly at: CommitNumber }
 
 type Disk = {
@@ -83,10 +83,7 @@ type Disk = {
   versions: { [key: string]: readonly Version[] }
   /** All known transactions, grouped by the replica that committed them, in commit order. */
   transactionsByOrigin: { [origin: OriginReplicaId]: readonly ReplicatedTransaction[] }
-  /**
-   * The ids of the operations whose `unlock` message has arrived. Used to ignore a `lock` message that arrives after
-   * its `unlock`, because nobody would release that lock.
-   */
+  /** Kept to ignore a `lock` message that arrives after its `unlock`, because nobody would release that lock. */
   unlocked: { [op: string]: true }
 }
 type Memory = {
@@ -103,18 +100,14 @@ type Node = ProtocolState<Disk, Memory>
 type Out = Outbox<DatabaseMessage, 'ship'>
 type MessageOf<T extends DatabaseMessage['t']> = Extract<DatabaseMessage, { t: T }>
 
-/**
- * Adapts this node for the functions of `disk-sync.ts`. `awaitSync` is always on, so outgoing messages are held back
- * until the disk has synced.
- */
 const syncingNodeOf = ({ memory }: Node) => ({ config: { awaitSync: true }, diskSync: memory.diskSync })
 
 const sendDurably = (state: Node, to: NodeId, message: DatabaseMessage, out: Out): void =>
   sendWhenDurable(syncingNodeOf(state), out, to, message)
 
-/** How many recent versions of each key are kept. A transaction whose snapshot needs an older version has to retry. */
+/** A transaction whose snapshot needs an older version has to retry. */
 const MAX_VERSIONS_PER_KEY = 32
-/** How many of its latest commits the database searches in order to recognise a duplicate `commit` message. */
+/** How many of the latest commits are searched for a duplicate `commit` message. */
 const DEDUP_WINDOW_COMMITS = 64
 
 const versionsOf = ({ disk, memory }: Node, key: string): readonly Version[] => {
@@ -125,7 +118,6 @@ const versionsOf = ({ disk, memory }: Node, key: string): readonly Version[] => 
 
 const latestVersion = (state: Node, key: string): Version => versionsOf(state, key).at(-1) as Version
 
-/** Makes a committed transaction visible, atomically, by adding its deltas to the current values. */
 const applyTransaction = (
   state: Node,
   { op, changes, exact = {}, takesBack: compensatedId }: ReplicatedTransaction,
@@ -190,14 +182,10 @@ const read = (state: Node, from: NodeId, { op, attempt, key, at }: MessageOf<'re
   }
 }
 
-/**
- * Whether the transaction must retry because another transaction has changed one of its keys since its snapshot.
- * Snapshot isolation checks the keys that the transaction writes, and serializable isolation checks the keys it read.
- */
 const hasConflict = (state: Node, { at: snapshotCommit, reads, writes }: MessageOf<'commit'>): boolean => {
   const { isolation } = state.memory.config
   if (isolation === 'read-committed') return false
-  // Accept a transaction that has read nothing. It counts as starting now, so no other commit can have overlapped it.
+  // A transaction that has read nothing counts as starting now, so no other commit can have overlapped it.
   if (snapshotCommit === null) return false
   const validatedKeys = isolation === 'snapshot' ? Object.keys(writes) : reads
   return validatedKeys.some(key => latestVersion(state, key).at > snapshotCommit)
@@ -233,7 +221,6 @@ const commit = (state: Node, from: NodeId, m: MessageOf<'commit'>, now: number, 
   sendDurably(state, from, { t: 'committed', op, attempt }, out)
 }
 
-/** Replaces the queue of lock requests with `locks`, and notifies the clients that get their locks as a result. */
 const changeLocks = (state: Node, locks: readonly LockRequest[], out: Out): void => {
   for (const { client, op } of newlyGrantedLockRequests(state.memory.locks, locks)) {
     out.note('grants the lock', { op })
@@ -254,7 +241,6 @@ const unlock = (state: Node, op: RequestId, out: Out): void => {
   changeLocks(state, remaining, out)
 }
 
-/** Sends each peer the transactions that it is not known to have. If anything was sent, sets the timer to try again. */
 const replicateToPeers = (state: Node, out: Out): void => {
   const { disk, memory } = state
   memory.isReplicationScheduled = false
@@ -273,9 +259,8 @@ const replicateToPeers = (state: Node, out: Out): void => {
 const transactionId = ({ database, n }: ReplicatedTransaction): string => `${database}/${n}`
 
 /**
- * Reverts the latest withdrawal from `key` and notifies its client, and repeats this while the value is negative. Stops
- * at a withdrawal that another replica committed, because only that replica may revert it. Replicas that know the same
- * withdrawals agree on which is the latest, since they sort by commit time and id.
+ * Stops at a withdrawal that another replica committed, because only that replica may revert it. Replicas that know the
+ * same withdrawals agree on which is the latest, since they sort by commit time and id.
  */
 const revertLatestWithdrawals = (state: Node, key: string, now: number, out: Out): void => {
   const transactions = Object.values(state.disk.transactionsByOrigin).flat()
@@ -394,10 +379,6 @@ const view = (state: Node): NodeView => {
   return { role: 'server', values: Object.fromEntries(values), facts, merges: 'between-replicas' }
 }
 
-/**
- * A transactional database whose keys hold numbers, such as account balances. The database offers a choice of isolation
- * levels, grants locks to clients, and replicates its commits asynchronously.
- */
 export const database: Protocol<Disk, Memory, DatabaseMessage, 'ship', Config> = {
   name: 'database',
   revision: 4,
@@ -409,7 +390,7 @@ export const database: Protocol<Disk, Memory, DatabaseMessage, 'ship', Config> =
       lastCommitNumber: 0,
       versions: {},
       transactionsByOrigin: {},
-      unlocked: {}, // The operations that have released their locks, so that a late `lock` message is ignored.
+      unlocked: {},
     },
     memory: {
       self,

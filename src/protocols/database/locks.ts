@@ -9,14 +9,11 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 
 export type LockRequest = { readonly op: RequestId; readonly client: NodeId; readonly keys: readonly string[] }
 
-/** The requests that hold their locks: those that share no key with an earlier request in the queue. */
+/** A request holds its locks if it shares no key with an earlier request in the queue. */
 const holders = (queue: readonly LockRequest[]): readonly LockRequest[] =>
   queue.filter(request => queue.find(({ keys }) => keys.some(key => request.keys.includes(key))) === request)
 
-/**
- * Returns the requests that hold their locks in the queue `after` but did not in `before`. Requests are compared by
- * identity, so the two queues must share their objects.
- */
+/** Requests are compared by identity, so the two queues must share their objects. */
 export const newlyGrantedLockRequests = (
   before: readonly LockRequest[],
   after: readonly LockRequest[],

@@ -4,8 +4,8 @@ import type { MessageInfo } from '../../kernel/protocol.ts'
 import { createMessageInfo } from '../shared/call-message.ts'
 
 /**
- * Identifies the replica that committed a transaction. It is the node's name, with a new suffix after each loss of the
- * disk, because the replica's sequence numbers (`ReplicatedTransaction.n`) then start again at 1.
+ * The name of the node that committed a transaction. It gets a new suffix after each loss of the disk, because the
+ * sequence numbers (`ReplicatedTransaction.n`) then start again at 1.
  */
 export type OriginReplicaId = string
 
@@ -19,11 +19,10 @@ export type CommitNumber = number
 export type VersionVector = { readonly [origin: OriginReplicaId]: number }
 
 /**
- * A committed transaction, as sent to the other replicas. Every write travels as a delta: overwriting 100 with 70 is
- * sent as -30. Replicas can therefore apply transactions in any order and reach the same values.
+ * Every write travels as a delta: overwriting 100 with 70 is sent as -30. Replicas can therefore apply transactions in
+ * any order and reach the same values.
  */
 export type ReplicatedTransaction = {
-  /** The transaction's origin: which of the replicated databases committed it. */
   readonly database: OriginReplicaId
   /** The transaction's sequence number at its origin, from 1. */
   readonly n: number
@@ -38,41 +37,33 @@ export type ReplicatedTransaction = {
    * not 0.1.
    */
   readonly exact?: { readonly [key: string]: readonly [before: number, after: number] }
-  /** If this transaction takes back (undoes) an earlier one, the id of that one, as `<database>/<n>`. */
+  /** The earlier transaction that this one undoes, as `<database>/<n>`. */
   readonly takesBack?: string
 }
 
-/** Identifies one attempt at a transaction. A retry has the same `op` and the next `attempt`. */
+/** A retry has the same `op` and the next `attempt`. */
 type TransactionRef = { readonly op: RequestId; readonly attempt: number }
 
-/**
- * The database's apology to a client: it has undone the client's committed withdrawal, because concurrent withdrawals
- * at other replicas left the value negative.
- */
+/** The database has undone the client's withdrawal, because concurrent ones elsewhere left the value negative. */
 type CompensationNotice = { readonly t: 'sorry'; readonly op: RequestId }
 /** The transactions that the receiver lacks, as far as the sender knows. */
 type Replication = { readonly t: 'entries'; readonly entries: readonly ReplicatedTransaction[] }
 /**
- * Tells a peer which transactions the sender has, so that the peer sends only the others. It acknowledges a
- * `Replication`. A replica also sends it after a restart, because the crash may have lost transactions.
+ * Acknowledges a `Replication`. A replica also sends it after a restart, because the crash may have lost transactions.
  */
 type VersionVectorReport = { readonly t: 'known'; readonly known: VersionVector }
 
-/** The messages of the transactional database (`database.ts`) and its client (`database-client.ts`). */
 export type DatabaseMessage =
-  /**
-   * Reads `key` as it was at the commit number `at`, which identifies the transaction's snapshot. The first read has no
-   * snapshot yet, and sends null.
-   */
+  /** `at` identifies the transaction's snapshot. The first read has none yet, and sends null. */
   | (TransactionRef & { readonly t: 'read'; readonly key: string; readonly at: CommitNumber | null })
-  /** Answers a `read`. The client repeats the snapshot's commit number, `at`, in its later reads and its `commit`. */
+  /** The client repeats `at` in its later reads and its `commit`. */
   | (TransactionRef & {
       readonly t: 'value'
       readonly key: string
       readonly value: number
       readonly at: CommitNumber
     })
-  /** Asks the database to commit. `at` is the snapshot's commit number, or null if the transaction read nothing. */
+  /** `at` is null if the transaction read nothing. */
   | (TransactionRef & {
       readonly t: 'commit'
       readonly at: CommitNumber | null
@@ -105,13 +96,8 @@ const formatDeltas = (changes: ReplicatedTransaction['changes']): string =>
     .map(([key, delta]) => `${key}${delta < 0 ? '' : '+'}${delta}`)
     .join(' ')
 
-/** A rough size for the reply to a read. */
 const VALUE_REPLY_BYTES = 16
 
-/**
- * Returns a database message's label, purpose and size, and the short text that the map shows for the message. For
- * example, the map shows `lock?` for a lock request, and `yours` when the lock is granted.
- */
 export const describeDatabaseMessage = (m: DatabaseMessage): MessageInfo => {
   switch (m.t) {
     case 'read':
@@ -143,8 +129,6 @@ export const describeDatabaseMessage = (m: DatabaseMessage): MessageInfo => {
     case 'unlock':
       return createMessageInfo('unlock', 'control', { op: m.op, word: 'unlock' })
     case 'sorry':
-      // The database apologises for undoing the client's committed transaction. This happens when several replicas
-      // subtract from the same value concurrently, such as an account balance, and the result is negative.
       return createMessageInfo('taken back', 'reply', { op: m.op, word: 'sorry' })
     case 'entries': {
       const text = m.entries.map(({ changes }) => formatDeltas(changes)).join(', ')
@@ -155,7 +139,6 @@ export const describeDatabaseMessage = (m: DatabaseMessage): MessageInfo => {
       })
     }
     case 'known':
-      // A replica reports how many transactions it has from each origin.
       return createMessageInfo(`has ${formatValues(m.known)}`, 'acknowledge', {
         payloadBytes: formatValues(m.known).length,
       })

@@ -62,7 +62,6 @@ type Memory = {
   lastHeartbeatUs: number
   /** The time since the last heartbeat, as of the last check. Checks stop while the watched node is suspected. */
   silenceUs: number
-  // The most recent times between consecutive heartbeats.
   interArrivalTimesUs: readonly number[]
   // Jacobson's estimator, fed with the times between heartbeats instead of round-trip times.
   smoothed: RttEstimator
@@ -76,22 +75,13 @@ type Out = Outbox<Heartbeat, Timer>
 
 const FIRST_INCARNATION = 1
 const HEARTBEAT_INTERVAL_MS = 1000
-/**
- * How often a monitor checks the time since the last heartbeat. Each check also updates the time shown on the screen.
- */
 const CHECK_INTERVAL_US = 200_000
-/**
- * How many heartbeat inter-arrival times a monitor keeps. Hayashibara et al. keep 1,000 for the phi detector. This
- * window is small so that the learner can watch the detector adapt.
- */
+/** Hayashibara et al. keep 1,000 samples. This window is small so that the learner can watch the detector adapt. */
 const INTER_ARRIVAL_WINDOW_SIZE = 10
 /** The minimum that an adaptive timeout adds to the smoothed time between heartbeats, like G in RFC 6298. */
 const MIN_MARGIN_US = 100_000
 
-/**
- * Whether enough gaps between heartbeats have been measured for the adaptive and phi detectors to use their estimates
- * instead of `timeoutMs`. The minimum of three is a heuristic.
- */
+/** The minimum of three is a heuristic. */
 const hasEnoughSamples = ({ interArrivalTimesUs }: Memory): boolean => interArrivalTimesUs.length >= 3
 
 const timeoutUs = (memory: Memory): number => {
@@ -116,8 +106,7 @@ const suspectIfSilent = (memory: Memory, now: number, out: Out): void => {
 
 const receiveHeartbeat = (memory: Memory, beat: Heartbeat, now: number, out: Out): void => {
   const { latest } = memory
-  // Treat any change in `starts`, the sender's count of its own starts, as a restart. Even a lower count can mean a
-  // restart, because a sender that has lost its disk counts from 1 again.
+  // Even a lower count can mean a restart, because a sender that has lost its disk counts from 1 again.
   const isSameIncarnation = latest?.starts === beat.starts
   const isStale = isSameIncarnation && beat.number <= latest.number
   // Ignore a duplicate or overtaken heartbeat, unless we suspect the sender. A sender that has lost its disk can repeat
@@ -126,7 +115,6 @@ const receiveHeartbeat = (memory: Memory, beat: Heartbeat, now: number, out: Out
   if (isSameIncarnation) {
     const interArrivalUs = Math.max(0, now - memory.lastHeartbeatUs)
     memory.interArrivalTimesUs = [...memory.interArrivalTimesUs, interArrivalUs].slice(-INTER_ARRIVAL_WINDOW_SIZE)
-    // Smooth the time between heartbeats in the same way as TCP smooths round-trip times.
     recordRoundTrip(memory.smoothed, interArrivalUs)
   }
   if (memory.suspects) {
@@ -179,10 +167,6 @@ const monitorFacts = (memory: Memory): readonly Fact[] => [
     : []),
 ]
 
-/**
- * A node that sends heartbeats, monitors another node's heartbeats, or does both. The `to` option makes it a sender,
- * and the `watches` option makes it a monitor.
- */
 export const failureDetector: Protocol<Disk, Memory, Heartbeat, Timer, Config> = {
   name: 'failure-detector',
   revision: 1,

@@ -6,13 +6,9 @@ import { mean } from '../../kernel/sum.ts'
  */
 export type InterArrivalDistribution = { readonly meanUs: number; readonly deviationUs: number }
 
-/**
- * The lowest standard deviation that is assumed (Akka's default). Without it, very regular heartbeats would make phi
- * soar at the slightest delay.
- */
+/** Akka's default. Without a minimum, very regular heartbeats would make phi soar at the slightest delay. */
 const MIN_DEVIATION_US = 100_000
 
-/** Fits a normal distribution to the times between heartbeats. The deviation is at least `MIN_DEVIATION_US`. */
 export const fitInterArrivalDistribution = (samplesUs: readonly number[]): InterArrivalDistribution => {
   const meanUs = mean(samplesUs)
   const variance = mean(samplesUs.map(us => (us - meanUs) * (us - meanUs)))
@@ -26,10 +22,7 @@ export const fitInterArrivalDistribution = (samplesUs: readonly number[]): Inter
 const lnTailProbability = (z: number): number =>
   (-z * z) / 2 - Math.log(Math.sqrt(2 * Math.PI) * (0.661 * z + 0.339 * Math.sqrt(z * z + 5.51)))
 
-/**
- * The suspicion level after `silenceUs` without a heartbeat. It is -log10 of the probability that a heartbeat takes
- * even longer. For example, a probability of 0.1 gives a phi of 1, and 0.01 gives 2.
- */
+/** The suspicion level: -log10 of the probability that a heartbeat takes even longer than `silenceUs`. */
 export const phi = ({ meanUs, deviationUs }: InterArrivalDistribution, silenceUs: number): number => {
   const z = (silenceUs - meanUs) / deviationUs
   // `lnTailProbability` covers only z >= 0. Below the mean, symmetry gives P(Z > z) = 1 - P(Z > -z).
@@ -37,10 +30,7 @@ export const phi = ({ meanUs, deviationUs }: InterArrivalDistribution, silenceUs
   return -lnProbability / Math.LN10
 }
 
-/**
- * The length of silence at which phi reaches `threshold`, found by bisection. `threshold` must be at most 80, because
- * the search ends 20 deviations above the mean, where phi is about 88.
- */
+/** `threshold` must be at most 80, because the bisection ends 20 deviations above the mean, where phi is about 88. */
 export const silenceUsAtPhi = (distribution: InterArrivalDistribution, threshold: number): number => {
   let [lowUs, highUs] = [0, Math.ceil(distribution.meanUs + 20 * distribution.deviationUs)]
   while (highUs - lowUs > 1) {

@@ -34,9 +34,7 @@ type StoredValue = { readonly value: Json; readonly op: RequestId; readonly vers
 
 export type FencedStoreDisk = {
   values: { [key: string]: StoredValue }
-  /** The highest fencing token seen, by key. */
   highestTokens: { [key: string]: number }
-  /** The operation ids of the most recently executed writes, for deduplication. */
   recentWrites: RequestId[]
   refusedCount: number
 }
@@ -46,13 +44,10 @@ type Out = Outbox<LeaseMessage, never>
 type Get = Extract<LeaseMessage, { t: 'get' }>
 type Put = Extract<LeaseMessage, { t: 'put' }>
 
-/** How many of its latest writes, across all keys, the store remembers in order to recognise duplicates. */
+/** Counted across all keys. */
 const DEDUP_WINDOW_WRITES = 64
 
-/**
- * Checks a request's fencing token, and records it if it is the highest so far for the key. Returns false if the store
- * has already seen a higher token.
- */
+/** Also records the token if it is the highest so far for the key. */
 const admitToken = ({ disk }: FencedStoreState, { key, op }: Get | Put, token: number, out: Out): boolean => {
   const fence = lookup(disk.highestTokens, key) ?? 0
   if (token < fence) {
@@ -94,9 +89,8 @@ const put = (state: FencedStoreState, from: NodeId, m: Put, out: Out): void => {
     disk.values[key] = { value, op, version }
     disk.recentWrites = [...disk.recentWrites, op].slice(-DEDUP_WINDOW_WRITES)
     out.sync()
-    // Record in the trace which earlier write this write builds on, so that the detectors can find lost updates. For a
-    // read-modify-write, the predecessor is the write that the client read (`m.base`). For example, if Alice reads
-    // write A, Bob writes B, and Alice then writes C, the predecessor of C is A, which shows that B was lost.
+    // A read-modify-write builds on the write that the client read, which lets the detectors find lost updates. If
+    // Alice reads A, Bob writes B, and Alice then writes C, the predecessor of C is A, which shows that B was lost.
     const predecessor = m.base === undefined ? (before?.op ?? null) : m.base
     out.note(NOTE_TEXTS.applied, { key, op, over: predecessor, index: version, by: from })
   }
@@ -133,7 +127,6 @@ const view = ({ disk, memory }: FencedStoreState): NodeView => {
   return { role: 'storage', values, facts }
 }
 
-/** A store that can reject requests whose fencing token is lower than one that it has already seen. */
 export const fencedStore: Protocol<FencedStoreDisk, FencedStoreMemory, LeaseMessage, never, FencedStoreConfig> = {
   name: 'fenced-store',
   revision: 1,

@@ -61,9 +61,7 @@ export const leaseHolderOptions = defineOptions({
 
 type LeaseHolderConfig = ConfigOf<typeof leaseHolderOptions>
 
-/** A call that this node has been asked to carry out on the store. `from` is the node to reply to. */
 type ClientJob = { readonly from: NodeId; readonly call: Call }
-/** The client's update that this node is carrying out under the lock, and how far it has got. */
 type ActiveJob = {
   readonly job: ClientJob
   phase: 'acquiring' | 'reading' | 'working' | 'writing'
@@ -72,9 +70,7 @@ type ActiveJob = {
   leaseRequestedUs: number
   // The lease's fencing token; null until the lease is granted.
   token: number | null
-  /**
-   * When the lease expires, by this node's clock. Null until the lock is granted, and for a lock without a time limit.
-   */
+  /** By this node's clock. Null until the lock is granted, and for a lock without a time limit. */
   leaseExpiresUs: number | null
   /** The value that was read, later replaced by the value to write. */
   value: Json
@@ -84,11 +80,9 @@ type ActiveJob = {
 }
 
 export type LeaseHolderDisk = {
-  /**
-   * Numbers the requests to the lock service and the store. It is on disk so that no number is reused after a crash.
-   */
+  /** On disk so that no number is reused after a crash. */
   lastRequestNumber: number
-  /** Remembers which calls from clients this holder has accepted, so that it can ignore a duplicate of a call. */
+  /** A call is recorded as soon as it arrives, so that a duplicate is ignored even while the original is queued. */
   attempts: AdmissionRecord
 }
 export type LeaseHolderMemory = {
@@ -96,24 +90,11 @@ export type LeaseHolderMemory = {
   config: LeaseHolderConfig
   queuedJobs: ClientJob[]
   activeJob: ActiveJob | null
-  /**
-   * All client reads that await the store's reply, by request number. The holder takes a lease only for updates, and
-   * forwards every read straight to the store.
-   */
   readsWithoutLease: { [requestNumber: string]: ClientJob }
-  /**
-   * The releases that the lock service has not yet acknowledged. Each entry maps a lease's fencing token to the name of
-   * its lock.
-   */
+  /** Maps the token of each unacknowledged release to the name of its lock. */
   pendingReleases: { [token: string]: string }
 }
-/**
- * The timers of a lease holder, which carries out one client's update at a time:
- * - `again` sends the update's current request again, to the lock service or to the store.
- * - `work` fires when the simulated computation (`workMs`) is done, so that the holder can write to the store.
- * - `renew` renews the lease.
- * - `release:<token>` resends a release.
- */
+/** `again` resends the active job's current request, and `work` ends the simulated computation (`workMs`). */
 export type LeaseHolderTimer = 'again' | 'work' | 'renew' | `release:${string}`
 type LeaseHolderState = ProtocolState<LeaseHolderDisk, LeaseHolderMemory>
 type Out = Outbox<LeaseMessage, LeaseHolderTimer>
@@ -153,7 +134,6 @@ const startNext = (state: LeaseHolderState, now: number, out: Out): void => {
   if (job !== undefined) acquire(state, job, now, out)
 }
 
-/** Requests the lock for `job`, and makes `job` the active job, starting from scratch. */
 const acquire = (state: LeaseHolderState, job: ClientJob, now: number, out: Out): void => {
   const { memory } = state
   const { key } = job.call
@@ -174,16 +154,13 @@ const acquire = (state: LeaseHolderState, job: ClientJob, now: number, out: Out)
   out.setTimer('again', msToTimerRange(memory.config.retryMs))
 }
 
-/**
- * Computes when a granted lease expires, by this node's clock. `requestedUs` is when the node requested it. Returns
- * null for a lock without a time limit.
- */
+/** By this node's clock. Null for a lock without a time limit. */
 const leaseExpiryUs = (
   { config }: LeaseHolderMemory,
   requestedUs: number,
   { termUs, untilUs }: Grant,
 ): number | null => {
-  // This option takes the lock service's expiry time as it is, and so relies on the two clocks agreeing.
+  // This relies on the two clocks agreeing.
   if (config.expiry === 'deadline') return untilUs
   return termUs === null ? null : requestedUs + termUs
 }
@@ -203,7 +180,7 @@ const receiveGrant = (state: LeaseHolderState, m: Grant, now: number, out: Out):
   if (activeJob.phase !== 'acquiring' || activeJob.requestNumber !== m.n) return
   const leaseExpiresUs = leaseExpiryUs(memory, activeJob.leaseRequestedUs, m)
   if (leaseExpiresUs !== null && now >= leaseExpiresUs) {
-    // By the holder's clock, the lease expired before the grant arrived. The retry timer will request a new lease.
+    // The retry timer will request a new lease.
     out.note('lease over on arrival', { token: m.token })
     return
   }
@@ -220,7 +197,6 @@ const startWork = ({ memory }: LeaseHolderState, activeJob: ActiveJob, out: Out)
   out.setTimer('work', msToTimerRange(memory.config.workMs))
 }
 
-/** Starts the read or the write of the current job, by sending it to the store under a new request number. */
 const startStoreRequest = (
   state: LeaseHolderState,
   activeJob: ActiveJob,
@@ -253,7 +229,6 @@ const sendStoreRequest = (
   out.setTimer('again', msToTimerRange(retryMs))
 }
 
-/** The value to write: for `add`, the value read plus the increment; otherwise the call's input. */
 const valueToWrite = (call: Call, read: Json): Json => {
   if (call.kind !== 'add') return call.input
   return (typeof read === 'number' ? read : 0) + (typeof call.input === 'number' ? call.input : 1)
@@ -269,12 +244,7 @@ const onWorkDone = (state: LeaseHolderState, activeJob: ActiveJob, now: number, 
   startStoreRequest(state, activeJob, 'writing', out)
 }
 
-/**
- * Handles a client's update that has lost its lease. With the `repeat` option, the update starts again under a new
- * lease. Otherwise the client's call fails.
- *
- * Call this function only if the update has written nothing, because neither outcome is safe after a write.
- */
+/** Call this only if the update has written nothing, because neither outcome is safe after a write. */
 const retryOrFail = (state: LeaseHolderState, activeJob: ActiveJob, reason: string, now: number, out: Out): void => {
   if (state.memory.config.repeat) acquire(state, activeJob.job, now, out)
   else finish(state, activeJob, { outcome: 'fail', reason }, now, out)
@@ -348,8 +318,8 @@ const receive = (state: LeaseHolderState, from: NodeId, m: LeaseMessage, now: nu
       receiveStoreReply(state, m, now, out)
       break
     default:
-      // A `held` message, which says that another node has the lock, needs no action. This node asks again when it
-      // hears that the lock is free, or when its retry timer fires.
+      // `held` needs no action. This node asks again when it hears that the lock is free, or when its retry timer
+      // fires.
       break
   }
 }
@@ -408,18 +378,13 @@ const view = ({ memory }: LeaseHolderState): NodeView => {
     ...(activeJob?.token == null ? [] : [numberFact('token', activeJob.token)]),
     ...(queuedJobs.length === 0 ? [] : [numberFact('waiting', queuedJobs.length)]),
   ]
-  // `authority` tells the checkers that this node believes that it holds the lock on the key. The belief lasts from the
-  // grant until the job ends, even past the lease's expiry. The fencing token is reported as `term`, because it orders
-  // lock holders as Raft's term orders leaders.
+  // The belief lasts from the grant until the job ends, even past the lease's expiry. The fencing token is reported as
+  // `term`, because it orders lock holders as Raft's term orders leaders.
   const authority =
     activeJob?.token == null ? {} : { authority: { over: activeJob.job.call.key, term: activeJob.token } }
   return { role: 'holder', values: {}, facts, ...authority }
 }
 
-/**
- * A server that takes a lease from the lock service, and under it reads and writes the store for its clients. Its disk
- * records each call as soon as the call arrives, so that a duplicate is ignored even while the original is queued.
- */
 export const leaseHolder: Protocol<
   LeaseHolderDisk,
   LeaseHolderMemory,

@@ -35,7 +35,6 @@ import { msToTimerRange, timerSubject } from '../shared/timer.ts'
 import { describeLeaseMessage, type LeaseMessage } from './messages.ts'
 
 export const lockServiceOptions = defineOptions({
-  // The "term" of a lease is its duration, as in a rental contract.
   termMs: numberOption({
     min: 0,
     default: 1000,
@@ -45,15 +44,12 @@ export const lockServiceOptions = defineOptions({
 
 type LockServiceConfig = ConfigOf<typeof lockServiceOptions>
 
-/**
- * `token` is the fencing token of the latest lease, or 0 before the first lease. `holder` is null while the lock is
- * free.
- */
+/** `token` is that of the latest lease, or 0 before the first. `holder` is null while the lock is free. */
 type Lock = { token: number; holder: NodeId | null }
 
 export type LockServiceDisk = {
   locks: { [key: string]: Lock }
-  /** The highest request number from each holder, so that a duplicate or older `acquire` is ignored. */
+  /** Kept so that a duplicate or older `acquire` is ignored. */
   lastRequestNumbers: { [holder: string]: number }
 }
 export type LockServiceMemory = {
@@ -62,10 +58,7 @@ export type LockServiceMemory = {
   // For each lock, the nodes to notify when it becomes free.
   waiting: { [key: string]: NodeId[] }
 }
-/**
- * A lease is granted for a fixed period, its term. The timer `term:<key>` runs for that long, and ends the lease on
- * `key`.
- */
+/** `term:<key>` ends the lease on `key`. */
 export type LockServiceTimer = `term:${string}`
 type LockServiceState = ProtocolState<LockServiceDisk, LockServiceMemory>
 type Out = Outbox<LeaseMessage, LockServiceTimer>
@@ -128,7 +121,7 @@ const release = (state: LockServiceState, from: NodeId, key: string, token: numb
   out.send(from, { t: 'released', key, token })
 }
 
-/** Ends a lease that has run out. The service cannot tell whether the holder is dead, slow or partitioned. */
+/** The service cannot tell whether the holder is dead, slow or partitioned. */
 const expireLease = (state: LockServiceState, key: string, out: Out): void => {
   const { holder, token } = getOrCreateLock(state.disk, key)
   if (holder === null) return
@@ -138,8 +131,8 @@ const expireLease = (state: LockServiceState, key: string, out: Out): void => {
 }
 
 /**
- * Restarts the expiry timer of every current lease, so that each lasts for its full duration from now. This is needed
- * after a crash, and after a change of config, which may have changed the duration.
+ * Gives every lease its full duration again. A crash has cleared the timers, or a new config may have changed the
+ * duration.
  */
 const restartExpiryTimers = ({ disk, memory }: LockServiceState, out: Out): void => {
   for (const [key, { holder }] of Object.entries(disk.locks)) if (holder !== null) setExpiryTimer(memory, key, out)
@@ -190,7 +183,6 @@ const view = ({ disk, memory }: LockServiceState): NodeView => ({
   }),
 })
 
-/** A single server that grants locks as leases, each with a fencing token. */
 export const lockService: Protocol<
   LockServiceDisk,
   LockServiceMemory,

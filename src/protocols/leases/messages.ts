@@ -11,22 +11,17 @@ type FencingToken = number
 /** The id of the write that produced a value; null if the key has never been written. */
 type WriteId = RequestId | null
 
-/** Messages between a holder and the lock service. */
 export type LockServiceMessage =
-  /** Requests the lock. If `token` is not null, it requests a renewal of the lease with that fencing token instead. */
+  /** A `token` makes this a request to renew that lease. */
   | { readonly t: 'acquire'; readonly key: string; readonly n: RequestNumber; readonly token: FencingToken | null }
-  /** Grants a lease with the fencing token `token`, in reply to the `acquire` request with the number `n`. */
   | {
       readonly t: 'grant'
       readonly key: string
       readonly n: RequestNumber
       readonly token: FencingToken
-      /** The lease's term, that is, its duration. Null if the lease lasts until it is released. */
+      /** The lease's duration. Null if the lease lasts until it is released. */
       readonly termUs: number | null
-      /**
-       * When the lease ends, by the lock service's clock. Null if the lease lasts until it is released. A holder with
-       * the option `expiry: deadline` uses this time instead of `termUs`.
-       */
+      /** By the lock service's clock. Null if the lease lasts until it is released. */
       readonly untilUs: number | null
     }
   /** Refuses the request, because the node `by` holds the lock. */
@@ -35,13 +30,9 @@ export type LockServiceMessage =
   | { readonly t: 'lost'; readonly key: string; readonly n: RequestNumber; readonly token: FencingToken }
   /** Tells a waiter that the lock is free again. */
   | { readonly t: 'free'; readonly key: string }
-  /** The holder gives up its lease with `release`, and the lock service acknowledges with `released`. */
   | { readonly t: 'release' | 'released'; readonly key: string; readonly token: FencingToken }
 
-/**
- * Messages between a lease holder and the store. A reply repeats the number `n` of the message that it answers. `token`
- * is the lease's fencing token, or null for a plain read, which needs no lease.
- */
+/** `token` is null for a plain read, which needs no lease. */
 export type FencedStoreMessage =
   | {
       readonly t: 'get'
@@ -58,8 +49,8 @@ export type FencedStoreMessage =
       readonly token: FencingToken
       readonly value: Json
       /**
-       * In a read-modify-write, the id of the earlier write on whose value the new `value` is based. The store only
-       * copies it into the trace, so that lost updates can be detected. Omitted for a blind write.
+       * The write whose value a read-modify-write read; omitted for a blind write. The store only copies it into the
+       * trace, so that lost updates can be detected.
        */
       readonly base?: WriteId
     }
@@ -72,10 +63,9 @@ export type FencedStoreMessage =
       readonly from: WriteId
     }
   | { readonly t: 'stored'; readonly op: RequestId; readonly n: RequestNumber }
-  /** Rejects a `get` or `put`. `fence` is the higher fencing token that the store has already seen. */
+  /** `fence` is the higher fencing token that the store has already seen. */
   | { readonly t: 'refused'; readonly op: RequestId; readonly n: RequestNumber; readonly fence: FencingToken }
 
-/** Every message in a lab on leases: those of clients, of the lock service and of the store. */
 export type LeaseMessage = Call | CallReply | LockServiceMessage | FencedStoreMessage
 
 const lockLabel = (m: LockServiceMessage): string => {
@@ -98,14 +88,12 @@ const lockLabel = (m: LockServiceMessage): string => {
   }
 }
 
-/** Returns the label, purpose and size of a message between clients, lease holders, the lock service and the store. */
 export const describeLeaseMessage = (m: LeaseMessage): MessageInfo => {
   switch (m.t) {
     case 'call':
     case 'answer':
       return describeCallOrReply(m)
-    // Classify a holder's `get` and `put` as traffic between servers (`replicate`). If we used `request`, the story and
-    // the measures would treat these messages as a client's own requests.
+    // With the purpose `request`, the story and the measures would take `get` and `put` for a client's own requests.
     case 'get':
       return createMessageInfo(`get ${m.key}${m.token === null ? '' : `, token ${m.token}`}`, 'replicate', { op: m.op })
     case 'put': {

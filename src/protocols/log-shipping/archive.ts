@@ -1,7 +1,3 @@
-/**
- * The archive is the receiving node in log shipping. It stores records, and detects damaged, lost and duplicate ones.
- */
-
 import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { lookup } from '../../kernel/lookup.ts'
@@ -23,12 +19,8 @@ import {
   seqTextInBody,
 } from './records.ts'
 
-/**
- * How long the archive waits before it requests a missing record, and between requests. A record that was merely
- * overtaken can still arrive in this time.
- */
+/** The archive waits this long before it asks, because a record that was merely overtaken may still arrive. */
 const RESEND_REQUEST_DELAY_MS = 100
-/** How often an archive tells the monitor that it is alive. */
 export const ARCHIVE_HEARTBEAT_INTERVAL_MS = 100
 
 const receivedFrom = ({ senders }: LogShippingDisk, sender: NodeId): ReceivedSeqs => {
@@ -36,13 +28,8 @@ const receivedFrom = ({ senders }: LogShippingDisk, sender: NodeId): ReceivedSeq
   return senders[sender]
 }
 
-/** Whether the archive's options tell it to ask senders for the records that are missing. */
 const asksForMissingRecords = ({ sequence }: LogShippingConfig): boolean => sequence === 'ask'
 
-/**
- * Schedules a request that `sender` resend the missing records, or cancels that request if none are missing. Does
- * nothing if the archive is not configured to ask for them.
- */
 export const updateResendRequestTimer = (
   { disk, memory }: LogShippingState,
   sender: NodeId,
@@ -60,7 +47,6 @@ export const updateResendRequestTimer = (
 
 const MAX_SEQS_PER_RESEND_REQUEST = 8
 
-/** Handles the timer `ask:<sender>`: asks for the first few missing records, and schedules the next request. */
 export const requestMissingRecords = (state: LogShippingState, sender: NodeId, out: LogShippingOutbox): void => {
   const seqs = missingSeqs(receivedFrom(state.disk, sender)).slice(0, MAX_SEQS_PER_RESEND_REQUEST)
   delete state.memory.resendRequestScheduled[sender]
@@ -78,10 +64,6 @@ const noteIfMoreAreMissing = (
   if (sequence !== 'ignore' && missingSeqs(received).length > missingCountBefore) out.note('misses')
 }
 
-/**
- * Stores a log record that has arrived at the archive. Depending on its options, the archive drops damaged and
- * duplicate records, sends an acknowledgement, and asks for records that turn out to be missing.
- */
 export const receiveRecord = (
   state: LogShippingState,
   from: NodeId,
@@ -92,7 +74,7 @@ export const receiveRecord = (
   const { checksums, deduplicate, acknowledge } = memory.config
   const { seq, op, key, body } = record
   if (checksums && checksumOfRecord(record) !== record.sum) {
-    // The record is corrupt, and the damage may be in its sequence number, so that number is not marked as received.
+    // The damage may be in the sequence number, so that number is not marked as received.
     disk.badChecksumCount += 1
     out.sync()
     out.note('checksum does not fit', { op })
@@ -105,9 +87,7 @@ export const receiveRecord = (
     out.note(NOTE_TEXTS.duplicateRecognised, { op })
   } else {
     disk.logs[key] = [...log, { op, body }]
-    // Report the append in the trace. `over` is the id of the previous record, and `keeps: true` says that the previous
-    // record is still in the log. Otherwise the detectors could take the append for an overwrite, and report a lost
-    // write.
+    // Without `keeps`, the detectors could take the append for an overwrite, and report a lost write.
     out.note(NOTE_TEXTS.applied, { key, op, over: log.at(-1)?.op ?? null, index: log.length + 1, keeps: true })
   }
   const missingCountBefore = missingSeqs(received).length
@@ -118,10 +98,7 @@ export const receiveRecord = (
   updateResendRequestTimer(state, from, out)
 }
 
-/**
- * Stores a sender's report that it has sent `count` records, which reveals whether the latest ones are missing. If the
- * archive is configured to ask for missing records, this also schedules the request.
- */
+/** The sender's count reveals whether its latest records are missing. */
 export const receiveRecordCountReport = (
   state: LogShippingState,
   from: NodeId,
@@ -137,10 +114,7 @@ export const receiveRecordCountReport = (
   updateResendRequestTimer(state, from, out)
 }
 
-/**
- * Answers a client's call with the number of records in the log that its `key` names. The count is all that an archive
- * offers to clients, so it does not look at the call's kind. New records come only from senders.
- */
+/** The count is all that an archive offers to clients, so the call's kind does not matter. */
 export const replyWithRecordCount = (
   { logs }: LogShippingDisk,
   from: NodeId,
@@ -153,7 +127,6 @@ export const replyWithRecordCount = (
 
 const countRecords = ({ logs }: LogShippingDisk): number => sum(Object.values(logs).map(log => log.length))
 
-/** Sends a heartbeat to the monitor, if there is one, and schedules the next. */
 export const sendArchiveHeartbeat = ({ disk, memory }: LogShippingState, out: LogShippingOutbox): void => {
   const { reportTo } = memory.config
   if (reportTo === '') return
@@ -161,7 +134,6 @@ export const sendArchiveHeartbeat = ({ disk, memory }: LogShippingState, out: Lo
   out.setTimer('heartbeat', msToTimerRange(ARCHIVE_HEARTBEAT_INTERVAL_MS))
 }
 
-/** The counts of missing, damaged and duplicate records, as labelled values for the archive's card. */
 const anomalyFacts = (
   disk: LogShippingDisk,
   { sequence, checksums, deduplicate }: LogShippingConfig,
@@ -175,10 +147,7 @@ const anomalyFacts = (
   ]
 }
 
-/**
- * Labelled values such as `record 2: missing`, from which a lab can draw a row of arrived and missing records. They
- * cover only the first sender that the archive heard from, and only its first `MAX_LISTED_SEQS` records.
- */
+/** Facts such as `record 2: missing`, from which a lab can draw a row of records. Only the first sender is covered. */
 const arrivalStatusFacts = ({ senders }: LogShippingDisk, { sequence }: LogShippingConfig): readonly Fact[] => {
   const [received] = Object.values(senders)
   if (received === undefined || sequence === 'ignore') return []
@@ -188,10 +157,7 @@ const arrivalStatusFacts = ({ senders }: LogShippingDisk, { sequence }: LogShipp
   }))
 }
 
-/**
- * Returns the data for an archive node's card. The archive has one log per key, and shows the number of records in that
- * log as the key's value.
- */
+/** A key's value is the number of records in its log. */
 export const archiveView = (disk: LogShippingDisk, config: LogShippingConfig): NodeView => {
   const values: { [key: string]: ReplicaValue } = {}
   for (const [key, log] of Object.entries(disk.logs)) values[key] = { value: log.length, op: log.at(-1)?.op ?? null }

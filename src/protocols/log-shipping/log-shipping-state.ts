@@ -3,12 +3,7 @@ import { booleanOption, type ConfigOf, defineOptions, enumOption, nodeOption, nu
 import type { LogShippingMessage } from './messages.ts'
 import type { LogRecord, ReceivedSeqs } from './records.ts'
 
-/**
- * The options of a node in a system that collects application logs. `to` and `reportTo` determine the node's role:
- * - With `to`, the node is a sender, which produces log records.
- * - With only `reportTo`, the node is an archive, which stores the records.
- * - With neither, the node is the monitor, which watches for silent archives and lost records.
- */
+/** A node with `to` is a sender, one with only `reportTo` is an archive, and one with neither is the monitor. */
 export const logShippingOptions = defineOptions({
   to: nodeOption({
     default: '',
@@ -37,10 +32,7 @@ export const logShippingOptions = defineOptions({
 })
 
 export type LogShippingConfig = ConfigOf<typeof logShippingOptions>
-/**
- * The disk of a log-shipping node. A sender ships log records, an archive stores them, and a monitor watches both. All
- * three roles share this type, and each uses only its own fields.
- */
+/** Senders, archives and the monitor share this type, and each uses only its own fields. */
 export type LogShippingDisk = {
   /** For a sender: how many records it has sent, not counting retransmissions. */
   sentCount: number
@@ -56,35 +48,24 @@ export type LogShippingDisk = {
   // For an archive: the sequence numbers that it has received from each sender.
   senders: { [sender: string]: ReceivedSeqs }
 }
-/**
- * The volatile state of a sender, an archive or a monitor. All three roles run the same protocol, so they share this
- * type.
- */
 export type LogShippingMemory = {
   config: LogShippingConfig
   /** For an archive: the senders that it is about to ask for missing records. */
   resendRequestScheduled: { [sender: string]: true }
-  /** For the monitor, the node that watches the archives: whether each has recently sent a heartbeat. */
+  /** For the monitor: whether each archive has recently sent a heartbeat. */
   liveness: { [node: string]: 'up' | 'silent' }
-  /**
-   * For the monitor: how many records the sender says it has `sent`, and how many the archive says it has `kept`. The
-   * monitor displays the difference as missing records. This assumes a single sender and a single archive.
-   */
+  /** The monitor shows the difference as missing records. This assumes a single sender and a single archive. */
   reportedCounts: { sent: number; kept: number }
 }
 /**
- * The timers of a log-shipping node:
- * - `again:<seq>` fires at a sender when it is time to send a record again.
- * - `ask:<sender>` fires at an archive when it is time to ask the sender for missing records.
- * - `silent:<archive>` fires at the monitor when an archive's heartbeat is overdue.
- * - `heartbeat` makes an archive send its next heartbeat.
- * - `count` makes a sender tell the archive and the monitor how many records it has sent.
+ * - A sender retransmits a record on `again:<seq>`, and reports its total on `count`.
+ * - An archive requests missing records on `ask:<sender>`, and sends its `heartbeat`.
+ * - The monitor suspects an archive on `silent:<archive>`.
  */
 export type LogShippingTimer = `again:${string}` | `ask:${string}` | `silent:${string}` | 'heartbeat' | 'count'
 export type LogShippingState = ProtocolState<LogShippingDisk, LogShippingMemory>
 export type LogShippingOutbox = Outbox<LogShippingMessage, LogShippingTimer>
 
-/** Returns a node's role. A sender ships log records, an archive stores them, and the monitor watches both. */
 export const logShippingRoleOf = (config: LogShippingConfig): 'sender' | 'archive' | 'monitor' => {
   const { to: archive, reportTo: monitor } = config
   if (archive !== '') return 'sender'

@@ -55,7 +55,6 @@ import {
   shipRecord,
 } from './sender.ts'
 
-/** The monitoring node suspects an archive (a node that stores the logs) after this long without a heartbeat. */
 const HEARTBEAT_TIMEOUT_MS = 500
 
 const receiveHeartbeat = ({ memory }: LogShippingState, from: NodeId, kept: number, out: LogShippingOutbox): void => {
@@ -110,10 +109,7 @@ const onTimer = (state: LogShippingState, timer: LogShippingTimer, out: LogShipp
   }
 }
 
-/**
- * Sets all timers that the node needs. Call this after a crash, which clears them, and after a config change, which may
- * affect them.
- */
+/** Needed after a crash, which clears the timers, and after a config change, which may affect them. */
 const setTimers = (state: LogShippingState, out: LogShippingOutbox): void => {
   const { disk, memory } = state
   const { reportTo, retransmitMs } = memory.config
@@ -170,10 +166,6 @@ const view = ({ disk, memory }: LogShippingState): NodeView => {
   return { role, values: {}, facts }
 }
 
-/**
- * The `log-shipping` protocol, which collects application logs in a central archive, like syslog. Each node
- * is a sender, an archive or a monitor (see `logShippingRoleOf`).
- */
 export const logShipping: Protocol<
   LogShippingDisk,
   LogShippingMemory,

@@ -4,18 +4,13 @@ import type { Call, CallReply } from '../shared/call.ts'
 import { createMessageInfo, describeCallOrReply } from '../shared/call-message.ts'
 import { formatSeqs, intactRecordBody, type LogRecord } from './records.ts'
 
-/**
- * The messages between a sender of log records, the archive that stores them, the monitor that watches both, and
- * clients.
- */
 export type LogShippingMessage =
   | Call
   | CallReply
-  /** The sender ships a log record to the archive. `again` is true if the record has been sent before. */
+  /** `again` is true if the record has been sent before. */
   | { readonly t: 'record'; readonly record: LogRecord; readonly again: boolean }
-  /** The archive acknowledges a record. `op` links the message to the client's operation in the trace. */
+  /** `op` links the message to the client's operation in the trace. */
   | { readonly t: 'ack'; readonly seq: number; readonly op: LogRecord['op'] }
-  /** The archive asks the sender for records that have not arrived. */
   | { readonly t: 'resend'; readonly seqs: readonly number[] }
   /** Tells the archive and the monitor how many log records have been sent in all. */
   | { readonly t: 'sent'; readonly count: number }

@@ -1,15 +1,10 @@
 import type { RequestId } from '../../kernel/ids.ts'
 
-// Log records, and the checksums and sequence numbers by which their receiver (the archive) detects corrupt, lost and
-// duplicate records.
-
-/** One line of a log, as a sender ships it to the archive. */
 export type LogRecord = {
   /** The record's sequence number at its sender, from 1. */
   readonly seq: number
-  /** The client operation that wrote the line. */
   readonly op: RequestId
-  /** The key that the client wrote to. The archive keeps a separate log for each key. */
+  /** The archive keeps a separate log for each key. */
   readonly key: string
   readonly body: string
   /** The checksum that the sender computed. */
@@ -18,13 +13,10 @@ export type LogRecord = {
 
 const BODY_PREFIX = 'line '
 
-/**
- * The body that a sender gives to a record, such as `line 7` for the seventh. A record that arrives with any other body
- * has been damaged.
- */
+/** A record that arrives with any other body has been damaged. */
 export const intactRecordBody = (seq: number): string => `${BODY_PREFIX}${seq}`
 
-/** The sequence number in a record's body: `7` for `line 7`. It stays text, because the body may be damaged. */
+/** `7` for `line 7`. It stays text, because the body may be damaged. */
 export const seqTextInBody = ({ body }: Pick<LogRecord, 'body'>): string => body.replace(BODY_PREFIX, '')
 
 /**
@@ -46,9 +38,7 @@ export const crc32 = (text: string): number => {
   return (crc ^ 0xffffffff) >>> 0
 }
 
-/**
- * The CRC-32 of a record's sequence number and body. The number is included so that one record cannot pass for another.
- */
+/** The sequence number is included so that one record cannot pass for another. */
 export const checksumOfRecord = ({ seq, body }: Pick<LogRecord, 'seq' | 'body'>): number => crc32(`${seq} ${body}`)
 
 /**
@@ -63,7 +53,7 @@ export type ReceivedSeqs = { nextExpected: number; outOfOrder: number[]; highest
 export const hasReceived = ({ nextExpected, outOfOrder }: ReceivedSeqs, seq: number): boolean =>
   seq < nextExpected || outOfOrder.includes(seq)
 
-/** The sequence numbers that are known to have been sent but have not arrived, in ascending order. */
+/** In ascending order. */
 export const missingSeqs = (received: ReceivedSeqs): readonly number[] => {
   const { nextExpected, highestKnown } = received
   return Array.from({ length: Math.max(0, highestKnown - nextExpected + 1) }, (_, i) => nextExpected + i).filter(
@@ -71,7 +61,6 @@ export const missingSeqs = (received: ReceivedSeqs): readonly number[] => {
   )
 }
 
-/** Adds `seq` to `received`, and moves `nextExpected` past all numbers that have arrived without a gap. */
 export const markReceived = (received: ReceivedSeqs, seq: number): void => {
   received.highestKnown = Math.max(received.highestKnown, seq)
   if (!hasReceived(received, seq)) received.outOfOrder.push(seq)
@@ -79,9 +68,8 @@ export const markReceived = (received: ReceivedSeqs, seq: number): void => {
   received.outOfOrder = received.outOfOrder.filter(pendingSeq => pendingSeq > received.nextExpected)
 }
 
-/** The maximum number of sequence numbers or records that are listed on a node's card or in a message's label. */
 export const MAX_LISTED_SEQS = 8
 
-/** Formats sequence numbers as `5 7`. A long list is cut short and ends in a count, such as `+3`. */
+/** A long list is cut short and ends in a count, such as `+3`. */
 export const formatSeqs = (seqs: readonly number[]): string =>
   `${seqs.slice(0, MAX_LISTED_SEQS).join(' ')}${seqs.length > MAX_LISTED_SEQS ? ` +${seqs.length - MAX_LISTED_SEQS}` : ''}`

@@ -1,20 +1,13 @@
-/** The sender of `log-shipping.ts`: it numbers its records, sends them, and resends them if need be. */
-
 import type { NodeId } from '../../kernel/ids.ts'
 import type { ClientRequest } from '../../kernel/operation.ts'
 import { msToTimerRange } from '../shared/timer.ts'
 import type { LogShippingMemory, LogShippingOutbox, LogShippingState } from './log-shipping-state.ts'
 import { checksumOfRecord, intactRecordBody, type LogRecord } from './records.ts'
 
-/** How many recent records a sender keeps for resend requests, in addition to any that await an acknowledgement. */
+/** A sender keeps this many records for resend requests, besides any that await an acknowledgement. */
 const MAX_RECENT_RECORDS = 64
-/** How often a sender tells the archive and the monitor how many records it has sent. */
 export const SENT_COUNT_REPORT_INTERVAL_MS = 250
 
-/**
- * Sends a record to the sender's archive, if it has one. If the `retransmitMs` option is set, also starts the timer for
- * sending the record again.
- */
 export const shipRecord = (
   { config }: LogShippingMemory,
   record: LogRecord,
@@ -27,10 +20,6 @@ export const shipRecord = (
   if (retransmitMs > 0) out.setTimer(`again:${record.seq}`, msToTimerRange(retransmitMs))
 }
 
-/**
- * Handles a client's write at a sender: creates the next log record, keeps a copy for retransmission, and sends the
- * record to the archive.
- */
 export const createAndShipRecord = (
   { disk, memory }: LogShippingState,
   { id: op, key }: ClientRequest,
@@ -52,10 +41,6 @@ export const createAndShipRecord = (
   if (confirm === 'sent') out.complete(op, { outcome: 'ok', output: null })
 }
 
-/**
- * Handles the archive's acknowledgement of record `seq`. Cancels the record's retransmission timer (`again:<seq>`), and
- * reports success to the client whose write created the record.
- */
 export const receiveRecordAck = (
   { disk }: LogShippingState,
   from: NodeId,
@@ -70,7 +55,7 @@ export const receiveRecordAck = (
   out.complete(record.op, { outcome: 'ok', output: null, servedBy: from })
 }
 
-/** Answers the archive's request for missing records. Skips those that the sender no longer keeps. */
+/** Skips records that the sender no longer keeps. */
 export const resendRecords = (
   { disk, memory }: LogShippingState,
   seqs: readonly number[],
@@ -82,10 +67,7 @@ export const resendRecords = (
   }
 }
 
-/**
- * Tells the archive and the monitor how many records this sender has sent, so that they can notice lost ones. Also
- * schedules the next report. A lab turns these reports on by giving the sender a monitor.
- */
+/** The count lets the archive and the monitor notice lost records. Without a monitor, neither gets it. */
 export const reportSentCount = ({ disk, memory }: LogShippingState, out: LogShippingOutbox): void => {
   const { to: archive, reportTo: monitor } = memory.config
   if (archive === '' || monitor === '') return

@@ -9,10 +9,7 @@ import {
   textOption,
 } from '../options.ts'
 
-/**
- * The options of a client that finds a service by name. A registry is the node that knows each service's addresses.
- * Released lab files call it the `directory`, so that option keeps its name.
- */
+/** Released lab files call the registry the `directory`, so that option keeps its name. */
 export const discoveryClientOptions = defineOptions({
   discovery: enumOption(['fixed', 'lookup', 'subscription'], {
     doc: 'How the client finds the service: by fixed addresses, by asking a registry and caching the answer, or by a list that a registry keeps up to date.',

@@ -9,21 +9,15 @@ import type { discoveryClientOptions } from './discovery-client-options.ts'
 import type { Address, DiscoveryMessage } from './messages.ts'
 
 export type DiscoveryClientConfig = ConfigOf<typeof discoveryClientOptions>
-/**
- * Tracks one operation while a discovery client finds an instance of the service, connects, sends the request and
- * retries. A discovery client can also be deployed as a load balancer, so the operation may be another node's.
- */
+/** A discovery client can also be deployed as a load balancer, so the operation may be another node's. */
 export type PendingServiceOperation = {
   /**
-   * Identifies this pending operation, normally by the operation's id, such as `alice#1`. A load balancer appends the
-   * id of the incoming connection, as in `alice#1@alice/3`, to keep a client's retry apart from the earlier attempt.
+   * Normally the operation's id. A load balancer appends the incoming connection's, as in `alice#1@alice/3`, to keep a
+   * client's retry apart from the earlier attempt.
    */
   readonly id: string
-  /** What the operation asks the service to do. Every attempt sends this same content. */
   readonly call: ClientRequest
-  /**
-   * On a load balancer, the client and the connection to which the reply is relayed. Null for the node's own operation.
-   */
+  /** Where a load balancer relays the reply. Null for the node's own operation. */
   readonly origin: { readonly from: NodeId; readonly conn: string } | null
   attempts: number
   connectionResets: number
@@ -37,49 +31,32 @@ type Connection = { readonly address: Address; readonly nonce: number; open: boo
 export type DiscoveryClientMemory = {
   readonly self: NodeId
   config: DiscoveryClientConfig
-  /**
-   * The service's cached addresses. They are valid until `untilUs`. If `untilUs` is null, they are valid until the
-   * registry pushes new ones.
-   */
+  /** If `untilUs` is null, the addresses are valid until the registry pushes new ones. */
   cache: {
     readonly addresses: readonly Address[]
     readonly untilUs: number | null
     /** The time to live of a lookup's result, for display. Addresses from a subscription have none. */
     readonly ttlUs?: number
-    /**
-     * The version that the registry gave this list when it pushed it to subscribers. An update with a lower version is
-     * ignored. The reply to a lookup carries no version, so it is stored as 0.
-     */
+    /** A pushed update with a lower version is ignored. The reply to a lookup has no version, and is stored as 0. */
     readonly version: number
     /** Set when a call finds the addresses expired, so that the card hides them until new ones arrive. */
     readonly expired?: true
   } | null
-  /** The id of the latest query to the registry. `isQueryPending` says whether its reply is still outstanding. */
   lastQueryId: number
   isQueryPending: boolean
   pendingCalls: { [id: string]: PendingServiceOperation }
   connections: { [conn: string]: Connection }
-  /**
-   * The ids of the connections that other nodes have opened to this one, to use it as a load balancer. A load balancer
-   * has to find instances of the service just as a client does, so the two share this protocol.
-   */
+  /** The connections that other nodes have opened to this one, to use it as a load balancer. */
   inbound: string[]
   roundRobinCounter: number
-  /** The time until which each failed address is avoided. */
   avoidUntilUs: { [address: string]: number }
   lastCalled: Address | ''
 }
 export type DiscoveryClientDisk = {
-  /**
-   * How many connections this client has opened. Each connection's id and nonce come from this count, which is on disk
-   * so that neither is reused after a crash.
-   */
+  /** Counts connections, and supplies their ids and nonces. It is on disk so that neither is reused after a crash. */
   opened: number
 }
-/**
- * `attempt:<id>` is the timeout of a call's attempt, `lookup` is the timeout of a query to the registry, and `renew`
- * renews the subscription to the service's addresses.
- */
+/** `attempt:<id>` and `lookup` are timeouts, and `renew` renews the subscription. */
 export type DiscoveryClientTimer = `attempt:${string}` | 'lookup' | 'renew'
 export type DiscoveryClientState = ProtocolState<DiscoveryClientDisk, DiscoveryClientMemory>
 export type DiscoveryClientOutbox = Outbox<DiscoveryMessage, DiscoveryClientTimer>
@@ -90,10 +67,6 @@ const describeKnownAddresses = ({ config, cache }: DiscoveryClientMemory): strin
   return cache.addresses.join(' ') || 'none'
 }
 
-/**
- * Builds a discovery client's card: the addresses that it knows and until when, the address of an open connection, and
- * the address that it last called.
- */
 export const discoveryClientView = ({ memory }: DiscoveryClientState): NodeView => {
   const established = Object.values(memory.connections).find(({ open }) => open)
   const untilUs = memory.cache?.untilUs ?? null
@@ -109,10 +82,7 @@ export const discoveryClientView = ({ memory }: DiscoveryClientState): NodeView 
   }
 }
 
-/**
- * Describes the result of the client's latest lookup and its time to live, for display. Only a lookup's result has a
- * time to live, so there is no entry for fixed addresses or for those from a subscription.
- */
+/** Only a lookup's result has a time to live, so fixed addresses and those from a subscription get no entry. */
 export const discoveryClientDetails = ({ memory: { config, cache } }: DiscoveryClientState): NodeDetails => {
   if (cache?.ttlUs === undefined) return { ttlEntries: [] }
   const { addresses, ttlUs, untilUs } = cache

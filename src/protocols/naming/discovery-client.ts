@@ -43,10 +43,8 @@ import {
 import { acceptConnection, sendConnectionReset } from './instance.ts'
 import { type Address, type DiscoveryMessage, type DiscoveryMessageOf, describeDiscoveryMessage } from './messages.ts'
 
-/** How many connection resets a call survives. At the next reset, the client gives up on it. */
 const MAX_CONNECTION_RESETS = 3
 
-/** Resumes the calls that were waiting for the service's addresses. */
 const resumeWaitingCalls = (state: DiscoveryClientState, now: number, out: DiscoveryClientOutbox): void => {
   for (const pending of Object.values(state.memory.pendingCalls))
     if (pending.phase === 'looking up') resolveAndConnect(state, pending, now, out)
@@ -75,10 +73,6 @@ const startCall = (
   resolveAndConnect(state, pendingCalls[id], now, out)
 }
 
-/**
- * Opens a connection for the call to one of the service's addresses. If the addresses are unknown or have expired, the
- * call waits for new ones. If the list of addresses is empty, the call is given up.
- */
 const resolveAndConnect = (
   state: DiscoveryClientState,
   pending: PendingServiceOperation,
@@ -95,9 +89,6 @@ const resolveAndConnect = (
   else openConnection(state, pending, nextAddress(memory, addresses, now), out)
 }
 
-/**
- * Picks the next address in round-robin order. It skips addresses that have failed recently, unless all of them have.
- */
 const nextAddress = (memory: DiscoveryClientMemory, addresses: readonly Address[], now: number): Address => {
   const healthy = addresses.filter(address => (lookup(memory.avoidUntilUs, address) ?? 0) <= now)
   const candidates = healthy.length > 0 ? healthy : addresses
@@ -121,11 +112,7 @@ const openConnection = (
   out.send(address, { t: 'open', conn, op: pending.call.id, name: memory.config.name, nonce })
 }
 
-/**
- * Checks the proof of identity with which a server accepts a connection, then sends the call. With the `verify` option,
- * the proof must name the wanted service and come from a trusted signer. Without it, any freshly signed proof passes,
- * so the client may call the wrong service.
- */
+/** Without the `verify` option, any freshly signed proof passes, so the client may call the wrong service. */
 const receiveOpened = (
   state: DiscoveryClientState,
   { conn, proof }: DiscoveryMessageOf<'opened'>,
@@ -181,10 +168,7 @@ const receiveResult = (
   delete memory.connections[conn]
 }
 
-/**
- * Retries the call whose connection a server has reset. This is safe, because a server sends a reset instead of
- * executing a call.
- */
+/** A retry is safe, because a server sends a reset instead of executing a call. */
 const receiveReset = (
   state: DiscoveryClientState,
   { conn }: DiscoveryMessageOf<'reset'>,
@@ -202,7 +186,6 @@ const receiveReset = (
   }
 }
 
-/** Handles a failed attempt: avoids its address for `avoidMs`, and retries or gives up. */
 const retryOrGiveUp = (
   state: DiscoveryClientState,
   pending: PendingServiceOperation,
@@ -227,9 +210,6 @@ const retryOrGiveUp = (
   resolveAndConnect(state, pending, now, out)
 }
 
-/**
- * Ends a call without a result. If the call was never sent, it has certainly failed. Otherwise its outcome is unknown.
- */
 const giveUp = (
   memory: DiscoveryClientMemory,
   pending: PendingServiceOperation,
@@ -349,10 +329,6 @@ const on = (
   }
 }
 
-/**
- * A service-discovery client (`locator` in lab files), which finds a service by name and calls it. It can also act as a
- * load balancer for other nodes' calls.
- */
 export const discoveryClient: Protocol<
   DiscoveryClientDisk,
   DiscoveryClientMemory,

@@ -1,5 +1,3 @@
-/** How `discovery-client.ts` learns a service's addresses: from its config, by lookup or by subscription. */
-
 import { msToUs } from '../../kernel/time.ts'
 import { msToTimerRange } from '../shared/timer.ts'
 import type { DiscoveryClientMemory, DiscoveryClientOutbox } from './discovery-client-state.ts'
@@ -7,10 +5,7 @@ import type { Address, DiscoveryMessageOf } from './messages.ts'
 
 const SUBSCRIPTION_RENEWAL_MS = 10_000
 
-/**
- * The service's addresses as the client currently knows them. Undefined if they first have to be fetched from the
- * registry, because none are cached or the cache has expired.
- */
+/** Undefined if the addresses first have to be fetched from the registry. */
 export const currentAddresses = (
   { config, cache }: DiscoveryClientMemory,
   now: number,
@@ -19,10 +14,6 @@ export const currentAddresses = (
   return cache === null || (cache.untilUs !== null && cache.untilUs <= now) ? undefined : cache.addresses
 }
 
-/**
- * Starts a lookup: asks the registry for the service's addresses. Does nothing if a lookup is under way, or if the
- * client is configured to get its addresses in another way.
- */
 export const queryRegistry = (memory: DiscoveryClientMemory, out: DiscoveryClientOutbox): void => {
   const { discovery, directory: registry, name, timeoutMs } = memory.config
   if (memory.isQueryPending || discovery !== 'lookup') return
@@ -35,10 +26,6 @@ export const queryRegistry = (memory: DiscoveryClientMemory, out: DiscoveryClien
   out.setTimer('lookup', msToTimerRange(timeoutMs / 2))
 }
 
-/**
- * Subscribes to the service's addresses by sending `watch` to the registry, and schedules the renewal. Does nothing
- * unless the `discovery` option is `subscription` and the `directory` option names a registry.
- */
 export const subscribeAtRegistry = ({ config }: DiscoveryClientMemory, out: DiscoveryClientOutbox): void => {
   const { discovery, directory: registry, name } = config
   if (discovery !== 'subscription' || registry === '') return
@@ -46,7 +33,6 @@ export const subscribeAtRegistry = ({ config }: DiscoveryClientMemory, out: Disc
   out.setTimer('renew', msToTimerRange(SUBSCRIPTION_RENEWAL_MS))
 }
 
-/** Adds a note with the service's new addresses to the trace, if an address that the client knew is gone. */
 const noteIfServiceMoved = (
   { config, cache }: DiscoveryClientMemory,
   addresses: readonly Address[],
@@ -56,7 +42,7 @@ const noteIfServiceMoved = (
     out.note('hears', { name: config.name, addresses: [...addresses] })
 }
 
-/** Caches the addresses in the registry's reply. Returns false, and ignores the reply, if no query awaits it. */
+/** Returns false, and ignores the reply, if no query awaits it. */
 export const tryAcceptLookupReply = (
   memory: DiscoveryClientMemory,
   reply: DiscoveryMessageOf<'records'>,
@@ -69,16 +55,12 @@ export const tryAcceptLookupReply = (
   out.cancelTimer('lookup')
   const untilUs = now + Math.max(1, msToUs(ttlMs))
   noteIfServiceMoved(memory, addresses, out)
-  // Fill in `version` with a placeholder. Only a client that subscribes to updates compares versions, and a subscribing
-  // client makes no lookups.
+  // `version` is a placeholder. Only a subscribing client compares versions, and it makes no lookups.
   memory.cache = { addresses, untilUs, ttlUs: untilUs - now, version: 0 }
   return true
 }
 
-/**
- * Caches the addresses that the registry has pushed. Returns false, and ignores them, if the cache has a newer version
- * or the client no longer uses a subscription.
- */
+/** Returns false, and ignores the update, if the cache is newer or the client no longer subscribes. */
 export const tryAcceptPushedAddresses = (
   memory: DiscoveryClientMemory,
   update: DiscoveryMessageOf<'update'>,

@@ -22,10 +22,6 @@ import { executeOnLocalStore, type LocalStore } from '../shared/local-store.ts'
 import { msToTimerRange } from '../shared/timer.ts'
 import { type DiscoveryMessage, type DiscoveryMessageOf, describeDiscoveryMessage } from './messages.ts'
 
-/**
- * The options of one instance of a service. `registers` is a verb: `registers: n1` in a lab file means that the
- * instance registers with the registry n1.
- */
 export const serviceInstanceOptions = defineOptions({
   name: textOption({
     default: '',
@@ -40,20 +36,14 @@ export const serviceInstanceOptions = defineOptions({
 })
 
 type Config = ConfigOf<typeof serviceInstanceOptions>
-/**
- * `connections` holds the ids of the accepted connections. `opened` counts the `open` messages received since the node
- * last started, for display.
- */
+/** `opened` counts the `open` messages since the node last started, for display. */
 type Memory = { readonly self: NodeId; config: Config; connections: string[]; opened: number }
 type Instance = ProtocolState<LocalStore, Memory>
 type Out = Outbox<DiscoveryMessage, 'beat'>
 
 const MAX_CONNECTIONS = 200
 
-/**
- * Adds the connection that `from` asks for to `accepted`, and replies with a signed proof that this node serves `name`.
- * Beyond `MAX_CONNECTIONS`, the oldest connection is forgotten.
- */
+/** Mutates `accepted`. */
 export const acceptConnection = (
   accepted: string[],
   name: string,
@@ -66,7 +56,6 @@ export const acceptConnection = (
   out.send(from, { t: 'opened', conn, op, proof: out.sign({ name, nonce, session: conn }) })
 }
 
-/** Refuses a call that has arrived over a connection that this node does not know. */
 export const sendConnectionReset = (
   to: NodeId,
   { conn, call }: DiscoveryMessageOf<'use'>,
@@ -138,10 +127,6 @@ const view = ({ disk, memory }: Instance): NodeView => ({
   facts: [textFact('serves', serviceNameOf(memory)), numberFact('opened', memory.opened)],
 })
 
-/**
- * One instance of a service that clients find by name. It has its own data, accepts connections, and may register with
- * a registry.
- */
 export const serviceInstance: Protocol<LocalStore, Memory, DiscoveryMessage, 'beat', Config> = {
   name: 'instance',
   revision: 3,

@@ -15,10 +15,9 @@ export type Address = NodeId
 
 /** An instance tells a registry that it serves the service `name` at `address`. */
 export type InstanceHeartbeat = {
-  /** The name of the service, which all of its instances share. */
   readonly name: string
   readonly address: Address
-  /** When the instance sent this beat, in µs by its own clock. A registry uses the time to find the newest beat. */
+  /** When the instance sent this beat, in µs by its own clock. */
   readonly beat: number
 }
 
@@ -26,17 +25,11 @@ type RegistryMessage =
   /** A query and its reply, as in DNS (RFC 1034, section 3.7). */
   | { readonly t: 'query'; readonly id: number; readonly name: string }
   | ({ readonly t: 'records'; readonly id: number; readonly name: string } & Records)
-  /**
-   * Subscribes to the addresses of the service `name`. The client renews its subscription periodically, because an
-   * update may be lost.
-   */
+  /** The client renews its subscription periodically, because an update may be lost. */
   | { readonly t: 'watch'; readonly name: string }
-  /**
-   * Pushes a service's addresses to a subscriber. `version` increases with every change, so that an older list does not
-   * replace a newer one.
-   */
+  /** `version` increases with every change, so that an older list does not replace a newer one. */
   | { readonly t: 'update'; readonly name: string; readonly addresses: readonly Address[]; readonly version: number }
-  /** Registers an instance of a service. When repeated, it serves as a heartbeat. */
+  /** When repeated, a registration serves as a heartbeat. */
   | ({ readonly t: 'register' } & InstanceHeartbeat)
   /** Passes on to another registry the latest heartbeat of each instance that the sender knows. */
   | { readonly t: 'gossip'; readonly reports: readonly InstanceHeartbeat[] }
@@ -62,16 +55,13 @@ type ConnectionMessage =
       readonly op: RequestId
       readonly proof: Signed<IdentityProofPayload>
     }
-  /** The client uses its open connection to make a call. The server replies with `used` or `reset`. */
+  /** A call over an open connection. The server replies with `used` or `reset`. */
   | { readonly t: 'use'; readonly conn: string; readonly call: ClientRequest }
-  /** The server's reply to the `use` message above. It carries the result of the client's call. */
   | { readonly t: 'used'; readonly conn: string; readonly op: RequestId; readonly result: InstanceCallResult }
   /** The server does not know the connection, and has not executed the call. */
   | { readonly t: 'reset'; readonly conn: string; readonly op: RequestId }
 
-/** The messages of service discovery: finding a service's address in a registry, and then calling it there. */
 export type DiscoveryMessage = RegistryMessage | ConnectionMessage
-/** The `DiscoveryMessage` whose tag `t` is `Type`. */
 export type DiscoveryMessageOf<Type extends DiscoveryMessage['t']> = Extract<DiscoveryMessage, { t: Type }>
 
 /** The result of a lookup, which may be cached for `ttlMs`. `no-such-name` is a negative reply (RFC 2308). */
@@ -125,7 +115,6 @@ export const describeDiscoveryMessage = (m: DiscoveryMessage): MessageInfo => {
       return createMessageInfo(`open ${m.name}`, 'control', { op: m.op })
     case 'opened':
       return createMessageInfo(`here is ${m.proof.payload.name}`, 'control', { op: m.op })
-    // `use` carries a call over an open connection, and `used` brings back its result.
     case 'use':
       return createMessageInfo(formatCall(m.call), 'request', {
         payloadBytes: simulatedJsonBytes(m.call.input),

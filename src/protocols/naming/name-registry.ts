@@ -35,7 +35,6 @@ import {
   type InstanceHeartbeat,
 } from './messages.ts'
 
-/** The options of a registry, the node that keeps a list of each service's addresses and answers lookups from it. */
 export const nameRegistryOptions = defineOptions({
   keptBy: enumOption(['hand', 'heartbeats', 'health-checks'], {
     doc: 'How the list of addresses is kept up to date. With `hand`, the list is kept by hand, in the option `records`. With `heartbeats`, instances register themselves periodically. With `health-checks`, they register too, and the registry leaves out those that do not answer its probes.',
@@ -58,29 +57,24 @@ export const nameRegistryOptions = defineOptions({
 })
 
 type Config = ConfigOf<typeof nameRegistryOptions>
-/** A registered instance: the name of its service, and its address. */
 type Registration = Pick<InstanceHeartbeat, 'name' | 'address'>
 /** `versions` holds the version of each name's address list, which goes up whenever a change is published. */
 type Disk = { registrations: Registration[]; versions: { [name: string]: number } }
 type Memory = {
   config: Config
-  /** The other registries, with which this one gossips. `gossipRound` selects the next of them. */
   readonly peers: readonly NodeId[]
   gossipRound: number
   /**
-   * The time of the latest heartbeat for each registration, by the instance's clock. The time is kept after the
-   * registration has expired, so that stale gossip cannot bring the instance back.
+   * By the instance's clock. Kept after a registration has expired, so that stale gossip cannot bring the instance
+   * back.
    */
   latestHeartbeats: { [registration: string]: number }
-  /** When each registration was last renewed. The key is the name and the address, such as `pay n1`. */
+  /** The key is the name and the address, such as `pay n1`. */
   renewedUs: { [registration: string]: number }
   /** The number of health checks sent to each address since its last reply. */
   unansweredHealthChecks: { [address: string]: number }
-  // Counts the rounds of health checks. Each `probe` message carries the count as `n`.
   healthCheckRound: number
-  /**
-   * For each name, the nodes that subscribe to it, each with the time in µs at which it last renewed its subscription.
-   */
+  /** For each name, when each subscriber last renewed its subscription, in µs. */
   subscribers: { [name: string]: { [node: string]: number } }
   /** For each name, the addresses that were last sent to its subscribers, joined by spaces. */
   published: { [name: string]: string }
@@ -89,19 +83,12 @@ type Registry = ProtocolState<Disk, Memory>
 type Timer = 'tick' | 'gossip'
 type Out = Outbox<DiscoveryMessage, Timer>
 
-/**
- * How often the registry expires registrations and sends health checks. An expired registration therefore stays in use
- * for up to this long.
- */
+/** An expired registration stays in use for up to this long. */
 const CHECK_INTERVAL_MS = 4000
-/**
- * The registry stops handing out an instance's address while the instance has more unanswered health checks than this.
- * The limit is 1 rather than 0, because the latest check may still be in flight.
- */
+/** 1 rather than 0, because the latest check may still be in flight. */
 const MAX_UNANSWERED_HEALTH_CHECKS = 1
 /** How long clients may cache the reply that a name has no address. */
 const NEGATIVE_TTL_MS = 60_000
-/** A subscription expires if it is not renewed within this time. */
 const SUBSCRIPTION_TTL_US = 60_000_000
 
 const addressesOf = ({ disk, memory }: Registry, name: string): readonly Address[] => {
@@ -125,7 +112,6 @@ const replyToQuery = (state: Registry, from: NodeId, { id, name }: DiscoveryMess
   else out.send(from, { t: 'records', id, name, status: 'no-such-name', addresses, ttlMs: NEGATIVE_TTL_MS })
 }
 
-/** Notifies the subscribers of every name whose addresses have changed. */
 const publish = (state: Registry, now: number, out: Out): void => {
   const { disk, memory } = state
   for (const [name, subscribers] of Object.entries(memory.subscribers)) {
@@ -168,7 +154,6 @@ const register = (
   out.note('registered', { name, address })
 }
 
-/** Sends all registrations to the next registry, round-robin. */
 const gossip = ({ disk, memory }: Registry, out: Out): void => {
   const { peers, latestHeartbeats } = memory
   const peer = peers[memory.gossipRound % peers.length]
@@ -300,19 +285,12 @@ const details = ({ disk, memory: { config, renewedUs } }: Registry): NodeDetails
   }),
 })
 
-/**
- * Orders the peers as a ring that starts after `self`: n2 gets n3, n4, n1. Each registry therefore sends its first
- * gossip to a different peer.
- */
+/** A ring that starts after `self`, so that each registry sends its first gossip to a different peer. */
 const inGossipOrder = (self: NodeId, peers: readonly NodeId[]): readonly NodeId[] => {
   const sorted = [...peers].sort()
   return [...sorted.filter(peer => peer > self), ...sorted.filter(peer => peer < self)]
 }
 
-/**
- * A name server that knows each service's addresses, either from its config or because instances register. It answers
- * lookups, pushes changes to subscribers, and can gossip with other registries.
- */
 export const nameRegistryServer: Protocol<Disk, Memory, DiscoveryMessage, Timer, Config> = {
   name: 'name-registry',
   revision: 4,

@@ -15,9 +15,9 @@ import { caRotationPhases, recordPeerTlsRoots } from './certificate-rotation.ts'
 import { compressedHoursSinceStart, US_PER_COMPRESSED_HOUR } from './local-time.ts'
 import type { AdministrativeDomainMessage, AdministrativeDomainMessageOf } from './messages.ts'
 
-/** How long to wait for the reply to a forwarded call, counted from the start of its TLS handshake. */
+/** Counted from the start of the forwarded call's TLS handshake. */
 const DOWNSTREAM_TIMEOUT_MS = 500
-/** How many unfinished TLS handshakes one caller may have. Beyond that, the oldest is dropped. */
+/** The limit is per caller. Beyond it, the oldest handshake is dropped. */
 const MAX_PENDING_HANDSHAKES = 20
 
 const WRITE_BLOCKED_NOTE = 'refused by default'
@@ -34,7 +34,6 @@ const reply = (
   else out.send(from, { t: 'response', n: handshakeNumber, answer: { t: 'answer', op, attempt, result } })
 }
 
-/** Replies to a call, and counts its outcome towards the error rate that the service displays. */
 const replyAndRecordOutcome = (
   state: AdministrativeDomainState,
   pendingCall: InboundServiceCall,
@@ -62,10 +61,7 @@ const executeCall = (
   replyAndRecordOutcome(state, pendingCall, { outcome: 'ok', output }, now, out)
 }
 
-/**
- * Whether `call` is a write that this service currently refuses. To simulate a breaking change, a lab can make a
- * service refuse all writes from a given hour on, until a customer's support ticket gets the change reverted.
- */
+/** The simulated breaking change is a new default setting that forbids all writes. */
 const isBlockedByBreakingChange = (
   { memory }: AdministrativeDomainState,
   { call }: InboundServiceCall,
@@ -80,21 +76,16 @@ const isBlockedByBreakingChange = (
   )
 }
 
-/**
- * Refuses a write because of a simulated breaking change: the service's owner has changed a default setting, and the
- * new default forbids all writes.
- */
 const refuseWrite = (
   state: AdministrativeDomainState,
   pendingCall: InboundServiceCall,
   out: AdministrativeDomainOutbox,
 ): void => {
   out.note(WRITE_BLOCKED_NOTE, { op: pendingCall.call.op })
-  // Leave this refusal out of the service's error rate, because the refusal is intentional.
+  // The refusal is intentional, so it stays out of the service's error rate.
   reply(state, pendingCall, { outcome: 'fail', reason: `refused by a default of ${state.memory.self}` }, out)
 }
 
-/** Starts the TLS handshake over which a call will be forwarded to the service `next`. */
 const startHandshake = (
   { disk, memory }: AdministrativeDomainState,
   next: NodeId,
@@ -109,10 +100,6 @@ const startHandshake = (
   out.setTimer(`wait:${handshakeNumber}`, msToTimerRange(DOWNSTREAM_TIMEOUT_MS))
 }
 
-/**
- * Handles a call that has reached this service. Services form a chain. The last service executes the call, and every
- * other service starts a TLS handshake with `next` in order to forward the call.
- */
 export const executeOrForwardCall = (
   state: AdministrativeDomainState,
   pendingCall: InboundServiceCall,
@@ -120,17 +107,12 @@ export const executeOrForwardCall = (
   out: AdministrativeDomainOutbox,
 ): void => {
   const { next } = state.memory.config
-  // A lab can simulate a breaking change to the service, after which the service refuses all writes.
   if (isBlockedByBreakingChange(state, pendingCall, now)) refuseWrite(state, pendingCall, out)
   else if (next === '') executeCall(state, pendingCall, now, out)
   else startHandshake(state, next, pendingCall, out)
 }
 
-/**
- * Removes a forwarded call from `pendingCalls`, cancels its timeout, and returns it. Each forwarded call has a TLS
- * handshake of its own, so the handshake's number `n` identifies the call. Returns undefined if the call has already
- * ended, or if it was not forwarded to `from`.
- */
+/** `n` is the number of the call's handshake. Undefined if the call has ended, or was not forwarded to `from`. */
 const removePendingCall = (
   { memory }: AdministrativeDomainState,
   from: NodeId,
@@ -156,8 +138,7 @@ const certificateFor = (
 }
 
 /**
- * Returns the TLS alert with which to reject the peer's certificate, or null if the certificate is valid. Also records
- * which root CA the peer uses, unless the peer has failed to prove its identity (`bad_certificate`).
+ * Null if the certificate is valid. Also records the peer's root CA, unless the peer has failed to prove its identity.
  */
 const checkPeerCertificate = (
   { disk, memory }: AdministrativeDomainState,
@@ -175,10 +156,7 @@ const checkPeerCertificate = (
   return alert
 }
 
-/**
- * Answers the first message of a TLS handshake. Each caller numbers its handshakes in increasing order, so a message
- * whose `n` is not above the last one is ignored.
- */
+/** Each caller numbers its handshakes in increasing order, so a duplicate or late hello can be ignored. */
 const receiveClientHello = (
   state: AdministrativeDomainState,
   from: NodeId,
@@ -195,7 +173,6 @@ const receiveClientHello = (
   out.send(from, { t: 'server-hello', n, op, accepts: caRotationPhases[disk.rotation.phase].accepts, certificate })
 }
 
-/** Checks the callee's certificate. If it is valid, sends the call along with this node's own certificate. */
 const receiveServerHello = (
   state: AdministrativeDomainState,
   from: NodeId,
@@ -241,10 +218,6 @@ const receiveRequest = (
   else out.send(from, { t: 'alert', n, op: call.op, alert })
 }
 
-/**
- * Handles a message to a node that simulates a whole company (an administrative domain). Calls and TLS messages go to
- * the company's service, and support tickets are queued for the company's support desk.
- */
 export const receiveAdministrativeDomainMessage = (
   state: AdministrativeDomainState,
   from: NodeId,
@@ -267,8 +240,6 @@ export const receiveAdministrativeDomainMessage = (
       receiveRequest(state, from, m, now, out)
       break
     case 'alert': {
-      // Fail the call that this node was forwarding to `from`, if there is one, because `from` has rejected this node's
-      // certificate.
       const { n: handshakeNumber, alert } = m
       const pendingCall = removePendingCall(state, from, handshakeNumber, out)
       const reason = `${from} refuses ${memory.self}: ${alert}`
@@ -292,10 +263,6 @@ export const receiveAdministrativeDomainMessage = (
   }
 }
 
-/**
- * Gives up on a forwarded call that the next service has not answered in time, and counts the call as an error. Each
- * forwarded call opens its own TLS connection, so `handshakeNumber` identifies the call.
- */
 export const onDownstreamTimeout = (
   { memory }: AdministrativeDomainState,
   handshakeNumber: number,
@@ -306,7 +273,6 @@ export const onDownstreamTimeout = (
   if (pendingCall === undefined) return
   delete memory.pendingCalls[handshakeNumber]
   memory.results.push({ atUs: now, ok: false })
-  // Note the timeout, but send the caller no reply. Reporting a failure could be wrong, because the next service may
-  // have executed the call.
+  // The caller gets no reply. Reporting a failure could be wrong, because the next service may have executed the call.
   out.note(DOWNSTREAM_TIMEOUT_NOTE, { op: pendingCall.call.op })
 }

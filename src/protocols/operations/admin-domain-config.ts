@@ -8,14 +8,7 @@ import {
   numberOrNullOption,
 } from '../options.ts'
 
-/**
- * The options of an administrative domain: a company that runs one service and decides for itself when to change it.
- * Each service calls the next company's service over TLS. The root certificate that all the services trust is about to
- * expire, so every company must move to a new root certificate authority (CA).
- *
- * Options whose names end in H are in hours. To keep runs short, one second of a run stands for an hour. `momentH: 24`,
- * for example, means 24 seconds into the run.
- */
+/** Options whose names end in H are in hours, and one second of a run stands for an hour. */
 export const administrativeDomainOptions = defineOptions({
   next: nodeOption({
     default: '',
@@ -87,8 +80,4 @@ export const administrativeDomainOptions = defineOptions({
   }),
 })
 
-/**
- * The settings of a node that simulates one company (an administrative domain) and how it operates its service: its
- * time zone, its maintenance window, its plan for replacing TLS certificates, and the speed of its support desk.
- */
 export type AdministrativeDomainConfig = ConfigOf<typeof administrativeDomainOptions>

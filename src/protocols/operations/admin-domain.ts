@@ -51,7 +51,6 @@ import {
 } from './local-time.ts'
 import { type AdministrativeDomainMessage, describeAdministrativeDomainMessage } from './messages.ts'
 
-/** The local hours between which the company's support team works on customers' tickets. */
 const [WORKDAY_START_H, WORKDAY_END_H] = [9, 17]
 const DASHBOARD_WINDOW_US = 6 * US_PER_COMPRESSED_HOUR
 
@@ -68,14 +67,10 @@ const enterRotationPhase = (
   out.note(`now ${phase}`, { trusts: accepts.join('+'), shows: presents })
 }
 
-/**
- * Simulates the past hour at this node's support desk, where customers complain about a breaking change. Once a ticket
- * has had `replyH` working hours, the desk reverts the change.
- */
+/** Simulates the past hour at the support desk. */
 const workOnTickets = ({ memory }: AdministrativeDomainState, now: number, out: AdministrativeDomainOutbox): void => {
   const { zoneH, replyH } = memory.config
-  // Check whether the hour that has just ended was a working hour. Test its midpoint, because `now` is on the boundary
-  // between two hours.
+  // Test the midpoint of the past hour, because `now` is on the boundary between two hours.
   const middleOfLastHourUs = now - US_PER_COMPRESSED_HOUR / 2
   if (!isLocalHourBetween(zoneH, middleOfLastHourUs, WORKDAY_START_H, WORKDAY_END_H)) return
   for (const ticket of memory.tickets) if (now - ticket.sinceUs >= US_PER_COMPRESSED_HOUR) ticket.workingHoursSpent += 1
@@ -87,7 +82,6 @@ const workOnTickets = ({ memory }: AdministrativeDomainState, now: number, out: 
   memory.tickets = memory.tickets.filter(({ workingHoursSpent }) => workingHoursSpent < replyH)
 }
 
-/** Sets the `hour` timer for the next full second by this node's clock, because a second stands for an hour. */
 const scheduleNextHour = (now: number, out: AdministrativeDomainOutbox): void =>
   out.setTimer(
     'hour',
@@ -165,11 +159,6 @@ const view = ({ disk, memory }: AdministrativeDomainState): NodeView => {
   }
 }
 
-/**
- * One company (an administrative domain), as a single node that is both its service and its support desk. A client's
- * call passes along a chain of such nodes over mutual TLS. Each company rotates its root CA on its own schedule. It may
- * also make a breaking change that refuses all writes, until a customer's support ticket gets the change reverted.
- */
 export const administrativeDomainProtocol: Protocol<
   AdministrativeDomainDisk,
   AdministrativeDomainMemory,

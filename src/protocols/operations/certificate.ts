@@ -26,11 +26,7 @@ export type PresentedCertificate = {
 /** The TLS alerts of RFC 8446, section 6.2. */
 export type TlsAlert = 'bad_certificate' | 'certificate_expired' | 'unknown_ca'
 
-/**
- * Validates a certificate that `from` presents to `self` in the handshake numbered `n`. Returns the alert to send, or
- * null if the certificate is valid. The signed payload names the receiver and the handshake, so that a replay is
- * caught.
- */
+/** Returns the alert to send, or null if the certificate is valid. */
 export const validateCertificate = (
   { signer, payload }: Signed<PresentedCertificate>,
   isSignatureValid: boolean,

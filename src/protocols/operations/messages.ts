@@ -6,13 +6,9 @@ import type { Call, CallReply } from '../shared/call.ts'
 import { createMessageInfo, describeCallOrReply } from '../shared/call-message.ts'
 import type { PresentedCertificate, RootCa, TlsAlert } from './certificate.ts'
 
-/**
- * Any message to or from a node that simulates a whole company (an administrative domain; see `admin-domain.ts`). A
- * company serves clients, calls other companies' services over TLS, and answers support tickets.
- */
 export type AdministrativeDomainMessage = ClientMessage | TlsMessage | SupportMessage
 
-/** The messages between a client and a service. Clients do not use TLS. */
+/** Clients do not use TLS. */
 type ClientMessage = Call | CallReply
 
 /**
@@ -43,7 +39,6 @@ type CallOverTls = {
 }
 type CallReplyOverTls = { readonly t: 'response'; readonly n: number; readonly answer: CallReply }
 
-/** The member of the `AdministrativeDomainMessage` union with the given tag, such as `'client-hello'`. */
 export type AdministrativeDomainMessageOf<Type extends AdministrativeDomainMessage['t']> = Extract<
   AdministrativeDomainMessage,
   { t: Type }
@@ -52,10 +47,6 @@ export type AdministrativeDomainMessageOf<Type extends AdministrativeDomainMessa
 /** The assumed size of a certificate chain with its signature. */
 const CERTIFICATE_BYTES = 1500
 
-/**
- * Returns a message's label on the screen, its category of traffic and its size in bytes. Used by the protocols in
- * `admin-domain.ts` and `on-call.ts`.
- */
 export const describeAdministrativeDomainMessage = (m: AdministrativeDomainMessage): MessageInfo => {
   switch (m.t) {
     case 'call':
@@ -68,7 +59,6 @@ export const describeAdministrativeDomainMessage = (m: AdministrativeDomainMessa
         payloadBytes: CERTIFICATE_BYTES,
         op: m.op,
       })
-    // A `request` and a `response` wrap a call and its answer in TLS.
     case 'request': {
       const call = describeCallOrReply(m.call)
       const label = `${call.label} (${m.certificate.payload.root})`
@@ -78,7 +68,6 @@ export const describeAdministrativeDomainMessage = (m: AdministrativeDomainMessa
       return createMessageInfo(`alert ${m.alert}`, 'control', { op: m.op })
     case 'response':
       return describeCallOrReply(m.answer)
-    // A customer's support ticket, which reports an outage.
     case 'ticket':
       return createMessageInfo('ticket', 'control')
     case 'resolved':

@@ -22,15 +22,7 @@ import { msToTimerRange } from '../shared/timer.ts'
 import { MS_PER_COMPRESSED_HOUR, US_PER_COMPRESSED_HOUR } from './local-time.ts'
 import { type AdministrativeDomainMessage, describeAdministrativeDomainMessage } from './messages.ts'
 
-/**
- * The options of a node that simulates an on-call team (`on-call` in lab files). The team does not really diagnose an
- * outage: the lab scripts which node gets the blame, and how long the diagnosis takes.
- *
- * For example, with `{ probes: shop, owner: cdn, findH: 2 }`, the team sends the node `shop` a test call every hour. If
- * the calls keep failing, the team raises an alarm, and two hours later sends a support ticket to the node `cdn`.
- *
- * The keys cannot be renamed, because users' lab files contain them.
- */
+/** The keys cannot be renamed, because users' lab files contain them. */
 export const onCallTeamOptions = defineOptions({
   probes: nodeOption({ default: '', doc: 'The node to which the team sends its hourly probe; empty for no probes.' }),
   owner: nodeOption({
@@ -60,23 +52,14 @@ type Memory = {
   outageStartUs: number | null
   isAlarmOn: boolean
   ticket: 'none' | 'sent' | 'resolved'
-  /** The total length of all finished outages, each rounded to whole hours. Used to compute the SLA penalty. */
+  /** The total length of all finished outages, each rounded to whole hours. */
   outageH: number
 }
-/**
- * The timers of an on-call team:
- * - `probe` sends the hourly test call to the monitored service.
- * - `timeout` counts an unanswered test call as failed.
- * - `found` fires when the team has found the cause of an outage, `findH` hours after the alarm. The team then files a
- *   support ticket.
- */
+/** `found` fires when the team has found the cause of an outage, `findH` hours after the alarm. */
 type Timer = 'probe' | 'timeout' | 'found'
 type Out = Outbox<AdministrativeDomainMessage, Timer>
 
-/**
- * Makes the hourly probes run part-way through each simulated hour. Otherwise they would race with the changes that
- * services make on the full hour.
- */
+/** Probes on the full hour would race with the changes that services make then. */
 const FIRST_PROBE_DELAY_MS = 0.6 * MS_PER_COMPRESSED_HOUR
 const PROBE_TIMEOUT_MS = 500
 const CONSECUTIVE_FAILURES_FOR_ALARM = 2
@@ -179,7 +162,6 @@ const view = ({ memory }: ProtocolState<null, Memory>): NodeView => {
   }
 }
 
-/** A service's on-call team, which probes the service every hour, raises the alarm and files support tickets. */
 export const onCallTeamProtocol: Protocol<null, Memory, AdministrativeDomainMessage, Timer, Config> = {
   name: 'on-call',
   revision: 2,

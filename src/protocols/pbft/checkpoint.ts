@@ -16,15 +16,13 @@ import {
   quorumSize,
 } from './state.ts'
 
-// This file has PBFT's checkpoints (section 4.3 of the paper): once a quorum has certified a state, the messages that
-// led to it can be discarded. It also has the status messages of Castro's thesis, with which a replica catches up on
-// what it has missed.
+// PBFT's checkpoints (section 4.3 of the paper): once a quorum has certified a state, the messages that led to it can
+// be discarded. With the status messages of Castro's thesis, a replica catches up on what it has missed.
 
 const deleteKeysUpTo = (table: { [n: string]: unknown }, n: number): void => {
   for (const key of Object.keys(table)) if (Number(key) <= n) delete table[key]
 }
 
-/** Makes the checkpoint at `n` stable, and discards the log up to and including `n`. */
 const stabilize = (
   disk: PbftDisk,
   n: number,
@@ -46,10 +44,7 @@ const tryToStabilize = ({ disk, memory }: PbftState, n: number, out: PbftOutbox)
   if (proof.length >= quorumSize(memory)) stabilize(disk, n, copyJson(snapshot), proof, out)
 }
 
-/**
- * Takes a checkpoint if sequence number `n` is a multiple of `checkpointEvery`: saves a copy of the state and
- * multicasts its digest. Call this after executing each sequence number, even one that holds a null request.
- */
+/** Call this after executing each sequence number, even one that holds a null request. */
 export const takeCheckpointIfDue = (state: PbftState, n: number, out: PbftOutbox): void => {
   const { disk, memory } = state
   if (n % memory.config.checkpointEvery !== 0) return
@@ -60,11 +55,7 @@ export const takeCheckpointIfDue = (state: PbftState, n: number, out: PbftOutbox
   tryToStabilize(state, n, out)
 }
 
-/**
- * Records a replica's checkpoint message. The message is ignored if its sequence number is outside the water marks, or
- * if that replica has already sent one for this number. The checkpoint becomes stable once a quorum agrees with this
- * replica's own state.
- */
+/** A checkpoint becomes stable once a quorum agrees with this replica's own state. */
 export const receiveCheckpoint = (state: PbftState, signed: Signed<PbftCheckpoint>, out: PbftOutbox): void => {
   const { disk, memory } = state
   if (!isSignedByReplica(memory, signed, out) || signed.payload.is !== 'checkpoint') return
@@ -76,10 +67,6 @@ export const receiveCheckpoint = (state: PbftState, signed: Signed<PbftCheckpoin
   tryToStabilize(state, n, out)
 }
 
-/**
- * Multicasts this replica's progress: its view, whether it is changing views, and the sequence numbers of its last
- * executed request and its stable checkpoint.
- */
 export const sendStatus = ({ disk, memory }: PbftState, out: PbftOutbox): void => {
   const { view, changing, executed, stable } = disk
   multicastToOtherReplicas(memory, { t: 'status', view, changing, executed, stable: stable.n }, out)
@@ -87,10 +74,6 @@ export const sendStatus = ({ disk, memory }: PbftState, out: PbftOutbox): void =
 
 type Status = Extract<PbftMessage, { t: 'status' }>
 
-/**
- * Helps the replica `to` reach this replica's view, by resending the view-change or new-view message that it needs.
- * `status` is the progress that `to` has reported.
- */
 const resendViewMessage = ({ disk, memory }: PbftState, to: NodeId, status: Status, out: PbftOutbox): void => {
   const ownViewChange = disk.viewChanges[memory.self]
   if (disk.changing) {
@@ -100,7 +83,6 @@ const resendViewMessage = ({ disk, memory }: PbftState, to: NodeId, status: Stat
   }
 }
 
-/** Resends the pre-prepares, and this replica's own prepares and commits, for all sequence numbers above `after`. */
 const resendAgreementMessages = ({ disk, memory }: PbftState, to: NodeId, after: number, out: PbftOutbox): void => {
   for (const [n, slot] of Object.entries(disk.slots)) {
     if (Number(n) <= after) continue
@@ -114,9 +96,8 @@ const resendAgreementMessages = ({ disk, memory }: PbftState, to: NodeId, after:
 }
 
 /**
- * Sends the replica `to` the checkpoints that it lacks. If `to` has not executed as far as this replica's stable
- * checkpoint, it gets the whole state. If it has, but does not know that the checkpoint is stable, it gets only the
- * proof. It also gets this replica's own checkpoint messages for later sequence numbers.
+ * A replica that has not executed as far as the stable checkpoint needs the whole state. One that has needs only the
+ * proof.
  */
 const sendCheckpoints = ({ disk, memory }: PbftState, to: NodeId, status: Status, out: PbftOutbox): void => {
   const { stable } = disk
@@ -130,10 +111,7 @@ const sendCheckpoints = ({ disk, memory }: PbftState, to: NodeId, status: Status
   }
 }
 
-/**
- * Handles another replica's status message. If the sender is behind and has made no progress since its previous status,
- * retransmits the messages that it has missed.
- */
+/** Retransmits only if the sender has made no progress since its previous status. */
 export const receiveStatus = (state: PbftState, from: NodeId, status: Status, out: PbftOutbox): void => {
   const { disk, memory } = state
   if (!memory.replicas.includes(from)) return
@@ -150,11 +128,7 @@ export const receiveStatus = (state: PbftState, from: NodeId, status: Status, ou
 
 type StateTransfer = Extract<PbftMessage, { t: 'state' }>
 
-/**
- * Handles a state transfer, in which another replica sends its state machine as it was after sequence number `n`. If
- * that state is newer than this replica's and `proof` certifies it, the replica installs it and makes it the stable
- * checkpoint. Returns whether the state was installed.
- */
+/** Returns whether the state was installed. */
 export const receiveStateTransfer = (
   { disk, memory }: PbftState,
   { n, machine, proof }: StateTransfer,

@@ -42,14 +42,9 @@ type Disk = { seq: number }
 type Memory = {
   readonly self: NodeId
   config: Config
-  /**
-   * The latest view that the client has learnt from an accepted result. New requests go to the primary of this view
-   * first.
-   */
+  /** The latest view learnt from an accepted result. New requests go to its primary first. */
   view: number
-  /** Operations that are queued behind the current request. */
   waiting: ClientRequest[]
-  /** The outstanding request, with the latest reply from each replica. */
   current: { readonly signed: Signed<PbftRequest>; replies: { [replica: string]: Signed<PbftReply> } } | null
 }
 type Client = ProtocolState<Disk, Memory>
@@ -128,7 +123,6 @@ const view = ({ memory: { current, waiting } }: Client): NodeView => ({
   ],
 })
 
-/** The client of a PBFT store. By default, it accepts a result once f + 1 replicas have returned it. */
 export const pbftClient: Protocol<Disk, Memory, PbftMessage, 'retry', Config> = {
   name: 'pbft-client',
   revision: 2,

@@ -25,7 +25,6 @@ type Digest = string
  * t, c>, the operation o is `kind`, `key` and `input`, the timestamp t is `seq`, and c is `client`.
  */
 export type PbftRequest = {
-  /** The operation's unique id, such as `alice#1`. */
   readonly op: RequestId
   readonly seq: ClientRequestCounter
   readonly client: NodeId
@@ -41,23 +40,19 @@ export type PbftPrePrepare = Vote<'pre-prepare'>
 export type PbftPrepare = Vote<'prepare'>
 /** A replica's vote that the request is prepared: it has the pre-prepare and enough matching prepares. */
 export type PbftCommit = Vote<'commit'>
-/** A replica's result for the request with the id `op`. */
 export type PbftReply = {
-  /** A type tag inside the signed data, so that an attacker cannot pass this payload off as another type of message. */
   readonly is: 'reply'
   /** Tells the client who the primary is. */
   readonly view: number
   readonly op: RequestId
-  /** The client's own number for the request (the paper's timestamp), copied from the request. */
   readonly seq: ClientRequestCounter
   readonly output: Json
 }
 /** A replica's vote on what the state is after executing the request with sequence number `n`. */
 export type PbftCheckpoint = {
-  /** A type tag inside the signed data, so that an attacker cannot pass this payload off as another type of message. */
   readonly is: 'checkpoint'
   readonly n: SequenceNumber
-  /** The value voted for: the digest of the replica's state machine. */
+  /** The digest of the replica's state machine. */
   readonly value: Digest
 }
 
@@ -120,34 +115,26 @@ export type PbftMessage =
       /** The sender's last stable checkpoint. */
       readonly stable: SequenceNumber
     }
-  /**
-   * The state at the stable checkpoint `n`, for a replica that cannot catch up otherwise. `proof` certifies that the
-   * state is correct.
-   */
+  /** The state at the stable checkpoint `n`, for a replica that cannot catch up otherwise. */
   | {
       readonly t: 'state'
       readonly n: SequenceNumber
-      /** A snapshot of the replicated state machine. */
       readonly machine: KvMachineState
       readonly proof: readonly Signed<PbftCheckpoint>[]
     }
 
-/** The digest of a signed request, or `'null'` for the null request, a no-op that fills a gap in the sequence. */
+/** Null stands for the null request, a no-op that fills a gap in the sequence. */
 export const digestOfRequest = (request: Signed<PbftRequest> | null): string =>
   request === null ? 'null' : digestOf(request as Json)
 
 /** The size of a signature, including the signer's name. */
 const SIGNATURE_BYTES = 64
-/**
- * A rough guess at how many signatures one view-change message carries. Used to estimate the size of a new-view
- * message, which contains several view-change messages. Keep the value, so that saved runs replay with the same message
- * sizes.
- */
+/** A rough guess. Keep the value, so that saved runs replay with the same message sizes. */
 const ESTIMATED_SIGNATURES_PER_VIEW_CHANGE = 4
 
 const shortDigest = (digest: string): string => digest.slice(0, 3)
 
-/** Formats a request with its unique id, such as `alice#1: write x=2`. */
+/** `alice#1: write x=2` */
 export const formatPbftRequest = (request: PbftRequest): string => `${request.op}: ${formatCall(request)}`
 
 export const describePbftMessage = (m: PbftMessage): MessageInfo => {

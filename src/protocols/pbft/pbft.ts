@@ -77,14 +77,10 @@ const reply = (
 ): void =>
   out.send(client, { t: 'reply', signed: out.sign<PbftReply>({ is: 'reply', view: disk.view, op, seq, output }) })
 
-/** Whether the request has a valid signature from the client that it names. */
 const isAuthenticRequest = (signed: Signed<PbftRequest>, verifier: SignatureVerifier): boolean =>
   verifier.verify(signed) && signed.payload.client === signed.signer
 
-/**
- * Handles a request, which comes from its client or is relayed by a backup. If the request has already been executed,
- * this only resends the reply.
- */
+/** A request comes from its client, or is relayed by a backup. */
 const receiveRequest = (state: PbftState, signed: Signed<PbftRequest>, out: PbftOutbox): void => {
   const { disk, memory } = state
   if (!isAuthenticRequest(signed, out)) return
@@ -101,14 +97,12 @@ const receiveRequest = (state: PbftState, signed: Signed<PbftRequest>, out: Pbft
   armViewChangeTimer(state, out)
 }
 
-/** Keeps the latest request of each client until it is executed. */
 const addPending = (disk: PbftDisk, signed: Signed<PbftRequest>): void => {
   const before = disk.pending.find(({ signer }) => signer === signed.signer)
   if (before !== undefined && before.payload.seq >= signed.payload.seq) return
   disk.pending = [...disk.pending.filter(request => request !== before), signed]
 }
 
-/** The primary assigns a sequence number to each pending request, up to the high water mark. */
 const propose = (state: PbftState, out: PbftOutbox): void => {
   const { disk, memory } = state
   const proposedOps = Object.values(disk.slots).map(({ request }) => request?.payload.op)
@@ -191,7 +185,6 @@ const countVotes = <Vote extends { readonly value: string }>(
   value: string,
 ): number => Object.values(votes).filter(({ payload }) => payload.value === value).length
 
-/** Checks whether the request at sequence number `n` is now prepared or committed, and executes what is committed. */
 const advance = (state: PbftState, n: number, out: PbftOutbox): void => {
   const { disk, memory } = state
   const slot = getOrCreateSlot(disk, n)
@@ -220,7 +213,6 @@ const becomePrepared = ({ disk }: PbftState, slot: PbftSlot, n: number, out: Pbf
   out.note('prepared', { n, value })
 }
 
-/** Executes committed requests in sequence-number order, stopping at the first gap. */
 const executeCommitted = (state: PbftState, out: PbftOutbox): void => {
   const { disk } = state
   for (;;) {
@@ -242,9 +234,8 @@ const executeRequest = (state: PbftState, request: PbftRequest, n: number, out: 
   const { disk } = state
   const { op, kind, key, input, client, seq } = request
   const command = { op, kind, key, input, session: { client, seq } }
-  // The key-value state machine, which other protocols use too, records a Raft-style term with each write. Pass 0 as
-  // the term instead of the view. Another replica may execute the same request in a later view, and its state must
-  // still have the same digest.
+  // The term is 0 rather than the view, because another replica may execute the same request in a later view, and its
+  // state must still have the same digest.
   const result = executeAtMostOnce(disk.machine, command, { term: 0, index: n }, (changedKey, writeOp, overwrittenOp) =>
     out.note(NOTE_TEXTS.applied, { key: changedKey, op: writeOp, over: overwrittenOp, index: n }),
   )
@@ -252,10 +243,6 @@ const executeRequest = (state: PbftState, request: PbftRequest, n: number, out: 
   if (result.is !== 'expired') reply(state, request, result.output, out)
 }
 
-/**
- * Resets the view-change timeout to its initial length. The timer is restarted if requests are still pending, and
- * stopped otherwise. Call this after executing a request or after a state transfer.
- */
 const resetViewChangeTimer = (state: PbftState, out: PbftOutbox): void => {
   const { disk, memory } = state
   disk.viewChangesWithoutProgress = 0
@@ -354,10 +341,7 @@ const on = (state: PbftState, event: NodeEvent<PbftMessage, PbftTimer, PbftConfi
   out.sync()
 }
 
-/**
- * Returns a fact that names the client of the request at sequence number 1, or no facts if there is no such request.
- * Replicas that show different clients reveal a Byzantine primary.
- */
+/** Replicas that show different clients at sequence number 1 reveal a Byzantine primary. */
 const firstRequestFacts = ({ slots }: PbftDisk): readonly Fact[] => {
   const client = slots[1]?.request?.payload.client
   return client === undefined ? [] : [{ label: 'first', value: client }]
@@ -378,7 +362,6 @@ const view = (state: PbftState): NodeView => {
   return { role: 'primary', term, authority: { over: '*', term }, values, facts }
 }
 
-/** A replica of a key-value store that runs Practical Byzantine Fault Tolerance (Castro and Liskov, OSDI 1999). */
 export const pbft: Protocol<PbftDisk, PbftMemory, PbftMessage, PbftTimer, PbftConfig> = {
   name: 'pbft',
   revision: 2,

@@ -54,7 +54,6 @@ export type PbftDisk = {
   machine: KvMachineState
   /** The sequence number of the last executed request. */
   executed: number
-  /** The latest checkpoint that a quorum has certified. */
   stable: StableCheckpoint
   /** The log, by sequence number. */
   slots: { [n: string]: PbftSlot }
@@ -82,9 +81,7 @@ export type PbftDisk = {
    * new-view message or a stable checkpoint. As primary, the replica gives the next request the number after it.
    */
   lastAssigned: number
-  /**
-   * The number of consecutive view changes since a request was last executed. The view-change timeout grows with it.
-   */
+  /** The view-change timeout doubles with each view change until a request is executed. */
   viewChangesWithoutProgress: number
 }
 
@@ -94,26 +91,18 @@ export type PbftMemory = {
   readonly replicas: readonly NodeId[]
   config: PbftConfig
   isViewChangeTimerRunning: boolean
-  /**
-   * The progress that each replica last reported in its periodic status message, as text to compare. A replica that
-   * reports the same progress twice in a row is taken to be stuck, and is sent what it has missed.
-   */
+  /** A replica that reports the same progress twice in a row is taken to be stuck, and is sent what it has missed. */
   lastStatus: { [replica: string]: string }
 }
 
 /** Starts a view change when the primary has made no progress for too long. Traces call this timer `progress`. */
 export const VIEW_CHANGE_TIMER = 'progress'
 
-/** `status` is the timer for the periodic message in which a replica reports its progress. */
 export type PbftTimer = typeof VIEW_CHANGE_TIMER | 'status'
 export type PbftState = ProtocolState<PbftDisk, PbftMemory>
 export type PbftOutbox = Outbox<PbftMessage, PbftTimer>
 export type SignatureVerifier = Pick<PbftOutbox, 'verify'>
 
-/**
- * A replica's state when it starts. Without a saved disk, it is in view 0 with no view change under way. It has
- * executed nothing, and its stable checkpoint is the empty state at sequence number 0.
- */
 export const bootPbftNode = (
   self: NodeId,
   peers: readonly NodeId[],
@@ -161,7 +150,7 @@ export const quorumSize = ({ replicas, config }: PbftMemory): number => {
 export const primaryOf = ({ replicas, self }: PbftMemory, view: number): NodeId =>
   replicas[view % replicas.length] ?? self
 
-/** Whether this replica is the primary of its view. Always false during a view change. */
+/** Always false during a view change. */
 export const isPrimary = ({ disk, memory }: PbftState): boolean =>
   !disk.changing && primaryOf(memory, disk.view) === memory.self
 
@@ -173,11 +162,9 @@ export const isPrimary = ({ disk, memory }: PbftState): boolean =>
 export const highWaterMark = ({ config }: PbftMemory, lowWaterMark: number): number =>
   lowWaterMark + 2 * config.checkpointEvery
 
-/** Whether the log may hold the sequence number `n`: above the stable checkpoint, and at most `highWaterMark`. */
 export const isBetweenWaterMarks = ({ disk, memory }: PbftState, n: number): boolean =>
   Number.isInteger(n) && n > disk.stable.n && n <= highWaterMark(memory, disk.stable.n)
 
-/** Returns the log entry for sequence number `n`, after adding an empty one if there is none. */
 export const getOrCreateSlot = (disk: PbftDisk, n: number): PbftSlot => {
   disk.slots[n] ??= { prePrepare: null, request: null, prepares: {}, commits: {}, prepared: false, committed: false }
   return disk.slots[n] as PbftSlot
@@ -191,10 +178,7 @@ export const multicastToOtherReplicas = (
   for (const to of replicas) if (to !== self) out.send(to, message)
 }
 
-/**
- * Whether the message has a valid signature from one of the replicas. A Byzantine node can send anything, so `signed`
- * may not even be an object.
- */
+/** A Byzantine node can send anything, so `signed` may not even be an object. */
 export const isSignedByReplica = <P extends Json>(
   { replicas }: PbftMemory,
   signed: Signed<P>,
@@ -205,13 +189,9 @@ export const isSignedByReplica = <P extends Json>(
 export const countDistinctSigners = (signed: readonly { readonly signer: NodeId }[]): number =>
   new Set(signed.map(({ signer }) => signer)).size
 
-/** The digest on which checkpoint messages vote. */
 export const digestOfStateMachine = (machine: KvMachineState): string => digestOf(machine as Json)
 
-/**
- * Whether `proof` holds a quorum of checkpoint messages that certify the state with `digest` at sequence number `n`. If
- * `digest` is null, the messages need only agree with one another. The initial state (`n` = 0) needs no proof.
- */
+/** If `digest` is null, the messages need only agree with one another. The initial state (`n` = 0) needs no proof. */
 export const provesCheckpoint = (
   memory: PbftMemory,
   n: number,

@@ -29,22 +29,18 @@ import {
 // takes its place. A request that may have been executed anywhere is never lost, because every quorum of view-change
 // messages includes one from a correct replica that has prepared that request.
 
-/**
- * Leaves the current view for `view`. Until that view starts, this replica takes part only in checkpoints and view
- * changes.
- */
+/** Until `view` starts, this replica takes part only in checkpoints and view changes. */
 export const startViewChange = (state: PbftState, view: number, out: PbftOutbox): void => {
   const { disk, memory } = state
   disk.view = view
   disk.changing = true
-  // Discard the old view's prepare and commit messages. Requests that have prepared survive in `disk.prepared`.
+  // Requests that have prepared survive in `disk.prepared`.
   disk.slots = {}
   disk.viewChangesWithoutProgress += 1
   memory.isViewChangeTimerRunning = false
   out.cancelTimer(VIEW_CHANGE_TIMER)
   const { n: checkpointSequenceNumber, proof } = disk.stable
   const prepared = memory.config.breakRule === 'forget-prepared' ? [] : Object.values(disk.prepared)
-  // The payload has its own type tag, `is`, because the signature does not cover the message's tag `t`.
   const signed = out.sign<PbftViewChange>({
     is: 'view-change',
     view,
@@ -107,10 +103,6 @@ const isValidViewChange = (
   )
 }
 
-/**
- * Records a valid view-change message, unless this replica has already entered or passed that view. The replica may
- * then join the view change or, as the new primary, start the view.
- */
 export const receiveViewChange = (state: PbftState, signed: Signed<PbftViewChange>, out: PbftOutbox): void => {
   const { disk, memory } = state
   const { view } = signed.payload
@@ -152,13 +144,12 @@ const advanceViewChange = (state: PbftState, out: PbftOutbox): void => {
   } else if (!memory.isViewChangeTimerRunning) armViewChangeTimer(state, out)
 }
 
-/** Caps the view-change timeout at 64 times `timeoutMs`. The limit is a rough choice. */
+/** The limit is a rough choice. */
 const MAX_TIMEOUT_DOUBLINGS = 6
 
 /**
- * Starts the view-change timer. If it expires before a request is executed or, during a view change, before the new
- * view starts, the replica moves on to the next view. The timeout starts at `timeoutMs`, and doubles with each view
- * change since a request was last executed.
+ * If the timer expires before a request is executed or, during a view change, before the new view starts, the replica
+ * moves on to the next view.
  */
 export const armViewChangeTimer = ({ disk, memory }: PbftState, out: PbftOutbox): void => {
   memory.isViewChangeTimerRunning = true
@@ -217,7 +208,6 @@ const isValidNewView = (memory: PbftMemory, signed: Signed<PbftNewView>, verifie
   )
 }
 
-/** Enters the announced view if the message is valid, unless this replica is already in that view or a later one. */
 export const receiveNewView = (state: PbftState, signed: Signed<PbftNewView>, out: PbftOutbox): void => {
   const { disk, memory } = state
   const { view } = signed.payload
@@ -225,7 +215,6 @@ export const receiveNewView = (state: PbftState, signed: Signed<PbftNewView>, ou
   if (isNewer && isValidNewView(memory, signed, out)) enterView(state, signed, out)
 }
 
-/** Enters the view that a new-view message announces, and starts a new log with the message's pre-prepares. */
 const enterView = ({ disk, memory }: PbftState, signed: Signed<PbftNewView>, out: PbftOutbox): void => {
   const { view, changes, proposals } = signed.payload
   disk.view = view

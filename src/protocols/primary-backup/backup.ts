@@ -9,11 +9,8 @@ import { compareEpochs, type Epoch, type ReplicateRequest, type SnapshotFromPrim
 import type { PrimaryBackupDisk, PrimaryBackupOutbox, PrimaryBackupState } from './state.ts'
 
 /**
- * Handles a claim by the node `from` to be the primary of `epoch`. If this node accepts the claim, it adopts `epoch`,
- * restarts its failover timer and forwards any queued calls to the primary. Returns whether the claim was accepted.
- *
- * With the `fencing` option, a claim for an outdated epoch is rejected. Without `fencing`, a backup accepts every
- * claim, even an outdated one, and a primary accepts none.
+ * Returns whether this node accepts `from` as the primary of `epoch`. Without `fencing`, a backup accepts every claim,
+ * even an outdated one, and a primary accepts none.
  */
 export const tryFollowPrimary = (
   state: PrimaryBackupState,
@@ -37,21 +34,14 @@ export const tryFollowPrimary = (
   return true
 }
 
-/**
- * Turns a deposed primary into a backup. Another node has rejected a message from this node, and has replied with the
- * newer `epoch`. Does nothing if the `fencing` option is off.
- */
+/** Another node has rejected a message from this deposed primary, and has replied with the newer `epoch`. */
 export const receiveFencedNotice = (state: PrimaryBackupState, epoch: Epoch, out: PrimaryBackupOutbox): void => {
   if (!state.memory.config.fencing || compareEpochs(epoch, state.disk.epoch) <= 0) return
   adoptEpoch(state, epoch, out)
   armFailoverTimer(state, out)
 }
 
-/**
- * Appends the primary's log entries to this backup's log, and acknowledges them. As on every node, entries are applied
- * as soon as they are appended, without waiting for the commit. If the entries do not continue the log, replies
- * `behind` instead. The caller must already have accepted the sender as primary.
- */
+/** The caller must already have accepted the sender as primary. */
 export const receiveReplicateRequest = (
   state: PrimaryBackupState,
   from: NodeId,
@@ -84,10 +74,7 @@ const canAppend = ({ disk }: PrimaryBackupState, m: ReplicateRequest): boolean =
   )
 }
 
-/**
- * Installs a snapshot from the primary, replacing this node's state. Writes that only this node had are discarded, and
- * each gets a `rolled back` note in the trace.
- */
+/** Writes that only this node had are rolled back. */
 export const receiveSnapshotFromPrimary = (
   state: PrimaryBackupState,
   from: NodeId,
@@ -112,7 +99,6 @@ export const receiveSnapshotFromPrimary = (
   sendWhenDurable(memory, out, from, { t: 'replicated', epoch: m.epoch, index: m.index })
 }
 
-/** Adds a `rolled back` note to the trace for each of this node's writes that the snapshot lacks. */
 const noteRolledBackWrites = (disk: PrimaryBackupDisk, m: SnapshotFromPrimary, out: PrimaryBackupOutbox): void => {
   const isShared = (index: number): boolean =>
     index <= m.index && compareEpochs(epochAt(m.epochs, index), epochAt(disk.epochStarts, index)) === 0

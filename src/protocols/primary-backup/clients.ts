@@ -15,11 +15,6 @@ import {
 } from './primary.ts'
 import { isServingPrimary, type PrimaryBackupOutbox, type PrimaryBackupState } from './state.ts'
 
-/**
- * Handles a call that comes from a client or was forwarded by a backup. A primary that is serving clients executes the
- * call. Any other node redirects or forwards it to the primary. The exception is the option `reads: local`, with which
- * every node answers reads itself.
- */
 export const receivePrimaryBackupCall = (
   state: PrimaryBackupState,
   from: NodeId,
@@ -59,11 +54,6 @@ const handleWrite = (state: PrimaryBackupState, from: NodeId, call: Call, out: P
   replicateToBackups(state, out)
 }
 
-/**
- * Advances the primary's commit index, and replies to the clients whose writes are now committed. In semi-synchronous
- * mode, replying to any write also restarts the timer for falling back to asynchronous replication. Does nothing unless
- * this node is serving as primary.
- */
 export const commitAndReplyToWrites = (state: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
   const { disk, memory } = state
   if (!isServingPrimary(state)) return

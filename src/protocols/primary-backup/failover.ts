@@ -11,11 +11,8 @@ import {
 } from './state.ts'
 
 /**
- * This node's place in the line to succeed the current primary, where 0 is next. Null if the node may not take over,
- * for one of these reasons:
- * - Failover is manual.
- * - The node is already the primary.
- * - The node has lost its disk (epoch number 0), so it would wipe out the other nodes' data.
+ * This node's place in the line of succession, where 0 is next. Null if the node may not take over. One that has lost
+ * its disk (epoch number 0) may not, because it would wipe out the other nodes' data.
  */
 const successionRank = ({ disk, memory }: PrimaryBackupState): number | null => {
   if (memory.config.failover === 'manual' || disk.isPrimary || disk.epoch.n === 0) return null
@@ -24,13 +21,7 @@ const successionRank = ({ disk, memory }: PrimaryBackupState): number | null => 
   return [...order.slice(next), ...order.slice(0, next)].indexOf(memory.self)
 }
 
-/**
- * Restarts the timer after which this backup takes over from a silent primary. Cancels the timer if this node cannot
- * take over, for example because failover is manual.
- *
- * The first backup in the order of succession waits one timeout, the second waits two, and so on. This gives later
- * backups time to hear from the new primary.
- */
+/** Each backup waits one timeout longer than the one before it, which gives it time to hear from the new primary. */
 export const armFailoverTimer = (state: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
   const rank = successionRank(state)
   const { electMs: failoverTimeoutMs } = state.memory.config
@@ -38,18 +29,13 @@ export const armFailoverTimer = (state: PrimaryBackupState, out: PrimaryBackupOu
   else out.setTimer(FAILOVER_TIMER, msToTimerRange(failoverTimeoutMs * (1 + rank)))
 }
 
-/**
- * Promotes this node to primary when its failover timer fires, and suspects the previous primary of being down. The
- * previous primary may in fact only be slow or partitioned. Does nothing if this node may not take over (see
- * `successionRank`).
- */
+/** The previous primary may in fact only be slow or partitioned. */
 export const replaceSilentPrimary = (state: PrimaryBackupState, now: number, out: PrimaryBackupOutbox): void => {
   const mayTakeOver = successionRank(state) !== null
   if (!mayTakeOver) return
   const { disk, memory } = state
   const { of: lastKnownPrimary } = disk.epoch
-  // Never let a node suspect itself. `lastKnownPrimary` can be this node if it was demoted by hand and has not heard
-  // from a new primary since.
+  // `lastKnownPrimary` can be this node, if it was demoted by hand and has not heard from a new primary since.
   if (lastKnownPrimary !== memory.self && memory.suspected !== lastKnownPrimary) {
     memory.suspected = lastKnownPrimary
     out.note(NOTE_TEXTS.suspect, { node: lastKnownPrimary })
@@ -57,7 +43,7 @@ export const replaceSilentPrimary = (state: PrimaryBackupState, now: number, out
   promote(state, now, out)
 }
 
-/** Starts a new epoch with this node as primary. There is no vote, which is why two primaries can exist at once. */
+/** There is no vote, which is why two primaries can exist at once. */
 const promote = (state: PrimaryBackupState, now: number, out: PrimaryBackupOutbox): void => {
   const { disk, memory } = state
   disk.maxEpochNumber += 1
@@ -70,7 +56,7 @@ const promote = (state: PrimaryBackupState, now: number, out: PrimaryBackupOutbo
   if (!memory.config.awaitSync) startLeading(state, now, out)
 }
 
-/** Steps down as primary. Waiting clients get no reply, because their writes may or may not survive. */
+/** Waiting clients get no reply, because their writes may or may not survive. */
 const demote = (state: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
   const { disk, memory } = state
   if (!disk.isPrimary) return
@@ -88,9 +74,8 @@ const demote = (state: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
 }
 
 /**
- * Makes this node follow the primary of `epoch`. If `epoch` is not the node's current epoch, the node adopts it, and
- * steps down if it was primary. Without the `fencing` option, `epoch` may be earlier than the current one, because a
- * node then follows whichever primary it heard from last.
+ * Without `fencing`, `epoch` may be earlier than the current one, because a node then follows whichever primary it
+ * heard from last.
  */
 export const adoptEpoch = (state: PrimaryBackupState, epoch: Epoch, out: PrimaryBackupOutbox): void => {
   const { disk, memory } = state
@@ -104,10 +89,6 @@ export const adoptEpoch = (state: PrimaryBackupState, epoch: Epoch, out: Primary
   memory.primary = primary
 }
 
-/**
- * Handles an operator's change of the `primary` option. The named node promotes itself, unless it is primary already.
- * Every other node steps down, and from now on redirects its clients to the named node.
- */
 export const applyManualFailover = (state: PrimaryBackupState, now: number, out: PrimaryBackupOutbox): void => {
   const { disk, memory } = state
   const primary = configuredPrimary(memory)

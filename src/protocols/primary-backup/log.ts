@@ -12,14 +12,14 @@ import type { PrimaryBackupDisk, PrimaryBackupOutbox, PrimaryBackupState } from 
 // accepts an entry only if the preceding one matches. So two logs that share an entry share all earlier ones (as in
 // Raft, section 5.3).
 
-/** Trimming keeps at least this many recent entries, so that a backup that lags slightly needs no snapshot. */
+/** Enough that a backup that lags slightly needs no snapshot. */
 const MIN_RETAINED_ENTRIES = 128
 /** Trimming copies the log, so it waits until it can drop this many entries at once. */
 const MIN_ENTRIES_TO_TRIM = 128
-/** The primary keeps up to this many entries for a lagging backup. A backup that lags further may need a snapshot. */
+/** A backup that lags further may need a snapshot. */
 const MAX_ENTRIES_RETAINED_FOR_BACKUPS = 1024
 
-/** The epoch in which the entry at `index` was written; null for index 0, before the first entry. */
+/** Null for index 0, before the first entry. */
 export const epochAt = (epochs: readonly EpochStart[], index: number): Epoch | null =>
   index < 1 ? null : (epochs.findLast(({ from }) => from <= index)?.epoch ?? null)
 
@@ -27,10 +27,7 @@ export const epochAt = (epochs: readonly EpochStart[], index: number): Epoch | n
 export const lastLogEpoch = ({ epochStarts, lastLogIndex }: PrimaryBackupDisk): Epoch | null =>
   epochAt(epochStarts, lastLogIndex)
 
-/**
- * Returns the log entries after `index`, up to and including the index `through`, but at most `maxCount` of them.
- * Returns undefined if the first of them has already been trimmed from the log.
- */
+/** `through` is inclusive. Undefined if the first of the entries has already been trimmed from the log. */
 export const entriesAfter = (
   { log, lastLogIndex: last }: PrimaryBackupDisk,
   index: number,
@@ -43,17 +40,13 @@ export const entriesAfter = (
     : log.slice(index + 1 - first, Math.min(through + 1, index + 1 + maxCount) - first)
 }
 
-/** The keys that a command may change. The log entry saves their old values in `before`, so that it can be undone. */
 const keysToSaveForUndo = ({ kind, key, input }: KvCommand): readonly string[] =>
   kind === 'txn' ? (input as { f: string; key: string }[]).flatMap(step => (step.f === 'r' ? [] : [step.key])) : [key]
 
 const storedValueOf = (disk: PrimaryBackupDisk, key: string): ValueWithOrigin | null =>
   lookup(disk.machine.values, key) ?? null
 
-/**
- * Appends a command to the log as an entry of `epoch`, applies it without waiting for it to be committed, and returns
- * its output.
- */
+/** Returns the command's output, without waiting for the commit. */
 export const appendAndApply = (
   { disk, memory }: PrimaryBackupState,
   epoch: Epoch,
@@ -76,12 +69,7 @@ export const appendAndApply = (
   return result.is === 'expired' ? null : copyJson(result.output)
 }
 
-/**
- * Raises the commit index to `index`, but not past the end of the log, and then trims old committed entries.
- *
- * `firstNeeded` is the first entry that a backup still lacks. Trimming stops before that entry, unless the backup is
- * more than `MAX_ENTRIES_RETAINED_FOR_BACKUPS` entries behind and must catch up from a snapshot.
- */
+/** Also trims old committed entries. `firstNeeded` is the first entry that a backup still lacks. */
 export const commitThrough = (
   { disk, memory }: PrimaryBackupState,
   index: number,
@@ -100,9 +88,8 @@ export const commitThrough = (
 }
 
 /**
- * Reads `key` from this node's copy of the data. `visibility` says whether the read sees all applied writes or only
- * committed ones. The entries that a primary had when it took over count as committed, because its predecessor may have
- * acknowledged them to clients.
+ * The entries that a primary had when it took over count as committed, because its predecessor may have acknowledged
+ * them to clients.
  */
 export const readLocalValue = (
   { disk, memory }: PrimaryBackupState,
@@ -111,8 +98,7 @@ export const readLocalValue = (
 ): Json => {
   if (visibility === 'committed') {
     const visibleIndex = Math.max(disk.commitIndex, memory.inheritedIndex)
-    // Each entry's `before` is an undo record: the values that the entry overwrote. So the first uncommitted write to
-    // `key` has the committed value there.
+    // The first uncommitted write to `key` has the committed value in its undo record, `before`.
     for (const { index, before } of disk.log)
       if (index > visibleIndex && Object.hasOwn(before, key)) return before[key]?.value ?? null
   }

@@ -13,14 +13,12 @@ import type { KvCommand, KvMachineState, ValueWithOrigin } from '../shared/kv-ma
  */
 export type Epoch = {
   readonly n: number
-  /** The primary whose term of office this is. */
   readonly of: NodeId
 }
 
-/** Where an epoch starts in the log. `from` is the index of the epoch's first entry. */
+/** `from` is the log index of the epoch's first entry. */
 export type EpochStart = { readonly epoch: Epoch; readonly from: number }
 
-/** One write in the log. */
 export type PrimaryBackupLogEntry = {
   readonly index: number
   readonly epoch: Epoch
@@ -32,10 +30,7 @@ export type PrimaryBackupLogEntry = {
   readonly before: { readonly [key: string]: ValueWithOrigin | null }
 }
 
-/**
- * The message with which the primary sends a backup its log entries after `prevIndex`. A heartbeat is the same message
- * without entries.
- */
+/** Carries the log entries after `prevIndex`. Without entries, it is a heartbeat. */
 export type ReplicateRequest = {
   readonly t: 'replicate'
   readonly epoch: Epoch
@@ -70,7 +65,6 @@ type FencedNotice = { readonly t: 'fenced'; readonly epoch: Epoch }
 /** The primary's full state, which replaces the backup's. */
 export type SnapshotFromPrimary = {
   readonly t: 'snapshot'
-  /** The primary's current epoch. */
   readonly epoch: Epoch
   /** The index of the last entry in the primary's log. */
   readonly index: number
@@ -78,9 +72,7 @@ export type SnapshotFromPrimary = {
   readonly epochs: readonly EpochStart[]
   /** The primary's commit index. */
   readonly committed: number
-  /**
-   * The primary's data. It includes uncommitted writes, because a primary applies each entry as soon as it is logged.
-   */
+  /** Includes uncommitted writes, because a primary applies each entry as soon as it is logged. */
   readonly machine: KvMachineState
   /** The log entries that are not yet committed. */
   readonly tail: readonly PrimaryBackupLogEntry[]
@@ -95,13 +87,10 @@ export type PrimaryBackupMessage =
   | FencedNotice
   | SnapshotFromPrimary
 
-/** Formats an epoch as its number and its primary. Epoch 2 of node n1 is `e2@n1`. */
+/** Epoch 2 of node n1 is `e2@n1`. */
 export const formatEpoch = ({ n, of: primary }: Epoch): string => `e${n}@${primary}`
 
-/**
- * Compares two epochs by number and then by their primary's name. The result is negative if `a` is earlier. Null stands
- * for the epoch of an empty log, and is earlier than any other.
- */
+/** Negative if `a` is earlier. Null stands for the epoch of an empty log, and is earlier than any other. */
 export const compareEpochs = (a: Epoch | null, b: Epoch | null): number => {
   if (a === null || b === null) return (a === null ? 0 : 1) - (b === null ? 0 : 1)
   return a.n - b.n || compareStrings(a.of, b.of)

@@ -80,7 +80,6 @@ const receive = (state: PrimaryBackupState, from: NodeId, m: PrimaryBackupMessag
     memory.suspected = null
     out.note(NOTE_TEXTS.trust, { node: from })
   }
-  // Ignore replication messages unless this node accepts their sender as primary.
   if ((m.t === 'replicate' || m.t === 'snapshot') && !tryFollowPrimary(state, from, m.epoch, now, out)) return
   switch (m.t) {
     case 'call':
@@ -195,7 +194,6 @@ const handle = (state: PrimaryBackupState, event: PrimaryBackupEvent, out: Out):
       receivePrimaryBackupCall(state, from, call, event.now, out)
 }
 
-/** What a server's card shows. */
 const view = (state: PrimaryBackupState): NodeView => {
   const { disk, memory } = state
   const values: { [key: string]: ReplicaValue } = {}
@@ -226,7 +224,6 @@ const view = (state: PrimaryBackupState): NodeView => {
   return isPrimary ? { ...common, authority: { over: '*', term: disk.epoch.n } } : common
 }
 
-/** A replica of a store in which one node, the primary, orders the writes and sends its log to the backups. */
 export const primaryBackup: Protocol<
   PrimaryBackupDisk,
   PrimaryBackupMemory,

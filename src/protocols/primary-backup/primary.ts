@@ -20,16 +20,9 @@ import {
 // in the same epoch, and gives that entry's index to a different write.
 
 const MAX_ENTRIES_PER_MESSAGE = 64
-/**
- * How many heartbeat intervals the primary waits before it repeats the same repair of a backup's log. Until then, the
- * messages of the previous repair may still be in flight.
- */
+/** For this long, the messages of the previous repair of a backup's log may still be in flight. */
 const REPAIR_RETRY_HEARTBEATS = 4
 
-/**
- * Starts acting as primary after a promotion or a restart. Resets the record of each backup's progress, and starts
- * sending heartbeats.
- */
 export const startLeading = (state: PrimaryBackupState, now: number, out: PrimaryBackupOutbox): void => {
   const { disk, memory } = state
   memory.hasStartedLeading = true
@@ -51,7 +44,7 @@ export const startLeading = (state: PrimaryBackupState, now: number, out: Primar
   sendHeartbeatsToBackups(state, out)
 }
 
-/** The log index of the first entry of this primary's epoch, or the next free index if there is no such entry yet. */
+/** The next free index if this primary's epoch has no entry yet. */
 const firstIndexOfEpoch = ({ disk }: PrimaryBackupState): number => {
   const last = disk.epochStarts.at(-1)
   return last !== undefined && compareEpochs(last.epoch, disk.epoch) === 0 ? last.from : disk.lastLogIndex + 1
@@ -77,7 +70,6 @@ const sendReplicate = (
   })
 }
 
-/** Sends a backup the next batch of unsent entries, or a snapshot if they have been trimmed from the log. */
 const sendNextBatch = (state: PrimaryBackupState, to: NodeId, out: PrimaryBackupOutbox): void => {
   const progress = state.memory.progress[to]
   const through = lastIndexTreatedAsDurable(state)
@@ -91,11 +83,6 @@ const sendNextBatch = (state: PrimaryBackupState, to: NodeId, out: PrimaryBackup
   progress.sent += entries.length
 }
 
-/**
- * Sends every backup its next batch of unsent entries. If those entries have been trimmed from the log, the backup gets
- * a snapshot instead. Does nothing unless this node has begun to act as primary, which a newly promoted node may put
- * off until its disk has synced.
- */
 export const replicateToBackups = (state: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
   if (!state.memory.hasStartedLeading) return
   for (const peer of state.memory.peers) sendNextBatch(state, peer, out)
@@ -116,12 +103,8 @@ const sendSnapshot = ({ disk, memory }: PrimaryBackupState, to: NodeId, out: Pri
 }
 
 /**
- * Sends every backup a heartbeat, and schedules the next round. A heartbeat is a `replicate` message without entries.
- * Its `prevIndex` is the last durable entry that has been sent to that backup, so a backup that has missed entries
- * notices and replies `behind`.
- *
- * An isolated primary, which has stopped serving clients, still sends heartbeats, so that it notices when a backup is
- * back.
+ * A heartbeat's `prevIndex` is the last durable entry sent, so a backup that has missed entries replies `behind`. An
+ * isolated primary still sends heartbeats, so that it notices when a backup is back.
  */
 export const sendHeartbeatsToBackups = (state: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
   const { memory } = state
@@ -132,8 +115,7 @@ export const sendHeartbeatsToBackups = (state: PrimaryBackupState, out: PrimaryB
 }
 
 /**
- * Stops serving clients if this primary has heard from no backup for `selfDemoteMs` (0 for never), because another node
- * may have taken over. To clients and in the trace (`steps down`), this looks like a demotion. But the node keeps its
+ * Another node may have taken over. To clients and in the trace this looks like a demotion, but the node keeps its
  * epoch, and resumes when a backup replies.
  */
 export const stopServingIfIsolated = (
@@ -151,10 +133,6 @@ export const stopServingIfIsolated = (
   out.note('steps down', { epoch: disk.epoch.n, why: 'hears no backup' })
 }
 
-/**
- * The highest log index that the primary may commit. An entry must be on as many backups as the replication mode
- * requires. With the `awaitSync` option, the entry must also have been synced to the primary's own disk.
- */
 const committableIndex = (state: PrimaryBackupState): number => {
   const { mode } = state.memory.config
   const { peers, progress, hasFallenBackToAsync } = state.memory
@@ -165,11 +143,6 @@ const committableIndex = (state: PrimaryBackupState): number => {
   return Math.min(durable, ...peers.map(ackedBy))
 }
 
-/**
- * Raises the primary's commit index as far as the replication mode allows, and then trims old committed entries from
- * the log to bound its size. Entries that a backup still lacks are kept, up to a limit, so that the backup can catch
- * up.
- */
 export const advanceCommitAndTrimLog = (state: PrimaryBackupState): void => {
   const { peers, progress } = state.memory
   const firstIndexMissingOnAnyBackup = Math.min(...peers.map(peer => progress[peer]?.acked ?? 0)) + 1
@@ -179,10 +152,6 @@ export const advanceCommitAndTrimLog = (state: PrimaryBackupState): void => {
 const hasWaitingSemiSyncWrites = ({ config, hasFallenBackToAsync, pendingWrites }: PrimaryBackupMemory): boolean =>
   config.mode === 'semi-synchronous' && !hasFallenBackToAsync && pendingWrites.length > 0
 
-/**
- * In semi-synchronous mode, starts the timer for falling back to asynchronous replication, if a write is waiting and
- * the timer is not yet running.
- */
 export const armAsyncFallbackTimer = ({ memory }: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
   const { fallbackMs } = memory.config
   if (fallbackMs === 0 || !hasWaitingSemiSyncWrites(memory) || memory.isAsyncFallbackTimerSet) return
@@ -190,14 +159,12 @@ export const armAsyncFallbackTimer = ({ memory }: PrimaryBackupState, out: Prima
   out.setTimer('fallback', msToTimerRange(fallbackMs))
 }
 
-/** Stops the timer after which semi-synchronous replication falls back to asynchronous. */
 export const cancelAsyncFallbackTimer = ({ memory }: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
   if (!memory.isAsyncFallbackTimerSet) return
   memory.isAsyncFallbackTimerSet = false
   out.cancelTimer('fallback')
 }
 
-/** Falls back to asynchronous replication if writes are still waiting for a backup. */
 export const onAsyncFallbackTimer = ({ memory }: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
   memory.isAsyncFallbackTimerSet = false
   if (!hasWaitingSemiSyncWrites(memory)) return
@@ -205,10 +172,6 @@ export const onAsyncFallbackTimer = ({ memory }: PrimaryBackupState, out: Primar
   out.note('falls back to asynchronous')
 }
 
-/**
- * Handles a backup's reply to `replicate` or `snapshot`, unless the reply is for another epoch. If the primary had
- * stopped serving clients because it heard from no backup, it resumes.
- */
 export const receiveBackupReply = (
   state: PrimaryBackupState,
   from: NodeId,
@@ -228,11 +191,6 @@ export const receiveBackupReply = (
   else repairBackupLog(state, from, progress, m, now, out)
 }
 
-/**
- * Records that the backup's log matches the primary's up to `index`. If the backup has everything that was sent to it,
- * sends it the next batch. If replication has fallen back to asynchronous and this backup has caught up, replication
- * becomes semi-synchronous again.
- */
 const handleAck = (
   state: PrimaryBackupState,
   from: NodeId,
@@ -250,7 +208,6 @@ const handleAck = (
   if (index >= progress.sent) sendNextBatch(state, from, out)
 }
 
-/** Resends the entries that a backup lacks, or sends a snapshot if the backup's log has diverged from the primary's. */
 const repairBackupLog = (
   state: PrimaryBackupState,
   from: NodeId,

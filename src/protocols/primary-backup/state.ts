@@ -8,40 +8,24 @@ import type { KvMachineState } from '../shared/kv-machine.ts'
 import type { PrimaryBackupConfig } from './config.ts'
 import type { Epoch, EpochStart, PrimaryBackupLogEntry, PrimaryBackupMessage } from './messages.ts'
 
-/** The state of a primary or a backup that survives a crash. */
 export type PrimaryBackupDisk = {
-  /**
-   * False on a blank disk, and set to true when the node starts. Used to detect a lost disk: the simulator's `started`
-   * event says that the node has `restarted`, yet this flag is false.
-   */
+  /** False on a blank disk. After a restart, that means that the disk was lost. */
   hasStarted: boolean
   /**
-   * The epoch that this node follows: a number and the name of its primary. With the `fencing` option, it is the latest
-   * epoch that the node knows. Without that option, it is the epoch of the primary that the node heard from last.
-   *
-   * A node that has lost its disk knows no epoch. Until it hears from a primary, it stores the number 0 and its own
-   * name here.
+   * The epoch that this node follows: with `fencing` the latest that it knows, and otherwise that of the primary that
+   * it heard from last. A node that has lost its disk stores the number 0 and its own name until it hears from a
+   * primary.
    */
   epoch: Epoch
-  /**
-   * Whether this node is the primary. After a demotion by hand, this is false even while `epoch` still names this node
-   * as its primary.
-   */
+  /** After a demotion by hand, this is false even while `epoch` still names this node as its primary. */
   isPrimary: boolean
   /** The highest epoch number that this node has seen, so that it never reuses one. */
   maxEpochNumber: number
-  /**
-   * The index of the last log entry. Indices count from the first entry ever written, so trimming `log` does not change
-   * it.
-   */
+  /** Indices count from the first entry ever written, so trimming `log` does not change them. */
   lastLogIndex: number
-  // The index at which each epoch starts in the log, oldest first. This includes epochs whose entries have been trimmed
-  // from `log`.
+  // Oldest first, including epochs whose entries have been trimmed from `log`.
   epochStarts: EpochStart[]
-  /**
-   * The index of the last committed entry. An entry is committed once it is on as many backups as the replication mode
-   * requires, which is none in asynchronous mode.
-   */
+  /** An entry is committed once it is on as many backups as the mode requires, which is none in asynchronous mode. */
   commitIndex: number
   machine: KvMachineState
   /** The most recent entries, including all uncommitted ones. */
@@ -57,16 +41,14 @@ type PendingWrite = {
   readonly output: Json
 }
 
-/** The primary's record of one backup's replication progress. */
 export type BackupProgress = {
   /** The backup's log matches the primary's up to this index. */
   acked: number
   /** The last index sent to the backup. */
   sent: number
   /**
-   * The primary's latest attempt to repair this backup's log. `index` is where the backup's log ended, and `atUs` is
-   * the time of the attempt on the primary's clock. It is kept so that the same entries are not resent while they may
-   * still be in flight.
+   * The latest repair of the backup's log, which ended at `index`. It is kept so that the same entries are not resent
+   * while they may still be in flight.
    */
   lastResend: { readonly index: number; readonly atUs: number } | null
 }
@@ -75,10 +57,7 @@ export type PrimaryBackupMemory = {
   readonly self: NodeId
   readonly peers: readonly NodeId[]
   config: PrimaryBackupConfig
-  /**
-   * Whether this node has begun to act as primary. This can lag behind `disk.isPrimary`: with the `awaitSync` option, a
-   * promoted node waits until its new epoch is durable.
-   */
+  /** Can lag behind `disk.isPrimary`: with `awaitSync`, a promoted node waits until its new epoch is durable. */
   hasStartedLeading: boolean
   /** Whether this primary has heard from no backup for `selfDemoteMs`, and has therefore stopped serving clients. */
   isIsolated: boolean
@@ -90,7 +69,6 @@ export type PrimaryBackupMemory = {
    * acknowledged them.
    */
   inheritedIndex: number
-  /** On a primary, how much of the log each backup has been sent and has acknowledged. */
   progress: { [node: string]: BackupProgress }
   /** On a primary, when it last heard from any backup. On a backup, when it last heard from the primary. */
   heardUs: number
@@ -98,10 +76,7 @@ export type PrimaryBackupMemory = {
   primary: NodeId | null
   /** The last index in the primary's log, as the primary last reported it. */
   primaryIndex: number
-  /**
-   * The silent primary that this node presumed dead and replaced. It is reset to null when that node is heard from
-   * again.
-   */
+  /** The silent primary that this node presumed dead and replaced, until that node is heard from again. */
   suspected: NodeId | null
   // Clients' calls that this node is forwarding to the primary, whether already sent or still queued.
   forwarded: ForwardedCall[]
@@ -111,23 +86,15 @@ export type PrimaryBackupMemory = {
 /** Makes a backup take over when the primary has been silent for too long. Traces call this timer `elect`. */
 export const FAILOVER_TIMER = 'elect'
 
-/**
- * `beat` sends heartbeats. `fallback` switches from semi-synchronous to asynchronous replication when no backup has
- * acknowledged in time.
- */
 export type PrimaryBackupTimer = 'beat' | 'fallback' | typeof FAILOVER_TIMER
 export type PrimaryBackupState = ProtocolState<PrimaryBackupDisk, PrimaryBackupMemory>
 export type PrimaryBackupOutbox = Outbox<PrimaryBackupMessage, PrimaryBackupTimer>
 export type PrimaryBackupEvent = NodeEvent<PrimaryBackupMessage, PrimaryBackupTimer, PrimaryBackupConfig>
 
-/**
- * All nodes of the store in the order in which they take over as primary: shorter names first, then alphabetically, so
- * `n2` comes before `n10`.
- */
+/** Shorter names come first, so that `n2` precedes `n10`. */
 export const successionOrder = ({ self, peers }: Pick<PrimaryBackupMemory, 'self' | 'peers'>): readonly NodeId[] =>
   [self, ...peers].sort((a, b) => a.length - b.length || compareStrings(a, b))
 
-/** The primary that the operator has configured, by default the first node in the order of succession. */
 export const configuredPrimary = (memory: Pick<PrimaryBackupMemory, 'self' | 'peers' | 'config'>): NodeId =>
   memory.config.primary || (successionOrder(memory)[0] ?? memory.self)
 
@@ -163,12 +130,10 @@ export const bootPrimaryBackupNode = (
     hasFallenBackToAsync: false,
     isAsyncFallbackTimerSet: false,
     pendingWrites: [],
-    // Where this node's log ended when it took over as primary.
     inheritedIndex: 0,
     progress: {},
     heardUs: 0,
     primary,
-    // Where the primary's log ends, as far as this node has heard.
     primaryIndex: 0,
     suspected: null,
     forwarded: [],
@@ -177,13 +142,9 @@ export const bootPrimaryBackupNode = (
   return { disk, memory }
 }
 
-/**
- * Whether this node serves clients as primary. A primary does not serve while it waits for its promotion to reach the
- * disk, or while it is isolated from all backups.
- */
+/** A primary does not serve while its promotion waits for the disk, or while it is isolated from all backups. */
 export const isServingPrimary = ({ disk, memory }: PrimaryBackupState): boolean =>
   disk.isPrimary && memory.hasStartedLeading && !memory.isIsolated
 
-/** The index of the last synced entry or, with the `awaitSync` option off, of the last entry. */
 export const lastIndexTreatedAsDurable = ({ disk, memory }: PrimaryBackupState): number =>
   memory.config.awaitSync ? Math.min(memory.diskSync.durablePosition.index, disk.lastLogIndex) : disk.lastLogIndex
