@@ -1,20 +1,12 @@
-// Files in the user's cache directory. They are always optional. A file with any problem is treated as missing, and if
-// a file cannot be written, its data is computed again at the next start. bin/load.js needs this module before it
-// loads netsplit's main bundle, so the build also emits the module on its own, as dist/cache.cjs.
+// Cache files are optional: one with any problem counts as missing, and a failed write is ignored. bin/load.js needs
+// this module before the main bundle, so the build also emits it on its own, as dist/cache.cjs.
 import fs from 'node:fs'
 import { homedir } from 'node:os'
 import path from 'node:path'
 
-/**
- * The recursion limit for `makeDirectory`, which replaces Node's recursive `mkdir` because that can loop forever. If
- * the cache directory lacks more parent directories than this, nothing is cached.
- */
 const MAX_PARENTS_TO_CREATE = 3
 
-/**
- * The user's cache directory by the platform's convention, or undefined when there is no home or NETSPLIT_NO_CACHE is
- * set.
- */
+/** Follows the platform's convention. Undefined if there is no home or NETSPLIT_NO_CACHE is set. */
 const cacheDirectory = (): string | undefined => {
   const { XDG_CACHE_HOME: xdg, LOCALAPPDATA: local, NETSPLIT_NO_CACHE: isDisabled } = process.env
   if (isDisabled) return undefined
@@ -25,10 +17,7 @@ const cacheDirectory = (): string | undefined => {
   return path.join(home, process.platform === 'darwin' ? 'Library/Caches' : '.cache', 'netsplit')
 }
 
-/**
- * Whether only the current user can write to a file or directory. The cache holds code that is executed, so nobody else
- * may be able to change it. Always true on Windows, where nothing is checked.
- */
+/** The cache holds code that is executed, so nobody else may be able to change it. Windows is not checked. */
 const isWritableOnlyByUser = (stats: fs.Stats): boolean =>
   process.platform === 'win32' || (stats.uid === process.getuid?.() && (stats.mode & 0o022) === 0)
 
@@ -38,7 +27,6 @@ const isWritableOnlyByUser = (stats: fs.Stats): boolean =>
  */
 const withVerificationCopy = (data: Buffer): Buffer => Buffer.concat([data, data])
 
-/** Returns the data in a cache file, or undefined if the file is corrupt. */
 const verifiedData = (file: Buffer): Buffer | undefined => {
   const half = file.length / 2
   if (half === 0 || !Number.isInteger(half)) return undefined
@@ -46,7 +34,7 @@ const verifiedData = (file: Buffer): Buffer | undefined => {
   return data.equals(file.subarray(half)) ? data : undefined
 }
 
-/** The data cached under this name; undefined if it is missing or corrupt, or if another user could have written it. */
+/** Undefined if the file is missing or corrupt, or if another user could have written it. */
 export const readCache = (name: string): Buffer | undefined => {
   const directory = cacheDirectory()
   if (!directory) return undefined
@@ -62,10 +50,7 @@ export const readCache = (name: string): Buffer | undefined => {
   }
 }
 
-/**
- * Deletes all but the newest `maxFiles` files that end in `extension`. Outdated cache files would otherwise pile up
- * whenever netsplit, Node or a lesson changes.
- */
+/** Outdated cache files would otherwise pile up whenever netsplit, Node or a lesson changes. */
 const evictOldest = (directory: string, extension: string, maxFiles: number): void => {
   const names = fs.readdirSync(directory).filter(name => name.endsWith(extension))
   if (names.length <= maxFiles) return
@@ -74,10 +59,7 @@ const evictOldest = (directory: string, extension: string, maxFiles: number): vo
   for (const { name } of files.slice(maxFiles)) fs.unlinkSync(path.join(directory, name))
 }
 
-/**
- * Creates a directory and its missing parents. It avoids the `recursive` option of `mkdirSync`, with which Node 20
- * loops forever if the user's environment points the cache into /proc or a similar file system.
- */
+/** Avoids the `recursive` option of `mkdirSync`, with which Node 20 loops forever in /proc and its like. */
 const makeDirectory = (directory: string, maxParentsToCreate: number): void => {
   try {
     fs.mkdirSync(directory, { mode: 0o700 })
@@ -91,10 +73,8 @@ const makeDirectory = (directory: string, maxParentsToCreate: number): void => {
 }
 
 /**
- * Atomically writes a cache file, and then deletes all but the newest `maxFiles` files with the same extension. Never
- * throws.
- *
- * `computeData` is a callback so that its work is skipped if caching is off or the cache directory is unusable.
+ * Writes atomically, keeps only the newest `maxFiles` files with the same extension, and never throws. `computeData` is
+ * a callback so that its work is skipped if caching is off or the directory is unusable.
  */
 export const writeCache = (name: string, computeData: () => Buffer, maxFiles: number): void => {
   const directory = cacheDirectory()
@@ -103,15 +83,11 @@ export const writeCache = (name: string, computeData: () => Buffer, maxFiles: nu
   const temporary = `${file}.${process.pid}.tmp`
   try {
     makeDirectory(directory, MAX_PARENTS_TO_CREATE)
-    // Skip caching if other users can write to the directory, because they could tamper with the cached data.
     if (!isWritableOnlyByUser(fs.lstatSync(directory))) return
-    // Store the data twice, so that a reader can detect corruption. Comparing the copies is faster than loading
-    // `node:crypto` for a checksum.
     fs.writeFileSync(temporary, withVerificationCopy(computeData()), { mode: 0o600, flag: 'wx' })
     fs.renameSync(temporary, file)
     evictOldest(directory, path.extname(name), maxFiles)
   } catch {
-    // A failed write, say to a full disk, is harmless because the cache is optional. Only clean up.
     try {
       fs.unlinkSync(temporary)
     } catch {}

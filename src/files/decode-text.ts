@@ -10,10 +10,7 @@ export interface DecodedText {
   readonly isValidText: boolean
 }
 
-/**
- * Decodes a file in UTF-8, UTF-16 or a mix of both, converts its line endings to `\n`, and removes byte order marks.
- * Never throws: if the bytes are not text, `isValidText` is false.
- */
+/** Decodes UTF-8, UTF-16 or a mix of both. Never throws. */
 export const decodeText = (bytes: Buffer): DecodedText => {
   const asUtf8 = fromUtf8(bytes)
   const parts = asUtf8.isValidText ? [asUtf8] : splitByEncoding(bytes).map(decodePart)
@@ -65,8 +62,7 @@ const decodePart = (bytes: Buffer, index: number, parts: readonly Buffer[]): Dec
   // Allow one leftover byte if it is a newline. netsplit always appends to its progress file in UTF-8, even if the user
   // has since saved the file as UTF-16.
   const isComplete = leftoverBytes === 0 || bytes.at(-1) === NEWLINE_BYTE
-  // Detect UTF-8 words within this UTF-16 part, as when two logs in different encodings were concatenated. The part
-  // must then count as invalid, because the words were decoded as nonsense.
+  // UTF-8 words within a UTF-16 part were decoded as nonsense, which makes the part invalid.
   const isMixed = WORDS_IN_UTF8.test(bytes.toString('latin1'))
   return {
     text: index === parts.length - 1 || /[\r\n]$/.test(text) ? text : `${text}\n`,
@@ -74,7 +70,6 @@ const decodePart = (bytes: Buffer, index: number, parts: readonly Buffer[]): Dec
   }
 }
 
-/** How much of the data is examined to infer its byte order. */
 const SAMPLE_BYTES = 1 << 16
 
 /**

@@ -14,7 +14,6 @@ export const expandFolderOrGlob = (path: string, extensions: readonly string[]):
     .filter(file => !isFolder(file))
 }
 
-/** Whether a path is a glob pattern: it contains `*` or `?`, and no file really has that name. */
 export const isGlobPattern = (path: string): boolean => /[*?]/.test(path) && !existsSync(path)
 
 const matchesOf = (path: string): readonly string[] => {
@@ -25,7 +24,7 @@ const matchesOf = (path: string): readonly string[] => {
   )
 }
 
-/** Turns one segment of a glob pattern into a regular expression. Ignores case, as Windows does. */
+/** Ignores case, as Windows does. */
 const patternOf = (name: string): RegExp => {
   const escaped = name.normalize().replace(/[\\^$.+()[\]{}|]/g, '\\$&')
   return new RegExp(`^${escaped.replaceAll('?', '.').replace(/\*+/g, '.*')}$`, 'iu')

@@ -1,9 +1,7 @@
 import { existsSync, lstatSync, readdirSync, statSync } from 'node:fs'
 import { extname, join } from 'node:path'
 
-/**
- * Whether `path` has one of these extensions, ignoring case. The extensions must be in lower case and include the dot.
- */
+/** The extensions must be in lower case and include the dot. */
 export const hasExtension = (path: string, extensions: readonly string[]): boolean =>
   extensions.includes(extname(path).toLowerCase())
 
@@ -21,11 +19,10 @@ export const listFolder = (folder: string): readonly string[] => {
   }
 }
 
-/** The sorted names in a folder that have one of these extensions. Hidden names are omitted. */
 export const fileNamesIn = (folder: string, extensions: readonly string[]): readonly string[] =>
   listFolder(folder).filter(name => hasExtension(name, extensions))
 
-/** The path of the file with this name, or null. Ignores case, so that Linux behaves like Windows and macOS. */
+/** Ignores case, so that Linux behaves like Windows and macOS. */
 export const findFile = (folder: string, name: string): string | null => {
   if (existsSync(join(folder, name))) return join(folder, name)
   const found = listFolder(folder).find(entry => entry.toLowerCase() === name.toLowerCase())
@@ -42,13 +39,9 @@ const DEFAULT_SUBFOLDER_DEPTH = 6
 const pathsIn = (folder: string): readonly string[] =>
   listFolder(folder).flatMap(name => (IGNORED_FOLDERS.includes(name) ? [] : join(folder, name)))
 
-/** The paths of a folder's subfolders, except hidden ones, `node_modules` and `__MACOSX`. */
 export const foldersIn = (folder: string): readonly string[] => pathsIn(folder).filter(isFolder)
 
-/**
- * The paths of the files in a folder and up to `depth` levels below it. Hidden names, `node_modules` and `__MACOSX` are
- * skipped, and symbolic links to folders are not followed.
- */
+/** Skips hidden names and `IGNORED_FOLDERS`, and does not follow symbolic links to folders. */
 export const filesBelow = (folder: string, depth = DEFAULT_SUBFOLDER_DEPTH): readonly string[] =>
   pathsIn(folder).flatMap(path => {
     if (!isFolder(path)) return path
@@ -72,5 +65,4 @@ export const unreadableFolders = (folder: string, depth = DEFAULT_SUBFOLDER_DEPT
   return below.flatMap(path => unreadableFolders(path, depth - 1))
 }
 
-/** The error text to append to a path from `unreadableFolders`. */
 export const UNREADABLE_FOLDER_MESSAGE = 'cannot be read; check its permissions'

@@ -1,10 +1,7 @@
 import { closeSync, openSync, readSync, type Stats, statSync } from 'node:fs'
 import { decodeText } from './decode-text.ts'
 
-/**
- * Thrown for a file that cannot be used. The message is meant to follow the file's name: `is a folder; a regular file
- * is needed`.
- */
+/** The message is meant to follow the file's name: `is a folder; a regular file is needed`. */
 export class UnreadableFileError extends Error {
   override readonly name = 'UnreadableFileError'
 }
@@ -16,9 +13,8 @@ export class UnreadableFileError extends Error {
 const EXPLICIT_PIPE = /^\/(?:dev\/stdin|dev\/fd\/\d+|proc\/self\/fd\/\d+)$/
 
 /**
- * Reads a file supplied by the user; null if it does not exist. Throws UnreadableFileError for folders, for devices and
- * named pipes (which could block or never end), and for files that are larger than `maxBytes` or cannot be read.
- * `/dev/stdin` and `/dev/fd/N` are allowed, because the user connects those deliberately.
+ * Null if the file does not exist. Throws UnreadableFileError if it is too large or unreadable, or is a folder, a
+ * device or a pipe other than an `EXPLICIT_PIPE`.
  */
 export const readUserFile = (path: string, maxBytes: number): Buffer | null => {
   let file: number | undefined
@@ -41,17 +37,12 @@ export const readUserFile = (path: string, maxBytes: number): Buffer | null => {
   }
 }
 
-/** Throws UnreadableFileError unless this is a regular file of at most `maxBytes` bytes. */
 export const requireRegularFileWithinSize = (stats: Stats, maxBytes: number): void => {
   if (stats.isDirectory()) throw new UnreadableFileError('is a folder; a regular file is needed')
   if (!stats.isFile()) throw new UnreadableFileError('is a device or a pipe; a regular file is needed')
   if (stats.size > maxBytes) throw fileTooLargeError(maxBytes)
 }
 
-/**
- * Decodes UTF-8 or UTF-16, normalising line endings to `\n` and removing byte order marks. Throws UnreadableFileError
- * for anything else.
- */
 export const decodeTextOrThrow = (bytes: Buffer): string => {
   const { text, isValidText } = decodeText(bytes)
   if (!isValidText) throw new UnreadableFileError('is not UTF-8 text; save it as UTF-8')
@@ -67,10 +58,7 @@ export const fileTooLargeError = (maxBytes: number): UnreadableFileError =>
 
 const CHUNK_BYTES = 1 << 16
 
-/**
- * Reads a file to its end, and throws as soon as it has read one byte more than `maxBytes`. It reads in chunks, because
- * a file may grow while it is read, and some files in /proc report no size.
- */
+/** Reads in chunks, because a file may grow while it is read, and some files in /proc report no size. */
 const readUpTo = (file: number, maxBytes: number): Buffer => {
   const chunks: Buffer[] = []
   let total = 0
