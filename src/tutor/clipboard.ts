@@ -5,18 +5,12 @@ import { writeText } from 'tinyclip'
 import type { Terminal } from '../tui/terminal/open-terminal.ts'
 import { copyInTmux } from './copy-in-tmux.ts'
 
-/**
- * Whether the host's clipboard is worth trying. Over SSH, the user pastes from a different computer's clipboard. Linux
- * has no clipboard without a desktop or WSL.
- */
+/** Over SSH, the user pastes from another computer's clipboard. Linux has no clipboard without a desktop or WSL. */
 const hasLocalClipboard = ({ env, platform }: NodeJS.Process): boolean =>
   !(env.SSH_CONNECTION || env.SSH_CLIENT || env.SSH_TTY) &&
   (platform !== 'linux' || Boolean(env.DISPLAY || env.WAYLAND_DISPLAY || env.WSL_DISTRO_NAME))
 
-/**
- * The entry point of the process that `writeInBackground` starts. It puts its standard input on the clipboard. The exit
- * code is 0 on success and 1 on failure.
- */
+/** The entry point of the process that `writeInBackground` starts. */
 export const runClipboardWriter = (): Promise<never> =>
   readText(process.stdin)
     .then(writeText)
@@ -46,12 +40,12 @@ const writeInBackground = (text: string): Promise<boolean> =>
     writer.stdin.on('error', () => {}).end(text)
   }).catch(() => false)
 
-/** The last write that was queued. Each waits for the one before, so that the latest text ends up on the clipboard. */
+/** Each write waits for the one before, so that the latest text ends up on the clipboard. */
 let latestWrite = Promise.resolve(false)
 
 /**
- * Puts a text on the clipboard, and returns whether it is known to be there. If no clipboard program can be used, the
- * terminal is asked to do it. The terminal gives no answer, and may ignore the request.
+ * Returns whether the text is known to be on the clipboard. The fallback is the terminal, which gives no answer and may
+ * ignore the request.
  */
 export const copyToClipboard = async (text: string, terminal: Terminal): Promise<boolean> => {
   if (hasLocalClipboard(process)) {

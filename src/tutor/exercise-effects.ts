@@ -21,27 +21,22 @@ import { openEditor } from './editor/open-editor.ts'
 import type { ExerciseLaunchOptions } from './exercise-launch-options.ts'
 import { resolveExerciseLocation } from './exercise-location.ts'
 
-/** What `performExerciseEffect` needs besides the course. */
 export interface ExerciseEffectContext {
   readonly terminal: Terminal
   readonly options: ExerciseLaunchOptions
-  /** The directory that holds progress and settings, or null if nothing should be saved. */
+  /** Null if nothing should be saved. */
   readonly configDir: string | null
-  /** Sends a message to the app after the effect has returned, for example when an editor fails later. */
+  /** For messages after the effect has returned, for example when an editor fails later. */
   readonly send: (message: AppMessage) => void
 }
 
 const notice = (text: string | null): AppMessage => ({ type: 'notice', sentence: text && sanitizeLine(text) })
 
-/**
- * Returns a warning if the exercise's task has changed since the task was copied into the header comment of the
- * learner's `file`. Otherwise returns null.
- */
+/** The task was copied into the header comment of the learner's `file`, and may have changed since. */
 const changedTaskNotice = (exercise: Exercise, file: string): string | null => {
   const text = tryReadSolutionText(file) ?? ''
   if (!hasOutdatedInstructions(exercise, text)) return null
-  // If the learner has not edited the file, suggest resetting the file (`!`, pressed again to confirm). Otherwise
-  // suggest only reading the new task (`r`), because a reset would replace the learner's work.
+  // Suggest a reset only for an unedited file, because it would replace the learner's work.
   const remedy = isUntouchedStarter(exercise, text) ? 'Press ! twice to update it.' : 'Press r to read it.'
   return `The task has changed since your file was written. ${remedy}`
 }
@@ -81,11 +76,7 @@ const openExercise = async (
   return openedMessage(file, ignoredJsFileNotice(file), existingPath && `You last worked on this in ${existingPath}.`)
 }
 
-/**
- * Performs one of the exercise effects: opening an exercise, opening its file in the editor, resetting the file to the
- * starter, or replaying a run. Returns the message that tells the app the result. The text of any error thrown here is
- * meant for the learner.
- */
+/** The text of any error thrown here is meant for the learner. */
 export const performExerciseEffect = async (
   effect: ExerciseEffect,
   course: Course,

@@ -6,11 +6,7 @@ import type { AppEffect } from '../tui/screen/effect.ts'
 import { noticeAfterCopy } from '../tui/share/copy-notice.ts'
 import { exportRunForSharing } from '../tui/share/share-run.ts'
 
-/**
- * Exports the run described by the run code `code` to a new, numbered file in `currentFolder`. The plain-text format,
- * `summary`, is also copied to the clipboard. Returns a notice that gives the file's name, or says why the export
- * failed.
- */
+/** Returns a notice that gives the new file's name, or says why the export failed. */
 export const exportRunToFile = async (
   { lab, code, format, showList }: Extract<AppEffect, { readonly type: 'export-run' }>,
   copy: (text: string) => Promise<boolean>,

@@ -15,18 +15,13 @@ import { sweepLabInParallel, type WorkerPoolOptions } from './parallel-sweep.ts'
 /** How long the search runs before it yields to the event loop, so that keys are handled. */
 const TIME_SLICE_MS = 15
 const PROGRESS_INTERVAL_MS = 250
-/**
- * The most faults in one run of the exhaustive search. It is low to keep the state space down. The text "at most two
- * faults" below has to match it.
- */
+/** Low, to keep the state space down. The text "at most two faults" below has to match it. */
 const MAX_FAULTS = 2
-/** The most states that the exhaustive search may store. More would not fit in memory alongside the app. */
+/** More would not fit in memory alongside the app. */
 const MAX_EXHAUSTIVE_SEARCH_STATES = 3_000_000
 
 export interface FindingSearchTimeouts {
-  /** The limit for the first phase, which repeats one run with many seeds. */
   readonly seedSweepMs: number
-  /** The limit for the exhaustive search, which follows if no seed produces the finding. */
   readonly exhaustiveSearchMs: number
 }
 const DEFAULT_TIMEOUTS: FindingSearchTimeouts = { seedSweepMs: 5000, exhaustiveSearchMs: 10_000 }
@@ -36,10 +31,8 @@ const found = (run: RunInputs): FindingSearchProgress => ({ kind: 'found', run }
 const notFound = (reason: string): FindingSearchProgress => ({ kind: 'not-found', reason })
 
 /**
- * Looks for a run that shows `job.finding`, and yields progress reports and then the result.
- *
- * First repeats the sandbox's run with other seeds. If no seed shows the finding, searches the lab's possible runs
- * exhaustively, unless the lab's clients never stop sending requests. Each phase has a time limit.
+ * Yields progress reports, and then the result. If no other seed of the sandbox's run shows the finding, the lab's runs
+ * are searched exhaustively, unless its clients never stop sending requests.
  */
 export async function* findRunWithFinding(
   job: FindingSearchJob,
@@ -60,15 +53,12 @@ export async function* findRunWithFinding(
     const occurrence = runs.findings[job.finding]
     if (occurrence !== undefined) {
       const run = { ...inputs, seed: occurrence.seed }
-      // If the search generated its own client requests, drop the commands that the finding does not need. If the
-      // learner sent the requests, keep all of the learner's commands.
       const commands = job.usesSyntheticRequests
         ? await shrinkCommands(lab, run, job.finding, sweepAbort.signal)
         : (inputs.commands ?? [])
       const openEnded = { seed: run.seed, settings: inputs.settings ?? {}, commands }
       const { findings, nowUs } = runLab(lab, { ...run, commands }, { findings: [job.finding] })
-      // Set `untilUs` if the finding is reported only when the run ends. Otherwise the finding would never appear,
-      // because a run on the screen normally has no end.
+      // A run on the screen normally has no end, so a finding that is reported only at the end needs `untilUs`.
       const isReportedAtEnd = findings[0]?.atUs === nowUs
       yield found(isReportedAtEnd ? { ...openEnded, untilUs: nowUs } : openEnded)
       return
@@ -83,10 +73,7 @@ export async function* findRunWithFinding(
   yield* searchExhaustively(job, signal, exhaustiveSearchMs)
 }
 
-/**
- * Drops the commands that the run does not need in order to show the finding, until `signal` aborts. Yields to the
- * event loop after each attempt, so that keys are handled.
- */
+/** Yields to the event loop after each attempt, so that keys are handled. */
 const shrinkCommands = async (
   lab: Lab,
   run: RunInputs,
@@ -102,10 +89,7 @@ const shrinkCommands = async (
   return next.value
 }
 
-/**
- * Searches for the finding by trying every order of events with up to `MAX_FAULTS` faults. It works in short time
- * slices. There may be too many orders to finish, so it gives up after `searchMs` or at its limits on depth and states.
- */
+/** There may be too many orders of events to try, so this gives up after `searchMs` or at its limits. */
 async function* searchExhaustively(
   { seedSweep: { lab, inputs }, settings, requests, finding }: FindingSearchJob,
   signal: AbortSignal,

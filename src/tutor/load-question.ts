@@ -13,11 +13,7 @@ import { toGradableQuestion } from '../tui/quiz/gradable-question.ts'
 import type { LoadedQuestion } from '../tui/quiz/topic-quiz.ts'
 import type { AppEffect } from '../tui/screen/effect.ts'
 
-/**
- * Prepares a question to be asked. A question of the kind `run` asks the learner to predict a run, and needs a page on
- * which to show that run. It gets the lesson's page for the same prediction or, if there is none, a page created for
- * the purpose.
- */
+/** A prediction needs a page on which to show its run. If the lesson has none for it, one is made up. */
 const prepareQuestion = (lesson: Lesson, question: QuizQuestion): LoadedQuestion => {
   if (question.kind !== 'run') return question
   const { prediction } = question
@@ -38,11 +34,7 @@ const prepareQuestion = (lesson: Lesson, question: QuizQuestion): LoadedQuestion
   return { ...toGradableQuestion(lesson, lab, question), isCompact: true, predictionLessonState }
 }
 
-/**
- * Loads or generates the question that `ref` identifies. A generated question is made from `ref.seed`. A hand-written
- * one belongs to `ref.ownerId`, which is the id of a track or a lesson. A lesson's predictions count as questions too.
- * Throws if there is no such question.
- */
+/** A lesson's predictions count as questions too. Throws if there is no such question. */
 export const loadQuestion = (course: Course, ref: QuestionRef): LoadedQuestion => {
   if (ref.kind === 'generated') return generateQuizQuestion(ref.generatedKind, ref.seed)
   const trackQuestion = course.trackQuizzes()[ref.ownerId]?.find(({ id }) => id === ref.questionId)
@@ -51,7 +43,6 @@ export const loadQuestion = (course: Course, ref: QuestionRef): LoadedQuestion =
   const prediction = resolveLabWithBuiltIns(lesson.lab).predictions.find(
     ({ id }) => predictionQuestionId(id) === ref.questionId,
   )
-  // `run` is the kind of question that asks the learner to predict a run.
   if (prediction)
     return prepareQuestion(lesson, { kind: 'run', id: ref.questionId, prediction: prediction.id, misconceptions: [] })
   const question = lesson.quiz.find(({ id }) => id === ref.questionId)
@@ -59,10 +50,6 @@ export const loadQuestion = (course: Course, ref: QuestionRef): LoadedQuestion =
   return prepareQuestion(lesson, question)
 }
 
-/**
- * Loads "Looking back", the screen that follows a finished track. It goes over the questions that the learner got wrong
- * at the first attempt. `next` is the lesson to open afterwards, if any.
- */
 export const loadTrackRecap = (
   course: Course,
   { track, progress, next }: Extract<AppEffect, { type: 'load-track-recap' }>,

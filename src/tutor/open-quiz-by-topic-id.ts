@@ -7,9 +7,7 @@ import type { AppModel } from '../tui/app/model.ts'
 import { openFullQuiz, openQuiz } from '../tui/app/open.ts'
 
 /**
- * Opens a quiz on the topic with this id, or on the whole course if `id` is null. A quiz on a track or on the whole
- * course asks at most `QUESTIONS_PER_ROUND` questions at a time. With `all`, it asks every question. Throws
- * ContentError for an unknown topic.
+ * A null `id` means the whole course. `all` asks every question, not a round. Throws ContentError for an unknown topic.
  */
 export const openQuizByTopicId = (
   model: AppModel,

@@ -7,39 +7,29 @@ import type { WarsModel } from '../lab/staleness/wars.ts'
 import { createBatchRunner, type SweepWorkerJob } from '../lab/sweep/job.ts'
 import { type LabSweepRequest, type LabSweepResults, mergeLabSweepResults } from '../lab/sweep/lab-runs.ts'
 
-/**
- * The work that one message assigns to a worker thread: `count` consecutive repetitions of the job, starting at index
- * `first`. A repetition is one run of a lab in `sweepLabInParallel`, or one random sample in
- * `estimateStalenessInParallel`.
- */
+/** `count` consecutive repetitions of the job (runs of a lab, or random samples), starting at index `first`. */
 interface Batch {
   readonly first: number
   readonly count: number
 }
 
-/**
- * The entry point of a worker thread for a sweep, which repeats a simulation many times with different random numbers.
- * Runs each batch that it receives, until it is terminated.
- */
+/** The entry point of a worker thread, which runs until it is terminated. */
 export const runSweepWorker = (): void => {
   const runBatch = createBatchRunner(workerData as SweepWorkerJob)
   parentPort?.on('message', ({ first, count }: Batch) => parentPort?.postMessage(runBatch(first, count)))
 }
 
-/** Configures the worker threads of a parallel job. `threads` is the most that are started. */
 export interface WorkerPoolOptions {
   readonly threads: number
   /** The path of the script that each worker thread runs. */
   readonly program: string
 }
 
-/** One thread for each core, each running netsplit's own executable. */
 export const defaultWorkerPoolOptions = (): WorkerPoolOptions => ({
   threads: availableParallelism(),
   program: fileURLToPath(new URL('../bin/netsplit.js', import.meta.url)),
 })
 
-/** A sweep that repeats `job` `count` times with different random numbers, in batches of `batchSize`. */
 interface BatchedSweep<Result> {
   readonly job: SweepWorkerJob
   readonly count: number
@@ -47,7 +37,6 @@ interface BatchedSweep<Result> {
   readonly merge: (a: Result, b: Result) => Result
 }
 
-/** Runs the batches on worker threads, and yields the merged result after each. Ends early if `signal` aborts. */
 async function* runBatches<Result>(
   { job, count, batchSize, merge }: BatchedSweep<Result>,
   signal: AbortSignal,
@@ -87,11 +76,7 @@ async function* runBatches<Result>(
   }
 }
 
-/**
- * For `netsplit sweep staleness`: estimates how often a quorum store's reads are stale, by sampling `model` `count`
- * times from one seed. Yields the cumulative result after each batch. The final result does not depend on the number of
- * cores.
- */
+/** Yields the cumulative result after each batch. The final result does not depend on the number of cores. */
 export const estimateStalenessInParallel = (
   model: WarsModel,
   { seed, count }: { readonly seed: number; readonly count: number },
@@ -104,16 +89,10 @@ export const estimateStalenessInParallel = (
     pool,
   )
 
-/**
- * How many runs a worker thread is given at a time. The number is small so that the sweep's progress updates often,
- * because a worker reports only after finishing a whole batch. The exact value is not tuned.
- */
+/** Small, because a worker reports progress only after a whole batch. The exact value is not tuned. */
 const LAB_RUNS_PER_BATCH = 5
 
-/**
- * Runs a lab with `count` seeds on the worker threads of `pool`, and yields the cumulative result after each batch.
- * Ends early, without an error, if `signal` aborts.
- */
+/** Yields the cumulative result after each batch. Ends early, without an error, if `signal` aborts. */
 export const sweepLabInParallel = (
   { lab, inputs, count }: LabSweepRequest,
   signal: AbortSignal,

@@ -11,16 +11,11 @@ interface Persistence extends Pick<AppPorts, 'record' | 'saveSettings'> {
 }
 
 /**
- * Creates the app's functions for saving to disk: `record` for progress events, and `saveSettings` for the user's
- * settings.
- *
- * If saving progress fails, the events stay in memory and the next save retries them. Settings that fail to save are
- * retried after the next successful save of progress. Consecutive disk failures with the same error message are
- * reported to the learner only once.
+ * Events that fail to save stay in memory, and the next save retries them. Settings that fail are retried after the
+ * next successful save of progress. A failure that repeats is reported only once.
  */
 export const createDiskPersistence = (openStore: () => Promise<ProgressStore>, directory: string): Persistence => {
   let lastFailure: string | null = null
-  /** The message of a failed save. Null if the save worked, or failed in the same way as the one before. */
   const noticeOfNewFailure = (status: SaveStatus): string | null => {
     const failure = status.saved ? null : status.message
     const isNew = failure !== lastFailure
@@ -54,22 +49,16 @@ export const createDiskPersistence = (openStore: () => Promise<ProgressStore>, d
     saveSettings: async settings => {
       unsavedSettings = settings
       isRetryDue = true
-      // Check that the disk responds before writing the settings, because the write is synchronous and a hung disk
-      // would freeze the screen. The progress store is in the same directory and its `sync` has a timeout, so use
-      // `sync` as the check.
+      // Writing the settings is synchronous, so a hung disk would freeze the screen. The progress store is in the same
+      // directory and its `sync` has a timeout, so use `sync` to check the disk first.
       const diskStatus = await (await openStore()).sync()
       const problem = diskStatus.saved ? await writeSettings() : noticeOfNewFailure(diskStatus)
-      // Report the failure by throwing, because `saveSettings` has no return value. The app shows the error as a
-      // notice. `problem` is null for a repeated disk failure, which the learner has already seen.
       if (problem !== null) throw new Error(problem)
     },
   }
 }
 
-/**
- * The persistence for `--fresh` and `--projector`. It keeps progress only until the program ends, and does not save the
- * user's settings.
- */
+/** For `--fresh` and `--projector`. */
 export const createInMemoryPersistence = (): Persistence => {
   const events: JournalRecord[] = []
   return {

@@ -32,12 +32,8 @@ import { loadQuestion, loadTrackRecap } from './load-question.ts'
 import { openQuizByTopicId } from './open-quiz-by-topic-id.ts'
 import { createDiskPersistence, createInMemoryPersistence } from './persistence.ts'
 
-/** The screen on which the app opens, with the flags that apply to every screen. */
 export type AppStartOptions = {
-  /**
-   * True with `--fresh` or `--projector`. Saved progress is then ignored, and neither progress nor the user's settings
-   * are saved.
-   */
+  /** With `--fresh` or `--projector`, saved progress is ignored, and neither progress nor settings are saved. */
   readonly fresh?: boolean
   readonly role?: WorkshopRole
 } & (
@@ -48,19 +44,15 @@ export type AppStartOptions = {
   | ({ readonly kind: 'exercise' } & ExerciseLaunchOptions)
   /** `id` is the date of a daily incident (`netsplit today`) or the number of a fixed one (`netsplit incident`). */
   | { readonly kind: 'incident'; readonly id: string }
-  /** `opened` is the message to send to the app at start-up. It contains the lab, which the CLI has already loaded. */
   | { readonly kind: 'lab'; readonly opened: Extract<AppMessage, { type: 'lab-opened' }> }
   | { readonly kind: 'review' }
-  /** The gallery is a list of runs that show classic failures. `name` picks a run to play, and null opens the list. */
+  /** A null `name` opens the list of runs. */
   | { readonly kind: 'gallery'; readonly name: string | null }
   /** A null `topic` means the whole course. With `all`, the quiz asks every question instead of a sample. */
   | { readonly kind: 'quiz'; readonly topic: string | null; readonly all?: boolean }
 )
 
-/**
- * Reads the learner's settings and progress, connects the app to the disk, the workers and the clipboard, and starts it
- * on the requested screen. `watchCourse` reports changes to the course's files while the app runs.
- */
+/** `watchCourse` reports changes to the course's files while the app runs. */
 export const startApp = async (
   terminal: Terminal,
   course: Course,
@@ -156,13 +148,12 @@ const searchForFinding: AppPorts['searchForFinding'] = async function* (...args)
   yield* findRunWithFinding(...args)
 }
 
-/** Retries any writes that failed earlier, and warns the learner on stderr if progress is still not saved. */
+/** Retries any writes that failed earlier. */
 const flushProgress = async (store: ProgressStore | undefined): Promise<void> => {
   const status = await store?.flush()
   if (status === undefined || status.saved) return
   process.stderr.write(`netsplit: ${status.message}\n`)
-  // Explain the delay if the process has not exited a second from now, which means that a write is stuck on the disk.
-  // `unref` stops the timer itself from keeping the process alive.
+  // A process that is still alive in a second has a write stuck on the disk.
   setTimeout(() => process.stderr.write('netsplit is waiting for the disk; press ctrl+c to give up.\n'), 1000).unref()
 }
 
@@ -196,15 +187,9 @@ const openStartScreen = (home: AppModel, start: AppStartOptions): AppUpdateResul
 const sandboxLabSummariesOf = ({ sandboxLabs }: Course): readonly SandboxMenuLab[] =>
   sandboxLabs.map(({ name, about, lab }) => ({ name, title: lab.title, about }))
 
-/**
- * Creates two functions that share the current version of the course:
- *
- * - `perform` carries out the app's effects that need the course, such as opening a lesson.
- * - `switchCourse` replaces the course with a reloaded one, and returns the `course-changed` message for the app.
- */
 const createCourseHandlers = (initialCourse: Course, exerciseContext: ExerciseEffectContext) => {
   let course = initialCourse
-  /** The lessons opened so far. When the course is reloaded, the app gets the new version of each. */
+  /** When the course is reloaded, the app gets the new version of each of these lessons. */
   const openedLessonIds = new Set<string>()
   const perform: AppPorts['perform'] = async effect => {
     switch (effect.type) {

@@ -8,8 +8,8 @@ import { openTerminal } from '../tui/terminal/open-terminal.ts'
 import { type AppStartOptions, startApp } from './start-app.ts'
 
 /**
- * Opens the tutor (the full-screen UI), and resolves when it closes. The terminal is taken over first, so that the quit
- * key works while progress is still being read. `watchCourse` reports edits to the course's files.
+ * Resolves when the tutor closes. The terminal is taken over first, so that the quit key works while progress is still
+ * being read.
  */
 export const openTutor = (
   course: Course,
@@ -19,7 +19,6 @@ export const openTutor = (
 ): Promise<void> =>
   new Promise(resolve => {
     let app: RunningApp | undefined
-    // Keys that are pressed before the first screen exists are ignored, except for quit.
     const onEarlyKey = ({ id }: TerminalKey): void => {
       if (keyActionOf(id, ['everywhere']) === 'quit') terminal.close()
     }

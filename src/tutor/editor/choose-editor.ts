@@ -2,7 +2,6 @@ import { accessSync, constants, statSync } from 'node:fs'
 import { delimiter, isAbsolute, join } from 'node:path'
 import type { EnvironmentVariables } from '../../progress/config-directory.ts'
 
-/** The text editor in which the learner's solution opens. */
 export interface Editor {
   /** A shell command, to which the file's path is appended. */
   readonly command: string
@@ -10,7 +9,7 @@ export interface Editor {
   readonly name: string
   /** Whether the editor opens its own window, and so does not need the terminal. */
   readonly isGraphical: boolean
-  /** The environment variable that names the editor, or null if the editor was detected automatically. */
+  /** Null if the editor was detected automatically. */
   readonly variable: 'VISUAL' | 'EDITOR' | null
 }
 
@@ -35,10 +34,7 @@ const EDITORS_BY_TERMINAL = new Map([
   ['vscode', ['code', 'cursor', 'codium', 'windsurf', 'code-insiders']],
   ['zed', ['zed', 'zeditor']],
 ])
-/**
- * The editors to try, in order, if the user has set none and there is a display. `zed` is left out, because on Linux it
- * may be the ZFS event daemon.
- */
+/** `zed` is left out, because on Linux it may be the ZFS event daemon. */
 const FALLBACK_GRAPHICAL_EDITORS = [
   'code',
   'cursor',
@@ -50,7 +46,7 @@ const FALLBACK_GRAPHICAL_EDITORS = [
   'mousepad',
   'notepad',
 ]
-/** The editors to try last, in order. Those that show on screen how to quit come first. */
+/** Those that show on screen how to quit come first. */
 const FALLBACK_TERMINAL_EDITORS = ['nano', 'micro', 'nvim', 'vim', 'vi']
 // cspell:enable
 
@@ -71,10 +67,7 @@ const isInstalled = (name: string, { PATH = '', PATHEXT = '' }: EnvironmentVaria
 const hasDisplay = (env: EnvironmentVariables, platform: NodeJS.Platform): boolean =>
   platform === 'darwin' || platform === 'win32' ? !env.SSH_CONNECTION : Boolean(env.DISPLAY || env.WAYLAND_DISPLAY)
 
-/**
- * Quotes the executable's path at the start of the command, if that path contains spaces. People often leave out those
- * quotes.
- */
+/** People often leave out the quotes around a program's path that contains spaces. */
 const withQuotedPath = (command: string): string => {
   const path = [...command.matchAll(/ |$/g)].map(({ index }) => command.slice(0, index)).findLast(isProgram)
   return path?.includes(' ') ? `"${path}"${command.slice(path.length)}` : command
@@ -102,7 +95,6 @@ const editorOf = (setting: string, variable: Editor['variable']): Editor => {
   return { command, name, isGraphical: GRAPHICAL_EDITORS.has(name.toLowerCase()), variable }
 }
 
-/** The editor named by $VISUAL or $EDITOR, or else a common one that is installed. Null if there is none. */
 export const chooseEditor = (
   env: EnvironmentVariables,
   platform: NodeJS.Platform = process.platform,
