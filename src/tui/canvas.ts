@@ -11,10 +11,7 @@ const cellsOf = (text: string): Iterable<string> => {
   return text
 }
 
-/**
- * A grid of terminal cells. Text can be drawn at any position, and the result read back as lines of styled spans.
- * Anything outside the grid is clipped.
- */
+/** A grid of terminal cells. Anything drawn outside it is clipped. */
 export class Canvas {
   readonly width: number
   readonly height: number
@@ -35,7 +32,7 @@ export class Canvas {
     this.#cellStyles = new Int16Array(cells).fill(NO_STYLE)
   }
 
-  /** Writes text starting at cell (x, y). A wide character that would be cut by an edge is left out. */
+  /** A wide character that would be cut by an edge is left out. */
   text(x: number, y: number, text: string, style: Style = 'plain'): void {
     if (y < 0 || y >= this.height) return
     const id = this.#idOf(style)
@@ -81,7 +78,7 @@ export class Canvas {
     return id
   }
 
-  /** The contents as lines of `width` columns. Adjacent cells with the same style form one span. */
+  /** Adjacent cells with the same style form one span. */
   lines(): Line[] {
     return Array.from({ length: this.height }, (_, y) => this.#lineAt(y))
   }

@@ -1,7 +1,4 @@
-/**
- * The glyphs used on the screen, as pairs of a Unicode character and its ASCII fallback. Each is one column wide. A
- * glyph is never the only clue to a meaning: there is a word beside it or in the legend.
- */
+/** Each is one column wide. A glyph is never the only clue to a meaning: there is a word beside it or in the legend. */
 const GLYPH_FORMS = {
   ok: ['✓', '+'],
   unknown: ['?', '?'],
@@ -62,7 +59,6 @@ const GLYPH_FORMS = {
 } as const satisfies Readonly<Record<string, readonly [string, string]>>
 
 export type GlyphName = keyof typeof GLYPH_FORMS
-/** The character for each glyph, in either Unicode or ASCII. */
 export type Glyphs = Readonly<Record<GlyphName, string>>
 
 const pickGlyphs = (pick: (forms: readonly [unicode: string, ascii: string]) => string): Glyphs =>
@@ -71,13 +67,12 @@ const pickGlyphs = (pick: (forms: readonly [unicode: string, ascii: string]) => 
 export const UNICODE_GLYPHS: Glyphs = pickGlyphs(([unicode]) => unicode)
 export const ASCII_GLYPHS: Glyphs = pickGlyphs(([, ascii]) => ascii)
 
-/** The nine glyphs for a vertical bar. The glyph at index n fills n eighths of a cell, from the bottom. */
+/** The glyph at index n fills n eighths of a cell, from the bottom. */
 export const verticalBarGlyphs = (unicode: boolean): readonly string[] => [...(unicode ? ' ▁▂▃▄▅▆▇█' : ' ..::||##')]
 
-/** The eight glyphs for the tip of a horizontal bar. The glyph at index n fills n eighths of a cell, from the left. */
+/** The glyph at index n fills n eighths of a cell, from the left. */
 export const PARTIAL_BLOCKS: readonly string[] = [...' ▏▎▍▌▋▊▉']
 
-/** ASCII fallbacks for characters that may occur in prose and are not in `GLYPH_FORMS`. */
 const PROSE_FALLBACKS: Readonly<Record<string, string>> = {
   '‹': '<',
   '›': '>',

@@ -1,12 +1,8 @@
 const MAX_ENTRIES = 64
 
-/** Returns the cached value for this key, or creates and caches it. */
 export type KeyedCache<Value> = (key: string, create: () => Value) => Value
 
-/**
- * Creates a cache of at most `MAX_ENTRIES` values. A full cache evicts the value that was added first, even if it was
- * used recently.
- */
+/** A full cache evicts the value that was added first, even if it was used recently. */
 export const createKeyedCache = <Value>(): KeyedCache<Value> => {
   const entries = new Map<string, Value>()
   return (key, create) => {

@@ -1,20 +1,14 @@
-/**
- * What a key does. `keymap` binds and describes each action. Keys outside the keymap, such as digits and a lab's
- * letters, have no action and are recognised by their `PressedKey.id`.
- */
+/** Keys outside the keymap, such as digits and the letters of a lab, have only a `PressedKey.id`. */
 export type KeyAction =
   | 'help'
-  // Esc: goes back to the previous screen. Only `quit` ends the program.
   | 'leave'
   | 'quit'
   | 'up'
   | 'down'
   | 'left'
   | 'right'
-  // Enter: advances to the next page or question. In a menu, opens the selected entry.
   | 'next'
   | 'previous'
-  // Tab: switches to the next `StageMode`, or to the exercise screen's next mode.
   | 'next-mode'
   | 'search'
   | 'toggle-playback'
@@ -27,13 +21,12 @@ export type KeyAction =
   | 'share'
   // Shows or hides detail: a lab's background traffic, such as heartbeats, or the minor steps of an exercise's run.
   | 'toggle-verbose'
-  // In a workshop, shows the answer that the learner voted for in a prediction, as a banner that fills the screen.
+  // In a workshop, fills the screen with the answer that the learner voted for.
   | 'vote-banner'
-  // In a workshop, shows a banner with which the learner signals "done" or "help" to the instructor.
+  // In a workshop, signals "done" or "help" to the instructor.
   | 'status-banner'
   | 'leave-out-latest-fault'
   | 'toggle-causes'
-  // Labels everything on the sandbox's stage with a letter, which the learner can type to select it.
   | 'select-by-letter'
   | 'sweep'
   | 'next-experiment'
@@ -45,27 +38,21 @@ export type KeyAction =
   | 'next-exercise-or-activity'
   | 'show-solution'
   | 'toggle-search'
-  // Lets the learner choose a finding, such as a stale read, and varies the current run's seed and faults in search of
-  // that finding.
   | 'search-for-finding'
 
-/**
- * A key press with its action from `keymap`. This is what the screens' key handlers, such as `onLessonKey`, receive.
- */
 export interface PressedKey {
   /** The key's name, such as `p`, `enter` or `ctrl+c`. */
   readonly id: string
   readonly action: KeyAction | undefined
 }
 
-/** Where a key binding applies: on every screen, wherever a lab runs, or on one kind of screen. */
 export type KeyScope = 'everywhere' | 'lab' | 'lesson' | 'sandbox' | 'incident' | 'exercise'
 
 export interface KeyBinding {
   readonly keys: readonly string[]
   readonly action: KeyAction
   readonly scope: KeyScope
-  /** Shown in the help menu (`?`) and in the search results. Keys with the same description share a row of the help. */
+  /** Keys with the same description share a row of the help menu. */
   readonly description: string
 }
 
@@ -76,10 +63,7 @@ const bind = (scope: KeyScope, keys: string, action: KeyAction, description: str
   description,
 })
 
-/**
- * The fixed key bindings. The keys' actions, the help menu and the search results for keys come from this table.
- * Related keys, such as `u` and `U`, have the same description so that they share one row of the help.
- */
+/** The keys' actions, the help menu and the search results for keys all come from this table. */
 export const keymap: readonly KeyBinding[] = [
   bind('everywhere', '?', 'help', 'this list'),
   bind('everywhere', 'escape', 'leave', 'leave this screen; it never quits'),
@@ -132,7 +116,7 @@ export const keymap: readonly KeyBinding[] = [
   bind('sandbox', '*', 'search-for-finding', 'the nearest run with a finding'),
 ]
 
-/** The action of a key while these scopes are active. If several bindings match, the first in `keymap` wins. */
+/** If several bindings match, the first in `keymap` wins. */
 export const keyActionOf = (key: string, scopes: readonly KeyScope[]): KeyAction | undefined =>
   keymap.find(binding => scopes.includes(binding.scope) && binding.keys.includes(key))?.action
 
@@ -148,5 +132,4 @@ const KEY_LABELS: { readonly [key: string]: string } = {
   right: '→',
 }
 
-/** For example, `escape` becomes esc and `up` becomes ↑. */
 export const formatKeyboardKey = (key: string): string => KEY_LABELS[key] ?? key

@@ -2,16 +2,13 @@ import { graphemesOf } from '../kernel/graphemes.ts'
 import type { Style, Theme } from './theme.ts'
 import { isNarrowCodeUnit, stringWidth } from './width.ts'
 
-/**
- * A piece of text in one style. It has no control characters, except that a span passed to `wrapText` may have
- * newlines.
- */
+/** Has no control characters, except that a span passed to `wrapText` may have newlines. */
 export interface TextSpan {
   readonly text: string
   readonly style?: Style
 }
 
-/** One row of styled text. `paintLine` turns it into terminal output. */
+/** One row of styled text. */
 export type Line = readonly TextSpan[]
 
 export const line = (text: string, style: Style = 'plain'): Line => [{ text, style }]
@@ -22,7 +19,7 @@ export const lineWidth = (spans: Line): number => spans.reduce((width, { text })
 
 export const plainText = (spans: Line): string => spans.map(({ text }) => text).join('')
 
-/** The longest prefix of the text that fits in `columns`. It never splits a grapheme. */
+/** Never splits a grapheme. */
 export const takeColumns = (text: string, columns: number): string => {
   let end = 0
   while (end < text.length && end < columns && isNarrowCodeUnit(text.charCodeAt(end))) end++
@@ -39,7 +36,7 @@ export const takeColumns = (text: string, columns: number): string => {
   return taken
 }
 
-/** Cuts the line off after at most `columns`, without an ellipsis. */
+/** Unlike `truncateLine`, adds no ellipsis. */
 export const clipLine = (spans: Line, columns: number): Line => {
   const kept: TextSpan[] = []
   let left = columns
@@ -53,7 +50,6 @@ export const clipLine = (spans: Line, columns: number): Line => {
   return kept
 }
 
-/** Shortens the line to `columns`, with an ellipsis if it does not fit. */
 export const truncateLine = (spans: Line, columns: number, theme: Theme): Line => {
   if (lineWidth(spans) <= columns) return spans
   if (columns < 1) return []
@@ -69,22 +65,17 @@ export const fitToWidth = (spans: Line, columns: number, theme: Theme): Line => 
   return padding > 0 ? [...truncated, { text: ' '.repeat(padding) }] : truncated
 }
 
-/**
- * Puts two lines at the left and right ends of a row that is `columns` wide. If there is no room for both, the left
- * line is truncated first.
- */
+/** If there is no room for both, the left line is truncated first. */
 export const alignLeftAndRight = (left: Line, right: Line, columns: number, theme: Theme): Line => {
   const end = truncateLine(right, columns, theme)
   return [...fitToWidth(left, columns - lineWidth(end), theme), ...end]
 }
 
-/** A block of lines for `joinColumns`. Each line is padded or truncated to `width` terminal columns. */
 export interface TextColumn {
   readonly lines: readonly Line[]
   readonly width: number
 }
 
-/** Joins columns side by side, with `gap` spaces between them. The result is as tall as the tallest column. */
 export const joinColumns = (columns: readonly TextColumn[], theme: Theme, gap = 1): Line[] => {
   const height = Math.max(0, ...columns.map(({ lines }) => lines.length))
   const separator: Line = gap > 0 ? [{ text: ' '.repeat(gap) }] : []
@@ -98,7 +89,7 @@ export const joinColumns = (columns: readonly TextColumn[], theme: Theme, gap = 
   })
 }
 
-/** Renders a line with ANSI styles. Adjacent spans of one style are painted together, to save escape sequences. */
+/** Adjacent spans of one style are painted together, to save escape sequences. */
 export const paintLine = (spans: Line, theme: Theme): string => {
   let painted = ''
   let text = ''
@@ -111,6 +102,5 @@ export const paintLine = (spans: Line, theme: Theme): string => {
   return painted
 }
 
-/** Renders lines with ANSI styles, as the `PaintedRows` component expects them. */
 export const paintLines = (lines: readonly Line[], theme: Theme): string[] =>
   lines.map(spans => paintLine(spans, theme))

@@ -1,11 +1,7 @@
 export const areShallowEqual = <T>(a: readonly T[], b: readonly T[]): boolean =>
   a.length === b.length && a.every((item, index) => item === b[index])
 
-/**
- * Wraps a function so that it reuses its last result while the arguments stay the same. `isSame` compares the argument
- * lists, by default item by item with `===`. A single cached result is enough, because most of the screen does not
- * change between frames.
- */
+/** A single cached result is enough, because most of the screen does not change between frames. */
 export const memoizeLast = <Args extends readonly unknown[], Result>(
   compute: (...args: Args) => Result,
   isSame: (last: Args, args: Args) => boolean = areShallowEqual,

@@ -2,12 +2,7 @@ const ESC = String.raw`\x1b`
 const BEL = String.raw`\x07`
 const ST = String.raw`\x9c`
 
-/**
- * Matches the escape sequences that a terminal would act on. The three alternatives are:
- * - CSI sequences
- * - OSC, DCS, APC, PM and SOS strings, up to their terminator
- * - all other escapes
- */
+/** CSI sequences; OSC, DCS, APC, PM and SOS strings up to their terminator; and all other escapes. */
 const SEQUENCES = new RegExp(
   [
     `(?:${ESC}\\[|\\x9b)[0-?]*[ -/]*[@-~]?`,
@@ -26,13 +21,9 @@ const CONTROLS = /(?!\n)\p{Cc}|[\ufeff\ufff9-\ufffb]/gu
 /** Controls that reorder what a reader sees (Unicode Bidirectional Algorithm; "Trojan Source", 2021). */
 const BIDI = /[\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/g
 
-/**
- * Makes text from files, arguments, the clipboard or other programs safe for a terminal, by removing escape sequences,
- * control characters and bidirectional controls. Newlines are kept, and a tab becomes two spaces.
- */
+/** Makes text from files, arguments, the clipboard or other programs safe for a terminal. Newlines are kept. */
 export const sanitize = (text: string): string =>
   text.replace(SEQUENCES, '').replace(/\r\n?/g, '\n').replace(/\t/g, '  ').replace(BIDI, '').replace(CONTROLS, '')
 
-/** Like `sanitize`, but also replaces newlines with spaces. */
 export const sanitizeLine = (text: string): string =>
   /^[ -~]*$/.test(text) ? text : sanitize(text).replace(/\s*\n\s*/g, ' ')

@@ -36,7 +36,6 @@ export type Tone =
   | 'struck'
   | CategoricalColour
 
-/** The appearance of a piece of text: one tone, or several combined, such as `['message', 'dim']`. */
 export type Style = Tone | readonly Tone[]
 
 const HUES: Readonly<Partial<Record<Tone, Hue>>> = {
@@ -86,16 +85,14 @@ const MONOCHROME_CODES: Readonly<Record<Tone, readonly number[]>> = {
   blue: [],
 }
 
-/** How text is drawn on this terminal: with or without colour, in Unicode or ASCII, or for a screen reader. */
 export interface Theme {
   readonly colour: boolean
   /** If false, only the sixteen basic colours are used. */
   readonly has256Colours: boolean
   /** Undefined while it is unknown. */
   readonly background: Background | undefined
-  /** If false, `text` and `paint` replace symbols with ASCII. */
   readonly unicode: boolean
-  /** Whether the output is for a screen reader, which gets descriptions instead of pictures. */
+  /** A screen reader gets descriptions instead of pictures. */
   readonly screenReader: boolean
   readonly glyph: Glyphs
   /** Replaces symbols with ASCII if the terminal may not have them. */
@@ -104,13 +101,9 @@ export interface Theme {
   paint(style: Style, text: string): string
 }
 
-/** A style is one tone, such as `'dim'`, or a list of tones. This returns it as a list in either case. */
 export const tonesOfStyle = (style: Style): readonly Tone[] => (typeof style === 'string' ? [style] : style)
 
-/**
- * How much a style stands out, from 0 (dimmed) to 4 (selected). Where connecting lines on the stage overlap, the more
- * prominent line is drawn on top.
- */
+/** Where connecting lines on the stage overlap, the more prominent one is drawn on top. */
 export const prominenceOf = (style: Style): number => {
   const tones = tonesOfStyle(style)
   if (tones.includes('selected')) return 4

@@ -22,10 +22,7 @@ const NARROW_RANGES = [
 const narrow = new Uint8Array(0x10000)
 for (let i = 0; i < NARROW_RANGES.length; i += 2) narrow.fill(1, NARROW_RANGES[i], (NARROW_RANGES[i + 1] ?? 0) + 1)
 
-/**
- * Whether a UTF-16 code unit is known to be one column wide. The answer may not hold if a combining character follows
- * it.
- */
+/** The answer may not hold if a combining character follows. */
 export const isNarrowCodeUnit = (unit: number): boolean => narrow[unit] === 1
 
 const ESC = 0x1b
@@ -72,7 +69,6 @@ export const stringWidth = (text: string, options?: Options): number => {
   return width
 }
 
-/** Like `padEnd`, but counts terminal columns. */
 export const padEndToWidth = (text: string, columns: number): string =>
   text + ' '.repeat(Math.max(0, columns - stringWidth(text)))
 

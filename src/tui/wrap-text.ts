@@ -4,7 +4,6 @@ import { type Line, line, lineWidth, plainText, type TextSpan, takeColumns } fro
 import type { Theme } from './theme.ts'
 import { stringWidth } from './width.ts'
 
-/** By default, prose is wrapped no wider than this, however wide the screen is. */
 export const MAX_PROSE_COLUMNS = 72
 
 interface Word {
@@ -35,10 +34,7 @@ const splitAtCjk = (spans: readonly TextSpan[]): readonly Word[] => {
   })
 }
 
-/**
- * Splits a line into words at spaces. A word may have several styles. A newline becomes the marker 'line end', and a
- * no-break space becomes an ordinary space inside its word.
- */
+/** A word may have several styles. A no-break space becomes an ordinary space inside its word. */
 const splitIntoWords = (spans: Line): (Word | 'line end')[] => {
   const words: (Word | 'line end')[] = []
   let current: TextSpan[] = []
@@ -60,20 +56,14 @@ const splitIntoWords = (spans: Line): (Word | 'line end')[] => {
   return words
 }
 
-/**
- * Whether the text is one span that fits and has no spaces or newlines to tidy. This is the fast path, because most
- * texts are a few words separated by single spaces.
- */
+/** The fast path, because most texts are a few words separated by single spaces. */
 const needsNoWrapping = ([first, second]: Line, width: number): boolean =>
   first !== undefined &&
   second === undefined &&
   !/^$|^ | $| {2}|[\n\u00a0]/.test(first.text) &&
   stringWidth(first.text) <= width
 
-/**
- * Wraps prose at spaces, to the smaller of `columns` and `maxColumns`. The default `maxColumns` keeps prose readable on
- * a wide screen. Pass a larger value for text that may fill the whole row, such as a notice.
- */
+/** The default `maxColumns` keeps prose readable on a wide screen. */
 export const wrapText = (prose: Line | string, columns: number, maxColumns = MAX_PROSE_COLUMNS): Line[] => {
   const width = Math.max(1, Math.min(columns, maxColumns))
   const spans = typeof prose === 'string' ? [{ text: prose }] : prose
@@ -123,21 +113,19 @@ const firstGraphemeOf = (text: string): string => graphemesOf(text).next().value
 export const longestWordWidth = (spans: Line): number =>
   Math.max(0, ...splitIntoWords(spans).map(word => (word === 'line end' ? 0 : word.width)))
 
-/** Creates the space between two words. It is styled only if the text on both sides has the same style. */
 const spaceBetween = (before: TextSpan | undefined, after: TextSpan | undefined): TextSpan =>
   before?.style !== undefined && before.style === after?.style ? { text: ' ', style: before.style } : { text: ' ' }
 
 /** Wraps text to all of `columns`, even beyond `MAX_PROSE_COLUMNS`. */
 export const wrapToWidth = (text: Line | string, columns: number): Line[] => wrapText(text, columns, columns)
 
-/** The width at which to wrap a pane's text. It is infinite for a screen reader, which pauses at every line break. */
+/** Infinite for a screen reader, which pauses at every line break. */
 export const wrapWidthOf = (columns: number, { screenReader }: Theme): number =>
   screenReader ? Number.POSITIVE_INFINITY : columns
 
 export const indentLines = (lines: readonly Line[], columns: number): Line[] =>
   lines.map(row => [{ text: ' '.repeat(columns) }, ...row])
 
-/** Wraps text after `prefix`, which keeps its own styles. Later rows are indented by the prefix's width. */
 export const wrapAfterPrefix = (prefix: Line, text: Line, columns: number): Line[] => {
   const indent = lineWidth(prefix)
   return wrapToWidth(text, columns - indent).map((row, index) => [
@@ -146,7 +134,6 @@ export const wrapAfterPrefix = (prefix: Line, text: Line, columns: number): Line
   ])
 }
 
-/** Wraps text with a dim `marker`, such as a bullet or a time, before its first row. Later rows are indented. */
 export const wrapWithHangingMarker = (marker: string, text: Line, columns: number, indent = marker.length): Line[] =>
   wrapToWidth(text, columns - indent).map((row, at) => [
     { text: at === 0 ? marker : ' '.repeat(indent), style: 'dim' },

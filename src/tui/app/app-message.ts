@@ -23,12 +23,8 @@ import type { Size } from '../screen/layout.ts'
 import type { MenuMessage } from '../screen/menu.tsx'
 import type { AppModel } from './model.ts'
 
-/** Every input to `updateApp`: terminal events, ticks, and the results of effects and background work. */
 export type AppMessage =
-  /**
-   * A key was pressed. `id` is its name, such as `p` or `enter`. `text` is what it would type into a text field, if
-   * anything.
-   */
+  /** `id` is the key's name, such as `p` or `enter`. `text` is what it would type into a text field. */
   | { readonly type: 'key'; readonly id: string; readonly text?: string }
   | { readonly type: 'paste'; readonly text: string }
   | { readonly type: 'click'; readonly column: number; readonly row: number }
@@ -37,10 +33,7 @@ export type AppMessage =
   /** Real time has passed while something is playing. */
   | { readonly type: 'tick'; readonly elapsedMs: number }
   | MenuMessage
-  /**
-   * A `record` effect has added `events` to the learner's `progress`. If it could not also save them to disk, `notice`
-   * says why.
-   */
+  /** If the events could not be saved to disk, `progress` still includes them and `notice` says why. */
   | {
       readonly type: 'recorded'
       readonly events: readonly NewProgressEvent[]
@@ -48,10 +41,8 @@ export type AppMessage =
       readonly notice: string | null
     }
   /**
-   * A lesson has been loaded.
-   * - `shouldShow` is false if the lesson is needed only for the home screen's preview.
-   * - `page` is the page to open, counting from 1.
-   * - `route` is set if the lesson is part of a route. Only the route's pages are then shown.
+   * `shouldShow` is false if the lesson is only for the home screen's preview. `page` counts from 1. With a `route`,
+   * only the route's pages are shown.
    */
   | {
       readonly type: 'lesson-loaded'
@@ -62,7 +53,7 @@ export type AppMessage =
       readonly route?: Extract<AppEffect, { type: 'open-lesson' }>['route'] | undefined
       readonly isLookUp?: boolean | undefined
     }
-  /** A lab has been loaded for the sandbox. The run opens at the simulated time `atUs` (default: its start). */
+  /** The sandbox opens at the simulated time `atUs` (default: the start of the run). */
   | {
       readonly type: 'lab-opened'
       readonly lab: Lab
@@ -73,9 +64,8 @@ export type AppMessage =
   | { readonly type: 'page-links-loaded'; readonly pageLinks: readonly PageLink[] }
   | { readonly type: 'atlas-loaded'; readonly atlas: readonly AtlasSystem[] }
   | { readonly type: 'glossary-loaded'; readonly entries: readonly GlossaryEntry[] }
-  /** The next question for the quiz screen has been loaded or generated. */
   | { readonly type: 'question-loaded'; readonly questionRef: QuestionRef; readonly question: LoadedQuestion }
-  /** The review schedule has been computed. `startsReview` is true if the learner has asked for a review. */
+  /** `startsReview` is true if the learner has asked for a review. */
   | {
       readonly type: 'review-scheduled'
       readonly schedule: readonly ScheduledQuestion[]
@@ -89,12 +79,7 @@ export type AppMessage =
       readonly labs: readonly SandboxMenuLab[]
       readonly lessons: readonly { readonly lesson: Lesson; readonly lab: Lab }[]
     }
-  /** The results so far of a seed sweep, which repeats the sandbox's run with many seeds. */
   | { readonly type: 'sweep-progress'; readonly runs: LabSweepResults }
-  /**
-   * A report from the sandbox's search for a run with a given finding, such as a stale read. The last report holds the
-   * outcome.
-   */
   | { readonly type: 'finding-search-progress'; readonly soFar: FindingSearchProgress }
   | { readonly type: 'gallery-run-opened'; readonly demo: GalleryDemo; readonly lab: Lab; readonly run: RunInputs }
   | {
@@ -104,14 +89,8 @@ export type AppMessage =
       /** Whether the learner named the solution file on the command line. */
       readonly hasExplicitPath?: boolean
     }
-  /**
-   * The learner began this exercise in another folder, and must choose between the existing solution file and a fresh
-   * one.
-   */
   | { readonly type: 'existing-solution-found'; readonly state: ExistingSolutionPromptState }
-  /**
-   * The judge has started checking a saved version of the learner's file, or has updated the verdict for that version.
-   */
+  /** Sent when the judge starts on a saved version of the file, and whenever its verdict changes. */
   | { readonly type: 'judging-progress'; readonly judgingSetup: JudgingSetup; readonly attempt: ExerciseAttempt }
   /** The learner has added a fault, and the run has been recorded again. `text` is the source code that ran. */
   | { readonly type: 'exercise-replayed'; readonly text: string; readonly replay: JudgedRecording }
@@ -119,5 +98,4 @@ export type AppMessage =
 
 export type AppMessageOf<Type extends AppMessage['type']> = Extract<AppMessage, { readonly type: Type }>
 
-/** What `updateApp` returns: the next model and its effects. A single screen returns a `ScreenTransition`. */
 export type AppUpdateResult = readonly [AppModel, readonly AppEffect[]]

@@ -62,7 +62,6 @@ const CurrentScreen = ({ model, send }: AppProps): ReactNode => {
   return <MenuScreen context={model} state={screen} origin={origin} lastLesson={model.lastLesson} send={send} />
 }
 
-/** The root component, which draws the current screen in the model's theme. */
 export const App = ({ model, send }: AppProps): ReactNode => (
   <ThemeContext value={model.theme}>
     <Box

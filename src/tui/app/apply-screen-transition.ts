@@ -4,10 +4,7 @@ import { goBack } from './go-back.ts'
 import type { AppModel, AppScreen, StateByScreen } from './model.ts'
 import { pushScreen, replaceCurrentScreen } from './model.ts'
 
-/**
- * Applies the `ScreenTransition` that the current screen's key or tick handler has returned. `kind` must be that
- * screen's kind.
- */
+/** `kind` must be the kind of the current screen. */
 export const applyScreenTransition = <Kind extends keyof StateByScreen>(
   model: AppModel,
   kind: Kind,

@@ -22,7 +22,6 @@ import {
   type StateByScreen,
 } from './model.ts'
 
-/** Updates the state of the screen of this kind, if one is open. */
 const updateScreen = <Kind extends keyof StateByScreen>(
   model: AppModel,
   kind: Kind,
@@ -36,13 +35,8 @@ const updateScreen = <Kind extends keyof StateByScreen>(
   return { ...model, screens: [home, ...others.map(change)] }
 }
 
-/**
- * Updates the model after an attempt to save progress events. If the save failed, `notice` tells the learner, and the
- * app carries on as usual.
- */
 export const onProgressSaved = (model: AppModel, { events, progress, notice }: AppMessageOf<'recorded'>): AppModel => {
-  // Let an open lesson or quiz show its feedback now. The feedback waits for the save, so that the learner never sees
-  // the outcome before their answer is recorded.
+  // Feedback waits for the save, so that the learner never sees the outcome before their answer is recorded.
   const next = updateScreen(model, 'lesson', state => onLessonProgressSaved(state, events))
   return {
     ...updateScreen(next, 'quiz', state => onQuizProgressSaved(state, events)),
@@ -56,7 +50,6 @@ export const onQuizQuestionLoaded = (
   { questionRef, question }: AppMessageOf<'question-loaded'>,
 ): AppModel => updateScreen(model, 'quiz', state => withLoadedQuestion(state, questionRef, question, model.progress))
 
-/** Shows the latest results of the sandbox's seed sweep, unless the learner has closed the sweep. */
 export const onSweepProgress = (model: AppModel, { runs }: AppMessageOf<'sweep-progress'>): AppModel =>
   updateScreen(model, 'sandbox', state =>
     editState(state, ({ mode }) => {
@@ -64,12 +57,6 @@ export const onSweepProgress = (model: AppModel, { runs }: AppMessageOf<'sweep-p
     }),
   )
 
-/**
- * Handles the progress of the sandbox's background search for a run with a chosen finding:
- * - `searching`: updates the status text.
- * - `found`: puts the run that was found on the stage.
- * - `not-found`: ends the search, and tells the learner why.
- */
 export const onFindingSearchProgress = (
   model: AppModel,
   { soFar: progress }: AppMessageOf<'finding-search-progress'>,
@@ -90,7 +77,7 @@ export const onFindingSearchProgress = (
   })
 }
 
-/** Reloads the open lessons after the course's files have changed. A deleted lesson stays open as it was. */
+/** A lesson that has been deleted stays open as it was. */
 export const onCourseChanged = (
   model: AppModel,
   { course, labs, lessons }: AppMessageOf<'course-changed'>,
@@ -110,7 +97,7 @@ export const onCourseChanged = (
   }
 }
 
-/** Opens an exercise's screen. The next exercise of a project replaces the screen of the previous one. */
+/** The next exercise of a project replaces the screen of the previous one. */
 const onExerciseOpened = (model: AppModel, message: AppMessageOf<'exercise-opened'>): AppModel => {
   const { judgingSetup, hasExplicitPath } = message
   const { id, continues: previousExercise } = judgingSetup.exercise
@@ -123,13 +110,11 @@ const onExerciseOpened = (model: AppModel, message: AppMessageOf<'exercise-opene
   return show({ ...model, notice: message.notice || model.notice }, { kind: 'exercise', state })
 }
 
-/** Plays an exercise's run, which the judge has recorded again with a fault that the learner added. */
 const onExerciseReplayed = (
   model: AppModel,
   { text: sourceCode, replay }: AppMessageOf<'exercise-replayed'>,
 ): AppModel => updateScreen(model, 'exercise', state => playReplayWithAddedFault(state, sourceCode, replay))
 
-/** Shows the judge's latest verdict on the learner's file. A final verdict may also be saved as progress. */
 const onJudgingProgress = (
   model: AppModel,
   { judgingSetup, attempt }: AppMessageOf<'judging-progress'>,
@@ -139,14 +124,12 @@ const onJudgingProgress = (
   return [next, event === null ? [] : [{ type: 'record', events: [event] }]]
 }
 
-/** Updates the model when an exercise opens or the judge reports a result. */
 export const onExerciseMessage = (
   model: AppModel,
   message: AppMessageOf<'existing-solution-found' | 'exercise-opened' | 'judging-progress' | 'exercise-replayed'>,
 ): AppUpdateResult => {
   switch (message.type) {
     case 'existing-solution-found':
-      // The learner began the exercise in another folder, so a screen asks whether to use that file.
       return [pushScreen(model, { kind: 'existing-solution', state: message.state }), []]
     case 'exercise-opened':
       return [onExerciseOpened(model, message), []]

@@ -8,15 +8,14 @@ import { effectToOpenRoutePage } from './route-transitions.ts'
 const WELCOME = 'This is netsplit. It teaches distributed systems by letting you break them.'
 
 /**
- * Decides what to load at start-up when the command line names nothing to open. A first-time user goes straight into
- * the first lesson. Everybody else stays on the home screen, which previews the page that "Continue" leads to.
+ * A first-time user goes straight into the first lesson. Everybody else stays on the home screen, which previews the
+ * page that "Continue" leads to.
  */
 export const openDefaultStartScreen = (model: AppModel): AppUpdateResult => {
   const { course, progress } = model
   const route = routeToContinue(course, progress)
   if (route !== undefined) {
     const page = routePageToContinue(route, progress)
-    // Load the page for the home screen's preview only, without leaving the home screen.
     return [model, page === null ? [] : [{ ...effectToOpenRoutePage(route, page), shouldShow: false }]]
   }
   const next = lessonToContinue(course, progress)

@@ -4,14 +4,7 @@ import { menuValueOf } from '../screen/menu-value.ts'
 import { pauseStageRun } from '../stage/stage-run.ts'
 import { type AppModel, currentScreen, popScreen, replaceCurrentScreen } from './model.ts'
 
-/**
- * Goes back one level:
- * - On the home screen, it collapses the expanded track.
- * - In the help menu, it closes the text that is open, such as the lesson's sources.
- * - Otherwise it closes the current screen.
- *
- * The learner can later resume a closed incident or sandbox. They can resume a lesson too, if it has pages left.
- */
+/** A closed incident or sandbox can be resumed later, and so can a lesson that has pages left. */
 export const goBack = (model: AppModel): AppModel => {
   const screen = currentScreen(model)
   if (screen.kind === 'home')

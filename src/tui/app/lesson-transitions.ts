@@ -18,17 +18,9 @@ import { type AppModel, HOME_SCREEN, popScreen, pushScreen, withWorkshopChanges 
 import { openIncident } from './open.ts'
 import { openAdjacentRoutePage } from './route-transitions.ts'
 
-/**
- * Restores what the learner answered on an earlier visit to the current page: their answers to its quiz, or their
- * workshop vote on its prediction.
- */
 const withSavedAnswers = (state: LessonState, model: AppModel): LessonState =>
   resumeLessonQuiz(withSavedVote(state, model), model)
 
-/**
- * Applies the result of a lesson's key or tick handler. Beyond `applyScreenTransition`, it can open an incident, change
- * the workshop's state, or move past the lesson's first or last page.
- */
 export const applyLessonTransition = (model: AppModel, transition: LessonScreenTransition): AppUpdateResult => {
   // The key that opens an incident leaves the lesson as it is, so there is nothing else to apply.
   if (transition.incident !== undefined) return [openIncident(model, transition.incident), []]
@@ -60,11 +52,6 @@ const navigateOutOfLesson = (
   return goesForwardFromLastPage ? afterLastPage(model, state) : [model, []]
 }
 
-/**
- * Leaves a lesson after its last page. A puzzle that was opened from the menu of puzzles returns to that menu.
- * Otherwise a menu offers the lesson's optional pages. That menu is skipped if there are none, or if the last page was
- * itself optional.
- */
 const afterLastPage = (model: AppModel, state: LessonState): AppUpdateResult => {
   if (model.screens.at(-2)?.kind === 'puzzles' || state.lesson.isLookUp) return [popScreen(model), []]
   const lesson = state.lesson.id
@@ -73,15 +60,9 @@ const afterLastPage = (model: AppModel, state: LessonState): AppUpdateResult => 
   return [pushScreen(model, { kind: 'optional-pages', lesson, highlighted: SKIP_OPTIONAL_PAGES_MENU_VALUE }), []]
 }
 
-/**
- * Applies the result of an exercise's key handler. If the learner has asked to move on and is following a workshop's
- * plan, this opens the plan's next lesson or exercise.
- */
 export const applyExerciseTransition = (model: AppModel, transition: ExerciseTransition): AppUpdateResult => {
   if (transition.advancesInWorkshopPlan) {
     const { id } = transition.state.judgingSetup.exercise
-    // A workshop's plan lists each of its exercises under a lesson. Find that lesson, and continue with whatever the
-    // plan has next: the lesson's next exercise, or else the next lesson.
     const precedingLesson = lessonBeforeExercise(model, id)
     const isExerciseInPlan = precedingLesson !== undefined
     if (isExerciseInPlan) return advanceAfterLesson(popScreen(model), precedingLesson, id)
@@ -89,11 +70,7 @@ export const applyExerciseTransition = (model: AppModel, transition: ExerciseTra
   return applyScreenTransition(model, 'exercise', transition)
 }
 
-/**
- * Opens whatever follows a lesson: an exercise that a workshop has scheduled after it, the track recap, or the next
- * lesson. If nothing follows, the current screen is closed. To continue after one of the lesson's exercises, pass its
- * id as `finishedExercise`.
- */
+/** To continue after one of the exercises that a workshop schedules after the lesson, pass `finishedExercise`. */
 export const advanceAfterLesson = (model: AppModel, lesson: string, finishedExercise?: string): AppUpdateResult => {
   const exercise = nextPlannedExercise(model, lesson, finishedExercise)
   if (exercise !== undefined) return [model, [{ type: 'open-exercise', id: exercise.id }]]
@@ -105,20 +82,14 @@ export const advanceAfterLesson = (model: AppModel, lesson: string, finishedExer
   return next === undefined ? [popScreen(nextModel), []] : [nextModel, [{ type: 'open-lesson', id: next.id }]]
 }
 
-/**
- * Prepares the home screen, at the bottom of the stack, for the learner's return after a finished lesson. Its cursor
- * goes back to "Continue", which no longer resumes that lesson.
- */
+/** After a finished lesson, the cursor goes back to "Continue", which must no longer resume that lesson. */
 const withResetHomeScreen = (model: AppModel): AppModel => ({
   ...model,
   lastLesson: null,
   screens: [HOME_SCREEN, ...model.screens.slice(1)],
 })
 
-/**
- * The index of the page at this 1-based position. If a workshop or a route skips that page, the result is the next page
- * that is not skipped. If there is none, it is the last page that is not skipped.
- */
+/** `number` counts from 1. A page that a workshop or a route skips gives way to the next one, or else the last. */
 const resolvePageIndex = ({ pages }: Lesson, number: number): number => {
   const next = pages.findIndex(({ skipped }, index) => !skipped && index >= number - 1)
   return next >= 0 ? next : pages.findLastIndex(({ skipped }) => !skipped)
@@ -139,10 +110,7 @@ const shouldSolveEarlierGoals = (
   pageIndex: number,
 ): boolean => requestedPage !== undefined || pages[pageIndex - 1]?.skipped === true || model.workshop.role !== 'alone'
 
-/**
- * Opens a lesson that has been loaded, at the requested page or else where the learner left off. If `shouldShow` is
- * false, no screen opens. The lesson is then only stored in `lastLesson`, from which the home screen draws its preview.
- */
+/** Without `shouldShow`, the lesson is only stored in `lastLesson`, for the home screen's preview. */
 export const onLessonLoaded = (model: AppModel, message: AppMessageOf<'lesson-loaded'>): AppUpdateResult => {
   const { lab, shouldShow, route, isLookUp } = message
   const lesson = isLookUp
@@ -158,8 +126,8 @@ export const onLessonLoaded = (model: AppModel, message: AppMessageOf<'lesson-lo
   const state = withSavedAnswers(initialLessonStateAt(lesson, lab, pageIndex, model.progress, previousRun), model)
   if (!shouldShow) return [{ ...model, lastLesson: state }, []]
   if (isLookUp) return [pushScreen(model, { kind: 'lesson', state }), []]
-  // Reuse the lesson's screen if the lesson is already open and no page was requested, so that the learner keeps their
-  // page and run. Ignore a screen that was opened on a route, because that screen has only the route's pages.
+  // Reuse an open screen, so that the learner keeps their page and run. One that was opened on a route will not do,
+  // because it has only the route's pages.
   const alreadyOpen = model.screens.find(
     screen =>
       screen.kind === 'lesson' &&

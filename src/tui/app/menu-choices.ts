@@ -36,7 +36,6 @@ import {
 import { openAtlasSystem, openGlossary, openGoToScreen, openIncident, openQuiz } from './open.ts'
 import { onRouteEndChoice, openRoute } from './route-transitions.ts'
 
-/** Remembers which entry of the current menu is highlighted. Does nothing if the current screen is not a menu. */
 export const onMenuHighlighted = (model: AppModel, value: string): AppModel => {
   const screen = currentScreen(model)
   return isMenu(screen) ? replaceCurrentScreen(model, { ...screen, highlighted: value }) : model
@@ -60,7 +59,7 @@ export const onMenuKey = (before: AppModel, menu: MenuState, key: PressedKey): A
   return [replaceCurrentScreen(model, { ...menu, highlighted, jumps: (menu.jumps ?? 0) + 1 }), []]
 }
 
-/** Acts on the menu entry that the learner has chosen. In a menu with one kind of entry, `value` is an id. */
+/** In a menu with one kind of entry, `value` is an id. */
 export const onMenuChosen = (model: AppModel, value: string): AppUpdateResult => {
   const screen = currentScreen(model)
   switch (screen.kind) {
@@ -170,7 +169,6 @@ const onHomeChoice = (model: AppModel, screen: AppScreenOf<'home'>, value: strin
   }
 }
 
-/** Handles the home menu's entries that come from the course: tracks, recaps, routes, projects and lessons. */
 const onCourseContentChoice = (model: AppModel, screen: AppScreenOf<'home'>, value: string): AppUpdateResult => {
   const { course, progress } = model
   const group = findByMenuValue(value, 'track', [...course.tracks, { id: OVERFLOW_GROUP_ID }])
@@ -193,10 +191,7 @@ const resumeOrOpenLesson = (model: AppModel, id: string): AppUpdateResult =>
     ? [pushScreen(model, { kind: 'lesson', state: model.lastLesson }), []]
     : [model, [{ type: 'open-lesson', id }]]
 
-/**
- * Handles a choice in the help menu (`?`). Some entries stand for one of the lab's letter keys. Choosing such an entry
- * presses that key in the lesson or sandbox from which the menu was opened.
- */
+/** An entry for one of the lab's letter keys presses that key in the lesson or sandbox below the menu. */
 const onHelpChoice = (model: AppModel, screen: AppScreenOf<'help'>, value: string): AppUpdateResult => {
   if (value === 'further-reading' || value === 'sources')
     return [replaceCurrentScreen(model, { ...screen, openText: value, scrolledRows: 0 }), []]

@@ -37,30 +37,23 @@ export interface StateByScreen {
   readonly 'go-to': string
 }
 
-/** An open screen: a menu, or another kind of screen with its state. */
 export type AppScreen =
   | MenuState
   | { [Kind in keyof StateByScreen]: { readonly kind: Kind; readonly state: StateByScreen[Kind] } }[keyof StateByScreen]
 
-/**
- * The complete state of the UI: the `ScreenContext` that every screen can read, the stack of open screens, and the
- * state of closed screens that the learner may resume.
- */
 export interface AppModel extends ScreenContext {
   /** The whole terminal. `size` is the part of it that the current screen uses. */
   readonly terminalSize: Size
-  /** The stack of open screens, with the home screen first and the current one last. */
+  /** A stack, with the home screen first and the current one last. */
   readonly screens: readonly [AppScreen, ...AppScreen[]]
   /**
    * The lesson that the home screen previews and "Continue" opens. This is the lesson that the learner most recently
    * left or, at start-up, the lesson that their saved progress points to. Null after the end of a lesson or a route.
    */
   readonly lastLesson: LessonState | null
-  /** The sandboxes that the learner has left, kept so that they can be resumed. */
   readonly suspendedSandboxes: { readonly [labId: string]: SandboxState }
-  /** The incidents that the learner has navigated away from, by id, kept so that they can be resumed. */
   readonly suspendedIncidents: { readonly [id: string]: IncidentState }
-  /** The run code that the share dialogue is showing for the learner to copy. Null while the dialogue is closed. */
+  /** Null while the share dialogue is closed. */
   readonly sharedRunCode: string | null
   /** True for a first-time user, until they have been offered a route or have left their first lesson. */
   readonly offersWayOn?: boolean
@@ -70,7 +63,6 @@ export interface AppModel extends ScreenContext {
 
 export type AppScreenOf<Kind extends AppScreen['kind']> = Extract<AppScreen, { readonly kind: Kind }>
 
-/** The home screen with the cursor on "Continue", and no track expanded. */
 export const HOME_SCREEN: AppScreen = { kind: 'home', highlighted: 'continue', expandedTrack: null }
 
 const MAX_PAGE_COLUMNS = 130
@@ -85,7 +77,6 @@ export const viewportOf = ({ kind }: AppScreen, terminal: Size, { screenReader }
         rows: kind === 'lesson' ? Math.min(terminal.rows, MAX_LESSON_ROWS) : terminal.rows,
       }
 
-/** The initial model: the home screen, no workshop, and no glossary, atlas or review schedule loaded yet. */
 export const createAppModel = (
   start: Omit<
     AppModel,
@@ -125,17 +116,12 @@ export const createAppModel = (
   screens: [HOME_SCREEN],
 })
 
-/**
- * Whether the screen is a menu. In `AppScreen`, a menu is a bare `MenuState`, and every other screen has the form `{
- * kind, state }`.
- */
 export const isMenu = (screen: AppScreen): screen is MenuState => !('state' in screen)
 
 export const currentScreen = (model: AppModel): AppScreen => model.screens.at(-1)!
 
 const SHORT_PANE_SCREENS: readonly AppScreen['kind'][] = ['exercise', 'exercises', 'existing-solution', 'go-to']
 
-/** Whether the current screen has to give way to a request for more room. */
 export const isTooSmall = (model: AppModel): boolean =>
   isBelowMinTerminalSize(model.size) && !(isShortPane(model) && SHORT_PANE_SCREENS.includes(currentScreen(model).kind))
 
@@ -156,7 +142,7 @@ export const pushScreen = (model: AppModel, screen: AppScreen): AppModel => {
   return { ...model, screens: [home, ...kept, screen] }
 }
 
-/** Closes the current screen, unless it is the home screen. */
+/** Never closes the home screen. */
 export const popScreen = (model: AppModel): AppModel => {
   const [home, ...others] = model.screens
   return { ...model, screens: [home, ...others.slice(0, -1)] }
@@ -167,19 +153,14 @@ export const withWorkshopChanges = (model: AppModel, patch: Partial<WorkshopStat
   workshop: { ...model.workshop, ...patch },
 })
 
-/** Sets the user's role in a workshop. */
 export const withWorkshopRole = (model: AppModel, role: WorkshopRole): AppModel =>
   editState(model, ({ workshop, size }) => {
     workshop.role = role
-    // Switch an instructor to the projector layout, which shows one pane at a time. The flag is part of `size` because
-    // the layout is computed from `size`.
+    // A projector shows one pane at a time. The flag is part of `size` because the layout is computed from that.
     size.isProjected = role === 'instructor'
   })
 
-/**
- * The groups of key bindings that are active on a screen. A lesson's page of questions lacks the `lab` group, because
- * it has no run to control.
- */
+/** A lesson's page of questions lacks the `lab` scope, because it has no run to control. */
 export const keyScopesOf = (screen: AppScreen): readonly KeyScope[] => {
   if (screen.kind === 'exercise') return ['everywhere', 'exercise']
   if (screen.kind === 'incident') return ['everywhere', 'incident']
@@ -188,7 +169,6 @@ export const keyScopesOf = (screen: AppScreen): readonly KeyScope[] => {
   return screen.state.task.kind === 'questions' ? ['everywhere', 'lesson'] : ['everywhere', 'lab', 'lesson']
 }
 
-/** Describes where the current menu was opened, which is the screen directly below the menu in the stack. */
 export const menuOriginOf = ({ screens }: AppModel): MenuOrigin => {
   const screen = screens.at(-2) ?? HOME_SCREEN
   return {
@@ -198,17 +178,12 @@ export const menuOriginOf = ({ screens }: AppModel): MenuOrigin => {
   }
 }
 
-/** The run on the stage of a lesson or a sandbox. Undefined for any other screen. */
 export const stageRunOfScreen = (screen: AppScreen): StageRun | undefined =>
   screen.kind === 'lesson' || screen.kind === 'sandbox' ? screen.state.run : undefined
 
 /**
- * Long-running work that continues for as long as a screen needs it:
- * - `judge` judges an exercise on each save.
- * - `sweep` repeats a run with many seeds.
- * - `search` looks for a run that shows a given finding, such as a stale read.
- *
- * The work restarts whenever an update replaces the `job` object (compared with `===`).
+ * Work that continues for as long as a screen needs it. It restarts whenever an update replaces the `job` object
+ * (compared with `===`).
  */
 export type BackgroundWork =
   | { readonly kind: 'judge'; readonly job: JudgingSetup }
@@ -224,15 +199,12 @@ const workOf = (screen: AppScreen): readonly BackgroundWork[] => {
 }
 
 /**
- * Returns the background work that the open screens need, if any, such as judging an exercise. `runApp` starts this
- * work and aborts any other.
- *
- * If several screens need background work, the topmost of them wins. For example, an exercise's judge keeps running
- * under the help menu, but stops under a sandbox that is running a sweep.
+ * The topmost screen that needs work wins, and any other work is aborted. An exercise's judge keeps running under the
+ * help menu, but stops under a sandbox that is running a sweep.
  */
 export const backgroundWorkToRun = (model: AppModel): BackgroundWork | undefined => model.screens.flatMap(workOf).at(-1)
 
-/** Whether something on the screen is playing, and so needs timer ticks. Nothing plays while it is covered. */
+/** Ticks are sent only while this is true. */
 export const isScreenPlaying = (model: AppModel): boolean => {
   const screen = currentScreen(model)
   const isShareDialogueOpen = model.sharedRunCode !== null
@@ -252,7 +224,7 @@ export const isScreenComputing = (model: AppModel): boolean => {
   return run !== undefined && isComputing(run) && isScreenPlaying(model)
 }
 
-/** Whether a menu is open and not hidden by a help text or, on a small screen, by the stage. */
+/** A menu can be hidden by a help text or, on a small screen, by the stage. */
 export const isMenuVisible = (model: AppModel): boolean => {
   const screen = currentScreen(model)
   if (isTooSmall(model) || !isMenu(screen) || (screen.kind === 'help' && screen.openText !== null)) return false

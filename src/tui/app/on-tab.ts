@@ -4,10 +4,7 @@ import { tabKeyDestinationInSandbox } from '../sandbox/sandbox-stage.ts'
 import { layoutOf } from '../screen/layout.ts'
 import { type AppModel, type AppScreen, replaceCurrentScreen } from './model.ts'
 
-/**
- * Handles `tab`, which switches the stage to its next mode or, in a small terminal, between the prose and the stage.
- * Returns null to pass the key on to the current screen's own handler.
- */
+/** Returns null to pass the key on to the current screen's own handler. */
 export const onTabKey = (model: AppModel, screen: AppScreen): AppModel | null => {
   if (screen.kind === 'lesson') {
     const to = tabKeyDestinationInLesson(screen.state, model)

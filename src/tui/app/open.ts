@@ -25,7 +25,6 @@ export const openGlossary = (model: AppModel): AppUpdateResult => [
   effectsToLoadGlossary(model),
 ]
 
-/** Opens an incident, resuming it if it was left unsolved. */
 export const openIncident = (model: AppModel, id: string): AppModel => {
   const saved = model.suspendedIncidents[id]
   return pushScreen(model, {
@@ -34,7 +33,6 @@ export const openIncident = (model: AppModel, id: string): AppModel => {
   })
 }
 
-/** Opens a real system's page in the atlas, with its first preset chosen. An unknown id changes nothing. */
 export const openAtlasSystem = (model: AppModel, id: string): AppModel => {
   const system = model.atlas.find(candidate => candidate.id === id)
   return system
@@ -45,10 +43,6 @@ export const openAtlasSystem = (model: AppModel, id: string): AppModel => {
     : model
 }
 
-/**
- * Opens the screen on which the user types a lesson and page to jump to. Also dismisses a workshop's banner, and
- * discards any half-typed code for a locked workshop page.
- */
 export const openGoToScreen = (model: AppModel): AppModel =>
   pushScreen(withWorkshopChanges(model, { banner: null, typedUnlockDigits: '' }), { kind: 'go-to', state: '' })
 
@@ -57,10 +51,7 @@ const showQuiz = (model: AppModel, state: TopicQuizState): AppUpdateResult => {
   return [pushScreen({ ...model, notice }, { kind: 'quiz', state }), effectsToLoadQuestion(state)]
 }
 
-/**
- * Opens a quiz on the topic. If `questionRefs` is given, a new quiz of those questions starts. Otherwise the topic
- * supplies the questions, and an unfinished quiz is resumed.
- */
+/** With `questionRefs`, a new quiz starts. Otherwise an unfinished quiz on the topic is resumed. */
 export const openQuiz = (model: AppModel, topic: QuizTopic, questionRefs?: readonly QuestionRef[]): AppUpdateResult =>
   showQuiz(
     model,
@@ -69,11 +60,9 @@ export const openQuiz = (model: AppModel, topic: QuizTopic, questionRefs?: reado
       : startOrResumeTopicQuiz(topic, model.course, model.progress),
   )
 
-/** Starts or resumes a quiz that goes through all of the topic's questions, not just a selection. */
 export const openFullQuiz = (model: AppModel, topic: QuizTopic): AppUpdateResult =>
   showQuiz(model, startOrResumeFullQuiz(topic, model.progress))
 
-/** Opens a quiz of the questions that are due for review. If there are none, it shows a notice instead. */
 export const openReview = (model: AppModel): AppUpdateResult => {
   const round = pickReviewQuestions(model.schedule, model.nowMs)
   if (round.length > 0) return openQuiz(model, SPACED_REVIEW_TOPIC, round)

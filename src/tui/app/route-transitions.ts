@@ -17,22 +17,14 @@ import type { AppUpdateResult } from './app-message.ts'
 import { type AppModel, HOME_SCREEN, popScreen, pushScreen, replaceCurrentScreen } from './model.ts'
 import { openQuiz } from './open.ts'
 
-/** The effect that loads a page's lesson, and opens it at that page as part of the route. */
 export const effectToOpenRoutePage = (
   { id }: Route,
   { lesson, page }: RoutePageRef,
 ): Extract<AppEffect, { type: 'open-lesson' }> => ({ type: 'open-lesson', id: lesson, route: { id, page } })
 
-/**
- * Returns to the home screen once the learner has read a route to its end. Clears `lastLesson` too, because "Continue"
- * would otherwise reopen a page that the learner has already finished.
- */
+/** Clears `lastLesson`, because "Continue" would otherwise reopen a page that the learner has finished. */
 const returnHomeAfterRoute = (model: AppModel): AppModel => ({ ...model, lastLesson: null, screens: [HOME_SCREEN] })
 
-/**
- * Opens the menu of where to go after a route. If the learner has not finished the route's quiz, the quiz is opened on
- * top of that menu.
- */
 const openRouteEnd = (model: AppModel, route: Route): AppUpdateResult => {
   const highlighted = menuEntriesAtRouteEnd(model, route.id)[0]?.value ?? ''
   const end = pushScreen(returnHomeAfterRoute(model), { kind: 'route-end', route: route.id, highlighted })
@@ -51,13 +43,7 @@ const openAfterLastStop = (model: AppModel, route: Route): AppUpdateResult =>
     ? openOverview(returnHomeAfterRoute(model), route, { part: 'summary' })
     : openRouteEnd(model, route)
 
-/**
- * Opens a route at `startPage`. Without `startPage`, opens the first of these that applies:
- * - the lesson screen that the learner last left, if they were following this route at the time
- * - the introduction, if the route is new to the learner
- * - the page that their saved progress has reached
- * - the route's quiz or closing menu, if they have read every page
- */
+/** Without `startPage`, the route opens where the learner left off. */
 export const openRoute = (model: AppModel, id: string, startPage?: RoutePageRef): AppUpdateResult => {
   const route = findRoute(model.course, id)
   if (route === undefined) return [model, []]
@@ -71,12 +57,7 @@ export const openRoute = (model: AppModel, id: string, startPage?: RoutePageRef)
   return page === null ? openRouteEnd(model, route) : [model, [effectToOpenRoutePage(route, page)]]
 }
 
-/**
- * Opens the route's next page (`direction` 1) or its previous one (-1). A route shows a few pages from each of several
- * lessons, and the lesson screen calls this when the learner turns past those of the current lesson.
- *
- * A stop's last page is followed by its question (if any).
- */
+/** For when the learner turns past the pages that the route shows of the current lesson. */
 export const openAdjacentRoutePage = (
   model: AppModel,
   route: Route,
@@ -101,7 +82,6 @@ const openAfterOverview = (model: AppModel, state: RouteOverviewState): AppUpdat
   return page === undefined ? openAfterLastStop(model, route) : openRoute(popScreen(model), route.id, page)
 }
 
-/** Enter (the action `next`) moves on, backspace goes back to the last page, and the up and down arrows scroll. */
 export const onRouteOverviewKey = (
   model: AppModel,
   state: RouteOverviewState,
@@ -117,7 +97,6 @@ export const onRouteOverviewKey = (
   return [replaceCurrentScreen(model, { kind: 'route-overview', state: { ...state, scrolledRows } }), []]
 }
 
-/** Acts on the entry that was chosen in the menu at the end of a route (see `menuEntriesAtRouteEnd`). */
 export const onRouteEndChoice = (model: AppModel, routeId: string, value: string): AppUpdateResult => {
   const route = findRoute(model.course, routeId)
   const home: AppModel = { ...model, screens: [HOME_SCREEN] }

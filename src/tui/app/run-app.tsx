@@ -27,55 +27,37 @@ import {
 import { TypeAheadGuard } from './type-ahead-guard.ts'
 import { updateApp } from './update.ts'
 
-/** The I/O and background work that `runApp` needs from its caller, such as saving to disk and judging exercises. */
 export interface AppPorts {
-  /**
-   * Saves progress events, such as "page read", to the learner's journal on disk, and returns the updated progress. If
-   * saving fails, the updated progress is still returned, with a `notice` for the learner.
-   */
+  /** If saving fails, the updated progress is still returned, with a `notice` for the learner. */
   record(events: readonly NewProgressEvent[]): Promise<{ readonly progress: Progress; readonly notice: string | null }>
-  /** Saves the user's settings. If this method throws, the app shows the error's message and carries on. */
+  /** If this throws, the app shows the error's message and carries on. */
   saveSettings(settings: UserSettings): Promise<void>
-  /** Copies text to the clipboard. Resolves to true only if the copy is known to have worked. */
+  /** Resolves to true only if the copy is known to have worked. */
   copy(text: string): Promise<boolean>
-  /**
-   * Writes a run to a file in the requested format. Returns a notice that names the file, or says why it could not be
-   * written.
-   */
+  /** Returns a notice that names the file, or says why it could not be written. */
   exportRun(effect: Extract<AppEffect, { type: 'export-run' }>): Promise<string>
-  /** Repeats a run with many seeds in the background, and repeatedly yields the results so far. */
+  /** Repeatedly yields the results so far. */
   sweep(job: LabSweepRequest, signal: AbortSignal): AsyncIterable<LabSweepResults>
-  /**
-   * Searches for a run that shows `job.finding`, and repeatedly yields its progress. It first varies the seed of the
-   * sandbox's current run, and then tries combinations of faults.
-   */
+  /** First varies the seed of the sandbox's current run, and then tries combinations of faults. */
   searchForFinding(job: FindingSearchJob, signal: AbortSignal): AsyncIterable<FindingSearchProgress>
   /** Watches the learner's solution file until `signal` aborts, and judges it after every save. */
   judge(judgingSetup: JudgingSetup, signal: AbortSignal, onAttempt: (attempt: ExerciseAttempt) => void): Promise<void>
-  /**
-   * Performs any other effect, such as loading a lesson. These effects share one method because each simply produces a
-   * message for the app. If this method throws, the app shows the error's message and carries on.
-   */
+  /** The effects that simply produce a message. If this throws, the app shows the error's message and carries on. */
   perform(
     effect: Exclude<AppEffect, { type: 'record' | 'save-settings' | 'copy' | 'export-run' | 'quit' }>,
   ): Promise<AppMessage>
 }
 
-/** The handle through which outside code sends terminal input and messages to the running app. */
 export interface RunningApp {
   key(key: TerminalKey): void
   paste(text: string): void
   click(column: number, row: number): void
   resize(): void
-  /**
-   * Call this when the process continues after being suspended, so that playback does not count the time spent
-   * suspended.
-   */
+  /** Call this when the process continues after being suspended, so that playback does not count that time. */
   resumed(): void
   send(message: AppMessage): void
 }
 
-/** The frame rate while something is playing. */
 const FRAMES_PER_S = 15
 
 const opensScreen = (effect: AppEffect): boolean =>
@@ -84,7 +66,7 @@ const opensScreen = (effect: AppEffect): boolean =>
   (effect.type === 'schedule-review' && effect.startsReview) ||
   (effect.type === 'open-lesson' && effect.shouldShow !== false)
 
-/** Whether an effect runs outside the queue of effects, so that it neither waits for the others nor delays them. */
+/** These effects neither wait for the others nor delay them. */
 const skipsQueue = ({ type }: AppEffect): boolean => type === 'quit' || type === 'copy' || type === 'export-run'
 
 /** Works ahead on the likeliest next key, which turns the chosen switch. False if there is nothing to do. */
@@ -101,7 +83,6 @@ const currentPageId = (model: AppModel): string | null => {
   return screen.kind === 'lesson' ? `${screen.state.lesson.id} ${screen.state.page}` : null
 }
 
-/** Runs the app on a terminal until it quits. It dispatches messages, renders frames, and performs effects in order. */
 export const runApp = (
   terminal: Terminal,
   initialModel: AppModel,
@@ -115,7 +96,6 @@ export const runApp = (
   let lastTickMs = 0
   let runningWork: { job?: BackgroundWork['job'] | undefined; stop: AbortController } = { stop: new AbortController() }
   let effectQueue = Promise.resolve()
-  // Drops keys that were typed before the learner could see the screen that the keys would act on.
   const typeAheadGuard = new TypeAheadGuard()
   const crash = (error: unknown): void => terminal.crash(error)
 
@@ -125,13 +105,11 @@ export const runApp = (
     if (effect.type === 'quit') return terminal.close()
     if (effect.type === 'copy') {
       const sentence = noticeAfterCopy(await ports.copy(effect.text))
-      // Report the copy only if no other notice is showing. The clipboard can be slow, so a later key press may already
-      // have shown a newer notice.
+      // The clipboard can be slow, so a later key press may already have shown a newer notice.
       return model.notice === null ? dispatch({ type: 'notice', sentence }) : undefined
     }
-    // Put off computing which questions are due for review until the first frame is visible, because the computation
-    // loads a lot of code. Do not wait if the learner is starting a review: the first frame may be the review itself,
-    // so waiting could deadlock.
+    // Scheduling loads a lot of code, so it waits for the first frame. It must not wait when it starts a review,
+    // because the first frame may be the review itself, which would deadlock.
     if (effect.type === 'schedule-review' && !effect.startsReview) await waitForFirstFrameOnScreen()
     try {
       if (effect.type === 'record') {
@@ -169,8 +147,7 @@ export const runApp = (
     if (typeAheadGuard.phase === 'no-frame-yet' ? !isAboutTerminal : changed) draw(isNewPage)
     syncTickTimer()
     syncBackgroundWork().catch(crash)
-    // Only the sandbox uses the mouse. Mouse reporting is off while a run code is shown, so that the user can select
-    // the code in the terminal.
+    // Mouse reporting is off while a run code is shown, so that the user can select the code.
     terminal.setMouseReporting(currentScreen(model).kind === 'sandbox' && model.sharedRunCode === null)
     enqueue(effects)
   }
@@ -230,8 +207,7 @@ export const runApp = (
     clearImmediate(nextSlice)
     runningWork.stop.abort()
   })
-  // If an initial effect opens a screen, draw nothing until that screen is open, so that the home screen does not flash
-  // up first.
+  // Draw nothing until the initial screen is open, so that the home screen does not flash up first.
   if (!initialEffects.some(opensScreen)) draw(false)
   syncTickTimer()
   enqueue(initialEffects)

@@ -19,15 +19,11 @@ import { onMenuKey } from './menu-choices.ts'
 import { type AppModel, currentScreen, isMenu, type StateByScreen } from './model.ts'
 import { onRouteOverviewKey } from './route-transitions.ts'
 
-/** How an open screen responds to keys and to the passing of time. */
 interface ScreenHandlers {
   readonly onKey: (key: PressedKey) => AppUpdateResult
-  /** Advances what the screen is playing. Ticks arrive only while `isScreenPlaying`. */
+  /** Ticks arrive only while `isScreenPlaying`. */
   readonly onTick?: (elapsedMs: number) => AppUpdateResult
-  /**
-   * Whether the screen has its own shortcut with this key name, such as `K`. Shortcuts are exempt from the correction
-   * for caps lock and keyboard layout, which would turn `K` into `k`. Defaults to false.
-   */
+  /** Exempts the screen's own shortcuts from the correction for caps lock and layout, which turns `K` into `k`. */
   readonly isKeyBound?: (id: string) => boolean
   /** Whether `onKey` gets the escape key. By default, escape calls `goBack`. */
   readonly handlesEscape?: boolean
@@ -81,10 +77,7 @@ const HANDLERS_BY_SCREEN: {
   'go-to': (model, state) => ({ onKey: key => applyScreenTransition(model, 'go-to', onGoToKey(state, key, model)) }),
 }
 
-/**
- * Returns the event handlers for a screen of the given `kind`. The function is generic so that TypeScript can check
- * that `state` has the type that `HANDLERS_BY_SCREEN[kind]` expects.
- */
+/** Generic, so that TypeScript can check that `state` has the type that `HANDLERS_BY_SCREEN[kind]` expects. */
 const handlersOf = <Kind extends keyof StateByScreen>(
   model: AppModel,
   kind: Kind,

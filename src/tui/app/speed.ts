@@ -1,10 +1,9 @@
 import type { AppUpdateResult } from './app-message.ts'
 import type { AppModel } from './model.ts'
 
-/** The playback speeds on offer, as multiples of the default speed. */
+/** Multiples of the default speed. */
 const SPEEDS: readonly number[] = [0.25, 0.5, 1, 2, 4, 8]
 
-/** Switches to the next faster or slower playback speed, and saves it in the user's settings. */
 export const changeSpeed = (model: AppModel, action: 'faster' | 'slower'): AppUpdateResult => {
   const { speed } = model.settings
   const next = action === 'faster' ? SPEEDS.find(option => option > speed) : SPEEDS.findLast(option => option < speed)

@@ -1,10 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { KeyAction } from '../keymap.ts'
 
-/**
- * Waits until Node.js has polled for input, which it does once in each turn of the event loop. The current turn may
- * have polled already, so this waits for the end of the next turn too.
- */
+/** Node.js polls for input once in each turn of the event loop, and the current turn may have polled already. */
 const waitForInputPoll = async (): Promise<void> => {
   await nextTurn()
   await nextTurn()
@@ -41,9 +38,8 @@ export class TypeAheadGuard {
   }
 
   /**
-   * Whether to handle a key with this action now. If false, the caller drops the key.
-   * - Until the first frame is drawn, only `quit` is allowed, because the learner cannot know what other keys will do.
-   * - While a new page is waiting to be drawn, `next` is rejected, because `next` would skip the page unseen.
+   * Before the first frame, the learner cannot know what any key but `quit` will do. While a new page is waiting to be
+   * drawn, `next` would skip it unseen.
    */
   allows(action: KeyAction | undefined): boolean {
     return this.phase === 'drawn' || (this.phase === 'delaying-page' ? action !== 'next' : action === 'quit')

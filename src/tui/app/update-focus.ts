@@ -1,6 +1,5 @@
 import { type AppModel, currentScreen, isScreenPlaying, stageRunOfScreen } from './model.ts'
 
-/** Whether the learner is reading a puzzle's explanation, rather than watching the puzzle's run play. */
 const showsPuzzleExplanation = (model: AppModel): boolean => {
   const screen = currentScreen(model)
   if (screen.kind !== 'lesson') return false
@@ -8,10 +7,7 @@ const showsPuzzleExplanation = (model: AppModel): boolean => {
   return task.kind === 'puzzle' && task.phase === 'explained' && !isScreenPlaying(model)
 }
 
-/**
- * A fingerprint of what the learner has to read: it differs between two models if the second has new text. For example,
- * it changes with each page of a lesson, each question of a quiz, and each tip in an exercise.
- */
+/** Changes whenever the learner has new text to read, such as a page, a question or a tip. */
 const proseFingerprintOf = (model: AppModel): string => {
   const screen = currentScreen(model)
   const { kind } = screen
@@ -34,11 +30,7 @@ const sessionOf = (model: AppModel): unknown => stageRunOfScreen(currentScreen(m
 const isSweeping = ({ screens }: AppModel): boolean =>
   screens.some(screen => screen.kind === 'sandbox' && screen.state.mode.kind === 'sweep')
 
-/**
- * Sets `focus`, the one pane that a small screen shows, after an update from `before` to `next`. New text to read
- * brings up the prose. Otherwise, changing the run, playing it or repeating it with many seeds brings up the stage. A
- * timer tick never switches to the stage.
- */
+/** `focus` is the one pane that a small screen shows. New text brings up the prose, and acting on the run the stage. */
 export const updateFocus = (before: AppModel, next: AppModel, isTick: boolean): AppModel => {
   const hasNewText = proseFingerprintOf(before) !== proseFingerprintOf(next)
   // Going from a puzzle's explanation to playback sets `hasNewText` too, but should show the stage.

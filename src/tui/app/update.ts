@@ -52,7 +52,6 @@ import { currentScreenHandlers } from './screen-handlers.ts'
 import { changeSpeed } from './speed.ts'
 import { updateFocus } from './update-focus.ts'
 
-/** The app's pure reducer: returns the next model and the effects to perform. */
 export const updateApp = (model: AppModel, message: AppMessage): AppUpdateResult => {
   const [dispatched, effects] = dispatchMessage(model, message)
   const updated = withValidOptionCursor(model, dispatched)
@@ -72,8 +71,7 @@ export const updateApp = (model: AppModel, message: AppMessage): AppUpdateResult
 
 const onLabOpened = (model: AppModel, { lab, run, atUs, notice }: AppMessageOf<'lab-opened'>): AppModel => {
   const saved = model.suspendedSandboxes[lab.id]
-  // Resume the saved sandbox only if the lab's definition is unchanged. Property order counts, because knobs are
-  // displayed in that order.
+  // Key order counts, because knobs are displayed in that order.
   const isSame = saved !== undefined && isSameJsonIncludingKeyOrder(saved.run.session.lab.definition, lab.definition)
   // A lesson's goals make sense only on its pages.
   const goals = allLessons(model.course).some(({ id }) => id === lab.id) ? [] : lab.goals
@@ -148,10 +146,7 @@ const dispatchMessage = (model: AppModel, message: AppMessage): AppUpdateResult 
   }
 }
 
-/**
- * Whether this letter or symbol is a command on the current screen. `resolveIntendedKey` uses the answer to spot typing
- * mistakes: an unbound key may be the result of caps lock or of another keyboard layout.
- */
+/** An unbound key may be the result of caps lock or of another keyboard layout (see `resolveIntendedKey`). */
 const isKeyBound = (model: AppModel, id: string): boolean => {
   const screen = currentScreen(model)
   // While the learner types a numeric unlock code, treat no key as a command, so that we can warn about the keyboard
@@ -166,14 +161,12 @@ const interpretRawKey = (model: AppModel, key: AppMessageOf<'key'>): AppUpdateRe
   if (isTyping) return [onSearchInput(model, screen, key), []]
   const intended = resolveIntendedKey(key.id, id => isKeyBound(model, id))
   if ('id' in intended) return dispatchKey(model, screen, intended)
-  // `resolveIntendedKey` could not tell which key was meant, and has returned advice about the keyboard layout instead.
-  // Show that advice, unless the share dialogue or a workshop banner is open: those need the key press in order to
-  // close.
+  // The share dialogue and a workshop's banner need the key press in order to close, so they get it instead of a hint.
   const isCovered = model.sharedRunCode !== null || model.workshop.banner !== null
   return isCovered ? dispatchKey(model, screen, key) : [{ ...model, notice: intended.hint }, []]
 }
 
-/** Offers a key to each handler in order of precedence. A handler returns null to pass the key on. */
+/** In order of precedence. A handler returns null to pass the key on. */
 const dispatchKey = (model: AppModel, screen: AppScreen, { id }: TerminalKey): AppUpdateResult => {
   const key: PressedKey = { id, action: keyActionOf(id, keyScopesOf(screen)) }
   return (

@@ -18,14 +18,13 @@ const STEP_BY_ACTION: { readonly [action: string]: number } = {
   left: -1,
 }
 
-/** Moves an index among `count` pages or rows in the direction of the pressed key, wrapping around at both ends. */
+/** Wraps around at both ends. */
 const moveIndex = (from: number, count: number, { id }: PressedKey): number => {
   // The arrow keys are defined in the keymap's `lab` scope.
   const action = keyActionOf(id, ['everywhere', 'lab'])
   return cursorAfterKey(withViKeys(id), from, count) ?? (from + count + (STEP_BY_ACTION[action ?? ''] ?? 0)) % count
 }
 
-/** Opens a sandbox that plays this preset's partition experiment. */
 const openExperiment = ({ preset, partitioned: { session } }: SimulatedSystem): SandboxState =>
   initialSandboxStateForDemo(
     {
@@ -39,10 +38,6 @@ const openExperiment = ({ preset, partitioned: { session } }: SimulatedSystem): 
 
 type OpenedScreen = ComparisonMenuState | { readonly kind: 'sandbox'; readonly state: SandboxState }
 
-/**
- * Handles a key on a real system's atlas screen. Space plays the system's behaviour under a partition, `c` starts a
- * comparison, a digit chooses a preset configuration, and enter, backspace and the arrows turn the pages.
- */
 export const onAtlasSystemKey = (
   state: AtlasSystemScreenState,
   key: PressedKey,
@@ -61,11 +56,6 @@ export const onAtlasSystemKey = (
   }
 }
 
-/**
- * Handles a key on the screen that compares two systems under a partition. `1` simulates the left system again with its
- * next preset configuration, and `2` does so for the right one. The arrows select a row of the results table; enter
- * acts like down, and backspace like up.
- */
 export const onComparisonKey = (
   { comparedSystems, row }: AtlasComparisonScreenState,
   key: PressedKey,

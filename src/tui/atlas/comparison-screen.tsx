@@ -33,10 +33,6 @@ const describeComparison = ({ comparedSystems }: AtlasComparisonScreenState): re
 
 const GAP_COLUMNS = 4
 
-/**
- * Draws one system in each half of the screen, with its map if there is room. A table follows, with the experiment's
- * requests in the middle and each system's responses on its own side.
- */
 const drawComparison = (
   { comparedSystems, row }: AtlasComparisonScreenState,
   { size, theme }: ScreenContext,
@@ -73,7 +69,6 @@ const drawComparison = (
   ]
 }
 
-/** Compares two systems under the same partition. */
 export const ComparisonScreen = ({ context, state }: ScreenComponentProps<AtlasComparisonScreenState>): ReactNode => (
   <Screen
     context={context}

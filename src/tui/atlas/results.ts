@@ -8,18 +8,12 @@ import { drawMap } from '../stage/map.ts'
 import { buildMapViewOfRun } from '../stage/map-of-run.ts'
 import type { Theme } from '../theme.ts'
 
-/** Sets the scene of the partition experiment, whose clients read and write one value: a price, at first $200. */
 export const PARTITION_EXPERIMENT_CAPTION = 'The price is $200. Alice and n1 are cut off.'
 
 const PHASE_TEXT_WIDTH = 7
 const REQUEST_TEXT_WIDTH = 18
-/** The width, in characters, of the table cell that shows an experiment's phase and then its request. */
 export const PHASE_AND_REQUEST_WIDTH = PHASE_TEXT_WIDTH + REQUEST_TEXT_WIDTH
 
-/**
- * The table cell that shows a client's request and the phase of the atlas experiment, such as `cut` or `healed`. A
- * phase that repeats the row above is left blank, unless the output is for a screen reader.
- */
 export const experimentRequestCell = (
   { phase, request }: AtlasExperimentRow,
   previous: AtlasExperimentRow | undefined,
@@ -29,13 +23,11 @@ export const experimentRequestCell = (
   { text: request.padEnd(REQUEST_TEXT_WIDTH) },
 ]
 
-/** The table cell that shows the system's response to the row's request. */
 export const experimentResponseCell = (row: AtlasExperimentRow): TextSpan => ({
   text: formatExperimentResponse(row),
   style: row.style,
 })
 
-/** Draws an atlas experiment's map, without messages, at the time of the result at `resultIndex`. */
 export const drawExperimentMap = (
   { session, rows }: AtlasExperiment,
   resultIndex: number,

@@ -45,10 +45,7 @@ const proseOf = (system: AtlasSystem, page: AtlasSystemPageName): readonly Prose
   return [heading(ATLAS_HEADINGS[page]), ...paragraphs]
 }
 
-/**
- * Draws the list of a system's preset configurations. A small screen has room only for the chosen preset. `withLabels`
- * adds labels such as each preset's PACELC class, for the page that explains them.
- */
+/** A small screen has room only for the chosen preset. `withLabels` adds each preset's PACELC class. */
 const presetRows = (
   { system, preset }: SimulatedSystem,
   { stageColumns, isSideBySide }: Layout,
@@ -123,10 +120,6 @@ const panelsOf = (
   return experimentPanels(simulatedSystem, page !== 'withoutPartition', layout, theme)
 }
 
-/**
- * The atlas screen for a real system. It shows what the system's documentation says, beside the system's simulated
- * behaviour.
- */
 export const AtlasSystemScreen = ({ context, state }: ScreenComponentProps<AtlasSystemScreenState>): ReactNode => {
   const { system, preset } = state.simulatedSystem
   const pages = systemPagesOf(system)

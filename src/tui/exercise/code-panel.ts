@@ -4,16 +4,12 @@ import type { Panel } from '../stage/panel.ts'
 import type { Theme } from '../theme.ts'
 import { wrapText } from '../wrap-text.ts'
 
-/**
- * A line of code is truncated to this many characters before it is drawn, because a minified file may be a single line
- * of 1 MB. The stage cannot show this many anyway.
- */
+/** A minified file may be a single line of 1 MB. */
 const MAX_LINE_LENGTH = 10_000
 
 /**
- * Draws the learner's code around line `lineNumber`, aiming for `height` rows. The indentation that the nearby lines
- * share is removed. Line `lineNumber` is wrapped rather than truncated, and its extra rows replace neighbouring lines.
- * If it needs more than `height` rows by itself, the result is taller than `height`.
+ * Removes the indentation that the lines share. Line `lineNumber` is wrapped in full, at the expense of its neighbours,
+ * so the result can be taller than `height`.
  */
 const drawCode = (text: string, lineNumber: number, width: number, height: number, theme: Theme): Line[] => {
   const first = Math.max(1, lineNumber - Math.floor((height - 1) / 2))
@@ -39,18 +35,11 @@ const drawCode = (text: string, lineNumber: number, width: number, height: numbe
   return [...above, ...current, ...others.slice(lineNumber - first + 1).slice(0, spare - above.length)]
 }
 
-/**
- * Draws line `lineNumber` alone and without indentation. Asking `drawCode` for a height of 1 achieves this, because
- * `drawCode` strips the indentation common to the lines shown, and always wraps line `lineNumber` in full, even beyond
- * the requested height.
- */
+/** A height of 1 leaves the line alone, so `drawCode` strips all of its indentation and still wraps it in full. */
 const drawUnindentedLine = (text: string, lineNumber: number, width: number, theme: Theme): Line[] =>
   drawCode(text, lineNumber, width, 1, theme)
 
-/**
- * A panel with the learner's code (`text`) around line `lineNumber`, which counts from 1. It normally takes up to
- * `rows.default` rows. If that line alone wraps into more, the panel grows to fit it, but never beyond `rows.max`.
- */
+/** `lineNumber` counts from 1. The panel grows beyond `rows.default` only if that line alone needs more rows. */
 export const codePanel = (
   text: string,
   lineNumber: number,

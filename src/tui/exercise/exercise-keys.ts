@@ -27,12 +27,8 @@ import {
   stepReplay,
 } from './replay-cursor.ts'
 
-/** The exercise screen's `ScreenTransition`, which can also move on in a workshop's plan. */
 export interface ExerciseTransition extends ScreenTransition<ExerciseState> {
-  /**
-   * Whether to open the next lesson or exercise in a workshop's plan. It has no effect unless the learner is following
-   * such a plan.
-   */
+  /** Has no effect unless the learner is following a workshop's plan. */
   readonly advancesInWorkshopPlan?: boolean
 }
 
@@ -41,7 +37,7 @@ const switchMode = (state: ExerciseState, mode: ExerciseState['mode']): Exercise
   focus: 'prose',
 })
 
-/** Opens the next exercise of a project (a series of exercises on one file). Undefined if there is none. */
+/** A project is a series of exercises on one file. */
 const openNextExerciseOfProject = (state: ExerciseState, { course }: ScreenContext): ExerciseTransition | undefined => {
   const next = nextExerciseInProject(course.exercises, state.judgingSetup.exercise.id)
   return next && { state, effects: [{ type: 'open-exercise', id: next.id, folder: dirname(state.judgingSetup.file) }] }
@@ -104,8 +100,7 @@ const onReplayKey = (
     return { state: { ...state, playback: undoStack.at(-1) ?? playback, undoStack: undoStack.slice(0, -1) } }
   const key = judgingSetup.exercise.keys.find(candidate => candidate.key === id)
   if (key === undefined) return { state }
-  // Rerun the scenario with this key's fault added at the current time. At the end of the run a fault would come too
-  // late to matter, so it is added at the start instead.
+  // At the end of the run a fault would come too late to matter, so it is added at the start instead.
   const scenario = withLearnerInjectedFault(
     playback.replay.scenario,
     key,
@@ -117,23 +112,13 @@ const onReplayKey = (
   }
 }
 
-/**
- * Whether the escape key should close the text on display (the instructions, the reference solution or a step's
- * details) and return to the replay. If false, the key closes the whole exercise.
- */
+/** If true, escape closes the text on display. Otherwise it closes the whole exercise. */
 export const exerciseHandlesEscape = (state: ExerciseState): boolean => {
-  // An exercise opens on its instructions (`task` mode), and switches to the replay after the first edit. Before that
-  // edit, "back" from the instructions therefore means closing the exercise.
+  // An exercise opens on its instructions and stays there until the first edit, so until then "back" closes it.
   const showsOpeningInstructions = state.mode === 'task' && isUnedited(state)
   return showsFullWidthText(state) && !showsOpeningInstructions
 }
 
-/**
- * Handles a key in an exercise.
- * - `restart` (`!`) resets the learner's file, but only if it is pressed twice in a row.
- * - `next-exercise-or-activity` (`>`) opens the project's next exercise. Failing that, it opens the next lesson or
- *   exercise in a workshop's plan.
- */
 export const onExerciseKey = (before: ExerciseState, key: PressedKey, context: ScreenContext): ExerciseTransition => {
   const state = { ...before, awaitsResetConfirmation: false }
   const { judgingSetup, attempt, playback, mode, tipIndex } = state

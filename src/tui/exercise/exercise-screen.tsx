@@ -17,24 +17,17 @@ import { verdictLines } from './verdict-prose.ts'
 
 const hint = (key: string, label: string, applies = true): KeyHint[] => (applies ? [{ key, label }] : [])
 
-/**
- * Raises a key hint's priority from the default 0 to 1, so that a full footer drops other key hints before this one.
- */
+/** A full footer drops other key hints before this one. */
 const withPriority = (key: KeyHint): KeyHint => ({ ...key, priority: 1 })
 
 const LAST_KEYS = [...hint('esc', 'back'), ...hint('?', 'more')]
 
-/** The footer label for the next lesson or exercise of a workshop's plan, or null if there is none. */
 const nextInPlanLabel = (context: ScreenContext, exercise: string): string | null => {
   const lesson = lessonBeforeExercise(context, exercise)
   const following = lesson === undefined ? null : activityAfterLesson(context, lesson, exercise)
   return following === null ? null : shortLabelOfNextActivity(context, following)
 }
 
-/**
- * The screen of a coding exercise. It shows either the verdict beside a replay, or a full-width text such as the
- * instructions.
- */
 export const ExerciseScreen = ({ context, state }: ScreenComponentProps<ExerciseState>): ReactNode => {
   const { judgingSetup, attempt, playback, mode, scrolledRows, undoStack } = state
   const { id, title, keys } = judgingSetup.exercise
@@ -53,8 +46,7 @@ export const ExerciseScreen = ({ context, state }: ScreenComponentProps<Exercise
   }
   const continuesProject = nextExerciseInProject(exercises, id) !== undefined
   const nextLabel = continuesProject ? 'next stage' : nextInPlanLabel(context, id)
-  // The next exercise of a project is offered only once this one is passed. The next activity in a workshop's plan is
-  // offered even without a pass, because the class moves on together.
+  // A workshop's next activity is offered even without a pass, because the class moves on together.
   const canAdvance = continuesProject ? hasPassedExercise(state, context.progress) : nextLabel !== null
   const advanceHints = hint('>', nextLabel ?? '', canAdvance).map(withPriority)
   if (showsFullWidthText(state)) {

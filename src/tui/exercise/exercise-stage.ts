@@ -26,17 +26,13 @@ const MIN_MAP_ROWS = 5
 const MIN_MAP_ROWS_WITH_STACKED_CLIENTS = 7
 /** The height of a card with one line of text and a border. */
 const CARD_ROWS = 3
-/** On a wide screen, a map that is alone above the story gets this many rows more than it needs. A rough choice. */
+/** For a map that is alone above the story on a wide screen. A rough choice. */
 const EXTRA_ROWS_OF_ROOMY_MAP = 4
-/**
- * From this stage height upwards, two panels of the cluster's state (see `StatePanelKind`) fit above the story and the
- * code.
- */
 const MIN_ROWS_FOR_TWO_STATE_PANELS = 30
 
 /**
- * Draws the map, truncating text that is too wide for its card. `drawMap` would omit such a line, but learners should
- * see at least the start of the text that their code puts on a card.
+ * `drawMap` would omit a line that is too wide for its card, but learners should see at least the start of the text
+ * that their code puts there.
  */
 const drawMapWithTruncatedCards = (view: MapView, width: number, height: number, theme: Theme): Line[] => {
   const boxes = layOutMap(view, { width, height }).cards
@@ -47,10 +43,7 @@ const drawMapWithTruncatedCards = (view: MapView, width: number, height: number,
   return drawMap({ ...view, cards }, width, height, theme)
 }
 
-/**
- * The map panel. Its height does not stretch, and is at most half the stage. It has a lower priority than the story and
- * the code, so it is dropped if a long line of code needs the room.
- */
+/** The map has a lower priority than the story and the code, so it is dropped if a long line of code needs the room. */
 const replayMap = (view: MapView, { rows }: Layout, isRoomy: boolean): Panel => {
   const countDistinctY = (items: MapView['cards' | 'clients']): number => new Set(items.map(({ spot }) => spot.y)).size
   const minRows = countDistinctY(view.clients) > 1 ? MIN_MAP_ROWS_WITH_STACKED_CLIENTS : MIN_MAP_ROWS
@@ -65,21 +58,10 @@ const replayMap = (view: MapView, { rows }: Layout, isRoomy: boolean): Panel => 
   }
 }
 
-/**
- * The kinds of panel that show the cluster's state above the story:
- * - `map`: the machines and the messages between them
- * - `variables`: each machine's variables and disk
- * - `list`: one list variable, such as a log, compared across the machines. `Exercise.panel` says which variable.
- */
+/** `list` compares one list variable, such as a log, across the machines. `Exercise.panel` says which variable. */
 type StatePanelKind = 'list' | 'map' | 'variables'
 
-/**
- * Returns the groups of panels that `tab` cycles through above the story. One group is visible at a time, with one
- * panel on a small stage and two on a large stage.
- *
- * If the exercise defines a `list` panel, a large stage keeps that panel in every group:
- * `[['list', 'variables'], ['list', 'map']]`.
- */
+/** The groups that `tab` cycles through above the story, such as `[['list', 'variables'], ['list', 'map']]`. */
 const statePanelGroupsOf = (
   { panel }: Exercise,
   replay: JudgedRecording,
@@ -99,12 +81,8 @@ interface ExerciseTabDestination extends Pick<ExerciseState, 'mode' | 'panelGrou
 }
 
 /**
- * Returns the view that the next press of `tab` switches to, or null if no replay is visible. Successive presses show:
- * 1. each group of panels from `statePanelGroupsOf`, one group per press, such as the variables and then the map
- * 2. the sequence diagram (labelled "timeline")
- * 3. the prose pane (labelled "words"), only on a screen that is too small to show prose and stage side by side
- *
- * The cycle then starts again.
+ * `tab` cycles through the groups of panels, the sequence diagram and, on a small screen, the prose. Null if no replay
+ * is visible.
  */
 export const tabKeyDestinationInExercise = (
   state: ExerciseState,
@@ -123,21 +101,16 @@ export const tabKeyDestinationInExercise = (
       ? { ...firstView, label: labelOf(groups[0]![0]!) }
       : { ...firstView, focus: 'prose', label: 'words' }
   const panelGroupIndex = state.panelGroupIndex + 1
-  // Label the key with the panel that will appear. For example, going from `['list', 'variables']` to `['list', 'map']`
-  // is labelled "map".
   const newPanel = groups[panelGroupIndex]?.at(-1)
   return newPanel === undefined
     ? { ...firstView, mode: 'timeline', label: 'timeline' }
     : { ...firstView, panelGroupIndex, label: labelOf(newPanel) }
 }
 
-/** The panels of a run, from the top: the cluster's state, the story, and the code that ran most recently. */
 const runPanels = (state: ExerciseState, playback: ReplayPlayback, layout: Layout, theme: Theme): Panel[] => {
   const { exercise } = state.judgingSetup
   const { rows, stageColumns: width, isWide } = layout
   const groups = statePanelGroupsOf(exercise, playback.replay, layout)
-  // While the run is playing, a screen reader gets only the map and the story. The variables and the code are added
-  // once the run stops.
   const isMapOnly = theme.screenReader && playback.playing
   const visible: readonly StatePanelKind[] = isMapOnly ? ['map'] : (groups[state.panelGroupIndex] ?? groups.at(-1)!)
   const statePanels = visible.map((kind): Panel => {
@@ -171,7 +144,6 @@ const codeAroundError = ({ judgingSetup, attempt }: ExerciseState, rows: number,
     : []
 }
 
-/** The story alone or, if there is no replay, the code around an error. */
 export const drawStoryOrCode = (state: ExerciseState, { columns, rows }: Size, theme: Theme): Line[] => {
   const panels =
     state.playback === null
@@ -189,13 +161,6 @@ const panelsOf = (state: ExerciseState, layout: Layout, theme: Theme): readonly 
   return [storyPanelOfReplay(state, playback, sequenceDiagramViewOfReplay(exercise, playback.replay), rows)]
 }
 
-/**
- * Draws the stage of an exercise, which shows one of the following:
- * - the replay as a sequence diagram, in `timeline` mode
- * - the replay as a story with the cluster's state, in other modes
- * - the code around an error in the learner's file, if there is no replay
- * - nothing, if there is neither a replay nor an error in that file
- */
 export const drawExerciseStage = (state: ExerciseState, { size, theme }: ScreenContext): Line[] => {
   const layout = layoutOf(size)
   // The sequence diagram takes the whole screen, except for a margin of one column on each side.

@@ -14,7 +14,6 @@ import { wrapText } from '../wrap-text.ts'
 import type { ExerciseState } from './exercise-state.ts'
 import { stepDetailLines } from './step-details.ts'
 
-/** Turns a line of an exercise's text into spans, with the parts between backticks styled as code. */
 export const inlineCodeSpans = (text: string, style: Style = 'plain'): Line =>
   splitInlineCode(text).map((part, index) => ({ text: part, style: index % 2 === 1 ? 'accent' : style }))
 
@@ -53,10 +52,6 @@ const codeLines = (code: string, columns: number): Line[] =>
       )
     })
 
-/**
- * The advice for a learner who is stuck in a project (a series of exercises on one file). It explains how to adopt a
- * reference solution and carry on, and calls each exercise a "stage". Empty for a stand-alone exercise.
- */
 const adviceIfStuck = ({ id, continues }: Exercise, exercises: readonly ExerciseSummary[]): string =>
   [
     continues && ' To start from our solution to the previous stage, press ! twice; a copy of your file is kept.',
@@ -82,14 +77,6 @@ const keyLines = ({ keys: faults }: Exercise, columns: number, theme: Theme): Li
 export const fullWidthTextRows = (context: ScreenContext): number =>
   (isShortPane(context) ? paneLayoutOf : layoutOf)(context.size).rows
 
-/**
- * Returns the lines of the document that the learner is reading, which takes up the whole width of the screen. `mode`
- * selects the document:
- * - `task`: the exercise's instructions.
- * - `step`: the details of the replay's current step.
- * - `keys`: the exercise's keys.
- * - `solution`: why the reference solution is right (`exercise.reasons`), followed by its code.
- */
 export const fullWidthTextLines = (
   { judgingSetup: { exercise, file }, mode, playback }: ExerciseState,
   { size, course, theme }: ScreenContext,

@@ -11,7 +11,6 @@ import { machinesRunningLearnerCode } from './state-panel.ts'
 
 type PanelSpec = NonNullable<Exercise['panel']>
 
-/** The most list items that are laid out, however wide the screen is. */
 const MAX_LIST_ITEMS = 30
 
 const itemsOf = (spec: PanelSpec, { machineStates }: RecordedClusterState, id: string): readonly unknown[] => {
@@ -19,7 +18,6 @@ const itemsOf = (spec: PanelSpec, { machineStates }: RecordedClusterState, id: s
   return Array.isArray(items) ? items : []
 }
 
-/** The first cell of a machine's row: its id, a two-line summary of its variables, and any fault. */
 const rowHeaderOf = (
   exercise: Exercise,
   { machineStates, statuses, cuts }: RecordedClusterState,
@@ -46,10 +44,7 @@ interface GridContext {
   readonly exercise: Exercise
   readonly spec: PanelSpec
   readonly clusterState: RecordedClusterState
-  /**
-   * The distinct values of the items' `colourBy` field, in order of first appearance in the run. A value's index
-   * selects its colour.
-   */
+  /** The distinct values of the items' `colourBy` field, in order of first appearance in the run. */
   readonly valuesInColourOrder: readonly unknown[]
   /** The 1-based position in the list at which the judge found a violation, such as a log index. */
   readonly offendingPosition: number | undefined
@@ -112,10 +107,7 @@ const valuesInColourOrderOf = memoizeLast(
   },
 )
 
-/**
- * A panel that compares one list variable, such as a log, across the machines that run the learner's code. Each machine
- * gets a row, and the items are aligned by position. The learner's code exposes the variable with `machine.inspect`.
- */
+/** Compares one list variable, such as a log, across the machines. The learner exposes it with `machine.inspect`. */
 export const inspectedListPanel = (exercise: Exercise, spec: PanelSpec, cursor: ReplayCursor): Panel => {
   const { replay, step, nowUs } = cursor
   const clusterState = clusterStateAt(replay, step, nowUs)
@@ -128,8 +120,7 @@ export const inspectedListPanel = (exercise: Exercise, spec: PanelSpec, cursor: 
     offendingPosition,
   })
   const panel = panelFromPicture({ title: spec.title, aside: spec.legend, shapes: [grid] })
-  // Keep the height the same at every step. The title and the list positions take a row each. Each machine takes two
-  // rows, because a cell has a line of detail below its text.
+  // The same height at every step: a row each for the title and the positions, and two for each machine.
   const height = 2 + 2 * grid.rows.length
   return { ...panel, heightRange: () => ({ min: height, max: height }) }
 }

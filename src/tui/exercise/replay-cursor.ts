@@ -3,36 +3,24 @@ import type { RecordedClusterState, RecordedPacketFlight, ReplayStep } from '../
 import { memoizeLast } from '../memoize-last.ts'
 import { type Beat, frameAt, lastKeyframeOf, type Schedule, scheduleOf } from '../stage/schedule.ts'
 
-/**
- * A position in a replay, with the flags that affect how the story up to that position is told. A replay is the judge's
- * recording of one run. It is a list of steps, each of which is an event with one sentence in the story.
- */
+/** A replay is the judge's recording of one run: a list of steps, each an event with one sentence in the story. */
 export interface ReplayCursor {
   readonly replay: JudgedRecording
-  /**
-   * The index of the latest step that has happened, even if the story hides that step. Several steps can have the same
-   * time.
-   */
+  /** The latest step that has happened, even if the story hides it. Several steps can have the same time. */
   readonly step: number
   readonly nowUs: number
   /** Whether the story is shortened to its summary: minor steps are hidden, and one sentence may sum up many steps. */
   readonly showsSummary: boolean
-  /**
-   * Whether the last move was backwards. A screen reader reads only new lines, and a step back adds none, so the story
-   * then has to announce the current step.
-   */
+  /** A screen reader reads only new lines, and a step back adds none, so the story has to announce the step. */
   readonly hasSteppedBack: boolean
 }
 
 export interface ReplayPlayback extends ReplayCursor {
   readonly playing: boolean
-  /** How far the replay's schedule has been played. */
   readonly playedMs: number
 }
 
-/**
- * A step is visible unless the summary hides it. The story shows only visible steps, and the cursor stops only there.
- */
+/** A step is visible unless the summary hides it. The cursor stops only at visible steps. */
 export const visibleStepIndexesOf = memoizeLast(
   ({ steps }: JudgedRecording, showsSummary: boolean): readonly number[] =>
     steps.flatMap(({ summaryText }, index) => (showsSummary && summaryText === null ? [] : index)),
@@ -42,10 +30,6 @@ export const visibleStepIndexesOf = memoizeLast(
 export const positionAmongVisibleSteps = ({ replay, showsSummary, step }: ReplayCursor): number =>
   visibleStepIndexesOf(replay, showsSummary).findLastIndex(stepIndex => stepIndex <= step)
 
-/**
- * Finds the latest step, at or before the cursor, that passes `test`. While the story is shortened to its summary,
- * steps that the summary omits are skipped.
- */
 export const latestVisibleStep = (
   cursor: ReplayCursor,
   test: (step: ReplayStep) => boolean = () => true,
@@ -60,10 +44,6 @@ export const latestVisibleStep = (
 
 export const isAtReplayEnd = ({ replay, step }: ReplayCursor): boolean => step >= replay.steps.length - 1
 
-/**
- * The packets in flight at the cursor's time. Lost packets are left out. While the story is shortened to its summary,
- * so are those that the summary omits, such as heartbeats.
- */
 export const visiblePacketsInFlight = ({
   replay,
   nowUs,
@@ -74,17 +54,13 @@ export const visiblePacketsInFlight = ({
     return !isLost && sentUs <= nowUs && nowUs < arrivesUs && !(showsSummary && isHiddenInSummary)
   })
 
-/**
- * Returns the cluster's state at the time `nowUs`, when the replay has been played up to and including index `step`.
- */
 export const clusterStateAt = (
   replay: JudgedRecording,
   step: number,
   nowUs = replay.steps[step]?.atUs ?? 0,
 ): RecordedClusterState => {
   const stepsPlayed = step + 1
-  // Check `stepCount` (the number of steps before a state) as well as the time, because several steps can have the same
-  // time.
+  // The time alone is not enough, because several steps can have the same time.
   return replay.clusterStates.findLast(({ atUs, stepCount }) => atUs <= nowUs && stepCount <= stepsPlayed)!
 }
 
@@ -131,7 +107,6 @@ export const playReplayFrom = (replay: JudgedRecording, step: number, showsSumma
   return resumeReplay(cursorAt(replay, showsSummary, position))
 }
 
-/** Playback that is paused at the replay's last step. `showsSummary` shortens the story to its main steps. */
 export const playbackAtReplayEnd = (replay: JudgedRecording, showsSummary: boolean): ReplayPlayback =>
   pauseReplay(cursorAt(replay, showsSummary, Number.POSITIVE_INFINITY))
 

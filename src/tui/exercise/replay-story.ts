@@ -18,25 +18,18 @@ import type { ExerciseState } from './exercise-state.ts'
 import type { ReplayPlayback } from './replay-cursor.ts'
 import { clusterStateAt, isAtReplayEnd, type ReplayCursor } from './replay-cursor.ts'
 
-/**
- * The story needs at least this many columns for its sentences to include line numbers of the learner's code. In less
- * space they are omitted, because the code panel below shows the current line's number anyway.
- */
+/** A narrower story omits line numbers, because the code panel shows the current one anyway. */
 const MIN_WIDTH_FOR_CODE_LINE_NUMBERS = 60
 const MAX_SENTENCE_ROWS = 4
-/** The rows of the panel that a long sentence must leave free: one for the heading, and two for other sentences. */
 const ROWS_FOR_HEADING_AND_OTHER_SENTENCES = 3
 /** Beside a sequence diagram the story has the stage's full height, and so room for long sentences. A rough choice. */
 const MAX_SENTENCE_LENGTH_BESIDE_DIAGRAM = 300
-/**
- * An estimate of the columns in a story row that a sentence cannot use. It allows for the cursor, the timestamp, and
- * the ragged right edge of wrapped text.
- */
+/** An estimate for the cursor, the timestamp, and the ragged right edge of wrapped text. */
 const ROW_MARGIN_COLUMNS = 16
 
 const SCREEN_READER_BLOCK_LINES = 50
 
-/** A recorded message's arrow in the sequence diagram. Fields that a recording lacks get placeholder values. */
+/** Fields that a recording lacks get placeholder values. */
 const arrowOf = ({ label, sentUs, arrivesUs, ...ends }: RecordedPacketFlight, stepIndex: number): StoryArrow => {
   const [from, to] = [nodeId(ends.from), nodeId(ends.to)]
   const info = { label, word: label, purpose: 'request', bytes: 0, costUs: 0 } as const
@@ -61,13 +54,7 @@ const STORY_KIND_BY_STEP_KIND = {
   verdict: 'finding',
 } as const
 
-/**
- * Builds the lines of a replay's story. The full story has a line for every recorded step. The summary hides minor
- * steps.
- *
- * A line's `index` points into `replay.steps`. A line without a step, such as "5 s pass", takes the index of the next
- * step.
- */
+/** A line's `index` points into `replay.steps`. A line without a step, such as "5 s pass", takes the next one's. */
 const storyLinesOf = memoizeLast(
   (replay: JudgedRecording, showsSummary: boolean, showsCodeLineNumbers: boolean): readonly StoryLine[] => {
     const narrated = (showsSummary ? summaryRowsOf : unfoldedRowsOf)(replay)
@@ -90,10 +77,7 @@ const storyLinesOf = memoizeLast(
   },
 )
 
-/**
- * Shortens overlong lines, because the story panel drops a sentence that does not fit. If the line that explains the
- * failure is too long, it is replaced by `shortFailureText`. The prose pane still shows that explanation in full.
- */
+/** The story panel drops a sentence that does not fit. The prose pane still shows the failure's explanation in full. */
 const shortenLines = memoizeLast(
   (lines: readonly StoryLine[], maxLength: number, shortFailureText: string): readonly StoryLine[] =>
     lines.map(storyLine => {
@@ -111,14 +95,8 @@ const countRows = (lines: readonly StoryLine[], width: number): number => {
 }
 
 /**
- * Fits a long story into `rows` without losing the faults, which usually caused the failure. The result has three
- * parts:
- * - the latest faults from the earlier part of the story, in at most a third of the rows
- * - a line that says how many steps are hidden
- * - the last lines of the story
- *
- * The story is returned unchanged if it already fits, if there is no earlier fault to show, or if only one step would
- * be hidden.
+ * Fits a long story into `rows` without losing the faults, which usually caused the failure: first the latest of the
+ * earlier faults, then a count of the hidden steps, and then the last lines.
  */
 const withFaultsInView = memoizeLast((lines: readonly StoryLine[], width: number, rows: number) => {
   const fits = (selection: readonly StoryLine[], maxRows: number): boolean =>
@@ -142,10 +120,7 @@ const withFaultsInView = memoizeLast((lines: readonly StoryLine[], width: number
   return best
 })
 
-/**
- * The recent lines of the story, for a screen reader. Old lines are dropped a block at a time, because the screen
- * reader rereads the whole text whenever its beginning changes.
- */
+/** Old lines are dropped a block at a time, because a screen reader rereads the text when its beginning changes. */
 const describeRecentStory = ({ lines, current, ...rest }: StoryView, theme: Theme): Line[] => {
   const currentBlock = Math.floor(current / SCREEN_READER_BLOCK_LINES)
   const first = Math.max(0, currentBlock - 1) * SCREEN_READER_BLOCK_LINES
@@ -155,13 +130,9 @@ const describeRecentStory = ({ lines, current, ...rest }: StoryView, theme: Them
   )
 }
 
-/**
- * Whether to hide the middle of a long story, so that the faults near the start and the broken rule at the end fit on
- * the screen together. Applies only to the summary of a failed run that has played to its end.
- */
+/** Hiding the middle lets the faults near the start and the broken rule at the end share the screen. */
 const shouldHideMiddleOfStory = ({ judgingSetup }: ExerciseState, cursor: ReplayCursor): boolean => {
-  // Hide nothing if the exercise's author has already chosen the few events that the summary shows (`outline` in
-  // exercise.yaml).
+  // With an `outline`, the exercise's author has already chosen the few events that the summary shows.
   if (judgingSetup.exercise.outline !== undefined) return false
   return cursor.showsSummary && cursor.replay.rule !== null && isAtReplayEnd(cursor)
 }
@@ -173,11 +144,6 @@ const titleOf = ({ undoStack, replayIndex }: ExerciseState, { replay }: ReplayCu
   return replayIndex === 0 ? 'the smallest run that breaks it' : 'another run that breaks it'
 }
 
-/**
- * Creates the panel that shows a replay's story, beside the sequence diagram if `diagram` is given. The panel asks the
- * layout for enough rows to show the whole story, but for no fewer than `rowsToRequest.min` and no more than
- * `rowsToRequest.max`.
- */
 export const storyPanelOfReplay = (
   state: ExerciseState,
   playback: ReplayPlayback,

@@ -11,10 +11,8 @@ import { computeCutMarkers, type SequenceDiagramView } from '../stage/sequence-d
 import { clusterStateAt, latestVisibleStep, type ReplayCursor, visiblePacketsInFlight } from './replay-cursor.ts'
 import { machinesRunningLearnerCode } from './state-panel.ts'
 
-/** Nothing on the map of a replay can be selected, so nothing has a shortcut letter either. */
 const NOT_SELECTABLE = { selected: false, letter: null }
 
-/** The machines that take part in a run: every server, and each client that sends or receives a message. */
 const participantsOf = memoizeLast((exercise: Exercise, { packetFlights, steps }: JudgedRecording) => {
   const active = new Set(
     [...packetFlights, ...steps.flatMap(({ arrow: message }) => message ?? [])].flatMap(({ from, to }) => [from, to]),
@@ -32,7 +30,6 @@ const participantsOf = memoizeLast((exercise: Exercise, { packetFlights, steps }
 const connects = ({ from, to }: DirectedCutLink, a: string, b: string): boolean =>
   (from === a && to === b) || (from === b && to === a)
 
-/** The links to draw on the map: one for each pair of machines that exchange a message in the run. */
 const usedLinksOf = memoizeLast(
   ({ machines, links, latencyMs }: Exercise, { packetFlights }: JudgedRecording): MapView['uncutLinks'] => {
     // Clients come first, because the map expects a client to be the `from` end of its link.
@@ -48,7 +45,6 @@ const usedLinksOf = memoizeLast(
   },
 )
 
-/** A replay's sequence diagram, with a lane for each machine that takes part, from left to right as on the map. */
 export const sequenceDiagramViewOfReplay = memoizeLast(
   (exercise: Exercise, replay: JudgedRecording): SequenceDiagramView => {
     const lanes = participantsOf(exercise, replay).toSorted((a, b) => a.spot.x - b.spot.x)
@@ -62,10 +58,7 @@ export const sequenceDiagramViewOfReplay = memoizeLast(
   },
 )
 
-/**
- * The messages to draw on the map. These are the messages in flight and, if it was lost, the current step's message. A
- * lost message is drawn halfway along its link.
- */
+/** A lost message is drawn only at its own step, halfway along its link. */
 const messagesOf = (cursor: ReplayCursor, displayIdOf: (id: string) => string): readonly MessageOnMap[] => {
   const { nowUs } = cursor
   const current = latestVisibleStep(cursor)?.arrow
@@ -83,12 +76,6 @@ const messagesOf = (cursor: ReplayCursor, displayIdOf: (id: string) => string): 
   )
 }
 
-/**
- * The text on a server's card. The first of these that is not empty wins:
- * 1. what its code has passed to `machine.show`
- * 2. the exercise's `card` templates, filled in with its variables, unless it is down
- * 3. "down", or "yours" if it runs the learner's code
- */
 const serverCardLines = (exercise: Exercise, state: RecordedClusterState, id: string): readonly string[] => {
   const shownByCode = state.cards[id] ?? []
   if (shownByCode.length > 0) return shownByCode
@@ -98,10 +85,7 @@ const serverCardLines = (exercise: Exercise, state: RecordedClusterState, id: st
   return [machinesRunningLearnerCode(exercise).includes(id) ? 'yours' : '']
 }
 
-/**
- * Builds the map of a replay at the cursor. Each server gets a card. Clients at the same map position (`spot`) are
- * merged into one entry, such as "3 users".
- */
+/** Clients at the same `spot` are merged into one entry, such as "3 users". */
 export const buildMapViewOfReplay = (exercise: Exercise, cursor: ReplayCursor): MapView => {
   const { replay } = cursor
   const clusterState = clusterStateAt(replay, cursor.step, cursor.nowUs)

@@ -22,34 +22,24 @@ import { type MachineStateCell, type MachineStateRow, machineStateRows, stateCel
 type MachineStates = RecordedClusterState['machineStates']
 
 const MAX_HEADER_COLUMNS = 16
-/** A table of variables needs cells of at least this many columns. */
 const MIN_CELL_WIDTH = 9
-/** In cells of at least this many columns, values may be abbreviated. Narrower cells must show their values whole. */
+/** Narrower cells must show their values whole, because an abbreviation would show too little. */
 const MIN_WIDTH_FOR_ABBREVIATED_VALUES = 18
-/** The most rows that a value may wrap over in a cell that is too narrow for abbreviated values. */
 const MAX_VALUE_ROWS_IN_NARROW_CELL = 3
-/**
- * Limits on the number of rows that one value may take. They are tried in order until the whole panel fits its height.
- */
+/** Tried in order until the whole panel fits its height. */
 const VALUE_ROW_LIMITS = [6, 4, 3, 2, 1]
-/**
- * The panel is sized from at most this many snapshots of the machines' variables and disks. More samples take longer,
- * but are less likely to miss the largest snapshot.
- */
+/** More samples take longer, but are less likely to miss the largest snapshot of variables and disks. */
 const LAYOUT_SAMPLES = 12
-/** A panel that leaves out rows has a title above them, and their number below. */
 const ROWS_FOR_TITLE_AND_COUNT = 2
 const MAX_SCREEN_READER_VALUE_LENGTH = 200
 
-/** The ids of the machines whose program the learner writes. The judge supplies the other machines' programs. */
+/** The judge supplies the other machines' programs. */
 export const machinesRunningLearnerCode = ({ machines }: Exercise): readonly string[] =>
   Object.keys(machines).filter(id => machines[id]?.runs === LEARNER_CODE_KEYWORD)
 
-/** A client's id formatted as a person's name, or a server's id as it is. */
 export const machineDisplayName = ({ machines }: Exercise, id: string): string =>
   machines[id]?.client ? formatNodeId(id) : id
 
-/** The machines' states at the cursor, and at the previous visible step. At the first step the two are the same. */
 export const currentAndPreviousMachineStates = (cursor: ReplayCursor): readonly [MachineStates, MachineStates] => {
   const { replay, step, nowUs, showsSummary } = cursor
   const { machineStates } = clusterStateAt(replay, step, nowUs)
@@ -150,22 +140,16 @@ const rowsFor = (
   before: MachineStates,
 ): readonly MachineStateRow[] => machineStateRows(machines, states, before, machines.length > 1)
 
-/** Whether every value is legible in table cells that are `width` columns wide. */
 const fitsCellWidth = (rows: readonly MachineStateRow[], width: number): boolean => {
   if (width < MIN_CELL_WIDTH) return false
   if (width >= MIN_WIDTH_FOR_ABBREVIATED_VALUES) return true
-  // Require each value to fit whole, wrapped over a few rows, because an abbreviation would show too little in such a
-  // narrow cell.
   const maxLength = MAX_VALUE_ROWS_IN_NARROW_CELL * width
   return rows.every(({ cells }) =>
     cells.every(cell => formatValueSnapshot(cell?.value, { shortensUuids: true }).length <= maxLength),
   )
 }
 
-/**
- * Chooses one layout of the panel for all steps of a replay. The machines are shown side by side if there is room. The
- * height is estimated from a few evenly spaced states.
- */
+/** One layout serves all steps of a replay. Its height is estimated from a few evenly spaced states. */
 const layoutOf = memoizeLast((exercise: Exercise, replay: JudgedRecording, width: number, maxRows: number) => {
   const all = machinesRunningLearnerCode(exercise)
   const snapshots = [...new Set(replay.clusterStates.map(({ machineStates }) => machineStates))]
@@ -207,10 +191,6 @@ const fittedPicture = memoizeLast(
   (last, args) => last.flat().every((arg, index) => arg === args.flat()[index]),
 )
 
-/**
- * Whether the panel of variables and disks has anything to show at any point of the replay: a variable, a disk key, or
- * a problem with `machine.inspect`.
- */
 export const hasMachineStateToShow = memoizeLast(
   ({ clusterStates, inspectProblem }: JudgedRecording): boolean =>
     inspectProblem !== null ||
@@ -219,10 +199,7 @@ export const hasMachineStateToShow = memoizeLast(
     ),
 )
 
-/**
- * The panel with the machines' variables and disks at the cursor. It shows all machines that run the learner's code. If
- * they do not fit side by side, it shows only the machine that acted last. Its height is the same at every step.
- */
+/** If the machines do not fit side by side, the panel shows only the one that acted last. */
 export const machineStatePanel = (exercise: Exercise, cursor: ReplayCursor, maxRows: number): Panel => {
   const { replay } = cursor
   const all = machinesRunningLearnerCode(exercise)

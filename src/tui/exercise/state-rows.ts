@@ -8,16 +8,12 @@ import {
 import { formatCount } from '../../kernel/plural.ts'
 import type { TintedLabel } from '../../lab/panels/label.ts'
 
-/** One machine's value of a variable or of a disk key. */
 export interface MachineStateCell {
   readonly value: unknown
   /** Text to show instead of `value`, such as "nothing" for a disk key that is absent. */
   readonly placeholder?: string | undefined
   readonly isChanged: boolean
-  /**
-   * A label that is shown with the cell's value, such as "not synced" or "crash wiped". `remark.value` is printed after
-   * the label. It is the value that a crash lost, or the durable value behind an unsynced write.
-   */
+  /** Such as "not synced". Its `value` is the one that a crash lost, or the durable one behind an unsynced write. */
   readonly remark?: (TintedLabel & { readonly value?: unknown }) | undefined
 }
 
@@ -33,7 +29,7 @@ type Cells = ReadonlyMap<string, MachineStateCell>
 const MAX_FIELDS = 4
 const MAX_FIELD_NAME = 12
 
-/** Whether a value has only a few scalar fields with short names, and so is easier to compare field by field. */
+/** Such a value is easier to compare field by field. */
 const isSmallFlatObject = (value: unknown): value is Readonly<Record<string, unknown>> => {
   if (!isContainerValue(value) || containerKindOf(value) !== 'object') return false
   const fields = Object.entries(value)
@@ -93,12 +89,8 @@ const diskCells = (
 type MachineStates = Readonly<Record<string, RecordedMachineState>>
 
 /**
- * Builds the rows of a table that has a column for each machine: first the variables, then the disk keys. Values that
- * differ from `before` are marked as changed.
- *
- * Set `hasNarrowCells` to save width in two ways:
- * - An object with a few scalar fields gets a row per field, such as `vote.term`.
- * - A disk key that is not yet synced is shown without its last durable value.
+ * `hasNarrowCells` saves width: a small object gets a row per field, such as `vote.term`, and an unsynced disk key is
+ * shown without its last durable value.
  */
 export const machineStateRows = (
   machines: readonly string[],
@@ -122,10 +114,7 @@ export const machineStateRows = (
   )
 }
 
-/**
- * The labels for a table cell's value and for its remark, such as "not synced". `textOf` formats the values. The text
- * of either label can be empty.
- */
+/** The labels for the value and for the remark. The text of either can be empty. */
 export const stateCellLabels = (
   cell: MachineStateCell,
   textOf: (value: unknown) => string,

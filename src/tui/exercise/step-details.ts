@@ -46,11 +46,7 @@ const stateLines = (exercise: Exercise, cursor: ReplayCursor, columns: number): 
   ])
 }
 
-/**
- * Lays out the full details of the replay's current step, which the stage only abbreviates: the step's sentence, the
- * message's body, and each machine's variables and disk keys. If the learner's `machine.inspect` callback could not
- * report the variables, the lines include the reason.
- */
+/** The current step in full, because the stage only abbreviates it. */
 export const stepDetailLines = memoizeLast((exercise: Exercise, cursor: ReplayCursor, columns: number): Line[] => {
   const step = latestVisibleStep(cursor) ?? cursor.replay.steps[0]!
   const text = formatReplayStep({ ...step, text: (cursor.showsSummary && step.summaryText) || step.text })

@@ -11,17 +11,10 @@ import { currentExerciseTips, type ExerciseState, hasEnoughRunsToPass } from './
 import { inlineCodeSpans } from './full-width-text.ts'
 
 const BAR_COLUMNS = 16
-/**
- * Roughly how many characters the closing remark (a tip or an error) can have and still leave room for the list of
- * rules on a small screen. With a longer remark, only the rule that the replay breaks is listed.
- */
+/** On a small screen, a longer tip or error leaves room for only the rule that the replay breaks. */
 const MAX_REMARK_LENGTH_WITH_RULE_LIST = 110
-/** If an exercise has more rules than this, a small screen lists only rules that the solution breaks. */
 const MAX_RULES_TO_LIST_ALL = 5
-/**
- * How many broken rules to list when a small screen has no room for all of the exercise's rules. The rule that the
- * current replay breaks is always listed, even beyond this limit.
- */
+/** The rule that the current replay breaks is listed even beyond this limit. */
 const MAX_LISTED_BROKEN_RULES = 2
 
 const statusOf = ({ judgingSetup, attempt }: ExerciseState, { glyph, screenReader }: Theme): Line => {
@@ -57,7 +50,6 @@ const ruleLines = (
   return wrapAfterPrefix(line(`${glyph[mark]} `, mark), [...rule, ...count], columns)
 }
 
-/** The style and text of the pane's last paragraph: a tip, a code error, how the run failed, or a caveat on a pass. */
 const remarkOf = (state: ExerciseState): readonly [Style, string] => {
   const { judgingSetup, playback } = state
   const [{ verdict }, tips] = [state.attempt, currentExerciseTips(state)]
@@ -82,10 +74,6 @@ const remarkLines = (state: ExerciseState, columns: number): Line[] => {
   return remark === '' ? [] : wrapToWidth(spansOf(sanitizeLine(remark), style), columns)
 }
 
-/**
- * Chooses which of the exercise's rules to list on a small screen. The list shares the pane with `remark`, a closing
- * paragraph such as a tip, so a long remark leaves room for only the rule that the replay breaks.
- */
 const rulesForSmallScreen = ({ judgingSetup, attempt, playback }: ExerciseState, remark: string): readonly string[] => {
   const allRules = Object.keys(judgingSetup.exercise.rules)
   const isBrokenByReplay = (id: string): boolean => id === playback?.replay.rule
@@ -95,10 +83,6 @@ const rulesForSmallScreen = ({ judgingSetup, attempt, playback }: ExerciseState,
   return allRules.filter(id => isBrokenByReplay(id) || firstBroken.includes(id))
 }
 
-/**
- * The prose pane of an exercise. It shows the judge's progress, the rules that are checked, and a closing remark, such
- * as a tip or an explanation of what went wrong. Only a wide screen is sure to list all the rules.
- */
 export const verdictLines = (state: ExerciseState, { proseColumns, isWide }: Layout, theme: Theme): readonly Line[] => {
   const columns = wrapWidthOf(proseColumns, theme)
   const [, remark] = remarkOf(state)
@@ -114,7 +98,7 @@ export const verdictLines = (state: ExerciseState, { proseColumns, isWide }: Lay
   ])
 }
 
-/** As much of the verdict as fits into a few rows. A tip or an error is never left out, even if it does not fit. */
+/** A tip or an error is never left out, even if it does not fit. */
 export const shortVerdictLines = (state: ExerciseState, { columns, rows }: Size, theme: Theme): readonly Line[] => {
   const { judgingSetup, attempt, playback, tipIndex } = state
   const status = wrapToWidth(statusOf(state, theme), columns)

@@ -8,17 +8,13 @@ import { Screen } from '../screen/screen.tsx'
 import { wrapText } from '../wrap-text.ts'
 import type { ExistingSolutionPromptState } from './existing-solution.ts'
 
-/**
- * Draws a numbered option, with its file's path on the rows below. The path may use the full width, so that it rarely
- * wraps.
- */
+/** The path may use the full width, so that it rarely wraps. */
 const optionLines = (digit: number, label: string, file: string, columns: number): readonly Line[] => [
   blankLine,
   [{ text: `${digit} `, style: 'key' }, { text: label }],
   ...wrapText(line(sanitizeLine(file), 'accent'), columns - 2, columns).map(row => [{ text: '  ' }, ...row]),
 ]
 
-/** Asks whether to continue a solution that the learner started in another folder, or to start again here. */
 export const ExistingSolutionPromptScreen = ({
   context,
   state,

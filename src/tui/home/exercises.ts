@@ -9,7 +9,6 @@ import { menuValueOf } from '../screen/menu-value.ts'
 
 const STATUS_GLYPHS = { passed: 'event', started: 'half', new: 'open' } as const
 
-/** The entries of the "Exercises" menu: one for each exercise, marked as new, started or passed. */
 export const exerciseMenuEntries = ({ course, progress, theme }: ScreenContext): DescribedMenuEntries =>
   course.exercises.map(({ id, title, about, after, minutes }) => {
     const lesson = allLessons(course).find(candidate => candidate.id === after)
@@ -20,14 +19,9 @@ export const exerciseMenuEntries = ({ course, progress, theme }: ScreenContext):
     }
   })
 
-/**
- * The id of the exercise on which the menu's cursor starts. It is the first exercise that has not been passed or, if
- * all have, the very first. Empty if the course has no exercises.
- */
 export const initiallyHighlightedExerciseId = ({ course: { exercises }, progress }: ScreenContext): string =>
   (exercises.find(({ id }) => !progress.exercises.get(id)?.passed) ?? exercises[0])?.id ?? ''
 
-/** The home screen's "Exercises" entry, as a list of one. The list is empty if the course has no exercises. */
 export const homeEntriesForExercises = ({ course: { exercises }, progress }: ScreenContext): DescribedMenuEntries => {
   const passed = exercises.filter(({ id }) => progress.exercises.get(id)?.passed).length
   const label = passed === 0 ? 'Exercises' : `Exercises: ${passed} of ${exercises.length} passed`
@@ -36,10 +30,7 @@ export const homeEntriesForExercises = ({ course: { exercises }, progress }: Scr
   return exercises.length === 0 ? [] : [{ value: 'exercises', label, about }]
 }
 
-/**
- * The home screen's entries for coding projects, one each. A project is a series of exercises on one file. Its entry
- * opens the first exercise that has not been passed or, if all have, the last.
- */
+/** A project is a series of exercises on one file. */
 export const homeEntriesForCodingProjects = ({
   course: { exercises },
   progress,

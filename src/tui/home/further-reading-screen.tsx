@@ -38,11 +38,7 @@ const scrollWindowOfOpenText = (
   )
 }
 
-/**
- * Returns how many rows the help menu's open text (a page's further reading, or a lesson's sources) is scrolled down
- * after a key press. Returns 0 if no text is open. `lessonState` is the lesson from which help was opened, or null
- * outside a lesson, where the menu offers neither text.
- */
+/** `lessonState` is null outside a lesson, where the help menu offers no text to open. */
 export const furtherReadingScrollOffsetAfterKey = (
   helpMenu: HelpMenuState,
   lessonState: LessonState | null,
@@ -53,10 +49,6 @@ export const furtherReadingScrollOffsetAfterKey = (
     ? 0
     : scrollWindowOfOpenText(helpMenu, lessonState, context).topAfterKey(key.id)
 
-/**
- * Shows the text that was opened from the help menu: a page's further reading or its lesson's sources. The text scrolls
- * beside the page's stage, if the page has one.
- */
 export const FurtherReadingScreen = ({
   context,
   state,

@@ -31,11 +31,6 @@ const lessonEntry = (lesson: LessonSummary, { progress, theme }: ScreenContext):
 const labelIfFits = (label: string, fallback: string, { size }: ScreenContext): string =>
   stringWidth(label) <= layoutOf(size).proseColumns - 2 ? label : fallback
 
-/**
- * The entry that resumes the learner's route or lesson, or an empty list if there is nothing to resume. Its label is
- * "Continue <title>", or "Next: <title>" for a lesson that has not been started. If that is too wide, a lesson is
- * labelled with just its progress glyph and title.
- */
 const continueEntries = (context: ScreenContext): DescribedMenuEntries => {
   const { course, progress, theme } = context
   const route = routeToContinue(course, progress)
@@ -79,10 +74,6 @@ const REFERENCE_ENTRIES: DescribedMenuEntries = [
 
 const DURATION_COLUMNS = '120 min'.length
 
-/**
- * Creates a track's menu entry, which shows the track's duration and a progress glyph for each lesson. If there is no
- * room for both, it shows the duration until the learner starts the track, and the glyphs from then on.
- */
 const trackEntry = ({ course, progress, theme, size }: ScreenContext, track: Track): DescribedMenuEntries[number] => {
   const { id, title, about, lessons } = track
   const label = padEndToWidth(title, Math.max(...course.tracks.map(candidate => stringWidth(candidate.title))))
@@ -124,10 +115,7 @@ const headed = (heading: string, entries: DescribedMenuEntries): DescribedMenuEn
 /** The "More" entry expands like a track, so it needs an id that no real track can have. */
 export const OVERFLOW_GROUP_ID = '+'
 
-/**
- * The home menu: what to do next, the routes, the tracks, and other activities such as the quiz and the sandbox.
- * Activities that do not fit go under "More". `expandedId` is the expanded track's id, or `OVERFLOW_GROUP_ID`.
- */
+/** Activities that do not fit go under "More". `expandedId` is a track's id, or `OVERFLOW_GROUP_ID`. */
 export const homeEntries = (context: ScreenContext, expandedId: string | null): DescribedMenuEntries => {
   const { tracks, gallery } = context.course
   const { rows, isSideBySide } = paneLayoutOf(context.size)

@@ -38,10 +38,6 @@ const describePosition = (lastLesson: LessonState, { course }: ScreenContext): s
     : `page ${position} of ${displayedPageCount(lastLesson.lesson)}`
 }
 
-/**
- * Draws the pane to the right of a menu. It describes the highlighted entry. For "Continue", it previews the page where
- * the learner left off.
- */
 const drawMenuPreview = ({ context, state, origin, lastLesson }: MenuScreenProps, menu: MenuView): readonly Line[] => {
   const { size, theme } = context
   const layout = layoutOf(size)
@@ -91,10 +87,6 @@ const drawMenuPreview = ({ context, state, origin, lastLesson }: MenuScreenProps
   )
 }
 
-/**
- * Shows a menu on the left, and a description of the highlighted entry on the right. The help and search menus also
- * depend on where they were opened (`origin`).
- */
 export const MenuScreen = (props: MenuScreenProps): ReactNode => {
   const { context, state, origin, send } = props
   const menu = menuViewOf(context, state, origin)

@@ -26,33 +26,26 @@ import {
   SEARCH_KIND_LABELS,
 } from './search.ts'
 
-/** The state of each menu screen. `highlighted` is the `value` of the entry under the cursor. */
+/** `highlighted` is the `value` of the entry under the cursor. */
 export type MenuState = {
   /** How often a key such as page down has moved the cursor, which the list itself does not do. */
   readonly jumps?: number
 } & (
   | { readonly kind: 'home'; readonly highlighted: string; readonly expandedTrack: string | null }
-  /**
-   * The menus whose only state is the cursor position. Three have a different title on the screen: `labs` is "Sandbox",
-   * `topics` is "Quiz", and `systems` is "Real systems".
-   */
+  /** On the screen, `labs` is called "Sandbox", `topics` "Quiz", and `systems` "Real systems". */
   | {
       readonly kind: 'exercises' | 'labs' | 'puzzles' | 'gallery' | 'topics' | 'glossary' | 'systems' | 'way-on'
       readonly highlighted: string
     }
   | ComparisonMenuState
-  /** The optional pages of a lesson, offered at its end. */
   | { readonly kind: 'optional-pages'; readonly lesson: string; readonly highlighted: string }
-  /** The menu of what to do after finishing a route. */
   | { readonly kind: 'route-end'; readonly route: string; readonly highlighted: string }
   | { readonly kind: 'search'; readonly query: string; readonly highlighted: string }
-  /** The help menu (`?`) for the underlying screen. `helpMenu` builds its entries. */
   | {
       readonly kind: 'help'
       readonly highlighted: string
       /** The text that is shown in place of the menu, if any. */
       readonly openText: 'further-reading' | 'sources' | null
-      /** How many rows `openText` is scrolled down. */
       readonly scrolledRows?: number
     }
 )
@@ -61,17 +54,14 @@ export type MenuState = {
 export interface MenuOrigin {
   readonly lesson: LessonState | null
   readonly lab: Lab | undefined
-  /** The groups of key bindings that are active on the screen. */
   readonly scopes: readonly KeyScope[]
 }
 
-/** The data that a menu screen shows, as `menuViewOf` computes it from the `MenuState`. */
 export interface MenuView {
   readonly title: string
   readonly entries: DescribedMenuEntries
 }
 
-/** The search results. For an empty query, the terms and systems that the current page links to come first. */
 const searchResultsOf = (
   context: ScreenContext,
   query: string,
@@ -94,7 +84,6 @@ const entryOfHit = (hit: CourseSearchItem, { size, theme }: ScreenContext): Desc
   }
 }
 
-/** The lab's keys, followed by the keys that change its knobs. */
 export const labKeysOf = (
   lab: Lab | undefined,
 ): readonly { readonly letter: string; readonly label: string; readonly values?: readonly string[] }[] => [
@@ -106,21 +95,10 @@ export const labKeysOf = (
   ),
 ]
 
-/**
- * Builds the help menu for the screen from which `?` was pressed. Where they apply, it offers:
- * - the lesson page's further reading
- * - in a workshop, the "go to" screen
- * - the real systems to which the page links
- * - the lab's keys that the page does not show
- * - the lesson's citations ("Sources")
- * - the glossary
- * - on a small screen, the fixed key bindings
- */
 const helpMenu = (context: ScreenContext, { lesson, lab, scopes }: MenuOrigin): MenuView => {
   const page = lesson === null ? null : currentPageOf(lesson)
   const offered = page?.offeredKeys ?? []
-  // Offer no lab keys during a quiz or a prediction, because the learner must answer before acting on the run. Offer
-  // none in a puzzle either, because it must be solved with the keys on its page.
+  // The learner must answer a question before acting on the run, and solve a puzzle with the keys on its page.
   const isAsking = lesson?.task.kind === 'questions' || lesson?.task.kind === 'predict'
   const letters = labKeysOf(lab).filter(
     ({ letter }) => !isAsking && lesson?.task.kind !== 'puzzle' && !offered.includes(letter),
@@ -168,10 +146,6 @@ const helpMenu = (context: ScreenContext, { lesson, lab, scopes }: MenuOrigin): 
   }
 }
 
-/**
- * The rows of help for the key bindings in these scopes. Bindings with the same description share a row. If a binding
- * has several keys, only the first is shown.
- */
 export const keyHelpRows = (
   scopes: readonly KeyScope[],
 ): readonly { readonly keys: string; readonly description: string }[] => {
@@ -182,7 +156,6 @@ export const keyHelpRows = (
   return [...rows].map(([description, keys]) => ({ keys: keys.join(' '), description }))
 }
 
-/** The title and entries of a menu. Help and search depend on where they were opened (`origin`). */
 export const menuViewOf = (context: ScreenContext, screen: MenuState, origin: MenuOrigin): MenuView => {
   switch (screen.kind) {
     case 'home':

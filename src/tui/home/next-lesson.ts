@@ -14,7 +14,7 @@ const isMidwayThroughOptionalPage = (progress: Progress, lesson: LessonSummary):
   return optionalPage !== undefined && !isPageRead(optionalPage, pagesRead)
 }
 
-/** The first unfinished lesson after this one, wrapping around at the end of the course. */
+/** Wraps around at the end of the course. */
 const nextUnfinishedLesson = (course: CourseIndex, progress: Progress, id: string): LessonSummary | undefined => {
   const lessons = allLessons(course)
   const index = lessons.findIndex(lesson => lesson.id === id)
@@ -23,10 +23,6 @@ const nextUnfinishedLesson = (course: CourseIndex, progress: Progress, id: strin
   )
 }
 
-/**
- * The lesson that "Continue" opens. The last visited lesson is resumed if it is unfinished, or has a half-read optional
- * page. Otherwise the next unfinished lesson opens. Undefined if there is none.
- */
 export const lessonToContinue = (course: CourseIndex, progress: Progress): LessonSummary | undefined => {
   const lastLesson = allLessons(course).find(({ id }) => id === progress.position?.lesson)
   return lastLesson !== undefined &&
@@ -36,10 +32,8 @@ export const lessonToContinue = (course: CourseIndex, progress: Progress): Lesso
 }
 
 /**
- * The lesson that comes after this one, or undefined if the home screen comes next.
- *
- * For a learner on their own, finished lessons are skipped. No lesson is skipped if the user has a role in a workshop,
- * or if the course is limited to a workshop's lessons. That keeps the class together.
+ * Undefined if the home screen comes next. In a workshop, finished lessons are not skipped, so that the class stays
+ * together.
  */
 export const lessonToOpenAfter = (
   { course, progress, workshop }: ScreenContext,

@@ -7,22 +7,15 @@ import type { DescribedMenuEntries } from '../screen/menu.tsx'
 import { type NextActivity, nextPlannedExercise } from '../workshop/plan-order.ts'
 import { lessonToOpenAfter } from './next-lesson.ts'
 
-/** The `value` of the menu entry that moves on from a lesson without opening any of its optional pages. */
 export const SKIP_OPTIONAL_PAGES_MENU_VALUE = 'move-on'
 
-/**
- * The optional pages that are offered under "Going deeper" at the end of a lesson. Pages that reveal the answer to a
- * prediction are left out, because their titles would give it away.
- */
+/** Pages that reveal the answer to a prediction are left out, because their titles would give it away. */
 export const offeredOptionalPages = ({ course }: ScreenContext, lesson: string): readonly OptionalPageSummary[] =>
   allLessons(course)
     .find(({ id }) => id === lesson)
     ?.optionalPages.filter(({ revealsPredictionAnswer }) => !revealsPredictionAnswer) ?? []
 
-/**
- * Returns the activity that follows a lesson: an exercise in the workshop's plan, a track's recap, or the next lesson.
- * Null if the home screen follows. Pass `finishedExercise` to get what follows that exercise of the lesson instead.
- */
+/** Null if the home screen follows. Pass `finishedExercise` to get what follows that exercise of the lesson instead. */
 export const activityAfterLesson = (
   context: ScreenContext,
   lesson: string,
@@ -35,7 +28,6 @@ export const activityAfterLesson = (
   return next === undefined ? null : { label: next.title, isLesson: true }
 }
 
-/** The entries of the "Going deeper" menu at the end of a lesson. */
 export const optionalPageMenuEntries = (context: ScreenContext, lesson: string): DescribedMenuEntries => {
   const { pagesRead } = lessonProgress(context.progress, lesson)
   const { event: filledCircle, open: emptyCircle } = context.theme.glyph

@@ -2,18 +2,12 @@ import type { LessonSummary } from '../../course/catalogue/course.ts'
 import { type LessonStatus, lessonProgress, type Progress } from '../../course/learner/progress.ts'
 import type { Theme } from '../theme.ts'
 
-/**
- * The glyph for each state of a lesson. A finished lesson whose puzzle is solved has two more states: `solved` if the
- * learner did it unaided, and `solvedAfterWatching` if they watched the solution first.
- */
+/** `solved` and `solvedAfterWatching` are for a finished lesson whose puzzle is solved. */
 type ProgressGlyphs = Record<LessonStatus | 'solved' | 'solvedAfterWatching', string>
 
 const ASCII_GLYPHS: ProgressGlyphs = { new: 'o', started: '-', finished: 'x', solved: '*', solvedAfterWatching: '+' }
 
-/**
- * The glyph for each state of a lesson: a circle that fills up (○ ◐ ●), and then a star for the puzzle. ASCII has a set
- * of its own, because the usual fallback for both ○ and ◐ is "o".
- */
+/** ASCII has a set of its own, because the usual fallback for both ○ and ◐ is "o". */
 export const progressGlyphsOf = ({ glyph, unicode }: Theme): ProgressGlyphs => {
   if (!unicode) return ASCII_GLYPHS
   const { open: emptyCircle, half: halfCircle, event: filledCircle, star, hollowStar } = glyph
@@ -26,7 +20,6 @@ export const progressGlyphsOf = ({ glyph, unicode }: Theme): ProgressGlyphs => {
   }
 }
 
-/** The glyph that shows the learner's progress in a lesson and its puzzle. */
 export const lessonProgressGlyph = (lesson: LessonSummary, progress: Progress, theme: Theme): string => {
   const { status, puzzleMoves, solvedUnaided } = lessonProgress(progress, lesson.id)
   return progressGlyphsOf(theme)[
@@ -39,5 +32,5 @@ export const progressLegend = (theme: Theme): string => {
   return `${glyphs.new} new, ${glyphs.started} begun, ${glyphs.finished} done\n${glyphs.solved} puzzle solved, ${glyphs.solvedAfterWatching} solution watched`
 }
 
-/** Rounds a duration up to a multiple of 5 minutes, because it is an estimate and readers tend to need longer. */
+/** Rounds up because a duration is an estimate and readers tend to need longer. */
 export const roundUpToFiveMinutes = (minutes: number): number => Math.ceil(minutes / 5) * 5

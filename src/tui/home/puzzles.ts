@@ -4,10 +4,6 @@ import { formatCount } from '../../kernel/plural.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { DescribedMenuEntries } from '../screen/menu.tsx'
 
-/**
- * The puzzles that the menu offers, unsolved ones first. A puzzle is unlocked once the learner has finished its lesson,
- * or has solved the puzzle within that lesson.
- */
 const unlockedPuzzles = ({ course, progress }: ScreenContext) =>
   allLessons(course)
     .map(lesson => ({ ...lessonProgress(progress, lesson.id), lesson }))
@@ -24,7 +20,6 @@ export const puzzleMenuEntries = (context: ScreenContext): DescribedMenuEntries 
         : `Solved ${solvedUnaided ? 'on your own' : 'after watching the solution'}.\nYour best is ${formatCount(puzzleMoves, 'move')}.`,
   }))
 
-/** The home screen entry that leads to the menu of puzzles, or no entry while that menu would be empty. */
 export const homeEntriesForPuzzles = (context: ScreenContext): DescribedMenuEntries => {
   const all = unlockedPuzzles(context)
   if (all.length === 0) return []

@@ -8,7 +8,6 @@ import { menuValueOf } from '../screen/menu-value.ts'
 export type CourseSearchItem = {
   readonly title: string
   readonly description: string
-  /** Further words by which it is found. */
   readonly keywords: string
 } & (
   | { readonly kind: 'lesson' | 'route' | 'exercise' | 'glossary' | 'system'; readonly id: string }
@@ -26,7 +25,7 @@ export const SEARCH_KIND_LABELS: { readonly [Kind in CourseSearchItem['kind']]: 
   shortcut: 'key',
 }
 
-/** An id for the item that is unique among the items of its kind. */
+/** Unique among the items of one kind. */
 const identityOf = (item: CourseSearchItem): string => {
   if (item.kind === 'page') return `${item.page.lesson} ${item.page.position}`
   return item.kind === 'shortcut' ? item.title : item.id
@@ -34,7 +33,6 @@ const identityOf = (item: CourseSearchItem): string => {
 
 export const menuValueOfSearchItem = (item: CourseSearchItem): string => menuValueOf(item.kind, identityOf(item))
 
-/** One item for each key in the keymap, listing what the key does on the different screens. */
 const keyBindingItems = (): readonly CourseSearchItem[] => {
   const meanings = new Map<string, Set<string>>()
   for (const { keys, description } of keymap) {
@@ -58,7 +56,6 @@ const itemsOf = (
 ): readonly CourseSearchItem[] =>
   list.map(({ id, title, about }) => ({ kind, id, title, description: about, keywords: `${id} ${about}` }))
 
-/** Everything that the search can find, lessons first. */
 export const createSearchIndex = (context: ScreenContext): readonly CourseSearchItem[] => {
   const { course, glossary, atlas, pageLinks } = context
   return [
@@ -102,8 +99,7 @@ const rankOf = (item: CourseSearchItem, words: readonly string[]): number => {
 }
 
 /**
- * Finds the items of `searchIndex` that contain every word of the query in their title or keywords. Items that
- * match in the title come first. An empty query returns the items in `preferredIds`, followed by the lessons.
+ * Items that match in the title come first. An empty query returns the items in `preferredIds`, and then the lessons.
  */
 export const findSearchHits = (
   searchIndex: readonly CourseSearchItem[],

@@ -28,11 +28,7 @@ import {
 
 type IncidentTransition = ScreenTransition<IncidentState>
 
-/**
- * Starts the dashboard animation that reveals how the learner's latest action affected the simulated online shop.
- * `simulation` must already include that action. If the action ended the incident, also returns an `incident-solved`
- * progress event to save.
- */
+/** `simulation` must already include the action. */
 const showEffectOfAction = (before: IncidentState, simulation: IncidentSimulation): IncidentTransition => {
   const state: IncidentState = {
     ...before,
@@ -78,7 +74,6 @@ const showEvidence = (state: IncidentState, evidence: EvidenceSource | 'dashboar
 const offeredRemediesOf = ({ phase, simulation }: IncidentState): readonly RemedyName[] =>
   phase.kind === 'remedy' ? remediesFor(simulation.incident, phase.guess) : []
 
-/** Chooses the option with this index from the list that the current phase shows. */
 const choose = (state: IncidentState, index: number): IncidentTransition => {
   const { phase } = state
   const { candidateCauses, dbs } = state.simulation.incident
@@ -118,10 +113,7 @@ export const incidentOptionsOf = (state: IncidentState): NumberedOptions | null 
 /** How many times faster than real time the dashboard plays back the simulation. */
 const PLAYBACK_SPEEDUP = 5
 
-/**
- * Advances the dashboard's animation, which reveals the effect of the learner's latest change. Once it has caught up
- * with the simulation, the prose gets the focus. In the debrief, it advances the replay of the fault.
- */
+/** Advances the dashboard's animation or, in the debrief, the replay of the fault. */
 export const tickIncident = (state: IncidentState, elapsedMs: number): IncidentTransition => {
   const { nowMs } = state.simulation
   if (isIncidentSolved(state)) return { state: { ...state, replayedMs: state.replayedMs + elapsedMs } }
@@ -155,10 +147,6 @@ const showNextTip = (state: IncidentState): IncidentTransition => {
   return { state: { ...state, tipsShown }, notice: `Tip ${tipsShown} of ${tips.length}: ${tips[tipsShown - 1]}` }
 }
 
-/**
- * Handles a key in an incident. After each change that the learner makes to the shop, the dashboard is animated to
- * reveal the effect. During that animation, enter skips to its end and other keys are ignored.
- */
 export const onIncidentKey = (
   state: IncidentState,
   key: PressedKey,

@@ -173,10 +173,6 @@ const panelsOf = ({ size, theme, progress }: ScreenContext, state: IncidentState
   return [...extras, rowsPanel(drawIncidentEvidence(evidence, layout))]
 }
 
-/**
- * The screen on which the learner diagnoses an outage of a simulated online shop. It lists what they can do next,
- * beside the dashboard or the evidence that they have opened.
- */
 export const IncidentScreen = ({ context, state }: ScreenComponentProps<IncidentState>): ReactNode => {
   const { heading, paragraphs, options = [], keys } = proseOf(context, state)
   const { id } = state.simulation.incident

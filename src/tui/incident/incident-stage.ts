@@ -16,9 +16,8 @@ const ROUND_SECONDS = INCIDENT_ROUND_MS / 1000
 const MIN_BAR_EIGHTHS = 4
 
 /**
- * A request's symptoms, each with the time at which the chart shows it. That is normally when the request completed.
- * But the bank may charge a second time later than that. Such a double charge appears when it happens, so that it does
- * not change a column that the learner has already seen.
+ * The bank may charge a second time after the request has completed. Such a charge appears when it happens, so that it
+ * does not change a column that the learner has already seen.
  */
 const symptomsWithTimes = ({ atMs: completedMs, symptoms, appliedTimesMs }: IncidentSimulation['requests'][number]) => {
   const [, secondChargeMs = 0] = appliedTimesMs
@@ -29,11 +28,8 @@ const symptomsWithTimes = ({ atMs: completedMs, symptoms, appliedTimesMs }: Inci
 }
 
 /**
- * Draws a chart of the symptoms that customers see, with a column for each second. The simulation has run up to
- * `nowMs`, but the columns stop at `shownMs`, so that the caller can reveal them one by one.
- *
- * Each change that the learner makes is followed by a round of simulated time (`INCIDENT_ROUND_MS`). The chart shows
- * the last two rounds with a divider between them, or the first round alone, spaced out to fill the width.
+ * One column for each second up to `shownMs`, so that the caller can reveal them one by one. The chart covers the last
+ * two rounds (`INCIDENT_ROUND_MS`); a round follows each change that the learner makes.
  */
 export const drawIncidentDashboard = (
   { requests, nowMs }: IncidentSimulation,
@@ -96,7 +92,6 @@ export const drawFaultReplay = (
   return [...head, ...story.flatMap(entry => (hidden.includes(entry) ? [] : [entry.row]))]
 }
 
-/** Draws the architecture of the shop in which every incident happens, without any machine's state. */
 export const drawShopArchitecture = (dbs: readonly string[]): readonly Line[] => [
   [{ text: 'carts'.padEnd(10) }, { text: `web → ${dbs.join(' ')}`, style: 'accent' }],
   [{ text: 'payments'.padEnd(10) }, { text: 'pay → bank', style: 'accent' }],
@@ -108,18 +103,11 @@ export const drawShopArchitecture = (dbs: readonly string[]): readonly Line[] =>
   ),
 ]
 
-/**
- * The style that highlights suspicious rows in a log or table. We use `unknown` only for its warning colour, not for
- * its meaning.
- */
+/** `unknown` is used only for its warning colour, not for its meaning. */
 const ANOMALY_TONE: Tone = 'unknown'
 
 const hasText = (row: Line): boolean => lineWidth(row) > 0
 
-/**
- * Draws an incident's evidence, such as a log or a table of metrics, with its legend. Rows that do not fit are replaced
- * by "and N more lines".
- */
 export const drawIncidentEvidence = (
   { title, headerRow, rows, legend }: IncidentEvidence,
   layout: Layout,

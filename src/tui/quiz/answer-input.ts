@@ -2,25 +2,19 @@ import type { Certainty, QuizAnswer } from '../../course/quiz/grade.ts'
 import { CERTAINTY_FAIRLY_SURE, CERTAINTY_GUESSED, CERTAINTY_SURE } from '../../course/quiz/grade.ts'
 import { isErasingKey, textAfterErasing } from '../prose/text-field.ts'
 
-/** How a question is answered: choose one option, mark several, put steps in order, or type a number. */
 export type AnswerFormat = 'single' | 'multiple' | 'order' | 'number'
 
-/** The learner's input for one question. No option is preselected. */
 export interface AnswerInput {
   readonly format: AnswerFormat
-  /** The options in display order, as indexes into the question's options. */
+  /** Indexes into the question's options. */
   readonly displayOrder: readonly number[]
-  /** The options chosen so far, as indexes into the question's options, in the order in which they were chosen. */
+  /** Indexes into the question's options, in the order in which they were chosen. */
   readonly picked: readonly number[]
-  /** The text typed so far, in a question that asks for a number. */
   readonly typed: string
-  /** How sure the learner is. It is `CERTAINTY_FAIRLY_SURE` unless they mark the answer as sure or as a guess. */
   readonly certainty: Certainty
-  /** `answer` while the learner is still answering. Once `submitted`, the answer can no longer be changed. */
   readonly phase: 'answer' | 'submitted'
 }
 
-/** The result of a key press in a question. `submission` is null unless that key submitted the answer. */
 export interface AnswerInputUpdate {
   readonly input: AnswerInput
   readonly submission: { readonly answer: QuizAnswer; readonly certainty: Certainty } | null
@@ -35,7 +29,6 @@ export const createAnswerInput = (format: AnswerFormat, displayOrder: readonly n
   phase: 'answer',
 })
 
-/** Whether nothing has been chosen or typed yet. */
 export const isAnswerInputEmpty = ({ phase, picked, typed }: AnswerInput): boolean =>
   phase === 'answer' && picked.length === 0 && typed === ''
 
@@ -54,7 +47,7 @@ const submit = (input: AnswerInput): AnswerInputUpdate => {
   return { input: { ...input, phase: 'submitted' }, submission: { answer, certainty: input.certainty } }
 }
 
-/** The keys that mark how certain an answer is. A second press removes the mark. */
+/** A second press removes the mark. */
 export const CERTAINTY_KEYS = [
   { key: 's', label: 'sure', certainty: CERTAINTY_SURE },
   { key: 'g', label: 'a guess', certainty: CERTAINTY_GUESSED },
@@ -74,20 +67,16 @@ const pickOption = (input: AnswerInput, digit: number): AnswerInputUpdate => {
 }
 
 const NUMBER_KEY = /^[0-9.-]$/
-/** The longest number that the learner can type. It is a rough choice. */
+/** A rough choice. */
 const MAX_TYPED_CHARACTERS = 12
 
 /**
- * Whether the key is `s` ("I am sure"), `g` ("this is a guess"), or a character of a numeric answer. Enter and the
- * digits that pick an option are left out, because the result is used only to detect keyboard layout mistakes.
+ * Enter and the digits that pick an option are left out, because this only serves to detect a wrong keyboard layout.
  */
 export const isKeyBoundInAnswerInput = ({ format }: AnswerInput, key: string): boolean =>
   CERTAINTY_KEYS.some(entry => entry.key === key) || (format === 'number' && NUMBER_KEY.test(key))
 
-/**
- * Handles a key press in a question. A single choice is submitted at once, and an ordering question as soon as every
- * option has been picked. The other forms wait for enter.
- */
+/** A single choice is submitted at once, and an order as soon as it is complete. The other formats wait for enter. */
 export const onAnswerInputKey = (input: AnswerInput, key: string): AnswerInputUpdate => {
   const { phase, format } = input
   if (phase === 'submitted') return withoutSubmitting(input)

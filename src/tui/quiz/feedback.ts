@@ -7,10 +7,6 @@ import type { Theme } from '../theme.ts'
 import { wrapAfterPrefix } from '../wrap-text.ts'
 import { currentQuizQuestion, type QuizState } from './quiz-state.ts'
 
-/**
- * The mark before an option of an answered question: a tick if it is right, and a cross if it was wrongly chosen. In a
- * multiple-answer question, a right option that was left out gets a circle.
- */
 export const optionMarkOf = ({ right, chosen }: OptionFeedback, { input }: QuizState, { glyph }: Theme): TextSpan =>
   right && !chosen && input.format === 'multiple'
     ? { text: `${glyph.open} `, style: 'unknown' }
@@ -26,10 +22,7 @@ interface GradedOption extends OptionFeedback {
 
 type DisplayedOption = Omit<GradedOption, 'prefix'>
 
-/**
- * The steps of an ordering question, in the right order. A misplaced step is drawn like a wrongly chosen option. Only
- * one step is explained: the first that the learner misplaced or, if there is none, the last.
- */
+/** Only one step is explained: the first that the learner misplaced or, if there is none, the last. */
 const displayedSteps = (steps: readonly OptionFeedback[], picked: readonly number[]): readonly DisplayedOption[] => {
   const firstMisplaced = steps.findIndex((_, index) => picked[index] !== index)
   const explainedIndex = firstMisplaced < 0 ? steps.length - 1 : firstMisplaced
@@ -58,11 +51,6 @@ const gradedOptionsOf = (quiz: QuizState, theme: Theme): readonly GradedOption[]
     return { ...option, prefix: [...number, optionMarkOf(option, quiz, theme)] }
   })
 
-/**
- * Formats the explanation of why an option is correct (`right`) or incorrect. The text starts with "Not quite." for an
- * incorrect option, and with "You left this out." for a correct option that the learner missed in a multiple-answer
- * question.
- */
 const explanationOf = ({ right, chosen, why }: GradedOption, { input }: QuizState): Line => {
   // Put the verdict first, because callers may draw a ✗ just before this text. Otherwise "✗ The write is lost" would
   // read as if the explanation itself were false.
@@ -70,40 +58,24 @@ const explanationOf = ({ right, chosen, why }: GradedOption, { input }: QuizStat
   return [{ text: lead, style: 'strong' }, { text: sanitizeLine(why) }]
 }
 
-/**
- * Tells a learner who was sure but wrong that the question comes back early in the spaced-repetition review. Generated
- * questions never come back.
- */
+/** Generated questions never come back in the review. */
 const drawReviewNotice = (quiz: QuizState, columns: number): LineBlock =>
   quiz.feedback?.certainty === CERTAINTY_SURE && !quiz.feedback.grade.right && !currentQuizQuestion(quiz).isGenerated
     ? wrapAfterPrefix([], line('You were sure, so this comes back early in your review.'), columns)
     : []
 
-/**
- * One block for each explained option: its number, its tick or cross, and the explanation. The options that the learner
- * wrongly chose come first.
- */
 const explanationBlocks = (quiz: QuizState, columns: number, theme: Theme): readonly LineBlock[] =>
   gradedOptionsOf(quiz, theme)
     .filter(({ showsExplanation }) => showsExplanation)
     .sort((a, b) => Number(a.right) - Number(b.right))
     .map(option => wrapAfterPrefix(option.prefix, explanationOf(option, quiz), columns))
 
-/**
- * Draws the explanations of an answered question's options, without repeating the question or the options' texts. A
- * learner who was sure but wrong also gets a note that the question will come back. Blank rows separate these parts if
- * there is room.
- */
 export const drawOptionExplanations = (quiz: QuizState, { columns, rows }: Size, theme: Theme): LineBlock => {
   const blocks = [...explanationBlocks(quiz, columns, theme), drawReviewNotice(quiz, columns)]
   return joinWithBlankRows(blocks).length <= rows ? joinWithBlankRows(blocks) : blocks.flat()
 }
 
-/**
- * Draws an answered question, followed by its options, their explanations or both. If there are too few rows, drops the
- * blank rows first, then the options without an explanation, then the question, and finally the notice that the
- * question will come back in the review.
- */
+/** With too few rows, drops the blank rows, then the unexplained options, then the question, and then the notice. */
 export const drawAnsweredQuestion = (
   quiz: QuizState,
   parts: 'options' | 'explanations' | 'both',

@@ -16,10 +16,7 @@ const describeTimedOperation = (op: Operation): Line => {
   )
 }
 
-/**
- * Draws each operation as a bar from its invocation to its response. The axis shows only the order of events, because
- * durations do not matter.
- */
+/** The axis shows only the order of events, because durations do not matter. */
 const historyPanel = (history: History): Panel => {
   const endUs = Math.max(...history.map(op => op.returnedUs ?? op.invokedUs))
   const barOf = (op: Operation): SpanBar => ({
@@ -40,10 +37,7 @@ const historyPanel = (history: History): Panel => {
   }
 }
 
-/**
- * Draws lines of text, which may form two columns with four or more spaces between them. If any line is too wide, the
- * right-hand column moves below the left-hand one.
- */
+/** Four or more spaces separate two columns. If any line is too wide, the right-hand column moves below the left. */
 const drawLines = (lines: readonly string[], width: number): readonly Line[] => {
   if (lines.every(text => stringWidth(text) <= width)) return lines.map(text => line(text))
   const parts = lines.map(text => text.trim().split(/ {4,}/))
@@ -54,10 +48,6 @@ const drawLines = (lines: readonly string[], width: number): readonly Line[] => 
   ]
 }
 
-/**
- * Creates the panel for a question's illustration: a history of operations, a space-time diagram, or lines of text.
- * Only the lines of text use `width`.
- */
 export const illustrationPanel = (illustration: QuestionIllustration, width: number): Panel => {
   if (illustration.kind === 'history') return historyPanel(illustration.history)
   if (illustration.kind === 'lines') return rowsPanel(drawLines(illustration.lines, width))

@@ -23,7 +23,6 @@ interface MissedQuestion {
 const RESERVED_ROWS = 13
 const MAX_DIGIT = 9
 
-/** The missed questions in pages of as many as fit the screen. `current` is the index of the page that is shown. */
 export const paginateMissedQuestions = (
   state: TopicQuizState,
   { course, size }: ScreenContext,
@@ -61,7 +60,7 @@ const drawUnfolded = (
   ]
 }
 
-/** Each missed question with its answer and reason. If they do not all fit, those from the cursor on come first. */
+/** If the answers do not all fit, those from the cursor on come first. */
 export const drawMissedQuestions = (
   state: TopicQuizState,
   context: ScreenContext,

@@ -3,10 +3,7 @@ import { isAtFinalMoment, jumpToStop, tickStageRun } from '../stage/playback.ts'
 import type { StageRun } from '../stage/stage-run.ts'
 import type { TopicQuizState } from './topic-quiz.ts'
 
-/**
- * Plays the run that the question is about, if it is a prediction. The run ignores the stops of its page, because a
- * quiz does not show their sentences.
- */
+/** The run ignores the stops of its page, because a quiz does not show their sentences. */
 export const playQuizPredictionRun = (state: TopicQuizState): TopicQuizState => {
   if (state.predictionLessonState === undefined) return state
   const page = startPredictionRun(state.predictionLessonState)

@@ -24,7 +24,6 @@ const INSTRUCTIONS = {
   line: 'choose a line',
 } as const
 
-/** The hints for the keys that answer the question and mark how sure the learner is. Empty once it is answered. */
 export const questionKeyHints = (quiz: QuizState): readonly KeyHint[] => {
   const { input, feedback } = quiz
   if (feedback !== null) return []
@@ -38,10 +37,6 @@ export const questionKeyHints = (quiz: QuizState): readonly KeyHint[] => {
   return [answerHint, ...marks]
 }
 
-/**
- * The hint for enter, if the question's answer has to be submitted with that key: several marked options, or a typed
- * number.
- */
 export const keyHintsForSubmitting = ({ input: { format } }: QuizState): readonly KeyHint[] =>
   format === 'multiple' || format === 'number' ? [{ key: 'enter', label: 'done' }] : []
 
@@ -51,15 +46,10 @@ const codeOf = (question: GradableQuestion): readonly string[] =>
 const needsStage = (question: GradableQuestion): boolean =>
   question.illustration !== undefined || codeOf(question).length > 0
 
-/** The greatest width of a question and its options. Long lines are hard to read; the number is a rough choice. */
+/** Long lines are hard to read. The number is a rough choice. */
 const MAX_QUESTION_COLUMNS = 100
-/** The blank columns at the screen's edges: one on the left and one on the right. */
 const BOTH_MARGINS_COLUMNS = 2
 
-/**
- * The width of a question's prose. Where the panes are side by side, a question without code or an illustration also
- * takes the stage's columns, up to `MAX_QUESTION_COLUMNS`.
- */
 export const questionProseWidth = (quiz: QuizState, layout: Layout): number =>
   layout.isSideBySide && !needsStage(currentQuizQuestion(quiz))
     ? Math.min(MAX_QUESTION_COLUMNS, stageStartColumn(layout) + layout.stageColumns - BOTH_MARGINS_COLUMNS)
@@ -109,7 +99,6 @@ export const questionLines = (
   return drawAnsweredQuestion(quiz, parts, { columns: proseColumns, rows }, theme)
 }
 
-/** Draws the code of a "choose a line" question, with a number on each line that can be chosen. */
 const drawCodeChoices = (
   quiz: QuizState,
   question: Extract<GradableQuestion, { kind: 'line' }>,
@@ -132,10 +121,10 @@ const drawCodeChoices = (
 
 const panelOf = (rows: readonly Line[]): readonly Panel[] => (rows.length === 0 ? [] : [rowsPanel(rows)])
 
-/** The question's illustration and code, followed by the explanations, which take priority if there is little room. */
+/** The explanations take priority over the illustration and the code if there is little room. */
 const questionPanels = (quiz: QuizState, layout: Layout, theme: Theme): readonly Panel[] => {
   const question = currentQuizQuestion(quiz)
-  // For a "choose a line" question, draw only the code. `questionLines` shows the explanations in that case.
+  // `questionLines` shows the explanations of a "choose a line" question.
   if (question.kind === 'line') return panelOf(drawCodeChoices(quiz, question, theme))
   const illustration =
     question.illustration === undefined ? [] : [illustrationPanel(question.illustration, layout.stageColumns)]
@@ -145,9 +134,5 @@ const questionPanels = (quiz: QuizState, layout: Layout, theme: Theme): readonly
   return [...subject.map(panel => ({ ...panel, allocationOrder: 1 })), ...panelOf(explanations)]
 }
 
-/**
- * Draws the stage for the current question: its diagram and its code listing, if any. When the stage is beside the
- * prose, the explanations of the options appear below these once the question is answered.
- */
 export const drawQuestionStage = (quiz: QuizState, layout: Layout, theme: Theme): readonly Line[] =>
   drawPanelStack(questionPanels(quiz, layout, theme), layout.stageColumns, layout.rows, theme)

@@ -28,11 +28,8 @@ import {
 } from './topic-quiz.ts'
 
 /**
- * Passes a key press to the current question's input. If the key submits the answer, `events` has the progress event
- * for the caller to save. Keys are ignored while an answer is being saved.
- *
- * `ownerId` names the lesson, track or generator that the question comes from. The event calls it `lesson` in every
- * case.
+ * The caller must save `events`. `ownerId` names the lesson, track or generator that the question comes from; the event
+ * calls it `lesson` in every case.
  */
 export const onCurrentQuestionKey = (
   quiz: QuizState,
@@ -63,12 +60,9 @@ export const onCurrentQuestionKey = (
   }
 }
 
-/** The key that starts or resumes a round: a short quiz of just `QUESTIONS_PER_ROUND` of a large topic's questions. */
 export const QUIZ_ROUND_KEY = 'r'
-/** The key that asks the wrongly answered questions again once a quiz is over. */
 export const QUIZ_RETRY_KEY = '!'
 
-/** Whether the quiz screen has its own command for this key, apart from the global commands in `keymap.ts`. */
 export const isKeyBoundInTopicQuiz = ({ currentQuestionState: quiz }: TopicQuizState, id: string): boolean =>
   id === QUIZ_ROUND_KEY || id === QUIZ_RETRY_KEY || (quiz !== null && isKeyBoundInAnswerInput(quiz.input, id))
 
@@ -97,7 +91,6 @@ const onResultKey = (
   }
 }
 
-/** Handles a key press on the screen that quizzes the learner on a topic, such as a track. */
 export const onTopicQuizKey = (
   state: TopicQuizState,
   key: PressedKey,
@@ -125,17 +118,12 @@ export const onTopicQuizKey = (
   if (id === 'space') return { state: playQuizPredictionRun(state) }
   if (action !== 'next') return { state }
   if (state.predictionLessonState?.run.playing) return { state: finishQuizPredictionRun(state) }
-  // If a simulation is on screen, close the simulation and stay on this question. Otherwise the learner would never see
-  // the answer's explanations, which the simulation hides.
+  // The run hides the answer's explanations, so close it and stay on this question.
   const isShowingRun = state.predictionLessonState !== undefined
   if (isShowingRun) return { state: { ...state, predictionLessonState: undefined } }
   return withQuestionLoading(advanceTopicQuiz(state, progress))
 }
 
-/**
- * Reacts to progress events that have just been saved. If they include the submitted answer, shows its feedback and, if
- * the question is a prediction, plays its run.
- */
 export const onQuizProgressSaved = (state: TopicQuizState, events: readonly NewProgressEvent[]): TopicQuizState =>
   state.currentQuestionState !== null && includesAnswerBeingSaved(events, state.currentQuestionState)
     ? playQuizPredictionRun({ ...state, currentQuestionState: withGradedAnswer(state.currentQuestionState) })

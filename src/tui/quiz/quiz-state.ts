@@ -13,8 +13,7 @@ import type { GradableQuestion } from './gradable-question.ts'
 interface QuizSoFar {
   readonly questions: readonly GradableQuestion[]
   /**
-   * How many times each question was asked before, by its index in `questions`. The count seeds the shuffle of the
-   * options, so that a repeated question looks different.
+   * By index in `questions`. The count seeds the shuffle of the options, so that a repeated question looks different.
    */
   readonly timesAsked: readonly number[]
   /** Whether `resumeLessonQuiz` has applied the learner's saved answers. */
@@ -31,19 +30,15 @@ interface QuizSoFar {
   readonly results: readonly AnsweredQuestion[]
 }
 
-/**
- * A quiz: questions that are asked in turn, with immediate feedback. A lesson's page of questions holds one. For the
- * screen that asks about a topic outside a lesson, see `TopicQuizState`.
- */
+/** Questions that are asked in turn, with immediate feedback. For a quiz outside a lesson, see `TopicQuizState`. */
 export interface QuizState extends QuizSoFar {
   readonly questionIndex: number
   readonly input: AnswerInput
-  /** The submitted answer while it is being saved to the learner's progress. The feedback waits until it is saved. */
+  /** The feedback waits until the answer is saved. */
   readonly answerBeingSaved: { readonly answer: QuizAnswer; readonly certainty: Certainty } | null
   readonly feedback: { readonly grade: AnswerGrade; readonly certainty: Certainty } | null
 }
 
-/** A question, whether the learner got it right, and how sure they were. */
 export interface AnsweredQuestion {
   readonly question: GradableQuestion
   readonly right: boolean
@@ -57,13 +52,11 @@ const answerFormatOf = (question: GradableQuestion): AnswerFormat => {
 }
 
 /**
- * Returns the indexes of a question's options in the order in which to display them. The shuffle is seeded by the
- * question and `timesAsked`, so all learners see the same order. Where possible, the order differs from the last time
- * that the question was asked.
+ * The shuffle is seeded by the question and `timesAsked`, so all learners see the same order. Where possible, the order
+ * differs from the last time that the question was asked.
  */
 export const optionOrderOf = (question: GradableQuestion, timesAsked = 0): readonly number[] => {
   const count = optionTexts(question).length
-  // If the options are lines of a code listing, keep them in source order.
   if (question.kind === 'line')
     return question.options.toSorted((a, b) => a.line - b.line).map(option => question.options.indexOf(option))
   const natural = question.kind === 'single' && naturalOrder(question.options)
@@ -75,13 +68,11 @@ export const optionOrderOf = (question: GradableQuestion, timesAsked = 0): reado
   const options = 'options' in question ? question.options : []
   const orderOnLessonPage = isRepeatedPrediction ? withCatchAllsLast(shuffledOrder(count, prediction.id), options) : []
   const previousOrder = timesAsked === 0 ? orderOnLessonPage : optionOrderOf(question, timesAsked - 1)
-  // Avoid an order that gives away most of the answer to a "put the steps in order" question. For example, 1 2 3 0 is
-  // nearly solved, because two of its three adjacent pairs (1 2 and 2 3) are already right.
+  // For example, 1 2 3 0 gives away most of the answer, because two of its three adjacent pairs are already right.
   const isNearlySolved = (order: readonly number[]): boolean =>
     question.kind === 'order' &&
     2 * order.filter((step, position) => order[position + 1] === step + 1).length > count - 1
   const shuffled = shuffledOrder(count, timesAsked === 0 ? question.id : `${timesAsked} ${question.id}`)
-  // If the shuffle is nearly solved or the same as last time, try a few rearrangements before settling for the shuffle.
   const rotated = [...shuffled.slice(1), ...shuffled.slice(0, 1)]
   const candidates = [shuffled, shuffled.toReversed(), rotated, rotated.toReversed()].map(order =>
     withCatchAllsLast(order, options),
@@ -89,7 +80,7 @@ export const optionOrderOf = (question: GradableQuestion, timesAsked = 0): reado
   return candidates.find(order => !isNearlySolved(order) && !areShallowEqual(order, previousOrder)) ?? candidates[0]!
 }
 
-/** The quiz with the question at `questionIndex` open and still unanswered. Undefined past the last question. */
+/** Undefined past the last question. */
 export const quizAtQuestion = (quiz: QuizSoFar, questionIndex: number): QuizState | undefined => {
   const question = quiz.questions[questionIndex]
   if (question === undefined) return undefined
@@ -97,14 +88,12 @@ export const quizAtQuestion = (quiz: QuizSoFar, questionIndex: number): QuizStat
   return { ...quiz, questionIndex, input, answerBeingSaved: null, feedback: null }
 }
 
-/** Starts a quiz at its first question. Undefined if it has none. */
 export const startQuiz = (
   questions: readonly GradableQuestion[],
   options: Partial<Pick<QuizState, 'id' | 'timesAsked'>> = {},
 ): QuizState | undefined =>
   quizAtQuestion({ questions, timesAsked: questions.map(() => 0), isResumed: false, results: [], ...options }, 0)
 
-/** How many times the learner has answered this question of the lesson with the id `lesson`. */
 export const countQuestionAttempts = (progress: Progress, lesson: string, { id }: GradableQuestion): number =>
   lessonProgress(progress, lesson).answers.get(id)?.attempts ?? 0
 
@@ -114,17 +103,13 @@ export const currentQuizQuestion = (quiz: QuizState): GradableQuestion => {
   return question
 }
 
-/**
- * Whether `events` includes the progress event for `quiz.answerBeingSaved`, the answer that the learner has just
- * submitted. Call it after saving `events`, to find out whether the feedback can be shown.
- */
 export const includesAnswerBeingSaved = (events: readonly NewProgressEvent[], quiz: QuizState): boolean => {
   if (quiz.answerBeingSaved === null) return false
   const questionId = currentQuizQuestion(quiz).id
   return events.some(event => event.kind === 'answered' && event.item === questionId)
 }
 
-/** Grades the submitted answer, and adds it to `feedback` and `results`. Call it once the answer has been saved. */
+/** Call this only once the answer has been saved. */
 export const withGradedAnswer = (quiz: QuizState): QuizState => {
   if (!quiz.answerBeingSaved) return quiz
   const grade = gradeAnswer(currentQuizQuestion(quiz), quiz.answerBeingSaved.answer)
@@ -137,7 +122,6 @@ export const withGradedAnswer = (quiz: QuizState): QuizState => {
   }
 }
 
-/** Moves to the next question. Undefined after the last one. */
 export const advanceQuiz = (quiz: QuizState): QuizState | undefined => quizAtQuestion(quiz, quiz.questionIndex + 1)
 
 /** The options that a digit can still choose. Null once the question is answered, and if it asks for a number. */

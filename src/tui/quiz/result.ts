@@ -11,11 +11,9 @@ import type { AnsweredQuestion } from './quiz-state.ts'
 export const wronglyAnsweredQuestions = (results: readonly AnsweredQuestion[]): readonly GradableQuestion[] =>
   results.flatMap(({ question, right }) => (right ? [] : [question]))
 
-/** How many answers were right, as in "3 of 4". */
 export const formatScore = (results: readonly Pick<AnsweredQuestion, 'right'>[]): string =>
   `${results.filter(({ right }) => right).length} of ${results.length}`
 
-/** How many answers were right, in all and among those marked as sure. */
 export const quizScoreLines = (results: readonly AnsweredQuestion[], columns: number): readonly Line[] => {
   const sure = results.filter(({ certainty }) => certainty === CERTAINTY_SURE)
   return joinWithBlankRows([
@@ -31,7 +29,7 @@ const rightAnswerOf = (question: GradableQuestion): string => {
   return question.options.flatMap(({ say, right }) => (right ? say.replace(/\.$/, '') : [])).join('; ')
 }
 
-/** The right answer and why it is right. A question with several reasons gives the first. */
+/** A question with several reasons gives the first. */
 export const answerWithReason = (question: GradableQuestion): { readonly answer: string; readonly reason: string } => {
   const right = gradeAnswer(question, { kind: 'choices', choices: [] }).options.filter(option => option.right)
   return {
@@ -40,10 +38,7 @@ export const answerWithReason = (question: GradableQuestion): { readonly answer:
   }
 }
 
-/**
- * Lists the questions with their answers, under a heading. If there are too few rows, the answers
- * are left out first, and then questions from the end of the list.
- */
+/** If there are too few rows, the answers are left out first, and then questions from the end of the list. */
 export const drawCorrectlyAnsweredQuestions = (
   questions: readonly GradableQuestion[],
   { columns, rows }: Size,
@@ -63,10 +58,6 @@ export const drawCorrectlyAnsweredQuestions = (
   return fullList ?? headingWithBlocksThatFit(line('Some of what you got right', 'dim'), questions.map(stemOf), rows)
 }
 
-/**
- * Lists the lesson's questions that were missed, with their answers and reasons as far as these fit. If there were no
- * mistakes, lists the correctly answered questions instead.
- */
 export const drawLessonQuizResult = (
   results: readonly AnsweredQuestion[],
   { stageColumns: columns, rows }: Layout,

@@ -7,26 +7,18 @@ import type { ScreenContext } from '../screen/context.ts'
 import type { AnsweredQuestion } from './quiz-state.ts'
 import { countQuestionAttempts, quizAtQuestion } from './quiz-state.ts'
 
-/**
- * Restores the learner's saved answers when a lesson's quiz opens, so that the learner continues at the first
- * unanswered question, or sees the score if all questions are answered.
- *
- * The quiz starts from the beginning instead in three cases: the learner has already finished both the quiz and the
- * lesson, the learner is retrying their mistakes, or the user is a workshop's instructor.
- */
+/** Restores the saved answers, so that the learner continues at the first unanswered question or sees the score. */
 export const resumeLessonQuiz = (state: LessonState, { progress, workshop: { role } }: ScreenContext): LessonState => {
   const { task, lesson } = state
   if (task.kind !== 'questions' || task.quiz === null || task.quiz.isResumed) return state
   const { questions, id } = task.quiz
-  // Count the earlier attempts at each question. The count seeds the shuffling of the options, so a repeated question
-  // looks different. Use 0 in a workshop, where every screen must match the instructor's notes.
+  // The count seeds the shuffle of the options. It is 0 in a workshop, where screens must match the instructor's notes.
   const timesAsked = questions.map(question =>
     role === 'alone' ? countQuestionAttempts(progress, lesson.id, question) : 0,
   )
   const lessonQuestions = { id: lesson.id, questionIds: questions.map(question => question.id) }
   // An answer that is given inside a lesson is saved without a quiz id.
   const savedQuizId = undefined
-  // The learner may have taken this quiz several times. Use only the answers from the latest time.
   const latestAnswers = answersSinceQuizRestart([lessonQuestions], savedQuizId, progress)
   const hasFinishedBefore =
     latestAnswers.length === questions.length && lessonProgress(progress, lesson.id).status === 'finished'

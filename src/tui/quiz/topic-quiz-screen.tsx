@@ -25,17 +25,15 @@ import { QUIZ_RETRY_KEY, QUIZ_ROUND_KEY } from './quiz-keys.ts'
 import { canStartQuizRound, firstTryResults, mistakesOf, type TopicQuizState } from './topic-quiz.ts'
 import { drawTopicQuizResult } from './topic-result.ts'
 
-/** The title at the top of the quiz screen. */
 const titleOf = ({ topic, currentRef, resultsBeforeRetry }: TopicQuizState): string => {
   const isOnResultScreen = currentRef === null
   if (isOnResultScreen) return topic.title
   if (resultsBeforeRetry !== undefined) return 'Your mistakes again'
   const isAboutSingleLesson = topic.handWrittenSets.length === 1
-  // Hide the title of a single lesson, because a lesson's title often gives away the answers.
+  // A lesson's title often gives away the answers.
   return isAboutSingleLesson ? 'Quiz' : topic.title
 }
 
-/** Names the lesson that teaches the current question, if any. Null until the question is answered. */
 const describeTeachingLesson = (
   { topic, currentRef, currentQuestionState: quiz }: TopicQuizState,
   { course }: ScreenContext,
@@ -79,10 +77,6 @@ const roundLabel = (state: TopicQuizState): string => {
   return firstTryResults(state).length < QUESTIONS_PER_ROUND ? 'continue the round' : 'another round'
 }
 
-/**
- * Renders a quiz that is taken outside a lesson, such as a track's quiz or the review. Shows the current question, or
- * the results once the quiz is over.
- */
 export const TopicQuizScreen = ({ context, state }: ScreenComponentProps<TopicQuizState>): ReactNode => {
   const { currentQuestionState: quiz, currentRef, questionRefs, topic, predictionLessonState, questionIndex } = state
   const { size, theme } = context

@@ -20,10 +20,6 @@ import { drawMissedQuestions } from './missed-questions.ts'
 import { drawCorrectlyAnsweredQuestions, formatScore } from './result.ts'
 import { firstTryResults, rankedMisconceptions, type TopicQuizState } from './topic-quiz.ts'
 
-/**
- * A text such as "marked as sure: 3 of 4" for each level of certainty. Empty if every answer was left at the default
- * level, `CERTAINTY_FAIRLY_SURE`.
- */
 const formatScoresByCertainty = (answers: readonly ScorableAnswer[]): readonly string[] =>
   answers.every(({ certainty }) => certainty === CERTAINTY_FAIRLY_SURE)
     ? []
@@ -33,10 +29,7 @@ const formatScoresByCertainty = (answers: readonly ScorableAnswer[]): readonly s
         return matching.length === 0 ? [] : `${name}: ${formatScore(matching)}`
       })
 
-/**
- * Whether this quiz belongs to a route, and the learner has both read the route's last page and completed the quiz.
- * Both checks are needed, because `netsplit quiz` lets a learner take the quiz without reading the route.
- */
+/** Both checks are needed, because `netsplit quiz` lets a learner take the quiz without reading the route. */
 const endsRoute = ({ topic }: TopicQuizState, { course, progress }: ScreenContext): boolean => {
   const route = findRoute(course, topic.id)
   if (route === undefined) return false
@@ -57,7 +50,7 @@ const drawScore = (state: TopicQuizState, columns: number): LineBlock => {
   )
 }
 
-/** The lessons in which every answer was right. They get no tick, which would seem to endorse a fallacy's title. */
+/** These lessons get no tick, which would seem to endorse a fallacy's title. */
 const drawFlawlessLessons = (
   answers: readonly ScorableAnswer[],
   route: Route | undefined,
@@ -88,7 +81,6 @@ const drawFlawlessLessons = (
   ).flat()
 }
 
-/** The misconceptions behind the wrong answers, each with its correction, as many as fit. */
 const drawMisconceptions = (
   state: TopicQuizState,
   { course, theme }: ScreenContext,
@@ -103,7 +95,6 @@ const drawMisconceptions = (
   return headingWithBlocksThatFit(line('Beliefs that often lead to such mistakes', 'strong'), entries, rows)
 }
 
-/** Draws the result screen: the score, what was missed, and then whatever else fits. */
 export const drawTopicQuizResult = (state: TopicQuizState, context: ScreenContext): readonly Line[] => {
   const { size, theme } = context
   const columns = size.columns - 2

@@ -6,10 +6,7 @@ import type { ScreenContext } from '../screen/context.ts'
 import type { AppEffect } from '../screen/effect.ts'
 import type { DescribedMenuEntries } from '../screen/menu.tsx'
 
-/**
- * The quiz topic of the spaced-repetition review. It has no questions of its own, because the review asks whichever
- * ones are due.
- */
+/** Has no questions of its own, because the review asks whichever ones are due. */
 export const SPACED_REVIEW_TOPIC: QuizTopic = {
   id: 'review',
   title: 'Review',
@@ -21,17 +18,9 @@ export const SPACED_REVIEW_TOPIC: QuizTopic = {
 const hasAnythingToReview = ({ course, progress }: ScreenContext): boolean =>
   questionHistories(questionSets(course.tracks), progress).some(wasEverMissedOrGuessed)
 
-/**
- * The effect that recomputes when each question is next due for review. Empty if there is nothing to review, because
- * the learner has never answered wrongly or marked an answer as a guess.
- */
 export const effectsToScheduleReview = (context: ScreenContext): readonly AppEffect[] =>
   hasAnythingToReview(context) ? [{ type: 'schedule-review', progress: context.progress, startsReview: false }] : []
 
-/**
- * The home screen's "Review" entry, as a list of one. The list is empty until the learner has answered wrongly or
- * marked an answer as a guess.
- */
 export const homeEntriesForReview = (context: ScreenContext): DescribedMenuEntries => {
   const { schedule, nowMs } = context
   if (!hasAnythingToReview(context)) return []

@@ -43,7 +43,6 @@ const drawMistake = (
   return withBlankRows.length <= rows ? withBlankRows : parts.flat()
 }
 
-/** The recap at the end of a track: the questions that the learner got wrong at the first attempt, one at a time. */
 export const TrackRecapScreen = ({ context, state }: ScreenComponentProps<TrackRecapState>): ReactNode => {
   const { track, mistakes, mistakeIndex, next } = state
   const layout = layoutOf(context.size)

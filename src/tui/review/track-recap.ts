@@ -9,30 +9,21 @@ import type { DescribedMenuEntries } from '../screen/menu.tsx'
 import { menuValueOf } from '../screen/menu-value.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 
-/**
- * The state of the screen that follows a track (a group of lessons on one subject). It goes over the questions that the
- * learner got wrong at the first attempt.
- */
+/** The screen after a track, which goes over the questions that the learner got wrong at the first attempt. */
 export interface TrackRecapState {
   readonly track: Track
   readonly mistakes: readonly FirstAttemptMistake[]
-  /** Which of the `mistakes` is shown. */
   readonly mistakeIndex: number
   /** The lesson that enter opens, if any. */
   readonly next: LessonSummary | null
 }
 
-/** What the screen and the menus call a track's recap. */
 export const TRACK_RECAP_TITLE = 'Looking back'
 
 const hasAnswers = ({ progress }: ScreenContext, { lessons }: Track): boolean =>
   questionHistories(lessons, progress).length > 0
 
-/**
- * Returns the track whose recap to show when the learner finishes `lesson`, if any. The recap follows a track's final
- * lesson, even if earlier lessons are unfinished. It also follows any lesson that completes the track. There is no
- * recap if the learner has answered none of the track's questions.
- */
+/** A recap follows a track's final lesson, even if earlier ones are unfinished, and any lesson that completes it. */
 export const findTrackToRecap = (context: ScreenContext, lesson: string): Track | undefined =>
   context.course.tracks.find(track => {
     const ids = track.lessons.map(({ id }) => id)
@@ -40,7 +31,6 @@ export const findTrackToRecap = (context: ScreenContext, lesson: string): Track 
     return ids.includes(lesson) && (ids.at(-1) === lesson || ids.every(isDone)) && hasAnswers(context, track)
   })
 
-/** The home screen's entry for a track's recap. Empty until the learner has answered a question in the track. */
 export const homeEntriesForTrackRecap = (context: ScreenContext, track: Track): DescribedMenuEntries =>
   hasAnswers(context, track)
     ? [
@@ -52,10 +42,6 @@ export const homeEntriesForTrackRecap = (context: ScreenContext, track: Track): 
       ]
     : []
 
-/**
- * Handles a key press in the track recap. The arrows move between the learner's mistakes. Enter closes the recap
- * and opens the next lesson, if there is one.
- */
 export const onTrackRecapKey = (
   state: TrackRecapState,
   { id, action }: PressedKey,

@@ -11,13 +11,11 @@ import { menuValueOf } from '../screen/menu-value.ts'
 import { padEndToWidth, stringWidth } from '../width.ts'
 import { describeRouteLength } from './route-overview.ts'
 
-/** Formats a page's position in its route, as in "page 7 of 52". */
 export const formatRoutePosition = (route: Route, page: RoutePageRef): string => {
   const { position, count } = positionOnRoute(route, page)
   return `page ${position} of ${count}`
 }
 
-/** The description of a route in a menu: what it is about, its length, and how far the learner has got. */
 export const describeRoute = (route: Route, { progress }: ScreenContext): string => {
   const page = routePageToContinue(route, progress)
   const status = statusOfRoute(route, progress)
@@ -34,16 +32,12 @@ export const describeRoute = (route: Route, { progress }: ScreenContext): string
   ].join('\n\n')
 }
 
-/**
- * The label for the enter key after a route's last page. Enter leads to the route's quiz or, once the quiz is done, to
- * the menu of where to go next.
- */
 export const enterKeyLabelAtRouteEnd = (route: Route, { progress }: ScreenContext): string =>
   statusOfRoute(route, progress) === 'finished' ? 'where to go' : 'a short quiz'
 
 const formatShortDuration = (minutes: number): string => (minutes % 60 === 0 ? `${minutes / 60} h` : `${minutes} min`)
 
-/** How far the learner is on a route, such as `14/40`. Undefined if they have not begun, or have read every page. */
+/** Undefined if the learner has not begun, or has read every page. */
 const routeFractionOf = (route: Route, progress: Progress): string | undefined => {
   const page = statusOfRoute(route, progress) === 'started' ? routePageToContinue(route, progress) : null
   if (page === null) return undefined
@@ -51,7 +45,6 @@ const routeFractionOf = (route: Route, progress: Progress): string | undefined =
   return `${position}/${count}`
 }
 
-/** A menu entry for each route, with its duration until the learner begins it, and then their progress. */
 export const menuEntriesOfRoutes = (context: ScreenContext): DescribedMenuEntries => {
   const { course, progress, theme } = context
   return course.routes.map(route => {
@@ -98,7 +91,6 @@ const KIND_DESCRIPTIONS = {
   exercise: 'a coding exercise',
 }
 
-/** The menu at the end of the route with this `id`: where to go next, its quiz, restarting it, and the home screen. */
 export const menuEntriesAtRouteEnd = ({ course, progress }: ScreenContext, id: string): DescribedMenuEntries => {
   const route = findRoute(course, id)
   if (route === undefined) return []

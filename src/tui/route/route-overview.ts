@@ -21,10 +21,8 @@ export type RouteOverviewState = RouteOverview & { readonly route: Route; readon
 
 const MAX_COLUMNS = 78
 
-/** Whether the route ends with a screen that lists its advice. A route without any advice has no such screen. */
 export const hasClosingScreen = ({ stops }: Route): boolean => stops.some(({ advice }) => advice !== undefined)
 
-/** A sentence with the route's number of pages and minutes. */
 export const describeRouteLength = (route: Route): string =>
   `A route of ${formatCount(displayedRoutePageCount(route), 'chosen page')} and a short quiz, in about ${formatCount(route.minutes, 'minute')}.`
 
@@ -68,7 +66,6 @@ const drawQuestion = ({ ask = '', advice = '' }: RouteStop, isAnswered: boolean,
     wrapText(isAnswered ? sanitizeLine(advice) : 'Say it in your own words, then press enter to compare.', columns),
   ])
 
-/** The part of a route's overview that is visible at its scroll position. */
 export const scrollWindowOfRouteOverview = (state: RouteOverviewState, context: ScreenContext): ScrollWindow => {
   const columns = Math.min(context.size.columns - 2, MAX_COLUMNS)
   const lines =

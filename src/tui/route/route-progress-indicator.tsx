@@ -10,10 +10,10 @@ import { stringWidth } from '../width.ts'
 import { formatRoutePosition } from './route-entries.ts'
 
 const MAX_DOTS = 16
-/** How many columns of the title row must stay empty: one at each end, and two after the lesson's title. */
+/** One at each end of the title row, and two after the lesson's title. */
 const PADDING_COLUMNS = 4
 
-/** A dot for each chapter, filled at its end, and the page count. The route's title comes first if there is room. */
+/** A dot for each chapter, which is filled at the chapter's end. */
 export const RouteProgressIndicator = ({
   context,
   state,

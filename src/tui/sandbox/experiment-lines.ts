@@ -33,7 +33,7 @@ const checklistOf = (goal: Goal, session: LabSession, columns: number, theme: Th
     return stepLines(mark, step, { columns, isTight: true })
   })
 
-/** The experiment and its keys. Where rows are short, a tip or the explanation takes the place of the question. */
+/** Where rows are short, a tip or the explanation takes the place of the question. */
 export const experimentLines = (
   experiments: Experiments,
   session: LabSession,

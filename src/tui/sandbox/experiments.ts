@@ -27,7 +27,6 @@ export const experimentsOf = (goals: readonly Goal[]): Experiments => ({
   savedAs: null,
 })
 
-/** The experiments of one of the course's sandboxes, with their saved ticks. The first without a tick is open. */
 export const savedExperimentsOf = ({ id, goals }: Lab, progress: Progress): Experiments => {
   const savedAs = sandboxPseudoLessonId(id)
   const reached = lessonProgress(progress, savedAs).goals

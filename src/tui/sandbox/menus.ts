@@ -5,7 +5,6 @@ import { type ListItem, numbered } from '../prose/list.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { SandboxState } from './sandbox-state.ts'
 
-/** Every key of the lab, and then every switch with its value. */
 export const labItemsOf = ({ lab, settings }: LabSession): readonly ListItem[] =>
   [
     ...lab.keys.map(({ letter, label }) => ({ key: letter, label })),

@@ -68,7 +68,6 @@ export const pressSandboxLabKey = (state: SandboxState, letter: string): Sandbox
   return applyRunAfterKeyPress(state, { ...pressed, ...(notice && { notice }) })
 }
 
-/** Selects the next or previous item in the list of all machines, messages and links, wrapping around at its ends. */
 const moveSelection = (state: SandboxState, direction: 1 | -1): SandboxTransition => {
   const all = selectableItems(state.run)
   const index = all.findIndex(candidate => isDeepStrictEqual(candidate, state.selection))
@@ -76,10 +75,7 @@ const moveSelection = (state: SandboxState, direction: 1 | -1): SandboxTransitio
   return change(state, { selection: next ?? null, cursor: null })
 }
 
-/**
- * The index of the command to leave out when the learner asks to see the run without a fault. It is the latest command
- * that is not a client request, or the last command if all are requests. Returns -1 if there are no commands.
- */
+/** The latest command that is not a client request, or else the last one. Returns -1 if there are no commands. */
 const defaultCommandToLeaveOut = ({ lab, commands }: LabSession): number => {
   const isNonRequest = ({ do: command }: ScheduledCommand): boolean => {
     const first = command.verb === 'key' ? labKeyBindingOf(lab, command)?.commands[0]?.do : command
@@ -89,7 +85,6 @@ const defaultCommandToLeaveOut = ({ lab, commands }: LabSession): number => {
   return index < 0 ? commands.length - 1 : index
 }
 
-/** Shows the run as it would have gone without the command at this index, and keeps the original to go back to. */
 const leaveOutCommand = (state: SandboxState, index: number): SandboxTransition => {
   const original = originalRunOf(state)
   const command = original.session.commands[index]
@@ -152,10 +147,6 @@ const onMenuKey = (state: SandboxState, { id, action }: PressedKey): SandboxTran
 
 const hasMenu = (state: SandboxState): boolean => menuItemsOf(state) !== null
 
-/**
- * Handles a key press in the sandbox. Also moves the focus to the pane that the learner needs next: the prose pane to
- * choose from a menu, or the stage to select a node, message or link on the map.
- */
 export const onSandboxKey = (
   state: SandboxState,
   key: PressedKey,
@@ -174,10 +165,6 @@ export const onSandboxKey = (
     : transition
 }
 
-/**
- * Passes a key press to the handler of the current mode. While the charts of a seed sweep are shown, any key closes
- * them. Keys other than esc and the sweep key then also act on the run.
- */
 const onModeKey = (state: SandboxState, key: PressedKey): SandboxTransition => {
   switch (state.mode.kind) {
     case 'sweep':
@@ -252,10 +239,7 @@ const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTrans
     : applyRunAfterKeyPress(state, applyRunControlAction(state.run, action))
 }
 
-/**
- * Whether the sandbox has a use for the pressed key, apart from the fixed keys in `keymap.ts`, which the caller checks.
- * The app asks so that it does not mistake a valid key for a typing slip, such as one caused by caps lock.
- */
+/** Excludes the fixed keys of `keymap.ts`, which the caller checks. */
 export const isKeyBoundInSandbox = ({ run, mode }: SandboxState, keyId: string): boolean => {
   if (mode.kind === 'selecting-by-letter') return selectableItemsByLetter(run).has(keyId)
   const { keys, knobs } = run.session.lab
@@ -265,11 +249,6 @@ export const isKeyBoundInSandbox = ({ run, mode }: SandboxState, keyId: string):
 const idOf = (selection: Exclude<SelectableMapItem, { type: 'link' }>): string =>
   selection.type === 'node' ? selection.node : selection.message
 
-/**
- * Handles a click by pausing the run and selecting the machine or message under the pointer. A click on anything else
- * clears the selection. Clicks are ignored unless the stage is drawn beside the prose, and while the stage shows the
- * story's timeline or the charts of a seed sweep.
- */
 export const onSandboxClick = (
   state: SandboxState,
   column: number,
@@ -284,7 +263,6 @@ export const onSandboxClick = (
   const options = sandboxStageOptions(state.run, state, layout)
   const topRow = stageTopRow(context, drawStage(state.run, layout, theme, options).length)
   const clickedId = hitTestStage(state.run, layout, column - stageStartColumn(layout), row - topRow, options)
-  // Skip links, because only nodes and messages have an id to compare with `clickedId`.
   const selection =
     selectableItems(state.run).find(candidate => candidate.type !== 'link' && idOf(candidate) === clickedId) ?? null
   return { ...state, selection, cursor: null, mode: NORMAL_SANDBOX_MODE, run: pauseStageRun(state.run) }

@@ -27,7 +27,6 @@ const menuHeadingOf = ({ mode, selection, run: { session } }: SandboxState): Lin
   return [...line(sanitizeLine(nameOf(session, selection)), 'strong'), ...line(role, 'dim')]
 }
 
-/** The pane beside the stage: a menu, the progress of long work, a demo's text, or else the experiment. */
 export const sandboxProseLines = (state: SandboxState, layout: Layout, theme: Theme): LineBlock => {
   const { mode, cursor, demo, run, experiments } = state
   const { rows } = layout

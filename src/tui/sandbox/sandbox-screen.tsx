@@ -78,7 +78,6 @@ const ExperimentDots = ({ goals, doneIds }: Experiments): ReactNode => {
   return theme.screenReader ? null : <StyledText style="dim">{dots}</StyledText>
 }
 
-/** The sandbox: a cluster in which the learner can inject any fault. */
 export const SandboxScreen = ({ context, state }: ScreenComponentProps<SandboxState>): ReactNode => {
   const { run, selection, mode, isStoryCausallyFiltered, stageMode } = state
   const { session } = run

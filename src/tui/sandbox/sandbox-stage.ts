@@ -9,24 +9,17 @@ import type { DrawableRun } from '../stage/stage-run.ts'
 import { showListForStageMode, type TabDestination, tabKeyDestination } from '../stage/tab-cycle.ts'
 import { type SandboxState, selectableItemsByLetter } from './sandbox-state.ts'
 
-/**
- * The story's minimum height on a wide screen. The sandbox has no lesson text, so only the story explains what is going
- * on.
- */
+/** For a wide screen. The sandbox has no lesson text, so only the story explains what is going on. */
 const MIN_STORY_ROWS = 9
 /** At 80x24, the time bar and five lines. */
 const MIN_STORY_ROWS_BELOW_PICTURE = 6
 
-/** The first of the lab's panels that changes with the run, or else the map, above the story. */
 const showListOf = (lab: Lab): readonly ShowEntry[] => {
   const panel = [...lab.panels.keys()].find(name => !isStillPicturePanel(lab, name))
   return panel === undefined ? DEFAULT_SHOW_LIST : [`panel=${panel}`, 'story']
 }
 
-/**
- * Chooses the panels for the sandbox's stage. Drawing and click handling both call this function, so that they agree on
- * where the map is.
- */
+/** Shared by drawing and click handling, so that they agree on where the map is. */
 export const sandboxStageOptions = (
   run: DrawableRun,
   state: Pick<SandboxState, 'stageMode' | 'selection' | 'mode' | 'isStoryCausallyFiltered'>,
@@ -42,8 +35,6 @@ export const sandboxStageOptions = (
   }
   const isSelectingByLetter = state.mode.kind === 'selecting-by-letter'
   const isSelecting = selection !== null || isSelectingByLetter
-  // Fall back to just the map and the story if space is short while the learner is using either: selecting something
-  // on the map, or filtering the story to one event's causes and effects.
   const storyNeedsRoom = state.isStoryCausallyFiltered && !layout.isWide
   const mapNeedsRoom = isSelecting && heightOfMapPanel(run, layout, usualOptions) === 0
   const selectionState = { selection, letters: isSelectingByLetter ? selectableItemsByLetter(run) : new Map() }
@@ -51,10 +42,7 @@ export const sandboxStageOptions = (
   return { ...(storyNeedsRoom || mapNeedsRoom ? mapAndStoryOptions : usualOptions), selectionState }
 }
 
-/**
- * The view that pressing `tab` will switch to. Null if there is no other view, or if the learner is in the middle of
- * something, such as a search.
- */
+/** Null if there is no other view, or if the learner is in the middle of something, such as a search. */
 export const tabKeyDestinationInSandbox = (
   { run, stageMode, selection, mode }: SandboxState,
   context: ScreenContext,

@@ -22,20 +22,17 @@ import { currentExperimentOf, type Experiments, experimentsOf, openingUsOf } fro
 import type { SandboxSearchMode } from './finding-search.ts'
 import type { SandboxSweepMode } from './sweep.ts'
 
-/** Describes a demo: a ready-made run from the atlas or `netsplit gallery` that plays by itself in the sandbox. */
+/** A ready-made run from the atlas or `netsplit gallery` that plays by itself in the sandbox. */
 export interface SandboxDemo {
   readonly title: string
   readonly about: string
   /** What the learner can do after watching the demo. */
   readonly hint: string
-  /** The id of the goal at which playback stops, if any. */
+  /** The id of the goal at which playback stops. */
   readonly stopAtGoal?: string | undefined
 }
 
-/**
- * The sandbox's mode, which decides what a key press does. In `selecting-by-letter`, everything on the map is labelled
- * with a letter to type.
- */
+/** In `selecting-by-letter`, everything on the map is labelled with a letter to type. */
 export type SandboxMode =
   | { readonly kind: 'normal' }
   | { readonly kind: 'actions' }
@@ -43,31 +40,23 @@ export type SandboxMode =
   | SandboxSweepMode
   | SandboxSearchMode
 
-/** The mode in which keys act on the run. */
 export const NORMAL_SANDBOX_MODE: SandboxMode = { kind: 'normal' }
 
-/** The state of the sandbox: a lab without a lesson, in which any fault can be injected. */
+/** A sandbox is a lab without a lesson, in which any fault can be injected. */
 export interface SandboxState {
   readonly labId: string
   readonly run: StageRun
-  /** The selected node, message or link. The prose pane lists the commands that can be applied to it. */
   readonly selection: SelectableMapItem | null
   readonly cursor: ListCursor
   readonly experiments: Experiments
-  /** Decides what a key press does. For example, digits choose a finding while the menu of findings is open. */
   readonly mode: SandboxMode
-  /**
-   * Set while the stage shows what would have happened without one command. `original` is the real run, and `index` is
-   * the position of the omitted command among the real run's commands.
-   */
+  /** Set while the stage shows what would have happened without the command at `index` of the `original` run. */
   readonly counterfactual: { readonly index: number; readonly original: StageRun } | null
   /** Whether the story shows only its current line and that line's possible causes and effects, by happened-before. */
   readonly isStoryCausallyFiltered: boolean
-  /** What the stage shows. The `tab` key changes it. */
   readonly stageMode: StageMode
   /** The runs that a search or another experiment has replaced, oldest first, for undo. */
   readonly replacedRuns: readonly StageRun[]
-  /** Set if the sandbox opened with a ready-made run from the atlas or `netsplit gallery`. */
   readonly demo?: SandboxDemo
 }
 
@@ -106,7 +95,6 @@ export const initialSandboxState = (
   }
 }
 
-/** Opens the next or previous experiment on a fresh cluster, and keeps the learner's run for undo. */
 export const turnExperiment = (state: SandboxState, step: 1 | -1): SandboxState => {
   const { experiments, replacedRuns } = state
   const { lab, seed } = state.run.session
@@ -151,13 +139,12 @@ export const demoDirectionOf = ({ stopAtGoal }: SandboxDemo, { goals }: Lab): Di
   showsWholeRun: true,
 })
 
-/** A sandbox that opens with a demo already playing. `inputs` define the demo's run. */
 export const initialSandboxStateForDemo = (demo: SandboxDemo, lab: Lab, inputs: RunInputs): SandboxState => {
   const state = initialSandboxState(lab, inputs)
   return { ...state, demo, run: playStageRun(withDirection(state.run, demoDirectionOf(demo, lab))) }
 }
 
-/** A sandbox with one of the failures that `netsplit gallery` lists. Restarting (`!`) replays the same commands. */
+/** Restarting (`!`) replays the same commands. */
 export const initialSandboxStateForGallery = (demo: GalleryDemo, lab: Lab, inputs: RunInputs): SandboxState => {
   const hint = `Press ! to start again. The lesson ${demo.lesson} explains this run.`
   const state = initialSandboxStateForDemo(
@@ -177,19 +164,13 @@ export const tickSandbox = (state: SandboxState, elapsedMs: number): SandboxStat
   })
 }
 
-/**
- * Returns the learner's real run. This differs from `state.run` only while the stage shows a counterfactual, which is
- * the same run with one command left out.
- */
 export const originalRunOf = ({ run, counterfactual }: SandboxState): StageRun => counterfactual?.original ?? run
 
-/** Resets the sandbox to the run that a `FindingSearchJob` has found, and keeps the previous run for undo. */
 export const replaceRunWithSearchResult = (state: SandboxState, inputs: RunInputs): SandboxState => ({
   ...initialSandboxState(state.run.session.lab, inputs, 0, state.experiments),
   replacedRuns: [...state.replacedRuns, originalRunOf(state)],
 })
 
-/** Everything that can be selected: servers, clients, messages in flight (unless hidden) and links. */
 export const selectableItems = ({ session, showsBackgroundTraffic }: DrawableRun): readonly SelectableMapItem[] => {
   const { servers, clients, messagesInFlight } = session
   return [
@@ -203,12 +184,11 @@ export const selectableItems = ({ session, showsBackgroundTraffic }: DrawableRun
   ]
 }
 
-/** The letters that label things on the map for selection. Global shortcuts are left out, so that `q` still quits. */
+/** Global shortcuts are left out, so that `q` still quits. */
 const SELECTION_LETTERS = [...'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ'].filter(
   letter => keyActionOf(letter, ['everywhere']) === undefined,
 )
 
-/** Assigns a letter to each selectable item, until the letters run out. */
 export const selectableItemsByLetter = (run: DrawableRun): ReadonlyMap<string, SelectableMapItem> =>
   new Map(
     selectableItems(run).flatMap((selection, index) =>

@@ -10,21 +10,17 @@ import { type ChartBar, type ChartView, drawCharts } from '../stage/charts.ts'
 import type { Theme } from '../theme.ts'
 import { wrapText } from '../wrap-text.ts'
 
-/** The sandbox's mode while its stage shows the charts of a sweep: the same run repeated with many seeds. */
+/** A sweep repeats the same run with many seeds. */
 export interface SandboxSweepMode {
   readonly kind: 'sweep'
   readonly sweep: LabSweepRequest
-  /** The combined results of the seeds that have been run so far; null until the first batch is done. */
+  /** Covers the seeds that have been run so far. Null until the first batch is done. */
   readonly results: LabSweepResults | null
 }
 
 const SWEEP_RUN_COUNT = 1000
 
-/**
- * The sandbox's mode at the start of a sweep, which repeats this session's run, with all its commands, over 1,000
- * seeds. The runs are done later, in the background. Each ends at the lab's end time, or at the session's current time
- * if that is later.
- */
+/** The runs are done later, in the background. */
 export const createSweepMode = ({
   lab,
   seed,
@@ -37,7 +33,6 @@ export const createSweepMode = ({
   results: null,
 })
 
-/** What the charts are, and how far the sweep has got. A screen reader hears only that it has ended. */
 export const describeSweep = ({ sweep, results }: SandboxSweepMode, { screenReader }: Theme): readonly Line[] => {
   const done = results?.count ?? 0
   const total = formatWithCommas(sweep.count)
@@ -85,10 +80,9 @@ const warningOf = (runs: LabSweepResults | null): string | null => {
   return sanitizeLine(`${command} was not carried out in ${count} of these runs: ${why}`)
 }
 
-/** The rows that a bar takes, including its label. */
 const ROWS_PER_BAR = 2
 
-/** Trims the charts to the bars that fit in `rows`. A chart left without bars is dropped, unless it is the first. */
+/** A chart that is left without bars is dropped, unless it is the first. */
 const fitCharts = (charts: readonly ChartView[], rows: number): readonly ChartView[] => {
   let rowsLeft = rows
   return charts.flatMap((chart, index) => {
@@ -100,10 +94,7 @@ const fitCharts = (charts: readonly ChartView[], rows: number): readonly ChartVi
   })
 }
 
-/**
- * Draws the charts of a seed sweep: how often each finding, such as a stale read, occurred (as a confidence interval),
- * and the request latencies. The charts update while the sweep runs.
- */
+/** Each finding's frequency is shown as a confidence interval. */
 export const drawSweep = (
   { sweep, results }: SandboxSweepMode,
   { rows, stageColumns }: Layout,
@@ -117,7 +108,6 @@ export const drawSweep = (
     const spoken = charts.flatMap(({ title, bars }) =>
       bars.map(({ label, valueText }) => line(`${title}: ${label} ${valueText}`)),
     )
-    // A screen reader gets only the final result.
     return done < sweep.count ? [] : [...spoken, ...warning]
   }
   const room = Math.max(0, rows - warning.length)

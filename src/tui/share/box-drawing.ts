@@ -1,11 +1,10 @@
-/** A rectangle inside one character's cell, measured from the cell's upper left corner. */
+/** Measured from the upper left corner of a character's cell. */
 export type PixelRect = readonly [left: number, top: number, width: number, height: number]
 
 /** The size of one terminal cell in an exported SVG. */
 export const CELL_WIDTH_PX = 9
 export const CELL_HEIGHT_PX = 18
 
-/** The centre of a cell, where its lines meet. */
 const CENTRE_X_PX = Math.floor(CELL_WIDTH_PX / 2)
 const CENTRE_Y_PX = Math.floor(CELL_HEIGHT_PX / 2)
 
@@ -27,10 +26,8 @@ const ARMS_BY_ROUND_CORNER = new Map([
 ])
 
 /**
- * Returns one rectangle for each arm of a box-drawing character. For example, `arms` is `dr` (down and right) for `┌`.
- *
- * The arms meet in a square in the middle of the cell, `thickness` pixels wide. `centreOverlapPx` is how far each arm
- * extends into the square: the default fills the square, and 0 leaves the square empty.
+ * The arms meet in a square in the middle of the cell. `centreOverlapPx` is how far each extends into it: the default
+ * fills the square, and 0 leaves it empty.
  */
 const armRects = (arms: string | undefined, thickness: number, centreOverlapPx = thickness): readonly PixelRect[] =>
   [...(arms ?? '')].map((arm): PixelRect => {
@@ -51,10 +48,6 @@ const armRects = (arms: string | undefined, thickness: number, centreOverlapPx =
     ]
   })
 
-/**
- * The rectangles that draw a rounded corner, such as `╭`. `arms` has a letter for each stroke's direction, such as `dr`
- * for down and right.
- */
 const roundCornerRects = (arms: string | undefined): readonly PixelRect[] =>
   armRects(arms, LIGHT_STROKE_PX, /* centreOverlapPx */ 0)
 
@@ -66,7 +59,7 @@ const ARMS_BY_JUNCTION = new Map([
   ['┨', ['ud', 'l']],
 ])
 
-/** The rectangles that make up a box-drawing or block character; empty for all other characters. */
+/** Empty unless the character is a box-drawing or block character. */
 export const rectsOfCharacter = (character: string): readonly PixelRect[] => {
   if (LIGHT.includes(character)) return armRects(ARMS[LIGHT.indexOf(character)], LIGHT_STROKE_PX)
   if (HEAVY.includes(character)) return armRects(ARMS[HEAVY.indexOf(character)], HEAVY_STROKE_PX)

@@ -7,17 +7,14 @@ import type { RunView } from '../../lab/run/run-view.ts'
 import { isBackgroundTraffic } from '../../lab/story/background-traffic.ts'
 import { sanitizeLine } from '../sanitize.ts'
 
-/**
- * Escapes the characters that Mermaid would read as the end of a line, or as the start of a comment, HTML or a formula.
- * Each is replaced by its character code, such as `#59;` for a semicolon.
- */
+/** Mermaid would read these characters as the end of a line, or as the start of a comment, HTML or a formula. */
 const escapeMermaid = (text: string): string =>
   sanitizeLine(text).replace(/[#;%<>&$]/g, character => `#${character.charCodeAt(0)};`)
 
-/** The most lines in a diagram. Nobody reads more, and Mermaid rejects a diagram of over 50,000 characters. */
+/** Nobody reads more, and Mermaid rejects a diagram of over 50,000 characters. */
 const MAX_MERMAID_LINES = 400
 
-/** A Mermaid sequence diagram of a run, without background traffic. Messages appear when they arrive or are lost. */
+/** Leaves out background traffic. Messages appear when they arrive or are lost. */
 export const toMermaid = ({ trace, story, clients, servers }: RunView): string => {
   const nodes = [...clients, ...servers]
   // Nodes get generated ids, because a name such as `end` or `box` is a Mermaid keyword.
@@ -50,7 +47,6 @@ export const toMermaid = ({ trace, story, clients, servers }: RunView): string =
   return `sequenceDiagram\n${lines.map(text => `  ${text}\n`).join('')}`
 }
 
-/** Describes what a machine did in an event. */
 const describeActivity = ({ cause, effects }: TraceEvent): readonly string[] => [
   ...(cause.type === 'start' ? ['starts'] : cause.type === 'act' ? [cause.label] : []),
   ...(cause.type === 'deliver' ? [`receives ${cause.message.info.label} from ${cause.message.from}`] : []),

@@ -12,16 +12,13 @@ import { drawStage, storyViewOf } from '../stage/stage.ts'
 import { createStageRun, type StageRun } from '../stage/stage-run.ts'
 import { createTheme } from '../theme.ts'
 
-/**
- * One frame of a screencast. `rows` are the screen's rows, with their ANSI styles. `atMs` is the time at which the
- * frame appears, measured from the start of the screencast.
- */
+/** `rows` include their ANSI styles. `atMs` counts from the start of the screencast. */
 export interface ScreencastFrame {
   readonly atMs: number
   readonly rows: readonly string[]
 }
 
-/** The size of a screencast, in cells: that of a default terminal. */
+/** The size of a default terminal. */
 export const SCREENCAST_SIZE = { columns: 80, rows: 24 }
 const layout: Layout = {
   paneTopRow: 2,
@@ -33,7 +30,6 @@ const layout: Layout = {
   isTall: false,
 }
 
-/** How long the last frame stays before a screencast ends or loops. */
 export const LAST_FRAME_HOLD_MS = 3000
 const FRAME_MS = 100
 
@@ -42,11 +38,7 @@ const defaultShowList = (lab: Lab): readonly ShowEntry[] => {
   return first === undefined ? DEFAULT_SHOW_LIST : [`panel=${first}`, 'story']
 }
 
-/**
- * Plays a run as the tutor does, and returns the frames.
- * The stage shows `pageShowList`. If that list is empty, the stage shows the story and the
- * first of the lab's panels that changes with the run, or the map if none does.
- */
+/** Plays a run as the tutor does. An empty `pageShowList` stands for the lab's default. */
 export const recordScreencast = (
   lab: Lab,
   inputs: RunInputs,

@@ -7,10 +7,7 @@ import { SHARE_OPTIONS } from './share-keys.ts'
 
 const INSTRUCTIONS = "Put it in single quotes: netsplit lab '...' opens the run at this moment."
 
-/**
- * Shows a run code and the other ways to share the run. The code has no margins, so that selecting it on the screen
- * copies nothing else.
- */
+/** The run code has no margins, so that selecting it on the screen copies nothing else. */
 export const ShareDialogue = ({ context, state: code }: ScreenComponentProps<string>): ReactNode => {
   const { columns } = context.size
   const rows = Array.from({ length: Math.ceil(code.length / columns) }, (_, row) =>

@@ -10,10 +10,7 @@ import { toMermaid, toShiviz } from './diagrams.ts'
 import { recordScreencast, SCREENCAST_SIZE, toAsciicast } from './screencast.ts'
 import { rowsToSvg, toAnimatedSvg } from './svg.ts'
 
-/**
- * The formats in which a run can be shared with somebody who does not have netsplit: an animated SVG, an asciinema
- * recording (`cast`), a Mermaid sequence diagram, a log for ShiViz, or a summary in plain text.
- */
+/** Formats for somebody who does not have netsplit. `cast` is an asciinema recording. */
 export type ShareFormat = 'svg' | 'cast' | 'mermaid' | 'shiviz' | 'summary'
 
 const MAX_SUMMARY_SENTENCES = 8
@@ -26,7 +23,6 @@ const KINDS_BY_IMPORTANCE: readonly StoryLine['kind'][] = [
   'machine',
 ]
 
-/** The most important sentences of a story, in their original order. */
 const mainSentencesOf = (story: readonly StoryLine[]): readonly string[] => {
   const kept = story
     .toSorted((a, b) => KINDS_BY_IMPORTANCE.indexOf(a.kind) - KINDS_BY_IMPORTANCE.indexOf(b.kind))
@@ -34,20 +30,12 @@ const mainSentencesOf = (story: readonly StoryLine[]): readonly string[] => {
   return story.filter(storyLine => kept.includes(storyLine)).map(({ text }) => `- ${sanitizeLine(text)}`)
 }
 
-/**
- * The lab id to show to other people. An id can be a file path, so paths outside the current folder are cut down to the
- * file name, to keep the user's folders private.
- */
+/** An id can be a file path. One outside the current folder is cut down to keep the user's folders private. */
 const publicLabId = (id: string): string =>
   // Use the Windows path functions on every platform, because they understand both `/` and `\`.
   win32.isAbsolute(id) || id.startsWith('..') ? win32.basename(id) : id
 
-/**
- * Simulates the run that a parsed run code describes, and returns the contents of a file that shares it in `format`.
- *
- * `showList` names the sections of the stage that `svg` and `cast` animate, such as `map` and `story`. If it is empty,
- * they show a default choice. The other formats ignore it.
- */
+/** `showList` applies only to `svg` and `cast`. If it is empty, they show a default choice. */
 export const exportRunForSharing = (
   lab: Lab,
   parsedCode: RunCodeInputs,

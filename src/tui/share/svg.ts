@@ -40,14 +40,12 @@ const cubeByCode = (firstParameter: number): readonly (readonly [string, string]
     return [`${firstParameter};5;${16 + index}`, `#${channels.join('')}`]
   })
 
-/** Pairs the eight normal and the eight bright `COLOURS` with their SGR codes, the numbers in ANSI escape sequences. */
 const coloursByCode = (firstNormalCode: number, firstBrightCode: number): readonly (readonly [string, string])[] =>
   COLOURS.map((colour, index) => [`${(index < 8 ? firstNormalCode : firstBrightCode) + (index % 8)}`, colour])
 
 const FOREGROUNDS = new Map([...coloursByCode(30, 90), ...cubeByCode(38)])
 const BACKGROUNDS = new Map([...coloursByCode(40, 100), ...cubeByCode(48)])
 
-/** The style that these SGR codes produce: foreground, background, bold, dim, underline and inverse. */
 const styleOf = (codes: readonly string[]): TextStyle => {
   const foreground = codes.flatMap(code => FOREGROUNDS.get(code) ?? []).at(-1) ?? DEFAULT_FOREGROUND
   const background = codes.flatMap(code => BACKGROUNDS.get(code) ?? []).at(-1) ?? DEFAULT_BACKGROUND
@@ -71,7 +69,7 @@ interface Segment {
   readonly width: number
 }
 
-/** Splits a row into segments of one style. Assumes one SGR parameter per escape sequence, as the theme writes them. */
+/** Assumes one SGR parameter per escape sequence, as the theme writes them. */
 const parseSegments = (row: string): Segment[] => {
   const segments: Segment[] = []
   let codes: readonly string[] = []
@@ -87,10 +85,7 @@ const parseSegments = (row: string): Segment[] => {
   return segments
 }
 
-/**
- * The SVG path for the box-drawing and block characters in a text. They are drawn as shapes, because no font joins them
- * up across rows. A repeated character that fills its cell's width becomes a single rectangle.
- */
+/** Box-drawing and block characters are drawn as shapes, because no font joins them up across rows. */
 const boxDrawingPath = (text: string, x: number, y: number): string =>
   [...text.matchAll(/(.)\1*/gsu)]
     .flatMap(({ 0: repeated, 1: character = '', index }) =>
@@ -125,7 +120,6 @@ const drawSegment = (segment: Segment, y: number): string => {
   return background + lines + texts.join('')
 }
 
-/** Converts a screen's rows, with their ANSI styles, to a string of SVG elements for each row. */
 export const rowsToSvg = (rows: readonly string[]): readonly string[] =>
   rows.map((row, y) =>
     parseSegments(row)
@@ -133,15 +127,15 @@ export const rowsToSvg = (rows: readonly string[]): readonly string[] =>
       .join(''),
   )
 
-/** One frame of an animation: when it appears, and a string of SVG elements for each row of the screen. */
+/** `rows` has a string of SVG elements for each row of the screen. */
 interface SvgFrame {
   readonly atMs: number
   readonly rows: readonly string[]
 }
 
 /**
- * Builds a self-contained, animated SVG of a screen `columns` cells wide. The file stores each version of a row once,
- * and toggles its visibility. A viewer that does not play animations shows the last frame.
+ * Stores each version of a row once, and toggles its visibility. A viewer that does not play animations shows the last
+ * frame.
  */
 export const toAnimatedSvg = (frames: readonly SvgFrame[], columns: number, title = ''): string => {
   const last = frames.at(-1)

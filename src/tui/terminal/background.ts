@@ -23,7 +23,6 @@ export const backgroundOfReply = (reply: string): Background | undefined => {
   return 0.2126 * red + 0.7152 * green + 0.0722 * blue > MIN_LIGHT_LUMINANCE ? 'light' : 'dark'
 }
 
-/** Whether a control string could be the beginning of a reply to OSC 11. */
 export const beginsBackgroundReply = (text: string): boolean => /^\]1(?:1(?:;[\drgba-f:/]*)?)?$/i.test(text)
 
 /** Reads the variable COLORFGBG, such as `0;15` or `15;default;0`. Its last field is one of the sixteen colours. */

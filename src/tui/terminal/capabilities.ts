@@ -4,7 +4,6 @@ import { backgroundOfColorFgBg } from './background.ts'
 
 /** What the terminal supports, combined with the user's preferences. */
 export interface TerminalCapabilities {
-  /** Whether standard input and output are both a terminal that can be drawn on. */
   readonly interactive: boolean
   readonly colour: boolean
   readonly has256Colours: boolean
@@ -12,22 +11,17 @@ export interface TerminalCapabilities {
   readonly likelyBackground: Background | undefined
   /** The `--background` option. */
   readonly chosenBackground?: Background | undefined
-  /** If false, frames and symbols are drawn in ASCII. */
   readonly unicode: boolean
   /** Plain lines for a screen reader: no alternate screen, no pictures. */
   readonly screenReader: boolean
 }
 
-/** The facts about a process from which `detectCapabilities` works out what its terminal can show. */
 export interface TerminalEnvironment {
   readonly env: { readonly [name: string]: string | undefined }
   readonly stdinIsTerminal: boolean
   readonly stdoutIsTerminal: boolean
   readonly platform: string
-  /**
-   * The result of the npm package is-unicode-supported. On Windows, it is true only for terminals that the package
-   * recognises.
-   */
+  /** From the package is-unicode-supported. On Windows, it is true only for terminals that the package recognises. */
   readonly isUnicodeTerminal: boolean
   readonly hasAsciiFlag?: boolean
 }
@@ -43,9 +37,8 @@ const localeIsUnicode = ({ env, platform }: TerminalEnvironment): boolean => {
 }
 
 /**
- * Whether the terminal's fonts can be assumed to have our symbols. The fonts of the old Windows console lack them.
- * Output to a file or pipe needs no fonts. Git Bash's terminal (mintty) has the symbols, though `isUnicodeTerminal` is
- * false there.
+ * The fonts of the old Windows console lack our symbols. Output to a file or pipe needs no fonts. Git Bash's terminal
+ * (mintty) has the symbols, though `isUnicodeTerminal` is false there.
  */
 const fontsHaveOurSymbols = ({ env, isUnicodeTerminal, stdoutIsTerminal }: TerminalEnvironment): boolean =>
   isUnicodeTerminal || !stdoutIsTerminal || env.TERM_PROGRAM === 'mintty'
@@ -61,10 +54,7 @@ const wantsColour = ({ env, stdoutIsTerminal }: TerminalEnvironment): boolean =>
 const has256Colours = ({ env }: TerminalEnvironment): boolean =>
   isSet(env.COLORTERM) || !/^(?:linux|ansi|cons25|vt\d+|.*-(?:8|16|88)?color)$/.test(env.TERM ?? '')
 
-/**
- * Works out what the terminal can show from the given environment, without querying the terminal.
- * `INK_SCREEN_READER=true` selects the screen reader mode, which also turns off colour.
- */
+/** Does not query the terminal. */
 export const detectCapabilities = (environment: TerminalEnvironment): TerminalCapabilities => {
   const { env, stdinIsTerminal, stdoutIsTerminal, hasAsciiFlag } = environment
   const screenReader = env.INK_SCREEN_READER === 'true'
@@ -84,9 +74,6 @@ export const detectCapabilities = (environment: TerminalEnvironment): TerminalCa
   }
 }
 
-/**
- * `detectCapabilities` for this process's environment. `hasAsciiFlag` is the `--ascii` option, which turns off Unicode.
- */
 export const capabilitiesOfOwnTerminal = (hasAsciiFlag = false): TerminalCapabilities =>
   detectCapabilities({
     env: process.env,

@@ -3,7 +3,7 @@ import sliceAnsi from 'slice-ansi'
 import type { Size } from '../screen/layout.ts'
 import { stringWidth } from '../width.ts'
 
-/** The destination of frames. This is the part of `tty.WriteStream` that `FrameStream` uses. */
+/** The part of `tty.WriteStream` that `FrameStream` uses. */
 export interface FrameSink {
   readonly columns?: number
   readonly rows?: number
@@ -11,7 +11,7 @@ export interface FrameSink {
   once(event: 'drain', listener: () => void): unknown
 }
 
-/** The size assumed for a terminal that reports none, such as a serial line or a pipe. */
+/** For a terminal that reports no size, such as a serial line or a pipe. */
 export const ASSUMED_TERMINAL_SIZE: Size = { columns: 80, rows: 24 }
 
 /** These bracket an update that the terminal shows atomically (DEC private mode 2026, "synchronized output"). */
@@ -28,7 +28,7 @@ export class FrameStream extends EventEmitter {
   readonly isTTY = false
   protected readonly sink: FrameSink
   readonly #platform: string
-  /** The rows on the screen. Empty while the screen's content is unknown. */
+  /** Empty while the screen's content is unknown. */
   #screenRows: readonly string[] = []
   #frame: string | undefined
   #awaitsDrain = false

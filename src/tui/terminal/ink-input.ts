@@ -15,10 +15,7 @@ export class InkInput extends EventEmitter {
     return key in SEQUENCES
   }
 
-  /**
-   * Makes the key with this `TerminalKey.id` the next thing that Ink reads. Ink's menus need only up, down and enter,
-   * so any other key is dropped.
-   */
+  /** Drops any key but up, down and enter, which are all that Ink's menus need. */
   press(key: string): void {
     this.#next = SEQUENCES[key] ?? null
     this.emit('readable')

@@ -3,21 +3,14 @@ import type { ReactElement } from 'react'
 import { InkInput } from './ink-input.ts'
 import type { Terminal } from './open-terminal.ts'
 
-/**
- * Draws React elements on a terminal with Ink, and forwards key presses to Ink's menu component. The app handles all
- * other keyboard input without Ink.
- */
+/** Ink gets only the keys of its menus. The app handles all other input without it. */
 export interface TerminalRenderer {
-  /** Draws the element. The first call draws at once. After that, calls in one turn of the event loop share a frame. */
+  /** The first call draws at once. After that, calls in one turn of the event loop share a frame. */
   render(element: ReactElement): void
   /** Passes `up`, `down` or `enter` to the Ink menu that is shown, which cannot read the terminal itself. */
   pressMenuKey(key: string): void
 }
 
-/**
- * Creates a renderer in which Ink does the layout and the drawing. Ink receives only the keys that its menus need: up,
- * down and enter.
- */
 export const createInkRenderer = (terminal: Terminal): TerminalRenderer => {
   let ink: Instance | undefined
   let pending: ReactElement | undefined

@@ -1,7 +1,4 @@
-/**
- * The key that the user meant to press, allowing for caps lock or another keyboard layout. If that key is uncertain,
- * this holds a hint to show to the user instead.
- */
+/** A hint for the user takes the place of the key if that is uncertain. */
 export type IntendedKey = { readonly id: string } | { readonly hint: string }
 
 const pairs = (typed: string, intended: string): [string, string][] =>
@@ -18,19 +15,10 @@ const US_LAYOUT_KEYS = new Map([
 ])
 // cspell:enable
 
-/**
- * Maps punctuation on the AZERTY number row to the digit on the same key. The 6 key types `-` in France and `§` in
- * Belgium.
- */
+/** The 6 key types `-` in France and `§` in Belgium. */
 const DIGIT_BY_AZERTY_SYMBOL = new Map(pairs('&"\'(-§_', '1345668'))
 
-/**
- * Works out which key the user intended despite caps lock or another keyboard layout. `id` is a `TerminalKey.id`.
- *
- * Named keys such as `enter`, and keys that already have a meaning (`isBound`), are left unchanged. A letter of another
- * layout becomes the US key in its position, so the Russian `й` becomes `q`. A capital stays a capital only if that
- * capital is bound, so an unbound `Q` becomes `q` too.
- */
+/** Corrects an unbound key for caps lock and other layouts, so that `Q` and the Russian `й` both become `q`. */
 export const resolveIntendedKey = (id: string, isBound: (id: string) => boolean): IntendedKey => {
   if ([...id].length > 1 || isBound(id)) return { id }
   // Input methods for Chinese and Japanese type letters and digits at full width.

@@ -7,10 +7,7 @@ const ESC = '\x1b'
 const PASTE_END = '\x1b[201~'
 /** Pasted text beyond this many UTF-16 code units is dropped. */
 const MAX_PASTE_LENGTH = 65_536
-/**
- * The longest control sequence that can be a key. The parser reads a longer sequence to its end and then discards the
- * whole sequence, so that none of its characters are mistaken for typing.
- */
+/** A longer sequence is read to its end and discarded, so that none of its characters are mistaken for typing. */
 const MAX_SEQUENCE_LENGTH = 64
 /** In the legacy mouse protocol, `CSI M` is followed by this many characters. */
 const MOUSE_REPORT_LENGTH = 3
@@ -37,7 +34,6 @@ const CONTROL_STRING_OPENERS = ']P_^X'
 
 export type ParsedInput = TerminalInput | TerminalReply
 
-/** What `KeyParser` waits for: more of an escape sequence (even after a lone ESC), more of a paste, or nothing. */
 export type AwaitedInput = 'nothing' | 'sequence' | 'paste'
 
 /**
@@ -61,7 +57,6 @@ export class KeyParser {
     return this.#state === 'paste' ? 'paste' : 'sequence'
   }
 
-  /** Whether the pending input is a lone ESC. */
   get isAfterEscape(): boolean {
     return this.#state === 'escape'
   }
@@ -238,10 +233,7 @@ export class KeyParser {
     if (key) this.#inputs.push({ kind: 'key', key })
   }
 
-  /**
-   * Consumes pasted text from `index` on, and returns the index at which to continue. The end marker may be split
-   * across chunks.
-   */
+  /** Returns the index at which to continue. The end marker may be split across chunks. */
   #consumePaste(text: string, index: number): number {
     const joined = this.#pasteTail + text.slice(index)
     const end = joined.indexOf(PASTE_END)

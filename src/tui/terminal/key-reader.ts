@@ -8,7 +8,7 @@ import { KeyParser, type ParsedInput } from './key-parser.ts'
  * split a sequence, but the escape key must not feel slow.
  */
 export const ESCAPE_SEQUENCE_TIMEOUT_MS = 80
-/** How long to wait for more of a paste, so that a missing end marker does not swallow all further keys. */
+/** A missing end marker must not swallow all further keys. */
 export const PASTE_TIMEOUT_MS = 1000
 /** How long after a query its reply is expected. A later one still counts, but nothing waits for it. */
 const REPLY_TIMEOUT_MS = 1000
@@ -20,7 +20,7 @@ const FIRST_PIECES = [
   { id: 'alt+O', bytes: '\x1bO', rest: /^[A-DFH]/ },
 ] as const
 
-/** Calls `onExpiry` after `delayMs`, and returns a function that cancels the call. */
+/** Returns a function that cancels the timer. */
 export type TimerStarter = (onExpiry: () => void, delayMs: number) => () => void
 
 const startWallClockTimer: TimerStarter = (onExpiry, delayMs) => {
@@ -85,10 +85,7 @@ export class KeyReader {
     for (const input of inputs) this.#deliver(input)
   }
 
-  /**
-   * Cancels the timeout for an unfinished sequence or paste. The parser keeps the partial input, and the next `read`
-   * continues it.
-   */
+  /** The parser keeps the partial input, and the next `read` continues it. */
   cancelTimeout(): void {
     this.#cancelTimer?.()
     this.#cancelTimer = undefined

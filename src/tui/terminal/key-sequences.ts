@@ -41,10 +41,7 @@ const KEYS_BY_NUMBER: Readonly<Record<number, string>> = {
 /** kitty's event type for a key release. */
 const RELEASED = '3'
 
-/**
- * A control sequence's parameter at `index` as a number, without any sub-parameters after `:`. The result is `fallback`
- * if the parameter is missing or empty, or has more than the seven digits of the largest code point.
- */
+/** Ignores sub-parameters after `:`. Seven digits are enough for the largest code point. */
 const numberAt = (parameters: readonly string[], index: number, fallback: number): number => {
   const text = parameters[index]?.split(':')[0] ?? ''
   return /^\d{1,7}$/.test(text) ? Number(text) : fallback
@@ -76,10 +73,7 @@ export const keyOfControlSequence = (body: string, final: string): TerminalKey |
   return name === undefined ? undefined : namedKey(name, modifiers)
 }
 
-/**
- * The key for the sequence `ESC O` (SS3) followed by the character `final`. A terminal in application mode sends these
- * for the arrows and some other keys.
- */
+/** A terminal in application mode sends `ESC O` (SS3) for the arrows and some other keys. */
 export const keyOfSs3Sequence = (final: string): TerminalKey | undefined => {
   if (final === 'M') return namedKey('enter', 0)
   const name = KEYS_BY_FINAL[final]

@@ -45,17 +45,14 @@ const NAMED_BY_CODE: ReadonlyMap<number, string> = new Map([
   [57414, 'enter'],
 ])
 
-/** The key with this name and xterm's modifier bits (shift 1, alt 2, ctrl 4, super 8). Super is treated as alt. */
+/** `modifiers` has xterm's bits. Super is treated as alt. */
 export const namedKey = (name: string, modifiers: number): TerminalKey => {
   const prefix = `${modifiers & CTRL ? 'ctrl+' : ''}${modifiers & (ALT | SUPER) ? 'alt+' : ''}`
   const id = `${prefix}${modifiers & SHIFT ? 'shift+' : ''}${name}`
   return name === 'space' && prefix === '' ? { id: 'space', text: ' ' } : { id }
 }
 
-/**
- * The key that sends this Unicode code point: 97 is `a`, 13 is `enter` and 1 is `ctrl+a`. `modifiers` is a bit mask
- * (shift 1, alt 2, ctrl 4, super 8). Undefined for a C1 control, a private-use character or U+FFFD.
- */
+/** For example, 97 is `a`, 13 is `enter` and 1 is `ctrl+a`. */
 export const keyOfCodePoint = (code: number, modifiers: number): TerminalKey | undefined => {
   const name = NAMED_BY_CODE.get(code)
   if (name !== undefined) return namedKey(name, modifiers)

@@ -39,29 +39,21 @@ export interface TerminalOptions {
   readonly onCrash?: (error: unknown) => void
 }
 
-/**
- * A handle on the process's terminal, which the tutor owns from `openTerminal` until `close`. It gives access to the
- * screen, the mouse and the clipboard, and can restore the terminal.
- */
+/** The tutor owns the terminal from `openTerminal` until `close`. */
 export interface Terminal {
   readonly capabilities: TerminalCapabilities
-  /** The stream to which a renderer writes whole frames. Only the changes reach standard output. */
+  /** Takes whole frames. Only the changes reach standard output. */
   readonly frames: FrameStream
   size(): Size
-  /** Asks for the terminal's background without waiting. `onReply` is called later, or never. */
+  /** Does not wait. `onReply` is called later, or never. */
   queryBackground(onReply: (background: Background) => void): void
-  /** Puts a text on the clipboard, where the terminal allows it (OSC 52). */
+  /** Works only where the terminal allows it (OSC 52). */
   copy(text: string): void
-  /** Turns the reporting of clicks on or off. While it is on, the mouse cannot select text in the terminal. */
+  /** While reporting is on, the mouse cannot select text in the terminal. */
   setMouseReporting(on: boolean): void
-  /**
-   * Registers a callback to run just before the terminal is restored for good, whether by `close`, a signal or a crash.
-   */
+  /** The callback runs just before the terminal is restored for good, whether by `close`, a signal or a crash. */
   onClose(callback: () => void): void
-  /**
-   * Handles an error from the renderer like an uncaught error: restores the terminal, and then passes the error to
-   * `onCrash`.
-   */
+  /** Restores the terminal, and then passes the error to `onCrash`. */
   crash(error: unknown): void
   /**
    * Lends the terminal to another program, such as an editor, until `use` returns. Resolves to null if the terminal is
@@ -77,10 +69,7 @@ export interface Terminal {
 /** The exit code that a shell reports for a program ended by SIGHUP. */
 const EXIT_DISCONNECTED = 129
 
-/**
- * Runs `use`, which starts an editor and waits for it, with standard input paused. On Windows, Node reads the console
- * on a background thread, which would otherwise steal keys from the editor.
- */
+/** On Windows, Node reads the console on a background thread, which would otherwise steal keys from an editor. */
 const whilePaused = async <Result>(stdin: NodeJS.ReadStream, use: () => Result): Promise<Result> => {
   stdin.pause()
   // Node stops reading only after the current turn of the event loop.
@@ -101,10 +90,7 @@ const reportCrash = (error: unknown): void => {
   process.exit(1)
 }
 
-/**
- * Takes over the process's terminal, and from then on passes every key except ctrl+z to `onKey`. Call it only if
- * `capabilities.interactive` is true.
- */
+/** Call this only if `capabilities.interactive` is true. */
 export const openTerminal = (options: TerminalOptions): Terminal => {
   const { capabilities, onCrash = reportCrash } = options
   const { stdin, stdout } = process

@@ -1,7 +1,6 @@
 import { Box, Text, Transform, useIsScreenReaderEnabled } from 'ink'
 import { memo, type ReactElement } from 'react'
 
-/** A blank text of this height, to reserve the space for `PaintedRows` in Ink's layout. */
 const placeholder = (height: number): string => `${' \n'.repeat(height - 1)} `
 
 /**

@@ -1,10 +1,7 @@
 import { stripVTControlCharacters } from 'node:util'
 import { FrameStream } from './frame-stream.ts'
 
-/**
- * A frame is printed only after it has stayed unchanged for this long, because a playing run changes the screen many
- * times a second.
- */
+/** A playing run changes the screen many times a second. */
 const DEBOUNCE_MS = 300
 
 /** Prints only the lines that were not in the last printed frame, as plain text without control sequences. */

@@ -12,7 +12,7 @@ const LEAVE_SEQUENCE = '\x1b[?2026l\x1b[?2004l\x1b[m\x1b[?7h\x1b[?25h\x1b[?1049l
 const MOUSE_ON = '\x1b[?1000h\x1b[?1006h'
 const MOUSE_OFF = '\x1b[?1006l\x1b[?1000l'
 
-/** The signals that end the program, with their numbers. The exit code is 128 plus the number. */
+/** The exit code is 128 plus the signal's number. */
 const FATAL_SIGNALS = { SIGINT: 2, SIGTERM: 15, SIGHUP: 1 } as const
 
 /**
@@ -21,7 +21,6 @@ const FATAL_SIGNALS = { SIGINT: 2, SIGTERM: 15, SIGHUP: 1 } as const
  */
 const STOP_TIMEOUT_MS = 100
 
-/** The only method of `process.stdin` that `TerminalGuard` needs. */
 interface RawInput {
   setRawMode?(raw: boolean): unknown
 }
@@ -30,10 +29,7 @@ export interface TerminalGuardOptions {
   readonly stdin: RawInput
   /** False for a screen reader, which stays on the normal screen but still needs raw mode and the clean-up on exit. */
   readonly usesAlternateScreen: boolean
-  /**
-   * Called by `leave` before it restores the terminal. Not called when the program is only suspended, or hands the
-   * terminal to an editor for a while (`lend`).
-   */
+  /** Not called when the program is only suspended, or lends the terminal to an editor. */
   readonly beforeLeave: () => void
   /** Called in raw mode, whenever the terminal is about to go to the shell or an editor. */
   readonly beforeRelease: () => void
@@ -49,7 +45,6 @@ export interface TerminalGuardOptions {
  */
 export class TerminalGuard {
   readonly #options: TerminalGuardOptions
-  /** The guard is `active` from `enter` to `leave`, except while ctrl+z has `suspended` the program. */
   #state: 'inactive' | 'active' | 'suspended' = 'inactive'
   #isDisconnected = false
   #reportsMouse = false
@@ -127,10 +122,7 @@ export class TerminalGuard {
     resumeTimer = setTimeout(resume, STOP_TIMEOUT_MS)
   }
 
-  /**
-   * Lends the terminal to another program, such as an editor, and takes it back. `use` runs that program and blocks
-   * until it exits.
-   */
+  /** `use` runs another program, such as an editor, and blocks until it exits. */
   lend<Result>(use: () => Result): Result {
     this.#release()
     // Ctrl+z in the editor has to suspend netsplit too, or the shell would never get the terminal back. Our handler
@@ -145,7 +137,7 @@ export class TerminalGuard {
     }
   }
 
-  /** Turns the reporting of clicks on or off. It is always off while a shell or an editor has the terminal. */
+  /** Reporting is always off while a shell or an editor has the terminal. */
   setMouseReporting(on: boolean): void {
     if (on !== this.#reportsMouse && this.#state === 'active') write(on ? MOUSE_ON : MOUSE_OFF)
     this.#reportsMouse = on
@@ -171,10 +163,7 @@ export class TerminalGuard {
   }
 }
 
-/**
- * Sets raw mode. Errors are ignored, because it fails only when the terminal has disconnected, and then there is
- * nothing to restore.
- */
+/** This fails only when the terminal has disconnected, and then there is nothing to restore. */
 const setRaw = (stdin: RawInput, raw: boolean): void => {
   try {
     stdin.setRawMode?.(raw)
@@ -184,9 +173,8 @@ const setRaw = (stdin: RawInput, raw: boolean): void => {
 const MAX_WRITE_ATTEMPTS = 1000
 
 /**
- * Writes to standard output synchronously, because the process may end right afterwards. Returns whether the terminal
- * still seems to be connected. EAGAIN only means that the terminal is busy, so the write is retried, and the result is
- * true even if all attempts fail. Any other error counts as a disconnection.
+ * Synchronous, because the process may end right afterwards. Returns whether the terminal still seems to be connected;
+ * EAGAIN only means that it is busy.
  */
 const write = (text: string): boolean => {
   for (let attempt = 0; attempt < MAX_WRITE_ATTEMPTS && text !== ''; attempt++) {

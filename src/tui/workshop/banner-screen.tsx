@@ -69,12 +69,7 @@ const bannerContentOf = ({ workshop }: ScreenContext, state: LessonState): Banne
   }
 }
 
-/**
- * Covers the page with a banner in large letters that can be read from across the room: a vote, "DONE" or "HELP".
- *
- * It also covers a page that is locked to make the group wait. The instructor then sees the code that unlocks the page,
- * and participants see the digits that they have typed.
- */
+/** Large letters that can be read from across the room: a vote, "DONE", "HELP", or the code of a locked page. */
 export const BannerScreen = ({ context, state }: ScreenComponentProps<LessonState>): ReactNode => {
   const { size, theme, notice } = context
   const { largeText, tone, caption, keys } = bannerContentOf(context, state)

@@ -6,10 +6,7 @@ import type { ScreenComponentProps } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 
-/**
- * Asks where to go: "2.5" for lesson 2, page 5, or "e2" for exercise 2. This lets a workshop participant catch up with
- * the others. The state is the text typed so far.
- */
+/** Lets a workshop participant catch up with the others. The state is the text typed so far. */
 export const GoToScreen = ({ context, state: typed }: ScreenComponentProps<string>): ReactNode => {
   const { course } = context
   const destinations = [

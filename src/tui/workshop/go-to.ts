@@ -4,10 +4,6 @@ import { isErasingKey, textAfterErasing } from '../prose/text-field.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 
-/**
- * Opens the exercise whose number was typed, so that "e2" opens the second exercise. If there is no such exercise, the
- * input is reset to "e".
- */
 const goToExercise = (typed: string, { course }: ScreenContext): ScreenTransition<string> => {
   const exercise = course.exercises[Number(typed.slice(1)) - 1]
   return exercise === undefined
@@ -35,10 +31,6 @@ const goToPage = (typed: string, context: ScreenContext): ScreenTransition<strin
   return { state: '', notice }
 }
 
-/**
- * Handles a key press on the "Go to" screen. Its state, `input`, is the text typed so far, such as "2.5" for page 5 of
- * lesson 2, or "e2" for exercise 2. A space or a comma types the dot. Enter (the action `next`) goes to that place.
- */
 export const onGoToKey = (
   input: string,
   { id, action }: PressedKey,
@@ -49,8 +41,5 @@ export const onGoToKey = (
   return { state: isPrefixOfPageOrExerciseNumber(typed) ? typed : input }
 }
 
-/**
- * Whether the "Go to" screen accepts this text as its input so far. A whole input is like "2.5" (lesson 2, page 5) or
- * "e2" (exercise 2), so "", "2." and "e" are accepted too.
- */
+/** A whole input is like "2.5" (lesson 2, page 5) or "e2" (exercise 2). */
 export const isPrefixOfPageOrExerciseNumber = (typed: string): boolean => /^(e\d?\d?|\d\d?(\.\d?\d?)?)?$/.test(typed)

@@ -31,10 +31,7 @@ const FONT: { readonly [character: string]: string } = {
 }
 const FONT_HEIGHT = 5
 
-/**
- * Draws a short text in block letters, as large as fits and centred in the given size. Only the few characters in
- * `FONT` can be drawn. Draws nothing for a screen reader.
- */
+/** Only the few characters in `FONT` can be drawn. */
 export const drawLargeText = (text: string, tone: Tone, { columns, rows }: Size, theme: Theme): readonly Line[] => {
   if (theme.screenReader) return []
   const dots = Array.from({ length: FONT_HEIGHT }, (_, row) =>

@@ -11,10 +11,7 @@ import { wrapToWidth } from '../wrap-text.ts'
 /** Kept free from the start, so that the picture holds still when a message comes. */
 const MESSAGE_ROWS = 2
 
-/**
- * The rows under the picture on a projector, which hides the page's words: the goal with its steps, and what the page
- * says about the run, such as why the goal was reached. Empty on any other screen, and for a page without a goal.
- */
+/** A projector hides the page's words, so the goal and the page's message go under the picture. */
 export const projectedGoalLines = (state: LessonState, { size, theme, focus }: ScreenContext): readonly Line[] => {
   const goal = currentGoalOf(state)
   if (!size.isProjected || theme.screenReader || focus !== 'stage' || goal === undefined) return []

@@ -36,13 +36,10 @@ const adviceOf = memoizeLast((run: StageRun, controls: PageControls, goal: Goal)
   return describeGoalAdvice(goal, run, controls) ?? 'Press t for a tip.'
 })
 
-/** Whether the page shows a question on which nothing has been chosen or typed yet, which the instructor may skip. */
 const showsUntouchedQuestion = ({ task }: LessonState): boolean =>
   task.kind === 'questions' && task.quiz !== null && isAnswerInputEmpty(task.quiz.input)
 
 /**
- * The notice on the instructor's projected screen, which says what to do next, or null if there is none.
- *
  * While the prose has the `focus`, participants are trying the page's goal themselves, so the notice must not give the
  * solution away.
  */
@@ -60,20 +57,12 @@ export const instructorNotice = (state: LessonState, focus: Pane): string | null
   return `Next: ${adviceOf(run, state.controls, goal)}`
 }
 
-/**
- * The graded options of the current question, in display order. Empty until the question has been answered, and for a
- * question that asks to put the options in order.
- */
 const gradedOptions = (task: PageTaskState): readonly OptionFeedback[] => {
   if (task.kind !== 'questions' || task.quiz === null || task.quiz.input.format === 'order') return []
   const { input, feedback } = task.quiz
   return input.displayOrder.flatMap(index => feedback?.grade.options[index] ?? [])
 }
 
-/**
- * The instructor's key hint after a question is answered, which says that pressing an option's digit explains that
- * option. Null if there is nothing to explain.
- */
 export const answerExplanationFooter = (task: PageTaskState): WorkshopFooter | null => {
   const key = gradedOptions(task)
     .map((_, index) => index + 1)
@@ -92,9 +81,7 @@ export const onInstructorQuestionKey = (
 ): LessonScreenTransition | null => {
   const { task } = state
   if (task.kind !== 'questions' || task.quiz === null) return null
-  // Let the instructor skip an unanswered question with enter.
   if (key.action === 'next' && showsUntouchedQuestion(state)) return onEnterKeyInLesson(state, progress)
-  // Once the question is answered, a digit shows why the option with that number is right or wrong.
   const option = gradedOptions(task)[Number(key.id) - 1]
   if (option === undefined) return null
   return {

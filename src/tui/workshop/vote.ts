@@ -15,19 +15,12 @@ import type { WorkshopFooter, WorkshopRole } from './workshop.ts'
 // neighbour, vote again, and only then see the run.
 
 /**
- * The number of voting rounds that the learner has completed on a prediction: 0, 1 (voted alone) or 2 (voted again
- * after talking to a neighbour).
- *
- * Null if the page has no open vote. Voting closes when the lab starts running to reveal the answer. Outside a
- * workshop, voting opens only when the learner presses `V`.
+ * 0, 1 (voted alone) or 2 (voted again). Null if no vote is open: voting closes when the run starts, and outside a
+ * workshop it opens only when the learner presses `V`.
  */
 const roundsVoted = (task: PageTaskState, role: WorkshopRole): number | null =>
   task.kind === 'predict' && !task.hasRunStarted && (task.isVoting || role !== 'alone') ? task.lastVoteRound : null
 
-/**
- * Restores the learner's latest vote when they return to a prediction's page. A workshop votes in two rounds, before
- * and after a discussion, so the round of that vote is restored too.
- */
 export const withSavedVote = (state: LessonState, { progress, workshop }: ScreenContext): LessonState => {
   const { task, lesson } = state
   const awaitsFirstVote = task.kind === 'predict' && roundsVoted(task, workshop.role) === 0
@@ -39,11 +32,7 @@ export const withSavedVote = (state: LessonState, { progress, workshop }: Screen
     : withTaskChanges(state, task, { isVoting: true, lastVoteRound, chosenIndex })
 }
 
-/**
- * Handles a key press while a workshop votes on a prediction, once before and once after discussing it. A participant
- * votes with a digit, and can start the run with space after the second vote. The instructor does not vote, and can
- * start the run at any time. Returns null if the key keeps its normal meaning.
- */
+/** Returns null if the key keeps its normal meaning. */
 export const onVoteKey = (
   state: LessonState,
   { id, action }: PressedKey,
@@ -65,12 +54,10 @@ export const onVoteKey = (
   return { state, notice }
 }
 
-/** The footer's instruction and key hints during a vote on a prediction. Null if no vote is in progress. */
 export const footerDuringVote = (task: PageTaskState, role: WorkshopRole): WorkshopFooter | null => {
   const rounds = roundsVoted(task, role)
   if (rounds === null || task.kind !== 'predict') return null
   const digits = task.order.map((_, index) => index + 1).join(' ')
-  // `V` shows the learner's vote in large letters, for the room to see.
   const holdUpHint = { key: 'V', label: 'hold it up' }
   if (role === 'instructor')
     return {

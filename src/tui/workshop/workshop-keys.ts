@@ -26,7 +26,6 @@ const onLockedPageKey = (
   return { state, workshop: { typedUnlockDigits: '' }, notice: `${digits} is not the code. Try again.` }
 }
 
-/** Unlocks a page that a workshop has locked, if the digits of the pasted text are exactly its unlock code. */
 export const pasteUnlockCode = (
   state: LessonState,
   text: string,
@@ -43,10 +42,7 @@ export const pasteUnlockCode = (
     : { state, notice: 'What you pasted is not the code. Try again.' }
 }
 
-/**
- * Handles the `V` key on a prediction page. Once the learner has chosen an answer, `V` shows the answer in large
- * letters for the room to see. Before that, `V` makes the coming answer count as a vote.
- */
+/** Before the learner has chosen an answer, `V` makes the coming one count as a vote. */
 const onVoteBannerKey = (state: LessonState): LessonScreenTransition => {
   const { task } = state
   if (task.kind !== 'predict') return { state, notice: 'This page has no prediction to vote on.' }
@@ -56,10 +52,7 @@ const onVoteBannerKey = (state: LessonState): LessonScreenTransition => {
   return { state, workshop: { banner, doubleTapGuardStartMs: null } }
 }
 
-/**
- * Learners vote in two rounds, before and after a discussion. A digit this soon after the first round's vote is a
- * double tap, and does not count for the second round.
- */
+/** A digit this soon after the first vote is a double tap, and does not count as the second. */
 const DOUBLE_TAP_MS = 2000
 
 const onVoteKeyIgnoringDoubleTap = (
@@ -76,11 +69,6 @@ const onVoteKeyIgnoringDoubleTap = (
   return isDoubleTap ? { state } : transition
 }
 
-/**
- * Handles a key press while the learner's screen is covered by a banner: "DONE", "HELP" or their vote on a prediction.
- * Any key closes the banner, except that `#` turns "DONE" into "HELP". A digit that closes a vote's banner also casts a
- * new vote.
- */
 const onBannerKey = (state: LessonState, key: PressedKey, context: ScreenContext): LessonScreenTransition => {
   const { banner } = context.workshop
   if (banner === 'done' && key.action === 'status-banner') return { state, workshop: { banner: 'help' } }
@@ -89,17 +77,7 @@ const onBannerKey = (state: LessonState, key: PressedKey, context: ScreenContext
   return { state, ...transition, workshop: { ...transition?.workshop, banner: null } }
 }
 
-/**
- * Handles the keys for teaching a lesson in a room. Returns null to leave the key to the lesson. The keys can:
- *
- * - fill the learner's own screen with a banner that the instructor can read from across the room: "DONE" or "HELP"
- *   (`#`), or the learner's vote (`V`);
- * - unlock a page at which everybody waits;
- * - vote on a prediction;
- * - let the instructor skip or explain a question.
- *
- * Banners and votes also work outside a workshop.
- */
+/** Returns null to leave the key to the lesson. Banners and votes also work outside a workshop. */
 export const onWorkshopKey = (
   state: LessonState,
   key: PressedKey,
@@ -107,11 +85,9 @@ export const onWorkshopKey = (
 ): LessonScreenTransition | null => {
   const { workshop, progress } = context
   if (workshop.banner !== null) return onBannerKey(state, key, context)
-  // Fill the participant's screen with "DONE", for the instructor to see from across the room.
   if (key.action === 'status-banner') return { state, workshop: { banner: 'done' } }
   const code = requiredUnlockCode(state, workshop)
   if (code !== null) return onLockedPageKey(state, key, code, workshop)
-  // Accept a lower-case `v` as well as `V` on a prediction page.
   if (key.action === 'vote-banner' || (key.id === 'v' && state.task.kind === 'predict')) return onVoteBannerKey(state)
   return (
     (workshop.role === 'instructor' ? onInstructorQuestionKey(state, key, progress) : null) ??
