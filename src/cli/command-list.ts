@@ -28,7 +28,6 @@ interface CommandGroup {
   readonly commands: readonly CliCommand[]
 }
 
-/** Every command, as `netsplit --help` lists them. */
 export const commandGroups: readonly CommandGroup[] = [
   {
     title: 'Learn',
@@ -73,7 +72,6 @@ const takesValue = (word: string | undefined): boolean =>
 export const nonOptionArgumentsOf = (argv: readonly string[]): readonly string[] =>
   argv.filter((word, index) => !word.startsWith('-') && !takesValue(argv[index - 1]))
 
-/** The command that the arguments name, such as `learn`. Undefined if they name none. */
 export const findCliCommand = (argv: readonly string[]): CliCommand | undefined => {
   const [first] = nonOptionArgumentsOf(argv)
   return cliCommands.find(({ name }) => name === first)

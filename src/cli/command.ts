@@ -13,19 +13,13 @@ interface CommandDefinition<Positionals extends OptionSpecs, Flags extends Optio
   readonly details?: string
   readonly positionals?: Positionals
   readonly options?: Flags
-  /**
-   * The examples in the command's `--help`. Each `line` must fit into 76 columns (80 minus yargs's padding). yargs
-   * would break a longer one in two, and it could then not be pasted into a shell.
-   */
+  /** Each `line` must fit into 76 columns, or yargs breaks it in two and it cannot be pasted into a shell. */
   readonly examples: readonly [line: string, about: string][]
   /** The tab completions for the first positional. */
   complete?(course: Course): readonly string[] | Promise<readonly string[]>
-  /** Returns the error message for surplus arguments, or undefined to keep the default message. */
+  /** The error message for surplus arguments, or undefined to keep the default one. */
   explainExtraArguments?(argv: readonly string[]): string | undefined
-  /**
-   * Runs the command. The modules of all commands are loaded at start-up, so a handler should use `import()` for
-   * anything that is slow to load.
-   */
+  /** All commands are loaded at start-up, so a handler should use `import()` for anything that is slow to load. */
   handler(args: InferredOptionTypes<Positionals & Flags>, context: CommandContext): Promise<void>
 }
 
@@ -35,7 +29,6 @@ export interface CliCommand extends CommandDefinition<OptionSpecs, OptionSpecs> 
   builder(parser: Argv): Argv
 }
 
-/** Builds a yargs command module, and infers the types of the handler's arguments from the positionals and options. */
 export const defineCommand = <
   const Positionals extends OptionSpecs = Record<never, never>,
   const Flags extends OptionSpecs = Record<never, never>,
@@ -49,8 +42,7 @@ export const defineCommand = <
     builder: parser => {
       for (const [name, positional] of Object.entries<PositionalOptions>(positionals))
         parser.positional(name, positional)
-      // yargs would wrap an example at half the width if its description stood beside it, so the description gets a
-      // line of its own.
+      // Beside its description, an example would be wrapped at half the width, so each gets a line of its own.
       for (const [line, about] of examples) parser.example(`# ${about}`, '').example(line, '')
       return parser
         .usage(`Usage: $0 ${command} [options]\n\n${describe}.${details ? ` ${details}` : ''}`)

@@ -6,10 +6,7 @@ import { cliCommands, findCliCommand, nonOptionArgumentsOf } from './command-lis
 import type { Io } from './io.ts'
 import { globalOptions } from './options.ts'
 
-/**
- * Prints the tab completions for the last word, as in `netsplit --complete learn ca`, and returns the exit code, which
- * is always 0. Errors are swallowed, because the user is still typing.
- */
+/** Completes the last word. Errors are swallowed and the exit code is always 0, because the user is still typing. */
 export const printCompletions = async (typed: readonly string[], io: Io): Promise<number> => {
   // bash splits `--format=json` into three words.
   const words = typed.filter(word => word !== '=')

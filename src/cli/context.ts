@@ -12,14 +12,12 @@ import type { globalOptions } from './options.ts'
 import { createStatusLine } from './status-line.ts'
 import { quotedPath, UsageError } from './usage-error.ts'
 
-/** The dependencies that `main.ts` injects into the CLI, and that tests replace. */
 export interface CliDependencies {
   readonly version: string
   /** Shows the full-screen UI until the user quits. */
   readonly openTutor: typeof openTutor
 }
 
-/** What a command handler gets: I/O, the course, and a way to open the tutor. */
 export interface CommandContext extends Io {
   /**
    * The process's exit code, which is 0 unless the handler sets it. Set 1 for a negative result, such as a violation or
@@ -28,14 +26,12 @@ export interface CommandContext extends Io {
   exitCode: number
   /** The folder given with `--lessons`, or null for the bundled course. */
   readonly courseFolder: string | null
-  /** The course in `courseFolder`, or else the bundled one. It is loaded on the first call. */
+  /** Loaded on the first call. */
   course(): Promise<Course>
   warn(notice: string): void
   /**
-   * Opens the tutor on the screen `start`, and resolves when it closes.
-   *
-   * By default the tutor shows the whole course, and reloads it when a file in the `--lessons` folder changes. Pass
-   * `custom` to show another course, such as a single track. Its `watchCourse`, if given, triggers the reloads instead.
+   * Resolves when the tutor closes. `custom` shows another course, such as a single track. Without its `watchCourse`,
+   * the tutor reloads when a file in the `--lessons` folder changes.
    */
   showTutor(
     start: AppStartOptions,
@@ -43,7 +39,7 @@ export interface CommandContext extends Io {
   ): Promise<void>
 }
 
-/** Builds a handler's context from the parsed global options. Throws UsageError if `--lessons` is not a folder. */
+/** Throws UsageError if `--lessons` is not a folder. */
 export const createCommandContext = (
   options: Partial<InferredOptionTypes<typeof globalOptions>> & Arguments,
   dependencies: CliDependencies,
@@ -78,10 +74,7 @@ export const createCommandContext = (
   }
 }
 
-/**
- * Throws UsageError unless `io` is a terminal that can show the full-screen tutor. `alternative` is the advice that the
- * error gives to a user who has no terminal at all.
- */
+/** `alternative` is the advice for a user who has no terminal at all. */
 export const requireTerminal = (command: string, io: Io, alternative = 'try netsplit list or netsplit run'): void => {
   if (!io.interactive) throw new UsageError(`netsplit ${command} ${describeMissingTerminal(io, alternative)}`)
 }
@@ -109,10 +102,6 @@ const openCourse = async (folder: string | null, onProgress: (text: string) => v
   return readUserCourse(folder, bundled, onProgress)
 }
 
-/**
- * Creates a watcher that reloads the course whenever a file in the `--lessons` folder is saved. Returns undefined if
- * `folder` is null.
- */
 const createCourseWatcher = async (folder: string | null, course: Course): Promise<CourseWatcher | undefined> => {
   if (folder === null) return undefined
   const [{ readUserCourse }, { createCourseFolderWatcher }] = await Promise.all([

@@ -9,11 +9,7 @@ import type { Io } from './io.ts'
  */
 const NON_PATH_OPTIONS = ['initial', 'launch']
 
-/**
- * Replaces a leading `~` in parsed arguments with the home folder. cmd.exe and Windows PowerShell never expand `~`, and
- * other shells do not expand it in `--dir=~/work`. A path that exists as it was typed is left alone, and so are
- * `NON_PATH_OPTIONS`.
- */
+/** cmd.exe and Windows PowerShell never expand `~`, and other shells do not expand it in `--dir=~/work`. */
 export const expandHomeInArguments = <Args extends object>(args: Args, env: Io['env']): Args => {
   const expand = (value: unknown): unknown => {
     if (Array.isArray(value)) return value.map(expand)

@@ -2,7 +2,6 @@ import { stringWidth } from '../tui/width.ts'
 
 export type ColumnAlignment = 'left' | 'right'
 
-/** Formats rows as indented lines of aligned columns, with two spaces between columns and no trailing whitespace. */
 export const formatTable = (
   rows: readonly (readonly string[])[],
   alignments: readonly ColumnAlignment[],

@@ -2,7 +2,7 @@ import type { Argv } from 'yargs'
 import { commandGroups } from './command-list.ts'
 import { globalOptionNames } from './options.ts'
 
-/** Sets up `netsplit --help`. The global options are named but not described, so that the help fits on one screen. */
+/** The global options are named but not described, so that the help fits on one screen. */
 export const configureMainHelp = (parser: Argv): Argv => {
   for (const name of globalOptionNames) parser.hide(name)
   // In an epilogue, yargs lines up the columns at the tabs.

@@ -2,36 +2,27 @@ import { formatWithCommas } from '../kernel/format-number.ts'
 import { BACKGROUNDS } from '../tui/palette.ts'
 import { quoted, UsageError } from './usage-error.ts'
 
-/**
- * Replaces the argument `-` (standard input) during parsing, because yargs drops a positional `-`. It cannot clash with
- * a real argument, because arguments never contain a NUL character.
- */
+/** Stands in for `-` during parsing, because yargs drops a positional `-`. No real argument contains a NUL. */
 export const STDIN_PLACEHOLDER = '\0-'
 
 const allValues = (parsed: string | string[]): string[] =>
   [parsed].flat().map(argument => (argument === STDIN_PLACEHOLDER ? '-' : argument))
 const lastValue = (parsed: string | string[]): string => allValues(parsed).at(-1) ?? ''
 
-// The functions below make yargs specs. Their `describe` is the help text.
-
 const lastValueSpec = (describe: string) => ({ describe, type: 'string', coerce: lastValue }) as const
 const allValuesSpec = (describe: string) => ({ describe, type: 'string', coerce: allValues }) as const
 
-/** The yargs spec of a positional string that may be left out, like `[name]` in `lab [name]`. */
 export const optionalPositional = (describe: string) => lastValueSpec(describe)
 
-/** The yargs spec of a positional string that must be given, like `<lab>` in `run <lab>`. */
 export const requiredPositional = (describe: string) => ({ ...lastValueSpec(describe), demandOption: true }) as const
 
-/** The yargs spec of a positional that collects all remaining words, if any, in an array, like `[term..]`. */
 export const variadicPositional = (describe: string) => allValuesSpec(describe)
 
 export const flagOption = (describe: string) => ({ describe, type: 'boolean' }) as const
 
-/** An option that takes a string. If it is repeated, the last one counts. */
+/** If the option is repeated, the last value counts. */
 export const stringOption = (describe: string) => ({ ...lastValueSpec(describe), requiresArg: true })
 
-/** An option that may be given several times. Its values are collected in an array. */
 export const repeatableOption = (describe: string) => ({ ...allValuesSpec(describe), requiresArg: true })
 
 export const spaceJoinedRepeatableOption = (describe: string) => ({
@@ -39,7 +30,6 @@ export const spaceJoinedRepeatableOption = (describe: string) => ({
   coerce: (parsed: string | string[]) => allValues(parsed).join(' '),
 })
 
-/** An option whose value must be one of `choices`. If it is repeated, the last one counts. */
 export const choiceOption = <const Choice extends string>(describe: string, choices: readonly Choice[]) => ({
   ...stringOption(describe),
   choices,
@@ -49,14 +39,12 @@ export const choiceOption = <const Choice extends string>(describe: string, choi
 export const outputFormatOption = <const Format extends string>(formats: readonly Format[]) =>
   ({ ...choiceOption('Output format', formats), default: 'text' }) as const
 
-/** The flags that define a run of a lab: its seed, its knob settings, and what is done during it. */
 export const runInputOptions = {
   seed: stringOption('The random seed'),
   set: spaceJoinedRepeatableOption('Switches to set, as in "policy=AP conflict=siblings"'),
   do: spaceJoinedRepeatableOption('Keys or commands, with times in ms, as in "p@500 w@1000"'),
 }
 
-/** The options that every command accepts. */
 export const globalOptions = {
   lessons: stringOption('Use the course in this folder'),
   ascii: flagOption('Draw frames and symbols in ASCII'),
@@ -67,7 +55,6 @@ export const globalOptions = {
 
 export const globalOptionNames = [...Object.keys(globalOptions), 'help', 'version']
 
-/** Parses `--seed`, if it was given. Throws UsageError unless it is a non-negative safe integer. */
 export const parseSeed = (text: string | undefined): number | undefined => {
   if (text === undefined) return undefined
   const seed = /^\d+$/.test(text) ? Number(text) : Number.NaN
@@ -77,7 +64,6 @@ export const parseSeed = (text: string | undefined): number | undefined => {
   )
 }
 
-/** Parses the option `--name`, if it was given. Throws UsageError unless it is an integer from 1 to `max`. */
 export const parsePositiveInteger = (text: string | undefined, name: string, max: number): number | undefined => {
   if (text === undefined) return undefined
   const number = /^\d+$/.test(text) ? Number(text) : 0
@@ -87,11 +73,9 @@ export const parsePositiveInteger = (text: string | undefined, name: string, max
 
 const MAX_RUNS = 1_000_000
 
-/** Parses `--runs`, the number of runs on which a solution is judged. */
 export const parseRunCount = (text: string | undefined): number | undefined =>
   parsePositiveInteger(text, 'runs', MAX_RUNS)
 
-/** Parses `--seconds`, a time limit. Throws UsageError unless it is a number above 0. */
 export const parseSeconds = (text: string): number => {
   const seconds = Number(text)
   if (text.trim() !== '' && seconds > 0 && Number.isFinite(seconds)) return seconds

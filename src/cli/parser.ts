@@ -3,10 +3,7 @@ import { globalOptionNames, globalOptions } from './options.ts'
 import { UsageError } from './usage-error.ts'
 import { describeYargsError, YARGS_ERROR_TEMPLATES } from './yargs-errors.ts'
 
-/**
- * Creates a yargs parser with the global options but no commands. The parser throws UsageError for invalid arguments.
- * `argv` is not parsed here. It is needed so that the error messages can name the command and option that were typed.
- */
+/** `argv` is not parsed here. The error messages need it to name the command and option that were typed. */
 export const createArgumentParser = (argv: readonly string[], version: string) =>
   yargs()
     .scriptName('netsplit')

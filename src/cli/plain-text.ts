@@ -7,17 +7,13 @@ import { wrapText } from '../tui/wrap-text.ts'
 
 const TEXT_WIDTH = 79
 
-/** Wraps text at spaces into lines of at most `columns`. */
 export const wrapPlainText = (text: string, columns: number): readonly string[] => {
   // By default `wrapText` would cap the width, to keep prose narrow on a wide screen.
   const maxColumns = columns
   return wrapText(text, columns, maxColumns).map(plainText)
 }
 
-/**
- * Wraps a paragraph for printing. The first line starts with `prefix`, and the others get a hanging indent of the same
- * width.
- */
+/** The lines after the first get a hanging indent as wide as `prefix`. */
 export const wrapParagraph = (text: string, prefix = ''): string =>
   wrapPlainText(makeInlineCodeUnbreakable(text), TEXT_WIDTH - prefix.length)
     .map((row, index) => (index === 0 ? prefix : ' '.repeat(prefix.length)) + restoreInlineCodeSpaces(row))
@@ -25,10 +21,6 @@ export const wrapParagraph = (text: string, prefix = ''): string =>
 
 export const underlinedHeading = (text: string, rule = '-'): string => `${text}\n${rule.repeat(stringWidth(text))}`
 
-/**
- * Makes text safe to print by removing control characters. If `unicode` is false, also replaces symbols with the same
- * ASCII substitutes that the screens use.
- */
 export const sanitizeWithAsciiFallback = (text: string, unicode: boolean): string =>
   sanitize(text)
     .split('\n')

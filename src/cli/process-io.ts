@@ -2,10 +2,6 @@ import { createInterface } from 'node:readline'
 import { getSystemErrorMap } from 'node:util'
 import type { Io, OutputStream } from './io.ts'
 
-/**
- * The I/O of the real process. A closed pipe (`netsplit list | head`) is ignored silently, while any other write error
- * ends the process with exit code 2.
- */
 export const createProcessIo = ({ interactive, unicode }: Pick<Io, 'interactive' | 'unicode'>): Io => ({
   stdout: createOutput(process.stdout),
   stderr: createOutput(process.stderr),
@@ -54,7 +50,7 @@ const readStdin = async (limit: number): Promise<Buffer> => {
   return Buffer.concat(chunks)
 }
 
-/** Asks on standard error. Anything but "y" or "yes" counts as no, including end of input (ctrl+d). */
+/** The end of input (ctrl+d) counts as no. */
 const confirm = (question: string): Promise<boolean> =>
   new Promise(resolve => {
     const terminal = createInterface({ input: process.stdin, output: process.stderr })

@@ -7,7 +7,6 @@ import type { Io } from './io.ts'
 import { describeInputFile, expandFolderOrGlobArgument, readFileOrStdin } from './read-input.ts'
 import { quoted, UsageError } from './usage-error.ts'
 
-/** The contents of one file written by `netsplit progress export`. */
 export interface ProgressExport {
   readonly file: string
   /** Never empty, because empty exports are skipped. */
@@ -17,22 +16,16 @@ export interface ProgressExport {
 
 const EXPORT_REMEDY = 'use a file written by "netsplit progress export"'
 
-/** The extensions by which progress exports are recognised in a folder. */
 export const PROGRESS_EXPORT_EXTENSIONS: readonly string[] = ['.jsonl', '.json']
 
-/**
- * Expands a folder to its .jsonl and .json files, or a glob pattern to its matches. Returns null for any other `path`,
- * such as a plain file, because there is nothing to expand. Throws UsageError if a pattern matches nothing.
- */
+/** Null for a plain file. Throws UsageError if a pattern matches nothing. */
 export const listProgressExportsInFolderOrGlob = (path: string): readonly string[] | null =>
   expandFolderOrGlobArgument(path, PROGRESS_EXPORT_EXTENSIONS)
 
 /**
- * Reads the progress exports at `paths`, which are files, folders or glob patterns. Each file may have at most
- * `maxBytes`. `expand` lists the files of a folder or pattern, and returns null for a plain file.
- *
- * Empty exports, and unrelated files that a folder or pattern happens to include, are skipped with a warning. Throws
- * UsageError if every file is skipped, or if an explicitly named file is not an export.
+ * `paths` are files, folders or glob patterns, and `maxBytes` applies to each file. Empty exports, and unrelated files
+ * that a folder or pattern includes, are skipped with a warning. Throws UsageError if every file is skipped, or if a
+ * named file is not an export.
  */
 export const readProgressExports = async (
   paths: readonly string[],
@@ -54,8 +47,7 @@ export const readProgressExports = async (
         skipReasons.push(`${describeInputFile(file)} is empty; export it again after some progress has been made`)
       else throw new UsageError(`${describeInputFile(file)} contains no progress; ${EXPORT_REMEDY}`)
     } catch (error) {
-      // Fail on a bad file that the user named, but skip a bad file that was found in a folder. macOS's `._*` metadata
-      // files never count as named, because wildcards pick them up by accident.
+      // macOS's `._*` metadata files never count as named, because wildcards pick them up by accident.
       const wasNamed = paths.includes(file) && !basename(file).startsWith('._')
       if (wasNamed || !(error instanceof UsageError)) throw error
       skipReasons.push(error.message)
@@ -72,7 +64,6 @@ export const readProgressExports = async (
 export const UNSUPPORTED_EVENTS_REMEDY =
   'update netsplit, or if the file was edited, export it again with "netsplit progress export"'
 
-/** Says how many events of an export this version cannot read, and where they start. Null if there are none. */
 export const describeUnsupportedEvents = ({ file, events }: ProgressExport): string | null => {
   const unsupported = events.filter(event => !isSupportedProgressEvent(event))
   if (unsupported[0] === undefined) return null
@@ -82,8 +73,7 @@ export const describeUnsupportedEvents = ({ file, events }: ProgressExport): str
 const importableFiles = (path: string, files: readonly string[]): readonly string[] => {
   if (files.length === 0)
     throw new UsageError(`the folder ${describeInputFile(path)} has no .jsonl file; ${EXPORT_REMEDY}`)
-  // Resetting progress leaves a backup file. Importing it along with the rest of a folder would undo the reset, so
-  // backups count only if there is no other file.
+  // Importing the backup of a reset along with the rest of a folder would undo the reset.
   const current = files.filter(file => !basename(file).startsWith(RESET_BACKUP_PREFIX))
   return current.length > 0 ? current : files
 }

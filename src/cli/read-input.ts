@@ -3,7 +3,6 @@ import { decodeTextOrThrow, fileTooLargeError, readUserFile, UnreadableFileError
 import type { Io } from './io.ts'
 import { quotedPath, UsageError } from './usage-error.ts'
 
-/** The extensions of the files that count as input when the argument is a folder. */
 const DATA_EXTENSIONS = ['.edn', '.json', '.jsonl', '.log', '.txt']
 
 /**
@@ -26,12 +25,7 @@ export const readSingleInput = async (
   return text
 }
 
-/**
- * Expands a command-line argument that is a folder or a glob pattern into a list of files.
- * - For a folder, returns the files whose extension is in `extensions`. The result may be empty.
- * - For a glob pattern, returns the matches. Throws UsageError if nothing matches.
- * - For anything else, such as a plain file or `-` (standard input), returns null: there is nothing to expand.
- */
+/** Null for a plain file or `-`. A folder may give an empty list, but a pattern without a match throws UsageError. */
 export const expandFolderOrGlobArgument = (
   argument: string,
   extensions: readonly string[],
@@ -58,5 +52,4 @@ export const readFileOrStdin = async (file: string, maxBytes: number, io: Pick<I
   }
 }
 
-/** Names an input file in a message: its quoted path, or "standard input" for `-`. */
 export const describeInputFile = (file: string): string => (file === '-' ? 'standard input' : quotedPath(file))

@@ -4,10 +4,8 @@ import { requestInputError } from '../lab/language/request-input.ts'
 import { quoted, UsageError } from './usage-error.ts'
 
 /**
- * Throws UsageError if a `cas` or `txn` command of `--do` has a malformed input. The stores and the checkers read such
- * an input differently, so the run could show a false violation.
- *
- * The script parser does not make this check, because stored labs and run codes with such a command must still open.
+ * The stores and the checkers read a malformed `cas` or `txn` differently, which could show a false violation. The
+ * script parser accepts it, because stored labs and run codes with such a command must still open.
  */
 export const requireWellFormedRequests = (commands: readonly ScheduledCommand[]): void => {
   for (const { do: command } of commands) {

@@ -11,10 +11,7 @@ import { parseSeed } from './options.ts'
 import { requireWellFormedRequests } from './request-input.ts'
 import { UsageError } from './usage-error.ts'
 
-/**
- * The command-line arguments that describe a run. `set` has knob settings (`policy=AP`), and `do` has key presses or
- * commands with their times (`p@500` presses p at 500 ms).
- */
+/** `set` has knob settings (`policy=AP`), and `do` has timed keys or commands (`p@500` presses p at 500 ms). */
 export interface RunArguments {
   /** A lab's name, the path of a lab file, or a run code. */
   readonly labOrRunCode: string
@@ -23,18 +20,12 @@ export interface RunArguments {
   readonly do?: string | undefined
 }
 
-/**
- * A lab, with the seed, knob settings, commands and end time that the command line specifies for the run. `endUs` is
- * null if the run should end at the lab's default time.
- */
+/** `endUs` is null if the run ends at the lab's default time. */
 export type ResolvedRunArguments = Pick<ParsedRunCode, 'seed' | 'settings' | 'commands' | 'endUs'> & {
   readonly lab: Lab
 }
 
-/**
- * Resolves a run code, or a lab with `--seed`, `--set` and `--do`. Throws UsageError if a run code comes with any of
- * these options. Notices about the lab, such as what could not be migrated from an old file format, go to stderr.
- */
+/** Throws UsageError if a run code comes with `--seed`, `--set` or `--do`. Notices about the lab go to stderr. */
 export const resolveRunArguments = async (
   args: RunArguments,
   context: CommandContext,

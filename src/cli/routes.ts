@@ -13,7 +13,6 @@ interface RouteRow {
   readonly status: string
 }
 
-/** Loads the course's routes with the learner's progress in each, and warns about each route that failed to load. */
 export const loadRouteRows = async (context: CommandContext): Promise<readonly RouteRow[]> => {
   const { routes, brokenRoutes = [] } = (await context.course()).index
   for (const { error } of brokenRoutes) context.warn(error.message)
@@ -26,7 +25,6 @@ export const loadRouteRows = async (context: CommandContext): Promise<readonly R
   }))
 }
 
-/** The list to print below the tracks. Empty if there are no routes. */
 export const formatRouteList = (routes: readonly RouteRow[]): string => {
   if (routes.length === 0) return ''
   const rows = routes.map(({ id, title, minutes, status }) => [id, sanitizeLine(title), `${minutes} min`, status])

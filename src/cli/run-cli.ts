@@ -22,14 +22,11 @@ const USER_ERROR_NAMES = new Set([
 ])
 
 /**
- * Runs the CLI with the arguments after the program's name, and returns the exit code: 0 for success, 1 for a negative
- * result, 2 for wrong usage or input, and 3 for an undecided result.
- *
- * Never throws. Every failure becomes one line on `io.stderr` and exit code 2. With `--verbose`, the stack trace is
- * printed too.
+ * Returns the exit code: 0 for success, 1 for a negative result, 2 for wrong usage or input, and 3 for an undecided
+ * result. Never throws: every failure becomes one line on `io.stderr` and exit code 2.
  */
 export const runCli = async (argv: readonly string[], dependencies: CliDependencies, io: Io): Promise<number> => {
-  // Handle tab completion outside the `try`, because `printCompletions` catches its own errors and stays silent.
+  // `printCompletions` catches its own errors and stays silent.
   if (argv[0] === '--complete') return printCompletions(argv.slice(1), io)
   try {
     return await dispatch(argv[0] === 'help' ? [...argv.slice(1), '--help'] : argv, dependencies, io)

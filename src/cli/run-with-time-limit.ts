@@ -6,17 +6,13 @@ import { createStatusLine } from './status-line.ts'
 
 /** How long to compute before checking for ctrl+c, which Node delivers only between iterations of the event loop. */
 const TIME_SLICE_MS = 20
-/** Once the computation has run for this long, the status line shows the elapsed time. */
 const STATUS_DELAY_MS = 1000
-/** When time runs out, the message suggests a limit this many times as long. The factor is a rough choice. */
+/** A rough choice. */
 const SUGGESTED_LIMIT_FACTOR = 6
 
 /**
- * Runs a long search for a verdict, such as whether a history is linearizable. If `seconds` pass or the user presses
- * ctrl+c first, returns a partial result that says why the search was stopped. The status line shows `initialStatus` at
- * first, and later the elapsed time.
- *
- * The clock starts when `computation` first yields, so that preparation such as parsing a large file does not count.
+ * Returns a partial result if `seconds` pass or the user presses ctrl+c. The clock starts when `computation` first
+ * yields, so that preparation such as parsing a large file does not count.
  */
 export const runWithTimeLimit = async <Result>(
   computation: InterruptibleComputation<Result>,
@@ -32,7 +28,7 @@ export const runWithTimeLimit = async <Result>(
   try {
     show(initialStatus)
     let next = computation.next()
-    // Yield to the event loop to notice any ctrl+c, because the first `next()` may have blocked for a long time.
+    // Lets a ctrl+c through, because the first `next()` may have blocked for a long time.
     await setImmediate()
     const startMs = io.now()
     for (let lastYieldMs = startMs; !next.done; next = computation.next()) {

@@ -11,12 +11,7 @@ const SPECIAL_IN_POWERSHELL = /["\u201c-\u201e$`]/
 /** Matches text that sh interprets within double quotes, including a double backslash and a final backslash. */
 const SPECIAL_IN_SH = /["$`!]|\\(?:\\|$)/
 
-/**
- * Quotes a path as one argument of a command for the user to paste.
- *
- * Uses double quotes where possible, because they work in sh, PowerShell and cmd.exe alike. A path with a character
- * such as `$` needs single quotes instead, and is then escaped for PowerShell on Windows and for sh elsewhere.
- */
+/** Prefers double quotes, because they work in sh, PowerShell and cmd.exe alike. */
 export const shellQuote = (path: string, platform: NodeJS.Platform = process.platform): string => {
   const safe = sanitizeLine(path)
   if (NEEDS_NO_QUOTES.test(safe)) return safe
@@ -24,8 +19,7 @@ export const shellQuote = (path: string, platform: NodeJS.Platform = process.pla
     const needsSingleQuotes = SPECIAL_IN_SH.test(safe) || SPECIAL_IN_POWERSHELL.test(safe)
     return needsSingleQuotes ? `'${safe.replaceAll("'", `'\\''`)}'` : `"${safe}"`
   }
-  // When Windows splits a command line, a final backslash would escape the closing quote. Use a slash instead, which
-  // Windows also accepts as a path separator.
+  // On Windows, a final backslash would escape the closing quote, and a slash works as a separator too.
   const word = safe.replace(/\\+$/, '/')
   return SPECIAL_IN_POWERSHELL.test(word) ? `'${word.replace(/['\u2018-\u201b]/g, '$&$&')}'` : `"${word}"`
 }

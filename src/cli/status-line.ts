@@ -1,10 +1,7 @@
 import { sanitizeLine } from '../tui/sanitize.ts'
 import type { OutputStream } from './io.ts'
 
-/**
- * Returns a function that shows progress on a single terminal line. Each text overwrites the previous one, and an empty
- * text clears the line. The function does nothing if `output` is redirected to a file or a pipe.
- */
+/** Each text overwrites the previous one, and an empty text clears the line. */
 export const createStatusLine = (output: OutputStream): ((text: string) => void) => {
   let previous = ''
   return status => {

@@ -3,10 +3,7 @@ import { configDirectory } from '../progress/config-directory.ts'
 import { loadJournal } from '../progress/load-journal.ts'
 import type { CommandContext } from './context.ts'
 
-/**
- * A lesson with the learner's status in it, as `netsplit list` shows it. Users' scripts read these fields from
- * `netsplit list --json`, so fields may be added, but never changed.
- */
+/** Scripts read these fields from `netsplit list --json`, so fields may be added, but never changed. */
 export interface LessonRow {
   readonly id: string
   readonly track: string
@@ -19,19 +16,17 @@ export interface LessonRow {
   /** The number of statements in the lesson that are verified by simulation. */
   readonly claims: number
   readonly status: LessonStatus
-  /** The lesson's learning outcomes: what the learner can do or knows afterwards. */
+  /** The lesson's learning outcomes. */
   readonly teaches: readonly string[]
   readonly puzzles: number
 }
 
-/** A track with its lessons and the learner's progress, as the CLI lists them. */
 export interface TrackRow {
   readonly id: string
   readonly title: string
   readonly lessons: readonly LessonRow[]
 }
 
-/** Loads the course's tracks and lessons, with the learner's progress in each. */
 export const loadTrackRows = async (context: CommandContext): Promise<readonly TrackRow[]> => {
   const course = await context.course()
   const stored = loadJournal(configDirectory(context.env))

@@ -3,21 +3,13 @@ import { cliCommands, findCliCommand } from './command-list.ts'
 import { globalOptionNames, STDIN_PLACEHOLDER } from './options.ts'
 import { quoted } from './usage-error.ts'
 
-/**
- * Separates the parts of the error messages in `YARGS_ERROR_TEMPLATES`. It contains NUL, which cannot occur in a
- * command-line argument.
- */
+/** NUL cannot occur in a command-line argument. */
 const SEPARATOR = '\0|'
 
-/** A placeholder for each of the values that yargs fills into a message. */
 const placeholders = (count: number): string => `${SEPARATOR}%s`.repeat(count)
 const singularAndPlural = (text: string) => ({ one: text, other: text })
 
-/**
- * Machine-readable replacements for yargs's error messages, to pass to `updateStrings`. yargs reports an error only as
- * text, so these templates encode each error as a tag, such as `too-few`, followed by the error's values.
- * `describeYargsError` decodes that text and writes a friendlier message.
- */
+/** yargs reports an error only as text, so these templates encode a tag and the values for `describeYargsError`. */
 export const YARGS_ERROR_TEMPLATES = {
   'Unknown argument: %s': singularAndPlural(`unknown${placeholders(1)}`),
   'Not enough non-option arguments: got %s, need at least %s': singularAndPlural(`too-few${placeholders(2)}`),
@@ -28,10 +20,7 @@ export const YARGS_ERROR_TEMPLATES = {
   'Argument: %s, Given: %s, Choices: %s': placeholders(3),
 }
 
-/**
- * Turns a yargs validation error into one sentence that includes a remedy. `message` should be one of
- * `YARGS_ERROR_TEMPLATES` with its values filled in. Any other message is quoted, and shortened if it is long.
- */
+/** `message` should come from `YARGS_ERROR_TEMPLATES`. Any other message is only quoted. */
 export const describeYargsError = (message: string, argv: readonly string[]): string => {
   const definition = findCliCommand(argv)
   const command = definition ? `netsplit ${definition.name}` : 'netsplit'
@@ -54,13 +43,10 @@ export const describeYargsError = (message: string, argv: readonly string[]): st
   }
 }
 
-/** Parses a list of values from a yargs error, which has them as JSON with commas between them: `"text", "json"`. */
+/** yargs lists values as JSON with commas between them: `"text", "json"`. */
 const parseValueList = (list: string): readonly string[] => JSON.parse(`[${list}]`).map(String)
 
-/**
- * Describes the first unknown option, unknown command or surplus argument. `unknownNames` is yargs's comma-separated
- * list, in which one mistyped option can appear twice: "dry-run, dryRun".
- */
+/** `unknownNames` is yargs's list, in which one mistyped option can appear twice: "dry-run, dryRun". */
 const describeUnknownArgument = (unknownNames: string, argv: readonly string[]): string => {
   const definition = findCliCommand(argv)
   const command = definition ? `netsplit ${definition.name}` : 'netsplit'

@@ -13,7 +13,7 @@ import {
 import { readSingleInput } from '../read-input.ts'
 import { runWithTimeLimit } from '../run-with-time-limit.ts'
 
-/** For a history with more characters than this, a status line is shown, because parsing takes a noticeable time. */
+/** A longer history takes a noticeable time to parse, so it gets a status line. */
 const LARGE_HISTORY_CHARACTERS = 2 * 1024 * 1024
 
 export const checkCommand = defineCommand({
@@ -77,10 +77,7 @@ export const checkCommand = defineCommand({
   },
 })
 
-/**
- * Parses `--initial` as JSON. Returns the text unchanged if it is not JSON, or if the model is `kv`, which holds only
- * strings.
- */
+/** The `kv` model holds only strings, so its value is never parsed as JSON. */
 const parseInitialValue = (text: string, model: string | undefined): Json => {
   if (model === 'kv') return text
   try {

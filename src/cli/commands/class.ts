@@ -16,7 +16,7 @@ import { sanitizeWithAsciiFallback } from '../plain-text.ts'
 import { UsageError } from '../usage-error.ts'
 
 interface ReportOptions {
-  /** The value of `--about`: the part of the course to report on, such as a track. Undefined for all of it. */
+  /** The value of `--about`, or undefined for the whole course. */
   readonly scope: string | undefined
   readonly format: 'text' | 'json' | 'html'
   readonly names: boolean

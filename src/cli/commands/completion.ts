@@ -1,11 +1,8 @@
 import { defineCommand } from '../command.ts'
 
 /**
- * The script that `netsplit completion` prints. It falls back to file names when netsplit offers no completions. Users
- * keep a copy of the script, so the arguments of `netsplit --complete` must not change.
- *
- * The script calls zsh's `compinit` only if nothing else has, because a second call forgets every completion registered
- * with `compdef`.
+ * Users keep a copy of this script, so the arguments of `netsplit --complete` must not change. It calls zsh's
+ * `compinit` only if nothing else has, because a second call forgets every completion registered with `compdef`.
  */
 const completionScript = `# Completion of netsplit for bash and zsh: append this to ~/.bashrc or ~/.zshrc.
 if [ -n "\${ZSH_VERSION-}" ]; then

@@ -39,9 +39,8 @@ const printExerciseList = ({ index }: Course, json: boolean, context: CommandCon
 }
 
 /**
- * Judges the file given with `--check`. If the option is repeated, the last value counts, as with other options that
- * take one value. Warns if the user gave several files, a folder or a glob pattern, so that one verdict is not mistaken
- * for a verdict on every file.
+ * As with other options, the last value counts. The warnings keep one verdict from being mistaken for a verdict on
+ * every file.
  */
 const judgeLastFile = async (
   files: readonly string[],

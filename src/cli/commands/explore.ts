@@ -66,8 +66,8 @@ export const exploreCommand = defineCommand({
     const seconds = parseSeconds(args.seconds)
     const { resolveRunArguments } = await import('../resolve-run.ts')
     const { exploreLabInterruptibly } = await import('./explore/explore-lab.ts')
-    // `run` and `sweep` reject these flags beside a run code. `explore` ignores them with a warning, because an error
-    // would change the exit code for existing scripts that pass them.
+    // `run` and `sweep` reject these flags beside a run code. An error here would change the exit code of existing
+    // scripts.
     for (const name of ['seed', 'set', 'do'] as const)
       if (options.isRunCodeGiven && args[name] !== undefined)
         context.warn(`--${name} is ignored, because a run code has its own seed, switches and commands`)
@@ -108,15 +108,15 @@ const formatInterleavingCounts = (
 }
 
 /**
- * Returns the search statistics for the JSON output. After a search, `complete` means that no run within the bounds
- * shows the finding, or that no shorter run does. For a single given run, `complete` means that shrinking has finished.
+ * After a search, `complete` means that no run within the bounds shows the finding, or that no shorter run does. For a
+ * single given run, it means that shrinking has finished.
  */
 const searchFiguresOf = (report: ExploreReport) => {
   switch (report.kind) {
     case 'searched':
       return { states: report.exploredStates, depth: report.depth ?? 0, complete: report.isExhaustive }
     case 'shrunk':
-      // Nothing was searched, but the JSON output always has `states` and `depth`, so fill in dummy values.
+      // Nothing was searched, but the JSON output always has `states` and `depth`.
       return { states: 1, depth: 0, complete: report.hasFinished }
     case 'too-few-requests':
       return { states: 0, depth: 0, complete: true }
@@ -125,10 +125,7 @@ const searchFiguresOf = (report: ExploreReport) => {
   }
 }
 
-/**
- * The output of `netsplit explore --format json`, on one line. `--count` adds `orders`, the number of interleavings of
- * the events, and `showing`, the number of those in which the finding occurs. Both are null if they are unknown.
- */
+/** `orders` counts the interleavings, and `showing` those with the finding. Both are null if they are unknown. */
 const formatExploreJson = (report: ExploreReport, { countsInterleavings }: ExploreCommandOptions): string => {
   const { found } = report
   const counts =

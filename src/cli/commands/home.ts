@@ -4,10 +4,7 @@ import { formatRouteList, loadRouteRows } from '../routes.ts'
 import { loadTrackRows, type TrackRow } from '../tracks.ts'
 import { formatTrackList } from './list.ts'
 
-/**
- * The command that runs when none is named (yargs calls it `$0`). It opens the tutor or, without a terminal, prints an
- * overview.
- */
+/** `$0` is yargs's name for the command that runs when none is named. */
 export const homeCommand = defineCommand({
   command: '$0',
   describe: 'Open the tutor where you left off',
@@ -25,7 +22,6 @@ export const homeCommand = defineCommand({
   },
 })
 
-/** What `netsplit` prints without a terminal: the course's contents, and how to start. */
 export const formatCourseOverview = (tracks: readonly TrackRow[], unicode: boolean, routeList = ''): string =>
   [
     'netsplit, a terminal tutor for distributed systems',

@@ -6,10 +6,6 @@ import { requireTerminal } from '../context.ts'
 import { flagOption, requiredPositional } from '../options.ts'
 import { quoted, UsageError } from '../usage-error.ts'
 
-/**
- * The `--sheet` option of `netsplit incident` and `netsplit today`. It prints the incident's answer sheet for the
- * instructor.
- */
 export const instructorSheetOption = flagOption(
   'Print a sheet for the group leader, with the cause, hints and questions',
 )

@@ -7,9 +7,7 @@ import { loadNamesOfAllLabs, looksLikeRunCode, requireLab } from '../names.ts'
 import { flagOption, optionalPositional, parseSeed, stringOption } from '../options.ts'
 import { UsageError } from '../usage-error.ts'
 
-/**
- * `netsplit lab`. The name has a prefix because a "lab command" is something else: an action in a run, like a crash.
- */
+/** The name has a prefix because a "lab command" is something else: an action in a run, like a crash. */
 export const netsplitLabCommand = defineCommand({
   command: 'lab [name]',
   describe: 'Open a cluster in the sandbox, and break it',
@@ -49,7 +47,6 @@ const LAB_KIND_HEADINGS = [
   ['system', 'Real systems'],
 ] as const
 
-/** The output of `netsplit lab --list`: the labs' names and titles, grouped by kind. */
 export const formatLabList = (labs: readonly LabListing[]): string => {
   const lines = LAB_KIND_HEADINGS.flatMap(([kind, heading]) => {
     const rows = labs.filter(lab => lab.kind === kind)

@@ -25,8 +25,7 @@ export const learnCommand = defineCommand({
   },
   options: {
     from: stringOption('Start at this lesson (id or number) or exercise (id)'),
-    // The permanent number is `Page.number`. It defaults to the page's position in the lesson's file, but an author can
-    // set it with `number:` so that it stays the same when pages are inserted or reordered.
+    // An author can fix a page's `number:`, so that it survives when pages are inserted or reordered.
     page: stringOption('Start at this page (id or permanent number)'),
     fresh: flagOption('Ignore your saved progress, and save nothing'),
     workshop: flagOption('Vote twice on each prediction before its run starts'),
@@ -59,21 +58,15 @@ export const learnCommand = defineCommand({
 interface LearnRequest {
   /** The id of a lesson, a track or a route, or the path of a lesson, a folder or a workshop file. */
   readonly name: string
-  /** The value of `--from`: the lesson (id or number) or exercise (id) to start at. */
   readonly from?: string | undefined
   readonly pageIdOrNumber?: string | undefined
-  /** True with `--workshop` or `--projector`. */
   readonly isWorkshop?: boolean | undefined
-  /** The value of `--lessons`. */
   readonly courseFolder?: string | null
 }
 
 /**
- * Resolves what `netsplit learn` opens: the course to show, and the screen to start on.
- *
- * A lesson or a route normally opens within the full `course`. If the user runs a workshop, or names a track, file or
- * folder, the result is a smaller course with only that material. `watchCourse` then reloads the smaller course when
- * its files change.
+ * A lesson or a route opens within the full `course`. A workshop, track, file or folder gets a smaller course with only
+ * that material, which `watchCourse` reloads when its files change.
  */
 export const resolveLearnTarget = async (
   request: LearnRequest,
@@ -96,8 +89,7 @@ export const resolveLearnTarget = async (
     }
   const { resolveChosenCourse } = await import('../../course/workshop/chosen-course.ts')
   const chosen = resolveChosenCourse(name, course)
-  // Only a learner working alone gets the route's own screen. A workshop shows the route as a plain list of lessons, so
-  // that the lesson and page numbers match the instructor's printed plan.
+  // A workshop shows a route as a plain list of lessons, so that the numbers match the instructor's printed plan.
   if (!isWorkshop && findRoute(course.index, name)) return { course, start: startOnRoute(chosen, request) }
   return {
     course: chosen,

@@ -57,7 +57,7 @@ const createLesson = async (lessons: string, name: string, context: CommandConte
   )
 }
 
-/** The folder that `target` names. `target` is a path, or else the id of a lesson in the course at `courseFolder`. */
+/** `target` is a path, or else the id of a lesson in the course at `courseFolder`. */
 const resolveCheckTarget = (target: string, courseFolder: string): string => {
   if (existsSync(target) || !/^[a-z0-9-]+\/[a-z0-9-]+$/.test(target)) return target
   const lessonFolder = join(courseFolder, target)
@@ -94,7 +94,7 @@ const checkFolder = async (folder: string, context: CommandContext): Promise<voi
     for (const { message } of problems) print(message)
     if (problems.length === 0) print(`ok  ${part.name}${lesson === null ? '' : `: ${describeContents(lesson)}`}`)
     problemCount += problems.length
-    // Yield to the event loop, so that the output so far is flushed before the next lesson runs.
+    // Lets the output be flushed before the next lesson runs.
     await setImmediate()
   }
   const { findExerciseProblems } = await import('../../exercise/exercise-problems.ts')
@@ -105,7 +105,7 @@ const checkFolder = async (folder: string, context: CommandContext): Promise<voi
     const orderProblems = checkPrecedingLesson(path, openCompiledCourse(compiledCourseFolder)).map(
       ({ message }) => message,
     )
-    // Both checks read exercise.yaml, so both report it if it is unreadable. The set removes that duplicate.
+    // Both checks report an unreadable exercise.yaml.
     const problems = [...new Set([...orderProblems, ...(await findExerciseProblems(path))])]
     show('')
     for (const sentence of problems.length === 0 ? [`ok  ${name}`] : problems) print(sentence)
@@ -115,10 +115,7 @@ const checkFolder = async (folder: string, context: CommandContext): Promise<voi
   context.exitCode = problemCount > 0 ? 1 : 0
 }
 
-/**
- * The separately checked parts of a folder, such as its lessons and routes. Returns a ContentError instead if a file
- * that all lessons share is invalid, because then none of them can be checked.
- */
+/** Returns a ContentError if a file that all lessons share is invalid, because then none of them can be checked. */
 const loadPartsToCheck = async (folder: string): Promise<readonly CoursePart[] | ContentError> => {
   try {
     const { loadCoursePartsForLessonCheck } = await import('./lesson/check-lessons.ts')

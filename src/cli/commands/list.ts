@@ -31,9 +31,8 @@ export const listCommand = defineCommand({
 })
 
 /**
- * The lesson's pages in reading order, for `netsplit list --json`. A page's `number` can differ from its position,
- * because an author may give a page a permanent number that survives reordering. `core` says whether a short workshop
- * shows the page. Aliases come last, each described like the page that it was `mergedInto`.
+ * A page's `number` is permanent, so it can differ from its position. `core` says whether a short workshop shows the
+ * page.
  */
 const pageRows = (lesson: Lesson) => {
   const { pages } = excerptOf(lesson, corePagesOf(lesson))
@@ -64,7 +63,6 @@ const cellsOf = (lesson: LessonRow, glyphs: Glyphs): string[] => {
   ]
 }
 
-/** The tracks and their lessons, as `netsplit list` prints them. */
 export const formatTrackList = (tracks: readonly TrackRow[], unicode: boolean): string => {
   const glyphs = unicode ? UNICODE_GLYPHS : ASCII_GLYPHS
   const lessons = tracks.flatMap(track => track.lessons)

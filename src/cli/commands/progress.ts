@@ -70,10 +70,7 @@ const readEvents = (context: CommandContext): readonly JournalRecord[] => {
   return events
 }
 
-/**
- * Opens the progress store for writing. The store's module is loaded lazily, because showing and exporting progress do
- * not need it. Pass the status of a write to the returned `requireSaved`, which throws UsageError if the write failed.
- */
+/** The store is loaded lazily, because showing and exporting progress do not need it. */
 const openStore = async (context: CommandContext) => {
   const { ProgressStore } = await import('../../progress/progress-store.ts')
   const directory = configDirectory(context.env)

@@ -3,7 +3,6 @@ import { requireTerminal } from '../context.ts'
 import { idsOfTracksAndLessons, redirectRetiredLessonId, requireKnownName, throwIfBrokenRoute } from '../names.ts'
 import { flagOption, optionalPositional } from '../options.ts'
 
-/** `netsplit quiz`. The special topic "runs" asks endless questions, each about a newly simulated run. */
 export const quizCommand = defineCommand({
   command: 'quiz [topic]',
   describe: 'Test yourself with ten questions',

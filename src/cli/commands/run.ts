@@ -3,7 +3,7 @@ import { loadNamesOfAllLabs } from '../names.ts'
 import { outputFormatOption, requiredPositional, runInputOptions } from '../options.ts'
 import { formatRunJson, formatRunReport, formatRunStory } from './run/format-run.ts'
 
-/** `netsplit run`. The name has a prefix because `runCommand` would read as a function that runs a command. */
+/** The name has a prefix because `runCommand` would read as a function that runs a command. */
 export const netsplitRunCommand = defineCommand({
   command: 'run <lab>',
   describe: 'Run a lab or replay a run code, and print the result',
@@ -38,7 +38,7 @@ export const netsplitRunCommand = defineCommand({
     const report = buildRunReport(run, simulated)
     if (format === 'text') return stdout.write(formatRunReport(report, unicode))
     if (format === 'json') return stdout.write(formatRunJson(report))
-    // `--format text` and `--format json` list the skipped commands. For every other format, print them on stderr.
+    // Only the text and JSON formats list the skipped commands themselves.
     for (const { command, why } of report.skippedCommands) context.warn(`${command} was skipped: ${why}`)
     if (format === 'story') return stdout.write(formatRunStory(report, unicode))
     if (format === 'history') {

@@ -6,10 +6,6 @@ import { optionalPositional } from '../options.ts'
 import { quoted, UsageError } from '../usage-error.ts'
 import { instructorSheetOption } from './incident.ts'
 
-/**
- * `netsplit today` opens the daily incident. With `--sheet`, it prints the incident's cause and tips for the
- * instructor instead.
- */
 export const todayCommand = defineCommand({
   command: 'today [date]',
   describe: 'Solve the incident of the day',

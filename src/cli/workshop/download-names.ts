@@ -58,6 +58,5 @@ export const createDownloadNameReader = (): DownloadNameReader => {
   }
 }
 
-/** The person after whom a folder is named. */
 export const personOfFolder = (folder: string, readDownloadName: DownloadNameReader): string =>
   readDownloadName(folder)?.person ?? basename(folder).normalize()

@@ -28,9 +28,8 @@ import { UsageError } from '../usage-error.ts'
 import { createDownloadNameReader, personOfFolder } from './download-names.ts'
 import { participantNamesFromPaths } from './names-from-paths.ts'
 
-/** One person in a workshop or class, as read from the files that they wrote with `netsplit progress export`. */
 export interface WorkshopParticipant {
-  /** The name is derived from the path of the person's progress file, because the file itself contains no name. */
+  /** Derived from the path of the person's export, which itself contains no name. */
   readonly name: string
   /** Oldest first. */
   readonly events: readonly ProgressEvent[]
@@ -39,28 +38,23 @@ export interface WorkshopParticipant {
 
 interface ProgressFile extends ProgressExport {
   /**
-   * An "ID TIMESTAMP" string for each readable event, oldest first. `seemsToContain` compares these sets to detect that
-   * one file is a copy of another. The timestamp is included because the legacy file format gives different people the
-   * same event ids.
+   * "ID TIMESTAMP" for each readable event, oldest first. The id alone would not do, because the legacy file format
+   * gives different people the same ids.
    */
   readonly eventIdentities: ReadonlySet<string>
 }
 
-/** The progress files of one person. */
 type PersonFiles = readonly [ProgressFile, ...ProgressFile[]]
 
 type Warn = (notice: string) => void
 
-/** The size limit for one progress file. Finishing the whole course produces a file several times smaller. */
+/** Finishing the whole course produces a file several times smaller. */
 const MAX_PROGRESS_FILE_BYTES = 4 * 2 ** 20
 
 const mayBeExport = (file: string): boolean =>
   hasExtension(file, PROGRESS_EXPORT_EXTENSIONS) && !/^(tsconfig|settings|package(-lock)?)\.json$/.test(basename(file))
 
-/**
- * Lists the progress files that are in the folder `path` or match it as a glob pattern. Returns null for a plain file.
- * Subfolders are searched only if `path` has no .jsonl files directly inside.
- */
+/** Null for a plain file. Subfolders are searched only if `path` has no .jsonl files directly inside. */
 const progressFilesAt = (path: string, commandLinePaths: readonly string[], warn: Warn): readonly string[] | null => {
   const direct = listProgressExportsInFolderOrGlob(path)
   if (direct === null || !isFolder(path)) return direct
@@ -72,8 +66,7 @@ const progressFilesAt = (path: string, commandLinePaths: readonly string[], warn
   const nested = folders.flatMap(({ files }) => files)
   if (nested.length === 0) return direct
   if (fileNamesIn(path, ['.jsonl']).length > 0) {
-    // Skip the subfolders, because the participants' files are directly in `path`. Warn unless the user gave further
-    // paths, which may name those subfolders.
+    // If the user gave further paths, they may name those subfolders.
     if (commandLinePaths.length === 1)
       warn(
         `skipped: the folders in ${describeInputFile(path)}, which has exports of its own; to include them, name them too`,
@@ -89,10 +82,6 @@ const progressFilesAt = (path: string, commandLinePaths: readonly string[], warn
   return [...direct, ...nested]
 }
 
-/**
- * Converts a parsed export to a `ProgressFile`, and warns about any damaged lines and unsupported events. Throws
- * UsageError if the export has only unsupported events.
- */
 const toProgressFile = (found: ProgressExport, warn: Warn): ProgressFile => {
   const { file, damagedLineCount } = found
   const eventIdentities = new Set(toSortedProgressEvents(found.events).map(({ id, at }) => `${id} ${at}`))
@@ -106,10 +95,7 @@ const toProgressFile = (found: ProgressExport, warn: Warn): ProgressFile => {
   return { ...found, eventIdentities }
 }
 
-/**
- * Whether `subset` seems to be a copy or an earlier export of `superset`, because `superset` has all its events. One
- * event may be missing for each damaged line of `superset`.
- */
+/** Detects a copy or an earlier export. One event may be missing for each damaged line of `superset`. */
 const seemsToContain = (superset: ProgressFile, subset: ProgressFile): boolean => {
   // More than half of `subset`'s events must be found, or a badly damaged file would seem to contain any short one.
   const maxMissing = Math.min(superset.damagedLineCount, (subset.eventIdentities.size - 1) / 2)
@@ -119,21 +105,14 @@ const seemsToContain = (superset: ProgressFile, subset: ProgressFile): boolean =
   return true
 }
 
-/**
- * Scores a file by how much progress it holds, to choose among versions of one person's file. A damaged line counts as
- * half an event, so that a damaged copy ranks below the intact file but above an older export that lacks the line.
- */
+/** A damaged line counts half, so that a damaged copy ranks below the intact file but above an older export. */
 const completenessOf = ({ eventIdentities, damagedLineCount }: ProgressFile): number =>
   eventIdentities.size + damagedLineCount / 2
 
-/**
- * Drops each progress file whose events are all in another file, with a warning. Otherwise a copy or an earlier export
- * of somebody's progress would count as an extra participant.
- */
+/** A copy or an earlier export of somebody's progress would otherwise count as an extra participant. */
 const withoutRedundantFiles = (all: readonly ProgressFile[], warn: Warn): readonly ProgressFile[] => {
   const kept: ProgressFile[] = []
-  // Visit the most complete files first, because each file is compared only with the files already kept. On a tie,
-  // prefer the shorter path: ada.jsonl rather than ada (1).jsonl.
+  // Each file is compared only with those already kept. On a tie, ada.jsonl beats ada (1).jsonl.
   const mostCompleteFirst = all.toSorted(
     (a, b) => completenessOf(b) - completenessOf(a) || a.file.length - b.file.length,
   )
@@ -175,11 +154,7 @@ const warnOfAmbiguities = (people: readonly PersonFiles[], warn: Warn): void => 
   }
 }
 
-/**
- * Reads the files that a group wrote with `netsplit progress export`, and returns an entry for each person. `paths` are
- * files, folders or glob patterns. Warns on stderr about damaged files, and about files that do not count as a separate
- * person, such as duplicates.
- */
+/** `paths` are files, folders or glob patterns. Damaged and duplicate files get a warning on stderr. */
 export const readGroupProgress = async (paths: readonly string[], io: Io): Promise<readonly WorkshopParticipant[]> => {
   const warn: Warn = notice => io.stderr.write(`netsplit: ${notice}\n`)
   const found = await readProgressExports(paths, MAX_PROGRESS_FILE_BYTES, io, path =>

@@ -9,12 +9,11 @@ const partsOf = (file: string, readDownloadName: DownloadNameReader): PathParts 
   return [...folders.map(folder => personOfFolder(folder, readDownloadName)), readDownloadName(file)?.person ?? name]
 }
 
-/** Whether a file or folder name identifies nobody. netsplit itself calls its files "progress". */
+/** netsplit itself calls its files "progress", so that name identifies nobody. */
 const isGenericName = (name: string): boolean => name.toLowerCase() === 'progress'
 
 const areDistinct = (names: readonly string[]): boolean => new Set(names).size === names.length
 
-/** How many leading folders all these paths have in common. */
 const sharedFolderCount = (paths: readonly PathParts[]): number =>
   (paths[0] ?? []).findIndex((part, index) => paths.some(parts => index === parts.length - 1 || parts[index] !== part))
 
@@ -23,14 +22,10 @@ const outermostFolder = (parts: PathParts) => parts[0]
 const innermostFolder = (parts: PathParts) => parts.at(-2) ?? parts[0]
 
 interface ParticipantFiles {
-  /** The path of one progress file for each participant. */
   readonly filePerParticipant: readonly string[]
-  /** The paths of all progress files. A participant may have handed in several. */
+  /** A participant may have handed in several. */
   readonly allFiles: readonly string[]
-  /**
-   * Whether to name a participant after their folder in preference to their file. If true, the owner of
-   * ada/monday.jsonl is called "ada" rather than "monday".
-   */
+  /** If true, the owner of ada/monday.jsonl is called "ada" rather than "monday". */
   readonly prefersFolderNames: boolean
 }
 

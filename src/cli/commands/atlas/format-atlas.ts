@@ -102,10 +102,10 @@ const systemJson = ({ mentionedAs: _, presets, ...system }: AtlasSystem) => ({
   })),
 })
 
-/** The output of `netsplit atlas SYSTEM`. The system's experiments are simulated on each call. */
+/** Simulates the system's experiments on each call. */
 export const formatAtlasSystem = (system: AtlasSystem, json: boolean): string =>
   json ? formatJson(systemJson(system)) : systemLines(system).join('\n')
 
-/** The output of `netsplit atlas`. For JSON, the experiments of all systems are simulated. */
+/** For JSON, this simulates the experiments of all systems. */
 export const formatAtlas = (atlas: readonly AtlasSystem[], json: boolean): string =>
   json ? formatJson(atlas.map(systemJson)) : systemListLines(atlas).join('\n')

@@ -8,16 +8,11 @@ import { type GradableQuestion, toGradableQuestion, toGradableQuestions } from '
 /** Quiz questions and predictions, each under the key "LESSON-ID QUESTION-ID". */
 export type QuestionsByLessonAndId = ReadonlyMap<string, GradableQuestion>
 
-/**
- * Collects the quiz questions and predictions of `lessons`, each with its right answer, so that saved answers can be
- * looked up and graded. A prediction becomes a single-choice question, and its run is simulated to find the right
- * option.
- */
+/** A prediction becomes a single-choice question, and its run is simulated to find the right option. */
 export const buildGradableQuestionMap = (lessons: readonly Lesson[]): QuestionsByLessonAndId =>
   new Map(
     lessons.flatMap(lesson => {
       const lab = resolveLabWithBuiltIns(lesson.lab)
-      // `run` is the kind of quiz question that asks one of the lab's predictions: "what happens in this run?"
       const predictions = lab.predictions.map(({ id }) =>
         toGradableQuestion(lesson, lab, {
           kind: 'run',
@@ -32,7 +27,6 @@ export const buildGradableQuestionMap = (lessons: readonly Lesson[]): QuestionsB
     }),
   )
 
-/** One answer by one person to a question or prediction. `lesson` is the lesson's id. */
 export interface ParticipantAnswer {
   readonly lesson: string
   readonly question: GradableQuestion
@@ -43,11 +37,7 @@ export interface ParticipantAnswer {
   readonly isSecondVote: boolean
 }
 
-/**
- * One participant's answers to `questions`, in the order of `events`. A question can be answered more than once, as
- * when a workshop votes again after a discussion. A prediction does not count if the participant had already watched
- * the predicted run (an `observed` event).
- */
+/** In the order of `events`, with repeated answers. A prediction does not count once its run has been watched. */
 export const participantAnswersOf = (
   events: readonly ProgressEvent[],
   questions: QuestionsByLessonAndId,
@@ -62,7 +52,6 @@ export const participantAnswersOf = (
       return question ? { lesson, question, right: event.right, choices, isSecondVote: false } : []
     }
     if (event.kind !== 'predicted' && event.kind !== 'observed') return []
-    // `questions` also holds the lessons' predictions, each in the form of a single-choice question.
     const question = questions.get(`${lesson} ${predictionQuestionId(event.prediction)}`)
     if (question?.kind !== 'single' || predictionsWithWatchedRun.has(question)) return []
     if (event.kind === 'observed') {
@@ -85,9 +74,8 @@ export const participantAnswersOf = (
 type MisconceptionStatus = 'held' | 'corrected'
 
 /**
- * The status of each misconception that a person has shown, by the misconception's id. A wrong answer that reveals a
- * misconception makes it `held`. A later right answer to a question that tests for it makes it `corrected`. `answers`
- * must be oldest first.
+ * A wrong answer that reveals a misconception makes it `held`, and a later right answer to a question that tests for it
+ * makes it `corrected`. `answers` must be oldest first.
  */
 export const misconceptionStatusesOf = (
   answers: readonly ParticipantAnswer[],

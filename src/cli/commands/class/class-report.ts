@@ -1,4 +1,4 @@
-/** Builds the report on a class. Progress files are untrusted, so the report quotes only the course's own texts. */
+/** Progress files are untrusted, so the report quotes only the course's own texts. */
 
 import { allLessons } from '../../../course/catalogue/course.ts'
 import { type LessonProgress, lessonProgress } from '../../../course/learner/progress.ts'
@@ -29,7 +29,6 @@ type PersonWithAnswers = WorkshopParticipant & { readonly answers: readonly Part
 const roundToTenth = (minutes: number | null): number | null =>
   minutes === null ? null : Math.round(minutes * 10) / 10
 
-/** A score such as 7 right answers out of 12. */
 interface Tally {
   readonly right: number
   readonly of: number
@@ -41,9 +40,8 @@ const tally = (answers: readonly ParticipantAnswer[]): Tally => ({
 })
 
 /**
- * The wrong option that was chosen by the most people, counting each person once. `answersByPerson` has each person's
- * answers to one question, and `settled` the ones that they were left with. A tie goes to the option that more people
- * `kept`, and to none if all of them were given up.
+ * The wrong option that the most people chose, counting each person once. `settled` has the answers that they were left
+ * with. A tie goes to the option that more people `kept`, and to none if all of them were given up.
  */
 const commonestMistake = (
   answersByPerson: readonly (readonly ParticipantAnswer[])[],
@@ -62,20 +60,17 @@ const commonestMistake = (
   return first === undefined || (first.count === second?.count && first.kept === 0) ? null : first
 }
 
-/** How the participants did on one question or prediction. */
 interface ClassResultForQuestion {
-  /** The text of the question. */
   readonly question: string
-  /** The score for each person's first answer. */
   readonly first: Tally
-  /** The score for the second votes, which a workshop takes after a discussion. */
+  /** A workshop takes a second vote after a discussion. */
   readonly second: Tally
-  /** The score for each person's second vote, or for their first answer if they did not vote again. */
+  /** Counts each person's second vote, or their first answer if they did not vote again. */
   readonly settled: Tally
   readonly favouriteMistake: ReturnType<typeof commonestMistake>
 }
 
-/** How `group` did on the question or prediction with this `id`, or null if nobody answered it. */
+/** Null if nobody answered the question or prediction. */
 const resultOf = (lesson: string, id: string, group: readonly PersonWithAnswers[]): ClassResultForQuestion | null => {
   const answersByPerson = group.map(({ answers }) =>
     answers.filter(answer => answer.lesson === lesson && answer.question.id === id),
@@ -197,11 +192,7 @@ const lessonReport = (lesson: Lesson, group: readonly PersonWithAnswers[], count
   }
 }
 
-/**
- * Builds the data of `netsplit class report`: the participants' progress in every lesson that anybody has started,
- * their misconceptions, and their results in puzzles, exercises and incidents. With `withNames`, each count of people
- * also lists their names. `--format json` prints the result as it is, so its fields must not change.
- */
+/** `--format json` prints the result as it is, so its fields must not change. */
 export const buildClassReport = (course: Course, people: readonly WorkshopParticipant[], withNames: boolean) => {
   const countPeople: PeopleCounter = counted => ({
     count: counted.length,
@@ -219,8 +210,7 @@ export const buildClassReport = (course: Course, people: readonly WorkshopPartic
     .map(([id, misconception]) => ({
       id,
       ...misconception,
-      // Count who still holds the misconception, and who has corrected it. The keys `still` and `cleared` are part of
-      // the JSON output, so they cannot be renamed to match the statuses.
+      // `still` and `cleared` are keys of the JSON output, so they cannot be renamed to match the statuses.
       still: countPeople(group.filter(({ statuses }) => statuses.get(id) === 'held')),
       cleared: countPeople(group.filter(({ statuses }) => statuses.get(id) === 'corrected')),
     }))

@@ -8,7 +8,7 @@ import { underlinedHeading, wrapParagraph } from '../../plain-text.ts'
 import type { ClassReport } from './class-report.ts'
 import type { Headcount } from './headcount.ts'
 
-/** A section of the report, for both the text and the HTML output. A table's first row holds its headings. */
+/** A table's first row holds its headings. */
 interface Section {
   readonly title: string
   readonly about?: string

@@ -14,10 +14,7 @@ import { sanitizeWithAsciiFallback } from '../../plain-text.ts'
 import type { ExerciseGrade } from './grades.ts'
 
 const TEXT_WIDTH = 79
-/**
- * A row has a student's name, the status, and a remark such as "Keeps every rule in 300 runs." The remark wraps in what
- * is left of `TEXT_WIDTH`, but gets at least this many columns. With a long name, rows exceed `TEXT_WIDTH` instead.
- */
+/** Beside a long name, the row exceeds `TEXT_WIDTH` rather than giving its remark less than this. */
 const MIN_REMARK_COLUMNS = 40
 
 const describeGrade = ({ status, runs, rules, error }: ExerciseGrade, exercise: Exercise, folder: string): string => {
@@ -35,7 +32,6 @@ const MAX_NAMED_FILES = 4
 
 export const isArchive = (file: string): boolean => hasExtension(file, ['.zip', '.7z', '.rar', '.tar', '.gz', '.tgz'])
 
-/** Lists files by their paths within `folder`, archives first. */
 export const formatFileList = (files: readonly string[], folder: string): string => {
   const sorted = files.toSorted((a, b) => Number(isArchive(b)) - Number(isArchive(a)))
   const named = sorted.slice(0, MAX_NAMED_FILES).map(file => relative(folder, file))
@@ -76,10 +72,6 @@ const exerciseSection = (exercise: Exercise, grades: readonly ExerciseGrade[], f
   ]
 }
 
-/**
- * The text output of `netsplit class grade`: a table for each exercise, with a row for each student. Paths are relative
- * to `folder`.
- */
 export const formatGradesText = (
   grades: readonly ExerciseGrade[],
   exercises: readonly Exercise[],
@@ -95,10 +87,7 @@ export const formatGradesText = (
 
 const CSV_HEADER = ['student', 'exercise', 'status', 'kept', 'rules', 'broken', 'runs', 'file', 'note']
 
-/**
- * The grades as CSV, with a row for each student and exercise, and paths relative to `folder`. It starts with a byte
- * order mark, without which Excel would not read it as UTF-8.
- */
+/** Starts with a byte order mark, without which Excel would not read the file as UTF-8. */
 export const formatGradesCsv = (
   grades: readonly ExerciseGrade[],
   exercises: readonly Exercise[],
@@ -124,9 +113,8 @@ export const formatGradesCsv = (
 }
 
 /**
- * The grades as JSON, with the `seed` that generated the judge's runs. A student's file name may contain characters
- * that control the terminal. They become `\u` escapes, which are safe to print, and from which a JSON parser still gets
- * the exact path.
+ * A student's file name may contain characters that control the terminal. As `\u` escapes they are safe to print, and a
+ * JSON parser still gets the exact path.
  */
 export const formatGradesJson = (grades: readonly ExerciseGrade[], seed: number): string =>
   formatJson({ seed, grades }).replace(

@@ -21,7 +21,7 @@ import { exerciseNamesOf } from './solution-file-name.ts'
 import { findSubmissions } from './submissions.ts'
 
 interface GradeOptions {
-  /** The values of `--about`: the exercises to grade, or their lessons or tracks. If empty, all that were handed in. */
+  /** The values of `--about`. If there are none, every exercise that was handed in is graded. */
   readonly scopes: readonly string[]
   readonly format: 'text' | 'csv' | 'json'
   readonly seed: number | undefined
@@ -35,9 +35,8 @@ const exercisesOf = (course: Course): readonly Exercise[] =>
   uniqueById([...course.exercises(), ...(course.bundled?.exercises() ?? [])])
 
 /**
- * The exercises to grade for one value of `--about`, the option that limits what is graded. `name` is an exercise, a
- * workshop file that assigns exercises, a lesson or a track. A lesson selects the exercises that come directly after
- * it, and a track selects those of all its lessons.
+ * `name` is an exercise, a workshop file, a lesson or a track. A lesson selects the exercises that come directly after
+ * it, and a track those of all its lessons.
  */
 const selectExercises = (name: string, course: Course): readonly Exercise[] => {
   const knownExercises = exercisesOf(course)
@@ -58,17 +57,11 @@ const selectExercises = (name: string, course: Course): readonly Exercise[] => {
   return offered.flatMap(({ id }) => exercisesOf(chosen).filter(exercise => exercise.id === id))
 }
 
-/**
- * How many judge processes to run at once. There is one per processor core, unless that many could fill more than half
- * of the memory, at `MAX_JUDGE_MEMORY_MB` each.
- */
+/** One judge per core, unless that many could fill more than half of the memory. */
 const judgeCount = (): number =>
   Math.max(1, Math.min(availableParallelism(), Math.floor(totalmem() / (2 * MAX_JUDGE_MEMORY_MB * 2 ** 20))))
 
-/**
- * Judges the solutions in parallel, and returns each task's grade. After ctrl+c, the remaining solutions stay
- * `unjudged`.
- */
+/** After ctrl+c, the remaining solutions stay `unjudged`. */
 const judgeAll = async (
   tasks: readonly GradingTask[],
   seed: number,
@@ -123,10 +116,7 @@ const noSolutionsError = (folder: string): UsageError => {
   return new UsageError(`${quotedPath(folder)} has no solutions${found}; ${remedy}`)
 }
 
-/**
- * Runs `netsplit class grade FOLDER`: judges every student's solutions and prints the grades. It sets the exit code to
- * 0 if all pass, 3 if ctrl+c left some unjudged, and otherwise 1. It neither reads nor saves any progress.
- */
+/** Neither reads nor saves any progress. */
 export const gradeFolder = async (folder: string, options: GradeOptions, context: CommandContext): Promise<void> => {
   const { scopes, format, seed = DEFAULT_JUDGE_SEED, runs } = options
   requireFolder(folder)
@@ -135,7 +125,6 @@ export const gradeFolder = async (folder: string, options: GradeOptions, context
   const knownExercises = uniqueById([...requestedExercises, ...exercisesOf(course)])
   const { students, unrecognisedFiles } = findSubmissions(folder, knownExercises)
   const handedIn = new Set(students.flatMap(({ files }) => files.flatMap(({ exercises }) => exercises)))
-  // Grade the exercises that were selected with `--about`, or else every exercise that somebody handed in.
   const exercises =
     requestedExercises.length > 0 ? requestedExercises : knownExercises.filter(exercise => handedIn.has(exercise))
   const unreadable = unreadableFolders(folder).map(

@@ -8,9 +8,7 @@ import { readLearnerSolution, tryReadSolutionText } from '../../../exercise/work
 import { UNREADABLE_FOLDER_MESSAGE, unreadableFolders } from '../../../files/list-files.ts'
 import type { StudentSubmission, SubmittedFile } from './submissions.ts'
 
-/**
- * One student's result in one exercise. `class grade --format json` prints these, so existing fields must not change.
- */
+/** `class grade --format json` prints these, so existing fields must not change. */
 export interface ExerciseGrade {
   readonly student: string
   readonly exercise: string
@@ -23,43 +21,37 @@ export interface ExerciseGrade {
    * - `unjudged`: the judge has not finished, for example because the instructor pressed ctrl+c.
    */
   readonly status: 'passed' | 'failed' | 'error' | 'unusable' | 'untouched' | 'missing' | 'unjudged'
-  /** Short for `status === 'passed'`. The JSON of `netsplit exercise --check` has this field too. */
+  /** Repeats `status`, because the JSON of `netsplit exercise --check` has this field too. */
   readonly passed: boolean
   readonly file: string | null
-  /**
-   * The student's other files for this exercise, which were not judged. If `file` is null, these are files with the
-   * right name but the wrong extension.
-   */
+  /** The files that were not judged. If `file` is null, those with the right name but the wrong extension. */
   readonly otherFiles: readonly string[]
   /** If the status is `missing`, what the student handed in instead. */
   readonly foundFiles: readonly string[]
   readonly runs: number
   /**
-   * The exercise's rules. Each entry's `broken` counts the runs that broke the rule. Null unless the status is `passed`
-   * or `failed`, because code that did not run cannot be said to keep any rule.
+   * `broken` counts runs. Null unless the status is `passed` or `failed`, because code that did not run cannot be said
+   * to keep any rule.
    */
   readonly rules: readonly { readonly id: string; readonly text: string; readonly broken: number }[] | null
   readonly error: CodeErrorInfo | null
 }
 
-/** The task of grading one student in one exercise. There is one even if the student handed in no file. */
+/** There is a task for each student and exercise, even if no file was handed in. */
 export interface GradingTask {
   readonly exercise: Exercise
-  /**
-   * The grade before any code has run. If there is nothing to judge, this is the final grade, such as `missing`.
-   * Otherwise it is `unjudged`, and `gradeFromVerdict` gives the final one.
-   */
+  /** Final if there is nothing to judge, and otherwise `unjudged` until `gradeFromVerdict` replaces it. */
   readonly initialGrade: ExerciseGrade
-  /** The student's solution. Absent if the file is missing, cannot be read, or is still the starter. */
+  /** Absent if the file is missing, cannot be read, or is still the starter. */
   readonly codeToJudge?: TextFile
 }
 
 const isStarter = (exercise: Exercise, text: string): boolean =>
   isUntouchedStarter(exercise, text) || text.trim() === exercise.files.starter.text.trim()
 
-/** Sorts a student's files so that the likeliest solution comes first, and returns their paths. */
+/** The likeliest solution comes first. */
 const rankCandidates = (exercise: Exercise, files: readonly SubmittedFile[]): readonly string[] => {
-  // The sort keys, the most important first. For each key, the file with the lower number is the likelier solution.
+  // The most important key comes first, and the lower number wins.
   const sortKeysOf = ({ file, restOfName, exercises, upload }: SubmittedFile): readonly number[] => {
     const text = tryReadSolutionText(file)
     const isUnedited = text !== null && (text.trim() === '' || isStarter(exercise, text))
@@ -76,7 +68,7 @@ const rankCandidates = (exercise: Exercise, files: readonly SubmittedFile[]): re
     .map(({ file }) => file)
 }
 
-/** Chooses and reads a student's file for an exercise, without running it. */
+/** Does not run the student's code. */
 export const prepareForGrading = (
   { name, files, folders, misnamed, foundFiles }: StudentSubmission,
   exercise: Exercise,
@@ -113,11 +105,6 @@ export const prepareForGrading = (
   }
 }
 
-/**
- * Builds a solution's grade from the judge's verdict. Code that does not compile is `unusable`, and code that threw or
- * hung while running is an `error`. If the judge was interrupted, the result is `initialGrade`, whose status is
- * `unjudged`.
- */
 export const gradeFromVerdict = (
   { exercise, initialGrade }: GradingTask,
   { status, runs, broken: failedRunCountByRule, codeError }: ExerciseVerdict,

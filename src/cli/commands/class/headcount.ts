@@ -1,11 +1,8 @@
-/** A number of people. With `--names`, it also lists who they are. */
+/** `names` is present only with `--names`. */
 export interface Headcount {
   readonly count: number
   readonly names?: readonly string[]
 }
 
-/**
- * Turns a list of people into a `Headcount`. The class report passes this function to each of its parts, so that the
- * parts need not know whether the user asked for names with `--names`.
- */
+/** Passed to each part of the report, so that the parts need not know about `--names`. */
 export type PeopleCounter = (people: readonly { readonly name: string }[]) => Headcount

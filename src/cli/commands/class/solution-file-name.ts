@@ -2,23 +2,18 @@ import { parse } from 'node:path'
 import { type Exercise, exerciseFileStem } from '../../../course/exercises/exercise.ts'
 import { hasExtension } from '../../../files/list-files.ts'
 
-/** A file name such as ada-pay-once.ts, split into the exercise that it names (pay-once) and the rest (ada). */
 export interface ParsedSolutionFileName {
-  /** The exercises that the name refers to. A project is several exercises that extend one file, so they all match. */
+  /** A project is several exercises that extend one file, so they all match. */
   readonly exercises: readonly Exercise[]
-  /**
-   * What is left of the file name without the exercise and the extension: "ada" for ada-pay-once.ts, and "" for
-   * pay-once.ts. It is usually the student, but may be anything, such as "v2".
-   */
+  /** "ada" for ada-pay-once.ts, and "" for pay-once.ts. Usually the student, but it may be anything, such as "v2". */
   readonly restOfName: string
 }
 
-/** The names by which a submitted file may refer to an exercise: the exercise's file name and its id. */
 export const exerciseNamesOf = (exercise: Exercise): readonly string[] => [exerciseFileStem(exercise), exercise.id]
 
 /**
- * Recognises the files that accompany a solution: tests, type declarations, backups (pay-once.old-1.ts), and the files
- * that netsplit writes for the learner to read (pay-once.machines.ts). Test it on a name without the extension.
+ * Matches, in a name without its extension, the files that accompany a solution: tests, type declarations, backups
+ * (pay-once.old-1.ts) and what netsplit writes for the learner to read (pay-once.machines.ts).
  */
 const COMPANION_FILE_SUFFIX = /\.(?:machines|messages|old-\d+|test|spec)(?![a-z])|\.d$/i
 
@@ -32,18 +27,11 @@ const restOf = (before: string, after: string): string => {
   return parts.join('-').normalize() || trimSeparators(after)
 }
 
-/**
- * Matches an exercise's name as whole words, in upper or lower case, with any separator or none. The name needs no
- * escaping, because it has only letters, digits and hyphens.
- */
+/** An exercise's name needs no escaping, because it has only letters, digits and hyphens. */
 const patternOf = (exerciseName: string): RegExp =>
   new RegExp(`(?<![\\p{L}\\p{N}])${exerciseName.replaceAll('-', '[-_ ]?')}(?![\\p{L}\\p{N}])`, 'iu')
 
-/**
- * Creates a function that splits a file's name, such as ada-pay-once.ts, into the exercise (pay-once) and the rest
- * (ada). That function returns null unless the file is a .ts or .js solution to a `known` exercise, and not a test or
- * backup.
- */
+/** The parser returns null unless the file is a .ts or .js solution to a `known` exercise. */
 export const createSolutionFileNameParser = (
   known: readonly Exercise[],
 ): ((file: string) => ParsedSolutionFileName | null) => {
@@ -69,10 +57,7 @@ export const createSolutionFileNameParser = (
   }
 }
 
-/**
- * Whether a file that was not recognised may have been meant as a solution, such as ada.ts (which names no exercise) or
- * ada-pay-once.docx. True for everything except data files, Markdown, and companion files such as tests.
- */
+/** For example ada.ts, which names no exercise, or ada-pay-once.docx. */
 export const mayBeMisnamedSolution = (file: string): boolean =>
   !hasExtension(file, ['.json', '.jsonl', '.md', '.yaml', '.yml', '.csv']) &&
   !COMPANION_FILE_SUFFIX.test(parse(file).name)

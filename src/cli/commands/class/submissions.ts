@@ -10,7 +10,6 @@ import {
   type ParsedSolutionFileName,
 } from './solution-file-name.ts'
 
-/** A file that a student has handed in, with the parts of its name. `file` is its path. */
 export interface SubmittedFile extends ParsedSolutionFileName {
   readonly file: string
   /** Canvas's number of the upload, or 0. */
@@ -26,7 +25,6 @@ interface StudentSolutions {
   readonly looseFiles: readonly string[]
 }
 
-/** Everything that one student has handed in. */
 export interface StudentSubmission extends StudentSolutions {
   /** The student's files that are named after an exercise but have the wrong extension, such as pay-once.ts.txt. */
   readonly misnamed: readonly SubmittedFile[]
@@ -34,14 +32,10 @@ export interface StudentSubmission extends StudentSolutions {
   readonly foundFiles: readonly string[]
 }
 
-/** The contents of a folder of handed-in solutions, by student. */
 export interface Submissions {
   /** Sorted by name. */
   readonly students: readonly StudentSubmission[]
-  /**
-   * The files outside the students' folders that may have been meant as solutions, but do not count. Either the
-   * extension is wrong (ada-pay-once.docx), or the exercise is missing from the name (ada.ts).
-   */
+  /** Files outside the students' folders with a wrong extension (ada-pay-once.docx) or no exercise (ada.ts). */
   readonly unrecognisedFiles: readonly string[]
 }
 
@@ -55,12 +49,8 @@ interface StudentsInFolder extends Pick<Submissions, 'unrecognisedFiles'> {
 }
 
 /**
- * Attributes the solutions in `folder` to students by their paths:
- * - FOLDER/ada-pay-once.ts and FOLDER/ada/pay-once.ts both belong to "ada";
- * - FOLDER/pay-once.ts belongs to a student named after FOLDER.
- *
- * The subfolder that netsplit itself creates (`DEFAULT_WORKSPACE_NAME`) is not a student's, so its files count
- * as top-level.
+ * FOLDER/ada-pay-once.ts and FOLDER/ada/pay-once.ts belong to "ada", and FOLDER/pay-once.ts to a student named after
+ * FOLDER. The subfolder that netsplit itself creates is not a student's, so its files count as top-level.
  */
 const attributeToStudents = (
   folder: string,
@@ -103,14 +93,9 @@ const attributeToStudents = (
   }
 }
 
-/**
- * Guesses whether a folder holds the work of several students, or of one student who uses subfolders. It assumes
- * several students if the same exercise is solved under two names, as in FOLDER/ada/pay-once.ts and
- * FOLDER/bob/pay-once.ts.
- */
+/** A guess, because the subfolders may also be those of a single student. */
 const holdsSeveralStudents = ({ students, hasAnonymousSolution, isDownload }: StudentsInFolder): boolean => {
-  // Treat the whole folder as one student's work if it directly contains a solution that is not named after anybody,
-  // such as FOLDER/pay-once.ts.
+  // A solution that is named after nobody, such as FOLDER/pay-once.ts, marks the folder as one student's work.
   if (hasAnonymousSolution) return false
   if (isDownload && mergeByName(students).length > 1) return true
   const solved = mergeByName(students).flatMap(({ files }) => [...new Set(files.flatMap(({ exercises }) => exercises))])
@@ -133,7 +118,6 @@ const mergeByName = (students: readonly StudentSolutions[]): readonly StudentSol
 
 const isFolderMetadata = (file: string): boolean => /^(?:desktop\.ini|thumbs\.db)$/i.test(basename(file))
 
-/** The files that may have been meant as solutions, or all of them if there are none. */
 const filesWorthNaming = (files: readonly string[]): readonly string[] => {
   const own = files.filter(file => !isFolderMetadata(file))
   return own.some(mayBeMisnamedSolution) ? own.filter(mayBeMisnamedSolution) : own

@@ -8,25 +8,18 @@ import { resolveLabWithBuiltIns } from '../../../course/loading/lab-evaluator.ts
 import type { WorkshopParticipant } from '../../workshop/group.ts'
 import type { Headcount, PeopleCounter } from './headcount.ts'
 
-/** How the participants did in one puzzle. */
 export interface ClassResultForPuzzle {
-  /** The id of the puzzle's lesson. */
   readonly lesson: string
   readonly title: string
   readonly solved: Headcount
   readonly unsolved: Headcount
   /** Those of `solved` who watched the solution first. */
   readonly solvedAfterWatching: Headcount
-  /** The people who opened at least one tip. */
   readonly neededTips: Headcount
-  /**
-   * The length of anybody's shortest solution, or null if nobody has solved the puzzle. A move is a changed knob or a
-   * command, such as a key press.
-   */
+  /** Null if nobody has solved the puzzle. A move is a changed knob or a command, such as a key press. */
   readonly fewestMoves: number | null
 }
 
-/** One result for each puzzle that somebody has opened. */
 export const classResultsForPuzzles = (
   lessons: readonly Lesson[],
   people: readonly WorkshopParticipant[],
@@ -57,33 +50,25 @@ export const classResultsForPuzzles = (
     }
   })
 
-/** Which participants broke one rule of an exercise. A rule is a property that the judge checks in every run. */
 interface ClassResultForRule {
   readonly id: string
-  /** The rule's description. Do not rename this field, because it appears in the report's JSON. */
+  /** The rule's description. The name is part of the report's JSON. */
   readonly say: string
   /** The people who never passed, and whose last attempt failed on this rule. */
   readonly stopped: Headcount
   readonly everBroken: Headcount
 }
 
-/** How the participants did in one exercise. */
 export interface ClassResultForExercise {
   readonly id: string
   readonly title: string
   readonly passed: Headcount
   readonly notPassed: Headcount
-  /**
-   * An entry for each of the exercise's rules that somebody has broken. All attempts that did not compile, threw or
-   * hung share one extra entry, with the id `CODE_ERROR_PSEUDO_RULE`.
-   */
+  /** The rules that somebody has broken. Attempts that did not compile, threw or hung share one extra entry. */
   readonly rules: readonly ClassResultForRule[]
 }
 
-/**
- * Summarises each exercise that somebody in the class has attempted: who passed, and who broke each of the exercise's
- * rules. The counts for rules may be too low, because saved progress records only one broken rule per failed attempt.
- */
+/** The counts for rules may be too low, because saved progress records only one broken rule per failed attempt. */
 export const classResultsForExercises = (
   exercises: readonly ExerciseSummary[],
   people: readonly WorkshopParticipant[],
@@ -107,7 +92,6 @@ export const classResultsForExercises = (
         .map(([rule, description]) => ({
           id: rule,
           say: description,
-          // Count the people who never passed, and whose last attempt failed on this rule.
           stopped: countPeople(tried.filter(({ passed, stoppedBy }) => !passed && stoppedBy === rule)),
           everBroken: countPeople(tried.filter(({ broken }) => broken.includes(rule))),
         }))
@@ -116,14 +100,11 @@ export const classResultsForExercises = (
     }
   })
 
-/**
- * Summarises each incident that somebody has solved: who solved it, and who needed several tries, needed tips or named
- * the wrong cause. Unsolved attempts are not recorded in `Progress`, so they do not appear.
- */
+/** Unsolved attempts do not appear, because `Progress` does not record them. */
 export const classResultsForIncidents = (people: readonly WorkshopParticipant[], countPeople: PeopleCounter) => {
   const results = people.map(({ name, progress }) => ({
     name,
-    // Maps each incident's id to its result, which is the text that the learner can share.
+    // An incident's result is stored as the text that the learner can share.
     incidents: new Map([...progress.lessons.values()].flatMap(({ incidents }) => [...incidents])),
   }))
   const recordedIds = new Set(results.flatMap(({ incidents }) => [...incidents.keys()]))

@@ -49,7 +49,7 @@ const jsonStep = ({ atUs, text, line }: Pick<ReplayStep, 'atUs' | 'text' | 'line
   line,
 })
 
-/** The data behind both the text output and `--json`. A rule's `broken` is the number of runs that broke it. */
+/** `--json` prints this as it is. A rule's `broken` is the number of runs that broke it. */
 const resultOf = (
   setup: JudgingSetup,
   { status, runs, broken, codeError, replays: [replay] }: ExerciseVerdict,
@@ -100,18 +100,11 @@ const resultLines = (result: ReturnType<typeof resultOf>, steps: readonly string
   return [...head, '', 'The smallest run that breaks it:', ...story, '', 'To watch it:', `  ${failure.command}`]
 }
 
-/**
- * Warns about a problem with the solution's `machine.inspect` callback. `problem` is a full sentence, whereas a warning
- * starts in lower case and has no full stop.
- */
+/** `problem` is a full sentence, whereas a warning starts in lower case and has no full stop. */
 const warnAboutInspectCallback = (problem: string, context: CommandContext): void =>
   context.warn(problem.replace(/^./, first => first.toLowerCase()).replace(/\.$/, ''))
 
-/**
- * Runs `netsplit exercise ID --check FILE`: judges the file, prints the result, and sets the exit code to 0 if it
- * passes and 1 if not. Throws UsageError if the file cannot be read or compiled. It neither reads nor saves any
- * progress.
- */
+/** Throws UsageError if the file cannot be read or compiled. Neither reads nor saves any progress. */
 export const checkSolution = async (
   exercise: Exercise,
   file: string,

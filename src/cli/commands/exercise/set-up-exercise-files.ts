@@ -9,7 +9,6 @@ import { resolveExerciseLocation } from '../../../tutor/exercise-location.ts'
 import type { CommandContext } from '../../context.ts'
 import { shellQuote } from '../../shell-quote.ts'
 
-/** Prints where the exercise's `file` is and how to judge it, and warns if it may not be the file to work on. */
 const printFileLocation = (
   exercise: Exercise,
   file: string,
@@ -32,11 +31,8 @@ const printFileLocation = (
 }
 
 /**
- * Writes the learner's files for `netsplit exercise ID`. `chosenFolder` is the value of `--dir`. Call this function
- * before opening the full-screen app, so that an unwritable folder ends the command with a ContentError.
- *
- * Without a terminal, the app does not open. This function then also does two of the app's jobs: it records the folder
- * as recently used, and tells the learner where the files are.
+ * Call this before opening the app, so that an unwritable folder ends the command with a ContentError. Without a
+ * terminal the app does not open, so this also records the folder and says where the files are.
  */
 export const setUpExerciseFiles = async (
   exercise: Exercise,
@@ -50,12 +46,11 @@ export const setUpExerciseFiles = async (
     configDir,
     interactive,
   })
-  // Write nothing yet if the app must first ask the learner whether to continue newer work in another folder.
+  // The app must first ask the learner whether to continue newer work in another folder.
   if (needsChoice) return
   const file = prepareWorkspace(exercise, folder)
   if (interactive) return
-  // If the learner has newer work in another folder, record that folder as the most recent, so that the app still
-  // offers to continue that work next time.
+  // A folder with newer work stays the most recent, so that the app still offers to continue there.
   const recentFolders = newerFileElsewhere === null ? [folder] : [dirname(newerFileElsewhere), folder]
   await recordRecentExerciseFolders(configDir, recentFolders.map(canonicalFolderPath))
   printFileLocation(exercise, file, newerFileElsewhere, context)

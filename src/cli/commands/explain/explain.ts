@@ -20,7 +20,6 @@ import {
   type TermExplanation,
 } from './explanation.ts'
 
-/** The text width in a pipe, and the maximum width on a terminal. */
 const MAX_COLUMNS = 79
 
 const unknownTermError = (query: string, course: Course): UsageError => {
@@ -33,10 +32,7 @@ const unknownTermError = (query: string, course: Course): UsageError => {
   return new UsageError(`the glossary has no term ${quoted(query)}; ${advice}`)
 }
 
-/**
- * The courses in which to look for the page that teaches a term. If `--lessons` gives a custom course in `folder`, the
- * bundled course is searched second, because the custom course inherits the bundled glossary.
- */
+/** The bundled course is searched too, because a custom course inherits its glossary. */
 const coursesToSearch = (course: Course, folder: string | null): readonly CourseToSearch[] => [
   { pages: allPagesOf(course), folder },
   ...(folder === null ? [] : [{ pages: allPagesOf(openCompiledCourse(compiledCourseFolder)), folder: null }]),
@@ -70,7 +66,7 @@ const formatLookupResult = (result: LookupResult, { stdout, unicode }: CommandCo
   return `${paragraphs.filter(Boolean).join('\n\n')}\n`
 }
 
-/** Lists the terms in as many columns as fit the terminal, or one per line in a pipe. */
+/** In a pipe, each term gets its own line. */
 const formatTermList = (entries: readonly GlossaryEntry[], { stdout, unicode }: CommandContext): string => {
   const terms = entries.map(({ term }) => createTheme({ colour: false, unicode }).text(sanitizeLine(term)))
   const widest = Math.max(...terms.map(term => stringWidth(term)))
@@ -80,10 +76,7 @@ const formatTermList = (entries: readonly GlossaryEntry[], { stdout, unicode }: 
   return `${formatTable(rows, Array(columnCount).fill('left'), '').join('\n')}\n`
 }
 
-/**
- * Prints the glossary entry that best matches the query, or all terms for an empty query. Throws UsageError if nothing
- * matches.
- */
+/** An empty query lists all terms. Throws UsageError if nothing matches. */
 export const explainTerm = async (query: string, json: boolean, context: CommandContext): Promise<void> => {
   const course = await context.course()
   const glossary = course.glossary()

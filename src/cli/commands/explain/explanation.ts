@@ -13,7 +13,7 @@ export interface TermExplanation {
   readonly aliases: readonly string[]
   readonly definition: string
   readonly example: string | null
-  /** The page that teaches the term, if any. `lesson` and `page` are ids, and `command` opens the page. */
+  /** `lesson` and `page` are ids, and `command` opens the page. */
   readonly taught: {
     readonly lesson: string
     readonly lessonTitle: string
@@ -21,22 +21,18 @@ export interface TermExplanation {
     readonly pageTitle: string
     readonly command: string
   } | null
-  /** The "see also" list: the terms of related glossary entries. */
+  /** The terms of related entries. */
   readonly see: readonly string[]
-  /** The paper, book or manual to cite for the term, if any. */
   readonly source: string | null
 }
 
-/** A course in which to look for the page that teaches a term. */
 export interface CourseToSearch {
   readonly pages: readonly PageWithLesson[]
-  /**
-   * The course's folder, or null for the bundled course. The printed `netsplit learn` command passes it to `--lessons`.
-   */
+  /** Null for the bundled course. */
   readonly folder: string | null
 }
 
-/** The page's first paragraph that links to the term. It serves as the example if the glossary gives none. */
+/** The page's first paragraph that links to the term. */
 const findUsage = ({ page }: PageWithLesson, id: string): string | undefined =>
   [...textWithStops(page), ...page.more]
     .flatMap(inlinesOfBlock)
@@ -44,7 +40,7 @@ const findUsage = ({ page }: PageWithLesson, id: string): string | undefined =>
     ?.map(({ text }) => text)
     .join('')
 
-/** Explains a glossary entry. `courses` are searched in order for a lesson page that teaches the term. */
+/** `courses` are searched in order for a page that teaches the term. */
 export const explanationOfTerm = (
   entry: GlossaryEntry,
   glossary: readonly GlossaryEntry[],
@@ -74,17 +70,14 @@ export const explanationOfTerm = (
   }
 }
 
-/** The name of a kind of finding, such as `stale-read`, and the sentence that says what it means. */
 export interface FindingDefinition {
   readonly name: string
   readonly definition: string
 }
 
 /**
- * The definition of the finding that the query names, such as `stale-read`, to print beside the matching glossary
- * entry. People look findings up because `netsplit run` reports them by name, but the glossary may have only a broader
- * term. Null if the query names no finding. Also null if the entry's id is the finding's name, because the entry then
- * defines it already.
+ * People look findings up because `netsplit run` reports them by name, but the glossary may have only a broader term.
+ * Null if the query names no finding, or if the entry itself defines it.
  */
 export const lookUpFindingDefinition = (query: string, { id }: GlossaryEntry): FindingDefinition | null => {
   const detector = allDetectors.find(({ name }) => name !== id && isLooseTextMatch(name, query))

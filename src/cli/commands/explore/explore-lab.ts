@@ -27,82 +27,66 @@ import type { ResolvedRunArguments } from '../../resolve-run.ts'
 import { UsageError } from '../../usage-error.ts'
 
 export interface ExploreCommandOptions {
-  /** The name of the anomaly to look for, such as `stale-read`, as typed after `--find`. */
   readonly finding: string
-  /** Whether the command's argument is a run code instead of a lab. That run is then shrunk, and there is no search. */
+  /** A run code is only shrunk, and there is no search. */
   readonly isRunCodeGiven: boolean
-  /** The kinds of fault that the search may inject, as typed after `--faults`. They have not been validated yet. */
+  /** As typed after `--faults`, and not validated yet. */
   readonly faults: readonly string[]
   readonly maxFaults: number
-  /** The maximum number of steps in one run. A step is one event, such as a request, a delivery or a timeout. */
+  /** A step is one event, such as a request, a delivery or a timeout. */
   readonly maxSteps: number
-  /** Whether every message arrives before any timer fires. The flag is `--prompt`, as in "prompt delivery". */
   readonly deliversBeforeTimers: boolean
-  /**
-   * Whether to also count the ways in which the events can interleave (`--count`). The count assumes that there are no
-   * faults, and that messages arrive before any timer fires.
-   */
+  /** The count assumes that there are no faults, and that messages arrive before any timer fires. */
   readonly countsInterleavings: boolean
 }
 
-/** A run in which the finding occurs. `code` is its run code. */
 interface Counterexample {
   readonly code: string
   readonly commands: string
   readonly evidence: string
-  /** The run's story, up to the moment when the finding occurs. */
+  /** Ends at the moment of the finding. */
   readonly story: readonly StoryLine[]
   readonly trace: Trace
 }
 
-/** The result of `netsplit explore`, which looks for a finding, such as a stale read. */
 export type ExploreReport = InterleavingSearchReport | ShrinkReport | TooFewRequestsReport
 
 /** How many of a lab's links have `fifo: true`. The search never reorders the messages on those links. */
 export type FifoLinkCoverage = 'none' | 'some' | 'all'
 
-/** The result of searching the interleavings of the clients' requests for a finding. */
 export interface InterleavingSearchReport {
   readonly kind: 'searched'
   readonly found: Counterexample | null
-  /** The requests that the search interleaved, in script syntax, such as `write(alice x)`. */
+  /** In script syntax, such as `write(alice x)`. */
   readonly requests: readonly string[]
   readonly fifoLinks: FifoLinkCoverage
   readonly exploredStates: number
   /**
-   * The number of steps in `found` or, without a counterexample, in the longest run explored.
-   *
-   * Before it explores step by step, the search simulates some ordinary runs with different seeds. If one of those is
-   * the counterexample, its steps were not counted, and this is null.
+   * The steps in `found` or, without a counterexample, in the longest run explored. Null if the counterexample is one
+   * of the ordinary seeded runs that are tried before the search, whose steps are not counted.
    */
   readonly depth: number | null
   /** If true, `found` is a shortest counterexample, or is null because no run within the bounds shows the finding. */
   readonly isExhaustive: boolean
   /** Why the search was not exhaustive, worded to follow "but". */
   readonly incompleteReason: string | null
-  /** How many interleavings there are, and how many show the finding. They are counted only with `--count`. */
+  /** Undefined without `--count`. */
   readonly interleavingCounts: InterleavingCountResult | undefined
 }
 
-/** The result of shrinking one given run, such as that of a run code, to the steps that cause a finding. */
+/** One given run, shrunk to the steps that cause the finding. */
 interface ShrinkReport {
   readonly kind: 'shrunk'
   readonly found: Counterexample | null
   readonly hasFinished: boolean
 }
 
-/**
- * The result if the clients make too few reads or writes for the finding ever to occur, so that searching is futile.
- */
+/** The clients make too few reads or writes for the finding ever to occur. */
 interface TooFewRequestsReport {
   readonly kind: 'too-few-requests'
   readonly found: null
-  /** What is missing, such as "nobody reads". It is worded to follow "No run shows stale-read, because". */
+  /** Worded to follow "No run shows stale-read, because", as in "nobody reads". */
   readonly reason: string
-  /**
-   * The number of ways in which the clients' requests can interleave, and how many of those ways show the finding.
-   * Undefined without `--count`.
-   */
   readonly interleavingCounts: InterleavingCountResult | undefined
 }
 
@@ -112,7 +96,7 @@ const requireOneOf = <Name extends string>(word: string, names: readonly Name[],
   return name
 }
 
-/** The search gives up at this many states, so that it does not run out of memory. The number is a rough choice. */
+/** A rough limit that keeps the search from running out of memory. */
 const MAX_STATES = 8_000_000
 
 const requireNoWorkload = ({ lab, settings }: ResolvedRunArguments): void => {
@@ -186,14 +170,7 @@ const searchInterleavings = (
   )
 }
 
-/**
- * Looks for a run that shows the finding, for `netsplit explore`. The caller can stop the computation at a time limit.
- *
- * Given only client requests, it searches all their interleavings. Given one particular run, such as a run code, it
- * shrinks that run to the steps that cause the finding.
- *
- * Throws UsageError for invalid options at once, before the computation starts.
- */
+/** Throws UsageError for invalid options at once, before the computation starts. */
 export const exploreLabInterruptibly = (
   run: ResolvedRunArguments,
   options: ExploreCommandOptions,
@@ -202,8 +179,7 @@ export const exploreLabInterruptibly = (
   const findings = allDetectors.map(({ name }) => name)
   const finding = requireOneOf(options.finding, findings, 'finding')
   const requests = options.isRunCodeGiven ? null : requestsToInterleave(lab, commands)
-  // A run code describes one exact run, and so do `--do` commands that include a time or a fault. That run is only
-  // shrunk, without searching for other orders.
+  // A run code describes one exact run, and so do `--do` commands that include a time or a fault.
   const isOneFixedRun = requests === null
   if (!isOneFixedRun) requireNoWorkload(run)
   const faults = options.faults.map(fault =>

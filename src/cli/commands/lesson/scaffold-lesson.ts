@@ -9,13 +9,12 @@ import { systemErrorCode } from '../../../files/read-file.ts'
 import { writeFileDurably } from '../../../progress/write-file-durably.ts'
 import { quotedPath, UsageError } from '../../usage-error.ts'
 
-/** The folder that a new lesson is copied from. The path is relative to the bundle in `dist/`. */
+/** The path is relative to the bundle in `dist/`. */
 const TEMPLATE_FOLDER = fileURLToPath(new URL('../lessons/template/my-lessons/first-steps', import.meta.url))
 
 /**
- * Copies the template lesson into a folder of lessons, and returns the new lesson's id. `name` is LESSON or
- * TRACK/LESSON. The lesson is added to `course.yaml`, which is created if necessary. Never overwrites an existing
- * lesson, and removes the new lesson again on failure.
+ * Returns the new lesson's id. `name` is LESSON or TRACK/LESSON. Creates or extends `course.yaml`, never overwrites a
+ * lesson, and removes the new one again on failure.
  */
 export const scaffoldLesson = async (folder: string, name: string): Promise<string> => {
   const courseFile = findFile(folder, 'course.yaml')

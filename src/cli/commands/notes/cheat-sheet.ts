@@ -6,7 +6,6 @@ import { isToRememberPage } from '../../../course/lesson/to-remember-page.ts'
 import type { Course } from '../../../course/loading/load.ts'
 import { renderMarkdown, renderMarkdownHeading } from './render-markdown.ts'
 
-/** The blocks of the lesson's "To remember" page or, if it has none, its `recap` sentence. */
 const summaryOf = ({ pages, recap }: Lesson): readonly ProseBlock[] => {
   const blocks = pages.filter(isToRememberPage).flatMap(page => page.blocks)
   return blocks.length > 0 ? blocks : [paragraphBlock(recap)]
@@ -21,10 +20,7 @@ const termsOf = ({ pages }: Lesson, glossary: readonly GlossaryEntry[]): readonl
     : [renderMarkdownHeading(3, 'Terms'), renderMarkdown([{ kind: 'list', ordered: false, items }])]
 }
 
-/**
- * Renders each lesson's "To remember" page (or else its `recap` sentence) and the glossary terms that the lesson links
- * to, as Markdown. `scope` is the id of a track or a lesson, or null for the whole course.
- */
+/** `scope` is the id of a track or a lesson, or null for the whole course. */
 export const renderCheatSheet = (course: Course, scope: string | null): string => {
   const glossary = course.glossary()
   const parts = course.index.tracks.flatMap(track => {

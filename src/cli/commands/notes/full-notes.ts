@@ -28,10 +28,7 @@ const preface = (lessons: readonly Lesson[], { unicode, folder }: LessonPrintOpt
   ])
 }
 
-/**
- * Yields one complete lesson at a time, for `netsplit notes --full`. `scope` is the id of a track or a lesson, or null
- * for the whole course.
- */
+/** Yields one lesson at a time. `scope` is the id of a track or a lesson, or null for the whole course. */
 export async function* renderLessonsAsMarkdown(
   course: Course,
   scope: string | null,

@@ -22,7 +22,7 @@ import {
 /** A run that `netsplit notes --full` plays and draws, in place of the one that a learner would make in the tutor. */
 export interface IllustrationRun {
   readonly run: StageRun
-  /** The actions that produced the run, as phrases for the printed caption, such as "let time run". */
+  /** Phrases for the caption, such as "let time run". */
   readonly actionPhrases: readonly string[]
 }
 
@@ -35,10 +35,7 @@ interface KeyPress {
   readonly atUs: number
 }
 
-/**
- * Describes the knob settings and key presses, naming each as the tutor's footer does. Keys pressed at the same time
- * share one timestamp.
- */
+/** Names each knob and key as the tutor's footer does. */
 const describeActions = (
   { lab, settings }: LabSession,
   knobLetters: readonly string[],
@@ -61,10 +58,7 @@ const describeActions = (
   ]
 }
 
-/**
- * Runs a goal's solution until the goal is reached, so that the printed notes can show the result. Also describes the
- * knob changes and key presses that get a learner there from `pageRun`, the run with which the page opens.
- */
+/** Also describes how a learner gets to the goal from `pageRun`, the run with which the page opens. */
 export const playGoalSolution = (goal: Goal, page: Page, lab: Lab, pageRun: StageRun): IllustrationRun => {
   const { settings, seed, commands, untilUs } = goal.solution
   const solutionRun = createStageRun(lab, { settings, seed, commands }, page.showsBackgroundTraffic)
@@ -82,16 +76,12 @@ export const playGoalSolution = (goal: Goal, page: Page, lab: Lab, pageRun: Stag
     changedKnobLetters,
     presses.toSorted((a, b) => a.atUs - b.atUs),
   )
-  // Restore the page's own `script`, the commands that are replayed on a restart. The next page may inherit this run
-  // and restart it, and must not then show the goal's solution again.
+  // The next page may inherit this run and restart it, and must not then replay the goal's solution.
   const run = stageRunWithSession({ ...solutionRun, script: pageRun.script }, session)
   return { run, actionPhrases: actionPhrases.length > 0 ? actionPhrases : [LET_TIME_RUN_PHRASE] }
 }
 
-/**
- * The keys that a page's prose tells the learner to press, in order. They are recognised as bold text that is "space",
- * "u" (undo) or one of the page's `offeredKeys`. A key followed by "twice" is listed twice.
- */
+/** The keys that a page's prose tells the learner to press, which it sets in bold. */
 const keysNamedBy = ({ blocks, offeredKeys }: Page): readonly string[] =>
   blocks.flatMap(inlinesOfBlock).flatMap(inlines =>
     inlines.flatMap(({ text, style }, index) => {
@@ -102,8 +92,8 @@ const keysNamedBy = ({ blocks, offeredKeys }: Page): readonly string[] =>
   )
 
 /**
- * Splits a page's key presses into one list for each run to draw. A switch that follows a move or space begins a new
- * run. For example, if m is a switch and w sends a write, "w space m w space" becomes "w space" and "m w space".
+ * A switch after a move or space begins a new run. If m is a switch and w sends a write, "w space m w space" becomes "w
+ * space" and "m w space".
  */
 const splitKeysByRun = (keyPresses: readonly string[], lab: Lab): readonly (readonly string[])[] => {
   const isRestartingKnob = (key: string): boolean =>
@@ -126,14 +116,13 @@ const pressKeys = (keys: readonly string[], from: StageRun): IllustrationRun => 
   const presses: KeyPress[] = []
   const { moves, stops } = from.direction
   let run = withDirection(from, { ...PLAIN_DIRECTION, moves, stops })
-  // Skip any final presses of the space key, which plays the run. The run is played to its end after the loop anyway.
+  // The run is played to its end after the loop anyway.
   const keysBeforeFinalPlay = keys.slice(0, keys.findLastIndex(key => key !== 'space') + 1)
   for (const key of keysBeforeFinalPlay) {
     const { lab, nowUs, settings } = run.session
     const knob = lab.knobs.find(candidate => candidate.key === key)
     if (key === 'space') run = jumpToStop(playStageRun(run))
-    // Treat u (undo) as a restart, because the page may ask the learner to press u repeatedly, while `keys` has only
-    // one u.
+    // Undo restarts the run, because the page may ask for repeated presses while `keys` has only one u.
     else if (key === 'u') run = restartStageRun(run, settings)
     else if (knob !== undefined && restartsRunWhenPressed(knob)) run = restartWithTurnedKnob(run, knob, 1)
     else run = jumpToStop(makeMove(run, key).run)
@@ -153,13 +142,7 @@ const isGuided = ({ task, startScript, jumpToCondition }: Page, { direction }: S
   direction.moves === null &&
   (direction.stops.length > 0 || (startScript !== null && jumpToCondition === null))
 
-/**
- * Simulates a learner who presses the keys that the page's text shows in bold, and returns the runs to draw. The
- * learner starts from `pageRun`, the run with which the page opens.
- *
- * A page may tell the learner to watch a run and then try another knob value, which restarts the run. The result then
- * has both runs, so that the reader can compare their pictures.
- */
+/** Returns several runs if the page has the learner try another knob value, so that their pictures can be compared. */
 export const pressKeysNamedOnPage = (page: Page, pageRun: StageRun): readonly IllustrationRun[] => {
   const runs: IllustrationRun[] = []
   for (const keys of splitKeysByRun(keysNamedBy(page), pageRun.session.lab))

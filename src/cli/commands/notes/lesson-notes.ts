@@ -36,29 +36,23 @@ import {
 
 export interface LessonPrintOptions {
   readonly unicode: boolean
-  /** The value of `--lessons`, to repeat in the printed `netsplit learn` commands; null for the bundled course. */
+  /** The value of `--lessons`, or null for the bundled course. */
   readonly folder: string | null
 }
 
 interface PageContext extends LessonPrintOptions {
   readonly state: LessonState
   readonly theme: Theme
-  /**
-   * The panels printed so far in this lesson, so that none is printed twice. Maps a panel's text to its page's title.
-   */
+  /** Maps each panel's text to the title of the page that printed it, so that a lesson prints no panel twice. */
   readonly printedPanels: Map<string, string>
 }
 
 const commandFor = ({ state, folder }: PageContext): InlineText =>
   inlineCode(commandLineForPage(state.lesson.id, currentPageOf(state).id, folder))
 
-/** Removes the time ("1.5 s") from a panel's heading, so that a panel is not reprinted just for a new time. */
+/** A panel is not reprinted just because its heading has a new time. */
 const withoutTimeInHeading = (text: string): string => text.replace(/ [\u2500-]+ (now )?[\d.]+ s$/m, '')
 
-/**
- * The blocks that show a run. A caption says what was done, as in "Here we let time run.", and the run's panels follow
- * as text. Panels that were already printed in this lesson are left out.
- */
 const pictureBlocks = (
   { run, actionPhrases }: IllustrationRun,
   { state, theme, printedPanels }: PageContext,
@@ -77,10 +71,6 @@ const pictureBlocks = (
 const initialPictureBlocks = (context: PageContext, showList?: readonly ShowEntry[]): readonly ProseBlock[] =>
   pictureBlocks({ run: context.state.run, actionPhrases: [] }, context, showList)
 
-/**
- * Renders a prediction question for the printed notes: its options, and the stage as the learner sees it before
- * answering.
- */
 const predictionBlocks = (
   task: Extract<PageTaskState, { kind: 'predict' }>,
   context: PageContext,
@@ -110,7 +100,6 @@ const runsToShow = (state: LessonState): readonly IllustrationRun[] => {
   return isWatched && !isFullWidthPage(currentPageOf(state)) ? pressKeysNamedOnPage(currentPageOf(state), run) : []
 }
 
-/** Everything between a page's title and its "More" section (its further reading). */
 const bodyOf = (context: PageContext, runs: readonly IllustrationRun[]): readonly ProseBlock[] => {
   const { task } = context.state
   const { blocks, offeredKeys } = currentPageOf(context.state)
@@ -155,21 +144,18 @@ const bodyOf = (context: PageContext, runs: readonly IllustrationRun[]): readonl
 
 export const headingOfPage = ({ title, optional }: Page): string => (optional ? `${title} (optional)` : title)
 
-/** A page's "More" section. It is left out on a puzzle's page, where it discusses the solution. */
+/** On a puzzle's page, "More" discusses the solution. */
 const moreOf = ({ more, task }: Page): readonly string[] =>
   more.length === 0 || task.kind === 'puzzle' ? [] : [renderMarkdownHeading(4, 'More'), renderMarkdown(more)]
 
-/**
- * A copy of `lab` without the panels and goals that are not needed for the page at `index`, which makes the simulation
- * faster. The panels of later pages that continue the same run are kept.
- */
+/** Drops the panels and goals that the page's run does not need, which makes the simulation faster. */
 const trimLabForPage = (lesson: Lesson, index: number, lab: Lab): Lab => {
   const end = lesson.pages.findIndex((_, position) => position > index && !inheritsRun(lesson, position))
   const shownPanels = lesson.pages
     .slice(index, end < 0 ? undefined : end)
     .flatMap(({ showList }) => namesInShowList(showList, 'panel'))
   const panels = new Map([...lab.panels].filter(([name]) => shownPanels.includes(name)))
-  // Keep the goals on a prediction page too, because their solutions determine which knobs are worth printing.
+  // On a prediction page, the goals' solutions determine which knobs are worth printing.
   const needsGoals = ['goal', 'predict'].includes(pageAt(lesson, index).task.kind)
   // Later pages do not need this run's goals, because `playGoalSolution` always starts a new run.
   return { ...lab, panels, goals: needsGoals ? lab.goals : [] }

@@ -5,7 +5,7 @@ import { createDiskMemoizer } from '../../../course/loading/read-lessons.ts'
 import { defaultWorkerPoolOptions } from '../../../tutor/parallel-sweep.ts'
 import { type LessonPrintOptions, renderLessonAsMarkdown } from './lesson-notes.ts'
 
-/** Returns `renderLessonAsMarkdown` with a cache on disk, because a lesson's runs take a second or two. */
+/** The cache is on disk, because a lesson's runs take a second or two. */
 const createCachedRenderer = (options: LessonPrintOptions): ((lesson: Lesson) => string) => {
   const ignoreStatusMessage = (): void => {}
   const memoize = createDiskMemoizer(ignoreStatusMessage)
@@ -15,19 +15,13 @@ const createCachedRenderer = (options: LessonPrintOptions): ((lesson: Lesson) =>
     )
 }
 
-/**
- * The entry point of a worker thread of `renderLessonsInParallel`. Renders each lesson that it receives, until it is
- * terminated.
- */
+/** The entry point of a worker thread, which runs until it is terminated. */
 export const runNotesWorker = (): void => {
   const render = createCachedRenderer(workerData.options)
   parentPort?.on('message', (lesson: Lesson) => parentPort?.postMessage(render(lesson)))
 }
 
-/**
- * Yields each lesson as Markdown, in order. If there are several lessons and several processor cores, the lessons are
- * rendered in worker threads. With or without workers, `createCachedRenderer` caches the results on disk.
- */
+/** Yields the lessons in order. */
 export async function* renderLessonsInParallel(
   lessons: readonly Lesson[],
   options: LessonPrintOptions,

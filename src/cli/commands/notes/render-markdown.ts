@@ -58,8 +58,7 @@ const linesOf = (block: ProseBlock): readonly string[] => {
 export const renderMarkdown = (blocks: readonly ProseBlock[]): string =>
   blocks
     .map(block => {
-      // A margin is the indentation or quotation bar before each line. It is capped at three spaces in a row, because
-      // four would start an indented code block.
+      // Four spaces in a row would start an indented code block.
       const margin = (block.margin ?? '').replaceAll('│', '>').replace(/ {4,}/g, '   ')
       return margin + linesOf(block).join(`\n${margin}`)
     })

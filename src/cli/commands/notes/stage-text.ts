@@ -8,8 +8,7 @@ import { storyRows } from '../../../tui/stage/story-rows.ts'
 import type { Theme } from '../../../tui/theme.ts'
 
 /**
- * The layout for drawing the stage in Markdown. The stage is as high as on an 80x24 terminal, for which the panels are
- * designed. On that terminal the prose leaves it only 46 columns. In print nothing stands beside it, so it gets more.
+ * The panels are designed for the height of an 80x24 terminal. In print no prose stands beside them, so they are wider.
  */
 const LAYOUT = { ...layoutOf(PAGE_TERMINAL_SIZE), stageColumns: 64 }
 
@@ -26,10 +25,6 @@ const textOf = (lines: readonly Line[], theme: Theme): string =>
     .join('\n')
     .replace(/^\n+|\n+$/g, '')
 
-/**
- * Renders each panel of the stage as plain text, for `netsplit notes`. The story is left out if nothing has happened
- * yet, and is titled as an excerpt if it does not fit.
- */
 export const renderPanelsAsText = (run: StageRun, showList: readonly ShowEntry[], theme: Theme): readonly string[] => {
   if (showList.length === 0) return []
   const width = LAYOUT.stageColumns

@@ -7,23 +7,19 @@ import { optionOrderOf } from '../../../tui/quiz/quiz-state.ts'
 
 export const inlineCode = (text: string): InlineText => ({ text, style: 'code' })
 
-/** A paragraph that starts with a bold label, such as "Goal:". */
 export const labelledParagraph = (label: string, ...text: readonly (InlineText | string)[]): ProseBlock =>
   paragraphBlock({ text: label, style: 'strong' }, ' ', ...text)
 
 export const listBlockUnlessEmpty = (items: readonly string[], ordered = false): readonly ProseBlock[] =>
   items.length === 0 ? [] : [{ kind: 'list', ordered, items: items.map(text => [{ text }]) }]
 
-/** Adds a full stop, unless the text already ends like a sentence. */
 export const withFullStop = (text: string): string => (/[.!?]"?$/.test(text) ? text : `${text}.`)
 
-/** A goal and its parts, without its tips or solution. */
 export const proseBlocksOfGoal = ({ description, parts }: Goal): readonly ProseBlock[] => [
   labelledParagraph('Goal:', withFullStop(description)),
   ...listBlockUnlessEmpty(parts.map(part => part.description)),
 ]
 
-/** A puzzle's goal, the scenarios in which it must hold, and the allowed keys, without its tips or solution. */
 export const proseBlocksOfPuzzle = (
   { lab, puzzle }: PuzzleTaskState,
   keyLetters: readonly string[],
@@ -51,7 +47,7 @@ const codeOf = (question: GradableQuestion): readonly ProseBlock[] => {
   return [{ kind: 'code', language: question.language, lines: numbered }]
 }
 
-/** A question's options, shuffled as on the screen, because their order in the file can give the answer away. */
+/** The options are shuffled as on the screen, because their order in the file can give the answer away. */
 const choicesOf = (question: GradableQuestion): readonly ProseBlock[] => {
   if (question.kind === 'estimate') return []
   if (question.kind === 'line')
@@ -73,7 +69,6 @@ const instructionOf = (question: GradableQuestion): string => {
   return question.kind === 'order' ? '(The steps are shuffled.)' : ''
 }
 
-/** A quiz question without its answer. It is numbered `index + 1`. */
 export const proseBlocksOfQuestion = (question: GradableQuestion, index: number): readonly ProseBlock[] => [
   labelledParagraph(`Question ${index + 1}.`, `${question.stem} ${instructionOf(question)}`),
   ...codeOf(question),

@@ -8,14 +8,12 @@ import { formatTable } from '../../format-table.ts'
 import type { TrackRow } from '../../tracks.ts'
 import type { ProgressRecommendations } from './recommendations.ts'
 
-/** What `netsplit progress` prints as text. */
 export interface ProgressReport {
   readonly progress: Progress
   readonly recommendations: ProgressRecommendations
   readonly routes: readonly Route[]
   readonly tracks: readonly TrackRow[]
   readonly progressFile: string
-  /** The number of events in `progressFile`. */
   readonly eventCount: number
 }
 

@@ -6,26 +6,19 @@ import { lessonToContinue } from '../../../tui/home/next-lesson.ts'
 
 /** The output of `netsplit progress --json`. This format is stable: fields may be added, but never changed. */
 export interface ProgressRecommendations {
-  /** The lesson or route to continue with, or null once everything is finished. `netsplit learn ID` opens it. */
+  /** A lesson or a route, or null once everything is finished. */
   readonly next: { readonly id: string; readonly title: string } | null
-  /**
-   * The lessons with a wrongly answered question, weakest first. Only the latest answer to each question counts. The
-   * printed output calls these lessons "Weak topics".
-   */
+  /** The lessons with a wrong answer, weakest first. Only the latest answer to each question counts. */
   readonly weakTopics: readonly {
     readonly id: string
     readonly title: string
     readonly right: number
     readonly asked: number
-    /**
-     * The id of the page to reread, for `netsplit learn ID --page`. Null if none of the wrongly answered questions
-     * refers to a page.
-     */
+    /** The id of the page to reread, or null if none of the wrongly answered questions refers to one. */
     readonly page: string | null
   }[]
 }
 
-/** What the learner should do next: the lesson or route to continue with, and the lessons to revise. */
 export const recommendationsOf = (course: CourseIndex, progress: Progress): ProgressRecommendations => {
   const next = routeToContinue(course, progress) ?? lessonToContinue(course, progress)
   return {

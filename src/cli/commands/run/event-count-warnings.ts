@@ -6,10 +6,7 @@ import type { RunView } from '../../../lab/run/run-view.ts'
 const positionOf = (when: CommandTiming): RunPosition | null =>
   when.type === 'at' ? when : when.type === 'when' ? when.from : null
 
-/**
- * Counts the events at `atUs` that preceded `command`. Like the scheduler, it leaves out the events that commands
- * produce.
- */
+/** Like the scheduler, this leaves out the events that commands produce. */
 const countEventsBefore = (command: ScheduledCommand, atUs: number, { trace, commandLog }: RunView): number => {
   const firstIndex = commandLog.find(entry => entry.command === command)?.events[0] ?? Number.POSITIVE_INFINITY
   const producedByCommands = new Set(commandLog.flatMap(({ events }) => events))
@@ -18,8 +15,8 @@ const countEventsBefore = (command: ScheduledCommand, atUs: number, { trace, com
 }
 
 /**
- * Warns about each command that waits for more events than its instant has. `w@500+100` runs at 500 ms after 100
- * events, but whoever typed it probably meant 600 ms. `run` must have recorded its trace.
+ * `w@500+100` runs at 500 ms after 100 events, but if there are fewer, whoever typed it probably meant 600 ms. `run`
+ * must have recorded its trace.
  */
 export const eventCountWarnings = (commands: readonly ScheduledCommand[], run: RunView): readonly string[] =>
   commands.flatMap(command => {

@@ -10,7 +10,6 @@ import { sanitizeLine } from '../../../tui/sanitize.ts'
 import { formatTable } from '../../format-table.ts'
 import type { RunReport } from './run-report.ts'
 
-/** Formats simulated time as seconds with three decimals: `1.420 s`. */
 const formatTime = (us: number): string => `${formatUsAsSeconds(us, 3)} s`
 
 const formatValue = (value: Json, glyphs: Glyphs): string => {
@@ -18,7 +17,6 @@ const formatValue = (value: Json, glyphs: Glyphs): string => {
   return sanitizeLine(truncateText(text, 40, glyphs.ellipsis))
 }
 
-/** Formats an operation's request: `write x=1`, `read x`. */
 const formatRequest = ({ kind, key, input }: Operation, glyphs: Glyphs): string => {
   const name = sanitizeLine(key)
   return input === null ? `${kind} ${name}` : `${kind} ${name}=${formatValue(input, glyphs)}`
@@ -77,10 +75,6 @@ const section = (heading: string, lines: readonly string[], placeholder: string)
   ...(lines.length === 0 ? [`  ${placeholder}`] : lines),
 ]
 
-/**
- * The output of `netsplit run`: what was run, what the clients saw, the checkers' verdicts, the findings, and which
- * goals were reached.
- */
 export const formatRunReport = (report: RunReport, unicode: boolean): string => {
   const glyphs = unicode ? UNICODE_GLYPHS : ASCII_GLYPHS
   const { code, lab, seed, nowUs, trace, history, findings, verdicts, goals, skippedCommands } = report
@@ -122,7 +116,6 @@ export const formatRunReport = (report: RunReport, unicode: boolean): string => 
   ].join('\n')
 }
 
-/** The output of `netsplit run --format story`: what happened, one sentence per line. */
 export const formatRunStory = ({ story }: Pick<RunReport, 'story'>, unicode: boolean): string => {
   const { note } = unicode ? UNICODE_GLYPHS : ASCII_GLYPHS
   const rows = story.map(({ atUs, kind, text }) => {
@@ -132,7 +125,7 @@ export const formatRunStory = ({ story }: Pick<RunReport, 'story'>, unicode: boo
   return `${formatTable(rows, ['right', 'left'], '').join('\n')}\n`
 }
 
-/** The output of `netsplit run --format json`. Scripts read it, so its fields keep their published names. */
+/** Scripts read this output, so its fields keep their published names. */
 export const formatRunJson = (report: RunReport): string => {
   const { code, lab, seed, nowUs, trace, history, findings: phenomena, verdicts, skippedCommands: skipped } = report
   const goals = report.goals.map(({ id, description, isReached, atUs }) => ({

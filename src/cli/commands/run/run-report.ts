@@ -3,17 +3,13 @@ import type { RunView } from '../../../lab/run/run-view.ts'
 import { formatRunCode } from '../../../lab/session/run-code.ts'
 import type { ResolvedRunArguments } from '../../resolve-run.ts'
 
-/**
- * How many search steps a consistency checker may take before it answers "unknown". The budget is larger than in the
- * interactive UI, because `netsplit run` need not stay responsive.
- */
+/** After this many steps a checker answers "unknown". That is more than in the UI, which has to stay responsive. */
 const CHECKER_STEP_BUDGET = 500_000
 
-/** Simulates the run, and records its trace and its story. */
 export const simulateRun = ({ lab, seed, settings, commands, endUs }: ResolvedRunArguments): RunView =>
   runLab(lab, { seed, settings, commands, untilUs: endUs }, { trace: true, collectsDisplayData: true })
 
-/** Checks the history of a run from `simulateRun`, and collects the data that `netsplit run` prints. */
+/** `run` must come from `simulateRun`. */
 export const buildRunReport = ({ lab, seed, settings, commands, endUs }: ResolvedRunArguments, run: RunView) => {
   const goals = lab.goals.map(({ id, description }) => {
     const reached = run.goals[id] ?? null

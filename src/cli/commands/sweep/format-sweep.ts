@@ -10,28 +10,22 @@ import { barText } from '../../../tui/stage/charts.ts'
 import { formatCsv } from '../../format-csv.ts'
 import { formatTable } from '../../format-table.ts'
 
-/**
- * The result of running a lab with many seeds. `netsplit sweep LAB --format json` prints it, so existing fields must
- * not change.
- */
+/** `netsplit sweep LAB --format json` prints this, so existing fields must not change. */
 export interface LabSweepReport extends SweepCounts {
   readonly lab: string
   /** The seed of the first run. Later runs count up from it. */
   readonly seed: number
-  /** The total number of runs, one per seed. It is less than requested if the user pressed ctrl+c. */
+  /** The number of runs, which is less than requested after ctrl+c. */
   readonly trials: number
-  /** Percentiles of the latency of successful reads, or null if none succeeded. */
+  /** Null if no read succeeded. */
   readonly readMs: LatencyPercentiles | null
-  /** Percentiles of the latency of successful writes, or null if none succeeded. */
+  /** Null if no write succeeded. */
   readonly writeMs: LatencyPercentiles | null
-  /** The script's commands that could not be carried out, each with the number of `runs` that skipped the command. */
+  /** The commands that could not be carried out, each with the number of `runs` that skipped it. */
   readonly skipped: readonly { readonly command: string; readonly runs: number; readonly why: string }[]
 }
 
-/**
- * The quorum store that `netsplit sweep staleness` models. It has `n` replicas, a read quorum of `r` and a write quorum
- * of `w`. `latency` names a set of published latency measurements.
- */
+/** `n` replicas, with quorums of `r` and `w`. `latency` names a set of published measurements. */
 export type StalenessSweepOptions = Readonly<{ latency: LatencyProfileName; n: number; r: number; w: number }>
 
 const BAR_COLUMNS = 20
@@ -39,7 +33,7 @@ const BAR_COLUMNS = 20
 const bar = (fraction: number, unicode: boolean, width = BAR_COLUMNS): string =>
   barText(fraction, 1, width, { glyph: unicode ? UNICODE_GLYPHS : ASCII_GLYPHS, unicode })
 
-/** Formats a fraction as `43.69 %`. A fraction below 1 is never rounded up to 100. */
+/** A fraction below 1 is never rounded up to 100 %. */
 const formatEstimate = (fraction: number, digits: number): string => {
   const unit = 10 ** digits
   const rounded = Math.round(fraction * 100 * unit) / unit
@@ -49,7 +43,6 @@ const formatEstimate = (fraction: number, digits: number): string => {
 const formatInterval = ({ lo, hi }: { readonly lo: number; readonly hi: number }, digits: number): string =>
   `${formatEstimate(lo, digits).replace(' %', '')} to ${formatEstimate(hi, digits)}`
 
-/** The status line during a sweep or while grading: a progress bar, `done` of `total`, and a hint about ctrl+c. */
 export const formatProgressBarLine = (done: number, total: number, unicode: boolean): string => {
   const { shade } = unicode ? UNICODE_GLYPHS : ASCII_GLYPHS
   const filled = bar(done / total, unicode)
@@ -102,7 +95,6 @@ const findingLines = (report: LabSweepReport, unicode: boolean): readonly string
 
 const formatRunCount = (runs: number): string => formatCount(runs, 'run').replace(`${runs}`, formatWithCommas(runs))
 
-/** Formats how many runs showed each finding, and the clients' latencies. */
 export const formatLabSweep = (report: LabSweepReport, unicode: boolean): string => {
   const { lab, seed, trials, readMs, writeMs, skipped } = report
   const skippedRows = skipped.map(({ command, runs, why }) => [
@@ -125,10 +117,6 @@ export const formatLabSweep = (report: LabSweepReport, unicode: boolean): string
   ].join('\n')
 }
 
-/**
- * The text output of `netsplit sweep staleness`. It lists the probability that a read sees a write, by the time since
- * that write completed. If R + W > N, it says instead that every read sees the write.
- */
 export const formatStalenessReport = (
   { trials, pConsistent, t999Ms, read999Ms, write999Ms }: StalenessReport,
   { latency, n, r, w }: StalenessSweepOptions,
@@ -163,9 +151,8 @@ export const formatStalenessReport = (
 }
 
 /**
- * Formats a sweep as CSV, with a row for each finding. `trials` is the total number of runs, and `runs` is how many of
- * them showed the finding. `p` is that as a fraction, and `lo` to `hi` is its 95 % confidence interval. `seed` is that
- * of the first run with the finding.
+ * `runs` of the `trials` showed the finding, the first with `seed`. `p` is their share, and `lo` to `hi` is its 95 %
+ * confidence interval.
  */
 export const formatLabSweepCsv = ({ trials, findings }: LabSweepReport): string =>
   formatCsv([
@@ -173,9 +160,6 @@ export const formatLabSweepCsv = ({ trials, findings }: LabSweepReport): string 
     ...findings.map(({ finding, runs, p, lo, hi, seed }) => [finding, trials, runs, p, lo, hi, seed]),
   ])
 
-/**
- * Formats the report as CSV, with a row for each delay `tMs` after a write. `p` is the fraction of reads that see the
- * write, and `lo` to `hi` is its 95 % confidence interval.
- */
+/** `p` is the share of reads that see a write after `tMs`, and `lo` to `hi` is its 95 % confidence interval. */
 export const formatStalenessCsv = ({ trials, pConsistent }: StalenessReport): string =>
   formatCsv([['tMs', 'trials', 'p', 'lo', 'hi'], ...pConsistent.map(({ tMs, p, lo, hi }) => [tMs, trials, p, lo, hi])])

@@ -4,10 +4,8 @@ import type { RunInputs } from '../../../lab/run/run-state.ts'
 import { UsageError } from '../../usage-error.ts'
 
 /**
- * Throws UsageError if the user seems to have forgotten `--do`, because `netsplit sweep` would then run for minutes and
- * find nothing. That is assumed if both of these hold:
- * - The run has no commands, no script and no workload.
- * - The lab has keys that send requests, so it expects somebody to press them. The error suggests up to two of them.
+ * If the user has forgotten `--do`, the sweep would run for minutes and find nothing. A lab whose keys send requests
+ * expects somebody to press them.
  */
 export const throwIfNothingToSweep = (lab: Lab, inputs: RunInputs): void => {
   const isEmptyRun = [inputs.commands ?? [], lab.script, createRun(lab, inputs).workloadStates].every(

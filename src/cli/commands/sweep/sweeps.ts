@@ -21,10 +21,9 @@ import {
 } from './format-sweep.ts'
 import { throwIfNothingToSweep } from './nothing-to-sweep.ts'
 
-/** A report in each format that `--format` can choose. */
 type FormattedReport = Record<'text' | 'json' | 'csv', string>
 
-/** Runs a sweep with a progress bar, and returns its final result, or the latest one if the user presses ctrl+c. */
+/** After ctrl+c, returns the latest result. */
 const runWithProgressBar = async <Result extends { readonly count: number }>(
   sweep: (signal: AbortSignal) => AsyncIterable<Result>,
   trials: number,
@@ -49,9 +48,8 @@ const runWithProgressBar = async <Result extends { readonly count: number }>(
 }
 
 /**
- * Runs `netsplit sweep staleness`, a Monte Carlo estimate of how soon reads see a write in a quorum store. It uses the
- * WARS model (write, acknowledgement, read, response) of Bailis et al., "Probabilistically Bounded Staleness". Returns
- * undefined if ctrl+c came before any result.
+ * A Monte Carlo estimate with the WARS model (write, acknowledgement, read, response) of Bailis et al.,
+ * "Probabilistically Bounded Staleness". Undefined if ctrl+c came before any result.
  */
 export const runStalenessSweep = async (
   options: StalenessSweepOptions,
@@ -74,7 +72,7 @@ export const runStalenessSweep = async (
   }
 }
 
-/** Runs `netsplit sweep LAB`: `trials` runs with consecutive seeds. Undefined if ctrl+c came before any result. */
+/** Undefined if ctrl+c came before any result. */
 export const runLabSweep = async (
   args: RunArguments,
   trials: number,

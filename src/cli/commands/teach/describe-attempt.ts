@@ -15,10 +15,7 @@ const pressesOf = (page: Page, { commands }: ResolvedRunDefinition): readonly Sc
     .filter(scheduled => page.offeredKeys.includes(keyOf(scheduled)))
     .sort(({ when: a }, { when: b }) => (a.type === 'at' && b.type === 'at' ? a.atUs - b.atUs : 0))
 
-/**
- * Describes what a learner would do on this page to reproduce a run: the knob settings, then the key presses. For
- * example, "p (partition), then w (write)".
- */
+/** The knob settings and then the key presses, as in "p (partition), then w (write)". */
 export const describeHowToReproduce = (lab: Lab, page: Page, run: ResolvedRunDefinition): string => {
   const hints = labKeyHints(lab, page.offeredKeys, settingsForEveryKnob(lab, run.settings))
   const knobs = hints.flatMap(({ key, label, current: value }) =>
@@ -32,10 +29,7 @@ export const describeHowToReproduce = (lab: Lab, page: Page, run: ResolvedRunDef
   return [...knobs, ...keys].join(', ') || 'Just letting it run'
 }
 
-/**
- * The goal's `wrongAttempts` that a learner can make on this page: those that differ from the solution only in knobs
- * for which the page offers a key.
- */
+/** An attempt is possible if it differs from the solution only in knobs for which the page offers a key. */
 const wrongAttemptsPossibleOn = (lab: Lab, page: Page, { wrongAttempts, solution }: Goal): Goal['wrongAttempts'] =>
   wrongAttempts.filter(({ settings }) =>
     lab.knobs.every(
@@ -44,22 +38,15 @@ const wrongAttemptsPossibleOn = (lab: Lab, page: Page, { wrongAttempts, solution
     ),
   )
 
-/**
- * Describes, for the instructor, the wrong attempts that the lab's author lists for a goal. Each text says why the
- * attempt fails and, if the page's keys can reproduce it, what the learner does. If only the timing of those keys
- * differs from the solution, the text begins "The right keys at the wrong time".
- */
 export const describeWrongAttempts = (lab: Lab, page: Page, goal: Goal): readonly string[] => {
   const inputsWithoutTiming = (run: ResolvedRunDefinition): string =>
     JSON.stringify([settingsForEveryKnob(lab, run.settings), pressesOf(page, run).map(keyOf)])
-  // Lists the commands of a run that the learner cannot trigger with this page's keys, such as a scripted fault. Each
-  // command is returned as JSON, for comparison.
+  // The commands that this page's keys cannot trigger, such as a scripted fault, as JSON for comparison.
   const unofferedCommandsOf = ({ commands }: ResolvedRunDefinition): readonly string[] =>
     commands.flatMap(scheduled => (page.offeredKeys.includes(keyOf(scheduled)) ? [] : JSON.stringify(scheduled.do)))
   const unofferedInSolution = unofferedCommandsOf(goal.solution)
   return wrongAttemptsPossibleOn(lab, page, goal).map(wrong => {
-    // Check whether a learner could make this wrong attempt by pressing keys. No key changes the seed, or issues a
-    // command that the page does not offer.
+    // No key changes the seed, or issues a command that the page does not offer.
     const canReproduceWithKeys =
       wrong.seed === goal.solution.seed &&
       unofferedCommandsOf(wrong).every(command => unofferedInSolution.includes(command))

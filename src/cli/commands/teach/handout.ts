@@ -46,10 +46,7 @@ const checkbox = (text: string): string => wrapParagraph(text, '  [ ] ')
 
 const INCIDENT_TASK = 'Find the cause in the evidence, and get the shop working again.'
 
-/**
- * The lesson's description. It is left out if the workshop skips some of the lesson's pages, because it would promise
- * too much. Optional pages and the puzzle do not count as skipped.
- */
+/** The description would promise too much if the workshop skips pages other than optional ones and the puzzle. */
 const aboutLesson = ({ lesson, pages }: LessonOrPuzzleActivity): readonly string[] => {
   const omitsPages = pages.length < mainPathWithoutPuzzle(lesson.pages).length
   return omitsPages ? [] : [wrapParagraph(lesson.about)]
@@ -83,7 +80,6 @@ const puzzleTasks = ({ lesson, pages }: LessonOrPuzzleActivity): readonly string
   ]
 }
 
-/** The tasks of an activity, without any tips or answers. */
 const tasksOf = (
   activity: Exclude<WorkshopActivity, { kind: 'break' }>,
   workshop: WorkshopContext,
@@ -133,7 +129,6 @@ const takeaways = ({ plan }: WorkshopContext): readonly string[] => {
   return [underlinedHeading('Takeaways'), 'Read these at the end, because they give some answers away.', ...lessons]
 }
 
-/** The participants' handout as paragraphs of plain text: the tasks without tips or answers, then the takeaways. */
 export const renderHandout = (workshop: WorkshopContext): readonly string[] => {
   const { title, launchCommand, learnArgument, plan, handedOutFiles, review } = workshop
   const example = sampleInputForGoToScreen(plan)

@@ -1,9 +1,8 @@
 import type { Passage } from './plain-prose.ts'
 
-/** One entry in the instructor's printed notes. The label, such as "Say" or "Tips", goes in the margin. */
+/** The label, such as "Say" or "Tips", goes in the margin. */
 export type InstructorNote = readonly [label: string, text: Passage]
 
-/** One note for each text. Only the first has `label` in its margin. */
 export const instructorNotesUnderLabel = (label: string, texts: readonly Passage[]): readonly InstructorNote[] =>
   texts.map((text, index) => [index === 0 ? label : '', text])
 

@@ -19,7 +19,6 @@ import {
   type WorkshopContext,
 } from './workshop-context.ts'
 
-/** What the instructor does in each kind of activity. */
 const GUIDANCE_BY_ACTIVITY = {
   read: 'Say it in your own words. If the page has stops, space goes from one to the next. Then everybody presses enter. Call out the lesson and page numbers, which are at the top of every screen.',
   goal: 'Leave the text on the projector and let people try. Go to those who show HELP. When most show DONE, press tab and solve it in front of them: the line above the keys says what to press next, and then why it worked. Pressing t after the last tip plays the solution.',
@@ -114,10 +113,7 @@ const aboutCopies = ({ handedOutFiles }: WorkshopContext): string => {
   return ` They also need a copy of ${formatFileNames(handedOutFiles)}.${rename} They run their commands in the folder that contains ${handedOutFiles.length > 1 ? 'them' : 'it'}, and you run yours where you printed these notes.${solutions}`
 }
 
-/**
- * Renders the notes for a workshop's instructor as paragraphs. They cover what to say and do, and include the answers.
- * The printed text calls the instructor "the leader".
- */
+/** The printed text calls the instructor "the leader". */
 export const renderInstructorNotes = (workshop: WorkshopContext): readonly string[] => {
   const { plan } = workshop
   const kinds = plan.schedule.flatMap((activity): string[] =>

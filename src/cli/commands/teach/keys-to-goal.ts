@@ -7,10 +7,7 @@ import { inheritedRunWithGoalsSolved } from '../../../tui/lesson/expected-run.ts
 import { initialLessonStateAt } from '../../../tui/lesson/lesson-state.ts'
 import { describeSwitchesToSet, stepsToGoal } from '../../../tui/workshop/steps-to-goal.ts'
 
-/**
- * Describes the key presses that reach a page's goal or solve its puzzle, as in "Press p, then w, then space." Null if
- * a move has to be made between two stops.
- */
+/** For example, "Press p, then w, then space." Null if a move has to be made between two stops. */
 export const describeKeysToGoal = (lesson: Lesson, lab: Lab, page: Page, goal: Goal): string | null => {
   const index = lesson.pages.indexOf(page)
   const inherited = inheritedRunWithGoalsSolved(lesson, lab, index)

@@ -7,14 +7,9 @@ import { splitOffSelectionSuffix } from '../../../course/workshop/split-selectio
 import { findFile } from '../../../files/list-files.ts'
 import { pathArgument } from '../../command-lines.ts'
 
-/** A file or folder that the instructor gives to a workshop's participants. */
 export interface HandedOutFile {
-  /** The name under which to hand the file out. The commands in the handout refer to this name. */
   readonly name: string
-  /**
-   * Whether the instructor must rename the file to `name` before handing it out, for example because the original name
-   * would not work in every shell.
-   */
+  /** The original name may not work in every shell, for example. */
   readonly needsRenaming: boolean
 }
 
@@ -25,11 +20,7 @@ interface CommandArguments {
   readonly learnArgument: string
 }
 
-/**
- * The files that a workshop's participants need, and the command-line arguments that open the workshop from a folder
- * with those files. The handout prints the file names and the arguments, so neither ever includes the instructor's own
- * folder paths.
- */
+/** The handout prints these names and arguments, so, apart from `leader`, they never include the instructor's paths. */
 export interface WorkshopMaterials extends CommandArguments {
   readonly handedOutFiles: readonly HandedOutFile[]
   /** The paths as the instructor typed them, which work in the folder where `netsplit teach` ran. */
@@ -60,7 +51,6 @@ interface MaterialsRequest {
    * file.
    */
   readonly teachArgument: string
-  /** The value of `--lessons`; null for the bundled course. */
   readonly lessonsFolder: string | null
   /**
    * What the workshop covers, as a dot-separated list from `formatWorkshopSelection`. `1c.3-5` is the core pages of
@@ -74,52 +64,41 @@ interface MaterialsRequest {
   readonly exerciseIds: readonly string[] | undefined
 }
 
-/**
- * Lists the lesson and exercise files that the instructor has to give to the participants, each with a name that is
- * safe in a shell command.
- *
- * @param toOutputText Converts text to the handout's character set, such as ASCII.
- */
+/** `toOutputText` converts text to the handout's character set, such as ASCII. */
 export const workshopMaterialsOf = (
   { teachArgument, lessonsFolder, plannedSelection, exerciseIds = [] }: MaterialsRequest,
   { index }: Course,
   toOutputText: (text: string) => string,
 ): WorkshopMaterials => {
-  // A selection of lessons that the instructor typed, such as the 1-3 in `fallacies:1-3`, overrides the planned one.
   const { base: idOrPath, selection = plannedSelection } = splitOffSelectionSuffix(teachArgument)
   const isId = (name: string): boolean =>
     [...index.tracks, ...index.routes, ...allLessons(index)].some(({ id }) => id === name)
   const toSafeName = (name: string): string => toOutputText(name).replace(UNSAFE_IN_FILE_NAME, '_')
   const filesByPath = new Map<string, HandedOutFile>()
 
-  // Records a file or folder in `filesByPath`, and returns the name that the participants' copy must have.
   const addFile = (path: string): string => {
     // The handout prints this name, and a home folder's name would reveal the instructor's user name.
     const preferredName = path === homedir() ? 'my-lessons' : toSafeName(basename(path)) || 'my-lessons'
     const isTaken = [...filesByPath].some(
       ([otherPath, { name }]) => otherPath !== path && name.toLowerCase() === preferredName.toLowerCase(),
     )
-    // Resolve a name clash with a prefix. The prefixed name cannot clash again, because `addFile` is called at most
-    // twice: for `lessonsFolder` and for `teachArgument`.
+    // The prefixed name cannot clash again, because `addFile` is called at most twice.
     const name = isTaken ? `other-${preferredName}` : preferredName
     filesByPath.set(path, { name, needsRenaming: name !== basename(path) })
     return name
   }
 
-  // Records the file or folder that participants need in order to open the lessons at `path`. Returns the argument that
-  // the participants then pass to `netsplit learn`.
+  // Returns the argument that the participants pass to `netsplit learn`.
   const addFilesToLearnFrom = (path: string): string => {
-    // Prefer to hand out the whole course that contains the lesson (COURSE/TRACK/LESSON), because the lesson may use
-    // the course's glossary and misconceptions.
+    // The whole course is preferred, because the lesson may use its glossary and misconceptions.
     const courseFolder = join(path, '..', '..')
     const trackAndLesson = [basename(dirname(path)), basename(path)]
     const isInCourse = findFile(path, 'lesson.md') && findFile(courseFolder, 'course.yaml')
-    // Check that the track's and the lesson's folder names need no escaping, because participants will type both in a
-    // `netsplit learn` command.
+    // Participants will type both folder names in a command.
     const areSubfolderNamesSafe = trackAndLesson.every(name => toSafeName(name) === name)
     if (isInCourse && areSubfolderNamesSafe) return [addFile(courseFolder), ...trackAndLesson].join('/')
     const name = addFile(path)
-    // If the file's name is also the id of a track, route or lesson, prefix ./ so that `netsplit learn` opens the file.
+    // Without ./, `netsplit learn` would open the track, route or lesson with that id.
     return isId(name) ? `./${name}` : name
   }
 

@@ -49,10 +49,7 @@ const misconceptionNotes = (names: readonly string[], misconceptions: Misconcept
     .flatMap(name => misconceptions[name] ?? [])
     .map(({ belief, fact }) => ['Belief', `"${belief}" In fact: ${fact}`])
 
-/**
- * The instructor's notes on a prediction: each option with its reason, and the misconceptions behind the wrong ones.
- * The options are numbered as on the participants' screens.
- */
+/** The options are numbered as on the participants' screens. */
 const predictionNotes = (
   lab: Lab,
   prediction: PredictionQuestion,
@@ -90,7 +87,6 @@ const answerNotes = (question: GradableQuestion): readonly InstructorNote[] => {
     .flatMap((option, position) => (option.right ? [optionNote(option, position, true)] : []))
 }
 
-/** The instructor's notes on a page: what to say, ask and show, and what people get wrong there. */
 export const instructorNotesForPage = (
   lesson: Lesson,
   lab: Lab,

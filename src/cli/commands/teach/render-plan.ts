@@ -59,8 +59,7 @@ const describeLeftOut = (plan: WorkshopPlan): readonly string[] => {
   const { leftOut, selection } = plan
   if (selection !== undefined) return describeSelection(plan)
   if (leftOut.length === 0) return []
-  // Once a lesson is left out, so are all later activities, because they build on it. Those later activities are only
-  // counted, not named.
+  // Once a lesson is left out, so is everything that builds on it, which is only counted, not named.
   const firstLessonIndex = leftOut.findIndex(({ kind }) => kind === 'lesson')
   const namedCount = firstLessonIndex < 0 ? leftOut.length : firstLessonIndex + 1
   const tooLong = leftOut.slice(0, namedCount).map(activity => `${activityTitle(activity)} (${activity.minutes} min)`)
@@ -86,7 +85,6 @@ const describeOptionalPages = ({ schedule }: WorkshopPlan): readonly string[] =>
 const row = (startMinute: number, minutes: number, title: string, destination = ''): string =>
   wrapParagraph(title, `  ${formatWorkshopTime(startMinute)} ${`${minutes}`.padStart(3)} min  ${destination.padEnd(6)}`)
 
-/** The workshop's one-page timetable for the instructor, as paragraphs of plain text. */
 export const renderWorkshopPlan = (workshop: WorkshopContext): readonly string[] => {
   const { title, plan } = workshop
   const { minutes, schedule, spareMinutes } = plan

@@ -5,10 +5,6 @@ import { DEFAULT_WORKSPACE_NAME } from '../../../exercise/judging-setup.ts'
 import { adaptSourceForLearnerFolder } from '../../../exercise/typings.ts'
 import { type InstructorNote, instructorNotesForTips, instructorNotesUnderLabel } from './instructor-note.ts'
 
-/**
- * What an instructor needs to teach an exercise: what to say, the rule that the starter code breaks, the tips, why the
- * solution works, and its code.
- */
 export const instructorNotesForExercise = (exercise: Exercise): readonly InstructorNote[] => {
   const { reasons: whySolutionWorks } = exercise
   const brokenRule = exercise.rules[exercise.starter.breaks ?? '']
@@ -23,7 +19,6 @@ export const instructorNotesForExercise = (exercise: Exercise): readonly Instruc
   ]
 }
 
-/** What an instructor needs to teach an incident: its cause, the tips that learners get, and questions to ask. */
 export const instructorNotesForIncident = (id: string): readonly InstructorNote[] => {
   const incident = incidentOf(id)
   const { cause, affectedDb } = incident
