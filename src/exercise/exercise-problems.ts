@@ -4,13 +4,7 @@ import { formatCodeError } from './code/code-error.ts'
 import { DEFAULT_JUDGE_SEED } from './judge/verdict.ts'
 import { runJudgeJob } from './process/run-job.ts'
 
-/**
- * Checks the exercise in `folder` for its author's mistakes, and returns one message per problem.
- *
- * The check tests the exercise's judge on solutions whose correct verdict is known (`samples`). The judge must pass a
- * right solution. For a deliberately wrong solution, at least `minFailingRuns` of the judge's runs must break the rule
- * that the author intended.
- */
+/** Looks for the author's mistakes, by trying the exercise's judge on solutions whose verdict is known. */
 export const findExerciseProblems = async (
   folder: string,
   seed = DEFAULT_JUDGE_SEED,

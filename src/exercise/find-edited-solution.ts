@@ -9,7 +9,6 @@ export interface EditedSolution {
   readonly modifiedAtMs: number
 }
 
-/** The absolute path of a folder, with symbolic links resolved if possible. */
 export const canonicalFolderPath = (folder: string): string => {
   try {
     return realpathSync(folder)
@@ -27,7 +26,7 @@ const statFile = (file: string): { readonly mtimeMs: number } | null => {
   }
 }
 
-/** The learner's solution in this folder. Null if the file is missing, empty or still the unedited starter code. */
+/** Null if the file is missing, empty or still the unedited starter. */
 export const findEditedSolution = (exercise: Exercise, folder: string): EditedSolution | null => {
   const file = learnerSolutionPath(exercise, folder)
   const stats = statFile(file)
@@ -39,10 +38,7 @@ export const findEditedSolution = (exercise: Exercise, folder: string): EditedSo
     : { file, modifiedAtMs: stats.mtimeMs }
 }
 
-/**
- * The absolute path of the most recently edited solution to the exercise in any of `folders`. Null if there is none, or
- * if the solution in the folder `here` is at least as recent.
- */
+/** An absolute path. Null if no solution in `folders` is more recent than the one in `here`. */
 export const findNewerSolutionElsewhere = (
   exercise: Exercise,
   here: string,

@@ -9,12 +9,8 @@ import { isUntouchedStarter } from './task-comment.ts'
 import { readLearnerSolution } from './workspace.ts'
 
 const POLL_MS = 80
-/**
- * How long to wait before believing that the solution file is empty or unreadable. An editor may empty or remove the
- * file for a moment while saving it.
- */
+/** An editor may empty or remove the file for a moment while saving it. */
 const GRACE_MS = 300
-/** How many failing runs the judge returns for the learner to browse. */
 const MAX_REPLAYS = 6
 
 const contentOf = (file: string): string | CodeErrorInfo => {
@@ -26,10 +22,7 @@ const contentOf = (file: string): string | CodeErrorInfo => {
   }
 }
 
-/**
- * Yields the file's text now and after every change. For an unreadable file, it yields the error. It polls the content,
- * because change events get lost under WSL and when an editor saves by renaming.
- */
+/** Polls the content, because change events get lost under WSL and when an editor saves by renaming. */
 async function* versionsOf(file: string, signal: AbortSignal): AsyncGenerator<string | CodeErrorInfo> {
   let previous: string | CodeErrorInfo | undefined
   while (!signal.aborted) {
@@ -81,8 +74,7 @@ export const judgeOnSave = async (
   const { exercise, file, runs } = setup
   let { resumes } = setup
   let judging = new AbortController()
-  // The requests and faults of the latest run that broke a rule. The judge tries them first after the next save.
-  // After a pass, that run is the one on show.
+  // The judge tries this first after the next save. After a pass, it is the run on show.
   let lastFailedScenario: ExerciseScenario | undefined = resumes?.verdict.replays[0]?.scenario
   let foundScenarios = resumes?.foundScenarios ?? []
   let version = resumes?.version ?? 0

@@ -2,23 +2,19 @@ import type { Exercise } from '../course/exercises/exercise.ts'
 import type { ExerciseVerdict } from './judge/verdict.ts'
 import type { ExerciseScenario } from './run/scenario.ts'
 
-/** The default name of the learner's workspace: the folder with the exercise files that they edit. */
+/** The workspace is the folder with the files that the learner edits. */
 export const DEFAULT_WORKSPACE_NAME = 'netsplit-exercises'
 
-/** What the judge needs to test a learner's solution. */
 export interface JudgingSetup {
   readonly exercise: Exercise
-  /** The path of the solution file. */
   readonly file: string
   /** The master seed, from which the judge derives the scenario of every run. */
   readonly seed: number
-  /** How many runs the solution must pass. */
   readonly runs: number
   /** Set when the learner starts or stops a search: the attempt to carry on from, unless the file has changed. */
   readonly resumes?: ExerciseAttempt
 }
 
-/** A saved version of the learner's file, with the judge's verdict so far. */
 export interface ExerciseAttempt {
   /**
    * Counts the versions of the file. It is 1 when the exercise is opened, and grows whenever the file's content
@@ -26,7 +22,6 @@ export interface ExerciseAttempt {
    */
   readonly version: number
   readonly text: string
-  /** Whether the file is still the unedited code that the learner was given. */
   readonly isStarter: boolean
   readonly verdict: ExerciseVerdict
   /**

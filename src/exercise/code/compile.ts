@@ -6,10 +6,7 @@ import { sanitizeAndTruncate, UnusableCodeError } from './code-error.ts'
 import { findPasteError } from './paste-error.ts'
 import { IMPORTABLE_MODULE_NAMES } from './supplied/node-modules.ts'
 
-/**
- * Matches the imports of netsplit's typings. They provide only types, so they are always allowed, even without the
- * `type` keyword.
- */
+/** netsplit's typings provide only types, so they may always be imported, even without the `type` keyword. */
 const TYPINGS = /^\.\.?\/(netsplit|netsplit-judge|([\w-]+\.)?messages)(\.d)?(\.[jt]s)?$/
 
 /** The newest syntax that every supported version of Node can run. */
@@ -19,10 +16,7 @@ const MUTATING_METHOD = /\.(push|pop|shift|unshift|splice|sort|reverse|fill|add|
 
 const lineOf = (node: Node): number => node.loc?.start.line ?? 0
 
-/**
- * Inserts calls to the `InstrumentationHooks` into every loop, function, `catch` and `return`, and after a solution's
- * statements and assignments. It preserves the line numbers. `onImport` is called for each `require` of a literal name.
- */
+/** Inserts calls to the `InstrumentationHooks`, and preserves the line numbers. */
 const instrument = (code: string, isSolution: boolean, onImport: (name: string, line: number) => void): string => {
   // The text to insert, by offset. `before` precedes the node that starts at an offset, and `after` follows the node
   // that ends there.
@@ -95,13 +89,7 @@ const instrument = (code: string, isSolution: boolean, onImport: (name: string, 
     .join('')
 }
 
-/**
- * Turns a TypeScript or JavaScript module into CommonJS with the same line numbers. The result reports every loop
- * iteration and function call to the `ExecutionMonitor`, which stops endless loops.
- *
- * Throws UnusableCodeError for a syntax error, or for an import that `canImport` refuses. Imports of netsplit's typings
- * are always allowed.
- */
+/** Returns CommonJS with the same line numbers. Throws UnusableCodeError for a syntax error or a refused import. */
 export const compileAndInstrument = (
   { file, text }: TextFile,
   isSolution: boolean,

@@ -1,17 +1,11 @@
 import type { CodeErrorInfo, CodeLocation } from './code-error.ts'
 
-/** The most steps (loop iterations and function calls) that handling one event may take. */
+/** A step is a loop iteration or a function call. */
 const MAX_STEPS_PER_EVENT = 1_000_000
-/**
- * A run may take this many steps (loop iterations and function calls) in its first ten simulated seconds. Each further
- * ten seconds add as many again to its budget.
- */
+/** A run's budget grows by this much with every ten simulated seconds that it begins. */
 const STEP_ALLOWANCE_PER_TEN_SECONDS = 50_000_000
 
-/**
- * The most TypeErrors and ReferenceErrors that a solution may catch during one event. Beyond this, it is probably
- * retrying buggy code for ever.
- */
+/** A solution that catches more TypeErrors and ReferenceErrors is probably retrying buggy code for ever. */
 const MAX_CAUGHT_PER_EVENT = 1000
 
 /**
@@ -35,56 +29,33 @@ const CODE_BLOCKED: CodeErrorInfo = { file: '', line: null, text: '' }
  * so rename them there too.
  */
 export interface InstrumentationHooks {
-  /** Called when a function is entered. Counts towards the limit that stops endless loops. */
   enterFunction(line: number): void
-  /** Called at the start of each loop iteration. Counts towards the limit that stops endless loops. */
   enterLoopBody(line: number): void
-  /** Called when a `catch` block is entered, so that an error which the block swallows can be reported. */
+  /** Lets an error that the block swallows be reported. */
   enterCatch(error: unknown): void
-  /** Called with the operand of each `return`, so that a reply object can be traced to its line. Returns `value`. */
+  /** Traces a reply object to its line. Returns `value`. */
   beforeReturn(line: number, value: unknown): unknown
-  /**
-   * Called with the result of an expression that may have changed a variable, so that the change can be attributed to
-   * `line`. Returns `value`.
-   */
+  /** Attributes a change of a variable to `line`. Returns `value`. */
   afterExpression(line: number, value: unknown): unknown
 }
 
 /**
- * Receives the calls from the hooks that compile.ts inserts into the learner's and the exercise's code. It has two
- * jobs:
- * - Stop endless loops. The monitor counts steps (loop iterations and function calls) rather than time, so a loop is
- *   stopped at the same point on every computer. Once `codeError` is set, all instrumented code is halted.
- * - Collect details that help to explain a run to the learner, such as the line that returned a reply.
+ * Stops endless loops, and collects details that explain a run. It counts steps rather than time, so a loop is stopped
+ * at the same point on every computer. Once `codeError` is set, all instrumented code is halted.
  */
 export class ExecutionMonitor {
   codeError: CodeErrorInfo | null = null
   steps = 0
-  /**
-   * Maps an object to the line of the `return` statement that most recently returned the object. A replay uses this map
-   * to show which line produced a reply. Null unless the run is being recorded.
-   */
+  /** The line that last returned each object, for a replay to show. Null unless the run is being recorded. */
   returnLineByObject: WeakMap<object, number> | null = null
-  /**
-   * A ReferenceError or TypeError that the solution has caught during this run. If the run fails, the learner is shown
-   * this error, because a `catch` block may be hiding a bug such as a misspelt name.
-   */
+  /** A caught ReferenceError or TypeError, which is shown if the run fails, because the `catch` may be hiding a bug. */
   swallowedError: Error | null = null
   /**
-   * Called with the line number whenever the solution has executed a statement that may change a variable, such as
-   * `x = 1`. `InvariantMonitor` sets this callback to find the line that broke an invariant.
+   * Called after each statement of the solution that may change a variable, to find the line that breaks an invariant.
    */
   onStatement: ((line: number) => void) | null = null
   #stepLimit = 0
-  /**
-   * The simulated time of the latest event, in whole seconds. Used to send a heartbeat once per simulated second.
-   */
   #latestSimulatedSecond = 0
-  /**
-   * The TypeErrors and ReferenceErrors that the solution has caught while handling the current event. These errors
-   * usually come from bugs, which retrying cannot fix. A large number therefore suggests that a retry loop is hitting
-   * the same bug for ever.
-   */
   readonly #caughtInEvent = new Set<Error>()
   /** The location of the loop to report as endless if the code exceeds `#stepLimit`. */
   #suspectLoop: CodeLocation | null = null
@@ -105,13 +76,8 @@ export class ExecutionMonitor {
     this.heartbeat()
   }
 
-  /**
-   * Sets the limit on steps (loop iterations and function calls) for the event that is about to run. The limit is
-   * `MAX_STEPS_PER_EVENT`, or the rest of the run's budget if that is less.
-   */
   startEvent(tenSecondPeriodsBegun: number, nowMs: number): void {
-    // Send a heartbeat once per simulated second, so that the watchdog does not kill a long run that is still making
-    // progress.
+    // Keeps the watchdog from killing a long run that is still making progress.
     const second = Math.floor(nowMs / 1000)
     if (second > this.#latestSimulatedSecond) this.heartbeat()
     this.#latestSimulatedSecond = second
@@ -121,29 +87,22 @@ export class ExecutionMonitor {
     if (this.#caughtInEvent.size > 0) this.#caughtInEvent.clear()
   }
 
-  /** Tells the watchdog that the code is not stuck. */
   heartbeat(): void {
     Atomics.add(this.#watchdogMemory, WATCHDOG_MEMORY_INDEXES.beat, 1)
   }
 
-  /**
-   * Sets the run's `codeError`, unless it is already set. The running code then throws at its next loop iteration or
-   * call.
-   */
+  /** The first error stays. The running code throws at its next loop iteration or call. */
   report(location: CodeLocation, text: string): void {
     this.codeError ??= { ...location, text }
   }
 
-  /** Like `report`, but also throws, to stop the running code at once. */
   halt(location: CodeLocation, text: string): never {
     this.report(location, text)
     throw HALT
   }
 
-  /** Records a TypeError or ReferenceError that the solution has caught. */
   recordCaught(error: Error): void {
-    // Keep the first error, but prefer a ReferenceError. Code may catch a TypeError on purpose, whereas a
-    // ReferenceError is almost always a bug.
+    // Code may catch a TypeError on purpose, whereas a ReferenceError is almost always a bug.
     if (this.swallowedError === null || (this.swallowedError.name === 'TypeError' && error.name !== 'TypeError'))
       this.swallowedError = error
     this.#caughtInEvent.add(error)
@@ -159,8 +118,6 @@ export class ExecutionMonitor {
    */
   withCodeBlocked<Result>(action: () => Result): Result | undefined {
     const { codeError } = this
-    // Block the learner's code by setting a dummy error. Instrumentation has added a check to each of the learner's
-    // functions, and the check throws while `codeError` is set.
     this.codeError = CODE_BLOCKED
     try {
       return action()
@@ -188,10 +145,6 @@ export class ExecutionMonitor {
     }
   }
 
-  /**
-   * Creates the callbacks that the instrumented code in `file` calls as it runs, to count steps and track line numbers.
-   * `isSolution` is true for the learner's own file.
-   */
   hooksFor(file: string, isSolution: boolean): Omit<InstrumentationHooks, 'enterCatch'> {
     const step = (line: number): void => {
       if (this.codeError !== null) throw HALT
@@ -205,8 +158,8 @@ export class ExecutionMonitor {
     return {
       enterFunction: step,
       enterLoopBody: line => {
-        // Guess which loop is endless. Of the loops that still iterate just before `#stepLimit`, blame the one with the
-        // lowest line number, because the others are probably nested inside that loop.
+        // Of the loops that still iterate near the limit, blame the topmost, because the others are probably nested in
+        // it.
         const isNearLimit = this.steps > this.#stepLimit - MAX_STEPS_PER_EVENT / 10
         if (isNearLimit && line < (this.#suspectLoop?.line ?? Infinity)) this.#suspectLoop = { file, line }
         step(line)

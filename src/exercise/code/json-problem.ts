@@ -15,11 +15,7 @@ const nonPlainObjectProblem = (value: object): string | null => {
   return types.isNativeError(value) ? 'an error, which is not JSON; to refuse, throw machine.refuse(code)' : null
 }
 
-/**
- * Says why a value cannot be serialised as JSON, and how to fix it. `JSON.stringify` would silently mangle most such
- * values. Returns null if there is no problem. An object with a `toJSON` method is accepted. So is `undefined`, which
- * just means that a value is absent.
- */
+/** `JSON.stringify` would silently mangle most values that are not JSON. `undefined` is accepted as an absent value. */
 export const findJsonProblem = (value: unknown, depth = 0): string | null => {
   if (typeof value === 'number')
     return Number.isFinite(value) ? null : `${value}, which is not JSON; use a finite number`

@@ -6,6 +6,5 @@ const SIGNATURES: readonly (readonly [RegExp, string])[] = [
   [/^(\xef\xbb\xbf)?\s*<(!doctype html|html)\b/i, 'a web page (HTML)'],
 ]
 
-/** Names the format of a file that was saved as a formatted document, such as RTF. Undefined for any other file. */
 export const detectNonPlainTextFormat = (bytes: Buffer): string | undefined =>
   SIGNATURES.find(([signature]) => signature.test(bytes.toString('latin1', 0, 100)))?.[1]

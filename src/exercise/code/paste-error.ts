@@ -20,7 +20,6 @@ const ASCII_ORIGINALS: Readonly<Record<string, string>> = {
   '\u2265': '>=',
 }
 
-/** Formats a character's code point, for example as `U+200B`. */
 export const formatCodePoint = (character: string): string =>
   `U+${character.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')}`
 
@@ -31,8 +30,8 @@ export const formatCodePoint = (character: string): string =>
 const findInvalidCharacterOffset = (text: string): number | null => {
   try {
     for (const { type, start, end } of tokenizer(text, { ecmaVersion: 'latest' })) {
-      // The tokenizer accepts a zero-width joiner in a name, so search names for one. A joiner pasted into a keyword
-      // such as `const` turns it into an identifier, which causes a syntax error with no visible reason.
+      // The tokenizer accepts a zero-width joiner in a name. Pasted into a keyword such as `const`, it causes a syntax
+      // error with no visible reason.
       const joiner = type.label === 'name' ? text.slice(start, end).search(INVISIBLE) : -1
       if (joiner >= 0) return start + joiner
     }
@@ -43,15 +42,14 @@ const findInvalidCharacterOffset = (text: string): number | null => {
 }
 
 const explainInvalidCharacter = (text: string): PasteError | null => {
-  // Blank out `@`, because the tokenizer does not support decorators.
+  // The tokenizer does not support decorators.
   const offset = findInvalidCharacterOffset(text.replaceAll('@', ' '))
   if (offset === null) return null
   const before = text.slice(0, offset).split('\n')
   const [rest = ''] = text.slice(offset).split('\n', 1)
   const [character = ''] = rest
   const syntaxError = (reason: string): PasteError => ({ line: before.length, text: `Syntax error: ${reason}.` })
-  // For a string that begins with a straight quote and ends with a curly one, the tokenizer points at the straight
-  // quote. In that case, search the rest of the line.
+  // If a string begins with a straight quote and ends with a curly one, the tokenizer points at the straight one.
   if (CURLY_QUOTE.test(/['"]/.test(character) ? rest : character))
     return syntaxError('this line has curly quotes; replace them with straight ones')
   const where = `(${formatCodePoint(character || ' ')}) in column ${before.at(-1)!.length + 1}`
@@ -64,10 +62,7 @@ const explainInvalidCharacter = (text: string): PasteError | null => {
   )
 }
 
-/**
- * Explains a syntax error that was caused by copying and pasting, such as a curly quote or a Markdown fence. Returns
- * null for any other cause.
- */
+/** Explains a syntax error that comes from pasting, such as a curly quote or a Markdown fence. */
 export const findPasteError = (text: string): PasteError | null => {
   const withoutComments = text.replace(/\/\*[\s\S]*?\*\//g, comment => comment.replace(/./g, ''))
   const fence = withoutComments.split('\n').findIndex(line => FENCE.test(line))

@@ -24,21 +24,16 @@ export interface CompiledModule {
 
 type ModulesBySpecifier = Readonly<Record<string, CompiledModule>>
 
-/**
- * Returns built-ins and helpers that belong to the realm. This function is turned into text and evaluated inside the
- * realm, so it must not refer to anything else in this file.
- */
+/** This function is evaluated as text inside the realm, so it must not refer to anything else in this file. */
 const createRealmIntrinsics = () => ({
   Promise,
   Error,
   parse: JSON.parse,
-  // List the globals that a loaded file must not overwrite, as in `Map = null`. Leave out `eval`, because strict mode
-  // already forbids assigning to it. Leave out `globalThis`, because each file gets its own object under that name.
+  // Strict mode already forbids assigning to `eval`, and each file gets its own `globalThis`.
   protectedGlobalNames: Object.freeze(
     Object.getOwnPropertyNames(globalThis).filter(name => !/^(eval|globalThis)$/.test(name)),
   ),
-  // Wraps a function so that, as a promise callback, it runs when `Realm.drain` is called. V8 queues a callback in the
-  // context that created the callback, and this wrapper is created inside the realm.
+  // V8 queues a promise callback in the context that created it, so only a wrapped one runs in `Realm.drain`.
   wrapInRealm:
     <Values extends unknown[], Result>(action: (...values: Values) => Result) =>
     (...values: Values): Result =>
@@ -70,9 +65,8 @@ export class Realm {
   /** Undoes a run's assignments to built-in objects. */
   readonly restoreBuiltIns: () => void
   /**
-   * The `node:vm` context. `DONT_CONTEXTIFY` makes an assignment to an undeclared variable throw every time, as strict
-   * mode requires. Without the flag, Node lets some of these assignments succeed, so a typo could create a global that
-   * all machines share.
+   * Without `DONT_CONTEXTIFY`, Node lets some assignments to undeclared variables succeed even in strict mode, so a
+   * typo could create a global that all machines share.
    */
   readonly #context = createContext(constants.DONT_CONTEXTIFY, {
     microtaskMode: 'afterEvaluate',
@@ -108,10 +102,7 @@ export class Realm {
     return this.#load(source, { isSolution: true, imports: {} })
   }
 
-  /**
-   * Compiles one of the exercise's own files, such as judge.ts, without running it. `imports` holds the other modules
-   * that the file may import. Throws UnusableCodeError if the file does not compile.
-   */
+  /** Like `loadSolution`, for a file such as judge.ts. `imports` holds the other modules that it may import. */
   loadExerciseFile(source: TextFile, imports: ModulesBySpecifier = {}): CompiledModule {
     return this.#load(source, { isSolution: false, imports })
   }
@@ -121,9 +112,8 @@ export class Realm {
     { isSolution, imports }: { isSolution: boolean; imports: ModulesBySpecifier },
   ): CompiledModule {
     const { file } = source
-    // Create the stand-ins for imported `node:` modules now, before any run starts. Creating a stand-in evaluates a
-    // script, which makes Node run all pending microtasks. In the middle of a run, the solution's promise callbacks
-    // would therefore run too early.
+    // Stand-ins are created before any run starts. Creating one evaluates a script, which runs all pending microtasks,
+    // and in the middle of a run the solution's promise callbacks would run too early.
     const nodeModules = new Map<string, object>()
     const code = compileAndInstrument(source, isSolution, name => {
       const moduleExports = createNodeModuleStandIn(this.#context, this.#host, name)
@@ -132,7 +122,7 @@ export class Realm {
     })
     const filename = `exercise-file-${this.#files.push(file) - 1}`
     const names = this.intrinsics.protectedGlobalNames.join()
-    // Wrap the file in a function, as CommonJS does. Keep `code` on the first line, to preserve its line numbers.
+    // `code` starts on the first line, to preserve its line numbers.
     const moduleFactorySource = `(__hooks, module, exports, require, globalThis, global) => function () {${code}\n}`
     // Redeclare the protected globals as `const` around the file, so that an assignment such as `Map = null` throws.
     // Also return them as an object, from which the file's `globalThis` is built.
@@ -158,19 +148,13 @@ export class Realm {
     EMPTY_SCRIPT.runInContext(this.#context)
   }
 
-  /**
-   * The location of the error's topmost stack frame that lies in one of the loaded files. If there is no such frame,
-   * returns `file` without a line.
-   */
+  /** The topmost stack frame in a loaded file or, if there is none, `file` without a line. */
   locationOf(error: unknown, file: string): CodeLocation {
     const [, index, line] = /exercise-file-(\d+):(\d+)/.exec(types.isNativeError(error) ? `${error.stack}` : '') ?? []
     return { file: this.#files[Number(index)] ?? file, line: line === undefined ? null : Number(line) }
   }
 
-  /**
-   * The likeliest bug among the errors that the solution has caught in the current run, described for the learner. It
-   * is the first ReferenceError or, failing that, the first TypeError.
-   */
+  /** The first ReferenceError that the solution has caught in this run or, failing that, the first TypeError. */
   get swallowedError(): CodeErrorInfo | null {
     const error = this.monitor.swallowedError
     if (error === null) return null
@@ -205,10 +189,6 @@ const remedyFor = ({ message }: Error): string | null => {
   return remedy === undefined ? null : `A simulated machine has no "${missing}"; ${remedy}.`
 }
 
-/**
- * A sentence for the learner about a value that the code has thrown. If the cause is a missing global or an invisible
- * character in a name, the sentence gives the remedy instead of the error.
- */
 export const describeThrown = (error: unknown): string =>
   types.isNativeError(error)
     ? (remedyFor(error) ?? `The code throws ${nameAndMessageOf(error)}.`)

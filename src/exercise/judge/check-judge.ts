@@ -5,17 +5,13 @@ import type { Realm } from '../code/realm.ts'
 import { findScenarioProblem, withLearnerInjectedFault } from '../run/scenario.ts'
 import { FAULT_FREE_RUN_COUNT, SolutionRunner } from './solution-runner.ts'
 
-/** Options for testing that an exercise's judge tells right solutions from wrong ones. */
 export interface CheckJudgeOptions {
   readonly seed: number
   /** A solution that is wrong on purpose must break its intended rule in at least this many runs. */
   readonly minFailingRuns: number
 }
 
-/**
- * Describes how a solution misses its expected verdict, or returns null if the verdict is as expected. `breaks` is the
- * rule that the solution should break, or null if the solution should pass.
- */
+/** `breaks` is the rule that the solution should break, or null if it should pass. */
 const findVerdictMismatch = async (
   runner: SolutionRunner,
   breaks: string | null,
@@ -46,12 +42,8 @@ const findVerdictMismatch = async (
 }
 
 /**
- * Tests that an exercise's judge tells right solutions from wrong ones, and returns the problems found. It checks that:
- * - the reference solution passes, and survives each fault that the learner can inject with a key press
- * - the starter code and each sample solution break the rule that the author names for them; if no rule is named, they
- *   must pass
- * - the starter code passes the runs without faults, because an exercise starts from code that works until something
- *   fails; a starter that the author marks as `empty` is exempt
+ * Tests that a judge tells right solutions from wrong ones. Unless it is `empty`, the starter must pass the runs
+ * without faults, because an exercise starts from code that works until something fails.
  */
 export const checkJudge = async (
   realm: Realm,

@@ -22,10 +22,7 @@ const operationOf = ({ call, kind, key = '', value = null }: Access, index: numb
   returnedUs: call.endMs === null || call.outcome === 'timeout' ? null : msToUs(call.endMs),
 })
 
-/**
- * Converts a finished run into the `Run` that the rules of an exercise's judge.ts receive. The names of its fields
- * belong to the API for authors, in netsplit-judge.d.ts.
- */
+/** The names of the fields belong to the API for authors, in netsplit-judge.d.ts. */
 export const toJudgeApiRun = ({
   scenario,
   simulation,
@@ -46,7 +43,6 @@ export const toJudgeApiRun = ({
   messages: network.packets,
   notes: notes.all,
   faults: faults.occurrences,
-  // Returns undefined if the history is linearizable, and otherwise describes the violation.
   linearizable: (accesses, { model = 'register', initial } = {}) => {
     const history = accesses.map(operationOf).sort((a, b) => a.invokedUs - b.invokedUs)
     const isRecordedForLearner = recorder !== null

@@ -6,7 +6,6 @@ import type { ExerciseVerdict, JudgedRecording } from './verdict.ts'
 
 export interface JudgeOptions {
   readonly seed: number
-  /** How many runs a solution has to survive in total. */
   readonly runs: number
   /** The scenario that an earlier version of the solution failed most recently. The judge tries it first. */
   readonly lastFailedScenario?: ExerciseScenario | undefined
@@ -16,22 +15,15 @@ export interface JudgeOptions {
   readonly maxReplays?: number
 }
 
-/** Workers on other cores that try upcoming runs in parallel, to speed up the judge's search for a failing run. */
+/** Workers on other cores that try upcoming runs. */
 export interface JudgeWorkers {
   start(): void
   stop(): void
-  /**
-   * Tells the workers the index of the run that the judge needs next. The judge goes through the runs in order, and
-   * executes many of them itself. The workers stay ahead of this index, so that their results are ready in time.
-   */
+  /** The run that the judge needs next. The workers stay ahead of it, so that their results are ready in time. */
   advanceTo(runIndex: number): void
   /**
-   * Asks whether a worker has already seen this run pass. If so, returns the number of events that the run simulated,
-   * and the judge can skip the run. Returns null if the run failed or was not tried, and the judge must then execute
-   * the run itself.
-   *
-   * The judge needs the number because it stops searching after a fixed total of events, and must stop at the same run
-   * with or without workers.
+   * The events that the run simulated if a worker has seen it pass, or null if the judge must execute it. The search
+   * ends after a fixed total of events, and must end at the same run with or without workers.
    */
   costOfPassingRun(runIndex: number): Promise<number | null>
 }
@@ -48,16 +40,9 @@ interface Failure extends ScenarioResult {
 const EXTRA_SEARCH_BUDGET = { runs: 30, events: 20_000 }
 /** A run with a nemesis shrinks badly, because its later faults are timed for the effects of the earlier ones. */
 const EXTRA_SEARCH_EVENTS_WITH_NEMESIS = 45_000
-/**
- * Limits the work spent on shrinking the failing runs of one rule. The judge shrinks these runs one after another, to
- * find the smallest example. Once shrinking has simulated this many events in total, the judge finishes shrinking the
- * current run and skips the rest.
- */
+/** Once shrinking the failures of one rule has simulated this many events, the judge starts on no further one. */
 const SHRINKING_CUTOFF_EVENTS = 15_000
-/**
- * After a failure, the judge tries further runs to count how often each rule is broken. This is the total budget for
- * those runs, in simulated events. The number is a rough choice.
- */
+/** The budget for the runs after a failure, which count how often each rule is broken. A rough choice. */
 const COUNTING_BUDGET_EVENTS = 250_000
 
 /**
@@ -70,25 +55,20 @@ const SEARCH_AFTER_FLOOD = { events: 600_000, quotaShare: 0.1 }
 const MIN_RUNS_BEFORE_WORKERS = 15
 const MIN_EVENTS_LEFT_FOR_WORKERS = 200_000
 
-/**
- * Workers are slow to start, so they pay only if much work is left. The judge estimates that work from the average cost
- * of its runs so far. Both thresholds are rough choices.
- */
+/** Workers are slow to start, so they pay only if much work is left. Both thresholds are rough choices. */
 const areWorkersWorthStarting = (runner: SolutionRunner, runsDone: number, totalRuns: number): boolean =>
   runsDone >= MIN_RUNS_BEFORE_WORKERS &&
   (runner.totalCostInEvents / runsDone) * (totalRuns - runsDone) > MIN_EVENTS_LEFT_FOR_WORKERS
 
 const shrinkAndRecord = async (runner: SolutionRunner, failure: Failure, rule: string): Promise<JudgedRecording> => {
   const replay = await runner.record(await shrinkFailure(runner, failure, rule), rule)
-  // Fall back to the original scenario if the shrunk scenario no longer breaks `rule`. Shrinking starts from
-  // `failure.scenario`, which lists each fault that struck at random as a deterministic fault. Replaying that list can
-  // reorder simultaneous events, and so hide the bug.
+  // The shrunk scenario may no longer break `rule`: replaying random faults as deterministic ones can reorder
+  // simultaneous events, and so hide the bug.
   return replay.rule === rule ? replay : runner.reproduce(failure.originalScenario, rule)
 }
 
 const MAX_FAILURES_TO_SHRINK = 8
 
-/** Shrinks up to `MAX_FAILURES_TO_SHRINK` of the runs that break `rule`, and returns their replays, smallest first. */
 const smallestReplays = async (
   runner: SolutionRunner,
   failures: readonly Failure[],
@@ -117,10 +97,7 @@ const distinctReplays = (replays: readonly JudgedRecording[]): JudgedRecording[]
 
 const FAULTY_SCENARIOS_TO_COMPARE = 10
 
-/**
- * Picks a scenario for the learner to watch once their solution has passed: the smallest of the first few by
- * `scenarioSizeOf`, preferring those in which a fault occurs. `played` has the runs already made, by index.
- */
+/** `played` has the runs already made, by index. */
 const findScenarioToShowOnPass = async (
   runner: SolutionRunner,
   seed: number,
@@ -135,7 +112,6 @@ const findScenarioToShowOnPass = async (
 
 /** How many failures of each rule are kept as candidates for shrinking. */
 const MAX_FAILURES_PER_RULE = 100
-/** The most failing runs to offer the learner as examples of each broken rule. */
 const MAX_REPLAYS_PER_RULE = 3
 
 /**

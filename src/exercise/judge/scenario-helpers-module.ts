@@ -3,10 +3,7 @@ import type { CompiledModule, Realm } from '../code/realm.ts'
 
 const FILE = 'netsplit-days.ts'
 
-/**
- * Creates the module of helpers for generating scenarios. It is compiled only if an exercise's judge.ts imports
- * './netsplit-days'. ("Day" is the exercise API's word for a scenario: one day in the life of the system.)
- */
+/** Compiled only if a judge.ts imports it. "Day" is the exercise API's word for a scenario. */
 export const createScenarioHelpersModule = (realm: Realm): CompiledModule => ({
   file: FILE,
   evaluate: () => {

@@ -6,21 +6,15 @@ const MIN_BUDGET_EVENTS = 40_000
 const MAX_BUDGET_EVENTS = 600_000
 
 /**
- * The budget for shrinking a failing run, in simulated events. It grows with the run's cost, because shrinking reruns
- * it many times.
- *
- * A run that ended in a code error gets only the minimum. If such a run was costly, the code probably ran wild, for
- * example by sending messages without end, and each rerun would fill memory with them again.
+ * In simulated events. A code error gets only the minimum, because a costly one probably means that the code ran wild,
+ * and each rerun would fill the memory again.
  */
 const budgetFor = ({ codeError, costInEvents }: ScenarioResult): number =>
   codeError === null
     ? Math.min(Math.max(MIN_BUDGET_EVENTS, BUDGET_IN_RERUNS * costInEvents), MAX_BUDGET_EVENTS)
     : MIN_BUDGET_EVENTS
 
-/**
- * The size that shrinking minimises: the number of requests and faults, plus one for each second of the scenario's own
- * time limit, if it has one. Counting the seconds favours short runs.
- */
+/** The size that shrinking minimises. Counting the seconds favours short runs. */
 export const scenarioSizeOf = ({ requests, faults, limitMs = 0 }: ExerciseScenario): number =>
   requests.length + faults.length + Math.floor(limitMs / 1000)
 

@@ -18,18 +18,13 @@ import type { JudgedRecording } from './verdict.ts'
 
 /** What an exercise's judge.ts exports. In that API, a scenario is a "day" in the life of the system. */
 interface JudgeModule {
-  /** Generates a random scenario: the requests and faults of one run. */
   day(random: Random): Day
-  /**
-   * Generates a scenario without faults, for the first few runs. By default, the judge calls `day` above and drops the
-   * faults.
-   */
+  /** A scenario without faults, for the first few runs (default: `day` with its faults dropped). */
   goodDay?(random: Random): Day
   readonly rules?: Rules
   readonly watch?: InvariantWatcherFactory
 }
 
-/** The result of running a solution through one scenario of requests and faults. */
 export interface ScenarioResult {
   /**
    * The scenario with its random choices fixed. Each request has its actual start time. A random fault that struck
@@ -44,25 +39,16 @@ export interface ScenarioResult {
   readonly codeError: CodeErrorInfo | null
   /** Whether the code error is that the solution has sent, stored or printed too much. */
   readonly isFlood: boolean
-  /**
-   * A ReferenceError or TypeError that the solution has caught, which may be due to a typo. Always null unless the run
-   * is being recorded for the learner to watch.
-   */
+  /** A caught ReferenceError or TypeError, which may be due to a typo. Null unless the run is being recorded. */
   readonly swallowedError: CodeErrorInfo | null
-  /**
-   * The computing effort that the run took, which counts against the judge's budgets for searching and shrinking. It is
-   * the number of simulated events, plus the run's other work, such as loop iterations, converted into events.
-   */
+  /** The simulated events, plus other work such as loop iterations, converted into events. */
   readonly costInEvents: number
 }
 
 /** The judge starts with this many runs without faults, so that simple mistakes show up in simple runs. */
 export const FAULT_FREE_RUN_COUNT = 5
 
-/**
- * Estimates the computing effort of a finished run, in simulated events. `codeSteps` counts the code's loop iterations
- * and calls. The numbers are rough choices.
- */
+/** `codeSteps` counts loop iterations and calls. The numbers are rough choices. */
 const estimateCostInEvents = ({ simulation, network, quota }: ExerciseCluster, codeSteps: number): number => {
   const fixedCost = 20
   const eventCount = simulation.world.nextIndex
@@ -77,10 +63,7 @@ const estimateCostInEvents = ({ simulation, network, quota }: ExerciseCluster, c
  */
 export class SolutionRunner {
   readonly exercise: Exercise
-  /**
-   * The sum of `ScenarioResult.costInEvents` over all runs so far. Budgets are measured in this computing effort rather
-   * than in time, so that a verdict is the same on every computer.
-   */
+  /** Budgets are measured in events rather than in time, so that a verdict is the same on every computer. */
   totalCostInEvents = 0
   readonly #compiled: CompiledExercise
   readonly #judge: JudgeModule
@@ -120,8 +103,7 @@ export class SolutionRunner {
   }
 
   /**
-   * Generates the scenario for a 0-based run index. The first `FAULT_FREE_RUN_COUNT` scenarios have no faults. One with
-   * a nemesis also depends on the earlier runs of this seed, so go through the runs in order.
+   * `index` counts from 0. A scenario with a nemesis depends on the seed's earlier runs, so go through them in order.
    */
   generateScenario(seed: number, index: number): ExerciseScenario {
     const generator = new SeededRandom(seed, `day ${index}`)
@@ -140,16 +122,13 @@ export class SolutionRunner {
     return steered
   }
 
-  /** Returns the scenario if it is valid. Otherwise throws UnusableCodeError, blaming judge.ts. */
+  /** Throws UnusableCodeError, blaming judge.ts. */
   validateScenario(scenario: ExerciseScenario): ExerciseScenario {
     const problem = findScenarioProblem(scenario, this.exercise)
     return problem === null ? scenario : this.#throwJudgeError(problem)
   }
 
-  /**
-   * Runs the scenario and checks the exercise's correctness rules, without making a recording. With a `quotaShare`
-   * below 1, a flood ends the run sooner.
-   */
+  /** With a `quotaShare` below 1, a flood ends the run sooner. */
   async run(scenario: ExerciseScenario, quotaShare = 1): Promise<ScenarioResult> {
     const cluster = new ExerciseCluster(this.#compiled, scenario, false, quotaShare)
     const result = await this.#outcomeOf(cluster)
@@ -171,8 +150,7 @@ export class SolutionRunner {
     const [rule = null] = breaches.has(preferredRule) ? [preferredRule] : breaches.keys()
     const { text, atMs } = breaches.get(rule ?? '') ?? { text: 'Every rule holds in this run' }
     const line = codeError?.file === this.#compiled.solution.file ? codeError.line : null
-    // An exception that the solution has caught may explain a failure. If the run ended with an error on the same line,
-    // the solution has rethrown that exception, so do not report it twice.
+    // If the run ended with an error on the same line, the solution has rethrown the exception that it caught.
     const reportsSwallowedError = rule !== null && swallowedError?.line !== codeError?.line
     const recording = cluster.recorder!.finish(
       sanitizeAndTruncate(text, 400),
@@ -212,10 +190,7 @@ export class SolutionRunner {
     return { ...replay, inspectProblem: MACHINE_INSPECT_PROBLEMS.hasSideEffect }
   }
 
-  /**
-   * Reruns and records a scenario that is known to break the exercise's rule `rule`. If the rule now holds, the code is
-   * nondeterministic and no verdict can be trusted, so this throws UnusableCodeError.
-   */
+  /** The scenario is known to break `rule`. If it does not, the code is nondeterministic, and this throws. */
   async reproduce(scenario: ExerciseScenario, rule: string): Promise<JudgedRecording> {
     const replay = await this.record(scenario, rule)
     if (replay.rule === rule) return replay
@@ -301,10 +276,7 @@ export class SolutionRunner {
   }
 }
 
-/**
- * Runs an action and returns its unhandled rejections. This function is async, because Node reports such rejections
- * only on the next turn of the event loop.
- */
+/** Async, because Node reports unhandled rejections only on the next turn of the event loop. */
 const collectRejections = async (action: () => void): Promise<readonly unknown[]> => {
   const rejections: unknown[] = []
   const collect = (reason: unknown): void => void rejections.push(reason)

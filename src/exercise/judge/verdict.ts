@@ -2,28 +2,21 @@ import type { CodeErrorInfo } from '../code/code-error.ts'
 import type { ExerciseRecording } from '../run/recording.ts'
 import type { ExerciseScenario } from '../run/scenario.ts'
 
-/**
- * A recording with the judge's result for that run, and with the scenario that produced it. The scenario lets the
- * learner rerun it with more faults or different code.
- */
+/** The scenario lets the learner repeat the run with more faults or different code. */
 export interface JudgedRecording extends ExerciseRecording {
   readonly scenario: ExerciseScenario
   /** The id of the broken rule, or null if the run passes. It is `CODE_ERROR_PSEUDO_RULE` if `codeError` is set. */
   readonly rule: string | null
   readonly codeError: CodeErrorInfo | null
-  /**
-   * A ReferenceError or TypeError that the solution has caught, and that may have caused the failure. Null in a passing
-   * run.
-   */
+  /** A caught ReferenceError or TypeError that may have caused the failure. Null in a passing run. */
   readonly swallowedError: CodeErrorInfo | null
   /**
-   * An exercise can draw one of the solution's arrays, such as a Raft log, with a row for each machine (`panel.list` in
-   * exercise.yaml). This is the 1-based position of the item that breaks the rule, which the screen marks.
+   * The 1-based position of the item that breaks the rule, in the array that `panel.list` draws, such as a Raft log.
    */
   readonly offendingListPosition?: number | undefined
 }
 
-/** The judge's verdict on a solution, which is partial while the status is `judging`. */
+/** Partial while the status is `judging`. */
 export interface ExerciseVerdict {
   /**
    * - `judging`: the judge is still working.
@@ -51,8 +44,6 @@ export interface ExerciseVerdict {
   readonly replays: readonly JudgedRecording[]
 }
 
-/** The verdict before the judge has reported anything. */
 export const PENDING_VERDICT: ExerciseVerdict = { status: 'judging', runs: 0, broken: {}, codeError: null, replays: [] }
 
-/** The seed from which the judge derives its runs, unless `--seed` gives another. */
 export const DEFAULT_JUDGE_SEED = 1

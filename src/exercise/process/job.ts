@@ -17,8 +17,7 @@ import type { ExerciseScenario } from '../run/scenario.ts'
 export type JudgeJob = {
   readonly exercise: Exercise
   /**
-   * Whether to skip reading the solution's variables for display. The learner's `machine.inspect` callback can hang or
-   * exhaust the memory. If the process dies after calling the callback, the job is therefore retried with this flag.
+   * The learner's `machine.inspect` callback can hang or exhaust the memory. If it does, the job is retried with this.
    */
   readonly skipsInspect?: boolean
   /** How many cores a `judge` job may use (default: all). It never uses more than `MAX_JUDGE_CORES`. */
@@ -30,32 +29,17 @@ export type JudgeJob = {
   | ({ readonly kind: 'check-judge'; readonly samples: readonly JudgeTestSolution[] } & CheckJudgeOptions)
 )
 
-/** What the judge's process has reported so far. */
 export interface JudgeJobReport extends ExerciseVerdict {
-  /**
-   * The mistakes of the exercise's author, such as a judge.ts that accepts a wrong solution. Only set by a
-   * `check-judge` job, which tests judge.ts on solutions that are known to be right or wrong.
-   */
+  /** The mistakes of the exercise's author. Only a `check-judge` job sets this. */
   readonly problems?: readonly CodeErrorInfo[]
-  /**
-   * Whether the process has begun to read the solution's variables for display, through the learner's `machine.inspect`
-   * callbacks. These may hang, so if the process dies once this is set, the job is retried with `skipsInspect`.
-   */
+  /** If the process dies once this is set, the job is retried with `skipsInspect`. */
   readonly hasBegunInspecting?: boolean
 }
 
-/**
- * Returns the name with which to start the error message if the job's child process dies. This is normally the
- * solution's file name. A `check-judge` job tests an exercise's judge on several solution files, so the exercise's id
- * is used instead.
- */
 export const fileLabelForJudgeCrash = (job: JudgeJob): string =>
   job.kind === 'check-judge' ? job.exercise.id : job.source.file
 
-/**
- * The most cores that one `judge` job uses. Each core takes a process of over 100 MB, so the limit is low. The exact
- * number is a rough choice.
- */
+/** A rough choice, and a low one, because each core takes a process of over 100 MB. */
 export const MAX_JUDGE_CORES = 3
 
 /** The watchdog kills a judge process whose resident memory exceeds this. */

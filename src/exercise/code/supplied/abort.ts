@@ -3,7 +3,6 @@
 
 import type { RealmHost } from './realm-host.ts'
 
-/** Gives the exercise's `node:vm` context minimal versions of `Event`, `EventTarget` and `DOMException`. */
 export const installDomEventClasses = ({ define }: RealmHost): void => {
   type Listener = ((event: RealmEvent) => unknown) | { handleEvent(event: RealmEvent): unknown }
   class RealmEvent {
@@ -50,7 +49,7 @@ export const installDomEventClasses = ({ define }: RealmHost): void => {
   define(globalThis, { Event: RealmEvent, EventTarget: RealmEventTarget, DOMException: Exception })
 }
 
-/** Adds `AbortController` and `AbortSignal`, whose timeouts use simulated time. Call `installDomEventClasses` first. */
+/** Call `installDomEventClasses` first. */
 export const installAbortController = ({ currentRuntime, define }: RealmHost): void => {
   const abort = (signal: Signal, reason: unknown = new DOMException('This operation was aborted', 'AbortError')) => {
     if (signal.aborted) return signal

@@ -2,9 +2,8 @@
 // They change that realm's globals, not the process's, and cannot use imports or module constants.
 
 /**
- * Patches the realm's promises to call `onHandled` for every rejection that reaches a handler passed to `then`. A
- * ReferenceError or TypeError that the solution swallows with `.catch()` can then be reported, as it is for a `catch`
- * block. Patching `then` is enough, because `catch`, `allSettled`, `any` and `race` all call it.
+ * Lets an error that the solution swallows with `.catch()` be reported. Patching `then` is enough, because `catch`,
+ * `allSettled`, `any` and `race` all call it.
  */
 export const watchHandledRejections = (onHandled: (error: unknown) => void): void => {
   const { then } = Promise.prototype
@@ -30,7 +29,7 @@ export const watchHandledRejections = (onHandled: (error: unknown) => void): voi
 export const sealAndSnapshotBuiltIns = (): (() => void) => {
   type Properties = Record<PropertyKey, unknown>
   const globals = Object.getOwnPropertyNames(globalThis).map(name => Reflect.get(globalThis, name))
-  // Also include the prototypes of typed arrays and of array iterators, which have no global name.
+  // The prototypes of typed arrays and of array iterators have no global name.
   const hidden = [Object.getPrototypeOf(Int8Array), Object.getPrototypeOf([].values())]
   const objects: Properties[] = [...globals, ...hidden]
     .flatMap(value => [value, value?.prototype])

@@ -3,10 +3,7 @@
 
 import type { RealmHost } from './realm-host.ts'
 
-/**
- * Installs simulated versions of `setTimeout`, the other timer functions, `Date` and `performance.now` in the `node:vm`
- * context that runs the learner's code. They follow the clocks of whichever simulated machine is running.
- */
+/** Timers, `Date` and `performance.now` follow the clocks of whichever simulated machine is running. */
 export const installSimulatedTime = ({ currentRuntime, define }: RealmHost): void => {
   const createTimerFunction =
     (repeats: boolean) =>
@@ -38,7 +35,7 @@ export const installSimulatedTime = ({ currentRuntime, define }: RealmHost): voi
   })
 }
 
-/** Makes `Intl.DateTimeFormat` format the simulated time, rather than the real time, when it is given no date. */
+/** Without a date, `Intl.DateTimeFormat` would format the real time. */
 export const installSimulatedDateFormat = ({ define }: RealmHost): void => {
   const formats = Intl.DateTimeFormat.prototype
   const { formatToParts } = formats
@@ -55,7 +52,7 @@ export const installSimulatedDateFormat = ({ define }: RealmHost): void => {
   })
 }
 
-/** Makes `Atomics.wait` end the run with advice for the learner, because it would wait in real time. */
+/** `Atomics.wait` would wait in real time. */
 export const forbidAtomicsWait = ({ currentRuntime, define }: RealmHost): void => {
   const wait = (): never =>
     currentRuntime().halt('Atomics cannot wait in simulated time; use "await machine.sleep(ms)".')
@@ -81,7 +78,6 @@ export const hideGarbageCollection = ({ define }: RealmHost): void => {
 }
 
 // cspell:ignore yxxx
-/** Makes `Math.random` and `crypto` take their numbers from the run's seed, so that runs are reproducible. */
 export const installSeededRandomness = ({ currentRuntime }: RealmHost): void => {
   Math.random = () => currentRuntime().random()
   const randomDigit = (placeholder: string): string =>
@@ -103,10 +99,7 @@ export const installConsole = ({ currentRuntime }: RealmHost): void => {
   console.assert = (condition: unknown, ...values: unknown[]) => void (condition || log('Assertion failed', ...values))
 }
 
-/**
- * Gives the exercise's `node:vm` context its own `structuredClone`. Node's would create its copies outside that
- * context, so `copy instanceof Map` would be false in the learner's code.
- */
+/** Node would create its copies outside the realm, so `copy instanceof Map` would be false for the learner. */
 export const installStructuredClone = (): void => {
   const standardErrors = [EvalError, RangeError, ReferenceError, SyntaxError, TypeError, URIError]
   const cloneError = (error: Error, seen: Map<unknown, unknown>): Error => {
@@ -136,7 +129,6 @@ export const installStructuredClone = (): void => {
   Object.assign(globalThis, { structuredClone: (value: unknown) => clone(value, new Map()) })
 }
 
-/** What to tell a learner who uses a global that simulated machines lack. */
 export const ADVICE_BY_MISSING_GLOBAL: Readonly<Record<string, string>> = {
   fetch: 'use machine.call to reach another machine',
   process: 'use machine.id for its name, performance.now for the time and console.log to print',

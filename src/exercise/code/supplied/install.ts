@@ -42,10 +42,7 @@ const INSTALLERS: readonly ((host: RealmHost) => void)[] = [
   installTextEncoding,
 ]
 
-/**
- * Recreates functions inside a realm (the `node:vm` context of an exercise's code) by evaluating their source text. The
- * copies cannot see imports or enclosing variables.
- */
+/** Evaluates the functions' source text inside a realm, so the copies cannot see imports or enclosing variables. */
 export const recreateFunctionsInRealm = <Functions extends readonly unknown[]>(
   context: Context,
   ...functions: Functions
@@ -56,15 +53,10 @@ export const installGlobals = (context: Context, host: RealmHost): void => {
   for (const install of recreateFunctionsInRealm(context, ...INSTALLERS)) install(host)
 }
 
-/**
- * Creates a stand-in for a Node module, such as `node:crypto`, inside the realm, and returns its exports. Returns
- * undefined if simulated machines do not have that module.
- */
+/** Undefined if simulated machines do not have the module. */
 export const createNodeModuleStandIn = (context: Context, host: RealmHost, name: string): object | undefined => {
   const factory = findModuleFactory(name)
   if (factory === undefined) return undefined
-  // Evaluate the source of `factory` again inside the learner's `node:vm` context, so that globals such as `setTimeout`
-  // and `Promise` refer to that context's versions.
   const [createExports, wrap] = recreateFunctionsInRealm(context, factory, toImportableModule)
   return wrap(createExports(host, name), name)
 }

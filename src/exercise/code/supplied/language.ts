@@ -6,7 +6,6 @@ import type { RealmHost } from './realm-host.ts'
 // This file has polyfills for what Node 20 lacks. They are installed on newer versions too, so that a verdict cannot
 // depend on the version of Node.
 
-/** Polyfills `Map.groupBy`, `Promise.withResolvers` and other static methods of built-in classes. */
 export const installStaticMethodPolyfills = ({ define, isError }: RealmHost): void => {
   type Callback = (value: unknown, index: number) => unknown
   const groupBy = (items: Iterable<unknown>, keyOf: Callback): Map<unknown, unknown[]> => {
@@ -44,7 +43,6 @@ export const installStaticMethodPolyfills = ({ define, isError }: RealmHost): vo
   })
 }
 
-/** Polyfills `union`, `intersection` and the other set operations. */
 export const installSetMethods = ({ define }: RealmHost): void => {
   type AnySet = Set<unknown>
   const requireSetLike = (other: AnySet): AnySet => {
@@ -75,7 +73,6 @@ export const installSetMethods = ({ define }: RealmHost): void => {
 type Items = Iterable<unknown>
 type Visitor = (value: unknown, index: number) => unknown
 
-/** Polyfills the iterator helpers that return another iterator, such as `map` and `take`. */
 export const installLazyIteratorHelpers = ({ define }: RealmHost): void =>
   define(Object.getPrototypeOf(Object.getPrototypeOf([].values())), {
     *map(this: Items, change: Visitor) {
@@ -104,7 +101,6 @@ export const installLazyIteratorHelpers = ({ define }: RealmHost): void =>
     },
   })
 
-/** Polyfills the iterator helpers that consume the iterator, such as `find` and `toArray`. */
 export const installConsumingIteratorHelpers = ({ define }: RealmHost): void => {
   const prototype = Object.getPrototypeOf(Object.getPrototypeOf([].values()))
   const findFirst = (items: Items, predicate: Visitor): [unknown] | null => {
@@ -134,7 +130,6 @@ export const installConsumingIteratorHelpers = ({ define }: RealmHost): void => 
   })
 }
 
-/** Polyfills the global `Iterator` class, which Node 20 lacks, and `Iterator.from`. */
 export const installIteratorGlobal = ({ define }: RealmHost): void => {
   // An array's iterator inherits from the prototype of array iterators, and that from the prototype of all iterators.
   const prototype = Object.getPrototypeOf(Object.getPrototypeOf([].values()))

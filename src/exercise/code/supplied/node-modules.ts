@@ -73,10 +73,7 @@ const timerPromisesModule = ({ currentRuntime }: RealmHost): object => {
   }
 }
 
-/**
- * The stand-in for `node:assert`. It uses Node's comparisons but its own error messages, because Node's messages vary
- * by version, and a run must be the same on every version.
- */
+/** Uses Node's comparisons but not its messages, which vary by version, because a run must be the same everywhere. */
 const assertModule = (host: RealmHost, name: string): object => {
   class AssertionError extends Error {
     override readonly name = 'AssertionError'
@@ -117,20 +114,12 @@ const MODULES: Readonly<Record<string, ModuleFactory>> = {
   'timers/promises': timerPromisesModule,
 }
 
-/** The Node.js modules that code on a simulated machine may import. The code gets a stand-in for each. */
 export const IMPORTABLE_MODULE_NAMES: readonly string[] = Object.keys(MODULES).map(name => `node:${name}`)
 
-/**
- * Returns the function that builds the simulated version of a Node.js module, such as `node:timers` or just `timers`.
- * Undefined if simulated machines lack the module.
- */
 export const findModuleFactory = (name: string): ModuleFactory | undefined =>
   lookup(MODULES, name.replace(/^node:/, ''))
 
-/**
- * Wraps a module's exports so that named, default and `* as` imports all work. Reading a missing export throws an error
- * that lists the available exports, because `undefined` would only confuse the learner.
- */
+/** Makes named, default and `* as` imports work. A missing export throws, because `undefined` would only confuse. */
 export const toImportableModule = (moduleExports: object, name: string): object => {
   const known = Object.keys(moduleExports).join(', ')
   const module: object = new Proxy(moduleExports, {

@@ -25,24 +25,13 @@ export interface MachineRuntime {
   halt(text: string): never
 }
 
-/**
- * Loads `assert` and `crypto` on demand. Few solutions need them, and start-up time matters because the judge starts a
- * new process whenever the learner saves.
- */
+/** Few solutions need `assert` or `crypto`, and the judge starts a new process whenever the learner saves. */
 const lazyRequire = createRequire(import.meta.url)
 
-/**
- * Creates the helpers that netsplit passes into the realm, the isolated `node:vm` context in which an exercise's code
- * runs. The helpers give access to parts of Node.js and to the simulation.
- *
- * `currentRuntime` must return the timers and clocks of the simulated machine that is running, or throw if none is.
- */
+/** What the realm gets from outside. `currentRuntime` must throw if no machine is running. */
 export const createRealmHost = (currentRuntime: () => MachineRuntime) => ({
   currentRuntime,
-  /**
-   * Adds or replaces properties of `target`. Like built-in properties they are not enumerable, so `for...in` does not
-   * see them.
-   */
+  /** Like built-in properties, these are not enumerable. */
   define: (target: object, properties: object): void => {
     for (const [key, value] of Object.entries(properties))
       Object.defineProperty(target, key, { value, writable: true, enumerable: false, configurable: true })
@@ -52,16 +41,9 @@ export const createRealmHost = (currentRuntime: () => MachineRuntime) => ({
   atob,
   btoa,
   isError: types.isNativeError,
-  /** Formats a value as text, for messages. */
   describe: (value: unknown): string => inspect(value, { breakLength: Infinity, customInspect: false }),
-  /** Loads `node:assert` on first use. */
   assert: (): typeof import('node:assert') => lazyRequire('node:assert'),
-  /** Loads `node:crypto` on first use. */
   crypto: (): typeof import('node:crypto') => lazyRequire('node:crypto'),
 })
 
-/**
- * The helpers that netsplit passes into the realm, the isolated `node:vm` context in which an exercise's code runs.
- * They include parts of Node.js, such as `Buffer` and `crypto`, and the timers and clocks of the running machine.
- */
 export type RealmHost = ReturnType<typeof createRealmHost>

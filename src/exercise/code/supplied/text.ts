@@ -3,10 +3,8 @@
 
 import type { RealmHost } from './realm-host.ts'
 
-/** Defines `TextEncoder`, `TextDecoder`, `atob` and `btoa` in the exercise's `node:vm` context. */
 export const installTextEncoding = (host: RealmHost): void => {
-  // Runs `action`, and replaces any error from Node with `createError()`. This is needed because `instanceof Error` is
-  // false for an error from outside this `node:vm` context.
+  // Replaces Node's errors, because `instanceof Error` is false for an error from outside the realm.
   const attempt = <Result>(action: () => Result, createError: () => Error): Result => {
     try {
       return action()
