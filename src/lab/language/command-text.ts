@@ -6,13 +6,9 @@ import { formatMessageSelector } from './message-selector.ts'
 import { formatNodeSet } from './node-set.ts'
 import { formatScriptValue, type Scanner, withoutUndefined } from './scanner.ts'
 
-/** Scans the word that starts a command, such as `crash`. */
 export const scanCommandVerb = (scanner: Scanner): string => scanner.expectOneOf('command', Object.keys(COMMAND_SYNTAX))
 
-/**
- * Scans one command without its timing. The command is either a single letter, which presses a lab key, or a verb with
- * its arguments in parentheses. Only `heal` may omit the parentheses.
- */
+/** Scans a command without its timing. A single letter presses a lab key. */
 export const scanCommand = (scanner: Scanner): Command => {
   const letter = scanner.peekWord()
   if (letter?.length === 1)
@@ -31,7 +27,6 @@ export const scanCommand = (scanner: Scanner): Command => {
 const formatArgs = (...parts: readonly (string | number | undefined)[]): string =>
   `(${parts.filter(part => part !== undefined && part !== '').join(' ')})`
 
-/** Prints a command in the form that `scanCommand` parses. */
 export const formatCommand = (command: Command): string => {
   const nodes = 'nodes' in command ? formatNodeSet(command.nodes) : undefined
   switch (command.verb) {

@@ -9,7 +9,6 @@ import { scanMessageSelector } from './message-selector.ts'
 import { type NodeSetExpression, scanClients, scanNodeSet } from './node-set.ts'
 import { type Scanner, type SyntaxExamples, withoutUndefined } from './scanner.ts'
 
-/** Scans a clause such as `before 3000`, if it comes next. */
 export const scanTimeLimit = (scanner: Scanner, keyword: 'before' | 'after'): number | undefined =>
   scanner.optionalClause(keyword, () => {
     const ms = scanner.number('the time in ms')
@@ -63,7 +62,7 @@ const verdictSyntax = (consistency: ConsistencyModelName, examples: SyntaxExampl
   }),
 })
 
-/** The conditions that start with a keyword. The parser uses this table, and docs/labs.md lists its examples. */
+/** The conditions that start with a keyword. docs/labs.md lists their examples. */
 export const CONDITION_SYNTAX: { readonly [word: string]: ConditionSyntax } = {
   see: {
     examples: {
@@ -113,7 +112,7 @@ export const CONDITION_SYNTAX: { readonly [word: string]: ConditionSyntax } = {
 
 interface NodeConditionSyntax {
   readonly examples: SyntaxExamples
-  /** Parses what follows the node set and the keyword, such as the word `leader` in `n1 is leader`. */
+  /** Parses what follows the keyword. */
   readonly scan: (scanner: Scanner, nodes: NodeSetExpression) => Condition
 }
 
@@ -148,7 +147,6 @@ export const NODE_CONDITION_SYNTAX: { readonly [word: string]: NodeConditionSynt
   },
 }
 
-/** The statuses that a condition can test a request for, as in `alice.write ok`, each with examples for the docs. */
 export const OPERATION_STATUS_EXAMPLES: { readonly [status in OperationStatusFilter]: SyntaxExamples } = {
   ok: {
     'alice ok': "one of Alice's requests succeeded",

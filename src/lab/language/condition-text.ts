@@ -10,7 +10,6 @@ import { formatNodeSet, type NodeSetExpression, requireOnlyClients, scanNodeSet 
 import { formatOperationSelector, scanOperationSelector } from './operation-selector.ts'
 import { formatScriptValue, Scanner, withoutUndefined } from './scanner.ts'
 
-/** If the next word is a key of `table`, consumes the word and returns its entry. */
 const eatKeyword = <Entry>(scanner: Scanner, table: { readonly [word: string]: Entry }): Entry | undefined =>
   table[scanner.eatOneOf(Object.keys(table)) ?? '']
 
@@ -33,7 +32,6 @@ const scanOperationCondition = (scanner: Scanner, clients: NodeSetExpression): C
   return { type: 'operation', selector, is, ...filters }
 }
 
-/** Fails if a finding such as `stale-read` comes next without its `see`, unless a node or a group has that name. */
 const rejectFindingWithoutSee = (scanner: Scanner): void => {
   if (scanner.names === null) return
   const word = scanner.peekWord()
@@ -84,14 +82,11 @@ const scanJoined = (
   return of.length === 1 ? first : { type, of }
 }
 
-/** Scans a condition such as `see stale-read by bob and not alice#1 ok`. `and` binds more tightly than `or`. */
+/** `and` binds more tightly than `or`. */
 export const scanCondition = (scanner: Scanner): Condition =>
   scanJoined(scanner, 'any', 'or', s => scanJoined(s, 'all', 'and', scanAtom))
 
-/**
- * Parses one condition. Throws ScriptError if the syntax is wrong. If `names` is given, it also throws for a name that
- * the lab does not define.
- */
+/** Throws ScriptError for bad syntax or, if `names` is given, for a name that the lab does not define. */
 export const parseCondition = (text: string, names: LabNames | null = null): Condition => {
   const scanner = new Scanner(text, names)
   const condition = scanCondition(scanner)
@@ -118,7 +113,6 @@ const formatDeadline = ({ of, ms }: Deadline): string => {
   return `${needsParentheses ? `(${formatCondition(of)})` : formatCondition(of)} before ${ms}`
 }
 
-/** Prints a condition in the form that `scanCondition` parses. */
 export const formatCondition = (c: Condition): string => {
   switch (c.type) {
     case 'see':

@@ -18,16 +18,13 @@ import type { OperationSelector } from './operation-selector.ts'
  */
 export type OperationStatusFilter = 'ok' | 'fail' | 'unknown' | 'open' | 'invoked' | 'returned'
 
-/**
- * A predicate on a run, evaluated just after one of its events. Lab files use conditions to say when a goal is reached,
- * when a command is due, which answer to a prediction is right and what a simulation must show.
- */
+/** A predicate on a run, evaluated just after one of its events. */
 export type Condition =
   /** The finding has occurred at least `min` times (default 1). The optional fields narrow which occurrences count. */
   | {
       readonly type: 'see'
       readonly finding: FindingName
-      /** Counts only findings that affected one of these clients, such as the reader of a stale value. */
+      /** The clients that the finding affected, such as the reader of a stale value. */
       readonly by?: NodeSetExpression
       /** Counts only findings that involve one of these nodes. */
       readonly at?: NodeSetExpression
@@ -42,15 +39,11 @@ export type Condition =
       readonly type: 'operation'
       readonly selector: OperationSelector
       readonly is: OperationStatusFilter
-      /** Counts only operations with this value: the output of a read, or the input of any other operation. */
+      /** The output of a read, or the input of any other operation. */
       readonly value?: Json
       readonly key?: string
-      /** Counts only operations that one of these nodes served. */
       readonly servedBy?: NodeSetExpression
-      /**
-       * Counts only operations invoked since the last command with this verb, such as `heal`. If there has been no such
-       * command, none count.
-       */
+      /** Counts only operations invoked since the last command with this verb, and none if there has been none. */
       readonly after?: string
       readonly min?: number
     }
@@ -65,7 +58,7 @@ export type Condition =
    * a protocol role that no node has, such as `leader` during an election.
    */
   | { readonly type: 'reaches'; readonly nodes: NodeSetExpression; readonly to: NodeSetExpression }
-  /** True if a message that matches `selector` has just been sent, delivered or lost, as `happened` specifies. */
+  /** A matching message has just been sent, delivered or lost. */
   | { readonly type: 'message'; readonly happened: 'sent' | 'delivered' | 'lost'; readonly selector: MessageSelector }
   /** The consistency checker currently gives this answer for the run's history. */
   | {
@@ -74,7 +67,6 @@ export type Condition =
       readonly answer: 'holds' | 'violated' | 'unknown'
     }
   | { readonly type: 'knob'; readonly knob: string; readonly value: string }
-  /** Compares a measure with a constant, as in `measure latency p99 <= 100`. */
   | {
       readonly type: 'measure'
       readonly measure: MeasureExpression
@@ -83,7 +75,7 @@ export type Condition =
     }
   /** A command with this verb has been executed (`cut`, `crash`, `drop`, ...). */
   | { readonly type: 'did'; readonly verb: string }
-  /** Tests whether any fault is active. A lab file writes `faulty` for `is: true`, and `calm` for `is: false`. */
+  /** A lab file writes `faulty` for `is: true`, and `calm` for `is: false`. */
   | { readonly type: 'faulty'; readonly is: boolean }
   | { readonly type: 'ended' }
   /** `of` has held at some moment before this time, which counts from the start of the run. */

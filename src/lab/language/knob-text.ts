@@ -4,7 +4,6 @@ import { Scanner } from './scanner.ts'
 /** The name of each knob's chosen value, keyed by the knob's name. */
 export type KnobSettings = { readonly [knob: string]: string }
 
-/** Scans one `knob=value`. Rejects a knob or value that the lab lacks, unless the scanner was given no `names`. */
 export const scanKnobSetting = (scanner: Scanner): { readonly knob: string; readonly value: string } => {
   const { names } = scanner
   const knob =
@@ -28,7 +27,7 @@ export const scanKnobSettings = (scanner: Scanner): KnobSettings => {
   return values
 }
 
-/** Parses a text such as `policy=AP conflict=siblings`. Throws ScriptError, also for unknown knobs and values. */
+/** Throws ScriptError, also for unknown knobs and values. */
 export const parseKnobSettings = (text: string, names: LabNames): KnobSettings => {
   const scanner = new Scanner(text, names)
   const values = scanKnobSettings(scanner)

@@ -11,7 +11,6 @@ import type { DurationDistributionMs, LinkSpec } from '../../sim/spec.ts'
 
 const isNonNegative = (value: unknown): boolean => typeof value === 'number' && Number.isFinite(value) && value >= 0
 
-/** The parameters of each distribution that takes named parameters. */
 const DISTRIBUTION_PARAMETERS: { readonly [shape: string]: readonly string[] } = {
   uniform: ['min', 'max'],
   normal: ['mean', 'sd'],
@@ -44,8 +43,8 @@ const isDistribution = (value: Json | undefined): value is DurationDistributionM
 }
 
 /**
- * Declares a property that is a duration in ms, such as a link's latency: a constant, or a distribution that is sampled
- * on each use. It has the form of a protocol's option, so that it is validated and documented like one.
+ * A constant, or a distribution that is sampled on each use. It has the form of a protocol's option, so that it is
+ * validated and documented like one.
  */
 export const durationDistributionOption = (declaration: {
   readonly default: DurationDistributionMs
@@ -60,7 +59,6 @@ export const durationDistributionOption = (declaration: {
 
 const probability = (doc: string): OptionDeclaration<number> => numberOption({ min: 0, max: 1, default: 0, doc })
 
-/** The default, documentation and validation of each link property that a lab file or a `link` command can set. */
 export const linkPropertyDeclarations = {
   latencyMs: durationDistributionOption({
     default: { normal: { mean: 10, sd: 2 } },
@@ -95,5 +93,4 @@ export const linkPropertyDeclarations = {
   },
 } satisfies { readonly [name in keyof LinkSpec]-?: OptionDeclaration<Exclude<LinkSpec[name], undefined>> }
 
-/** A link's properties where the lab file's `network` does not set them. */
 export const defaultLinkSpec: LinkSpec = defineOptions(linkPropertyDeclarations).defaults

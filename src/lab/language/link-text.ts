@@ -6,20 +6,14 @@ import { linkPropertyDeclarations } from './link-properties.ts'
 import { formatNodeSet, type NodeSetExpression, scanAndResolveStaticNodeSet, scanNodeSet } from './node-set.ts'
 import { formatScriptValue, Scanner } from './scanner.ts'
 
-/**
- * The groups of nodes (sides) that a command such as `cut(n1,n2|n3)` names. The command acts on every link from one
- * side to another.
- */
+/** The groups of nodes in a command such as `cut(n1,n2|n3)`, which acts on every link from one side to another. */
 export interface LinkSides {
   readonly sides: readonly NodeSetExpression[]
-  /** Whether only the links from the first side to the second are meant. */
+  /** Only the links from the first side to the second are meant. */
   readonly oneWay: boolean
 }
 
-/**
- * Scans the sides of a `cut`, `heal` or `link` command: `n1|n2,n3` (both ways) or `gate>p1..p5` (one way). A single
- * side, such as `n1`, is short for `n1|others`.
- */
+/** Scans `n1|n2,n3` (both ways) or `gate>p1..p5` (one way). A single side, `n1`, is short for `n1|others`. */
 export const scanLinkSides = (scanner: Scanner): LinkSides => {
   const sides = [scanNodeSet(scanner, 'a node')]
   if (scanner.eat('>')) return { sides: [...sides, scanNodeSet(scanner, 'a node after ">"')], oneWay: true }
@@ -27,14 +21,10 @@ export const scanLinkSides = (scanner: Scanner): LinkSides => {
   return { sides, oneWay: false }
 }
 
-/** Formats the sides as a script writes them, such as `n1,n2|n3` or `gate>p1`. */
 export const formatLinkSides = ({ sides, oneWay }: LinkSides): string =>
   sides.map(formatNodeSet).join(oneWay ? '>' : '|')
 
-/**
- * Lists every distinct link `[from, to]` whose ends are on different sides. A side is a group of nodes, such as one
- * part of a partition. With `oneWay`, a link must lead from an earlier side to a later one.
- */
+/** Every distinct link `[from, to]` between two sides. With `oneWay`, only from an earlier side to a later one. */
 export const linksBetween = (
   sides: readonly (readonly NodeId[])[],
   oneWay: boolean,
@@ -60,10 +50,7 @@ export const parseLinks = (text: string, names: NodeNames): readonly string[] =>
   return linksBetween(sides, oneWay).map(([from, to]) => `${from}>${to}`)
 }
 
-/**
- * Scans link properties such as `loss=0.3 latencyMs=200`. The word `default` instead asks to restore the properties
- * that the lab file gives the link.
- */
+/** The word `default` asks to restore the properties that the lab file gives the link. */
 export const scanLinkChange = (scanner: Scanner): Partial<LinkSpec> | 'default' => {
   if (scanner.eatWord('default')) return 'default'
   const overrides: { [name: string]: Json } = {}
@@ -84,7 +71,6 @@ export const scanLinkChange = (scanner: Scanner): Partial<LinkSpec> | 'default' 
   return overrides
 }
 
-/** Formats the properties that a `link` command changes, in the syntax that `scanLinkChange` parses. */
 export const formatLinkChange = (overrides: Partial<LinkSpec> | 'default'): string =>
   overrides === 'default'
     ? 'default'

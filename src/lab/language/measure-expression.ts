@@ -9,7 +9,6 @@ export type Statistic = (typeof STATISTICS)[number]
 
 interface MeasureDefinition {
   readonly description: string
-  /** The statistic to use if an expression, such as `latency of alice`, does not name one. */
   readonly defaultStatistic: Statistic
   readonly example: string
 }
@@ -21,9 +20,7 @@ const defineMeasure = (example: string, defaultStatistic: Statistic, description
 })
 
 /**
- * The quantities of a run that a lab file can refer to, by the name that the file uses. Each has an example, the
- * statistic that applies if an expression names none, and a description for docs/labs.md. `run/measure.ts` computes
- * them.
+ * The quantities of a run that a lab file can refer to. docs/labs.md lists them, and `run/measure.ts` computes them.
  */
 export const MEASURES = {
   operations: defineMeasure('operations of alice', 'sum', 'requests that clients have made'),
@@ -74,38 +71,26 @@ type MeasureName = keyof typeof MEASURES
 /** A number to compute from a run, parsed from a text such as `calls of n1` or `latency of alice p99`. */
 export interface MeasureExpression {
   readonly name: MeasureName
-  /**
-   * The label of the fact to measure, such as `commitIndex` in `fact commitIndex`. A fact is a labelled value that a
-   * node shows on its card.
-   */
+  /** The label of a fact, which is a value that a node shows on its card, such as `commitIndex`. */
   readonly fact?: string
-  /**
-   * The nodes to measure (default all). For example, `latency of alice` covers Alice's requests, and `messages of n1`
-   * covers what n1 sent.
-   */
+  /** The nodes to measure (default all). */
   readonly of?: NodeSetExpression
-  /**
-   * The id of the entry in the lab file's `prices` list whose cost is measured, such as `traffic` in `cost of traffic`.
-   * If omitted, the costs of all entries are added up.
-   */
+  /** An id from the lab file's `prices`, as in `cost of traffic`. If omitted, all costs are added up. */
   readonly price?: string
-  /** Overrides the measure's default statistic. */
   readonly statistic?: Statistic
 }
 
-/** Parses the optional statistic that ends a measure expression, such as the `p99` in `latency of alice p99`. */
 const scanStatistic = (scanner: Scanner): Statistic | undefined => {
   const word = scanner.peekWord()
-  // Do not report a number, `and` or `or` as a bad statistic. A measure can be part of a condition, and in
-  // `latency of alice 5` the real mistake is a missing comparison such as `>`. The condition's parser reports that
-  // mistake.
+  // A number, `and` or `or` is left to the parser of the surrounding condition: in `latency of alice 5`, the mistake is
+  // a missing comparison, not a bad statistic.
   if (word === undefined || /^([-\d]|and$|or$)/.test(word)) return undefined
   return (
     scanner.eatOneOf(STATISTICS) ?? scanner.fail(`"${word}" is not a statistic; use one of ${STATISTICS.join(', ')}.`)
   )
 }
 
-/** Parses the label of a fact. `next` matches the words that may follow it; any others are taken for part of it. */
+/** `next` matches the words that may follow the label; any others are taken for part of it. */
 export const scanFactLabel = (scanner: Scanner, next: RegExp): string => {
   scanner.skipSpace()
   const { text, at } = scanner
@@ -123,7 +108,6 @@ export const scanFactLabel = (scanner: Scanner, next: RegExp): string => {
 
 const AFTER_FACT = new RegExp(`^(of|and|or|p\\d+|${STATISTICS.join('|')})$`)
 
-/** Parses the measure expression at the cursor, such as `latency of alice p99` or `cost of traffic`. */
 export const scanMeasureExpression = (scanner: Scanner): MeasureExpression => {
   const name = scanner.expectOneOf('measure', Object.keys(MEASURES) as readonly MeasureName[])
   const scanSubject = (): Pick<MeasureExpression, 'of' | 'price'> => {
@@ -143,7 +127,6 @@ export const scanMeasureExpression = (scanner: Scanner): MeasureExpression => {
   }
 }
 
-/** Formats an expression as a lab file writes it, such as `latency of alice p99` or `cost of traffic`. */
 export const formatMeasureExpression = ({ name, fact, of, price, statistic }: MeasureExpression): string =>
   [
     name,
@@ -155,10 +138,7 @@ export const formatMeasureExpression = ({ name, fact, of, price, statistic }: Me
     .filter(part => part !== undefined)
     .join(' ')
 
-/**
- * Parses a whole text, such as `latency of alice p99`. Throws ScriptError for bad syntax or, if `names` is given, for a
- * name that the lab does not define.
- */
+/** Throws ScriptError for bad syntax or, if `names` is given, for a name that the lab does not define. */
 export const parseMeasureExpression = (text: string, names: LabNames | null = null): MeasureExpression => {
   const scanner = new Scanner(text, names)
   const expression = scanMeasureExpression(scanner)
@@ -166,10 +146,7 @@ export const parseMeasureExpression = (text: string, names: LabNames | null = nu
   return expression
 }
 
-/**
- * Splits a template such as `so far: {waiting of alice} s` into parts. Even indexes hold plain text, and odd indexes
- * hold placeholders without their braces.
- */
+/** Even indexes hold plain text, and odd indexes hold placeholders without their braces. */
 export const splitPlaceholders = (text: string): readonly string[] => text.split(/\{([^{}]+)\}/)
 
 /** A placeholder that ends in `|ms` is shown as a duration, such as `53 min`. */

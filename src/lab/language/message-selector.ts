@@ -23,12 +23,10 @@ import { formatScriptValue, type Scanner, withoutUndefined } from './scanner.ts'
 export type MessageSelector =
   | { readonly id: MessageId }
   | {
-      /** Which of the matching messages a command acts on. */
       readonly which: 'oldest' | 'newest' | 'all'
       readonly purpose?: MessagePurpose
-      /** Matches only messages whose `info.op` names one of the selected operations. */
       readonly op?: OperationSelector
-      /** Matches only messages whose label starts with this text. A script writes it as `like TEXT`. */
+      /** A prefix of the message's label. */
       readonly like?: string
       readonly from?: NodeSetExpression
       readonly to?: NodeSetExpression
@@ -70,10 +68,7 @@ export const scanMessageSelector = (scanner: Scanner): MessageSelector => {
   return { which: which ?? 'oldest', ...filters }
 }
 
-/**
- * Formats a selector as a script writes it, such as `reply to alice`, or `n1>n2#5` for the fifth message from n1 to n2.
- * The word `oldest` is the default, so it is left out unless nothing else would remain.
- */
+/** `oldest` is the default, so it is left out unless nothing else would remain. */
 export const formatMessageSelector = (selector: MessageSelector): string => {
   if ('id' in selector) return selector.id
   const parts = [
@@ -86,9 +81,7 @@ export const formatMessageSelector = (selector: MessageSelector): string => {
   return (selector.which === 'oldest' && parts.length > 0 ? parts : [selector.which, ...parts]).join(' ')
 }
 
-/**
- * Whether a message matches the selector. It ignores `selector.which`: the caller must pick the oldest or newest match.
- */
+/** Ignores `selector.which`: the caller must pick the oldest or newest match. */
 export const matchesMessage = (
   selector: MessageSelector,
   message: MessageRecord,

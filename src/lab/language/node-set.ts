@@ -34,10 +34,7 @@ export const expandNodeRange = (text: string): readonly string[] | null => {
   return Array.from({ length: count }, (_, k) => `${stem}${Number(from) + k}`)
 }
 
-/**
- * Checks that each entry is a known node, group, role or keyword. Otherwise throws ScriptError at the text offset
- * `start`. A scanner that parses without a lab has no `names` to check against, so every entry passes.
- */
+/** Throws ScriptError for an unknown entry. If the scanner has no `names`, every entry passes. */
 export const validateNodeSet = (scanner: Scanner, entries: readonly string[], start: number): void => {
   if (scanner.names === null) return
   const { servers, clients, groups } = scanner.names
@@ -48,7 +45,7 @@ export const validateNodeSet = (scanner: Scanner, entries: readonly string[], st
     scanner.fail(`there is no node "${unknown}"; ${formatSuggestion(unknown, declared)}`, start)
 }
 
-/** Scans a node set such as `n1,n2`, `n1..n3` or `leader`. `what` describes the expected set, for the error message. */
+/** `what` describes the expected set, for the error message. */
 export const scanNodeSet = (scanner: Scanner, what: string): NodeSetExpression => {
   const set: string[] = []
   do {
@@ -64,10 +61,7 @@ export const scanNodeSet = (scanner: Scanner, what: string): NodeSetExpression =
   return set
 }
 
-/**
- * Returns `set`, or throws ScriptError at the text offset `start` if the set names a server. A scanner that parses
- * without a lab knows no servers, so every set passes.
- */
+/** Throws ScriptError if the set names a server. If the scanner has no `names`, every set passes. */
 export const requireOnlyClients = (scanner: Scanner, set: NodeSetExpression, start: number): NodeSetExpression => {
   const server = scanner.names?.servers.find(node => set.includes(node))
   if (server !== undefined)
@@ -78,7 +72,6 @@ export const requireOnlyClients = (scanner: Scanner, set: NodeSetExpression, sta
   return set
 }
 
-/** Parses the set of clients at the cursor, such as `alice` or `c1..c3`. */
 export const scanClients = (scanner: Scanner): NodeSetExpression => {
   const start = scanner.at
   return requireOnlyClients(scanner, scanNodeSet(scanner, 'a client'), start)
@@ -86,19 +79,15 @@ export const scanClients = (scanner: Scanner): NodeSetExpression => {
 
 export const formatNodeSet = (set: NodeSetExpression): string => set.join(',')
 
-/** The lab's node and group names, plus the nodes' current state, which is needed to resolve a role like `leader`. */
+/** The nodes' current state is needed to resolve a role such as `leader`. */
 export interface NodeSetContext extends NodeNames {
-  /** What the node's protocol reports about it, including its role and term. */
   view(node: NodeId): NodeView
   status(node: NodeId): NodeStatus
 }
 
 /**
- * Resolves a node set's entry, such as `n1` or `servers`, without a run. Returns null for a changing role such as
- * `leader`, or an unknown name.
- *
- * The entry `others` selects all servers except `excludedFromOthers` (n1 in `cut(n1|others)`), and resolves to null if
- * `excludedFromOthers` is omitted.
+ * Resolves an entry without a run. Null for a role such as `leader`, for an unknown name, and for `others` if
+ * `excludedFromOthers` (n1 in `cut(n1|others)`) is omitted.
  */
 export const resolveStaticEntry = (
   entry: string,
@@ -146,11 +135,8 @@ const resolveEntry = (
 }
 
 /**
- * Resolves a set to the distinct nodes that it selects now. If an entry selects no node, as `leader` does during an
- * election, returns `{ missing: entry }` instead.
- *
- * The entry `others` selects all servers except `excludedFromOthers`, and may be empty. In `cut(n1|others)`, the caller
- * excludes n1.
+ * The distinct nodes that a set selects now, or the entry that selects none, as `leader` does during an election. Only
+ * `others`, which is all servers but `excludedFromOthers`, may be empty.
  */
 export const resolveNodeSet = (
   set: NodeSetExpression,
@@ -166,25 +152,18 @@ export const resolveNodeSet = (
   return { nodes: [...nodes] }
 }
 
-/**
- * The nodes that a set selects now. Unlike `resolveNodeSet`, it never fails: an entry that selects no node, such as
- * `leader` during an election, adds nothing. A node that two entries select is listed twice.
- */
+/** An entry that selects no node adds nothing, and a node that two entries select is listed twice. */
 export const resolveNodeSetLeniently = (set: NodeSetExpression, context: NodeSetContext): readonly NodeId[] =>
   set.flatMap(entry => resolveEntry(entry, context))
 
-/** Whether the set names a role that no node has now, such as `leader` during an election. */
 export const hasVacantProtocolRole = (set: NodeSetExpression, context: NodeSetContext): boolean =>
   set.some(entry => ROLE_ENTRIES.includes(entry) && resolveEntry(entry, context).length === 0)
 
-/** Whether the set selects this node now. */
 export const isInNodeSet = (node: NodeId, set: NodeSetExpression, context: NodeSetContext): boolean =>
   set.some(entry => entry === node || resolveEntry(entry, context).includes(node))
 
 /**
- * Scans a set whose members are fixed before a run starts, and returns their ids without duplicates. It accepts names,
- * ranges, groups, `servers`, `clients` and `all`. It rejects a role such as `leader`, which can move during a run. It
- * also rejects the keyword `others`, which has a meaning only within a command such as `cut(n1|others)`.
+ * Rejects a role such as `leader`, which can move during a run, and `others`, which has a meaning only in a command.
  */
 export const scanAndResolveStaticNodeSet = (scanner: Scanner, names: NodeNames): readonly NodeId[] => {
   const start = scanner.at

@@ -11,17 +11,11 @@ import { type Scanner, withoutUndefined } from './scanner.ts'
 export interface OperationSelector {
   readonly clients: NodeSetExpression
   readonly kind?: OperationKind
-  /**
-   * Selects only the n-th operation of each client, counting from 1. If `kind` is set, only operations of that kind are
-   * counted.
-   */
+  /** Counted from 1 for each client, and only among operations of `kind` if that is set. */
   readonly nth?: number
 }
 
-/**
- * Parses a selector such as `alice.write#2` at the cursor. Pass `clients` if the clients' names have already been
- * scanned.
- */
+/** Pass `clients` if their names have already been scanned. */
 export const scanOperationSelector = (
   scanner: Scanner,
   clients: NodeSetExpression = scanClients(scanner),
@@ -42,15 +36,11 @@ export const scanOperationSelector = (
 export const formatOperationSelector = ({ clients, kind, nth }: OperationSelector): string =>
   `${formatNodeSet(clients)}${kind === undefined ? '' : `.${kind}`}${nth === undefined ? '' : `#${nth}`}`
 
-/**
- * Looks up an operation by its id. If `alice#3` is Alice's first write, the result is the kind `write` and an
- * `nthOfKind` of 1. A selector such as `alice.write#1` needs both, and neither can be read from the id.
- */
+/** A selector such as `alice.write#1` needs the kind and the count within it, which the id `alice#3` does not tell. */
 export type KindAndOrdinalLookup = (
   id: string,
 ) => { readonly kind: OperationKind; readonly nthOfKind: number } | undefined
 
-/** Whether the selector selects the operation with this `id`, such as `alice#3`. */
 export const matchesOperation = (
   selector: OperationSelector,
   id: string,

@@ -26,7 +26,6 @@ const transactionInputError = (input: Json): string | undefined => {
   return input.map(stepError).find(error => error !== undefined)
 }
 
-/** What is wrong with the input of a request, if anything. */
 export const requestInputError = (kind: OperationKind, input: Json): string | undefined => {
   if (kind === 'cas') return casInputError(input)
   return kind === 'txn' ? transactionInputError(input) : undefined

@@ -1,14 +1,10 @@
 /** Assigning to this property replaces an object's prototype, so no plain object can have an entry of that name. */
 const PROTOTYPE_KEY = '__proto__'
 
-/** The error message for a name that plain JavaScript objects already use, such as `constructor` or `__proto__`. */
 export const reservedNameMessage = (name: string = PROTOTYPE_KEY): string =>
   `"${name}" is a reserved name in JavaScript; choose another one.`
 
-/**
- * Searches a JSON value for a key or string `__proto__`, and returns the path to the first one, or null. Strings count
- * because they may later be used as keys.
- */
+/** The path to the first key or string `__proto__`, or null. Strings count because they may later be used as keys. */
 export const findPathToPrototypeKey = (value: unknown): readonly string[] | null => {
   if (typeof value !== 'object' || value === null) return value === PROTOTYPE_KEY ? [] : null
   for (const [name, field] of Object.entries(value)) {

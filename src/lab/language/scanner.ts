@@ -3,9 +3,7 @@ import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { LabNames } from './lab-names.ts'
 import { findPathToPrototypeKey, reservedNameMessage } from './reserved-name.ts'
 
-/**
- * A parse error in a command, condition or measure, at offset `at` of `text`. The message says how to correct the text.
- */
+/** A parse error at offset `at` of `text`. The message says how to correct the text. */
 export class ScriptError extends Error {
   readonly text: string
   readonly at: number
@@ -26,7 +24,7 @@ const SPACE = /\s*/y
 const STRING = /"(?:[^"\\]|\\.)*"/y
 const LITERALS: { readonly [word: string]: Json } = { true: true, false: false, null: null }
 
-/** Removes the fields whose value is undefined, for types whose optional fields must be absent instead. */
+/** For types whose optional fields must be absent rather than undefined. */
 export const withoutUndefined = <T extends object>(
   record: T,
 ): { readonly [name in keyof T]?: Exclude<T[name], undefined> } =>
@@ -34,11 +32,7 @@ export const withoutUndefined = <T extends object>(
     [name in keyof T]?: Exclude<T[name], undefined>
   }
 
-/**
- * A cursor over a text of words, numbers, quoted strings and symbols, with optional white space between them. If the
- * scanner is given a lab's `names`, the parsers reject any name that the lab does not define. If `names` is null, they
- * accept every name.
- */
+/** Given a lab's `names`, the parsers reject any name that the lab does not define. With null, they accept all. */
 export class Scanner {
   readonly text: string
   readonly names: LabNames | null
@@ -71,7 +65,6 @@ export class Scanner {
     throw new ScriptError(this.text, at, message)
   }
 
-  /** Consumes `symbol` if it comes next, and returns whether it did. */
   eat(symbol: string): boolean {
     this.skipSpace()
     if (!this.text.startsWith(symbol, this.at)) return false
@@ -79,7 +72,7 @@ export class Scanner {
     return true
   }
 
-  /** Consumes `symbol` or fails. `after` describes what precedes the symbol, for the error message. */
+  /** `after` describes what precedes the symbol, for the error message. */
   expect(symbol: string, after: string): void {
     if (!this.eat(symbol)) this.fail(`"${symbol}" is missing after ${after}.`)
   }
@@ -95,17 +88,16 @@ export class Scanner {
     return true
   }
 
-  /** Consumes and returns the next word if it is one of `words`. */
   eatOneOf<Word extends string>(words: readonly Word[]): Word | undefined {
     return words.find(word => this.eatWord(word))
   }
 
-  /** Parses an optional clause such as `min 3`: if `keyword` comes next, consumes it and calls `parseRest`. */
+  /** Parses a clause such as `min 3`, if its keyword comes next. */
   optionalClause<T>(keyword: string, parseRest: () => T): T | undefined {
     return this.eatWord(keyword) ? parseRest() : undefined
   }
 
-  /** Consumes and returns the next word, or fails. `what` describes the expected word, for the error message. */
+  /** `what` describes the expected word, for the error message. */
   word(what: string): string {
     const found = this.peekWord()
     if (found === undefined) this.fail(`${what} is missing.`)
@@ -114,10 +106,7 @@ export class Scanner {
     return found
   }
 
-  /**
-   * Consumes and returns the next word, or fails if it is not one of `words`. `category` is for the error message: `"x"
-   * is not a <category>`.
-   */
+  /** `category` completes the error message `"x" is not a <category>`. */
   expectOneOf<Word extends string>(category: string, words: readonly Word[]): Word {
     const word = this.peekWord()
     const found = words.find(candidate => candidate === word)
@@ -131,7 +120,6 @@ export class Scanner {
     return found
   }
 
-  /** Consumes a decimal number. `what` names it in the error message. */
   number(what: string): number {
     this.skipSpace()
     const found = this.#match(/-?[0-9]+(?:\.[0-9]+)?/y)
@@ -140,10 +128,7 @@ export class Scanner {
     return Number(found)
   }
 
-  /**
-   * Consumes a JSON value. A bare word other than a number, `true`, `false` or `null` is a string. `what` names the
-   * value in the error message.
-   */
+  /** Consumes a JSON value. A bare word other than a number, `true`, `false` or `null` is a string. */
   value(what: string): Json {
     this.skipSpace()
     const start = this.at

@@ -65,19 +65,11 @@ const scanScript = (scanner: Scanner): readonly ScheduledCommand[] => {
   }
 }
 
-/**
- * Parses commands separated by spaces or commas. For example, `p@500 crash(leader)@1000` presses the lab key `p` at 500
- * ms and crashes the leader at 1000 ms.
- *
- * Throws ScriptError for bad syntax or, if `names` is given, for a name that the lab does not define.
- */
+/** Throws ScriptError for bad syntax or, if `names` is given, for a name that the lab does not define. */
 export const parseScript = (text: string, names: LabNames | null = null): readonly ScheduledCommand[] =>
   scanScript(new Scanner(text, names))
 
-/**
- * Parses the knob settings and commands with which a lesson's page sets up its lab. For example, `policy=AP p@500` sets
- * a knob and presses the lab key `p` at 500 ms. Throws ScriptError.
- */
+/** Parses the setup of a lesson's page, such as `policy=AP p@500`. Throws ScriptError. */
 export const parseKnobsAndScript = (
   text: string,
   names: LabNames,
@@ -107,10 +99,9 @@ const formatTiming = (when: CommandTiming): string => {
   }
 }
 
-/** Formats a command and its timing as a script writes them, such as `crash(leader)@1000`. */
 export const formatScheduledCommand = (command: ScheduledCommand): string =>
   `${formatCommand(command.do)}${formatTiming(command.when)}`
 
-/** Formats commands as a script, which `parseScript` turns back into the same commands. */
+/** `parseScript` turns the result back into the same commands. */
 export const formatScript = (commands: readonly ScheduledCommand[]): string =>
   commands.map(formatScheduledCommand).join(' ')

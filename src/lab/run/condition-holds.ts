@@ -28,24 +28,19 @@ export interface ConditionContext extends DetectorContext, Pick<NodeSetContext, 
   /** The event against which `sent`, `delivered` and `lost` conditions are tested. With null, they are false. */
   readonly event: TraceEvent | null
   readonly settings: KnobSettings
-  /** For each verb, such as `crash`, the time at which such a command last took effect. Unused verbs have no entry. */
+  /** By verb, such as `crash`. Unused verbs have no entry. */
   readonly lastExecutedUs: { readonly [verb: string]: number }
   hasMet(deadline: Deadline): boolean
   isCut(from: NodeId, to: NodeId): boolean
   findingsOf(name: FindingName): readonly Finding[]
   verdict(consistency: ConsistencyModelName): ConsistencyVerdict
   measure(expression: MeasureExpression): number | null
-  /** How many operations match the condition. The required number (`condition.min`) is ignored. */
+  /** Ignores `condition.min`. */
   countOperations(condition: OperationCondition): number
 }
 
-/** A condition on clients' operations, such as `alice.write ok`. */
 export type OperationCondition = ConditionOf<'operation'>
 
-/**
- * Returns a function that looks up an operation in `history` by its id, for matching selectors such as `alice.write#2`.
- * For Alice's second write, the function returns `{ kind: 'write', nthOfKind: 2 }`, however many reads came before.
- */
 export const createKindAndOrdinalLookup =
   (history: History): KindAndOrdinalLookup =>
   id => {
@@ -55,7 +50,6 @@ export const createKindAndOrdinalLookup =
     return { kind: target.kind, nthOfKind: sameKind.findIndex(op => op.id === id) + 1 }
   }
 
-/** The occurrences of a finding that count towards a `see` condition, such as `see stale-read by bob`. */
 export const matchingFindings = (c: ConditionOf<'see'>, context: ConditionContext): readonly Finding[] =>
   context
     .findingsOf(c.finding)
@@ -88,10 +82,7 @@ const hasStatus = (operation: Operation, status: OperationStatusFilter, ended: b
   }
 }
 
-/**
- * The operations that match a condition, sorted by client and then by invocation time. For example, `alice ok` matches
- * Alice's successful operations.
- */
+/** Sorted by client, and then by invocation time. */
 export const matchingOperations = (c: OperationCondition, context: ConditionContext): readonly Operation[] =>
   context.clients
     .filter(client => isInNodeSet(client, c.selector.clients, context))
@@ -106,8 +97,8 @@ const matchingOperationsOfClient = (
   const fromUs = c.after === undefined ? 0 : (context.lastExecutedUs[c.after] ?? Number.POSITIVE_INFINITY)
   const found: Operation[] = []
   let count = 0
-  // `count` is the operation's position among the client's operations of the selected kind. Counting in this loop is
-  // faster than a lookup for each operation: conditions are checked after every event, and the history can be long.
+  // Counting here is faster than looking up each operation's ordinal: conditions are checked after every event, and the
+  // history can be long.
   for (const operation of context.history) {
     if (operation.client !== client || (kind !== undefined && operation.kind !== kind)) continue
     count++
@@ -172,7 +163,6 @@ const satisfiesComparison = (c: ConditionOf<'measure'>, value: number | null): b
   }
 }
 
-/** Whether a lab file's condition is true of the run now. `Condition` documents each type. */
 export const conditionHolds = (c: Condition, context: ConditionContext): boolean => {
   switch (c.type) {
     case 'see':
@@ -220,15 +210,11 @@ export const conditionHolds = (c: Condition, context: ConditionContext): boolean
   }
 }
 
-/**
- * Whether the goal's condition and required settings hold at this moment. Unlike `isGoalReached`, it is false if they
- * held earlier in the run but no longer do.
- */
+/** Unlike `isGoalReached`, this is false if the goal held earlier in the run but no longer does. */
 export const goalHoldsNow = (goal: Goal, context: ConditionContext): boolean =>
   Object.entries(goal.requiredSettings).every(([knob, value]) => context.settings[knob] === value) &&
   conditionHolds(goal.when, context)
 
-/** The kinds of finding, such as `stale-read`, that a condition mentions. */
 export const findingsMentionedIn = (c: Condition): readonly FindingName[] => {
   if (c.type === 'see') return [c.finding]
   return 'of' in c ? [c.of].flat().flatMap(findingsMentionedIn) : []

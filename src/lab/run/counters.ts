@@ -10,17 +10,15 @@ export interface RunCounters {
   readonly sentBytes: CountsByNode
   /** Messages such as requests for votes, by sender. */
   readonly electionMessages: CountsByNode
-  /** How many of each sender's messages were lost, either at the moment of sending or in flight. */
+  /** By sender, whether lost at the moment of sending or in flight. */
   readonly lostMessages: CountsByNode
-  /** The request messages that each node has handled. */
   readonly receivedRequests: CountsByNode
-  /** How many writes each replica has applied. A replica reports each with an `applied` note. */
+  /** A replica reports each write with an `applied` note. */
   readonly appliedWrites: CountsByNode
   /** How many request messages the client has sent for each pending operation. */
   readonly attemptsByPendingOp: { [op: string]: number }
   /** The key `alice 3` counts Alice's completed operations that took three attempts. */
   readonly attemptHistogram: { [clientAndAttempts: string]: number }
-  /** Messages sent, by what they are for, such as `heartbeat` or `replicate`. */
   readonly messagesByPurpose: { [purpose: string]: number }
   /** Bytes sent, by sender and receiver. */
   readonly linkBytes: { [from: string]: CountsByNode }
@@ -54,7 +52,7 @@ const countMessage = (counters: RunCounters, { from, to, info: { bytes, purpose,
     add(counters.attemptsByPendingOp, op)
 }
 
-/** Adds an event's messages, writes and attempts to the counters, in place. */
+/** Changes `counters` in place. */
 export const updateRunCounters = (counters: RunCounters, { cause, effects }: TraceEvent): void => {
   if (cause.type === 'deliver' && cause.message.info.purpose === 'request') add(counters.receivedRequests, cause.node)
   // A request that had to wait at a paused or busy client has a second `invoke` event, with `waited` set.

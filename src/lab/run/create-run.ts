@@ -36,10 +36,7 @@ const runConstantsOf = (
   }
 }
 
-/**
- * Creates a run in its initial state, with the lab's script and `inputs.commands` scheduled. No event happens until
- * `advanceRunByOneEvent` is called.
- */
+/** Schedules the lab's script and `inputs.commands`. No event happens until `advanceRunByOneEvent` is called. */
 export const createRun = (lab: Lab, inputs: RunInputs, options: AnalysisOptions = {}): RunState => {
   const constants = runConstantsOf(lab, inputs, options)
   const { spec, settings } = constants

@@ -35,10 +35,8 @@ const explainMissingOperation = (c: ConditionOf<'operation'>, run: RunView): str
 }
 
 /**
- * Explains why the condition does not hold at this moment. Returns an empty string if it holds.
- *
- * If a finding is missing, the explanation names the findings that the run shows instead. So pass a run that had all
- * detectors, not one that `AnalysisOptions.findings` restricted.
+ * Empty if the condition holds. The explanation may name the findings that the run shows instead, so pass a run that
+ * had all detectors, not one that `AnalysisOptions.findings` restricted.
  */
 export const explainUnmetCondition = (c: Condition, run: RunView): string => {
   if (conditionHolds(c, run)) return ''

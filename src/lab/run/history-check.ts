@@ -102,12 +102,12 @@ export const checkJudgedHistory = (
   options: LinearizabilityOptions,
 ): ConsistencyVerdict => runToCompletion(checkAgainst(specification, consistency, history, options))
 
-/** A run's state of the incremental checker (check/incremental.ts). Null if the checker is off or has given up. */
+/** Null if the incremental checker is off or has given up. */
 export type LinearizabilityCheckState = IncrementalCheckState | null
 
 /**
- * The state of the incremental linearizability checker after `event`. That checker follows each key on its own, in the
- * `mixed` model, so it gives up at the first transaction and at the first operation that means something else.
+ * The incremental checker follows each key on its own, in the `mixed` model, so it gives up at the first transaction
+ * and at the first operation that means something else.
  */
 export const linearizabilityCheckStateAfterEvent = (
   check: LinearizabilityCheckState,
@@ -124,7 +124,7 @@ export const linearizabilityCheckStateAfterEvent = (
   return updateIncrementalCheck(check, event, { history }, objectModelOf({ model: 'mixed', ...startOf(stores) }))
 }
 
-/** The incremental checker's verdict on the run so far. Null if the whole history has to be checked instead. */
+/** Null if the whole history has to be checked instead. */
 export const incrementalLinearizabilityVerdict = (
   check: LinearizabilityCheckState,
   { history, specification }: JudgedHistory,

@@ -9,15 +9,10 @@ import { MEASURES, type MeasureExpression, type Statistic } from '../language/me
 import { type NodeSetContext, resolveNodeSetLeniently } from '../language/node-set.ts'
 import type { CountsByNode, RunCounters } from './counters.ts'
 
-/** What is needed to compute a measure (a metric from `MEASURES`), besides the history and the `RunCounters`. */
 export interface MeasureContext extends NodeSetContext {
-  /**
-   * The client's expected downtime per year. It is calculated from the links' configured loss rates, not measured in
-   * the run. For example, a link that loses 1 % of its messages counts as down for 1 % of the year.
-   */
+  /** Calculated from the links' configured loss rates, not measured in the run. */
   yearlyDowntimeMs(client: NodeId): number
   readonly nowUs: number
-  /** The lab file's unit prices for traffic and machines, for the measure `cost`. */
   readonly prices?: readonly ResourcePrice[]
 }
 
@@ -28,10 +23,7 @@ const PERCENTILE_FRACTIONS: { readonly [name in 'median' | 'p90' | 'p95' | 'p99'
   p99: 0.99,
 }
 
-/**
- * Reduces values to one statistic. Without values the result is null, except for `count` and `sum`. Percentiles use the
- * nearest-rank method.
- */
+/** Without values the result is null, except for `count` and `sum`. Percentiles use the nearest-rank method. */
 export const computeStatistic = (values: readonly number[], statistic: Statistic): number | null => {
   if (statistic === 'count') return values.length
   if (statistic === 'sum') return sum(values)
@@ -43,14 +35,13 @@ export const computeStatistic = (values: readonly number[], statistic: Statistic
   return sorted[Math.max(0, Math.ceil(PERCENTILE_FRACTIONS[statistic] * sorted.length) - 1)] ?? null
 }
 
-/** The latency of each successful operation, in ms, in order of invocation. */
+/** In order of invocation. */
 export const successfulLatenciesMs = (history: History): readonly number[] =>
   history.flatMap(op => (op.outcome === 'ok' && op.returnedUs !== null ? [(op.returnedUs - op.invokedUs) / 1000] : []))
 
 /**
- * How stale a read was, in microseconds. The interval starts when the first write that replaced the read's value
- * returned, and ends when the read was invoked. The result is 0 if no such write had returned by then. `writes` are the
- * writes to the same key.
+ * The time from the return of the first write that replaced the read's value to the read's invocation, or 0 if no such
+ * write had returned by then. `writes` are the writes to the same key.
  */
 const stalenessUs = (read: Operation, writes: History): number => {
   const source = writes.find(write => isSameJson(intendedValueOf(write), read.output))
@@ -65,11 +56,8 @@ const stalenessUs = (read: Operation, writes: History): number => {
 }
 
 /**
- * Returns how stale each successful read was, in ms, for the reads that `includes` accepts. For example, if a write
- * replaces A and returns at 100 ms, then a read that begins at 130 ms and still returns A is 30 ms stale. A read of the
- * latest value has a staleness of 0.
- *
- * The values written to a key must be unique, because the value identifies the write that a read saw.
+ * If a write replaces A and returns at 100 ms, a read that begins at 130 ms and still returns A is 30 ms stale. The
+ * values written to a key must be unique, because the value identifies the write that a read saw.
  */
 export const stalenessOfReadsMs = (
   history: History,
@@ -82,7 +70,6 @@ export const stalenessOfReadsMs = (
     .map(op => stalenessUs(op, writes.get(op.key) ?? []) / 1000)
 }
 
-/** Whether a measure includes this node. */
 type NodeFilter = (node: string) => boolean
 
 const attemptsOf = (counters: RunCounters, isIncluded: NodeFilter): readonly number[] => {
@@ -105,10 +92,7 @@ const factsOf = (label: string | undefined, context: MeasureContext, isIncluded:
     .flatMap(node => context.view(node).facts.filter(fact => fact.label === label))
     .flatMap(fact => fact.amount ?? [])
 
-/**
- * The measures that depend only on the history of operations, so that their values can be cached until it changes.
- * `MEASURES` describes each of them.
- */
+/** The values of these measures can be cached until the history changes. */
 export const HISTORY_ONLY_MEASURES: readonly MeasureExpression['name'][] = [
   'operations',
   'ok',
@@ -135,8 +119,7 @@ const COUNTER_BY_MEASURE = {
 const onePerOperation = (history: History): readonly number[] => history.map(() => 1)
 
 /**
- * The samples of a measure in the run so far, before a statistic reduces them to one number. For example, `latency` has
- * a duration for each successful operation, and `messages` has a count for each sender. A measure that counts
+ * `latency` has a sample for each successful operation, and `messages` one for each sender. A measure that counts
  * operations, such as `ok`, has a 1 for each of them.
  */
 export const samplesOfMeasure = (
@@ -184,14 +167,10 @@ export const samplesOfMeasure = (
   }
 }
 
-/** The statistic that the expression names, such as `p99`, or else the default one for its measure. */
 export const selectedStatisticOf = (expression: MeasureExpression): Statistic =>
   expression.statistic ?? MEASURES[expression.name].defaultStatistic
 
-/**
- * Computes a measure, such as `latency of alice p99`, for the run so far. Returns null if there are no samples, unless
- * the statistic is `count` or `sum`.
- */
+/** Null if there are no samples, unless the statistic is `count` or `sum`. */
 export const evaluateMeasure = (
   expression: MeasureExpression,
   history: History,

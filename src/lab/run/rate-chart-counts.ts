@@ -2,16 +2,13 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { LabChart, RateSeries } from '../definition/lab.ts'
 
-/** The per-node counts of one chart series in one time interval. `interval` is the interval's index, from 0. */
+/** `interval` is an index, from 0. */
 interface IntervalCounts {
   readonly interval: number
   readonly counts: ReadonlyMap<NodeId, number>
 }
 
-/**
- * For each series in a lab's rate charts, such as lost messages, its counts in the latest non-empty intervals, oldest
- * first.
- */
+/** The latest non-empty intervals of each series, oldest first. */
 export type RateChartCounts = ReadonlyMap<RateSeries, readonly IntervalCounts[]>
 
 /** A rate chart has one column per time interval, and shows at most this many. */
@@ -22,26 +19,21 @@ const completedWith =
   ({ effects }: TraceEvent): readonly NodeId[] =>
     effects.flatMap(effect => (effect.type === 'completed' && outcomes.includes(effect.outcome) ? effect.node : []))
 
-/**
- * The measures that a rate chart can plot. Each has a function that takes an event, and returns the nodes whose count
- * goes up by 1. For example, if n1 sends two messages in an event, `messages` returns `['n1', 'n1']`.
- */
+/** Each function returns the nodes whose count goes up by 1: `['n1', 'n1']` if n1 sends two messages in the event. */
 export const RATE_CHART_MEASURES: { readonly [measure: string]: (event: TraceEvent) => readonly NodeId[] } = {
-  // An operation counts at its client. If the client is paused or busy, the operation gets a second `invoke` event,
-  // with `waited` set. That event is skipped, so that the operation counts only once.
+  // An operation at a paused or busy client has a second `invoke` event, with `waited` set, which must not count.
   operations: ({ cause }) => (cause.type === 'invoke' && cause.waited !== true ? [cause.node] : []),
   ok: completedWith('ok'),
   fail: completedWith('fail'),
-  // Count both the operations that were refused and the operations that the client gave up on.
   unserved: completedWith('fail', 'unknown'),
-  // Count every request message at its receiver, whether a client or a server sent the message.
+  // Requests from servers count too.
   calls: ({ cause }) => (cause.type === 'deliver' && cause.message.info.purpose === 'request' ? [cause.node] : []),
   // Sent and lost messages count at their sender.
   messages: ({ effects }) => effects.flatMap(effect => (effect.type === 'sent' ? effect.message.from : [])),
   lost: ({ effects }) => effects.flatMap(effect => (effect.type === 'lost' ? effect.message.from : [])),
 }
 
-/** Counts an event in each chart series that it matches. Returns `before` itself if no series matches. */
+/** Returns `before` itself if no series matches. */
 export const countEventInRateCharts = (
   before: RateChartCounts,
   charts: readonly LabChart[],

@@ -17,8 +17,8 @@ import { nextKnobValue } from '../tasks/knob-settings.ts'
 import type { RunView } from './run-view.ts'
 
 /**
- * The simulator actions for a command, or the reason why there are none. `missing` means that the command's target,
- * such as a leader or a message, does not exist but may still appear. A refusal means that waiting cannot help.
+ * `missing` means that the command's target, such as a leader or a message, may still appear. A refusal means that
+ * waiting cannot help.
  */
 type Resolution =
   | { readonly acts: readonly SimAction[]; readonly settings?: KnobSettings; readonly generatedValueCount?: number }
@@ -38,8 +38,8 @@ const nodesOf = (
 }
 
 /**
- * Resolves the sides of a partition to nodes. If only one side is given, the remaining servers form the other. A client
- * that no side names joins the side of the server to which it is attached.
+ * If only one side is given, the remaining servers form the other. A client that no side names joins the side of its
+ * home server.
  */
 const sidesOf = (nodeSets: readonly NodeSetExpression[], run: RunView): Found<readonly (readonly NodeId[])[]> => {
   const sides: (readonly NodeId[])[] = []
@@ -100,7 +100,6 @@ const resolveCorruption = (command: CommandOf<'corrupt' | 'flip'>, run: RunView)
       : { act: 'corrupt', node, path, value: command.value }
   })
 
-/** The ids of the matching messages in flight: all, the oldest or the newest, as `selector.which` says. */
 const selectMessages = (selector: MessageSelector, run: RunView): readonly MessageId[] => {
   const found = run.messagesInFlight
     .filter(({ message }) => matchesMessage(selector, message, run, run.kindAndOrdinalLookup))
@@ -138,11 +137,7 @@ const inputOf = (kind: OperationKind, value: Json | undefined, k: number, style:
   return kind === 'write' ? fresh : String(fresh)
 }
 
-/**
- * Builds the simulator action for one client's request. A write without a value gets a generated one: the next number
- * or the next letter, depending on `style`. `generatedValueCount` is how many values the run has generated so far, and
- * the result includes the new count.
- */
+/** A write without a value gets a generated one. `generatedValueCount` is how many the run has generated so far. */
 export const createRequestAction = (
   client: NodeId,
   operation: { readonly kind: OperationKind; readonly key: string; readonly value?: Json },
@@ -174,10 +169,7 @@ const resolveRequest = (command: CommandOf<'request'>, run: RunView): Resolution
 
 const LINK_PROPERTIES = Object.keys(linkPropertyDeclarations) as readonly (keyof LinkSpec)[]
 
-/**
- * The actions that take a running simulation from one spec to another when a knob changes: they reconfigure the nodes
- * and change the links that differ. Links with the same change share one action.
- */
+/** The actions that take a running simulation from one spec to another when a knob changes. */
 const diffSpecs = (before: SimSpec, after: SimSpec): readonly SimAction[] => {
   const actions: SimAction[] = []
   for (const node of after.nodes) {
@@ -220,11 +212,8 @@ const resolveKnobKey = (letter: string, run: RunView): Resolution => {
 }
 
 /**
- * Resolves a command to simulator actions in the current state of the run, without applying them. For example,
- * `crash(leader)` becomes a crash of n3.
- *
- * A `key` command must name a key that is bound to a knob, and selects that knob's next value. If a key is bound to
- * commands instead, the caller must expand it first (`expandKeyPress`).
+ * Does not apply the actions. A key that is bound to commands, not to a knob, must be expanded first
+ * (`expandKeyPress`).
  */
 export const resolveCommand = (command: Command, run: RunView): Resolution => {
   switch (command.verb) {

@@ -29,20 +29,15 @@ const createWaitingCommand = ({ id, command }: CommandLogEntry): WaitingCommand 
   dueUs: null,
 })
 
-/** Schedules a command. It runs after the commands already scheduled for the same moment. */
+/** The command runs after those already scheduled for the same moment. */
 export const scheduleCommand = (run: RunState, command: ScheduledCommand): void => {
-  // Number the commands 0, 1, 2 and so on. Do not count the entries that `handleDueCommand` adds under a parent
-  // command, because those have ids such as `2.0`.
   const topLevelCount = run.commandLog.filter(entry => entry.parentId === null).length
   const entry = createLogEntry(String(topLevelCount), command)
   run.commandLog = [...run.commandLog, entry]
   run.waitingCommands = [...run.waitingCommands, createWaitingCommand(entry)]
 }
 
-/**
- * Returns the command to describe in the story when `entry` takes effect, or undefined if the story needs no new line.
- * A key press is described once, even if the key is bound to several commands.
- */
+/** Undefined if the story needs no new line. A key press is described once, even if it runs several commands. */
 const commandToNarrate = (run: RunState, entry: CommandLogEntry): Command | undefined => {
   const isAlreadyNarrated = entry.state === 'done'
   if (isAlreadyNarrated) return undefined
@@ -57,10 +52,7 @@ const commandToNarrate = (run: RunState, entry: CommandLogEntry): Command | unde
   return run.constants.lab.story['after heal'] ? undefined : entry.command.do
 }
 
-/**
- * Records in `run.commandLog` that the command `id` has taken effect, and adds a line to the story if one is needed. If
- * a key press scheduled the command, the key press is marked as done too, because the press has now had an effect.
- */
+/** If a key press scheduled the command, the press counts as done too, because it has now had an effect. */
 const logDone = (run: RunState, id: string, event: TraceEvent | null): void => {
   const done = run.commandLog.find(entry => entry.id === id) as CommandLogEntry
   const narrated = run.constants.collectsDisplayData ? commandToNarrate(run, done) : undefined
@@ -72,7 +64,7 @@ const logDone = (run: RunState, id: string, event: TraceEvent | null): void => {
   })
 }
 
-/** Marks a command as skipped, unless part of it has already succeeded, such as one crash of `crash(n1,n2)`. */
+/** A command stays done if part of it has already succeeded, such as one crash of `crash(n1,n2)`. */
 const logSkipped = (run: RunState, id: string, reason: string): void => {
   const { nowUs } = run.world
   run.commandLog = run.commandLog.map(entry =>
@@ -83,19 +75,13 @@ const logSkipped = (run: RunState, id: string, reason: string): void => {
 const isImmediate = ({ when }: ScheduledCommand): boolean =>
   when.type === 'soon' || (when.type === 'at' && when.atUs === 0)
 
-/**
- * Converts the timing of one of a lab key's commands into absolute time. In the lab file, such a timing counts from the
- * moment of the key press.
- */
+/** In the lab file, the timings of a key's commands count from the key press. */
 const toAbsoluteTime = (pressedUs: number, when: CommandTiming): CommandTiming => {
   if (when.type === 'at') return { ...when, atUs: when.atUs + pressedUs }
   return when.type === 'when' ? { ...when, from: { atUs: when.from.atUs + pressedUs, eventsBefore: 0 } } : when
 }
 
-/**
- * Checks which waiting commands are ready, while hiding the latest event from their conditions. Otherwise a condition
- * such as "n1 sends a message" could be met by a message that was sent before the command began to wait.
- */
+/** Otherwise a condition could be met by a message that was sent before the command began to wait. */
 const assignDueTimesIgnoringLatestEvent = (run: RunState): void => {
   const { event } = run
   run.event = null
@@ -104,12 +90,8 @@ const assignDueTimesIgnoringLatestEvent = (run: RunState): void => {
 }
 
 /**
- * Handles a waiting command whose time has come, usually by moving the command to `run.commandSteps` for `stepRun` to
- * execute. There are two special cases:
- * - A command with a condition, such as `@500&when(…)`, only starts to check the condition at 500 ms. This function is
- *   called again when the condition has held, and then queues the command.
- * - A key press is expanded into the commands that are bound to the key. Commands with a delay or a condition start to
- *   wait, and the rest are queued.
+ * A command such as `@500&when(…)` is due twice: at 500 ms, when it starts to check its condition, and again when the
+ * condition has held.
  */
 export const handleDueCommand = (run: RunState, waiting: WaitingCommand): void => {
   const { id, command } = waiting
@@ -119,7 +101,7 @@ export const handleDueCommand = (run: RunState, waiting: WaitingCommand): void =
   const hasCondition = command.when.type === 'when'
   if (hasCondition && !waiting.isCheckingCondition) {
     replace([{ ...waiting, isCheckingCondition: true }])
-    // Update the due times of all waiting commands now, because this command's condition may already hold.
+    // The condition may already hold.
     assignDueTimesIgnoringLatestEvent(run)
     return
   }
@@ -136,23 +118,18 @@ export const handleDueCommand = (run: RunState, waiting: WaitingCommand): void =
   if (steps.length === 0) logDone(run, id, null)
 }
 
-/** Whether a command can start without waiting. For example, `crash(leader)` must wait until there is a leader. */
+/** `crash(leader)`, for example, must wait until there is a leader. */
 const canStartNow = (command: Command, view: RunView): boolean => {
   const parts = expandKeyPress(view.lab, command).filter(isImmediate)
   return parts.length === 0 || parts.some(part => !('missing' in resolveCommand(part.do, view)))
 }
 
-/**
- * Decides when to execute the waiting commands that have no fixed time, by setting their `dueUs` once they are ready:
- * - A command with a condition, `@when(…)`, is due when the condition holds, plus any delay.
- * - A command without `@` (timing `soon`) is due as soon as all nodes have started and its target exists, such as the
- *   leader for `crash(leader)`.
- */
+/** Sets `dueUs` on the waiting commands that have no fixed time, once they are ready. */
 export const assignDueTimes = (run: RunState): void => {
   if (!run.waitingCommands.some(({ dueUs, command }) => dueUs === null && command.when.type !== 'at')) return
   const view = new RunView(run)
   const { nowUs, nextIndex } = run.world
-  // Commands without `@` wait until every node has started. In a run with n nodes, the first n events start the nodes.
+  // In a run with n nodes, the first n events start the nodes.
   const haveAllNodesStarted = nextIndex >= run.constants.spec.nodes.length
   run.waitingCommands = run.waitingCommands.map(waiting => {
     const { command, isCheckingCondition, dueUs } = waiting
@@ -191,10 +168,7 @@ const queueActions = (run: RunState, id: string, command: Command): void => {
     run.panelStates = panelStatesAfterEvent(run.panelStates, null, new RunView(run))
 }
 
-/**
- * Takes the first step off `run.commandSteps`, which must not be empty, and performs it. A step either resolves a
- * command to actions, or applies one action. Returns the resulting event, or null if there is none.
- */
+/** `run.commandSteps` must not be empty. Returns null if the step produces no event. */
 export const performNextCommandStep = (run: RunState): TraceEvent | null => {
   const step = run.commandSteps[0]!
   run.commandSteps = run.commandSteps.slice(1)
@@ -209,16 +183,12 @@ export const performNextCommandStep = (run: RunState): TraceEvent | null => {
   }
   logDone(run, step.id, event)
   run.lastExecutedUs = { ...run.lastExecutedUs, [step.verb]: event.atUs }
-  // Clear the cached results, because a condition such as `alice ok after heal` looks only at what followed the latest
-  // heal, and so depends on `lastExecutedUs`.
+  // Conditions such as `alice ok after heal` depend on `lastExecutedUs`.
   run.measureCache = new WeakMap()
   return event
 }
 
-/**
- * Whether the run has finished handling a newly issued `command`, so that playback can pause and show the result. A
- * command that waits for a `when(…)` condition counts as handled, because the condition may never hold.
- */
+/** A command that waits for a `when(…)` condition counts as handled, because the condition may never hold. */
 export const canPauseAfterCommand = (run: RunState, command: ScheduledCommand): boolean => {
   // The command is missing from the log while a replay has not yet reached the point at which it was issued.
   const isScheduled = run.commandLog.some(entry => entry.command === command)
@@ -242,7 +212,6 @@ const whyNeverStarted = (run: RunState, { command, isCheckingCondition, dueUs }:
   return `the run ended at ${run.world.nowUs / 1000} ms, before its time`
 }
 
-/** Marks the commands that are still waiting at the end of a run as skipped, each with its reason. */
 export const skipWaitingCommands = (run: RunState): void => {
   for (const waiting of run.waitingCommands) logSkipped(run, waiting.id, whyNeverStarted(run, waiting))
   run.waitingCommands = []

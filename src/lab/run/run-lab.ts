@@ -8,10 +8,8 @@ import { RunView } from './run-view.ts'
 import { advanceRunByOneEvent, letTimePassUntil } from './scheduler.ts'
 
 /**
- * Runs a lab from start to end, and returns a view of the results. The lab and `inputs` (the seed, the knob settings
- * and the commands) fully determine the run, so the screen shows exactly the same events for the same inputs.
- *
- * The result's `trace` is empty unless `options.trace` is set.
+ * The lab and `inputs` fully determine the run, so the screen shows the same events for the same inputs. The result's
+ * `trace` is empty unless `options.trace` is set.
  */
 export const runLab = (
   lab: Lab,
@@ -33,8 +31,7 @@ export const runLab = (
 }
 
 /**
- * Runs a lab until the goal is reached or the run ends. The goal was reached if the result has `goals[goal.id]`. If it
- * was not, the result is the complete run, from which the caller can explain what was missing. `attemptGoal` instead
+ * If the goal is missed, the result is the complete run, from which the caller can explain why. `attemptGoal` instead
  * gives up as soon as the goal is unreachable.
  *
  * To save time, no other goal is checked, and only the findings in this goal's condition are detected.

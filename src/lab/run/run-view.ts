@@ -51,13 +51,10 @@ import { areSeparateShards, withoutUnfoundedFindings } from './stores.ts'
 /** The default limit on a consistency checker's search steps, whose number can grow exponentially. A rough choice. */
 const DEFAULT_STEP_BUDGET = 20_000
 
-/** Read-only access to a run, for detectors, conditions and the screen. It is valid only until the run advances. */
+/** Read-only access to a run. It is valid only until the run advances. */
 export class RunView implements ConditionContext {
   protected readonly run: RunState
-  /**
-   * The events that were kept, oldest first. `runLab` keeps every event if its `trace` option is set, and none
-   * otherwise. A `LabSession` keeps only the latest events.
-   */
+  /** Oldest first. `runLab` keeps all events or none (its option `trace`), and a `LabSession` only the latest. */
   readonly trace: readonly TraceEvent[]
   #cache: {
     messagesInFlight?: readonly InFlightMessage[]
@@ -110,21 +107,18 @@ export class RunView implements ConditionContext {
   get settings(): KnobSettings {
     return this.run.settings
   }
-  /** Every command so far, with its outcome. */
   get commandLog(): readonly CommandLogEntry[] {
     return this.run.commandLog
   }
   get lastExecutedUs(): { readonly [verb: string]: number } {
     return this.run.lastExecutedUs
   }
-  /** How many values have been generated for writes that did not specify one. */
   get generatedValueCount(): number {
     return this.run.generatedValueCount
   }
   get counters(): RunCounters {
     return this.run.counters
   }
-  // The data for the lab's rate charts. For each series, such as lost messages, it holds a count per time interval.
   get rateChartCounts(): RunState['rateChartCounts'] {
     return this.run.rateChartCounts
   }
@@ -160,7 +154,6 @@ export class RunView implements ConditionContext {
   get clients(): readonly NodeId[] {
     return this.run.constants.clients
   }
-  /** What the protocol reports about a node, such as its role and values. Cached until the node's next event. */
   view(node: NodeId): NodeView {
     const cached = this.run.viewCache.get(node)
     if (cached !== undefined) return cached
@@ -189,16 +182,12 @@ export class RunView implements ConditionContext {
       compiledNode.protocol.boot(node, compiledNode.spec.peers, durableDisk && copyJson(durableDisk), config),
     )
   }
-  /**
-   * The node's belief that it is a leader or holds a lock. The result equals `view(node).authority`, but can be cheaper
-   * to compute.
-   */
+  /** Equals `view(node).authority`, but can be cheaper to compute. */
   authority(node: NodeId): NodeView['authority'] {
     const state = this.world.nodes[node]?.state
     const protocol = compileSpec(this.spec).nodes.get(node)?.protocol
     return state && protocol?.authority ? protocol.authority(state) : this.view(node).authority
   }
-  /** A client's expected downtime per year, calculated from the lab's network with the current knob values. */
   yearlyDowntimeMs(client: NodeId): number {
     return expectedYearlyDowntimeMs(buildSimSpec(this.lab, this.settings, this.seed), client)
   }
@@ -234,8 +223,7 @@ export class RunView implements ConditionContext {
     this.#cache.messagesInFlight ??= messagesInFlight(this.run.world)
     return this.#cache.messagesInFlight
   }
-  // The number of messages in flight that could still change a replica. These are all messages between servers, except
-  // heartbeats.
+  // Only messages that could still change a replica count, so heartbeats do not.
   get serverMessagesInFlight(): number {
     this.#cache.serverMessagesInFlight ??= countUndeliveredMessages(this.run.world, ({ from, to, info }) => {
       return info.purpose !== 'heartbeat' && this.servers.includes(from) && this.servers.includes(to)
@@ -246,31 +234,25 @@ export class RunView implements ConditionContext {
   get history(): History {
     return this.run.world.history
   }
-  /**
-   * A function that maps an operation's id to its kind and its ordinal among the client's operations of that kind. For
-   * example, if `alice#5` is Alice's second write, the result is `{ kind: 'write', nthOfKind: 2 }`.
-   */
   get kindAndOrdinalLookup(): KindAndOrdinalLookup {
     return createKindAndOrdinalLookup(this.history)
   }
-  /** The findings of one kind so far. Empty if the run does not look for that kind (see `AnalysisOptions.findings`). */
+  /** Empty if the run does not look for that kind (see `AnalysisOptions.findings`). */
   findingsOf(name: FindingName): readonly Finding[] {
     const index = this.run.constants.detectors.findIndex(detector => detector.name === name)
     const findings = this.run.constants.detectors[index]?.report(this.run.detectorStates[index], this) ?? []
     return withoutUnfoundedFindings(findings, this.run.stores)
   }
-  /** Everything that the detectors have found so far, such as stale reads, earliest first. */
+  /** Earliest first. */
   get findings(): readonly Finding[] {
     this.#cache.findings ??= this.run.constants.detectors
       .flatMap(({ name }) => this.findingsOf(name))
       .sort((a, b) => a.atUs - b.atUs || a.atIndex - b.atIndex)
     return this.#cache.findings
   }
-  /** Counts the operations by what became of them, such as acknowledged writes that were kept or lost. */
   get operationTally(): OperationTally {
     return tallyOperations(this.history, this.findings)
   }
-  /** The run told in sentences, including the findings so far. */
   get contacts(): Story['contacts'] {
     return this.run.story.contacts
   }
@@ -288,15 +270,11 @@ export class RunView implements ConditionContext {
   get judgedHistory(): JudgedHistory {
     return judgedHistoryOf(this.history, this.run.stores)
   }
-  /** A verdict for each consistency model that the lab lists. `budget` limits each checker's steps. */
+  /** `budget` limits each checker's steps. */
   verdicts(budget?: number): readonly ConsistencyVerdict[] {
     return this.lab.verdicts.map(consistency => this.verdict(consistency, budget))
   }
-  /**
-   * Whether the history so far satisfies a consistency model. For linearizability, the incremental check answers if it
-   * can. Otherwise the whole history is checked, in at most `budget` steps. The verdict is cached until the history
-   * changes.
-   */
+  /** `budget` limits the checker's steps. The verdict is cached until the history changes. */
   verdict(consistency: ConsistencyModelName, budget: number = DEFAULT_STEP_BUDGET): ConsistencyVerdict {
     const { run } = this
     const cached = run.verdictCache.get(consistency)
@@ -308,7 +286,7 @@ export class RunView implements ConditionContext {
     run.verdictCache.set(consistency, { budget, verdict })
     return verdict
   }
-  /** The value of a measure, such as the median latency; null if there is nothing to measure yet. */
+  /** Null if there is nothing to measure yet. */
   measure(expression: MeasureExpression): number | null {
     const cached = this.run.measureCache.get(expression)
     if (cached !== undefined) return cached
@@ -318,8 +296,8 @@ export class RunView implements ConditionContext {
     return value
   }
   /**
-   * How many operations match the condition, ignoring the required number (`condition.min`). A count that depends on a
-   * role such as `leader` is not cached, because the leader can change while the history stays the same.
+   * Ignores `condition.min`. A count that depends on a role such as `leader` is not cached, because the leader can
+   * change while the history stays the same.
    */
   countOperations(condition: OperationCondition): number {
     const cached = this.run.measureCache.get(condition)

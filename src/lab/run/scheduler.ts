@@ -21,7 +21,7 @@ type DueItem = { readonly us: number; readonly order: number } & (
   | { readonly type: 'event' }
 )
 
-/** The point in the run at which a waiting command is due; null if that is not known yet. */
+/** Null if the position is not known yet. */
 const duePositionOf = (
   { world }: RunState,
   { command: { when }, isCheckingCondition, dueUs }: WaitingCommand,
@@ -41,7 +41,7 @@ const duePositionOf = (
   }
 }
 
-/** The next command to start: the earliest, with ties going to the one issued first. */
+/** Ties go to the command that was issued first. */
 const nextCommand = (run: RunState): DueItem | undefined => {
   const { nowUs } = run.world
   let next: DueItem | undefined
@@ -75,17 +75,13 @@ const nextDue = (run: RunState): DueItem | undefined => {
     : next
 }
 
-/**
- * Whether any command, request or simulator event is due by this time. Always true while a command has steps left, such
- * as the second crash of `crash(n1,n2)`.
- */
+/** Always true while a command has steps left, such as the second crash of `crash(n1,n2)`. */
 export const isAnythingDue = (run: RunState, us: number): boolean =>
   run.commandSteps.length > 0 || (nextDue(run)?.us ?? Number.POSITIVE_INFINITY) <= us
 
 /**
- * The point that the run has reached. A command that is issued now records it, so that a replay executes the command at
- * the same point. If something is still due in the current microsecond, the time alone is ambiguous, so the position
- * also counts the events that have already happened in that microsecond.
+ * A command that is issued now records this position, so that a replay executes it at the same point. If something is
+ * still due in this microsecond, the time alone is ambiguous, so the events so far are counted too.
  */
 export const currentRunPosition = (run: RunState): RunPosition => {
   const { nowUs } = run.world
@@ -93,7 +89,7 @@ export const currentRunPosition = (run: RunState): RunPosition => {
   return { atUs: nowUs, eventsBefore: run.simultaneousEvents.us === nowUs ? run.simultaneousEvents.eventCount : 0 }
 }
 
-/** Sends the next request of a client's workload. Returns null if it cannot be sent, as when the client is down. */
+/** Null if the request cannot be sent, as when the client is down. */
 const sendRequest = (run: RunState, index: number): TraceEvent | null => {
   const workload = run.workloadStates[index]
   if (workload === undefined) return null
@@ -129,8 +125,7 @@ const step = (run: RunState, limitUs: number): StepResult => {
   }
   const event = next.type === 'request' ? sendRequest(run, next.workload) : runNextEvent(run.constants.spec, run.world)
   if (!event) return 'stepped-without-event'
-  // Count the events in this microsecond, because a script can place a command between them: `heal@500+2` runs after
-  // the second event at 500 ms.
+  // A script can place a command between simultaneous events: `heal@500+2` runs after the second at 500 ms.
   run.simultaneousEvents = {
     us: next.us,
     eventCount: run.simultaneousEvents.us === next.us ? run.simultaneousEvents.eventCount + 1 : 1,
@@ -140,9 +135,8 @@ const step = (run: RunState, limitUs: number): StepResult => {
 }
 
 /**
- * Advances the run by one step: part of a command, a workload's request or a simulator event. Returns the resulting
- * event, `'stepped-without-event'` if the step produced none, or `'nothing-due'` if nothing is due by `limitUs`.
- * Throws RunError if a mistake in the lab keeps the run from going on.
+ * A step is part of a command, a workload's request or a simulator event. Throws RunError if a mistake in the lab keeps
+ * the run from going on.
  */
 export const stepRun = (run: RunState, limitUs: number): StepResult => {
   try {
@@ -152,7 +146,7 @@ export const stepRun = (run: RunState, limitUs: number): StepResult => {
   }
 }
 
-/** Repeats `stepRun` until a step produces an event. Returns undefined if no more events are due by `limitUs`. */
+/** Undefined if no more events are due by `limitUs`. */
 export const advanceRunByOneEvent = (run: RunState, limitUs: number): TraceEvent | undefined => {
   for (;;) {
     const result = stepRun(run, limitUs)
@@ -160,10 +154,7 @@ export const advanceRunByOneEvent = (run: RunState, limitUs: number): TraceEvent
   }
 }
 
-/**
- * Advances the simulated time to `toUs`, and ends the run if `toUs` is its end time. No events are processed, so the
- * caller must first step through everything that is due by `toUs`.
- */
+/** Processes no events, so the caller must first step through everything that is due by `toUs`. */
 export const letTimePassUntil = (run: RunState, toUs: number): void => {
   recordDeadlinesMetByWaiting(run, toUs, 'pause')
   idleUntil(run.world, toUs)

@@ -31,12 +31,7 @@ const recordReachedGoals = (run: RunState, view: RunView): void => {
   }
 }
 
-/**
- * Passes an event to the detectors.
- *
- * As an optimisation, a detector can opt out of routine events, in which a node only sends messages and sets timers. If
- * `isRoutine` is true, the event is not passed to the detectors that have currently opted out.
- */
+/** To save time, a detector can opt out of routine events, in which a node only sends messages and sets timers. */
 const runDetectors = (run: RunState, event: TraceEvent, view: RunView, isRoutine: boolean): void => {
   const { constants, detectorStates, detectorSkipsUntilUs } = run
   const isSkippable = isRoutine && !run.ended
@@ -50,10 +45,7 @@ const runDetectors = (run: RunState, event: TraceEvent, view: RunView, isRoutine
   }
 }
 
-/**
- * Ends the run. Detectors and goals are checked once more, because time alone can produce a finding or reach a goal.
- * The commands that are still waiting are marked as skipped.
- */
+/** Detectors and goals are checked once more, because time alone can produce a finding or reach a goal. */
 export const endRun = (run: RunState): void => {
   run.ended = true
   // Discard the cached values, because operations that are still unanswered now have the outcome `unknown`.
@@ -74,15 +66,10 @@ export const endRun = (run: RunState): void => {
   skipWaitingCommands(run)
 }
 
-/**
- * Updates everything that is derived from a run: workloads, counters, findings, the linearizability check, the story,
- * charts, panels, goals and due commands. Returns the same event, for the caller to pass on.
- */
 export const updateRunAfterEvent = (run: RunState, event: TraceEvent): TraceEvent => {
   const { lab, spec } = run.constants
   run.event = event
-  // In most events, a node only sends messages and sets timers. These routine events cannot affect the workloads or the
-  // history, so the `isRoutine` checks below save time by skipping those updates.
+  // Most events are routine, and cannot affect the workloads or the history. Skipping those updates saves time.
   const isRoutine = onlySendsAndSetsTimers(event)
   if (!isRoutine) run.workloadStates = workloadStatesAfterEvent(run.workloadStates, event, spec.seed)
   const mayBeginOrEndFault = event.cause.type === 'act' || event.cause.type === 'start'

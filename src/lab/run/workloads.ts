@@ -33,7 +33,6 @@ const MIN_DELAY_US = 1
 const sample = (seed: number, stream: number, { workload, client, sentRequestCount }: WorkloadState): number =>
   sampleUniform(seed, stream, randomSubstreamIdOf(`${workload.name}/${client}`), sentRequestCount)
 
-/** Returns `us`, or null if the workload has ended by then or the client has already sent all its requests. */
 const dueUnlessWorkloadEnded = (state: WorkloadState, us: number): number | null =>
   us > state.workload.endUs || state.sentRequestCount >= state.workload.maxOperationsPerClient ? null : us
 
@@ -50,10 +49,7 @@ const sampleDelayUs = (seed: number, state: WorkloadState): number => {
   return msToUs(state.sentRequestCount === 0 ? meanMs * sample(seed, WORKLOAD_STREAMS.interval, state) : meanMs)
 }
 
-/**
- * The initial state of each workload for each of its clients, with the first request scheduled. Knob settings can leave
- * a client out of the run, so only the clients in `nodesInRun` are included.
- */
+/** Knob settings can leave a client out of the run, hence `nodesInRun`. */
 export const startWorkloads = (
   workloads: readonly Workload[],
   nodesInRun: readonly NodeId[],
@@ -77,7 +73,6 @@ const chooseWeighted = (mix: Workload['mix'], u: number): OperationKind => {
   return mix.findLast(({ weight }) => weight > 0)?.kind ?? 'read'
 }
 
-/** The kind and key of the client's next request. */
 export const nextWorkloadRequest = (
   state: WorkloadState,
   seed: number,
@@ -87,11 +82,7 @@ export const nextWorkloadRequest = (
   return { kind, key: keys[Math.floor(sample(seed, WORKLOAD_STREAMS.key, state) * keys.length)] ?? '' }
 }
 
-/**
- * The state of a workload after its client has sent a request. `op` is the id of the resulting operation, or null if
- * the simulator refused the request. In a closed loop, the client now waits for `op` to complete. In an open loop, or
- * after a refusal, the next request is due one sampled delay after this one.
- */
+/** `op` is the id of the resulting operation, or null if the simulator refused the request. */
 export const workloadStateAfterRequest = (state: WorkloadState, op: string | null, seed: number): WorkloadState => {
   const next = { ...state, sentRequestCount: state.sentRequestCount + 1 }
   const sentUs = state.nextUs ?? 0
@@ -99,10 +90,7 @@ export const workloadStateAfterRequest = (state: WorkloadState, op: string | nul
   return { ...next, nextUs: dueUnlessWorkloadEnded(next, sentUs + Math.max(MIN_DELAY_US, sampleDelayUs(seed, next))) }
 }
 
-/**
- * Returns the workloads' states after an event. If the event ends the operation that a closed-loop client is waiting
- * for, whether by a reply or by giving up, that client's next request is scheduled.
- */
+/** A closed-loop client goes on when its operation ends, whether by a reply or by giving up. */
 export const workloadStatesAfterEvent = (
   states: readonly WorkloadState[],
   event: TraceEvent,
