@@ -322,9 +322,8 @@ const hasPath = (state: unknown, [name, ...rest]: StatePath): boolean =>
   (typeof state === 'object' && state !== null && Object.hasOwn(state, name) && hasPath(Reflect.get(state, name), rest))
 
 /**
- * Translates a path into a node's state from an earlier release to this one. Such paths come from the `corrupt` and
- * `flip` faults of labs and run codes. An unknown field and the rest of the path are left as they are, for the
- * simulator to refuse.
+ * Translates a path into a node's state from an earlier release to this one. An unknown field and the rest of the path
+ * are left as they are, for the simulator to refuse.
  */
 export const translateFormerFieldNames = (state: unknown, path: StatePath): StatePath => {
   const text = path.join('/')

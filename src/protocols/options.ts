@@ -6,20 +6,14 @@ import type { Json } from '../kernel/json.ts'
 import { lookup } from '../kernel/lookup.ts'
 import type { AnyProtocol, Protocol } from '../kernel/protocol.ts'
 
-/**
- * Declares an option of a protocol or a network link, such as `heartbeatMs`: the option's default, documentation and
- * valid values.
- */
 export interface OptionDeclaration<Value extends Json> {
   readonly default: Value
-  /** What it does, in one line. */
+  /** What the option does, in one line. */
   readonly doc: string
   /** Describes a valid value, to follow "must be" in an error message: `a number of at least 0`. */
   readonly expects: string
   accepts(value: Json): boolean
-  /**
-   * Returns the node name in one of the option's values, or '' if there is none. Used to check a lab for unknown nodes.
-   */
+  /** The node name in one of the option's values, or '' if there is none. Labs are checked for unknown nodes. */
   extractNodeName?(text: string): string
   /**
    * Which links the map draws for this option (default: none). If node `a` sets the option to `[b, c]`, then `each`
@@ -42,10 +36,8 @@ export interface ConfigProblem {
 
 /** The options of a protocol, declared once. Labs are checked against them, and the documentation lists them. */
 export interface ProtocolOptions<Config, Table extends OptionTable = OptionTable> {
-  /** Each option by name, as it was passed to `defineOptions`. */
   readonly declared: Table
   readonly defaults: Config
-  /** Fills in the default of every option that is not set. */
   withDefaults(config: Partial<Config> | null | undefined): Config
   /** The first problem with the options that are set, or null. */
   validate(config: { readonly [option: string]: Json | undefined }): ConfigProblem | null
@@ -125,7 +117,7 @@ export const numberOption = (
   accepts: value => isWithinLimits(value, spec),
 })
 
-/** Declares a numeric option that may also be null. `doc` says what null means. */
+/** `doc` says what null means. */
 export const numberOrNullOption = (
   spec: Limits & { readonly default: number | null; readonly doc: string },
 ): OptionDeclaration<number | null> => ({
@@ -135,10 +127,7 @@ export const numberOrNullOption = (
   accepts: value => value === null || isWithinLimits(value, spec),
 })
 
-/**
- * Declares an option that holds a minimum and a maximum duration, between which the simulator samples. The option's
- * name gives the unit, as in `electionTimeoutMs`.
- */
+/** A minimum and a maximum duration, between which the simulator samples. The option's name gives the unit. */
 export const durationRangeOption = (spec: {
   readonly min?: number
   readonly default: readonly [number, number]
@@ -153,7 +142,6 @@ export const durationRangeOption = (spec: {
   },
 })
 
-/** Declares a protocol's option that is true or false. */
 export const booleanOption = (spec: {
   readonly default: boolean
   readonly doc: string
@@ -163,7 +151,7 @@ export const booleanOption = (spec: {
   accepts: value => typeof value === 'boolean',
 })
 
-/** Declares an option that is one of several words. The first is the default, unless `default` names another. */
+/** The first word is the default, unless `default` names another. */
 export const enumOption = <const Word extends string>(
   words: readonly Word[],
   spec: { readonly default?: Word; readonly doc: string },
@@ -174,7 +162,6 @@ export const enumOption = <const Word extends string>(
   accepts: value => words.some(word => word === value),
 })
 
-/** Declares a protocol's option that accepts any string. */
 export const textOption = <Text extends string = string>(spec: {
   readonly default: Text
   readonly doc: string
@@ -184,7 +171,6 @@ export const textOption = <Text extends string = string>(spec: {
   accepts: value => typeof value === 'string',
 })
 
-/** Declares an option that is a list of strings. It is empty unless `default` is given. */
 export const textListOption = <Text extends string = string>(spec: {
   readonly default?: readonly Text[]
   readonly doc: string
@@ -196,11 +182,8 @@ export const textListOption = <Text extends string = string>(spec: {
 })
 
 /**
- * Declares an option whose value is a node's id, or an alias from the lab's `addresses`. Use `default: ''` if the node
- * is optional.
- *
- * For example, if `alice` has the option `server: n1`, the lab is checked for a node `n1`, and the map draws a line
- * from `alice` to `n1`.
+ * A node's id, or an alias from the lab's `addresses`. Use `default: ''` if the node is optional. The lab is checked
+ * for the node, and the map draws a line to it.
  */
 export const nodeOption = <Name extends string = NodeId | ''>(spec: {
   readonly default: NoInfer<Name>
@@ -212,7 +195,7 @@ export const nodeOption = <Name extends string = NodeId | ''>(spec: {
   mapLinks: spec.mapLinks ?? 'each',
 })
 
-/** Declares an option whose value is a list of nodes or addresses, empty by default. `mapLinks` defaults to `each`. */
+/** A list of nodes or addresses. */
 export const nodeListOption = <Name extends string = NodeId>(spec: {
   readonly doc: string
   readonly mapLinks?: 'path' | 'none'
@@ -222,16 +205,13 @@ export const nodeListOption = <Name extends string = NodeId>(spec: {
   mapLinks: spec.mapLinks ?? 'each',
 })
 
-/** Declares an option that maps names to nodes or addresses, as a list of strings such as `pay=n1`. */
+/** Maps names to nodes or addresses, as a list of strings such as `pay=n1`. */
 export const nodeMappingOption = (spec: { readonly doc: string }): OptionDeclaration<readonly string[]> => ({
   ...textListOption(spec),
   extractNodeName: text => text.split('=')[1] ?? '',
 })
 
-/**
- * Wraps a protocol so that it accepts a lab's config, which has only the options that the lab sets. The wrapped
- * protocol always receives a complete config.
- */
+/** A lab's config has only the options that the lab sets. The wrapped protocol always receives a complete one. */
 export const withOptionDefaults = <Disk, Memory, Message, Timer extends string, Config>(
   protocol: Protocol<Disk, Memory, Message, Timer, Config>,
   { withDefaults }: ProtocolOptions<Config>,
@@ -243,7 +223,6 @@ export const withOptionDefaults = <Disk, Memory, Message, Timer extends string, 
   ignoresClock: config => protocol.ignoresClock?.(withDefaults(config)) ?? false,
 })
 
-/** A protocol and the declarations of the options that a lab may set for it. */
 export interface ProtocolWithOptions {
   readonly protocol: AnyProtocol
   readonly options: AnyProtocolOptions

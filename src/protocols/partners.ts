@@ -62,6 +62,5 @@ export const partnersOf = (protocol: string): readonly string[] => [
   ...new Set(Object.values(lookup(PARTNERS, protocol) ?? {}).flat()),
 ]
 
-/** The protocols that can send to `protocol`. */
 export const callersOf = (protocol: string): readonly string[] =>
   Object.keys(PARTNERS).filter(caller => partnersOf(caller).includes(protocol))

@@ -57,7 +57,7 @@ import { middlebox, middleboxOptions } from './web/middlebox.ts'
 import { webClient, webClientOptions } from './web/web-client.ts'
 import { webServer, webServerOptions } from './web/web-server.ts'
 
-/** A protocol with its `summary` and `kind` for docs/protocols.md. */
+/** `summary` and `kind` appear in docs/protocols.md. */
 export interface RegisteredProtocol extends ProtocolWithOptions {
   readonly summary: string
   readonly kind: 'server' | 'client'
@@ -74,7 +74,7 @@ const entry = <Disk, Memory, Message, Timer extends string, Config>(
 
 const fullMesh = (registered: RegisteredProtocol): RegisteredProtocol => ({ ...registered, isFullMesh: true })
 
-/** Maps each protocol's `name` to its entry. Throws if two protocols share a name. */
+/** Throws if two protocols share a name. */
 export const indexByProtocolName = (
   entries: readonly RegisteredProtocol[],
 ): ReadonlyMap<string, RegisteredProtocol> => {

@@ -1,9 +1,6 @@
 import { booleanOption, type ConfigOf, defineOptions, enumOption, numberOption } from '../options.ts'
 
-/**
- * Declares the options of a quorum store; their values are a `QuorumConfig`. The defaults follow section 6 of the
- * Dynamo paper: "the common (N,R,W) configuration ... is (3,2,2)".
- */
+/** The defaults follow section 6 of the Dynamo paper: "the common (N,R,W) configuration ... is (3,2,2)". */
 export const quorumOptions = defineOptions({
   n: numberOption({ integer: true, min: 1, default: 3, doc: 'How many nodes hold a copy of each key.' }),
   r: numberOption({ integer: true, min: 1, default: 2, doc: 'How many copies a read waits for.' }),

@@ -37,15 +37,12 @@ import {
 import { markSuspect } from './suspicion.ts'
 import { acknowledgeWrite, syncDisk } from './sync.ts'
 
-// This file has the coordinator's side of a client's call. Any node may coordinate (Dynamo, section 4.5): it sends the
-// call to the replicas of the key, and waits for R or W of them.
+// Any node may coordinate a call (Dynamo, section 4.5): it sends it to the key's replicas, and waits for R or W of
+// them.
 
 const RECOVERING_FROM_DISK_LOSS_REASON = 'its disk was lost, and it copies first'
 
 /**
- * Starts coordinating a client's read or write. Refuses the call instead if too few replicas seem reachable (see
- * `shouldFailFast`). Also refuses a read while this node is recovering from a lost disk.
- *
  * A refusal promises the client that its write will never take effect. To keep that promise when the network duplicates
  * a call, the node records in `disk.admissions` whether it accepted or refused each write.
  */
@@ -73,14 +70,10 @@ export const receiveQuorumCall = (
   else startRead(state, from, call, out)
 }
 
-/** The quorum size for a call: the client's own choice (`call.copies`) if it made one, otherwise R or W. */
+/** A client can choose its own quorum size with `call.copies`. */
 export const requiredReplies = ({ config }: QuorumMemory, call: Call): number =>
   call.copies ?? (isRead(call) ? config.r : config.w)
 
-/**
- * Whether to refuse the call at once because too few replicas seem reachable. This happens only in a strict quorum with
- * the option `minorityAnswer: error`.
- */
 const shouldFailFast = (memory: QuorumMemory, call: Call): boolean => {
   const { minorityAnswer, sloppy } = memory.config
   if (minorityAnswer === 'silent' || sloppy) return false
@@ -88,10 +81,7 @@ const shouldFailFast = (memory: QuorumMemory, call: Call): boolean => {
   return reachable < requiredReplies(memory, call)
 }
 
-/**
- * Records on disk which writes this node has accepted, and which it has refused for lack of a quorum. A refusal
- * promises that the write never takes effect, so a duplicate must get the same decision, even after a crash.
- */
+/** A duplicate of a write must get the same decision even after a crash, so the record goes to disk. */
 const saveAdmissions = ({ disk, memory }: QuorumState, admissions: AdmissionRecord, out: QuorumOutbox): void => {
   const neverRefusesWrites = memory.config.minorityAnswer === 'silent'
   if (neverRefusesWrites) return
@@ -167,9 +157,8 @@ const removeRequest = ({ memory }: QuorumState, { id }: CoordinatedRequest, out:
 }
 
 /**
- * Chooses the fallback node that takes an unreachable replica's place in a sloppy quorum. The search follows the ring,
- * starting after the key's N replicas, and takes the first node that is neither suspected nor already part of this
- * request. If there is no such node, the coordinator itself stands in.
+ * The node that takes an unreachable replica's place in a sloppy quorum. If the ring has no free node after the key's N
+ * replicas, the coordinator itself stands in.
  */
 const chooseFallbackNode = (memory: QuorumMemory, key: string, replicas: readonly ReplicaProgress[]): NodeId => {
   const candidates = preferenceListOf(memory, key).slice(memory.config.n)
@@ -215,11 +204,7 @@ const sendReplicaRead = (
   } else out.send(progress.contactedNode, { t: 'fetch', id, slot: progress.intendedReplica, key, op })
 }
 
-/**
- * Records a replica's reply to a read or a write that this node is coordinating, and answers the client if the reply
- * completes a quorum. In a sloppy quorum, another node may reply in place of an unreachable replica. The reply counts
- * for the replica whose node id is in `m.slot`.
- */
+/** The reply counts for the replica in `m.slot`, even if another node has sent it in that replica's place. */
 export const receiveReplicaReply = (
   state: QuorumState,
   m: ReplicaWriteReply | ReplicaReadReply,
@@ -231,7 +216,7 @@ export const receiveReplicaReply = (
   if (pending === undefined || progress === undefined) return
   if (m.t === 'stored') {
     progress.stored = true
-    // Count the acknowledgement as a reply only for a write. During a read, `stored` merely confirms a read repair.
+    // During a read, `stored` merely confirms a read repair.
     if (pending.kind === 'write') progress.replied = true
   } else if (progress.replied) return
   else {
@@ -241,10 +226,6 @@ export const receiveReplicaReply = (
   advanceRequest(state, pending, out)
 }
 
-/**
- * Counts the replicas that have `replied` to a request, or have `stored` its value, for comparison with the quorum
- * size.
- */
 const countTowardsQuorum = (
   { config }: QuorumMemory,
   { replicas }: CoordinatedRequest,
@@ -257,10 +238,7 @@ const countTowardsQuorum = (
   return config.distinctStandIns ? new Set(done.map(({ contactedNode }) => contactedNode)).size : done.length
 }
 
-/**
- * Moves a request on after a reply or timeout. Replies to the client once there is a quorum, and cleans up once all
- * replicas have replied. A read that writes its result back needs W acknowledgements, like a write.
- */
+/** A read that writes its result back needs W acknowledgements, like a write. */
 const advanceRequest = (state: QuorumState, pending: CoordinatedRequest, out: QuorumOutbox): void => {
   const { memory } = state
   if (pending.phase === 'collecting' && pending.kind === 'read') resolveRead(state, pending, out)
@@ -296,7 +274,7 @@ const resolveRead = (state: QuorumState, pending: CoordinatedRequest, out: Quoru
   }
 }
 
-/** Returns the writes that a client has seen once its write succeeds: those it had seen before, plus the new write. */
+/** A client whose write succeeds has seen that write, besides those that it had seen before. */
 const contextAfterWrite = ({ call, item }: CoordinatedRequest): CausalContext | undefined => {
   const dot = item?.versions[0]?.dot
   return dot && withDot(clientContextOf(call), dot)
@@ -312,10 +290,7 @@ const replyToClient = ({ self, config }: QuorumMemory, pending: CoordinatedReque
   replyToCall(self, out, from, call, { outcome: 'ok', output, ...context })
 }
 
-/**
- * Does read repair on the stale replicas, and removes the request. Call it once the client has its reply and every
- * replica has replied or timed out.
- */
+/** Does the read repair. Call it once the client has its reply and every replica has replied or timed out. */
 const finishRequest = (state: QuorumState, pending: CoordinatedRequest, out: QuorumOutbox): void => {
   const { memory } = state
   const { key } = pending.call
@@ -337,10 +312,6 @@ const finishRequest = (state: QuorumState, pending: CoordinatedRequest, out: Quo
   removeRequest(state, pending, out)
 }
 
-/**
- * Handles the replicas that have not responded in time to the read or write `memory.pending[id]`. Suspects each silent
- * replica of being down and, if the options allow, turns to a fallback node or stores a hint instead.
- */
 export const handleReplicaTimeout = (state: QuorumState, id: string, out: QuorumOutbox): void => {
   const { memory } = state
   const pending = memory.pending[id]
@@ -380,7 +351,6 @@ const standInForReplica = (
   } else if (needsHint) storeHint(state, progress.intendedReplica, call.key, item, out)
 }
 
-/** Stops waiting for replicas and forgets a read or write, once it has been pending for `requestTimeoutMs`. */
 export const handleRequestTimeout = (state: QuorumState, id: string, out: QuorumOutbox): void => {
   const { memory } = state
   const pending = memory.pending[id]

@@ -22,7 +22,6 @@ type ReplicaRequest = {
   readonly key: string
 }
 
-/** Asks a node to store versions of a key, either for itself or on behalf of an unreachable replica. */
 export type ReplicaWriteRequest = ReplicaRequest & {
   readonly t: 'store'
   /**
@@ -32,12 +31,10 @@ export type ReplicaWriteRequest = ReplicaRequest & {
    * - for a hinted handoff, the result of `handoffIdOf`.
    */
   readonly id: string
-  /** The versions of the key to store. */
   readonly item: VersionedItem
   /** The client's operation; null for background repair and hinted handoff. */
   readonly op: RequestId | null
 }
-/** Acknowledges a `ReplicaWriteRequest`, and echoes the fields that identify it. */
 export type ReplicaWriteReply = Omit<ReplicaWriteRequest, 't' | 'item'> & { readonly t: 'stored' }
 
 /** The `id` of a read repair that is sent after the client has its reply. Nobody waits for its acknowledgement. */
@@ -52,17 +49,15 @@ const HANDOFF_ID_PREFIX = 'hint '
  */
 export const handoffIdOf = (item: VersionedItem): string => HANDOFF_ID_PREFIX + digestOfVersionedItem(item)
 
-/** Whether a write, or its acknowledgement, belongs to the delivery of a hint to its intended replica. */
 export const isHandoff = ({ id }: ReplicaWriteRequest | ReplicaWriteReply): boolean => id.startsWith(HANDOFF_ID_PREFIX)
 
-/** Asks a node for its versions of a key. */
 export type ReplicaReadRequest = ReplicaRequest & {
   readonly t: 'fetch'
   /** The `id` of a `CoordinatedRequest`. Each attempt of the client's operation `op` has its own. */
   readonly id: string
   readonly op: RequestId
 }
-/** Answers a `ReplicaReadRequest`. `item` is null if the node has no version of the key. */
+/** `item` is null if the node has no version of the key. */
 export type ReplicaReadReply = Omit<ReplicaReadRequest, 't'> & {
   readonly t: 'fetched'
   readonly item: VersionedItem | null
@@ -70,10 +65,7 @@ export type ReplicaReadReply = Omit<ReplicaReadRequest, 't'> & {
 
 /** Sent by a node that has lost its disk, to ask another node for a copy of all its data. */
 type StateTransferRequest = { readonly t: 'copy' }
-/**
- * The copied data, for a node that has lost its disk and asked for it with `copy`. `items` has all the sender's own
- * data, followed by the writes that the sender holds as hints for the receiver.
- */
+/** `items` has all the sender's own data, followed by the writes that it holds as hints for the receiver. */
 export type StateTransferReply = { readonly t: 'copied'; readonly items: KeyedVersionedItems }
 
 type Ping = { readonly t: 'ping' | 'pong' }
@@ -91,7 +83,6 @@ export type QuorumMessage =
   | StateTransferReply
   | Ping
 
-/** Gives a message its label on the screen, its category of traffic and its size in bytes. */
 export const describeQuorumMessage = (m: QuorumMessage): MessageInfo => {
   switch (m.t) {
     case 'call':

@@ -128,10 +128,7 @@ const handleTimer = (state: QuorumState, timer: QuorumTimer, now: number, out: Q
   else handleRequestTimeout(state, timerSubject(timer), out)
 }
 
-/**
- * Changes `disk.actor`, the name in the ids of this node's writes, so that new ids differ from those issued before a
- * crash.
- */
+/** The ids of new writes must differ from those issued before a crash. */
 const startNewIncarnation = ({ disk, memory }: QuorumState, now: number): void => {
   disk.actor = `${memory.self}~${now}`
 }
@@ -188,10 +185,7 @@ const on = (
   startPendingSync(memory, out)
 }
 
-/**
- * Formats a write's timestamp, which is on its coordinator's clock: `at 0.35 s`. From 100 s on, the decimals are
- * dropped to keep the text short.
- */
+/** `us` is on the coordinator's clock. From 100 s on, the decimals are dropped to keep the text short. */
 const formatWriteTime = (us: number): string => `at ${formatUsAsSeconds(us, us < 1e8 ? 2 : 0)} s`
 
 const view = ({ disk, memory }: QuorumState): NodeView => {
@@ -209,8 +203,7 @@ const view = ({ disk, memory }: QuorumState): NodeView => {
   if (disk.recoveredFromNodes !== undefined)
     facts.unshift(numberFact('copies first', disk.recoveredFromNodes.length, ` of ${memory.nodes.length - 1}`))
   if (memory.suspects.length > 0) facts.push({ label: 'suspects', value: memory.suspects.join(' ') })
-  // List at most four writes that await hinted handoff, an arbitrary limit that keeps the node's card on the map short.
-  // If there are more, show the total too.
+  // Four hints is an arbitrary limit that keeps the node's card short.
   for (const { replica, key, item } of disk.hints.slice(0, 4))
     facts.push({ label: `hint for ${replica}`, value: `${key}=${JSON.stringify(visibleValue(item))}` })
   if (disk.hints.length > 4) facts.push(numberFact('hints', disk.hints.length))
@@ -244,7 +237,6 @@ const quorumDetails = ({ disk, memory }: QuorumState): QuorumDetails => {
   }
 }
 
-/** A node of a leaderless, Dynamo-style store with read and write quorums. */
 export const quorumStore: Protocol<QuorumDisk, QuorumMemory, QuorumMessage, QuorumTimer, QuorumConfig> = {
   name: 'quorum',
   revision: 2,

@@ -20,27 +20,15 @@ import { syncDisk } from './sync.ts'
 
 const STATE_TRANSFER_RETRY_MS = 200
 
-/**
- * Whether this node has lost its disk and is still copying the other nodes' data. `recoveredFromNodes` lists the nodes
- * copied so far. It exists only during the recovery, and is deleted at the end.
- */
 export const isRecoveringFromDiskLoss = ({ disk }: QuorumState): boolean => disk.recoveredFromNodes !== undefined
 
-/**
- * Puts this node into recovery after it has lost its disk, if the option `rejoin` is `copy-first`. Call
- * `continueDiskLossRecovery` next, to request the other nodes' data.
- */
+/** Call `continueDiskLossRecovery` next, to request the other nodes' data. */
 export const startDiskLossRecovery = ({ disk, memory }: QuorumState): void => {
   // The node counts as recovering for as long as this list exists. The list is on disk so that the recovery resumes
   // after another crash.
   if (memory.config.rejoin === 'copy-first') disk.recoveredFromNodes = []
 }
 
-/**
- * Asks every node that has not sent its data yet for a copy, and sets the `rejoin` timer to ask again. Once all nodes
- * have sent theirs, ends the recovery by deleting `recoveredFromNodes`. Does nothing unless this node is recovering
- * from a lost disk.
- */
 export const continueDiskLossRecovery = (state: QuorumState, out: QuorumOutbox): void => {
   const { disk, memory } = state
   const { recoveredFromNodes } = disk
@@ -58,10 +46,7 @@ export const continueDiskLossRecovery = (state: QuorumState, out: QuorumOutbox):
   out.setTimer('rejoin', msToTimerRange(STATE_TRANSFER_RETRY_MS))
 }
 
-/**
- * Sends all of this node's data to `from`, which has lost its disk. The data includes the writes held as hints for
- * `from`. A node that is itself recovering has incomplete data, and does not reply.
- */
+/** A node that is itself recovering has incomplete data, and does not reply. */
 export const receiveStateTransferRequest = (state: QuorumState, from: NodeId, out: QuorumOutbox): void => {
   if (isRecoveringFromDiskLoss(state)) return
   const { items, hints } = state.disk
@@ -70,7 +55,6 @@ export const receiveStateTransferRequest = (state: QuorumState, from: NodeId, ou
   out.send(from, { t: 'copied', items: [...stored, ...hinted] })
 }
 
-/** Merges another node's data into this node's own, and ends the recovery once every other node has replied. */
 export const receiveStateTransferReply = (
   state: QuorumState,
   from: NodeId,
@@ -78,7 +62,6 @@ export const receiveStateTransferReply = (
   out: QuorumOutbox,
 ): void => {
   const { disk, memory } = state
-  // Ignore the reply if the recovery is over, or if the reply is a duplicate.
   if (disk.recoveredFromNodes === undefined || disk.recoveredFromNodes.includes(from)) return
   for (const { key, item } of m.items) storeLocally(state, key, item, out)
   disk.recoveredFromNodes.push(from)

@@ -28,16 +28,10 @@ import { acknowledgeWrite, syncDisk } from './sync.ts'
 
 const HINTED_HANDOFF_RETRY_MS = 200
 
-/**
- * Whether two versions come from the same write. Compares `op` too, because a write id (`dot`) can recur after a crash.
- */
+/** Compares `op` too, because a write id (`dot`) can recur after a crash. */
 const isSameWrite = (a: ItemVersion, b: ItemVersion): boolean => a.op === b.op && isSameDot(a.dot, b.dot)
 
-/**
- * Merges `item` into this node's own versions of `key`, and records each new write in the trace with an `applied` note.
- * The note's `over` field names the operation that was overwritten. A write that overwrites several versions gets one
- * note for each.
- */
+/** A new write gets an `applied` note for each version that it overwrites, whose operation is in `over`. */
 export const storeLocally = (
   { disk, memory }: QuorumState,
   key: string,
@@ -90,10 +84,6 @@ export const storeLocallyOrAsHint = (
   else storeHint(state, intendedReplica, key, item, out)
 }
 
-/**
- * Stores a write and acknowledges it. If the write is intended for another replica, this node is acting as a fallback
- * node, and keeps the write as a hint.
- */
 export const receiveReplicaWriteRequest = (
   state: QuorumState,
   from: NodeId,
@@ -106,7 +96,6 @@ export const receiveReplicaWriteRequest = (
   acknowledgeWrite(state.memory, from, { t: 'stored', id, slot: intendedReplica, key, op }, out)
 }
 
-/** This node's versions of a key, merged with any hint that it holds as a fallback node for `intendedReplica`. */
 export const readLocallyWithHint = (
   { disk, memory }: QuorumState,
   intendedReplica: NodeId,
@@ -119,10 +108,6 @@ export const readLocallyWithHint = (
   return mergeVersionedItems(memory.config.conflict, storedItem(disk, key), hint?.item ?? null)
 }
 
-/**
- * Replies to a coordinator with this node's versions of a key. If the read is intended for another replica, this node
- * is acting as a fallback node, and includes the writes that it holds as hints for that replica.
- */
 export const receiveReplicaReadRequest = (
   state: QuorumState,
   from: NodeId,
@@ -139,10 +124,7 @@ const armHandoff = ({ disk, memory }: QuorumState, out: QuorumOutbox): void => {
   out.setTimer('handoff', msToTimerRange(HINTED_HANDOFF_RETRY_MS))
 }
 
-/**
- * Sends each hint to its intended replica as an ordinary `store` request, skipping replicas that are suspected of being
- * down. Also serves as the handler of the `handoff` timer, which repeats until every hint is acknowledged.
- */
+/** The `handoff` timer repeats this until every hint is acknowledged. */
 export const handOffHints = (state: QuorumState, out: QuorumOutbox): void => {
   const { disk, memory } = state
   memory.isHandoffTimerSet = false
@@ -154,15 +136,14 @@ export const handOffHints = (state: QuorumState, out: QuorumOutbox): void => {
 }
 
 /**
- * Deletes a hint once the intended replica has acknowledged its delivery. Keeps the hint if newer writes have been
- * merged into the hint since it was sent, because those writes still have to be delivered.
+ * A hint stays if newer writes have been merged into it since it was sent, because they still have to be delivered. The
+ * digest in its id then no longer matches.
  */
 export const receiveHandoffAck = (
   { disk, memory }: QuorumState,
   { id: deliveredId, slot: intendedReplica, key }: ReplicaWriteReply,
   out: QuorumOutbox,
 ): void => {
-  // `handoffIdOf` contains a digest of the hint's versions, so a hint that has changed no longer matches `deliveredId`.
   const remaining = disk.hints.filter(
     hint => hint.replica !== intendedReplica || hint.key !== key || handoffIdOf(hint.item) !== deliveredId,
   )
@@ -171,16 +152,11 @@ export const receiveHandoffAck = (
   syncDisk(memory, out)
 }
 
-/** The digests of the keys that this node stores and that `peer` replicates. */
 const sharedDigests = ({ disk, memory }: QuorumState, peer: NodeId): DigestsMessage['digests'] =>
   digestsByKey(
     Object.fromEntries(Object.entries(disk.items).filter(([key]) => replicasOfKey(memory, key).includes(peer))),
   )
 
-/**
- * Starts a round of anti-entropy with the next peer in turn, and schedules the next round. The peer is sent a digest of
- * each key that this node stores and the peer replicates.
- */
 export const startAntiEntropyRound = (state: QuorumState, out: QuorumOutbox): void => {
   const { memory } = state
   const peers = memory.nodes.filter(node => node !== memory.self)
@@ -190,19 +166,11 @@ export const startAntiEntropyRound = (state: QuorumState, out: QuorumOutbox): vo
   armAntiEntropyTimer(state.memory.config, out)
 }
 
-/**
- * Replies to the digests with which a peer starts a round of anti-entropy. The reply has this node's versions of the
- * keys that differ. If no key differs, nothing is sent.
- */
 export const receiveDigests = (state: QuorumState, from: NodeId, m: DigestsMessage, out: QuorumOutbox): void => {
   const exchange = createReplyToDigests(state.disk.items, sharedDigests(state, from), m)
   if (exchange !== null) out.send(from, exchange)
 }
 
-/**
- * Merges the versions that a peer has sent during anti-entropy. If the peer asks for keys in return (`m.want`), replies
- * with this node's versions of those keys.
- */
 export const receiveAntiEntropyExchange = (
   state: QuorumState,
   from: NodeId,

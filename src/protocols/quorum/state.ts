@@ -53,7 +53,6 @@ export type ReplicaProgress = {
   item: VersionedItem | null
 }
 
-/** A client's read or write that this node coordinates: it asks the key's replicas, and collects their replies. */
 export type CoordinatedRequest = {
   readonly kind: 'read' | 'write'
   /** Matches the replicas' replies to this request. `call.op` would not do, because a client's retries share it. */
@@ -71,28 +70,26 @@ export type CoordinatedRequest = {
 
 export type QuorumMemory = {
   readonly self: NodeId
-  /** All nodes of the store, including this one, sorted by name. */
+  /** Includes this node. Sorted by name. */
   readonly nodes: readonly NodeId[]
   config: QuorumConfig
   pending: { [id: string]: CoordinatedRequest }
-  // The nodes that this one suspects of being down, sorted by name.
+  // The nodes suspected of being down, sorted by name.
   suspects: NodeId[]
   // When each node was last heard from, on this node's clock. For a node that has never been heard from, the entry is
   // the time of the first ping to it.
   heardUs: { [node: string]: number }
-  // Counts the reads coordinated since the node started. The count is part of each read's id.
+  // Counted since the node started, and part of each read's id.
   readCount: number
-  // Counts the rounds of anti-entropy, to choose the next peer.
   gossipRound: number
   isPingTimerSet: boolean
   isHandoffTimerSet: boolean
   diskSync: DiskSyncState<ReplicaWriteReply, null>
 }
 
-/** The timer that makes a node ping its peers, to find out which of them are up. */
 export const PING_TIMER = 'probe'
 
-/** The timers of a quorum node. Do not rename them, because the names are visible to users in traces. */
+/** Do not rename these timers, because users see the names in traces. */
 export type QuorumTimer =
   /** Suspects the replicas that have not answered the request with this id within `replicaTimeoutMs`. */
   | `late:${string}`
@@ -117,10 +114,7 @@ const createEmptyDisk = (self: NodeId): QuorumDisk => ({
   admissions: emptyAdmissionRecord,
 })
 
-/**
- * Creates the state of one node of a quorum store when that node starts. `disk` holds the data that survived the last
- * crash, and is undefined at the first start and after a disk loss.
- */
+/** `disk` is undefined at the first start and after a disk loss. */
 export const bootQuorumNode = (
   self: NodeId,
   peers: readonly NodeId[],
@@ -154,7 +148,6 @@ export const preferenceListOf = (
   // If every node holds every key, as in most labs, the order does not matter, so the nodes stay sorted by name.
   config.n >= nodes.length ? nodes : ringOrderForKey(nodes, key)
 
-/** The N nodes that replicate a key: the start of its preference list, without the fallback nodes. */
 export const replicasOfKey = (memory: Pick<QuorumMemory, 'nodes' | 'config'>, key: string): readonly NodeId[] =>
   preferenceListOf(memory, key).slice(0, memory.config.n)
 
@@ -167,5 +160,5 @@ export const allocateDot = (disk: QuorumDisk, key: string): Dot => {
   return { node: disk.actor, n }
 }
 
-/** This node's own copy of a key, or null if it has none. Hints held for other nodes do not count. */
+/** Hints held for other nodes do not count. */
 export const storedItem = (disk: QuorumDisk, key: string): VersionedItem | null => lookup(disk.items, key) ?? null

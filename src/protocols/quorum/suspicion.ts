@@ -4,12 +4,11 @@ import { msToTimerRange } from '../shared/timer.ts'
 import { handOffHints } from './replica.ts'
 import { isSuspectedDown, PING_TIMER, type QuorumOutbox, type QuorumState } from './state.ts'
 
-// This file is a quorum node's failure detector. A node suspects any peer that does not respond in time, whether that
-// peer is down, cut off or merely slow. Each node judges for itself, as in Dynamo (section 4.8.3).
+// A node suspects any peer that does not respond in time, whether that peer is down, cut off or merely slow. Each node
+// judges for itself, as in Dynamo (section 4.8.3).
 
 const SUSPECT_PING_INTERVAL_MS = 200
 
-/** Suspects `node` of being down, and makes sure that it is pinged until it is heard from again. */
 export const markSuspect = (state: QuorumState, node: NodeId, out: QuorumOutbox): void => {
   const { memory } = state
   if (node === memory.self || isSuspectedDown(memory, node)) return
@@ -18,10 +17,7 @@ export const markSuspect = (state: QuorumState, node: NodeId, out: QuorumOutbox)
   armPingTimer(state, out)
 }
 
-/**
- * Records that `node` has been heard from. This clears any suspicion of it, and hands off the hints held for it.
- * Clients and other nodes that are not members of the store are ignored.
- */
+/** Clients and other nodes that are not members of the store are ignored. */
 export const markAlive = (state: QuorumState, node: NodeId, now: number, out: QuorumOutbox): void => {
   const { memory } = state
   if (!memory.nodes.includes(node)) return
@@ -32,10 +28,7 @@ export const markAlive = (state: QuorumState, node: NodeId, now: number, out: Qu
   if (state.disk.hints.some(({ replica }) => replica === node)) handOffHints(state, out)
 }
 
-/**
- * Schedules the next round of pings, unless one is scheduled. With `heartbeatMs: 0`, the timer runs only while some
- * node is suspected.
- */
+/** With `heartbeatMs: 0`, the timer runs only while some node is suspected. */
 export const armPingTimer = ({ memory }: QuorumState, out: QuorumOutbox): void => {
   const { heartbeatMs } = memory.config
   if (memory.isPingTimerSet || (heartbeatMs === 0 && memory.suspects.length === 0)) return
@@ -43,10 +36,6 @@ export const armPingTimer = ({ memory }: QuorumState, out: QuorumOutbox): void =
   out.setTimer(PING_TIMER, msToTimerRange(heartbeatMs > 0 ? heartbeatMs : SUSPECT_PING_INTERVAL_MS))
 }
 
-/**
- * Pings peers to find out whether they are up. With heartbeats on, pings every peer, and suspects any peer that has
- * been silent for `suspectMs`. With heartbeats off, pings only the peers that are already suspected.
- */
 export const handlePingTimer = (state: QuorumState, now: number, out: QuorumOutbox): void => {
   const { memory } = state
   const { heartbeatMs, suspectMs } = memory.config

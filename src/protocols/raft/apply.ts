@@ -7,7 +7,6 @@ import type { RaftEntry } from './messages.ts'
 import type { RaftOutbox, RaftState } from './state.ts'
 
 /**
- * Applies the newly committed entries, replies to the clients that wait for them, and takes a snapshot if one is due.
  * Figure 2 of the Raft paper, all servers: "if commitIndex > lastApplied: increment lastApplied, apply log[lastApplied]
  * to state machine (section 5.3)".
  */
@@ -41,8 +40,8 @@ const applyEntry = ({ memory }: RaftState, out: RaftOutbox, index: number, { ter
 }
 
 /**
- * Takes a snapshot of the applied state if one is due, and discards the entries that it covers. The last `compactKeep`
- * stay, for lagging followers. Each server does so independently (Raft paper, section 7).
+ * Each server takes its snapshots independently (Raft paper, section 7). The last `compactKeep` entries that a snapshot
+ * covers stay in the log, for lagging followers.
  */
 const compact = ({ disk, memory }: RaftState, out: RaftOutbox): void => {
   const { compactAfter, compactKeep, breakRule } = memory.config

@@ -23,11 +23,6 @@ import { highestReachedByMajority, type PendingRead, type RaftOutbox, type RaftS
  */
 const CLOCK_DRIFT_BOUND = 1.1
 
-/**
- * Handles a call from a client, or one that another server forwarded. Any server may serve a read locally if the
- * `reads` option allows it. All other calls need the leader, so a server that is not the leader redirects or forwards
- * them.
- */
 export const receiveRaftCall = (state: RaftState, from: NodeId, call: Call, now: number, out: RaftOutbox): void => {
   const { memory } = state
   const machine = isRead(call) ? stateForLocalRead(state) : null
@@ -38,10 +33,7 @@ export const receiveRaftCall = (state: RaftState, from: NodeId, call: Call, now:
   else handleWrite(state, from, call, now, out)
 }
 
-/**
- * The state from which this server can serve a read without contacting others, or null if the `reads` option does not
- * allow that.
- */
+/** Null if the `reads` option does not let this server serve a read without contacting others. */
 const stateForLocalRead = (state: RaftState): KvMachineState | null => {
   const { config, leaderId, machine, role } = state.memory
   switch (config.reads) {
@@ -132,11 +124,7 @@ const holdsLease = ({ memory }: RaftState, now: number): boolean =>
 const replyToRead = ({ memory }: RaftState, out: RaftOutbox, to: NodeId, call: Call): void =>
   replyToCall(memory.self, out, to, call, { outcome: 'ok', output: readKvValue(memory.machine, call.key) })
 
-/**
- * Replies to the pending reads that are ready. A read is ready once a majority has acknowledged its heartbeat round and
- * its `readIndex` is applied. Reads that arrived during a round need another round, which this function starts once the
- * current one is acknowledged.
- */
+/** Reads that arrived during a round of heartbeats need another, which starts once the current one is acknowledged. */
 export const advancePendingReads = (state: RaftState, now: number, out: RaftOutbox): void => {
   const { memory } = state
   if (memory.pendingReads.length === 0) return
@@ -150,14 +138,14 @@ export const advancePendingReads = (state: RaftState, now: number, out: RaftOutb
   broadcastAppendEntries(state, now, out)
 }
 
-/** Redirects or forwards the pending reads of a leader that steps down. This is safe because reads change nothing. */
+/** A leader that steps down can safely pass its reads on, because they change nothing. */
 export const redirectPendingReads = ({ memory }: RaftState, out: RaftOutbox): void => {
   const reads = memory.pendingReads
   memory.pendingReads = []
   for (const { to, call } of reads) redirectOrForward(memory, memory.leaderId, to, call, out)
 }
 
-/** Lets a new leader handle the calls that it received while no leader was known, as if they had just arrived. */
+/** A new leader handles the calls that it received while no leader was known, as if they had just arrived. */
 export const handleCallsQueuedForLeader = (state: RaftState, now: number, out: RaftOutbox): void => {
   for (const { from, call } of takeCallsQueuedForLeader(state.memory)) receiveRaftCall(state, from, call, now, out)
 }

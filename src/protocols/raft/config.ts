@@ -40,7 +40,7 @@ const injectableBugs = [
   'forget-sessions',
 ] as const
 
-/** The options of a Raft server. The timeouts are those of the paper's evaluation (section 9.3). */
+/** The default timeouts are those of the paper's evaluation (section 9.3). */
 export const raftOptions = defineOptions({
   electionTimeoutMs: durationRangeOption({
     min: 0.001,
@@ -97,10 +97,7 @@ export const raftOptions = defineOptions({
 
 export type RaftConfig = ConfigOf<typeof raftOptions>
 
-/**
- * The lower bound of the election timeout. With PreVote, CheckQuorum or leases, a server that hears from a leader
- * assumes for this long that the leader is alive.
- */
+/** With PreVote, CheckQuorum or leases, a server that hears from a leader assumes for this long that it is alive. */
 export const minElectionTimeoutUs = (config: RaftConfig): number => msToUs(config.electionTimeoutMs[0])
 
 /**

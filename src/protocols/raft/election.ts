@@ -9,16 +9,13 @@ import type { RequestVote, RequestVoteReply } from './messages.ts'
 import { createFollowerProgress } from './progress.ts'
 import { majoritySize, type RaftOutbox, type RaftState } from './state.ts'
 
-// This file has leader election (section 5.2 of the Raft paper): the election timer, the transitions between roles, and
-// both sides of RequestVote.
+// Leader election (section 5.2 of the Raft paper).
 
-/** Starts or restarts the election timeout. The simulator picks its length from the range `electionTimeoutMs`. */
 export const armElectionTimer = ({ memory }: RaftState, out: RaftOutbox): void => {
   const [minMs, maxMs] = memory.config.electionTimeoutMs
   out.setTimer('election', { minUs: msToUs(minMs), maxUs: msToUs(maxMs + memory.config.electionSpreadMs) })
 }
 
-/** Advances to a later term, in which this server has not voted yet. */
 const enterTerm = ({ disk, memory }: RaftState, term: number): void => {
   disk.currentTerm = term
   disk.votedFor = null
@@ -26,10 +23,6 @@ const enterTerm = ({ disk, memory }: RaftState, term: number): void => {
   memory.leaderId = null
 }
 
-/**
- * Converts to follower, and enters `term` if it is later than the current one. A leader that steps down also restarts
- * its election timer and redirects its pending reads.
- */
 export const becomeFollower = (state: RaftState, term: number, out: RaftOutbox): void => {
   const { disk, memory } = state
   const { role } = memory
@@ -46,10 +39,7 @@ export const becomeFollower = (state: RaftState, term: number, out: RaftOutbox):
   redirectPendingReads(state, out)
 }
 
-/**
- * Converts to leader. The new leader opens its term with a no-op, so that it learns which entries are committed (Raft
- * paper, sections 5.2 and 8).
- */
+/** A new leader opens its term with a no-op, to learn which entries are committed (Raft paper, sections 5.2 and 8). */
 const becomeLeader = (state: RaftState, now: number, out: RaftOutbox): void => {
   const { disk, memory } = state
   memory.role = 'leader'
@@ -68,8 +58,8 @@ const becomeLeader = (state: RaftState, now: number, out: RaftOutbox): void => {
 }
 
 /**
- * Starts an election, or a PreVote if that option is on. Raft paper, Figure 2, followers: "if election timeout elapses
- * without receiving AppendEntries or granting vote: convert to candidate".
+ * Raft paper, Figure 2, followers: "if election timeout elapses without receiving AppendEntries or granting vote:
+ * convert to candidate".
  */
 export const handleElectionTimeout = (state: RaftState, now: number, out: RaftOutbox): void => {
   if (state.memory.role === 'leader') return
@@ -124,7 +114,6 @@ export const clampLeaderHeardTime = ({ memory }: RaftState, now: number): void =
     memory.leaderHeardUs = now
 }
 
-/** Whether this server is the leader, or has heard from one within the minimum election timeout. */
 export const hasRecentLeaderContact = ({ memory }: RaftState, now: number): boolean =>
   memory.role === 'leader' ||
   (memory.leaderHeardUs !== null && now - memory.leaderHeardUs < minElectionTimeoutUs(memory.config))
@@ -146,10 +135,7 @@ const createVoteReply = ({ disk }: RaftState, request: RequestVote, voteGranted:
   forTerm: request.term,
 })
 
-/**
- * Tells the sender of a PreVote whether this server would vote for it in a real election. The server's term and vote
- * stay as they are (Ongaro's dissertation, section 9.6).
- */
+/** A PreVote leaves this server's term and vote as they are (Ongaro's dissertation, section 9.6). */
 const answerPreVote = (state: RaftState, from: NodeId, m: RequestVote, now: number, out: RaftOutbox): void => {
   if (m.term <= state.disk.currentTerm || !isCandidateLogUpToDate(m, state.disk)) {
     out.send(from, createVoteReply(state, m, false))
@@ -188,8 +174,8 @@ export const receiveRequestVote = (
 }
 
 /**
- * Counts a reply to RequestVote. Candidates (Figure 2): "if votes received from majority of servers: become leader". A
- * majority of pre-votes starts the real election instead.
+ * Candidates (Figure 2): "if votes received from majority of servers: become leader". A majority of pre-votes starts
+ * the real election instead.
  */
 export const receiveVote = (
   state: RaftState,

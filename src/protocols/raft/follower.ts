@@ -28,10 +28,7 @@ import type { RaftOutbox, RaftState } from './state.ts'
 // rules on purpose (`breakRule`) and the run must go on to show what follows. The tests check the invariants from
 // outside (`test/protocols/raft/watch.ts`).
 
-/**
- * Accepts the sender as the leader of this term: "if AppendEntries RPC received from new leader: convert to follower"
- * (Figure 2, candidates).
- */
+/** Figure 2, candidates: "if AppendEntries RPC received from new leader: convert to follower". */
 const followLeader = (state: RaftState, leaderId: NodeId, now: number, out: RaftOutbox): void => {
   const { disk, memory } = state
   becomeFollower(state, disk.currentTerm, out)
@@ -57,7 +54,6 @@ export const receiveAppendEntries = (
 ): void => {
   const { disk, memory } = state
   const { prevLogIndex, round, sentUs } = m
-  // Every reply below starts from these fields. It is a rejection unless it overrides `success`.
   const baseReply: AppendEntriesReply = {
     t: 'append-entries-reply',
     term: disk.currentTerm,

@@ -6,20 +6,14 @@ import type { RaftDisk } from './state.ts'
 /** The number of entries that fit on two lines of a node's card on the map. */
 const MAX_ENTRIES_SHOWN = 5
 
-/**
- * Formats an entry as its term followed by its value: `2A`, or `2:5` for a number. A no-op shows only its term. A
- * command with no value to show, such as a `cas`, shows its kind in place of the value.
- */
+/** The term followed by the value: `2A`, or `2:5` for a number. A no-op shows only its term. */
 const formatEntry = ({ term, command }: RaftEntry): string => {
   if (command === null) return String(term)
   const value = scalarTextOrEmpty(command.input) || command.kind
   return typeof command.input === 'number' ? `${term}:${value}` : `${term}${value}`
 }
 
-/**
- * Formats the entries at indices `from` to `to` (inclusive) as a node's card shows them: the term, then the value
- * written, as in `2A`.
- */
+/** `to` is inclusive. */
 export const formatEntriesForCard = (disk: RaftDisk, from: number, to: number): string[] =>
   disk.log.slice(from - disk.lastDiscardedIndex - 1, to - disk.lastDiscardedIndex).map(formatEntry)
 

@@ -25,10 +25,7 @@ import { highestReachedByMajority, majoritySize, type RaftOutbox, type RaftState
 
 const noEntries: readonly RaftEntry[] = Object.freeze([])
 
-/**
- * Lists `count` log entries, starting at index `from`. The entries are frozen, so a message can share them with the
- * log.
- */
+/** The entries are frozen, so a message can share them with the log. */
 const sliceLog = ({ disk }: RaftState, from: number, count: number): readonly RaftEntry[] => {
   if (count === 0) return noEntries
   const entries: RaftEntry[] = []
@@ -96,9 +93,8 @@ const sendSnapshot = (
 }
 
 /**
- * Sends a follower up to `maxBatch` entries, starting at its nextIndex. If there is nothing to send, the AppendEntries
- * is empty. If the entries have been discarded, the snapshot is sent instead. A lost message is detected when the
- * follower rejects the next heartbeat.
+ * With nothing to send, the AppendEntries is empty. A lost one is detected when the follower rejects the next
+ * heartbeat.
  */
 const replicateTo = (state: RaftState, peer: NodeId, now: number, out: RaftOutbox): void => {
   const { disk, memory } = state
@@ -119,9 +115,8 @@ export const broadcastAppendEntries = (state: RaftState, now: number, out: RaftO
 }
 
 /**
- * Appends a command (null for a no-op) to the leader's log, and sends it to the followers whose logs are known to match
- * (state `replicate`). The other followers get the entry as they catch up. In a cluster of one, the entry commits as
- * soon as it is durable.
+ * A null command is a no-op. Followers whose logs are not yet known to match get the entry as they catch up. In a
+ * cluster of one, the entry commits as soon as it is durable.
  */
 export const propose = (state: RaftState, command: KvCommand | null, now: number, out: RaftOutbox): void => {
   const { disk, memory } = state
@@ -135,8 +130,7 @@ export const propose = (state: RaftState, command: KvCommand | null, now: number
 }
 
 /**
- * Sends every follower its next batch of entries, which may be empty, and schedules the next heartbeat. Figure 2,
- * leaders: "send initial empty AppendEntries RPCs (heartbeat) to each server; repeat during idle periods".
+ * Figure 2, leaders: "send initial empty AppendEntries RPCs (heartbeat) to each server; repeat during idle periods".
  */
 export const sendHeartbeats = (state: RaftState, now: number, out: RaftOutbox): void => {
   out.setTimer('heartbeat', msToTimerRange(state.memory.config.heartbeatMs))
@@ -144,13 +138,9 @@ export const sendHeartbeats = (state: RaftState, now: number, out: RaftOutbox): 
 }
 
 /**
- * Advances the leader's commitIndex as far as it can, and applies the newly committed entries.
- *
  * Raft paper, Figure 2, leaders: "if there exists an N such that N > commitIndex, a majority of matchIndex[i] >= N, and
  * log[N].term == currentTerm: set commitIndex = N". Entries of earlier terms are never committed by counting replicas,
  * but only along with an entry of the current term (section 5.4.2).
- *
- * The option `breakRule` can inject a bug into either rule: `commit-minority` or `commit-old-term`.
  */
 export const advanceCommit = (state: RaftState, out: RaftOutbox): void => {
   const { disk, memory } = state
@@ -164,7 +154,6 @@ export const advanceCommit = (state: RaftState, out: RaftOutbox): void => {
   applyCommitted(state, out)
 }
 
-/** Adds a note to the trace if committing the entry at `index`, of the leader's term, also commits earlier terms. */
 const traceCommitOfEarlierTerms = ({ disk, memory }: RaftState, index: number, out: RaftOutbox): void => {
   const { commitIndex, noOpIndex } = memory
   // The no-op is the first entry of the leader's term.
@@ -177,17 +166,13 @@ const traceCommitOfEarlierTerms = ({ disk, memory }: RaftState, index: number, o
   out.note('commits earlier entries', { by: followersWithEntry, own: entryOfOwnTerm, entries })
 }
 
-/**
- * Whether the leader has not heard from a majority for the minimum election timeout, and should step down
- * (Ongaro's dissertation, section 6.2).
- */
+/** A leader that has lost its quorum should step down (Ongaro's dissertation, section 6.2). */
 export const hasLostQuorum = ({ memory }: RaftState, now: number): boolean => {
   // The leader is part of the majority, and counts as heard from just now.
   const majorityHeardUs = highestReachedByMajority(memory, now, 'heardUs')
   return now - majorityHeardUs >= minElectionTimeoutUs(memory.config)
 }
 
-/** Records in the trace that a follower has acknowledged an entry, and how many more must do so to commit it. */
 const traceAcknowledgement = (state: RaftState, peer: NodeId, index: number, out: RaftOutbox): void => {
   const { disk, memory } = state
   const op = entryAt(disk, index)?.command?.op
@@ -198,10 +183,7 @@ const traceAcknowledgement = (state: RaftState, peer: NodeId, index: number, out
   if (missing === 0) out.note('completes the majority', { by: peer, op })
 }
 
-/**
- * Handles a follower's confirmation that its log matches up to `index`. Commits any entries that a majority now has,
- * and sends the follower the next entries that it has not been sent yet.
- */
+/** The follower has confirmed that its log matches up to `index`. */
 const handleMatch = (state: RaftState, peer: NodeId, index: number, now: number, out: RaftOutbox): void => {
   const { disk, memory } = state
   const progress = memory.progress[peer] as FollowerProgress
@@ -249,10 +231,7 @@ const handleRejection = (
   replicateTo(state, peer, now, out)
 }
 
-/**
- * Handles a follower's reply, and updates that follower's nextIndex and matchIndex (Raft paper, Figure 2, leaders).
- * Call it only for a reply that carries the current term.
- */
+/** Raft paper, Figure 2, leaders. Call this only for a reply that carries the current term. */
 export const receiveFollowerReply = (
   state: RaftState,
   from: NodeId,

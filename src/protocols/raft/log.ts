@@ -17,7 +17,7 @@ export const termAt = (disk: RaftDisk, index: number): number | undefined =>
 
 export const lastLogTerm = (disk: RaftDisk): number => termAt(disk, lastLogIndex(disk)) as number
 
-/** The entry at `index`, or undefined if it is beyond the log or has been discarded. */
+/** Undefined if `index` is beyond the log or has been discarded. */
 export const entryAt = (disk: RaftDisk, index: number): RaftEntry | undefined =>
   disk.log[index - disk.lastDiscardedIndex - 1]
 
@@ -40,19 +40,13 @@ export const truncateFrom = ({ disk, memory }: RaftState, index: number): void =
   while ((memory.pendingWrites.at(-1)?.index ?? 0) >= index) memory.pendingWrites.pop()
 }
 
-/**
- * Appends an entry to the local log, and marks the disk as needing a sync. The entry is frozen, so that copies of the
- * node's state can share it.
- */
+/** The entry is frozen, so that copies of the node's state can share it. */
 export const appendEntry = ({ disk, memory }: RaftState, entry: RaftEntry): void => {
   disk.log.push(freezeJson(entry))
   memory.diskSync.dirty = true
 }
 
-/**
- * Sends a message once the disk is synced. Raft paper, Figure 2: persistent state is "updated on stable storage before
- * responding to RPCs". The injected bug `ack-before-sync` skips the wait.
- */
+/** Raft paper, Figure 2: persistent state is "updated on stable storage before responding to RPCs". */
 export const sendRaftMessageWhenDurable = (
   { memory }: RaftState,
   out: RaftOutbox,
@@ -63,11 +57,7 @@ export const sendRaftMessageWhenDurable = (
   else sendWhenDurable(memory, out, to, message)
 }
 
-/**
- * The last durable index of the local log. A leader counts itself towards a majority only up to here (Ongaro's
- * dissertation, section 10.2.1). With `awaitSync` off, or the injected bug `ack-before-sync`, the whole log counts as
- * durable.
- */
+/** A leader counts itself towards a majority only up to this index (Ongaro's dissertation, section 10.2.1). */
 export const durableIndex = ({ disk, memory }: RaftState): number =>
   memory.config.awaitSync && memory.config.breakRule !== 'ack-before-sync'
     ? memory.diskSync.durablePosition

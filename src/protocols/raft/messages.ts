@@ -56,18 +56,11 @@ export type AppendEntries = EchoedHeartbeatFields & {
   readonly leaderCommit: number
 }
 
-/**
- * A follower's reply to AppendEntries. The reply echoes the request's heartbeat number (`round`) and send time
- * (`sentUs`), from which the leader learns how recently the follower still accepted it as leader.
- */
 export type AppendEntriesReply = EchoedHeartbeatFields & {
   readonly t: 'append-entries-reply'
   readonly term: number
   readonly success: boolean
-  /**
-   * On success, the last index known to match the leader's log. On rejection, the `prevLogIndex` of the rejected
-   * request.
-   */
+  /** On success, the last index known to match the leader's log. On rejection, the request's `prevLogIndex`. */
   readonly index: number
   /**
    * On rejection, `conflictTerm` is the term of the follower's conflicting entry, and `conflictIndex` is the follower's
@@ -128,10 +121,6 @@ const describeAppend = ({ term, entries }: AppendEntries): MessageInfo => {
   return createMessageInfo(`${label} +${entries.length}`, 'replicate', { payloadBytes: bytesOfEntries(entries), op })
 }
 
-/**
- * Gives a message its `label` on the screen, a shorter `word` for the map, its category of traffic and its size in
- * bytes.
- */
 export const describeRaftMessage = (m: RaftMessage): MessageInfo => {
   switch (m.t) {
     case 'append-entries':

@@ -34,10 +34,7 @@ export type FollowerProgress = {
 /** Earlier than any clock reading. */
 const LONG_AGO_US = Number.MIN_SAFE_INTEGER
 
-/**
- * Creates a new leader's record of one follower. Raft paper, Figure 2: "nextIndex: initialized to leader last log index
- * + 1; matchIndex: initialized to 0".
- */
+/** Raft paper, Figure 2: "nextIndex: initialized to leader last log index + 1; matchIndex: initialized to 0". */
 export const createFollowerProgress = (nextIndex: number, now: number): FollowerProgress => ({
   nextIndex,
   matchIndex: 0,
@@ -48,19 +45,12 @@ export const createFollowerProgress = (nextIndex: number, now: number): Follower
   heardUs: now,
 })
 
-/**
- * Enters the `probe` state, to find out whether the logs match up to the entry at `nextIndex - 1`. Entries that are
- * known to match are never resent.
- */
+/** The probe asks whether the logs match up to `nextIndex - 1`. Entries that are known to match are never resent. */
 export const enterProbeState = (progress: FollowerProgress, nextIndex: number): void => {
   progress.state = 'probe'
   progress.nextIndex = Math.max(progress.matchIndex + 1, nextIndex)
 }
 
-/**
- * Enters the `replicate` state once the logs are known to match, so that the leader pipelines entries without waiting
- * for acknowledgements.
- */
 export const enterReplicateState = (progress: FollowerProgress): void => {
   progress.state = 'replicate'
   progress.nextIndex = progress.matchIndex + 1
@@ -71,15 +61,12 @@ export const enterSnapshotState = (progress: FollowerProgress, now: number): voi
   progress.snapshotSentUs = now
 }
 
-/**
- * Records that `count` entries were sent. In the `replicate` state, nextIndex runs ahead of the acknowledgements. In
- * the `probe` state it does not move, so the probe is repeated until the follower replies.
- */
+/** In the `probe` state, nextIndex does not move, so the probe is repeated until the follower replies. */
 export const recordSentEntries = (progress: FollowerProgress, count: number): void => {
   if (progress.state === 'replicate') progress.nextIndex += count
 }
 
-/** Records that the follower's log matches up to `index`. Returns whether matchIndex advanced. */
+/** Returns whether matchIndex advanced. */
 export const updateMatchIndex = (progress: FollowerProgress, index: number): boolean => {
   const hasAdvanced = index > progress.matchIndex
   if (hasAdvanced) progress.matchIndex = index

@@ -99,7 +99,6 @@ const receive = (state: RaftState, from: NodeId, m: RaftMessage, now: number, ou
       break
     case 'append-entries-reply':
     case 'install-snapshot-reply':
-      // Ignore stale replies from earlier terms.
       if (memory.role !== 'leader' || m.term < disk.currentTerm) break
       receiveFollowerReply(state, from, m, now, out)
       advancePendingReads(state, now, out)
@@ -167,10 +166,7 @@ const handle = (state: RaftState, event: RaftEvent, out: RaftOutbox): void => {
  */
 const MAX_ENTRIES_SCANNED = 8
 
-/**
- * Lists the latest uncommitted write to each key, among the last `MAX_ENTRIES_SCANNED` entries, as a line for the
- * server's card, such as `x? 2`. Such a write may be committed later, or overwritten by another leader.
- */
+/** The latest uncommitted write to each key, shown as `x? 2` because another leader may still overwrite it. */
 const uncommittedFacts = ({ disk, memory }: RaftState): readonly Fact[] => {
   const last = lastLogIndex(disk)
   const latestByKey = new Map<string, string>()
@@ -195,7 +191,7 @@ const lastCommandIndex = ({ log, lastDiscardedIndex }: RaftDisk): number => {
 const leadershipClaim = ({ disk, memory }: RaftState): NodeView['authority'] =>
   memory.role === 'leader' ? { over: '*', term: disk.currentTerm } : undefined
 
-/** What the stage shows of a server. The fact `log 12/14` means 14 entries, of which 12 are committed. */
+/** The fact `log 12/14` means 14 entries, of which 12 are committed. */
 const view = ({ disk, memory }: RaftState): NodeView => {
   const values = displayedValuesOf(memory.machine.values)
   const { currentTerm, votedFor } = disk
@@ -227,8 +223,7 @@ const view = ({ disk, memory }: RaftState): NodeView => {
 const MODEL_CHECKER_LOG_LENGTH_BOUND = 1000
 
 /**
- * Tells the model checker (`lab/explore`) whether a server with this config never acts on its clock's reading. The
- * checker can then merge states that differ only in their times.
+ * If a server never acts on its clock's reading, the model checker can merge states that differ only in their times.
  */
 const ignoresClock = ({ preVote, checkQuorum, reads, compactAfter }: RaftConfig): boolean => {
   // A leader reads its clock to decide when to resend a snapshot. Assume that the model checker's runs are too short to
@@ -237,10 +232,6 @@ const ignoresClock = ({ preVote, checkQuorum, reads, compactAfter }: RaftConfig)
   return !preVote && !checkQuorum && reads !== 'lease' && !mayTakeSnapshot
 }
 
-/**
- * The Raft protocol: one server of a replicated key-value store. See the top of this file for an overview of the
- * algorithm.
- */
 export const raft: Protocol<RaftDisk, RaftMemory, RaftMessage, RaftTimer, RaftConfig> = {
   name: 'raft',
   revision: 3,

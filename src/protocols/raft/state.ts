@@ -108,10 +108,7 @@ const emptyDisk = (): RaftDisk => ({
   snapshot: { lastIncludedIndex: 0, lastIncludedTerm: 0, data: { values: {}, sessions: {} } },
 })
 
-/**
- * Creates the state of a starting server. It starts as a follower (Raft paper, section 5.2), with the state machine
- * from its last snapshot (section 7).
- */
+/** A server starts as a follower (Raft paper, section 5.2), with the state machine of its last snapshot (section 7). */
 export const bootRaftNode = (
   self: NodeId,
   peers: readonly NodeId[],
@@ -143,7 +140,6 @@ export const bootRaftNode = (
   return { disk, memory }
 }
 
-/** The smallest number of servers that is more than half of the cluster (this server and its peers). */
 export const majoritySize = (memory: RaftMemory): number => Math.floor((memory.peers.length + 1) / 2) + 1
 
 /**

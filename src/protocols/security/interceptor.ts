@@ -54,13 +54,9 @@ export const interceptorOptions = defineOptions({
 })
 
 type Config = ConfigOf<typeof interceptorOptions>
-/** What the attacker remembers of a client's request, in order to pass the service's reply back. */
 type Interception = {
   readonly client: NodeId
-  /**
-   * If the attacker has decrypted the request, it must also re-encrypt the service's reply, with the public key of the
-   * node named here. Otherwise null.
-   */
+  /** Set if the attacker has decrypted the request, and so must re-encrypt the reply for this node. */
   encryptReplyFor: NodeId | null
 }
 /** A request that the attacker will send to the service as soon as its own handshake with the service is complete. */
@@ -77,19 +73,14 @@ type Memory = {
   pendingRequests: PendingRequest[]
   /** The latest request as it arrived, and its plaintext, which is null if the attacker could not decrypt it. */
   lastRequest: { readonly message: RequestMessage; readonly contents: RequestBody | null } | null
-  /**
-   * The number that replaces the input of the next intercepted request, such as the sum of money in a payment. Null if
-   * that request is to be forwarded unchanged.
-   */
+  /** Replaces the input of the next intercepted request. Null if that request is to pass unchanged. */
   nextAmount: number | null
   lastNonce: number
-  // How often the attacker has carried out each attack, keyed by the label shown on the map. `garbled` counts the
-  // requests that it corrupted because it could not decrypt and change them.
+  // `garbled` counts the requests that the attacker corrupted because it could not decrypt and change them.
   counts: { changed: number; garbled: number; 'sent again': number; 'made up': number }
 }
 type Out = Outbox<SecurityMessage, never>
 
-/** The attacker remembers this many intercepted requests. At the limit, a new request replaces the oldest. */
 const MAX_INTERCEPTIONS = 64
 
 const sendToService = ({ config }: Memory, message: SecurityMessage, out: Out): void => {
@@ -104,10 +95,7 @@ const getOrCreateInterception = ({ interceptions }: Memory, conn: RequestId, cli
   return interceptions[conn]
 }
 
-/**
- * Sends a request with the encryption that the service requires, and names the attacker as the reply's recipient. With
- * `encryption: connection`, this only starts the handshake, and `receiveCertificate` sends the request.
- */
+/** With `encryption: connection`, this only starts the handshake, and `receiveCertificate` sends the request. */
 const sendAsClient = (
   memory: Memory,
   conn: RequestId,
@@ -133,10 +121,7 @@ const receiveHello = (memory: Memory, client: NodeId, hello: HelloMessage, out: 
   else out.send(client, { t: 'certificate', conn, proof: out.sign({ name, nonce, session: `${memory.self}/${conn}` }) })
 }
 
-/**
- * Returns the request with a different input, such as another sum of money. A signed request keeps its original
- * signature, because only the signer could make a new one.
- */
+/** A signed request keeps its original signature, because only the signer could make a new one. */
 const withInput = (request: PlainRequest | Signed<PlainRequest>, input: number): PlainRequest | Signed<PlainRequest> =>
   isSigned(request) ? { ...request, payload: { ...request.payload, input } } : { ...request, input }
 
@@ -151,8 +136,8 @@ const receiveRequest = (memory: Memory, client: NodeId, message: RequestMessage,
   if (wantsChange) counts[contents === null ? 'garbled' : 'changed'] += 1
   if (contents === null) {
     out.note('cannot read', null)
-    // The attacker cannot change a request that it cannot decrypt. If the learner has asked for a change, append a byte
-    // to the ciphertext instead, so that the service fails to decrypt the request.
+    // The attacker cannot change what it cannot decrypt, so it appends a byte, which makes the service fail to decrypt
+    // it.
     const forwardedBody = isEncrypted(body) && wantsChange ? { ...body, box: `${body.box}00` } : body
     sendToService(memory, { ...message, body: forwardedBody }, out)
     return
@@ -166,10 +151,7 @@ const receiveRequest = (memory: Memory, client: NodeId, message: RequestMessage,
   } else sendToService(memory, { ...message, body: { ...contents, request } }, out)
 }
 
-/**
- * Handles a certificate from the service. Normally the attacker forwards the certificate to the client. But if the
- * attacker opened this connection itself (`sendAsClient`), it now sends the request that was waiting for the handshake.
- */
+/** The certificate is passed on to the client, unless the attacker opened this connection itself. */
 const receiveCertificate = (memory: Memory, certificate: CertificateMessage, out: Out): void => {
   const { conn, proof } = certificate
   const { nonce, session } = proof.payload
@@ -193,7 +175,6 @@ const receiveReply = ({ interceptions }: Memory, reply: ReplyMessage, out: Out):
   else out.send(client, { ...reply, body: out.seal([encryptReplyFor], out.sign(opened.payload)) })
 }
 
-/** Resends the last intercepted request `times` times, as part of the learner's operation `op`. */
 const replay = (memory: Memory, op: RequestId, times: number, out: Out): void => {
   const { lastRequest, config, counts } = memory
   if (lastRequest === null) return
@@ -280,11 +261,7 @@ const on = (
   }
 }
 
-/**
- * Summarises the latest request for the attacker's card, such as `x=100 signed` for a signed request with the input 100
- * for the data key `x`. A request that the attacker could not decrypt shows as `a box`, because the lessons picture
- * ciphertext as a locked box.
- */
+/** The lessons picture ciphertext as a locked box. */
 const describeLastRequest = ({ lastRequest }: Memory): string => {
   if (lastRequest === null) return 'nothing yet'
   if (lastRequest.contents === null) return 'a box'
@@ -304,10 +281,6 @@ const view = ({ memory }: ProtocolState<null, Memory>): NodeView => ({
   ],
 })
 
-/**
- * A simulated attacker between a client and a service. It reads and replays requests, changes their amounts (such as
- * the sum in a payment), and forges new ones. `interceptorOptions` has the details.
- */
 export const interceptor: Protocol<null, Memory, SecurityMessage, never, Config> = {
   name: 'interceptor',
   revision: 2,

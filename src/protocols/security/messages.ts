@@ -22,8 +22,7 @@ export type SecurityMessage = HelloMessage | CertificateMessage | RequestMessage
 
 type ForOperation = {
   /**
-   * The id of the connection that this message belongs to, sent in plaintext. A client uses a separate connection for
-   * each operation, so the operation's id doubles as the connection's id.
+   * The connection's id, sent in plaintext. It is the operation's id, because each operation has its own connection.
    */
   readonly conn: RequestId
 }
@@ -31,13 +30,11 @@ type ForOperation = {
 /** A client's first message on a connection: the service that it expects, and a nonce for the server to sign. */
 export type HelloMessage = ForOperation & { readonly t: 'hello'; readonly name: string; readonly nonce: number }
 
-/** The reply to a hello, with the server's signed proof of its identity. */
 export type CertificateMessage = ForOperation & {
   readonly t: 'certificate'
   readonly proof: Signed<IdentityProofPayload>
 }
 
-/** Asks the service to perform an operation. The body is in plaintext or encrypted (`Sealed`). */
 export type RequestMessage = ForOperation & { readonly t: 'ask'; readonly body: RequestBody | Sealed<RequestBody> }
 
 /**
@@ -55,10 +52,6 @@ type TokenMessage = ForOperation & { readonly t: 'token'; readonly token: Signed
  */
 export type AccessToken = { readonly user: string; readonly to: string; readonly untilUs: number }
 
-/**
- * A client's operation before any signing or encryption, with the fields that a server needs to authorise it and to
- * detect a replay attack.
- */
 export type PlainRequest = {
   readonly op: RequestId
   readonly kind: OperationKind
@@ -68,19 +61,15 @@ export type PlainRequest = {
   readonly as: NodeId
   /** The name of the intended service, so that a signed request cannot be used at another one. */
   readonly to: string
-  /** When the request was made, in microseconds on the caller's clock. */
+  /** When the request was made, on the caller's clock. */
   readonly stampUs: number
   /** Unique to this request, such as `alice:3`, so that a server can recognise a replay. */
   readonly nonce: string
-  /**
-   * An access token, for servers that require one. A token for the user `alice` grants access only to the key `alice`.
-   */
+  /** A token for the user `alice` grants access only to the key `alice`. */
   readonly token?: Signed<AccessToken>
 }
 
-/**
- * The body of a `RequestMessage` before encryption: the request itself, plus the fields that the encryption layer adds.
- */
+/** The request before encryption, plus the fields that the encryption layer adds. */
 export type RequestBody = {
   readonly request: PlainRequest | Signed<PlainRequest>
   /**
@@ -97,7 +86,6 @@ export type RequestBody = {
   readonly record: number
 }
 
-/** The server's answer to a `PlainRequest`, before any signing or encryption. A `ReplyMessage` carries it. */
 export type PlainResult =
   | { readonly outcome: 'ok'; readonly output: Json }
   | { readonly outcome: 'fail'; readonly reason: string }
@@ -109,14 +97,13 @@ type ReplyBody = { readonly op: RequestId; readonly result: PlainResult }
  */
 export const encryptionModes = ['none', 'box', 'connection'] as const
 
-/** Whether a message's body is encrypted, that is, a `Sealed` value with its ciphertext in `box`. */
 export const isEncrypted = <B extends object>(body: B): body is Extract<B, { readonly box: string }> => 'box' in body
 
-/** Whether a request carries a signature, which a `Signed` value keeps in `tag`. The signature is not verified. */
+/** Does not verify the signature. */
 export const isSigned = (request: PlainRequest | Signed<PlainRequest>): request is Signed<PlainRequest> =>
   'tag' in request
 
-/** Strips a request's signature, if it has one, without verifying it. */
+/** Does not verify the signature. */
 export const withoutSignature = (request: PlainRequest | Signed<PlainRequest>): PlainRequest =>
   isSigned(request) ? request.payload : request
 
@@ -158,7 +145,7 @@ const HELLO_BYTES = 200
 const CERTIFICATE_BYTES = 2000
 const TOKEN_BYTES = 800
 
-/** Returns a message's label and simulated size. The label does not reveal encrypted contents. */
+/** The label does not reveal encrypted contents. */
 export const describeSecurityMessage = (m: SecurityMessage): MessageInfo => {
   switch (m.t) {
     case 'hello':

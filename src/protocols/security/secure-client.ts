@@ -49,7 +49,7 @@ import {
   type SecurityMessage,
 } from './messages.ts'
 
-/** Declares a secure client's options. Lab files use these keys, so they cannot be renamed. */
+/** Lab files use these keys, so they cannot be renamed. */
 export const secureClientOptions = defineOptions({
   server: nodeOption({ default: '', doc: 'The address to which the client sends its requests.' }),
   name: textOption({
@@ -90,16 +90,13 @@ type Pending = {
   /** The node whose public key encrypted the request. Null if it went in plaintext or has not been sent yet. */
   encryptedFor: NodeId | null
 }
-/** The last nonce used. It is on disk so that no nonce is reused after a crash. */
+/** The last nonce is on disk so that none is reused after a crash. */
 type Disk = { lastNonce: number }
 type Memory = {
   readonly self: NodeId
   config: Config
   pending: { [op: string]: Pending }
-  /**
-   * Who signed the last certificate received, whether or not the certificate was valid. Kept only for display, and
-   * empty until a certificate arrives.
-   */
+  /** Only for display, so the certificate need not have been valid. Empty until one arrives. */
   lastCertificateSigner: string
   tokens: { [user: string]: Signed<AccessToken> }
 }
@@ -113,7 +110,6 @@ const completeOperation = (memory: Memory, op: RequestId, result: OperationCompl
   out.complete(op, result)
 }
 
-/** Sends the request, in plaintext if `encryptedFor` is null. */
 const sendRequest = (
   memory: Memory,
   pending: Pending,
@@ -153,10 +149,7 @@ const startOperation = ({ disk, memory }: Client, request: ClientRequest, now: n
   else sendRequest(memory, pending, encryption === 'box' ? service : null, null, out)
 }
 
-/**
- * Checks the server's certificate and sends the request. If the check fails, the operation has definitely failed,
- * because the request has not been sent yet.
- */
+/** A bad certificate is a definite failure, because the request has not been sent yet. */
 const receiveCertificate = (memory: Memory, { conn, proof }: CertificateMessage, out: Out): void => {
   const pending = memory.pending[conn]
   if (pending === undefined || pending.isSent) return
@@ -235,10 +228,6 @@ const view = ({ memory }: Client): NodeView => ({
   ],
 })
 
-/**
- * A client on an untrusted network, which can encrypt and sign its requests and verify the server.
- * `secureClientOptions` has the details.
- */
 export const secureClient: Protocol<Disk, Memory, SecurityMessage, Timer, Config> = {
   name: 'secure-client',
   revision: 1,

@@ -91,22 +91,18 @@ export const secureServerOptions = defineOptions({
 
 type Config = ConfigOf<typeof secureServerOptions>
 type Disk = LocalStore & {
-  /** When each nonce was accepted, in microseconds on the server's clock. Refused requests leave no entry. */
+  /** When each nonce was accepted, on the server's clock. Refused requests leave no entry. */
   noncesSeenUs: { [nonce: string]: number }
-  /** The number of connections opened so far. It is on disk so that no connection id is reused after a crash. */
+  /** On disk so that no connection id is reused after a crash. */
   connectionCount: number
 }
 type Memory = {
   readonly self: NodeId
   config: Config
-  /**
-   * For each open TLS session (connection), the number of the record (message) that the server expects next. A crash
-   * closes all sessions.
-   */
+  /** A session is a TLS connection, and a record is one of its messages. A crash closes all sessions. */
   nextRecordBySession: { [session: string]: number }
   refusals: { [kind in Refusal['kind']]?: number }
 }
-/** Why a request is refused. */
 type Refusal = {
   /** The label under which the server's card counts the refusal. */
   readonly kind:
@@ -116,7 +112,6 @@ type Refusal = {
     | 'forged'
     /** The timestamp is outside `windowMs`. A timestamp from the future gets this label too. */
     | 'old'
-    /** The nonce has been seen before. */
     | 'repeated'
     | 'not allowed'
     | 'no token'
@@ -126,7 +121,6 @@ type Refusal = {
 type Server = ProtocolState<Disk, Memory>
 type Out = Outbox<SecurityMessage, never>
 
-/** The server keeps this many connections open. At the limit, a new connection replaces the oldest. */
 const MAX_CONNECTIONS = 64
 const MAX_NONCES_SHOWN = 8
 const TOKEN_LIFETIME_US = 300_000_000
@@ -147,10 +141,7 @@ const openConnection = ({ disk, memory }: Server, from: NodeId, { conn, nonce }:
   })
 }
 
-/**
- * Defeats a replay as TLS does, by numbering the records (messages) of each session (connection). Accepts a request
- * only if it has the next number of an open session, which then expects the following number.
- */
+/** Defeats a replay as TLS does, by numbering the records of each session. Accepting a number uses it up. */
 const acceptSequenceNumber = ({ nextRecordBySession }: Memory, { session, record }: RequestBody): boolean => {
   if (session === null || !Object.hasOwn(nextRecordBySession, session) || nextRecordBySession[session] !== record)
     return false
@@ -158,10 +149,6 @@ const acceptSequenceNumber = ({ nextRecordBySession }: Memory, { session, record
   return true
 }
 
-/**
- * Returns the plaintext of a request message. Returns a refusal instead if the message cannot be decrypted, is not
- * encrypted as required, or has the wrong sequence number.
- */
 const openRequest = (memory: Memory, { body }: RequestMessage, out: Out): RequestBody | Refusal => {
   const { encryption } = memory.config
   const contents = isEncrypted(body) ? out.open(body) : body
@@ -186,16 +173,12 @@ const whySignatureIsRefused = (
   return trustedSigners.length === 0 || trustedSigners.includes(signer) ? null : `${signer} is not known here`
 }
 
-/** Whether a rule `who:kind` of the policy covers the request's claimed sender (`as`) and its kind. */
 const ruleAllows = (rule: string, { as, kind }: PlainRequest): boolean => {
   const [who, allowedKind] = rule.split(':')
   return (who === '*' || who === as) && (allowedKind === '*' || allowedKind === kind)
 }
 
-/**
- * Whether the request has an unexpired access token from the login service (`tokensFrom`), issued for this service and
- * for the owner of the requested data. A user's data is stored under the user's name.
- */
+/** A user's data is stored under the user's name. */
 const hasValidToken = (memory: Memory, { key, token }: PlainRequest, now: number, out: Out): boolean =>
   token !== undefined &&
   token.signer === memory.config.tokensFrom &&
@@ -204,7 +187,6 @@ const hasValidToken = (memory: Memory, { key, token }: PlainRequest, now: number
   token.payload.user === key &&
   now < token.payload.untilUs
 
-/** Checks a request's signature, freshness and authorisation. Returns why it is refused, or null if it passes. */
 const refusalOf = ({ disk, memory }: Server, { request }: RequestBody, now: number, out: Out): Refusal | null => {
   const { signatures, freshness, windowMs, policy, tokensFrom } = memory.config
   const payload = withoutSignature(request)
@@ -230,16 +212,12 @@ const refuse = (memory: Memory, from: NodeId, { kind, reason }: Refusal, out: Ou
 
 const checksNonces = ({ freshness }: Config): boolean => freshness === 'nonce' || freshness === 'both'
 
-/** Deletes the nonces older than `rememberMs`, so that they do not fill the disk. */
+/** Old nonces would otherwise fill the disk. */
 const expireNonces = ({ disk, memory }: Server, now: number): void => {
   for (const [nonce, seenUs] of Object.entries(disk.noncesSeenUs))
     if (seenUs < now - memory.config.rememberMs * 1000) delete disk.noncesSeenUs[nonce]
 }
 
-/**
- * Executes a request on the store. If the `issuesFor` option names a service, issues the caller an access token for
- * that service instead.
- */
 const executeRequest = ({ disk, memory }: Server, request: PlainRequest, now: number, out: Out): Json => {
   const { issuesFor } = memory.config
   if (issuesFor === '') return executeOnLocalStore(disk, request, out)
@@ -307,10 +285,6 @@ const initialValues = (pairs: readonly string[]): LocalStore['values'] =>
     parseNameValuePairs(pairs).map(([key, value]) => [key, { value, op: 'initial#1' as RequestId, term: 0, index: 0 }]),
   )
 
-/**
- * A service on an untrusted network, with optional defences against eavesdropping, forgery, replay and unauthorised
- * access. `secureServerOptions` has the details.
- */
 export const secureServer: Protocol<Disk, Memory, SecurityMessage, never, Config> = {
   name: 'secure-server',
   revision: 3,

@@ -38,10 +38,7 @@ const HEALTH_CHECK_THRESHOLD = 2
 type BackendStatus = {
   /** The status according to the health checks. */
   healthy: boolean
-  /**
-   * How many health checks in a row have contradicted `healthy`. For a healthy backend these are failed checks, and for
-   * an unhealthy one they are passed checks.
-   */
+  /** How many health checks in a row have contradicted `healthy`. */
   disagreeingChecks: number
   /** The last round of health checks that the backend replied to. */
   lastRepliedRound: number
@@ -51,7 +48,6 @@ type BackendStatus = {
   ejections: number
   outstanding: number
 }
-/** A load balancer's view of its backends: which are healthy, and whose turn is next. */
 export type BackendPool = {
   statusByBackend: { [backend: string]: BackendStatus }
   /** The index in the option `backends` at which round robin continues. */
@@ -72,17 +68,12 @@ const createBackendStatus = (): BackendStatus => ({
   outstanding: 0,
 })
 
-/** Creates the pool of a balancer that has just started. Every backend counts as healthy and gets requests. */
 export const createBackendPool = ({ backends }: BackendPoolConfig): BackendPool => ({
   statusByBackend: Object.fromEntries(backends.map(backend => [backend, createBackendStatus()])),
   nextIndex: 0,
   checkRound: 0,
 })
 
-/**
- * Applies a changed config to the pool. Backends that remain keep their status. Turning off health checks makes every
- * backend healthy, and turning off ejection ends all ejections.
- */
 export const reconfigureBackendPool = (pool: BackendPool, config: BackendPoolConfig): void => {
   const { statusByBackend } = pool
   const next: BackendPool['statusByBackend'] = {}
@@ -98,16 +89,14 @@ export const reconfigureBackendPool = (pool: BackendPool, config: BackendPoolCon
 const isAvailable = (status: BackendStatus | undefined): status is BackendStatus =>
   status?.healthy === true && status.ejected === false
 
-/** The backends that currently get requests, in their configured order. */
 export const availableBackends = (
   { statusByBackend }: BackendPool,
   { backends }: BackendPoolConfig,
 ): readonly NodeId[] => backends.filter(backend => isAvailable(lookup(statusByBackend, backend)))
 
 /**
- * Chooses the backend for a request, and advances the round robin past that backend. With the policy
- * `least-outstanding`, the round robin only breaks ties. A backend listed in `tried` is chosen only if no other is
- * available. Returns undefined if all backends are unhealthy or ejected.
+ * Advances the round robin past the chosen backend. One listed in `tried` is chosen only if no other is available.
+ * Undefined if all backends are unhealthy or ejected.
  */
 export const takeNextBackend = (
   pool: BackendPool,
@@ -139,10 +128,7 @@ const recordHealthCheck = (status: BackendStatus, backend: string, passed: boole
   out.note(passed ? NOTE_TEXTS.trust : NOTE_TEXTS.suspect, { node: backend })
 }
 
-/**
- * Starts a new round of health checks, and returns its number. Each backend that has not replied to the previous round
- * is counted as having failed a check.
- */
+/** Returns the new round's number. A backend that has not replied to the previous round has failed a check. */
 export const startHealthCheckRound = (pool: BackendPool, out: Out): number => {
   const { checkRound, statusByBackend } = pool
   for (const [backend, status] of Object.entries(statusByBackend))
@@ -151,10 +137,7 @@ export const startHealthCheckRound = (pool: BackendPool, out: Out): number => {
   return pool.checkRound
 }
 
-/**
- * Counts a reply to a health check as a passed check. A duplicate is ignored, and so is a reply to an earlier round,
- * because that round has already been counted.
- */
+/** A reply to an earlier round is ignored, because that round has already been counted. */
 export const receiveHealthCheckReply = (pool: BackendPool, backend: NodeId, round: number, out: Out): void => {
   const status = lookup(pool.statusByBackend, backend)
   if (status === undefined || round !== pool.checkRound || status.lastRepliedRound === round) return
@@ -162,10 +145,7 @@ export const receiveHealthCheckReply = (pool: BackendPool, backend: NodeId, roun
   recordHealthCheck(status, backend, true, out)
 }
 
-/**
- * Records that a request to a backend has ended. After `ejectAfter` consecutive failures, the backend is ejected for
- * `ejectMs`. A request that was sent before the latest ejection does not count.
- */
+/** A request that was sent before the latest ejection does not count as a failure or a success. */
 export const recordRequestOutcome = (
   pool: BackendPool,
   { to: backend, ejections }: { readonly to: NodeId; readonly ejections: number },
@@ -183,11 +163,10 @@ export const recordRequestOutcome = (
   status.ejected = true
   status.ejections += 1
   out.note(NOTE_TEXTS.suspect, { node: backend })
-  // When this timer fires, the balancer brings the backend back with `readmitBackend`.
   out.setTimer(`back:${backend}`, msToTimerRange(ejectMs))
 }
 
-/** Ends a backend's ejection. It gets requests again if it is healthy, but a single failure ejects it again. */
+/** After its readmission, a single failure ejects a backend again. */
 export const readmitBackend = (
   pool: BackendPool,
   backend: string,
@@ -198,6 +177,5 @@ export const readmitBackend = (
   if (status?.ejected !== true) return
   status.ejected = false
   status.failures = Math.max(0, ejectAfter - 1)
-  // Record in the trace that the backend is no longer considered down.
   out.note(NOTE_TEXTS.trust, { node: backend })
 }

@@ -72,10 +72,7 @@ export const loadBalancerOptions = defineOptions({
 
 type BalancerConfig = ConfigOf<typeof loadBalancerOptions>
 
-/**
- * A request that the balancer has sent to one backend on behalf of a client's call. After a timeout, a late reply can
- * still change `status` to `ok` or `refused`.
- */
+/** After a timeout, a late reply can still change `status` to `ok` or `refused`. */
 type BackendRequest = {
   readonly to: NodeId
   readonly attempt: number
@@ -85,7 +82,6 @@ type BackendRequest = {
   output: Json
 }
 
-/** A client's call that has no reply yet. It needs more than one success if `fanOut` is `majority` or `all`. */
 type PendingCall = {
   readonly from: NodeId
   readonly call: Call
@@ -93,11 +89,7 @@ type PendingCall = {
   backendRequests: BackendRequest[]
 }
 
-/**
- * The balancer's record of the calls that it has accepted or refused, by which it recognises and ignores a duplicate
- * made by the network. A refusal tells the client that the call will never take effect. The record is on disk so that
- * the balancer does not forward a duplicate of a refused call after a crash.
- */
+/** On disk so that the balancer does not forward a duplicate of a refused call, even after a crash. */
 type BalancerDisk = { admissions: AdmissionRecord }
 type BalancerMemory = {
   readonly self: NodeId
@@ -116,16 +108,13 @@ type BalancerTimer = `try:${string}` | `back:${string}` | 'check'
 type BalancerState = ProtocolState<BalancerDisk, BalancerMemory>
 type Out = Outbox<ServiceMessage, BalancerTimer>
 
-/**
- * How many servers must reply successfully to a call. `all` and `majority` count every backend, including those that
- * are out of rotation.
- */
+/** `all` and `majority` count every backend, including those that are out of rotation. */
 export const repliesNeeded = ({ fanOut, backends }: BalancerConfig): number => {
   if (fanOut === 'all') return backends.length
   return fanOut === 'majority' ? Math.floor(backends.length / 2) + 1 : 1
 }
 
-/** Replies with a definite failure, and records it so that a duplicate of the call is not forwarded. */
+/** Records the refusal, so that a duplicate of the call is not forwarded. */
 const refuse = ({ disk, memory }: BalancerState, from: NodeId, call: Call, reason: string, out: Out): void => {
   disk.admissions = withRefusedAttempt(disk.admissions, call)
   memory.unsuccessfulCalls += 1
@@ -145,11 +134,7 @@ const sendToBackend = ({ config, pool }: BalancerMemory, pending: PendingCall, t
   out.send(to, { t: 'call', op, attempt, kind, key, input, session })
 }
 
-/**
- * Ends a call. If `successesNeeded` backends have succeeded, the client gets the output of the first. If not, a read
- * fails, and so does a write that every backend refused. Any other write may have taken effect, so the client gets no
- * reply.
- */
+/** An unsuccessful write that not every backend refused may have taken effect, so its client gets no reply. */
 const finishCall = (state: BalancerState, id: string, pending: PendingCall, out: Out): void => {
   const { memory } = state
   const successes = pending.backendRequests.filter(({ status }) => status === 'ok')
@@ -175,11 +160,6 @@ const finishCall = (state: BalancerState, id: string, pending: PendingCall, out:
   }
 }
 
-/**
- * Decides what follows a backend's reply or timeout. The call ends once `successesNeeded` backends have succeeded, or
- * once that is impossible. Until then it waits for the backends that it has asked. With `fanOut: one`, a failed call is
- * retried up to `retries` times, on another backend if one is available.
- */
 const retryOrFinishCall = (state: BalancerState, id: string, pending: PendingCall, out: Out): void => {
   const { config, pool } = state.memory
   const { backendRequests, successesNeeded } = pending
@@ -331,9 +311,6 @@ const view = ({ memory }: BalancerState): NodeView => {
   }
 }
 
-/**
- * A load balancer that forwards each call to one server, or fans it out to all. `loadBalancerOptions` has the details.
- */
 export const loadBalancer: Protocol<BalancerDisk, BalancerMemory, ServiceMessage, BalancerTimer, BalancerConfig> = {
   name: 'balancer',
   revision: 3,

@@ -15,10 +15,7 @@ import {
   tryAcquireBreakerPermit,
 } from '../shared/retry-policy.ts'
 
-/**
- * The circuit breaker for one dependency. The type is `RetryState` so that the breaker functions in `retry-policy.ts`
- * can be reused. Only `circuit` and `generation` are used.
- */
+/** A `RetryState`, so that the functions of `retry-policy.ts` apply. Only `circuit` and `generation` are used. */
 type Breaker = RetryState
 
 /**
@@ -39,10 +36,7 @@ const createBreaker = (config: RetryPolicy): Breaker => createRetryState(config)
 
 const hasBreakers = ({ breakerFailures }: RetryPolicy): boolean => breakerFailures !== 0
 
-/**
- * Asks a dependency's circuit breaker to let a call through. If this returns true, the call must be sent, because the
- * breaker may have turned half-open and be waiting for this call as its probe.
- */
+/** If this returns true, the call must be sent, because the breaker may have turned half-open and await its probe. */
 export const tryAcquireDependencyPermit = (
   { config, dependencyBreakers }: Service,
   { breakerGenerations }: Job,
@@ -50,7 +44,6 @@ export const tryAcquireDependencyPermit = (
   now: number,
 ): boolean => {
   const breaker = lookup(dependencyBreakers, dependency)
-  // A breaker is created when the first call ends. Until then the circuit counts as closed.
   if (breaker === undefined) return true
   const isPermitted = tryAcquireBreakerPermit({ config, retry: breaker }, now)
   breakerGenerations[dependency] = breaker.generation
@@ -70,14 +63,10 @@ export const recordDependencyOutcome = (
   dependencyBreakers[dependency] = breaker
   const previousState = breaker.circuit.is
   recordCallOutcome({ config, retry: breaker }, lookup(breakerGenerations, dependency) ?? 0, outcome, now)
-  // Record a change of state in the trace. The story's templates refer to the dependency as `{extra}`.
+  // The story's templates refer to the dependency as `{extra}`.
   if (breaker.circuit.is !== previousState) out.note(`circuit ${breaker.circuit.is}`, { extra: dependency })
 }
 
-/**
- * The facts on a service's card that show the state of each dependency's circuit breaker, if it has breakers. The
- * option `extras` lists the dependencies: the services that supply extra parts of an answer.
- */
 export const dependencyBreakerFacts = ({ config, dependencyBreakers }: Service): readonly Fact[] => {
   if (!hasBreakers(config)) return []
   return config.extras.map(dependency => ({
@@ -86,10 +75,7 @@ export const dependencyBreakerFacts = ({ config, dependencyBreakers }: Service):
   }))
 }
 
-/**
- * The story's sentences for when a circuit breaker opens or closes, keyed by the text of the note. `{node}` is the
- * calling service, and `{extra}` is the service being called.
- */
+/** `{node}` is the calling service, and `{extra}` is the service being called. */
 export const dependencyBreakerNoteSentences = {
   'circuit open': '{node} stops asking {extra}',
   'circuit closed': '{node} asks {extra} as usual again',

@@ -9,20 +9,15 @@ import { createMessageInfo, describeCallOrReply } from '../shared/call-message.t
  */
 type HealthCheck = { readonly t: 'check'; readonly round: number } | { readonly t: 'healthy'; readonly round: number }
 
-/** The messages between clients, balancers, services and servers. */
 export type ServiceMessage = Call | CallReply | HealthCheck
 
-/**
- * Adds the client's sequence number to the text that the map shows for a call, so that the learner can tell a retry
- * from a new call. For example, `30` becomes `30 #1` for every attempt of a client's first operation.
- */
+/** Turns `30` into `30 #1` on the map, so that the learner can tell a retry from a new call. */
 const withSequenceNumber = (info: MessageInfo, message: Call | CallReply): MessageInfo => {
   const { word } = info
   if (message.t !== 'call' || message.session === null || word === undefined) return info
   return { ...info, word: `${word} #${message.session.seq}` }
 }
 
-/** Describes a message for the simulated network and the screen: its label, category of traffic and size. */
 export const describeServiceMessage = (message: ServiceMessage): MessageInfo =>
   message.t === 'check' || message.t === 'healthy'
     ? createMessageInfo(message.t, 'heartbeat')

@@ -10,14 +10,12 @@ import type { Outbox } from '../../kernel/protocol.ts'
 import type { Call, CallReply } from '../shared/call.ts'
 import type { ServiceMemory } from './service-state.ts'
 
-/** Keeps the output of a successful read, for cache hits and as a stale fallback. Does nothing for a write. */
 export const rememberRead = (memory: ServiceMemory, call: Call, output: Json, now: number): void => {
   if (!isRead(call)) return
   memory.lastReadValues[call.key] = output
   if (memory.config.cacheMs > 0) memory.freshUntilUs[call.key] = now + memory.config.cacheMs * 1000
 }
 
-/** Serves a read from the cache. Returns null on a miss, if caching is off, or if the call is a write. */
 export const cachedResult = (
   { config, lastReadValues, freshUntilUs }: ServiceMemory,
   call: Call,
@@ -27,11 +25,7 @@ export const cachedResult = (
   return isFresh ? { outcome: 'ok', output: lastReadValues[call.key] ?? null } : null
 }
 
-/**
- * Falls back on the last value seen, however stale, for a read that has failed. Notes this in the trace, and returns
- * the result to send. Returns null if there is no such value, if the `fallback` option is off, or if the call is a
- * write.
- */
+/** The last value seen, however stale, for a read that has failed. Null if there is none to serve. */
 export const tryStaleFallback = (
   { config, lastReadValues }: ServiceMemory,
   { op, kind, key }: Call,

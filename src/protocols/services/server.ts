@@ -74,7 +74,6 @@ type ServerConfig = ConfigOf<typeof singleServerOptions>
  */
 type ServerDisk = LocalStore &
   KvMachineState & {
-    /** The next expected sequence number of each client. */
     expectedSeq: { [client: string]: number }
     /**
      * Which calls were accepted or refused, so that a duplicate made by the network gets the same decision, even after
@@ -114,7 +113,7 @@ const armKeyExpiry = ({ memory }: ServerState, client: string, seq: number, out:
   if (memory.config.keyTtlMs > 0) out.setTimer(`forget:${client}#${seq}`, msToTimerRange(memory.config.keyTtlMs))
 }
 
-/** Expires an idempotency key, such as `alice#3`. A later retry with that key looks like a new request. */
+/** A later retry with an expired key, such as `alice#3`, looks like a new request. */
 const expireKey = ({ disk }: ServerState, key: string, out: Out): void => {
   for (const [client, session] of Object.entries(disk.sessions))
     session.responses = session.responses.filter(({ seq }) => `${client}#${seq}` !== key)
@@ -122,7 +121,6 @@ const expireKey = ({ disk }: ServerState, key: string, out: Out): void => {
   out.note('key expired', { key })
 }
 
-/** Executes a call, caches its reply if it has an idempotency key, and replies. */
 const executeAndReply = (state: ServerState, job: WorkQueueJob, out: Out): void => {
   const { disk } = state
   const { call } = job
@@ -138,10 +136,7 @@ const executeAndReply = (state: ServerState, job: WorkQueueJob, out: Out): void 
   reply(state, job, { outcome: 'ok', output }, out)
 }
 
-/**
- * Returns whether the call is a duplicate of one that has been executed, and if so resends the cached reply. A
- * duplicate whose reply has been evicted gets no reply. Always returns false if the `deduplicate` option is off.
- */
+/** Returns whether the call is a duplicate. One whose cached reply has been evicted gets no reply. */
 const handleDuplicate = (state: ServerState, job: WorkQueueJob, out: Out): boolean => {
   const { session, op } = job.call
   const cached = state.memory.config.deduplicate ? findCachedResult(state.disk, session) : undefined
@@ -151,7 +146,6 @@ const handleDuplicate = (state: ServerState, job: WorkQueueJob, out: Out): boole
   return true
 }
 
-/** Executes a call whose processing time has elapsed, unless it is a duplicate or has to wait for earlier calls. */
 const finishJob = (state: ServerState, job: WorkQueueJob, out: Out): void => {
   if (handleDuplicate(state, job, out)) return
   const { session } = job.call
@@ -184,7 +178,6 @@ const executeInOrder = (
     out.setTimer(`gap:${session.client}`, msToTimerRange(config.gapMs))
 }
 
-/** Executes the client's calls that arrived early and are now next in sequence. */
 const executeHeldBack = (state: ServerState, client: NodeId, out: Out): void => {
   const { heldBack, config } = state.memory
   const seqOf = ({ call }: WorkQueueJob): number => call.session?.seq ?? 0
@@ -199,7 +192,6 @@ const executeHeldBack = (state: ServerState, client: NodeId, out: Out): void => 
   if (heldBack[client] !== undefined && config.gapMs > 0) out.setTimer(`gap:${client}`, msToTimerRange(config.gapMs))
 }
 
-/** Gives up on a missing sequence number, and continues with the lowest one that has arrived. */
 const skipGap = (state: ServerState, client: NodeId, out: Out): void => {
   const waiting = state.memory.heldBack[client] ?? []
   if (waiting.length === 0) return
@@ -303,7 +295,6 @@ const view = ({ disk, memory }: ServerState): NodeView => {
   }
 }
 
-/** A server with the only copy of the data, which can deduplicate and order calls. See `singleServerOptions`. */
 export const singleServer: Protocol<ServerDisk, ServerMemory, ServiceMessage, ServerTimer, ServerConfig> = {
   name: 'server',
   revision: 2,

@@ -12,11 +12,7 @@ import { type WorkQueue, type WorkQueueJob, workQueueFacts } from '../shared/wor
 import { type BreakersByDependency, dependencyBreakerFacts } from './dependency-breakers.ts'
 import type { ServiceConfig } from './service-options.ts'
 
-/**
- * A worker's progress with one incoming call. The worker passes the call downstream to a backend, which produces the
- * result. For a read, it also calls the dependencies: other services that each add a part to the reply, like the
- * recommendations on a web page.
- */
+/** A worker's progress with one incoming call. */
 export type JobInProgress = {
   readonly job: WorkQueueJob
   /**
@@ -26,19 +22,15 @@ export type JobInProgress = {
    * job.
    */
   readonly firstAttemptNumber: number
-  /** How many requests this job has sent to backends. */
   downstreamAttemptCount: number
-  /**
-   * The job's latest request to a backend, even if already answered. Null before the first request and after a timeout.
-   */
+  /** The latest request to a backend, even if already answered. Null before the first request and after a timeout. */
   inFlight: InFlightAttempt | null
-  /** The dependencies that have been called and have not replied yet. */
   pendingDependencies: readonly NodeId[]
   /** For each dependency that was called, the generation of the circuit breaker that let the call through. */
   readonly breakerGenerations: { [dependency: string]: number }
   /** The dependencies that were skipped or timed out. The reply is sent without their contribution. */
   omittedDependencies: readonly NodeId[]
-  /** The backend's result, or null if there is none yet. Held here while the job waits for `pendingDependencies`. */
+  /** Held here while the job waits for `pendingDependencies`. */
   downstreamResult: CallReply['result'] | null
 }
 
@@ -50,16 +42,12 @@ export type JobInProgress = {
  * duplicate of an accepted one.
  */
 export type ServiceDisk = { admissions: AdmissionRecord }
-/** The state that a middle-tier service loses in a crash. */
 export type ServiceMemory = {
   readonly self: NodeId
   config: ServiceConfig
   queue: WorkQueue<JobInProgress>
   // The retry budget, circuit breaker and timeout estimate that all backends (option `downstream`) share.
   retry: RetryState
-  /**
-   * One circuit breaker for each optional service that this service calls. The option `extras` lists those services.
-   */
   dependencyBreakers: BreakersByDependency
   /**
    * The backend that gets the calls. After a timeout, the next backend takes its place. If the option `byKey` is on,
@@ -80,10 +68,6 @@ export type ServiceMemory = {
 }
 export type ServiceState = ProtocolState<ServiceDisk, ServiceMemory>
 
-/**
- * What the map shows of a service: its current backend, cached values, queue and circuit breakers. Also shows how many
- * workers wait for each dependency, which is a service that adds an extra part to a reply, such as ads.
- */
 export const serviceView = ({ memory }: ServiceState): NodeView => {
   const { extras: dependencies, version } = memory.config
   const cachedKeys = Object.keys(memory.freshUntilUs)
@@ -110,10 +94,7 @@ export const serviceView = ({ memory }: ServiceState): NodeView => {
   }
 }
 
-/**
- * Describes the workers and their queue for the panel. An idle worker is null. A busy worker has its caller and the
- * node that it waits for. If a worker waits for both the backend and a dependency, the dependency is shown.
- */
+/** An idle worker is null. If a worker waits for both the backend and a dependency, the dependency is shown. */
 const workerPoolOf = ({ config, queue }: ServiceMemory): WorkerPoolDetails => {
   const timeoutUs = config.timeoutMs * 1000
   const length = Math.max(config.workers, ...Object.keys(queue.working).map(worker => Number(worker) + 1))
@@ -141,11 +122,7 @@ const workerPoolOf = ({ config, queue }: ServiceMemory): WorkerPoolDetails => {
   }
 }
 
-/**
- * Collects the data for the panels that show a service's worker pool and circuit breakers. The nodes in
- * `config.downstream`, such as database replicas, share one breaker. Each node in `config.extras`, such as an ad
- * service, has its own breaker.
- */
+/** The backends share one breaker, whereas each dependency has its own. */
 export const serviceDetails = ({ memory }: ServiceState): NodeDetails => {
   const { config, retry, dependencyBreakers } = memory
   const breakers = [

@@ -78,9 +78,7 @@ type ServiceTimer = `work:${string}` | `extras:${string}` | RetryTimer
 type Out = Outbox<ServiceMessage, ServiceTimer>
 
 /**
- * Replies to the caller, frees the worker and starts the next job. A null `jobResult` means that the outcome is
- * unknown, and the caller gets no reply. But with `fallback`, a read that has failed or has an unknown outcome is
- * answered with the value that this service last read for the key, if any.
+ * A null `jobResult` means that the outcome is unknown. The caller then gets no reply, unless `fallback` serves one.
  */
 const finishJob = (
   memory: ServiceMemory,
@@ -112,7 +110,6 @@ const cancelRetryTimers = (worker: string, out: Out): void => {
   out.cancelTimer(`pause:${worker}`)
 }
 
-/** Whether the bulkhead lets one more worker wait for this node. */
 const hasBulkheadRoom = ({ config, queue }: ServiceMemory, node: NodeId): boolean => {
   const waitsForNode = (progress: JobInProgress) =>
     progress.pendingDependencies.includes(node) ||
@@ -159,10 +156,6 @@ const receiveDependencyReply = (
   }
 }
 
-/**
- * Finishes the job if all its replies are in: the main result from the backend, and the extra parts from the
- * dependencies (side services, such as recommendations).
- */
 const finishIfComplete = (
   memory: ServiceMemory,
   worker: string,
@@ -213,10 +206,6 @@ const giveUpOnDependencies = (
   }
 }
 
-/**
- * Chooses the backend for a job's next attempt, or null if there is none. With the option `byKey`, the first attempt
- * goes to the key's owner and each retry to the next node on the ring.
- */
 const backendForNextAttempt = (
   { config, currentBackend }: ServiceMemory,
   { job, downstreamAttemptCount }: JobInProgress,
@@ -228,11 +217,8 @@ const backendForNextAttempt = (
 }
 
 /**
- * Sends the job's next attempt to a backend.
- *
- * If there is no backend, or the bulkhead or the circuit breaker blocks the attempt, the job ends instead. A job that
- * has sent nothing yet then fails. A job that has sent an earlier attempt ends with an unknown outcome, because that
- * attempt may have taken effect.
+ * A blocked attempt ends the job. The job fails only if it has sent nothing yet, because an earlier attempt may have
+ * taken effect.
  */
 const callBackend = (memory: ServiceMemory, worker: string, progress: JobInProgress, now: number, out: Out): void => {
   const target = backendForNextAttempt(memory, progress)
@@ -273,8 +259,7 @@ const finishProcessing = (
 ): void => {
   creditRetryBudget(memory)
   callDependencies(memory, worker, progress, now, out)
-  // Skip the backend if `callDependencies` has already failed the job. That happens when a circuit breaker or the
-  // bulkhead blocks the call to a dependency, and the `partialAnswers` option is off.
+  // Without `partialAnswers`, a blocked call to a dependency has already failed the job.
   const isJobStillRunning = memory.queue.working[worker] === progress
   if (isJobStillRunning) callBackend(memory, worker, progress, now, out)
 }
@@ -322,9 +307,8 @@ const receiveCall = (memory: ServiceMemory, job: WorkQueueJob, out: Out): void =
 }
 
 /**
- * Handles a backend's reply. A success of any attempt, even an earlier one, becomes the job's result. A refusal of the
- * attempt in flight ends the job. The refusal is relayed to the caller only if this was the first attempt. Otherwise an
- * earlier attempt may have taken effect, so the outcome is unknown.
+ * A success of any attempt, even an earlier one, becomes the job's result. A refusal is relayed only if this was the
+ * first attempt, because an earlier one may have taken effect.
  */
 const receiveBackendReply = (
   memory: ServiceMemory,
@@ -420,10 +404,6 @@ const on = (
   if (event.type !== 'synced') out.sync()
 }
 
-/**
- * The protocol that labs call `service`: a gateway or other middle tier that passes its callers' requests on to
- * backends. It has a pool of workers, timeouts, retries, circuit breakers and an optional cache for reads.
- */
 export const middleTierService: Protocol<ServiceDisk, ServiceMemory, ServiceMessage, ServiceTimer, ServiceConfig> = {
   name: 'service',
   revision: 4,

@@ -170,7 +170,6 @@ const oldCopies = ({ disk }: State): readonly { server: NodeId; key: string }[] 
   ]
 }
 
-/** Turns what has been read into writes to the new owners. */
 const planCopies = (state: State, reads: readonly Task[], out: Out): Task[] => {
   const { disk } = state
   const { layout } = disk
@@ -231,7 +230,7 @@ const startMoveIfNeeded = (state: State, out: Out): boolean => {
   return true
 }
 
-/** Takes the move to its next phase. Returns false if there is nothing to do yet. */
+/** Returns false if the move cannot go on to its next phase yet. */
 const advance = (state: State, out: Out): boolean => {
   const { disk, memory } = state
   const { move } = disk

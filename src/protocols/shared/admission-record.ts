@@ -9,13 +9,9 @@ import type { Call } from './call.ts'
  */
 export type AdmissionRecord = { readonly accepted: readonly string[]; readonly refused: readonly string[] }
 
-/** The record of a server that has not yet accepted or refused any call. */
 export const emptyAdmissionRecord: AdmissionRecord = { accepted: [], refused: [] }
 
-/**
- * How many accepted attempts a record keeps, and how many refused ones. A duplicate of an older attempt is not
- * recognised.
- */
+/** The limit for each list. A duplicate of an older attempt is not recognised. */
 const MAX_ATTEMPT_IDS = 64
 
 /** Identifies one attempt of an operation, as in `alice#3/1`. A duplicate has the same id, but a retry does not. */
@@ -24,31 +20,22 @@ export const attemptIdOf = ({ op, attempt }: Pick<Call, 'op' | 'attempt'>): stri
 const withId = (ids: readonly string[], id: string): readonly string[] =>
   ids.includes(id) ? ids : [...ids, id].slice(-MAX_ATTEMPT_IDS)
 
-/**
- * Whether the server has accepted this attempt for processing, whether or not it has finished. A retry is a different
- * attempt.
- */
+/** An accepted attempt need not have finished. */
 export const wasAttemptAccepted = ({ accepted }: AdmissionRecord, call: Call): boolean =>
   accepted.includes(attemptIdOf(call))
 
 export const wasAttemptRefused = ({ refused }: AdmissionRecord, call: Call): boolean =>
   refused.includes(attemptIdOf(call))
 
-/**
- * Returns a copy of the record that lists this attempt as accepted for processing. The server must not then refuse a
- * duplicate, because the original may still take effect.
- */
+/** The server must not then refuse a duplicate, because the original may still take effect. */
 export const withAcceptedAttempt = ({ accepted, refused }: AdmissionRecord, call: Call): AdmissionRecord => ({
   accepted: withId(accepted, attemptIdOf(call)),
   refused,
 })
 
 /**
- * Returns a copy of the record with this attempt added to `refused`, so that the server does not execute a later
- * duplicate.
- *
- * An attempt that was accepted stays in `accepted` too, as when a service accepts a call and its backend then refuses
- * the call. An attempt in both lists has failed for good, so the server may either ignore a duplicate or refuse it.
+ * An accepted attempt stays in `accepted` too, as when a service accepts a call and its backend refuses it. An attempt
+ * in both lists has failed for good, so the server may either ignore a duplicate or refuse it.
  */
 export const withRefusedAttempt = ({ accepted, refused }: AdmissionRecord, call: Call): AdmissionRecord => ({
   accepted,

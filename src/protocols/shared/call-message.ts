@@ -5,27 +5,17 @@ import type { MessageInfo } from '../../kernel/protocol.ts'
 import { REPLY_PREFIXES } from '../../kernel/trace-texts.ts'
 import type { Call, CallReply } from './call.ts'
 
-/**
- * The overhead that `createMessageInfo` adds to the simulated size of a message. It is one rough figure for everything
- * but the payload, such as the IP and TCP headers.
- */
+/** One rough figure for everything but the payload, such as the IP and TCP headers. */
 export const MESSAGE_HEADER_BYTES = 60
 
-/** The simulated size of a JSON value on the wire: 8 bytes for a number, and otherwise the length of its JSON text. */
 export const simulatedJsonBytes = (value: Json): number =>
   typeof value === 'number' ? 8 : JSON.stringify(value).length
 
-/** Formats a call as `write x=2`, or as `read x` if it has no input. */
 export const formatCall = ({ kind, key, input }: Pick<Call, 'kind' | 'key' | 'input'>): string =>
   `${kind} ${key}${input === null ? '' : `=${JSON.stringify(input)}`}`
 
-/** Formats a successful result as `ok`, followed by the output if there is one, as in `ok 5`. */
 export const formatOk = (output: Json): string => (output === null ? 'ok' : REPLY_PREFIXES.ok + JSON.stringify(output))
 
-/**
- * The short text that the map shows for a value in a message. A string, number or boolean is shown as it is, and any
- * other value gives an empty string.
- */
 export const scalarTextOrEmpty = (value: Json): string => (typeof value === 'object' ? '' : String(value))
 
 const describeCall = ({ op, kind, key, input, attempt }: Call): MessageInfo => {
@@ -60,7 +50,6 @@ const describeReply = ({ op, result }: CallReply): MessageInfo => {
   }
 }
 
-/** Returns the label, purpose and size in bytes of a call or its reply. */
 export const describeCallOrReply = (message: Call | CallReply): MessageInfo =>
   message.t === 'call' ? describeCall(message) : describeReply(message)
 
@@ -71,7 +60,6 @@ interface MessageDetails extends Pick<MessageInfo, 'word'> {
   readonly op?: RequestId | null | undefined
 }
 
-/** Creates a `MessageInfo`, which describes a message to the simulated network and the screen. */
 export const createMessageInfo = (
   label: string,
   purpose: MessageInfo['purpose'],

@@ -38,10 +38,7 @@ export interface Call {
   readonly copies?: number
 }
 
-/**
- * Converts a request into the first attempt of a `Call`. A server uses this function when a lab hands it a request
- * directly instead of through a client.
- */
+/** For a request that a lab hands to a server directly, instead of through a client. */
 export const clientRequestToCall = ({ id, kind, key, input }: ClientRequest): Call => ({
   t: 'call',
   op: id,

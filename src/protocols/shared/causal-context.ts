@@ -20,29 +20,25 @@ export type Dot = { readonly node: string; readonly n: number }
  */
 export type CausalContext = { readonly vector: { readonly [node: string]: number }; readonly cloud: readonly Dot[] }
 
-/** The context that has seen no writes. Both its version vector and its dot cloud are empty. */
 export const emptyCausalContext: CausalContext = { vector: {}, cloud: [] }
 
-/** Formats a dot, such as `n2.5` for the fifth write of n2. */
 export const formatDot = ({ node, n }: Dot): string => `${node}.${n}`
 
 export const isSameDot = (a: Dot, b: Dot): boolean => a.node === b.node && a.n === b.n
 
 const vectorEntry = (context: CausalContext, node: string): number => lookup(context.vector, node) ?? 0
 
-/** Whether the context has seen the write with this dot. */
 export const containsDot = (context: CausalContext, dot: Dot): boolean =>
   dot.n <= vectorEntry(context, dot.node) || context.cloud.some(cloudDot => isSameDot(cloudDot, dot))
 
-/** How many writes by `node` the context has seen. */
 export const countDotsOfWriter = (context: CausalContext, node: string): number =>
   vectorEntry(context, node) + context.cloud.filter(dot => dot.node === node).length
 
 const compareDots = (a: Dot, b: Dot): number => compareStrings(a.node, b.node) || a.n - b.n
 
 /**
- * Returns the context that has seen the writes of both `a` and `b`. The result is compacted, so that a set of writes
- * has only one representation: the vector `{n1: 2}` and the dot `n1.3` become the vector `{n1: 3}`.
+ * The result is compacted, so that a set of writes has only one representation: the vector `{n1: 2}` and the dot `n1.3`
+ * become the vector `{n1: 3}`.
  */
 export const mergeCausalContexts = (a: CausalContext, b: CausalContext): CausalContext => {
   const vector: { [node: string]: number } = { ...a.vector }
@@ -56,13 +52,11 @@ export const mergeCausalContexts = (a: CausalContext, b: CausalContext): CausalC
   return { vector, cloud }
 }
 
-/** A copy of the context that has also seen the write with this dot. */
 export const withDot = (context: CausalContext, dot: Dot): CausalContext =>
   mergeCausalContexts(context, { vector: {}, cloud: [dot] })
 
 /**
- * The canonical text of a context: equal contexts give equal strings. The version vector comes first, and then the dots
- * beyond it (`cloud`), which `mergeCausalContexts` keeps sorted. An example is `n1:2 n2:1 n1.5`.
+ * Equal contexts give equal strings, such as `n1:2 n2:1 n1.5`, because `mergeCausalContexts` keeps the cloud sorted.
  */
 export const formatCausalContext = ({ vector, cloud }: CausalContext): string =>
   [

@@ -2,10 +2,6 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { Outbox } from '../../kernel/protocol.ts'
 import { booleanOption } from '../options.ts'
 
-/**
- * The option that turns fsync on. With `awaitSync`, a node syncs its disk and waits for the sync before it answers.
- * Without the option the node never syncs, so a crash loses data on a slow disk.
- */
 export const awaitSyncOption = booleanOption({
   // Off by default, because the default disk makes every write durable at once. For a node with a slow disk,
   // `lab-spec.ts` changes the default to true.
@@ -26,13 +22,10 @@ export type DiskSyncState<Message, LogPosition> = {
   /** Whether another sync is needed. The protocol sets this whenever it changes its disk. */
   dirty: boolean
   isSyncing: boolean
-  // The log is safely on disk up to here.
   durablePosition: LogPosition
   /** How far the log will be durable when the running sync finishes. */
   syncingPosition: LogPosition
-  // The outgoing messages that are sent when the running sync finishes.
   awaitingCurrentSync: HeldMessage<Message>[]
-  // The outgoing messages that wait for a sync that has not started yet.
   awaitingNextSync: HeldMessage<Message>[]
 }
 
@@ -45,7 +38,6 @@ type SyncingNode<Message, LogPosition> = {
 
 type Sender<Message> = Pick<Outbox<Message, never>, 'send'>
 
-/** The sync state of a starting node, whose log is on disk up to `durablePosition`. */
 export const createDiskSyncState = <Message, LogPosition>(
   durablePosition: LogPosition,
 ): DiskSyncState<Message, LogPosition> => ({
@@ -57,10 +49,7 @@ export const createDiskSyncState = <Message, LogPosition>(
   awaitingNextSync: [],
 })
 
-/**
- * Sends a message once everything that the node has written to disk is durable. If some writes are not durable yet, the
- * message is held until the next sync has finished. With the `awaitSync` option off, messages are never held.
- */
+/** With the `awaitSync` option off, messages are never held. */
 export const sendWhenDurable = <Message>(
   { config, diskSync }: SyncingNode<Message, unknown>,
   out: Sender<Message>,
@@ -71,7 +60,7 @@ export const sendWhenDurable = <Message>(
   else out.send(to, message)
 }
 
-/** Starts an fsync of the log up to `logEnd`, if one is needed. Call this function at the end of every event. */
+/** Call this at the end of every event. */
 export const syncIfDirty = <Message, LogPosition>(
   { config, diskSync }: SyncingNode<Message, LogPosition>,
   out: Pick<Outbox<Message, never>, 'sync'>,
@@ -89,8 +78,7 @@ export const syncIfDirty = <Message, LogPosition>(
 }
 
 /**
- * Handles the `synced` event: advances the durable position, and sends the messages that waited for this sync. If more
- * messages wait for the next sync, sets `dirty` so that `syncIfDirty` starts it.
+ * Call this on the `synced` event. If more messages wait, it sets `dirty` so that `syncIfDirty` starts the next sync.
  */
 export const handleSyncCompleted = <Message, LogPosition>(
   { diskSync }: SyncingNode<Message, LogPosition>,

@@ -1,7 +1,6 @@
 import type { ReplicaValue } from '../../kernel/view.ts'
 import type { KvMachineState } from './kv-machine.ts'
 
-/** Converts a node's stored values for its `NodeView`. Each key keeps its value and the operation that wrote it. */
 export const displayedValuesOf = (values: KvMachineState['values']): { readonly [key: string]: ReplicaValue } => {
   const displayed: { [key: string]: ReplicaValue } = {}
   for (const [key, { value, op }] of Object.entries(values)) displayed[key] = { value, op }

@@ -6,29 +6,21 @@ import { replyToCall } from './reply-to-call.ts'
 // This file handles calls that reach a server that is not the leader. The server redirects the caller or, with the
 // option `forward`, queues the call until a leader is known, forwards it and relays the reply.
 
-/**
- * A client's call that a non-leader is to pass on to the leader. `from` is the caller. `sentTo` is null while the call
- * waits for a leader to be known.
- */
+/** `from` is the caller. `sentTo` is null while the call waits for a leader to be known. */
 export type ForwardedCall = { readonly call: Call; readonly from: NodeId; sentTo: NodeId | null }
 
 type Server = {
   readonly self: NodeId
   readonly peers: readonly NodeId[]
   readonly config: { readonly forward: boolean }
-  /** The calls that this server has forwarded, or will forward once it knows the leader. */
   forwarded: ForwardedCall[]
 }
 
 type Out = Pick<Outbox<Call | CallReply, never>, 'send' | 'complete'>
 
-/** How many forwarded calls one server remembers. Beyond this limit, the oldest call is dropped. */
 const MAX_FORWARDED_CALLS = 256
 
-/**
- * Handles a call that only the leader can serve, by redirecting the caller to `leader` (null if unknown). If
- * `server.config.forward` is set, or the caller is this server itself, forwards the call to the leader instead.
- */
+/** `leader` is null if unknown. A call from this server itself is forwarded even without the option `forward`. */
 export const redirectOrForward = (server: Server, leader: NodeId | null, from: NodeId, call: Call, out: Out): void => {
   const { self, peers, config } = server
   // A call that another server has forwarded is not forwarded again, because it could loop.
@@ -39,15 +31,11 @@ export const redirectOrForward = (server: Server, leader: NodeId | null, from: N
     return
   }
   server.forwarded.push({ call, from, sentTo: null })
-  // Drop the oldest call to keep the list bounded. To its caller, this looks like a lost message.
+  // To its caller, a dropped call looks like a lost message.
   if (server.forwarded.length > MAX_FORWARDED_CALLS) server.forwarded.shift()
   forwardCalls(server, leader, out)
 }
 
-/**
- * Sends the leader every call that this server has accepted for forwarding but not yet sent. Does nothing if the leader
- * is unknown or is this server.
- */
 export const forwardCalls = (server: Server, leader: NodeId | null, out: Out): void => {
   if (leader === null || leader === server.self) return
   for (const entry of server.forwarded) {
@@ -59,10 +47,7 @@ export const forwardCalls = (server: Server, leader: NodeId | null, out: Out): v
   }
 }
 
-/**
- * Relays the leader's reply to the original caller. If the reply is a redirect, the call was not executed, so it is
- * queued again for the next leader instead.
- */
+/** A redirect means that the call was not executed, so it is queued again for the next leader. */
 export const relayReply = ({ self, forwarded }: Server, from: NodeId, reply: CallReply, out: Out): void => {
   const index = forwarded.findIndex(
     ({ call, sentTo }) => sentTo === from && call.op === reply.op && call.attempt === reply.attempt,
@@ -77,10 +62,7 @@ export const relayReply = ({ self, forwarded }: Server, from: NodeId, reply: Cal
   replyToCall(self, out, waiting.from, reply, reply.result)
 }
 
-/**
- * Removes and returns the queued calls that still wait for a leader, so that this server can handle them when it
- * becomes the leader itself.
- */
+/** For a server that has become the leader, and now handles these calls itself. */
 export const takeCallsQueuedForLeader = (server: Server): readonly ForwardedCall[] => {
   const unsent = server.forwarded.filter(({ sentTo }) => sentTo === null)
   if (unsent.length > 0) server.forwarded = server.forwarded.filter(({ sentTo }) => sentTo !== null)

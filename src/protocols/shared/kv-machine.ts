@@ -15,7 +15,6 @@ import type { Call, IdempotencyKey } from './call.ts'
  */
 export type KvMachineState = {
   values: { [key: string]: ValueWithOrigin }
-  /** Each client's session, which consists of the cached responses to that client. */
   sessions: { [client: string]: ResponseCache }
 }
 
@@ -48,10 +47,9 @@ type Response = { readonly seq: number; readonly output: Json }
  */
 export const DEFAULT_MAX_CACHED_RESPONSES = 16
 
-/** A client's operation as stored in a log. */
 export type KvCommand = Pick<Call, 'op' | 'kind' | 'key' | 'input' | 'session'>
 
-/** The part of a call that is stored in a log. It has no attempt number, so every retry gives the same command. */
+/** A log stores no attempt number, so every retry gives the same command. */
 export const kvCommandOf = ({ op, kind, key, input, session }: Call): KvCommand => ({
   op,
   kind,
@@ -60,10 +58,7 @@ export const kvCommandOf = ({ op, kind, key, input, session }: Call): KvCommand 
   session,
 })
 
-/**
- * A callback for every write to a key. `overwrittenOp` is the operation that wrote the previous value, or null if the
- * key had no value.
- */
+/** `overwrittenOp` wrote the previous value, and is null if the key had none. */
 export type WriteListener = (key: string, op: RequestId, overwrittenOp: RequestId | null) => void
 
 /**
@@ -86,16 +81,11 @@ const getOrCreateResponseCache = (machine: KvMachineState, client: NodeId): Resp
   return machine.sessions[client] as ResponseCache
 }
 
-/** The value of a key, or null if it has never been written. */
+/** Null if the key has never been written. */
 export const readKvValue = (machine: Pick<KvMachineState, 'values'>, key: string): Json =>
   storedAt(machine, key)?.value ?? null
 
-/**
- * Checks whether the command with this idempotency key has run before. Returns:
- * - `repeated`, with the cached output, if the command has run;
- * - `expired` if the command is too old for the cache to tell;
- * - undefined if the command is new or has no idempotency key.
- */
+/** Undefined if the command is new or has no idempotency key. */
 export const findCachedResult = (
   machine: KvMachineState,
   idempotencyKey: IdempotencyKey | null,
@@ -112,10 +102,6 @@ export const findCachedResult = (
   return undefined
 }
 
-/**
- * Adds an operation's output to its client's response cache. Beyond `maxResponses` outputs, evicts the outputs that
- * were added first.
- */
 export const cacheResponse = (
   machine: KvMachineState,
   { client, seq }: IdempotencyKey,
@@ -126,16 +112,12 @@ export const cacheResponse = (
   cache.responses.push({ seq, output })
   while (cache.responses.length > maxResponses) {
     const evicted = cache.responses.shift() as Response
-    // Record in `through` the highest `seq` evicted so far. Take the maximum because operations can run out of order,
-    // so response 5 may be evicted before response 4.
+    // Operations can run out of order, so response 5 may be evicted before response 4.
     cache.through = Math.max(cache.through, evicted.seq)
   }
 }
 
-/**
- * Executes a read or write, even if it is a retry, and returns its output. `position` is the command's place in the
- * log, and is stored with each value that it writes.
- */
+/** `position` is the command's place in the log, and is stored with each value that it writes. */
 export const executeKvCommandWithoutDedup = (
   machine: Pick<KvMachineState, 'values'>,
   command: Omit<KvCommand, 'session'>,
@@ -185,13 +167,7 @@ export const executeKvCommandWithoutDedup = (
   }
 }
 
-/**
- * Executes a command unless it may have run before. A retry is recognised by its idempotency key, so a command without
- * an idempotency key always runs. The result is:
- * - `executed`: the command ran now.
- * - `repeated`: the command ran earlier, and the output comes from the response cache.
- * - `expired`: the command is too old for the cache to tell whether it has run, so it was not executed.
- */
+/** A retry is recognised by its idempotency key, so a command without one always runs. */
 export const executeAtMostOnce = (
   machine: KvMachineState,
   command: KvCommand,

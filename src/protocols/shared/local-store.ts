@@ -12,18 +12,14 @@ export type LocalStore = {
   values: KvMachineState['values']
 }
 
-/**
- * Executes a read or write, and returns its output. Each write is reported in an `applied` note. Checking for
- * duplicates and syncing the disk are left to the caller.
- */
+/** Checking for duplicates and syncing the disk are left to the caller. */
 export const executeOnLocalStore = (
   store: LocalStore,
   command: Pick<Call, 'op' | 'kind' | 'key' | 'input'>,
   out: Pick<Outbox<never, never>, 'note'>,
 ): Json => {
   if (!isRead(command)) store.applied += 1
-  // The state machine is shared with replicated stores, and stamps each value with a log position. This store has no
-  // log and no election, so the count of writes serves as the index, and the term is always 0.
+  // This store has no log and no election, so the count of writes serves as the index, and the term is always 0.
   const index = store.applied
   return executeKvCommandWithoutDedup(store, command, { term: 0, index }, (key, op, overwrittenOp) =>
     out.note(NOTE_TEXTS.applied, { key, op, over: overwrittenOp, index }),

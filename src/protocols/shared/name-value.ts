@@ -5,13 +5,9 @@ const parsePair = (entry: string): readonly [string, string] => {
   return separator < 0 ? [entry, ''] : [entry.slice(0, separator), entry.slice(separator + 1)]
 }
 
-/**
- * Splits each `name=value` entry at its first `=`, keeping the entries in order. An entry without `=` has an empty
- * value.
- */
+/** Splits at the first `=`. An entry without one has an empty value. */
 export const parseNameValuePairs = (entries: readonly string[]): readonly (readonly [string, string])[] =>
   entries.map(parsePair)
 
-/** The values of all `name=value` entries with this name. */
 export const valuesPairedWithName = (entries: readonly string[], name: string): readonly string[] =>
   parseNameValuePairs(entries).flatMap(([entryName, value]) => (entryName === name ? [value] : []))

@@ -2,10 +2,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { Outbox } from '../../kernel/protocol.ts'
 import type { Call, CallReply } from './call.ts'
 
-/**
- * Sends the result of a call to the caller, `to`. If the caller is this node itself, completes the operation directly,
- * unless the result is a redirect, which is ignored.
- */
+/** If the caller, `to`, is this node itself, the operation is completed directly. */
 export const replyToCall = (
   self: NodeId,
   out: Pick<Outbox<CallReply, never>, 'send' | 'complete'>,

@@ -55,24 +55,18 @@ export const retryOptions = defineOptions({
   breakerOpenMs: numberOption({ min: 0, default: 1000, doc: 'How long the circuit breaker stays open.' }),
 })
 
-/** A caller's options for timeouts, retries, backoff, the retry budget and the circuit breaker. */
 export type RetryPolicy = ConfigOf<typeof retryOptions>
 
 const BASE_BACKOFF_US = 100_000
 
-/** The cost of a retry, one token. The budget is counted in thousandths of a token so that sums stay exact. */
+/** A request earns only a fraction of a token, so the budget counts thousandths to keep its sums exact. */
 const RETRY_COST_MILLITOKENS = 1000
 /** The initial and maximum budget, which limits a burst of retries. Three is a rough choice. */
 const FULL_BUDGET_MILLITOKENS = 3 * RETRY_COST_MILLITOKENS
 
-/**
- * A caller's retry budget, circuit breaker and round-trip estimate. A retry costs one token. The budget counts
- * thousandths of a token, because a request earns only a fraction of one and sums must stay exact. `generation` counts
- * the breaker's changes of state.
- */
+/** `generation` counts the circuit breaker's changes of state. */
 export type RetryState = { budgetMillitokens: number; circuit: CircuitState; generation: number; rtt: RttEstimator }
 
-/** The state of a caller that has sent nothing yet: a full retry budget and a closed circuit. */
 export const createRetryState = ({ timeoutMs }: RetryPolicy): RetryState => ({
   budgetMillitokens: FULL_BUDGET_MILLITOKENS,
   circuit: { is: 'closed', failures: 0 },
@@ -80,14 +74,11 @@ export const createRetryState = ({ timeoutMs }: RetryPolicy): RetryState => ({
   rtt: createRttEstimator(timeoutMs),
 })
 
-/**
- * Whether a caller with this policy never reads its clock, so that an exhaustive search of a lab's states can ignore
- * when things happened. Adaptive timeouts and circuit breakers do read the clock.
- */
+/** If a caller never reads its clock, an exhaustive search of a lab's states can ignore when things happened. */
 export const retryPolicyIgnoresClock = ({ timeout, breakerFailures }: RetryPolicy): boolean =>
   timeout !== 'adaptive' && breakerFailures === 0
 
-/** The story's sentence for the note `asks again`. `{asks|ask}` is the verb for one subject or for several. */
+/** `{asks|ask}` is the verb for one subject or for several. */
 export const retryNoteSentences = { [NOTE_TEXTS.asksAgain]: 'No answer, so {node} {asks|ask} again' }
 
 /** A client, or a service that calls other services. */
@@ -99,7 +90,6 @@ export type InFlightAttempt = {
   readonly number: number
   readonly to: NodeId
   readonly sentUs: number
-  /** How long after `sentUs` the attempt times out. */
   readonly timeoutUs: number
   /** The generation of the circuit breaker that let the attempt through. */
   readonly generation: number
@@ -118,11 +108,7 @@ export type CallOutcome = 'replied' | 'timed-out' | 'abandoned' | 'overtaken'
 export type RetryTimer = `timeout:${string}` | `pause:${string}`
 type TimerOutbox = Pick<Outbox<never, RetryTimer>, 'setTimer'>
 
-/**
- * Adds what one request earns to the caller's retry budget, up to its capacity. Call it for each new request, but not
- * for a retry. The option `retryBudget` is the number of retries that a request earns: 0.1 allows one retry for every
- * ten requests.
- */
+/** Call this for each new request, but not for a retry. */
 export const creditRetryBudget = ({ config, retry }: Caller): void => {
   const { retryBudget: retriesPerRequest } = config
   const earnedMillitokens = Math.round(retriesPerRequest * RETRY_COST_MILLITOKENS)
@@ -135,8 +121,8 @@ const setCircuit = (retry: RetryState, circuit: CircuitState): void => {
 }
 
 /**
- * Asks the circuit breaker to let a call through. If this returns true, the caller must send the call: the breaker may
- * have turned half-open, and then blocks all other calls until it learns the outcome of this one.
+ * If this returns true, the caller must send the call: the breaker may have turned half-open, and then blocks all other
+ * calls until it learns the outcome of this one.
  */
 export const tryAcquireBreakerPermit = ({ config, retry }: Caller, now: number): boolean => {
   const { circuit } = retry
@@ -146,10 +132,7 @@ export const tryAcquireBreakerPermit = ({ config, retry }: Caller, now: number):
   return true
 }
 
-/**
- * Starts the timer `timeout:<requestId>` for an attempt that has just been sent. Returns the attempt with its timing,
- * for the caller to keep until the reply or the timeout.
- */
+/** Sets the timer `timeout:<requestId>`. The caller keeps the result until the reply or the timeout. */
 export const startAttemptTimer = (
   { config, retry }: Caller,
   requestId: string,
@@ -181,13 +164,11 @@ export const recordCallOutcome = (caller: Caller, generation: number, outcome: C
   if (generation === caller.retry.generation) setCircuit(caller.retry, circuitAfter(outcome, caller, now))
 }
 
-/** Counts a timeout as a failure for the circuit breaker, and backs off an adaptive timeout. */
 export const recordAttemptTimeout = (caller: Caller, { generation, timeoutUs }: InFlightAttempt, now: number): void => {
   recordCallOutcome(caller, generation, 'timed-out', now)
   if (caller.config.timeout === 'adaptive') backOffTimeout(caller.retry.rtt, timeoutUs)
 }
 
-/** Updates the circuit breaker and the adaptive timeout after a reply. */
 export const recordAttemptReply = (
   caller: Caller,
   inFlight: InFlightAttempt,
@@ -226,9 +207,7 @@ export const scheduleRetry = (
 }
 
 /**
- * The server to call after `failed` has timed out. This is the next one in `servers`, wrapping round. If the caller has
- * already left `failed` for another server, the result is `current`. So several timeouts at one server cause a single
- * failover.
+ * A caller that has already left `failed` stays with `current`, so several timeouts at one server cause one failover.
  */
 export const serverAfterTimeout = (
   failed: NodeId,
@@ -237,10 +216,6 @@ export const serverAfterTimeout = (
 ): NodeId | null =>
   current === failed ? (servers[(servers.indexOf(failed) + 1) % servers.length] ?? current) : current
 
-/**
- * The facts on a caller's card that show its adaptive timeout, circuit breaker and retry budget. Each appears only if
- * it is enabled.
- */
 export const retryFacts = ({ config, retry }: Caller): readonly Fact[] => [
   ...(config.timeout === 'adaptive' ? [numberFact('timeout', Math.round(retry.rtt.rtoUs / 1000), ' ms')] : []),
   ...(config.breakerFailures > 0 ? [{ label: 'circuit', value: retry.circuit.is }] : []),

@@ -21,13 +21,12 @@ const [MIN_RTO_US, MAX_RTO_US] = [10_000, 5_000_000]
 
 const clampRto = (us: number): number => Math.min(MAX_RTO_US, Math.max(MIN_RTO_US, us))
 
-/** An estimator without measurements, whose timeout starts at `timeoutMs`. */
 export const createRttEstimator = (timeoutMs: number): RttEstimator => ({
   measured: null,
   rtoUs: msToUs(timeoutMs),
 })
 
-/** Updates the estimate with a measured round-trip time (RFC 6298, sections 2.2 and 2.3). */
+/** RFC 6298, sections 2.2 and 2.3. */
 export const recordRoundTrip = (estimator: RttEstimator, sampleUs: number): void => {
   const previous = estimator.measured
   estimator.measured =

@@ -21,12 +21,10 @@ export const whyIdentityProofIsInvalid = (
   out: Pick<Outbox<never, never>, 'verify'>,
 ): string | null => {
   const { signer, payload } = proof
-  // A server proves that it holds its private key by signing the client's nonce. Reject a bad signature, and a proof
-  // that was made for another nonce.
+  // A server proves that it holds its private key by signing the client's nonce.
   const isForgedOrReplayed = !out.verify(proof) || payload.nonce !== expected.nonce
   if (isForgedOrReplayed) return 'the proof of the key does not fit'
   if (expected.trustedSigners === null) return null
   if (payload.name !== expected.name) return `the certificate is for ${payload.name}`
-  // Reject an impostor: a node that claims the service's name, but signs with a key that is not trusted for that name.
   return expected.trustedSigners.includes(signer) ? null : `${signer} is not ${expected.name}`
 }

@@ -4,11 +4,7 @@ import { msToUs } from '../../kernel/time.ts'
 /** The range for a timer that fires after exactly `delayUs` on the node's own clock. */
 export const usToTimerRange = (delayUs: number): TimerRange => ({ minUs: delayUs, maxUs: delayUs })
 
-/** The range for a timer that fires after exactly `delayMs` on the node's own clock. */
 export const msToTimerRange = (delayMs: number): TimerRange => usToTimerRange(msToUs(delayMs))
 
-/**
- * Which request, key or peer a timer named `kind:subject` is for: `alice#3` for `timeout:alice#3`. A name without a
- * colon is returned whole.
- */
+/** `alice#3` for `timeout:alice#3`. A name without a colon is returned whole. */
 export const timerSubject = (timer: string): string => timer.slice(timer.indexOf(':') + 1)

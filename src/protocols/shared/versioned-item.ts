@@ -41,7 +41,6 @@ export type VersionedItem = { readonly versions: readonly ItemVersion[]; readonl
  */
 export type ConflictRule = 'lww' | 'siblings' | 'union'
 
-/** Orders versions from oldest to newest. The dot's node and then its counter break ties. */
 export const compareVersionsByTimestamp = (a: ItemVersion, b: ItemVersion): number => {
   if (a.atUs !== b.atUs) return a.atUs - b.atUs
   return compareStrings(a.dot.node, b.dot.node) || a.dot.n - b.dot.n
@@ -59,10 +58,7 @@ const hasVersion = (item: VersionedItem, version: ItemVersion): boolean =>
 const survivors = (local: VersionedItem, remote: VersionedItem): readonly ItemVersion[] =>
   local.versions.filter(version => hasVersion(remote, version) || !containsDot(remote.context, version.dot))
 
-/**
- * Merges two replicas' versions of a key. Null stands for a replica that has no version. The merge is commutative,
- * associative and idempotent.
- */
+/** The merge is commutative, associative and idempotent. Null stands for a replica that has no version. */
 export const mergeVersionedItems = (
   rule: ConflictRule,
   a: VersionedItem | null,
@@ -91,10 +87,7 @@ export const versionedItemForWrite = (
   context: rule === 'lww' ? emptyCausalContext : withDot(seen, version.dot),
 })
 
-/**
- * A digest of a key's versions and causal context. Two items have equal digests exactly when merging them would change
- * neither item.
- */
+/** Two items have equal digests exactly when merging them would change neither. */
 export const digestOfVersionedItem = (item: VersionedItem | null): string =>
   item === null
     ? ''

@@ -54,7 +54,6 @@ export const workQueueOptions = defineOptions({
 
 type QueueConfig = ConfigOf<typeof workQueueOptions>
 
-/** A call that has arrived at a server, to be handled by a worker. */
 export type WorkQueueJob = { readonly from: NodeId; readonly call: Call; readonly arrivedUs: number }
 
 /**
@@ -70,17 +69,14 @@ export type WorkQueue<JobState> = {
   admissions: AdmissionRecord
 }
 
-/** Creates a queue without jobs. After a crash, pass the saved record of accepted and refused calls. */
+/** After a crash, pass the saved record of accepted and refused calls. */
 export const createWorkQueue = <JobState>(admissions: AdmissionRecord = emptyAdmissionRecord): WorkQueue<JobState> => ({
   waiting: [],
   working: {},
   admissions,
 })
 
-/**
- * Records that the server has refused this attempt of a call, so that `enqueueJob` refuses its duplicates too. A
- * refusal promises the client that the attempt never takes effect, and executing a duplicate would break that promise.
- */
+/** A refusal promises that the attempt never takes effect, so `enqueueJob` must refuse its duplicates too. */
 export const recordRefusedAttempt = (queue: WorkQueue<unknown>, call: Call): void => {
   queue.admissions = withRefusedAttempt(queue.admissions, call)
 }
@@ -112,10 +108,7 @@ export const enqueueJob = (
   return 'queued'
 }
 
-/**
- * Finds the first idle worker, or undefined if all are busy. Workers are numbered from 0, and a worker's id is its
- * number as a string, because ids are the keys of `jobsByWorker`. A `poolSize` of 0 means no limit.
- */
+/** Workers are numbered from 0. A `poolSize` of 0 means no limit. */
 export const findIdleWorker = (
   jobsByWorker: { readonly [worker: string]: unknown },
   poolSize: number,
@@ -126,10 +119,8 @@ export const findIdleWorker = (
 }
 
 /**
- * Removes the next job from the queue, and returns the job together with an idle worker. Returns undefined if no job is
- * waiting or no worker is idle. Jobs that have waited longer than `expireMs` are dropped, unless `expireMs` is 0.
- *
- * To mark the worker as busy, the caller must store its own state for the job in `working[worker]`.
+ * Drops the jobs that have expired. To mark the worker as busy, the caller must store its own state for the job in
+ * `working[worker]`.
  */
 export const takeNextJob = (
   { waiting, working }: WorkQueue<unknown>,
@@ -143,16 +134,12 @@ export const takeNextJob = (
   return job && { worker, job }
 }
 
-/** The shortest and longest time that processing a request may take. The simulator samples a delay in between. */
+/** The simulator samples a delay from this range. */
 export const processingTimeRange = ({ processingMs, processingMaxMs }: QueueConfig): TimerRange => ({
   minUs: msToUs(processingMs),
   maxUs: Math.round(Math.max(processingMs, processingMaxMs) * 1000),
 })
 
-/**
- * The facts on a server's card that show its queue length and busy workers. A server with unlimited workers and no
- * processing time has none.
- */
 export const workQueueFacts = (queue: WorkQueue<unknown>, config: QueueConfig): readonly Fact[] => {
   if (config.workers === 0 && config.processingMs === 0) return []
   const busy = Object.keys(queue.working).length

@@ -70,10 +70,8 @@ type Incoming = { readonly connectionId: number; next: number; outOfOrder: { [se
 type ConnectionDisk = {
   /** The number of the latest connection that this node opened. */
   connectionId: number
-  /** The messages that have not been acknowledged yet, in order. */
   unacked: AppMessage[]
-  // The messages delivered to the receiving application, in order. Each message is sent by an operation such as `write
-  // x=1`, and is listed under that operation's key (`x`). The receiver's card shows each list as the value of its key.
+  // The messages delivered to the application, in order, under the key of the operation that sent each.
   delivered: { [key: string]: { readonly body: Json; readonly op: RequestId }[] }
 }
 type ConnectionMemory = {
@@ -83,9 +81,7 @@ type ConnectionMemory = {
   /** The sequence number of `unacked[0]`. */
   firstSeq: number
   /**
-   * When the sender's current wait for the receiver began. It is reset when the sender starts opening a connection,
-   * when the connection opens, when further messages are acknowledged, and when a message is sent after an idle period.
-   * The sender gives up at the first retransmission timeout that is at least `giveUpMs` after this time.
+   * When the sender's current wait began. It gives up at the first retransmission timeout at least `giveUpMs` later.
    */
   lastProgressUs: number
   incoming: { [peer: string]: Incoming }
@@ -106,10 +102,7 @@ const openConnection = ({ disk, memory }: ConnectionState, now: number, out: Out
   out.setTimer('retransmit', msToTimerRange(memory.config.retransmitMs))
 }
 
-/**
- * Sends the unacknowledged messages, starting at `unacked[first]`, and restarts the retransmission timer. `again` marks
- * the messages as retransmissions.
- */
+/** `first` is an index into `unacked`. `again` marks the messages as retransmissions. */
 const sendFrom = ({ disk, memory }: ConnectionState, first: number, again: boolean, out: Out): void => {
   const { to, retransmitMs } = memory.config
   if (to === '') return
@@ -174,7 +167,6 @@ const handleAck = ({ disk, memory }: ConnectionState, next: number, from: NodeId
   if (disk.unacked.length === 0) out.cancelTimer('retransmit')
 }
 
-/** Delivers a message to the application, unless `deduplicate` recognises its id as delivered already. */
 const deliver = ({ disk, memory }: ConnectionState, { op, key, body }: AppMessage, out: Out): void => {
   const earlier = lookup(disk.delivered, key) ?? []
   if (memory.config.deduplicate && earlier.some(message => message.op === op)) {
@@ -301,10 +293,6 @@ const describe = (m: ConnectionMessage): MessageInfo => {
   }
 }
 
-/**
- * Either end of a TCP-like connection. For as long as the connection lasts, each message is delivered once and in
- * order. `tcpLikeConnectionOptions` has the details.
- */
 export const tcpLikeConnection: Protocol<
   ConnectionDisk,
   ConnectionMemory,

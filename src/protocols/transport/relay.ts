@@ -24,9 +24,6 @@ import type { Fact } from '../../kernel/view.ts'
 import { createMessageInfo } from '../shared/call-message.ts'
 import { msToTimerRange } from '../shared/timer.ts'
 
-/**
- * How often a node sends each peer an OSPF-style hello, which shows the peer that the link from this node still works.
- */
 const HELLO_INTERVAL_MS = 40
 /**
  * The link from a peer counts as down after this long without a message from it. Hellos come every 40 ms, so this
@@ -50,7 +47,6 @@ type Relayed<Message> = {
   readonly target: NodeId
   readonly message: Message
 }
-/** The routing state that `withRelay` keeps on each node, beside the memory of the protocol that it wraps. */
 type RoutingState = {
   readonly self: NodeId
   readonly peers: readonly NodeId[]
@@ -59,17 +55,10 @@ type RoutingState = {
   announcements: { [node: string]: LinkAnnouncement }
 }
 
-/**
- * Whether the link works, which it does if `to` has announced that it hears `from`. Null if `to` has announced nothing
- * yet.
- */
+/** Null if `to` has announced nothing yet. */
 const isLinkUp = (announcements: AnnouncementsByNode, { from, to }: { from: NodeId; to: NodeId }): boolean | null =>
   announcements[to]?.hears.includes(from) ?? null
 
-/**
- * Chooses the node to which a message for `target` is sent first. That is normally the target itself. If the direct
- * link is known to be down, a peer with working links from this node and to the target is preferred.
- */
 const firstHop = ({ self, peers, announcements }: RoutingState, target: NodeId): NodeId => {
   if (isLinkUp(announcements, { from: self, to: target }) !== false) return target
   const canRelay = (via: NodeId) =>
@@ -77,10 +66,6 @@ const firstHop = ({ self, peers, announcements }: RoutingState, target: NodeId):
   return peers.find(via => via !== target && canRelay(via)) ?? target
 }
 
-/**
- * Replaces this node's announcement with one that has the next sequence number. The new announcement lists the peers
- * that this node has heard from within `DEAD_INTERVAL_US`.
- */
 const updateOwnAnnouncement = (routing: RoutingState, now: number): void => {
   const { self, peers, heardUs, announcements } = routing
   const heard = peers.filter(peer => {
@@ -108,7 +93,7 @@ const sendHellos = (
   out.setTimer('relay-hello', msToTimerRange(HELLO_INTERVAL_MS))
 }
 
-/** Merges a peer's announcements. Returns whether any link changed, so that the news can be passed on at once. */
+/** Returns whether any link changed, so that the news can be passed on at once. */
 const mergeAnnouncements = (routing: RoutingState, from: NodeId, received: AnnouncementsByNode): boolean => {
   const { self, announcements } = routing
   let changed = false
@@ -132,10 +117,6 @@ const isRelayMessage = <Message extends object>(
 ): message is LinkStateHello | Relayed<Message> =>
   't' in message && (message.t === 'relay-hello' || message.t === 'relayed')
 
-/**
- * The fact on this node's card that lists the peers that it reaches through a third node, such as `n3 via n2`. The
- * result is empty if there are no such peers.
- */
 const detourFacts = (routing: RoutingState): readonly Fact[] => {
   const detours = routing.peers.flatMap(peer => {
     const hop = firstHop(routing, peer)
@@ -150,7 +131,6 @@ const describeHello = ({ hearings: announcements }: LinkStateHello): MessageInfo
   return createMessageInfo(`hello of ${rows.length}`, 'heartbeat', { payloadBytes: bytes })
 }
 
-/** The outbox for the wrapped protocol. It sends through a third node when the direct link to a peer is down. */
 const relayingOutbox = <Message, Timer extends string>(
   routing: RoutingState,
   out: Outbox<Message | Relayed<Message>, Timer>,

@@ -20,10 +20,7 @@ import { usToTimerRange } from '../shared/timer.ts'
 import { describeIpPacket, type IpPacket, type IpPayload, ipPacketSizeBytes } from './packet.ts'
 import { MIN_MTU_BYTES } from './tcp.ts'
 
-/**
- * The options of a middlebox, such as a router, a firewall or a load balancer. The keys cannot be renamed, because
- * users' lab files contain them.
- */
+/** These keys cannot be renamed, because users' lab files contain them. */
 export const middleboxOptions = defineOptions({
   servers: nodeListOption({
     doc: 'The servers behind the middlebox, which get new flows in turn. Empty if the middlebox only forwards packets.',
@@ -70,7 +67,7 @@ type MiddleboxMemory = {
 type MiddleboxTimer = 'sweep'
 type Out = Outbox<IpPacket, MiddleboxTimer>
 
-/** The next node on a packet's path in the given direction, or null at the end of the path. */
+/** Null at the end of the path. */
 const nextHop = (
   { self }: MiddleboxMemory,
   { via, client, server }: IpPacket,
@@ -103,7 +100,6 @@ const sendBack = (memory: MiddleboxMemory, packet: IpPacket, segment: IpPayload,
   if (to !== null) out.send(to, { ...packet, via: [...packet.via], up: !packet.up, segment })
 }
 
-/** Forwards a packet to its next hop, and reports `too-big` to the sender if the packet exceeds the link's MTU. */
 const forward = (memory: MiddleboxMemory, packet: IpPacket, out: Out): void => {
   const { narrowTo: smallMtuNeighbour, linkMtu } = memory.config
   const to = nextHop(memory, packet, packet.up)
@@ -118,9 +114,8 @@ const forward = (memory: MiddleboxMemory, packet: IpPacket, out: Out): void => {
 }
 
 /**
- * Looks up the packet's server in the flow table, adding an entry if the packet is a SYN. Returns the packet with
- * `server` filled in. Returns null if the packet is not to be forwarded, for example because its flow is unknown. A
- * ping belongs to no connection, so it bypasses the table and simply goes to the first server.
+ * Fills in the packet's `server`. Null if the packet is not to be forwarded, as when its flow is unknown. A ping
+ * belongs to no connection, so it bypasses the flow table.
  */
 const routeToServer = (memory: MiddleboxMemory, packet: IpPacket, now: number, out: Out): IpPacket | null => {
   const { config, flows } = memory
@@ -207,10 +202,6 @@ const view = ({ memory }: ProtocolState<MiddleboxDisk, MiddleboxMemory>): NodeVi
   }
 }
 
-/**
- * A router, firewall or balancer that forwards packets between a web client and its servers. `middleboxOptions` has the
- * details.
- */
 export const middlebox: Protocol<MiddleboxDisk, MiddleboxMemory, IpPacket, MiddleboxTimer, MiddleboxConfig> = {
   name: 'middlebox',
   revision: 1,

@@ -3,7 +3,6 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { MessageInfo, MessagePurpose } from '../../kernel/protocol.ts'
 import type { TextEncoding } from './text-encoding.ts'
 
-/** A web client's request to read (GET) or write (PUT) a key. The tag `is` tells it from a response. */
 export type HttpRequest = {
   readonly is: 'request'
   readonly op: RequestId
@@ -11,23 +10,18 @@ export type HttpRequest = {
   readonly key: string
   /** Raw bytes. Only `charset` says how to decode them. */
   readonly body: readonly number[] | null
-  /**
-   * The encoding of `body`, as in `Content-Type: text/plain; charset=utf-8`. Null if the request does not declare one.
-   */
+  /** As in `Content-Type: text/plain; charset=utf-8`. Null if the request does not declare one. */
   readonly charset: TextEncoding | null
   /**
    * The encodings that the client accepts in a response, or null if it does not say. This is the `Accept-Charset`
    * header, which is deprecated (RFC 9110, section 12.5.2), but simple enough for a lab.
    */
   readonly accepts: readonly TextEncoding[] | null
-  /**
-   * True if the request includes an optional field that only servers with `version` 2 or later understand. Labs use
-   * this flag to show what happens when a new client talks to an old server.
-   */
+  /** Whether the request has an optional field that only servers with `version` 2 or later understand. */
   readonly newField: boolean
 }
 
-/** A web server's response to an `HttpRequest`. The status codes are those of RFC 9110, section 15. */
+/** The status codes are those of RFC 9110, section 15. */
 export type HttpResponse = {
   readonly is: 'response'
   readonly op: RequestId
@@ -45,7 +39,6 @@ export type HttpResponse = {
   readonly size: number
 }
 
-/** An HTTP request or response. Send it over a TCP connection with `sendHttpMessage`, which splits it into packets. */
 export type HttpMessage = HttpRequest | HttpResponse
 
 /**
@@ -91,16 +84,13 @@ export type IpPacket = {
   /** The id of the connection. It stands in for the addresses and ports that identify a real one. */
   readonly flow: string
   readonly client: NodeId
-  /**
-   * The middleboxes on the path, starting at the client. The last middlebox acts as a load balancer and picks the
-   * server.
-   */
+  /** The middleboxes on the path, starting at the client. */
   readonly via: readonly NodeId[]
   /** Null until the last middlebox in `via` has chosen a server, as a load balancer does. */
   readonly server: NodeId | null
-  /** The direction of travel: true for upstream (client to server), false for downstream (server to client). */
+  /** True from client to server, and false on the way back. */
   readonly up: boolean
-  /** The packet's payload, which is either a TCP segment or an ICMP message such as a ping. */
+  /** A TCP segment or an ICMP message. */
   readonly segment: IpPayload
 }
 
@@ -167,7 +157,6 @@ const describePayload = (
   }
 }
 
-/** A packet's label, purpose and size, for the network and the stage. Handling a packet costs no CPU time. */
 export const describeIpPacket = ({ segment: payload }: IpPacket): MessageInfo => ({
   ...describePayload(payload),
   bytes: ipPacketSizeBytes(payload),

@@ -21,7 +21,6 @@ import { type HttpMessage, type IpPacket, type IpPayload, PACKET_HEADER_BYTES } 
  */
 export const MIN_MTU_BYTES = 100
 
-/** The options that the web client and the web server share. */
 export const tcpOptions = defineOptions({
   mtu: numberOption({
     integer: true,
@@ -43,13 +42,11 @@ type QueuedMessage = {
   readonly message: HttpMessage
 }
 
-/** An HTTP message that is being sent. */
 type OutgoingMessage = QueuedMessage & {
   /** The message's sequence number on this connection, counted from 1. Sent as the field `m` of each data segment. */
   readonly m: number
   /** The number of bytes acknowledged so far. */
   acked: number
-  /** Consecutive retransmission timeouts. */
   timeouts: number
 }
 
@@ -92,7 +89,6 @@ type Out = Outbox<IpPacket, any>
 
 type Endpoint = Pick<TcpConnection, 'flow' | 'client' | 'via' | 'server' | 'isClientSide'>
 
-/** One end of a new connection. Its MSS and path MTU start from the local link's MTU. */
 export const createTcpConnection = (endpoint: Endpoint, config: TcpConfig): TcpConnection => ({
   ...endpoint,
   via: [...endpoint.via],
@@ -104,17 +100,11 @@ export const createTcpConnection = (endpoint: Endpoint, config: TcpConfig): TcpC
   receiving: startOfMessage(0),
 })
 
-/**
- * The node to which this end of a connection sends its packets. `via` lists the middleboxes from client to server.
- * Undefined for a client without middleboxes, because clients do not know the server's address.
- */
+/** Undefined for a client without middleboxes, because clients do not know the server's address. */
 const nextHopOf = ({ client, via, isClientSide }: Endpoint): NodeId | undefined =>
   isClientSide ? via[0] : (via.at(-1) ?? client)
 
-/**
- * Wraps a TCP segment or an ICMP message in an `IpPacket`, and sends the packet towards the other end of the
- * connection. If there is no route, the packet is dropped.
- */
+/** If there is no route, the packet is dropped. */
 export const sendIpPayload = (endpoint: Endpoint, payload: IpPayload, out: Out): void => {
   const { flow, client, via, server, isClientSide: isTowardsServer } = endpoint
   const nextHop = nextHopOf(endpoint)
@@ -122,23 +112,16 @@ export const sendIpPayload = (endpoint: Endpoint, payload: IpPayload, out: Out):
   out.send(nextHop, { t: 'packet', flow, client, via: [...via], server, up: isTowardsServer, segment: payload })
 }
 
-/** The largest payload that this end sends in one packet, in bytes. */
 export const maxPayloadBytes = ({ mss, pathMtu }: TcpConnection): number => Math.min(mss, pathMtu - PACKET_HEADER_BYTES)
 
-/** Sends or resends the SYN that opens a connection, and sets the `rto:` timer for resending it. */
 export const sendSyn = (endpoint: Endpoint, { mtu }: TcpConfig, out: Out): void => {
   sendIpPayload(endpoint, { k: 'syn', mss: mtu - PACKET_HEADER_BYTES }, out)
   out.setTimer(`rto:${endpoint.flow}`, msToTimerRange(INITIAL_RTO_MS))
 }
 
-/** Restarts the `rto:` timer. Its delay doubles with each consecutive timeout. */
 const armRetransmitTimer = ({ flow, sending }: TcpConnection, out: Out): void =>
   out.setTimer(`rto:${flow}`, msToTimerRange(INITIAL_RTO_MS * (1 << (sending?.timeouts ?? 0))))
 
-/**
- * Sends the unacknowledged part of the current HTTP message: all of it, or only the first segment. It also restarts the
- * retransmission timer.
- */
 const sendUnacked = (connection: TcpConnection, segments: 'all' | 'first', out: Out): void => {
   const { sending } = connection
   if (sending === null) return
@@ -165,16 +148,12 @@ const startNext = (connection: TcpConnection, out: Out): void => {
   sendUnacked(connection, 'all', out)
 }
 
-/** Sends a message, or queues it until the earlier ones are acknowledged. */
 export const sendHttpMessage = (connection: TcpConnection, message: HttpMessage, sizeBytes: number, out: Out): void => {
   connection.sendQueue.push({ total: sizeBytes, message })
   startNext(connection, out)
 }
 
-/**
- * Handles a cumulative acknowledgement. If it is the first since a timeout, the rest of the HTTP message is resent
- * (go-back-N).
- */
+/** After the first acknowledgement since a timeout, the rest of the message is resent (go-back-N). */
 const receiveAck = (connection: TcpConnection, ack: Extract<IpPayload, { k: 'ack' }>, out: Out): void => {
   const { m: messageNumber, next: nextOffset } = ack
   const { sending, flow } = connection
@@ -190,10 +169,7 @@ const receiveAck = (connection: TcpConnection, ack: Extract<IpPayload, { k: 'ack
   else armRetransmitTimer(connection, out)
 }
 
-/**
- * Acknowledges a data segment, and returns the HTTP message if the segment completes it. A segment that arrives after a
- * gap is discarded, and has to be resent.
- */
+/** Returns the HTTP message if the segment completes it. A segment after a gap is discarded, and has to be resent. */
 const receiveData = (
   connection: TcpConnection,
   segment: Extract<IpPayload, { k: 'data' }>,
@@ -214,7 +190,6 @@ const receiveData = (
   return wasIncomplete && receiving.next >= total ? message : null
 }
 
-/** Handles an ICMP "packet too big" by lowering the path MTU and resending. */
 const receiveTooBig = (connection: TcpConnection, mtu: number, out: Out): void => {
   if (mtu >= connection.pathMtu || mtu < MIN_MTU_BYTES) return
   connection.pathMtu = mtu
@@ -222,10 +197,7 @@ const receiveTooBig = (connection: TcpConnection, mtu: number, out: Out): void =
   sendUnacked(connection, 'all', out)
 }
 
-/**
- * Handles a data segment, an acknowledgement or an ICMP "packet too big", and returns the HTTP message that is now
- * complete, if any. Other payloads, such as the handshake's, are left to the client and the server.
- */
+/** Returns the HTTP message that is now complete, if any. The handshake, resets and pings are left to the caller. */
 export const receiveIpPayload = (connection: TcpConnection, payload: IpPayload, out: Out): HttpMessage | null => {
   const { k: kind } = payload
   if (kind === 'data') return receiveData(connection, payload, out)
@@ -234,21 +206,15 @@ export const receiveIpPayload = (connection: TcpConnection, payload: IpPayload, 
   return null
 }
 
-/**
- * Handles a retransmission timeout (the `rto:` timer) by resending the first unacknowledged segment, if any. The result
- * tells the caller what to do with the connection.
- */
 export const handleRetransmitTimeout = (connection: TcpConnection, out: Out): 'keep' | 'abandon' => {
   const { sending } = connection
   if (sending === null) return 'keep'
   if (sending.timeouts >= MAX_RETRANSMISSIONS) return 'abandon'
   sending.timeouts += 1
-  // This also restarts the timer, whose delay doubles with each of the `timeouts`.
   sendUnacked(connection, 'first', out)
   return 'keep'
 }
 
-/** Forgets a connection, and stops retransmitting on it. */
 export const removeConnection = (
   connections: { [flow: string]: unknown },
   flow: string,

@@ -12,18 +12,14 @@ const codePoints = (text: string): readonly number[] => Array.from(text, char =>
 
 const isInLatin1 = (code: number): boolean => code < 256
 
-/** Whether the encoding can represent every character of the text. */
 export const canEncode = (text: string, encoding: TextEncoding): boolean =>
   encoding === 'utf-8' || codePoints(text).every(isInLatin1)
 
-/** Encodes a text as bytes. A character that the encoding lacks becomes a question mark. */
+/** A character that the encoding lacks becomes a question mark. */
 export const encodeText = (text: string, encoding: TextEncoding): number[] =>
   codePoints(text).flatMap(code => (encoding === 'utf-8' ? utf8Bytes(code) : [isInLatin1(code) ? code : QUESTION_MARK]))
 
-/**
- * Parses a UTF-8 lead byte. Returns the number of continuation bytes that follow it, and the bits that it contributes
- * to the code point. Returns null if the byte cannot start a character.
- */
+/** Null if the byte cannot start a UTF-8 character. */
 const parseLeadByte = (byte: number): { readonly continuationCount: number; readonly bits: number } | null => {
   if (byte < 0x80) return { continuationCount: 0, bits: byte }
   if (byte >= 0xc2 && byte < 0xe0) return { continuationCount: 1, bits: byte & 31 }
@@ -36,7 +32,6 @@ const isContinuationByte = (byte: number): boolean => byte >> 6 === 0b10
 
 const isSurrogate = (code: number): boolean => code >= 0xd800 && code < 0xe000
 
-/** Decodes the UTF-8 character that starts at `offset`. */
 const readUtf8Character = (
   bytes: readonly number[],
   offset: number,
@@ -51,7 +46,7 @@ const readUtf8Character = (
   return { code: isValid ? code : REPLACEMENT_CHARACTER, byteCount: 1 + continuation.length }
 }
 
-/** Decodes bytes as text. In UTF-8, an invalid byte, a surrogate or a code point beyond Unicode becomes U+FFFD. */
+/** In UTF-8, an invalid byte, a surrogate or a code point beyond Unicode becomes U+FFFD. */
 export const decodeBytes = (bytes: readonly number[], encoding: TextEncoding): string => {
   if (encoding === 'latin-1') return bytes.map(byte => String.fromCodePoint(byte)).join('')
   let text = ''

@@ -36,7 +36,6 @@ import {
 } from './tcp.ts'
 import { canEncode, decodeBytes, encodeText, TEXT_ENCODINGS, type TextEncoding } from './text-encoding.ts'
 
-/** The options of a web client, which sends HTTP requests over TCP, through middleboxes to a server. */
 export const webClientOptions = defineOptions({
   via: nodeListOption({
     doc: "The middleboxes on the client's path, nearest first; the last one is in front of the servers.",
@@ -67,8 +66,7 @@ export const webClientOptions = defineOptions({
 type WebClientConfig = ConfigOf<typeof webClientOptions>
 
 /**
- * The client's end of a connection. `op` is the request that is using the connection, or null while it is idle. `uses`
- * counts the requests that have been sent on it.
+ * `op` is the request that is using the connection, or null while it is idle. `uses` counts the requests sent on it.
  */
 type PooledConnection = TcpConnection & {
   phase: 'opening' | 'open'
@@ -77,17 +75,11 @@ type PooledConnection = TcpConnection & {
   idleSinceUs: number
 }
 
-/**
- * A request that awaits its response. It is retried at most once, whether the cause is a connection reset or a rejected
- * `charset` (status 415).
- */
+/** A request is retried at most once, whether after a connection reset or a rejected `charset` (status 415). */
 type PendingRequest = { readonly request: ClientRequest; charset: TextEncoding; retried: boolean }
 
 type WebClientDisk = {
-  /**
-   * The number of TCP connections that the client has opened so far, used to give each connection a unique `flow` id.
-   * The count is kept on disk so that no id is reused after a crash.
-   */
+  /** How many connections the client has opened. The count is on disk so that no `flow` id is reused after a crash. */
   flows: number
 }
 type WebClientMemory = {
@@ -110,7 +102,6 @@ const completeRequest = ({ memory }: WebClientState, op: string, result: Operati
   out.complete(op as RequestId, result)
 }
 
-/** The encodings that the client accepts, its own first. A client that negotiates accepts all of them. */
 const acceptedEncodings = ({ charset, negotiates }: WebClientConfig): readonly TextEncoding[] =>
   negotiates ? [charset, ...TEXT_ENCODINGS.filter(encoding => encoding !== charset)] : [charset]
 
@@ -148,10 +139,6 @@ const openConnection = (state: WebClientState, op: RequestId, out: Out): void =>
   sendSyn(end, config, out)
 }
 
-/**
- * Sends the request on an idle connection, or else opens a new one. Expired idle connections that it comes across are
- * closed.
- */
 const startRequest = (state: WebClientState, pending: PendingRequest, now: number, out: Out): void => {
   const { memory } = state
   for (const connection of Object.values(memory.connections)) {
@@ -185,10 +172,6 @@ const handleRequest = (state: WebClientState, { id, kind, key, input }: ClientRe
   else startRequest(state, newRequest, now, out)
 }
 
-/**
- * Handles a 415 response, which rejects the request's encoding and lists the encodings that the server `reads`. With
- * the option `negotiates`, the client retries once in one of those.
- */
 const handleUnsupportedEncoding = (
   state: WebClientState,
   connection: PooledConnection,
@@ -273,7 +256,7 @@ const receive = (state: WebClientState, { flow, segment }: IpPacket, now: number
   }
 }
 
-/** Resets the request's connection, and ends the request as unknown, because the server may have executed it. */
+/** The outcome is unknown, because the server may have executed the request. */
 const handleTimeout = (state: WebClientState, op: string, out: Out): void => {
   const connection = Object.values(state.memory.connections).find(candidate => candidate.op === op)
   if (state.memory.pending[op] === undefined) return
@@ -335,7 +318,6 @@ const view = ({ disk, memory }: WebClientState): NodeView => {
   }
 }
 
-/** An HTTP client that keeps its connections alive and can negotiate encodings. `webClientOptions` has the details. */
 export const webClient: Protocol<WebClientDisk, WebClientMemory, IpPacket, WebClientTimer, WebClientConfig> = {
   name: 'web-client',
   revision: 1,

@@ -34,7 +34,6 @@ import {
 } from './tcp.ts'
 import { decodeBytes, encodeText, TEXT_ENCODINGS, type TextEncoding } from './text-encoding.ts'
 
-/** The options that a lab file can set on a web server. The property names are the file's YAML keys. */
 export const webServerOptions = defineOptions({
   version: numberOption({
     integer: true,
@@ -49,17 +48,11 @@ export const webServerOptions = defineOptions({
   charset: enumOption(TEXT_ENCODINGS, {
     doc: 'The encoding that the server answers in, and that it assumes when a client does not say which it uses.',
   }),
-  /** The text encodings that the server supports. Called `reads` in a lab file. */
   reads: textListOption<TextEncoding>({
     default: ['utf-8'],
     doc: 'The encodings that the server supports: it reads requests in them, and answers in one of them if a client does not accept `charset`.',
   }),
-  /** Whether every response states its text encoding. Called `declares` in a lab file. */
   declares: booleanOption({ default: false, doc: 'The server declares the encoding of each response.' }),
-  /**
-   * The size of the dummy document `report`, which labs fetch to produce large packets. Called `largeBytes` in a lab
-   * file.
-   */
   largeBytes: numberOption({
     integer: true,
     min: 1,
@@ -71,15 +64,12 @@ export const webServerOptions = defineOptions({
 
 type WebServerConfig = ConfigOf<typeof webServerOptions>
 
-/**
- * A stored text. `op` is the request that wrote it. `n` is its version number: the server's n-th stored PUT writes
- * version `n`.
- */
+/** `op` is the request that wrote the text, and `n` its version: the server's n-th stored PUT writes version `n`. */
 type StoredText = { readonly text: string; readonly op: RequestId; readonly n: number }
 
 type WebServerDisk = {
   texts: { [key: string]: StoredText }
-  /** How many PUTs the server has stored. The count gives each stored text its version number. */
+  /** How many PUTs the server has stored. */
   puts: number
   /** How many orders (PUTs) were stored with gift wrapping, the example feature that version 2 of the API adds. */
   gifts: number
@@ -136,10 +126,6 @@ const put = ({ disk, memory }: WebServerState, request: HttpRequest, out: Out): 
   return okResponse(op)
 }
 
-/**
- * Handles a GET. The response uses the server's own encoding if the client accepts it or states no preference.
- * Otherwise it uses an encoding that both sides support. If there is none, the status is 406.
- */
 const get = ({ disk, memory }: WebServerState, { op, key, accepts }: HttpRequest): HttpResponse => {
   const { config } = memory
   const { reads: supportedEncodings } = config
@@ -163,9 +149,8 @@ const handleRequest = (state: WebServerState, end: TcpConnection, request: HttpR
 }
 
 /**
- * Returns the server's end of the packet's connection, and creates it if the packet is a SYN. For any other packet on
- * an unknown connection, returns null and replies with a reset (RFC 9293, section 3.10.7.1). A reset, a FIN or an ICMP
- * message gets no such reply.
+ * A SYN creates the connection. On an unknown one, the result is null, and the server replies with a reset, unless the
+ * packet is itself a reset, a FIN or an ICMP message (RFC 9293, section 3.10.7.1).
  */
 const connectionFor = ({ memory }: WebServerState, packet: IpPacket, out: Out): TcpConnection | null => {
   const { flow, client, via, segment } = packet
@@ -264,13 +249,6 @@ const view = ({ disk, memory }: WebServerState): NodeView => {
   }
 }
 
-/**
- * The HTTP server of a shop, which stores each order as a text under a key. It shows what happens when a client and a
- * server are incompatible:
- * - An order can ask for gift wrapping, which is new in version 2 of the API. A version 2 server counts such orders in
- *   `gifts`. A version 1 server refuses them, or ignores the wish.
- * - If the two use different text encodings, the server refuses the request or garbles the text.
- */
 export const webServer: Protocol<WebServerDisk, WebServerMemory, IpPacket, WebServerTimer, WebServerConfig> = {
   name: 'web-server',
   revision: 1,
