@@ -4,10 +4,7 @@ import { formatHistoryValue, formatNodeId, sanitizeAndElideMiddle } from './form
 import { casInput, isCasMismatch, mutexOperationOf } from './model.ts'
 import { type TransactionAccess, transactionAccessesOf } from './transaction.ts'
 
-/**
- * The values that an operation read (`f: 'r'`) and tried to write (`f: 'w'`). A cas whose comparison failed does not
- * reveal what it read, so only its attempted write is listed.
- */
+/** A cas whose comparison failed does not reveal what it read, so only its attempted write is listed. */
 const readsAndWritesOf = (op: Operation): readonly TransactionAccess[] => {
   const { key, kind } = op
   if (kind === 'txn') return transactionAccessesOf(op)
@@ -28,12 +25,8 @@ const reflectsWrite = (seen: Json, written: Json, { kind }: Operation): boolean 
 
 const hasFailed = (op: Operation): boolean => op.outcome === 'fail' || isCasMismatch(op)
 
-/**
- * Explains an aborted read (Adya's G1a): `reader` saw a value that only failed operations had tried to write. Returns a
- * sentence that names the last of those failed writes, or undefined if `reader` saw no such value.
- */
+/** Explains an aborted read (Adya's G1a): `reader` saw a value that only failed operations had tried to write. */
 export const explainAbortedRead = (reader: Operation, history: History): string | undefined => {
-  // Skip mutex operations, because they do not read or write any data.
   if (mutexOperationOf(reader) !== undefined) return undefined
   // A read of nil proves nothing, because nil may be the initial value.
   const seen = readsAndWritesOf(reader).filter(access => isReadAccess(access) && access.value !== null)

@@ -22,23 +22,17 @@ import type { ConsistencyModelName, ConsistencyVerdict, ViolationEvidence } from
 export type CausalVariant = 'CC' | 'CCv' | 'CM'
 
 export interface CausalConsistencyOptions {
-  /** The initial value of every object (default: the one that the `ObjectModel` defines). */
+  /** The initial value of every object (default: the model's). */
   readonly initial?: Json
-  /** Defaults to `CC`, plain causal consistency. */
   readonly variant?: CausalVariant
 }
 
-/**
- * The most accesses (reads and writes) that a history may have. The causal order takes one bit for each pair of
- * accesses, which is 50 MB at this limit.
- */
+/** The causal order takes one bit for each pair of accesses, which is 50 MB at this limit. */
 const MAX_ACCESSES = 20_000
-/**
- * A lower limit than `MAX_ACCESSES` for causal memory (CM), whose check recomputes the transitive closure many times.
- */
+/** The check of causal memory recomputes the transitive closure many times. */
 const MAX_ACCESSES_FOR_CM = 2_000
 
-/** Why the causal order cannot be determined. `thinAirRead` is a read of a value that nobody wrote, if there is one. */
+/** `thinAirRead` is a read of a value that nobody wrote. */
 interface UnknownCausality {
   readonly why: string
   readonly thinAirRead?: Access | undefined
@@ -55,13 +49,7 @@ const resolveKvReadsFrom = (accesses: readonly Access[], startOf: (key: string) 
 const addsBlindly = (op: Operation): boolean =>
   op.kind === 'add' || (op.kind === 'txn' && transactionAccessesOf(op).some(access => access.incrementBy !== undefined))
 
-/**
- * Derives the causal order of a history, or says why that is impossible. `initial` overrides the initial value that the
- * object model defines. The requirements are:
- * - The object is a register, or is used like one: without appends and adds.
- * - There are at most `MAX_ACCESSES` reads and writes.
- * - Each value read has at most one source: a single write, or the initial value.
- */
+/** Says why if the causal order cannot be derived. `initial` overrides the model's initial value. */
 export const deriveCausality = (
   history: History,
   model: ObjectModel,
@@ -118,10 +106,6 @@ const explainPattern = ({ name, accesses }: BadPattern): string => {
   }
 }
 
-/**
- * Builds the evidence that a `violated` verdict shows to the user, from a bad pattern: a group of reads and writes that
- * together violate causal consistency.
- */
 export const evidenceOfBadPattern = (
   pattern: BadPattern,
   explanation: string = explainPattern(pattern),
@@ -133,7 +117,6 @@ export const evidenceOfBadPattern = (
   return { ops, key: offendingAccess?.key ?? '', clash: conflictingIds, explanation }
 }
 
-/** Builds the counterexample for `pattern`. If a read saw the value of a failed write, the explanation says so. */
 const evidenceNamingFailedWrite = (history: History, pattern: BadPattern): ViolationEvidence => {
   const [read] = pattern.accesses
   const abortedRead =
@@ -189,7 +172,6 @@ export function* checkCausalInterruptibly(
   return { answer: 'violated', consistency, steps, evidence: evidenceNamingFailedWrite(history, pattern) }
 }
 
-/** Runs `checkCausalInterruptibly` to its end. */
 export const checkCausal = (
   history: History,
   model: ObjectModel,

@@ -14,22 +14,15 @@ import { checkAgainst, modelledPartOf } from './specification.ts'
 import { inferObjectModel } from './subhistory.ts'
 import type { ConsistencyModelName, ConsistencyVerdict, RequestedConsistency } from './verdict.ts'
 
-/** The text of a history file, with the options of `netsplit check`. */
 export interface HistoryCheckInput extends HistoryParsingOptions {
   readonly text: string
-  /** The file's name, for error messages. */
+  /** Used only in messages. */
   readonly file: string
   readonly model?: ObjectModelName
   readonly consistency?: RequestedConsistency
-  /**
-   * How many search steps to take before giving up with the verdict `unknown`. With Infinity, only the caller or the
-   * memory limit stops the search early. The causal and session checks ignore the budget.
-   */
+  /** Search steps before the verdict is `unknown`; may be Infinity. The causal and session checks ignore it. */
   readonly budget?: number
-  /**
-   * How much work to do between two yields, at which the caller can check its deadline. The unit is search steps, or
-   * generated states when checking sequential consistency.
-   */
+  /** Search steps between two yields, or generated states when checking sequential consistency. */
   readonly yieldEvery?: number
 }
 
@@ -38,10 +31,6 @@ const lineOf = (op: Operation, { timeUnit }: ParsedHistory): number | undefined 
 
 const formatKinds = ({ name, kinds }: ObjectModel): string => (name === 'mutex' ? 'acquire, release' : kinds.join(', '))
 
-/**
- * The object model from `--model`, or else the one that the file names, or else the one that fits its operations.
- * @throws HistoryFileError if the model does not fit the history.
- */
 const chooseObjectModel = (
   parsed: ParsedHistory,
   requested: ObjectModelName | undefined,
@@ -88,7 +77,6 @@ const hasNonNumericValue = ({ kind, input, output, outcome }: Operation): boolea
   return value !== null && typeof value !== 'number'
 }
 
-/** For each kind of object that restricts its initial value: a hint for the user, and the test of a valid value. */
 const INITIAL_VALUE_RULES: { readonly [model in ObjectModelName]?: readonly [string, (value: Json) => boolean] } = {
   counter: ['a number, as in --initial 5', value => typeof value === 'number'],
   set: ['a list, as in --initial "[1,2]"', value => Array.isArray(value)],
@@ -115,11 +103,7 @@ const validateStartingValues = ({ name }: ObjectModel, { store }: ParsedHistory,
   throw new HistoryFileError(file, 1, reason)
 }
 
-/**
- * Sets and transactional registers with at least this many operations get a one-pass check before any search (see
- * `checkInOnePass`). A shorter history gets only the search, which is quick at that size and finds the earliest
- * violation.
- */
+/** A shorter history gets only the search, which is quick at that size and finds the earliest violation. */
 const MIN_OPS_FOR_ONE_PASS_CHECK = 100
 
 interface Subcheck {
@@ -127,11 +111,6 @@ interface Subcheck {
   readonly work: InterruptibleComputation<ConsistencyVerdict>
 }
 
-/**
- * The checks that `input.consistency` asks for, in the order in which they run. `linearizable` and `sequential` are one
- * check each. `causal` is three: causal consistency (CC), causal convergence (CCv) and causal memory (CM). `sessions`
- * is one check for each session guarantee.
- */
 const subchecksOf = (parsed: ParsedHistory, model: ObjectModel, input: HistoryCheckInput): readonly Subcheck[] => {
   const { history, timeUnit } = parsed
   const { consistency: question = 'linearizable', budget, yieldEvery } = input
@@ -182,11 +161,8 @@ const createReport = (
 }
 
 /**
- * Parses a history file and checks it. The check pauses now and then, but parsing does not.
- *
- * At each pause, this yields a function that builds the report so far. A caller that wants to stop calls that function
- * with its reason, such as `time is up`. The unfinished checks are then reported as `unknown`.
- * @throws HistoryFileError if the file is not a valid history.
+ * Yields a function that builds the report so far, with the unfinished checks as `unknown`. Parsing does not pause.
+ * @throws HistoryFileError
  */
 export function* checkHistoryTextInterruptibly(input: HistoryCheckInput): InterruptibleComputation<CheckReport> {
   const parsed = parseHistory(input.text, input.file, input)
@@ -211,6 +187,5 @@ export function* checkHistoryTextInterruptibly(input: HistoryCheckInput): Interr
   return createReport(parsed, model, input, verdicts)
 }
 
-/** Runs `checkHistoryTextInterruptibly` to its end. */
 export const checkHistoryText = (input: HistoryCheckInput): CheckReport =>
   runToCompletion(checkHistoryTextInterruptibly(input))

@@ -4,7 +4,7 @@ import type { History } from '../kernel/operation.ts'
 import type { NodeStatus } from '../kernel/trace.ts'
 import type { NodeView } from '../kernel/view.ts'
 
-/** A rule for the data on every server: the values of `keys` must add up to at least `atLeast`. */
+/** On every server, the values of `keys` must add up to at least `atLeast`. */
 export interface MinimumSumInvariant {
   readonly keys: readonly string[]
   readonly atLeast: number
@@ -18,10 +18,10 @@ export interface DetectorContext {
   view(node: NodeId): NodeView
   /** Returns the same as `view(node).authority`, but faster. */
   authority?(node: NodeId): NodeView['authority']
-  /** Whether two servers belong to different shards, each of which may have a leader of its own. */
+  /** Each shard may have a leader of its own. */
   areSeparateShards?(a: NodeId, b: NodeId): boolean
   status(node: NodeId): NodeStatus
-  /** All operations so far, in the order of invocation. */
+  /** In the order of invocation. */
   readonly history: History
   /**
    * Whether any fault is active anywhere in the cluster. The faults are:
@@ -31,16 +31,13 @@ export interface DetectorContext {
    * - a node whose clock was changed.
    */
   readonly faulty: boolean
-  /**
-   * How many messages between servers have yet to arrive, including any that the learner or a script has stopped in
-   * mid-flight. Heartbeats are not counted, because they never cease.
-   */
+  /** Includes messages that are stopped in mid-flight, but not heartbeats, because they never cease. */
   readonly serverMessagesInFlight: number
   /** Whether the run has reached its end (the lab's `untilMs`), or nothing more can happen. */
   readonly ended: boolean
-  /** True if the run ended with messages or timers pending, so a request or a repair may have been under way. */
+  /** If true, a request or a repair may have been under way. */
   readonly endedWithEventsPending: boolean
-  /** How long the replicas are given to repair themselves once no fault is active. The lab sets it. */
+  /** How long the replicas are given to repair themselves once no fault is active. */
   readonly settlingUs: number
   /** The single value with which all keys start. */
   readonly initial: Json

@@ -4,13 +4,12 @@ import type { Operation } from '../kernel/operation.ts'
 import { casInput, isCasMismatch, mutexOperationOf } from './model.ts'
 import { type TransactionAccess, transactionAccessesOf } from './transaction.ts'
 
-/** How an explanation formats a time. A history file without timestamps uses line or record numbers as times. */
 export interface TimeFormat {
-  /** Formats a time as a phrase: `at 1.42 s`, or `at line 17` where line numbers stand in for times. */
+  /** A phrase like `at 1.42 s`, or `at line 17` where line numbers stand in for times. */
   at(time: number): string
 }
 
-/** Formats a time in microseconds as seconds: `at 1.42 s`. It shows two decimals, or three if two are not exact. */
+/** Shows two decimals, or three if two are not exact. */
 export const SECONDS_TIME_FORMAT: TimeFormat = {
   at: us => {
     const seconds = us / 1e6
@@ -21,19 +20,12 @@ export const SECONDS_TIME_FORMAT: TimeFormat = {
 
 const unprintable = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu
 const MAX_TEXT_LENGTH = 60
-/** How many characters `sanitizeAndElideMiddle` keeps from the end of a text that it shortens. */
 const TAIL_LENGTH = 11
 
-/**
- * Makes untrusted data, such as a key or a file name, safe to show on one line. Control characters, line breaks and
- * invisible formatting become `·`. For prose, use `sanitize` in `tui/`, which keeps newlines and removes controls.
- */
+/** Makes untrusted data safe to show on one line. For prose, use `sanitize` in `tui/`, which keeps newlines. */
 export const replaceUnprintable = (text: string): string => text.replace(unprintable, '\u00b7')
 
-/**
- * Makes untrusted text safe and short enough to quote in a message. Unprintable characters become `·`, and the middle
- * of a long text becomes `…`.
- */
+/** Makes untrusted text safe and short enough to quote in a message. */
 export const sanitizeAndElideMiddle = (text: string): string => {
   const safe = replaceUnprintable(text)
   if (safe.length <= MAX_TEXT_LENGTH) return safe
@@ -41,10 +33,7 @@ export const sanitizeAndElideMiddle = (text: string): string => {
   return truncateText(safe, MAX_TEXT_LENGTH, `\u2026${tail.slice(graphemeStart(tail, TAIL_LENGTH))}`)
 }
 
-/**
- * Formats a value for the learner: `nil`, `2`, `"a b"`. A single word gets no quotes, and a string or set that is
- * already spelled as EDN (Jepsen's notation) stays as it is. Long values are shortened.
- */
+/** A single word gets no quotes, and a string or set that is already spelled as EDN stays as it is. */
 export const formatHistoryValue = (value: Json | undefined): string => {
   if (value === null || value === undefined) return 'nil'
   if (typeof value === 'string')
@@ -52,14 +41,11 @@ export const formatHistoryValue = (value: Json | undefined): string => {
   return sanitizeAndElideMiddle(canonicalJson(value))
 }
 
-/**
- * Spells a node's id as a proper name: `alice` becomes `Alice`, `3` becomes `Process 3`, and `n4` stays `n4`. If you
- * have the node's lab, prefer `displayNameOf`, which uses the names that the lab defines.
- */
+/** `alice` becomes `Alice`, and `3` becomes `Process 3`. If you have the node's lab, prefer `displayNameOf`. */
 export const formatNodeId = (id: string): string => {
   if (/^\d+$/.test(id)) return `Process ${id}`
   const safe = sanitizeAndElideMiddle(id)
-  // A name like alice is capitalised, but an id like n4 keeps the spelling that it has on the map.
+  // An id like n4 keeps the spelling that it has on the map.
   return /\d/.test(safe) ? safe : safe.charAt(0).toUpperCase() + safe.slice(1)
 }
 
@@ -68,7 +54,7 @@ const describeAccess = ({ f, key, value, incrementBy }: TransactionAccess): stri
     ? `${f === 'w' ? 'write' : 'read'} ${sanitizeAndElideMiddle(key)}=${formatHistoryValue(value)}`
     : `add ${formatHistoryValue(incrementBy ?? 1)} to ${sanitizeAndElideMiddle(key)}`
 
-/** What an operation did, as the rest of a sentence that starts with the client: `read 1`, `wrote 2`. */
+/** The rest of a sentence that starts with the client: `read 1`, `wrote 2`. */
 export const describeOperation = (op: Operation): string => {
   const isIndeterminate = op.outcome === 'unknown'
   switch (op.kind) {

@@ -4,29 +4,21 @@ import { isCasMismatch } from './model.ts'
 import { transactionAccessesOf } from './transaction.ts'
 import type { RequestedConsistency } from './verdict.ts'
 
-/** How many entries of a history file the parser discarded, by reason. The field names are part of the JSON report. */
+/** The field names are part of the JSON report. */
 export interface ParserIgnoredEntryCounts {
-  /**
-   * The number of read responses that were discarded because their value was nil. In EDN and JSON files, the parser
-   * follows Jepsen's checker Knossos and takes nil to mean "result unknown".
-   */
+  /** In EDN and JSON files, the parser follows Knossos and takes a read of nil to mean "result unknown". */
   readonly nilReads: number
-  /** The number of reads inside transactions that were discarded because their value was nil ("result unknown"). */
+  /** Likewise for reads inside transactions. */
   readonly nilSteps: number
-  /** The number of the file's entries that come from Jepsen's nemesis, the process that injects faults. */
   readonly nemesis: number
-  /** The number of Jepsen's `:info` entries (outcome unknown) whose call, the `:invoke` entry, is missing. */
+  /** `:info` entries whose `:invoke` is missing. */
   readonly withoutCall: number
 }
 
-/**
- * How many entries of a history were ignored, by reason, whether by the parser or by the consistency checker. The JSON
- * report prints these fields under `leftOut`.
- */
+/** The JSON report prints these fields under `leftOut`. */
 export interface IgnoredEntryCounts extends ParserIgnoredEntryCounts {
-  /** The number of failed operations that the checker ignored. */
   readonly failed: number
-  /** The number of reads and read-only transactions for which the file has no response. */
+  /** Includes read-only transactions. */
   readonly unansweredReads: number
 }
 
@@ -35,14 +27,10 @@ const NOTHING_IGNORED: ParserIgnoredEntryCounts = { nilReads: 0, nilSteps: 0, ne
 const onlyReads = (op: Operation): boolean =>
   isRead(op) || (op.kind === 'txn' && transactionAccessesOf(op).every(({ f }) => f === 'r'))
 
-/**
- * Whether `op` failed, and the checker of `consistency` learns nothing from it. A cas that found an unexpected value
- * shows what the register did not hold, but only the linearizability and sequential checkers can use that information.
- */
+/** A cas mismatch shows what the register did not hold, but only two of the checkers can use that. */
 const isIgnoredFailure = (op: Operation, consistency: RequestedConsistency): boolean =>
   isCasMismatch(op) ? consistency !== 'linearizable' && consistency !== 'sequential' : op.outcome === 'fail'
 
-/** Counts the operations that the checker of `consistency` ignores. The result also includes the parser's counts. */
 export const ignoredEntryCountsOf = (
   history: History,
   consistency: RequestedConsistency,
@@ -51,7 +39,7 @@ export const ignoredEntryCountsOf = (
   const readsWithoutResponse = history.filter(op => op.outcome === 'unknown' && onlyReads(op))
   return {
     failed: history.filter(op => isIgnoredFailure(op, consistency)).length,
-    // Subtract the reads that the parser has already counted as `nilReads`, because their outcome is also `unknown`.
+    // The outcome of the `nilReads` is `unknown` too, so they would be counted twice.
     unansweredReads: readsWithoutResponse.length - ignoredByParser.nilReads,
     ...ignoredByParser,
   }
@@ -67,7 +55,6 @@ const reasons: readonly (readonly [reason: keyof IgnoredEntryCounts, singular: s
     ['withoutCall', ':info entry', ':info entries', 'without a call'],
   ]
 
-/** The report's lines about what the check ignored, such as `left out: 3 reads without an answer`. */
 export const formatIgnoredEntryCounts = (counts: IgnoredEntryCounts): readonly string[] =>
   reasons
     .filter(([reason]) => counts[reason] > 0)

@@ -10,10 +10,7 @@ import { WingGongSearch } from './linearization/wing-gong-search.ts'
 import type { ObjectModel, ObjectState } from './model.ts'
 import type { ConsistencyVerdict } from './verdict.ts'
 
-/**
- * A `PartialLinearization` that names operations by id instead of by bit mask. Every search numbers the operations
- * anew, so one search's masks would mean nothing to the next.
- */
+/** Names operations by id, because every search numbers them anew and could not read another's masks. */
 interface SavedLinearization {
   readonly state: ObjectState
   readonly linearizedIds: readonly string[]
@@ -22,17 +19,13 @@ interface SavedLinearization {
 }
 
 /**
- * The incremental linearizability check of one key. To stay small, the check discards the operations that completed
- * before a moving point in time, the checkpoint. It keeps only the states to which those operations (the prefix) can
- * lead.
+ * The check of one key. To stay small, it discards the operations that completed before a moving point in time, the
+ * checkpoint, and keeps only the states to which those operations (the prefix) can lead.
  */
 interface ObjectCheck {
-  /** The possible outcomes of linearizing the discarded operations. Every new search starts from these. */
+  /** Every new search starts from these. */
   readonly prefixLinearizations: readonly SavedLinearization[]
-  /**
-   * The operations that the check has not yet discarded, in order of invocation. These are the recent and the pending
-   * operations, and older operations that will never get a response.
-   */
+  /** In order of invocation: the recent and the pending ones, and older ones that will never get a response. */
   readonly operations: readonly Operation[]
   readonly answer: ConsistencyVerdict['answer']
   /**
@@ -40,19 +33,13 @@ interface ObjectCheck {
    * make the response legal, so the violation is final only once time has moved on.
    */
   readonly violatedUs: number | null
-  /**
-   * Whether the check has forgotten operations without a response, to stay within `MAX_INDETERMINATE_OPS`. A forgotten
-   * write may have taken effect, so a failed search then no longer proves a violation.
-   */
+  /** A forgotten write may have taken effect, so a failed search then no longer proves a violation. */
   readonly hasDroppedOps: boolean
-  /** Whether the answer stays `unknown` for good, because the check exceeded a limit or met a transaction. */
+  /** The answer stays `unknown` for good, because the check exceeded a limit or met a transaction. */
   readonly hasGivenUp: boolean
 }
 
-/**
- * The state of the incremental linearizability checker, which follows a run event by event. It is immutable, so an
- * earlier state still gives the verdict of its moment.
- */
+/** Immutable, so an earlier state still gives the verdict of its moment. */
 export interface IncrementalCheckState {
   readonly checksByKey: ReadonlyMap<string, ObjectCheck>
   readonly totalSearchSteps: number
@@ -60,16 +47,9 @@ export interface IncrementalCheckState {
 
 export const INITIAL_INCREMENTAL_CHECK_STATE: IncrementalCheckState = { checksByKey: new Map(), totalSearchSteps: 0 }
 
-/**
- * The most steps that the linearizability search after each response may take; a rough choice that keeps a run
- * responsive. If the search needs more, the key's verdict is `unknown`.
- */
+/** A rough choice that keeps a run responsive. If a search needs more, the key's verdict is `unknown`. */
 const MAX_STEPS_PER_RESPONSE = 3_000
-/**
- * The most entries allowed in a key's `prefixLinearizations`, which grows when concurrent operations can be ordered in
- * many ways. Beyond this limit the check gives up and answers `unknown`, because every later search would be slow. The
- * exact number is arbitrary.
- */
+/** An arbitrary limit beyond which the check gives up, because every later search would be slow. */
 const MAX_SAVED_LINEARIZATIONS = 400
 /**
  * An operation whose client gave up may still take effect at any time, so the check has to keep it. Beyond this many
@@ -131,18 +111,14 @@ const saveLinearizations = (
   }))
 }
 
-/**
- * Moves a key's checkpoint forward to the oldest pending invocation, or to `nowUs` if nothing is pending. The
- * operations that completed before the checkpoint are forgotten, and replaced with the object states to which they can
- * lead.
- */
+/** The checkpoint moves to the oldest pending invocation, or to `nowUs` if nothing is pending. */
 const advanceCheckpoint = (
   check: ObjectCheck,
   model: ObjectModel,
   nowUs: number,
 ): { readonly object: ObjectCheck; readonly steps: number } => {
-  // Only operations that completed strictly before the checkpoint are forgotten (see `isBeforeCheckpoint`). Another
-  // operation may yet be invoked exactly at the checkpoint, and would be concurrent with one that completed then.
+  // Only operations that completed strictly before the checkpoint are forgotten. Another may yet be invoked exactly at
+  // the checkpoint, and would be concurrent with one that completed then.
   const checkpointUs = check.operations.reduce(
     (earliestUs, op) => (isAwaitingReply(op) ? Math.min(earliestUs, op.invokedUs) : earliestUs),
     nowUs,
@@ -184,10 +160,7 @@ const advanceCheckpoint = (
   }
 }
 
-/**
- * Checks whether an object's history is still linearizable after a response. Pending operations may or may not have
- * taken effect.
- */
+/** Pending operations may or may not have taken effect. */
 const checkObject = (
   check: ObjectCheck,
   model: ObjectModel,
@@ -205,10 +178,6 @@ const checkObject = (
   return { object: advanced.object, steps: steps + advanced.steps }
 }
 
-/**
- * Whether a key's verdict can no longer change: either its check has been abandoned, or it found a violation before
- * `nowUs`. A violation at `nowUs` is not final, because a write invoked in the same microsecond could still explain it.
- */
 const isFinal = ({ hasGivenUp, violatedUs }: ObjectCheck, nowUs: number): boolean =>
   hasGivenUp || (violatedUs !== null && violatedUs < nowUs)
 
@@ -223,7 +192,7 @@ const withOperation = (
   const at = check.operations.findLastIndex(known => known.id === op.id)
   const operations = at < 0 ? [...check.operations, op] : check.operations.with(at, op)
   const changed = { ...check, operations }
-  // Stop checking this key if `op` is a transaction, because a check of one key cannot judge several keys at once.
+  // A check of one key cannot judge a transaction, which spans several.
   const result =
     op.kind === 'txn'
       ? { object: GIVEN_UP_CHECK, steps: 0 }
@@ -236,7 +205,6 @@ const withOperation = (
   }
 }
 
-/** Updates the incremental linearizability check with the invocations and responses of one event. */
 export const updateIncrementalCheck = (
   state: IncrementalCheckState,
   event: TraceEvent,
@@ -246,8 +214,7 @@ export const updateIncrementalCheck = (
   const find = (id: string) => context.history.findLast(op => op.id === id)
   const request = invokedRequestOf(event)
   const invoked = request === undefined ? undefined : find(request.id)
-  // Add a newly invoked operation as pending, even if it completed within this same event. The loop below handles all
-  // responses.
+  // The operation is added as pending even if it completed within this event. The loop below handles all responses.
   const pending: Operation | undefined =
     invoked === undefined
       ? undefined
@@ -256,32 +223,22 @@ export const updateIncrementalCheck = (
   for (const effect of event.effects) {
     const op = effect.type === 'completed' ? find(effect.op) : undefined
     if (op === undefined) continue
-    // Set `gaveUpUs` to tell an operation that will never get a response from an operation that is still waiting.
+    // `gaveUpUs` tells an operation that will never get a response from one that is still waiting.
     const completed = op.outcome === 'unknown' ? { ...op, gaveUpUs: op.gaveUpUs ?? event.atUs } : op
     next = withOperation(next, completed, model, event.atUs)
   }
   return next
 }
 
-/**
- * Whether the run is linearizable so far: the worst result of any key, where `violated` is worse than `unknown`. Unlike
- * `verdictOfIncrementalCheck`, it does not search for a counterexample.
- */
 export const linearizabilitySoFar = ({ checksByKey }: IncrementalCheckState): ConsistencyVerdict['answer'] => {
   const answers = new Set([...checksByKey.values()].map(check => check.answer))
   return answers.has('violated') ? 'violated' : answers.has('unknown') ? 'unknown' : 'holds'
 }
 
-/**
- * Caches the full verdict of each key's check that has found a violation. Finding the counterexample takes a search,
- * and the screen asks for the verdict on every frame.
- */
+/** Finding a counterexample takes a search, and the screen asks for the verdict on every frame. */
 const verdictCache = new WeakMap<ObjectCheck, ConsistencyVerdict>()
 
-/**
- * Builds a full verdict from the state of the incremental check. For a violation, it searches `history` for a
- * counterexample, and answers `unknown` if that search gives up.
- */
+/** Searches `history` for the counterexample to a violation, and answers `unknown` if that search gives up. */
 export const verdictOfIncrementalCheck = (
   state: IncrementalCheckState,
   history: History,

@@ -15,30 +15,23 @@ export interface LinearizabilityOptions {
   readonly initial?: Json
   /** How many steps to search before giving up, over all keys together. */
   readonly budget?: number
-  /** How many search steps to take between two yields. At each yield, the caller can check its deadline. */
+  /** In search steps. */
   readonly yieldEvery?: number
-  /** The memory limit, shared by the searches of all keys. */
+  /** Shared by the searches of all keys. */
   readonly maxBytes?: number
-  /** How to print times in the explanation of a violation. */
   readonly timeFormat?: TimeFormat
-  /**
-   * Whether to find the operations that conflict in a violation (default true). False saves time: the verdict is still
-   * `violated`, but it may name no operations and have no explanation.
-   */
+  /** Default true. False saves time, but a violation may then name no operations and have no explanation. */
   readonly findsCounterexample?: boolean
   /**
-   * Turns on a fast check without backtracking for objects with at least this many operations (default: off). The fast
-   * check applies to sets, and to registers that are accessed in transactions. If it cannot decide, the full search
-   * runs.
-   *
-   * The drawback is that the violation reported may not be the earliest in the history.
+   * Turns on `checkInOnePass` for objects with at least this many operations (default: off). The violation that it
+   * reports may not be the earliest in the history.
    */
   readonly minOpsForOnePassCheck?: number
 }
 
 /**
- * The default limit on search steps. The fixed part allows for backtracking, and the part for each operation lets a
- * long but easy history finish. Both numbers are rough choices, far above what histories from real tests have needed.
+ * The fixed part allows for backtracking, and the part for each operation lets a long but easy history finish. Both
+ * numbers are rough choices, far above what histories from real tests have needed.
  */
 export const defaultLinearizabilityBudget = (history: History): number => 600_000 + 4 * history.length
 
@@ -47,12 +40,10 @@ export const defaultLinearizabilityBudget = (history: History): number => 600_00
  * budget and hide a violation in another. Each turn is twice as long as the last.
  */
 const FIRST_TURN_STEPS = 2_000
-/** The default number of search steps between two yields, which is a few milliseconds of work. */
+/** A few milliseconds of work. */
 const DEFAULT_STEPS_PER_YIELD = 250
 const BYTES_PER_MEGABYTE = 1024 * 1024
-/** The default memory limit of a search for a linearizable or a sequential order. */
 export const MAX_SEARCH_BYTES = 256 * BYTES_PER_MEGABYTE
-/** The reason for an `unknown` verdict when a search has reached its memory limit. */
 export const outOfMemoryReason = (bytes: number): string =>
   `the search reached its memory limit of ${Math.ceil(bytes / BYTES_PER_MEGABYTE)} MB; try a shorter history`
 const TOO_CONCURRENT_REASON = 'there are too many concurrent operations to follow them all'
@@ -65,9 +56,7 @@ const progressOf = ({ key, operations }: Subhistory, checker: SubhistoryChecker 
 }
 
 /**
- * Tries to decide linearizability in a single pass, for a set or for registers with transactions. The general search
- * takes quadratic time on these objects, but is better at finding the earliest violation. So this check answers
- * `unknown` unless `minOpsForOnePassCheck` is set and the history has at least that many operations.
+ * The general search takes quadratic time on sets and transactions, but is better at finding the earliest violation.
  */
 const checkInOnePass = (
   subhistory: Subhistory,
@@ -85,7 +74,7 @@ const checkInOnePass = (
     : { answer: 'unknown' }
 }
 
-/** Explains a violation that `checker` has already proved. If interrupted, the verdict is still `violated`. */
+/** If interrupted, the verdict is still `violated`. */
 function* violationVerdict(
   subhistory: Subhistory,
   checker: SubhistoryChecker,
@@ -108,13 +97,7 @@ function* violationVerdict(
   return verdict(yield* runInnerComputation(findViolationEvidence(subhistory, checker, timeFormat), partialVerdict))
 }
 
-/**
- * Checks linearizability: whether each operation can take effect at some moment between its invocation and its
- * response, so that every response is legal. The objects are searched in turns, so that one intractable key cannot hide
- * a violation on another.
- *
- * The generator pauses regularly, so that the caller can stop the check early, for example at a time limit.
- */
+/** Whether each operation can take effect between its invocation and its response, so that all responses are legal. */
 export function* checkLinearizableInterruptibly(
   history: History,
   model: ObjectModel,
@@ -183,7 +166,6 @@ export function* checkLinearizableInterruptibly(
   return tooConcurrent.size > 0 ? unknownVerdict(TOO_CONCURRENT_REASON) : { answer: 'holds', consistency, steps }
 }
 
-/** Runs `checkLinearizableInterruptibly` to its end. */
 export const checkLinearizable = (
   history: History,
   model: ObjectModel,

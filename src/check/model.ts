@@ -43,9 +43,8 @@ export interface ObjectTransition {
  */
 export interface ObjectModel {
   readonly name: ObjectModelName
-  /** The kinds of operation that a history of this object may contain. */
   readonly kinds: readonly OperationKind[]
-  /** The state of the object at `key` before the first operation. `initial` overrides the default initial value. */
+  /** `initial` overrides the default initial value. */
   init(initial?: Json, key?: string): ObjectState
   /**
    * What `op` does. Undefined if it constrains nothing, like a read without a response or a rejected request. A cas
@@ -53,14 +52,12 @@ export interface ObjectModel {
    */
   transitionOf(op: Operation): ObjectTransition | undefined
   /**
-   * Whether `append` or `add` operations could turn `state` into `target`. For example, "a" can grow into "ab", but
-   * "ac" cannot. The linearizability search uses this to drop a state that cannot lead to the result of a later read.
-   * Only the `kv` and `set` models define it, because their appends and adds never remove anything.
+   * Whether appends or adds could turn `state` into `target`: "a" can grow into "ab", but "ac" cannot. Defined only for
+   * `kv` and `set`, whose appends and adds never remove anything.
    */
   readonly canGrowInto?: (state: ObjectState, target: ObjectState) => boolean
 }
 
-/** Whether a completed `cas` swapped. Only the outputs `false` and `{swapped: false}` mean that it did not. */
 export const didSwap = (output: Json): boolean => {
   if (output === false) return false
   if (output !== null && typeof output === 'object' && !Array.isArray(output)) {
@@ -77,22 +74,17 @@ export const isCasMismatch = (op: Operation): boolean =>
   op.kind === 'cas' &&
   ((op.outcome === 'ok' && !didSwap(op.output)) || (op.outcome === 'fail' && op.reason === undefined))
 
-/** Acquiring and releasing a mutex, as the input of a `cas`. */
 export const MUTEX_CAS_INPUTS = {
   acquire: { from: 'free', to: 'held' },
   release: { from: 'held', to: 'free' },
 } as const
 
-/** The value that a `cas` expects (`from`) and the one that it writes (`to`); null where one is missing. */
 export const casInput = (op: Operation): { readonly from: Json; readonly to: Json } => {
   const input = op.input as { readonly from?: Json; readonly to?: Json } | null
   return { from: input?.from ?? null, to: input?.to ?? null }
 }
 
-/**
- * The operation as if it had never got a response. It may then take effect at any time after its invocation, or never,
- * and reveals nothing about the state.
- */
+/** The operation may then take effect at any time after its invocation, or never, and reveals nothing. */
 export const withoutResponse = ({ reason: _, ...op }: Operation): Operation => ({
   ...op,
   outcome: 'unknown',
@@ -100,7 +92,6 @@ export const withoutResponse = ({ reason: _, ...op }: Operation): Operation => (
   returnedUs: null,
 })
 
-/** The mutex operation that a cas stands for, `acquire` or `release`; undefined if `op` is neither. */
 export const mutexOperationOf = (op: Operation): keyof typeof MUTEX_CAS_INPUTS | undefined => {
   if (op.kind !== 'cas') return undefined
   const { from, to } = casInput(op)
@@ -155,7 +146,6 @@ const registerTransition = (op: Operation): ObjectTransition | undefined => {
   }
 }
 
-/** The state of a register or a `mixed` value after an `add`. */
 export const stateAfterAdd = (state: ObjectState, input: Json): ObjectState =>
   canonicalJson(valueAfterAdd(JSON.parse(state), input))
 
@@ -189,10 +179,7 @@ const kvTransition = (op: Operation): ObjectTransition | undefined => {
   }
 }
 
-/**
- * The state of a counter with this total. Fractions are rounded, because a sum of floats depends on the order of its
- * terms, and 0.1 + 0.2 has to equal 0.3.
- */
+/** Fractions are rounded, because a sum of floats depends on the order of its terms, and 0.1 + 0.2 has to equal 0.3. */
 const counterState = (total: number): ObjectState => String(Number.isInteger(total) ? total : Number(total.toFixed(9)))
 
 const counterTransition = (op: Operation): ObjectTransition | undefined => {
@@ -235,12 +222,10 @@ const isSubset = (state: ObjectState, target: ObjectState): boolean => {
   return state.split('\n').every(element => targetElements.has(element))
 }
 
-/** The sequential specification of each kind of object, by name. */
 export const objectModels: { readonly [name in ObjectModelName]: ObjectModel } = {
   register: {
     name: 'register',
-    // A history of registers may contain transactions. They span keys, so a checker that finds one switches to
-    // `multiRegisterModel` (transaction.ts), whose state holds several registers.
+    // Transactions span keys, so a checker that finds one switches to `multiRegisterModel`.
     kinds: ['read', 'write', 'cas', 'txn'],
     init: (initial = null) => canonicalJson(initial),
     transitionOf: registerTransition,

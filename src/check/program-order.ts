@@ -7,33 +7,22 @@ import type { History, Operation } from '../kernel/operation.ts'
  */
 export type OverlapGroup = readonly Operation[]
 
-/** An operation without a response, and its place in its client's program order. */
 export interface IndeterminateOperation {
   readonly op: Operation
-  /** The index of the operation's client in `ProgramOrder.programs`. */
+  /** An index into `ProgramOrder.programs`. */
   readonly clientIndex: number
-  /**
-   * How many of the client's `OverlapGroup`s had finished when `op` was invoked. An `OverlapGroup` is usually a single
-   * operation, but holds several if the client ran them concurrently.
-   */
+  /** How many of the client's groups had finished when `op` was invoked. */
   readonly precedingGroupCount: number
 }
 
 /** The order in which each client issued its operations. */
 export interface ProgramOrder {
-  /**
-   * The operations that succeeded or failed, in order. `programs[c][g]` is group number `g` of client number `c`. A
-   * group has several operations only if the client invoked some without waiting for earlier responses.
-   */
+  /** For each client, the operations that succeeded or failed. */
   readonly programs: readonly (readonly OverlapGroup[])[]
-  /** The operations whose outcome is unknown. */
   readonly indeterminate: readonly IndeterminateOperation[]
 }
 
 /**
- * Derives each client's program order. A client's operations that overlap in time are put into one group, and each
- * group precedes the next.
- *
  * An operation without a response comes after the groups that had finished when it was invoked. Nothing comes after
  * that operation, because it may take effect at any later time.
  */

@@ -14,24 +14,18 @@ import type {
   ViolationEvidence,
 } from './verdict.ts'
 
-/**
- * The report of `netsplit check`. It is also the JSON output, on which users' scripts rely, so the field names cannot
- * change.
- */
+/** Also the JSON output of `netsplit check`, on which users' scripts rely, so the field names cannot change. */
 export interface CheckReport {
   /** The exit code: 0 if all verdicts hold, 1 if any is violated, and otherwise 3 if any is unknown. */
   readonly exit: 0 | 1 | 3
   readonly file: string
   readonly format: ParsedHistory['format']
-  /** What the operations' times are measured in: microseconds, or positions in a file that has no timestamps. */
   readonly times: ParsedHistory['timeUnit']
-  /** The kind of object that the history is about, such as a register. */
   readonly model: ObjectModelName
-  /** The consistency model that the user asked about with `--consistency`, such as `linearizable`. */
+  /** The value of `--consistency`. */
   readonly question: RequestedConsistency
-  /** The number of operations in the history, including those that the check ignores, such as failed ones. */
+  /** Includes the operations that the check ignores, such as failed ones. */
   readonly operations: number
-  /** The number of distinct keys in the history. */
   readonly keys: number
   /** One verdict, or one for each session guarantee with `--consistency sessions`. */
   readonly verdicts: readonly ConsistencyVerdict[]
@@ -39,13 +33,11 @@ export interface CheckReport {
   readonly variants?: { readonly CCv: ConsistencyVerdict['answer']; readonly CM: ConsistencyVerdict['answer'] }
   /** How many of `operations` the file records as ok. */
   readonly succeeded: number
-  /** How much of the history file the check ignored, counted by reason. */
   readonly leftOut: IgnoredEntryCounts
   /** Signs that the file was misunderstood. Absent if there are none. */
   readonly warnings?: readonly HistoryWarning[]
 }
 
-/** How to format the times of a history file, for each `ParsedHistory.timeUnit`. */
 export const HISTORY_TIME_FORMATS: { readonly [unit in ParsedHistory['timeUnit']]: TimeFormat } = {
   microseconds: SECONDS_TIME_FORMAT,
   lines: { at: line => `at line ${line}` },
@@ -54,7 +46,6 @@ export const HISTORY_TIME_FORMATS: { readonly [unit in ParsedHistory['timeUnit']
 
 const MAX_LISTED_ITEMS = 12
 
-/** The first items of a list, and how many more there are. */
 const formatList = (items: readonly string[]): string => {
   const more = items.length > MAX_LISTED_ITEMS ? ` and ${items.length - MAX_LISTED_ITEMS} more` : ''
   return `${items.slice(0, MAX_LISTED_ITEMS).map(sanitizeAndElideMiddle).join(', ')}${more}`
@@ -128,7 +119,6 @@ const verdictLines = (verdict: ConsistencyVerdict, { times }: CheckReport): read
   }
 }
 
-/** The report as `netsplit check` prints it by default. */
 export const formatCheckReportLines = (report: CheckReport): readonly string[] => {
   const { file, operations, keys, model, verdicts, variants } = report
   const count = `${formatCount(operations, 'operation')}${keys === 1 ? '' : `, ${keys} keys`}`
@@ -150,9 +140,6 @@ export const formatCheckReportLines = (report: CheckReport): readonly string[] =
 const UNSAFE_CHARACTERS = /[\u007f-\u009f\u2028\u2029]/g
 const escapeCharacter = (character: string): string => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`
 
-/**
- * The report as JSON. Strings from the file are not shortened or altered, but control characters are escaped, so that
- * it is safe to print.
- */
+/** Strings from the file stay whole, but control characters are escaped, so that the report is safe to print. */
 export const formatCheckReportJson = (report: CheckReport): string =>
   `${JSON.stringify(report, null, 2).replace(UNSAFE_CHARACTERS, escapeCharacter)}\n`

@@ -18,7 +18,6 @@ interface SearchState {
   readonly placedIndeterminateMask: bigint
 }
 
-/** An operation that the search can place in the order, with its effect on the object that `key` names. */
 type PlaceableOperation = { readonly op: Operation; readonly transition: ObjectTransition; readonly key: string }
 
 const DEFAULT_STATES_PER_YIELD = 100
@@ -31,29 +30,18 @@ export class SequentialOrderSearch {
   /** The work done so far. A step takes one search state from the stack and generates all its successors. */
   steps = 0
   #bytes = 0
-  /**
-   * How many search states have been generated since the last yield. One step can generate many, so this count tracks
-   * the running time better than `steps` does.
-   */
+  /** One step can generate many states, so this count tracks the running time better than `steps` does. */
   #generatedSinceYield = 0
   readonly #model: ObjectModel
   readonly #startOf: (key: string) => ObjectState
-  /**
-   * `#programs[client][i]` lists the operations in the client's i-th `OverlapGroup`. A group has several
-   * operations only if the client ran them concurrently.
-   */
   readonly #programs: readonly (readonly (readonly PlaceableOperation[])[])[]
   /** The writes without a response, which the search may place or leave out. */
   readonly #indeterminate: readonly (PlaceableOperation & IndeterminateOperation)[]
   readonly #stack: SearchState[] = []
-  /**
-   * The search states reached so far, so that none is explored twice. The key encodes a `SearchState` without its
-   * `placedIndeterminateMask`, and the value lists the masks seen with that key.
-   */
+  /** For each state reached, the values of `placedIndeterminateMask` with which it was reached. */
   readonly #visited = new Map<string, bigint[]>()
 
-  // With `isOneObject`, the whole store is modelled as a single object whose state holds every key's value.
-  // `multiRegisterModel` needs that, because a transaction spans keys.
+  // `isOneObject` models the whole store as a single object, as `multiRegisterModel` needs for transactions.
   constructor(
     { programs, indeterminate }: ProgramOrder,
     model: ObjectModel,
@@ -74,11 +62,7 @@ export class SequentialOrderSearch {
     this.#push({ overlapGroupIndexes: zeros, placedMasks: zeros, objectStates: new Map(), placedIndeterminateMask: 0n })
   }
 
-  /**
-   * Continues the search. One step takes a search state and generates all its successors, and the search yields each
-   * time that it has generated `yieldEvery` states. Returns `found` or `none` once it knows whether an order exists.
-   * Returns `unfinished` if `steps` reaches `maxSteps` first, or memory runs out.
-   */
+  /** Yields after every `yieldEvery` generated states. Returns `unfinished` at `maxSteps`, or if memory runs out. */
   *runUntil(
     maxSteps: number,
     yieldEvery = DEFAULT_STATES_PER_YIELD,
@@ -105,11 +89,7 @@ export class SequentialOrderSearch {
     return current.objectStates.get(key) ?? this.#startOf(key)
   }
 
-  /**
-   * Appends one of a client's next operations to the order. A client has several next operations if they overlap in
-   * time, and `at` is the index among them. Returns undefined if the operation's response would be illegal there, or if
-   * an operation that precedes it in program order is not placed yet.
-   */
+  /** `at` is an index into the client's current group. Undefined if the operation cannot go next. */
   #place(current: SearchState, client: number, at: number): SearchState | undefined {
     const group = this.#programs[client]?.[
       current.overlapGroupIndexes[client] as number
@@ -212,11 +192,5 @@ export class SequentialOrderSearch {
   }
 }
 
-/**
- * The most operations in one `OverlapGroup` that the sequential consistency search can handle. A group forms when a
- * client invokes further operations before earlier ones have returned. A larger group makes the verdict `unknown`.
- *
- * `SearchState.placedMasks` has a bit for each operation, and `1 << size` must stay positive as a signed 32-bit
- * integer.
- */
+/** `placedMasks` has a bit for each operation, and `1 << size` must stay positive as a signed 32-bit integer. */
 export const MAX_OVERLAP_GROUP_SIZE = 30

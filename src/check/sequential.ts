@@ -18,16 +18,12 @@ import { shrinkByDroppingResponses, type ViolationTest } from './shrink.ts'
 import { multiRegisterModel } from './transaction.ts'
 import type { ConsistencyVerdict, ViolationEvidence } from './verdict.ts'
 
-/** Options for the sequential consistency check. */
 export interface SequentialConsistencyOptions extends Pick<LinearizabilityOptions, 'minOpsForOnePassCheck'> {
   /** The initial value of every object (default: the model's). */
   readonly initial?: Json
-  /**
-   * How many search steps to take before giving up. The search builds an order one operation at a time, and a step
-   * tries every candidate for the next position.
-   */
+  /** In search steps. A step tries every candidate for the next position in the order. */
   readonly budget?: number
-  /** Roughly how many search states to generate between yields. Each yield lets the caller check its deadline. */
+  /** Roughly how many search states to generate between yields. */
   readonly yieldEvery?: number
 }
 
@@ -63,13 +59,10 @@ function* findCounterexample(history: History, isViolation: ViolationTest): Gene
   }
 }
 
-/** The limit on search steps for one attempt at shrinking a counterexample, so that later attempts get some budget. */
+/** Limits one attempt at shrinking a counterexample, so that later attempts get some budget. */
 const MAX_STEPS_PER_ATTEMPT = 20_000
 
-/**
- * Creates the test of whether a shrunk history still violates sequential consistency. All its calls share one budget of
- * `steps`.
- */
+/** All calls of the test share one budget of `steps`. */
 const createViolationTest = (
   searchFor: (operations: History) => SequentialOrderSearch,
   steps: number,
@@ -107,10 +100,7 @@ const withTiesInProgramOrder = (history: History): History => {
   })
 }
 
-/**
- * Checks linearizability as a shortcut, because it implies sequential consistency. A violation proves nothing about
- * sequential consistency, so no time is spent on a counterexample.
- */
+/** A violation of linearizability proves nothing here, so no time is spent on a counterexample. */
 const tryLinearizability = (history: History, model: ObjectModel, budget: number, options: LinearizabilityOptions) =>
   checkLinearizableInterruptibly(withTiesInProgramOrder(history), model, {
     ...options,
@@ -124,7 +114,6 @@ const DEFAULT_BUDGET = 200_000
  * may settle the verdict, because a history that fails it cannot be sequentially consistent.
  */
 const STEPS_BEFORE_CAUSAL_CHECK = DEFAULT_BUDGET
-/** The limit on search steps for all attempts at shrinking a counterexample, taken together. */
 const MAX_SHRINKING_STEPS = DEFAULT_BUDGET
 
 /**
@@ -203,7 +192,6 @@ export function* checkSequentialInterruptibly(
   )
 }
 
-/** Runs `checkSequentialInterruptibly` to its end. */
 export const checkSequential = (
   history: History,
   model: ObjectModel,

@@ -21,12 +21,8 @@ export const sessionGuarantees: readonly SessionGuarantee[] = [
 
 interface Violation {
   readonly read: Access
-  /** The write that `read` should have seen, but did not. */
   readonly missedWrite: Access
-  /**
-   * The access that obliged `read` to see `missedWrite`. For monotonic reads, say, this is the earlier read that saw
-   * the write.
-   */
+  /** The access that obliged `read` to see `missedWrite`, such as an earlier read that saw it. */
   readonly requiredBy: Access
 }
 
@@ -48,13 +44,10 @@ const explainViolation = (guarantee: SessionGuarantee, { read, missedWrite, requ
   }
 }
 
-/** Maps a client's index (`Access.client`) to its reads and writes, which are indexes into `Causality.accesses`. */
+/** From `Access.client` to indexes into `Causality.accesses`. */
 type AccessesByClient = ReadonlyMap<number, readonly number[]>
 
-/**
- * Yields the writes that a guarantee requires the read at index `at` to see. Each comes with the earlier read or write
- * that is the reason (`Violation.requiredBy`). All are indexes into `accesses`.
- */
+/** Yields each write that the read at `at` must see, with its `Violation.requiredBy`, as indexes into `accesses`. */
 function* requiredWrites(
   guarantee: SessionGuarantee,
   at: number,
@@ -100,8 +93,7 @@ function* findViolation(
       accessesByClient,
       precedesInProgram,
     )) {
-      // `guarantee` says that the read must see the `required` write. Report a violation only if the value read is
-      // certainly older: the initial value, or the value of a causally earlier write.
+      // The value read must be certainly older: the initial value, or that of a causally earlier write.
       const isOlder = source === 'initial' || causalOrder.hasPath(source, required)
       if (accesses[required]?.key === read.key && required !== source && isOlder) {
         return { read, missedWrite: accesses[required] as Access, requiredBy: accesses[requiredBy] as Access }
@@ -111,7 +103,7 @@ function* findViolation(
   return undefined
 }
 
-/** The most reads and writes that a history may have. The session check compares every pair of them. */
+/** The session check compares every pair of reads and writes. */
 const MAX_ACCESSES_FOR_SESSIONS = 3_000
 
 /**
@@ -134,9 +126,8 @@ export function* checkSessionGuaranteeInterruptibly(
   })
   const causality = deriveCausality(history, model, initialValue)
   if ('why' in causality) return unknown(causality.why, 0)
-  // Report the number of reads and writes as the work done, because this check has no search steps to count.
+  // This check has no search steps to count.
   const steps = causality.accesses.length
-  // Give up on a long history, because this check compares every pair of reads and writes.
   if (steps > MAX_ACCESSES_FOR_SESSIONS)
     return unknown(
       `there are ${steps} reads and writes, but at most ${MAX_ACCESSES_FOR_SESSIONS} can be checked; use a shorter history`,
@@ -154,7 +145,6 @@ export function* checkSessionGuaranteeInterruptibly(
   return { answer: 'violated', consistency: guarantee, steps, evidence }
 }
 
-/** Checks whether `history` satisfies a session guarantee, such as read your writes. Blocks until the check is done. */
 export const checkSessionGuarantee = (
   history: History,
   model: ObjectModel,

@@ -1,11 +1,7 @@
 import type { History } from '../kernel/operation.ts'
 import { withoutResponse } from './model.ts'
 
-/**
- * Tests whether a history violates a consistency model, and returns true only if that is proved. The test is a search
- * with a limited number of steps, so it also returns false if it gives up. It is a generator so that the caller can
- * pause it.
- */
+/** True only if a violation is proved, so also false if the search gives up. */
 export type ViolationTest = (operations: History) => Generator<void, boolean, void>
 
 /**

@@ -22,7 +22,6 @@ export interface Specification {
   readonly unmodelled?: { readonly [key: string]: string }
 }
 
-/** The specification's object model, starting from the specification's values unless a caller overrides them. */
 export const objectModelOf = ({ model: name, initial, preloaded = {} }: Specification): ObjectModel => {
   const model = objectModels[name]
   const startOf = (key = ''): Json | undefined => (Object.hasOwn(preloaded, key) ? preloaded[key] : initial)

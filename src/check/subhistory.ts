@@ -5,10 +5,9 @@ import { keysOfOperation, multiRegisterModel } from './transaction.ts'
 
 /** The part of a history that concerns one object: one key, or several keys that transactions tie together. */
 export interface Subhistory {
-  /** The object's key. If transactions tie several keys into one object, they are joined by commas: `x,y`. */
+  /** Several keys are joined by commas: `x,y`. */
   readonly key: string
   readonly model: ObjectModel
-  /** The object's state before the first operation, from `model.init`. */
   readonly initial: ObjectState
   readonly operations: History
 }
@@ -51,15 +50,11 @@ export const splitByObject = (history: History, model: ObjectModel, initial?: Js
   })
 }
 
-/**
- * Guesses the kind of object from a history's operations. Returns undefined if no kind supports all of the operations.
- * If several kinds do, it takes `set` if the values look like those of a set, and otherwise the first match in
- * `INFERABLE_MODELS`.
- */
+/** Undefined if no model supports all of the operations. */
 export const inferObjectModel = (history: History): ObjectModel | undefined => {
   const kinds = new Set(history.map(op => op.kind))
   const candidates = INFERABLE_MODELS.filter(model => [...kinds].every(kind => model.kinds.includes(kind)))
-  // A counter and a set have the same operations. It is a set if a read returns a list, or an add is not of a number.
+  // A counter and a set have the same operations, so only the values tell them apart.
   const readsLists = history.some(op => op.kind === 'read' && Array.isArray(op.output))
   const addsNonNumbers = history.some(op => op.kind === 'add' && typeof op.input !== 'number')
   return candidates.find(model => model.name === 'set' && (readsLists || addsNonNumbers)) ?? candidates[0]

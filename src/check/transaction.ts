@@ -3,24 +3,16 @@ import { canonicalJson, type Json } from '../kernel/json.ts'
 import type { Operation } from '../kernel/operation.ts'
 import { type ObjectModel, type ObjectState, type ObjectTransition, objectModels, stateAfterAdd } from './model.ts'
 
-/** One read or write of a transaction. */
 export interface TransactionAccess {
-  /** Read or write. The field is named as in Jepsen, where `f` stands for function. */
+  /** Named as in Jepsen, where `f` stands for function. */
   readonly f: 'r' | 'w'
   readonly key: string
   readonly value: Json
-  /**
-   * The amount of an increment whose result was not recorded, for example because the transaction timed out. `value` is
-   * then null, and a checker computes the new value from this amount.
-   */
+  /** Set for an increment whose result was not recorded, as when the transaction timed out. `value` is then null. */
   readonly incrementBy?: Json
 }
 
-/**
- * Lists the reads and writes of a `txn` operation. An increment (`add`) becomes a read of the old value and a write of
- * the new value. If the result was not recorded, an increment by 5 becomes the single write
- * `{f: 'w', key, value: null, incrementBy: 5}`.
- */
+/** An increment (`add`) becomes a read of the old value and a write of the new one, if its result was recorded. */
 export const transactionAccessesOf = (op: Operation): readonly TransactionAccess[] => {
   const steps = Array.isArray(op.input) ? (op.input as readonly Json[]) : []
   const results = Array.isArray(op.output) ? (op.output as readonly Json[]) : []
@@ -43,7 +35,7 @@ export const transactionAccessesOf = (op: Operation): readonly TransactionAccess
   })
 }
 
-/** The keys that an operation reads or writes. A transaction may list a key more than once. */
+/** A transaction may list a key more than once. */
 export const keysOfOperation = (op: Operation): readonly string[] =>
   op.kind === 'txn' ? transactionAccessesOf(op).map(access => access.key) : [op.key]
 

@@ -1,7 +1,6 @@
 import type { RequestId } from '../kernel/ids.ts'
 import type { Operation } from '../kernel/operation.ts'
 
-/** The consistency models that can be checked, each with its meaning in one line. */
 export const CONSISTENCY_MODEL_DESCRIPTIONS = {
   linearizable: 'every operation seems to happen at one moment between its call and its answer',
   sequential: "one order of all operations explains every answer and keeps each client's own order",
@@ -14,17 +13,14 @@ export const CONSISTENCY_MODEL_DESCRIPTIONS = {
 
 export type ConsistencyModelName = keyof typeof CONSISTENCY_MODEL_DESCRIPTIONS
 
-/** The values of `--consistency` in `netsplit check`. `sessions` means all four session guarantees. */
+/** `sessions` means all four session guarantees. */
 export type RequestedConsistency = 'linearizable' | 'sequential' | 'causal' | 'sessions'
 
-/**
- * A counterexample, with an explanation that a learner can follow. `netsplit check` prints it as JSON, under
- * `evidence`, so the fields cannot be renamed.
- */
+/** A counterexample, with an explanation that a learner can follow. */
 export interface ViolationEvidence {
-  /** The operations to show: the conflicting operations, and possibly others around them for context. */
+  /** The conflicting operations, and possibly others around them for context. */
   readonly ops: readonly Operation[]
-  /** The key on which the operations conflict, or several separated by commas. */
+  /** Several keys are separated by commas. */
   readonly key: string
   /**
    * The ids of the operations in `ops` that clash, meaning that no order makes all of their responses legal. The first
@@ -36,28 +32,20 @@ export interface ViolationEvidence {
   readonly explanation: string
 }
 
-/**
- * An object whose history the linearizability check has neither accepted nor rejected, and how far the check got. An
- * object is one key, or several keys that transactions tie together. The field names are fixed by the JSON output of
- * `netsplit check`.
- */
+/** An object is one key, or several keys that transactions tie together. */
 export interface UndecidedObject {
-  /** The object's key, or its keys joined by commas: `x,y`. */
+  /** Several keys are joined by commas: `x,y`. */
   readonly key: string
-  /** The number of operations on the object. */
   readonly operations: number
   /** The number of operations in the longest prefix of the object's history that is known to be linearizable. */
   readonly explained: number
-  /**
-   * The end of the longest prefix of the object's history that is known to be linearizable. Null if there is no such
-   * prefix yet.
-   */
+  /** The end of that prefix, or null if there is none yet. */
   readonly untilUs: number | null
 }
 
-/** What the linearizability check has established if it ends without a decision, for example at a time limit. */
+/** What had been established when the check ended without a decision. */
 export interface PartialLinearizabilityResult {
-  /** The keys for which linearizability has been proved to hold. The name is fixed by the JSON of `netsplit check`. */
+  /** The keys that have been proved linearizable. */
   readonly holds: readonly string[]
   readonly undecided: readonly UndecidedObject[]
 }
@@ -81,6 +69,6 @@ export type ConsistencyVerdict =
       readonly consistency: ConsistencyModelName
       readonly steps: number
       readonly why: string
-      /** What had been proved before the check gave up. Only the linearizability check provides this. */
+      /** Only the linearizability check provides this. */
       readonly known?: PartialLinearizabilityResult
     }

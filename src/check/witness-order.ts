@@ -1,10 +1,7 @@
 import type { History, Operation } from '../kernel/operation.ts'
 import type { ObjectModel, ObjectState } from './model.ts'
 
-/**
- * Heuristic limits on the history's length and on the search steps. They keep `findWitnessOrder` quick, but it may miss
- * an order.
- */
+/** Rough limits that keep `findWitnessOrder` quick. */
 const MAX_OPERATIONS = 100
 const MAX_STEPS = 500
 

@@ -13,10 +13,7 @@ export interface Access {
   readonly key: string
   /** The value as canonical JSON. */
   readonly value: string
-  /**
-   * The accesses that directly precede this one in program order, as indexes into the list from `accessesOf`. There can
-   * be several if the client's earlier operations overlapped.
-   */
+  /** Indexes of the accesses just before this one. There can be several if the client's operations overlapped. */
   readonly programPredecessors: readonly number[]
 }
 
@@ -49,17 +46,10 @@ const partsOf = (op: Operation): readonly Pick<Access, 'type' | 'key' | 'value'>
   }
 }
 
-/**
- * Splits a history into single reads and writes, and links each to the accesses that directly precede it in its
- * client's program order. Two operations that overlap in time are not linked.
- */
 export const accessesOf = (history: History): readonly Access[] => {
   const accesses: Access[] = []
 
-  /**
-   * Appends the accesses of `op` to `accesses`, each linked to the one before. A cas or a transaction can have several
-   * accesses. Returns the index of the last access, or undefined if `op` has none.
-   */
+  /** Returns the index of the last access of `op`, or undefined if it has none. */
   const addOperation = (op: Operation, client: number, predecessors: readonly number[]): number | undefined => {
     let lastAccess: number | undefined
     for (const part of partsOf(op)) {
@@ -70,11 +60,7 @@ export const accessesOf = (history: History): readonly Access[] => {
     return lastAccess
   }
 
-  /**
-   * Appends the reads and writes of `group`, one client's overlapping operations, to `accesses`. Takes and returns
-   * indexes into `accesses`: `predecessors` come just before the group, and the result is the `predecessors` for the
-   * client's next group.
-   */
+  /** `group` is one client's overlapping operations. Returns the `predecessors` for the client's next group. */
   const addGroup = (group: readonly Operation[], client: number, predecessors: readonly number[]) => {
     const added: { readonly returnedUs: number; readonly lastAccess: number }[] = []
     for (const op of group) {

@@ -20,10 +20,9 @@ export interface BadPattern {
   readonly accesses: readonly Access[]
 }
 
-/** The causal structure of a history. All fields refer to reads and writes by their index in `accesses`. */
+/** All fields refer to reads and writes by their index in `accesses`. */
 export interface Causality {
   readonly accesses: readonly Access[]
-  /** Where each read's value came from: the index of a write, `'initial'`, or `'nowhere'` if nobody wrote the value. */
   readonly sources: ReadsFrom
   /** For each access, those that directly precede it in program order. A read also has the write that it saw. */
   readonly predecessors: readonly (readonly number[])[]
@@ -31,10 +30,7 @@ export interface Causality {
   readonly causalOrder: TransitiveClosure
 }
 
-/**
- * A search for reads and writes that violate causal consistency, which Bouajjani et al. call a bad pattern. The search
- * is a generator so that it can pause: at each bare `yield`, the caller may give up.
- */
+/** At each `yield`, the caller may give up. */
 export type BadPatternSearch = Generator<void, BadPattern | undefined, void>
 
 const selectAccesses = (accesses: readonly Access[], ...indexes: readonly number[]): readonly Access[] =>
@@ -47,14 +43,11 @@ const writesByKey = (accesses: readonly Access[]): ReadonlyMap<string, readonly 
   )
 
 /**
- * Finds a violation of causal consistency. The names are from Bouajjani et al., POPL 2017, where CO is the causal
- * order:
+ * Looks for the bad patterns of plain causal consistency:
  * - `ThinAirRead`: a read returned a value that nobody wrote.
  * - `CyclicCO`: the causal order has a cycle.
  * - `WriteCOInitRead`: a read returned the initial value, although a write of its key causally precedes it.
  * - `WriteCORead`: a read returned a value that was overwritten in its causal past.
- *
- * The search yields once for each read, so that the caller can stop it.
  */
 export function* findCausalViolation({ accesses, sources, causalOrder }: Causality): BadPatternSearch {
   const thinAirRead = sources.indexOf('nowhere')

@@ -1,30 +1,16 @@
 import type { Access } from './accesses.ts'
 
-/**
- * Where the value of each read came from, indexed like the list of accesses. An entry is the index of a write,
- * `initial` for the initial value, or `nowhere` if nobody wrote the value. It is undefined if the access is itself a
- * write.
- */
+/** For each read, the index of the write that it saw, or `nowhere` if nobody wrote the value. Undefined for a write. */
 export type ReadsFrom = readonly (number | 'initial' | 'nowhere' | undefined)[]
 
-/**
- * The result when a read cannot be matched to a single source. Its value was either written more than once, or is both
- * a written value and the initial value.
- */
+/** A read's value was either written more than once, or is both a written value and the initial value. */
 export interface AmbiguousReadsFrom {
-  /** The first read with several possible sources. */
   readonly ambiguousRead: Access
-  /** Another read, of a value that nobody wrote, if there is one. It proves a violation despite the ambiguity. */
+  /** A read of a value that nobody wrote, which proves a violation despite the ambiguity. */
   readonly thinAirRead: Access | undefined
 }
 
-/**
- * Determines which write each read saw, by looking for a write with the same key and value. `startOf` gives a key's
- * initial value as canonical JSON.
- *
- * Returns `AmbiguousReadsFrom` instead if any read has several possible sources, such as a read of x=1 when two writes
- * both set x to 1.
- */
+/** `startOf` gives a key's initial value as canonical JSON. */
 export const resolveReadsFrom = (
   accesses: readonly Access[],
   startOf: (key: string) => string,

@@ -1,21 +1,10 @@
-/**
- * Says which vertices of a directed graph can reach which. Vertices are numbered from 0. Only an acyclic graph gets a
- * complete closure, so check `vertexOnCycle` before using `hasPath`.
- */
 export interface TransitiveClosure {
-  /** Any one vertex that lies on a cycle, or undefined if the graph is acyclic. */
   readonly vertexOnCycle: number | undefined
-  /**
-   * Whether a path of one or more edges leads from `from` to `to`. Valid only for an acyclic graph, so callers must
-   * first check that `vertexOnCycle` is undefined.
-   */
+  /** Whether a path of one or more edges exists. Valid only if `vertexOnCycle` is undefined. */
   hasPath(from: number, to: number): boolean
 }
 
-/**
- * Sorts the vertices so that each follows its predecessors. If the graph has a cycle, `vertexOnCycle` is one of the
- * cycle's vertices, and `order` leaves out every vertex that can be reached from a cycle.
- */
+/** `order` leaves out every vertex that can be reached from a cycle. */
 const sortTopologically = (
   preds: readonly (readonly number[])[],
 ): { readonly order: readonly number[]; readonly vertexOnCycle: number | undefined } => {
@@ -43,12 +32,7 @@ const sortTopologically = (
   return { order, vertexOnCycle: at }
 }
 
-/**
- * Computes each vertex's ancestors as a bit set. `preds[v]` lists the direct predecessors of vertex `v`.
- *
- * The sets are filled in topological order, which does not exist if the graph has a cycle. The result then has a
- * `vertexOnCycle`, and its `hasPath` must not be relied on.
- */
+/** `preds[v]` lists the direct predecessors of vertex `v`. Each vertex's ancestors are kept as a bit set. */
 export const transitiveClosureOf = (preds: readonly (readonly number[])[]): TransitiveClosure => {
   const words = Math.ceil(preds.length / 32)
   const bits = new Uint32Array(words * preds.length)

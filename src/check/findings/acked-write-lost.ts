@@ -1,7 +1,6 @@
 import { describeOperation, formatNodeId, SECONDS_TIME_FORMAT, sanitizeAndElideMiddle } from '../format.ts'
 import { createWriteSurvivalDetector, trackedWritesOf } from './write-survival-detector.ts'
 
-/** Detects an acknowledged write that is lost: in the end, no server that is up holds it or a value derived from it. */
 export const ackedWriteLostDetector = createWriteSurvivalDetector({
   name: 'acked-write-lost',
   definition:

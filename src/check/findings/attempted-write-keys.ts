@@ -2,7 +2,6 @@ import type { Operation } from '../../kernel/operation.ts'
 import { isCasMismatch } from '../model.ts'
 import { transactionAccessesOf } from '../transaction.ts'
 
-/** The keys that `op` tries to write, even if it fails. A cas that found an unexpected value has none. */
 export const attemptedWriteKeys = (op: Operation): readonly string[] => {
   switch (op.kind) {
     case 'read':

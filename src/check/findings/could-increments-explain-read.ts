@@ -16,8 +16,7 @@ const incrementsOf = (op: Operation, key: string): readonly Json[] => {
 }
 
 /**
- * Whether the adds and appends in `history` could have led from the value that `write` stored to the value that `read`
- * returned. Used to avoid reporting an up-to-date read of a counter, a set or a text as stale.
+ * Whether adds and appends could have led from what `write` stored to what `read` returned, which is then not stale.
  */
 export const couldIncrementsExplainRead = (read: Operation, write: Operation, history: History): boolean => {
   const { key, output } = read

@@ -35,8 +35,5 @@ const detectorsByName: { readonly [name in FindingName]: Detector } = {
   disagreement: withEventSkipping(disagreementDetector),
 }
 
-/**
- * All detectors, in the order in which findings and their definitions are listed to the user. Each has its own type of
- * state, which is `unknown` here, so the caller must take care to give each detector only its own state.
- */
+/** In the order in which findings are listed. The types cannot ensure that each detector gets only its own state. */
 export const allDetectors: readonly Detector[] = Object.values(detectorsByName)

@@ -10,19 +10,12 @@ import {
 import { createWriteSurvivalDetector } from './write-survival-detector.ts'
 import { jsonTextWrittenBy } from './written-values.ts'
 
-/**
- * How many of the latest operations are searched for the write that a read saw. The limit bounds the work for each
- * read, and a dirty read of an older write goes unnoticed.
- */
+/** Bounds the work for each read. A dirty read of an older write goes unnoticed. */
 const MAX_OPERATIONS_SEARCHED = 200
 
-/** The value, as canonical JSON, that `op` tried to write, even if `op` failed. */
 const attemptedValueOf = (op: Operation): string | undefined => jsonTextWrittenBy({ ...op, outcome: 'unknown' })
 
-/**
- * The write whose value `read` returned. Undefined if there is none, and also if several writes have that value,
- * because the read may have seen any of them.
- */
+/** Undefined if several writes have the value, because the read may have seen any of them. */
 const findWriteSeenBy = (read: Operation, history: History): Operation | undefined => {
   const value = canonicalJson(read.output)
   const writes = history
@@ -31,7 +24,6 @@ const findWriteSeenBy = (read: Operation, history: History): Operation | undefin
   return writes.length === 1 ? writes[0] : undefined
 }
 
-/** Detects a read that returned a value that was later rolled back. */
 export const dirtyReadDetector = createWriteSurvivalDetector({
   name: 'dirty-read',
   definition:

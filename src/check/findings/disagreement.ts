@@ -6,7 +6,6 @@ import type { Detector } from '../finding.ts'
 import { formatHistoryValue, formatNodeId, SECONDS_TIME_FORMAT, sanitizeAndElideMiddle } from '../format.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 
-/** The first decision in a consensus instance, and the node that made it. */
 interface Decision {
   readonly node: NodeId
   readonly value: Json
@@ -20,10 +19,7 @@ interface Decisions {
   readonly findings: FindingList
 }
 
-/**
- * How many of the latest consensus instances are remembered. The limit bounds the state, and a disagreement in an older
- * instance goes unnoticed.
- */
+/** Bounds the state. A disagreement in an older instance goes unnoticed. */
 const MAX_CONSENSUS_INSTANCES = 256
 
 const withFaulty = (faulty: ReadonlySet<NodeId>, { cause }: TraceEvent): ReadonlySet<NodeId> => {
@@ -44,10 +40,7 @@ const withDecision = (
   return next
 }
 
-/**
- * Detects two correct nodes that decided different values in the same consensus instance. Protocols report decisions
- * with `out.note('decided', …)`. A node is correct if it has never been Byzantine or had its state corrupted.
- */
+/** Protocols report their decisions with `out.note('decided', …)`. */
 export const disagreementDetector: Detector<Decisions> = {
   name: 'disagreement',
   definition:

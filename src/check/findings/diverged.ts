@@ -8,49 +8,32 @@ import { memoizeFold } from './memoize-fold.ts'
 import { type ComparableCopy, committedLiveCopiesOf, copiesAgree, keysAffectedByEvent } from './replica-convergence.ts'
 import { appliedWritesOf } from './run-notes.ts'
 
-/**
- * How the copies of a key differ. They are `lagging` while a replica may still catch up. They have `diverged` if they
- * hold concurrent writes, or if they still differ after a quiet period of `DetectorContext.settlingUs`. A period is
- * quiet if it has no faults and no messages in flight.
- */
+/** Copies have `diverged` if they hold concurrent writes, or still differ after a quiet period of `settlingUs`. */
 type Difference =
   | {
       readonly kind: 'lagging'
       /** Since when there have been no faults and no messages in flight between servers. Null while there are any. */
       readonly quietSinceUs: number | null
-      /** The ids of the writes that each replica holds for the key, joined into one string to detect changes. */
+      /** The ids of the writes that each replica holds, joined into one string to detect changes. */
       readonly writeIdsFingerprint: string
     }
   | { readonly kind: 'diverged' }
 
-/**
- * Maps each write to the writes that it directly followed. If one replica applied C on top of A, and another applied C
- * on top of B, then C maps to [A, B].
- */
+/** If one replica applied C on top of A, and another applied C on top of B, then C maps to [A, B]. */
 type WritePredecessors = ReadonlyMap<RequestId, readonly RequestId[]>
 
-/**
- * The state that `divergedDetector` and `convergedDetector` share, so that replicas are compared only once per event.
- */
+/** Shared by `divergedDetector` and `convergedDetector`, so that replicas are compared only once per event. */
 interface DivergenceState {
-  /** The keys whose copies currently differ. */
   readonly differing: ReadonlyMap<string, Difference>
-  /** For each key, which of its recent writes were applied on top of which. */
   readonly predecessorsByKey: ReadonlyMap<string, WritePredecessors>
   readonly diverged: FindingList
   readonly converged: FindingList
 }
 
-/**
- * How many recent writes are remembered for each key, to bound memory. A replica that lags by more writes than this may
- * be mistaken for a diverged replica.
- */
+/** Bounds memory. A replica that lags by more writes than this may be mistaken for a diverged one. */
 const MAX_WRITES_PER_KEY = 48
 
-/**
- * Records that the write `op` was applied on top of the write `predecessor`, and forgets the oldest writes beyond
- * `MAX_WRITES_PER_KEY`. Returns the same map if nothing is new.
- */
+/** Returns the same map if nothing is new. */
 const withPredecessor = (predecessors: WritePredecessors, op: RequestId, predecessor: RequestId): WritePredecessors => {
   const known = predecessors.get(op) ?? []
   if (known.includes(predecessor)) return predecessors
@@ -62,7 +45,6 @@ const withPredecessor = (predecessors: WritePredecessors, op: RequestId, predece
   return next
 }
 
-/** Whether `write` is `ancestor`, or was applied on top of `ancestor`, directly or through other writes. */
 const descendsFrom = (predecessors: WritePredecessors, write: RequestId, ancestor: RequestId): boolean => {
   const known = new Set([write])
   for (const op of known) {
@@ -112,9 +94,8 @@ const createFinding = (
 const isQuiet = (context: DetectorContext): boolean => context.serverMessagesInFlight === 0 && !context.faulty
 
 /**
- * Decides whether differing copies are merely lagging or have diverged. Concurrent writes are a divergence at once. A
- * lagging copy gets `context.settlingUs` to catch up, because an update may be waiting for a timer (a commit index
- * travels with the next heartbeat).
+ * A lagging copy gets `settlingUs` to catch up, because an update may be waiting for a timer (a commit index travels
+ * with the next heartbeat).
  */
 const differenceOf = (
   before: Difference | undefined,
@@ -136,10 +117,7 @@ const differenceOf = (
 
 const noPredecessors: WritePredecessors = new Map()
 
-/**
- * The keys to compare across replicas after this event: keys that the event may have changed, `lagging` keys (which may
- * have diverged by now) and, if the cluster is quiet, `diverged` keys (which may have converged).
- */
+/** Even keys that the event left alone are checked: `lagging` ones may have diverged, and `diverged` ones converged. */
 const keysToCheck = (state: DivergenceState, event: TraceEvent, context: DetectorContext): Iterable<string> => {
   const affected = keysAffectedByEvent(event, context)
   if (state.differing.size === 0) return affected
@@ -171,8 +149,7 @@ const observe = memoizeFold<DivergenceState>((state, event, context) => {
     const before = next.differing.get(key)
     if (copiesAgree(copies)) {
       if (before === undefined) continue
-      // Do not report convergence until all faults have ended and all messages between servers have arrived. A
-      // different value could still turn up, for example when a crashed server restarts.
+      // Until the cluster is quiet, a different value could still turn up, as when a crashed server restarts.
       if (before.kind === 'diverged' && !isQuiet(context)) continue
       const differing = new Map(next.differing)
       differing.delete(key)
@@ -192,10 +169,7 @@ const observe = memoizeFold<DivergenceState>((state, event, context) => {
   return next
 })
 
-/**
- * The time until which the run may withhold routine events (only sends and timers) from the detector: forever while all
- * replicas agree. Otherwise the detector needs every event, to notice as soon as a replica has lagged for too long.
- */
+/** While copies differ, every event is needed, to notice as soon as a replica has lagged for too long. */
 const eventSkippingDeadlineUs = ({ differing }: DivergenceState): number => (differing.size === 0 ? Infinity : 0)
 
 const initial: DivergenceState = {
@@ -205,10 +179,6 @@ const initial: DivergenceState = {
   converged: NO_FINDINGS,
 }
 
-/**
- * Detects live servers that hold different values for a key. Conflicting concurrent writes are reported at once. A
- * replica that is merely behind first gets time to catch up (`DetectorContext.settlingUs`, the "settling time").
- */
 export const divergedDetector: Detector<DivergenceState> = {
   name: 'diverged',
   definition:
@@ -219,10 +189,6 @@ export const divergedDetector: Detector<DivergenceState> = {
   report: state => findingsToArray(state.diverged),
 }
 
-/**
- * Detects the end of a divergence: all live servers hold the same value for the key again. The finding is reported only
- * when no fault is active and no message other than a heartbeat is in flight between servers.
- */
 export const convergedDetector: Detector<DivergenceState> = {
   name: 'converged',
   definition:

@@ -19,10 +19,7 @@ interface Duplicates {
   readonly findings: FindingList
 }
 
-/**
- * How many recent writes the detector remembers for each node, to bound its memory use. A duplicate of an older write
- * goes unnoticed, but retries usually follow soon after the original. The exact number is arbitrary.
- */
+/** An arbitrary bound on memory. A duplicate of an older write goes unnoticed, but retries usually follow soon. */
 const MAX_WRITES_PER_NODE = 96
 
 const appliedWriteOf = ({ key, op, index }: AppliedWriteNote): AppliedWrite => ({
@@ -46,7 +43,6 @@ const withoutLostWrites = (
   })
 }
 
-/** Detects a replica that applied the same operation twice. */
 export const duplicateAppliedDetector: Detector<Duplicates> = {
   name: 'duplicate-applied',
   definition:

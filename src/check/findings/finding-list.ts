@@ -1,9 +1,6 @@
 import type { Finding } from '../finding.ts'
 
-/**
- * An immutable list of findings, oldest first, stored as a linked list of chunks. Appending copies only the last chunk,
- * so earlier states of a run are cheap to keep.
- */
+/** Immutable, oldest first. Appending copies only the last chunk, so earlier states of a run are cheap to keep. */
 export interface FindingList {
   readonly earlierChunks: FindingList | null
   readonly lastChunk: readonly Finding[]
@@ -13,13 +10,11 @@ const CHUNK_LENGTH = 64
 
 export const NO_FINDINGS: FindingList = { earlierChunks: null, lastChunk: [] }
 
-/** Returns a list with `finding` at its end, and leaves `list` unchanged. */
 export const appendFinding = (list: FindingList, finding: Finding): FindingList =>
   list.lastChunk.length < CHUNK_LENGTH
     ? { earlierChunks: list.earlierChunks, lastChunk: [...list.lastChunk, finding] }
     : { earlierChunks: list, lastChunk: [finding] }
 
-/** All findings of the list, earliest first. */
 export const findingsToArray = (list: FindingList): readonly Finding[] => {
   const chunks: (readonly Finding[])[] = []
   for (let at: FindingList | null = list; at !== null; at = at.earlierChunks) chunks.push(at.lastChunk)

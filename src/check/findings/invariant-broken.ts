@@ -6,15 +6,11 @@ import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from '.
 import { type AppliedWriteNote, appliedWritesOf, rolledBackWritesOf } from './run-notes.ts'
 
 interface BrokenInvariants {
-  /** The servers that currently break each invariant. */
   readonly violators: ReadonlyMap<MinimumSumInvariant, readonly NodeId[]>
   readonly findings: FindingList
 }
 
-/**
- * The sum of an invariant's keys on a server. Null if the value of any key is missing, is not a number, or may still be
- * rolled back.
- */
+/** Null if any value is missing, is not a number, or may still be rolled back. */
 const sumOn = (node: NodeId, { keys }: MinimumSumInvariant, context: DetectorContext): number | null => {
   const { values } = context.view(node)
   let sum = 0
@@ -50,11 +46,7 @@ const createFinding = (
   return finding
 }
 
-/**
- * Detects a server whose data breaks one of the lab's invariants, such as `x + y >= 0`. A violation is reported once,
- * even if it spreads to other replicas. The invariant must hold on all servers again before another violation is
- * reported.
- */
+/** A violation is reported once, however far it spreads. The next is reported only after all servers have recovered. */
 export const invariantBrokenDetector: Detector<BrokenInvariants> = {
   name: 'invariant-broken',
   definition: "A server's data violates an invariant: for example, an account is overdrawn or an item is oversold.",

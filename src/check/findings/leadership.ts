@@ -4,34 +4,22 @@ import type { NodeView } from '../../kernel/view.ts'
 import type { DetectorContext } from '../detector-context.ts'
 import { memoizeFold } from './memoize-fold.ts'
 
-/**
- * A node's belief that it is the leader or lock holder. The field `over` holds the key that the node controls, or `*`
- * for all keys. The field `term` holds the leader epoch.
- */
+/** A node's belief that it is the leader or lock holder for the key `over`, or for all keys if that is `*`. */
 type Authority = NonNullable<NodeView['authority']>
 
-/**
- * A period in which two servers both believe that they are the leader or lock holder for the same data. Their terms
- * (leader epochs) may differ.
- */
+/** A period in which two servers both believe that they are the leader or lock holder for the same data. */
 export interface TwoLeaderPeriod {
   readonly a: NodeId
   readonly b: NodeId
-  /** The key for which both servers believe that they are the leader or hold the lock; `*` for all keys. */
+  /** The contested key, or `*` for all keys. */
   readonly scope: string
   readonly sinceUs: number
-  /** The terms (leader epochs) of `a` and `b` when the period began. */
+  /** The terms of `a` and `b` when the period began. */
   readonly terms: readonly [number, number]
 }
 
-/** Which servers believe, at one moment, that they are a leader or lock holder. */
 export interface LeadershipState {
-  /**
-   * The servers that believe they are a leader or lock holder, each with its term and the key that it controls (`*` for
-   * all keys).
-   */
   readonly leaders: ReadonlyMap<NodeId, Authority>
-  /** The ongoing periods in which two servers both believe that they are in charge of the same data or lock. */
   readonly twoLeaderPeriods: readonly TwoLeaderPeriod[]
 }
 
@@ -71,12 +59,7 @@ const nodesAffectedByEvent = ({ cause, effects }: TraceEvent): readonly NodeId[]
 const authorityOf = (node: NodeId, context: DetectorContext): Authority | undefined =>
   context.authority ? context.authority(node) : context.view(node).authority
 
-/**
- * Returns the `LeadershipState` after one event: which servers believe that they are a leader or lock holder, and which
- * pairs of them claim the same key. A crashed node loses that belief, but a paused node keeps it.
- *
- * The result is cached, because the `two-leaders` and `split-brain` detectors both pass in the same event.
- */
+/** A crashed node stops believing that it leads, but a paused node does not. */
 export const leadershipAfterEvent = memoizeFold<LeadershipState>((state, event, context) => {
   let { leaders } = state
   for (const node of nodesAffectedByEvent(event)) {

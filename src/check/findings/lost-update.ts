@@ -28,14 +28,10 @@ interface LostUpdateState {
   readonly findings: readonly Finding[]
 }
 
-/** Only this many of the latest updates are kept, so a conflict with an older one goes unnoticed. */
+/** A conflict with an older update goes unnoticed. */
 const MAX_UPDATES = 64
 
-/**
- * The read-modify-write updates that a completed operation made, each with the value on which it was based. A plain
- * write is based on `lastRead`, the value that its client last read from the key. A cas is based on the value that it
- * expected, and a transaction on what it read itself.
- */
+/** A plain write is based on `lastRead`, a cas on the value that it expected, and a transaction on its own reads. */
 const readModifyWritesOf = (op: Operation, lastRead: string | undefined): readonly ReadModifyWrite[] => {
   if (op.outcome !== 'ok') return []
   if (op.kind === 'cas')
@@ -105,7 +101,6 @@ const findLostUpdate = (
   return withLoser(finding, context)
 }
 
-/** Detects two clients that read the same value and then both overwrote it, so that one's change was lost. */
 export const lostUpdateDetector: Detector<LostUpdateState> = {
   name: 'lost-update',
   definition:
@@ -124,8 +119,6 @@ export const lostUpdateDetector: Detector<LostUpdateState> = {
         if (finding !== undefined) findings = [...findings, finding]
         updates = [...updates, update].slice(-MAX_UPDATES)
       }
-      // Forget the client's last read, because a write counts as a read-modify-write only if it directly follows the
-      // read.
       if (lastReads.has(clientKey)) {
         const rest = new Map(lastReads)
         rest.delete(clientKey)

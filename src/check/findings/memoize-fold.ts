@@ -4,10 +4,8 @@ import type { DetectorContext } from '../detector-context.ts'
 type Fold<State> = (state: State, event: TraceEvent, context: DetectorContext) => State
 
 /**
- * Caches the last result of `fold`, so that detectors that share the fold compute it only once per event.
- *
- * The cache compares `state` and `event` by identity, and ignores `context`. The detectors must therefore start from
- * the same state object, and pass the same `context` for an event.
+ * Lets detectors share a fold. The cache compares `state` and `event` by identity and ignores `context`, so the
+ * detectors must start from the same state object, and pass the same `context` for an event.
  */
 export const memoizeFold = <State>(fold: Fold<State>): Fold<State> => {
   let last: { readonly state: State; readonly event: TraceEvent; readonly next: State } | undefined

@@ -9,17 +9,14 @@ import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from '.
 import { appliedWritesOf, completedOperationsOf, invokedRequestOf } from './run-notes.ts'
 import { jsonTextWrittenBy, possibleWritesOf, succeededBeforeInvocationOf } from './written-values.ts'
 
-/**
- * A value that one or more reads have returned. `firstReturnedRead` is the read that finished first, and shows since
- * when the value has been visible. `lastInvokedRead` is the read that began last, and shows until when it was visible.
- */
+/** The two reads show since when and until when the value was visible. */
 interface SeenValue {
   readonly value: string
   readonly firstReturnedRead: Operation
   readonly lastInvokedRead: Operation
 }
 
-/** Records that some replica applied the write `op` on top of the write `predecessor`. */
+/** Some replica applied the write `op` on top of the write `predecessor`. */
 interface PredecessorEdge {
   readonly op: RequestId
   readonly predecessor: RequestId
@@ -30,7 +27,7 @@ interface InvokedWrite {
   readonly id: RequestId
 }
 
-/** For each key: its latest writes, the values that reads returned, and which write overwrote which. */
+/** The maps are indexed by key. */
 interface NewThenOldState {
   readonly invokedWrites: ReadonlyMap<string, readonly InvokedWrite[]>
   readonly seenValues: ReadonlyMap<string, readonly SeenValue[]>
@@ -38,16 +35,12 @@ interface NewThenOldState {
   readonly findings: FindingList
 }
 
-// Limits on the maps in `NewThenOldState`. The numbers are rough choices that keep the state small, at the cost of
-// missing an anomaly that involves older entries.
+// Rough limits that keep the state small, at the cost of missing an anomaly that involves older entries.
 const MAX_SEEN_VALUES_PER_KEY = 24
 const MAX_INVOKED_WRITES_PER_KEY = 48
 const MAX_PREDECESSOR_EDGES_PER_KEY = 48
 
-/**
- * Whether `later` overwrote `earlier`, directly or through other writes. False if replicas applied the two in opposite
- * orders, because then neither is newer.
- */
+/** False if replicas applied the two writes in opposite orders, because then neither is newer. */
 const overwrote = (edges: readonly PredecessorEdge[], later: RequestId, earlier: RequestId): boolean => {
   const reaches = (from: RequestId, to: RequestId): boolean => {
     const known = new Set([from])
@@ -57,27 +50,16 @@ const overwrote = (edges: readonly PredecessorEdge[], later: RequestId, earlier:
   return reaches(later, earlier) && !reaches(earlier, later)
 }
 
-/**
- * Picks a read of `seen.value` to compare with `laterRead`: the most recent read if it returned before `laterRead`
- * began, and otherwise the first.
- */
 const earlierReadOf = (seen: SeenValue, laterRead: Operation): Operation =>
   succeededBeforeInvocationOf(seen.lastInvokedRead, laterRead) ? seen.lastInvokedRead : seen.firstReturnedRead
 
-/**
- * Whether reads saw value `a` before value `b`. Both of these must hold:
- * - `a` was first returned no later than `b` was.
- * - Some read of `b` began after a read of `a` had returned, because overlapping reads prove no order.
- */
+/** Some read of `b` must have begun after a read of `a` had returned, because overlapping reads prove no order. */
 const wasSeenBefore = (a: SeenValue, b: SeenValue): boolean => {
   const wasReturnedFirst = (a.firstReturnedRead.returnedUs ?? 0) <= (b.firstReturnedRead.returnedUs ?? 0)
   return wasReturnedFirst && succeededBeforeInvocationOf(a.firstReturnedRead, b.lastInvokedRead)
 }
 
-/**
- * Whether `value` (canonical JSON), which `read` returned, is older than `alreadySeen`, which an earlier read returned.
- * Returns false when in doubt, for example if a value was written twice.
- */
+/** `value` is what `read` returned, as canonical JSON. False when in doubt, as when a value was written twice. */
 const isOlder = (
   read: Operation,
   value: string,
@@ -163,10 +145,6 @@ const withRead = (seen: readonly SeenValue[], read: Operation): readonly SeenVal
   return [...seen.filter(candidate => candidate !== known), entry].slice(-MAX_SEEN_VALUES_PER_KEY)
 }
 
-/**
- * Detects a new/old inversion: one read returns a value, and a read that begins afterwards returns an older value. The
- * two reads may be by different clients.
- */
 export const newThenOldDetector: Detector<NewThenOldState> = {
   name: 'new-then-old',
   definition: 'Two reads, one after the other: the first saw the new value, the second saw the old one again.',
@@ -183,7 +161,7 @@ export const newThenOldDetector: Detector<NewThenOldState> = {
         next = { ...next, invokedWrites: new Map(next.invokedWrites).set(key, writes) }
       }
     }
-    // Record which write overwrote which. That tells the order of two writes that overlap in time.
+    // Which write overwrote which tells the order of two writes that overlap in time.
     for (const { key, op, predecessor } of appliedWritesOf(event)) {
       const edges = next.predecessorEdges.get(key) ?? []
       if (predecessor === null || edges.some(edge => edge.op === op && edge.predecessor === predecessor)) continue

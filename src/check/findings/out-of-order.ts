@@ -4,7 +4,7 @@ import { formatNodeId, SECONDS_TIME_FORMAT, sanitizeAndElideMiddle } from '../fo
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { appliedWritesOf } from './run-notes.ts'
 
-/** What one server has applied from one client. An operation's sequence number is the 3 in `alice#3`. */
+/** An operation's sequence number is the 3 in `alice#3`. */
 interface AppliedFromClient {
   readonly highestSequenceNumber: number
   readonly highestOp: RequestId
@@ -12,24 +12,17 @@ interface AppliedFromClient {
 }
 
 interface OutOfOrderState {
-  /** The key is the server and the client, joined by a space: `n1 alice`. */
+  /** Keyed like `n1 alice`. */
   readonly appliedByServerAndClient: ReadonlyMap<string, AppliedFromClient>
   readonly findings: FindingList
 }
 
-/**
- * How many of a client's sequence numbers are remembered for each server. An operation whose number is remembered is a
- * duplicate, and is not reported as out of order.
- */
+/** An operation whose number is remembered is a duplicate, and is not reported as out of order. */
 const MAX_RECENT_SEQUENCE_NUMBERS = 64
 
-/**
- * A sequence number that is more than this far below the oldest remembered number is assumed to be a duplicate rather
- * than out of order. The value is a rough guess.
- */
+/** A rough guess. A sequence number further below is taken for a duplicate. */
 const MAX_GAP_BELOW_OLDEST_REMEMBERED = 64
 
-/** Detects a server that applies one client's operations out of order, such as `alice#2` before `alice#1`. */
 export const outOfOrderDetector: Detector<OutOfOrderState> = {
   name: 'out-of-order',
   definition:

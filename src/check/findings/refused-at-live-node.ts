@@ -8,21 +8,17 @@ import { isCasMismatch } from '../model.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { completedOperationsOf, invokedRequestOf } from './run-notes.ts'
 
-/** How far the exchange between a client and one server has got, for one operation. */
 type ExchangePhase = 'request-sent' | 'request-arrived' | 'reply-sent' | 'reply-arrived'
 
 interface OpenRequest {
   readonly client: NodeId
   readonly invokedUs: number
-  /** For each server that the client has contacted, how far the request or its reply has travelled. */
   readonly phaseByServer: ReadonlyMap<NodeId, ExchangePhase>
 }
 
 interface AvailabilityState {
   readonly openRequests: ReadonlyMap<RequestId, OpenRequest>
-  /** For each server, when its status last changed. */
   readonly statusChangedUs: ReadonlyMap<NodeId, number>
-  /** Whether the end of the run has been handled, by checking the requests that were still open. */
   readonly hasSeenEndOfRun: boolean
   readonly findings: FindingList
 }
@@ -69,10 +65,7 @@ const trackRequestsAndReplies = (
   return next
 }
 
-/**
- * The server that a client says it is talking to. This is the fallback for protocols whose messages do not say which
- * operation they serve (`MessageInfo.op`).
- */
+/** The fallback for protocols whose messages do not say which operation they serve (`MessageInfo.op`). */
 const currentServerOf = (client: NodeId, context: DetectorContext): NodeId | undefined => {
   const target = context.view(client).currentServer
   return context.servers.find(server => server === target)
@@ -82,9 +75,8 @@ const describeRequest = (op: Operation): string =>
   `${op.kind === 'txn' ? 'transaction' : op.kind} of ${sanitizeAndElideMiddle(op.key)}`
 
 /**
- * The servers to blame for an operation that failed or got no response: those that were up throughout and received the
- * request, but did not serve it. A refusal names its server, so only that one is blamed. If no message of the operation
- * was seen, the client's current server is assumed to have received it.
+ * A refusal names its server, so only that one is blamed. If no message of the operation was seen, the client's current
+ * server is assumed to have received it.
  */
 const findUnavailableServers = (
   op: Operation,
@@ -100,7 +92,7 @@ const findUnavailableServers = (
     return wasUpThroughout(op.servedBy) ? [op.servedBy] : []
   }
   const phases = [...open.phaseByServer]
-  // Leave out a server if the request or its reply was lost on the way, because the network is then to blame.
+  // If the request or its reply was lost on the way, the network is to blame.
   const reached = phases
     .filter(([, phase]) => phase === 'request-arrived' || phase === 'reply-arrived')
     .map(([node]) => node)
@@ -144,10 +136,7 @@ const without = (openRequests: AvailabilityState['openRequests'], id: RequestId)
   return rest
 }
 
-/**
- * Detects a violation of availability in the sense of the CAP theorem: a server that was up throughout either rejected
- * a request, or did not answer before the client gave up.
- */
+/** Detects a violation of availability in the sense of the CAP theorem. */
 export const refusedAtLiveNodeDetector: Detector<AvailabilityState> = {
   name: 'refused-at-live-node',
   definition:
@@ -173,8 +162,7 @@ export const refusedAtLiveNodeDetector: Detector<AvailabilityState> = {
       const finding = detect(op, request, current, context, event.index)
       if (finding !== undefined) findings = appendFinding(findings, finding)
     }
-    // If the run ended because nothing more can happen, treat the requests that are still open as unanswered. A run
-    // that was cut off by its time limit is different, because a reply might still have come.
+    // Open requests count as unanswered only if nothing more can happen. In a run that was cut off, a reply might come.
     if (context.ended && !context.endedWithEventsPending && !hasSeenEndOfRun) {
       hasSeenEndOfRun = true
       for (const [id, request] of openRequests) {
@@ -190,7 +178,7 @@ export const refusedAtLiveNodeDetector: Detector<AvailabilityState> = {
       findings === state.findings
     return same ? state : { openRequests, statusChangedUs, hasSeenEndOfRun, findings }
   },
-  // Ask to see every event (0) while a request is open, because the detector must track that request's messages.
+  // The messages of an open request have to be tracked.
   eventSkippingDeadlineUs: ({ openRequests }) => (openRequests.size === 0 ? Infinity : 0),
   report: state => findingsToArray(state.findings),
 }

@@ -6,10 +6,9 @@ import type { ReplicaValue } from '../../kernel/view.ts'
 import type { DetectorContext } from '../detector-context.ts'
 import { appliedWritesOf } from './run-notes.ts'
 
-/** One server's `ReplicaValue`, reduced to what is needed to tell whether the replicas have converged. */
 export interface ComparableCopy {
   readonly node: NodeId
-  /** A canonical serialisation of the value, or of all its siblings, so that copies can be compared with `===`. */
+  /** The value, or all its siblings, serialised so that copies can be compared with `===`. */
   readonly value: string
   /** The ids of the writes that produced the value and its siblings. */
   readonly ops: readonly RequestId[]
@@ -20,7 +19,7 @@ const comparableValueOf = (copy: ReplicaValue): string => {
   return values.map(canonicalJson).sort().join(' | ')
 }
 
-/** The copies of `key` on servers that are up. A copy that may still be rolled back is left out. */
+/** A copy that may still be rolled back is left out. */
 export const committedLiveCopiesOf = (key: string, context: DetectorContext): readonly ComparableCopy[] =>
   context.servers.flatMap(node => {
     const copy = context.status(node) === 'up' ? lookup(context.view(node).values, key) : undefined
@@ -32,37 +31,23 @@ export const committedLiveCopiesOf = (key: string, context: DetectorContext): re
 export const copiesAgree = (copies: readonly ComparableCopy[]): boolean =>
   copies.every(copy => copy.value === copies[0]?.value)
 
-/** The keys that are stored on at least one server that is up. */
 export const keysOnLiveServers = (context: DetectorContext): readonly string[] => [
   ...new Set(
     context.servers.flatMap(node => (context.status(node) === 'up' ? Object.keys(context.view(node).values) : [])),
   ),
 ]
 
-/** Whether the replicas agree at one moment of a run, and on which keys they do not. */
 export interface ConvergenceStatus {
-  /**
-   * Whether the copies of every key are equal on all servers that are up, and no message between servers is in flight,
-   * other than heartbeats.
-   */
   readonly converged: boolean
-  /** The keys whose committed copies differ between the servers that are up. */
   readonly differing: readonly string[]
 }
 
-/**
- * Checks whether the servers that are up have converged: their committed copies of every key are equal, and no message
- * between servers is in flight, other than heartbeats.
- */
 export const convergenceOf = (context: DetectorContext): ConvergenceStatus => {
   const differing = keysOnLiveServers(context).filter(key => !copiesAgree(committedLiveCopiesOf(key, context)))
   return { converged: differing.length === 0 && context.serverMessagesInFlight === 0, differing }
 }
 
-/**
- * The keys whose copies the event may have changed. Normally these are the keys to which a replica applied a write. A
- * node's start or an outside action, such as a fault, may change any key.
- */
+/** A node's start or an outside action, such as a fault, may change any key. */
 export const keysAffectedByEvent = (event: TraceEvent, context: DetectorContext): readonly string[] => {
   const { type } = event.cause
   if (type === 'start' || type === 'act') return keysOnLiveServers(context)

@@ -5,7 +5,7 @@ import type { TraceEvent } from '../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { DetectorContext } from '../detector-context.ts'
 
-/** A replica's note that it applied the write `op`. Protocols add it to the trace with `out.note('applied', …)`. */
+/** What a replica reports with `out.note('applied', …)`. */
 export interface AppliedWriteNote {
   readonly node: NodeId
   readonly key: string
@@ -16,32 +16,22 @@ export interface AppliedWriteNote {
   readonly index: Json | undefined
   /** Whether the write adds to the old value instead of replacing it, as an append does. */
   readonly keepsOldValue: boolean
-  /**
-   * The node that asked this replica to apply the write, such as a lease holder. Null unless the protocol reports it,
-   * which only `fencedStore` does.
-   */
+  /** The node that asked for the write, such as a lease holder. Only `fencedStore` reports it. */
   readonly requestedBy: NodeId | null
 }
 
-/** The unvalidated data of an `applied` note, with the field names that protocols use. */
+/** The data of an `applied` note, as protocols write it. It is unvalidated, because a note may contain anything. */
 interface AppliedNoteData {
   readonly key?: Json
-  /** The id of the write that the replica applied. */
   readonly op?: Json
   /** The id of the write that was overwritten. */
   readonly over?: Json
-  /** The write's position in the replica's log. */
   readonly index?: Json
-  /**
-   * Protocols set this to `true` if the write keeps the old value and adds to it, as an append does. Like the other
-   * fields, it is typed `Json` because a note may contain anything.
-   */
+  /** `true` if the write keeps the old value and adds to it. */
   readonly keeps?: Json
-  /** The node that asked the replica to apply the write. */
   readonly by?: Json
 }
 
-/** The writes that replicas reported applying during an event, in order, as read from their `applied` notes. */
 export const appliedWritesOf = (event: TraceEvent): readonly AppliedWriteNote[] => {
   const notes: AppliedWriteNote[] = []
   for (const effect of event.effects) {
@@ -64,10 +54,7 @@ export const appliedWritesOf = (event: TraceEvent): readonly AppliedWriteNote[] 
   return notes
 }
 
-/**
- * The request that a client invoked in this event, if any. A request to a busy client appears in the trace again,
- * marked `waited`, when it is handled; only its first appearance counts.
- */
+/** A request to a busy client appears again, marked `waited`, when it is handled. Only its first appearance counts. */
 export const invokedRequestOf = ({ cause }: TraceEvent): ClientRequest | undefined =>
   cause.type === 'invoke' && cause.waited !== true ? cause.request : undefined
 
@@ -81,14 +68,12 @@ const writeNotesOf = (event: TraceEvent, text: string): readonly WriteNote[] =>
     return [{ node: effect.node, key: data.key, op: data.op as RequestId }]
   })
 
-/** The writes that replicas reported undoing during an event, with `out.note('rolled back', …)`. */
 export const rolledBackWritesOf = (event: TraceEvent): readonly WriteNote[] =>
   writeNotesOf(event, NOTE_TEXTS.rolledBack)
 
 /** The writes with which a router is about to copy keys to another store. */
 export const copiesOf = (event: TraceEvent): readonly WriteNote[] => writeNotesOf(event, NOTE_TEXTS.copying)
 
-/** The operations that the event completed, with their outcomes. */
 export const completedOperationsOf = (event: TraceEvent, context: DetectorContext): History => {
   const completed: Operation[] = []
   for (const effect of event.effects) {

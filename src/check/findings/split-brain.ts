@@ -8,51 +8,34 @@ import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from '.
 import { type LeadershipState, leadershipAfterEvent, NO_LEADERS, type TwoLeaderPeriod } from './leadership.ts'
 import { appliedWritesOf, completedOperationsOf } from './run-notes.ts'
 
-/** One of the two nodes that both believed they were the leader during `period`. */
 interface RivalLeader {
   readonly period: TwoLeaderPeriod
   readonly node: NodeId
 }
 
-/** An operation that `node` carried out while it and another node both believed they were the leader. */
 interface LeaderOperation extends RivalLeader {
   readonly op: Operation
 }
 
 interface SplitBrainState {
   readonly leadership: LeadershipState
-  /**
-   * The last `MAX_ENDED_PERIODS` two-leader periods that are over. They are kept because a write that a leader sent
-   * during a period may be applied after the period ends.
-   */
+  /** Kept because a write that a leader sent during a period may be applied after the period ends. */
   readonly endedPeriods: readonly TwoLeaderPeriod[]
-  /**
-   * For each pending operation, the leaders that replied to it during a two-leader period, whether to the client or to
-   * a forwarding node. When the operation completes, this shows which leader served it.
-   */
+  /** For each pending operation, the rivals that replied to it, whether to the client or to a forwarding node. */
   readonly repliersByOp: ReadonlyMap<RequestId, readonly RivalLeader[]>
-  /**
-   * The first operation that each leader carried out in each two-leader period. If both leaders have an entry for the
-   * same period, that is a split brain.
-   */
+  /** If both leaders have an entry for the same period, that is a split brain. */
   readonly firstOpOfEachRival: readonly LeaderOperation[]
   readonly findings: FindingList
 }
 
-/**
- * The most entries that the detector keeps in `repliersByOp`, and likewise in `firstOpOfEachRival`. Beyond this limit
- * the oldest entry is dropped, so a split brain that involves the dropped operation may be missed.
- */
+/** Beyond this limit the oldest operation is dropped, so a split brain that involves it may be missed. */
 const MAX_TRACKED_OPERATIONS = 64
 
 const concerns = (period: TwoLeaderPeriod, op: Operation): boolean => period.scope === '*' || period.scope === op.key
 
 const noRepliers: SplitBrainState['repliersByOp'] = new Map()
 
-/**
- * Returns `repliersByOp` plus each leader that sent a reply in this event while another node also claimed to lead. This
- * cannot wait until the reply arrives, because the leader may have stepped down by then.
- */
+/** A reply is recorded when it is sent, because the leader may have stepped down by the time it arrives. */
 const withRepliers = (
   repliersByOp: SplitBrainState['repliersByOp'],
   event: TraceEvent,
@@ -73,19 +56,13 @@ const withRepliers = (
   return next
 }
 
-/**
- * The node that carried out `op`. This is `op.servedBy`, unless that node only forwarded a leader's reply. In that case
- * it is the last of `repliers`.
- */
+/** `op.servedBy` may be a node that only forwarded a leader's reply. */
 const servingNodeOf = (op: Operation, repliers: readonly RivalLeader[]): NodeId | undefined => {
   const wasForwarded = repliers.length > 0 && !repliers.some(leader => leader.node === op.servedBy)
   return wasForwarded ? repliers.at(-1)?.node : op.servedBy
 }
 
-/**
- * Attributes `op` to the leader that served it. Returns one `LeaderOperation` for each rival that also claimed to be
- * the leader at the time, so the result is empty if there was only one leader.
- */
+/** One entry for each rival of the leader that served `op`, so none if there was only one leader. */
 const leaderOperationsOf = (
   op: Operation,
   repliersByOp: SplitBrainState['repliersByOp'],
@@ -94,14 +71,12 @@ const leaderOperationsOf = (
   const repliers = repliersByOp.get(op.id) ?? []
   const node = servingNodeOf(op, repliers)
   if (node === undefined) return []
-  // Find the times of two leaders during which `node` replied. If no reply was recorded (some protocols' replies carry
-  // no operation id), use the current `twoLeaderPeriods`.
+  // Some protocols' replies carry no operation id, so none is recorded. The current periods stand in then.
   const periods =
     repliers.length === 0
       ? twoLeaderPeriods.filter(({ a, b }) => a === node || b === node)
       : repliers.filter(leader => leader.node === node).map(leader => leader.period)
-  // Require that there were already two leaders when `op` was invoked. Otherwise `op` may have been committed safely
-  // under a single leader.
+  // An operation that was invoked before the period may have been committed safely under a single leader.
   return periods.filter(period => op.invokedUs >= period.sinceUs).map(period => ({ period, node, op }))
 }
 
@@ -112,10 +87,8 @@ const withoutOp = (repliersByOp: SplitBrainState['repliersByOp'], op: RequestId)
   return rest
 }
 
-/** The maximum length of `SplitBrainState.endedPeriods`, to bound memory. */
 const MAX_ENDED_PERIODS = 16
 
-/** Whether `node` still claims to be the leader, with the same term that it had during the given two-leader period. */
 const isStillInTerm = ({ leaders }: LeadershipState, { a, terms }: TwoLeaderPeriod, node: NodeId): boolean =>
   leaders.get(node)?.term === (node === a ? terms[0] : terms[1])
 
@@ -162,11 +135,7 @@ const createFinding = (
     `${formatNodeId(first.op.client)} ${describeOperation(first.op)} through ${first.node}, ${formatNodeId(second.op.client)} ${describeOperation(second.op)} through ${second.node}.`,
 })
 
-/**
- * Detects a split brain: two nodes believe at the same time that they are the leader or lock holder for the same data,
- * and both act on that belief. A leader acts by serving a client's operation. A lock holder acts by writing to the
- * store that the lock protects (the `fencedStore` protocol).
- */
+/** A leader acts by serving a client, and a lock holder by writing to the store that the lock protects. */
 export const splitBrainDetector: Detector<SplitBrainState> = {
   name: 'split-brain',
   definition:
@@ -196,7 +165,6 @@ export const splitBrainDetector: Detector<SplitBrainState> = {
       repliersByOp = withoutOp(repliersByOp, op.id)
     }
     let { findings, firstOpOfEachRival } = state
-    // Report a split brain once both of two simultaneous leaders have carried out an operation.
     for (const { period, node, op } of leaderOperations) {
       const firstOpsOfPeriod = firstOpOfEachRival.filter(first => first.period === period)
       const hasActedBefore = firstOpsOfPeriod.some(first => first.node === node)

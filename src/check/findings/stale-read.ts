@@ -79,7 +79,6 @@ const detect = (
   }
 }
 
-/** Detects a read of an overwritten value, where the newer write was acknowledged before the read was invoked. */
 export const staleReadDetector: Detector<StaleReads> = {
   name: 'stale-read',
   definition:

@@ -8,10 +8,7 @@ interface TwoLeaders {
   readonly findings: FindingList
 }
 
-/**
- * Detects two nodes that believe they are in charge of the same thing. The belief alone is harmless.
- * `splitBrainDetector` reports the cases in which both nodes act on it.
- */
+/** `splitBrainDetector` reports the cases in which both nodes act on their belief. */
 export const twoLeadersDetector: Detector<TwoLeaders> = {
   name: 'two-leaders',
   definition:
@@ -31,7 +28,6 @@ export const twoLeadersDetector: Detector<TwoLeaders> = {
         atIndex: event.index,
         nodes: [a, b],
         ops: [],
-        // No later event can retract this finding.
         final: true,
         evidence: `${formatNodeId(a)} (term ${terms[0]}) and ${b} (term ${terms[1]}) both believed they were in charge${scopeText} ${SECONDS_TIME_FORMAT.at(event.atUs)}.`,
       })

@@ -1,10 +1,6 @@
 import { describeOperation, formatNodeId, SECONDS_TIME_FORMAT, sanitizeAndElideMiddle } from '../format.ts'
 import { createWriteSurvivalDetector, trackedWritesOf } from './write-survival-detector.ts'
 
-/**
- * Detects a write that was never acknowledged, although a live replica holds its value or a value derived from it. The
- * finding appears once the replicas have had time to settle, and stays tentative until the run ends.
- */
 export const unackedButKeptDetector = createWriteSurvivalDetector({
   name: 'unacked-but-kept',
   definition:
@@ -15,8 +11,7 @@ export const unackedButKeptDetector = createWriteSurvivalDetector({
     const op = context.history.findLast(candidate => candidate.id === writeId)
     const outcomeText =
       op?.outcome === 'fail' ? `was refused ${SECONDS_TIME_FORMAT.at(affectedOp.endedUs)}` : 'never learned the outcome'
-    // Override the outcome with `unknown` to get the wording "asked to write 1". Otherwise `describeOperation` would
-    // say "wrote 1" for a refused write.
+    // With its real outcome, a refused write would be described as "wrote 1" instead of "asked to write 1".
     const requestText = op === undefined ? 'asked to write' : describeOperation({ ...op, outcome: 'unknown' })
     return `${formatNodeId(affectedOp.client)} ${requestText} (${sanitizeAndElideMiddle(key)}) and ${outcomeText}. The live replicas hold it anyway.`
   },

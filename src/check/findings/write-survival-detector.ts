@@ -16,15 +16,11 @@ import {
   unappliedWritesOf,
 } from './write-survival.ts'
 
-/** A write that a detector follows, to see whether the replicas keep it or lose it. */
 export interface TrackedWrite {
   readonly key: string
-  /** The operation that made the write. */
   readonly writeId: RequestId
   readonly writeInvokedUs: number
-  /**
-   * The operation to report if the write is found lost or kept: usually the write itself, or else a read that saw it.
-   */
+  /** The operation to report: the write itself, or a read that saw it. */
   readonly affectedOp: {
     readonly id: RequestId
     readonly client: NodeId
@@ -35,18 +31,16 @@ export interface TrackedWrite {
 
 interface TrackedWriteState extends TrackedWrite {
   /**
-   * The start of the fault-free period in which the write was last checked for loss, or null before the first check.
-   * The detector schedules a new check in every fault-free period, because each new fault could lose the write.
+   * The fault-free period of the last check, or null before the first. Each new fault could lose the write, so it is
+   * checked again in every such period.
    */
   readonly lastCheckedPeriodStartUs: number | null
 }
 
-/** The state of a detector that follows writes to see whether the replicas keep them or lose them. */
 export interface WriteSurvivalDetectorState {
-  /** Which write overwrote which on the replicas, and when the last fault ended. */
   readonly replication: OverwriteRecord
   readonly trackedWrites: readonly TrackedWriteState[]
-  /** The earliest time at which a tracked write is due to be checked for loss, or Infinity if none is. */
+  /** Infinity if no check is due. */
   readonly nextCheckUs: number
   readonly hasSeenEndOfRun: boolean
   /**
@@ -56,28 +50,17 @@ export interface WriteSurvivalDetectorState {
   readonly findings: readonly Finding[]
 }
 
-/**
- * Options for `createWriteSurvivalDetector`: which writes to watch, and whether to report their loss or their survival.
- * For example, `acked-write-lost` watches acknowledged writes and reports the writes that get lost.
- */
 export interface WriteSurvivalDetectorOptions {
   readonly name: FindingName
   readonly definition: string
-  /**
-   * Selects the writes whose survival is to be checked later. It is called when `op` completes, or when the run ends
-   * while `op` is pending and nothing is left to happen.
-   */
+  /** Called when `op` completes, or when the run ends while `op` is pending and nothing is left to happen. */
   writesToTrack(op: Operation, context: DetectorContext): readonly TrackedWrite[]
-  /**
-   * Which tracked writes become findings, once the replicas have had time to settle. A write is `kept` if at least one
-   * server that is up holds it or a value derived from it. Otherwise it is `lost`.
-   */
+  /** A write is `kept` if a server that is up holds it or a value derived from it, and `lost` otherwise. */
   readonly reportIf: 'lost' | 'kept'
   /** The finding's evidence, in a sentence or two. */
   describe(write: TrackedWrite, context: DetectorContext): string
 }
 
-/** Creates a `TrackedWrite` for each key that `op` writes. */
 export const trackedWritesOf = (op: Operation): readonly TrackedWrite[] =>
   attemptedWriteKeys(op).map(key => ({
     key,
@@ -86,10 +69,7 @@ export const trackedWritesOf = (op: Operation): readonly TrackedWrite[] =>
     affectedOp: { id: op.id, client: op.client, endedUs: op.returnedUs ?? op.gaveUpUs ?? op.invokedUs },
   }))
 
-/**
- * The most writes that a detector tracks, a heuristic limit that keeps its state small. Beyond it, the oldest writes
- * are dropped and no longer checked for loss.
- */
+/** A rough limit that keeps the state small. Older writes are no longer checked for loss. */
 const MAX_TRACKED_WRITES = 256
 
 const createFinding = (
@@ -192,13 +172,7 @@ const newlyTrackedWrites = (
     .map(write => ({ ...write, lastCheckedPeriodStartUs: null }))
 }
 
-/**
- * Creates a detector that checks whether writes survive on the replicas. With `reportIf: 'lost'`, the detector reports
- * writes that vanished, such as an acknowledged write after a failover. With `reportIf: 'kept'`, the detector reports
- * writes that survived unexpectedly, such as a write whose client got an error.
- *
- * A write is checked only after the replicas have had time to repair themselves (see `lossCheckDueUs`).
- */
+/** A write is checked only after the replicas have had time to repair themselves (see `lossCheckDueUs`). */
 export const createWriteSurvivalDetector = (
   options: WriteSurvivalDetectorOptions,
 ): Detector<WriteSurvivalDetectorState> => ({

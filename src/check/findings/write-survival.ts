@@ -5,10 +5,7 @@ import type { DetectorContext } from '../detector-context.ts'
 import { memoizeFold } from './memoize-fold.ts'
 import { appliedWritesOf, copiesOf } from './run-notes.ts'
 
-/**
- * Records that at `atUs` the replica `node` applied the write `op` on top of `predecessor` (null for the initial
- * value).
- */
+/** The replica `node` applied the write `op` on top of `predecessor` (null for the initial value). */
 interface PredecessorEdge {
   readonly op: RequestId
   readonly predecessor: RequestId | null
@@ -16,22 +13,13 @@ interface PredecessorEdge {
   readonly node: NodeId
   /** The position of `op` in the log of `node`; null if the protocol keeps no log. */
   readonly logIndex: number | null
-  /**
-   * False if the replica discarded `predecessor` to resolve a conflict, in which case `predecessor` may count as a lost
-   * write. True for any other overwrite.
-   */
+  /** False if the replica discarded `predecessor` to resolve a conflict, in which case that write may count as lost. */
   readonly supersedes: boolean
 }
 
-/**
- * What detectors need in order to decide whether a write was lost. The record of overwrites tells a lost write from a
- * write that was simply replaced. The end of the last fault tells whether the replicas have had time to recover.
- */
+/** Tells a lost write from one that was simply replaced. */
 export interface OverwriteRecord {
-  /**
-   * For each key, a record of which write replaced which on the replicas, oldest first. Each edge links a write to the
-   * write that the replica held just before.
-   */
+  /** Oldest first. */
   readonly predecessorsByKey: ReadonlyMap<string, readonly PredecessorEdge[]>
   /** For each key, the time up to which `predecessorsByKey` has been trimmed to save memory. */
   readonly evictedUpToUs: ReadonlyMap<string, number>
@@ -48,13 +36,8 @@ export const EMPTY_OVERWRITE_RECORD: OverwriteRecord = {
   hasQueue: false,
 }
 
-/** The maximum length of each list in `predecessorsByKey`, to bound memory. */
 const MAX_PREDECESSOR_EDGES_PER_KEY = 96
 
-/**
- * Records which writes replaced which in this event, and since when the cluster has been free of faults. Memoized
- * because several detectors call this function for the same event.
- */
 export const overwriteRecordAfterEvent = memoizeFold<OverwriteRecord>((state, event, context) => {
   let { predecessorsByKey, evictedUpToUs } = state
   const hasQueue =
@@ -62,8 +45,7 @@ export const overwriteRecordAfterEvent = memoizeFold<OverwriteRecord>((state, ev
   for (const { key, op, predecessor, node, index, keepsOldValue } of appliedWritesOf(event)) {
     const known = predecessorsByKey.get(key) ?? []
     const logIndex = typeof index === 'number' ? index : null
-    // Check whether this replica has already applied `op` at an earlier position in its log. That happens when a
-    // client's retry is mistaken for a new request.
+    // A log holds an operation twice if a client's retry was mistaken for a new request.
     const isDuplicateInLog =
       logIndex !== null &&
       known.some(edge => edge.op === op && edge.node === node && edge.logIndex !== null && edge.logIndex < logIndex)
@@ -100,12 +82,7 @@ export const overwriteRecordAfterEvent = memoizeFold<OverwriteRecord>((state, ev
     : { predecessorsByKey, evictedUpToUs, faultFreeSinceUs, hasQueue }
 })
 
-/**
- * The earliest time at which a detector may decide whether a write was lost, or undefined while a fault is active.
- *
- * The replicas get `context.settlingUs` for repairs, counted from `opEndedUs` (the end of the operation being checked)
- * or from the end of the last fault, whichever is later. A run that has ended with no events pending needs no wait.
- */
+/** The earliest time at which a write may be declared lost, or undefined while a fault is active. */
 export const lossCheckDueUs = (
   state: OverwriteRecord,
   opEndedUs: number,
@@ -117,10 +94,7 @@ export const lossCheckDueUs = (
     : Math.max(state.faultFreeSinceUs, opEndedUs) + context.settlingUs
 }
 
-/**
- * The writes of `key` that are not lost. These are the writes that live servers hold, and the older writes that those
- * superseded, directly or through others. Being overwritten in the ordinary way is not a loss.
- */
+/** The writes that live servers hold, and all that those superseded: an ordinary overwrite is not a loss. */
 export const survivingWritesOf = (
   state: OverwriteRecord,
   key: string,
@@ -147,17 +121,13 @@ export const survivingWritesOf = (
 export const unappliedWritesOf = (context: DetectorContext): ReadonlySet<RequestId> =>
   new Set(context.servers.flatMap(node => context.view(node).unapplied ?? []))
 
-/**
- * Whether the record of overwrites for `key` exists and reaches back to `invokedUs`. Without that record, a write that
- * was simply overwritten would look lost.
- */
+/** Unless the record reaches back to `invokedUs`, a write that was simply overwritten would look lost. */
 export const canCheckWriteForLoss = (replication: OverwriteRecord, key: string, invokedUs: number): boolean => {
   const hasRecordedOverwrites = replication.predecessorsByKey.has(key)
   const doesRecordReachBack = invokedUs > (replication.evictedUpToUs.get(key) ?? -1)
   return hasRecordedOverwrites && doesRecordReachBack
 }
 
-/** Whether all servers are up, no fault is active, and no messages are in flight between servers. */
 export const isQuiescent = (context: DetectorContext): boolean =>
   context.serverMessagesInFlight === 0 &&
   !context.faulty &&

@@ -20,17 +20,12 @@ export const jsonTextWrittenBy = (op: Operation, key = op.key): string | undefin
   return op.kind === 'cas' && !isCasMismatch(op) ? canonicalJson(casInput(op).to) : undefined
 }
 
-/** The operations that may have written `value` (canonical JSON) to `key`, including those without a response. */
+/** `value` is canonical JSON. Operations without a response are included. */
 export const possibleWritesOf = (history: History, key: string, value: string): History =>
   history.filter(op => jsonTextWrittenBy(op, key) === value)
 
-/**
- * The last-invoked operation that writes `value` (canonical JSON) to `key`. Failed operations are excluded, but the
- * result may be an operation whose outcome is unknown.
- */
 export const lastPossibleWriteOf = (history: History, key: string, value: string): Operation | undefined =>
   history.findLast(op => jsonTextWrittenBy(op, key) === value)
 
-/** Whether `earlier` returned successfully before `later` was invoked. */
 export const succeededBeforeInvocationOf = (earlier: Operation, later: Operation): boolean =>
   earlier.outcome === 'ok' && earlier.returnedUs !== null && earlier.returnedUs < later.invokedUs

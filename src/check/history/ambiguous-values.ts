@@ -14,18 +14,10 @@ const partsOf = (value: Edn): readonly Edn[] | undefined => {
 const isAbridged = (value: Edn): boolean =>
   value.is === 'symbol' ? value.text === '...' : (partsOf(value)?.some(isAbridged) ?? false)
 
-/** The operation's key as canonical EDN text; empty if it has none. */
 export const canonicalKeyTextOf = ({ invocation }: JepsenEntryPair): string =>
   invocation.key === undefined ? '' : canonicalEdn(invocation.key)
 
-/**
- * Rejects values whose meaning the checker would have to guess, such as a write without a value, or a collection
- * shortened with `...`.
- *
- * @param appendedKeys The keys that have an `append`, as canonical EDN. These keys may not hold collections or values
- * of mixed types, because an append joins strings.
- * @throws HistoryFileError
- */
+/** Throws a `HistoryFileError` for a value whose meaning would have to be guessed. `appendedKeys` are canonical EDN. */
 export const rejectAmbiguousValues = (
   pairs: readonly JepsenEntryPair[],
   appendedKeys: ReadonlySet<string>,
@@ -51,9 +43,8 @@ export const rejectAmbiguousValues = (
         line,
         'this value was shortened with "..."; print the history without *print-length*',
       )
-    // Reject a read that is invoked with a collection, such as a list of keys, because the checker cannot tell what the
-    // read asks for. Allow a collection that equals the read's result, because some tools copy results into
-    // invocations.
+    // A read that is called with a collection, such as a list of keys, is ambiguous. One that equals the result is
+    // allowed, because some tools copy results into invocations.
     const argument = invocation.value ?? EDN_NIL
     if (isRead && partsOf(argument)?.length && canonicalEdn(argument) !== canonicalEdn(value)) {
       const reason = `this ${kind} is called with ${sanitizeAndElideMiddle(canonicalEdn(argument))}; call it with nil, or as a transaction [[:r key nil]]`
@@ -63,8 +54,7 @@ export const rejectAmbiguousValues = (
       const reason = `this add is called with ${sanitizeAndElideMiddle(canonicalEdn(argument))} but returns another value; record what was added in both entries`
       throw new HistoryFileError(file, line, reason)
     }
-    // Reject a plain read that does not say which register it reads, because the read cannot be matched with the
-    // transactions' writes.
+    // A plain read that names no register cannot be matched with the transactions' writes.
     const namesRegister = invocation.key !== undefined && !keysNameSubtests
     if (isRead && onlyTransactionsWrite && !namesRegister) {
       const reason = 'this read does not name a register of the transactions; record it as [[:r key value]]'

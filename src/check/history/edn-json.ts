@@ -3,8 +3,8 @@ import { canonicalJson, type Json } from '../../kernel/json.ts'
 import { EDN_NIL, type Edn, EdnReader, parseEdnAtom } from './edn.ts'
 
 /**
- * Parses an arbitrary-precision decimal, so that `1.5M` and `1.50M` both become 1.5. A decimal stays text if a double
- * would print different digits, because rounding could make two different values equal.
+ * `1.5M` and `1.50M` both become 1.5. A decimal stays text if a double would print different digits, because rounding
+ * could make two different values equal.
  */
 const parseBigDecimal = (text: string): Json => {
   const digits = text
@@ -17,7 +17,7 @@ const parseBigDecimal = (text: string): Json => {
 
 const parseNumber = (text: string): Json => {
   if (/^[+-]?\d+\.\d*M$/.test(text)) return parseBigDecimal(text)
-  // Strip Clojure's arbitrary-precision suffix (N or M) from a whole number, so that `1N` and `1M` both become 1.
+  // N and M are Clojure's suffixes for arbitrary precision.
   const bare = /^[+-]?\d+[NM]$/.test(text) ? text.slice(0, -1) : text
   const value = Number(bare)
   // An integer that a double may not hold exactly is kept as text, and so is anything that is not a finite JavaScript
@@ -25,20 +25,15 @@ const parseNumber = (text: string): Json => {
   return Number.isFinite(value) && (Number.isSafeInteger(value) || !/^[+-]?\d+$/.test(bare)) ? value : bare
 }
 
-/**
- * An EDN value as plain text, for use as a name or a key. `:a`, `"a"` and `a` all give `a`; numbers and collections
- * give their canonical JSON.
- */
+/** `:a`, `"a"` and `a` all give `a`. */
 export const ednToPlainText = (value: Edn): string =>
   value.is === 'keyword' || value.is === 'string' || value.is === 'character' || value.is === 'symbol'
     ? value.text
     : canonicalJson(ednToJson(value))
 
 /**
- * Converts an EDN value to JSON. Sets become sorted lists, and tags are dropped. Keywords keep their colon, except as
- * keys of a map. If two keys would then collide, all keys of that map keep their EDN spelling.
- *
- * If `value` is a list or a set, the optional `convertItem` is called on each item in place of `ednToJson`.
+ * Keywords keep their colon, except as keys of a map. If two keys would then collide, all keys of that map keep their
+ * EDN spelling.
  */
 export const ednToJson = (value: Edn, convertItem?: (item: Edn) => Json): Json => {
   switch (value.is) {
@@ -75,9 +70,7 @@ export const ednToJson = (value: Edn, convertItem?: (item: Edn) => Json): Json =
   }
 }
 
-/**
- * The canonical text of an EDN value: two values are equal exactly when their texts are. Numbers are compared by value.
- */
+/** Two values are equal exactly when their texts are. Numbers are compared by value. */
 export const canonicalEdn = (value: Edn): string => {
   switch (value.is) {
     case 'nil':
@@ -107,7 +100,7 @@ export const canonicalEdn = (value: Edn): string => {
   }
 }
 
-/** Converts the JSON of the `--initial` option to EDN. A string like ":a", alone or in a list, becomes a keyword. */
+/** For the `--initial` option. A string like ":a", alone or in a list, becomes a keyword. */
 export const initialValueToEdn = (value: Json): Edn => {
   if (typeof value === 'string' && value.startsWith(':')) return parseEdnAtom(value, 0)
   if (Array.isArray(value)) return { is: 'list', items: value.map(initialValueToEdn), line: 0 }

@@ -13,13 +13,12 @@ export type Edn =
   | { readonly is: 'map'; readonly entries: readonly (readonly [Edn, Edn])[]; readonly line: number }
   | { readonly is: 'tagged'; readonly tag: string; readonly value: Edn; readonly line: number }
 
-/** The notation of the text that an `EdnReader` reads. */
 export type EdnReaderSyntax = 'edn' | 'json'
 
 /** Stands in for a value that the file omits. */
 export const EDN_NIL: Edn = { is: 'nil', line: 0 }
 
-/** Removes the outer tags of a value, such as `#inst`. The items of a collection keep theirs. */
+/** The items of a collection keep their tags. */
 export const stripTags = (value: Edn): Edn => (value.is === 'tagged' ? stripTags(value.value) : value)
 
 const MAX_NESTING_DEPTH = 100
@@ -33,7 +32,7 @@ const escapes: { readonly [letter: string]: string } = {
   '"': '"',
   '\\': '\\',
 }
-/** The pattern of one token in each syntax. The capture group matches separators and comments. */
+/** The capture group matches separators and comments. */
 const tokens: { readonly [syntax in EdnReaderSyntax]: RegExp } = {
   edn: /([\s,]+|;[^\n]*)|#_|#\{|#<[^<>\n]*>|\^|[()[\]{}]|"[^"\\]*(?:\\[\s\S][^"\\]*)*"|\\(?:newline|space|tab|return|formfeed|backspace|u[0-9a-fA-F]{4}|[\s\S])|[^\s,;()[\]{}"\\^]+/y,
   json: /([\s,:]+)|[[\]{}]|"[^"\\\n]*(?:\\.[^"\\\n]*)*"|(?:null|true|false|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?)(?![\w.+-])/y,
@@ -46,7 +45,6 @@ const unquote = (text: string): string =>
       code === undefined ? (escapes[letter ?? ''] ?? letter ?? '') : String.fromCharCode(Number.parseInt(code, 16)),
     )
 
-/** Parses a token that is a whole value: nil, a boolean, a string, a keyword, a character, a number or a symbol. */
 export const parseEdnAtom = (text: string, line: number): Edn => {
   if (text === 'nil' || text === 'true' || text === 'false') return { is: text, line }
   if (text.startsWith('"')) return { is: 'string', text: unquote(text), line }
@@ -56,8 +54,6 @@ export const parseEdnAtom = (text: string, line: number): Edn => {
 }
 
 /**
- * Reads a sequence of values from `text`, which is EDN or JSON. `file` is for error messages.
- *
  * The `edn-data` package and `JSON.parse` are not used because they give no line numbers, which are needed to find one
  * bad value among thousands. `JSON.parse` also rounds 64-bit integers.
  */
@@ -74,7 +70,7 @@ export class EdnReader {
     this.#file = file
   }
 
-  /** Yields all values up to the end of the text. @throws HistoryFileError with the line that cannot be parsed. */
+  /** @throws HistoryFileError */
   *values(): Generator<Edn> {
     for (let next = this.#token(); next !== undefined; next = this.#token()) {
       const value = this.#value(next, 0)
@@ -108,7 +104,7 @@ export class EdnReader {
     return undefined
   }
 
-  /** Parses the value that starts with this token. Returns undefined if `#_` discards it. */
+  /** Undefined if `#_` discards the value. */
   #value({ text, line }: { readonly text: string; readonly line: number }, depth: number): Edn | undefined {
     if (depth > MAX_NESTING_DEPTH) this.#fail(`values are nested more than ${MAX_NESTING_DEPTH} deep`, line)
     if (text === '#_') {
@@ -131,7 +127,6 @@ export class EdnReader {
     return parseEdnAtom(this.#syntax === 'json' && text === 'null' ? 'nil' : text, line)
   }
 
-  /** Parses the next value, skipping any that `#_` discards. Fails if there is none. */
   #requiredValue(line: number, depth: number): Edn {
     for (let next = this.#token(); next !== undefined; next = this.#token()) {
       const value = this.#value(next, depth + 1)

@@ -1,15 +1,10 @@
 import { type Edn, stripTags } from './edn.ts'
 import { ednToPlainText } from './edn-json.ts'
 
-/**
- * An invocation or a completion as Jepsen recorded it. The reader of each file format produces these without
- * interpreting them.
- */
+/** An invocation or a completion as Jepsen recorded it, not yet interpreted. */
 export interface JepsenEntry {
   readonly line: number
-  /**
-   * Who made the call. This is either a client, usually identified by a number, or the nemesis, which injects faults.
-   */
+  /** A client, usually a number, or the nemesis, which injects faults. */
   readonly process: Edn
   /** `invoke`, `ok`, `fail` or `info` in a valid file. */
   readonly type: string
@@ -23,21 +18,17 @@ export interface JepsenEntry {
   readonly index?: string | undefined
 }
 
-/** The name of a Jepsen keyword, without its colon. JSON exports spell `:ok` as "ok" or ":ok". */
+/** JSON exports spell `:ok` as "ok" or ":ok". */
 export const keywordNameOf = (value: Edn): string => ednToPlainText(value).replace(/^:/, '')
 
-/**
- * Whether a process is `:nemesis`, Jepsen's default name for the process that injects faults. Tests with several
- * nemeses use other names, such as `:clock-nemesis` (see `isNemesisEntry`).
- */
+/** Tests with several nemeses use other names too (see `isNemesisEntry`). */
 export const isDefaultNemesisProcess = (process: Edn): boolean => keywordNameOf(process) === 'nemesis'
 
-/** Whether a value is nil. As in Clojure, an absent value counts as nil. */
+/** As in Clojure, an absent value counts as nil. */
 export const isNil = (value: Edn | undefined): boolean => value === undefined || value.is === 'nil'
 
 export const isNonNil = (value: Edn | undefined): value is Edn => !isNil(value)
 
-/** The items of an EDN list or vector; undefined for any other value. */
 export const itemsOfList = (value: Edn | undefined): readonly Edn[] | undefined => {
   const bare = value && stripTags(value)
   return bare?.is === 'list' ? bare.items : undefined

@@ -1,14 +1,10 @@
 import { replaceUnprintable } from '../format.ts'
 
-/**
- * A history file that cannot be parsed or checked. The message is `file:line: reason`, or `file: reason` without a
- * line.
- */
 export class HistoryFileError extends Error {
   /** `cli/run-cli.ts` recognises the error by this name, because `instanceof` would make it load this module. */
   override readonly name = 'HistoryFileError'
   readonly file: string
-  /** The offending line, counted from 1; undefined if the problem is with the whole file. */
+  /** Counted from 1; undefined if the problem is with the whole file. */
   readonly line: number | undefined
   /** What is wrong, and what would be right. */
   readonly reason: string

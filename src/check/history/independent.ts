@@ -5,10 +5,6 @@ import { isNil, isNonNil, itemsOfList, type JepsenEntry } from './entry.ts'
 import { HistoryFileError } from './history-file-error.ts'
 import { type JepsenEntryPair, okCompletionOf } from './pair-entries.ts'
 
-/**
- * Splits an entry's value into a key and a value, for Jepsen tests that record many keys as `[key value]` tuples. A
- * value is split if `assumesTuples` (`--independent`) is set, or if it has a `#jepsen.independent…` tag.
- */
 const splitTuple = (entry: JepsenEntry, assumesTuples: boolean, file: string): JepsenEntry => {
   const isTagged = entry.value?.is === 'tagged' && entry.value.tag.startsWith('jepsen.independent')
   if (entry.key !== undefined || !(assumesTuples || isTagged)) return entry
@@ -26,9 +22,8 @@ const splitTuple = (entry: JepsenEntry, assumesTuples: boolean, file: string): J
 }
 
 /**
- * Sets `key` on an operation's invocation and completion by splitting their `[key value]` tuples. Jepsen records such
- * tuples when it tests many independent keys at once. With `assumesTuples` (the `--independent` flag), every value must
- * be a tuple. Without it, only values tagged `#jepsen.independent` are split.
+ * Jepsen records `[key value]` tuples when it tests many independent keys at once. With `assumesTuples`
+ * (`--independent`), every value must be one. Otherwise only values tagged `#jepsen.independent` are split.
  * @throws HistoryFileError
  */
 export const splitKeyValueTuples = (pair: JepsenEntryPair, assumesTuples: boolean, file: string): JepsenEntryPair => {
@@ -50,11 +45,7 @@ const looksLikeTuple = ({ value }: JepsenEntry): boolean => {
   return rest.length === 1 && isNonNil(key) && itemsOfList(key) === undefined
 }
 
-/**
- * Throws if the user seems to have forgotten the `--independent` flag, because the history's values look like Jepsen's
- * `[key value]` tuples. Without the flag, all keys would wrongly be checked as a single register.
- * @throws HistoryFileError
- */
+/** Without the flag, all keys would wrongly be checked as a single register. */
 export const rejectTuplesWithoutIndependentFlag = (operations: readonly JepsenEntryPair[], file: string): void => {
   const allLookLikeTuples = operations.every(({ invocation }) => looksLikeTuple(invocation))
   for (const { kind, invocation } of operations) {

@@ -13,7 +13,7 @@ import { canonicalEdn } from './edn-json.ts'
  */
 export class InjectiveEdnConverter<PlainResult extends Json> {
   readonly #convertPlainly: (value: Edn) => PlainResult
-  /** For each output of `#convertPlainly`, the values that produced it, in EDN syntax. Two or more are a collision. */
+  /** The values, in EDN syntax, that gave each plain result. Two or more are a collision. */
   readonly #ednTextsByResult = new Map<string, string[]>()
   readonly #collidingResults = new Set<string>()
 
@@ -21,18 +21,13 @@ export class InjectiveEdnConverter<PlainResult extends Json> {
     this.#convertPlainly = convertPlainly
   }
 
-  /**
-   * Converts `value` to JSON. After `resolveCollisions`, distinct values that would get the same result are returned in
-   * EDN syntax instead.
-   */
   convert(value: Edn): PlainResult | string {
     const converted = this.#convertPlainly(value)
     const text = typeof converted === 'string' ? converted : canonicalJson(converted)
     const ednText = canonicalEdn(value)
     if (this.#collidingResults.has(text)) {
-      // Use EDN syntax to tell the values apart: the keyword `:a` keeps its colon, and the string `"a"` its quotes.
       const isAlreadyEdnSyntax = ednText === text
-      // Never replace null, because the checkers rely on null to mean "no value".
+      // The checkers rely on null to mean "no value".
       return isAlreadyEdnSyntax || converted === null ? converted : ednText
     }
     const seen = this.#ednTextsByResult.get(text)
@@ -41,10 +36,6 @@ export class InjectiveEdnConverter<PlainResult extends Json> {
     return converted
   }
 
-  /**
-   * Finds the distinct values to which `convert` has so far given the same result. Later calls to `convert` keep these
-   * values apart.
-   */
   resolveCollisions(): void {
     for (const [text, values] of this.#ednTextsByResult) if (values.length > 1) this.#collidingResults.add(text)
     // Switching to EDN syntax can cause a new collision: the keyword `:a` becomes the text `:a`, which is also what the

@@ -30,10 +30,6 @@ interface Context {
   readonly clientConverter: InjectiveEdnConverter<string>
   readonly keyConverter: InjectiveEdnConverter<string>
   readonly valueConverter: InjectiveEdnConverter<Json>
-  /**
-   * Whether every operation is an `add` or a read, as in a test of a set or a counter. A read's list then goes through
-   * `valueConverter` element by element, so that each element is encoded like the value of its `add`.
-   */
   readonly hasOnlyAddsAndReads: boolean
   /**
    * The keys (in canonical EDN) to which strings are appended. Their values bypass `valueConverter`, because it may add
@@ -42,19 +38,14 @@ interface Context {
   readonly appendedKeys: ReadonlySet<string>
 }
 
-/**
- * The fields of an operation that depend on its kind. `nilSteps` counts a transaction's reads that were dropped because
- * the file records their result as unknown (nil).
- */
+/** `nilSteps` counts a transaction's reads that were dropped because their result is unknown (nil). */
 type OperationFields = Pick<Operation, 'kind' | 'input' | 'output'> & { readonly nilSteps?: number }
 
 const isMutex = ({ kind }: JepsenEntryPair): boolean => kind === 'acquire' || kind === 'release'
 
-/** Converts the result of a read, or the initial value, to JSON. */
 const stateToJson = (value: Edn, { valueConverter, hasOnlyAddsAndReads }: Context): Json => {
   const bare = stripTags(value)
-  // Convert a set's elements one by one, as the values of the `add` operations were. Otherwise an element could be
-  // encoded differently in the read and in its `add`, and the two would not match.
+  // A set's elements are converted one by one, or they might not match the values of their `add` operations.
   return hasOnlyAddsAndReads && 'items' in bare
     ? ednToJson(bare, item => valueConverter.convert(item))
     : valueConverter.convert(value)
@@ -72,7 +63,7 @@ const transactionFieldsOf = (
     .filter(({ f, value }) => !dropsNil || f !== 'read' || isNonNil(value))
     .map(({ f, key, value }) => ({
       f: f.charAt(0),
-      // Include `independentKey` in the name, because `:x` in one independent test is not the `:x` of another.
+      // `:x` in one independent test is not the `:x` of another.
       key: keyConverter.convert(
         isNonNil(independentKey) ? { is: 'list', items: [independentKey, key], line: key.line } : key,
       ),
@@ -81,7 +72,7 @@ const transactionFieldsOf = (
   return { kind: 'txn', input: steps, output: steps, nilSteps: allSteps.length - steps.length }
 }
 
-/** An operation's kind and input, and the output to record if its outcome is `ok`. */
+/** `output` applies only if the outcome is `ok`. */
 const operationFieldsOf = (pair: JepsenEntryPair, context: Context): OperationFields => {
   const { kind, invocation } = pair
   const { valueConverter, appendedKeys, file } = context
@@ -142,26 +133,20 @@ const convert = (pairs: readonly JepsenEntryPair[], context: Context): Converted
   return { history, ...dropped }
 }
 
-/**
- * Encodes the value of `--initial` like the values in the file, so that the two can be compared.
- * @throws HistoryFileError if the file has appends and `initial` must be escaped to tell it from another value.
- */
+/** Encodes the value of `--initial` like the values in the file, so that the two can be compared. */
 const convertInitialValue = (initial: Json, context: Context): Json => {
   const value = initialValueToEdn(initial)
   const converted = stateToJson(value, context)
   if (context.appendedKeys.size === 0) return converted
-  // Keep `initial` as given if it needs no escaping, and otherwise give up. All keys share one initial value, but keys
-  // with appends cannot use escaped values, because the added quotes would end up inside the concatenated string.
+  // All keys share one initial value, but a key with appends cannot use an escaped one, because the added quotes would
+  // end up inside the joined string.
   const needsEscaping = canonicalJson(converted) !== canonicalJson(ednToJson(value))
   if (!needsEscaping) return initial
   const reason = `the initial value ${sanitizeAndElideMiddle(canonicalEdn(value))} looks like another value in this file; check the keys that have appends in a separate file`
   throw new HistoryFileError(context.file, undefined, reason)
 }
 
-/**
- * Converts Jepsen's entries to a history. `convention` says what failures and reads of nil mean in the file's format.
- * @throws HistoryFileError for anything that it does not understand.
- */
+/** @throws HistoryFileError */
 export const convertJepsenHistory = (
   entries: readonly JepsenEntry[],
   convention: Convention,

@@ -9,7 +9,6 @@ import { inferObjectModel } from '../subhistory.ts'
 import { HistoryFileError } from './history-file-error.ts'
 import type { ParsedHistory } from './parsed-history.ts'
 
-/** The value of the `format` field in netsplit's own history files. */
 export const NETSPLIT_HISTORY_FORMAT = 'netsplit-history/1'
 
 const lineAt = (text: string, position: number): number => text.slice(0, position).split('\n').length
@@ -39,11 +38,8 @@ const isStep = (step: Json): boolean => {
   return key !== undefined && (f === 'r' || f === 'w' || f === 'add')
 }
 
-/**
- * The error message for a cas or a transaction with a malformed input or output; undefined if there is nothing wrong.
- */
 const shapeError = ({ kind, input, output, outcome, reason }: Operation): string | undefined => {
-  // Skip an operation that failed with an error, because the checkers ignore it.
+  // The checkers ignore an operation that failed with an error.
   if (outcome === 'fail' && reason !== undefined) return undefined
   if (kind === 'cas' && asFields(input)?.to === undefined) return 'the input of a cas has to be {"from": …, "to": …}'
   if (kind !== 'txn') return undefined
@@ -113,7 +109,7 @@ const storeOf = ({ initial, preloaded, unmodelled }: JsonObject, file: string): 
 }
 
 /**
- * Parses the text of one of netsplit's own history files, and sorts the operations by invocation.
+ * Sorts the operations by invocation.
  * @throws HistoryFileError
  */
 export const parseNetsplitHistory = (
@@ -170,7 +166,6 @@ export const parseNetsplitHistory = (
   return { history, store, model: isMixed ? 'mixed' : model }
 }
 
-/** Formats a history in netsplit's own format, one operation per line. */
 export const formatNetsplitHistory = (history: History, specification: Specification): string =>
   `${JSON.stringify({ format: NETSPLIT_HISTORY_FORMAT, ...specification }).slice(0, -1)},"operations":[\n${history
     .map(op => JSON.stringify(op))

@@ -5,22 +5,18 @@ import { canonicalEdn, ednToPlainText } from './edn-json.ts'
 import { isDefaultNemesisProcess, type JepsenEntry } from './entry.ts'
 import { HistoryFileError } from './history-file-error.ts'
 
-/**
- * The kinds of operation as a Jepsen file records them. A mutex's `acquire` and `release` are later converted to `cas`
- * operations.
- */
+/** A mutex's `acquire` and `release` are later converted to `cas` operations. */
 type RecordedKind = OperationKind | 'acquire' | 'release'
 
 const recordedKinds: readonly RecordedKind[] = [...OPERATION_KINDS, 'acquire', 'release']
 const types: readonly string[] = ['invoke', 'ok', 'fail', 'info']
 
-/** One operation of a Jepsen history file: its invocation and, if the file has one, its completion. */
 export interface JepsenEntryPair {
   readonly kind: RecordedKind
   readonly invocation: JepsenEntry
   /** The invocation's position in the file, which serves as its time. */
   readonly invokedAt: number
-  /** The entry that ended the operation. Its type is `ok`, `fail` or `info`. */
+  /** Its type is `ok`, `fail` or `info`. */
   readonly completion?: JepsenEntry | undefined
   readonly completedAt?: number
 }
@@ -35,17 +31,13 @@ interface PairingResult {
 
 const kindOf = ({ f }: JepsenEntry): RecordedKind | undefined => recordedKinds.find(kind => kind === f)
 
-/**
- * Whether the entry comes from a nemesis, a process that injects faults. A Jepsen test may have several nemeses, with
- * names like `:clock-nemesis`. Such a name counts too, unless the entry's `:f` is a client operation.
- */
+/** A Jepsen test may have several nemeses (processes that inject faults), with names like `:clock-nemesis`. */
 export const isNemesisEntry = (entry: JepsenEntry): boolean =>
   isDefaultNemesisProcess(entry.process) ||
   (kindOf(entry) === undefined && ednToPlainText(entry.process).includes('nemesis'))
 
 /**
- * Pairs each invocation in a Jepsen history with its completion, and leaves out the entries of the nemesis, which
- * injects faults. An `:info` ends an operation without a response. An `:info` that matches no invocation is skipped.
+ * An `:info` ends an operation without a response, and is skipped if it matches no invocation.
  * @throws HistoryFileError
  */
 export const pairEntries = (all: readonly JepsenEntry[], file: string): PairingResult => {
@@ -68,8 +60,7 @@ export const pairEntries = (all: readonly JepsenEntry[], file: string): PairingR
     if (!types.includes(type)) fail(`unknown type "${sanitizeAndElideMiddle(type)}"; use one of ${types.join(', ')}`)
     const kind =
       kindOf(entry) ?? fail(`unknown operation "${sanitizeAndElideMiddle(f)}"; use one of ${recordedKinds.join(', ')}`)
-    // Use the line number as the entry's time, so that a report can point to the line. If several entries share a line,
-    // as in compact JSON, count entries instead of lines.
+    // The line number serves as the time, so that a report can point to the line.
     const position = isOneEntryPerLine ? line : index + 1
     if (type === 'invoke') {
       if (pending)
@@ -102,6 +93,6 @@ export const pairEntries = (all: readonly JepsenEntry[], file: string): PairingR
   return { pairs, timeUnit: isOneEntryPerLine ? 'lines' : 'records', nemesisEntryCount, unmatchedInfoCount }
 }
 
-/** The operation's completion if it is an `:ok`. A `:fail` or `:info` carries no result, so its value is of no use. */
+/** A `:fail` or `:info` carries no result, so its value is of no use. */
 export const okCompletionOf = ({ completion }: JepsenEntryPair): JepsenEntry | undefined =>
   completion?.type === 'ok' ? completion : undefined

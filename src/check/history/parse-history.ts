@@ -5,13 +5,9 @@ import { parseJepsenEdnOrJson } from './parse-jepsen-edn.ts'
 import { looksLikeHistoryTxt, looksLikeJepsenLog, parseJepsenHistoryTxt, parseJepsenLog } from './parse-jepsen-log.ts'
 import type { HistoryParsingOptions, ParsedHistory } from './parsed-history.ts'
 
-/**
- * The size limit of a history file, enough for about 300,000 operations. `parseHistory` gets text that is already
- * decoded, so it uses the number of characters as an approximation of the size.
- */
+/** Enough for about 300,000 operations. For decoded text, the number of characters stands in for the size. */
 export const MAX_HISTORY_BYTES = 32 * 1024 * 1024
 
-/** The error for a file that is too large to be read, or undefined if its size is within the limit. */
 export const historySizeError = (bytes: number, file: string): HistoryFileError | undefined =>
   bytes <= MAX_HISTORY_BYTES
     ? undefined
@@ -28,11 +24,11 @@ export const historySizeError = (bytes: number, file: string): HistoryFileError 
  */
 const fenceOrCommentLine = /(?<=^|\n)(?:```|\/\/|# )[^\n"]*(?=\n|$)/g
 
-/** How many characters at the start of a text are searched for a NUL, the sign of a binary file. A rough choice. */
+/** A rough choice. */
 const BINARY_PROBE_LENGTH = 65_536
 
 /**
- * Parses a history, detecting its format from the text. `file` is used only in error messages.
+ * `file` is used only in error messages.
  * @throws HistoryFileError
  */
 export const parseHistory = (text: string, file: string, options: HistoryParsingOptions = {}): ParsedHistory => {

@@ -62,10 +62,7 @@ function* entriesIn(values: Iterable<Edn>, file: string): Generator<JepsenEntry>
   }
 }
 
-/**
- * Reads the entries of a Jepsen history, each of which is a map like `{:process 0 :type :ok …}`. The maps may come one
- * after another, in lists, or as the `:history` of a test map.
- */
+/** The entries may come one after another, in lists, or as the `:history` of a test map. */
 export const parseJepsenEdnOrJson = (text: string, file: string, syntax: EdnReaderSyntax): readonly JepsenEntry[] => [
   ...entriesIn(new EdnReader(text, file, syntax).values(), file),
 ]

@@ -4,11 +4,10 @@ import { ednToPlainText } from './edn-json.ts'
 import { isDefaultNemesisProcess, isNonNil, type JepsenEntry } from './entry.ts'
 import { HistoryFileError } from './history-file-error.ts'
 
-/** The logger's name before an operation. Depending on the logging pattern, a dash, a colon or a space follows it. */
+/** Depending on the logging pattern, a dash, a colon or a space follows the name. */
 const LOGGER_NAME = /\bjepsen\.(?:util|print)(?:\s*[-:])?\s+/
 /**
- * Matches a logged operation, such as `0 :ok :read 1`. Captures its process, type and function, and the rest of the
- * line, which is the value and perhaps an error (`op->str` in jepsen/util.clj).
+ * As in `0 :ok :read 1`: process, type, function, and the value with perhaps an error (`op->str` in jepsen/util.clj).
  */
 const WHOLE_OPERATION = /^("[^"]*"|\S+)\s+:(\S+)\s+:(\S+)\s*(.*)$/s
 /**
@@ -26,7 +25,7 @@ const COLOUR_CODE = /\p{Cc}\[[\d;]*m/gu
 
 const rowsOf = (text: string): readonly string[] => text.replace(COLOUR_CODE, '').split('\n')
 
-/** Whether a text is a Jepsen log. A log line that is merely quoted in an EDN string or comment does not count. */
+/** A log line that is merely quoted in an EDN string or comment does not count. */
 export const looksLikeJepsenLog = (text: string): boolean =>
   /jepsen\.(?:util|print)/.test(text) &&
   rowsOf(text).some(row => {
@@ -35,18 +34,12 @@ export const looksLikeJepsenLog = (text: string): boolean =>
     return WHOLE_OPERATION.test(row.slice(found.index + found[0].length))
   })
 
-/**
- * Whether a text has a line like those of Jepsen's history.txt, such as `0 :ok :read 1`. These are log lines without
- * the logger's prefix.
- */
+/** The lines of Jepsen's history.txt are log lines without the logger's prefix: `0 :ok :read 1`. */
 export const looksLikeHistoryTxt = (text: string): boolean =>
   // Exclude lines that start with `:type`. Otherwise an EDN map printed over several lines could match.
   /^[^\S\n]*(?:"[^"\n]*"|(?!:type\b):?[\p{L}\d_./-]+)[^\S\n]+:(?:invoke|ok|fail|info)[^\S\n]+:/mu.test(text)
 
-/**
- * Extracts the error from the end of a `:fail` line. The error normally follows the operation's value. In a cas, it may
- * take the place of the `[old new]` pair. Errors need not be valid EDN.
- */
+/** The error of a `:fail` follows the value, or in a cas may replace the `[old new]` pair. It need not be valid EDN. */
 const errorOf = (f: string, text: string, file: string): string | undefined => {
   try {
     const [value, after, ...more] = new EdnReader(text, file).values()
@@ -95,10 +88,7 @@ const messageOf = (row: string): string => {
   return found === null ? '' : row.slice(found.index + found[0].length).trim()
 }
 
-/**
- * Whether a log line was wrapped between its `jepsen.util` prefix and its operation, as in text that was copied from a
- * terminal. The first half then ends with the prefix, or with the dash or colon after it.
- */
+/** Text that was copied from a terminal may be wrapped between the `jepsen.util` prefix and the operation. */
 const isWrapped = (row: string, next = ''): boolean => {
   const hasNoMessage = ['', '-', ':'].includes(messageOf(row))
   return (
@@ -107,14 +97,13 @@ const isWrapped = (row: string, next = ''): boolean => {
 }
 
 /**
- * Whether the `message` of a log line seems meant as an operation. Malformed operations count, so that they are
- * reported rather than skipped. `WHOLE_OPERATION` can also match unrelated messages, so it counts only on INFO lines,
- * where Jepsen logs operations.
+ * Malformed operations count, so that they are reported rather than skipped. `WHOLE_OPERATION` can also match unrelated
+ * messages, so it counts only on INFO lines, where Jepsen logs operations.
  */
 const isMeantAsOperation = (message: string, row: string): boolean =>
   OPERATION_START.test(message) || (WHOLE_OPERATION.test(message) && /\bINFO\b/.test(row))
 
-/** Reads the operations in a Jepsen log and skips its other messages. @throws HistoryFileError */
+/** @throws HistoryFileError */
 export const parseJepsenLog = (text: string, file: string): readonly JepsenEntry[] => {
   const entries: JepsenEntry[] = []
   let secondTestLine: number | undefined
@@ -138,8 +127,7 @@ export const parseJepsenLog = (text: string, file: string): readonly JepsenEntry
 }
 
 /**
- * Reads Jepsen's history.txt, in which each line is an operation or a comment. After an `:info` entry or an entry with
- * an error, lines that do not look like operations are skipped, because they may be the rest of a stack trace.
+ * After an `:info` or an error, lines that are not operations are skipped, because they may be a stack trace.
  * @throws HistoryFileError
  */
 export const parseJepsenHistoryTxt = (text: string, file: string): readonly JepsenEntry[] => {

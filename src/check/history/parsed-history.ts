@@ -9,16 +9,12 @@ export interface HistoryWarning {
   readonly text: string
 }
 
-/** A history, with what else the parser learned from its file. */
 export interface ParsedHistory {
   readonly history: History
   readonly format: 'netsplit' | 'jepsen-log' | 'jepsen-txt' | 'jepsen-edn' | 'jepsen-json'
-  /**
-   * The unit of the times in `history`. For Jepsen's formats, the order in the file stands in for time: a time is a
-   * line number (`lines`), or the entry's position in the file (`records`) if several entries share a line.
-   */
+  /** In Jepsen's formats a time is a line number, or an entry's position (`records`) if several share a line. */
   readonly timeUnit: 'microseconds' | 'lines' | 'records'
-  /** The type of object under test, such as a register or a mutex, if the file names it or its operations imply it. */
+  /** Set if the file names the model or its operations imply it. */
   readonly model?: ObjectModelName
   /** What a file in netsplit's own format says about the store, besides the model. */
   readonly store?: Omit<Specification, 'model'>
@@ -29,11 +25,8 @@ export interface ParsedHistory {
 }
 
 export interface HistoryParsingOptions {
-  /**
-   * Whether each recorded value is a tuple `[key value]`, as when Jepsen tests many independent keys at once
-   * (`jepsen.independent`).
-   */
+  /** Whether each value is a tuple `[key value]`, as `jepsen.independent` records them. */
   readonly independent?: boolean
-  /** The value that the object under test starts with. The default depends on the type of object. */
+  /** The default depends on the object model. */
   readonly initial?: Json
 }

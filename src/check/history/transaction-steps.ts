@@ -5,10 +5,7 @@ import { isNil, itemsOfList, type JepsenEntry, keywordNameOf } from './entry.ts'
 import { HistoryFileError } from './history-file-error.ts'
 import { type JepsenEntryPair, okCompletionOf } from './pair-entries.ts'
 
-/**
- * One step of a transaction, which Jepsen calls a micro-operation. Jepsen's tests write `[:r x nil]` and `[:w x 1]`,
- * and Knossos writes `:read` and `:write`.
- */
+/** A micro-operation, in Jepsen's terms. Its tests write `[:r x nil]` and `[:w x 1]`; Knossos, `:read` and `:write`. */
 interface TransactionStep {
   readonly f: string
   readonly key: Edn
@@ -26,10 +23,7 @@ const hasStep = (entry: JepsenEntry | undefined, matches: (f: string) => boolean
     return f !== undefined && rest.length >= 2 && matches(keywordNameOf(f))
   })
 
-/**
- * Gives the kind `txn` to the reads and writes whose values are lists of steps, such as `[[:r x nil] [:w y 1]]`.
- * Changes nothing if the history shows that such lists are merely the data being stored.
- */
+/** A read or write of a list like `[[:r x nil] [:w y 1]]` becomes a `txn`, unless such lists are the stored data. */
 export const withInferredTransactions = (pairs: readonly JepsenEntryPair[]): readonly JepsenEntryPair[] => {
   const isStep = (f: string): boolean => isReadStep(f) || isWriteStep(f) || f === 'append'
   // A plain read, invoked with nil, cannot perform a write. So if one returns `[[:w x 1]]`, that list is a stored value
@@ -74,12 +68,7 @@ const signatureOf = (steps: readonly TransactionStep[]): string =>
     .sort()
     .join()
 
-/**
- * The steps of a transaction. They are taken from its `:ok` completion if the completion lists them, and otherwise from
- * its invocation. A failed transaction that was invoked with nil has none.
- * @throws HistoryFileError if a step is not a read or a write of a register, or if the invocation and the completion do
- * not read and write the same keys.
- */
+/** @throws HistoryFileError for a malformed step, or if the invocation and the completion have different steps. */
 export const transactionStepsOf = (pair: JepsenEntryPair, file: string): readonly TransactionStep[] => {
   const { invocation } = pair
   const completion = okCompletionOf(pair)

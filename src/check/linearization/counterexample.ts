@@ -27,13 +27,9 @@ const MAX_STEPS_FOR_ALL_ATTEMPTS = 60_000
 
 const STEPS_PER_YIELD = 250
 
-/** A rough estimate of the cost of setting up a search, in search steps per operation of the history. */
+/** A rough estimate. */
 const setupStepsPerOperation = (model: ObjectModel): number => (supportsLookahead(model) ? 5 : 1)
 
-/**
- * A computation that yields now and then, so that the caller can pause or stop it. Unlike an
- * `InterruptibleComputation`, it has no result to give if it is stopped.
- */
 type Pausable<Result> = Generator<void, Result, void>
 
 /**
@@ -71,10 +67,7 @@ class ViolationTester {
     return result === 'none'
   }
 
-  /**
-   * Creates a search. It prefers the algorithm that refuted the whole history, which is likely to be the quicker one on
-   * parts of that history too.
-   */
+  /** The algorithm that refuted the whole history is likely to be the quicker one on parts of it too. */
   #search(
     rankedOps: readonly RankedOperation[],
     startStates: readonly ObjectState[],
@@ -89,10 +82,7 @@ class ViolationTester {
   }
 }
 
-/**
- * The history as it was just after `lastOp` completed. Later invocations are removed, and operations still in progress
- * lose their responses.
- */
+/** The history as it was just after `lastOp` completed. */
 const prefixUpTo = (operations: History, lastOp: Operation): History => {
   const end = lastOp.returnedUs ?? Number.POSITIVE_INFINITY
   return operations
@@ -121,9 +111,6 @@ function* findFirstViolation(subhistory: Subhistory, tester: ViolationTester): P
   return completed[low] as Operation
 }
 
-/**
- * Every state that a register or a mutex may have been in; undefined for other objects, or if there are transactions.
- */
 const possibleStatesOf = ({ model, initial, operations }: Subhistory): readonly ObjectState[] | undefined => {
   if ((model.name !== 'register' && model.name !== 'mutex') || operations.some(op => op.kind === 'txn'))
     return undefined
@@ -167,57 +154,36 @@ function* findViolatingSuffix(prefix: History, subhistory: Subhistory, tester: V
     : { operations: suffixFrom(prefix, startTimes[low] as number), startStates }
 }
 
-/**
- * Shrinks a counterexample by removing responses, which makes the outcomes of those operations unknown. It tries ever
- * smaller groups of operations, and keeps each removal that leaves the history non-linearizable. Returns the operations
- * whose responses the violation needs.
- *
- * Removing a response can only allow more linearizations, so the remaining operations are truly in conflict. Removing a
- * whole operation would be unsound, because it may be a write that explains a read.
- */
+/** Returns the operations whose responses the violation needs. `shrinkByDroppingResponses` says why that is sound. */
 function* shrink({ operations, startStates }: Segment, culprit: Operation, tester: ViolationTester): Pausable<History> {
-  // The order in which to try removing responses. Reads go first, so that writes, which explain a violation more
-  // clearly, tend to stay. The culprit, whose response is illegal, goes last.
+  // Reads go first, so that writes, which explain a violation more clearly, tend to stay.
   const removalOrder = (op: Operation) => (op.id === culprit.id ? 2 : isRead(op) ? 0 : 1)
   const candidates = operations.toSorted((a, b) => removalOrder(a) - removalOrder(b))
   const isViolation = (attempt: History) => tester.isViolation(attempt, startStates)
   return yield* shrinkByDroppingResponses(operations, candidates, isViolation, () => tester.exhausted)
 }
 
-/**
- * `ViolationEvidence.ops` keeps at most this many operations leading up to the violation, plus any older ones that are
- * part of the conflict.
- */
+/** Older operations are kept only if they are part of the conflict. */
 const MAX_EVIDENCE_OPERATIONS = 2_000
 
-/**
- * Finds the evidence to show for a history that `checker` has proved non-linearizable. It cuts the history off after
- * the first illegal response, and then looks for a small set of conflicting operations in that prefix. The set may not
- * be minimal, because the number of search steps is limited.
- */
+/** `checker` must have proved a violation. The conflict may not be minimal, because the search steps are limited. */
 export function* findViolationEvidence(
   subhistory: Subhistory,
   checker: SubhistoryChecker,
   timeFormat?: TimeFormat,
 ): Pausable<ViolationEvidence> {
   const tester = new ViolationTester(subhistory, checker.refutedBy)
-  // Find the first response at which the history stops being linearizable, unless the checker already knows it.
   const firstIllegal = checker.culprit ?? (yield* findFirstViolation(subhistory, tester))
   const prefix = prefixUpTo(subhistory.operations, firstIllegal)
   const conflicting =
     findSimpleConflict(firstIllegal, prefix, subhistory) ??
     (yield* shrink(yield* findViolatingSuffix(prefix, subhistory, tester), firstIllegal, tester))
-  // Fall back on the last conflicting operation, because the conflict may be caused by another response with the same
-  // timestamp as `firstIllegal`.
+  // The conflict may be caused by another response with the same timestamp as `firstIllegal`.
   const culprit = conflicting.find(op => op.id === firstIllegal.id) ?? conflicting.at(-1) ?? firstIllegal
   return createViolationEvidence(subhistory, culprit, conflicting, firstIllegal, timeFormat)
 }
 
-/**
- * Builds the `ViolationEvidence` for a known conflict, including an explanation for the learner. `culprit` is the
- * operation whose response is illegal, given the operations in `conflicting`. The evidence shows the history up to the
- * response of `lastShown`, or only the end of that history if it is very long.
- */
+/** The response of `culprit` is illegal given `conflicting`. The history is shown up to the response of `lastShown`. */
 export const createViolationEvidence = (
   subhistory: Subhistory,
   culprit: Operation,
@@ -228,7 +194,6 @@ export const createViolationEvidence = (
   const prefixIds = new Set(prefixUpTo(subhistory.operations, lastShown).map(op => op.id))
   const ops = subhistory.operations.filter(op => prefixIds.has(op.id))
   const writers = isRead(culprit) ? ops.filter(op => mayHaveReadFrom(culprit, op)) : []
-  // If only one write can have produced the value that `culprit` read, include that write in the conflict.
   const conflictIds = new Set([...conflicting, ...(writers.length === 1 ? writers : [])].map(op => op.id))
   conflictIds.delete(culprit.id)
   const others = ops.filter(op => conflictIds.has(op.id))

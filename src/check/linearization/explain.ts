@@ -13,14 +13,11 @@ import {
 import { casInput, isCasMismatch, type ObjectState } from '../model.ts'
 import type { Subhistory } from '../subhistory.ts'
 
-/**
- * Whether `op` may have replaced its key's whole value: it is a write, a put or a cas that is not known to have failed.
- * A transaction does not count, because it can write several keys and so has no single written value.
- */
+/** A transaction does not count, because it can write several keys and so has no single written value. */
 export const mayHaveReplacedValue = (op: Operation): boolean =>
   op.outcome !== 'fail' && (op.kind === 'write' || op.kind === 'put' || (op.kind === 'cas' && !isCasMismatch(op)))
 
-/** The value that `op` stores if it takes effect. `op` must be a write, a put or a cas. */
+/** `op` must be a write, a put or a cas. */
 export const intendedValueOf = (op: Operation): Json => (op.kind === 'cas' ? casInput(op).to : op.input)
 
 const formatInterval = (op: Operation, timeFormat: TimeFormat): string =>
@@ -34,10 +31,7 @@ const completedBefore = (a: Operation, b: Operation): boolean =>
 const formatResult = (read: Operation): string =>
   formatHistoryValue(read.kind === 'get' ? (read.output ?? '') : read.output)
 
-/**
- * Converts `value` to text for comparison. A `get` reads from a store of strings, where 1 and "1" are equal. Other
- * reads return JSON, where they differ.
- */
+/** A `get` reads from a store of strings, where 1 and "1" are equal. Other reads return JSON, where they differ. */
 const toObjectState = (value: Json, readKind: OperationKind): ObjectState =>
   readKind === 'get' ? toAppendableString(value) : canonicalJson(value)
 
@@ -47,19 +41,13 @@ const sawInitialValue = (read: Operation, { initial }: Subhistory): boolean =>
 const sawValue = (read: Operation, value: Json): boolean =>
   toObjectState(read.output, read.kind) === toObjectState(value, read.kind)
 
-/**
- * Whether `read` may have got its result from `op`: `op` is a write or a cas that may have stored exactly the value
- * that `read` returned. Appends, adds and transactions are not considered.
- */
+/** Appends, adds and transactions are not considered. */
 export const mayHaveReadFrom = (read: Operation, op: Operation): boolean =>
   mayHaveReplacedValue(op) && sawValue(read, intendedValueOf(op))
 
 /**
- * Finds the latest write that proves `read` stale: one that began after every write of the read's value had finished,
- * and finished before the read began.
- *
- * Returns undefined if the history has appends, adds or transactions, because these can produce the read's value
- * without a plain write of that value.
+ * The latest write that proves `read` stale. Undefined if the history has appends, adds or transactions, because these
+ * can produce the read's value without a plain write.
  */
 const overwriterOf = (read: Operation, history: History, subhistory: Subhistory): Operation | undefined => {
   const hasOtherWriteKinds = history.some(op => op.kind === 'append' || op.kind === 'add' || op.kind === 'txn')
@@ -76,10 +64,7 @@ const overwriterOf = (read: Operation, history: History, subhistory: Subhistory)
   )
 }
 
-/**
- * Whether a read of a register returned a value that nobody had tried to write. Always false in a history with
- * transactions, because their writes are not examined here and one of them may have stored the value.
- */
+/** Always false in a history with transactions, because their writes are not examined here. */
 const isThinAirRead = (read: Operation, history: History, subhistory: Subhistory): boolean =>
   isRead(read) &&
   subhistory.model.name === 'register' &&
@@ -87,11 +72,7 @@ const isThinAirRead = (read: Operation, history: History, subhistory: Subhistory
   !sawInitialValue(read, subhistory) &&
   !history.some(op => mayHaveReadFrom(read, op))
 
-/**
- * Finds a conflict that needs no search: `culprit` read a value that was never written, or that had been overwritten.
- * `prefix` is the subhistory up to the violation. Returns the conflicting operations, with `culprit` last, or undefined
- * if there is no such conflict.
- */
+/** Finds a conflict that needs no search, with `culprit` last. `prefix` is the subhistory up to the violation. */
 export const findSimpleConflict = (
   culprit: Operation,
   prefix: History,
@@ -117,10 +98,7 @@ const explainStale = (read: Operation, overwriter: Operation, history: History, 
   return `${formatNodeId(overwriter.client)}'s write of ${formatHistoryValue(intendedValueOf(overwriter))} had finished ${timeFormat.at(overwriter.returnedUs ?? 0)}, before the read began, and ${since}`
 }
 
-/**
- * Explains a violation of linearizability in sentences. `culprit` has the illegal response, and conflicts with
- * `others`. `subhistory` has all operations on the object concerned, and `prefix` those up to the violation.
- */
+/** `culprit` has the illegal response, and `prefix` is the subhistory up to the violation. */
 export const explainConflict = (
   culprit: Operation,
   others: History,

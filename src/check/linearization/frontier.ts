@@ -4,7 +4,6 @@ import type { PartialLinearization } from './partial-linearization.ts'
 interface FrontierEntry {
   readonly responseIndex: number
   readonly partial: PartialLinearization
-  /** The number of indeterminate operations, such as timed-out writes, that have taken effect in `partial`. */
   readonly indeterminateCount: number
 }
 

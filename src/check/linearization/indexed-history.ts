@@ -1,10 +1,7 @@
 import type { ObjectTransition } from '../model.ts'
 import type { RankedOperation } from './ranked-operation.ts'
 
-/**
- * An operation that has a response. `bit` stands for it in the bit masks of a `PartialLinearization`. Operations that
- * do not overlap in time may share a bit.
- */
+/** `bit` stands for the operation in the masks of a `PartialLinearization`. */
 export interface CompletedOperation extends RankedOperation {
   readonly bit: bigint
 }
@@ -25,19 +22,15 @@ export interface IndeterminateGroup {
  * must linearize the responding operation before moving on.
  */
 export interface IndexedHistory {
-  /** The operations that have a response, in order of response time. A `responseIndex` is an index into this list. */
+  /** In order of response time. A `responseIndex` is an index into this list. */
   readonly completed: readonly CompletedOperation[]
   /**
    * `inProgressAt[i]` lists the operations of `completed` that are in progress just before the i-th response, in order
    * of response time. So it starts with `completed[i]`.
    */
   readonly inProgressAt: readonly (readonly CompletedOperation[])[]
-  /**
-   * `writeOnlyMaskAt[i]` is a bit mask of the operations in `inProgressAt[i]` that change the object and return
-   * nothing, such as writes and appends.
-   */
+  /** The operations of `inProgressAt[i]` that change the object and return nothing, such as writes and appends. */
   readonly writeOnlyMaskAt: readonly bigint[]
-  /** The operations that have no response, grouped by their effect on the object. */
   readonly indeterminateGroups: readonly IndeterminateGroup[]
 }
 
@@ -56,10 +49,7 @@ const groupIndeterminate = (operations: readonly RankedOperation[]): readonly In
   }))
 }
 
-/**
- * Builds the lookup tables that the linearizability search needs for one object's history. `operations` must be in
- * order of invocation.
- */
+/** `operations` must be in order of invocation. */
 export const indexHistory = (operations: readonly RankedOperation[]): IndexedHistory => {
   const completedByInvocation = operations.filter(operation => operation.responseRank !== Number.POSITIVE_INFINITY)
   const completedByResponse = [...completedByInvocation].sort((a, b) => a.responseRank - b.responseRank)
@@ -96,10 +86,7 @@ export const indexHistory = (operations: readonly RankedOperation[]): IndexedHis
   return { completed, inProgressAt, writeOnlyMaskAt, indeterminateGroups: groupIndeterminate(operations) }
 }
 
-/**
- * Whether the next operation of `group` was invoked before `history.completed[responseIndex]` returned. The group's
- * first `linearizedCount` operations, in order of invocation, are already linearized.
- */
+/** The group's first `linearizedCount` operations, in order of invocation, are already linearized. */
 export const canLinearizeNextInGroup = (
   history: IndexedHistory,
   responseIndex: number,

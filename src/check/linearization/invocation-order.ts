@@ -3,14 +3,13 @@ import type { History, Operation } from '../../kernel/operation.ts'
 import { isCasMismatch, type ObjectState, objectModels, stateAfterAdd } from '../model.ts'
 import { transactionAccessesOf } from '../transaction.ts'
 
-/** The result of one pass over the operations. `unknown` means that only a search can tell. */
+/** `unknown` means that only a search can tell. */
 export type OnePassCheckResult =
   | { readonly answer: 'holds' }
   | { readonly answer: 'unknown' }
   /** The response of `culprit` is illegal, given the operations in `conflictsWith`. */
   | { readonly answer: 'violated'; readonly culprit: Operation; readonly conflictsWith: History }
 
-/** One read or write of a single register, made by a plain operation or as part of a transaction. */
 interface RegisterAccess {
   readonly key: string
   readonly isWrite: boolean
@@ -57,10 +56,7 @@ export const checkInInvocationOrder = (
   }
   const indeterminateWrites = new Map<string, Map<Operation, RegisterAccess>>()
   const appliedWriters = new Set<Operation>()
-  /**
-   * Finds an indeterminate write, such as a timed-out one, that would make `access` legal by taking effect now. A write
-   * can take effect only once, so the operations in `appliedWriters` are skipped.
-   */
+  /** Finds a write without a response that would make `access` legal. Each write can take effect only once. */
   const findEnablingWriter = (access: RegisterAccess): Operation | undefined => {
     const state = stateOf(access.key)
     return [...(indeterminateWrites.get(access.key) ?? [])].findLast(([writer, write]) => {

@@ -18,10 +18,7 @@ export interface Lookahead {
    * later. Replacing both with this placeholder lets the search explore one state instead of two.
    */
   readonly unobservableState: ObjectState
-  /**
-   * Returns `this.unobservableState` if no read that returns at or after `responseIndex` can observe `state`, and
-   * otherwise `state`. This lets the search merge branches that differ only in a value that nobody reads.
-   */
+  /** Returns `unobservableState` if no read that returns at or after `responseIndex` can observe `state`. */
   normalize(responseIndex: number, state: ObjectState): ObjectState
   /**
    * Whether the search can drop `state`, because some remaining read cannot return its recorded value in any order of
@@ -33,14 +30,10 @@ export interface Lookahead {
    * linearizing `operation` now cannot make any read illegal.
    */
   canLinearizeAdd(responseIndex: number, operation: RankedOperation, linearizedMask: bigint): boolean
-  /** Whether some read returned the element that `operation` adds to a set. */
   isEverRead(operation: RankedOperation): boolean
 }
 
-/**
- * For each response in the history, the next read: the first to complete among the reads that are invoked after that
- * response.
- */
+/** For each response, the first read to complete among those that are invoked after it. */
 const nextReads = (history: IndexedHistory): readonly (CompletedOperation | undefined)[] => {
   const next: (CompletedOperation | undefined)[] = history.completed.map(() => undefined)
   const reads = history.completed.filter(operation => operation.transition.observedState !== undefined)
@@ -60,10 +53,7 @@ const nextReads = (history: IndexedHistory): readonly (CompletedOperation | unde
 
 interface CandidateWrite {
   readonly write: RankedOperation
-  /**
-   * The write's bit in `PartialLinearization.linearizedMask`. That mask tracks only operations that have a response, so
-   * a write without a response gets 0n.
-   */
+  /** 0n for a write without a response, which `linearizedMask` does not track. */
   readonly bit: bigint
 }
 
@@ -95,11 +85,7 @@ const candidateWritesByRead = (
   return writesByRead
 }
 
-/**
- * Creates a memoized function that finds the last read whose result could have grown from a given state by appends or
- * adds. For example, a read of "ab" could have grown from "a". The function returns the position of that read's
- * response in the history (its `responseRank`), or -1 if there is no such read.
- */
+/** The lookup gives the `responseRank` of the last read whose result could have grown from a state, or else -1. */
 const createLastReadLookup = (history: IndexedHistory, canGrowInto: NonNullable<ObjectModel['canGrowInto']>) => {
   const reads = history.completed.filter(operation => operation.transition.observedState !== undefined).reverse()
   const cache = new Map<ObjectState, number>()
@@ -113,10 +99,7 @@ const createLastReadLookup = (history: IndexedHistory, canGrowInto: NonNullable<
   }
 }
 
-/**
- * Creates a string that no read in `history` could have seen, even after appends. In other words, no read's result
- * starts with this string.
- */
+/** A string with which no read's result starts, so that no read can have seen it, even after appends. */
 const createUnobservableState = (history: IndexedHistory): ObjectState => {
   // The character is arbitrary; a lone surrogate is merely unlikely to occur in real data.
   let text = '\ud800'
@@ -124,10 +107,7 @@ const createUnobservableState = (history: IndexedHistory): ObjectState => {
   return text
 }
 
-/**
- * Maps each element that `operations` add to a set to the reads that lack the element, in order of completion. Also
- * returns the added elements that appear in at least one read.
- */
+/** The lists of reads are in order of completion. */
 const indexReadsByElement = (history: IndexedHistory, operations: readonly RankedOperation[]) => {
   const elements = new Set(operations.flatMap(operation => operation.transition.addedElement ?? []))
   const readsLackingElement = new Map<string, CompletedOperation[]>([...elements].map(element => [element, []]))
@@ -144,19 +124,10 @@ const indexReadsByElement = (history: IndexedHistory, operations: readonly Ranke
   return { readsLackingElement, elementsEverRead }
 }
 
-/**
- * Whether the results of later reads can prune a search on this kind of object. That needs values that grow, as sets
- * and appendable strings do, and the model then defines `canGrowInto`. For example, a later read of "ab" rules out the
- * state "b" unless a put comes first, because no appends turn "b" into "ab".
- */
+/** Pruning needs values that only grow: a later read of "ab" rules out the state "b" unless a put comes first. */
 export const supportsLookahead = (model: ObjectModel): boolean => model.canGrowInto !== undefined
 
-/**
- * Creates a `Lookahead`, which lets the linearizability search abandon a state that contradicts a later read. Returns
- * undefined unless `model` is a set or an appendable string.
- *
- * No operations may be added to `history` afterwards, because a new operation could make an abandoned state valid.
- */
+/** No operations may be added to `history` afterwards, because a new one could make an abandoned state valid. */
 export const createLookahead = (
   history: IndexedHistory,
   operations: readonly RankedOperation[],

@@ -8,10 +8,7 @@ import type { IndexedHistory } from './indexed-history.ts'
  */
 export interface PartialLinearization {
   readonly state: ObjectState
-  /**
-   * A bit mask of the operations that are already linearized but have not returned yet. Each operation is represented
-   * by its `CompletedOperation.bit`.
-   */
+  /** The `CompletedOperation.bit` of each operation that is linearized but has not returned yet. */
   readonly linearizedMask: bigint
   /**
    * The writes and appends in progress that may count as done without being applied, because they could have been
@@ -33,7 +30,6 @@ export interface PartialLinearization {
   readonly endsInUnreadWrite: boolean
 }
 
-/** The starting point of a search: the object is in the state `initial`, and no operation has been linearized. */
 export const emptyLinearization = (history: IndexedHistory, initial: ObjectState): PartialLinearization => ({
   state: initial,
   linearizedMask: 0n,

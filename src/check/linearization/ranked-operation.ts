@@ -2,17 +2,13 @@ import type { History, Operation } from '../../kernel/operation.ts'
 import { hasResponse } from '../../kernel/operation.ts'
 import type { ObjectModel, ObjectTransition } from '../model.ts'
 
-/**
- * An operation whose times have been replaced with ranks. A rank is a position in the list of all invocations and
- * responses on one object, sorted by time.
- */
+/** A rank is a position among all invocations and responses on one object, sorted by time. */
 export interface RankedOperation {
   readonly op: Operation
   readonly transition: ObjectTransition
   readonly invocationRank: number
   /**
-   * The position of the response among the object's invocations and responses. Infinity if there was no response: the
-   * operation may then take effect at any time after its invocation, or never.
+   * Infinity if there was no response: the operation may then take effect at any time after its invocation, or never.
    */
   readonly responseRank: number
 }
@@ -25,9 +21,7 @@ interface Endpoint {
 }
 
 /**
- * Replaces the times of one object's operations with ranks: it sorts all invocations and responses by time, and numbers
- * them 0, 1, 2 and so on. Returns the operations in order of invocation. Those that neither change nor reveal the
- * state, such as reads without a response, are left out.
+ * Returns the operations in order of invocation, without those that neither change nor reveal the state.
  *
  * When times are equal, invocations rank before responses. So one operation precedes another only if it returned
  * strictly before the other was invoked.

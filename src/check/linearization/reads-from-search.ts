@@ -25,7 +25,6 @@ interface CasChain extends TimeBounds {
 /** A write or the writing half of a cas. The initial value is modelled as a write before all operations. */
 interface Write {
   readonly ownBounds: TimeBounds
-  /** The combined `TimeBounds` of this write and the reads that are known to have seen it. */
   boundsWithReads: TimeBounds
   casChain: CasChain
   /** The reading half, if this write is part of a cas. */
@@ -34,7 +33,7 @@ interface Write {
 
 /** A read, or the reading half of a cas. The search must match it with the write whose value it saw. */
 interface Read extends TimeBounds {
-  /** The writes that this read may have seen and that have not been ruled out yet. */
+  /** The writes that have not been ruled out yet. */
   candidateWrites: readonly Write[]
   /** The writing half, if this read is part of a cas whose comparison did not fail. */
   readonly casWrite: Write | undefined
@@ -45,10 +44,6 @@ interface Read extends TimeBounds {
   isResolved: boolean
 }
 
-/**
- * A point to backtrack to. It holds a read, the writes that have not yet been tried as its match, and the length of the
- * undo log before the first try.
- */
 interface ChoicePoint {
   readonly read: Read
   readonly untriedWrites: Write[]
@@ -60,7 +55,6 @@ const union = (a: TimeBounds, b: TimeBounds): TimeBounds => ({
   latestInvocation: Math.max(a.latestInvocation, b.latestInvocation),
 })
 
-/** Whether adding the operations of `b` to those of `a` would leave the time bounds of `a` unchanged. */
 const covers = (a: TimeBounds, b: TimeBounds): boolean =>
   a.earliestResponse <= b.earliestResponse && a.latestInvocation >= b.latestInvocation
 const lengthOf = ({ earliestResponse, latestInvocation }: TimeBounds): number =>
@@ -81,13 +75,12 @@ const createWrite = (ownBounds: TimeBounds): Write => {
   return write
 }
 
-/** The most operations that `ReadsFromRelationSearch` accepts, because it takes at least quadratic time. */
+/** The search takes at least quadratic time. */
 const MAX_OPERATIONS = 10_000
-/** How many timestamp comparisons count as one step of the search's budget. A rough estimate. */
+/** A rough estimate, in comparisons of timestamps. */
 const COMPARISONS_PER_STEP = 300
-/** The estimated cost of checking whether a read may have seen a write, in timestamp comparisons. */
+/** An estimate. */
 const COMPARISONS_PER_CANDIDATE_WRITE = 2
-/** The memory that one entry of `Read.candidateWrites` takes. */
 const BYTES_PER_CANDIDATE_WRITE = 8
 
 /**
@@ -103,26 +96,18 @@ const BYTES_PER_CANDIDATE_WRITE = 8
  * response, which slow down `WingGongSearch`, cost next to nothing here.
  */
 export class ReadsFromRelationSearch {
-  /**
-   * The work done so far: one step for each read examined, and one for every `COMPARISONS_PER_STEP` comparisons of two
-   * `TimeBounds`.
-   */
+  /** One for each read examined, and one for every `COMPARISONS_PER_STEP` comparisons. */
   steps = 0
-  /** Work that is still to be added to `steps`, at the rate of `COMPARISONS_PER_STEP`. */
   #comparisonsNotYetInSteps = 0
-  /** The approximate memory use, counting each read's list of the writes that it may have seen. */
+  /** An estimate that counts only the lists of candidate writes. */
   bytes = 0
   readonly #reads: Read[] = []
   /** The `CasChain`s that certainly took effect, because one of their writes has a response or has been read. */
   readonly #confirmedChains = new Set<CasChain>()
   readonly #undoLog: (() => void)[] = []
-  /** The generator that runs the search. It keeps the search's position between calls. */
   readonly #pausedSearch = this.#search()
 
-  /**
-   * Creates the search for a register that may start in any of the states in `starts`. Returns undefined if there are
-   * more than `MAX_OPERATIONS` operations, or if any operation is not a read, a blind write or a cas.
-   */
+  /** The register may start in any of `starts`. Undefined unless all operations are reads, blind writes or cas. */
   static for(
     operations: readonly RankedOperation[],
     starts: readonly ObjectState[],
@@ -198,10 +183,7 @@ export class ReadsFromRelationSearch {
     }
   }
 
-  /**
-   * Searches for up to `steps` steps. Returns `found` if there is a linearization, `none` if there is not, and
-   * `unfinished` if it needs more steps.
-   */
+  /** `none` means that there is no linearization. */
   run(steps: number): 'found' | 'none' | 'unfinished' {
     for (const end = this.steps + steps; this.steps < end; ) {
       const { done, value } = this.#pausedSearch.next()
@@ -327,10 +309,7 @@ export class ReadsFromRelationSearch {
     return true
   }
 
-  /**
-   * Records that `read` saw `write`. Replaces `write.casChain` with a new chain that includes the read, and returns the
-   * new chain.
-   */
+  /** Records that `read` saw `write`, and returns the chain that replaces `write.casChain`. */
   #match(read: Read, write: Write): CasChain {
     const { casChain } = write
     const appendedChain = read.casWrite?.casChain
@@ -350,9 +329,7 @@ export class ReadsFromRelationSearch {
     return longer
   }
 
-  /**
-   * Makes the search look for the write that `read` saw. Drops the candidate writes that contradict the matches so far.
-   */
+  /** Makes the search look for the write that `read` saw. */
   #markUnresolved(read: Read): void {
     this.#setWithUndo(read, 'isResolved', false)
     this.#narrowCandidates(
@@ -361,10 +338,7 @@ export class ReadsFromRelationSearch {
     )
   }
 
-  /**
-   * Replaces a read's list of candidate writes with a shorter one. The undo log keeps the old list alive, so the new
-   * list adds its whole size to the memory estimate.
-   */
+  /** The undo log keeps the old list alive, so the new one adds its whole size to the memory estimate. */
   #narrowCandidates(read: Read, candidateWrites: readonly Write[]): void {
     const bytes = BYTES_PER_CANDIDATE_WRITE * candidateWrites.length
     this.bytes += bytes

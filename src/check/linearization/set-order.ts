@@ -31,7 +31,7 @@ export const findGrowOnlySetConflict = ({ operations, initial }: Subhistory): Hi
   let currentElements: ReadonlySet<string> = new Set(initial === '' ? [] : initial.split('\n'))
   let previousRead: History = []
   let earliestUs = Number.NEGATIVE_INFINITY
-  // Remember which operations last raised `earliestUs`, so that they can be reported as part of a conflict.
+  // The operations that last raised `earliestUs`, to be reported as part of a conflict.
   let delayingOps: History = []
   for (const { read } of reads) {
     const returnedElements = elementsOf(read.output)

@@ -8,8 +8,7 @@ import { ReadsFromRelationSearch } from './reads-from-search.ts'
 import { WingGongSearch } from './wing-gong-search.ts'
 
 /**
- * How many steps `WingGongSearch` runs alone before `ReadsFromRelationSearch` starts taking turns with it. The numbers
- * are rough choices, enough to decide nearly every history from a real test.
+ * The steps that `WingGongSearch` runs alone. The numbers are rough, but decide nearly every history of a real test.
  */
 const headStartFor = (rankedOps: readonly RankedOperation[]): number => 2_000 + 4 * rankedOps.length
 
@@ -27,10 +26,7 @@ const READS_FROM_STEPS_PER_WING_GONG_STEP = 4
  */
 const MAX_INDEX_ENTRIES = 20_000_000
 
-/**
- * Predicts the size of `IndexedHistory.inProgressAt` without building it: the number of operations in progress at each
- * response, summed over all responses. Operations without a response do not count, because they are indexed separately.
- */
+/** Predicts the size of `IndexedHistory.inProgressAt` without building it. */
 const countIndexEntries = (rankedOps: readonly RankedOperation[]): number => {
   const changes: number[] = []
   for (const { invocationRank, responseRank } of rankedOps) {
@@ -57,20 +53,17 @@ const countIndexEntries = (rankedOps: readonly RankedOperation[]): number => {
  */
 export class SubhistoryChecker {
   readonly #subhistory: Subhistory
-  /** The operations, with each time replaced by its position among all invocations and responses. */
   readonly #rankedOps: readonly RankedOperation[]
   readonly #indexedHistory: IndexedHistory | undefined
   readonly #wingGongSearch: WingGongSearch | undefined
   #readsFromSearch: ReadsFromRelationSearch | undefined
-  /** The algorithm that proved that there is no linearization; undefined until one has. */
+  /** Undefined until an algorithm has proved that there is no linearization. */
   refutedBy: 'wing-gong' | 'reads-from' | undefined
 
   constructor(subhistory: Subhistory) {
     const { operations, model, initial } = subhistory
     this.#subhistory = subhistory
     this.#rankedOps = rankOperations(operations, model)
-    // If too many operations overlap, the index that `WingGongSearch` needs does not fit in memory. `run` then tries
-    // only `ReadsFromRelationSearch`.
     if (countIndexEntries(this.#rankedOps) > MAX_INDEX_ENTRIES) return
     this.#indexedHistory = indexHistory(this.#rankedOps)
     const start = emptyLinearization(this.#indexedHistory, initial)
@@ -109,13 +102,8 @@ export class SubhistoryChecker {
   }
 
   /**
-   * Continues the check for roughly `steps` steps. `WingGongSearch` runs alone until its steps over all calls reach
-   * `headStartFor`. After that, each call runs `ReadsFromRelationSearch` too, because either algorithm may finish long
-   * before the other.
-   *
-   * Returns `found` if there is a linearization, `none` if there is not, and `unfinished` if more steps are needed.
-   * Returns `intractable` if neither algorithm applies: too many operations overlap for `WingGongSearch`, and the
-   * history is too long for `ReadsFromRelationSearch` or is not that of a register.
+   * Continues for roughly `steps` steps. `intractable` means that neither algorithm applies: too many operations
+   * overlap for `WingGongSearch`, and the history is too long for `ReadsFromRelationSearch` or not that of a register.
    */
   run(steps: number): 'found' | 'none' | 'unfinished' | 'intractable' {
     const result =

@@ -23,26 +23,18 @@ const dominates = (a: PartialLinearization, b: PartialLinearization): boolean =>
  * Lowe, 2017). A new partial linearization also counts as visited if a stored one allows all the same continuations.
  */
 export class VisitedLinearizations {
-  /** The approximate memory use. */
   bytes = 0
-  /** How many stored entries `add` has had to examine so far. */
   inspectedEntries = 0
   readonly #stateIds = new Map<ObjectState, number>()
   readonly #byResponse: Map<bigint, PartialLinearization[]>[] = []
-  /**
-   * The arrays whose size is already included in `bytes`. Many partial linearizations share one
-   * `PartialLinearization.indeterminateCounts` array, which must be counted only once.
-   */
+  /** Many partial linearizations share one `indeterminateCounts` array, which `bytes` must count only once. */
   readonly #countedArrays = new WeakSet<Counts>()
 
-  /**
-   * Marks `partial` as visited at `responseIndex`. Returns false if `partial` need not be explored, because an
-   * equivalent or less constrained partial linearization has already been visited.
-   */
+  /** Returns false if an equivalent or less constrained partial linearization has already been visited. */
   add(responseIndex: number, partial: PartialLinearization): boolean {
     const stateId = this.#stateIds.get(partial.state) ?? this.#stateIds.size
     this.#stateIds.set(partial.state, stateId)
-    // Pack `stateId` (the low 32 bits) and `linearizedMask` (the bits above) into a single map key.
+    // `stateId` takes the low 32 bits.
     const key = (partial.linearizedMask << 32n) | BigInt(stateId)
     this.#byResponse[responseIndex] ??= new Map()
     const visited = this.#byResponse[responseIndex]

@@ -7,7 +7,7 @@ import type { PartialLinearization } from './partial-linearization.ts'
 import type { RankedOperation } from './ranked-operation.ts'
 import { VisitedLinearizations } from './visited-linearizations.ts'
 
-/** Roughly how many list entries can be scanned in the time of one search step. Used to count scans as `steps`. */
+/** Roughly how many list entries can be scanned in the time of one search step. */
 const INSPECTIONS_PER_STEP = 64
 
 const overwritesUnreadWrite = (transition: ObjectTransition, from: PartialLinearization): boolean =>
@@ -38,7 +38,6 @@ const hasUnlinearizedWithEffect = (
  * - A partial linearization is dropped if one that was already visited can be extended in all the same ways.
  */
 export class WingGongSearch {
-  /** The amount of work done so far, in search steps. Callers use this count to enforce a budget. */
   steps = 0
   /**
    * How far the search has got: the first `furthestResponseIndex` responses are known to be linearizable.
@@ -51,21 +50,15 @@ export class WingGongSearch {
   #inspectedOperations = 0
   #stepsChargedForInspections = 0
   readonly #history: IndexedHistory
-  /** Prunes the search by the results of later reads; only for sets and appendable strings. */
   readonly #lookahead: Lookahead | undefined
   readonly #responseCount: number
   readonly #visited = new VisitedLinearizations()
-  /** The branches that are still to be explored. */
   readonly #frontier = new Frontier()
-  /** The linearizations found so far. `findAll` returns this list. */
   readonly #solutions: PartialLinearization[] = []
 
   /**
-   * Creates a search for a linearization of `history`.
-   *
-   * @param starts Where the search begins: an empty linearization, or the results of an earlier `findAll`.
-   * @param lookahead Speeds up the search by ruling out states that contradict later reads.
-   * @param responseCount The search stops after this many of the history's responses.
+   * `starts` is an empty linearization, or the results of an earlier `findAll`. The search stops after `responseCount`
+   * responses.
    */
   constructor(
     history: IndexedHistory,
@@ -79,15 +72,11 @@ export class WingGongSearch {
     for (const start of starts) this.#advanceTo(0, start)
   }
 
-  /** The approximate memory use. */
   get bytes(): number {
     return this.#visited.bytes
   }
 
-  /**
-   * Searches for up to `steps` steps. Returns `found` if there is a linearization, `none` if there is not, and
-   * `unfinished` if it needs more steps.
-   */
+  /** `none` means that there is no linearization. */
   run(steps: number): 'found' | 'none' | 'unfinished' {
     for (const end = this.steps + steps; this.steps < end && this.#solutions.length === 0; )
       if (!this.#expandNext()) return 'none'
@@ -103,7 +92,7 @@ export class WingGongSearch {
     return undefined
   }
 
-  /** Extends the next partial linearization, and adds the work to `steps`. Returns false if there is none left. */
+  /** Returns false if there is nothing left to explore. */
   #expandNext(): boolean {
     const next = this.#frontier.pop()
     if (next === undefined) return false
@@ -122,10 +111,7 @@ export class WingGongSearch {
     else this.#frontier.push(responseIndex, partial)
   }
 
-  /**
-   * Moves on to the response at `responseIndex`. Operations invoked since the previous response can now be linearized
-   * too.
-   */
+  /** Operations that were invoked since the previous response can now be linearized too. */
   #advanceTo(responseIndex: number, partial: PartialLinearization): void {
     if (responseIndex > this.furthestResponseIndex) this.furthestResponseIndex = responseIndex
     if (responseIndex >= this.#responseCount) {
@@ -137,10 +123,7 @@ export class WingGongSearch {
       this.#visit(responseIndex, advanced)
   }
 
-  /**
-   * Moves past the response of an operation that `partial` has linearized. The operation's bit in `linearizedMask` is
-   * cleared, because an operation that is invoked later may reuse that bit.
-   */
+  /** The responding operation's bit is cleared, because an operation that is invoked later may reuse it. */
   #passResponse(responseIndex: number, partial: PartialLinearization): void {
     const { state, skippableMask, indeterminateCounts } = partial
     const linearizedMask = partial.linearizedMask & ~this.#respondingAt(responseIndex).bit
@@ -166,10 +149,7 @@ export class WingGongSearch {
     return linearizeEagerly(this.#history, this.#lookahead, responseIndex, partial)
   }
 
-  /**
-   * Whether the search has to try an operation at several positions in the order. False for the operations that
-   * `linearizeEagerly` places without guessing: read-only operations and, if `#lookahead` is set, adds to a set.
-   */
+  /** False for the operations that `linearizeEagerly` places without guessing. */
   #needsBranch({ isReadOnly, addedElement }: ObjectTransition): boolean {
     return !isReadOnly && (this.#lookahead === undefined || addedElement === undefined)
   }
@@ -191,8 +171,7 @@ export class WingGongSearch {
       tried.add(effectKey)
       candidates.push(operation)
     }
-    // The frontier is last in, first out. So the candidates are pushed in reverse, to try the operation that completes
-    // soonest first.
+    // The frontier is last in, first out, so the operation that completes soonest is tried first.
     for (let at = candidates.length - 1; at >= 0; at -= 1)
       this.#tryLinearizing(responseIndex, from, candidates[at] as CompletedOperation)
     const canSkipResponding = (skippableMask & responding.bit) !== 0n
@@ -223,7 +202,6 @@ export class WingGongSearch {
     )
   }
 
-  /** Tries linearizing the next operation of each `IndeterminateGroup`. */
   #expandIndeterminate(responseIndex: number, from: PartialLinearization): void {
     const inProgress = this.#inProgressAt(responseIndex)
     this.#inspectedOperations += this.#history.indeterminateGroups.length
@@ -251,10 +229,6 @@ export class WingGongSearch {
     }
   }
 
-  /**
-   * Continues the search from `reached`, the partial linearization to which `operation` has just been appended.
-   * `responseIndex` is the index of the next response in the history.
-   */
   #continueFrom(responseIndex: number, reached: PartialLinearization, operation: RankedOperation): void {
     const advanced = this.#linearizeEagerly(responseIndex, reached)
     const { state, linearizedMask, skippableMask, indeterminateCounts } = advanced
@@ -275,10 +249,7 @@ export class WingGongSearch {
     else this.#visit(responseIndex, { state, linearizedMask, skippableMask, indeterminateCounts, endsInUnreadWrite })
   }
 
-  /**
-   * Whether an operation that depends on the current state, such as a read, a cas or an append, could be linearized
-   * next.
-   */
+  /** Whether an operation that depends on the state, such as a read, a cas or an append, could be linearized next. */
   #canStateBeUsedNext(
     responseIndex: number,
     { state, linearizedMask, indeterminateCounts }: PartialLinearization,
