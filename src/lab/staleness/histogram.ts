@@ -7,10 +7,7 @@ import { sum } from '../../kernel/sum.ts'
  */
 export type LatencyHistogram = Uint32Array
 
-/**
- * How many low bits are dropped from a duration's 32-bit float to get its bin. The exponent and 11 bits of the mantissa
- * remain, which gives three significant decimal digits.
- */
+/** Of a 32-bit float, the exponent and 11 bits of the mantissa remain. */
 const DROPPED_BITS = 12
 const bits = new Int32Array(1)
 const float = new Float32Array(bits.buffer)
@@ -25,7 +22,7 @@ const msOf = (bin: number): number => {
   return float[0] as number
 }
 
-/** The bin of one microsecond (0.001 ms). Durations in this bin or below count as zero. */
+/** Durations of up to a microsecond count as zero. */
 const FIRST_BIN = binOf(0.001)
 /** Enough bins for durations of up to about twelve days. Longer ones go into the last bin. */
 const BIN_COUNT = binOf(1e9) - FIRST_BIN + 1
@@ -43,10 +40,7 @@ export const mergeHistograms = (a: LatencyHistogram, b: LatencyHistogram): Laten
   return merged
 }
 
-/**
- * The duration at a quantile, in ms and to three significant digits, by the nearest-rank method. `fraction` is from 0
- * to 1, so 0.5 gives the median.
- */
+/** By the nearest-rank method. `fraction` is from 0 to 1. */
 export const histogramQuantileMs = (histogram: LatencyHistogram, fraction: number): number => {
   const total = sum(histogram)
   let remaining = Math.max(1, Math.ceil(total * fraction))
@@ -54,11 +48,10 @@ export const histogramQuantileMs = (histogram: LatencyHistogram, fraction: numbe
     remaining -= count
     return remaining <= 0
   })
-  // The first bin holds all durations of up to a microsecond, which count as zero.
   return bin <= 0 ? 0 : Number(msOf(FIRST_BIN + bin).toPrecision(3))
 }
 
-/** The fraction of the durations that are at most `ms`, to the precision of a bin. */
+/** Accurate only to a bin. */
 export const fractionAtMost = (histogram: LatencyHistogram, ms: number): number => {
   const last = binOf(ms) - FIRST_BIN
   let [within, total] = [0, 0]

@@ -1,10 +1,7 @@
 import type { DurationDistributionMs } from '../../sim/spec.ts'
 import type { WarsLatencies, WarsModel } from './wars.ts'
 
-/**
- * The fit that Bailis et al. (see `LATENCY_PROFILES`) give for the latencies measured at LinkedIn and Yammer: a
- * Pareto distribution for the body, mixed with an exponential one for the tail. `scale` is in ms, and `rate` is per ms.
- */
+/** The fit that Bailis et al. give for their measured latencies. `scale` is in ms, and `rate` is per ms. */
 const paretoWithExponentialTail = (
   paretoWeight: number,
   scale: number,
@@ -17,10 +14,6 @@ const paretoWithExponentialTail = (
   ],
 })
 
-/**
- * Builds the latencies for the WARS model of a quorum store (Write, Acknowledgement, Read, reSponse; Bailis et al.).
- * The last three message types share the distribution `others`.
- */
 const warsLatencies = (write: DurationDistributionMs, others: DurationDistributionMs): WarsLatencies => ({
   write,
   acknowledgement: others,
@@ -47,13 +40,9 @@ const LATENCY_PROFILES = {
   wan: { latencies: lnkdDisk, interDataCentreMs: 75 },
 } as const
 
-/** The name of a latency profile from the paper on probabilistically bounded staleness, such as `lnkd-ssd`. */
 export type LatencyProfileName = keyof typeof LATENCY_PROFILES
 
-/**
- * A quorum store of `n` replicas with the latencies of a profile, in the WARS model (write, acknowledgement, read,
- * response) of Bailis et al., "Probabilistically Bounded Staleness". A read waits for `r` replicas and a write for `w`.
- */
+/** Of `n` replicas, a read waits for `r` and a write for `w`. */
 export const warsModelOfProfile = (profile: LatencyProfileName, n: number, r: number, w: number): WarsModel => {
   const { latencies, interDataCentreMs } = LATENCY_PROFILES[profile]
   return { replicas: new Array<WarsLatencies>(n).fill(latencies), r, w, interDataCentreMs }

@@ -13,17 +13,13 @@ import { fractionAtMost, histogramQuantileMs } from './histogram.ts'
 import { runStalenessTrials } from './wars.ts'
 import { warsModelOfLab } from './wars-model-of-lab.ts'
 
-/** One point of the chart of latency against staleness: the result for one value of a knob. */
 export interface TradeoffChartPoint {
-  /** The value of the knob that the chart varies, as it is written in the knob settings. */
+  /** As it is written in the knob settings. */
   readonly knobValue: string
   readonly label: string
   /** The sum of the median write latency and the median read latency. */
   readonly writePlusReadMs: number
-  /**
-   * The fraction of reads that return the old value, if they start `TradeoffChartSetup.afterMs` after the write
-   * returns.
-   */
+  /** For reads that start `TradeoffChartSetup.afterMs` after the write returns. */
   readonly staleFraction: number
 }
 
@@ -33,11 +29,7 @@ const SEED = 1
 const medianMs = (spec: SimSpec, from: NodeId, to: NodeId): number =>
   distributionQuantileMs(linkSpecOf(spec, from, to).latencyMs, 0.5)
 
-/**
- * Estimates the latency and staleness when the client `writer` writes a value and the client `reader` then reads it.
- * Each client uses the server that it is attached to. Returns null if those servers do not run the quorum protocol, or
- * if R or W exceeds the number of replicas.
- */
+/** Null if the clients' servers do not run the quorum protocol, or if R or W exceeds the number of replicas. */
 const estimateWriteThenRead = (
   { lab, spec }: { readonly lab: Lab; readonly spec: SimSpec },
   { writer, afterMs, key }: TradeoffChartSetup,
@@ -59,8 +51,7 @@ const estimateWriteThenRead = (
   const coordinators = { writeCoordinator: writeCoordinator.id, readCoordinator: readCoordinator.id }
   const model = warsModelOfLab(spec, replicas, coordinators, { r, w })
   const { writeMs, readMs, freshAfterMs } = runStalenessTrials(model, SEED, 0, TRIALS_PER_READER)
-  // The Monte Carlo trials cover only the round trips between the coordinators and the replicas. The latencies between
-  // the clients and their coordinators are added here.
+  // The trials cover only the round trips between coordinators and replicas, so the clients' latencies are added.
   const [toWriter, fromWriter] = [
     medianMs(spec, writer, writeCoordinator.id),
     medianMs(spec, writeCoordinator.id, writer),
@@ -94,18 +85,12 @@ const pointsOf = (lab: Lab, tradeoff: TradeoffChartSetup, settings: KnobSettings
     }
   })
 
-/**
- * Caches the points of each lab's chart, which is drawn many times a second. The inner map is keyed by the settings of
- * all knobs except the one that the chart varies.
- */
+/** The chart is drawn many times a second. */
 const pointsCache = new WeakMap<Lab, Map<string, readonly TradeoffChartPoint[]>>()
 
 /**
- * The points of the lab's chart of latency against stale reads: one for each value of the chart's knob, with the other
- * knobs at `settings`. A value gets no point if the servers then run no quorum protocol, or if R or W exceeds N.
- *
- * The points are Monte Carlo estimates for the lab's network without faults; the lab itself is not run. Empty if the
- * lab has no such chart.
+ * Monte Carlo estimates for the lab's network without faults; the lab itself is not run. A value of the knob gets no
+ * point if the servers then run no quorum protocol, or if R or W exceeds N.
  */
 export const estimateTradeoffChartPoints = (lab: Lab, settings: KnobSettings): readonly TradeoffChartPoint[] => {
   const { tradeoffChart } = lab

@@ -1,18 +1,14 @@
 import { wilsonInterval } from '../run/wilson-interval.ts'
 import { histogramQuantileMs, type LatencyHistogram, mergeHistograms } from './histogram.ts'
 
-/**
- * The delays between a write's return and the start of a read, in ms, for which `StalenessReport` gives the probability
- * that the read sees the write.
- */
+/** Delays between a write's return and the start of a read. */
 export const READ_DELAYS_MS = [0, 1, 2, 5, 10, 20, 50, 100, 500, 1000] as const
 
-/** The combined results of Monte Carlo trials, each of one write and one read of a quorum store. */
 export interface StalenessTrialResults {
   readonly count: number
   /** For each delay in `READ_DELAYS_MS`, the number of trials in which a read after that delay saw the write. */
   readonly freshCountByDelay: readonly number[]
-  /** The distribution of the time from a write's return until reads see the write (t-visibility in Bailis et al.). */
+  /** The time from a write's return until reads see the write (t-visibility in Bailis et al.). */
   readonly freshAfterMs: LatencyHistogram
   readonly readMs: LatencyHistogram
   readonly writeMs: LatencyHistogram
@@ -29,10 +25,7 @@ export const mergeStalenessTrialResults = (
   writeMs: mergeHistograms(a.writeMs, b.writeMs),
 })
 
-/**
- * The output of `netsplit sweep staleness`: how soon reads see a write (t-visibility in Bailis et al.). The format must
- * stay stable.
- */
+/** The output of `netsplit sweep staleness`, whose format must stay stable. */
 export interface StalenessReport {
   readonly trials: number
   /**
@@ -47,16 +40,10 @@ export interface StalenessReport {
   }[]
   /** The time from a write's return until 99.9 % of reads see the write. */
   readonly t999Ms: number
-  /** The 99.9th percentile of read latency. */
   readonly read999Ms: number
   readonly write999Ms: number
 }
 
-/**
- * Summarises the trials in the notation of Bailis et al., where t is the time from a write's return to the start of a
- * read. `pConsistent` lists for several t the probability that the read is fresh, which the paper calls consistent.
- * `t999Ms` is the t at which 99.9 % of reads are fresh.
- */
 export const stalenessReport = ({
   count,
   freshCountByDelay,

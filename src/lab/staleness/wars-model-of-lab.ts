@@ -3,20 +3,12 @@ import type { DurationDistributionMs, SimSpec } from '../../sim/spec.ts'
 import { linkSpecOf } from '../definition/lab-spec.ts'
 import type { WarsLatencies, WarsModel } from './wars.ts'
 
-/**
- * The nodes that coordinate the write and the read that follows it, in a Monte Carlo estimate of staleness. Either may
- * also be a replica.
- */
+/** Either coordinator may also be a replica. */
 export interface StalenessTrialCoordinators {
   readonly writeCoordinator: NodeId
   readonly readCoordinator: NodeId
 }
 
-/**
- * Describes a lab's quorum store by its Write, Ack, Read and reSponse (WARS) latencies, for estimating the staleness of
- * reads. The latencies are those of the links in `spec` between the coordinators and the replicas, and 0 from a node to
- * itself.
- */
 export const warsModelOfLab = (
   spec: SimSpec,
   replicas: readonly NodeId[],

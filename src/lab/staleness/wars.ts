@@ -17,7 +17,6 @@ import { addToHistogram, createLatencyHistogram } from './histogram.ts'
 import { createSamplingTable, type SamplingTable, sampleDurationMs } from './sampling-table.ts'
 import { READ_DELAYS_MS, type StalenessTrialResults } from './trials.ts'
 
-/** The four one-way latencies of the WARS model (Bailis et al.) between a coordinator and a replica, in ms. */
 export interface WarsLatencies {
   readonly write: DurationDistributionMs
   readonly acknowledgement: DurationDistributionMs
@@ -25,9 +24,7 @@ export interface WarsLatencies {
   readonly response: DurationDistributionMs
 }
 
-/** A quorum store in the WARS model of Bailis et al., named after its Write, Ack, Read and reSponse latencies. */
 export interface WarsModel {
-  /** The message latencies to and from each of the N replicas. */
   readonly replicas: readonly WarsLatencies[]
   /** The quorum sizes: a read waits for `r` responses, and a write for `w` acknowledgements. */
   readonly r: number
@@ -39,7 +36,6 @@ export interface WarsModel {
   readonly interDataCentreMs: number
 }
 
-/** The tables for sampling one replica's write, acknowledgement, read and response latencies. */
 type LatencyTables = { readonly [leg in keyof WarsLatencies]: SamplingTable }
 
 const samplingTablesOf = ({ replicas }: WarsModel): readonly LatencyTables[] => {
@@ -57,7 +53,7 @@ const samplingTablesOf = ({ replicas }: WarsModel): readonly LatencyTables[] => 
   }))
 }
 
-/** The rank of `values[index]` in ascending order, from 0. Ties are broken by position. */
+/** Counted from 0 in ascending order. Ties are broken by position. */
 const rankOf = (values: Float64Array, index: number): number => {
   const value = values[index] as number
   let rank = 0
@@ -68,16 +64,9 @@ const rankOf = (values: Float64Array, index: number): number => {
   return rank
 }
 
-/** Maps a random 32-bit word to a replica's index. */
 const chooseReplica = (word: number, count: number): number => Math.floor((word / 0x100000000) * count)
 
-/**
- * Estimates how stale a quorum store's reads are, by running `count` Monte Carlo trials of one write and one read. The
- * method is the WARS model (Write, Ack, Read and reSponse latencies) of Bailis et al., described at the top of this
- * file.
- *
- * A trial depends only on the seed and the trial's number, so batches of any size can be merged.
- */
+/** A trial depends only on the seed and the trial's number, so batches of any size can be merged. */
 export const runStalenessTrials = (
   model: WarsModel,
   seed: number,
@@ -92,8 +81,7 @@ export const runStalenessTrials = (
   const readMs = createLatencyHistogram()
   const writeMs = createLatencyHistogram()
   const randomWords = new Uint32Array(4)
-  // Each trial has its own sequence of random numbers (a substream). The sequence is identified by the trial's number,
-  // split into two 32-bit words.
+  // Each trial has its own random sequence, identified by the trial's number in two 32-bit words.
   const substream = { hi: 0, lo: 0 }
   const writeArrivalMs = new Float64Array(n)
   const ackArrivalMs = new Float64Array(n)
@@ -105,8 +93,7 @@ export const runStalenessTrials = (
     let replicaLocalToWriter = -1
     let replicaLocalToReader = -1
     if (interDataCentreMs > 0) {
-      // Put the writer and the reader each in the data centre of a random replica, which they reach with no extra
-      // delay. Draw the random numbers at index `n`, because the loop below uses indexes 0 to `n - 1`.
+      // The draw has index `n`, because the loop below uses 0 to `n - 1`.
       sampleRandomBits(seed, RANDOM_STREAM_IDS.staleness, substream, n, randomWords)
       replicaLocalToWriter = chooseReplica(randomWords[0] as number, n)
       replicaLocalToReader = chooseReplica(randomWords[1] as number, n)

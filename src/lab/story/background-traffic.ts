@@ -2,19 +2,11 @@ import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 
-/**
- * Whether a message is background traffic, which is hidden by default: a heartbeat, or any other upkeep that serves no
- * client operation. Requests, replies and election messages are never background, even if they serve no operation.
- */
+/** Background traffic, hidden by default, is a heartbeat or any other upkeep that serves no client operation. */
 export const isBackgroundTraffic = ({ purpose, op }: MessageInfo): boolean =>
   purpose === 'heartbeat' ||
   (op === undefined && purpose !== 'election' && purpose !== 'request' && purpose !== 'reply')
 
-/**
- * Whether an event is visible on the map: a message is sent, delivered or lost, an operation starts or completes, a
- * fault or repair is applied (`act`), a node's status changes, or a node applies a write (an `applied` note in the
- * trace). Heartbeats and other background traffic count only if `showBackgroundTraffic` is set.
- */
 export const isEventVisibleOnMap = ({ cause, effects }: TraceEvent, showBackgroundTraffic: boolean): boolean => {
   if (cause.type === 'act' || cause.type === 'invoke') return true
   if (cause.type === 'deliver' && (showBackgroundTraffic || !isBackgroundTraffic(cause.message.info))) return true

@@ -21,10 +21,9 @@ export const DEFAULT_SENTENCE_TEMPLATES: { readonly [key: string]: string } = {
   answered: '{client} {gets|get} an OK',
   refused: '{client} {gets|get} a no',
   unanswered: '{client} {gives|give} up without an answer',
-  // For a server that forwards a request to another server. Empty, so not narrated unless a lab supplies a template.
+  // For a server that forwards a request to another server.
   'passes on': '',
-  // Templates named `after <command>` narrate a command that runs after a delay, such as a crash that was scheduled 1 s
-  // earlier. A lab that wants these commands in its story must supply the wording.
+  // For commands that run after a delay, such as a crash that was scheduled 1 s earlier.
   'after crash': '',
   'after restart': '',
   'after pause': '',
@@ -37,12 +36,8 @@ export const DEFAULT_SENTENCE_TEMPLATES: { readonly [key: string]: string } = {
 }
 
 /**
- * The default template for each finding, short enough for one line of the story. `{by}` is the affected client, and
- * `{key}` the data key. `{nodes}` are all the nodes involved, `{node}` is the first of them, and `{others}` are the
- * rest. A choice such as `{reads|read}` is singular|plural, and agrees with the placeholder before it: "Alice reads",
- * but "Alice and Bob read".
- *
- * A sentence must be true of every run in which its detector reports, and of several findings merged into one line.
+ * Each must fit one line of the story, and be true of every run in which its detector reports, and of several findings
+ * merged into one line. `{by}` is the affected client, `{node}` the first of `{nodes}`, and `{others}` the rest.
  */
 export const FINDING_SENTENCE_TEMPLATES: { readonly [name in FindingName]: string } = {
   'stale-read': '{by} {reads|read} an old value',
@@ -51,14 +46,13 @@ export const FINDING_SENTENCE_TEMPLATES: { readonly [name in FindingName]: strin
   'acked-write-lost': "{by}'s confirmed {write is|writes are} gone",
   'unacked-but-kept': "{by}'s {write counts|writes count} after all",
   'dirty-read': '{by} {reads|read} a value that is rolled back',
-  // This sentence names no client, because it might name the wrong one. While the replicas disagree, the detector can
-  // only guess whose write will be lost.
+  // No client is named, because while the replicas disagree the detector can only guess whose write will be lost.
   'lost-update': 'One change overwrites another unseen',
   'invariant-broken': '{nodes} {breaks|break} an invariant',
   'split-brain': '{nodes} both act as the one in charge',
   'two-leaders': '{nodes} both think they lead',
   diverged: '{nodes} hold different values',
-  // Says "on {key}", because the machines may still disagree on other keys.
+  // The machines may still disagree on other keys.
   converged: 'All machines agree on {key} again',
   'refused-at-live-node': '{node} {is|are} up, but {does|do} not serve {by}',
   'duplicate-applied': '{nodes} {does|do} the same work twice',
@@ -68,10 +62,7 @@ export const FINDING_SENTENCE_TEMPLATES: { readonly [name in FindingName]: strin
   disagreement: '{nodes} {changes its decision|decide differently}',
 }
 
-/**
- * A general description of each kind of finding, for menus and sweep results. These phrases have no placeholders for
- * node names, because they do not refer to any particular run.
- */
+/** For menus and sweep results, which refer to no particular run. */
 export const FINDING_PHRASES: { readonly [name in FindingName]: string } = {
   'stale-read': 'somebody reads an old value',
   'new-then-old': 'reads go from new to old',
@@ -95,9 +86,6 @@ const OUTCOME_NAMES = { ok: 'answered', fail: 'refused', unknown: 'unanswered' }
 
 type OutcomeName = (typeof OUTCOME_NAMES)[Outcome]
 
-/**
- * The word for an operation's outcome on the screen, which also names its sentence template. A compare-and-set that
- * found a different value counts as refused.
- */
+/** The word on the screen, which also names the outcome's sentence template. */
 export const outcomeNameOf = ({ kind, outcome, output }: Operation): OutcomeName =>
   kind === 'cas' && output === false ? 'refused' : OUTCOME_NAMES[outcome]

@@ -9,7 +9,7 @@ import { formatNodeSet, type NodeSetExpression } from '../language/node-set.ts'
 
 const formatNodes = (set: NodeSetExpression): string => formatNodeSet(set).replaceAll(',', ' ')
 
-/** Templates for the commands that act on messages; `_` stands for the messages. */
+/** `_` stands for the messages. */
 const MESSAGE_TEMPLATES = {
   hold: 'hold back _',
   release: 'release _',
@@ -19,7 +19,6 @@ const MESSAGE_TEMPLATES = {
   garble: 'flip a bit of _',
 } as const
 
-/** Turns a message id into text such as `n1's message to n2`. */
 const describeMessageId = (id: MessageId): string => id.replace(/^(.*)>(.*)#.*$/, "$1's message to $2")
 
 const describeLinkChange = (links: string, set: Extract<Command, { verb: 'link' }>['set']): string => {
@@ -35,7 +34,6 @@ const describeClockChange = (clock: string, { stepMs = 0, ratePpm }: Extract<Com
   return `make ${clock} run ${ratePpm === 0 ? 'at normal speed' : ratePpm > 0 ? 'fast' : 'slow'}`
 }
 
-/** Describes a command for the story and the sandbox's command history, as in `cut n1 n2 | n3 n4 n5`. */
 export const describeCommand = (command: Command): string => {
   switch (command.verb) {
     case 'cut':
@@ -90,17 +88,12 @@ export const describeCommand = (command: Command): string => {
   }
 }
 
-/**
- * Describes what a command does, for the learner. A key press is described by the first command that the key runs, such
- * as `crash n1`. If the key changes a knob or sends a request, the description is the label from the lab file.
- */
 export const describeCommandOrKeyPress = (lab: Lab, command: Command): string => {
   if (command.verb !== 'key') return describeCommand(command)
   const pressed = labKeyBindingOf(lab, command)
   const first = pressed?.commands[0]?.do
   if (first !== undefined && first.verb !== 'request') return describeCommand(first)
-  // Use the label from the lab file if the key changes a knob or sends a client's request. `describeCommand` would
-  // print a request in script syntax, which is harder to read than the label.
+  // `describeCommand` would print a request in script syntax, which is harder to read than the label.
   const keyOrKnob = pressed ?? lab.knobs.find(({ key }) => key === command.key)
   return keyOrKnob?.label ?? `key ${command.key}`
 }

@@ -6,7 +6,6 @@ import { outcomeNameOf } from './default-sentences.ts'
 import { placeholdersIn, type TemplateValues, toPlaceholderValues } from './sentence.ts'
 import { crowdNamedIn, type StoryContext, type StoryEntry } from './story.ts'
 
-/** A sentence about an event, before `narrateEvent` adds it to a story. */
 export type NewStoryEntry = Pick<StoryEntry, 'kind' | 'template' | 'values' | 'arrows' | 'crowd'>
 
 const withCrowd = (
@@ -29,10 +28,6 @@ const valuesOf = (op: Operation, context: StoryContext): TemplateValues => ({
   value: toPlaceholderValues(isRead(op) ? op.output : op.input),
 })
 
-/**
- * The most specific sentence template for a request. With the verb `asks`, the names looked up are `alice asks read`,
- * `alice asks`, `asks read` and `asks`.
- */
 const requestTemplate = (
   verb: string,
   { client, kind }: Operation,
@@ -45,8 +40,7 @@ const requestTemplate = (
 
 const invocationEntries = (event: TraceEvent, context: StoryContext): readonly NewStoryEntry[] => {
   const { cause } = event
-  // A request to a paused or busy node appears in the trace twice. The second event has `waited`, and is not narrated
-  // again.
+  // A request to a paused or busy node appears in the trace twice, the second time with `waited`.
   if (cause.type !== 'invoke' || cause.waited === true) return []
   const op = operationOf(context, cause.request.id)
   const template = op && requestTemplate('asks', op, context)
@@ -78,7 +72,6 @@ const completionEntries = (
   return [withCrowd({ kind: 'completion', template, values, arrows: arrowsOfEvent(event) }, op.client, op.id, context)]
 }
 
-/** The story entry for a lost message. Returns an empty list if the story does not mention this loss. */
 const lossEntries = (
   effect: Extract<TraceEffect, { type: 'lost' }>,
   context: StoryContext,
@@ -95,7 +88,7 @@ const lossEntries = (
   return [{ kind: 'lost', template, values, arrows: [createStoryArrow(message, true)] }]
 }
 
-/** Narrates what a protocol logged with `out.note`, if the protocol or the lab has a template for that text. */
+/** A note is narrated only if the protocol or the lab has a template for its text. */
 const noteEntries = (
   effect: Extract<TraceEffect, { type: 'note' }>,
   event: TraceEvent,
@@ -111,15 +104,13 @@ const noteEntries = (
     ([name, value]) => [name, value.map(word => context.nameOf(word as NodeId))] as const,
   )
   const noteValues = { ...Object.fromEntries(displayValues), ...(op ? valuesOf(op, context) : {}) }
-  // The placeholder `{node}` always means the node that wrote the note. If the note's data has its own field `node`,
-  // such as a suspected peer, templates refer to that field as `{whom}`.
+  // `{node}` is always the note's author, so a field `node` in its data, such as a suspected peer, becomes `{whom}`.
   const values = { ...noteValues, whom: noteValues.node ?? [], node: [context.nameOf(node)] }
   return [
     withCrowd({ kind: 'machine', template, values, arrows: arrowsOfEvent(event) }, op?.client ?? node, op?.id, context),
   ]
 }
 
-/** Narrates that a server passes a request on to another server. */
 const forwardingEntries = ({ cause, effects }: TraceEvent, context: StoryContext): readonly NewStoryEntry[] => {
   if (cause.type !== 'deliver' || cause.message.info.purpose !== 'request') return []
   const template = context.templateFor('passes on', null)

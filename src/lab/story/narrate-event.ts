@@ -10,34 +10,21 @@ import {
   type StoryEntry,
 } from './story.ts'
 
-/**
- * How many recent story entries are searched to see whether a lost message has already been narrated, or whether a
- * message's arrow has already been drawn. The number is a heuristic.
- */
+/** How far back to look for a loss that was already narrated, or an arrow that was already drawn. A rough choice. */
 const LOOKBACK_ENTRIES = 24
 
 const MAX_ARROWS_PER_LINE = 8
-/**
- * `n1 cannot reach n3` and `n1 cannot reach n4` merge into `n1 cannot reach n3 and n4` only if the second happens
- * within this time of the first.
- */
+/** The time within which `n1 cannot reach n3` and `n1 cannot reach n4` merge into `n1 cannot reach n3 and n4`. */
 const MAX_LIST_SPAN_US = 50_000
 
 /**
- * Whether `event` delivers a message that was sent during or after the first event of `entry`. The entry may then
- * describe the cause of `event`, as when n1 stores a value and sends n2 a copy. Merging the two into `n1 and n2 have 5`
- * would hide the cause, and would date n2's copy before its arrival.
+ * `entry` may describe the cause of `event`, as when n1 stores a value and sends n2 a copy. Merging the two into `n1
+ * and n2 have 5` would hide the cause, and would date n2's copy before its arrival.
  */
 const mayResultFrom = ({ cause }: TraceEvent, entry: StoryEntry): boolean =>
   cause.type === 'deliver' && cause.message.sentAt >= entry.index
 
-/**
- * Merges a new sentence (`entry`) into the story's previous sentence (`last`), or returns null if they must stay
- * separate. Sentences about commands, faults and findings are never merged here.
- *
- * An exact repeat only increments `last.times`. Two sentences about lost messages or about what nodes do may also
- * differ in one placeholder: `n1 cannot reach n3` and `n1 cannot reach n4` become `n1 cannot reach n3 and n4`.
- */
+/** Null if the two sentences must stay separate. */
 const mergeEntries = (last: StoryEntry, entry: NewStoryEntry, event: TraceEvent): StoryEntry | null => {
   if (last.template !== entry.template || last.kind === 'action' || last.kind === 'finding') return null
   const crowd = mergeCrowds(last.crowd, entry.crowd)
@@ -52,7 +39,7 @@ const mergeEntries = (last: StoryEntry, entry: NewStoryEntry, event: TraceEvent)
   return { ...next, values: { ...last.values, [name]: both } }
 }
 
-/** Whether this loss has already been narrated, as happens when a message is retransmitted. */
+/** Without this test, every retransmission would repeat the sentence. */
 const isRepeatedLoss = (entries: readonly StoryEntry[], entry: NewStoryEntry): boolean =>
   entry.kind === 'lost' &&
   entries
@@ -65,20 +52,13 @@ const isRepeatedLoss = (entries: readonly StoryEntry[], entry: NewStoryEntry): b
         ),
     )
 
-/**
- * Drops from `entry` the message arrows that an earlier entry already has, so that each message is drawn only once
- * beside the story.
- */
 const withoutRepeatedArrows = (entries: readonly StoryEntry[], entry: NewStoryEntry): NewStoryEntry => {
   const isDrawn = (candidate: StoryArrow): boolean =>
     entries.slice(-LOOKBACK_ENTRIES).some(({ arrows }) => isAmongArrows(candidate, arrows))
   return { ...entry, arrows: entry.arrows.filter(candidate => !isDrawn(candidate)) }
 }
 
-/**
- * Removes a message's arrow from earlier entries when a new entry reports the message as lost. The earlier arrow would
- * otherwise show the message arriving.
- */
+/** An earlier arrow of a lost message would show it arriving. */
 const withoutLostArrows = (entries: readonly StoryEntry[], { arrows }: NewStoryEntry): readonly StoryEntry[] => {
   const lost = arrows.filter(candidate => candidate.lost)
   const isLost = (candidate: StoryArrow): boolean => isAmongArrows(candidate, lost)
@@ -92,7 +72,6 @@ const withoutLostArrows = (entries: readonly StoryEntry[], { arrows }: NewStoryE
   )
 }
 
-/** Merges `entry` into the last entry if the two fit into one sentence, and otherwise appends it. */
 const withEntry = (entries: readonly StoryEntry[], entry: NewStoryEntry, event: TraceEvent): readonly StoryEntry[] => {
   const last = entries.at(-1)
   const merged = last === undefined ? null : mergeEntries(last, entry, event)
@@ -100,16 +79,11 @@ const withEntry = (entries: readonly StoryEntry[], entry: NewStoryEntry, event: 
   return appendToStoryList(entries, { atUs: event.atUs, index: event.index, times: 1, ...entry })
 }
 
-/**
- * Returns the story with the sentences for an event added, one `StoryEntry` per sentence. An entry also lists the
- * messages to draw as arrows beside its sentence. Returns the same object if the event changes nothing.
- */
+/** Returns the same object if the event changes nothing. */
 export const narrateEvent = (story: Story, event: TraceEvent, context: StoryContext): Story => {
   let { entries } = story
   for (const entry of storyEntriesOfEvent(event, context)) {
-    // Skip a message loss that was narrated recently. Otherwise every retransmission would repeat the sentence.
     if (isRepeatedLoss(entries, entry)) continue
-    // A message that turns out to be lost must no longer be drawn as arriving.
     entries = withoutLostArrows(entries, entry)
     // If a server only passed the reply on to the client, also draw how the reply reached that server.
     const arrows = entry.kind === 'completion' ? withPreviousHops(entry.arrows, story.relayedReplies) : entry.arrows

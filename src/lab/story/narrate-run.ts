@@ -18,17 +18,14 @@ import { storyLinesWithFindings } from './story-lines.ts'
 
 const HEALED = 'The network is repaired'
 
-/**
- * What the screen calls a node: `Alice`, `n1`, `the bank`. A server's id with a digit reads as a name, so it gets no
- * "the".
- */
+/** `Alice`, `n1`, `the bank`. A server's id with a digit reads as a name, so it gets no "the". */
 export const displayNameOf = (lab: Lab, id: NodeId): string => {
   const node = lab.nodes.find(candidate => candidate.id === id)
   if (node === undefined) return id
   return lab.displayNames[id] ?? (node.kind === 'client' ? formatNodeId(id) : /\d/.test(id) ? id : `the ${id}`)
 }
 
-/** What the story calls a node. A member of a crowd is anonymous, as in `a phone`. */
+/** A member of a crowd is anonymous, as in `a phone`. */
 const storyNameOf = (lab: Lab, id: NodeId): string => {
   const crowd = lab.crowds.get(id)
   if (crowd !== undefined) return crowd.one
@@ -57,7 +54,6 @@ const storyContextOf = (
       : spec.nodes.find(({ id }) => id === node)?.protocol.noteSentences?.[key]),
 })
 
-/** Describes the knob value that a command set, as `Knob's label: value's label`. Undefined if it set no knob. */
 const describeKnobChange = ({ lab }: RunConstants, settings: KnobSettings, command: Command): string | undefined => {
   const knob = lab.knobs.find(({ name, key }) =>
     command.verb === 'key' ? key === command.key : command.verb === 'set' && name === command.knob,
@@ -67,24 +63,18 @@ const describeKnobChange = ({ lab }: RunConstants, settings: KnobSettings, comma
 }
 
 /**
- * Whether a key's label reads as an order, such as `cut the cable`, so that "You" can precede it. As a heuristic, the
- * first word must be in lower case and must not be an article, a pronoun or "and". That rules out `Alice reads reply`,
- * `t1 goes home`, `the bank hangs` and `host=west`.
+ * Guesses whether "You" can precede a label: it can in `cut the cable`, but not in `t1 goes home` or `the bank hangs`.
  */
 const isImperative = (label: string): boolean =>
   /^[\p{Ll}-]+($|[ ,(])/u.test(label) && !/^(the|an?|it|her|his|their|and) /.test(label)
 
-/**
- * Returns the run's story with a line about a command appended. A client's request gets no line here, because
- * `narrateEvent` reports it. `event` is the first event that the command produced, if any.
- */
+/** A client's request gets no line here, because `narrateEvent` reports it. `event` is the command's first event. */
 export const storyAfterCommand = (run: RunState, command: Command, event: TraceEvent | null): Story => {
   if (event?.cause.type === 'invoke') return run.story
   const { lab } = run.constants
   const key = labKeyBindingOf(lab, command)
   const description = key?.label ?? describeCommand(command)
-  // Start the sentence with "You" only if the learner issued the command, rather than a script. Compare by identity,
-  // because the learner may issue a command that is equal to a scripted command.
+  // Commands are compared by identity, because the learner may issue one that equals a scripted command.
   const isByLearner = ![...lab.script, ...run.constants.commands].some(scripted => scripted.do === command)
   const defaultText = isHealOfAllLinks(command)
     ? HEALED
@@ -95,12 +85,8 @@ export const storyAfterCommand = (run: RunState, command: Command, event: TraceE
 }
 
 /**
- * Narrates a fault or recovery that happens some time after the command that caused it. Examples are a crash that a key
- * press scheduled for later, and a pause that ends by itself.
- *
- * The sentence comes from the lab file's `story`, under `after` and the kind of action: `after crash`, `after resume`,
- * `after heal` and so on. An action on a message goes by its verb alone, so `message-drop` uses `after drop`. Without
- * such a template, the story stays unchanged.
+ * Narrates a fault or recovery that comes some time after its command, such as a pause that ends by itself, if the lab
+ * has a template like `after resume`.
  */
 const narrateDelayedFault = (
   { story, commandLog, constants: { lab } }: RunState,
@@ -115,11 +101,6 @@ const narrateDelayedFault = (
   return withActionEntry(story, text, { atUs, index })
 }
 
-/**
- * The run's story, brought up to date with the event that has just happened. The story gains sentences for what the
- * nodes did, and for a fault that an earlier command scheduled. It also records which links are now cut and which nodes
- * are down, for the sequence diagram.
- */
 export const storyAfterEvent = (run: RunState, event: TraceEvent): Story => {
   const withFaultSentence = narrateDelayedFault(run, event)
   const withAllSentences = narrateEvent(withFaultSentence, event, storyContextOf(run.constants, run.world.history))
@@ -128,10 +109,7 @@ export const storyAfterEvent = (run: RunState, event: TraceEvent): Story => {
   )
 }
 
-/**
- * Caches the lines that were last computed for each run. The screen requests them for every frame, and usually they
- * have not changed. The key is the run's `constants`, because all copies of a run share that object.
- */
+/** The screen asks for the lines on every frame. The key is `constants`, because all copies of a run share it. */
 const linesCache = new WeakMap<
   RunConstants,
   { readonly story: Story; readonly findings: readonly Finding[]; readonly lines: readonly StoryLine[] }
@@ -146,7 +124,6 @@ const hasSameNarration = (a: Finding, b: Finding | undefined): boolean =>
     a.key === b.key &&
     `${a.nodes}` === `${b.nodes}`)
 
-/** The lines of a run's story, with a line for each finding (such as a stale read) inserted in event order. */
 export const storyLinesOfRun = (
   { constants, story, world }: RunState,
   findings: readonly Finding[],
@@ -163,16 +140,12 @@ export const storyLinesOfRun = (
   return lines
 }
 
-/**
- * Describes a run's upcoming commands as story lines, without simulating the run, so that the learner can predict what
- * will happen. Only commands with a fixed time and a sentence get a line. The lines are not sorted by time.
- */
+/** Describes upcoming commands without simulating them, for a prediction. The lines are not sorted by time. */
 export const storyLinesOfScheduledCommands = (lab: Lab, commands: readonly ScheduledCommand[]): readonly StoryLine[] =>
   [...lab.script.filter(({ when }) => when.type === 'at' && when.atUs > lab.openAtMs * 1000), ...commands]
     .map(({ do: command, when }): StoryLine | undefined => {
       if (when.type !== 'at') return undefined
       const keyBinding = labKeyBindingOf(lab, command)
-      // Describe a key press by the first command that the key runs.
       const first = keyBinding?.commands[0]?.do ?? command
       const line = { atUs: when.atUs, index: Number.MAX_SAFE_INTEGER, arrows: [], cuts: NO_CUT_LINKS }
       if (first.verb !== 'request') {

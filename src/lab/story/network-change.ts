@@ -2,16 +2,12 @@ import { messageId, type NodeId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { appendToStoryList, type Story } from './story.ts'
 
-/**
- * Appends a snapshot of all cut links and node statuses to `story.network`, if the event affects a link or a node's
- * status. Otherwise returns the same story. `isCut` gives a link's state after the event.
- */
+/** `isCut` gives a link's state after the event. Returns the same story if no link or node is affected. */
 export const withNetworkChange = (
   story: Story,
   { atUs, cause, effects }: TraceEvent,
   isCut: (from: NodeId, to: NodeId) => boolean,
 ): Story => {
-  // Only an `act` event (an outside action on the simulation, such as a partition) can cut or heal links.
   const links = cause.type === 'act' ? cause.links : []
   const before = story.network.at(-1)
   let statuses = before?.statuses

@@ -2,13 +2,10 @@ import { joinWithAnd } from '../../kernel/join-words.ts'
 import type { Json } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
 
-/** The values of a template's placeholders, by name. One placeholder can stand for a list, such as `n3 and n5`. */
+/** One placeholder can stand for a list, such as `n3 and n5`. */
 export type TemplateValues = { readonly [name: string]: readonly string[] }
 
-/**
- * The words that fill a placeholder such as `{value}` in a sentence template, one for each element of an array. Null
- * and `[]` are data, and become the word `nothing`. Undefined is the absence of data, and leaves the placeholder blank.
- */
+/** Null and `[]` are data, and become the word `nothing`. Undefined leaves the placeholder blank. */
 export const toPlaceholderValues = (value: Json | undefined): readonly string[] => {
   if (value === undefined) return []
   if (Array.isArray(value)) return value.length === 0 ? ['nothing'] : value.flatMap(toPlaceholderValues)
@@ -17,13 +14,10 @@ export const toPlaceholderValues = (value: Json | undefined): readonly string[] 
 
 const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten']
 
-/**
- * Separates a sentence template's wordings for a single and a repeated event: `An order fails // {times} orders fail`.
- * The second wording must contain the count, as `{times}` (in digits) or `{#times}` (spelt out).
- */
+/** Separates the wordings for a single and a repeated event: `An order fails // {times} orders fail`. */
 const REPEATED_FORM_SEPARATOR = / \/\/ (?=.*\{#?times\})/
 
-/** Capitalises a sentence, unless it starts with a node id such as `n1`, which must match its label on the screen. */
+/** A node id such as `n1` must match its label on the screen. */
 const capitalise = (text: string): string =>
   /^[a-z][a-z-]*\d/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1)
 
@@ -69,9 +63,8 @@ const withCount = (text: string, times: number): string => {
 }
 
 /**
- * The sentence for something that happened `times` times in a row. It uses the template's wording for repeats, if there
- * is one (`An order fails // {times} orders fail`). Otherwise it counts the members of the crowd, if the template's
- * verb has a plural (`4 phones get the news`), or else the repeats (`Alice retries 3 times`).
+ * Uses the template's wording for repeats if it has one. Otherwise it counts the members of the crowd, if the verb has
+ * a plural (`4 phones get the news`), or else the repeats (`Alice retries 3 times`).
  */
 export const formatRepeatedSentence = (
   template: string,
@@ -95,9 +88,6 @@ export const formatRepeatedSentence = (
   return times > crowd.members.length ? `${text}, ${times} times in all` : text
 }
 
-/**
- * The names of a template's placeholders: `node` for `{node}`, and `times` for `{#times}`, which spells out a number. A
- * choice such as `{is|are}` is not a placeholder.
- */
+/** A choice such as `{is|are}` is not a placeholder. */
 export const placeholdersIn = (template: string): readonly string[] =>
   [...template.matchAll(/\{#?([^{}|]*)\}/g)].map(match => match[1] ?? '')

@@ -12,10 +12,7 @@ import {
   type StoryLine,
 } from './story.ts'
 
-/**
- * Caches formatted lines, because playback requests the whole story for every frame, and only the last few lines are
- * new.
- */
+/** Playback asks for the whole story on every frame, and only the last few lines are new. */
 const lineCache = new WeakMap<StoryEntry, StoryLine>()
 
 const lineOf = (entry: StoryEntry, { network }: Story): StoryLine => {
@@ -44,10 +41,7 @@ const findingEntry = (finding: Finding, context: StoryContext): StoryEntry => {
   return { ...entry, crowd: finding.by && crowdNamedIn(entry, context.crowdMemberOf(finding.by, finding.ops[0])) }
 }
 
-/**
- * Merges two adjacent findings that share a template and differ in at most one placeholder: `n1 wrongly thinks n3 and
- * n4 are dead`. Returns null if they cannot be merged.
- */
+/** As in `n1 wrongly thinks n3 and n4 are dead`. Null if the findings cannot be merged. */
 const mergeFindings = (last: StoryEntry | undefined, entry: StoryEntry): StoryEntry | null => {
   if (entry.kind !== 'finding' || last?.kind !== 'finding' || last.template !== entry.template) return null
   const crowd = mergeCrowds(last.crowd, entry.crowd)
@@ -62,7 +56,6 @@ const mergeFindings = (last: StoryEntry | undefined, entry: StoryEntry): StoryEn
   return { ...last, crowd, values: { ...last.values, [name]: both } }
 }
 
-/** The lines of a story, with a line for each finding inserted in event order. */
 export const storyLinesWithFindings = (
   story: Story,
   findings: readonly Finding[],

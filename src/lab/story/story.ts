@@ -5,11 +5,9 @@ import type { NodeStatus } from '../../kernel/trace.ts'
 import type { RelayedReply, StoryArrow } from './arrows.ts'
 import { type CrowdMembers, placeholdersIn, type TemplateValues } from './sentence.ts'
 
-/** One sentence of the story of a run. */
 export interface StoryLine {
-  /** The simulated time at which it happened. */
   readonly atUs: number
-  /** The `TraceEvent.index` of the event that the line describes. */
+  /** A `TraceEvent.index`. */
   readonly index: number
   /**
    * What the line is about:
@@ -25,11 +23,9 @@ export interface StoryLine {
   /** True for a finding that is good news, such as convergence. */
   readonly good?: boolean
   readonly text: string
-  /** The messages that the sequence diagram draws beside this line. */
   readonly arrows: readonly StoryArrow[]
-  /** The links that were cut at that time. */
   readonly cuts: CutLinkSet
-  /** The status of the nodes at that time. Nodes that are not listed were up. */
+  /** Nodes that are not listed were up. */
   readonly statuses?: { readonly [node: string]: NodeStatus } | undefined
 }
 
@@ -42,23 +38,17 @@ export const NO_CUT_LINKS: CutLinkSet = new Set()
 export interface StoryEntry extends Omit<StoryLine, 'text' | 'cuts' | 'statuses'> {
   readonly template: string
   readonly values: TemplateValues
-  /** How many times in a row this sentence occurred. Identical consecutive entries are merged into one. */
+  /** How many times in a row the sentence occurred. */
   readonly times: number
   readonly crowd?: CrowdMembers | undefined
 }
 
-/** A run told in sentences, plus the data that the sequence diagram needs to illustrate the sentences. Immutable. */
+/** A run told in sentences. Immutable. */
 export interface Story {
-  /**
-   * One entry per sentence. An entry holds a template and its values instead of finished text, so that a later event
-   * can still be merged into the sentence.
-   */
+  /** Entries hold templates instead of finished text, so that a later event can still be merged into a sentence. */
   readonly entries: readonly StoryEntry[]
-  /**
-   * Replies that servers recently forwarded, so that the sequence diagram can draw each hop on the way to the client.
-   */
   readonly relayedReplies: readonly RelayedReply[]
-  /** The history of faults, oldest first: a snapshot of the cut links and the node statuses after each change. */
+  /** A snapshot after each change, oldest first. */
   readonly network: readonly Pick<StoryLine, 'atUs' | 'cuts' | 'statuses'>[]
   /** Who has sent a message to whom, in the order of the first messages. */
   readonly contacts: readonly { readonly from: NodeId; readonly to: NodeId }[]
@@ -66,7 +56,6 @@ export interface Story {
 
 export const EMPTY_STORY: Story = { entries: [], relayedReplies: [], network: [], contacts: [] }
 
-/** What the story needs to know about a run and its lab to put an event into words. */
 export interface StoryContext {
   readonly history: History
   /**
@@ -77,29 +66,23 @@ export interface StoryContext {
    * down`. For a note, `node` is the node that wrote it; otherwise it is null.
    */
   templateFor(templateName: string, node: NodeId | null): string | undefined
-  /** A node's display name: `Alice`, `n1`, `the bank`. */
+  /** `Alice`, `n1`, `the bank`. */
   nameOf(node: NodeId): string
-  /** The member of a crowd who made a request, or undefined if the client is in no crowd. */
+  /** Undefined if the client is in no crowd. */
   crowdMemberOf(client: NodeId, request: string | undefined): CrowdMembers | undefined
-  /** The server next to which the lab places a client, if any. */
+  /** The server next to which the lab places a client. */
   homeServerOf(client: NodeId): NodeId | null
 }
 
-/** A story drops its oldest entries beyond this number, which bounds its size in a long run. */
+/** Bounds the size of the story in a long run. */
 const MAX_STORY_ENTRIES = 600
 
-/**
- * Appends an item to one of a story's lists, and drops the oldest item if the list would exceed `MAX_STORY_ENTRIES`.
- */
 export const appendToStoryList = <T>(list: readonly T[], item: T): readonly T[] => [
   ...list.slice(1 - MAX_STORY_ENTRIES),
   item,
 ]
 
-/**
- * Appends an entry of kind `action`: a sentence about a command or a fault. Braces in `text` are removed, because they
- * would mark placeholders.
- */
+/** Braces in `text` are removed, because they would mark placeholders. */
 export const withActionEntry = (story: Story, text: string, at: Pick<StoryLine, 'atUs' | 'index'>): Story => ({
   ...story,
   entries: appendToStoryList(story.entries, {
@@ -114,7 +97,6 @@ export const withActionEntry = (story: Story, text: string, at: Pick<StoryLine, 
 
 const sameValues = (a: readonly string[] = [], b: readonly string[] = []): boolean => a.join('\n') === b.join('\n')
 
-/** The placeholders whose values differ between two entries with the same template. */
 export const differingPlaceholders = (a: StoryEntry, b: Pick<StoryEntry, 'template' | 'values'>): readonly string[] =>
   placeholdersIn(b.template).filter(name => !sameValues(lookup(a.values, name), lookup(b.values, name)))
 
@@ -125,7 +107,7 @@ export const crowdNamedIn = (
 ): CrowdMembers | undefined =>
   member && placeholdersIn(template).some(name => lookup(values, name)?.includes(member.one)) ? member : undefined
 
-/** The crowd of two sentences that are merged. Null if they name different crowds, as a sentence counts only one. */
+/** Null if the crowds differ, because a sentence counts only one. */
 export const mergeCrowds = (a?: CrowdMembers, b?: CrowdMembers): CrowdMembers | undefined | null => {
   if (a === undefined || b === undefined) return a ?? b
   return a.one === b.one ? { ...a, members: [...a.members, ...b.members.filter(id => !a.members.includes(id))] } : null

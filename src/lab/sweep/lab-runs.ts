@@ -18,14 +18,14 @@ import {
 import { type Guarantee, promiseOf } from './promise.ts'
 import { isAnomaly, isRuledOutByStrongConsistency } from './strong-consistency.ts'
 
-/** A request for a sweep: the run of a lab to repeat `count` times, with consecutive seeds. */
+/** The runs have consecutive seeds. */
 export interface LabSweepRequest {
   readonly lab: Lab
   readonly inputs: RunInputs & { readonly seed: number }
   readonly count: number
 }
 
-/** How many runs of a sweep had a particular finding or verdict, and the lowest seed among those runs. */
+/** `seed` is the lowest among the runs. */
 interface Occurrences {
   readonly runs: number
   readonly seed: number
@@ -49,36 +49,26 @@ const mergeOccurrences = <Name extends string>(
 
 type Verdicts = Readonly<OccurrencesByName<ConsistencyVerdict['answer']>>
 
-/** The combined results of a sweep: runs of one lab that differ only in their seeds. */
 export interface LabSweepResults {
   readonly count: number
   readonly promise: readonly Guarantee[]
   readonly findings: Readonly<OccurrencesByName<FindingName>>
   /** Those of the findings that a strongly consistent database would not have shown. */
   readonly anomalies: readonly FindingName[]
-  /**
-   * How many runs got each answer from the linearizability checker. Empty if the lab file does not ask for that check.
-   */
+  /** The answers of the linearizability checker. Empty if the lab file does not ask for that check. */
   readonly verdicts: Verdicts
   /** The same for causal consistency. Empty unless that is what the lab promises. */
   readonly causalVerdicts: Verdicts
-  /**
-   * The commands that could not be carried out, keyed by their text. Each entry counts the runs in which this happened,
-   * and gives an example reason.
-   */
+  /** Keyed by the command's text. `why` is the reason in one of the runs. */
   readonly skippedCommands: { readonly [command: string]: { readonly runs: number; readonly why: string } }
-  /** The latencies of all successful reads. */
   readonly readMs: LatencyHistogram
-  /** The latencies of all successful operations other than reads. Compare-and-set counts as a write. */
+  /** Both histograms hold only successful operations. A cas counts as a write. */
   readonly writeMs: LatencyHistogram
 }
 
 type SkipsByCommand = { [command: string]: LabSweepResults['skippedCommands'][string] }
 
-/**
- * Adds to the number of runs in which a command was skipped. Of the reasons for skipping it, the alphabetically first
- * is kept, so that the result does not depend on the order of the runs.
- */
+/** The alphabetically first reason is kept, so that the result does not depend on the order of the runs. */
 const countSkipped = (
   skippedCommands: SkipsByCommand,
   command: string,
@@ -88,13 +78,13 @@ const countSkipped = (
   skippedCommands[command] = { runs: previous.runs + runs, why: previous.why < why ? previous.why : why }
 }
 
-/** The linearizability checker's step budget. A history that needs more remains undecided. */
+/** A history that needs more remains undecided. */
 const CHECKER_STEPS_PER_RUN = 20_000
 
 const answerOf = (model: 'linearizable' | 'causal', run: RunView): ConsistencyVerdict['answer'] =>
   checkJudgedHistory(model, run.judgedHistory, { budget: CHECKER_STEPS_PER_RUN, findsCounterexample: false }).answer
 
-/** Performs `count` runs, starting with run number `first`. Run k uses the seed `inputs.seed + k`. */
+/** Run k uses the seed `inputs.seed + k`. */
 export const runSeedBatch = (
   lab: Lab,
   inputs: LabSweepRequest['inputs'],
@@ -137,7 +127,7 @@ export const runSeedBatch = (
   }
 }
 
-/** Combines the results of two batches of a sweep. Their order does not matter. */
+/** The order of the batches does not matter. */
 export const mergeLabSweepResults = (a: LabSweepResults, b: LabSweepResults): LabSweepResults => {
   const skippedCommands = { ...a.skippedCommands }
   for (const [command, more] of Object.entries(b.skippedCommands)) countSkipped(skippedCommands, command, more)
@@ -154,18 +144,12 @@ export const mergeLabSweepResults = (a: LabSweepResults, b: LabSweepResults): La
   }
 }
 
-/**
- * How often an outcome, such as a stale read or a non-linearizable history, occurred in a sweep. The field names of
- * this type and its subtypes are keys in the JSON output of `netsplit sweep`.
- */
+/** The field names of this type and its subtypes are keys in the JSON output of `netsplit sweep`. */
 export interface ProportionOfRuns {
-  /** The number of runs in which the outcome being counted, such as a stale read, occurred. */
   readonly runs: number
-  /** `runs` as a fraction of all runs. */
   readonly p: number
-  /** The lower end of the 95 % confidence interval of `p`. */
+  /** `lo` and `hi` bound the 95 % confidence interval of `p`. */
   readonly lo: number
-  /** The upper end of the 95 % confidence interval of `p`. */
   readonly hi: number
   /** The lowest seed that reproduces the outcome. Null if it occurred in no run. */
   readonly seed: number | null
@@ -177,7 +161,6 @@ const proportionOf = (occurrences: Occurrences | undefined, count: number): Prop
   return { runs, p: runs / count, lo, hi, seed }
 }
 
-/** How often one kind of finding, such as a stale read, occurred in a sweep. */
 export interface ProportionOfRunsWithFinding extends ProportionOfRuns {
   readonly finding: FindingName
   /** True if the lab promises that `finding` does not occur. */
@@ -186,11 +169,7 @@ export interface ProportionOfRunsWithFinding extends ProportionOfRuns {
   readonly anomaly: boolean
 }
 
-/**
- * For every kind of finding, such as a stale read, the proportion of a sweep's runs in which it occurred. Kinds that
- * never occurred are included. The entries appear unchanged in the JSON output of `netsplit sweep`, so their field
- * names are fixed.
- */
+/** Includes the kinds of finding that never occurred. */
 export const proportionsOfFindings = ({
   count,
   promise,
@@ -203,9 +182,8 @@ export const proportionsOfFindings = ({
     return { finding: name, ...proportionOf(findings[name], count), breaksPromise: anomaly && isPromised, anomaly }
   })
 
-/** The proportion of a sweep's runs (one per seed) that violate a consistency model. */
 export interface ViolationProportion extends ProportionOfRuns {
-  /** The number of runs that the checker could not decide. They count towards the total, but not as violations. */
+  /** Undecided runs count towards the total, but not as violations. */
   readonly undecided: number
 }
 
@@ -215,7 +193,7 @@ export const violationProportion = (verdicts: Verdicts, count: number): Violatio
     ? null
     : { ...proportionOf(verdicts.violated, count), undecided: verdicts.unknown?.runs ?? 0 }
 
-/** Percentiles of request latency, in ms. */
+/** In ms. */
 export interface LatencyPercentiles {
   readonly p50: number
   readonly p90: number
@@ -223,7 +201,7 @@ export interface LatencyPercentiles {
   readonly p999: number
 }
 
-/** The percentiles of a histogram of latencies, or null if it is empty. */
+/** Null if the histogram is empty. */
 export const latencyPercentilesOf = (histogram: LatencyHistogram): LatencyPercentiles | null => {
   if (histogram.every(count => count === 0)) return null
   const [p50 = 0, p90 = 0, p99 = 0, p999 = 0] = [0.5, 0.9, 0.99, 0.999].map(fraction =>

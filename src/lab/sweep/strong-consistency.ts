@@ -28,11 +28,7 @@ const IS_RULED_OUT_BY_STRONG_CONSISTENCY: { readonly [name in FindingName]: bool
   'false-suspicion': false,
 }
 
-/**
- * Whether this kind of finding would be a bug in a database that claims strong consistency. That covers answers that
- * are not linearizable (`stale-read`), and safety violations that can lead to wrong answers, such as two leaders that
- * both serve requests (`split-brain`).
- */
+/** Covers answers that are not linearizable, and safety violations that can lead to such answers (`split-brain`). */
 export const isRuledOutByStrongConsistency = (finding: FindingName): boolean =>
   IS_RULED_OUT_BY_STRONG_CONSISTENCY[finding]
 

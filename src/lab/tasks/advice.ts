@@ -6,18 +6,12 @@ import { runUntilGoalOrEnd } from '../run/run-lab.ts'
 import type { LabSession } from '../session/session.ts'
 import { whyGoalIsUnreachable } from './unreachable-goal.ts'
 
-/** What the learner should do next to reach a goal from the current state of the run. */
 export type GoalAdvice =
-  /** Press a knob's `key` this many `times`, so that the knob has the value that the goal's solution uses. */
   | { readonly do: 'set-knob'; readonly key: string; readonly times: number }
-  /**
-   * Press a key. `afterLine` is the text of a story sentence that the learner should wait for first. `later` means that
-   * the learner should let the run play for a moment, because no sentence marks the right time.
-   */
+  /** `afterLine` is a story sentence to wait for. `later` means after a moment, because no sentence marks the time. */
   | { readonly do: 'press'; readonly key: string; readonly when: 'now' | 'later' | { readonly afterLine: string } }
-  /** The learner has made all the necessary key presses; the run only has to play on. */
   | { readonly do: 'wait' }
-  /** Start the run again: the goal has become unreachable, or the solution's key presses do not reach it from here. */
+  /** The goal has become unreachable, or the solution's key presses do not reach it from here. */
   | { readonly do: 'restart' }
 
 interface SolutionPress {
@@ -26,17 +20,13 @@ interface SolutionPress {
   readonly waitUs: number
 }
 
-/**
- * The key presses of the goal's solution, in order. Returns null if the learner could not reproduce the solution just
- * by pressing keys at fixed times.
- */
+/** Null if the learner could not reproduce the solution just by pressing keys at fixed times. */
 const solutionPressesOf = ({ solution }: Goal, { commands }: LabSession): readonly SolutionPress[] | null => {
   const presses: SolutionPress[] = []
   let lastUs: number | null = null
   const existing = new Set(commands.map(command => JSON.stringify(command)))
   for (const { do: command, when } of solution.commands) {
-    // Ignore a scripted command, such as a crash, that the learner's run already has. Key presses are never ignored,
-    // because the learner has to make them.
+    // The learner's run may already have a scripted command, such as a crash, but key presses are theirs to make.
     if (command.verb !== 'key' && existing.has(JSON.stringify({ do: command, when }))) continue
     if (command.verb !== 'key' || when.type !== 'at') return null
     presses.push({ key: command.key, waitUs: lastUs === null ? 0 : when.atUs - lastUs })
@@ -45,9 +35,6 @@ const solutionPressesOf = ({ solution }: Goal, { commands }: LabSession): readon
   return presses
 }
 
-/**
- * The keys that the learner pressed in this run. Presses that were skipped, or that another key triggered, are omitted.
- */
 const pressedKeys = ({ commandLog }: LabSession): readonly { readonly key: string; readonly atUs: number }[] =>
   commandLog.flatMap(({ command, isScheduledByKeyPress, state, atUs }) =>
     command.do.verb === 'key' && !isScheduledByKeyPress && state !== 'skipped'
@@ -55,7 +42,7 @@ const pressedKeys = ({ commandLog }: LabSession): readonly { readonly key: strin
       : [],
   )
 
-/** The solution's key presses that the learner has not made yet. The order of the `pressed` keys is ignored. */
+/** The order of the `pressed` keys is ignored. */
 const remainingPresses = (presses: readonly SolutionPress[], pressed: readonly string[]): readonly SolutionPress[] => {
   const unmatched = [...pressed]
   return presses.filter(({ key }) => {
@@ -70,10 +57,7 @@ const pressesBetween = ({ values }: Knob, from: string | undefined, to: string |
   return (indexOf(to) - indexOf(from) + values.length) % values.length
 }
 
-/**
- * Whether these key presses would reach the goal. The first is made `waitUs` from now, and the others follow with the
- * solution's delays.
- */
+/** The first press is made `waitUs` from now, and the others follow with the solution's delays. */
 const reachesGoal = (session: LabSession, goal: Goal, presses: readonly SolutionPress[], waitUs: number): boolean => {
   const { lab, seed, initialSettings: settings, commandLog, nowUs } = session
   let atUs = nowUs
@@ -81,7 +65,7 @@ const reachesGoal = (session: LabSession, goal: Goal, presses: readonly Solution
     atUs += Math.max(1, index === 0 ? waitUs : solutionWaitUs)
     return { do: { verb: 'key', key }, when: { type: 'at', atUs } }
   })
-  // Leave out any commands that the learner has undone by rewinding. Those are absent from `commandLog`.
+  // Commands that the learner has undone by rewinding are absent from `commandLog`.
   const issued = session.commands.filter(command => commandLog.some(entry => entry.command === command))
   const commands = [...issued, ...next]
   const { solution } = goal
@@ -92,10 +76,7 @@ const reachesGoal = (session: LabSession, goal: Goal, presses: readonly Solution
   return runUntilGoalOrEnd(lab, goal, run).goals[goal.id] !== undefined
 }
 
-/**
- * Advises giving a knob the value with which the goal's solution starts. Only knobs that are set with one of `keys` are
- * considered. Null if they all have that value already.
- */
+/** Null if all knobs of `keys` already have the values with which the solution starts. */
 const adviceForKnobs = (goal: Goal, { lab, settings }: LabSession, keys: readonly string[]): GoalAdvice | null => {
   const wanted = settingsForEveryKnob(lab, goal.solution.settings)
   for (const knob of lab.knobs) {
@@ -108,11 +89,8 @@ const adviceForKnobs = (goal: Goal, { lab, settings }: LabSession, keys: readonl
 }
 
 /**
- * Tells the learner what to do next to reach a goal, or returns null if the goal's solution gives no usable advice.
- * `offeredKeys` are the keyboard keys that the page lets the learner press.
- *
- * The learner is first told to set the knobs as the solution does, and then to make its key presses. A press or a wait
- * is advised only if simulating the rest of the solution reaches the goal.
+ * Null if the solution gives no usable advice. A press or a wait is advised only if simulating the rest of the solution
+ * reaches the goal.
  */
 export const adviceForGoal = (goal: Goal, session: LabSession, offeredKeys: readonly string[]): GoalAdvice | null => {
   const presses = solutionPressesOf(goal, session)
@@ -129,12 +107,10 @@ export const adviceForGoal = (goal: Goal, session: LabSession, offeredKeys: read
     learnerPresses.map(({ key }) => key),
   )
   const lastUs = learnerPresses.at(-1)?.atUs
-  // Each sequence of presses tried below costs a whole simulation. A lab with workloads is slow to simulate, so try
-  // only the `remaining` presses there.
+  // Each sequence costs a whole simulation, which is slow in a lab with workloads.
   const mayRedoPresses = lastUs !== undefined && session.lab.workloads.length === 0
-  // Look for a sequence of presses that reaches the goal when simulated, starting with the `remaining` presses. The
-  // learner may have mistimed an earlier press, so also try repeating presses: if the solution is a, b, c and only c
-  // remains, try [c], then [b, c], then [a, b, c].
+  // The learner may have mistimed an earlier press.
+  // If the solution is a, b, c and only c remains, try [c], then [b, c], then [a, b, c].
   const suffixes = presses.map((_, i) => presses.slice(-1 - i))
   const longerSuffixes = mayRedoPresses ? suffixes.filter(suffix => suffix.length > remaining.length) : []
   for (const candidate of [remaining, ...longerSuffixes]) {
@@ -144,11 +120,7 @@ export const adviceForGoal = (goal: Goal, session: LabSession, offeredKeys: read
   return lastUs === undefined ? null : { do: 'restart' }
 }
 
-/**
- * Advises when to make the next key press. `presses` are the solution's presses that the learner still has to make; if
- * there are none, the advice is to wait. Returns null if simulating all of `presses` does not reach the goal. `lastUs`
- * is the time of the learner's latest key press.
- */
+/** Null if `presses` do not reach the goal. `lastUs` is the time of the learner's latest key press. */
 const adviceForNextPress = (
   presses: readonly SolutionPress[],
   goal: Goal,

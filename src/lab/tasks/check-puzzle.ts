@@ -56,10 +56,7 @@ const solvesPuzzle = (lab: Lab, puzzle: Puzzle, attempt: PuzzleAttempt): boolean
     ? firstScenarioFailure(lab, puzzle, attempt.settings) === null
     : attemptGoal(lab, puzzle, inputsOfAttempt(lab, attempt)).isReached
 
-/**
- * Why this attempt fails; null if it solves the puzzle. In a `hold` puzzle, the learner sets knobs so that the system
- * holds up in every scenario. Error messages call a scenario a day.
- */
+/** Null if the attempt solves the puzzle. Error messages call a scenario a day. */
 const whyFails = (lab: Lab, puzzle: Puzzle, { settings, presses }: PuzzleAttempt): string | null => {
   if (puzzle.kind === 'hold') {
     const failure = firstScenarioFailure(lab, puzzle, settings)
@@ -73,17 +70,11 @@ const whyFails = (lab: Lab, puzzle: Puzzle, { settings, presses }: PuzzleAttempt
   return result.isReached ? null : failureReason(lab, puzzle, inputs, result)
 }
 
-/**
- * A learner cannot time key presses exactly, so a solution must still work when its delays are scaled by these two
- * factors.
- */
+/** A learner cannot time key presses exactly, so a solution must still work when its delays are scaled. */
 const SHORTER_DELAY_FACTOR = 0.75
 const LONGER_DELAY_FACTOR = 1.25
 
-/**
- * Four variants of an attempt, with different delays between its key presses. In one all delays are shorter, and in one
- * all are longer. In the other two, shorter and longer delays alternate.
- */
+/** All delays shorter, all longer, and the two ways of alternating. */
 const timingVariants = (lab: Lab, { settings, presses }: PuzzleAttempt): readonly PuzzleAttempt[] =>
   [SHORTER_DELAY_FACTOR, LONGER_DELAY_FACTOR].flatMap(odd =>
     [SHORTER_DELAY_FACTOR, LONGER_DELAY_FACTOR].map(even => {
@@ -103,10 +94,6 @@ const distinct = (attempts: readonly PuzzleAttempt[]): readonly PuzzleAttempt[] 
   ...new Map(attempts.map(attempt => [formatAttempt(attempt), attempt])).values(),
 ]
 
-/**
- * Why the solution fails, or depends on its seed (in a `hold` puzzle) or on exact timing (in a `break` puzzle); null if
- * it is sound.
- */
 const solutionProblem = (lab: Lab, puzzle: Puzzle): string | null => {
   const solution = attemptOf(puzzle.solution)
   const why = whyFails(lab, puzzle, solution)
@@ -125,10 +112,7 @@ const solutionProblem = (lab: Lab, puzzle: Puzzle): string | null => {
     : null
 }
 
-/**
- * Checks the puzzle's decisive moment, if it has one: the condition at which playback pauses to show the explanation
- * (`why`). That condition must hold at some point in the run of the author's solution.
- */
+/** The decisive moment, at which playback pauses for the explanation, must occur in the run of the solution. */
 const decisiveMomentErrors = (lab: Lab, { explanation, scenarios, solution }: Puzzle): readonly LabError[] => {
   if (!explanation?.decisiveMoment) return []
   const { settings, presses } = attemptOf(solution)
@@ -143,7 +127,7 @@ const decisiveMomentErrors = (lab: Lab, { explanation, scenarios, solution }: Pu
   ]
 }
 
-/** Naive attempts that must not solve the puzzle, keyed by the phrase that error messages use for them. */
+/** Attempts that must not solve the puzzle, keyed by the phrase that error messages use for them. */
 const naiveAttempts = (
   lab: Lab,
   puzzle: Puzzle,
@@ -152,7 +136,7 @@ const naiveAttempts = (
 ): { readonly [name: string]: readonly PuzzleAttempt[] } => {
   const { settings, presses } = attemptOf(puzzle.solution)
   const openingUs = lab.openAtMs * 1000
-  // An attempt with only one key press is tried at these times, and at the times when the solution presses that key.
+  // The times at which a single key press is tried.
   const moments = [0, 0.25, 0.5].map(fraction => openingUs + Math.round(fraction * (lab.untilUs - openingUs)))
   const common = {
     'doing nothing': [DO_NOTHING],
@@ -169,8 +153,7 @@ const naiveAttempts = (
     ),
   }
   if (puzzle.kind === 'hold') {
-    // Do not reject older puzzles for being solvable by pressing each switch once. That rule was introduced together
-    // with the field `explanation`, so a puzzle without the field may be older than the rule.
+    // The rule about pressing each switch once came with the field `explanation`, so older puzzles are exempt.
     const mayPredateCheck = puzzle.explanation === null
     const once = mayPredateCheck ? [] : [{ ...DO_NOTHING, settings: settingsAfterPressingEachKnob(offeredKnobs) }]
     return {
@@ -193,20 +176,12 @@ const naiveAttempts = (
 }
 
 /**
- * Validates a lab's puzzle by simulating attempts at it, and returns the author's errors. `offeredKeys` are the keys
- * that the learner can press on the puzzle's page.
- *
- * - The solution must work, and not by luck. A `hold` solution is tried again with a second seed, and a `break`
- *   solution with its key presses shifted a little.
- * - The lab file's wrong attempts must fail, and so must naive ones such as doing nothing.
- * - The solution and the wrong attempts may use only the keys and knobs that the page offers. No scenario may override
- *   one of those knobs.
- * - If the puzzle has an `explanation.decisiveMoment`, that condition must become true in the solution's run.
+ * The solution must work, and not by luck, and wrong and naive attempts must fail. `offeredKeys` are the keys that the
+ * learner can press on the puzzle's page.
  */
 export const puzzleErrors = (lab: Lab, offeredKeys: readonly string[]): readonly LabError[] => {
   const { puzzle } = lab
   if (puzzle === null) return []
-  // Some offered keys run commands, and others set knobs.
   const commandKeys = offeredKeys.filter(letter => lab.keys.some(key => key.letter === letter))
   const offeredKnobs = lab.knobs.filter(({ key }) => key !== null && offeredKeys.includes(key))
   const isOffered = (knob: string): boolean => offeredKnobs.some(({ name }) => name === knob)

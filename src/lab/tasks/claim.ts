@@ -12,57 +12,40 @@ import { runLab } from '../run/run-lab.ts'
 import { wilsonInterval } from '../run/wilson-interval.ts'
 
 /**
- * The result of simulating one variant of a claim (a lesson's statement about its lab). A claim can be repeated with
- * several values of a knob, or of a placeholder in its commands. Each combination of values is a variant.
+ * A claim (a lesson's statement about its lab) has a variant for each combination of its knob and placeholder values.
  */
 export interface ClaimVariantResult {
-  /** The values that distinguish this variant, such as `policy=CP`. Empty if the claim has only one variant. */
+  /** Such as `policy=CP`. Empty if the claim has only one variant. */
   readonly label: string
   readonly holds: boolean
   /** One run per seed or, in an exhaustive check, one per possible order of the clients' requests. */
   readonly runCount: number
-  /** The number of runs in which the claim's `expect` held. */
   readonly matchingRunCount: number
-  /** The fraction of the runs that met the expected condition. */
   readonly proportion: number
   /** The 95 % Wilson (1927) interval of `proportion`. It has zero width if the check was exhaustive, not sampled. */
   readonly confidenceInterval: readonly [number, number]
-  /**
-   * The quantity that the claim measures, such as the median latency, over all these runs together. A sum or a count is
-   * averaged per run. Null if nothing was measured.
-   */
+  /** The claim's measure over all runs together; a sum or a count is averaged per run. Null if nothing was measured. */
   readonly value: number | null
   /** What the runs showed, in words: `it held in 19 of 20 runs, not for seed 7: …`. */
   readonly description: string
 }
 
-/**
- * The result of checking a claim by simulation. `variants` has one result for each setup that the claim covers, such as
- * each value of a knob.
- */
 export interface ClaimResult {
   readonly id: string
   readonly holds: boolean
   readonly variants: readonly ClaimVariantResult[]
-  /** A one-sentence report of the check: whether the claim holds, what was expected, and what the simulation found. */
   readonly sentence: string
 }
 
-/** A tally of the runs that test one variant of a claim, one run per seed. */
 interface SeedResults {
-  /** The number of runs in which the claim's `expect` held. */
   matchingRunCount: number
   firstMatchingSeed: number | null
-  /** The first run that did not meet the expected condition, and why. */
   firstMismatch: { readonly seed: number; readonly why: string } | null
-  /**
-   * The values of the claim's measure. For a sum or a count, there is one total per run. For a statistic such as the
-   * median, these are all samples of all runs.
-   */
+  /** One total per run for a sum or a count, and otherwise all samples of all runs. */
   readonly values: number[]
 }
 
-/** Whether the measure is a total, which is averaged over the runs. Samples, such as latencies, are pooled instead. */
+/** Totals are averaged over the runs, whereas samples, such as latencies, are pooled. */
 const isTotalPerRun = (measure: MeasureExpression): boolean => ['sum', 'count'].includes(selectedStatisticOf(measure))
 
 const runSeeds = (lab: Lab, claim: Claim, run: ResolvedRunDefinition): SeedResults => {
@@ -179,10 +162,6 @@ const describeExpectation = ({ expect, expectedFrequency, atLeast, atMost }: Cla
   ].join(', ')
 }
 
-/**
- * Checks a claim (a lesson's statement about its lab) by simulating each setup that it covers, such as each value of a
- * knob.
- */
 export const checkClaim = (lab: Lab, claim: Claim): ClaimResult => {
   const variants = claim.variants.map(run => checkVariant(lab, claim, run))
   const reported = variants.find(variant => !variant.holds) ?? variants[0]
@@ -212,12 +191,7 @@ export const CLAIM_FIGURES = ['value', 'hits', 'seeds', 'percent', 'low', 'high'
 
 type ClaimFigure = (typeof CLAIM_FIGURES)[number]
 
-/**
- * One figure of a checked claim, such as the percentage of runs that met the claim's condition.
- *
- * A claim may have several variants, such as one for each value of a knob. `label` names the variant, as in
- * `policy=CP`, and defaults to the first. Returns null if no variant has that label, or if the figure was not measured.
- */
+/** `label` names the variant (default: the first). Null if there is no such variant, or nothing was measured. */
 export const figureOfClaimResult = (result: ClaimResult, figure: ClaimFigure, label?: string): number | null => {
   const variant =
     label === undefined ? result.variants[0] : result.variants.find(candidate => candidate.label === label)

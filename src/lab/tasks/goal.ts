@@ -9,22 +9,17 @@ import { attemptGoal, whyGoalIsUnreachable } from './unreachable-goal.ts'
 const reachesGoal = (lab: Lab, goal: Goal, run: ResolvedRunDefinition): boolean =>
   runUntilGoalOrEnd(lab, goal, run).goals[goal.id] !== undefined
 
-/** Simulates the run, and explains why it does not reach the goal. Returns null if it does reach the goal. */
+/** Null if the run does reach the goal. */
 export const explainUnreachedGoal = (lab: Lab, goal: Goal, run: ResolvedRunDefinition): string | null => {
   if (reachesGoal(lab, goal, run)) return null
   const result = runLab(lab, run)
-  // Report only the skipped commands that the author wrote in `run` itself.
   const skipped = result.commandLog.filter(entry => entry.state === 'skipped' && !entry.isScheduledByKeyPress)
   return [explainUnmetCondition(goal.when, result), ...skipped.map(({ text, why }) => `"${text}" was skipped: ${why}`)]
     .filter(reason => reason !== '')
     .join('; ')
 }
 
-/**
- * Explains why a learner who copied the author's solution would lose before reaching the goal; null if they would not.
- * An attempt counts as lost as soon as one of the goal's failure conditions (`deadEnds`) holds. Assumes that the
- * solution does reach the goal if those conditions are ignored.
- */
+/** Null unless the solution meets one of the `deadEnds` on its way. Assumes that it otherwise reaches the goal. */
 const explainDeadEndOfSolution = (lab: Lab, goal: Goal): string | null => {
   if (goal.deadEnds.length === 0) return null
   const { isReached, run } = attemptGoal(lab, goal, goal.solution)
@@ -41,10 +36,7 @@ const isSolvedAfter = (lab: Lab, goal: Goal, startScript: string): boolean => {
   })
 }
 
-/**
- * Validates a goal, and returns the errors, if any. The solution must reach the goal without first meeting one of its
- * failure conditions (`deadEnds`). None of the wrong attempts may reach it. `startScript` is that of the goal's page.
- */
+/** `startScript` is that of the goal's page. */
 export const goalErrors = (lab: Lab, goal: Goal, startScript: string | null = null): readonly LabError[] => {
   const { id, solution, wrongAttempts } = goal
   const path = ['goals', lab.goals.indexOf(goal)]

@@ -14,19 +14,12 @@ const runOf = (lab: Lab, { run, options }: PredictionQuestion): RunView => {
 const holdsIn = (run: RunView, { rightWhen }: PredictionQuestion['options'][number]): boolean =>
   rightWhen !== null && conditionHolds(rightWhen, run)
 
-/**
- * Simulates a prediction's run, and returns the index of the right option: the one that comes true. Returns -1 if none
- * does. The lab file never states the right answer.
- */
+/** The option that comes true in the run, or -1 if none does. The lab file never states the right answer. */
 export const findRightOptionIndex = (lab: Lab, prediction: PredictionQuestion): number => {
   const run = runOf(lab, prediction)
   return prediction.options.findIndex(option => holdsIn(run, option))
 }
 
-/**
- * Validates a prediction in a lab file. Exactly one option must come true in its run, and that option must not be
- * tagged with a misconception. Returns the errors, if any.
- */
 export const predictionDefinitionErrors = (lab: Lab, prediction: PredictionQuestion): readonly LabError[] => {
   const { id, options } = prediction
   const path = ['predictions', lab.predictions.indexOf(prediction), 'options']
@@ -52,7 +45,7 @@ export const predictionDefinitionErrors = (lab: Lab, prediction: PredictionQuest
   const reasons = options.flatMap(({ say, rightWhen }) =>
     rightWhen === null ? [] : [`"${say}": ${explainUnmetCondition(rightWhen, runWithAllDetectors)}`],
   )
-  // In the messages below, "truth" is the YAML key that holds an option's `rightWhen` condition.
+  // "truth" is the YAML key of `rightWhen`.
   const sentence =
     reasons.length === 0
       ? `no option of the prediction ${id} says what is true of its run. Give the right one a truth.`

@@ -35,7 +35,6 @@ const MEASURES_WITH_MONOTONIC_SUM: readonly MeasureExpression['name'][] = [
  */
 const MEASURES_WITH_MONOTONIC_MAX: readonly MeasureExpression['name'][] = ['latency', 'attempts', 'staleness']
 
-/** Whether the measure's value can only grow as the run goes on. */
 const isMonotonic = (expression: MeasureExpression): boolean =>
   selectedStatisticOf(expression) === 'sum'
     ? MEASURES_WITH_MONOTONIC_SUM.includes(expression.name)
@@ -86,7 +85,7 @@ const isPermanently = (truth: boolean, c: Condition, context: ConditionContext):
   }
 }
 
-/** Whether the condition is false now and for the rest of the run. Returns false when unsure. */
+/** False when unsure. */
 export const isPermanentlyFalse = (condition: Condition, context: ConditionContext): boolean =>
   isPermanently(false, condition, context)
 
@@ -97,11 +96,7 @@ const mentionsMeasure = (c: Condition): boolean =>
 export const isSettledTrue = (condition: Condition, context: ConditionContext): boolean =>
   !mentionsMeasure(condition) && isPermanently(true, condition, context)
 
-/**
- * Explains to the learner why this run can no longer reach the goal, or returns null if it still might. A goal is
- * unreachable if one of the author's failure conditions (`deadEnds`) holds, or if the goal's own condition is certain
- * to stay false.
- */
+/** Null if the run may still reach the goal. */
 export const whyGoalIsUnreachable = (goal: Goal, context: ConditionContext): string | null => {
   const deadEnd = goal.deadEnds.find(({ when }) => conditionHolds(when, context))
   if (deadEnd !== undefined) return deadEnd.because
@@ -110,9 +105,6 @@ export const whyGoalIsUnreachable = (goal: Goal, context: ConditionContext): str
   return `This run can no longer meet "${(part ?? goal).description}"${part?.progressText ? ` (${part.progressText})` : ''}.`
 }
 
-/**
- * The outcome of running a lab towards a goal. The run was stopped early if the goal was reached or became unreachable.
- */
 export interface GoalAttemptResult {
   readonly isReached: boolean
   readonly run: RunView
