@@ -1,5 +1,4 @@
-// The entry point of the judge, the child process that runs a learner's solution to an exercise. It has a bundle of its
-// own, so that the main bundle need not contain the compiler.
+// The child process that runs a learner's solution. It has its own bundle, to keep the compiler out of the main one.
 import { serveJudgeJob } from './exercise/process/serve-job.ts'
 
 void serveJudgeJob()

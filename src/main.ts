@@ -6,10 +6,7 @@ import { compiledCourseFolder } from './course/loading/compiled-course-folder.ts
 import { openCompiledCourse } from './course/loading/load.ts'
 import { capabilitiesOfOwnTerminal } from './tui/terminal/capabilities.ts'
 
-/**
- * The entry point of the full-screen UI, the CLI, the worker threads, and the process that writes to the clipboard. A
- * worker thread either runs a sweep or renders lessons for `netsplit notes`.
- */
+/** Also the entry point of the worker threads, and of the process that writes to the clipboard. */
 const main = async (): Promise<void> => {
   if (!isMainThread) {
     if (workerData.kind === 'notes') return (await import('./cli/commands/notes/parallel-notes.ts')).runNotesWorker()
@@ -27,10 +24,7 @@ const main = async (): Promise<void> => {
   process.exitCode = await runCli(process.argv.slice(2), { version, openTutor }, createProcessIo(capabilities))
 }
 
-/**
- * Prints an error that nothing else handles, such as one that a module throws as it loads. Node's own report would
- * quote the line that threw, and that line is most of the minified bundle.
- */
+/** Node's own report of an error would quote the line that threw, and that line is most of the minified bundle. */
 const exitWithError = (error: unknown): never => {
   // A worker's error goes to the thread that started the worker. The full-screen UI has its own listener, which
   // restores the terminal before it reports the error.

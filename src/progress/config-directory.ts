@@ -3,11 +3,7 @@ import { isAbsolute, join } from 'node:path'
 
 export type EnvironmentVariables = { readonly [name: string]: string | undefined }
 
-/**
- * The folder for progress and settings: `NETSPLIT_CONFIG_DIR` if set, otherwise `netsplit` under the first of
- * `XDG_CONFIG_HOME` (only if absolute, as the XDG Base Directory Specification 0.8 requires), `%APPDATA%` (on Windows)
- * and `~/.config`.
- */
+/** `XDG_CONFIG_HOME` counts only if it is absolute, as the XDG Base Directory Specification 0.8 requires. */
 export const configDirectory = (env: EnvironmentVariables, platform: NodeJS.Platform = process.platform): string => {
   const chosen = env.NETSPLIT_CONFIG_DIR
   if (chosen) return chosen

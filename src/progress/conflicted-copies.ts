@@ -39,7 +39,7 @@ const eventIdsIn = (file: string): readonly string[] => {
   }
 }
 
-/** The copies that have events which are not among the journal's `records`, or null if there are none. */
+/** Null if no copy has events that are missing from `records`. */
 export const findConflictedCopies = (directory: string, records: readonly JournalRecord[]): ConflictedCopies | null => {
   const journal = resolve(journalPath(directory))
   // The journal may be a link into the folder that is synced.

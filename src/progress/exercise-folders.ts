@@ -10,13 +10,10 @@ import { writeFileDurably } from './write-file-durably.ts'
 const MAX_FOLDERS = 20
 const MAX_BYTES = 2 ** 20
 
-/**
- * The list of recent folders has a file of its own. It is kept out of the progress journal, which people export,
- * because paths are specific to one machine and often contain a person's name.
- */
+/** Kept out of the journal, which people export, because paths belong to one machine and often contain a name. */
 const pathOf = (configFolder: string): string => join(configFolder, 'exercise-folders.json')
 
-/** The folders in which exercises were opened, most recent first. A list that cannot be read counts as empty. */
+/** Most recent first. A list that cannot be read counts as empty. */
 export const readRecentExerciseFolders = (configFolder: string): readonly string[] => {
   try {
     const list = parseJsonWithComments(
@@ -29,10 +26,7 @@ export const readRecentExerciseFolders = (configFolder: string): readonly string
   }
 }
 
-/**
- * Puts `openedFolders`, which are absolute paths, at the front of the list of recent exercise folders. Never rejects,
- * because exercises work without the list.
- */
+/** `openedFolders` are absolute paths. Never rejects, because exercises work without the list. */
 export const recordRecentExerciseFolders = (configFolder: string, openedFolders: readonly string[]): Promise<void> =>
   makeFolder(configFolder)
     .then(() => withFileLock(pathOf(configFolder), () => prepend(configFolder, openedFolders)))
@@ -47,6 +41,5 @@ const prepend = async (configFolder: string, openedFolders: readonly string[]): 
   await writeFileDurably(pathOf(configFolder), `${JSON.stringify(kept, null, 2)}\n`, true)
 }
 
-/** Deletes the list of recent exercise folders, but not the folders themselves. */
 export const clearRecentExerciseFolders = (configFolder: string): Promise<void> =>
   rm(pathOf(configFolder), { force: true }).catch(() => {})

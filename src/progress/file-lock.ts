@@ -56,7 +56,7 @@ const removeIfStale = async (lock: string): Promise<void> => {
   if (Math.abs(Date.now() - (await lstat(lock)).mtimeMs) > STALE_MS) await unlock(lock, owners)
 }
 
-/** Removes the files of `owners`, and then the lock's folder unless it has another owner. */
+/** The folder stays if it has another owner. */
 const unlock = async (lock: string, owners: readonly string[]): Promise<void> => {
   for (const owner of owners) await rm(join(lock, owner), { force: true })
   await rmdir(lock).catch(ignoreErrors('ENOENT', 'ENOTEMPTY'))

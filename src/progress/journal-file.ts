@@ -16,32 +16,25 @@ import {
   withWriterId,
 } from './journal.ts'
 
-/** The file system calls that write the journal. Tests replace them to simulate a full or read-only disk. */
+/** Tests replace these calls to simulate a full or read-only disk. */
 export interface JournalFileSystem {
   readonly mkdir: typeof mkdir
   readonly open: typeof open
 }
 
-/**
- * The journal (the log of a learner's progress events) in memory and on disk. Several netsplit processes may append to
- * the same file without a lock, and each append also reads what the others have written.
- */
+/** Several processes may append to the same file without a lock, and each append also reads what the others wrote. */
 export class JournalFile {
   readonly #path: string
   readonly #fileSystem: JournalFileSystem
-  /** Every record read or written so far, keyed by `recordKeyOf`. */
   readonly #records = new Map<string, JournalRecord>()
-  /** The keys of the `#records` that are in the file on disk. The others have yet to be written. */
+  /** The other `#records` have yet to be written. */
   readonly #keysInFile = new Set<string>()
-  /** The file's device, inode and creation time at the last read. A change means that the file was replaced. */
+  /** A change since the last read means that the file was replaced. */
   #fileIdentity = ''
   #readOffset = 0
-  /** A random id that tags every event that this process writes. Replaced after the learner resets their progress. */
+  /** Tags every event that this process writes. Replaced after a reset. */
   #writerId = randomId()
-  /**
-   * Whether the next write must append a `damage-known` record. That record marks the damaged lines above it as
-   * reported, so that the learner is not warned about them again.
-   */
+  /** A `damage-known` record keeps later starts from warning again about the damaged lines above it. */
   #needsDamageMarker: boolean
 
   constructor(
@@ -55,26 +48,19 @@ export class JournalFile {
     this.#addRecords(records)
   }
 
-  /**
-   * Every record read or written so far. This includes the `reset` records, and the events that those resets have
-   * discarded.
-   */
+  /** Includes the `reset` records, and the events that they have discarded. */
   get records(): readonly JournalRecord[] {
     return [...this.#records.values()]
   }
 
-  /**
-   * Appends events, reads what other processes have appended, and resolves once the events are fsynced. Also saves any
-   * progress that is in memory but missing from the file, such as events loaded from a legacy `progress.json`.
-   */
+  /** Resolves once the events are fsynced. Also saves what is only in memory, such as events of a legacy file. */
   async append(events: readonly JournalRecord[]): Promise<void> {
     const file = await this.#open()
     try {
       await this.#readNewLines(file)
       const isNew = this.#readOffset === 0
       do {
-        // Switch to a new writer id if the learner has reset their progress since we last wrote. A reset discards all
-        // events that carry the old id, so events that we wrote with that id from now on would be discarded too.
+        // A reset discards all events that carry the old id, even those that are written later.
         if (this.#isWriterIdDiscarded()) this.#writerId = randomId()
         const missing = withoutDiscardedEvents(this.records).filter(
           record => !this.#keysInFile.has(recordKeyOf(record)),
@@ -82,8 +68,7 @@ export class JournalFile {
         const records = [...missing, ...events.map(event => withWriterId(event, this.#writerId))]
         if (records.length > 0) await this.#write(file, records)
         await this.#readNewLines(file)
-        // Retry with a new id if another process has just reset the learner's progress. A reset discards all events
-        // that carry the current `#writerId`, including those that we have just written.
+        // Another process may just have reset the progress, and so discarded what we wrote.
       } while (this.#isWriterIdDiscarded())
       if (isNew) await this.#syncFolder()
     } finally {
@@ -91,12 +76,11 @@ export class JournalFile {
     }
   }
 
-  /** Resets the learner's progress, by appending a `reset` record that discards the events loaded so far. */
   async reset(): Promise<void> {
     const writerIds = [...new Set(effectiveProgressEvents(this.records).map(journalWriterIdOf))]
     // `epochs` is the file format's name for writer ids.
     this.#addRecords([{ id: randomId(), at: new Date().toISOString(), kind: 'reset', epochs: writerIds }])
-    // Write the `reset` record to the file. `append` saves every record that the file lacks.
+    // `append` saves every record that the file lacks.
     await this.append([])
   }
 
@@ -119,7 +103,6 @@ export class JournalFile {
     }
   }
 
-  /** Reads the complete lines that were appended since the last read. */
   async #readNewLines(file: FileHandle): Promise<void> {
     const stats = await file.stat()
     requireRegularFileWithinSize(stats, MAX_JOURNAL_BYTES)
@@ -145,12 +128,8 @@ export class JournalFile {
     this.#readOffset += end
   }
 
-  /**
-   * Appends the records and fsyncs them. It uses a single write, so that another process's lines cannot land in the
-   * middle. Throws if the disk takes only a part, as it may when it is full.
-   */
+  /** A single write keeps another process's lines from landing in the middle. Throws if the disk takes only a part. */
   async #write(file: FileHandle, records: readonly JournalRecord[]): Promise<void> {
-    // The marker keeps later starts from warning about the damaged lines above it.
     const damageMarker = this.#needsDamageMarker ? [{ id: randomId(), kind: 'damage-known' }] : []
     // Start with a newline, so that a torn line (from a full disk or a killed process) cannot damage the first record.
     const bytes = Buffer.from(`\n${serializeJournalRecords([...damageMarker, ...records])}`)
@@ -165,7 +144,7 @@ export class JournalFile {
     await file.sync()
   }
 
-  /** Fsyncs the folder, so that a new file's directory entry is durable too. */
+  /** Makes a new file's directory entry durable too. */
   async #syncFolder(): Promise<void> {
     // Windows cannot open a folder.
     if (process.platform === 'win32') return
@@ -181,14 +160,13 @@ export class JournalFile {
   }
 }
 
-/** A random id of 12 URL-safe characters, for a journal record or for the process that writes it. */
 export const randomId = (): string => randomBytes(9).toString('base64url')
 
 const recordKeyOf = (record: JournalRecord): string => `${journalWriterIdOf(record)} ${record.id}`
 
 /**
- * Creates a folder and its parents. It avoids mkdir's `recursive` option, which has two faults in Node 20. It hides the
- * real error in a read-only home folder, and it loops for ever if the user names a folder under /proc.
+ * Avoids mkdir's `recursive` option, which in Node 20 hides the real error in a read-only home folder, and loops for
+ * ever on a folder under /proc.
  */
 export const makeFolder = async (
   folder: string,

@@ -4,31 +4,24 @@ import { decodeText } from '../files/decode-text.ts'
 import { readUserFile, UnreadableFileError } from '../files/read-file.ts'
 import { effectiveProgressEvents, type Journal, MAX_JOURNAL_BYTES, parseJournal, parseProgressFile } from './journal.ts'
 
-/** The journal as read from disk. `foldProgress` turns its `events` into a `Progress`. */
 export interface LoadedJournal extends Journal {
-  /** The events that still count as progress, because no reset has discarded them. Excludes the `reset` records. */
+  /** The events that no reset has discarded, without the `reset` records. */
   readonly events: readonly JournalRecord[]
-  /** A warning for the learner if a progress file is damaged or unreadable; null otherwise. */
+  /** A warning for the learner if a progress file is damaged or unreadable. */
   readonly notice: string | null
-  /** Whether a legacy `progress.json` was found and could be read. Its events are included in `events`. */
+  /** Whether a legacy `progress.json` could be read. Its events are included in `events`. */
   readonly hasLegacyFile: boolean
 }
 
-/** The path of the journal, the append-only log of progress events, in the config folder `directory`. */
 export const journalPath = (directory: string): string => join(directory, 'progress.jsonl')
 
-/**
- * The path of the legacy progress file, `progress.json`. `ProgressStore` imports this file into the journal and then
- * renames it.
- */
+/** `ProgressStore` imports this file into the journal and then renames it. */
 export const legacyProgressPath = (directory: string): string => join(directory, 'progress.json')
 
-/** The file name prefix of the backups that `ProgressStore.reset` writes into the config folder. */
 export const RESET_BACKUP_PREFIX = 'progress.before-reset-'
 
 /**
- * Reads the journal and any legacy progress file, without writing anything. An unreadable or damaged file gives a
- * `notice` for the learner rather than an error.
+ * Writes nothing. An unreadable or damaged file gives a `notice` rather than an error.
  *
  * This runs before the home screen appears. Keep this file's imports few, because loading them delays the start.
  */
@@ -38,7 +31,6 @@ export const loadJournal = (directory: string): LoadedJournal => {
   const records = [...old.records, ...journal.records]
   return {
     records,
-    // Excludes damaged lines that the learner was warned about at an earlier start.
     unreportedDamagedLineCount: old.unreportedDamagedLineCount + journal.unreportedDamagedLineCount,
     events: effectiveProgressEvents(records),
     notice: journal.notice ?? old.notice,

@@ -16,7 +16,6 @@ import { describeSaveError, type SaveStatus } from './save-status.ts'
 import { writeFileDurably } from './write-file-durably.ts'
 
 export interface ProgressStoreOptions {
-  /** The config folder, which holds the journal. */
   readonly directory: string
   /** The result of `loadJournal`, if it was already called at startup. */
   readonly stored?: LoadedJournal
@@ -26,22 +25,14 @@ export interface ProgressStoreOptions {
 }
 
 /**
- * The number of `setInterval` ticks into which the save timeout (`saveTimeoutMs`) is divided. A rough choice.
- *
- * We count ticks so that time during which the process is suspended or busy hardly counts towards the timeout. With a
- * single `setTimeout`, suspending the process during a save could produce a false report that the disk does not answer.
+ * The timeout counts ticks so that time in which the process is suspended or busy hardly counts. A single `setTimeout`
+ * could then falsely report that the disk does not answer. The number is a rough choice.
  */
 const TICKS_PER_SAVE_TIMEOUT = 30
-/**
- * Gives large saves, such as an import, more time. The timeout is counted in ticks of an interval timer, normally 100
- * ms each, and grows by one tick for every 250 events. That is about 50 kB, which even a slow disk writes in 100 ms.
- */
+/** Gives large saves more time. 250 events are about 50 kB, which even a slow disk writes in a tick of 100 ms. */
 const EVENTS_PER_EXTRA_TICK = 250
 
-/**
- * Holds a learner's events in memory and appends them to the journal. An event is on disk once a `SaveStatus` has
- * reported it as saved.
- */
+/** An event is on disk only once a `SaveStatus` has reported it as saved. */
 export class ProgressStore {
   readonly #directory: string
   readonly #journal: JournalFile
@@ -51,10 +42,7 @@ export class ProgressStore {
   #lastTimestampMs = 0
   /** The tail of the save queue: each save waits for the previous one. */
   #saving: Promise<unknown> = Promise.resolve()
-  /**
-   * The status of a save that has timed out and is still pending, or null if there is no such save. Later saves return
-   * this status at once, so that the learner waits for an unresponsive disk only once.
-   */
+  /** Set while a save that has timed out is pending, so that the learner waits for an unresponsive disk only once. */
   #timeoutStatus: SaveStatus | null = null
 
   constructor({ directory, stored = loadJournal(directory), fileSystem, saveTimeoutMs = 3_000 }: ProgressStoreOptions) {
@@ -64,10 +52,7 @@ export class ProgressStore {
     this.#hasLegacyFile = stored.hasLegacyFile
   }
 
-  /**
-   * The events that count as progress, including those that are not saved yet. Events that the learner has discarded
-   * with `netsplit progress reset` are left out.
-   */
+  /** Includes the events that are not saved yet, but not those that a reset has discarded. */
   get events(): readonly JournalRecord[] {
     return effectiveProgressEvents(this.#journal.records, this.#unsaved)
   }
@@ -76,18 +61,13 @@ export class ProgressStore {
     return foldProgress(this.events, Date.now())
   }
 
-  /**
-   * Stamps new events with an id, a time and the version of the event format, and saves them. Resolves once they are on
-   * disk, or with the reason why they are not. Either way the events count in memory, and the next save retries any
-   * that failed.
-   */
+  /** Even if the save fails, the events count in memory, and the next save retries them. */
   append(newEvents: readonly NewProgressEvent[]): Promise<SaveStatus> {
     return this.appendStamped(
       newEvents.map(event => ({ id: randomId(), at: this.#now(), v: PROGRESS_EVENT_VERSION, ...event })),
     )
   }
 
-  /** Saves events that already have an id, a time and a format version, such as imported events. */
   appendStamped(events: readonly JournalRecord[]): Promise<SaveStatus> {
     this.#unsaved = [...this.#unsaved, ...events]
     return this.#save(async () => {
@@ -108,8 +88,8 @@ export class ProgressStore {
   }
 
   /**
-   * Backs the progress up to a file, and then resets the progress, for other running processes too. If there are no
-   * events, or they could not be saved first, nothing is reset and `backupPath` is null.
+   * Backs the progress up first, and affects other running processes too. If there are no events, or they could not be
+   * saved, nothing is reset and `backupPath` is null.
    */
   async reset(): Promise<{ readonly status: SaveStatus; readonly backupPath: string | null }> {
     const before = await this.sync()
@@ -125,9 +105,8 @@ export class ProgressStore {
   }
 
   /**
-   * The timestamp for a new event. It is later than the previous timestamp, so that events keep their order. The
-   * exception is a clock that goes back by more than `MAX_FUTURE_DATING_MS`: it is assumed to have been corrected, so
-   * timestamps go back too.
+   * Timestamps increase, so that events keep their order. A clock that goes back by more than `MAX_FUTURE_DATING_MS` is
+   * assumed to have been corrected, and timestamps then go back too.
    */
   #now(): string {
     const nowMs = Date.now()
@@ -151,10 +130,7 @@ export class ProgressStore {
     return this.#withTimeout(saving)
   }
 
-  /**
-   * Waits for a save, but gives up after about `saveTimeoutMs`, because a dead network mount never responds, not even
-   * with an error. The more events there are to write, the longer it waits.
-   */
+  /** A dead network mount never responds, not even with an error. */
   async #withTimeout(saving: Promise<SaveStatus>): Promise<SaveStatus> {
     if (this.#timeoutStatus) return this.#timeoutStatus
     let timer: NodeJS.Timeout | undefined
@@ -173,10 +149,7 @@ export class ProgressStore {
     return status
   }
 
-  /**
-   * Renames the legacy `progress.json` once its events are in the journal. If the rename fails, the next start reads
-   * the file again, which is harmless.
-   */
+  /** If the rename fails, the next start reads the file again, which is harmless. */
   async #retireLegacyFile(): Promise<void> {
     const path = legacyProgressPath(this.#directory)
     await rename(path, `${path}.old`).catch(() => {})

@@ -4,7 +4,7 @@ import { systemErrorCode, UnreadableFileError } from '../files/read-file.ts'
 /** Whether all events so far are on disk. If not, `message` gives the reason and the remedy in one sentence. */
 export type SaveStatus = { readonly saved: true } | { readonly saved: false; readonly message: string }
 
-/** Explains a failed save to the learner. `path` is the journal's file. */
+/** `path` is the journal's file. */
 export const describeSaveError = (error: unknown, path: string): string => `Nothing is saved: ${reason(error, path)}`
 
 const reason = (error: unknown, path: string): string => {

@@ -4,9 +4,9 @@ import type Conf from 'conf'
 import { hasJsonComments, parseJsonWithComments } from '../files/json-with-comments.ts'
 import { decodeTextOrThrow, readUserFile, systemErrorCode, UnreadableFileError } from '../files/read-file.ts'
 
-/** The settings that persist between sessions. `settings.json` has the same fields, and may be edited by hand. */
+/** The fields of `settings.json`, which may be edited by hand. */
 export interface UserSettings {
-  /** The playback speed, as a multiple of the speed at which a lab plays by default. */
+  /** A multiple of the speed at which a lab plays by default. */
   readonly speed: number
   readonly theme: {
     /** Set a flag to false to turn that feature off even if the terminal supports it. */
@@ -19,10 +19,7 @@ export interface UserSettings {
 
 export const DEFAULT_USER_SETTINGS: UserSettings = { speed: 1, theme: { colour: true, unicode: true } }
 
-/**
- * Reads the settings from the config folder, and uses the default for whatever is missing or invalid. If anything is
- * ignored, `report` is called with one sentence that says so.
- */
+/** Uses the default for whatever is missing or invalid, and calls `report` if anything is ignored. */
 export const readUserSettings = async (directory: string, report?: (notice: string) => void): Promise<UserSettings> => {
   const path = pathOf(directory)
   try {
@@ -46,8 +43,7 @@ interface SettingsSaveFailure {
 }
 
 /**
- * Saves the settings to `settings.json`, preserving unknown fields. Resolves to null on success, or else to the
- * failure. A file that is unreadable or has comments is never overwritten.
+ * Preserves unknown fields, and never overwrites a file that is unreadable or has comments. Null means success.
  *
  * Callers should first check that `directory` is writable. Otherwise the screen may freeze, because the `conf` package
  * writes synchronously and retries a denied write for a whole second.
@@ -90,10 +86,7 @@ const MAX_FILE_BYTES = 2 ** 20
 
 const readText = (path: string): string => decodeTextOrThrow(readUserFile(path, MAX_FILE_BYTES) ?? Buffer.alloc(0))
 
-/**
- * Opens `settings.json` with the `conf` package. The package writes any missing `defaults` into the file at once, so a
- * caller that only reads must not pass any.
- */
+/** `conf` writes any missing `defaults` into the file at once, so a caller that only reads must not pass any. */
 const openConf = async (directory: string, defaults?: UserSettings): Promise<Conf<UncheckedObject>> => {
   const { default: Conf } = await import('conf')
   return new Conf<UncheckedObject>({

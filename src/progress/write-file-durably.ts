@@ -21,20 +21,17 @@ export const writeFileDurably = async (path: string, text: string, mayReplace = 
   await trySyncFolder(dirname(target))
 }
 
-/** Fsyncs a folder where possible, so that the directory entry of a new file survives a power cut. */
+/** Lets the directory entry of a new file survive a power cut. */
 const trySyncFolder = async (path: string): Promise<void> => {
   try {
     const folder = await open(path, 'r')
     await folder.sync().finally(() => folder.close())
   } catch {
-    // Ignore the failure, because the file is already written. Windows and some file systems cannot fsync a folder.
+    // The file is already written, and Windows and some file systems cannot fsync a folder.
   }
 }
 
-/**
- * Resolves symbolic links, so that a link itself is not replaced. Throws UnreadableFileError if the path exists but is
- * not a regular file.
- */
+/** Resolves symbolic links, so that a link itself is not replaced. Throws if the path is not a regular file. */
 const resolveReplaceTarget = async (path: string): Promise<string> => {
   try {
     requireRegularFileWithinSize(await stat(path), Number.POSITIVE_INFINITY)
