@@ -6,9 +6,8 @@ import type { TextFile } from '../course/loading/read-content-file.ts'
 import { decodeTextOrThrow, readUserFile } from '../files/read-file.ts'
 
 /**
- * The file in the learner's folder that declares a simulated machine's globals. Its name starts with a dot, because
- * tsconfig wildcards skip such files. A TypeScript project around that folder therefore never sees these globals, which
- * would conflict with the project's own. `TSCONFIG` below lists the file explicitly.
+ * The name starts with a dot, so that the wildcards of a TypeScript project around the learner's folder skip it. These
+ * globals would conflict with that project's own.
  */
 const GLOBALS_FILE = '.netsplit-globals.d.ts'
 
@@ -37,15 +36,12 @@ const isLegacyTsconfig = (file: string): boolean => {
   try {
     return isDeepStrictEqual(JSON.parse(decodeTextOrThrow(readUserFile(file, 2 ** 20)!)), LEGACY_TSCONFIG)
   } catch {
-    // The file cannot be read or parsed. netsplit only ever wrote valid JSON here, so somebody has edited it.
+    // netsplit only ever wrote valid JSON here, so somebody has edited the file.
     return false
   }
 }
 
-/**
- * Writes the tsconfig.json that lets an editor check the learner's folder. An existing tsconfig.json is replaced only
- * if it is exactly what an earlier release wrote.
- */
+/** An existing tsconfig.json is replaced only if it is exactly what an earlier release wrote. */
 export const writeTsconfig = (folder: string): void => {
   const file = join(folder, 'tsconfig.json')
   const text = `${JSON.stringify(TSCONFIG, null, 2)}\n`
@@ -56,7 +52,6 @@ export const writeTsconfig = (folder: string): void => {
 const readShippedTypings = (file: string): string =>
   readFileSync(new URL(`../lessons/exercises/${file}`, import.meta.url), 'utf8')
 
-/** The declaration files that all exercises share, each with the name that it gets in the learner's folder. */
 export const sharedTypings = (): TextFile[] => [
   { file: 'netsplit.d.ts', text: readShippedTypings('netsplit.d.ts') },
   { file: GLOBALS_FILE, text: readShippedTypings('netsplit-globals.d.ts') },
@@ -75,9 +70,6 @@ export const adaptSourceForLearnerFolder = (exerciseStem: string, { text }: Text
     .replace(/(?<=(?:from |import\()['"]\.\/(?:netsplit|[\w-]+\.messages))(?=['"])/g, '.js')
     .replace(/(?<=\} catch \(\w+)(?=\) \{)/g, ': any')
 
-/**
- * The text of a file such as pay-once.machines.ts, where the learner can read the code of the exercise's other
- * machines. Type checking is off, in case the learner's folder lies inside a TypeScript project with stricter settings.
- */
+/** Type checking is off, in case the learner's folder lies inside a TypeScript project with stricter settings. */
 export const machinesFileText = (exercise: Exercise): string =>
   `// @ts-nocheck\n${adaptSourceForLearnerFolder(exerciseFileStem(exercise), exercise.files.machines)}`

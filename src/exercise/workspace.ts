@@ -14,27 +14,22 @@ const MAX_FILE_BYTES = 2 ** 20
 
 const GENERATED_NOTICE = 'Written by netsplit for you to read. Changes have no effect, and will be replaced.'
 
-/** The initial text of the learner's file: the instructions as a comment, followed by the starter code. */
 export const starterText = (exercise: Exercise): string =>
   withTaskComment(exercise, adaptSourceForLearnerFolder(exerciseFileStem(exercise), exercise.files.starter))
 
-/**
- * The path of the learner's file in a folder, whether or not it exists yet. It is the `.ts` file, unless only a `.js`
- * file exists.
- */
+/** The file need not exist yet. */
 export const learnerSolutionPath = (exercise: Exercise, folder: string): string => {
   const base = join(folder, exerciseFileStem(exercise))
   const defaultFile = `${base}.ts`
   return [defaultFile, `${base}.js`].find(existsSync) ?? defaultFile
 }
 
-/** The name of the JavaScript file beside a TypeScript file, if there is one. */
 const jsSiblingOf = (file: string): string | null => {
   const sibling = file.replace(/\.ts$/, '.js')
   return sibling !== file && existsSync(sibling) ? basename(sibling) : null
 }
 
-/** A warning if a `.js` file lies beside the judged `.ts` file, as the learner may be editing the wrong one. */
+/** With a `.js` file beside the judged `.ts` file, the learner may be editing the wrong one. */
 export const ignoredJsFileNotice = (file: string): string | null => {
   const sibling = jsSiblingOf(file)
   return sibling && `${sibling} is not judged while ${basename(file)} is beside it.`
@@ -47,10 +42,7 @@ const whyMissing = (file: string): string => {
     : `does not exist, but ${sibling} does; name that file, or open the exercise again`
 }
 
-/**
- * Reads the learner's file. Any reason why it is unreadable (missing, too large, not plain text) is rethrown as an
- * UnusableCodeError.
- */
+/** Throws UnusableCodeError if the file is missing, too large or not plain text. */
 export const readLearnerSolution = (file: string): TextFile => {
   try {
     const bytes = readUserFile(file, MAX_FILE_BYTES)
@@ -64,7 +56,7 @@ export const readLearnerSolution = (file: string): TextFile => {
   }
 }
 
-/** The text of the learner's file, or null if the file is missing, too large or not plain text. */
+/** Null if the file is missing, too large or not plain text. */
 export const tryReadSolutionText = (file: string): string | null => {
   try {
     return readLearnerSolution(file).text
@@ -78,10 +70,7 @@ const createIfMissing = (file: string, text: string): void => {
   if (!existsSync(file)) writeFileSync(file, text, { flag: 'wx' })
 }
 
-/**
- * Creates or updates a file with `text`, below a line with `GENERATED_NOTICE`. An existing file without that line is
- * left alone, because netsplit has not written it.
- */
+/** An existing file without `GENERATED_NOTICE` is left alone, because netsplit has not written it. */
 const updateGeneratedFile = (file: string, text: string): void => {
   const bytes = readUserFile(file, MAX_FILE_BYTES)
   const mark = file.endsWith('.md') ? `<!-- ${GENERATED_NOTICE} -->\n` : `// ${GENERATED_NOTICE}\n`
@@ -91,7 +80,6 @@ const updateGeneratedFile = (file: string, text: string): void => {
   if (mayWrite && oldText !== newText) writeFileSync(file, newText)
 }
 
-/** Runs `write`, and turns any error into a ContentError that suggests another folder for the exercises. */
 const explainingWriteErrors = <Result>(file: string, write: () => Result): Result => {
   try {
     return write()
@@ -104,10 +92,7 @@ const explainingWriteErrors = <Result>(file: string, write: () => Result): Resul
   }
 }
 
-/**
- * Readies a folder for an exercise, and returns the path of the learner's file. It creates that file if necessary, and
- * updates the supporting files, such as typings and tsconfig.json. Throws ContentError if it cannot write.
- */
+/** Returns the path of the learner's file. Throws ContentError if it cannot write. */
 export const prepareWorkspace = (exercise: Exercise, folder: string): string => {
   const { files } = exercise
   const name = exerciseFileStem(exercise)
@@ -124,10 +109,7 @@ export const prepareWorkspace = (exercise: Exercise, folder: string): string => 
   })
 }
 
-/**
- * Resets the learner's file to the starter code, and returns the path of a backup, or null if the file was missing.
- * Throws ContentError if it cannot write.
- */
+/** Returns the path of a backup, or null if the file was missing. Throws ContentError if it cannot write. */
 export const resetToStarter = (exercise: Exercise, file: string): string | null =>
   explainingWriteErrors(file, () => {
     const { dir, name, ext } = parse(file)

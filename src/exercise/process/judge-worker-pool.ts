@@ -4,10 +4,10 @@ import type { JudgeWorkers } from '../judge/judge.ts'
 import type { Choice } from '../run/faults/nemesis-driver.ts'
 import type { JudgeJob } from './job.ts'
 
-/** A worker's report on one run. It has no details of a failure, so the judge repeats a failing run itself. */
+/** A result has no details of a failure, so the judge repeats a failing run itself. */
 interface JudgeWorkerResult {
   readonly runIndex: number
-  /** The run's approximate computing cost, measured in simulated events, or null if the run failed. */
+  /** Null if the run failed. */
   readonly costInEvents: number | null
   readonly choices: readonly Choice[]
 }
@@ -18,15 +18,10 @@ export interface JudgeWorkerTask {
   readonly earlierChoices: readonly (readonly [number, readonly Choice[]])[]
 }
 
-/** What a worker sends to the pool: `ready` once it has started, and then a result for each run. */
 export type JudgeWorkerMessage = 'ready' | JudgeWorkerResult
 
-/**
- * A worker is given only runs whose index is at least this far beyond the judge's current run, so that the judge seldom
- * waits for a worker. The number is a rough choice.
- */
+/** Workers stay this far ahead of the judge, so that it seldom waits for one. A rough choice. */
 const MIN_RUNS_AHEAD = 6
-/** The number of runs queued at each worker, so that a worker does not have to wait for its next run. */
 const QUEUED_RUNS = 3
 
 /**
@@ -38,13 +33,9 @@ export class JudgeWorkerPool implements JudgeWorkers {
   readonly #job: JudgeJob & { kind: 'judge' }
   readonly #count: number
   readonly #coverage: Coverage
-  /** For each worker, a function that fills its queue. */
   readonly #refills: (() => void)[] = []
   readonly #children: ChildProcess[] = []
-  /**
-   * The pending result of each run that was given to a worker, by run index. Resolves to the run's `costInEvents`, or
-   * to null if the judge must execute the run itself because the run failed or the worker died.
-   */
+  /** Each resolves to the run's `costInEvents`, or to null if the run failed or the worker died. */
   readonly #assignedRuns = new Map<number, Promise<number | null>>()
   #judgeRunIndex = 0
   #lastAssignedIndex = 0
@@ -72,11 +63,7 @@ export class JudgeWorkerPool implements JudgeWorkers {
     return (await this.#assignedRuns.get(runIndex)) ?? null
   }
 
-  /**
-   * Returns the index of the next run to give to a worker. Stays at least `MIN_RUNS_AHEAD` runs ahead of the judge, so
-   * that the worker has time to finish before the judge needs the result. Returns null if no run is left, or if the
-   * next one depends on a run that the judge has not got to.
-   */
+  /** Null if no run is left, or if the next one depends on a run that the judge has not got to. */
   #assignNextRun(): number | null {
     let next = Math.max(this.#lastAssignedIndex + 1, this.#judgeRunIndex + MIN_RUNS_AHEAD)
     // Leave an equal share of the runs for the judge to execute itself: with three workers, every fourth run.

@@ -27,21 +27,15 @@ interface RunJobOptions {
   readonly onChange?: (report: JudgeJobReport) => void
 }
 
-/**
- * Whether the watchdog wrote this line of the child's output. The watchdog writes JSON, and all other lines are Base64.
- */
+/** The watchdog writes JSON, and all other lines are Base64. */
 const isFromWatchdog = (line: string): boolean => line.startsWith('{')
 
-/**
- * Parses a line of the child's output into an update of the report. There are two formats:
- * - Normal updates use V8's serialisation, which preserves Maps and Sets.
- * - The child's watchdog thread writes a JSON error just before killing the child for hanging or using too much memory.
- */
+/** Normal updates use V8's serialisation, which preserves Maps and Sets. */
 const parseUpdate = (line: string): Partial<JudgeJobReport> => {
   try {
     return isFromWatchdog(line) ? JSON.parse(line) : deserialize(Buffer.from(line, 'base64'))
   } catch {
-    // Ignore a malformed line, because the child may have been killed while writing.
+    // The child may have been killed while writing.
     return {}
   }
 }
@@ -60,7 +54,6 @@ export const runJudgeJob = (job: JudgeJob, options: RunJobOptions = {}): Promise
     const spawnOptions = { env, signal, killSignal: 'SIGKILL', windowsHide: true } as const
     const child = spawn(process.execPath, [...HEAP_FLAGS, program], spawnOptions)
     let report: JudgeJobReport = PENDING_VERDICT
-    // The child's stderr and any errors from spawning or writing to the child. Used to explain why the child died.
     let errorText = ''
     const apply = (change: Partial<JudgeJobReport>): void => {
       if (signal?.aborted || report.status !== 'judging') return
@@ -71,8 +64,8 @@ export const runJudgeJob = (job: JudgeJob, options: RunJobOptions = {}): Promise
       errorText += error
     }
     createInterface({ input: child.stdout }).on('line', line => {
-      // Do not record a hang or memory overflow as the verdict once `machine.inspect` callbacks have begun to run.
-      // Those callbacks may be the cause, so the `close` handler below retries without them.
+      // A `machine.inspect` callback may be what hangs or fills the memory, so the `close` handler retries without
+      // them.
       if (!(isFromWatchdog(line) && report.hasBegunInspecting)) apply(parseUpdate(line))
     })
     child.stderr.on('data', appendToErrorText)
@@ -81,8 +74,7 @@ export const runJudgeJob = (job: JudgeJob, options: RunJobOptions = {}): Promise
       // Ctrl+c also reaches the child, which may die before we have seen the key. That says nothing about the solution.
       if (killedBy === 'SIGINT' && report.status === 'judging' && !signal?.aborted)
         return resolve(runJudgeJob(job, options))
-      // A `machine.inspect` callback may have killed the child. Those callbacks are only for display and must not
-      // affect the verdict, so retry without them.
+      // `machine.inspect` callbacks are only for display, so one that kills the child must not affect the verdict.
       if (report.hasBegunInspecting && report.status === 'judging' && !signal?.aborted)
         return resolve(runJudgeJob({ ...job, skipsInspect: true }, options))
       const isOutOfMemory = /^(FATAL ERROR|# Fatal).*(memory|invalid (size|array length))/im.test(errorText)

@@ -14,13 +14,11 @@ import { fileLabelForJudgeCrash, type JudgeJob, type JudgeJobReport, MAX_JUDGE_C
 import { type JudgeWorkerMessage, JudgeWorkerPool, type JudgeWorkerTask } from './judge-worker-pool.ts'
 import { startWatchdog } from './watchdog.ts'
 
-/** Writes an update of the job's report to standard output, where `runJudgeJob` reads it. */
 const report = (change: Partial<JudgeJobReport>): void => writeFileSync(1, `${serialize(change).toString('base64')}\n`)
 
 /**
- * Creates a function that sends an update of the verdict to the parent process, after rerunning each replay to add the
- * solution's variables. The judge records replays without them, because reading them calls the learner's
- * `machine.inspect` callback, whose side effects could change the verdict.
+ * Reruns each replay to add the solution's variables. The judge records replays without them, because the side effects
+ * of a `machine.inspect` callback could change the verdict.
  */
 const createReporter = (
   runner: SolutionRunner,
@@ -41,7 +39,6 @@ const createReporter = (
   }
 }
 
-/** The main loop of a worker process. Executes each run that the judge asks for, and sends back the result. */
 const serveAsWorker = async (runner: SolutionRunner, seed: number): Promise<void> => {
   const messages = on(process, 'message')
   process.send?.('ready' satisfies JudgeWorkerMessage)
@@ -80,7 +77,6 @@ const perform = async (job: JudgeJob, realm: Realm): Promise<void> => {
   }
 }
 
-/** The main function of the judge's process: reads one job from standard input and performs it. */
 export const serveJudgeJob = async (): Promise<void> => {
   const job = (await json(process.stdin)) as JudgeJob
   // Turn off V8's inlining. Each run creates its functions anew, and a job is too short for inlining them to pay off.

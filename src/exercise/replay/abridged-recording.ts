@@ -13,10 +13,7 @@ import { type ExerciseNarrator, packetLabelOf } from './exercise-narrator.ts'
 import { type RunLogEntry, textOfRunLogEntry } from './run-log-entry.ts'
 import { type SummaryEntries, summariseRunLog } from './summarise-run-log.ts'
 
-/**
- * The number of log entries to which a recording is reduced. The scenario's requests and faults, and the last
- * `FINAL_ENTRIES_ALWAYS_KEPT` entries, are kept even beyond this.
- */
+/** The scenario's requests and faults, and the final entries, are kept even beyond this. */
 const MAX_ENTRIES = 4000
 const FINAL_ENTRIES_ALWAYS_KEPT = 1000
 
@@ -26,7 +23,7 @@ const BODY_LIMITS = { totalChars: 2e6, truncatedChars: 200 }
 const MAX_SENTENCE_LENGTH = 120
 const MAX_SUMMARY_SENTENCE_LENGTH = 240
 
-/** The priorities of log entries when a recording has no room for them all. A lower rank is kept first. */
+/** When a recording has no room for all entries, a lower rank is kept first. */
 const RANKS = { alwaysKept: 0, inSummary: 1, variableChange: 2, important: 3, messageFault: 4, routine: 5 } as const
 
 const selectEntries = (entries: readonly RunLogEntry[], summary: SummaryEntries): ReadonlySet<RunLogEntry> => {
@@ -35,7 +32,6 @@ const selectEntries = (entries: readonly RunLogEntry[], summary: SummaryEntries)
     if (entry.importance === 'scenario' || entry.importance === 'evidence' || isFinal) return RANKS.alwaysKept
     if (summary.has(entry)) return RANKS.inSummary
     if (entry.kind === 'change') return RANKS.variableChange
-    // Exclude routine message faults (those with a `faultGroup`), which get the lower rank `messageFault` below.
     if (entry.importance === 'main' && entry.faultGroup === undefined) return RANKS.important
     const next = entries[index + 1]
     const leadsToFault = next?.kind === 'fault' && next.packet === entry.packet
@@ -44,16 +40,11 @@ const selectEntries = (entries: readonly RunLogEntry[], summary: SummaryEntries)
   const ranks = Object.values(RANKS).map((): RunLogEntry[] => [])
   for (const [index, entry] of entries.entries()) ranks[rankOf(entry, index)]!.push(entry)
   const kept = new Set(ranks.shift())
-  // Fill the remaining room rank by rank. If a rank does not fit entirely, keep its latest entries.
+  // If a rank does not fit entirely, its latest entries are kept.
   for (const entry of ranks.flatMap(rank => rank.reverse())) if (kept.size < MAX_ENTRIES) kept.add(entry)
   return kept
 }
 
-/**
- * Collects the bodies of the packets in `entries`, for the recording. Bodies are kept whole up to a total of
- * `BODY_LIMITS.totalChars`, and the rest are truncated. Packets in the run's `summary` have priority, and then the
- * newest packets.
- */
 const packetBodiesOf = (
   entries: readonly RunLogEntry[],
   summary: SummaryEntries,
@@ -83,7 +74,6 @@ const flightOf = (
   return { from, to, label: packetLabelOf(packet), sentUs: msToUs(atMs), arrivesUs, isHiddenInSummary }
 }
 
-/** The fields of a `ReplayStep` that has no details beyond its time, kind and text. */
 export const REPLAY_STEP_DEFAULTS = {
   summaryText: null,
   line: null,
@@ -92,15 +82,7 @@ export const REPLAY_STEP_DEFAULTS = {
   packetBody: null,
 } as const
 
-/**
- * Turns the full log of a run into the recording that the replay screen plays. If the log has more than `MAX_ENTRIES`
- * entries, the least important entries are dropped. The result has:
- * - `steps`: the sentences of the story, with a `gap` step wherever sentences were dropped
- * - `packetFlights`: the flights of packets, for the map to draw
- * - `clusterStates`: the state of the machines and links after each change
- *
- * The learner can switch from the story to a much shorter summary, so the recording also marks what the summary shows.
- */
+/** Drops the least important entries of a long log, and puts a `gap` step wherever sentences are missing. */
 export const buildAbridgedRecording = (
   entries: readonly RunLogEntry[],
   narrator: ExerciseNarrator,

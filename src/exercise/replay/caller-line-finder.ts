@@ -1,10 +1,7 @@
 /** Enough stack frames for the solution's handler and a few wrapper functions, plus those of netsplit's own code. */
 const MAX_FRAMES = 12
 
-/**
- * The line numbers of the stack frames in the solution and the exercise's files, innermost first, including async
- * frames. It reads the call sites directly, because formatting a stack trace is slow.
- */
+/** Innermost first, including async frames. Reads the call sites directly, because formatting a stack trace is slow. */
 const linesOnStack = (): readonly number[] => {
   const { prepareStackTrace, stackTraceLimit } = Error
   Error.stackTraceLimit = MAX_FRAMES
@@ -15,25 +12,16 @@ const linesOnStack = (): readonly number[] => {
 }
 
 /**
- * Finds the line of the learner's solution that is responsible for the current call to the `machine` API, so that the
- * story can cite that line.
- *
- * For example, suppose that line 20 calls the learner's own function `retry('charge')`, which calls `machine.send` on
- * line 5. The finder returns line 20, because that line names the message type.
+ * Finds the solution's line that is responsible for the current call to the `machine` API. If line 20 calls the
+ * learner's `retry('charge')`, which calls `machine.send` on line 5, that is line 20, because it names the message
+ * type.
  */
 export class CallerLineFinder {
   readonly #lines: readonly string[]
-  /**
-   * The line that last called each of the learner's own functions around the `machine` API, such as `retry('charge')`.
-   * Remembered because the calling line can vanish from the stack after an `await`.
-   */
+  /** The line that called a wrapper such as `retry('charge')` can vanish from the stack after an `await`. */
   readonly #lastCallerOfWrapper = new Map<string, number>()
-  /**
-   * For each message type or disk key looked up so far, the single source line that contains it in quotes. Null if
-   * several lines contain it, or none.
-   */
+  /** The only line that has each message type or disk key in quotes. Null if several do, or none. */
   readonly #onlyLineByTypeOrKey = new Map<string, number | null>()
-  /** A cache for `find`, which is slow when it has to take a stack trace. */
   readonly #cachedLines = new Map<string, number>()
   /** Whether some line takes its message type or disk key from a variable, and so may use any of them. */
   readonly #hasGenericCall: boolean
@@ -44,11 +32,7 @@ export class CallerLineFinder {
   }
 
   /**
-   * Returns the number of the solution's line that caused the current `machine` API call. Prefers a line on the stack
-   * that contains `typeOrKey` in quotes, such as `retry('charge')`, to a generic line such as `machine.send(to, type)`.
-   *
-   * `typeOrKey` is the message type or disk key of the call. `activityId` identifies the calling machine and the
-   * request that the machine is working on.
+   * `typeOrKey` is the call's message type or disk key. `activityId` identifies the machine and its current request.
    */
   find(typeOrKey: string | undefined, activityId: string): number | null {
     // Without this cache, recording a long run with many messages would spend a third of its time on stack traces.
@@ -64,15 +48,11 @@ export class CallerLineFinder {
         this.#cachedLines.set(`${activityId} ${typeOrKey}`, caller)
       return caller
     }
-    // Handle a wrapper function that the learner wrote, such as `retry('charge')`, which calls
-    // `machine.send(to, type)`. Return the line that called the wrapper. Remember that line, because the line may
-    // vanish from the stack after an `await` inside the wrapper.
     const key = `${activityId} ${typeOrKey} ${innermost}`
     if (caller !== undefined) this.#lastCallerOfWrapper.set(key, caller)
     return this.#lastCallerOfWrapper.get(key) ?? innermost
   }
 
-  /** Finds the only line that contains this message type or disk key in quotes. Null if several lines do, or none. */
   #onlyLineWith(typeOrKey: string): number | null {
     if (!this.#onlyLineByTypeOrKey.has(typeOrKey)) {
       const lines = this.#lines.flatMap((_, index) => (this.#mentions(index + 1, typeOrKey, 0) ? index + 1 : []))
@@ -81,11 +61,7 @@ export class CallerLineFinder {
     return this.#onlyLineByTypeOrKey.get(typeOrKey) ?? null
   }
 
-  /**
-   * Whether the source line contains `typeOrKey` as a string literal. If the line ends with `(` or `,`, the call's
-   * arguments continue below, so up to `moreLines` further lines are searched. A line such as `.on('charge', ...)` does
-   * not count, because it receives that message rather than sends it.
-   */
+  /** A call's arguments may continue for `moreLines`. `.on('charge', ...)` does not count, because it only receives. */
   #mentions(line: number, typeOrKey: string, moreLines = 3): boolean {
     const text = this.#lines[line - 1] ?? ''
     if ([`'${typeOrKey}'`, `"${typeOrKey}"`, `\`${typeOrKey}\``].some(literal => text.includes(literal)))

@@ -6,20 +6,14 @@ const MAX_KEYS = 40
 /** The JSON text of a key's value; undefined if it has none. */
 type JsonText = string | undefined
 
-/**
- * Mirrors one machine's disk for a recording. It tracks the values, which values are not yet synced, and which were
- * lost in a crash.
- */
+/** Mirrors one machine's disk for a recording. */
 export class DiskTracker {
   readonly #snapshots: Snapshotter
-  /** Asks the simulator for the value that a key would have after a crash. */
+  /** The value that a key would have after a crash. */
   readonly #readDurable: (key: string) => JsonText
   readonly #values = new Map<string, string>()
   readonly #unsynced = new Set<string>()
-  /**
-   * The entries on the screen, at most `MAX_KEYS`. To make room, the oldest synced entry is hidden, or the oldest entry
-   * if none is synced. A hidden key reappears at its next write.
-   */
+  /** At most `MAX_KEYS`. A key that was hidden to make room reappears at its next write. */
   readonly #shownEntries = new Map<string, DiskEntry>()
 
   constructor(snapshots: Snapshotter, readDurable: (key: string) => JsonText) {
@@ -27,7 +21,6 @@ export class DiskTracker {
     this.#readDurable = readDurable
   }
 
-  /** The entries that the screen shows, and how many more keys the disk holds. */
   get state(): Pick<RecordedMachineState, 'disk' | 'omittedKeyCount'> {
     const disk = [...this.#shownEntries.values()]
     return { disk, omittedKeyCount: this.#values.size - disk.filter(({ key }) => this.#values.has(key)).length }
@@ -44,16 +37,14 @@ export class DiskTracker {
     return [...this.#unsynced]
   }
 
-  /** Marks each unsynced key as synced if its value has become durable on the simulated disk. */
   refreshUnsynced(): void {
-    // Store each value again, because `#put` compares the value with the durable value and updates `#unsynced`.
+    // `#put` compares the value with the durable one, and updates `#unsynced`.
     for (const key of [...this.#unsynced]) this.#put(key, this.#values.get(key))
   }
 
-  /** Records a crash: reverts each unsynced key to its durable value, and returns the keys whose writes were lost. */
+  /** Returns the keys whose writes were lost. */
   recordCrash(): readonly string[] {
-    // Bring `#unsynced` up to date first. Otherwise, keys whose sync finished while the machine was paused would be
-    // reported as lost.
+    // Without this, keys whose sync finished while the machine was paused would be reported as lost.
     this.refreshUnsynced()
     const keys = [...this.#unsynced]
     for (const key of keys)
@@ -65,10 +56,7 @@ export class DiskTracker {
     return json === undefined ? undefined : this.#snapshots.take(JSON.parse(json), this.#shownEntries.get(key)?.value)
   }
 
-  /**
-   * Sets `key` to `json`, or deletes `key` if `json` is undefined. Pass `lost` only when recording a crash, to display
-   * the value that the crash wiped.
-   */
+  /** `lost` is the value that a crash wiped. */
   #put(key: string, json: JsonText, lost?: DiskEntry['lost']): void {
     const durable = this.#readDurable(key)
     if (json === undefined) this.#values.delete(key)

@@ -7,10 +7,7 @@ import { DAY_MS, formatUsAsSeconds, msToUs } from '../../kernel/time.ts'
 import { sanitizeAndTruncate } from '../code/code-error.ts'
 import type { ExercisePacket } from '../run/packet.ts'
 
-/**
- * Formats a value on one line. A string of over 40 characters is cut to ten, so that the string does not crowd out the
- * fields after it.
- */
+/** A string of over 40 characters is cut to ten, so that it does not crowd out the fields after it. */
 const formatInline = (value: unknown): string =>
   inspect(value, { breakLength: Infinity, compact: true, maxStringLength: 40 }).replace(
     /.{30}(['"`])\.{3} \d+ more characters?/g,
@@ -31,7 +28,7 @@ const formatFields = (body: unknown): string => {
   return fields.length === 0 ? '{}' : `{ ${fields.join(', ')} }`
 }
 
-/** Formats a duration, rounded, in a unit that suits it: `250 ms`, `1.5 s`, `3 days`. */
+/** For example `250 ms`, `1.5 s` or `3 days`. */
 export const formatRoughDurationMs = (ms: number): string => {
   if (ms < 1000) return `${Math.round(ms)} ms`
   if (ms < 100_000) return `${Number((ms / 1000).toFixed(1))} s`
@@ -39,14 +36,7 @@ export const formatRoughDurationMs = (ms: number): string => {
   return ms < 2 * DAY_MS ? `${Math.round(ms / 3_600_000)} hours` : `${Math.round(ms / DAY_MS)} days`
 }
 
-/**
- * A short label for a reply, ignoring its numeric fields:
- * - `{ granted: true, term: 2 }` gives `granted`, or `yes` if the field's name is long
- * - `{ granted: false, term: 2 }` gives `no`
- * - a bare `true` or `false` gives `yes` or `no`
- * - `{}` gives `OK`
- * - anything else gives `reply`
- */
+/** `{ granted: true, term: 2 }` gives `granted`, and `{ granted: false, term: 2 }` gives `no`. */
 const replyLabelOf = (body: unknown): string => {
   const fields = Object.entries(typeof body === 'object' && body !== null ? body : { yes: body })
   if (fields.length === 0) return 'OK'
@@ -56,16 +46,13 @@ const replyLabelOf = (body: unknown): string => {
   return value ? (name.length <= 8 ? sanitizeAndTruncate(name) : 'yes') : 'no'
 }
 
-/** The short label that the map shows on a packet in flight. */
 export const packetLabelOf = (packet: ExercisePacket): string => {
   if (packet.kind === 'answer') return replyLabelOf(packet.body)
   return packet.kind === 'refusal' ? 'no' : sanitizeAndTruncate(packet.type, 12)
 }
 
-/** What a sentence calls a packet: its type, such as `charge`, or for a reply `answer` or `refusal`. */
 const nounOf = ({ kind, type, call: answeredCall }: ExercisePacket): string => (answeredCall === null ? type : kind)
 
-/** Describes machines and packets for the story, using the exercise's sentence templates where it has any. */
 export class ExerciseNarrator {
   readonly #exercise: Exercise
 
@@ -73,7 +60,6 @@ export class ExerciseNarrator {
     this.#exercise = exercise
   }
 
-  /** A machine's name in a sentence: `Alice` for the client `alice`, and the plain id for any other machine. */
   nameOf(id: string): string {
     return lookup(this.#exercise.machines, id)?.client ? formatNodeId(id) : id
   }
@@ -88,7 +74,7 @@ export class ExerciseNarrator {
     return `${this.nameOf(packet.from)}'s ${isDelayed ? 'late ' : ''}${nounOf(packet)}`
   }
 
-  /** Whether the story omits this packet, because its sentence template under `story` in exercise.yaml is empty. */
+  /** An empty template under `story` in exercise.yaml hides a packet. */
   isHidden({ kind, type }: ExercisePacket): boolean {
     return lookup(this.#exercise.story, `${kind} ${type}`) === ''
   }
@@ -123,9 +109,8 @@ export class ExerciseNarrator {
   }
 
   /**
-   * Fills in the exercise's sentence template for `key`, such as `call charge`. Placeholders take their values from
-   * `machineIds` (`from`, `to`, `by`) and from the fields of `body`. A part in [brackets] is optional. Returns
-   * undefined if there is no template, or if a required value is missing.
+   * `key` is, for example, `call charge`. A part of a template in [brackets] is optional. Undefined if there is no
+   * template, or if a required value is missing.
    */
   fillTemplate(key: string, machineIds: Readonly<Record<string, string>>, body: unknown): string | undefined {
     const fields = { ...(typeof body === 'object' ? body : {}), ...machineIds }

@@ -10,18 +10,15 @@ import {
 
 const UUID = /\b([0-9a-f]{4})[0-9a-f]{4}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b/g
 /**
- * Matches the strings that are shown without quotes: single words, and the `...` that stands for omitted keys. A word
- * keeps its quotes if it could be mistaken for another value, such as `true`, or for one of a snapshot's placeholders:
- * `function`, `symbol` and `circular`.
+ * A word keeps its quotes if it could be mistaken for another value, such as `true`, or for a snapshot's placeholder,
+ * such as `circular`. `...` stands for omitted keys.
  */
 const UNQUOTED_STRING =
   /^(?!(?:true|false|null|undefined|NaN|Infinity|function|symbol|circular)$)(?:[a-z_][\w.:-]*|\.\.\.)$/i
 
-/** An array item is never abbreviated to fewer characters than this. */
 const MIN_ITEM_LENGTH = 12
 
 interface SnapshotFormatOptions {
-  /** Whether to cut each UUID to its first four digits. */
   readonly shortensUuids?: boolean
 }
 
@@ -64,9 +61,7 @@ export const formatValueSnapshotToFit = (value: unknown, maxLength: number): str
   if (!isContainerValue(value)) return truncated
   const [open, items, close] = bracketsAndItemsOf(value, { shortensUuids: true })
   const isRecord = containerKindOf(value) === 'object'
-  // Start with the least informative form: a count such as `[9 items]`, or the truncated text.
   let best = isRecord || items.length === 1 ? truncated : `${open}${items.length} items${close}`
-  // For an array, prefer to show the last item, shortened to fit.
   const prefix = open + (items.length > 1 ? `${items.length - 1} more, ` : '')
   if (Array.isArray(value) && maxLength - prefix.length > MIN_ITEM_LENGTH)
     best = prefix + formatValueSnapshotToFit(value.at(-1), maxLength - prefix.length - 1) + close
@@ -88,10 +83,7 @@ const formatItems = (items: readonly unknown[]): string =>
     ? `${items.length} items`
     : items.map(item => formatValueSnapshotToFit(item, MAX_VALUE_LENGTH)).join(', ')
 
-/**
- * The items that are not in `others`. Successive copies of a variable share their unchanged items, so items are
- * compared by reference first. Only the unmatched items are then compared by value.
- */
+/** Successive copies of a variable share their unchanged items, so items are compared by reference first. */
 const difference = (items: readonly unknown[], others: readonly unknown[]): readonly unknown[] => {
   const [itemSet, otherSet] = [new Set(items), new Set(others)]
   const unmatchedOthersAsText = new Set(
@@ -106,8 +98,7 @@ const describeItemChanges = (
   after: readonly unknown[],
 ): readonly string[] => {
   const [gained, lost] = [difference(after, before), difference(before, after)]
-  // If the array has duplicates, the gains and losses may not add up to the new length. Return nothing in that case, so
-  // that the caller shows the whole value.
+  // With duplicates, the gains and losses may not add up to the new length. The caller then shows the whole value.
   if (gained.length - lost.length !== after.length - before.length) return []
   return [
     ...(lost.length > 0 ? [`${name} loses ${formatItems(lost)}`] : []),
@@ -143,10 +134,7 @@ const describeChanges = (name: string, before: unknown, after: unknown): readonl
     : assignment
 }
 
-/**
- * Describes how the variables have changed, for example `term = 2; votes gains n1`. Empty if only the order within a
- * Set or Map has changed.
- */
+/** For example `term = 2; votes gains n1`. Empty if only the order within a Set or Map has changed. */
 export const describeVariableChanges = (before: InspectedVariables, after: InspectedVariables): string =>
   Object.entries(after)
     .flatMap(([name, value]) => describeChanges(replaceUnprintable(name), before[name], value))

@@ -1,9 +1,6 @@
 import type { RunLogEntry } from './run-log-entry.ts'
 
-/**
- * Hides the log entries that do not help to explain a broken rule, by marking them as `background`. `relevantTypes`
- * lists the types of requests and notes to keep. If undefined, all requests and notes are kept.
- */
+/** `relevantTypes` lists the requests and notes that help to explain a broken rule (default: all). */
 export const markIrrelevantEntriesAsBackground = (
   entries: readonly RunLogEntry[],
   relevantTypes: readonly string[] | undefined,

@@ -4,11 +4,8 @@ import type { RecordedClusterState, ReplayStep } from '../run/recording.ts'
 import type { ChangeLines } from './variable-change-tracker.ts'
 
 /**
- * Identifies a group of message faults that the run's summary merges into one sentence, such as "12 messages are
- * delayed".
- *
- * Tags are compared by reference. For example, `LogEntryClassifier` creates a new tag after a crash, so that the delays
- * before and after the crash are counted separately.
+ * Identifies faults that the summary merges into one sentence, such as "12 messages are delayed". Tags are compared by
+ * reference, so a new tag after a crash starts a new count.
  */
 export interface FaultGroupTag {
   /** What happens to the messages, such as "are delayed". */
@@ -17,10 +14,7 @@ export interface FaultGroupTag {
   readonly cause: 'random' | 'unreachable-receiver'
 }
 
-/**
- * An entry in the `ExerciseRecorder`'s full log of a run. An entry with text becomes a step of the run's story, unless
- * the log is so long that it has to be abridged.
- */
+/** An entry with text becomes a step of the run's story, unless the log is so long that it has to be abridged. */
 export interface RunLogEntry extends Pick<ReplayStep, 'atUs' | 'kind' | 'line' | 'machine'> {
   /**
    * Decides whether the run's summary shows the entry:
@@ -32,28 +26,17 @@ export interface RunLogEntry extends Pick<ReplayStep, 'atUs' | 'kind' | 'line' |
    * - `background`: routine activity, such as a repeated heartbeat. Never shown.
    */
   readonly importance: 'scenario' | 'evidence' | 'main' | 'peer-message' | 'background'
-  /**
-   * The entry's sentence in the story, if any. A sentence about a message is a function, because most such sentences
-   * are never needed.
-   */
+  /** A sentence about a message is a function, because most such sentences are never needed. */
   readonly text: string | (() => string) | null
   /** Leaves the entry out of the summary, whatever its importance. A long recording still keeps a fault. */
   readonly isFoldedAway?: boolean
   /** The part of `text` that matters, for the run's summary. */
   readonly shortText?: string
-  /**
-   * The summary may replace entries that have the same key with a count, such as all `charge` calls from shop to bank.
-   */
+  /** The summary may replace entries with the same key by a count, such as all `charge` calls from shop to bank. */
   readonly repeatKey: string
-  /**
-   * Tells identical repeats from similar ones, among entries with the same `repeatKey`. Typically the message's body.
-   * The summary says "N more times" if this key also matches, and "N more like it" otherwise.
-   */
+  /** Typically the message's body. If it matches too, the summary says "N more times" instead of "N more like it". */
   readonly exactRepeatKey: string
-  /**
-   * The type of the request or `world.note` call that the entry describes, if any. An exercise can limit the run's
-   * summary to certain types.
-   */
+  /** An exercise can limit the run's summary to certain types of requests and notes. */
   readonly requestOrNoteType?: string
   /** The machine that a note is about. */
   readonly subject?: string
@@ -72,16 +55,12 @@ export interface RunLogEntry extends Pick<ReplayStep, 'atUs' | 'kind' | 'line' |
   /** Which fault begins or ends, if the summary can merge it with others. */
   readonly fault?: 'link' | 'status' | undefined
   readonly extraDelayMs?: number
-  /**
-   * Set on a lost, delayed or duplicated message that the summary may count with others, as in "12 messages are
-   * delayed".
-   */
+  /** Set on a lost, delayed or duplicated message that the summary may count with others. */
   readonly faultGroup?: FaultGroupTag | undefined
   /** The message that the entry is about, or that caused it. */
   readonly packet: ExercisePacket | null
   /** Set on the entry that sends `packet`: its latency, then that of each duplicate. Empty if the packet is lost. */
   readonly latenciesMs?: readonly number[]
-  /** The kind of arrow to draw for the message in the sequence diagram. */
   readonly arrowKind?: 'lost' | 'arrives' | undefined
   readonly clusterState: Omit<RecordedClusterState, 'atUs' | 'stepCount'>
 }
@@ -101,7 +80,6 @@ export const withNotesAtTheirChanges = (entries: readonly RunLogEntry[]): readon
   ])
 }
 
-/** The sentence that tells one recorded event of a run in the exercise's story, or '' if the event has none. */
 export const textOfRunLogEntry = ({ text }: RunLogEntry): string => (typeof text === 'function' ? text() : (text ?? ''))
 
 /** An entry for a sentence that describes no event of its own, at the moment of another entry. */

@@ -1,6 +1,5 @@
 import { types } from 'node:util'
 
-/** Snapshots of the variables that a machine's `machine.inspect` callback returns, by name. */
 export type InspectedVariables = Readonly<Record<string, unknown>>
 
 /** The key under which the snapshot of a class instance stores the name of its class. */
@@ -10,15 +9,9 @@ const MAX_DEPTH = 12
 const MAX_ENTRIES = 1000
 const MAX_STRING_LENGTH = 300
 const MAX_VARIABLES = 30
-/**
- * How many values, nested ones included, are copied from one variable. The `reduced` limit applies once the run's
- * snapshots have used up `SOFT_LIMIT_TOTAL_BYTES`.
- */
+/** How many values, nested ones included, are copied from one variable. */
 const MAX_VALUES = { normal: 5000, reduced: 50 }
-/**
- * A soft limit on the total size of the snapshots that one `Snapshotter` takes. Once the limit is reached, each further
- * snapshot is truncated to `MAX_VALUES.reduced` values.
- */
+/** Once the snapshots of one `Snapshotter` reach this size, further ones get only `MAX_VALUES.reduced` values. */
 const SOFT_LIMIT_TOTAL_BYTES = 10e6
 
 type Pair = readonly [unknown, unknown]
@@ -29,14 +22,10 @@ type Pair = readonly [unknown, unknown]
  */
 const isPlaceholder = (value: unknown): boolean => types.isStringObject(value)
 
-/**
- * Whether a value that `Snapshotter` has copied is an array, object, Map or Set. The boxed string that stands in for a
- * function or a cycle does not count.
- */
 export const isContainerValue = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !isPlaceholder(value)
 
-/** The key-value pairs of a container that `Snapshotter` has copied. For an array or a Set, the keys are indexes. */
+/** For an array or a Set, the keys are indexes. */
 export const entriesOfContainer = (value: object): readonly Pair[] => {
   if (value instanceof Map) return [...value]
   return value instanceof Set || Array.isArray(value) ? [...[...value].entries()] : Object.entries(value)
@@ -57,20 +46,11 @@ const BUILDERS: Readonly<Record<ContainerKind, (pairs: readonly Pair[]) => objec
   object: pairs => Object.fromEntries(pairs),
 }
 
-/**
- * Returns a placeholder for a value that cannot be copied, such as a function. A placeholder is a boxed `String`, so
- * that it cannot be mistaken for a real string.
- *
- * If the last snapshot had an equal placeholder in the same place (`previous`), returns `previous`. A new object would
- * look like a change, because snapshots are compared by reference.
- */
+/** Reuses an equal placeholder, because snapshots are compared by reference and a new one would look like a change. */
 const toPlaceholder = (text: string, previous: unknown): unknown =>
   isPlaceholder(previous) && `${previous}` === text ? previous : Object(text)
 
-/**
- * A Date, an Error and the like are shown as text, because listing their properties would say little. Returns that
- * text, or null for an ordinary object.
- */
+/** The properties of a Date, an Error and the like would say little. Null for an ordinary object. */
 const textOfBuiltIn = (value: object): string | null => {
   if (types.isDate(value)) return value.toJSON() ?? 'Invalid Date'
   if (types.isNativeError(value) || types.isRegExp(value)) return `${value}`.slice(0, MAX_STRING_LENGTH)
@@ -79,10 +59,7 @@ const textOfBuiltIn = (value: object): string | null => {
   return typeof tag === 'string' ? tag.slice(0, MAX_STRING_LENGTH) : null
 }
 
-/**
- * The key-value pairs of an object in the running code, and how many there are. A class instance gets an extra pair, so
- * that the screen can show the name of its class.
- */
+/** Also returns the number of pairs. A class instance gets an extra pair with the name of its class. */
 const liveEntriesOf = (value: object, kind: ContainerKind): readonly [Iterable<Pair>, number] => {
   if (kind === 'array') return [(value as unknown[]).entries(), (value as unknown[]).length]
   if (kind !== 'object') return [(value as Map<unknown, unknown>).entries(), (value as Map<unknown, unknown>).size]
@@ -101,21 +78,17 @@ export class Snapshotter {
   hasTruncated = false
   /** Roughly how many values have been visited so far. Callers use it to limit the time spent on snapshots. */
   visitedValueCount = 0
-  /** The estimated size of all snapshots so far. Once it is over budget, later snapshots are truncated sooner. */
+  /** An estimate for all snapshots so far. */
   #bytesCopied = 0
   #valuesLeft = 0
 
-  /** Makes a deep copy of `value`, truncated if too large. It reuses the unchanged parts of the snapshot `before`. */
+  /** Reuses the unchanged parts of the snapshot `before`. */
   take(value: unknown, before: unknown): unknown {
     this.#valuesLeft = this.#bytesCopied < SOFT_LIMIT_TOTAL_BYTES ? MAX_VALUES.normal : MAX_VALUES.reduced
     return this.#copy(value, before, [])
   }
 
-  /**
-   * Takes a snapshot of each property of a `machine.inspect` callback's result, with a separate size limit for each. If
-   * the result is not an ordinary object, it becomes a single variable named "state". Returns `before` itself if
-   * nothing has changed.
-   */
+  /** Each variable has its own size limit. Returns `before` itself if nothing has changed. */
   variablesOf(inspected: unknown, before: InspectedVariables): InspectedVariables {
     const hasNames =
       isContainerValue(inspected) && containerKindOf(inspected) === 'object' && textOfBuiltIn(inspected) === null

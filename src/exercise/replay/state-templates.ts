@@ -24,9 +24,6 @@ export const fillTemplate = (template: string, value: unknown): string =>
     return found.length === 0 ? '-' : formatValueSnapshotToFit(found[0], MAX_TEXT_LENGTH)
   })
 
-/**
- * The lines on a machine's card. They come from the exercise's `card` templates, filled in with the variables that the
- * learner's code exposes through `machine.inspect`. Empty if there are no variables.
- */
+/** `variables` are those that the learner's code exposes through `machine.inspect`. */
 export const exerciseCardLines = ({ card }: Exercise, variables: InspectedVariables): readonly string[] =>
   Object.keys(variables).length === 0 ? [] : card.map(template => fillTemplate(template, variables))

@@ -6,21 +6,15 @@ import { type FaultGroupTag, type RunLogEntry, textOfRunLogEntry } from './run-l
 
 /** The summary replaces similar entries with a count once there are this many. */
 const MIN_REPEATS = 4
-/**
- * How often the same outcome of a retry, such as a timeout, must occur before the summary may hide that outcome. This
- * is `MIN_REPEATS - 1` because four attempts that end in success have only three timeouts.
- */
+/** Four attempts that end in success have only three timeouts. */
 const MIN_ROUTINE_OUTCOMES = MIN_REPEATS - 1
-/** If at least this many faults share a `FaultGroupTag`, the summary merges them into one sentence. */
 const MIN_GROUPED_FAULTS = 3
 
 /**
- * The log entries that a run's summary shows. An entry that maps to `{}` is shown with its own text. An entry with a
- * `mergedText` stands for several entries, and is shown with a text such as "12 messages are delayed".
+ * An entry with a `mergedText`, such as "12 messages are delayed", stands for several. The others show their own text.
  */
 export type SummaryEntries = Map<RunLogEntry, { readonly mergedText?: string }>
 
-/** Returns the packet that an entry is about or, if that packet is a reply, the request that the reply answers. */
 const requestPacketOf = ({ packet }: RunLogEntry): ExercisePacket | null => packet?.call ?? packet
 
 const sendsRequestPacket = ({ packet, latenciesMs }: RunLogEntry): boolean =>
@@ -50,8 +44,7 @@ const addSegment = (segment: readonly RunLogEntry[], summary: SummaryEntries): v
   const retries = groupsOfSimilarEntries.filter(group => group.length >= MIN_REPEATS && sendsRequestPacket(group[0]!))
   const summarisedAttempts = new Set(retries.flatMap(group => group.slice(1, -1).map(requestPacketOf)))
   for (const group of groupsOfSimilarEntries) {
-    // When retries are collapsed into "5 more times", hide their timeouts and replies too. Keep rare outcomes, such as
-    // a single error reply among many timeouts.
+    // Collapsed retries hide their timeouts and replies too, except for rare outcomes, such as a single error reply.
     const isRare = group.length < MIN_ROUTINE_OUTCOMES
     const visible = isRare
       ? group
@@ -69,8 +62,7 @@ const addSegment = (segment: readonly RunLogEntry[], summary: SummaryEntries): v
 export const summariseRunLog = (log: readonly RunLogEntry[]): SummaryEntries => {
   const entries = log.filter(({ isFoldedAway }) => !isFoldedAway)
   const summary: SummaryEntries = new Map()
-  // Keep the summary short by describing the learner's machines in only one of two ways. Prefer the changes to their
-  // variables, such as "term = 2". If the log has no such changes, show the messages between the machines instead.
+  // To stay short, the summary shows the messages between the learner's machines only if no variable changes.
   const hidesPeerMessages = entries.some(isVisibleVariableUpdate)
   const summarisedGroups = new Set<FaultGroupTag | undefined>()
   for (const [faultGroup, faults] of groupBy(entries, entry => entry.faultGroup)) {
@@ -81,8 +73,6 @@ export const summariseRunLog = (log: readonly RunLogEntry[]): SummaryEntries => 
     const mergedText = `${formatWithCommas(faults.length)} messages ${faultGroup.verbPhrase}${amount}`
     summary.set(faults[0]!, { mergedText })
   }
-  // The scenario's requests and faults are always shown. They split the log into segments, and repeats are counted
-  // within each segment.
   let segment: RunLogEntry[] = []
   for (const entry of entries) {
     const { importance, text, faultGroup } = entry

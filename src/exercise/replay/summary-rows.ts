@@ -6,7 +6,6 @@ export interface SummaryRow extends Pick<ReplayStep, 'atUs' | 'text' | 'line'> {
   readonly stepIndex: number | null
 }
 
-/** If two rows are at least this far apart, a row between them says how much time went by. */
 const LONG_GAP_US = 10e6
 
 const describeGap = (us: number): string => {
@@ -24,10 +23,7 @@ const withLongGaps = (rows: readonly SummaryRow[]): readonly SummaryRow[] =>
 export const unfoldedRowsOf = ({ steps }: Pick<ExerciseRecording, 'steps'>): readonly SummaryRow[] =>
   withLongGaps(steps.map(({ atUs, text, line }, stepIndex) => ({ atUs, text, line, stepIndex })))
 
-/**
- * The short form of an exercise run's story, which `exercise --check --json` prints as `story`. It has a row for each
- * step with a `summaryText`, and for each long gap between them.
- */
+/** `exercise --check --json` prints these rows as `story`. */
 export const summaryRowsOf = ({ steps }: Pick<ExerciseRecording, 'steps'>): readonly SummaryRow[] =>
   withLongGaps(
     steps.flatMap(({ atUs, kind, text, summaryText, line }, stepIndex) => {

@@ -1,11 +1,7 @@
 import { isDeepStrictEqual, types } from 'node:util'
 import type { MachineProcess } from '../run/machine/machine-process.ts'
 
-/**
- * The most steps (loop iterations and function calls) that a `machine.inspect` callback may take in this tracker. The
- * limit is low because the tracker calls it after every statement. A slower callback can still show its variables (see
- * `MAX_STEPS_PER_SNAPSHOT`), but no line is cited for their changes.
- */
+/** Low, because the callback runs after every statement. A slower one still shows its variables, but cites no lines. */
 const MAX_STEPS_PER_CALLBACK = 10_000
 /** A larger collection is too slow to compare after every statement, so no line is cited for its changes. */
 const MAX_ITEMS = 500

@@ -5,16 +5,12 @@ import { type InspectedVariables, Snapshotter } from './snapshot.ts'
 
 /** The most loop iterations and function calls that a `machine.inspect` callback may take for one snapshot. */
 const MAX_STEPS_PER_SNAPSHOT = 100_000
-/**
- * Limits the work spent on inspecting the variables of one run. A loop iteration, a function call and a copied value
- * each count as 1.
- */
+/** A loop iteration, a function call and a copied value each count as 1. */
 const MAX_EFFORT_PER_RUN = 30e6
 
 const CALLBACK = 'The callback of machine.inspect'
 const EXAMPLE = 'write machine.inspect(() => ({ a, b }))'
 
-/** What the learner is told when a `machine.inspect` callback cannot be used. */
 export const MACHINE_INSPECT_PROBLEMS = {
   notAFunction: `machine.inspect takes a function; ${EXAMPLE}.`,
   noResult: `${CALLBACK} returns nothing; ${EXAMPLE}.`,
@@ -27,48 +23,35 @@ export const MACHINE_INSPECT_PROBLEMS = {
 
 type InspectResult = { readonly variables: InspectedVariables } | { readonly problem: string }
 
-/**
- * Reads the solution's variables for display during one run, by calling its `machine.inspect` callbacks. A callback
- * that throws or runs too long does not fail the solution. The learner is told about the `problem` instead.
- */
+/** A `machine.inspect` callback that throws or runs too long does not fail the solution, but sets `problem`. */
 export class VariableInspector {
   #problem: string | null = null
   readonly #snapshots = new Snapshotter()
-  /** The loop iterations and function calls that the `machine.inspect` callbacks have executed in this run. */
   #callbackSteps = 0
   #isReading = false
   #hasStopped = false
 
-  /** A message that tells the learner what is wrong with their `machine.inspect` callback, or null if nothing is. */
   get problem(): string | null {
     return this.#problem ?? (this.#snapshots.hasTruncated ? MACHINE_INSPECT_PROBLEMS.resultTooLarge : null)
   }
 
-  /**
-   * Takes a snapshot of the machine's variables through its `machine.inspect` callback. Returns the previous snapshot,
-   * `before`, if nothing has changed, and null if the variables cannot be read.
-   *
-   * Pass `isMidEvent` if the machine is still handling an event. A failed read is then not reported to the learner.
-   */
+  /** Returns `before` itself if nothing has changed, and null if the variables cannot be read. */
   read(machineProcess: MachineProcess, before: InspectedVariables, isMidEvent: boolean): InspectedVariables | null {
     if (machineProcess.inspectCallback === null || this.#isReading || this.#hasStopped) return null
     const result = this.#takeSnapshot(machineProcess, before)
     const variables = 'variables' in result ? result.variables : null
-    // Do not report a failure in the middle of an event, because the variables may be only half updated.
+    // In the middle of an event, the variables may be only half updated.
     if ('problem' in result && !isMidEvent) this.#problem ??= result.problem
-    // Stop inspecting once running the callbacks and copying their results has taken too much work in total.
     if (this.#callbackSteps + this.#snapshots.visitedValueCount > MAX_EFFORT_PER_RUN)
       return this.#stop(MACHINE_INSPECT_PROBLEMS.resultTooLarge)
     if (variables === null || variables === before) return variables
-    // Take a second snapshot to check that the `machine.inspect` callback has no side effects. `#takeSnapshot` returns
-    // the same `variables` object if nothing has changed.
+    // A second snapshot is the same object unless the callback has side effects.
     const repeated = this.#takeSnapshot(machineProcess, variables)
     return 'variables' in repeated && repeated.variables === variables
       ? variables
       : this.#stop(MACHINE_INSPECT_PROBLEMS.hasSideEffect)
   }
 
-  /** Turns off inspection for the rest of the run. `problem` is the explanation that the learner will see. */
   #stop(problem: string): null {
     this.#hasStopped = true
     this.#problem = problem

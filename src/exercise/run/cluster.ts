@@ -16,10 +16,7 @@ import { RequestScheduler } from './request-scheduler.ts'
 import type { ExerciseScenario } from './scenario.ts'
 import { ExerciseSimulation } from './simulation.ts'
 
-/**
- * The simulated machines, network and faults of one run of an exercise. The cluster wires up these parts, plays the
- * scenario's requests and faults, and decides when the run ends. None of the parts refers back to the cluster.
- */
+/** Wires up the parts of one run, and decides when it ends. None of the parts refers back to the cluster. */
 export class ExerciseCluster {
   readonly scenario: ExerciseScenario
   readonly simulation: ExerciseSimulation
@@ -43,7 +40,7 @@ export class ExerciseCluster {
       onUndelivered: packet => recorder?.recordUndelivered(network.packets[packet]!),
     })
     const recorder = isRecorded ? new ExerciseRecorder(exercise, simulation.world) : null
-    // Find source lines only in recorded runs, because taking stack traces is slow.
+    // Taking stack traces is slow.
     const lineFinder = isRecorded ? new CallerLineFinder(compiled.solutionText) : null
     const requests = new RequestScheduler(exercise.machines, simulation, recorder)
     const faults = new FaultLog(simulation, scenario.faults)
@@ -108,18 +105,13 @@ export class ExerciseCluster {
     realm.currentRuntime = null
   }
 
-  /**
-   * Runs the scenario's requests and faults, and then gives the system `settleMs` to recover. Stops early if the code
-   * fails, an invariant is broken, or requests take too long to finish.
-   */
   #runUntilQuiet(settleMs: number): void {
     const { simulation } = this
     const { exercise, realm } = this.#compiled
     const limitUs = simulation.world.nowUs + msToUs(this.scenario.limitMs ?? exercise.limitMs)
     const patienceUs = (exercise.patienceMs ?? Infinity) * 1000
     while (realm.monitor.codeError === null && !this.invariantMonitor?.breach) {
-      // Allow `settleMs` for recovery if all requests have finished. Otherwise, give the unfinished requests up to
-      // `patienceUs` after the scenario's end. The time for recovery does not count towards `limitUs`.
+      // The time for recovery does not count towards `limitUs`.
       const endUs = this.requests.isIdle
         ? Math.min(limitUs, simulation.scenarioEndUs) + msToUs(settleMs)
         : Math.min(limitUs, simulation.scenarioEndUs + patienceUs)

@@ -10,36 +10,22 @@ import type { ExerciseSimulation } from './simulation.ts'
 /** A breach of an invariant, which is a rule that is checked after every event rather than at the end of the run. */
 export interface InvariantBreach extends Breach {
   readonly rule: string
-  /**
-   * The line of the solution that has just changed the offending variable, or null if unknown. Lines are tracked only
-   * in runs that record variables for the replay screen.
-   */
+  /** The line that has just changed the offending variable. Known only in runs that record variables. */
   readonly line: number | null
-  /**
-   * If the variable at fault is a list, such as a Raft log: the 1-based position of the item that breaks the rule. The
-   * replay highlights that item.
-   */
+  /** The 1-based position of the item that breaks the rule, if the variable is a list, such as a Raft log. */
   readonly offendingListPosition: number | undefined
 }
 
 /** How long the invariant checks wait for a starting machine to expose its state through `machine.inspect`. */
 const STARTUP_GRACE_MS = 1000
 
-/**
- * Checks an exercise's invariants after every event of a run, and keeps the first violation in `breach`.
- *
- * The invariants themselves are in a `Watcher`, which the exercise's author writes. This class only calls the watcher,
- * passing the state that the solution exposes through `machine.inspect`.
- */
+/** Calls the exercise's `Watcher` after every event, and keeps the first violation in `breach`. */
 export class InvariantMonitor {
   breach: InvariantBreach | null = null
   /** What each machine that is up has last exposed. */
   readonly states: Record<string, unknown> = {}
   #watcher: Watcher | null = null
-  /**
-   * The id of the machine that the exercise's invariant checks are currently examining. Any note or violation that the
-   * checks report is attributed to this machine.
-   */
+  /** The watcher's notes and violations are attributed to this machine. */
   #observedMachine = ''
   readonly #createWatcher: InvariantWatcherFactory
   readonly #compiled: CompiledExercise
@@ -61,18 +47,11 @@ export class InvariantMonitor {
     this.#recorder = recorder
   }
 
-  /**
-   * Starts tracking which lines of the solution change this machine's variables, so that an invariant violation can
-   * cite the line at fault. Does nothing unless the run records variables for the replay screen.
-   */
+  /** Lets a violation cite the line at fault, in runs that record variables. */
   trackVariableChanges(machineProcess: MachineProcess): void {
     if (this.#recorder?.inspector) this.#recorder.variableChanges.startEvent(machineProcess)
   }
 
-  /**
-   * Passes the machine's state to the exercise's invariant checks, after an event. An exception in those checks or in
-   * the `machine.inspect` callback counts as an error in the machine's code.
-   */
   observe(machineProcess: MachineProcess): void {
     const { id, inspectCallback, isStarting } = machineProcess
     if (machineProcess.realm.monitor.codeError !== null) return

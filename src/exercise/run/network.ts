@@ -8,11 +8,7 @@ import type { ExerciseCall, ExercisePacket } from './packet.ts'
 import type { ExerciseRecorder } from './recorder.ts'
 import type { ExerciseSimulation } from './simulation.ts'
 
-/**
- * Carries packets between an exercise's machines, subject to the scenario's faults. It logs every packet, for the
- * exercise's rules to check after the run. It also reports each send and each arrival to the `FaultInjector`, because
- * both can trigger a crash or pause.
- */
+/** Logs every packet for the exercise's rules. Both a send and an arrival can trigger a crash or pause. */
 export class ExerciseNetwork {
   /** Every packet sent so far. The simulator carries only a packet's index in this list. */
   readonly packets: ExercisePacket[] = []
@@ -47,8 +43,7 @@ export class ExerciseNetwork {
     this.#injector.afterAction(packet.from, packet.call === null ? 'send' : 'answer', packet.type)
     if (fate.isLost) return
     for (const extraDelayMs of [fate.extraDelayMs, ...fate.duplicateDelaysMs]) {
-      // The simulator reads a message's latency from the link. Each copy of the packet has its own delay, so overwrite
-      // the link's latency before every send.
+      // The simulator reads a message's latency from the link, and each copy of the packet has its own.
       link.overrides = { latencyMs: fate.baseLatencyMs + extraDelayMs }
       outbox.send(to, index)
     }
@@ -59,13 +54,9 @@ export class ExerciseNetwork {
     this.#simulation.deliverPacket(packet.from, packet.to, this.packets.lastIndexOf(packet), arrivalUs)
   }
 
-  /**
-   * Called when a packet reaches its machine. `line` is the solution's source line that handles it, if known. A reply
-   * is ignored if its call has ended.
-   */
+  /** `line` is the solution's line that handles the packet, if known. A reply is ignored if its call has ended. */
   onArrival(packet: ExercisePacket, line: number | null, isIgnored: boolean): void {
-    // Attribute the receiver's next actions to the packet's root cause, which is usually a client's request. Every
-    // message can then be traced back to the request that led to it.
+    // The receiver's next actions inherit the packet's root cause, which is usually a client's request.
     this.#simulation.originId = packet.originId
     this.#recorder?.recordReceive(packet, line, isIgnored)
     this.#injector.afterAction(packet.to, 'receive', packet.type)

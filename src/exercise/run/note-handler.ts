@@ -28,15 +28,10 @@ export class NoteHandler {
     this.#recorder = recorder
   }
 
-  /** Records a note under the name of the machine `by`, and triggers the faults that wait for it. */
   add(by: string, type: string, data: unknown, line: number | null = null, variable?: string): void {
     this.all.push({ by, type, data, atMs: this.#simulation.nowMs })
     this.#recorder?.recordNote(by, type, data, line, variable)
-    // Crash or pause the machine `by`, if the scenario has a fault such as "crash the bank right after it notes a
-    // charge".
     this.#injector.afterAction(by, 'note', type)
-    // Advance the scenario's scripted sequence of faults, such as "crash the first leader, then cut off the second", if
-    // its next fault is waiting for this type of note.
     this.#faultScheduler.onNote(by, type)
   }
 }

@@ -5,9 +5,8 @@ type PacketFields = Pick<
   'kind' | 'from' | 'to' | 'type' | 'json' | 'atMs' | 'originId' | 'line' | 'call'
 >
 
-/** A message between the machines of an exercise. Its body travels as JSON text, so that machines share no objects. */
+/** The body travels as JSON text, so that machines share no objects. */
 export class ExercisePacket implements Message {
-  /** A call, a one-way send, or one of the two replies to a call: an answer or a refusal. */
   readonly kind: Message['kind']
   readonly from: string
   readonly to: string
@@ -52,7 +51,6 @@ export class ExercisePacket implements Message {
   }
 }
 
-/** What the network has decided to do to one packet. */
 export interface PacketFate {
   baseLatencyMs: number
   isLost: boolean
@@ -66,10 +64,7 @@ export interface SampledPacketFate extends PacketFate {
   readonly injectionPointId: string
 }
 
-/**
- * One `machine.call`, which begins with a request packet and ends with a reply or a timeout. It implements the `Call`
- * of netsplit-judge.d.ts, so that the rules in an exercise's judge.ts can read it.
- */
+/** One `machine.call`, from its request to a reply or a timeout. */
 export class ExerciseCall implements Call {
   readonly from: string
   readonly to: string
@@ -89,7 +84,7 @@ export class ExerciseCall implements Call {
     this.request = request
   }
 
-  /** Ends the call with the reply that reached the caller, or with null after a timeout. */
+  /** `reply` is null after a timeout. */
   end(atMs: number, reply: ExercisePacket | null): void {
     this.endMs = atMs
     this.receivedReply = reply

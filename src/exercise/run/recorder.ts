@@ -28,22 +28,14 @@ interface Cause {
   /** The solution's line that handles the packet, or that made the call. */
   readonly line: number | null
   /**
-   * True if the sentence for the next variable change should also say that `packet` arrived, as in "n1 gets n2's
-   * gossip: term = 2". The summary usually hides messages between the solution's machines, so the change would
-   * otherwise have no visible cause.
+   * Whether the next change of a variable also says that `packet` arrived, as in "n1 gets n2's gossip: term = 2". The
+   * summary usually hides such messages, so the change would have no visible cause.
    */
   shouldMentionArrival: boolean
 }
 
-/**
- * Logs everything that happens in a run of an exercise. After the run, `finish` condenses the log into an
- * `ExerciseRecording` that the learner can watch.
- */
 export class ExerciseRecorder {
-  /**
-   * Reads the solution's variables for display. Usually null, because reading calls the learner's code and could change
-   * the run. Set only when a judged run is repeated in order to collect the variables.
-   */
+  /** Set only when a judged run is repeated for display, because reading variables calls the learner's code. */
   inspector: VariableInspector | null = null
   /** Idle unless the `InvariantMonitor` starts it, because it is slow. */
   readonly variableChanges = new VariableChangeTracker()
@@ -66,7 +58,7 @@ export class ExerciseRecorder {
     this.#world = world
     this.#narrator = new ExerciseNarrator(exercise)
     this.#classifier = new LogEntryClassifier(exercise)
-    // Log an entry without text, so that the recording starts with the cluster's initial state.
+    // The recording starts with the cluster's initial state.
     this.#log(null, { importance: 'background' })
   }
 
@@ -100,10 +92,6 @@ export class ExerciseRecorder {
     }
   }
 
-  /**
-   * Called when a machine has finished handling an event. Logs any changes of the variables that the machine exposes
-   * through `machine.inspect`.
-   */
   afterEvent(machineProcess: MachineProcess): void {
     this.#usesInspect ||= machineProcess.isSolution && machineProcess.inspectCallback !== null
     this.#inspect(machineProcess, false)
@@ -112,21 +100,17 @@ export class ExerciseRecorder {
     this.#cause = null
   }
 
-  /**
-   * Called before a machine acts, for example by sending. Logs the changes of its variables so far, so that they
-   * precede the action in the story.
-   */
+  /** Logs the changes of variables so far, so that they precede the action in the story. */
   beforeAction(machineProcess: MachineProcess): void {
     this.#inspect(machineProcess, true)
   }
 
-  /** Logs a sentence made of the machine's name and `verbPhrase`, such as "prints: hello". */
   recordSentence(machine: string, verbPhrase: string, line: number | null): void {
     const repeatKey = line === null ? verbPhrase : `${machine} ${line}`
     this.#log(`${this.#narrator.nameOf(machine)} ${verbPhrase}`, { machine, line, repeatKey })
   }
 
-  /** Logs a `disk.set`, which deletes the key if `json` is undefined. The summary omits a write with no effect. */
+  /** Undefined `json` deletes the key. The summary omits a write with no effect. */
   recordWrite(machine: string, key: string, json: string | undefined, line: number | null): void {
     const disk = this.#diskOf(machine)
     const hasChanged = disk.set(key, json)
@@ -149,10 +133,7 @@ export class ExerciseRecorder {
     })
   }
 
-  /**
-   * Logs a note that the exercise's code has made about the machine `subject`. The story shows the note only if
-   * exercise.yaml has a sentence template for `type`.
-   */
+  /** The story shows a note only if exercise.yaml has a sentence for its `type`. */
   recordNote(subject: string, type: string, data: unknown, line: number | null, variable?: string): void {
     const packet = this.#cause?.packet
     const cause = packet?.to === subject && this.#describeIncoming(packet)
@@ -170,25 +151,18 @@ export class ExerciseRecorder {
     this.#log(null, { importance: 'background', subject, breach: { position } })
   }
 
-  /** Logs that a client starts a request. The story shows it only if exercise.yaml has a sentence for `type`. */
+  /** The story shows a request only if exercise.yaml has a sentence for its `type`. */
   recordRequest(client: string, type: string, body: unknown): void {
     const sentence = this.#narrator.fillTemplate(`request ${type}`, { by: client }, body)
     this.#logScenarioEntry(sentence || null, { machine: client, requestOrNoteType: type })
   }
 
-  /**
-   * Logs a fault of kind `event`, whose effect the exercise itself defines. `type` is the fault's name, such as
-   * 'outage', and `body` holds its parameters.
-   */
+  /** The exercise itself defines the effect of an `event` fault, such as 'outage'. */
   recordEventFault(machine: string, type: string, body: unknown): void {
     const sentence = this.#narrator.fillTemplate(`event ${type}`, { by: machine }, body)
     this.#logScenarioFault(sentence ?? `${this.#narrator.nameOf(machine)}: ${type}`, machine)
   }
 
-  /**
-   * Logs a send, followed by the packet's loss or delay, if any. `isCut` means that the link is cut, which is then
-   * given as the reason for the loss.
-   */
   recordSend(
     packet: ExercisePacket,
     { baseLatencyMs, extraDelayMs, isLost, duplicateDelaysMs }: PacketFate,
@@ -221,7 +195,6 @@ export class ExerciseRecorder {
     }
   }
 
-  /** Records that a packet has arrived. Only a duplicate or delayed packet gets a sentence for its arrival. */
   recordReceive(packet: ExercisePacket, line: number | null, isIgnored: boolean): void {
     this.#cause = { packet, line, shouldMentionArrival: this.#classifier.isBetweenSolutionMachines(packet) }
     const about = { line, machine: packet.to }
@@ -252,7 +225,6 @@ export class ExerciseRecorder {
     this.#log(`${this.#narrator.nameOf(from)} times out on ${this.#narrator.nameOf(to)}`, { line, importance })
   }
 
-  /** Logs the text that `machine.show` puts in the machine's box (its card) on the map. */
   recordCard(machine: string, text: string): void {
     const lines = text.split('\n', 3).map(line => sanitizeAndTruncate(line, 40))
     if (`${lines}` === `${this.#clusterState.cards[machine]}`) return
@@ -260,7 +232,6 @@ export class ExerciseRecorder {
     this.#log(null, { importance: 'background', exactRepeatKey: `${lines}` })
   }
 
-  /** Logs a crash, a pause, or the end of either. A crash blanks the machine's card and loses its unsynced writes. */
   recordStatusChange(machine: string, status: NodeStatus): void {
     const { statuses, cards } = this.#clusterState
     const verbs = { down: 'crashes', paused: 'freezes', up: statuses[machine] === 'down' ? 'restarts' : 'wakes up' }
@@ -276,10 +247,7 @@ export class ExerciseRecorder {
     this.#logScenarioFault(`${this.#narrator.nameOf(machine)} ${verbs[status]}${loss}`, machine, 'status')
   }
 
-  /**
-   * Records that links have been cut or healed: the cuts that are now in force, and a sentence for the story.
-   * `verbPhrase` goes between the two lists of machines: "can no longer reach" or "can again reach", for example.
-   */
+  /** `verbPhrase` goes between the two lists of machines, as "can no longer reach" does. */
   recordLinkChange(machines: readonly string[], others: readonly string[], verbPhrase: string): void {
     const list = (ids: readonly string[]): string => ids.map(id => this.#narrator.nameOf(id)).join(' and ')
     const cuts = Object.entries(this.#world.links).flatMap(([from, links]) =>
@@ -297,17 +265,12 @@ export class ExerciseRecorder {
     )
   }
 
-  /** Logs a jump of a machine's clock. At time 0, the story says "is 2 s ahead" rather than "jumps 2 s ahead". */
   recordClockStep(machine: string, byMs: number): void {
     const [verb, back] = this.#world.nowUs === 0 ? ['is', 'behind'] : ['jumps', 'back']
     const change = `${verb} ${formatRoughDurationMs(Math.abs(byMs))} ${byMs < 0 ? back : 'ahead'}`
     this.#logScenarioFault(`${this.#narrator.nameOf(machine)}'s clock ${change}`, machine)
   }
 
-  /**
-   * Reads a solution's variables through `machine.inspect`, and logs any change. `isMidEvent` means that the machine is
-   * still handling an event.
-   */
   #inspect(machineProcess: MachineProcess, isMidEvent: boolean): void {
     if (this.inspector === null || !machineProcess.isSolution) return
     const { id } = machineProcess
@@ -315,13 +278,11 @@ export class ExerciseRecorder {
       this.#clusterState.machineStates[id] ?? EMPTY_RECORDED_MACHINE_STATE
     const isFirst = Object.keys(before).length === 0
     const reading = this.inspector.read(machineProcess, before, isMidEvent)
-    // Keep the previous variables if reading fails in the middle of an event, because the machine may be halfway
-    // through updating them.
+    // In the middle of an event, the machine may be halfway through updating its variables.
     if (reading === null && isMidEvent) return
     if (reading === null && isFirst) return
     const after = reading ?? {}
-    // Skip unchanged variables, except after a crash. Otherwise the screen would keep showing the restarted machine's
-    // variables as out of date.
+    // After a crash, even unchanged variables are logged, or the screen would keep showing them as out of date.
     if (after === before && !hasStaleVariables) return
     this.#setState(id, { variables: after, hasStaleVariables: false })
     const names = Object.keys(after).filter(name => !Object.is(after[name], before[name]))
@@ -350,7 +311,7 @@ export class ExerciseRecorder {
     for (const variable of names) this.#changesOfEvent.set(variable, this.#entries.at(-1)!)
   }
 
-  /** Records a crash of a machine that runs the learner's code, and returns the disk keys whose writes were lost. */
+  /** Returns the disk keys whose writes were lost. */
   #markCrashed(machine: string): readonly string[] {
     if (!this.#runsSolution(machine)) return []
     const disk = this.#diskOf(machine)

@@ -1,20 +1,18 @@
 import type { NodeStatus } from '../../kernel/trace.ts'
 import type { InspectedVariables } from '../replay/snapshot.ts'
 
-/** The flight of one `ExercisePacket`, which the map draws like a lab's message. `arrivesUs` is null if it is lost. */
+/** `arrivesUs` is null if the packet is lost. */
 export interface RecordedPacketFlight {
   readonly from: string
   readonly to: string
   readonly label: string
   readonly sentUs: number
   readonly arrivesUs: number | null
-  /** Whether the run's summary leaves this packet out. If so, the map hides it too while the summary is shown. */
   readonly isHiddenInSummary: boolean
 }
 
-/** The body of a packet, which the replay shows when the learner stops at a `ReplayStep` about that packet. */
 export interface RecordedPacketBody {
-  /** A heading for the body: "shop's charge to bank" for a packet of the type 'charge'. */
+  /** For example, "shop's charge to bank". */
   readonly title: string
   /** The body, which is truncated if the recording had no room for all of it. */
   readonly json: string
@@ -22,7 +20,6 @@ export interface RecordedPacketBody {
   readonly fullLength: number
 }
 
-/** One moment of a recorded run, with the sentence that the story has for it. */
 export interface ReplayStep {
   readonly atUs: number
   /**
@@ -42,13 +39,8 @@ export interface ReplayStep {
   readonly summaryText: string | null
   /** The line of the solution that sent, handled, wrote or threw in this step. */
   readonly line: number | null
-  /**
-   * The machine that the replay shows as active at this step, always one that runs the solution. For example, if only
-   * shop runs the solution, shop is active both in "shop calls bank" and in "bank answers shop". Null if the step
-   * involves none of the solution's machines.
-   */
+  /** The machine to show as active, which is always one that runs the solution. Null if the step involves none. */
   readonly machine: string | null
-  /** The packet that the replay's sequence diagram draws as an arrow for this step, if any. */
   readonly arrow: RecordedPacketFlight | null
   /** The body of the packet that this step describes or was caused by. Null if there is no packet to show. */
   readonly packetBody: RecordedPacketBody | null
@@ -69,17 +61,13 @@ export interface DiskEntry {
 export interface RecordedMachineState {
   /** What the solution's `machine.inspect` callback returned. */
   readonly variables: InspectedVariables
-  /**
-   * True if the machine has crashed since `variables` were recorded, so that they show its memory from before the
-   * crash. False again once the restarted machine's variables have been recorded.
-   */
+  /** True from a crash until the restarted machine's variables have been recorded. */
   readonly hasStaleVariables: boolean
   readonly disk: readonly DiskEntry[]
   /** How many keys the recording leaves out of `disk`, whose length is capped. */
   readonly omittedKeyCount: number
 }
 
-/** Stands in for a machine whose variables and disk have not been recorded yet. */
 export const EMPTY_RECORDED_MACHINE_STATE: RecordedMachineState = {
   variables: {},
   hasStaleVariables: false,
@@ -92,7 +80,7 @@ export interface RecordedClusterState {
   readonly atUs: number
   /** How many of the recording's `steps` come before this state. */
   readonly stepCount: number
-  /** For each machine, the lines that `machine.show` has put on its card, the box that represents it on the map. */
+  /** What `machine.show` has put on each machine's card, its box on the map. */
   readonly cards: Readonly<Record<string, readonly string[]>>
   readonly statuses: Readonly<Record<string, NodeStatus>>
   /** The links that are cut, with one entry for each direction. */
@@ -108,7 +96,6 @@ export interface RecordedClusterState {
  */
 export interface ExerciseRecording {
   readonly steps: readonly ReplayStep[]
-  /** The packets that the map draws as moving messages. */
   readonly packetFlights: readonly RecordedPacketFlight[]
   readonly clusterStates: readonly RecordedClusterState[]
   /**
@@ -116,12 +103,10 @@ export interface ExerciseRecording {
    * callback that has side effects.
    */
   readonly fingerprint: string
-  /** Whether the solution has registered a `machine.inspect` callback, and so has variables to record. */
   readonly usesInspect: boolean
   /** What is wrong with the `machine.inspect` callback, if anything. */
   readonly inspectProblem: string | null
 }
 
-/** The step's sentence, followed by its line of the solution if it has one. */
 export const formatReplayStep = ({ text, line }: Pick<ReplayStep, 'text' | 'line'>): string =>
   line === null ? text : `${text} (line ${line})`

@@ -4,12 +4,8 @@ import type { ExerciseRecorder } from './recorder.ts'
 import type { ScenarioRequest } from './scenario.ts'
 import type { ExerciseSimulation } from './simulation.ts'
 
-/** Hands a scenario's requests to the clients, and keeps track of the unfinished ones. */
 export class RequestScheduler {
-  /**
-   * A copy of each request that a client has started. In the copy, `atMs` is the actual start time, measured from the
-   * beginning of the run. `endMs` and `result` are filled in when the request finishes.
-   */
+  /** Copies, in which `atMs` is the actual start time. `endMs` and `result` are filled in when a request finishes. */
   readonly started: (Run['requests'][number] & ScenarioRequest)[] = []
   /** The requests that are due and not yet finished, oldest first. */
   #open: ScenarioRequest[] = []
@@ -23,15 +19,12 @@ export class RequestScheduler {
     this.#recorder = recorder
   }
 
-  /** Whether no request is running or queued. Requests that are scheduled for later do not count. */
+  /** Requests that are scheduled for later do not count. */
   get isIdle(): boolean {
     return this.#open.length === 0
   }
 
-  /**
-   * Schedules each request to start after a delay of `request.atMs`. A request is dropped if its client is down by
-   * then. If the client is `oneAtATime`, the request queues behind that client's earlier requests.
-   */
+  /** `request.atMs` is a delay from now. A request is dropped if its client is down by then. */
   schedule(requests: readonly ScenarioRequest[]): void {
     const simulation = this.#simulation
     for (const request of requests)

@@ -10,20 +10,13 @@ import type { Exercise } from '../../course/exercises/exercise.ts'
 import type { SeededRandom } from '../../course/generated/seeded-random.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 
-/**
- * A request in a scenario. Its `id` stays the same when the judge shrinks a failing scenario by removing other
- * requests.
- */
+/** The `id` stays the same when shrinking removes other requests. */
 export type ScenarioRequest = Request & { readonly id: string }
 
-/** A fault in a scenario: the judge API's `Fault`, plus a field that only netsplit sets. */
 export type ScenarioFault = Fault & {
   /**
-   * The id of the only message, or action such as a disk sync, that this fault strikes. `FaultSampler` assigns the ids.
-   * For example, "r3 shop>bank call charge 2" is the second `charge` call from shop to bank that request r3 has caused.
-   *
-   * Shrinking uses this field to treat "lose 10% of the messages" as a list of single losses, and remove them one by
-   * one.
+   * The only message or action that this fault strikes, as `FaultSampler` names it. It lets shrinking treat "lose 10%
+   * of the messages" as single losses. Only netsplit sets this field.
    */
   readonly injectionPointId?: string
 }
@@ -31,20 +24,13 @@ export type ScenarioFault = Fault & {
 export const isMessageFault = (fault: ScenarioFault): fault is ScenarioFault & MessageFault =>
   fault.kind === 'lose' || fault.kind === 'delay' || fault.kind === 'duplicate'
 
-/** True for a crash or pause that follows an action, such as a send or a sync, rather than a fixed time. */
 export const isTriggeredByMachineAction = (fault: ScenarioFault): fault is ScenarioFault & MachineFault =>
   'after' in fault
 
-/**
- * Whether the fault is triggered by an event, rather than at a fixed time. There are three such kinds:
- * - A loss, delay or duplication is triggered when a matching message is sent.
- * - A crash or pause with an `after` field is triggered when the target machine performs an action, such as a sync.
- * - A fault with a `when` field is triggered by a note from the exercise's code, such as "a leader is elected".
- */
 export const waitsForTrigger = (fault: ScenarioFault): boolean =>
   isMessageFault(fault) || isTriggeredByMachineAction(fault) || 'when' in fault
 
-/** The input of one run: everything that the run depends on besides the code, above all its requests and faults. */
+/** Everything that a run depends on besides the code. */
 export interface ExerciseScenario {
   readonly seed: number
   /**
@@ -73,7 +59,7 @@ export const toJudgeApiRandom = (generator: SeededRandom): Random => ({
   chance: probability => generator.next() < probability,
 })
 
-/** Fills in the defaults of a generated scenario (`Day` is the exercise API's name for one), and adds request ids. */
+/** `Day` is the exercise API's name for a scenario. */
 export const toExerciseScenario = (
   { setup = null, requests, finalRequests = [], faults = [], nemesis, ...timing }: Day,
   seed: number,
@@ -88,10 +74,8 @@ export const toExerciseScenario = (
   ...(nemesis !== undefined && { nemesis: { plan: nemesis, odds: {} } }),
 })
 
-/** An entry under `keys:` in exercise.yaml: a key, and the fault that pressing it injects. */
 type FaultKeyBinding = Exercise['keys'][number]
 
-/** Returns the scenario with an extra fault, which the learner has injected by pressing a key at `atMs`. */
 export const withLearnerInjectedFault = (
   scenario: ExerciseScenario,
   { fault }: FaultKeyBinding,
@@ -119,7 +103,6 @@ const REQUIRED_FIELDS: Readonly<Record<Fault['kind'], readonly string[]>> = {
  */
 const MACHINE_PLACEHOLDER = /^\$\d$/
 
-/** Describes the first mistake that the exercise's author has made in a scenario, or returns null. */
 export const findScenarioProblem = (
   { requests, finalRequests, faults }: ExerciseScenario,
   { machines }: Exercise,
@@ -134,7 +117,7 @@ export const findScenarioProblem = (
     if (when !== undefined && (typeof when?.note !== 'string' || typeof when.turn !== 'number'))
       return 'The "when" of a fault needs a "note" and a "turn"; add them.'
     const targets = ['machine', 'machines', 'between', 'from', 'to'].flatMap(field => Reflect.get(fault, field) ?? [])
-    // Don't check placeholders such as `$0`, because they are replaced with machine names only during the run.
+    // Placeholders such as `$0` are replaced only during the run.
     names.push(...targets.filter(name => when === undefined || !MACHINE_PLACEHOLDER.test(name)))
   }
   const unknown = names.map(String).find(name => !Object.hasOwn(machines, name))

@@ -23,7 +23,6 @@ type PacketIndex = number
 type TimerName = string
 type CommandIndex = number
 
-/** The code of one machine, as the simulator sees it. */
 export interface MachineEventHandler {
   /**
    * Handles one simulator event. Events can hold only JSON, so they refer to objects by index:
@@ -67,10 +66,7 @@ const createProtocolAdapter = (boot: MachineBootFunction): Protocol<DiskContents
   }
 }
 
-/**
- * The simulator's specification for an exercise's machines. `syncMsOf` returns how long a machine's disk sync takes
- * right now, since a fault can change that time during the run.
- */
+/** `syncMsOf` is a function, because a fault can change the duration of a sync during the run. */
 export const exerciseSimSpecOf = (
   exercise: Exercise,
   seed: number,

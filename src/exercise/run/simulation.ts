@@ -30,13 +30,9 @@ interface SimulationListener {
   onUndelivered(packetIndex: number): void
 }
 
-/** Drives the simulator for one run of an exercise, and starts the scenario's requests and faults between events. */
 export class ExerciseSimulation {
   readonly world: World
-  /**
-   * Every `ScenarioCommand` issued so far. The simulator event that delivers a command to a machine holds an index into
-   * this list, because events must be JSON and a command contains a callback.
-   */
+  /** An event holds only an index into this list, because events must be JSON and a command contains a callback. */
   readonly commands: ScenarioCommand[] = []
   readonly activeSlowDiskFaults = new Set<Extract<Fault, { kind: 'slow-disk' }>>()
   /**
@@ -49,12 +45,8 @@ export class ExerciseSimulation {
   readonly #spec: SimSpec
   readonly #syncMs: number
   readonly #listener: SimulationListener
-  /**
-   * The pending callbacks from `at`, which start and end the scenario's requests and faults. Sorted by descending time,
-   * so that `pop` returns the callback that is due next.
-   */
+  /** Sorted by descending time, so that `pop` returns the callback that is due next. */
   readonly #scheduled: { readonly us: number; readonly callback: () => void }[] = []
-  /** A lower bound for `scenarioEndUs`. */
   #minScenarioEndUs = 0
 
   constructor(exercise: Exercise, seed: number, listener: SimulationListener) {
@@ -77,23 +69,16 @@ export class ExerciseSimulation {
     return Math.max(this.#minScenarioEndUs, callbackDueLast?.us ?? 0)
   }
 
-  /**
-   * The elapsed simulated time in units of ten seconds, rounded up. The solution's quotas are multiplied by this
-   * number. Counting stops at `scenarioEndUs`, so that a solution cannot earn larger quotas by dragging out the run.
-   */
+  /** The factor on the solution's quotas. It stops at `scenarioEndUs`, so that dragging out a run earns nothing. */
   get tenSecondPeriods(): number {
     return Math.max(1, Math.ceil(Math.min(this.world.nowUs, this.scenarioEndUs) / TEN_SECONDS_US))
   }
 
-  /**
-   * Raises `scenarioEndUs` to at least `ms`, so that the run waits for a fault that ends then. Ignores Infinity,
-   * because the run cannot wait for a fault that never ends.
-   */
+  /** Ignores Infinity, because the run cannot wait for a fault that never ends. */
   extendScenarioUntil(ms: number): void {
     if (ms < Infinity) this.#minScenarioEndUs = Math.max(this.#minScenarioEndUs, msToUs(ms))
   }
 
-  /** The duration of a sync that the machine starts now. */
   syncMsOf(machine: string): number {
     const delays = [...this.activeSlowDiskFaults].map(fault => (fault.machine === machine ? fault.byMs : 0))
     return this.#syncMs + Math.max(0, ...delays)
@@ -109,19 +94,13 @@ export class ExerciseSimulation {
     }
   }
 
-  /**
-   * Applies an action to the simulator. Returns false if the simulator refuses the action, such as crashing a machine
-   * that is already down.
-   */
+  /** False if the simulator refuses the action, such as crashing a machine that is already down. */
   apply(action: SimAction): boolean {
     return !('refusalReason' in applyAction(this.#spec, this.world, action))
   }
 
-  /** Tells a machine to carry out the command. */
   deliverCommand(machine: string, command: ScenarioCommand): void {
     const index = this.commands.push(command) - 1
-    // Send the command's index, because simulator actions can hold only JSON. `configure` just passes the value on to
-    // the machine.
     this.apply({ act: 'configure', node: nodeId(machine), config: index })
   }
 
@@ -135,10 +114,7 @@ export class ExerciseSimulation {
     link.cut = cut
   }
 
-  /**
-   * Starts every machine, before any callback that is scheduled for time 0. The simulator's first events are the
-   * starts, one for each node.
-   */
+  /** The simulator's first events are the starts, one for each node. They precede any callback for time 0. */
   start(): void {
     for (const _ of this.#spec.nodes) this.#step()
   }

@@ -9,7 +9,7 @@ import { pathArgument } from '../../command-lines.ts'
 
 export interface HandedOutFile {
   readonly name: string
-  /** The original name may not work in every shell, for example. */
+  /** Whether the instructor must rename the file to `name`, for example so that it works in every shell. */
   readonly needsRenaming: boolean
 }
 

@@ -11,7 +11,6 @@ import type { FaultSampler } from './fault-sampler.ts'
 /** Ends a fault early. It does nothing if the fault is over. */
 type EndFault = () => void
 
-/** Applies faults to the simulation, and undoes them when they end. */
 export class FaultInjector {
   readonly #cuts = new Set<SimAction>()
   readonly #machines: Exercise['machines']
@@ -37,24 +36,18 @@ export class FaultInjector {
     this.#onCrash = onCrash
   }
 
-  /**
-   * Schedules the scenario's faults that have a fixed time. It skips those that wait for a message, an action of a
-   * machine or a `world.note`.
-   */
   schedule(faults: readonly ScenarioFault[]): void {
     for (const fault of faults) {
       if (waitsForTrigger(fault)) continue
-      // Apply a clock fault for time 0 at once, so that the machine boots with its clock already skewed. A scheduled
-      // callback would run only after the boot.
+      // The machine must boot with its clock already skewed, and a scheduled callback would run only after the boot.
       if (fault.kind === 'clock' && !fault.atMs) this.inject(fault)
       else this.#simulation.at(fault.atMs ?? 0, () => this.inject(fault))
     }
   }
 
   /**
-   * Called after each action of a machine, such as a send. If the action triggers a crash or pause, the fault is
-   * injected once the current event is over. `typeOrKey` is the type of a message or note, a disk key, or '' for a disk
-   * sync.
+   * A crash or pause that the action triggers is injected once the current event is over. `typeOrKey` is the type of a
+   * message or note, a disk key, or '' for a disk sync.
    */
   afterAction(machine: string, action: MachineFault['after'], typeOrKey: string): void {
     const fault = this.#sampler.faultAfter(machine, action, typeOrKey)
@@ -119,10 +112,6 @@ export class FaultInjector {
     })
   }
 
-  /**
-   * Logs a fault that has started, and schedules `undo` for its end. Returns a function that ends the fault early, by
-   * running `undo` at once instead.
-   */
   #undoAfter(fault: Fault, forMs: number, undo: () => void): EndFault {
     const entry = this.#log.addFault(fault, forMs)
     const cancel = this.#simulation.at(entry.endMs, undo)

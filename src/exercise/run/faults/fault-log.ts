@@ -4,7 +4,7 @@ import type { ExerciseSimulation } from '../simulation.ts'
 
 /** Records the faults that strike during a run, so that the run can be judged and reproduced. */
 export class FaultLog {
-  /** One entry for each injected fault, with its start and end. The exercise's checks read it as `Run.faults`. */
+  /** The exercise's checks read these as `Run.faults`. */
   readonly occurrences: Run['faults'] = []
   /**
    * The faults that actually occurred, in a form that reproduces this run. Shrinking removes entries one at a time.
@@ -17,19 +17,15 @@ export class FaultLog {
 
   constructor(simulation: ExerciseSimulation, faults: readonly ScenarioFault[]) {
     this.#simulation = simulation
-    // Start with the faults that have a fixed time, because only these are known in advance. The others are appended
-    // when they occur. For example, a random loss is appended as "lose this particular message".
+    // Only faults with a fixed time are known in advance. The others are appended when they occur.
     this.deterministicFaults = faults.filter(fault => !waitsForTrigger(fault))
   }
 
-  /**
-   * Logs a fault that starts now and ends by itself after `forMs`, such as a delay. The run lasts at least until then.
-   */
   addFaultAndExtendRun(fault: Fault, forMs: number): void {
     this.#simulation.extendScenarioUntil(this.addFault(fault, forMs).endMs)
   }
 
-  /** Logs a fault that starts now, and returns its entry, so that the caller can correct `endMs` if it ends early. */
+  /** Returns the entry, so that the caller can correct `endMs` if the fault ends early. */
   addFault(fault: Fault, forMs: number): { endMs: number } {
     const { nowMs } = this.#simulation
     const entry = { ...fault, atMs: nowMs, endMs: nowMs + forMs }

@@ -9,17 +9,11 @@ import type { FaultLog } from './fault-log.ts'
 
 interface MessageFaultEntry {
   readonly fault: ScenarioFault & MessageFault
-  /**
-   * Mixed into the random numbers for this fault, along with the run's seed and the message's id. Faults with different
-   * salts decide independently whether to strike the same message.
-   */
+  /** Faults with different salts decide independently whether to strike the same message. */
   readonly salt: number
 }
 
-/**
- * Added to the salt of a fault that a note triggers, so that the salt cannot collide with the small salts of other
- * faults. Faults with the same salt would get the same random numbers, and so tend to strike the same messages.
- */
+/** Keeps the salt of a fault that a note triggers from colliding with the small salts of other faults. */
 const NOTE_TRIGGERED_SALT_OFFSET = 1_000_000
 
 /** The salt for the random number that decides a message's normal latency, before any fault adds a delay. */
@@ -49,44 +43,34 @@ export class FaultSampler {
   readonly #seed: number
   readonly #simulation: ExerciseSimulation
   readonly #log: FaultLog
-  /**
-   * The faults that lose, delay or duplicate messages, indexed for fast lookup. The key is the id of the single message
-   * that a fault targets, or `ANY_MESSAGE`.
-   */
+  /** By the id of the single message that a fault targets, or `ANY_MESSAGE`. */
   readonly #messageFaults = new Map<string, readonly MessageFaultEntry[]>()
   readonly #afterActionFaults: readonly (ScenarioFault & MachineFault)[]
   /**
-   * Counts how often each event has occurred, such as shop sending `charge` to bank. The count becomes part of the
-   * event's id, so that a fault can target, say, only the third such message.
+   * The count becomes part of an injection point's id, so that a fault can target, say, only the third such message.
    */
   readonly #occurrenceCounts = new Map<string, number>()
   readonly #strikeCounts = new Map<ScenarioFault, number>()
 
   constructor(exercise: Exercise, scenario: ExerciseScenario, simulation: ExerciseSimulation, log: FaultLog) {
-    // Leave out the faults that wait for a note (`when`), such as "a leader is elected". `NoteTriggeredFaultScheduler`
-    // starts those faults when the note occurs.
+    // `NoteTriggeredFaultScheduler` starts the faults that wait for a note.
     const faults = scenario.faults.filter(fault => !('when' in fault))
     this.#exercise = exercise
     this.#seed = scenario.seed
     this.#simulation = simulation
     this.#log = log
-    // Give each fault a different `salt` for its random numbers. Otherwise, faults would tend to hit the same messages.
     for (const [index, fault] of faults.filter(isMessageFault).entries())
       this.#addMessageFault(fault.injectionPointId ?? ANY_MESSAGE, { fault, salt: BASE_LATENCY_SALT + 1 + index })
     this.#afterActionFaults = faults.filter(isTriggeredByMachineAction)
   }
 
-  /**
-   * Starts a fault that loses, delays or duplicates messages for the next `fault.forMs` milliseconds. Called when a
-   * note, such as "a leader is elected", triggers the fault. Returns a function that ends the fault early.
-   */
+  /** Starts a fault now, for `fault.forMs`. Returns a function that ends it early. */
   activate(fault: ScenarioFault & MessageFault): () => void {
     const atMs = this.#simulation.nowMs
     const active = { ...fault, atMs, untilMs: atMs + (fault.forMs ?? 0) }
     this.#addMessageFault(ANY_MESSAGE, {
       fault: active,
-      // Derive the random numbers from `when.turn` rather than from an array index, so that this fault behaves the same
-      // when other faults are removed from the scenario.
+      // Unlike an array index, `when.turn` stays the same when other faults are removed from the scenario.
       salt: NOTE_TRIGGERED_SALT_OFFSET + (fault.when?.turn ?? 0),
     })
     return () => {
@@ -113,7 +97,6 @@ export class FaultSampler {
     return baseLatencyMs + byMs
   }
 
-  /** Samples the packet's latency, and applies and logs the faults that strike it. */
   decideFate(packet: ExercisePacket): SampledPacketFate {
     const exercise = this.#exercise
     const { from, to, kind, type } = packet
@@ -138,9 +121,8 @@ export class FaultSampler {
       const range = fault.kind === 'lose' ? 0 : (fault.byMs ?? [0, 300])
       const byMs = typeof range === 'number' ? range : Math.ceil(sampleBetween(range, salt))
       const isNoteTriggered = fault.when !== undefined
-      // Record the fault for this message alone (`injectionPointId`), so that a failing run can be simplified by
-      // removing one loss, delay or duplicate at a time. Skip note-triggered faults, because
-      // `NoteTriggeredFaultScheduler` has already recorded them.
+      // A fault for this message alone lets shrinking remove one loss, delay or duplicate at a time.
+      // `NoteTriggeredFaultScheduler` has already recorded its own faults.
       if (!isNoteTriggered) this.#log.deterministicFaults.push({ ...fault, injectionPointId, byMs })
       if (fault.kind === 'delay') fate.extraDelayMs += byMs
       this.#log.addFaultAndExtendRun(
@@ -178,11 +160,8 @@ export class FaultSampler {
   }
 
   /**
-   * Returns a new id for a place where a fault can strike: a message, or an action such as a disk sync. For example,
-   * "r3 shop>bank call charge 2" is the second `charge` call from shop to bank that request r3 has caused.
-   *
-   * The id seeds the random decisions about the message or action. Counting per request keeps r3's ids, and so its
-   * faults and latencies, the same when shrinking removes another request.
+   * For example, "r3 shop>bank call charge 2" is the second `charge` call from shop to bank that request r3 has caused.
+   * Counting per request keeps r3's faults and latencies the same when shrinking removes another request.
    */
   #nextInjectionPointId(what: string): string {
     const name = `${this.#simulation.originId} ${what}`
@@ -191,10 +170,7 @@ export class FaultSampler {
     return `${name} ${count}`
   }
 
-  /**
-   * Whether the fault applies to this message or action (`injectionPointId`) at the current time. No fault applies in
-   * the run's final phase, which checks the system at rest.
-   */
+  /** No fault applies in the final phase, which checks the system at rest. */
   #isDue(fault: ScenarioFault & Aimed, injectionPointId: string, typeOrKey: string): boolean {
     if ((fault.injectionPointId ?? injectionPointId) !== injectionPointId) return false
     if ((fault.type ?? typeOrKey) !== typeOrKey) return false
@@ -202,8 +178,6 @@ export class FaultSampler {
     return !isInFinalPhase && nowMs >= (fault.atMs ?? 0) && nowMs < (fault.untilMs ?? this.#exercise.stormMs)
   }
 
-  // Decides whether a fault that is in force takes effect this time. It does so with probability `chance`, and at most
-  // `times` times in a run. A fault that is pinned to one message or action (`injectionPointId`) always does.
   #tryStrike(fault: ScenarioFault & Aimed, defaultTimes: number, injectionPointHash: Word64, salt: number): boolean {
     if (fault.injectionPointId !== undefined) return true
     const strikeCount = this.#strikeCounts.get(fault) ?? 0

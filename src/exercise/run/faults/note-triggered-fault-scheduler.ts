@@ -7,10 +7,7 @@ import type { FaultLog } from './fault-log.ts'
 
 type NoteTriggeredFault = ScenarioFault & Required<Pick<Fault, 'when'>>
 
-/**
- * Replaces each placeholder `$n` in a fault with `machines[n]`, wrapping around at the end. For example, if `machines`
- * is n2, n3 and n1, a crash of `$0` becomes a crash of n2.
- */
+/** `$n` stands for `machines[n]`, wrapping around at the end. */
 const resolveTargets = (fault: NoteTriggeredFault, machines: readonly string[]): Fault =>
   JSON.parse(
     JSON.stringify(fault).replace(/"\$(\d)"/g, (_, index) => JSON.stringify(machines[index % machines.length])),
@@ -24,12 +21,9 @@ const resolveTargets = (fault: NoteTriggeredFault, machines: readonly string[]):
  * 1, which crash the leader. The second "elected" note triggers those of turn 2, which cut off the new leader.
  */
 export class NoteTriggeredFaultScheduler {
-  /** The faults that no note has triggered yet, in the order in which they will strike. */
+  /** In the order in which they will strike. */
   #waiting: readonly NoteTriggeredFault[]
-  /**
-   * Callbacks that undo the most recently triggered faults, for example by healing a cut. They run when the next faults
-   * in `#waiting` are triggered.
-   */
+  /** These undo the latest turn's faults when the next turn is triggered. */
   #previousTurnCleanups: (() => void)[] = []
   readonly #exercise: Exercise
   readonly #simulation: ExerciseSimulation
@@ -52,10 +46,6 @@ export class NoteTriggeredFaultScheduler {
       .sort((a, b) => a.when.turn - b.when.turn)
   }
 
-  /**
-   * Called when a machine emits a note. If the next queued fault is waiting for a note of this `type`, and faults are
-   * allowed at this time, triggers that fault and any others with the same sequence number (`when.turn`).
-   */
   onNote(machine: string, type: string): void {
     const simulation = this.#simulation
     const [next] = this.#waiting
@@ -80,10 +70,6 @@ export class NoteTriggeredFaultScheduler {
       })
   }
 
-  /**
-   * The machines that run the same code as `machine`, in the order of exercise.yaml, rotated so that `machine` comes
-   * first.
-   */
   #peersStartingAt(machine: string): readonly string[] {
     const { machines } = this.#exercise
     const group = Object.keys(machines).filter(id => machines[id]?.runs === machines[machine]?.runs)

@@ -13,16 +13,11 @@ import type { MachineProcess } from './machine-process.ts'
 import type { MachineMessaging } from './messaging.ts'
 import type { MachineTimers } from './timers.ts'
 
-/** How long `machine.call` waits for a reply, unless it is given `timeoutMs`. */
 const DEFAULT_TIMEOUT_MS = 1000
 
 /** The value of `Date.now()` at the start of a run, unless a fault has shifted the machine's clock. */
 const EPOCH_MS = Date.UTC(2030, 0, 1)
 
-/**
- * Creates the timers, clocks, random numbers and console of one machine. While the machine's code runs, globals such as
- * `setTimeout` and `Date.now` delegate to them.
- */
 export const createMachineRuntime = (
   machineProcess: MachineProcess,
   timers: MachineTimers,
@@ -33,8 +28,7 @@ export const createMachineRuntime = (
   dateMs: () => EPOCH_MS + Math.floor(machineProcess.wallClockUs / 1000),
   uptimeMs: () => machineProcess.uptimeMs(),
   random: () => random.next(),
-  // Use `bind`, because an arrow function would add a stack frame. We find the learner's line from a short stack trace,
-  // and an extra frame could push that line out.
+  // An arrow function would add a stack frame, which could push the learner's line out of our short stack trace.
   startTimer: timers.start.bind(timers),
   halt: machineProcess.halt.bind(machineProcess),
   stopTimer: id => timers.stop(id),
@@ -49,10 +43,7 @@ export const createMachineRuntime = (
   },
 })
 
-/**
- * Creates the `machine` object that an exercise's code receives. Its methods validate their arguments, because that
- * code is not type-checked.
- */
+/** The methods validate their arguments, because an exercise's code is not type-checked. */
 export const createMachineApi = (
   machineProcess: MachineProcess,
   peers: readonly string[],
@@ -105,9 +96,8 @@ export const createMachineApi = (
 const typeOf = (value: unknown): string => (value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value)
 
 /**
- * Returns the hint 'Is an "await" missing on line N?', or '' if the hint does not apply. A machine that makes a call
- * and then sends a malformed packet in the same instant cannot have waited for the call's result. Calls are often made
- * side by side on purpose, so a request gets the hint only if its field is missing.
+ * A machine that makes a call and sends a malformed packet in the same instant cannot have waited for the result. Calls
+ * are often made side by side on purpose, so a request gets the hint only if its field is missing.
  */
 const missingAwaitRemedy = (malformed: ExercisePacket | null, found: unknown, { calls }: ExerciseNetwork): string => {
   if (malformed === null || (malformed.call === null && found !== undefined)) return ''
@@ -116,28 +106,20 @@ const missingAwaitRemedy = (malformed: ExercisePacket | null, found: unknown, { 
 }
 
 /**
- * The handlers that a machine has registered with `world.on`, keyed by type. A scenario calls these handlers to make a
- * machine do something: a client to send a request, for example, or a server to have an 'outage'. Only machines written
- * by the exercise's author can register them.
+ * The handlers of `world.on`, by type, through which a scenario drives the machines that the exercise's author writes.
  */
 export type ScenarioCommandHandlers = Map<string, (body: unknown) => unknown>
 
 /** The parts of a run that the solution cannot reach, but the machines written by the exercise's author can. */
 interface WorldApiDependencies {
   readonly solutionFile: string
-  /** The data that the exercise has generated for this run, which `world.setup` returns. */
   readonly setup: unknown
   readonly simulation: ExerciseSimulation
   readonly network: ExerciseNetwork
   readonly notes: NoteHandler
 }
 
-/**
- * Creates `world`, the extra API for the machines that the exercise's author writes. With it, a machine can:
- * - handle the scenario's commands, such as a client's request (`on`)
- * - record what has happened, for the exercise's rules to check (`note`)
- * - end the run with an error that blames the solution for a malformed message (`complain`, `expect`)
- */
+/** `world` is the extra API for the machines that the exercise's author writes. */
 export const createExerciseWorldApi = (
   machineProcess: MachineProcess,
   messaging: MachineMessaging,

@@ -9,15 +9,12 @@ import type { MachineProcess } from './machine-process.ts'
 interface SyncBatch {
   /** Identifies the simulator event that started this batch. Each event has its own outbox object. */
   readonly outbox: MachineProcess['outbox']
-  /**
-   * The id of the request or other cause that led to the first `disk.sync` call. Messages that are sent after the sync
-   * completes are attributed to the same cause.
-   */
+  /** Messages that are sent after the sync are attributed to the cause of the first `disk.sync` call. */
   readonly originId: string
   readonly waiting: (() => void)[]
 }
 
-/** The disk of one machine. The simulator decides which of its contents survive a crash. */
+/** The simulator decides which of the contents survive a crash. */
 export class MachineDisk {
   /** Oldest first. The simulator will send one `synced` event for each batch. */
   readonly #pendingSyncs: SyncBatch[] = []
@@ -74,7 +71,6 @@ export class MachineDisk {
     })
   }
 
-  /** Completes the oldest pending sync, on the simulator's `synced` event. */
   finishSync(): void {
     const { originId, waiting } = this.#pendingSyncs.shift()!
     this.#simulation.originId = originId

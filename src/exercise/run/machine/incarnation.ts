@@ -33,10 +33,7 @@ interface RunEnvironment {
   readonly lineFinder: CallerLineFinder | null
 }
 
-/**
- * One machine, from a start to the next crash. This class builds the machine's timers, disk and messaging, and routes
- * each event to one of those parts or to the machine's code.
- */
+/** One machine, from a start to the next crash. */
 export class MachineIncarnation implements MachineEventHandler {
   readonly #environment: RunEnvironment
   readonly #peers: readonly string[]
@@ -44,9 +41,7 @@ export class MachineIncarnation implements MachineEventHandler {
   readonly #timers: MachineTimers
   readonly #disk: MachineDisk
   readonly #messaging: MachineMessaging
-  /** What globals such as `setTimeout` and `Date.now` delegate to while this machine's code runs. */
   readonly #runtime: MachineRuntime
-  /** The handlers through which a scenario drives this machine, for example to make a client send a request. */
   readonly #commandHandlers: ScenarioCommandHandlers = new Map()
 
   constructor(environment: RunEnvironment, id: string, peers: readonly string[], disk: DiskContents, restarts: number) {
@@ -66,7 +61,7 @@ export class MachineIncarnation implements MachineEventHandler {
     )
   }
 
-  /** Handles an event, and runs the machine's code until every async task has finished or is blocked on an `await`. */
+  /** Runs the machine's code until every async task has finished or is blocked on an `await`. */
   handleEvent(event: NodeEvent<number, string, number>, outbox: Outbox<number, string>): void {
     const { simulation, network, invariantMonitor, recorder } = this.#environment
     const machineProcess = this.#process

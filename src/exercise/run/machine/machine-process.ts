@@ -9,24 +9,17 @@ import type { ExerciseSimulation } from '../simulation.ts'
 import { uncaughtErrorOf } from './call-error.ts'
 import type { QuotaResource, SolutionResourceQuota } from './quota.ts'
 
-/**
- * The simulated process in which one machine's code runs, from a start to the next crash. It holds what the machine's
- * timers, disk and messaging all need: the current outbox and clock, the running source line, and the quota.
- */
+/** What a machine's timers, disk and messaging share, from a start to the next crash. */
 export class MachineProcess {
   readonly id: string
   readonly realm: Realm
   /** Whether the machine runs the code that is being judged, rather than code that the exercise provides. */
   readonly isSolution: boolean
   readonly module: CompiledModule
-  /** Sends the machine's messages and sets its timers during the current event. */
   outbox!: Outbox<number, string>
   /** The machine's wall clock at the start of the current event, including any jumps that faults have caused. */
   wallClockUs = 0
-  /**
-   * Whether the machine's main function, which may be async, is still running. While it is, a message without a handler
-   * is held back instead of being treated as an error.
-   */
+  /** True while the main function, which may be async, runs. A message without a handler is then held back. */
   isStarting = true
   /** The latest callback given to `machine.inspect`. */
   inspectCallback: (() => unknown) | null = null
@@ -62,20 +55,13 @@ export class MachineProcess {
     this.realm.monitor.report(location, text)
   }
 
-  /**
-   * Reports an error at the source line that is running, or at `fallbackLine` if that is unknown, and throws to stop
-   * the code.
-   */
   halt(text: string, fallbackLine: number | null = null): never {
     return this.realm.monitor.halt({ file: this.module.file, line: this.#currentLocation().line ?? fallbackLine }, text)
   }
 
   /**
-   * Returns the current line number in the solution, or null unless this machine runs the solution and the run is being
-   * recorded.
-   *
-   * If several lines are on the call stack, prefers a line whose source text contains `searchText` (a message type or a
-   * disk key).
+   * Null unless this machine runs the solution and the run is being recorded. Of the lines on the stack, one that
+   * contains `searchText` (a message type or a disk key) is preferred.
    */
   line(searchText?: string): number | null {
     return this.#lineFinder === null
@@ -83,11 +69,7 @@ export class MachineProcess {
       : this.#lineFinder.find(searchText, `${this.id} ${this.#simulation.originId}`)
   }
 
-  /**
-   * Charges the use of a resource, such as messages or timers, to the solution's quota, and halts the code if the quota
-   * is exceeded. Code that the exercise provides is not charged. The error points at `fallbackLine` if the running line
-   * is unknown.
-   */
+  /** Halts the code if the quota is exceeded. Code that the exercise provides is not charged. */
   spendQuota(resource: QuotaResource, amount = 1, fallbackLine: number | null = null): void {
     const error = this.isSolution ? this.#quota.spend(resource, amount) : null
     if (error !== null) this.halt(error, fallbackLine)
@@ -100,10 +82,7 @@ export class MachineProcess {
   }
 
   /**
-   * Converts a value to JSON, and charges its length to the quota on data sent and stored.
-   *
-   * Halts the code if the value is not valid JSON. The error begins with `errorPrefix` and `label`, as in `The message
-   * "charge"`, and points at `fallbackLine` if the running line is unknown.
+   * Charges the quota, and halts the code if the value is not JSON. The error begins with `errorPrefix` and `label`.
    */
   serialize(value: unknown, errorPrefix: string, label: string, fallbackLine: number | null = null): string {
     const problem = findJsonProblem(value)

@@ -16,15 +16,9 @@ interface Handler {
   readonly line: number | null
 }
 
-/** Sends and receives the messages of one running machine: one-way sends, calls, and replies. */
 export class MachineMessaging {
-  /** The handlers that `machine.on` has registered, by message type. */
   readonly handlers = new Map<string, Handler>()
-  /**
-   * The packet that this machine received most recently. Used to locate a mistake: when a machine written by the
-   * exercise's author rejects its input as malformed, this packet is assumed to be that input, and the error points to
-   * the line that sent the packet.
-   */
+  /** If one of the exercise's machines rejects its input as malformed, the error points to the line that sent this. */
   lastReceivedPacket: ExercisePacket | null = null
   readonly #pendingCalls = new Map<ExercisePacket, (reply: ExercisePacket) => void>()
   /** Messages that arrived before the starting machine had a handler for them. */
@@ -52,7 +46,7 @@ export class MachineMessaging {
     this.#recorder = recorder
   }
 
-  /** Transmits a one-way message or a call's request. Invalid arguments end the run with an error, and throw. */
+  /** Invalid arguments end the run with an error, and throw. */
   send(kind: 'call' | 'send', to: unknown, type: unknown, body: unknown = {}): ExercisePacket {
     const machineProcess: MachineProcess = this.#process
     const { machines } = this.#compiled.exercise
@@ -74,10 +68,7 @@ export class MachineMessaging {
     )
   }
 
-  /**
-   * Sends a request and resolves with the body of its reply. Rejects with a `CallError` after a timeout or an error
-   * reply.
-   */
+  /** Rejects with a `CallError` after a timeout or a refusal. */
   call(to: unknown, type: unknown, body: unknown, timeoutMs: unknown): Promise<unknown> {
     const { realm } = this.#process
     const request = this.send('call', to, type, body)
@@ -100,22 +91,12 @@ export class MachineMessaging {
     })
   }
 
-  /**
-   * Creates a `CallError`, on either side of a call:
-   * - on the caller, to reject a `machine.call` after a timeout or an error reply
-   * - on the receiver, as the result of `machine.refuse`
-   *
-   * `line` is the source line of the `machine.call` or `machine.refuse`, or null if the line is unknown.
-   */
   createError(code: string, details: unknown, text: string, line: number | null): CallError {
     const { realm, module } = this.#process
     return createCallError(realm, code, details, { file: module.file, line, text, atMs: this.#simulation.nowMs })
   }
 
-  /**
-   * Hands a message to its handler, or a reply to the call that is waiting for it. A reply is ignored if its call has
-   * already ended, for example with a timeout.
-   */
+  /** A reply is ignored if its call has already ended, for example with a timeout. */
   receive(packet: ExercisePacket): void {
     const isReply = packet.call !== null
     const line = packet.call?.line ?? this.handlers.get(packet.type)?.line ?? null
@@ -125,7 +106,7 @@ export class MachineMessaging {
     else this.#handle(packet)
   }
 
-  /** Redelivers the messages that arrived before their handler was registered. Returns whether there were any. */
+  /** Returns whether there were any. */
   retryEarlyMessages(): boolean {
     if (this.#earlyMessages.length === 0) return false
     for (const packet of this.#earlyMessages.splice(0)) this.#handle(packet)
@@ -162,10 +143,7 @@ export class MachineMessaging {
     else this.#reply(packet, 'refusal', { code, details }, report.line)
   }
 
-  /**
-   * Reports an exception that a handler has thrown. A TypeError at the same instant as a call may come from an
-   * unawaited promise, so the report then suggests `await`.
-   */
+  /** A TypeError at the same instant as a call may come from an unawaited promise. */
   #reportThrown(error: unknown): void {
     const { realm, module } = this.#process
     const { text, ...location } = uncaughtErrorOf(error, realm, module.file)
@@ -182,8 +160,7 @@ export class MachineMessaging {
     const known = [...this.handlers.keys()].map(other => sanitizeAndTruncate(other, 40))
     const similar = isSolution ? [...this.handlers].find(([other]) => isLikelyTypo(type, other)) : undefined
     if (similar !== undefined) {
-      // The typo may be at the sender or at the handler, so the error cites both lines. If the sender is not the
-      // learner's code, `line` is null and only the handler's line is cited.
+      // The typo may be at the sender or at the handler, so the error cites both lines if it knows them.
       const handler = `"${sanitizeAndTruncate(similar[0], 40)}"${line === null ? '' : ` (line ${similar[1].line})`}`
       const text = `${id} has no handler for the message "${name}", only for ${handler}; make the spelling match.`
       realm.monitor.report({ file: solution.file, line: line ?? similar[1].line }, text)

@@ -11,10 +11,7 @@ import type { ExerciseSimulation } from '../simulation.ts'
  */
 export type QuotaResource = 'messages' | 'logs' | 'timers' | 'syncs' | 'characters'
 
-/**
- * How much of each resource the solution may use per ten simulated seconds, and the error message for using more. A run
- * of 30 s may use three times as much in all. In the message, `#` stands for that total.
- */
+/** In the message, `#` stands for the run's total, which grows with every ten simulated seconds. */
 const LIMITS_PER_TEN_SECONDS: Readonly<Record<QuotaResource, readonly [number, string]>> = {
   messages: [30_000, 'The code floods the network with over # messages in one run; wait between attempts.'],
   logs: [10_000, 'The code floods the log with over # lines in one run; print less.'],
@@ -26,13 +23,7 @@ const LIMITS_PER_TEN_SECONDS: Readonly<Record<QuotaResource, readonly [number, s
   ],
 }
 
-/**
- * Limits a solution's use of messages, log lines, timers, disk syncs and characters of JSON in one run. All machines
- * that run the solution share one quota.
- *
- * The quota grows as the scenario plays. For example, the solution may send 30,000 messages in the first ten simulated
- * seconds, and 60,000 in the first twenty.
- */
+/** All machines that run the solution share one quota. */
 export class SolutionResourceQuota {
   readonly used: Record<QuotaResource, number> = { messages: 0, logs: 0, timers: 0, syncs: 0, characters: 0 }
   isExceeded = false
@@ -47,11 +38,10 @@ export class SolutionResourceQuota {
     this.#simulation = simulation
   }
 
-  /** Adds `amount` to what has been used. Returns an error message if the total exceeds the limit, otherwise null. */
+  /** Returns an error message if the total exceeds the limit. */
   spend(resource: QuotaResource, amount: number): string | null {
     this.used[resource] += amount
-    // Recording thousands of messages or log lines is slow. After every 1,000 uses of a resource, tell the watchdog
-    // that the code is not stuck. A flood then ends in a quota error, instead of being killed as a hang.
+    // Recording thousands of messages is slow. With heartbeats, a flood ends in a quota error rather than as a hang.
     const isCountedOneByOne = resource !== 'characters'
     if (isCountedOneByOne && this.used[resource] % 1000 === 0) this.#monitor.heartbeat()
     const [limitPerTenSeconds, messageTemplate] = LIMITS_PER_TEN_SECONDS[resource]

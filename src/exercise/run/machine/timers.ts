@@ -3,23 +3,16 @@ import { sanitizeAndTruncate } from '../../code/code-error.ts'
 import type { ExerciseSimulation } from '../simulation.ts'
 import type { MachineProcess } from './machine-process.ts'
 
-/**
- * The most timers that a machine may have pending. Each unanswered call has one, for its timeout. Code that starts more
- * is halted, as it probably lacks an `await`.
- */
+/** Each unanswered call has a timer, so code that starts more probably lacks an `await`. */
 const MAX_PENDING_TIMERS = 5000
 
 interface Timer {
   readonly action: () => unknown
-  /**
-   * The `ExerciseSimulation.originId` at the time when the timer was set, such as the id of a client's request. `fire`
-   * restores it, so that the messages which `action` sends count as part of the same request.
-   */
+  /** Restored when the timer fires, so that the messages which `action` sends count as part of the same request. */
   readonly originId: string
   readonly everyMs: number | null
 }
 
-/** The pending timers of one machine, including the timeouts of its calls. */
 export class MachineTimers {
   readonly #pending = new Map<number, Timer>()
   #lastId = 0
@@ -31,9 +24,6 @@ export class MachineTimers {
     this.#simulation = simulation
   }
 
-  /**
-   * Sets a timer and returns its id. Ends the run with an error if `ms` is not a number or there are too many timers.
-   */
   start(ms: unknown, action: () => unknown, repeats: boolean): number {
     if (typeof ms !== 'number' || Number.isNaN(ms))
       return this.#process.halt(
@@ -63,8 +53,7 @@ export class MachineTimers {
 
   #arm(id: number, ms: number): void {
     this.#process.spendQuota('timers')
-    // Clamp the delay to roughly the range of Node's timers, 1 ms to 2^31 ms. The minimum ensures that a loop of
-    // zero-length sleeps still advances the simulated clock.
+    // Roughly the range of Node's timers. The minimum makes a loop of zero-length sleeps advance the clock.
     const us = Math.min(Math.max(1, ms), 2 ** 31) * 1000
     this.#process.outbox.setTimer(`${id}`, { minUs: us, maxUs: us })
   }
