@@ -16,7 +16,7 @@ const SLOW_DISK_REVISION = 2
 /** The same for labs with a circuit breaker, or with a balancer that ejects servers. */
 const BREAKER_REVISION = 1
 
-/** Hashes a value to three base-36 digits (46656 is 36^3). */
+/** Three base-36 digits (46656 is 36^3). */
 const digest = (value: unknown): string =>
   (fnv1a64(canonicalJson(value as Json)).lo % 46656).toString(36).padStart(3, '0')
 
@@ -29,10 +29,7 @@ const protocolNamesOf = (definition: LabDefinition): readonly string[] => {
   return [...new Set(roles.map(role => role.protocol))].sort()
 }
 
-/**
- * Strips two parts of a knob that cannot alter a trace: the outlines on the map (`zones`), and `restarts: on-screen`,
- * which only makes the user interface start a new run when the learner changes the knob.
- */
+/** Strips the parts of a knob that cannot alter a trace. */
 const withoutUiOptions = ({ restarts, ...knob }: KnobDefinition): KnobDefinition => ({
   ...knob,
   ...(typeof restarts === 'boolean' && { restarts }),

@@ -148,7 +148,7 @@ const key = z.union([
   }),
 ])
 
-/** The shape of a lab file. Its names, commands and conditions are checked later, by `resolveLab`. */
+/** Checks only the shape. `resolveLab` checks names, commands and conditions. */
 export const labSchema = z.strictObject({
   title: text.exactOptional().describe("Its name in lists. A lesson's lab takes the lesson's title."),
   about: text.exactOptional().describe('What you can do with it, in a sentence.'),
@@ -308,13 +308,8 @@ export type LabDefinition = DeepReadonly<Omit<z.infer<typeof labSchema>, 'title'
     readonly protocols: readonly { readonly role: string; readonly protocol: string; readonly line: number }[]
   }
 }
-/** An entry of a lab file's `nodes`, as written. It may stand for several nodes, such as `n1..n5`. */
 export type NodeDefinition = LabDefinition['nodes'][string]
-/** An entry of a lab file's `roles`, as written: the protocol and options that a group of nodes share. */
 export type RoleDefinition = LabDefinition['roles'][string]
-/** A knob (a setting that the learner can change) as written in a lab file. `Knob` is its resolved form. */
 export type KnobDefinition = NonNullable<LabDefinition['knobs']>[string]
-/** One of a knob's `values`, as written. `KnobValue` is its resolved form. */
 export type KnobValueDefinition = KnobDefinition['values'][string]
-/** An entry of a lab file's `workloads`, as written: requests that clients make without the learner's input. */
 export type WorkloadDefinition = NonNullable<LabDefinition['workloads']>[string]

@@ -4,17 +4,13 @@ import type { LinkSpec, NodeSpec, SimSpec } from '../../sim/spec.ts'
 import type { KnobSettings } from '../language/knob-text.ts'
 import type { KnobValue, Lab, LabNode, ProtocolConfig } from './lab.ts'
 
-/** A knob that is missing from `chosen` gets its initial value. */
 export const settingsForEveryKnob = (lab: Lab, chosen: KnobSettings): KnobSettings =>
   Object.fromEntries(lab.knobs.map(knob => [knob.name, chosen[knob.name] ?? knob.initial]))
 
 const chosenValues = (lab: Lab, settings: KnobSettings): readonly KnobValue[] =>
   lab.knobs.flatMap(knob => knob.values.filter(({ name }) => name === (settings[knob.name] ?? knob.initial)))
 
-/**
- * The protocol and options that the nodes of `role` get under the `chosen` knob values. If a knob replaces the
- * protocol, the role's original options are discarded.
- */
+/** If a knob replaces the protocol, the role's original options are discarded. */
 const effectiveRole = (
   lab: Lab,
   role: string,
@@ -38,7 +34,7 @@ const effectiveRole = (
 const onlyDeclaredOptions = (config: ProtocolConfig, protocol: ProtocolWithOptions): ProtocolConfig =>
   Object.fromEntries(Object.entries(config).filter(([option]) => Object.hasOwn(protocol.options.declared, option)))
 
-/** A client's default options: the `servers` that it may contact, and its home server (`at`), which it tries first. */
+/** A client tries its home server (`at`) first. */
 const clientDefaults = (node: LabNode, participants: readonly LabNode[]): ProtocolConfig => ({
   servers: participants.filter(candidate => candidate.kind === 'server').map(candidate => candidate.id),
   at: node.homeServer ?? '',
@@ -49,8 +45,7 @@ const nodeSpec = (lab: Lab, node: LabNode, chosen: readonly KnobValue[], present
   const syncMs = chosen.flatMap(value => value.syncMsByNode[node.id] ?? []).at(-1) ?? node.syncMs
   const defaults: ProtocolConfig = {
     ...(node.kind === 'client' && clientDefaults(node, present)),
-    // Make the protocol wait for fsync if the disk has latency, because a crash then loses unsynced writes. With a
-    // `syncMs` of 0, every write is durable at once, so there is nothing to wait for.
+    // With a `syncMs` of 0, every write is durable at once, so there is nothing to wait for.
     ...(syncMs !== 0 && { awaitSync: true }),
   }
   const nodeConfig: ProtocolConfig = Object.assign(
@@ -70,7 +65,6 @@ const nodeSpec = (lab: Lab, node: LabNode, chosen: readonly KnobValue[], present
   }
 }
 
-/** Builds the simulator's input (its nodes, their protocols and the network) for a lab with the given knob settings. */
 export const buildSimSpec = (lab: Lab, settings: KnobSettings, seed: number): SimSpec => {
   const chosen = chosenValues(lab, settings)
   const absent = new Set(chosen.flatMap(value => value.excludedNodes))
@@ -89,7 +83,6 @@ export const buildSimSpec = (lab: Lab, settings: KnobSettings, seed: number): Si
   }
 }
 
-/** The properties of one directed link: the network's defaults plus the link's overrides. */
 export const linkSpecOf = (spec: SimSpec, from: NodeId, to: NodeId): LinkSpec => ({
   ...spec.network,
   ...spec.links[`${from}>${to}`],

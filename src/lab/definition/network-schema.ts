@@ -5,10 +5,7 @@ import type { LinkSpec } from '../../sim/spec.ts'
 import { durationDistributionOption, linkPropertyDeclarations } from '../language/link-properties.ts'
 import { defaultLocalLink } from './defaults.ts'
 
-/**
- * Builds the zod schema of an optional field from the field's declaration. The command parser calls the same `accepts`
- * function, so commands and lab files accept the same values. `shownDefault` appears only in the description.
- */
+/** The command parser calls the same `accepts`, so commands and lab files accept the same values. */
 const optionSchema = <Value extends Json>({ accepts, expects, doc }: OptionDeclaration<Value>, shownDefault?: Json) =>
   z
     .custom<Value>(value => accepts(value as Json), `write ${expects}`)
@@ -17,14 +14,9 @@ const optionSchema = <Value extends Json>({ accepts, expects, doc }: OptionDecla
       `${doc} Write ${expects}${shownDefault === undefined ? '' : ` (default ${JSON.stringify(shownDefault)})`}.`,
     )
 
-/**
- * Creates the schema of an optional field that holds a duration in ms: either a constant or a random distribution.
- *
- * `doc` and `shownDefault` are used only for the field's documentation. The code that reads the field must apply the
- * default itself.
- */
+/** `shownDefault` is only documentation. The code that reads the field must apply the default itself. */
 export const createDurationDistributionSchema = (doc: string, shownDefault?: number) => {
-  // Pass a dummy `default`, because `durationDistributionOption` requires a default but `optionSchema` ignores it.
+  // `optionSchema` ignores this dummy default.
   const declaration = durationDistributionOption({ default: 0, doc })
   return optionSchema(declaration, shownDefault)
 }
@@ -47,7 +39,6 @@ const linkFields = {
 
 export const linkPropertiesSchema = z.strictObject(linkFields)
 
-/** The schema of link overrides, keyed by the link's ends: `n1|n2` for both directions, `n1>n2` for one. */
 export const linksSchema = z
   .record(z.string(), linkPropertiesSchema)
   .describe(
@@ -55,10 +46,6 @@ export const linksSchema = z
       'Where two entries set the same property of a link, the later one wins.',
   )
 
-/**
- * The schema of a lab's `network`. It has the default properties of every link, overrides for individual `links`, and
- * the `local` link between a client and the node next to that client.
- */
 export const networkSchema = z.strictObject({
   ...linkFields,
   links: linksSchema.exactOptional(),

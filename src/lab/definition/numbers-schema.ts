@@ -47,7 +47,6 @@ const rate = z.strictObject({
     .describe('One of `operations`, `ok`, `fail`, `unserved`, `calls`, `messages` and `lost`, as in `ok of buyers`.'),
 })
 
-/** The schema of an entry of a lab's `charts`: bars, a table, or rates over time. */
 export const chartSchema = z
   .strictObject({
     id: z
@@ -77,11 +76,6 @@ export const chartSchema = z
     'a chart has either bars or a table or rates',
   )
 
-/**
- * The schema of a lab's top-level `tradeoff`, the chart of latency against stale reads. In each trial, `writer` writes
- * `key`, and one of `readers` reads it `afterMs` after the write is acknowledged. If the store keeps each key on only
- * some of its servers, `key` decides which servers take part.
- */
 export const tradeoffChartSchema = z
   .strictObject({
     knob: z.string().describe('The knob that is turned: each of its values is a point in the picture.'),
@@ -100,7 +94,6 @@ export const tradeoffChartSchema = z
 const nodes = z.array(z.string()).min(1)
 const usd = z.number().min(0).describe('US dollars for each unit.')
 
-/** The schema of a lab's `prices`: what traffic, CPU time and calls cost. */
 export const pricesSchema = z
   .record(
     z.string().regex(/^[a-z][a-z0-9-]*$/, 'the name of a price may contain only lower-case letters, digits and dashes'),
@@ -121,11 +114,7 @@ export const pricesSchema = z
   )
   .describe('What a run costs, by name. The measure `cost` adds the prices up; `cost of NAME` is one of them.')
 
-/** An entry of a lab file's `charts`, as written. */
 export type ChartDefinition = DeepReadonly<z.infer<typeof chartSchema>>
-/** The chart of latency against stale reads, as a lab file writes it under the top-level key `tradeoff`. */
 export type TradeoffChartDefinition = DeepReadonly<z.infer<typeof tradeoffChartSchema>>
-/** The unit in which a chart writes its numbers, such as `count` or `usd`. */
 export type ChartUnit = z.infer<typeof unit>
-/** An entry of a lab file's `prices`, as written: US dollars per gigabyte, CPU hour or million calls. */
 export type PriceDefinition = DeepReadonly<z.infer<typeof pricesSchema>>[string]

@@ -10,7 +10,6 @@ import { withLabErrorPath } from './lab-error.ts'
 import type { LabDefinition } from './lab-schema.ts'
 import { parseStaticNodeSets } from './resolve-nodes.ts'
 
-/** Resolves a lab's prices in file order, and expands the links and nodes to which each applies. Throws LabError. */
 export const resolvePrices = ({ prices }: LabDefinition, names: NodeNames): readonly ResourcePrice[] =>
   Object.entries(prices ?? {}).map(([id, price]) => {
     const path = ['prices', id]
@@ -25,14 +24,9 @@ export const resolvePrices = ({ prices }: LabDefinition, names: NodeNames): read
     }
   })
 
-/**
- * The CPU time that a node has used so far, which its protocol reports as the fact `cpu`. 0 if the node reports no such
- * fact.
- */
 const cpuMs = (node: NodeId, nodes: { view(node: NodeId): NodeView }): number =>
   nodes.view(node).facts.find(({ label }) => label === FACT_LABELS.cpu)?.amount ?? 0
 
-/** The run's usage so far, in the price's unit: GB sent, CPU hours or millions of calls. */
 const usageOf = (price: ResourcePrice, counters: RunCounters, nodes: { view(node: NodeId): NodeView }): number => {
   switch (price.unit) {
     case 'GB':
@@ -48,7 +42,6 @@ const usageOf = (price: ResourcePrice, counters: RunCounters, nodes: { view(node
   }
 }
 
-/** What the run's use of one priced resource, such as traffic between two regions, has cost so far, in US dollars. */
 export const costSoFarUsd = (
   price: ResourcePrice,
   counters: RunCounters,

@@ -7,12 +7,8 @@ const check = (name: string, path: DefinitionPath): void => {
 }
 
 /**
- * Rejects names that would clash with JavaScript's built-in properties. Throws a `LabError` if the definition has a key
- * `__proto__` anywhere, or if a node, role, knob or goal is named after a property of `Object.prototype`, such as
- * `constructor`.
- *
- * Plain objects can therefore be indexed directly by those four kinds of name. Any other name needs `lookup`, which
- * ignores inherited properties.
+ * Rejects a key `__proto__` anywhere, and a node, role, knob or goal with a name such as `constructor`. Plain objects
+ * can therefore be indexed directly by those four kinds of name. Any other name needs `lookup`.
  */
 export const rejectReservedNames = (definition: LabDefinition): void => {
   const path = findPathToPrototypeKey(definition)

@@ -23,10 +23,7 @@ const resolveTable = (
   })),
 })
 
-/**
- * Parses the measure of a series in a chart of rates. Only a measure that counts events has a rate, such as `ok` or
- * `messages`. Throws LabError for any other measure, and for one with a statistic such as `p99`.
- */
+/** Only a measure that counts events has a rate. */
 const parseRate = (measure: string, path: DefinitionPath, names: LabNames): MeasureExpression => {
   const expression = withLabErrorPath(path, () => parseMeasureExpression(measure, names))
   if (expression.name in RATE_CHART_MEASURES && expression.statistic === undefined) return expression
@@ -56,11 +53,9 @@ const resolveChart = (chart: ChartDefinition, path: DefinitionPath, names: LabNa
   return { kind: 'bars', id, title, unit, bars: resolvedBars }
 }
 
-/** Parses the measures in a lab's charts, such as `latency of alice p99`, and fills in defaults. Throws LabError. */
 export const resolveCharts = (charts: readonly ChartDefinition[], names: LabNames): readonly LabChart[] =>
   charts.map((chart, index) => resolveChart(chart, ['charts', index], names))
 
-/** Resolves the knob and client names in a trade-off chart's definition. Throws LabError if a name is unknown. */
 export const resolveTradeoffChart = (
   { knob: name, writer, readers, afterMs = 0, key = 'x' }: TradeoffChartDefinition,
   { nodes, knobs }: Pick<Lab, 'nodes' | 'knobs'>,
@@ -70,7 +65,7 @@ export const resolveTradeoffChart = (
     const names = knobs.map(candidate => candidate.name)
     throw new LabError(['tradeoff', 'knob'], `there is no knob "${name}"; ${formatSuggestion(name, names)}`)
   }
-  // Accept only clients that have a home server, because that server coordinates their requests.
+  // A client needs a home server, because that server coordinates its requests.
   const clients = nodes.filter(({ homeServer }) => homeServer !== null)
   return {
     knob,

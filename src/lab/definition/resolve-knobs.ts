@@ -23,10 +23,6 @@ interface Context {
 
 type ProtocolOverrides = Pick<KnobValue, 'protocolByRole' | 'optionsByRole' | 'optionsByNode'>
 
-/**
- * Resolves the protocols and protocol options that a knob value overrides. An option is set either for one node or for
- * a whole role.
- */
 const protocolOverridesOf = (
   definition: KnobValueDefinition,
   context: Context,
@@ -120,13 +116,11 @@ const resolveKnob = (name: string, definition: KnobDefinition, context: Context)
       definition.restarts !== true &&
       // In a puzzle, the learner sets each knob that has a key before the attempt, and cannot change it later.
       (context.definition.puzzle === undefined || definition.key === undefined) &&
-      // A knob cannot change during the run if any of its values excludes nodes, or replaces a protocol or a disk.
       values.every(value =>
         [value.excludedNodes, value.protocolByRole, value.syncMsByNode].every(part => Object.keys(part).length === 0),
       ),
   }
 }
 
-/** Validates a lab's knobs, expands their node sets, and works out which can change in mid-run. Throws LabError. */
 export const resolveKnobs = (context: Context): readonly Knob[] =>
   Object.entries(context.definition.knobs ?? {}).map(([name, definition]) => resolveKnob(name, definition, context))

@@ -33,7 +33,6 @@ const resolveKeys = (definition: LabDefinition, names: LabNames): readonly LabKe
     return { letter, label, storyTextOverride: tells, commands }
   })
 
-/** The keyboard letters that the lab binds to commands or knobs. Throws LabError if a letter is bound twice. */
 const boundLettersOf = (definition: LabDefinition, knobs: readonly Knob[]): readonly string[] => {
   const letters = Object.keys(definition.keys ?? {})
   for (const { name, key } of knobs) {
@@ -45,7 +44,7 @@ const boundLettersOf = (definition: LabDefinition, knobs: readonly Knob[]): read
   return letters
 }
 
-/** Rejects unknown roles and nodes in the lab's cards and display names, where typos would go unnoticed. */
+/** Typos in these settings would otherwise go unnoticed. */
 const validateDisplaySettings = (
   { cards, cardSets, called: displayNames }: LabDefinition,
   nodes: Lab['nodes'],
@@ -74,11 +73,7 @@ const resolveAddresses = ({ addresses = {} }: LabDefinition, nodes: Lab['nodes']
     Object.entries(addresses).map(([name, node]) => [name, requireNode(node, nodes, ['addresses', name])]),
   )
 
-/**
- * Turns a definition that has passed `labSchema` into a runnable lab. Looks up the nodes and protocols that the
- * definition names, and parses its commands and conditions. Throws a LabError with the location of the first mistake
- * that it finds.
- */
+/** `definition` must have passed `labSchema`. Throws a LabError at the first mistake. */
 export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry): Lab => {
   rejectReservedNames(definition)
   const withDefaults = { ...labDefaults, ...definition }
@@ -95,7 +90,7 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     prices: prices.map(price => price.id),
   }
   const runContext = { names, seed: withDefaults.seed, untilUs: msToUs(withDefaults.untilMs) }
-  // Resolve the keyboard bindings before the runs that use them, so that a mistake is reported at its definition.
+  // Resolve the keys before the runs that use them, so that a mistake is reported at its definition.
   const keys = resolveKeys(definition, names)
   const script = withLabErrorPath(['script'], () => parseScript(withDefaults.script ?? '', names))
   const workloads = resolveWorkloads(definition, names)
@@ -107,8 +102,7 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     script,
     workloads,
     ...tasks,
-    // A `break` puzzle (break the system) is judged like any other goal. A `hold` puzzle (keep the system working) is
-    // left out, because each of its scenarios has its own goal.
+    // A `hold` puzzle is left out, because each of its scenarios has its own goal.
     goals: puzzle?.kind === 'break' ? [...tasks.goals, puzzle] : tasks.goals,
     puzzle,
   }

@@ -6,7 +6,6 @@ import { parseStaticNodeSets, requireNode } from './resolve-nodes.ts'
 
 type MapNode = Omit<LabNode, 'config' | 'clock' | 'syncMs' | 'inboxLimit'>
 
-/** The names in an ASCII drawing of the map, with their rows and columns. */
 const namesInDrawing = (drawing: readonly string[]): readonly { name: string; column: number; row: number }[] =>
   drawing.flatMap((line, row) =>
     [...line.matchAll(/\S+/g)].map(match => ({ name: match[0], column: match.index, row })),
@@ -37,16 +36,10 @@ const CIRCLE_LAYOUTS: readonly (readonly string[])[] = [
   ['a  b  c', 'h     d', 'g  f  e'],
 ]
 
-/**
- * Each entry of `CIRCLE_LAYOUTS` is a small text picture in which letters mark the positions of nodes. The first node
- * goes where the picture has `a`, the second node where the picture has `b`, and so on.
- */
 const CIRCLE_LETTERS = 'abcdefgh'
 
-/** The target ratio of columns to rows when nodes are laid out in a grid. */
 const GRID_COLUMNS_PER_ROW = 1.5
 
-/** Lays out up to eight nodes in a circle, and more in a grid. */
 const layOutCircleOrGrid = (nodes: readonly MapNode[]): MapPositions => {
   const positions = positionsOf(CIRCLE_LAYOUTS[nodes.length] ?? [])
   if (nodes.length < CIRCLE_LAYOUTS.length)
@@ -63,11 +56,7 @@ const layOutCircleOrGrid = (nodes: readonly MapNode[]): MapPositions => {
   )
 }
 
-/**
- * Lays out the servers. If all have the same role, they form a circle, or a grid if there are more than eight.
- * Otherwise each role gets a column. The columns follow the order of the lab's nodes, so a lab should list its nodes in
- * the order in which a call passes through them.
- */
+/** The columns follow the order of the lab's nodes, so a lab should list them in the order in which a call passes. */
 const layOutServers = (servers: readonly MapNode[]): MapPositions => {
   const roles = [...new Set(servers.map(({ role }) => role))]
   if (roles.length < 2) return layOutCircleOrGrid(servers)
@@ -86,15 +75,11 @@ const layOutServers = (servers: readonly MapNode[]): MapPositions => {
 const CLIENT_MARGIN = 0.26
 
 /**
- * Normally every row of the map leaves a margin for clients, so that the servers line up. With at least this many
- * servers, only the rows that contain a client do, which gives the servers more room. The number is a rough choice.
+ * Normally every row leaves a margin for clients, so that the servers line up. With this many servers, only the rows
+ * that contain a client do. The number is a rough choice.
  */
 const MIN_SERVERS_FOR_TIGHT_LAYOUT = 7
 
-/**
- * Adds the clients at the left and right edges of the map, each near the server that it talks to, and moves the servers
- * inwards to make room.
- */
 const withClients = (servers: MapPositions, clients: readonly MapNode[]): MapPositions => {
   const atLeft = (node: MapNode): boolean => node.homeServer === null || (servers[node.homeServer]?.x ?? 0) <= 0.5
   const sides = [clients.filter(atLeft), clients.filter(node => !atLeft(node))] as const
@@ -112,28 +97,20 @@ const withClients = (servers: MapPositions, clients: readonly MapNode[]): MapPos
       const earlierAtServer = side
         .slice(0, index)
         .filter(client => client.homeServer === homeServer && homeServer !== null).length
-      // Clients that share a home server are stacked downwards, 0.3 of the map's height apart.
       return [id, { x: edge, y: Math.min(1, y + earlierAtServer * 0.3) }] as const
     }),
   )
   return Object.fromEntries([...inner, ...outer])
 }
 
-/**
- * Returns the first member of the node's crowd, or the node's own id if it is in no crowd. A crowd is three or more
- * clients of one role whose names differ only in a final number. A crowd shares one position on the map.
- */
+/** A crowd is three or more clients of one role whose names differ only in a final number. */
 const firstOfCrowd = ({ id, role, kind }: MapNode, nodes: readonly MapNode[]): NodeId => {
   const name = id.replace(/\d+$/, '')
   const crowd = nodes.filter(node => node.role === role && node.id.replace(/\d+$/, '') === name)
   return (kind === 'client' && crowd.length > 2 ? crowd[0]?.id : id) ?? id
 }
 
-/**
- * Positions every node on the map. `drawing` is the lab file's `map`: lines of text in which each node's name marks its
- * position. Without a drawing, the layout is automatic. Three or more numbered clients of one role, such as `c1..c8`,
- * form a crowd, which shares one position unless the drawing places them separately. Throws LabError.
- */
+/** Without a `drawing`, the layout is automatic. A crowd shares one position unless the drawing separates it. */
 export const resolveMapPositions = (
   drawing: readonly string[] | undefined,
   nodes: readonly MapNode[],
@@ -159,10 +136,6 @@ export const resolveMapPositions = (
   )
 }
 
-/**
- * Lists the nodes in each zone, a labelled outline on the map. Throws LabError for a node that is unknown or in two
- * zones.
- */
 export const resolveZones = (
   zones: { readonly [label: string]: readonly string[] },
   names: NodeNames,

@@ -10,10 +10,7 @@ import type { LabDefinition } from './lab-schema.ts'
 /** The properties in which links differ from the lab's default link, by directed link, such as `n1>n2`. */
 export type LinkOverrides = { readonly [link: string]: Partial<LinkSpec> }
 
-/**
- * Expands link patterns into directed links. For example, `eu|us` becomes every link between the two groups, in both
- * directions. A later entry overrides an earlier one.
- */
+/** `eu|us` becomes every link between the two groups, in both directions. A later entry overrides an earlier one. */
 export const resolveLinks = (
   overridesByPattern: { readonly [pattern: string]: Partial<LinkSpec> } | undefined,
   names: NodeNames,
@@ -27,10 +24,7 @@ export const resolveLinks = (
   return resolved
 }
 
-/**
- * Resolves the default link and the per-link overrides. A client has a low-latency link (`local`) to its home server
- * (`at`), and inherits that server's links to other nodes. Overrides that name the client itself take precedence.
- */
+/** A client inherits its home server's links to other nodes. Overrides that name the client take precedence. */
 export const resolveNetwork = (
   definition: LabDefinition,
   nodes: readonly LabNode[],

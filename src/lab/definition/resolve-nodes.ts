@@ -21,7 +21,6 @@ const validateName = (name: string, path: DefinitionPath): void => {
     throw new LabError(path, `"${name}" is a reserved word; choose another name.`)
 }
 
-/** The id of the node with this name. If there is none, throws a LabError that points at `path` in the lab file. */
 export const requireNode = (name: string, nodes: readonly Pick<LabNode, 'id'>[], path: DefinitionPath): NodeId => {
   const ids = nodes.map(({ id }) => id)
   const found = ids.find(id => id === name)
@@ -29,10 +28,7 @@ export const requireNode = (name: string, nodes: readonly Pick<LabNode, 'id'>[],
   return found
 }
 
-/**
- * Parses a static node set: one whose members are known before the run, such as `n1..n3,gate` or a group's name.
- * `leader` is an error, because the leader can change. Throws a LabError at `path`.
- */
+/** A node set is static if its members are known before the run: `n1..n3,gate` is static, and `leader` is not. */
 export const parseStaticNodeSet = (text: string, names: NodeNames, path: DefinitionPath): readonly NodeId[] =>
   withLabErrorPath(path, () => {
     const scanner = new Scanner(text)
@@ -41,11 +37,6 @@ export const parseStaticNodeSet = (text: string, names: NodeNames, path: Definit
     return nodes
   })
 
-/**
- * Parses several node sets, such as `['n1..n3', 'gate']`, and concatenates their members. Each set must be static,
- * which means that its members are known before the run. Throws a LabError at `path` for an invalid set, or for a
- * dynamic set such as `leader`.
- */
 export const parseStaticNodeSets = (
   texts: readonly string[],
   names: NodeNames,
@@ -71,7 +62,6 @@ const createNode = (
   inboxLimit: nodeDefinition.inboxLimit ?? nodeDefaults.inboxLimit,
 })
 
-/** Resolves a lab's nodes in file order. A range such as `n1..n3` gives one node for each name. Throws LabError. */
 export const resolveNodes = (
   definition: LabDefinition,
   roles: { readonly [role: string]: LabRole },
@@ -106,7 +96,7 @@ export const resolveNodes = (
   )
 }
 
-/** The names of a lab's nodes and groups. A group may include groups that are defined before it. Throws LabError. */
+/** A group may include groups that are defined before it. */
 export const resolveNodeNames = (definition: LabDefinition, nodes: readonly LabNode[]): NodeNames => {
   const idsOfKind = (kind: LabNode['kind']): readonly NodeId[] =>
     nodes.filter(node => node.kind === kind).map(node => node.id)

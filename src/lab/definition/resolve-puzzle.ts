@@ -5,11 +5,7 @@ import { parseConditionAtPath, type RunDefinitionContext, resolveGoal, resolveRu
 import type { PuzzleDefinition } from './task-schema.ts'
 import type { Puzzle, PuzzleExplanation, PuzzleScenario, ResolvedRunDefinition } from './tasks.ts'
 
-/**
- * Rejects commands that a learner could not enter on the screen. A learner can only press keys, each at a moment of
- * their choice. So each command must be a key press at a fixed time, not one that waits for a condition, and the times
- * must ascend.
- */
+/** Rejects commands that a learner could not enter on the screen. */
 const validatePresses = (commands: readonly ScheduledCommand[], openAtMs: number, path: DefinitionPath): void => {
   let lastUs = openAtMs * 1000
   for (const { do: command, when } of commands) {
@@ -46,23 +42,15 @@ const resolveExplanation = (
   }
 }
 
-/**
- * Converts a lab file's puzzle into a `Puzzle`, by parsing its commands and conditions and filling in defaults. Throws
- * LabError if the puzzle is invalid.
- *
- * The puzzle's solution and wrong attempts must not press a key before `learnerTakesControlAtMs`.
- */
 export const resolvePuzzle = (
   definition: PuzzleDefinition,
   context: RunDefinitionContext,
   learnerTakesControlAtMs: number,
 ): Puzzle => {
-  // Resolve the fields that `Puzzle` inherits from `Goal`. Leave out `why`, the explanation of the solution, because
-  // `resolveExplanation` handles that field below.
+  // A puzzle's `why` differs from a goal's, and is left to `resolveExplanation`.
   const { why: _, ...asGoal } = definition
   const goal = resolveGoal({ ...asGoal, id: 'puzzle' }, context, ['puzzle'])
   const scenarioNames = Object.keys(definition.days ?? {})
-  // Each of the `steps` is one condition of the goal, and its `on` names the scenarios in which it must hold.
   for (const [index, { on = [] }] of definition.steps.entries()) {
     const unknown = on.find(name => !scenarioNames.includes(name))
     if (unknown !== undefined)

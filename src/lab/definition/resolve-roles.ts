@@ -6,7 +6,6 @@ import type { LabRole, ProtocolConfig, ProtocolRegistry } from './lab.ts'
 import { type DefinitionPath, LabError } from './lab-error.ts'
 import type { LabDefinition } from './lab-schema.ts'
 
-/** Looks up a protocol by name. Throws a LabError with a suggestion if there is none. */
 export const requireProtocolByName = (
   name: string,
   registry: ProtocolRegistry,
@@ -34,11 +33,7 @@ const expandRanges = (value: Json): Json =>
     ? value.flatMap(item => (typeof item === 'string' ? (expandNodeRange(item) ?? item) : item))
     : value
 
-/**
- * Validates the value of a protocol option, and returns the value with node ranges such as `n1..n3` expanded. A knob
- * can make a node run different protocols, so there may be several `protocols`. At least one of them must declare the
- * option. Each protocol that declares the option must accept the value. Throws LabError.
- */
+/** There may be several `protocols`, because a knob can switch a node to another one. */
 export const resolveProtocolOption = (
   option: string,
   rawValue: Json,
@@ -59,13 +54,6 @@ export const resolveProtocolOption = (
   return value
 }
 
-/**
- * Validates the protocol options in `config`, and returns a copy with node ranges such as `n1..n3` expanded. Throws
- * LabError.
- *
- * `protocols` is a list because a knob can switch a node to another protocol. Each option must be declared by at least
- * one of the protocols, and its value must be valid for every protocol that declares the option.
- */
 export const resolveProtocolConfig = (
   config: ProtocolConfig | undefined,
   protocols: readonly ProtocolWithOptions[],
@@ -78,10 +66,6 @@ export const resolveProtocolConfig = (
     ]),
   )
 
-/**
- * Resolves a lab's roles, which are the templates for its nodes. Looks up each role's protocol and validates its
- * options. If a role has no `kind`, the role named `client` is a client and any other is a server. Throws LabError.
- */
 export const resolveRoles = (
   definition: LabDefinition,
   registry: ProtocolRegistry,

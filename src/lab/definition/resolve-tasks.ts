@@ -14,13 +14,8 @@ import type { LabDefinition } from './lab-schema.ts'
 import type { ClaimDefinition, GoalDefinition, PredictionDefinition, RunDefinition } from './task-schema.ts'
 import type { Claim, Goal, PredictionQuestion, ResolvedRunDefinition } from './tasks.ts'
 
-/**
- * The parts of a lab that are needed to resolve a `RunDefinition` or a condition: the names that may be used, and a
- * run's default seed and end time.
- */
 export type RunDefinitionContext = Pick<Lab, 'names' | 'seed' | 'untilUs'>
 
-/** Throws a LabError at `path` if the condition is invalid. */
 export const parseConditionAtPath = (text: string, names: LabNames, path: DefinitionPath): Condition =>
   withLabErrorPath(path, () => parseCondition(text, names))
 
@@ -30,16 +25,10 @@ const validateSettings = (settings: KnobSettings = {}, names: LabNames, path: De
   return settings
 }
 
-/**
- * A claim can repeat its run with different values, and each repetition is a variant. These are the values of one
- * variant, such as `{machines: 'three', who: 'bob'}`.
- */
+/** A variant is one repetition of a claim's run, with values such as `{machines: 'three', who: 'bob'}`. */
 type VariantValues = { readonly [knobOrPlaceholder: string]: string }
 
-/**
- * Replaces each `$name` in a script with its value. The longest matching name wins: if both `who` and `whom` are
- * placeholders, `$whom` gets the value of `whom`.
- */
+/** The longest matching name wins: if both `who` and `whom` are placeholders, `$whom` gets the value of `whom`. */
 const substitutePlaceholders = (script: string, placeholders: readonly (readonly [string, string])[]): string =>
   placeholders.reduce((text, [name, value]) => {
     const hasLongerNameAt = (offset: number): boolean =>
@@ -48,11 +37,8 @@ const substitutePlaceholders = (script: string, placeholders: readonly (readonly
   }, script)
 
 /**
- * Converts a lab file's description of a run into inputs for the simulator. Throws LabError.
- *
- * A claim can repeat a run with different values, and `variantValues` holds the values for one repetition:
- * - A knob's name sets that knob, as in `{machines: 'three'}`.
- * - Any other name is a placeholder: `{who: 'bob'}` replaces the text `$who` with `bob` in the run's commands.
+ * In `variantValues`, a knob's name sets that knob. Any other name is a placeholder: `{who: 'bob'}` replaces `$who` in
+ * the run's commands.
  */
 export const resolveRunDefinition = (
   run: RunDefinition,
@@ -77,10 +63,7 @@ export const resolveRunDefinition = (
   }
 }
 
-/**
- * Every way to pick one value for each name: `{a: [1, 2], b: [3, 4]}` gives a=1 b=3, a=1 b=4, a=2 b=3 and a=2 b=4, in
- * this order. An empty object gives a single, empty combination.
- */
+/** `{a: [1, 2], b: [3, 4]}` gives a=1 b=3, a=1 b=4, a=2 b=3 and a=2 b=4. `{}` gives one empty combination. */
 export const valueCombinations = (over: { readonly [name: string]: readonly string[] }): readonly VariantValues[] =>
   Object.entries(over).reduce<readonly VariantValues[]>(
     (result, [name, values]) => result.flatMap(combination => values.map(value => ({ ...combination, [name]: value }))),
@@ -110,13 +93,8 @@ const resolvePrediction = (
   })),
 })
 
-/**
- * Converts a lab file's goal into a `Goal`, by parsing its commands and conditions and filling in defaults. Throws
- * LabError if the goal is invalid.
- */
 export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionContext, path: DefinitionPath): Goal => {
   const requiredSettings = validateSettings(definition.knobs, context.names, [...path, 'knobs'])
-  // Apply the goal's knob settings to its example runs (`solution` and `wrong`), unless a run overrides them.
   const runOf = (run: RunDefinition, ...subPath: DefinitionPath): ResolvedRunDefinition =>
     resolveRunDefinition({ ...run, knobs: { ...requiredSettings, ...run.knobs } }, context, [...path, ...subPath])
   const parts = (definition.steps ?? []).map(({ say: description, when, now = [], column = null }, index) => {
@@ -157,9 +135,7 @@ export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionCo
       definition.when === undefined
         ? { type: 'all', of: parts.map(part => part.when) }
         : parseConditionAtPath(definition.when, context.names, [...path, 'when']),
-    // The goal counts as reached only while the knobs have these values.
     requiredSettings,
-    // `lost` lists the conditions under which the learner has lost, so that the attempt ends.
     deadEnds: (definition.lost ?? []).map(({ when, because }, index) => ({
       when: parseConditionAtPath(when, context.names, [...path, 'lost', index, 'when']),
       because,
@@ -207,7 +183,6 @@ const resolveClaim = (definition: ClaimDefinition, context: RunDefinitionContext
   }
 }
 
-/** Parses and validates a lab's predictions, goals and claims. Throws LabError. */
 export const resolvePredictionsGoalsAndClaims = (
   { predictions, goals, claims }: LabDefinition,
   context: RunDefinitionContext,

@@ -5,16 +5,11 @@ import { LabError } from './lab-error.ts'
 import type { LabDefinition, WorkloadDefinition } from './lab-schema.ts'
 import { parseStaticNodeSets } from './resolve-nodes.ts'
 
-/**
- * The load is open-loop if the workload has `ratePerS`: clients send at that rate. Otherwise it is closed-loop: clients
- * wait for each reply, and then for `thinkMs`.
- */
 const loadOf = ({ ratePerS, every, thinkMs }: WorkloadDefinition): Workload['load'] =>
   ratePerS === undefined
     ? { type: 'closed', thinkMs: thinkMs ?? 0 }
     : { type: 'open', ratePerS, even: every === 'even' }
 
-/** Resolves a lab's workloads: the requests that clients make on their own. Throws LabError. */
 export const resolveWorkloads = (definition: LabDefinition, names: NodeNames): readonly Workload[] =>
   Object.entries(definition.workloads ?? {}).map(([name, workload]): Workload => {
     const path = ['workloads', name, 'clients']

@@ -1,6 +1,5 @@
 import type { DefinitionPath } from './lab-error.ts'
 
-/** Every string within a value, with its path. */
 export const stringsIn = (
   value: unknown,
   path: DefinitionPath = [],

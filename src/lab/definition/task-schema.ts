@@ -40,7 +40,6 @@ const option = z.strictObject({
     .describe('The misconceptions behind this answer: `[late-is-harmless]`.'),
 })
 
-/** An entry of a lab file's `predictions`: a multiple-choice question about a run, which the run itself decides. */
 export const predictionSchema = z.strictObject({
   id,
   ask: text.describe('The question, for quizzes. The page of a lesson asks it in its own words.'),
@@ -82,7 +81,6 @@ const losingConditions = z
     'Conditions under which the learner has lost and the run stops. Exceeding an upper limit on a count stops the run automatically, and needs no entry here.',
   )
 
-/** An entry of a lab file's `goals`: something that the learner has to make happen in a run. */
 export const goalSchema = z
   .strictObject({
     id,
@@ -138,10 +136,7 @@ const attempt = {
   do: z.string().exactOptional().describe('Without `days`: the keys to press, each with its time, `d@0 w@0 p@2000`.'),
 }
 
-/**
- * A lab file's `puzzle`. The learner either presses keys in one run, or chooses knob settings that work in several
- * scenarios. The file calls a scenario a "day", as in "the day the link fails": each is a separate scripted run.
- */
+/** A lab file calls a scenario a "day", as in "the day the link fails". */
 export const puzzleSchema = z.strictObject({
   say: text.describe('The outcome to achieve. It must not say which keys to press.'),
   steps: z
@@ -193,10 +188,7 @@ export const puzzleSchema = z.strictObject({
 
 const share = z.number().min(0).max(1)
 
-/**
- * An entry of a lab file's `claims`: a statement that simulation verifies, such as "reads are sometimes stale". The
- * numbers that result are the claim's figures, which a lesson can quote: `{{ID.percent}}`.
- */
+/** The numbers that result from a claim are its figures, which a lesson can quote: `{{ID.percent}}`. */
 export const claimSchema = z
   .strictObject({
     id: id.describe('The name by which a lesson quotes the results of this claim, as in `{{ID.percent}}`.'),
@@ -235,16 +227,8 @@ export const claimSchema = z
   })
   .refine(claim => claim.expect !== undefined || claim.measure !== undefined, 'a claim needs expect or measure')
 
-/** A prediction as a lab file writes it, with its commands and conditions still as text. */
 export type PredictionDefinition = DeepReadonly<z.infer<typeof predictionSchema>>
-/** A goal as a lab file writes it, with its commands and conditions still as text. */
 export type GoalDefinition = DeepReadonly<z.infer<typeof goalSchema>>
-/** A puzzle as a lab file writes it, with its commands and conditions still as text. */
 export type PuzzleDefinition = DeepReadonly<z.infer<typeof puzzleSchema>>
-/** A statement to verify by simulation, as written in a lab file, with its commands and conditions still unparsed. */
 export type ClaimDefinition = DeepReadonly<z.infer<typeof claimSchema>>
-/**
- * One run as a lab file writes it, with its commands still as text. A claim's `run` has these fields plus `over`, which
- * asks for several runs.
- */
 export type RunDefinition = Omit<ClaimDefinition['run'], 'over'>

@@ -66,17 +66,9 @@ export const gaugesPanelSchema = z.strictObject({
   caption: liveLabelSchema.describe('A sentence below the gauges.').optional(),
 })
 
-/**
- * The source of one number in a gauge's formula (`GaugeQuantityDefinition`), as written in a lab file. It is a
- * constant, a measure such as `latency of bob`, or a total of events or bytes.
- */
 export type GaugeOperandDefinition = DeepReadonly<z.infer<typeof operand>>
 /**
- * A quantity on a gauge, as written in a lab file. It is one of:
- * - a single operand, such as a number or a measure;
- * - a formula `{of, per, minus, when}`, which means `of / per - minus`. For example, `{of: 'ok', per: 'operations'}` is
- *   the share of operations that succeeded. `per` defaults to 1, and `minus` to 0. The formula has no value while `per`
- *   is 0 or the condition `when` is false;
- * - a list of these, of which the first that has a value is used.
+ * A formula `{of, per, minus, when}` means `of / per - minus`, and has no value while `per` is 0 or `when` is false. By
+ * default, `per` is 1 and `minus` is 0. Of a list, the first entry that has a value is used.
  */
 export type GaugeQuantityDefinition = DeepReadonly<z.infer<typeof quantitySchema>>

@@ -15,15 +15,11 @@ const choice = z.union([
 ])
 
 /**
- * The schema of a live label: a panel's text template, re-evaluated as the run plays. A label may have a colour
- * (`tint`) and a condition (`when`). From a list of labels, the first whose condition holds is shown.
+ * A live label is a text template that is re-evaluated as the run plays. Of a list, the first entry whose condition
+ * holds is shown.
  */
 export const liveLabelSchema = z.union([...choice.options, z.array(choice).min(1)], {
   error: 'write a string, {text, when, tint}, or a list of these',
 })
 
-/**
- * A live label as written in a lab file. A live label is a text template in a panel, and is re-evaluated as the run
- * plays.
- */
 export type LiveLabelDefinition = DeepReadonly<z.infer<typeof liveLabelSchema>>

@@ -27,7 +27,6 @@ import { ttlPanelSchema } from './ttl-schema.ts'
 import { waitsPanelSchema } from './waits-schema.ts'
 import { waterfallPanelSchema } from './waterfall-schema.ts'
 
-/** An entry of a lab file's `panels`. Its `kind` decides which other fields it has. */
 export const panelSchema = z.discriminatedUnion('kind', [
   // In the order in which `docs/panels.md` lists them.
   tablePanelSchema,
@@ -62,6 +61,5 @@ export const panelSchema = z.discriminatedUnion('kind', [
   stillPanelSchema,
 ])
 
-/** A panel as a lab file writes it. Its conditions and measures, such as `latency of bob`, are still unparsed. */
 export type PanelDefinition = DeepReadonly<z.infer<typeof panelSchema>>
 export type PanelDefinitionOf<Kind extends PanelDefinition['kind']> = Extract<PanelDefinition, { readonly kind: Kind }>

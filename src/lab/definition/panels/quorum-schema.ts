@@ -1,7 +1,6 @@
 import * as z from 'zod'
 import { liveLabelSchema } from './live-label-schema.ts'
 
-/** A panel that shows which replicas formed the quorum of the latest write, and of the reads after it. */
 export const quorumPanelSchema = z.strictObject({
   kind: z
     .literal('quorum')

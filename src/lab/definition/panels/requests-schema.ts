@@ -1,14 +1,10 @@
 import * as z from 'zod'
 import { OPERATION_KINDS } from '../../../kernel/operation.ts'
 
-/**
- * The reasons why a read may have no value to show. A lab file can give a label for each:
- * - `empty`: the read succeeded, but found nothing.
- * - `reading`: the read has not succeeded.
- */
+/** `empty` is a read that found nothing, and `reading` is one that has not succeeded. */
 const VALUELESS_READ_LABEL_KEYS = ['empty', 'reading'] as const
 
-/** The anomalies that the panel marks beside a request. `causal` is a violation of causal consistency. */
+/** `causal` is a violation of causal consistency. */
 const MARKED_FINDINGS = [
   'stale-read',
   'new-then-old',
@@ -18,12 +14,6 @@ const MARKED_FINDINGS = [
   'causal',
 ] as const
 
-/**
- * The schema of a panel that draws each client's requests as bars, and marks anomalies beside the bars.
- *
- * A lab can replace the texts of the bars and of the marks through `labels`, as in
- * `{write: 'books {value}', 'stale-read': 'old news'}`.
- */
 export const requestsPanelSchema = z.strictObject({
   kind: z.literal('requests').describe("Each client's requests as bars, with the checkers' findings next to them."),
   title: z.string().min(1).optional().describe('The heading (default "requests").'),

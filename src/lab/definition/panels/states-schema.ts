@@ -17,7 +17,6 @@ const transition = z.strictObject({
   label: z.string().describe('What causes it.').optional(),
 })
 
-/** A panel that draws a state machine and highlights its current state. */
 export const statesPanelSchema = z.strictObject({
   kind: z.literal('states').describe('A state machine, with the current state and the latest transition lit.'),
   title: z.string().min(1).describe('The heading.'),

@@ -18,10 +18,6 @@ const frame = z.strictObject({
   label: liveLabelSchema.describe('The live label below the box.'),
 })
 
-/**
- * The schema of a panel that shows a table. The cells are live labels: text templates that are re-evaluated as the run
- * plays.
- */
 export const tablePanelSchema = z.strictObject({
   kind: z.literal('table').describe('Rows and columns of live labels.'),
   title: text.describe('The heading.'),

@@ -55,10 +55,6 @@ const verticalLine = z
   })
   .refine(({ atMs, when }) => (atMs === undefined) !== (when === undefined), 'a rule has either atMs or when')
 
-/**
- * A panel that draws bars and marks on a time axis. The axis starts out `axisMs` long, grows with the run up to
- * `windowMs`, and then scrolls. Most texts are live labels: templates that are re-evaluated as the run plays.
- */
 export const timelinePanelSchema = z.strictObject({
   kind: z.literal('timeline').describe('Rows of bars and marks that record the run as it plays.'),
   title: text.describe('The heading.'),

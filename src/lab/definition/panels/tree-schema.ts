@@ -14,11 +14,7 @@ const box = z.strictObject({
     .optional(),
 })
 
-/**
- * A panel that draws a tree of boxes (`nodes`), which need not stand for machines. It may be a decision tree, in which
- * the path that the run takes is highlighted. A box can have several parents, so the panel can also show how the
- * versions of a value branch and merge.
- */
+/** The `nodes` are boxes, which need not stand for machines. */
 export const treePanelSchema = z.strictObject({
   kind: z.literal('tree').describe('A decision tree with the path of the run lit, or versions and their merge.'),
   title: z.string().min(1).describe('The heading.'),
