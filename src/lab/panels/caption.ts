@@ -6,10 +6,7 @@ import type { PanelPageContext } from './data-source.ts'
 import { compileLiveLabel } from './live-label.ts'
 import type { TextShape } from './shapes/text.ts'
 
-/**
- * Compiles a panel's optional `caption` into a function that returns the line of text below the panel's shapes. While
- * the caption has no text to show, the line is blank, so that the panel keeps its height.
- */
+/** While the caption has no text to show, its line is blank, so that the panel keeps its height. */
 export const compileCaption = (
   definition: LiveLabelDefinition | undefined,
   lab: Lab,

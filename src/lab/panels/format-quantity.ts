@@ -1,17 +1,12 @@
 import { formatWithCommas } from '../../kernel/format-number.ts'
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../kernel/time.ts'
 
-/**
- * The units in which a panel can show a number. In a lab file, `share` means a fraction, which is shown as a
- * percentage.
- */
+/** A `share` is a fraction, which is shown as a percentage. */
 export const QUANTITY_UNITS = ['ms', 'count', 'perSecond', 'bytes', 'share', 'usd'] as const
 
-/** Rounds to a whole number from 100 upwards, and to two significant digits below that. */
 const formatRounded = (value: number): string =>
   value === 0 || value >= 100 ? formatWithCommas(Math.round(value)) : String(Number(value.toPrecision(2)))
 
-/** Formats a duration in a natural unit: `150 s`, `53 min`, `8.8 hours`. */
 const formatDurationMs = (ms: number): string => {
   if (ms >= 2 * DAY_MS) return `${formatRounded(ms / DAY_MS)} days`
   if (ms >= 2 * HOUR_MS) return `${formatRounded(ms / HOUR_MS)} hours`
@@ -21,7 +16,6 @@ const formatDurationMs = (ms: number): string => {
 
 export const formatDurationUs = (us: number): string => formatDurationMs(us / 1000)
 
-/** Formats a measured value with its unit: `150 s`, `1.2 MB`, `27`. */
 export const formatQuantity = (value: number, unit: (typeof QUANTITY_UNITS)[number]): string => {
   switch (unit) {
     case 'ms':

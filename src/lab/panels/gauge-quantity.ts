@@ -10,25 +10,16 @@ import { conditionHolds } from '../run/condition-holds.ts'
 import type { RunView } from '../run/run-view.ts'
 import { replaceWildcardWithNode } from './wildcard.ts'
 
-/**
- * Computes the current value of a quantity on a gauge, such as the bar's length or its limit. Returns null while there
- * is nothing to measure. `totals` holds the panel's running totals, such as the bytes delivered so far, at the indexes
- * that `GaugeCompileContext.addRunningTotal` returned.
- */
+/** Returns null while there is nothing to measure. */
 export type GaugeQuantityEvaluator = (run: RunView, totals: readonly number[]) => number | null
 
-/** Computes what an event adds to a gauge's running total, such as the size of the message delivered. */
 export type EventAmountEvaluator = (event: TraceEvent, run: RunView) => number
 
-/** What it takes to turn a gauge's formula from the lab file into a `GaugeQuantityEvaluator`. */
 export interface GaugeCompileContext {
   readonly names: LabNames
-  /** The node that replaces `*` in an expression such as `calls of *`, if the gauge is repeated for several nodes. */
+  /** Replaces `*`, as in `calls of *`, if the gauge is repeated for several nodes. */
   readonly wildcardNode: NodeId | undefined
-  /**
-   * Registers a running total, which grows by the result of `increment` for each event. Returns an index by which to
-   * look the total up later.
-   */
+  /** Returns the index of the new total in `totals`. */
   addRunningTotal(increment: EventAmountEvaluator): number
 }
 
@@ -69,18 +60,6 @@ const compileOperand = (
   return (_, totals) => totals[index] ?? 0
 }
 
-/**
- * Compiles a quantity on a gauge, such as the bar's length or its limit, into a function that computes the current
- * value. The lab file can write the quantity as:
- * - a constant, or a measure such as `calls of n1`.
- * - a running total. `{ events: CONDITION }` counts the events at which the condition holds, and `{ bytes: CONDITION }`
- *   adds up the bytes that those events deliver.
- * - a ratio or a difference. `{ of: ok, per: operations }` is the share of operations that succeeded, and
- *   `{ of: bytes, minus: 1000 }` is the bytes beyond the first 1000. An optional `when` says when the quantity applies.
- * - a list of alternatives, of which the first that has a value is used.
- *
- * Throws LabError.
- */
 export const compileGaugeQuantity = (
   quantity: GaugeQuantityDefinition | undefined,
   context: GaugeCompileContext,

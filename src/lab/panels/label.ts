@@ -8,25 +8,21 @@ export type CategoricalColour = (typeof CATEGORICAL_COLOURS)[number]
  */
 export type Tint = CategoricalColour | 'plain' | 'strong' | 'dim' | 'ok' | 'bad' | 'highlight' | 'struck'
 
-/** A short text in a panel, such as a cell or a caption, with its colour (default `plain`). */
 export interface TintedLabel {
   readonly text: string
   readonly tint?: Tint | undefined
 }
 
 /**
- * A label for something that has just vanished, such as an overwritten value. The bars on both sides show that in
- * terminals that cannot strike text through, and become `~` in ASCII.
+ * For something that has just vanished, such as an overwritten value. The bars show that in terminals that cannot
+ * strike text through, and become `~` in ASCII.
  */
 export const struckLabel = (text: string): TintedLabel => ({ text: `―${text}―`, tint: 'struck' })
 
-/** Replaces the bars of each `struckLabel` in a sentence with words, for a screen reader. */
+/** For screen readers. */
 export const spellOutStruck = (sentence: string): string => sentence.replace(/\u2015(.*?)\u2015/g, '$1 (struck out)')
 
-/**
- * Converts a lab file's name for a colour into a `Tint`. Lab files say `old` for `dim` and `lit` for `highlight`, and
- * those words must stay so that existing files still load.
- */
+/** `old` and `lit` must stay, so that existing lab files still load. */
 export const tintFromLabFile = (
   tint: Exclude<Tint, 'dim' | 'highlight'> | 'old' | 'lit' | undefined,
 ): Tint | undefined => (tint === 'old' ? 'dim' : tint === 'lit' ? 'highlight' : tint)

@@ -16,11 +16,10 @@ import { struckLabel, type TintedLabel, tintFromLabFile } from './label.ts'
 import { formatStoredValue, formatValueOrSiblings } from './value-text.ts'
 import { replaceWildcardWithNode } from './wildcard.ts'
 
-/** A label whose text is computed from the run. The result is undefined while there is nothing to show. */
+/** Returns undefined while there is nothing to show. */
 export type LiveLabel = (run: RunView, pageContext: PanelPageContext) => TintedLabel | undefined
 
 type Alternative = Exclude<LiveLabelDefinition, readonly unknown[]>
-/** Returns the text that replaces a `{placeholder}`, or undefined while there is no value to show. */
 type Placeholder = (run: RunView) => string | undefined
 
 const nodeFieldText = (view: NodeView, name: string): string | undefined => {

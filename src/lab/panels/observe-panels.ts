@@ -3,7 +3,7 @@ import type { PanelStates } from '../run/run-state.ts'
 import type { RunView } from '../run/run-view.ts'
 import { panelDataSourcesOf } from './resolve-panels.ts'
 
-/** Returns the panels' states after an event (null if only a knob was turned), or `before` itself if none changes. */
+/** `event` is null if only a knob was turned. Returns `before` itself if no state changes. */
 export const panelStatesAfterEvent = (before: PanelStates, event: TraceEvent | null, run: RunView): PanelStates => {
   let states = before
   for (const [name, dataSource] of panelDataSourcesOf(run.lab)) {

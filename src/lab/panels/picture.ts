@@ -19,10 +19,7 @@ import type { TextShape } from './shapes/text.ts'
 import type { BranchesShape, TreeShape } from './shapes/tree.ts'
 import type { WaitsShape } from './shapes/waits.ts'
 
-/**
- * One part of a panel's `PanelPicture`, such as a grid or a tree, as plain data. Each kind has a renderer in
- * `tui/stage/shapes/`.
- */
+/** Each kind has a renderer in `tui/stage/shapes/`. */
 export type Shape =
   | SpansShape
   | TreeShape
@@ -47,7 +44,6 @@ export type Shape =
   | RulerShape
   | TextShape
 
-/** The content of a panel at one moment, as plain data: a title, and shapes one below the other. */
 export interface PanelPicture {
   readonly title: string
   /** A text to the right of the title, such as `TTL 3 s`. */

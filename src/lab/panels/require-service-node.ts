@@ -4,7 +4,6 @@ import { type DefinitionPath, LabError } from '../definition/lab-error.ts'
 import { possibleProtocols } from '../definition/possible-protocols.ts'
 import { requireNode } from '../definition/resolve-nodes.ts'
 
-/** The id of the node with this name. Throws LabError unless it can run the `service` protocol. */
 export const requireServiceNode = (
   name: string,
   lab: Pick<Lab, 'nodes' | 'roles' | 'knobs'>,

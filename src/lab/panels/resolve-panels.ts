@@ -68,7 +68,6 @@ const DATA_SOURCE_FACTORIES: {
   still: createStillPictureDataSource,
 }
 
-/** The panel that each protocol gets if the lab declares no panels. `chain` is the blockchain protocol. */
 const DEFAULT_PANELS: { readonly [protocol: string]: PanelDefinition } = {
   cache: { kind: 'ttl' },
   chain: { kind: 'chain' },
@@ -84,19 +83,12 @@ const defaultPanels = ({ roles }: Lab['definition']): { readonly [name: string]:
       .map(panel => [panel.kind, panel]),
   )
 
-/** The panels that a lab file declares, by name. A lab that declares none gets the default panels of its protocols. */
 export const panelDefinitionsOf = (definition: Lab['definition']): { readonly [name: string]: PanelDefinition } =>
   definition.panels ?? defaultPanels(definition)
 
-/**
- * The cache is keyed by `Lab.panels` rather than by the lab, so that a shallow copy such as `{ ...lab, goals }` finds
- * the same data sources.
- */
+/** Keyed by `Lab.panels`, so that a shallow copy such as `{ ...lab, goals }` finds the same data sources. */
 const dataSourcesCache = new WeakMap<Lab['panels'], ReadonlyMap<string, PanelDataSource>>()
 
-/**
- * The data source of each of a lab's panels, by name. Throws LabError if a panel's definition is invalid for this lab.
- */
 export const panelDataSourcesOf = (lab: Lab): ReadonlyMap<string, PanelDataSource> => {
   const cached = dataSourcesCache.get(lab.panels)
   if (cached !== undefined) return cached

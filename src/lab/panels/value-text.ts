@@ -1,17 +1,14 @@
 import type { Json } from '../../kernel/json.ts'
 import type { ReplicaValue } from '../../kernel/view.ts'
 
-/**
- * Formats a stored value as text for the stage. A list is joined with spaces, and null or an empty list becomes
- * `nothing`. The lab's `valueLabels` are not applied.
- */
+/** Does not apply the lab's `valueLabels`. */
 export const formatStoredValue = (value: Json): string => {
   if (value === null || (Array.isArray(value) && value.length === 0)) return 'nothing'
   if (Array.isArray(value)) return value.map(formatStoredValue).join(' ')
   return typeof value === 'string' ? value : JSON.stringify(value)
 }
 
-/** Formats a node's copy of a key for the stage. Siblings (concurrent versions) are joined, as in `A+B`. */
+/** Siblings (concurrent versions) are joined, as in `A+B`. */
 export const formatValueOrSiblings = ({ value, siblings = [] }: ReplicaValue): string =>
   siblings.length > 1
     ? [...new Set(siblings.map(sibling => formatStoredValue(sibling.value)))].sort().join('+')

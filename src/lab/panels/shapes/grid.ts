@@ -1,19 +1,14 @@
 import type { TintedLabel } from '../label.ts'
 
-/** The content of one place in a grid: a cell of the body, or the head of a row or a column. */
 export interface GridCell extends TintedLabel {
   /** Draws the text on a solid background, which sets data such as a log entry apart from remarks. */
   readonly filled?: boolean | undefined
   /** Draws a `filled` cell with a dashed outline and no background, for data such as an uncommitted entry. */
   readonly tentative?: boolean | undefined
-  /**
-   * A second line of text. If the panel is short of rows, it is appended to the first line. An empty text still
-   * reserves the second line.
-   */
+  /** A second line, which joins the first if the panel is short of rows. An empty text still reserves the line. */
   readonly detail?: TintedLabel | undefined
 }
 
-/** One row of a `GridShape`. `head` is the row header, and `cells` has an entry for each column. */
 export interface GridRow {
   readonly head: GridCell
   readonly cells: readonly (GridCell | undefined)[]
@@ -27,10 +22,7 @@ export interface GridRow {
   readonly arrowsBelow?: readonly (TintedLabel & { readonly goesUp: boolean })[] | undefined
   /** Drawn to the right of the row, or below it if there is no room. */
   readonly note?: TintedLabel | undefined
-  /**
-   * A box around the row's cells, with `note` as its label. `reserved` leaves blank space for the box, so that nothing
-   * moves if it later becomes `drawn`.
-   */
+  /** A box around the cells, labelled with `note`. `reserved` keeps its room, so that nothing moves when it appears. */
   readonly frame?: 'drawn' | 'reserved' | undefined
   /** Where the grid's `divider` passes this row, if that is not after the same column as elsewhere. */
   readonly dividerAfter?: number | undefined
@@ -38,33 +30,25 @@ export interface GridRow {
   readonly exchange?: { readonly down: GridCell; readonly up: GridCell } | undefined
 }
 
-/** A frame around some columns that calls attention to them, with a label below. */
 interface ColumnFrame {
-  /**
-   * The columns to enclose. If empty, only the label is drawn, but room is kept so that nothing moves when the frame
-   * appears.
-   */
+  /** If empty, only the label is drawn, but room is kept so that nothing moves when the frame appears. */
   readonly columnIndexes: readonly number[]
   readonly label: TintedLabel
 }
 
-/** A table of cells with row and column headings, such as the servers' Raft logs. Columns are counted from 0. */
+/** Columns are counted from 0. */
 export interface GridShape {
   readonly kind: 'grid'
   /** The text in the top left corner, which says what the columns are, such as `index`. */
   readonly corner?: string | undefined
-  /** The heading of each column. */
   readonly columns: readonly GridCell[]
   readonly rows: readonly GridRow[]
   /** Keeps room for the rows' timers to the right of `headWidth`, below this heading. */
   readonly timerHeading?: string | undefined
   /** Draws the rows' timers as clock faces instead of bars, at this offset within their headings. */
   readonly clockFaceColumn?: number | undefined
-  /**
-   * A version with one line for each row and each wall, which is drawn instead if this one and its walls do not fit.
-   */
+  /** A version with one line for each row and each wall, which is drawn if this one does not fit. */
   readonly compact?: GridShape | undefined
-  /** A box that highlights some of the columns. */
   readonly frame?: ColumnFrame | undefined
   /** A vertical line to the right of column `after`. The label describes the columns to the left of the line. */
   readonly divider?: { readonly after: number; readonly label: TintedLabel } | undefined
@@ -80,6 +64,6 @@ export interface GridShape {
    */
   readonly headWidth?: number | undefined
   readonly cellWidth?: number | undefined
-  /** The width to reserve for the text to the right of each row (`GridRow.note`), whatever its current length. */
+  /** The width to reserve for each `GridRow.note`. */
   readonly noteWidth?: number | undefined
 }

@@ -2,7 +2,7 @@ import { sum } from '../../../kernel/sum.ts'
 import { formatUsAsSeconds } from '../../../kernel/time.ts'
 import type { TintedLabel } from '../label.ts'
 
-/** A labelled interval of time. The label is drawn inside the bar, or next to it if the bar is too short. */
+/** The label is drawn inside the bar, or next to it if the bar is too short. */
 export interface SpanBar extends TintedLabel {
   readonly fromUs: number
   readonly toUs: number
@@ -16,23 +16,19 @@ export interface SpanBar extends TintedLabel {
   readonly alt?: string | undefined
   /** Pinned bars are the last to be left out when there is too much to show. */
   readonly isPinned?: boolean | undefined
-  /** A remark next to the bar, such as a checker's finding. */
   readonly note?: TintedLabel | undefined
   /** The linearization point: the moment at which the operation takes effect. */
   readonly pointUs?: number | undefined
 }
 
-/** The values of a mark's `sign` in a lab file. The renderer draws each as a symbol, such as a tick for `ok`. */
 export const POINT_MARK_SIGNS = ['event', 'ok', 'bad', 'unknown', 'note'] as const
 
-/** A symbol for something that happens at one moment. Its `text` is shown as a label where there is room. */
+/** Its `text` is shown only where there is room. */
 export interface PointMark extends TintedLabel {
   readonly atUs: number
-  /** The kind of mark, which decides its symbol: `ok` is drawn as a tick, for example. */
   readonly sign: (typeof POINT_MARK_SIGNS)[number]
 }
 
-/** One labelled row of a `SpansShape`, such as the requests of one client. */
 export interface SpanRow {
   readonly label: TintedLabel
   /** Sorted by start time. Bars that overlap are drawn one below the other. */
@@ -49,10 +45,7 @@ export interface VerticalLine extends TintedLabel {
 export interface PrecedenceLine {
   readonly earlierBar: SpanBar
   readonly laterBar: SpanBar
-  /**
-   * A label for the line, such as `Alice is done`. It is shown on an `OrderAxis`, but omitted on a `TimeAxis`, whose
-   * ticks take up the space.
-   */
+  /** Shown only on an `OrderAxis`, because the ticks of a `TimeAxis` take up the space. */
   readonly text: string
 }
 
@@ -61,20 +54,16 @@ interface TimeRange {
   readonly toUs: number
 }
 
-/** An axis on which time is drawn to scale. */
 export interface TimeAxis {
   readonly kind: 'time'
   readonly fromUs: number
   readonly toUs: number
   /**
-   * A duration that several bars share, such as the round-trip time of repeated calls. If possible, the scale is chosen
-   * so that this duration is a whole number of columns. Rounding then cannot make those bars look unequal.
+   * A duration that several bars share. If possible, the scale makes it a whole number of columns, so that rounding
+   * cannot make those bars look unequal.
    */
   readonly unitUs?: number | undefined
-  /**
-   * If set, the axis continues past `toUs` with a break (`//`) and one last tick at this time. For example, `0 … 50 ms
-   * // 2 s` has a `toUs` of 50 ms and an `endAfterBreakUs` of 2 s.
-   */
+  /** The axis `0 … 50 ms // 2 s` has a `toUs` of 50 ms and an `endAfterBreakUs` of 2 s. */
   readonly endAfterBreakUs?: number | undefined
   /** Idle stretches that the axis leaves out and marks with `//`, in order. */
   readonly skips?: readonly TimeRange[] | undefined
@@ -83,35 +72,28 @@ export interface TimeAxis {
 /** An axis that is not to scale: it shows the order of the bars' starts and ends, but not their durations. */
 export interface OrderAxis {
   readonly kind: 'order'
-  /**
-   * The axis's caption, such as `time`. Without one, the axis numbers the bars: `step 1` where the first starts, `step
-   * 2` where the second starts, and so on.
-   */
+  /** Without this caption, the axis numbers the bars: `step 1`, `step 2` and so on. */
   readonly text?: string | undefined
 }
 
 /** A Gantt chart: rows of time spans (bars) and point marks above a shared axis. */
 export interface SpansShape {
   readonly kind: 'spans'
-  /** A `TimeAxis` draws durations to scale. An `OrderAxis` shows only the order of the bars. */
   readonly axis: TimeAxis | OrderAxis
   readonly rows: readonly SpanRow[]
-  /** Lines through all rows, each of which marks a moment such as a deadline. */
   readonly verticalLines?: readonly VerticalLine[] | undefined
-  /** A line in the gap between two bars, which shows that the first ended before the second started. */
   readonly precedenceLine?: PrecedenceLine | undefined
   /** Whether each row takes a single line of the screen, with no blank line between rows. */
   readonly isDense?: boolean | undefined
   /** The number of rows to keep room for, so that the height stays the same as rows are added. */
   readonly reservedRows?: number | undefined
-  /** The number of earlier bars or marks that are left out of `rows`. The panel displays this number. */
+  /** How many earlier bars or marks are left out of `rows`. */
   readonly omittedCount?: number | undefined
 }
 
-/** From here on, a duration would round to `1000 ms`, so it is shown in seconds. */
+/** From here on, a duration would round to `1000 ms`. */
 const ROUNDS_TO_ONE_SECOND_US = 999_500
 
-/** Formats a duration for a time axis: `0.5 ms`, `158 ms`, `1.5 s`. */
 export const formatAxisDurationUs = (us: number): string =>
   Math.abs(us) < ROUNDS_TO_ONE_SECOND_US
     ? `${Number((us / 1e3).toPrecision(3))} ms`
@@ -124,10 +106,7 @@ export const niceAxisStep = (min: number): number => {
   return power * ([1, 2, 5].find(factor => factor * power >= min) ?? 10)
 }
 
-/**
- * An axis from `fromUs` to at least `toUs`, and at least 1 ms long. The length is rounded up to a coarse step, so that
- * the picture does not shift with every frame while `toUs` grows.
- */
+/** The length is rounded up to a coarse step, so that the picture does not shift with every frame as `toUs` grows. */
 export const roundedUpTimeAxis = (fromUs: number, toUs: number): TimeAxis => {
   const lengthUs = Math.max(1000, toUs - fromUs)
   const stepUs = niceAxisStep(lengthUs / 8)

@@ -1,6 +1,5 @@
 import type { TintedLabel } from '../label.ts'
 
-/** One state in the diagram of a state machine. */
 export interface StateBox {
   readonly name: string
   readonly row: number
@@ -9,7 +8,7 @@ export interface StateBox {
   readonly isCurrent: boolean
 }
 
-/** A transition in the diagram of a state machine. `from` and `to` are the names of states. */
+/** `from` and `to` are the names of states. */
 export interface StateArrow {
   readonly from: string
   readonly to: string
@@ -18,7 +17,6 @@ export interface StateArrow {
   readonly isLatest: boolean
 }
 
-/** The diagram of a state machine, with its current state and the transition that led there. */
 export interface StateMachineShape {
   readonly kind: 'states'
   readonly states: readonly StateBox[]

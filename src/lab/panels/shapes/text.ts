@@ -1,6 +1,5 @@
 import type { TintedLabel } from '../label.ts'
 
-/** Lines of text, such as a caption, a legend or a diagram made of characters. */
 export interface TextShape {
   readonly kind: 'text'
   readonly lines: readonly (readonly TintedLabel[])[]

@@ -44,11 +44,6 @@ const diagramOf = ({ circuit, threshold, openMs }: BreakerDetails, change: Diagr
   }
 }
 
-/**
- * Creates the data source of a panel that shows a circuit breaker as a state diagram. The breaker guards the calls from
- * `definition.node` to `definition.to`. The panel remembers the breaker's latest change of state, in order to highlight
- * the matching arrow.
- */
 export const createBreakerDataSource: PanelDataSourceFactory<PanelDefinitionOf<'breaker'>, DiagramStateChange> = (
   definition,
   lab,
@@ -64,8 +59,7 @@ export const createBreakerDataSource: PanelDataSourceFactory<PanelDefinitionOf<'
   }
   return {
     observe: (latestChange, { cause }, run) => {
-      // Skip other nodes' events. Only an event of `node`, or an intervention (`act`) such as a crash, can change the
-      // breaker.
+      // Only an event of `node`, or an `act` such as a crash, can change the breaker.
       if (cause.type !== 'act' && cause.node !== node) return latestChange
       const breakerState = breakerOf(run)?.circuit.is
       return updateLatestStateChange(latestChange, breakerState)

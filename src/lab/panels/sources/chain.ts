@@ -13,10 +13,8 @@ import { requireProtocolInLab } from '../require-protocol.ts'
 import type { BranchRow, BranchRowElement } from '../shapes/tree.ts'
 import { formatStoredValue } from '../value-text.ts'
 
-/** An abandoned branch without payments is hidden once it is this many blocks behind the longest published chain. */
 const HIDE_WHEN_BLOCKS_BEHIND = 3
 
-/** A server of the blockchain, with its copy of the chain. */
 type Peer = BlockchainDetails & { readonly id: NodeId }
 /** Consecutive blocks of a chain, oldest first. */
 type ChainSegment = readonly BlockDetails[]
@@ -36,20 +34,13 @@ interface BlockchainView {
   name(id: string): string
 }
 
-/**
- * How many blocks two segments have in common at their start. A block's id is a hash that covers its parent's id, so
- * all blocks before a matching one match too.
- */
+/** A block's id is a hash that covers its parent's id, so all blocks before a matching one match too. */
 const sharedLength = (a: ChainSegment, b: ChainSegment): number =>
   a.findLastIndex((block, index) => block.id === b[index]?.id) + 1
 
 /**
- * The chains to draw, from the genesis block to each leaf of the block tree. A fork that no peer follows is left out
- * once it is `HIDE_WHEN_BLOCKS_BEHIND` blocks behind. It stays if it holds a payment, so that the panel can show that
- * the payment was reverted.
- *
- * Forks are sorted by the miner of their first block, so that a fork keeps its row as it grows. Honest miners come
- * before attackers, and otherwise the order is that of `peers`.
+ * An abandoned fork stays visible if it holds a payment, to show that the payment was reverted. Forks are sorted by the
+ * miner of their first block, so that a fork keeps its row as it grows.
  */
 const visiblePathsOf = (
   blocks: readonly BlockDetails[],
@@ -75,10 +66,7 @@ const visiblePathsOf = (
 
 const formatBlockCount = ({ height }: BlockDetails): string => formatCount(height, 'block')
 
-/**
- * The caption of a branch, given the blocks that belong to it alone. Undefined if the branch is abandoned, which means
- * that no peer's chain, public or secret, ends in it.
- */
+/** Undefined if the branch is abandoned: no peer's chain, public or secret, ends in it. */
 const captionOf = (
   ownBlocks: ChainSegment,
   isForked: boolean,
@@ -143,7 +131,6 @@ const branchesOf = (
   })
 }
 
-/** The status of the payments to a merchant, as the merchant sees it. */
 const paymentStatusLabel = (
   { id, fulfilledPayments, requiredConfirmations, confirmationsByPayment }: Peer,
   blocks: readonly BlockDetails[],
@@ -161,16 +148,12 @@ const paymentStatusLabel = (
   return { text: `wants ${formatCount(requiredConfirmations, 'confirmation')}` }
 }
 
-/**
- * Whether this merchant is the payee of the last payment in `fulfilledPayments`. The simplified protocol has every
- * merchant fulfil every confirmed payment, even a payment to somebody else.
- */
+/** The simplified protocol has every merchant fulfil every confirmed payment, even a payment to somebody else. */
 const wasPaidForLatestDelivery = ({ id, blocks, fulfilledPayments }: Peer): boolean =>
   blocks.some(({ payments }) =>
     payments.some(({ op, value: payee }) => op === fulfilledPayments.at(-1) && payee === id),
   )
 
-/** A line of text that lists the nodes, with a partition marked between groups that are cut off from each other. */
 const networkLine = (ids: readonly NodeId[], run: RunView, { colourOf }: PanelPageContext): readonly TintedLabel[] => {
   const sides = ids.map(id => ids.find(peer => peer === id || !run.isCut(id, peer)))
   const groups = [...new Set(sides)].map(side => ids.filter((_, index) => sides[index] === side))
@@ -186,10 +169,6 @@ const networkLine = (ids: readonly NodeId[], run: RunView, { colourOf }: PanelPa
   ]
 }
 
-/**
- * Creates the data source of a panel that shows a blockchain as a tree of blocks, including blocks mined in secret. The
- * panel also marks the block at which each merchant (a shop that accepts coins) delivered the goods.
- */
 export const createBlockchainDataSource: PanelDataSourceFactory<PanelDefinitionOf<'chain'>, DeliveryBlockByMerchant> = (
   definition,
   lab,
@@ -203,7 +182,6 @@ export const createBlockchainDataSource: PanelDataSourceFactory<PanelDefinitionO
       const note = effects.find(effect => effect.type === 'note' && effect.text === NOTE_TEXTS.deliversGoods)
       if (note?.type !== 'note') return deliveries
       const merchant = run.details(note.node).blockchain
-      // Show the goods as handed over only if this merchant was the one who was paid.
       if (merchant === undefined || !wasPaidForLatestDelivery({ ...merchant, id: note.node })) return deliveries
       return { ...deliveries, [note.node]: merchant.tip }
     },

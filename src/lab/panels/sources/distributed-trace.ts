@@ -2,38 +2,33 @@ import type { MessageId, NodeId, RequestId } from '../../../kernel/ids.ts'
 import type { MessagePurpose } from '../../../kernel/protocol.ts'
 import type { MessageRecord, TraceEvent } from '../../../kernel/trace.ts'
 
-/** One call from one node to another: the request message, and its reply once that has been sent. */
 export interface TracedCall {
   readonly message: MessageRecord
-  /** The message id of the call that the sender was serving when it made this one. Undefined for a client's call. */
+  /** The call that the sender was serving when it made this one. Undefined for a client's call. */
   readonly parent: MessageId | undefined
   readonly requestArrivedUs?: number
   readonly reply?: MessageRecord
-  /** When the call ended, because its reply arrived or because its request or reply was lost. */
+  /** When the reply arrived, or when the request or the reply was lost. */
   readonly endedUs?: number
   readonly isLost?: boolean
 }
 
-/** A distributed trace: the calls that one client request has caused so far, directly or indirectly. */
+/** The calls that one client request has caused so far, directly or indirectly. */
 export interface DistributedTrace {
   readonly op: RequestId
   readonly client: NodeId
-  /** The first calls, up to the panel's `maxCalls`. The rest are only counted, for a summary row such as "40 more". */
+  /** Only the first `maxCalls`. The rest are counted. */
   readonly calls: readonly TracedCall[]
   readonly omittedCallCount: number
-  /** When the first call beyond the panel's `maxCalls` was sent. */
   readonly firstOmittedCallUs?: number
-  /** The ids of this request's messages that have been sent and have neither arrived nor been lost. */
   readonly inFlight: readonly MessageId[]
   /** How long the client has waited with at least one message in flight, up to `updatedUs`. */
   readonly networkUs: number
-  /** The time of the latest event that changed this trace. */
   readonly updatedUs: number
-  /** Whether the client's request has completed. Downstream calls that it caused may still be under way. */
+  /** Downstream calls may still be under way once the client's request is done. */
   readonly isDone: boolean
 }
 
-/** The trace of a request that `client` has just invoked, and that has caused no calls yet. */
 export const createDistributedTrace = (op: RequestId, client: NodeId, invokedUs: number): DistributedTrace => ({
   op,
   client,
@@ -45,7 +40,6 @@ export const createDistributedTrace = (op: RequestId, client: NodeId, invokedUs:
   isDone: false,
 })
 
-/** Maps the purpose of a message that starts a call to the purpose of its reply. */
 const REPLY_PURPOSES: { readonly [purpose in MessagePurpose]?: MessagePurpose } = {
   request: 'reply',
   replicate: 'acknowledge',
@@ -59,14 +53,12 @@ const isReplyTo = ({ from, to, info }: MessageRecord, { message, requestArrivedU
   message.from === to &&
   REPLY_PURPOSES[message.info.purpose] === info.purpose
 
-/** Whether a message that is being sent or lost is part of this request's distributed trace. */
 const belongsTo = ({ op, inFlight, calls }: DistributedTrace, message: MessageRecord): boolean => {
   if (message.info.op !== undefined) return message.info.op === op
   // Some replies carry no request id. Recognise a reply by its call when it is sent, and by `inFlight` when it is lost.
   return calls.some(call => isReplyTo(message, call)) || inFlight.includes(message.id)
 }
 
-/** Adds a sent message to a request's distributed trace, as a reply or as a new call. Other messages are ignored. */
 const withSentMessage = (trace: DistributedTrace, message: MessageRecord, maxCalls: number): DistributedTrace => {
   const { calls } = trace
   const { purpose } = message.info
@@ -87,7 +79,6 @@ const withSentMessage = (trace: DistributedTrace, message: MessageRecord, maxCal
   }
 }
 
-/** Removes a message that has arrived or been lost from `inFlight`, and records the time in the message's call. */
 const withArrivalOrLoss = (
   trace: DistributedTrace,
   { id }: MessageRecord,
@@ -103,17 +94,12 @@ const withArrivalOrLoss = (
   }),
 })
 
-/** How long the client has waited with at least one of the request's messages in flight, up to `nowUs`. */
 export const networkWaitSoFarUs = (
   { networkUs, updatedUs, inFlight, isDone }: DistributedTrace,
   nowUs: number,
 ): number => networkUs + (inFlight.length > 0 && !isDone ? nowUs - updatedUs : 0)
 
-/**
- * Updates a request's distributed trace with the messages that one simulator event sends, delivers or loses. Returns
- * `before` itself if the event is unrelated to the request. The first `maxCalls` calls are recorded in full, and later
- * calls are only counted.
- */
+/** Returns `before` itself if the event is unrelated to the request. */
 export const distributedTraceAfterEvent = (
   before: DistributedTrace,
   { cause, effects, atUs, index: eventIndex }: TraceEvent,

@@ -15,27 +15,19 @@ import type { Gauge, GaugePart } from '../shapes/gauges.ts'
 
 type Definition = PanelDefinitionOf<'gauges'>
 type GaugeDefinition = Definition['gauges'][number]
-/**
- * The sums over all events so far that a panel's gauges need, such as the bytes delivered. A gauge asks for a sum with
- * `addRunningTotal`, which returns the sum's position in this array.
- */
+/** Sums over all events so far, such as the bytes delivered, at the indexes that `addRunningTotal` returned. */
 export type RunningTotals = readonly number[]
-/** Computes a value from the run each time that the panel is drawn. */
 type Evaluator<Value> = (run: RunView, pageContext: PanelPageContext, totals: RunningTotals) => Value
 
 interface GaugeWithScaleKey {
   readonly gauge: Gauge
-  /** The gauge's unit and declared `max`. Gauges with the same key are drawn to the same scale. */
+  /** Gauges with the same key are drawn to the same scale. */
   readonly scaleKey: string
 }
 
 const format = (amount: number, unit: ChartUnit = 'count'): string => formatQuantity(amount, unit).replace(/\.00$/, '')
 
-/**
- * Returns a function that computes the coloured parts of a gauge's bar from the run. A gauge that declares no `parts`
- * gets a single unnamed part. The function returns null while that part has no value, like a latency before the first
- * reply.
- */
+/** The result is null while a gauge without `parts` has no value, like a latency before the first reply. */
 const compileParts = (
   definition: GaugeDefinition,
   context: GaugeCompileContext,
@@ -112,14 +104,7 @@ const toSharedScales = (readings: readonly GaugeWithScaleKey[]): readonly Gauge[
   return readings.map(({ gauge, scaleKey }) => ({ ...gauge, max: scales.get(scaleKey)! }))
 }
 
-/**
- * Creates the data source of a panel of gauges: bars whose lengths are computed from the run. Some gauges show a sum
- * over all events, such as the bytes delivered so far, and these running totals are the panel's state.
- *
- * A gauge with `each` in the lab file is repeated for each of the nodes listed there, with the node in place of `*`.
- */
 export const createGaugesDataSource: PanelDataSourceFactory<Definition, RunningTotals> = (definition, lab, path) => {
-  // For each running total, the function that says how much an event adds to it.
   const amountEvaluators: EventAmountEvaluator[] = []
   const addRunningTotal = (amountOf: EventAmountEvaluator): number => {
     const totalIndex = amountEvaluators.length

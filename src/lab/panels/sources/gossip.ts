@@ -11,23 +11,18 @@ import type { PanelDataSourceFactory } from '../data-source.ts'
 import type { TintedLabel } from '../label.ts'
 import { replaceWildcardWithNode } from '../wildcard.ts'
 
-/**
- * A message whose sender has the update being gossiped. The panel's `knows` condition decides whether a node has the
- * update.
- */
 interface GossipMessage {
   readonly from: NodeId
   readonly to: NodeId
   readonly round: number
-  /** Whether the receiver lacked the update until this message arrived. */
   readonly informsReceiver: boolean
-  /** All the nodes that have the update once this message has arrived, including those that had it before. */
+  /** All the nodes that have the update once this message has arrived. */
   readonly informed: readonly NodeId[]
 }
 
 interface GossipProgress {
   readonly informed: readonly NodeId[]
-  /** The nodes at which the update entered the system, for example from a client. All others learnt it by gossip. */
+  /** The nodes that did not learn the update by gossip, but for example from a client. */
   readonly origins: readonly NodeId[]
   readonly messages: readonly GossipMessage[]
 }
@@ -39,10 +34,7 @@ interface Lane {
 }
 
 const INITIAL_PROGRESS: GossipProgress = { informed: [], origins: [], messages: [] }
-/**
- * Once the diagram has this many messages in total, it records only those that bring the update to a new node. This
- * keeps the diagram short.
- */
+/** Beyond this many messages, the diagram records only those that bring the update to a new node. */
 const MESSAGES_IN_FULL_DIAGRAM = 9
 const ROUND_HEADING = 'round '
 const LEGEND: readonly TintedLabel[] = [
@@ -51,11 +43,7 @@ const LEGEND: readonly TintedLabel[] = [
   { text: '─▶ tells', tint: 'plain' },
 ]
 
-/**
- * The round in which to draw a new message from `sender`. Nodes do not gossip in lockstep, so the rounds are the
- * panel's own invention. A new round starts if the sender has already sent a message in the current round, or learnt
- * the update in that round.
- */
+/** Nodes do not gossip in lockstep, so the rounds are the panel's own invention. */
 const roundOf = (sender: NodeId, earlier: readonly GossipMessage[]): number => {
   const last = earlier.at(-1)?.round ?? 1
   const startsNewRound = earlier.some(
@@ -64,9 +52,6 @@ const roundOf = (sender: NodeId, earlier: readonly GossipMessage[]): number => {
   return startsNewRound ? last + 1 : last
 }
 
-/**
- * Assigns each node the screen column of its lane, a vertical line that runs down from the middle of the node's name.
- */
 const lanesOf = (nodes: readonly NodeId[], displayName: (node: NodeId) => string): readonly Lane[] =>
   nodes.map((node, index) => {
     const left = sum(nodes.slice(0, index).map(earlier => displayName(earlier).length + 1))
@@ -100,10 +85,6 @@ const describeMessage = (
 ): string =>
   `Round ${round}: ${displayName(from)} tells ${displayName(to)}, ${informsReceiver ? `so ${informed.length} know` : 'who knew already'}.`
 
-/**
- * Creates the data source of a panel that shows an update spreading by gossip, as arrows between the nodes. The lab
- * file's `knows` is the condition under which a node has the update, with `*` standing for the node.
- */
 export const createGossipDataSource: PanelDataSourceFactory<PanelDefinitionOf<'gossip'>, GossipProgress> = (
   { title, nodes, knows },
   lab,
@@ -124,13 +105,11 @@ export const createGossipDataSource: PanelDataSourceFactory<PanelDefinitionOf<'g
       const progress = before ?? INITIAL_PROGRESS
       const condition = knowsByNode.get(node)
       if (condition === undefined || !conditionHolds(condition, run)) return before
-      // `node` has the update now. Record how the update reached `node`, or that `node` was told again.
       const hasJustLearnt = !progress.informed.includes(node)
       const isDiagramFull = progress.messages.length >= MESSAGES_IN_FULL_DIAGRAM
       if (isDiagramFull && !hasJustLearnt) return before
       const informed = hasJustLearnt ? [...progress.informed, node] : progress.informed
       const isGossip = cause.type === 'deliver' && progress.informed.includes(cause.message.from)
-      // A node that learns the update without gossip, for example from a client, is an origin of the update.
       if (!isGossip) return hasJustLearnt ? { ...progress, informed, origins: [...progress.origins, node] } : before
       const { from } = cause.message
       const round = roundOf(from, progress.messages)

@@ -1,11 +1,10 @@
 import type { NodeId } from '../../../kernel/ids.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
 
-/** A node's current election timer: when it was last reset, and when it will fire. */
+/** A node's current election timer. */
 export interface Countdown {
   readonly fromUs: number
   readonly firesUs: number
-  /** Whether the timer was last reset by a message from a leader, rather than by an election or a restart. */
   readonly wasResetByLeader: boolean
 }
 

@@ -43,7 +43,6 @@ const gaugesOf = (logs: readonly RaftLogView[], countdowns: Countdowns, { nowUs 
   })
 }
 
-/** Creates the data source of a panel that shows how long each Raft node will wait before it starts an election. */
 export const createElectionDataSource: PanelDataSourceFactory<PanelDefinitionOf<'election'>, Countdowns> = (
   { title = 'election timers' },
   lab,

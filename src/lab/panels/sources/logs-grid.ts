@@ -4,15 +4,11 @@ import { formatCount } from '../../../kernel/plural.ts'
 import { CATEGORICAL_COLOURS, struckLabel, type Tint, type TintedLabel } from '../label.ts'
 import type { GridCell, GridRow, GridShape } from '../shapes/grid.ts'
 
-/** A node's Raft log, with what the logs panel shows about the node. */
 export interface RaftLogView extends ReplicatedLogDetails {
   readonly node: NodeId
-  /** The node's Raft role, such as `leader`. A node that is not running has its status here instead, such as `down`. */
+  /** A node that is not running has its status here instead, such as `down`. */
   readonly role: string
-  /**
-   * Whether cut links separate the node from a majority of the servers. Only the links matter, not whether those
-   * servers are up.
-   */
+  /** Whether cut links separate the node from a majority of the servers, whether or not those servers are up. */
   readonly isCutOff?: boolean
   /** Names the partition that separates this node and those before it from all that come after. */
   readonly wallBelow?: string | undefined
@@ -26,7 +22,7 @@ export interface IndexedEntry {
 
 /** The entry at a log index, as recorded when a node first committed that index. */
 interface CommittedEntry extends IndexedEntry {
-  /** The term that the node was in when it committed the entry. It may be later than the entry's own term. */
+  /** The term of the node that committed the entry, which may be later than the entry's own term. */
   readonly commitTerm: number
 }
 
@@ -35,16 +31,12 @@ interface TermColour {
   readonly tint: Tint
 }
 
-/** What the logs panel draws. `commits`, `termColours`, `held` and `refusedVote` are remembered from earlier events. */
 export interface RaftLogsPanelData {
   readonly logs: readonly RaftLogView[]
-  /**
-   * The latest entries that any node has committed. They cannot be derived from `logs`, because a crash resets a node's
-   * commit index.
-   */
+  /** These cannot be derived from `logs`, because a crash resets a node's commit index. */
   readonly commits: readonly CommittedEntry[]
   readonly termColours: readonly TermColour[]
-  /** The latest vote that was refused because the candidate's log was behind. The grid's caption explains it. */
+  /** The latest vote that was refused because the candidate's log was behind. */
   readonly refusedVote?: { readonly voter: string; readonly candidate: string } | undefined
   /** The latest clients' entries that each node has ever had, so that an erased one can be shown struck out. */
   readonly held: ReadonlyMap<NodeId, readonly IndexedEntry[]>
@@ -61,7 +53,6 @@ interface LogCaption extends TintedLabel {
 /** Only the latest committed entries and terms are kept, because a panel's state must be bounded. */
 const MAX_COMMITS = 64
 const MAX_TERMS = 64
-/** The grid is a window of at most this many log indexes. The renderer shows as many of them as fit. */
 const MAX_COLUMNS = 16
 const TERM_COLOURS: readonly Tint[] = [...CATEGORICAL_COLOURS, 'plain']
 
@@ -70,17 +61,11 @@ const entryAt = (log: ReplicatedLogDetails, index: number): LogEntryDetails | un
 const lastIndex = (log: ReplicatedLogDetails): number => log.firstIndex + log.entries.length - 1
 const majorityOf = (logs: readonly RaftLogView[]): number => Math.floor(logs.length / 2) + 1
 const lastCommitted = (commits: readonly CommittedEntry[]): number => commits.at(-1)?.index ?? 0
-/**
- * Whether the log lacks the given entry at `index`. Entries are compared by term. An index inside the log's snapshot
- * counts as present, because its term is no longer known.
- */
+/** An index inside the log's snapshot counts as present, because its term is no longer known. */
 const lacksEntry = (log: ReplicatedLogDetails, index: number, { term }: LogEntryDetails): boolean =>
   index >= log.firstIndex && entryAt(log, index)?.term !== term
 
-/**
- * Appends to `commits` the entries that one node's `log` has committed and that `commits` does not have yet. Keeps only
- * the last `MAX_COMMITS` entries. Returns the same array if nothing is new.
- */
+/** Returns the same array if nothing is new. */
 export const withNewlyCommittedEntries = (
   commits: readonly CommittedEntry[],
   log: ReplicatedLogDetails,
@@ -93,13 +78,7 @@ export const withNewlyCommittedEntries = (
   )
 }
 
-/**
- * Gives the next colour to the term of the log's last entry, if that term is newer than all in `termColours`. Otherwise
- * returns the same array. Keeps only the last `MAX_TERMS` terms, to bound the panel's state.
- *
- * The few colours are used in rotation. Terms that produce no entry, as after a failed election, are skipped, so that
- * the colours repeat less often.
- */
+/** Terms that produce no entry, as after a failed election, are skipped, so that the few colours repeat less often. */
 export const withNewTermColour = (
   termColours: readonly TermColour[],
   log: ReplicatedLogDetails,
@@ -111,7 +90,7 @@ export const withNewTermColour = (
   return [...termColours, { term, tint: TERM_COLOURS[next % TERM_COLOURS.length]! }].slice(-MAX_TERMS)
 }
 
-/** Adds the log's latest entries from clients to `held`. Returns the same array if nothing is new. */
+/** Returns the same array if nothing is new. */
 export const withHeldEntries = (held: readonly IndexedEntry[], log: ReplicatedLogDetails): readonly IndexedEntry[] => {
   const added = log.entries
     .slice(-MAX_COLUMNS)
@@ -123,8 +102,8 @@ export const withHeldEntries = (held: readonly IndexedEntry[], log: ReplicatedLo
 }
 
 /**
- * A caption for a committed entry that is missing from a log that must contain it. A leader of a later term must have
- * the entry (Leader Completeness), and so must any node whose commit index has reached it (State Machine Safety).
+ * A leader of a later term must have a committed entry (Leader Completeness), and so must any node whose commit index
+ * has reached it (State Machine Safety).
  */
 const lostCommitCaption = ({ logs, commits, entryText }: RaftLogsPanelData): LogCaption | undefined => {
   for (const log of logs) {
@@ -160,7 +139,7 @@ const refusedVoteCaption = ({ logs, refusedVote, entryText }: RaftLogsPanelData)
 export const votesFor = (logs: readonly RaftLogView[], { node, term }: RaftLogView): number =>
   logs.filter(voter => voter.term === term && voter.votedFor === node).length
 
-/** A caption for an election in the latest term, unless its candidates are cut off and nobody hears of it. */
+/** Ignores candidates that are cut off, because nobody hears of them. */
 const electionCaption = ({ logs, detail }: RaftLogsPanelData): LogCaption | undefined => {
   const heard = logs.filter(({ isCutOff }) => !isCutOff)
   const latest = heard.filter(({ term }) => heard.every(peer => peer.term <= term))
@@ -183,7 +162,6 @@ const conflictCaption = ({ logs, commits, entryText }: RaftLogsPanelData): LogCa
   return undefined
 }
 
-/** A caption that says how many servers hold the next entry to commit, or the last entry if all are committed. */
 const replicationCaption = ({ logs, commits, entryText }: RaftLogsPanelData): LogCaption | undefined => {
   const holders = (index: number, entry: LogEntryDetails): number =>
     logs.filter(log => !lacksEntry(log, index, entry)).length
@@ -266,20 +244,14 @@ const rowWithoutCells = (data: RaftLogsPanelData, log: RaftLogView): Omit<GridRo
   wallBelow: log.wallBelow,
 })
 
-/** The width to reserve for the row headings, so that the columns do not shift when a server is cut off. */
+/** Reserved so that the columns do not shift when a server is cut off. */
 const ROW_HEADING_WIDTH = 'term 1, cut off'.length
 
-/** Returns a frame that shows only a caption below the grid: the frame encloses no columns, so no box is drawn. */
 const captionBelowGrid = (caption: LogCaption | undefined): GridShape['frame'] => ({
   columnIndexes: [],
   label: caption ?? { text: '' },
 })
 
-/**
- * Builds a grid of Raft logs aligned by index, with a colour for each term. Its caption explains the first of these
- * that applies: an overwritten committed entry, a refused vote, an election, a conflicting entry, or the progress of
- * replication.
- */
 export const createLogsGrid = (data: RaftLogsPanelData): GridShape => {
   const { logs, commits } = data
   const lostCommit = lostCommitCaption(data)
@@ -313,8 +285,6 @@ export const createLogsGrid = (data: RaftLogsPanelData): GridShape => {
       after: Math.min(lastCommitted(commits) - firstShownIndex, indexes.length - 1),
       label: { text: '← committed ', tint: 'ok' },
     },
-    // Make the columns scroll if they do not all fit, and keep the entry at `focusIndex` in view. `earlier` and `later`
-    // count the log entries that are left out on each side.
     sequence: {
       focus: focusIndex - firstShownIndex,
       earlier: firstShownIndex - 1,

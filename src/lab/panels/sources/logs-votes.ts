@@ -26,22 +26,16 @@ interface Vote {
   readonly elects: boolean
 }
 
-/** How many entries at the end of each log are shown. */
 const MAX_ENTRIES = 3
 const NO_VOTE: Shape = { kind: 'text', lines: [[{ text: 'Nobody has voted yet.' }]] }
 
-/** Returns the last few entries that a candidate's or a voter's log had during the election for the current term. */
 const tailOf = (node: NodeId, { term, firstIndex, entries }: ReplicatedLogDetails): Tail => {
-  // Leave out the entries of the current term, such as the new leader's no-op. Only the election's winner creates such
-  // entries, so they did not exist during the election.
+  // Only the election's winner creates entries of the current term, so they did not exist during the election.
   const length = entries.findLastIndex(entry => entry.term < term) + 1
   return { node, lastIndex: firstIndex + length - 1, entries: entries.slice(Math.max(0, length - MAX_ENTRIES), length) }
 }
 
-/**
- * Remembers two votes for the panel to show as examples: the latest vote granted, and the latest vote refused because
- * the candidate's log was out of date.
- */
+/** Keeps the latest vote granted, and the latest vote refused because the candidate's log was out of date. */
 const observe = (
   before: readonly Vote[] | undefined,
   { cause, effects, atUs }: TraceEvent,
@@ -103,11 +97,6 @@ const gridOf = (vote: Vote, textOf: (entry: LogEntryDetails) => string): GridSha
   }
 }
 
-/**
- * Creates the data source of a panel that explains Raft's election restriction. It shows the latest vote granted, and
- * the latest vote refused because the candidate's log was out of date. For each vote, the candidate's log is drawn
- * above the voter's.
- */
 export const createVotesDataSource: PanelDataSourceFactory<PanelDefinitionOf<'votes'>, readonly Vote[]> = (
   { title = 'who gets a vote?', entries },
   lab,

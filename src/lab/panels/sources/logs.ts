@@ -73,7 +73,6 @@ const timerOf = ({ node, role }: RaftLogView, countdowns: Countdowns | undefined
   return { share: leftUs / longestCountdownUs(countdowns), text: `${formatUsAsSeconds(leftUs, 1)} s left` }
 }
 
-/** The Raft log of every server that has one. For a server that is down, the log is read from its disk. */
 export const raftLogViewsOf = (run: RunView, { colourOf }: PanelPageContext): readonly RaftLogView[] => {
   const logs = run.servers.flatMap(node => {
     const { log } = run.status(node) === 'down' ? run.detailsAfterRestart(node) : run.details(node)
@@ -97,10 +96,6 @@ export const raftLogViewsOf = (run: RunView, { colourOf }: PanelPageContext): re
   })
 }
 
-/**
- * Formats a log entry as `no-op` or as a command such as `x=1`. With the style `client`, a command is shown as the name
- * of the client that sent it.
- */
 export const formatLogEntry = (
   { command }: LogEntryDetails,
   { history, lab }: RunView,
@@ -113,7 +108,6 @@ export const formatLogEntry = (
   return kind === 'write' || kind === 'put' ? `${key}=${formatStoredValue(input)}` : `${kind} ${key}`
 }
 
-/** Creates the data source of a panel that shows the Raft logs of all servers, aligned by index. */
 export const createRaftLogsDataSource: PanelDataSourceFactory<PanelDefinitionOf<'logs'>, LogsPanelState> = (
   { title = 'logs', entries, detail = 'terms', clients: clientSet },
   lab,

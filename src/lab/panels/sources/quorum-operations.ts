@@ -11,30 +11,24 @@ export interface StampedValue {
   readonly timestampUs: number | undefined
 }
 
-/** One read or write of a quorum store, and the replies that its coordinator has collected for it. */
 export interface ObservedQuorumOperation {
-  /**
-   * The client's operation, as it was when it reached the coordinator. For its current outcome, look up its id in the
-   * run's history.
-   */
+  /** As it was when it reached the coordinator. For its current outcome, look up its id in the run's history. */
   readonly clientOp: Operation
   readonly coordinator: NodeId
-  /** How many replies make a quorum: R for a read, W for a write. */
+  /** R for a read, W for a write. */
   readonly requiredReplies: number
-  /** The nodes that the coordinator has asked so far, possibly including itself. */
+  /** May include the coordinator itself. */
   readonly asked: readonly NodeId[]
   /**
-   * The nodes whose replies count towards the quorum: the earliest to reply, up to `requiredReplies` of them. A
-   * coordinator that asks itself counts as replying immediately, unless it waits for its disk.
+   * The first `requiredReplies` nodes to reply. A coordinator that asks itself replies at once, unless it waits for its
+   * disk.
    */
   readonly quorumMembers: readonly NodeId[]
-  /** The value that each node held for the key just after it was asked. The panel shows these values only for reads. */
+  /** What each node held for the key just after it was asked. */
   readonly storedValues: { readonly [node: string]: StampedValue | undefined }
-  /** For a write, the timestamp that its coordinator gave it. */
   readonly timestampUs: number | undefined
   /**
-   * Why nodes in `asked` are unreachable, such as `down` or `cut off`. Refreshed at each of the coordinator's events
-   * for this operation, and frozen once `hasRepliedToClient` is true.
+   * Such as `down` or `cut off`. Refreshed at the coordinator's events, and frozen once `hasRepliedToClient` is true.
    */
   readonly unreachableReasons: { readonly [node: string]: string }
   /** The nodes that got this write from a repair instead of from its coordinator. */
@@ -52,15 +46,13 @@ export const heldBy = (run: RunView, node: NodeId, key: string): StampedValue | 
   return quorum && { value: quorum.storedValue(key), timestampUs: quorum.timestampUs(key) }
 }
 
-/** Why a coordinator cannot reach a node at the moment, such as `down` or `cut off`. Undefined if it can. */
+/** Undefined if the node is reachable. */
 export const unreachableReason = (run: RunView, coordinator: NodeId, node: NodeId): string | undefined => {
   if (run.status(node) !== 'up') return run.status(node)
   return run.isCut(coordinator, node) || run.isCut(node, coordinator) ? 'cut off' : undefined
 }
 
-/**
- * Returns `operation`, updated for an event at its coordinator. If the event delivers a reply, `replier` is the sender.
- */
+/** If the event delivers a reply, `replier` is its sender. */
 const afterCoordinatorEvent = (
   operation: ObservedQuorumOperation,
   { effects }: TraceEvent,
@@ -143,10 +135,8 @@ const operationAfterEvent = (
 }
 
 /**
- * Updates the operations that the quorum panel remembers: each client's latest write and latest read, up to
- * `MAX_OPERATIONS` in all, in the order in which they reached their coordinators.
- *
- * `before` is undefined until the first operation starts, and is returned unchanged if the event affects no operation.
+ * Keeps each client's latest write and latest read, in the order in which they reached their coordinators. Returns
+ * `before` itself if the event affects no operation.
  */
 export const quorumOperationsAfterEvent = (
   before: readonly ObservedQuorumOperation[] | undefined,
@@ -155,7 +145,6 @@ export const quorumOperationsAfterEvent = (
 ): readonly ObservedQuorumOperation[] | undefined => {
   const { cause } = event
   const operations = before ?? []
-  // Start tracking an operation when the client's request reaches its coordinator.
   if (cause.type === 'deliver' && cause.message.info.op && run.clients.includes(cause.message.from)) {
     const operation = startOperation(cause.message.info.op, cause.node, run)
     if (operation === undefined) return before

@@ -22,24 +22,18 @@ import {
   unreachableReason,
 } from './quorum-operations.ts'
 
-/** The inputs for drawing the quorum panel, which shows the latest write of one key and the reads after that write. */
 interface QuorumContext extends PanelPageContext {
   readonly run: RunView
   readonly key: string
-  /** Whether values are shown with a version number, as in `v2`. */
   readonly hasVersions: boolean
-  /** Whether values are shown with their timestamps, which matter once a clock is wrong. */
+  /** Timestamps matter once a clock is wrong. */
   readonly hasTimestamps: boolean
-  /** Undefined if there is no write to show yet. The panel then draws a placeholder column headed "next write". */
+  /** Undefined draws a placeholder column headed "next write". */
   readonly write: ObservedQuorumOperation | undefined
-  /**
-   * The reads to show, one for each column: up to `MAX_READS` of the latest reads after `write`. If there are none yet,
-   * a single `undefined` stands for a placeholder column headed "next read".
-   */
+  /** The latest reads after `write`. If there are none, a single `undefined` draws a column headed "next read". */
   readonly reads: readonly (ObservedQuorumOperation | undefined)[]
 }
 
-/** The grid has a column for the key's latest write, and for up to this many of the latest reads after it. */
 const MAX_READS = 2
 
 const wrongClocksOf = (run: RunView): readonly string[] =>
@@ -64,8 +58,7 @@ const createContext = (
       ...operation,
       clientOp: run.history.findLast(({ id }) => id === operation.clientOp.id) ?? operation.clientOp,
     }))
-  // The panel leaves out the oldest operations if they ended during the page's set-up, before the learner began to
-  // watch.
+  // Leave out the oldest operations if they ended before the learner began to watch.
   const first = forKey.findIndex(
     ({ clientOp }) => (clientOp.returnedUs ?? clientOp.gaveUpUs ?? Infinity) > pageContext.setupEndUs,
   )
@@ -83,20 +76,13 @@ const createContext = (
   }
 }
 
-/**
- * The label of a stored value. The value of the key's latest write is cyan, and any other value is magenta, unless the
- * lab or the page gives it a colour. Null has no colour.
- */
 const valueLabel = ({ run, write, colourOf }: QuorumContext, value: Json): TintedLabel => {
   const text = run.lab.valueLabels[formatStoredValue(value)] || formatStoredValue(value)
   if (value === null) return { text }
   return { text, tint: colourOf(text) ?? (write && isSameJson(write.clientOp.input, value) ? 'cyan' : 'magenta') }
 }
 
-/**
- * The label of a value with its version, as in `B v2` for the key's second write. The version is left out if the panel
- * has `versions` off. It is also left out, to save space, if two reads are shown side by side.
- */
+/** `B v2` is the key's second write. Two reads side by side leave no room for versions. */
 const versionedLabel = (context: QuorumContext, value: Json): TintedLabel => {
   const { run, key, hasVersions, reads } = context
   const label = valueLabel(context, value)
@@ -117,7 +103,6 @@ const withTimestamp = (
     ? { ...label, text: `${label.text} ${formatTimestamp(timestampUs)}` }
     : label
 
-/** Why a node is not in the operation's quorum, such as `not asked` or `too late`. */
 const reasonNotInQuorum = ({ run, reads }: QuorumContext, operation: ObservedQuorumOperation, node: NodeId): string => {
   const { clientOp, coordinator, quorumMembers, asked, unreachableReasons, requiredReplies } = operation
   if (!asked.includes(node)) return 'not asked'
@@ -226,10 +211,6 @@ const resultOf = (context: QuorumContext, operation: ObservedQuorumOperation | u
   return [{ text: `${client} gets ` }, valueLabel(context, clientOp.output), took, verdictOf(context, operation)]
 }
 
-/**
- * Creates the data source of a panel about the most recently requested key. It shows which replicas formed the quorum
- * of the key's latest write and of the latest reads after that write, and where the quorums overlap.
- */
 export const createQuorumDataSource: PanelDataSourceFactory<
   PanelDefinitionOf<'quorum'>,
   readonly ObservedQuorumOperation[]
@@ -238,8 +219,7 @@ export const createQuorumDataSource: PanelDataSourceFactory<
   return {
     observe: quorumOperationsAfterEvent,
     picture: (run, pageContext, operations = []) => {
-      // Get R, W and the key's replicas from the first server that uses quorums. A crashed server has nothing in
-      // memory, so `detailsAfterRestart` computes these settings from its disk, without changing the run.
+      // A crashed server has nothing in memory, so `detailsAfterRestart` computes R, W and the replicas from its disk.
       const [quorum] = run.servers.flatMap(
         node => (run.status(node) === 'down' ? run.detailsAfterRestart(node) : run.details(node)).quorum ?? [],
       )

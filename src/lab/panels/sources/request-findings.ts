@@ -2,9 +2,8 @@ import type { RequestId } from '../../../kernel/ids.ts'
 import type { RunView } from '../../run/run-view.ts'
 
 /**
- * The default label of each finding that the requests panel can show beside an operation. An operation with several
- * findings gets the label that comes first here. `causal` stands for a violation of causal consistency, and is not a
- * `FindingName`.
+ * An operation with several findings gets the label that comes first here. `causal` stands for a violation of causal
+ * consistency, and is not a `FindingName`.
  */
 export const REQUEST_FINDING_LABELS = {
   causal: 'effect seen, cause missing',
@@ -17,24 +16,17 @@ export const REQUEST_FINDING_LABELS = {
 
 type RequestFindingName = keyof typeof REQUEST_FINDING_LABELS
 
-/**
- * A finding or a violation of causal consistency, reduced to the one or two requests that the `requests` panel marks.
- */
 export interface FindingToMark {
   readonly name: RequestFindingName
-  /** The operation to label, such as the stale read. Undefined if the checker blamed no particular operation. */
+  /** Undefined if the checker blamed no particular operation. */
   readonly anomalousOp: RequestId | undefined
   /** The operation that proves `anomalousOp` wrong, if any, such as the write that a stale read missed. */
   readonly contradictingOp: RequestId | undefined
 }
 
-/** Only this many of the latest findings of each kind are marked in the panel. */
+/** The limit applies to each kind of finding separately. */
 const MAX_OCCURRENCES = 100
 
-/**
- * Returns the findings to mark in the requests panel, in the order of `REQUEST_FINDING_LABELS`. `labels` holds the lab
- * file's replacements for the default labels.
- */
 export const findingsForRequestsPanel = (
   run: RunView,
   labels: { readonly [name in RequestFindingName]?: string | undefined },
@@ -43,8 +35,7 @@ export const findingsForRequestsPanel = (
     const isHiddenByLab = labels[name] === ''
     if (isHiddenByLab) return []
     if (name === 'causal') {
-      // Check causal consistency only if the lab file asks for it by giving `causal` a label, because the check is
-      // expensive.
+      // This check is expensive, so a lab has to ask for it by giving `causal` a label.
       const verdict = labels.causal === undefined ? undefined : run.verdict(name)
       if (verdict?.answer !== 'violated') return []
       // `clash` lists the conflicting operations, starting with the one to blame.

@@ -43,14 +43,10 @@ const timeAxisOf = (bars: readonly SpanBar[], fromUs: number): TimeAxis => {
   return { ...axis, toUs: axis.toUs + skippedUs, skips }
 }
 
-/** How many of the latest requests are drawn. Earlier ones are only counted. */
 const MAX_REQUESTS = 100
-/**
- * While an anomalous operation, such as a stale read, is one of the last `PINNING_WINDOW_SIZE` operations, it and the
- * operation that contradicts it stay visible even when space is short.
- */
+/** While an anomaly is among this many latest operations, it and the one that contradicts it stay visible. */
 const PINNING_WINDOW_SIZE = 3
-/** The most characters that the panel's heading has room for, counting both the title and any remark beside it. */
+/** The room for the title and the remark beside it together. */
 const HEADING_TEXT_COLUMNS = 42
 
 const DEFAULT_LABELS: { readonly [kind in Operation['kind']]?: string } = {
@@ -101,8 +97,8 @@ const witnessOrderOf = (run: RunView, consistency: 'linearizable' | 'sequential'
 }
 
 /**
- * A linearization point for each operation, in microseconds. Each point lies midway between the earliest and the latest
- * moment that the checker's order allows. The map is empty unless the history is linearizable.
+ * Each linearization point, in µs, lies midway between the earliest and the latest moment that the checker's order
+ * allows. Empty unless the history is linearizable.
  */
 const pointsOf = (run: RunView): ReadonlyMap<Operation, number> => {
   const holds = run.verdict('linearizable').answer === 'holds'
@@ -166,11 +162,7 @@ const actualOrderShapes = (all: History, context: RequestsContext): readonly Sha
   return [spans, caption(points.size > 0 ? '▲ when a request seems to take effect' : ' ', 'plain')]
 }
 
-/**
- * Draws a counterexample to sequential consistency as a cycle of four requests, each of which must come before the
- * next. This works if two clients each wrote one key and then found the other client's key empty. Returns undefined for
- * any other counterexample.
- */
+/** Works only if two clients each wrote one key and then found the other client's key empty. */
 const cycleOf = (counterexample: History, context: RequestsContext): Shape | undefined => {
   const pairs = counterexample.flatMap((read, index) => {
     const write = counterexample
@@ -228,12 +220,7 @@ const sequentialOrderShapes = (ops: History, context: RequestsContext): readonly
   ]
 }
 
-/**
- * Returns a `PanelPicture.aside` such as `old value: A`, which explains a read of a value written before the requests
- * that the panel shows (`ops`). Without it, the learner might see only a write of B, and wonder where A came from.
- *
- * Returns undefined if there is no such read, or if the text is longer than `maxLength`.
- */
+/** Without a remark such as `old value: A`, the learner might see only a write of B, and wonder where A came from. */
 const remarkOnValueFromSetup = (ops: History, run: RunView, maxLength: number): string | undefined => {
   const writes = ops.filter(op => !isRead(op))
   const old = ops.find(
@@ -251,18 +238,11 @@ const remarkOnValueFromSetup = (ops: History, run: RunView, maxLength: number): 
   return text !== undefined && text.length <= maxLength ? text : undefined
 }
 
-/** Throws LabError if `ids` is empty or names one of the lab's nodes that is not a client. */
 export const requireClients = (ids: readonly string[], { nodes }: Pick<Lab, 'nodes'>, path: DefinitionPath): void => {
   if (ids.length === 0 || nodes.some(({ id, kind }) => kind !== 'client' && ids.includes(id)))
     throw new LabError(path, 'only clients make requests; name nodes whose role has "kind: client".')
 }
 
-/**
- * Creates the data source of a panel that shows requests as bars, with a row for each client. In the lab file:
- * - `scale: time` draws the bars to scale. By default the axis shows only the order in which requests began and ended.
- * - `setup: true` includes the requests that ended before the lesson page opened.
- * - `explain: sequential` adds a second diagram, which shows whether the requests are sequentially consistent.
- */
 export const createRequestsDataSource: PanelDataSourceFactory<Definition> = (definition, lab, path) => {
   const { title = 'requests', setup: showsSetupRequests } = definition
   const allClients = lab.nodes.filter(({ kind }) => kind === 'client').map(({ id }) => id)

@@ -8,11 +8,6 @@ import type { PanelDataSourceFactory } from '../data-source.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import { type DiagramStateChange, markLatestArrow, updateLatestStateChange } from '../state-change.ts'
 
-/**
- * Creates the data source of a panel that draws a state machine from the lab file. The current state is the one whose
- * condition holds. If several hold, a later state in the file overrides an earlier one. If none holds, the current
- * state is the first that has no condition.
- */
 export const createStateDiagramDataSource: PanelDataSourceFactory<PanelDefinitionOf<'states'>, DiagramStateChange> = (
   { title, rows, transitions },
   lab,

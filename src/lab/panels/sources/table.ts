@@ -15,10 +15,7 @@ type Evaluator<T> = (run: RunView, pageContext: PanelPageContext) => T | undefin
 const BLANK: TintedLabel = { text: '' }
 const DEFAULT_CELL_WIDTH = 8
 
-/**
- * Turns a cell's text from the lab file into a `GridCell`. Square brackets, as in `[x=1]`, ask for a solid background,
- * and a line break starts the cell's second line.
- */
+/** Square brackets, as in `[x=1]`, ask for a solid background, and a line break starts the cell's second line. */
 const cellOf = (label: TintedLabel | undefined, { colourOf }: PanelPageContext): GridCell => {
   if (label === undefined) return BLANK
   const [, block] = /^\[(.*)\]$/s.exec(label.text) ?? []
@@ -75,7 +72,6 @@ const compileFrames = (
   }
 }
 
-/** Creates the data source of a table panel, whose cells are text templates that are filled in from the run. */
 export const createTableDataSource: PanelDataSourceFactory<Definition> = (definition, lab, path) => {
   const { title, corner, cellWidth = DEFAULT_CELL_WIDTH } = definition
   const aside = compileLiveLabel(definition.aside, lab, [...path, 'aside'])

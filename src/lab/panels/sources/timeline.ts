@@ -36,20 +36,11 @@ type RowDefinition = Definition['rows'][number]
  */
 interface Series {
   readonly entries: readonly { readonly atUs: number; readonly label: TintedLabel | undefined }[]
-  /** How many of the oldest bars or marks were discarded to stay within `MAX_SERIES_ENTRIES`. */
   readonly droppedCount: number
-  /**
-   * For a series that gets an entry whenever a condition turns true, whether the condition held after the previous
-   * event.
-   */
   readonly wasConditionTrue: boolean
 }
 
-/**
- * Records an event in one series of the timeline, and returns the updated series. A separate function is created for
- * each series, so the function object can serve as the key in `SeriesByRecorder`. `event` is null if only a knob was
- * turned.
- */
+/** Each series has its own function, which serves as its key. `event` is null if only a knob was turned. */
 type Recorder = (series: Series, event: TraceEvent | null, run: RunView) => Series
 type SeriesByRecorder = ReadonlyMap<Recorder, Series>
 
@@ -64,17 +55,11 @@ interface Row {
 }
 
 const EMPTY_SERIES: Series = { entries: [], droppedCount: 0, wasConditionTrue: false }
-/** How many entries each series keeps, because a panel's state must be bounded. */
+/** A panel's state must be bounded. */
 const MAX_SERIES_ENTRIES = 300
-/**
- * A bar that ends within this time of its start, or of the start of the time axis, is too short to draw. Each key press
- * advances the clock by 1 µs, so with a limit of 0, a few quick presses could leave a sliver of a bar.
- */
+/** Each key press advances the clock by 1 µs, so a few quick presses could otherwise leave a sliver of a bar. */
 const MIN_BAR_US = 10
-/**
- * Limits how far the time axis follows the clock while nothing in the diagram changes. For example, if the last change
- * was at 2 s, the axis stops growing at 1.5 × 2 s = 3 s. Otherwise a long idle time would squeeze the bars to the left.
- */
+/** If the last change was at 2 s, the axis stops growing at 3 s, or idle time would squeeze the bars to the left. */
 const MAX_AXIS_STRETCH = 1.5
 const BLANK: TintedLabel = { text: '' }
 
@@ -88,10 +73,7 @@ const append = (
   wasConditionTrue,
 })
 
-/**
- * Returns a label's current text and colour, for storing in a `Series`. Only the lab file's colours apply, because the
- * lesson page that will show the label is not known yet.
- */
+/** Only the lab file's colours apply, because the page that will show the label is not known yet. */
 const labelAtRecordingTime = (labelOf: LiveLabel, run: RunView): TintedLabel | undefined =>
   labelOf(run, { setupEndUs: 0, colourOf: name => lookup(run.lab.definition.colours ?? {}, name) })
 
@@ -208,15 +190,6 @@ const axisOf = (definition: Definition, allSeries: SeriesByRecorder, startUs: nu
   return { ...axis, toUs: Math.min(axis.toUs + skippedUs, startUs + windowMs * 1000), skips }
 }
 
-/**
- * Creates the data source of a panel that draws bars along a time axis, like a Gantt chart. The lab file defines:
- * - each row's `bar`, a label that changes during the run, such as a server's role. Each new value starts a new bar.
- * - each row's `marks`, which are symbols for single events.
- * - `rules`, which are vertical lines across all rows.
- *
- * Each of these has a `Recorder`, a function that collects its history from the run's events. The panel's state maps
- * each recorder to the history collected so far.
- */
 export const createTimelineDataSource: PanelDataSourceFactory<Definition, SeriesByRecorder> = (
   definition,
   lab,
@@ -225,7 +198,6 @@ export const createTimelineDataSource: PanelDataSourceFactory<Definition, Series
   const rows = definition.rows.flatMap((row, index) => compileRows(row, lab, [...path, 'rows', index]))
   const verticalLines = (definition.rules ?? []).map((line, index) => {
     const mark = createMarkRecorder(line, lab, [...path, 'rules', index])
-    // Record only the first matching event, because each vertical line is drawn once.
     const recorder: Recorder = (series, event, run) => (series.entries.length > 0 ? series : mark(series, event, run))
     return { ...line, recorder }
   })

@@ -7,13 +7,6 @@ import type { TintedLabel } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import type { TreeNode } from '../shapes/tree.ts'
 
-/**
- * Creates the data source of a panel that draws a tree from the lab file, such as a decision tree, and shows which of
- * the tree's nodes the run has reached.
- *
- * A node is reached if it is a root or has a reached parent, provided that its `when` condition, if any, holds. Reached
- * nodes with a condition are highlighted. Unreached nodes are dimmed.
- */
 export const createTreeDataSource: PanelDataSourceFactory<PanelDefinitionOf<'tree'>> = (definition, lab, path) => {
   const nodes = definition.nodes.map(({ id, from = [], label, edge, notes = [], when }, index) => {
     const nodePath = [...path, 'nodes', index]

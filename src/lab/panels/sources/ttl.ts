@@ -95,10 +95,6 @@ const compileRows = ({ rows }: Definition, lab: Lab, path: DefinitionPath): read
   })
 }
 
-/**
- * Creates the data source of a TTL panel. Each cache or registry entry has a gauge, which runs down by the clock of the
- * node that holds the entry. All gauges share one scale.
- */
 export const createTtlDataSource: PanelDataSourceFactory<Definition, TtlEntriesByNode> = (definition, lab, path) => {
   const rows = compileRows(definition, lab, path)
   const holders = new Set(rows.map(({ node }) => node))

@@ -24,10 +24,7 @@ import { requireClients } from './requests.ts'
 
 type Definition = PanelDefinitionOf<'waterfall'>
 
-/**
- * A request's distributed trace, with what is needed to draw it. `endUs` is when the request ended, or now if it is
- * still open. `name` and `callNames` are the lab file's labels for the request and for its calls.
- */
+/** `endUs` is now if the request is still open. `name` and `callNames` are the lab file's labels. */
 interface TracedRequest extends DistributedTrace {
   readonly operation: Operation
   readonly endUs: number
@@ -38,27 +35,15 @@ interface TracedRequest extends DistributedTrace {
 const NETWORK_STYLE = { text: '', tint: 'cyan', alt: 'travelling' } as const
 const MACHINE_STYLE = { text: '', tint: 'magenta', alt: 'processing', isShaded: true } as const
 const WAITING_STYLE = { text: '', tint: 'dim', isThin: true } as const
-/**
- * A phase of a call, such as the request's time in transit, gets no bar if it takes at most this fraction of the call.
- * Even a bar of one screen column would make such a phase look far longer than it is.
- */
+/** A shorter phase of a call gets no bar, because even one screen column would make it look far longer than it is. */
 const MIN_PHASE_FRACTION = 0.03
-/** The axis is longer than the longest request by this factor, which leaves a margin to the right of the last bar. */
 const AXIS_MARGIN = 1.05
-/**
- * Decides when the time axis gets a break (`//`). The panel draws only a request's first few calls, so the request may
- * go on long after the last bar. The axis skips that remaining time if the whole request takes more than this many
- * times as long as the drawn calls. The value is a rough choice.
- */
+/** The axis gets a break (`//`) if a request takes this many times as long as its drawn calls. A rough choice. */
 const AXIS_BREAK_RATIO = 1.5
 
-/** Calls whose durations differ by less than this fraction count as equally long. */
 const DURATION_TOLERANCE = 0.01
 
-/**
- * The bars of one call, which show the request in transit, the time at the callee, and the reply in transit. The time
- * that the callee spends waiting for its own calls is drawn as a thin line.
- */
+/** The phases are the request in transit, the time at the callee, and the reply in transit. */
 const barsOf = (call: TracedCall, { calls, endUs, isDone }: TracedRequest): readonly SpanBar[] => {
   const { sentUs, id } = call.message
   const toUs = call.endedUs ?? Math.max(endUs, call.reply?.sentUs ?? call.requestArrivedUs ?? sentUs)
@@ -90,10 +75,6 @@ const barsOf = (call: TracedCall, { calls, endUs, isDone }: TracedRequest): read
   return [...bars, bars.length === 0 && !isPending && !call.isLost ? { ...last, text: note.text } : { ...last, note }]
 }
 
-/**
- * Estimates how long each of the client's calls takes, from the first two that completed. Returns undefined unless
- * their durations agree to within `DURATION_TOLERANCE`.
- */
 const commonCallDurationUs = ({ calls }: TracedRequest): number | undefined => {
   const [first, second] = calls.flatMap(({ parent, isLost, endedUs, message }) =>
     parent === undefined && !isLost && endedUs !== undefined ? [endedUs - message.sentUs] : [],
@@ -101,10 +82,7 @@ const commonCallDurationUs = ({ calls }: TracedRequest): number | undefined => {
   return first && second && Math.abs(first - second) <= DURATION_TOLERANCE * first ? first : undefined
 }
 
-/**
- * If three or more rows have one bar each, and all finished bars show the same duration, only the first row keeps a
- * label: `10 ms each`.
- */
+/** Replaces equal durations in three or more rows with one label: `10 ms each`. */
 const collapseDurations = (rows: readonly SpanRow[]): readonly SpanRow[] => {
   const text = rows[0]?.bars[0]?.text ?? ''
   const repeats = ({ bars: [bar, secondBar] }: SpanRow): boolean =>
@@ -189,8 +167,8 @@ const rowsOf = (request: TracedRequest, run: RunView, pageContext: PanelPageCont
 }
 
 /**
- * Returns how much of a request's duration comes before the break (`//`) where the time axis skips ahead. If only the
- * first 10 of 50 sequential calls are drawn, the break follows the tenth. Without a break, returns the whole duration.
+ * If only 10 of 50 sequential calls are drawn, the break follows the tenth. Without a break, this is the whole
+ * duration.
  */
 const durationBeforeBreakUs = ({ operation: { invokedUs }, calls, omittedCallCount, endUs }: TracedRequest): number => {
   const drawnCallsUs = Math.max(invokedUs, ...calls.map(call => call.endedUs ?? endUs)) - invokedUs
@@ -199,11 +177,7 @@ const durationBeforeBreakUs = ({ operation: { invokedUs }, calls, omittedCallCou
   return hasOmittedSequentialCalls ? drawnCallsUs : Math.max(drawnCallsUs, endUs - invokedUs)
 }
 
-/**
- * The time axis, on which every request starts at 0. If a request goes on long after its last drawn call, the axis
- * skips (`//`) to the request's end. The lab file can ask for a vertical line at `limitUs`, such as a deadline, and the
- * axis never skips that line.
- */
+/** Every request starts at 0. The axis never skips the vertical line at `limitUs`. */
 const axisOf = (requests: readonly TracedRequest[], limitUs: number, minAxisUs: number): TimeAxis => {
   const beforeBreakUs = Math.max(limitUs, ...requests.map(durationBeforeBreakUs))
   const totalUs = Math.max(0, ...requests.map(({ endUs, operation }) => endUs - operation.invokedUs))
@@ -213,10 +187,6 @@ const axisOf = (requests: readonly TracedRequest[], limitUs: number, minAxisUs: 
   return { ...roundedUpTimeAxis(0, Math.max(minAxisUs, AXIS_MARGIN * Math.max(beforeBreakUs, totalUs))), unitUs }
 }
 
-/**
- * The legend for the bars' colours. For a single request, it also gives the time spent in transit and in processing.
- * The entry for processing is left out if that time is negligible.
- */
 const legendOf = (
   requests: readonly TracedRequest[],
   rows: readonly SpanRow[],
@@ -252,10 +222,6 @@ const idleRowOf = (client: NodeId, run: RunView): SpanRow => ({
   marks: [{ atUs: 0, sign: 'event', text: 'has not asked yet', tint: 'dim' }],
 })
 
-/**
- * Creates the data source of a waterfall panel, which shows the calls that the latest requests have caused. Each call
- * is nested below the call or request that caused it.
- */
 export const createWaterfallDataSource: PanelDataSourceFactory<Definition, readonly DistributedTrace[]> = (
   definition,
   lab,

@@ -34,8 +34,7 @@ const poolShape = (
   const callers = [...new Set([...run.clients, ...workers.flatMap(job => job?.caller ?? []), ...queue])]
   const rows = workers.map(job => ({ job, groupSize: countWaiting(pool, job?.wait?.target) }))
   const hasBulkhead = bulkhead > 0 && bulkhead < workers.length
-  // The bulkhead limits how many workers may wait for one service, and is drawn as a line across the list of workers.
-  // List the largest waiting group first, so that it visibly grows towards that line.
+  // List the largest waiting group first, so that it visibly grows towards the bulkhead's line.
   if (hasBulkhead) rows.sort((a, b) => b.groupSize - a.groupSize)
   const width = Math.max(0, ...targets.map(target => `waited for ${target}`.length))
   return {
@@ -67,7 +66,6 @@ const poolShape = (
   }
 }
 
-/** Creates the data source of a panel that shows a service's request queue and what each of its workers is doing. */
 export const createWorkersDataSource: PanelDataSourceFactory<PanelDefinitionOf<'workers'>, Peak> = (
   definition,
   lab,
