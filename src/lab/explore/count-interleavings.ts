@@ -2,20 +2,12 @@ import { stateShowsFinding } from './state-shows-finding.ts'
 import type { StateSpace } from './state-space.ts'
 import { nodeIndexOfTransition } from './transitions.ts'
 
-/**
- * In how many distinct orders a lab's requests and messages can happen. `netsplit explore --count` prints this as JSON,
- * so the fields must keep their names.
- */
+/** `netsplit explore --count` prints this as JSON, so the fields must keep their names. */
 export interface InterleavingCounts {
   readonly total: number
-  /** How many of the interleavings end with the finding. */
   readonly withFinding: number
 }
 
-/**
- * A transition on the current path. `node` is the node at which it happens, and `enabled` holds all transitions that
- * were possible at that point.
- */
 interface PathEntry {
   readonly transition: number
   readonly node: number
@@ -26,18 +18,13 @@ interface PathEntry {
 const MAX_PATH_LENGTH = 500
 
 /**
- * Counts the possible interleavings of a run's events, and how many of them show the finding that `space` watches for.
- * Returns null if counting exceeds `maxTransitions` or `MAX_PATH_LENGTH`.
- *
  * Two interleavings count as one if each node sees the same sequence of events in both (Mazurkiewicz, "Trace Theory",
- * 1987).
+ * 1987). Returns null if counting exceeds `maxTransitions` or `MAX_PATH_LENGTH`.
  */
 export const countInterleavings = (space: StateSpace, maxTransitions: number): InterleavingCounts | null => {
   let [total, withFinding, transitionsTaken] = [0, 0, 0]
   const path: PathEntry[] = []
-  // Returns whether `path` followed by `transition` is the one order that we count among equivalent orders. When two
-  // transitions could swap places, we count the order in which the lower node index goes first. For example, of two
-  // independent deliveries to nodes 0 and 1, we count "0, 1" and skip "1, 0".
+  // Of equivalent orders we count only one: when two transitions could swap places, the lower node index goes first.
   const isCanonical = (transition: number, node: number): boolean => {
     for (let index = path.length - 1; index >= 0; index--) {
       const earlier = path[index] as PathEntry
@@ -48,7 +35,7 @@ export const countInterleavings = (space: StateSpace, maxTransitions: number): I
     }
     return true
   }
-  // Counts the runs that continue from `state`. Returns false if it had to give up at a limit.
+  // Returns false if it had to give up at a limit.
   const countFrom = (state: Int32Array): boolean => {
     if (++transitionsTaken > maxTransitions || path.length > MAX_PATH_LENGTH) return false
     const successors: [transition: number, state: Int32Array][] = []

@@ -56,59 +56,40 @@ import { StateSpace } from './state-space.ts'
 import { type SearchLimits, StateSpaceSearch } from './state-space-search.ts'
 import type { ModelCheckerFaultKind, SearchTransition, StateSpaceOptions } from './transitions.ts'
 
-/** The finding to search for, the run to start from, and the bounds of the search. */
 export interface ExploreOptions {
   readonly lab: Lab
   /** The search branches off the run with these inputs, at the simulated time `atUs`. */
   readonly inputs: RunInputs
   readonly atUs: number
   readonly finding: FindingName
-  /** The requests to interleave. Each client makes its own requests in the order of this list. */
+  /** Each client makes its own requests in the order of this list. */
   readonly requests: readonly RequestCommand[]
-  /** The kinds of fault that the search may inject. Each explored run has at most `maxFaults` faults in total. */
+  /** Each explored run has at most `maxFaults` faults in total. */
   readonly faults: readonly ModelCheckerFaultKind[]
   readonly maxFaults: number
-  /** Whether all messages in flight must arrive before any timer fires. If false, a timeout can beat a message. */
+  /** If false, a timeout can beat a message. */
   readonly deliversBeforeTimers: boolean
-  /** How deep the search may go, and how many states it may store. */
   readonly limits: SearchLimits
 }
 
-/**
- * The final or intermediate result of the model checker's search for a counterexample: a run that shows the finding.
- */
 export interface ExplorationResult {
-  /** The inputs that reproduce the counterexample. Null if no counterexample has been found. */
+  /** Null if none has been found. */
   readonly counterexample: RunInputs | null
-  /**
-   * Whether the search has proved its result: either `counterexample` is as short as possible, or no counterexample
-   * exists within the bounds of the search.
-   */
+  /** Whether `counterexample` is proved to be as short as possible, or not to exist within the bounds of the search. */
   readonly complete: boolean
-  /** Why the result is not conclusive. Null if the search is complete. */
   readonly incompleteReason: string | null
-  /**
-   * The current activity, for a progress display. Meaningless in a final result.
-   * - `trying-seeds`: simulating ordinary runs with random latencies, in case one already shows the finding.
-   * - `searching`: visiting the states of the state space.
-   * - `replaying`: confirming a suspected counterexample in the simulator.
-   */
+  /** For a progress display. Meaningless in a final result. */
   readonly phase: 'trying-seeds' | 'searching' | 'replaying'
   /** The length of the path on which the model checker found the counterexample, or else the depth searched so far. */
   readonly depth: number
-  /** The total number of states that the model checker has stored. */
   readonly states: number
-  /** The memory that the stored states take up. */
   readonly bytes: number
 }
 
-/** The search gives up after this many counterexamples that the simulator could not reproduce. A rough choice. */
+/** A rough choice. */
 const MAX_FAILED_REPLAYS = 30
 const NOT_REPRODUCED = 'the search suspected some runs that the simulator could not reproduce'
-/**
- * The `incompleteReason` for a lab whose times are too large for the model checker. Times are stored as 32-bit signed
- * integers in µs, which overflow after about 35 minutes. After an overflow, the search may have missed runs.
- */
+/** Times are stored in µs as 32-bit signed integers. After an overflow, the search may have missed runs. */
 export const TIME_OVERFLOW_REASON = 'a timer or a clock goes beyond 35 minutes, which the search cannot represent'
 
 /** Expands each command into one request per client, and generates a value for each write that has none. */
@@ -163,7 +144,6 @@ function* reproduce(
       if (commands === null) continue
       wasReplayed = true
       const variants = [commands]
-      // If the finding takes time to be reported, also try prolonging the run by adding a read at the end.
       if (hasGracePeriod && firstRequest !== undefined) variants.push(withLateRead(lab, commands, firstRequest))
       for (const variant of variants) {
         const found = yield* shrinkIfReproduced(lab, { ...inputs, seed, commands: variant }, finding)
@@ -206,17 +186,7 @@ function* alternateSearches(
   }
 }
 
-/**
- * Runs the model checker, which looks for a run that shows `options.finding`.
- *
- * It first simulates ordinary runs with different seeds. If none shows the finding, two searches take turns:
- * - The exhaustive search tries every order of events, shortest runs first.
- * - The delay-bounded search skips most orders by delivering nearly all messages promptly, and so reaches long runs
- *   sooner.
- *
- * Each counterexample is confirmed in the simulator before it is returned. The generator regularly yields a function
- * that builds the result so far, so that the caller can stop early.
- */
+/** Regularly yields a function that builds the result so far, so that the caller can stop early. */
 export function* exploreInterruptibly(options: ExploreOptions): InterruptibleComputation<ExplorationResult> {
   const origin = createSearchOrigin(options.lab, options.inputs, options.atUs)
   try {
@@ -270,10 +240,7 @@ function* searchFrom(origin: SearchOrigin, options: ExploreOptions): Interruptib
   return resultOf(space.hasTimeOverflowed ? TIME_OVERFLOW_REASON : null)
 }
 
-/**
- * Removes the commands that a run does not need to show the finding. `shrunk` is null if the run does not show it at
- * all. Each yield is a function that returns the shortest run so far, for a caller that wants to stop early.
- */
+/** `shrunk` is null if the run does not show the finding at all. */
 export function* shrinkRunInterruptibly(
   lab: Lab,
   inputs: RunInputs,
@@ -289,21 +256,16 @@ export function* shrinkRunInterruptibly(
   }
 }
 
-/** The limit on transitions when counting interleavings. Reaching it takes a few seconds. */
+/** Reaching this limit takes a few seconds. */
 const MAX_COUNTED_TRANSITIONS = 500_000
 
 /**
- * The counts of a lab's interleavings, or the reason why they are unknown:
- * - `too-many`: counting takes more than `MAX_COUNTED_TRANSITIONS`, or a run never ends.
- * - `time-overflow`: a timer or a clock is too large to store, so the timers may have fired in the wrong order.
+ * `too-many` means that counting exceeded its limit, or that a run never ends. `time-overflow` means that a timer or a
+ * clock was too large to store, so the timers may have fired in the wrong order.
  */
 export type InterleavingCountResult = InterleavingCounts | 'too-many' | 'time-overflow'
 
-/**
- * Counts the orders in which `requests` and their messages can happen from the simulated time `atUs` on, and how many
- * of these orders show `finding`. Orders that no node can tell apart count as one. No faults are injected, and messages
- * arrive before any timer fires.
- */
+/** Orders that no node can tell apart count as one. */
 export const countLabInterleavings = (
   options: Pick<ExploreOptions, 'lab' | 'inputs' | 'atUs' | 'finding' | 'requests'>,
 ): InterleavingCountResult => {

@@ -18,22 +18,15 @@ interface MonitorState {
   readonly isFound: boolean
 }
 
-/**
- * Converts the monitor's `clientTick`, a counter of clients' invocations and responses, into the µs that detectors
- * expect. The factor of 2 leaves a free microsecond between two such events, for a crash or another event.
- */
+/** The factor of 2 leaves a free microsecond between two client events, for a crash or another event. */
 const US_PER_CLIENT_TICK = 2
-/**
- * Makes up a timestamp for a client's invocation or response. Detectors expect timestamps in µs, but the monitor has
- * only `clientTick`, a counter that invocations and responses advance.
- */
 const clientEventUs = (clientTick: number): number => US_PER_CLIENT_TICK * clientTick
 /** The timestamp for an event, such as a crash, that falls between the client event at `clientTick` and the next. */
 const otherEventUs = (clientTick: number): number => clientEventUs(clientTick) + 1
 
 /**
- * Builds the event that a detector observes. The monitor does not count events, because the count would make otherwise
- * equal states differ. Detectors only copy an event's `index` into their findings, so the timestamp stands in for it.
+ * The timestamp stands in for `index`, because a count of events would make otherwise equal states differ. Detectors
+ * only copy the index into their findings.
  */
 const createEvent = (atUs: number, cause: TraceCause, effects: TraceEvent['effects']): TraceEvent => ({
   index: atUs,
@@ -44,7 +37,6 @@ const createEvent = (atUs: number, cause: TraceCause, effects: TraceEvent['effec
 
 const roundUpToEven = (value: number): number => 2 * Math.ceil(value / 2)
 
-/** Picks the first `clientTick`, such that its timestamp (`clientEventUs`) is later than `startUs`. */
 const initialClientTick = (startUs: number): number => roundUpToEven(startUs / US_PER_CLIENT_TICK) + 2
 
 /** What detectors can see of the cluster after a transition. */
@@ -62,8 +54,6 @@ export type DetectorClusterView = Pick<
 >
 
 /**
- * The findings that can only be detected by inspecting the current state of the whole cluster.
- *
  * `lost-update` is left out on purpose. Its detector inspects the replicas only to report which of two writes was lost,
  * and the search does not need that detail.
  */
@@ -86,9 +76,7 @@ const isCertain = ({ name, final }: Finding): boolean => final || name === 'lost
  * example, a missing write counts as lost only after the cluster has had time to recover.
  */
 export interface FindingGracePeriod {
-  /** The length of the period, which each lab can set. */
   readonly durationUsOf: (lab: Lab) => number
-  /** If set, the anomaly counts only if no fault is active at any point in the grace period. */
   readonly requiresNoFaults?: true
   /** The grace period restarts whenever servers exchange anything but heartbeats. */
   readonly requiresQuietNetwork?: true
@@ -102,10 +90,6 @@ export interface FindingGracePeriod {
 const recoveryTimeUs = (lab: Lab): number => lab.settlingUs
 const clientTimeoutUs = (lab: Lab): number => lab.deadlineUs
 
-/**
- * How long each kind of anomaly must persist before it counts as a finding. For example, a missing write counts as lost
- * only if it is still missing after the cluster has had time to recover.
- */
 export const GRACE_PERIOD_BY_FINDING: { readonly [name in FindingName]?: FindingGracePeriod } = {
   'acked-write-lost': { durationUsOf: recoveryTimeUs, requiresNoFaults: true },
   'dirty-read': { durationUsOf: recoveryTimeUs, requiresNoFaults: true },
@@ -119,11 +103,7 @@ export const GRACE_PERIOD_BY_FINDING: { readonly [name in FindingName]?: Finding
   'refused-at-live-node': { durationUsOf: clientTimeoutUs, hasExemptCases: true },
 }
 
-/**
- * The texts of the notes that detectors read. Add a text here when a detector starts to read it. Otherwise
- * `FindingMonitor.isRelevant` may treat a transition with that note as irrelevant, and the detector would miss the
- * note.
- */
+/** Add a text here when a detector starts to read it. Otherwise `isRelevant` may hide the note from the detector. */
 const DETECTOR_NOTES: readonly string[] = [
   NOTE_TEXTS.applied,
   NOTE_TEXTS.copying,
@@ -145,31 +125,19 @@ const DETECTOR_NOTES: readonly string[] = [
 export class FindingMonitor {
   readonly #detector: Detector
   readonly #states = new Interner<MonitorState>()
-  /** The memoised results of `advance`: `nextStateIds[stateId].get(localTransition.id)`. */
+  /** Memoises `advance`: `nextStateIds[stateId].get(localTransition.id)`. */
   readonly #nextStateIds: Map<number, number>[] = []
   /** Gives operations and detector states numeric ids, from which `#intern` builds a short key for each state. */
   readonly #keyParts = new Interner<unknown>()
-  /** The ids from `#keyParts`, cached by object identity. */
   readonly #keyPartIdByObject = new WeakMap<object, number>()
-  /** The memoised results of `#textOf`. */
   readonly #canonicalTexts = new WeakMap<object, string>()
-  /** The memoised results of `isRelevant`: whether a transition can affect the detector. */
   readonly #isRelevantByTransitionId: boolean[] = []
   readonly initialStateId: number
-  /**
-   * Whether the finding depends on the cluster's state, and not just on events. If so, `advance` cannot be memoised,
-   * because the same transition can give different results in different states of the cluster.
-   */
+  /** If true, `advance` cannot be memoised, because its result also depends on the state of the cluster. */
   readonly readsClusterState: boolean
-  /**
-   * The time for which the anomaly must persist before it counts as a finding. Undefined for a finding that counts
-   * immediately, such as a stale read.
-   */
+  /** Undefined for a finding that counts immediately, such as a stale read. */
   readonly gracePeriod: FindingGracePeriod | undefined
-  /**
-   * Whether every invocation and response must get a different timestamp. If false, consecutive invocations share a
-   * timestamp, as do consecutive responses, which leaves fewer states to search.
-   */
+  /** If false, consecutive invocations share a timestamp, as do consecutive responses, which leaves fewer states. */
   readonly #needsDistinctTimes: boolean
 
   constructor(finding: FindingName, { run, world }: SearchOrigin) {
@@ -187,12 +155,11 @@ export class FindingMonitor {
     this.initialStateId = this.#intern({ history: world.history, clientTick, detectorState: state, isFound: false })
   }
 
-  /** Whether, in this monitor state, the detector has reported the finding and no later event can retract it. */
+  /** Whether the detector has reported the finding and no later event can retract it. */
   isFound(stateId: number): boolean {
     return this.#states.at(stateId).isFound
   }
 
-  /** Whether a node's handling of one input can affect the detector. */
   isRelevant(localTransition: LocalTransition): boolean {
     this.#isRelevantByTransitionId[localTransition.id] ??= this.#couldMatter(localTransition)
     return this.#isRelevantByTransitionId[localTransition.id] as boolean
@@ -212,10 +179,7 @@ export class FindingMonitor {
     )
   }
 
-  /**
-   * Feeds one transition to the detector in state `stateId`, and returns the id of the resulting state. `cluster`
-   * describes the cluster after the transition, and is called only if the result is not cached.
-   */
+  /** `cluster` describes the cluster after the transition, and is called only if the result is not cached. */
   advance(stateId: number, localTransition: LocalTransition, cluster: () => DetectorClusterView): number {
     if (this.readsClusterState) return this.#computeNext(stateId, localTransition, cluster())
     this.#nextStateIds[stateId] ??= new Map()
@@ -295,9 +259,6 @@ export class FindingMonitor {
     return this.#states.intern(parts.join(), () => state)
   }
 
-  /**
-   * Returns a short id for part of a `MonitorState` (an operation, or `detectorState`), for use in that state's key.
-   */
   #internKeyPart(value: unknown): number {
     const isObject = typeof value === 'object' && value !== null
     const known = isObject ? this.#keyPartIdByObject.get(value) : undefined
@@ -307,7 +268,7 @@ export class FindingMonitor {
     return id
   }
 
-  /** A canonical text for any detector state. The states are immutable, so each object is serialised only once. */
+  /** Detector states are immutable, so each object is serialised only once. */
   #textOf(value: unknown): string {
     if (typeof value !== 'object' || value === null) return typeof value === 'string' ? `"${value}"` : String(value)
     const known = this.#canonicalTexts.get(value)
@@ -325,7 +286,6 @@ export class FindingMonitor {
   }
 }
 
-/** Whether the event delivers or sends a message that carries the id of a client's operation. */
 const carriesOperationId = (cause: TraceCause, effects: readonly TraceEffect[]): boolean =>
   [cause, ...effects].some(
     part => (part.type === 'deliver' || part.type === 'sent') && part.message.info.op !== undefined,
@@ -341,10 +301,7 @@ const openOperation = ({ node, request }: Extract<TraceCause, { type: 'invoke' }
   gaveUpUs: null,
 })
 
-/**
- * Inserts an operation into the history. Simultaneous operations are sorted by id, so that paths that invoke them in
- * different orders share one monitor state.
- */
+/** Sorts simultaneous operations by id, so that paths that invoke them in different orders share a monitor state. */
 const withOperation = (history: History, operation: Operation): History => {
   const index = history.findIndex(op => op.invokedUs === operation.invokedUs && op.id > operation.id)
   return index < 0 ? [...history, operation] : history.toSpliced(index, 0, operation)
@@ -371,10 +328,7 @@ const dummyPartitionTransition = (kind: 'cut' | 'heal'): LocalTransition => ({
   completions: [],
   changesAuthority: false,
 })
-/**
- * Placeholder transitions for the start (`cut`) and the end (`heal`) of a network partition. The detector runs only
- * when given a transition, and a partition has no real one because no node handles an event.
- */
+/** The detector runs only when given a transition, and a partition has no real one because no node handles an event. */
 export const DUMMY_PARTITION_TRANSITIONS = {
   cut: dummyPartitionTransition('cut'),
   heal: dummyPartitionTransition('heal'),

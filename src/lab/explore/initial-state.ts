@@ -7,27 +7,18 @@ import type { SearchOrigin } from './search-origin.ts'
 import { FINDING_MONITOR_SLOT, FIRST_CLIENT_SLOT, NEVER_US, NOW_SLOT, type StateVectorCodec } from './state-vectors.ts'
 import { pendingSyncs } from './sync-timers.ts'
 
-/** What `initialStateVectorOf` needs from a `StateSpace` to build a state vector. */
 interface StateEncoding {
   readonly localTransitions: LocalTransitionCache
   readonly codec: StateVectorCodec
-  /** The clients that make requests, in their order in a state vector. */
+  /** In their order in a state vector. */
   readonly clients: readonly NodeId[]
-  /**
-   * Whether any node's behaviour depends on its clock (see `Protocol.ignoresClock`). The time is then part of a state.
-   */
+  /** Whether any node reads its clock (see `Protocol.ignoresClock`). The time is then part of a state. */
   readonly isTimed: boolean
   readonly initialMonitorStateId: number
 }
 
-/** Describes a timer that fires exactly at `dueUs`, by treating it as set at that time with no delay. */
 const timerDueExactlyAt = (dueUs: number) => ({ setUs: dueUs, minUs: 0, maxUs: 0 })
 
-/**
- * Builds the model checker's first state from a simulated run that is paused where the search begins. The result is a
- * vector of integers: an id for each node's own state (`NodeLocalState`), the time left on each timer, and an id for
- * each message in flight.
- */
 export const initialStateVectorOf = (
   { spec, run, world, timerRanges }: SearchOrigin,
   { localTransitions, codec, clients, isTimed, initialMonitorStateId }: StateEncoding,
@@ -51,7 +42,6 @@ export const initialStateVectorOf = (
       }),
     )
     for (const name of timers) {
-      // Work out when the timer can fire. A pending fsync is modelled as a timer that fires when the fsync ends.
       const syncEndUs = syncTimers.find(({ timer }) => timer === name)?.doneUs
       const { setUs, ...delays } = timerRanges.get(`${id} ${name}`) ?? timerDueExactlyAt(syncEndUs ?? world.nowUs)
       const { minUs, maxUs } = toSimulationTimeRange(delays, node.clock.ratePpm)

@@ -1,7 +1,4 @@
-/**
- * Gives each distinct value an integer id, counting from 0. The caller identifies a value by a string key, such as its
- * JSON, and values with the same key share an id.
- */
+/** Gives each distinct value an integer id, counting from 0. Values with the same key share an id. */
 export class Interner<Value> {
   readonly values: Value[] = []
   readonly #ids = new Map<string, number>()

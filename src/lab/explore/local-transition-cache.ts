@@ -14,26 +14,23 @@ import type { ModelCheckerMessage, NodeLocalState, PendingTimer } from './local-
 import { RecordingOutbox } from './recording-outbox.ts'
 import { OLDEST_DISK_SYNC_TIMER_NAME } from './sync-timers.ts'
 
-/** An input to one node in the model checker. `message` is the id of an interned message. */
+/** `message` is the id of an interned message. */
 export type NodeInput =
   | { readonly type: 'message'; readonly message: number }
   | { readonly type: 'timer'; readonly timer: string }
   | { readonly type: 'request'; readonly request: ClientRequest }
   | { readonly type: 'crash' }
-  /** A restart after a crash, with the node's disk or with an empty one. */
   | { readonly type: 'start'; readonly disk: 'kept' | 'lost' }
 
 /** What one node does on one input: the local state that it moves to, and its outputs. */
 export interface LocalTransition {
   /** Unique within a `LocalTransitionCache`. `FindingMonitor` memoizes by this id. */
   readonly id: number
-  /** The interned id of the node's `NodeLocalState` after it has handled the input. */
   readonly nextLocalStateId: number
-  /** The node's pending timers after this transition, in the order of `NodeLocalState.timers`. */
+  /** In the order of `NodeLocalState.timers`. */
   readonly timers: readonly PendingTimer[]
   /** The interned ids of the messages that the node sends to other nodes. */
   readonly sends: readonly number[]
-  /** The event that the node handles, as the simulator's trace would record it. */
   readonly cause: TraceCause
   readonly effects: readonly TraceEffect[]
   readonly completions: readonly { readonly op: RequestId; readonly result: OperationCompletion }[]
@@ -44,9 +41,8 @@ export interface LocalTransition {
 type ComputedTransition = Omit<LocalTransition, 'id' | 'changesAuthority'>
 
 /**
- * Memoizes, for the model checker, what each node does on each input (such as a message or a timer) in each local
- * state. Protocols are pure, so every case is computed only once. A search meets the same few cases again and again,
- * combined with different states of the other nodes.
+ * Protocols are pure, so what a node does on an input in a local state is computed only once. A search meets the same
+ * few cases again and again, combined with different states of the other nodes.
  */
 export class LocalTransitionCache {
   /** The nodes in the order of the `SimSpec`. Every `node` parameter of this class is an index into this list. */
@@ -58,15 +54,9 @@ export class LocalTransitionCache {
   readonly #inputIdByMessageId: number[] = []
   #transitionCount = 0
   readonly #views: (NodeView | undefined)[][]
-  /**
-   * The cached transitions at the search's start time, indexed as `[node][localStateId].get(inputId)`. Kept separately
-   * because numeric keys are faster than string keys.
-   */
+  /** Indexed as `[node][localStateId].get(inputId)`. Kept separately because numeric keys are faster than strings. */
   readonly #transitionsAtStartTime: Map<number, LocalTransition>[][]
-  /**
-   * The cached transitions after the search's start time. The key includes the time, because a node that reads its
-   * clock may react differently at different times.
-   */
+  /** The key includes the time, because a node that reads its clock may react differently at different times. */
   readonly #transitionsAtLaterTimes: Map<string, LocalTransition> = new Map()
   readonly #nodeIndexes: ReadonlyMap<string, number>
   readonly #spec: SimSpec
@@ -83,10 +73,6 @@ export class LocalTransitionCache {
     this.#transitionsAtStartTime = this.compiledNodes.map(() => [])
   }
 
-  /**
-   * Whether the node's behaviour may depend on its clock's reading, and not only on its timers. This is assumed unless
-   * its protocol's `ignoresClock` says otherwise.
-   */
   usesClock(node: number): boolean {
     const { protocol, config } = this.#setupOf(node)
     return protocol.ignoresClock?.(config as object) !== true
@@ -105,7 +91,7 @@ export class LocalTransitionCache {
     return (this.#timerCounts[node] as number[])[localStateId] as number
   }
 
-  /** Returns the id of one node's state. Each node has its own ids, and equal states share an id. */
+  /** Each node has its own ids. */
   internLocalState(node: number, local: NodeLocalState): number {
     const { state, durable, timers, syncs, sealCount } = local
     const text = canonicalJson([state as unknown as Json, durable, timers, syncs, sealCount])
@@ -114,7 +100,6 @@ export class LocalTransitionCache {
     return localStateId
   }
 
-  /** The cached result of `Protocol.view` for the node in this local state, which includes its role and its values. */
   view(node: number, localStateId: number): NodeView {
     const views = this.#views[node] as (NodeView | undefined)[]
     const { state } = this.localState(node, localStateId)
@@ -127,10 +112,7 @@ export class LocalTransitionCache {
     return this.inputs.intern(canonicalJson(input as unknown as Json), () => input)
   }
 
-  /**
-   * Registers a message if it is new, and returns its id. `address` is a node, or a logical address such as `store`.
-   * Returns null if the address has no node behind it, so that the message is lost.
-   */
+  /** Returns null if `address` has no node behind it, so that the message is lost. */
   internMessage(from: NodeId, address: NodeId, content: Json): number | null {
     const entry = lookup(this.#world.addresses, address)
     const to = entry === undefined ? address : entry
@@ -145,15 +127,10 @@ export class LocalTransitionCache {
     return messageId
   }
 
-  /** The id of the `NodeInput` that delivers this message. */
   deliveryInputId(message: number): number {
     return this.#inputIdByMessageId[message] as number
   }
 
-  /**
-   * Returns how a node reacts to an input, such as a message or a timer, at `nowUs`. The result is cached. The ids come
-   * from `internLocalState` and `internInput`.
-   */
   transitionOf(node: number, localStateId: number, inputId: number, nowUs: number): LocalTransition {
     const isLater = nowUs !== this.#world.nowUs
     const key = isLater ? `${node} ${localStateId} ${inputId} ${nowUs}` : ''

@@ -4,23 +4,15 @@ import { resolveCommand } from '../run/resolve-command.ts'
 import type { RunState } from '../run/run-state.ts'
 import { RunView } from '../run/run-view.ts'
 
-/** One way in which a search can partition the network, with the servers on two sides. */
 export interface PartitionChoice {
-  /** The `cut` command that makes this partition in the simulator. */
   readonly command: Command
   /** The directed links that it cuts, such as `n1>n2`. */
   readonly links: ReadonlySet<string>
 }
 
-/**
- * The largest cluster in which the search tries every partition. In a larger one, there would be too many, so the
- * search only isolates single servers.
- */
+/** A larger cluster has too many partitions, so the search only isolates single servers. */
 const MAX_SERVERS_FOR_ALL_PARTITIONS = 5
-/**
- * The maximum number of partitions to try in a large cluster, where each partition cuts one server off from the rest.
- * The value is a rough limit on the work.
- */
+/** A rough limit on the work. */
 const MAX_ISOLATED_SERVERS = 16
 
 const smallerSidesOf = (servers: readonly NodeId[]): readonly (readonly NodeId[])[] => {
@@ -34,10 +26,6 @@ const smallerSidesOf = (servers: readonly NodeId[]): readonly (readonly NodeId[]
   return sides
 }
 
-/**
- * Lists the two-way network partitions that the model checker tries. With more than `MAX_SERVERS_FOR_ALL_PARTITIONS`
- * servers, lists only a few partitions that each cut off a single server.
- */
 export const partitionChoicesOf = (run: RunState): readonly PartitionChoice[] => {
   const { servers } = run.constants
   const view = new RunView(run)

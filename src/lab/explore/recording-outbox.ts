@@ -18,24 +18,18 @@ interface MessageRegistry {
   readonly messages: { at(id: number): ModelCheckerMessage }
 }
 
-/**
- * The outbox that a protocol gets in the model checker. It sends and schedules nothing, and only records what a node
- * does on one input, for `LocalTransitionCache`.
- */
+/** Sends and schedules nothing, and only records what a node does on one input. */
 export class RecordingOutbox implements Outbox<Json, string> {
-  /** The ids of the messages that the node has sent to other nodes. `MessageRegistry.internMessage` assigns the ids. */
   readonly sentMessageIds: number[] = []
   readonly effects: TraceEffect[] = []
   readonly completions: { readonly op: RequestId; readonly result: OperationCompletion }[] = []
-  /** The node's pending timers, by name. */
   readonly timers: Map<string, PendingTimer>
-  /** Events that the node handles immediately: messages to itself, and syncs that take no time. */
+  /** Messages from the node to itself, and syncs that take no time. */
   readonly immediateEvents: NodeEventWithoutTime[] = []
   /** A snapshot of the disk for each unfinished sync (fsync), oldest first. */
   readonly syncingSnapshots: Json[]
-  // Whether the protocol has asked to sync its disk. `LocalTransitionCache` starts the sync after the event.
+  // `LocalTransitionCache` starts the sync after the event.
   wantsSync = false
-  // How many payloads the node has ever encrypted (`seal`). The count makes each ciphertext unique.
   sealCount: number
   readonly #registry: MessageRegistry
   readonly #seed: number
@@ -82,9 +76,8 @@ export class RecordingOutbox implements Outbox<Json, string> {
   }
 
   /**
-   * Starts a sync of `disk`. The model checker treats the sync as a timer, whose range of delays covers the
-   * distribution `syncMs`. The distribution's extreme tails are cut off, because they may be unbounded. The drift of
-   * the node's clock does not affect the delay.
+   * A sync is modelled as a timer, which the drift of the node's clock does not affect. The extreme tails of `syncMs`
+   * are cut off, because they may be unbounded.
    */
   startSync(disk: Json, syncMs: NodeSpec['syncMs']): void {
     const range = {

@@ -21,14 +21,10 @@ type MessageCommand = Extract<Command, { readonly verb: 'message' }>['do']
 type DeliveryTiming = 'natural' | 'at once'
 
 /**
- * Converts `path`, a sequence of transitions that the model checker found, into simulator commands that force the same
- * order of events. The result starts with the commands of `baseInputs`, and follows `path` from `branchAtUs` on.
+ * Returns the commands of `baseInputs`, followed by commands that force the order of `path`. Returns null if the
+ * simulator cannot follow the path, for example because a random timeout fires too early. Another seed may then work.
  *
  * `requests` must be the list that the model checker was given, because a transition names only the requesting client.
- * `deliveryTiming` says whether messages keep their simulated latency where possible, or arrive at once.
- *
- * Returns null if the simulator cannot follow the path, for example because a random timeout fires too early. Another
- * seed may then work.
  */
 export const commandsForPath = (
   lab: Lab,
@@ -53,7 +49,6 @@ class PathReplayer {
   readonly #requests: readonly RequestCommand[]
   readonly #deliveryTiming: DeliveryTiming
   readonly #requestCounts = new Map<NodeId, number>()
-  /** When any server last restarted. */
   #lastRestartUs = 0
 
   constructor(run: RunState, requests: readonly RequestCommand[], deliveryTiming: DeliveryTiming) {
@@ -68,7 +63,7 @@ class PathReplayer {
     )
   }
 
-  /** Makes a transition happen. Returns false if it cannot happen next. */
+  /** Returns false if the transition cannot happen next. */
   replay(transition: SearchTransition): boolean {
     switch (transition.type) {
       case 'deliver':
@@ -106,10 +101,7 @@ class PathReplayer {
     }
   }
 
-  /**
-   * Advances the clock by 1 µs, if possible, when a response or a restart has just happened. Otherwise the next request
-   * would get the same timestamp, and the checkers would treat the two as concurrent.
-   */
+  /** A request with the same timestamp as a response or a restart would look concurrent with it to the checkers. */
   #waitBeforeRequest(): void {
     const { world } = this.#run
     const hasJustRespondedOrRestarted =
@@ -119,9 +111,7 @@ class PathReplayer {
     if (hasJustRespondedOrRestarted && !wouldSkipEvent) letTimePassUntil(this.#run, nextMicrosecond)
   }
 
-  /**
-   * Returns the simulator's id for one of the model checker's messages. If several messages match, picks the oldest.
-   */
+  /** If several messages match, picks the oldest. */
   #findMessageId({ record }: ModelCheckerMessage): string | undefined {
     return messagesInFlight(this.#run.world)
       .map(({ message }) => message)

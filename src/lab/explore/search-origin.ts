@@ -14,19 +14,12 @@ export interface SearchOrigin {
   readonly spec: SimSpec
   readonly world: World
   /**
-   * When each timer was last set, and the range of delays that its protocol asked for. Keyed by node and timer name, as
-   * in `n1 election`. The model checker needs the whole range to work out which timers could fire first, but the
-   * simulator keeps only the one delay that it sampled.
+   * Keyed as in `n1 election`. The search needs a timer's whole range of delays, but the simulator keeps only the one
+   * that it sampled.
    */
   readonly timerRanges: ReadonlyMap<string, TimerRange & { readonly setUs: number }>
 }
 
-/**
- * Simulates the lab up to `atUs`, and returns the paused run as the model checker's starting point.
- *
- * The search needs each timer's whole range of delays, but the simulator keeps only the delay that it sampled. So
- * during this simulation each protocol is wrapped, to record the ranges that it asks for.
- */
 export const createSearchOrigin = (lab: Lab, inputs: RunInputs, atUs: number): SearchOrigin => {
   const start = createRun(lab, inputs, { tracksGoalsAndLinearizability: false })
   const { constants, world } = start
@@ -48,8 +41,7 @@ export const createSearchOrigin = (lab: Lab, inputs: RunInputs, atUs: number): S
   }
   while (advanceRunByOneEvent(run, atUs) !== undefined);
   letTimePassUntil(run, atUs)
-  // Restore the original `constants`, so that the returned run uses the lab's own protocols instead of the copies that
-  // `observeTimers` made to record timers.
+  // Return the lab's own protocols, not the copies that record timers.
   return { run: { ...run, constants }, spec, world, timerRanges }
 }
 

@@ -5,31 +5,19 @@ import type { RunInputs } from '../run/run-state.ts'
 import { reproducesFinding, shrinkCommandsWithProgress } from '../session/shrink-commands.ts'
 import type { RequestCommand } from './requests.ts'
 
-/**
- * How many seeds are tried to make the simulator show a finding. The seed decides latencies and timeouts. The number is
- * a rough choice.
- */
+/** A rough choice. */
 export const MAX_SEED_ATTEMPTS = 300
 
-/**
- * The pauses between one client request and the next. Each seed is tried with one of these, in rotation. The values and
- * their order are a rough choice.
- */
+/** Each seed is tried with one of these, in rotation. The values and their order are a rough choice. */
 const REQUEST_GAPS_MS = [10, 100, 0, 1000]
 
 type SearchTarget = { readonly lab: Lab; readonly inputs: RunInputs; readonly finding: FindingName }
 
-/**
- * Estimates when the cluster will have recovered from `commands`: the time of the last timed command, plus twice the
- * lab's settling time to leave a margin.
- */
+/** An estimate. The settling time is doubled to leave a margin. */
 const recoveredByUs = (lab: Lab, commands: readonly ScheduledCommand[] = []): number =>
   commands.reduce((last, { when }) => (when.type === 'at' ? Math.max(last, when.atUs) : last), 0) + 2 * lab.settlingUs
 
-/**
- * Appends a dummy read to `commands` to prolong the run, because some findings are reported only after the cluster has
- * had time to recover. The read uses the clients and key of `anyRequest`.
- */
+/** Prolongs the run, because some findings are reported only after the cluster has had time to recover. */
 export const withLateRead = (
   lab: Lab,
   commands: readonly ScheduledCommand[],
@@ -42,18 +30,13 @@ export const withLateRead = (
   },
 ]
 
-/**
- * Simulates `inputs` and, if the run shows `finding`, returns the inputs without the commands that the finding does not
- * need. Returns null if the run does not show the finding. The generator yields regularly, so that the caller can
- * pause.
- */
+/** Returns null if the run does not show the finding. */
 export function* shrinkIfReproduced(
   lab: Lab,
   inputs: RunInputs,
   finding: FindingName,
 ): Generator<void, RunInputs | null, void> {
-  // Extend the run until the cluster has had time to recover from the last command, because findings such as a lost
-  // write are only reported after that time.
+  // Findings such as a lost write are reported only after the cluster has had time to recover.
   const run = { ...inputs, untilUs: Math.max(lab.untilUs, recoveredByUs(lab, inputs.commands)) }
   if (!reproducesFinding(lab, run, finding)) return null
   const work = shrinkCommandsWithProgress(lab, run, finding)
@@ -67,7 +50,6 @@ export function* shrinkIfReproduced(
   }
 }
 
-/** Tries seeds until a run shows `finding`, and returns that run without the commands that it does not need. */
 function* searchSeeds(
   { lab, inputs, finding }: SearchTarget,
   commandsOf: (attempt: number) => readonly ScheduledCommand[],
@@ -85,11 +67,6 @@ function* searchSeeds(
   return null
 }
 
-/**
- * Looks for the finding by simulating `requests` with different seeds and spacings, starting at `target.atUs`. Returns
- * the first run that shows the finding, shrunk to the commands that it needs, or null. Yields between attempts so that
- * the caller can pause.
- */
 export const findRunByTryingSeeds = (
   target: SearchTarget & { readonly atUs: number },
   requests: readonly RequestCommand[],
@@ -102,15 +79,12 @@ export const findRunByTryingSeeds = (
     return [...(target.inputs.commands ?? []), ...scheduled]
   })
 
-/** Whether the command holds a message back, or lets a held one go. */
 const isHoldCommand = ({ do: command }: ScheduledCommand): boolean =>
   command.verb === 'message' && ['hold', 'release', 'deliver'].includes(command.do)
 
 /**
- * A counterexample from the model checker forces its order of events with commands that hold messages back. This tries
- * the run without those commands, with one seed after another, until the network's own delays produce the finding.
- * Returns that more realistic run, or `counterexample` unchanged if no seed works. The generator yields between
- * attempts, so that the caller can pause.
+ * A counterexample forces its order of events by holding messages back. A run in which the network's own delays produce
+ * the finding is more realistic. Returns `counterexample` unchanged if no seed gives such a run.
  */
 export function* trySeedsWithoutHoldCommands(
   { lab, finding }: Omit<SearchTarget, 'inputs'>,

@@ -5,10 +5,7 @@ import type { DetectorClusterView } from './finding-monitor.ts'
 import type { LocalTransitionCache } from './local-transition-cache.ts'
 import { BLOCKED_LINKS_SLOT, type StateVectorCodec } from './state-vectors.ts'
 
-/**
- * Answers the detectors' questions about the cluster from a state vector, the model checker's encoding of a global
- * state as integers.
- */
+/** Answers the detectors' questions about the cluster from a state vector. */
 export class StateInspector {
   readonly #localTransitions: LocalTransitionCache
   readonly #codec: StateVectorCodec
@@ -52,10 +49,7 @@ export class StateInspector {
     }
   }
 
-  /**
-   * Whether a server is down or any link is blocked. A link is blocked by a partition, or because the search is trying
-   * out what happens if all messages of one server are very slow.
-   */
+  /** Links are blocked by a partition, or because the search is trying out very slow messages for one server. */
   hasActiveFault(state: Int32Array): boolean {
     return (
       state[BLOCKED_LINKS_SLOT] !== 0 ||

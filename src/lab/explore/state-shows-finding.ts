@@ -2,20 +2,12 @@ import type { FindingGracePeriod } from './finding-monitor.ts'
 import type { StateSpace } from './state-space.ts'
 import { FINDING_MONITOR_SLOT } from './state-vectors.ts'
 
-/**
- * The most transitions to simulate during a grace period. Messages take no simulated time, so without a limit, nodes
- * that reply to each other forever would keep the period from ending.
- */
+/** Messages take no simulated time, so nodes that reply to each other forever would keep the period from ending. */
 const MAX_GRACE_PERIOD_TRANSITIONS = 5000
 
-/** Whether the detector reported the finding on the path to `state`, and no later event can retract the report. */
 export const hasDetectorConfirmedFinding = ({ monitor }: StateSpace, state: Int32Array): boolean =>
   monitor.isFound(state[FINDING_MONITOR_SLOT] as number)
 
-/**
- * Whether `state` shows the finding that the search is looking for, such as a missing write. The detector must either
- * have confirmed the finding already, or still see it after the run is continued for the finding's grace period.
- */
 export const stateShowsFinding = (space: StateSpace, state: Int32Array): boolean => {
   if (hasDetectorConfirmedFinding(space, state)) return true
   const { gracePeriod } = space.monitor
@@ -23,10 +15,6 @@ export const stateShowsFinding = (space: StateSpace, state: Int32Array): boolean
   return isAnomalyPresent(space, state, gracePeriod) && outlastsGracePeriod(space, state, gracePeriod)
 }
 
-/**
- * Whether the servers are exchanging nothing but heartbeats and the detector would report the finding if the run ended
- * now. With `requiresNoFaults`, no fault may be active either.
- */
 const isAnomalyPresent = (space: StateSpace, state: Int32Array, { requiresNoFaults }: FindingGracePeriod): boolean => {
   // Ignore an anomaly while servers exchange more than heartbeats, because those messages may still repair it.
   if ((requiresNoFaults && space.inspector.hasActiveFault(state)) || !space.inspector.isQuiet(state)) return false
@@ -36,10 +24,7 @@ const isAnomalyPresent = (space: StateSpace, state: Int32Array, { requiresNoFaul
   )
 }
 
-/**
- * Whether the anomaly in the state `start` lasts for the whole of `gracePeriod`, under the conditions that the period
- * requires. Finds out by continuing the run without message delays or new faults.
- */
+/** Continues the run without message delays or new faults. */
 const outlastsGracePeriod = (space: StateSpace, start: Int32Array, gracePeriod: FindingGracePeriod): boolean => {
   let state = start
   let leftUs = gracePeriod.durationUsOf(space.lab)
@@ -52,8 +37,7 @@ const outlastsGracePeriod = (space: StateSpace, start: Int32Array, gracePeriod: 
       continue
     }
     if (!isAnomalyPresent(space, state, gracePeriod)) return false
-    // No messages are left, so fire the next timer. A timer may repair the anomaly, for example by sending a heartbeat
-    // that brings a replica up to date.
+    // A timer may repair the anomaly, for example by sending a heartbeat that brings a replica up to date.
     const fired = space.fireEarliest(state, leftUs)
     if (fired === undefined) return true
     leftUs -= fired.elapsedUs

@@ -3,7 +3,6 @@ import type { StateSpace } from './state-space.ts'
 import { decodeTransition, type SearchTransition, typeOfTransition } from './transitions.ts'
 import { VisitedStates } from './visited-states.ts'
 
-/** Where a search of a state space stops, even if it has not visited everything. */
 export interface SearchLimits {
   /** The maximum number of transitions in a path. */
   readonly depth: number
@@ -11,10 +10,7 @@ export interface SearchLimits {
   readonly states: number
 }
 
-/**
- * A heuristic cost for a transition, used to explore cheap paths first. Delivering a message is free, firing a timer
- * costs 2, and a request, a fault or delaying a message costs 1.
- */
+/** A heuristic, by which the delay-bounded search explores cheap paths first. */
 const transitionCost = (transition: number): number => {
   switch (typeOfTransition(transition)) {
     case 'deliver':
@@ -30,10 +26,9 @@ const transitionCost = (transition: number): number => {
   }
 }
 
-/** A search yields after expanding this many states, so that its caller can pause. A rough choice. */
+/** Lets the caller pause. A rough choice. */
 const EXPANSIONS_PER_YIELD = 256
 
-/** The initial state has no parent, and no transition leads to it. */
 const NO_PARENT = -1
 const NO_TRANSITION = 0
 
@@ -113,7 +108,6 @@ export class StateSpaceSearch {
     return stateShowsFinding(space, state)
   }
 
-  // Adds a state to the frontier, unless it has already been reached by a path of the same or a lower total cost.
   #enqueue(parent: number, transition: number, state: Int32Array, size: number, cost: number, depth: number): void {
     const { visited } = this
     const oldSize = visited.size

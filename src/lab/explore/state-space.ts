@@ -26,36 +26,22 @@ import {
   type TransitionDecodingTables,
 } from './transitions.ts'
 
-/**
- * Receives a transition, encoded as an integer, and the state that it leads to. That state is the first `length`
- * elements of `buffer`, which the next transition overwrites.
- */
+/** The successor state is the first `length` elements of `buffer`, which the next transition overwrites. */
 type SuccessorVisitor = (transition: number, buffer: Int32Array, length: number) => void
 
-/**
- * A timer that can fire next. A timer may fire at any time within a range, and `earliestInUs` is the time from now
- * until the start of that range.
- */
 interface EnabledTimer {
   readonly node: number
   readonly name: string
   readonly earliestInUs: number
 }
 
-/**
- * The graph that the model checker searches: an initial state of a lab, and the transitions out of any state. A state
- * is a vector of integers, whose layout state-vectors.ts defines.
- */
+/** The graph that the model checker searches. state-vectors.ts defines the layout of a state. */
 export class StateSpace {
-  /** Caches what each node does on each input, such as a message or a timer. */
   readonly localTransitions: LocalTransitionCache
-  /** Watches each path for the finding that is searched for. */
   readonly monitor: FindingMonitor
-  /** The initial state. */
   readonly start: Int32Array
   readonly #options: StateSpaceOptions
   readonly #codec: StateVectorCodec
-  /** Answers questions about a state, such as whether a server is down. */
   readonly inspector: StateInspector
   readonly #partitions: readonly PartitionChoice[]
   /**
@@ -71,12 +57,10 @@ export class StateSpace {
   readonly #usesClock: readonly boolean[]
   readonly #startUs: number
   readonly lab: Lab
-  /** For each client that makes requests: its node index, and the interned ids of its requests, in order. */
   readonly #clients: readonly { readonly node: number; readonly inputIds: readonly number[] }[]
   readonly #timerNames: string[] = []
   readonly #timerIds = new Map<string, number>()
   readonly #timerInputIds: number[] = []
-  /** The ids of the interned `NodeInput`s for a crash, a restart and a restart with an empty disk. */
   readonly #crashInputId: number
   readonly #restartInputId: number
   readonly #emptyRestartInputId: number
@@ -141,10 +125,6 @@ export class StateSpace {
     this.#expandFaults(state, visit)
   }
 
-  /**
-   * Whether the search has met a clock value or a timer delay above 35 minutes, the most that a state vector can hold.
-   * If so, the search may have missed some runs and must not be reported as complete.
-   */
   get hasTimeOverflowed(): boolean {
     return this.#codec.hasTimeOverflowed
   }
@@ -153,8 +133,7 @@ export class StateSpace {
     for (let index = 0; index < this.#clients.length; index++) {
       const { node, inputIds } = this.#clients[index]!
       const progress = state[FIRST_CLIENT_SLOT + index] as number
-      // The client's slot holds twice the number of requests that it has sent, plus 1 while it waits for the answer to
-      // the last of them. Only an idle client sends.
+      // An odd `progress` means that the client still waits for an answer (see `FIRST_CLIENT_SLOT`).
       const inputId = progress % 2 === 0 ? inputIds[progress / 2] : undefined
       if (inputId !== undefined)
         this.#applyInput(state, node, inputId, encodeTransition(TRANSITION_TYPE_IDS.request, index), visit, {
@@ -198,12 +177,10 @@ export class StateSpace {
       )
         this.#expandMessage(state, firstMessage, index, visit)
     if (this.mayWithholdMessages) {
-      // Also try never delivering the first message.
       this.#visitSuccessor(state, encodeTransition(TRANSITION_TYPE_IDS.withhold), visit, {
         removedMessageSlot: firstMessage,
       })
-      // Also try cutting the sender off from the other servers, unless some links are already blocked. A state can
-      // record only one set of blocked links.
+      // A state can record only one set of blocked links.
       if (state[BLOCKED_LINKS_SLOT] === 0 && this.#isServer[from])
         this.#visitSuccessor(state, encodeTransition(TRANSITION_TYPE_IDS.isolate), visit, {
           blockedLinksId: this.#blockedLinksIdIsolating(from),
@@ -244,11 +221,7 @@ export class StateSpace {
     for (const timer of this.#enabledTimers(state, firstMessageSlot)) this.#fire(state, timer, visit)
   }
 
-  /**
-   * Returns the timers that could be the next to fire. Each timer fires at some time within a range, whose end is its
-   * deadline. For example, if A fires in 10 to 20 ms, B in 15 to 30 ms and C in 25 to 40 ms, then A or B can be next,
-   * but C cannot.
-   */
+  /** If A fires in 10 to 20 ms, B in 15 to 30 ms and C in 25 to 40 ms, then A or B can be next, but C cannot. */
   #enabledTimers(state: Int32Array, firstMessageSlot: number): EnabledTimer[] {
     let firstDeadlineInUs = Number.MAX_SAFE_INTEGER
     for (let slot = this.#codec.firstTimerSlot; slot < firstMessageSlot; slot += SLOTS_PER_TIMER) {
@@ -286,10 +259,6 @@ export class StateSpace {
     return timerId
   }
 
-  /**
-   * Visits the states that follow from a partition, a heal, a crash or a restart. If `onlyNodeIndex` is set, no other
-   * node crashes or restarts.
-   */
   #expandFaults(state: Int32Array, visit: SuccessorVisitor, onlyNodeIndex?: number): void {
     const { faults: allowed, maxFaults } = this.#options
     const mayAddFault = (state[FAULT_COUNT_SLOT] as number) < maxFaults
@@ -376,8 +345,7 @@ export class StateSpace {
     if (localTransition !== undefined) {
       if (localTransition.completions.length > 0) {
         const index = this.#clients.findIndex(entry => entry.node === node)
-        // The client's element of the state vector has its lowest bit set while a request is outstanding. The request
-        // has now completed, so clear that bit.
+        // Clear the bit that says that the client is waiting.
         if (index >= 0) next[FIRST_CLIENT_SLOT + index] = (next[FIRST_CLIENT_SLOT + index] as number) & ~1
       }
       if (monitor.isRelevant(localTransition))
@@ -400,30 +368,21 @@ export class StateSpace {
     return links.has(`${from}>${to}`)
   }
 
-  /**
-   * Whether the search may leave messages undelivered. False if the finding is only ever reported after the cluster has
-   * had time to recover, because a delayed message would have arrived by then.
-   */
+  /** False if the finding always has a grace period, because a delayed message would have arrived by its end. */
   get mayWithholdMessages(): boolean {
     const { gracePeriod } = this.monitor
     const alwaysWaitsForGracePeriod = gracePeriod !== undefined && !gracePeriod.hasExemptCases
     return !alwaysWaitsForGracePeriod
   }
 
-  /**
-   * Delivers the message that the state vector lists first, which need not be the oldest, and returns the resulting
-   * state. Undefined if no message is in flight.
-   */
+  /** The first message in the state vector need not be the oldest. Undefined if no message is in flight. */
   deliverFirst(state: Int32Array): Int32Array | undefined {
     const firstMessage = this.#codec.firstMessageSlot(state)
     if (firstMessage === state.length) return undefined
     return captureSuccessor(visit => this.#deliver(state, firstMessage, { removedMessageSlot: firstMessage }, visit))
   }
 
-  /**
-   * Fires the earliest timer, and returns the resulting state and the time that has passed. Undefined if no timer is
-   * due within `withinUs`.
-   */
+  /** Undefined if no timer is due within `withinUs`. */
   fireEarliest(state: Int32Array, withinUs: number): { state: Int32Array; elapsedUs: number } | undefined {
     const [timer] = this.#enabledTimers(state, this.#codec.firstMessageSlot(state)).sort(
       (a, b) => a.earliestInUs - b.earliestInUs,
@@ -447,7 +406,6 @@ export class StateSpace {
 const linksToAndFrom = (node: NodeId, peers: readonly NodeId[]): ReadonlySet<string> =>
   new Set(peers.flatMap(peer => [`${node}>${peer}`, `${peer}>${node}`]))
 
-/** Takes a single transition, and returns the resulting state instead of passing that state to a visitor. */
 const captureSuccessor = (takeTransition: (visit: SuccessorVisitor) => void): Int32Array => {
   let successor = new Int32Array()
   takeTransition((_, next, length) => {

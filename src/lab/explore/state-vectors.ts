@@ -1,60 +1,36 @@
 import type { PendingTimer } from './local-state.ts'
 import type { LocalTransition, LocalTransitionCache } from './local-transition-cache.ts'
 
-// A state vector is one global state of the model checker, packed into an array of integers. The array's elements are
-// called slots. The first four slots are defined below, and `StateVectorCodec` describes the rest.
+// A state vector is one global state of the model checker, packed into an array of integers, called slots.
 
-/**
- * The index in a state vector of the simulated time, in µs. If no node reads its clock, the time is left at 0, so that
- * states that differ only in their time count as one.
- */
+/** In µs. Stays 0 if no node reads its clock, so that states that differ only in their time count as one. */
 export const NOW_SLOT = 0
-/**
- * The slot of a state vector that says which links are blocked: 0 for none, or else 1 plus an index into
- * `StateSpace.blockedLinkSets`.
- */
+/** Holds 0 for none, or else 1 plus an index into `StateSpace.blockedLinkSets`. */
 export const BLOCKED_LINKS_SLOT = 1
-/** The slot of a state vector that counts the faults injected so far. */
 export const FAULT_COUNT_SLOT = 2
-/** The slot of a state vector that holds the id of the `FindingMonitor`'s state. */
 export const FINDING_MONITOR_SLOT = 3
-/**
- * The index of the first client's slot in a state vector. Each client that makes requests has one slot, which holds
- * `2 * requestsSent + (isWaitingForResponse ? 1 : 0)`.
- */
+/** Each client that makes requests has one slot, which holds `2 * requestsSent + (isWaiting ? 1 : 0)`. */
 export const FIRST_CLIENT_SLOT = 4
-/** A timer takes two slots of a state vector: the shortest and then the longest time from now until the timer fires. */
+/** The shortest and then the longest time from now until the timer fires. */
 export const SLOTS_PER_TIMER = 2
 
 const MAX_INT32 = 0x7fff_ffff
 
-/**
- * The time remaining on a timer that cannot fire before the run ends. Stands for infinity, which an Int32Array cannot
- * hold.
- */
+/** For a timer that cannot fire before the run ends. Stands for infinity, which an Int32Array cannot hold. */
 export const NEVER_US = MAX_INT32
 
 const remainingUs = (us: number, elapsedUs: number): number =>
   us === NEVER_US ? NEVER_US : Math.max(0, us - elapsedUs)
 
-/**
- * How a successor differs from the current state. `node` and `localTransition` are mutable because `StateSpace` fills
- * them in last, once it has looked up how the node reacts.
- */
+/** `node` and `localTransition` are mutable because `StateSpace` fills them in once it knows how the node reacts. */
 export interface StateDelta {
-  /** The index of the node that handled a message, timer, request, crash or restart, if any. */
   node?: number
-  /** How `node` reacts: its next local state, its timers and the messages that it sends. */
   localTransition?: LocalTransition
-  /** The time from the current state to its successor (default 0). */
   readonly elapsedUs?: number
-  /** The index in the state vector of a message to remove. */
   readonly removedMessageSlot?: number
-  /** Identifies the new set of blocked links, if the transition changes which links are blocked. 0 means none. */
+  /** Absent if the blocked links stay the same. 0 unblocks all of them. */
   readonly blockedLinksId?: number
-  /** How many faults the transition injects. They count against the search's `maxFaults`. */
   readonly injectedFaults?: number
-  /** The index of the client that sends a request in this transition, if any. */
   readonly requestingClient?: number
 }
 
@@ -71,7 +47,6 @@ export interface StateDelta {
  */
 export class StateVectorCodec {
   #buffer = new Int32Array()
-  /** Whether a clock or timer value has overflowed 32 bits. If so, the search is reported as incomplete. */
   #hasTimeOverflowed = false
   readonly #localTransitions: LocalTransitionCache
   readonly #isTimed: boolean
@@ -79,7 +54,6 @@ export class StateVectorCodec {
   readonly #allowsRedelivery: boolean
   readonly #timeToEndOfRunUs: number
   readonly #endOfRunUs: number
-  /** The index in a state vector at which the first node's timers start. */
   readonly firstTimerSlot: number
   readonly #firstNodeSlot: number
   readonly #nodeCount: number
@@ -87,7 +61,6 @@ export class StateVectorCodec {
   constructor(options: {
     readonly localTransitions: LocalTransitionCache
     readonly clientCount: number
-    /** Whether any node's behaviour depends on its clock, which makes the time part of the state. */
     readonly isTimed: boolean
     /** Whether each link delivers in order, at the index `from * nodeCount + to`. */
     readonly isFifo: readonly boolean[]
@@ -98,9 +71,6 @@ export class StateVectorCodec {
     readonly allowsRedelivery: boolean
     /** The simulated time from the initial state to the end of the run. A timer that takes longer never fires. */
     readonly timeToEndOfRunUs: number
-    /**
-     * The end of the run as an absolute time. `timeToEndOfRunUs` is the same moment, relative to the search's start.
-     */
     readonly untilUs: number
   }) {
     this.#localTransitions = options.localTransitions
@@ -114,26 +84,17 @@ export class StateVectorCodec {
     this.firstTimerSlot = this.#firstNodeSlot + this.#nodeCount
   }
 
-  /**
-   * The reusable array into which `writeSuccessor` writes a state vector. Only the first n elements are valid, where n
-   * is the length that `writeSuccessor` returned, and only until the next state is built.
-   */
+  /** Valid only up to the length that `writeSuccessor` returned, and only until the next state is built. */
   get successorBuffer(): Int32Array {
     return this.#buffer
   }
 
-  /**
-   * Whether a clock value or a timer delay has exceeded 35 minutes, the most microseconds that a 32-bit slot can hold.
-   * The search cannot represent runs that depend on such a time, so it may have missed them.
-   */
+  /** Whether a time has exceeded the 35 minutes that a slot can hold, so that the search may have missed runs. */
   get hasTimeOverflowed(): boolean {
     return this.#hasTimeOverflowed
   }
 
-  /**
-   * Returns `us` unchanged, and sets `hasTimeOverflowed` if the run could reach a time that is too large for 32 bits.
-   * Call this on every time that is stored in a state vector.
-   */
+  /** Call this on every time that is stored in a state vector. */
   trackOverflow(us: number): number {
     const isTooLarge = us >= MAX_INT32
     const canRunLastThatLong = this.#endOfRunUs >= MAX_INT32
@@ -153,10 +114,6 @@ export class StateVectorCodec {
     return this.#localTransitions.localState(node, this.localStateId(state, node)).timers
   }
 
-  /**
-   * Where the messages in flight start. They follow the timers, each of which takes two slots: its earliest and its
-   * latest firing time.
-   */
   firstMessageSlot(state: Int32Array): number {
     let slot = this.firstTimerSlot
     for (let node = 0; node < this.#nodeCount; node++)
@@ -175,10 +132,6 @@ export class StateVectorCodec {
     return this.#isFifo[link] ? -1 - link : message
   }
 
-  /**
-   * Whether the message in `slot` cannot be delivered yet, because an earlier message on the same FIFO link is still in
-   * flight.
-   */
   isQueuedBehindAnother(state: Int32Array, firstMessageSlot: number, slot: number): boolean {
     const sortKey = this.#sortKey(state[slot] as number)
     const isOnFifoLink = sortKey < 0
@@ -186,10 +139,7 @@ export class StateVectorCodec {
     return isOnFifoLink && slot > firstMessageSlot && this.#sortKey(state[slot - 1] as number) === sortKey
   }
 
-  /**
-   * Builds a state vector from `leadingSlots` (the time, the nodes' states, the timers and so on) and the ids of the
-   * messages in flight. This method sorts the messages, so that equal states get equal vectors.
-   */
+  /** Sorts the messages, so that equal states get equal vectors. */
   buildStateVector(leadingSlots: readonly number[], messages: readonly number[]): Int32Array {
     this.#reserve(leadingSlots.length + messages.length)
     this.#buffer.set(leadingSlots)
@@ -198,15 +148,12 @@ export class StateVectorCodec {
     return this.#buffer.slice(0, end)
   }
 
-  /** Replaces the buffer if it has fewer than `slots`, because a typed array silently ignores writes past its end. */
+  /** A typed array silently ignores writes past its end. */
   #reserve(slots: number): void {
     if (slots > this.#buffer.length) this.#buffer = new Int32Array(2 * slots)
   }
 
-  /**
-   * Writes the successor state to `successorBuffer` and returns its length. Newly sent messages for which `isLost` is
-   * true are left out.
-   */
+  /** Writes to `successorBuffer` and returns the length. `isLost` applies only to newly sent messages. */
   writeSuccessor(state: Int32Array, change: StateDelta, isLost: ((message: number) => boolean) | null): number {
     const { node = -1, localTransition, elapsedUs = 0, removedMessageSlot = -1 } = change
     const maxAddedSlots = localTransition
@@ -220,8 +167,7 @@ export class StateVectorCodec {
     if (change.blockedLinksId !== undefined) next[BLOCKED_LINKS_SLOT] = change.blockedLinksId
     next[FAULT_COUNT_SLOT] = (state[FAULT_COUNT_SLOT] as number) + (change.injectedFaults ?? 0)
     if (change.requestingClient !== undefined)
-      // The slot holds `2 * requestsSent + (isWaiting ? 1 : 0)`. Add 2 for the new request, and 1 because the client
-      // now waits.
+      // Add 2 for the new request, and 1 because the client now waits.
       next[FIRST_CLIENT_SLOT + change.requestingClient] =
         (state[FIRST_CLIENT_SLOT + change.requestingClient] as number) + 3
     if (localTransition !== undefined) next[this.#firstNodeSlot + node] = localTransition.nextLocalStateId

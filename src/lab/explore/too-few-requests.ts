@@ -6,10 +6,7 @@ import type { ExploreOptions } from './explore.ts'
 
 type Request = Pick<Operation, 'kind'>
 
-/**
- * The fewest reads and writes with which a finding can occur. With fewer, `netsplit explore` tells the user so instead
- * of searching. For any other finding, it always searches.
- */
+/** The fewest reads and writes with which a finding can occur. */
 const MIN_REQUESTS: { readonly [name in FindingName]?: { readonly reads: number; readonly writes: number } } = {
   'stale-read': { reads: 1, writes: 1 },
   'dirty-read': { reads: 1, writes: 1 },
@@ -24,18 +21,12 @@ const describeShortage = (verb: 'read' | 'write', needed: number, { length }: re
   return length === 0 ? `nobody ${verb}s` : `it takes ${needed} ${verb}s and there is only ${length}`
 }
 
-/**
- * Checks whether the clients make too few reads or writes for `finding` to occur at all, so that the caller can skip
- * the model checker. For example, a stale read needs at least one write and one read.
- *
- * Returns an explanation for the user, such as "nobody reads", or null if there may be enough requests.
- */
+/** A reason to skip the search, such as "nobody reads", or null if there may be enough requests. */
 export const explainTooFewRequests = ({ lab, inputs, finding, requests }: ExploreOptions): string | null => {
   const needs = MIN_REQUESTS[finding]
   if (needs === undefined) return null
   const scripted = lab.script.flatMap(command => expandKeyPress(lab, command.do)).map(part => part.do)
-  // Gather every request that might happen. Counting a request twice is harmless, but missing a request could make us
-  // wrongly report that there are too few.
+  // Counting a request twice is harmless, but missing one could make us wrongly report that there are too few.
   const all: readonly Request[] = [
     ...runLab(lab, inputs, { findings: [], tracksGoalsAndLinearizability: false }).history,
     ...[...scripted, ...requests].flatMap(command =>

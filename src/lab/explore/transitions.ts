@@ -12,7 +12,6 @@ import type { PartitionChoice } from './partition-choices.ts'
 export const MODEL_CHECKER_FAULT_KINDS = ['cut', 'crash', 'drop', 'disk'] as const
 export type ModelCheckerFaultKind = (typeof MODEL_CHECKER_FAULT_KINDS)[number]
 
-/** Defines a state space for the model checker: the finding to watch for, the requests and the faults allowed. */
 export interface StateSpaceOptions {
   readonly finding: FindingName
   /**
@@ -21,12 +20,8 @@ export interface StateSpaceOptions {
    */
   readonly requests: readonly { readonly client: NodeId; readonly request: Omit<ClientRequest, 'id'> }[]
   readonly faults: readonly ModelCheckerFaultKind[]
-  /** The maximum number of faults in one run. Heals and restarts do not count. */
+  /** Heals and restarts do not count. */
   readonly maxFaults: number
-  /**
-   * If true, a timer can fire only when no message is in flight. If false or omitted, messages can be delayed
-   * arbitrarily.
-   */
   readonly deliversBeforeTimers?: boolean
   /**
    * Whether a delivered message stays in the network and can be delivered again, as in many TLA+ specifications. A test
@@ -35,7 +30,6 @@ export interface StateSpaceOptions {
   readonly allowsRedelivery?: boolean
 }
 
-/** A transition from one state of the model checker to the next. A search packs it into an integer. */
 export type SearchTransition =
   | { readonly type: 'deliver' | 'drop'; readonly message: ModelCheckerMessage }
   | { readonly type: 'timer'; readonly node: NodeId; readonly timer: string }
@@ -75,9 +69,6 @@ const TRANSITION_TYPES = [
 
 type TransitionType = SearchTransition['type']
 
-/**
- * Maps each type of transition, such as `deliver`, to the small integer that `encodeTransition` takes for that type.
- */
 export const TRANSITION_TYPE_IDS = Object.fromEntries(TRANSITION_TYPES.map((type, id) => [type, id])) as {
   readonly [type in (typeof TRANSITION_TYPES)[number]]: number
 }
@@ -88,16 +79,11 @@ export const TRANSITION_TYPE_IDS = Object.fromEntries(TRANSITION_TYPES.map((type
  */
 export const encodeTransition = (typeId: number, operand = 0): number => operand * TRANSITION_TYPES.length + typeId
 
-/** Extracts the type from a transition that `encodeTransition` has packed as `operand * numberOfTypes + typeId`. */
 export const typeOfTransition = (encodedTransition: number): TransitionType =>
   TRANSITION_TYPES[encodedTransition % TRANSITION_TYPES.length] as TransitionType
 
 const operandOf = (transition: number): number => Math.floor(transition / TRANSITION_TYPES.length)
 
-/**
- * What it takes to decode a transition that is packed into an integer. The integer refers to its node, message, timer,
- * client or partition by an index into one of these tables.
- */
 export interface TransitionDecodingTables {
   readonly nodeIds: readonly NodeId[]
   readonly messages: { at(id: number): ModelCheckerMessage }
@@ -106,10 +92,7 @@ export interface TransitionDecodingTables {
   readonly partitions: readonly PartitionChoice[]
 }
 
-/**
- * The node at which an encoded transition happens, such as the receiver of a message, as an index into `nodeIds`.
- * Returns -1 if it happens at no single node, as with `cut` and `heal`.
- */
+/** An index into `nodeIds`, or -1 if the transition happens at no single node, as with `cut` and `heal`. */
 export const nodeIndexOfTransition = (
   transition: number,
   { nodeIds, messages, clients }: TransitionDecodingTables,
@@ -122,7 +105,6 @@ export const nodeIndexOfTransition = (
     case 'request':
       return clients[operand]?.node ?? -1
     case 'timer':
-      // A timer's operand is `timerId * nodeCount + node`.
       return operand % nodeIds.length
     case 'crash':
     case 'restart':
@@ -133,10 +115,6 @@ export const nodeIndexOfTransition = (
   }
 }
 
-/**
- * Converts a transition that `encodeTransition` has packed into an integer back into an object. The integer holds the
- * transition's type and an operand, which identifies a message, timer, client, node or partition in `tables`.
- */
 export const decodeTransition = (transition: number, tables: TransitionDecodingTables): SearchTransition => {
   const type = typeOfTransition(transition)
   const operand = operandOf(transition)
@@ -149,7 +127,6 @@ export const decodeTransition = (transition: number, tables: TransitionDecodingT
       return {
         type,
         node: decodeNode(),
-        // The operand is `timerId * nodeCount + nodeIndex`.
         timer: tables.timerNames[Math.floor(operand / tables.nodeIds.length)] as string,
       }
     case 'request':

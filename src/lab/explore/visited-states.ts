@@ -1,9 +1,8 @@
 import { sum } from '../../kernel/sum.ts'
 
 /**
- * The states that a search has reached. Each is a vector of integers, stored with its parent and the transition that
- * led to it. The vectors lie end to end in one array, indexed by an open-addressing hash table. So a state costs little
- * more than its integers, and a hash collision never merges two different states.
+ * The state vectors lie end to end in one array, indexed by an open-addressing hash table. So a state costs little more
+ * than its integers, and a hash collision never merges two different states.
  */
 export class VisitedStates {
   #cells = new Int32Array(1 << 16)
@@ -15,8 +14,7 @@ export class VisitedStates {
   size = 0
 
   /**
-   * Returns the index of the state that consists of the first `length` integers of `state`. If the state is new, it is
-   * first added to the table, with its `parent` (-1 for the initial state) and `transition`.
+   * Returns the state's index. `parent` (-1 for the initial state) and `transition` are stored only for a new state.
    */
   intern(state: Int32Array, length: number, parent: number, transition: number): number {
     const hash = hashOf(state, length)
@@ -38,7 +36,6 @@ export class VisitedStates {
     return index
   }
 
-  /** Changes how the state at `index` is reached, for when the search has found a better path to it. */
   setParent(index: number, parent: number, transition: number): void {
     this.#parents[index] = parent
     this.#transitions[index] = transition
@@ -49,7 +46,6 @@ export class VisitedStates {
     return this.#cells.subarray(this.#starts[index] as number, this.#starts[index + 1] as number)
   }
 
-  /** The transitions that lead from the initial state to the state at `index`. */
   pathTo(index: number): readonly number[] {
     const path: number[] = []
     for (let current = index; (this.#parents[current] as number) >= 0; current = this.#parents[current] as number)
