@@ -3,13 +3,11 @@ import { canGarble } from '../../sim/simulator.ts'
 import type { Command, ScheduledCommand } from '../language/command.ts'
 import type { LabSession } from './session.ts'
 
-/** A node, link or message that the learner can select on the map of the cluster. */
 export type SelectableMapItem =
   | { readonly type: 'node'; readonly node: NodeId }
   | { readonly type: 'link'; readonly from: NodeId; readonly to: NodeId }
   | { readonly type: 'message'; readonly message: MessageId }
 
-/** An item of the sandbox's menu for the selected node, link or message. */
 export interface CommandMenuItem {
   readonly label: string
   readonly command: ScheduledCommand
@@ -131,7 +129,6 @@ const messageMenuItems = (session: LabSession, id: MessageId): readonly CommandM
   ]
 }
 
-/** The items of the sandbox's menu: the commands that can be applied to the selected node, link or message now. */
 export const commandMenuItemsFor = (session: LabSession, selection: SelectableMapItem): readonly CommandMenuItem[] => {
   switch (selection.type) {
     case 'node':

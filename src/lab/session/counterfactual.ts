@@ -3,27 +3,19 @@ import type { TraceEvent } from '../../kernel/trace.ts'
 import { runLab } from '../run/run-lab.ts'
 import { LabSession } from './session.ts'
 
-/** What would have happened without one of a session's commands, and where that run diverges from the original. */
 export interface Counterfactual {
   /** The run without the command, played up to the same simulated time as the original. */
   readonly without: LabSession
-  /**
-   * The first point at which the runs with and without the command differ, apart from the events that the command
-   * itself produced. Null if they have not differed so far.
-   */
+  /** Ignores the events that the command itself produced. Null if the runs have not differed so far. */
   readonly divergence: {
     readonly atUs: number
-    /** The index of the first differing event in the original run; null if that run has no more events. */
+    /** Either index is null if its run has no more events. */
     readonly originalEventIndex: number | null
-    /** The index of the first differing event in the run without the command; null if that run has no more events. */
     readonly counterfactualEventIndex: number | null
   } | null
 }
 
-/**
- * Serialises an event so that the runs with and without a command can be compared. Event indexes are left out, because
- * the command's own events shift them. A message's `sentAt` is also an event index, so it is set to 0.
- */
+/** Leaves out event indexes, including a message's `sentAt`, because the command's own events shift them. */
 const comparisonKey = (event: TraceEvent | undefined): string | undefined =>
   event &&
   canonicalJson({ atUs: event.atUs, cause: event.cause, effects: event.effects } as unknown as Json).replaceAll(
@@ -32,9 +24,8 @@ const comparisonKey = (event: TraceEvent | undefined): string | undefined =>
   )
 
 /**
- * Replays the session without `session.commands[commandIndex]`, and finds where that run first differs from the
- * original. The two differ only in what the command caused, because each random sample is keyed by its purpose rather
- * than drawn from a shared sequence.
+ * The two runs differ only in what the command caused, because each random sample is keyed by its purpose rather than
+ * drawn from a shared sequence.
  */
 export const counterfactualWithoutCommand = (session: LabSession, commandIndex: number): Counterfactual => {
   const { lab, seed, nowUs, commands, initialSettings: settings } = session

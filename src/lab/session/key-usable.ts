@@ -4,7 +4,6 @@ import type { Lab, LabKeyBinding } from '../definition/lab.ts'
 import type { Command } from '../language/command.ts'
 import type { NodeSetExpression } from '../language/node-set.ts'
 
-/** The node sets that a command names, such as the two sides of a cut. */
 const namedNodes = (command: Command): readonly NodeSetExpression[] => {
   switch (command.verb) {
     case 'cut':
@@ -26,9 +25,8 @@ const namedNodes = (command: Command): readonly NodeSetExpression[] => {
 }
 
 /**
- * Whether pressing one of the lab's keyboard keys can have an effect. Knob settings can leave nodes out of a run, and a
- * command that names such a node is skipped. The key's other commands still run, so one command whose nodes are all in
- * the run is enough.
+ * Knobs can leave nodes out of a run, and a command that names such a node is skipped. The key's other commands still
+ * run, so one command whose nodes are all in the run is enough.
  */
 export const isLabKeyUsable = ({ commands }: LabKeyBinding, lab: Lab, nodesInRun: readonly NodeId[]): boolean => {
   const isInRun = (name: string): boolean => {

@@ -27,23 +27,14 @@ const sendIndexOf = ({ cause }: TraceEvent): number | null =>
  * fault that stopped the message counts among the timeout's causes.
  */
 class MissingMessageTracker {
-  /** For each directed link, the index of the event that last cut it. */
   readonly #cutEventByLink = new Map<string, number>()
-  /** For each node that is down or paused, the index of the event that stopped it. */
   readonly #stopEventByNode = new Map<NodeId, number>()
-  /**
-   * For each node, the indexes of the events in which a message to that node was lost since a timer last fired there.
-   *
-   * The node's next timer might be a timeout that one of the lost messages would have prevented. The trace does not say
-   * what a timer was waiting for, so all these losses count as causes of that timer.
-   */
+  /** The losses since a timer last fired at each node. */
   readonly #lossEventsByRecipient = new Map<NodeId, number[]>()
 
   /**
-   * Records an event, and returns the indexes of the earlier faults and message losses that may have caused it.
-   *
    * The trace does not say what a timer was waiting for. So the firing of any timer may be due to a message that was
-   * lost on the way to its node. It may also be due to the crash or pause of any node that is still stopped.
+   * lost on the way to its node, or to the crash or pause of any node that is still stopped.
    *
    * The causes of a lost message are its sending and the fault that stopped it.
    */
@@ -68,10 +59,6 @@ class MissingMessageTracker {
   }
 }
 
-/**
- * Maps each event's index to the indexes of its direct causes: the previous event at the same node and, for a delivery,
- * the sending of the message. `MissingMessageTracker` adds the causes of timeouts and of message losses.
- */
 const predecessors = (events: readonly TraceEvent[]): ReadonlyMap<number, readonly number[]> => {
   const lastEventOf = new Map<NodeId, number>()
   const missingMessages = new MissingMessageTracker()
@@ -106,14 +93,9 @@ const reachableFrom = (from: number, edges: ReadonlyMap<number, readonly number[
 }
 
 /**
- * The causal past and future of the event whose `TraceEvent.index` is `index`. Only `events` are searched, which may be
- * just a part of the trace.
- *
- * The search follows the happened-before relation: process order, and each send before its receipt. Lamport, "Time,
- * clocks, and the ordering of events in a distributed system", CACM 21(7), 1978.
- *
- * Faults can also be causes. For example, if n1 crashes and n2 then times out, the crash is in the timeout's past, even
- * though no message connects the two events. `MissingMessageTracker` has the rules.
+ * Follows the happened-before relation (Lamport, "Time, clocks, and the ordering of events in a distributed system",
+ * CACM 21(7), 1978), with faults as further causes: if n1 crashes and n2 then times out, the crash is in the timeout's
+ * past. `index` is a `TraceEvent.index`, and `events` may be just a part of the trace.
  */
 export const lightCone = (events: readonly TraceEvent[], index: number): LightCone => {
   const before = predecessors(events)

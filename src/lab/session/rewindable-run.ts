@@ -4,43 +4,28 @@ import { copyRun, type RunState } from '../run/run-state.ts'
 import { isAnythingDue, letTimePassUntil, stepRun } from '../run/scheduler.ts'
 import type { UndoStackEntry } from './undo-stack.ts'
 
-/** A saved state of a run, with the last of the learner's commands that had been issued by then (null if none). */
 interface Snapshot {
   readonly run: RunState
   readonly lastIssuedCommand: UndoStackEntry | null
 }
 
-/**
- * A run that can be moved forwards and backwards in time. It holds the current state (the playback position), and
- * snapshots of other states to replay from. Immutable: `seekRun` returns a new `RewindableRun`.
- */
+/** A run at its playback position, with snapshots of other states to replay from. Immutable. */
 export interface RewindableRun {
-  /** The run's state at the playback position. */
   readonly run: RunState
   /** The latest of the learner's commands that has been added to `run`; null if there is none. */
   readonly lastIssuedCommand: UndoStackEntry | null
-  /** The events just before the playback position, oldest first; at most `MAX_RETAINED_EVENTS` of them. */
+  /** The events just before the playback position, oldest first. */
   readonly events: readonly TraceEvent[]
-  /**
-   * Saved states to replay from, both before and after the playback position. They are dense near that position, and
-   * sparse elsewhere.
-   */
+  /** Snapshots lie on both sides of the playback position. They are dense near it, and sparse elsewhere. */
   readonly snapshots: readonly Snapshot[]
 }
 
-/** The most events that `RewindableRun.events` keeps, which bounds memory use. */
 const MAX_RETAINED_EVENTS = 4096
-/**
- * After a rewind, at least this many of the preceding events are kept or simulated again, so that the screen can show
- * recent messages.
- */
+/** These events are kept or simulated again after a rewind, so that the screen can show recent messages. */
 export const MIN_RETAINED_EVENTS = 256
-/** The number of events between snapshots near the playback position. It is small, so that stepping back is cheap. */
+/** The spacing is counted in events. It is small, so that stepping back is cheap. */
 const DENSE_SNAPSHOT_SPACING = 64
-/**
- * Within this many events of the playback position, snapshots may be as close as `DENSE_SNAPSHOT_SPACING`. Further away
- * they are thinned out.
- */
+/** The number of events on either side of the playback position within which snapshots stay dense. */
 const DENSE_SNAPSHOT_RANGE = 1024
 const MAX_SPARSE_SNAPSHOTS = 64
 
@@ -54,7 +39,6 @@ const eventCountOf = ({ run }: Snapshot): number => run.world.nextIndex
 const latest = (snapshots: readonly Snapshot[]): Snapshot =>
   snapshots.reduce((best, snapshot) => (eventCountOf(snapshot) >= eventCountOf(best) ? snapshot : best))
 
-/** The number of events between snapshots far from the playback position. The spacing doubles as the run grows. */
 const sparseSnapshotSpacing = (events: number): number => {
   let distance = DENSE_SNAPSHOT_SPACING
   while (events / distance > MAX_SPARSE_SNAPSHOTS) distance *= 2
@@ -75,24 +59,16 @@ const commandAfter = (
   commands: readonly UndoStackEntry[],
 ): UndoStackEntry | undefined => commands[previous === null ? 0 : previous.stackIndex + 1]
 
-/**
- * Whether a snapshot agrees with the learner's current `commands`. It must include exactly the commands that were
- * issued before the point at which it was taken. An undo or a new command can invalidate later snapshots.
- */
+/** A snapshot must include exactly the commands issued before it, so an undo or a new command can invalidate it. */
 const isSnapshotValid = (commands: readonly UndoStackEntry[], { run, lastIssuedCommand }: Snapshot): boolean => {
   if (lastIssuedCommand !== null && commands[lastIssuedCommand.stackIndex] !== lastIssuedCommand) return false
   const nextCommand = commandAfter(lastIssuedCommand, commands)
   if (nextCommand === undefined) return true
-  // The snapshot does not contain `nextCommand` yet. A replay can add that command only if the snapshot's run has
-  // neither ended nor passed the point at which the command was issued.
+  // A replay can add `nextCommand` only if the run has neither ended nor passed the point at which it was issued.
   if (run.ended) return false
   return nextCommand.atEventIndex >= run.world.nextIndex && nextCommand.atUs >= run.world.nowUs
 }
 
-/**
- * Moves `rewindable` to a state at or before the target of a seek, from which the caller can simulate forwards. Also
- * drops the snapshots that an undo or a new command has made obsolete.
- */
 const chooseReplayStart = (
   rewindable: RewindableRun,
   commands: readonly UndoStackEntry[],
@@ -108,23 +84,20 @@ const chooseReplayStart = (
   const hasEnoughEvents =
     events.length >= Math.min(MIN_RETAINED_EVENTS, index) && (index === 0 || events.at(-1)?.index === index - 1)
   if (hasEnoughEvents) return { ...start, events, snapshots }
-  // Start from an earlier snapshot, so that the replay refills `events`. Snapshots store no events, and the screen
-  // needs the last `MIN_RETAINED_EVENTS` of them to show recent traffic.
+  // Snapshots store no events, so start from an earlier one and let the replay refill `events`.
   const earlier = snapshots.filter((snapshot, i) => i === 0 || eventCountOf(snapshot) <= index - MIN_RETAINED_EVENTS)
   return { ...latest(earlier), events: [], snapshots }
 }
 
-/** The point to which `seekRun` moves the playback position. It stops at whichever of these limits comes first. */
+/** A seek stops at whichever of these limits comes first. */
 export interface SeekTarget {
-  /** The simulated time, in microseconds. With `Infinity`, the seek stops when no events are left. */
+  /** With `Infinity`, the seek stops when no events are left. */
   readonly us: number
-  /** The seek stops once the run has had this many events. */
   readonly eventCount?: number
-  /** Called before each step of the simulation. The seek stops as soon as this returns true. */
+  /** Called before each step of the simulation. */
   shouldStop?(run: RunState): boolean
 }
 
-/** Copies the run of `start`, so that simulating until `stopUs` leaves the original unchanged. */
 const copyRunForReplay = (start: Snapshot, commands: readonly UndoStackEntry[], stopUs: number): RunState => {
   const { run, lastIssuedCommand } = start
   // During playback, most frames fall between two events. Only the time changes, so the run needs no deep copy.
@@ -133,9 +106,8 @@ const copyRunForReplay = (start: Snapshot, commands: readonly UndoStackEntry[], 
 }
 
 /**
- * Whether to take a snapshot after `eventCount` events, on the way to `targetCount`. Snapshots are few, because copying
- * a large run takes longer than replaying its events. They are dense only near the target, to make stepping back from
- * there cheap.
+ * Snapshots are few, because copying a large run takes longer than replaying its events. They are dense only near the
+ * target, to make stepping back from there cheap.
  */
 const isSnapshotDue = (snapshots: readonly Snapshot[], eventCount: number, targetCount: number): boolean => {
   const spacing =
@@ -143,7 +115,6 @@ const isSnapshotDue = (snapshots: readonly Snapshot[], eventCount: number, targe
   return eventCount % spacing === 0 && !snapshots.some(snapshot => eventCountOf(snapshot) === eventCount)
 }
 
-/** Simulates forwards from `start` to the target. The result has all events and snapshots, old and new. */
 const replayToTarget = (
   start: RewindableRun,
   commands: readonly UndoStackEntry[],
@@ -173,13 +144,7 @@ const replayToTarget = (
   return { run, lastIssuedCommand, events, snapshots }
 }
 
-/**
- * Moves the playback position forwards or backwards to a `SeekTarget`. To go backwards, it restores an earlier snapshot
- * and simulates forwards from there.
- *
- * `commands` holds every command that the learner has issued and not undone. The simulation repeats each command at the
- * point where the learner issued it.
- */
+/** `commands` holds every command that has been issued and not undone. Each is repeated where it was issued. */
 export const seekRun = (
   rewindable: RewindableRun,
   commands: readonly UndoStackEntry[],

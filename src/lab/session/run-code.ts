@@ -6,10 +6,7 @@ import { type KnobSettings, parseKnobSettings } from '../language/knob-text.ts'
 import { ScriptError } from '../language/scanner.ts'
 import { formatScheduledCommand, formatScript, parseScript } from '../language/script-text.ts'
 
-/**
- * Thrown if a run code, the line of text that shares a run, cannot be read or does not fit its lab. `message` is one
- * sentence for the user.
- */
+/** `message` is one sentence for the user. */
 export class InvalidRunCodeError extends Error {
   constructor(message: string) {
     super(message)
@@ -17,24 +14,17 @@ export class InvalidRunCodeError extends Error {
   }
 }
 
-/**
- * The contents of a run code, the line of text with which a run is shared and reproduced (see `formatRunCode`). The
- * names in its settings and commands are unchecked until `validateRunCodeForLab` is called.
- */
+/** The names in its settings and commands are unchecked until `validateRunCodeForLab` is called. */
 export interface ParsedRunCode {
   /** The lab's id, or the path of its file. */
   readonly lab: string
   readonly seed: number
   readonly settings: KnobSettings
   readonly commands: readonly ScheduledCommand[]
-  /** When the run ends, in microseconds; null for the lab's default. */
+  /** Null for the lab's default. */
   readonly endUs: number | null
-  /**
-   * The playback position: how far the run had been played when its code was copied from the screen, in microseconds.
-   * Null if the code was not made on the screen.
-   */
+  /** The playback position. Null if the code was not made on the screen. */
   readonly atUs: number | null
-  /** The lab's hash when the code was made. */
   readonly labHash: string
 }
 
@@ -62,11 +52,8 @@ const escapeField = (text: string): string =>
 const unescapeField = (text: string): string => decodeURIComponent(text.replaceAll('~', ' '))
 
 /**
- * Escapes a lab's id for use in a run code. The id may be a file path: `my lab.yaml` becomes `?my~lab.yaml`. The prefix
- * `?` is added only if escaping changed the id.
- *
- * The prefix tells the parser to unescape the id. Earlier releases did not escape ids, so without the prefix the parser
- * could not tell whether `~` stands for a space or for itself.
+ * `my lab.yaml` becomes `?my~lab.yaml`. Earlier releases did not escape ids, so without the `?` the parser could not
+ * tell whether `~` stands for a space or for itself.
  */
 const escapeLabId = (id: string): string => (escapeField(id) === id ? id : `?${escapeField(id)}`)
 
@@ -78,13 +65,9 @@ const unescapeLabId = (field: string): string => {
   }
 }
 
-/** A checksum of four base-36 digits (hence the modulus 36^4), which detects a truncated or mistyped run code. */
+/** Four base-36 digits (hence the modulus 36^4), which detect a truncated or mistyped run code. */
 const checksum = (text: string): string => (fnv1a64(text).lo % 1_679_616).toString(36).padStart(4, '0')
 
-/**
- * The parts of a run code that determine how its lab runs: the seed, settings, commands and end time. Unlike in
- * `RunInputs`, none of them is optional.
- */
 export type RunCodeInputs = Omit<ParsedRunCode, 'lab' | 'labHash' | 'atUs'>
 
 /**
@@ -161,7 +144,7 @@ const parseCommandsField = (text: string): readonly ScheduledCommand[] => {
   }
 }
 
-/** Parses a run code without loading its lab. Throws InvalidRunCodeError if it is damaged or has a newer format. */
+/** Throws InvalidRunCodeError if the code is damaged or has a newer format. */
 export const parseRunCode = (text: string): ParsedRunCode => {
   const [lab, seedText, knobs, commands, times, labHash] = splitFields(text)
   const seed = Number(seedText)
@@ -182,11 +165,9 @@ export const parseRunCode = (text: string): ParsedRunCode => {
   }
 }
 
-/** The warning to show if the lab has changed since the run code was created; otherwise null. */
 export const labChangedNotice = (code: ParsedRunCode, lab: Lab): string | null =>
   code.labHash === lab.hash() ? null : 'The lab has changed since this code was made, so the run may differ.'
 
-/** Throws InvalidRunCodeError if the run code mentions a node, keyboard key, knob or knob value that the lab lacks. */
 export const validateRunCodeForLab = (code: ParsedRunCode, lab: Lab): void => {
   const settings = Object.entries(code.settings).map(([knob, value]) => `${knob}=${value}`)
   try {

@@ -45,11 +45,7 @@ import {
 //
 // `runLab` (run/run-lab.ts) calls the same `stepRun` in a loop until the run ends.
 
-/**
- * A run of a lab that the learner can rewind and add commands to: a `RewindableRun` plus an `UndoStack`. Immutable:
- * every method that changes something returns a new session. The lab, the seed, the knob settings and the commands
- * determine the run, and the playback position says how far it has been played.
- */
+/** A run that the learner can rewind and add commands to. Every method that changes something returns a new session. */
 export class LabSession extends RunView {
   readonly #rewindable: RewindableRun
   readonly #undoStack: UndoStack
@@ -60,7 +56,7 @@ export class LabSession extends RunView {
     this.#undoStack = undoStack
   }
 
-  /** Creates a session positioned before the first event. The run is open-ended unless `untilUs` is given. */
+  /** The session starts before the first event. The run is open-ended unless `untilUs` is given. */
   static create(lab: Lab, inputs: RunInputs = {}): LabSession {
     return new LabSession(createRewindableRun(createRun(lab, inputs, { collectsDisplayData: true })), EMPTY_UNDO_STACK)
   }
@@ -70,18 +66,15 @@ export class LabSession extends RunView {
   }
 
   /**
-   * Whether nothing more can happen without a command: nothing is due, and no client is waiting for a reply. A run with
-   * an end time is never idle, because its clock has to run on to that time.
+   * Whether nothing more can happen without a command. A run with an end time is never idle, because its clock has to
+   * run on to that time.
    */
   get isIdle(): boolean {
     if (this.run.constants.untilUs !== null) return false
     return !this.history.some(isAwaitingReply) && !isAnythingDue(this.run, Number.MAX_SAFE_INTEGER)
   }
 
-  /**
-   * The data that the named panel currently shows: a title and shapes, which the screen then draws. Undefined if the
-   * lab has no such panel.
-   */
+  /** Undefined if the lab has no such panel. */
   picture(panel: string, pageContext: PanelPageContext): PanelPicture | undefined {
     const lastTryState = pageContext.lastTry?.panelStates.get(panel)
     return panelDataSourcesOf(this.lab)
@@ -97,7 +90,6 @@ export class LabSession extends RunView {
     return this.seek({ eventCount: this.eventCount - 1 })
   }
 
-  /** Moves the playback position to just after the first `to.eventCount` events, or to the time `to.us`. */
   seek(to: { readonly eventCount: number } | { readonly us: number }): LabSession {
     return this.#goTo('us' in to ? to : { us: Number.POSITIVE_INFINITY, eventCount: to.eventCount })
   }
@@ -130,19 +122,13 @@ export class LabSession extends RunView {
     return this.#goTo({ us: nowUs, shouldStop: run => canPauseAfterCommand(run, command) }, undoStack)
   }
 
-  /**
-   * Presses one of the lab's keyboard keys. The press is issued as a command at the playback position. A key runs
-   * commands or cycles a knob.
-   */
   press(key: string): LabSession {
     return this.issueCommand({ do: { verb: 'key', key }, when: { type: 'soon' } })
   }
 
-  /** Removes the last command that the learner issued, and replays the run to the current time without it. */
   undo(): LabSession {
     return this.#goTo({ us: this.nowUs }, undoLastCommand(this.#undoStack))
   }
-  /** Restores the command that was last undone, and replays the run to the current time with it. */
   redo(): LabSession {
     return this.#goTo({ us: this.nowUs }, redoLastCommand(this.#undoStack))
   }
@@ -157,10 +143,7 @@ export class LabSession extends RunView {
     return this.#undoStack.undone.length > 0
   }
 
-  /**
-   * Restarts the lab without the commands that the learner issued. `settings` overrides individual knobs, and `seed`
-   * replaces the seed. `commands` replaces the commands that the session was created with.
-   */
+  /** Drops the learner's commands. `commands` replaces those that the session was created with. */
   reset({
     settings,
     seed = this.seed,
@@ -170,35 +153,23 @@ export class LabSession extends RunView {
     return LabSession.create(this.lab, { seed, settings: { ...this.initialSettings, ...settings }, commands, untilUs })
   }
 
-  /**
-   * The commands that the session was created with, followed by those that the learner issued and has not undone. After
-   * a rewind, the list still has the commands issued beyond the playback position. The commands in the lab file's
-   * `script` are not included.
-   */
+  /** Includes commands beyond the playback position, but not those of the lab's `script`. */
   get commands(): readonly ScheduledCommand[] {
     return [...this.run.constants.commands, ...this.moves.map(({ command }) => command)]
   }
 
-  /** The commands that the session was created with. */
   get scriptedCommands(): readonly ScheduledCommand[] {
     return this.run.constants.commands
   }
 
-  /**
-   * The run code that reproduces this run and its playback position. If that position is past the lab's end time, the
-   * reproduced run is extended to reach it.
-   */
+  /** If the playback position is past the lab's end time, the reproduced run is extended to reach it. */
   runCode(): string {
     const { lab, seed, initialSettings: settings, commands, nowUs } = this
     return formatRunCode(lab, { seed, settings, commands, endUs: nowUs > lab.untilUs ? nowUs : null, atUs: nowUs })
   }
 }
 
-/**
- * Ties a command's timing to the position at which the command is issued, so that a replay executes it between the same
- * two events. A conditional command awaits its condition from that position on. A command for a future time is
- * unchanged.
- */
+/** Ties a command to the position at which it is issued, so that a replay executes it between the same two events. */
 const scheduleFrom = (timing: CommandTiming, position: RunPosition): CommandTiming => {
   switch (timing.type) {
     case 'when':

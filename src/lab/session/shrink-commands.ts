@@ -6,17 +6,13 @@ import { runLab } from '../run/run-lab.ts'
 import type { RunInputs } from '../run/run-state.ts'
 
 /**
- * Whether a finding is certain enough to count as reproduced. An `unacked-but-kept` finding is accepted without being
- * `final`, because an unacknowledged write that has reached a live replica already shows the anomaly. So is a
- * `lost-update`, in which only the loser can still change.
+ * Two findings need not be `final`. An unacknowledged write that has reached a live replica already shows the anomaly,
+ * and in a lost update only the loser can still change.
  */
 export const isConclusiveFinding = ({ name, final }: Finding): boolean =>
   final || name === 'unacked-but-kept' || name === 'lost-update'
 
-/**
- * Runs the lab, and returns whether the finding occurs. A tentative finding does not count, such as a write that looks
- * lost but might still turn up.
- */
+/** A tentative finding does not count, such as a write that looks lost but might still turn up. */
 export const reproducesFinding = (lab: Lab, inputs: RunInputs, finding: FindingName): boolean =>
   runLab(lab, inputs, { findings: [finding], tracksGoalsAndLinearizability: false }).findings.some(isConclusiveFinding)
 
@@ -59,27 +55,17 @@ export function* shrinkCommandsWithProgress(
   return kept
 }
 
-/** Shrinks a run's commands to those that are needed to produce the finding, without reporting progress. */
 export const shrinkCommands = (lab: Lab, inputs: RunInputs, finding: FindingName): readonly ScheduledCommand[] =>
   runToCompletion(shrinkCommandsWithProgress(lab, inputs, finding))
 
 /**
- * The pauses that the shrinker tries between two commands, in place of a longer pause in the original run. The first
- * value that still reproduces the finding wins. 100 ms comes first because it is easy to watch, and the values above
- * 100 ms are a last resort for findings that need more time to develop.
+ * The first pause between two commands that still reproduces the finding wins. 100 ms comes first because it is easy to
+ * watch. The longer ones are a last resort for findings that need more time to develop.
  */
 const GAPS_MS = [100, 50, 20, 10, 200, 500, 1000]
 
 const roundUp = (us: number, unitUs: number): number => Math.ceil(us / unitUs) * unitUs
 
-/**
- * Yields variants of the commands in which the one at `index` has a simpler time, if it has a fixed time at all:
- *
- * 1. Moved earlier, to the previous command's time (rounded up to 10 ms) plus one of `GAPS_MS`. Later commands move by
- *    the same amount.
- * 2. Rounded up to a multiple of 10 ms.
- * 3. Rounded up to a multiple of 1 ms.
- */
 function* simplerTimingVariants(
   commands: readonly ScheduledCommand[],
   index: number,
