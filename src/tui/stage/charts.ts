@@ -12,7 +12,7 @@ import type { Panel } from './panel.ts'
 import { describeRates, drawRateChart, MAX_PLOT_ROWS, type RateChartView, rateChartViewOf } from './rates.ts'
 import { drawPanelHeading } from './story-rows.ts'
 
-/** One bar of a chart. `value` is null if there is nothing to measure yet. */
+/** `value` is null if there is nothing to measure yet. */
 export interface ChartBar {
   readonly label: string
   readonly value: number | null
@@ -22,10 +22,7 @@ export interface ChartBar {
 /** A row of column headers, followed by the data rows. The first column holds the rows' names. */
 type Table = readonly (readonly string[])[]
 
-/**
- * The current values of one chart: `bars`, a `table`, or `rates` (counts over time). `bars` is empty if `table` or
- * `rates` is set.
- */
+/** `bars` is empty if `table` or `rates` (counts over time) is set. */
 export interface ChartView {
   readonly title: string
   readonly bars: readonly ChartBar[]
@@ -46,7 +43,6 @@ const tableOfRun = (session: LabSession, table: LabTableChart): Table => {
   ]
 }
 
-/** A line for each time series, bar or table row. */
 export const describeChartsForScreenReader = (charts: readonly ChartView[]): readonly string[] =>
   charts.flatMap(({ bars, rates, table: [heads = [], ...rows] = [] }) => [
     ...(rates ? describeRates(rates) : []),
@@ -56,10 +52,7 @@ export const describeChartsForScreenReader = (charts: readonly ChartView[]): rea
     ),
   ])
 
-/**
- * The current data of the lab's charts with these `ids`. An empty list selects the lab's default charts, which are
- * those without an id.
- */
+/** Empty `ids` select the lab's default charts, which are those without an id. */
 export const chartsOfRun = (
   session: LabSession,
   ids: readonly string[] = [],
@@ -96,10 +89,7 @@ const tableLines = (table: Table, width: number): readonly Line[] => {
   )
 }
 
-/**
- * A bar of block characters for `value`, scaled so that `max` is `width` columns long. Any value above zero is visible,
- * however small.
- */
+/** `max` is `width` columns long. Any value above zero is visible, however small. */
 export const barText = (
   value: number,
   max: number,
@@ -113,10 +103,8 @@ export const barText = (
 }
 
 /**
- * Draws the charts one below the other. The top heading ends with `statusText`, such as "now 1.5 s".
- *
- * A chart that does not fit is skipped. The exception is the top chart, which is reduced to its labels and values so
- * that the panel is not empty. A table cannot be reduced, and is skipped even at the top.
+ * A chart that does not fit is skipped, but the top one, unless it is a table, is reduced to its labels and values so
+ * that the panel is not empty.
  */
 export const drawCharts = (
   charts: readonly ChartView[],
@@ -147,13 +135,12 @@ export const drawCharts = (
   return [...rows, ...Array.from({ length: Math.max(0, height - rows.length) }, () => blankLine)].slice(0, height)
 }
 
-/** The height of one item, including its label, in a bar chart (`bar`) and in a chart of rates over time (`rate`). */
+/** The height of one item, including its label. */
 interface ChartItemRows {
   readonly bar: number
   readonly rate: number
 }
 
-/** Each bar and each plot has a row of text above it, with a label and a value. */
 const LABEL_ROWS = 1
 const BAR_ROWS = 1
 const MIN_PLOT_ROWS = 1
@@ -169,13 +156,10 @@ const chartHeight = ({ bars, table = [], rates }: ChartView, itemRows: ChartItem
   return HEADING_ROWS + bars.length * itemRows.bar + table.length + rateRows
 }
 
-/** The maximum width of a chart, in terminal columns. Any wider, and it is hard to match a label to its number. */
+/** Any wider, and it is hard to match a label to its number. */
 const MAX_CHART_WIDTH = 80
 
-/**
- * The panel for a lab's charts. It needs room for the first chart at its smallest, and can use enough for all of them
- * at full size. The top heading ends with `statusText`, such as "now 1.5 s".
- */
+/** The top heading ends with `statusText`, such as "now 1.5 s". */
 export const chartsPanel = (charts: readonly ChartView[], statusText: string): Panel => ({
   heightRange: () => {
     const blankRowsBetween = charts.length - 1

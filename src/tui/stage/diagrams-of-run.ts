@@ -57,21 +57,14 @@ const sequenceDiagramOf = memoizeLast(
   },
 )
 
-/**
- * The sequence diagram beside the story, with a vertical line (lane) for each server and client. The view holds no
- * arrows, because they are drawn from the story's lines.
- */
+/** The view holds no arrows, because they are drawn from the story's lines. */
 export const sequenceDiagramViewOfRun = ({ session }: DrawableRun): SequenceDiagramView =>
   sequenceDiagramOf(session.lab, session.servers, session.clients, plannedPartitionsOf(session))
 
-/**
- * Builds the space-time (Lamport) diagram of the run so far, for a page with `show: lanes`. The diagram has a vertical
- * line (lane) for each node, and a row for each event, such as the sending or the arrival of a message.
- */
+/** The space-time (Lamport) diagram of `show: lanes`. */
 export const spaceTimeViewOfRun = (run: DrawableRun): SpaceTimeView => ({
-  // Reuse the lanes of the story's sequence diagram, so that both diagrams show the nodes in the same order.
+  // Both diagrams must show the nodes in the same order.
   lanes: sequenceDiagramViewOfRun(run).lanes.map(lane => {
-    // If the node's protocol keeps concurrent versions of a value (siblings), list the versions below the lane.
     const { siblings: concurrentValues } = run.session.details(lane.id as NodeId)
     if (concurrentValues === undefined) return lane
     return { ...lane, storedValues: concurrentValues.length === 0 ? ['nothing'] : concurrentValues }

@@ -7,32 +7,20 @@ export const oppositeDirection = (direction: number): number => (direction + 2) 
 
 export const isHorizontal = (direction: number): boolean => direction === LEFT || direction === RIGHT
 
-/** The direction of a step from a cell to its neighbour. */
 export const directionOf = (from: Point, to: Point): number =>
   to.x > from.x ? RIGHT : to.x < from.x ? LEFT : to.y > from.y ? DOWN : UP
 
 /** A direction's bit in a direction mask, which is the set of directions in which lines leave a cell. */
 export const directionBit = (direction: number): number => 1 << direction
 
-/** The directions in which a vertical line (│) leaves a cell, as a bit mask. */
 export const VERTICAL_MASK: number = directionBit(UP) | directionBit(DOWN)
-/** The directions in which a horizontal line (─) leaves a cell, as a bit mask. */
 export const HORIZONTAL_MASK: number = directionBit(LEFT) | directionBit(RIGHT)
 
-/**
- * The two directions in which a path leaves its cell at `index`, as a bit mask. `index` must not be the first or last,
- * which have only one neighbour.
- */
+/** `index` must not be the first or last, which have only one neighbour. */
 export const directionMaskAt = (path: readonly Point[], index: number): number =>
   directionBit(directionOf(path[index]!, path[index - 1]!)) | directionBit(directionOf(path[index]!, path[index + 1]!))
 
-/**
- * The box-drawing character for a cell, indexed by the directions in which lines leave it: the sum of 1 for up, 2 for
- * right, 4 for down and 8 for left. For example, ╰ is at 3.
- */
+/** Indexed by direction mask: the sum of 1 for up, 2 for right, 4 for down and 8 for left. For example, ╰ is at 3. */
 export const SOLID_LINE_GLYPHS = ' │─╰││╭├─╯─┴╮┤┬┼'
-/**
- * The characters for a dashed line, indexed like `SOLID_LINE_GLYPHS` by the directions in which lines leave a cell.
- * Corners and junctions are solid, because Unicode has no dashed ones.
- */
+/** Corners and junctions are solid, because Unicode has no dashed ones. */
 export const DASHED_LINE_GLYPHS = ' ╎╌╰╎╎╭├╌╯╌┴╮┤┬┼'

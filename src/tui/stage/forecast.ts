@@ -133,7 +133,6 @@ const sentUsOf = ({ cause, atUs }: TraceEvent, showsBackgroundTraffic: boolean):
     ? cause.message.sentUs
     : atUs
 
-/** Simulates one more slice. */
 export const extendForecast = (forecast: Forecast): Forecast => {
   const { direction, showsBackgroundTraffic, start, horizonUs } = forecast
   const { at, truths, showsWholeRun } = direction

@@ -1,21 +1,18 @@
-/** The position of a terminal cell: its column and row, counted from the upper left. */
+/** A terminal cell's column and row, counted from the upper left. */
 export interface Point {
   readonly x: number
   readonly y: number
 }
 
-/** The size of a `CellBox` or a canvas, in terminal cells. */
 export interface BoxSize {
   readonly width: number
   readonly height: number
 }
 
-/** A rectangle of terminal cells, whose upper left cell is at `x` and `y`. */
 export type CellBox = Point & BoxSize
 
 export const oneRowBox = ({ x, y }: Point, width = 1): CellBox => ({ x, y, width, height: 1 })
 
-/** Grows a box by `columns` on both its left and right, and by `rows` both above and below. */
 export const expandBox = ({ x, y, width, height }: CellBox, columns: number, rows: number): CellBox => ({
   x: x - columns,
   y: y - rows,
@@ -29,13 +26,9 @@ export const boxesOverlap = (a: CellBox, b: CellBox): boolean =>
 const offsetsWithin = (radius: number): readonly number[] =>
   Array.from({ length: 2 * radius + 1 }, (_, index) => index - radius)
 
-/**
- * How far `takeNear` may shift a box. The two limits are about the same distance on screen, because a terminal cell is
- * about twice as tall as it is wide.
- */
+/** About the same distance both ways, because a terminal cell is about twice as tall as it is wide. */
 const MAX_SHIFT = { columns: 9, rows: 4 }
 
-/** The shifts that `takeNear` tries, nearest first. A row is about as high as two columns are wide. */
 const NEARBY_OFFSETS = offsetsWithin(MAX_SHIFT.rows)
   .flatMap(y => offsetsWithin(MAX_SHIFT.columns).map(x => ({ x, y: -y })))
   .sort((a, b) => Math.hypot(a.x, 2 * a.y) - Math.hypot(b.x, 2 * b.y))
@@ -50,7 +43,6 @@ export class FreeSpace {
     this.#taken = [...taken]
   }
 
-  /** Whether the box lies inside the canvas and overlaps nothing that is taken. */
   isFree(box: CellBox): boolean {
     const { width, height } = this.#size
     const isInside = box.x >= 0 && box.y >= 0 && box.x + box.width <= width && box.y + box.height <= height
@@ -68,10 +60,6 @@ export class FreeSpace {
     return place && this.take(place)
   }
 
-  /**
-   * Takes this place if it is free and suitable, or else the nearest one that is. Undefined if there is none within
-   * `MAX_SHIFT`.
-   */
   takeNear({ x, y, width, height }: CellBox, isSuitable: (box: CellBox) => boolean = () => true): CellBox | undefined {
     for (const offset of NEARBY_OFFSETS) {
       const place = { x: x + offset.x, y: y + offset.y, width, height }

@@ -28,10 +28,8 @@ import {
   stepToVisibleEvent,
 } from './stage-run.ts'
 
-/** The result of handling a key that acts on a run. */
 export interface RunAfterKeyPress {
   readonly run: StageRun
-  /** A message for the learner, such as "There is nothing to undo." */
   readonly notice?: string
 }
 
@@ -69,7 +67,6 @@ const onSpace = (run: StageRun): StageRun => {
   return isDecided || run.session.ended ? replayStageRun(run) : letTimePass(withCheckpoint(run))
 }
 
-/** Undoes the latest move, and returns to the moment before it. */
 const undo = (run: StageRun): RunAfterKeyPress => {
   const move = run.session.moves.at(-1)
   if (move === undefined) return { run, notice: 'There is nothing to undo.' }
@@ -77,7 +74,6 @@ const undo = (run: StageRun): RunAfterKeyPress => {
   return { run: rewindTo(run, run.session.undo().seek({ us })) }
 }
 
-/** Starts the run after a move, or lines the move up. */
 const afterMove = (before: StageRun, session: LabSession): StageRun => {
   const run = { ...stageRunWithSession(withCheckpoint(before), session), showsResult: false }
   const forecast = startForecast(session, run.direction, run.showsBackgroundTraffic, before.session)
@@ -94,10 +90,6 @@ const redo = (run: StageRun): RunAfterKeyPress => {
   return { run: afterMove(pauseStageRun(run), session.seek({ us: session.moves.at(-1)!.atUs })) }
 }
 
-/**
- * Handles an action that means the same in every lab: play or pause, the arrows, undo, redo, restart, and
- * showing or hiding background traffic. Any other action changes nothing. A lab's own letters go to `onLabKey`.
- */
 export const applyRunControlAction = (run: StageRun, action: KeyAction): RunAfterKeyPress => {
   const stepping = { ...run, showsResult: false, linedUp: 0 }
   switch (action) {
@@ -127,11 +119,9 @@ export const applyRunControlAction = (run: StageRun, action: KeyAction): RunAfte
   }
 }
 
-/** Whether a command changes one of the lab's knobs, by setting it or by pressing its key. */
 export const isKnobCommand = (lab: Lab, command: Command): boolean =>
   command.verb === 'set' || (command.verb === 'key' && lab.knobs.some(({ key }) => key === command.key))
 
-/** Restarts the run with a knob at its next or previous value. */
 export const restartWithTurnedKnob = (run: StageRun, knob: Knob, direction: 1 | -1): StageRun => {
   const { initialSettings } = run.session
   const value = nextKnobValue(knob, initialSettings[knob.name], direction) ?? knob.initial
@@ -189,7 +179,7 @@ export const makeMove = (playing: StageRun, letter: string): RunAfterKeyPress =>
   return issueMove(run, { verb: 'key', key: letter })
 }
 
-/** Handles a letter that the lab defines. A knob that cannot change during a run is a switch; all else is a move. */
+/** A knob that cannot change during a run is a switch, and any other letter of the lab is a move. */
 export const onLabKey = (run: StageRun, letter: string): RunAfterKeyPress => {
   const { keys, knobs } = run.session.lab
   const knob = knobs.find(({ key }) => key === letter)

@@ -12,24 +12,16 @@ import type { BoxSize, CellBox, Point } from './free-space.ts'
 const DX = [0, 1, 0, -1]
 const DY = [-1, 0, 1, 0]
 
-/**
- * A cell where a link's line may start or end on the map: on the border of a machine's card, or next to a client's
- * name.
- */
+/** A cell where a line may start or end. */
 export interface LineAnchor extends Point {
   /** The direction in which a line leaves the anchor: `UP`, `RIGHT`, `DOWN` or `LEFT`. */
   readonly outward: number
-  /** An extra cost for a line that starts or ends here, which makes the router prefer other anchors. */
   readonly cost: number
 }
 
 /**
- * The costs that the router minimises.
- *
- * - `column` and `row` are the costs of one step. A row costs more, because it is about twice as high as a column is
- *   wide.
- * - `shared` is the cost of a step along an existing line of the same bundle (a set of lines that may merge).
- * - `crossing` and `overlap` are added for meeting a line of another bundle. An overlap is the last resort.
+ * A row costs more than a column, because it is about twice as high as a column is wide. `shared` is for a step along a
+ * line of the same bundle, while `crossing` and `overlap` are added for meeting another bundle.
  */
 export const LINE_ROUTING_COSTS = { column: 3, row: 6, shared: 1, bend: 10, crossing: 40, overlap: 400 } as const
 
@@ -59,17 +51,10 @@ export class LineRouter {
    * The extra cost of entering a cell: at `2 * cell` for a vertical move, and at `2 * cell + 1` for a horizontal one.
    */
   readonly #penalties: Uint16Array
-  /** For each cell, the directions in which the lines routed so far leave it, with a `directionBit` for each. */
   readonly #directionMasks: Uint8Array
-  /**
-   * The `bundle` name that was passed to `connect` for the first line to leave each cell in each direction. Indexed by
-   * `4 * cell + direction`.
-   */
+  /** The bundle of the first line to leave each cell in each direction, indexed by `4 * cell + direction`. */
   readonly #bundleByExit: (string | undefined)[]
-  /**
-   * How much each bundle (a named set of lines that may merge) has paid for crossing or overlapping earlier lines.
-   * Callers can use this to see which bundles were routed badly.
-   */
+  /** How much each bundle has paid for crossing or overlapping earlier lines. */
   readonly conflictCostByBundle: Map<string, number> = new Map()
 
   constructor(size: BoxSize, obstacles: readonly CellBox[]) {
@@ -95,7 +80,6 @@ export class LineRouter {
     return cells.filter(cell => cell >= 0)
   }
 
-  /** Discourages lines from passing through a box, by adding a cost for entering any of its cells. */
   addPenalty(box: CellBox, verticalCost: number, horizontalCost: number): void {
     for (const cell of this.#cellsOf(box)) {
       this.#penalties[2 * cell]! += verticalCost
@@ -121,10 +105,6 @@ export class LineRouter {
       : LINE_ROUTING_COSTS.overlap
   }
 
-  /**
-   * The cost for a line of `bundle` to enter a cell while moving in the direction `entry`, and to leave it in the
-   * direction `exit`.
-   */
   #costOf(cell: number, entry: number, exit: number, bundle: string): number {
     if (this.#directionMasks[cell] !== 0 && this.#isShared(cell, entry, exit, bundle)) return LINE_ROUTING_COSTS.shared
     const step =
@@ -191,12 +171,7 @@ export class LineRouter {
     return []
   }
 
-  /**
-   * Finds a path for a line from any of `starts` to any of `ends`, and returns its cells, including both ends. Returns
-   * an empty path if obstacles block every way.
-   *
-   * Lines with the same `bundle` name may merge. Crossing or overlapping any other line is allowed, but penalised.
-   */
+  /** The path includes both ends. It is empty if obstacles block every way. */
   connect(starts: readonly LineAnchor[], ends: readonly LineAnchor[], bundle: string): readonly Point[] {
     const { width } = this.#size
     const states = ends.length === 0 ? [] : this.#search(starts, ends, bundle)

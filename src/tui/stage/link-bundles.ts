@@ -1,41 +1,26 @@
 import type { LinkEnds, MapView } from './map-view.ts'
 import { crossesWall, type PartitionWall } from './walls.ts'
 
-/** Two nodes (servers or clients) that need a line between them on the map. */
 export interface MapLink extends LinkEnds {
   /**
-   * Whether the link is cut, and how.
-   *
-   * - `cut-one-way`: cut only from `from` to `to`.
-   * - `cut`: cut in both directions.
-   * - `partitioned`: cut in both directions, by a partition that is drawn as a line across the map.
+   * `cut-one-way` is cut only from `from` to `to`. `partitioned` is cut by a partition that is drawn across the map.
    */
   readonly state: 'uncut' | 'partitioned' | 'cut' | 'cut-one-way'
   /** The name of the link's bundle: a set of links that may merge into one line, such as those from one gateway. */
   readonly bundle: string
   /** Whether the link's bundle is a bus: one line that joins machines which all have links to each other. */
   readonly isBus?: boolean
-  /**
-   * Set for a cut link that gets a caption such as `n1 ╳ n4` instead of a line, because there are too many cut links to
-   * draw (see `MAX_CUT_LINES`).
-   */
+  /** The link gets a caption such as `n1 ╳ n4` instead of a line (see `MAX_CUT_LINES`). */
   readonly isCaptionOnly?: boolean
 }
 
-/** A key for a pair of nodes, which is the same in both directions. */
 export const undirectedLinkIdOf = ({ from, to }: LinkEnds): string => (from < to ? `${from} ${to}` : `${to} ${from}`)
 
-/**
- * If at least this many machines are fully connected, they share one line (a bus), because a line for each pair would
- * be a tangle.
- */
+/** From this many fully connected machines on, a line for each pair would be a tangle. */
 const MIN_BUS_MACHINES = 4
 /** If a machine has at least this many links, they leave it as one line, which then fans out. */
 const MIN_FAN_LINKS = 3
-/**
- * The most two-way cuts among fully connected machines that the map draws as dashed lines. More dashed lines would be a
- * tangle, so above this limit the map lists the cuts as text, such as `n1 ╳ n4`.
- */
+/** More dashed lines among fully connected machines would be a tangle, so the cuts are then listed as text. */
 const MAX_CUT_LINES = 3
 
 /** Greedily finds disjoint cliques (fully connected sets) of at least `MIN_BUS_MACHINES` machines. */
@@ -51,12 +36,7 @@ const findCliques = (ids: readonly string[], pairs: readonly LinkEnds[]): readon
   return cliques
 }
 
-/**
- * Gives links the same `bundle` name, so that they are drawn as one line, in two cases:
- *
- * - Several nodes all call the same several nodes, as when two gateways both call the same two servers.
- * - At least `minFanLinks` of the remaining links leave or enter the same node.
- */
+/** A tier is several nodes that all call the same several nodes, such as two gateways before two servers. */
 const bundleTiers = (links: readonly MapLink[], minFanLinks: number): readonly MapLink[] => {
   const callersOf = (id: string): readonly string[] =>
     links
@@ -78,10 +58,6 @@ const bundleTiers = (links: readonly MapLink[], minFanLinks: number): readonly M
   ]
 }
 
-/**
- * Merges links that fan out of, or into, one node and have the same `state`. A fan needs at least `minLinks` links. The
- * largest fan is merged first.
- */
 const bundleFans = (links: readonly MapLink[], minLinks: number): readonly MapLink[] => {
   const fans = links.flatMap(link =>
     (['from', 'to'] as const).map(end => ({
@@ -95,15 +71,10 @@ const bundleFans = (links: readonly MapLink[], minLinks: number): readonly MapLi
   return [...fan.members.map(link => ({ ...link, bundle: fan.bundle })), ...bundleFans(rest, minLinks)]
 }
 
-/**
- * Lists every pair of nodes that needs a line on the map, once each. `wall` is the barrier that is drawn across the map
- * for a partition, if any.
- */
 export const linksOnMap = (view: MapView, wall: PartitionWall | null): readonly MapLink[] => {
   const cuts = new Set(view.cuts.map(({ from, to }) => `${from} ${to}`))
   const cutsOfUsedLinks = view.cuts.filter(({ isLinkUnused }) => !isLinkUnused)
-  // Hide the cuts between nodes that are not talking to each other anyway, because those cuts are clutter. Show them
-  // only if the map would otherwise have no sign of the fault.
+  // Cuts of unused links are clutter, unless the map would otherwise have no sign of the fault.
   const shownCuts = cutsOfUsedLinks.length === 0 && wall === null ? view.cuts : cutsOfUsedLinks
   const found = new Map<string, MapLink>()
   for (const pair of [...view.uncutLinks, ...shownCuts, ...view.selectableLinks, ...view.messages]) {
@@ -128,10 +99,7 @@ export const canShareCross = (link: MapLink, other: MapLink): boolean =>
   other.bundle === link.bundle &&
   (link.state !== 'cut-one-way' || other.from === link.from || other.to === link.to)
 
-/**
- * Decides which of the map's wires are drawn as one line, and gives those the same `bundle` name. For example, machines
- * that all have links to each other share one line, called a bus. Earlier wires get the better paths.
- */
+/** Earlier wires get the better paths. */
 export const bundleWires = ({ cards, clients, wiring }: MapView): Record<'fixed' | 'added', readonly MapLink[]> => {
   const ids = cards.map(({ id }) => id)
   const homes = new Map(clients.map(({ id, homeServer }) => [id, homeServer]))
@@ -181,7 +149,6 @@ export const bundleWires = ({ cards, clients, wiring }: MapView): Record<'fixed'
   }
 }
 
-/** Bundles cut links that need lines of their own. If there are too many, they get captions instead. */
 export const bundleCuts = (cuts: readonly MapLink[]): readonly MapLink[] => {
   const own = cuts.map(link => ({ ...link, bundle: `cut ${undirectedLinkIdOf(link)}` }))
   const offBuses = own.filter(({ state, isBus }) => state === 'cut' && isBus)

@@ -17,21 +17,13 @@ import type { MapPlacement } from './place-cards.ts'
 import { crossesWall, type PartitionWall, plannedWallsOf } from './walls.ts'
 
 export interface PlacedLink extends MapLink {
-  /**
-   * The cells from the edge of `from` to the edge of `to`, inclusive. Empty if a caption replaces the line
-   * (`isCaptionOnly`), or if no path exists.
-   */
+  /** From the edge of `from` to the edge of `to`, inclusive. Empty if `isCaptionOnly`, or if no path exists. */
   readonly path: readonly Point[]
 }
 
-/** All links of a map, each with the cells that its line runs through. Keyed by `undirectedLinkIdOf`. */
+/** Keyed by `undirectedLinkIdOf`. */
 export type PlacedLinks = ReadonlyMap<string, PlacedLink>
 
-/**
- * The cells on a card's border where a link may end, each with a cost that `LineRouter` minimises. The cheapest cells
- * are beside the first line of text, and in the middle of the top and bottom borders. The part of the top border that
- * shows the name costs extra.
- */
 const cardAnchors = ({ x, y, width, height }: CellBox, name: string): readonly LineAnchor[] => {
   const anchors: LineAnchor[] = []
   for (let row = 1; row < height - 1; row++)
@@ -76,11 +68,7 @@ const createRouter = (
   return router
 }
 
-/**
- * Links that merge into one line should all meet a node at the same cell (anchor). Otherwise the line would fork and
- * reach the node twice, which looks like a loop. This is the penalty for using a second cell. It is a rough choice, a
- * little more than two crossings in `LINE_ROUTING_COSTS`.
- */
+/** A bundle that meets a node at two cells looks like a loop. Roughly chosen as a little more than two crossings. */
 const SECOND_ANCHOR_COST = 90
 
 /** Routes one link after another, each around the earlier ones. */
@@ -134,10 +122,7 @@ const inRoutingOrder = (
 
 const MAX_ATTEMPTS = 4
 
-/**
- * Routes the links up to `MAX_ATTEMPTS` times, and keeps the least tangled result. An early line can block a later one,
- * so each retry starts with the links that crossed or overlapped others the most.
- */
+/** An early line can block a later one, so each retry starts with the bundle that had the most conflicts. */
 const routeWithRetries = (links: readonly MapLink[], newWirer: () => Wirer) => {
   const attempts: { readonly placed: readonly PlacedLink[]; readonly wirer: Wirer; readonly cost: number }[] = []
   const promoted = new Set<string>()
@@ -190,10 +175,7 @@ const runsThroughWall = ({ from, to, state, path }: PlacedLink, { box, sideByNod
 
 const caches = new WeakMap<MapPlacement, KeyedCache<PlacedLinks>>()
 
-/**
- * Finds the cells of every link's line on the map, avoiding the cards, the clients' names and `textBoxes`. The lines
- * follow the view's `wiring`, and move only if they could not show the faults otherwise.
- */
+/** The lines follow the view's `wiring`, and move only if they could not show the faults otherwise. */
 export const layOutLinks = (
   view: MapView,
   placement: MapPlacement,

@@ -9,11 +9,8 @@ const requestOf = (cause: TraceCause): string | undefined =>
   cause.type === 'invoke' ? cause.request.id : cause.type === 'deliver' ? cause.message.info.op : undefined
 
 /**
- * Turns the story, up to its current line, into the machines' log files, merged by timestamps from each machine's own
- * clock. Lines that no machine would log are left out, such as the learner's actions, lost messages and findings.
- *
- * With `groupByRequest`, the lines are tagged with their request's id and sorted by that id. The timestamps are
- * ignored, so each request's lines keep their true order.
+ * The story as the machines' log files, merged by timestamps from each machine's own clock. `groupByRequest` ignores
+ * the timestamps, so each request's lines keep their true order.
  */
 const asLogs = (story: StoryView, { trace, lab }: LabSession, groupByRequest: boolean): StoryView => {
   const causes = new Map(trace.map(({ index, cause }) => [index, cause]))
@@ -43,12 +40,6 @@ const markCausalPast = (story: StoryView, { trace }: LabSession, mark: string): 
   return { ...story, title: `${story.title} (${mark} possible cause)`, lines }
 }
 
-/**
- * Adapts the story to a page's `show:` list.
- *
- * - `logs` turns the story into the machines' log files. Adding `ids` groups the log lines by request id.
- * - Without `logs`, `causes` marks the story lines that may have caused the current one.
- */
 export const storyForShowList = (
   showList: readonly ShowEntry[],
   story: StoryView,

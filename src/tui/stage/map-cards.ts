@@ -8,10 +8,6 @@ import { drawMapText, type MapDrawContext } from './map-draw-context.ts'
 import type { ClientOnMap, MapCard, MapView } from './map-view.ts'
 import { cardTextWidth } from './place-cards.ts'
 
-/**
- * The lines that fit in a machine's card. A line that is too wide is skipped. If no line fits, the first one is
- * shortened.
- */
 const fitCardLines = (lines: readonly string[], { width, height }: CellBox, { glyph }: Theme): readonly string[] => {
   const room = width - 2
   const fitting = lines.filter(text => stringWidth(text) <= room).slice(0, height - 2)
@@ -30,7 +26,6 @@ const fitCardLines = (lines: readonly string[], { width, height }: CellBox, { gl
 const BORDERS = { light: '╭╮╰╯─│┴├┬┤', heavy: '┏┓┗┛━┃┷┠┯┨', dashed: '┌┐└┘╌╎' }
 const FIRST_JOINT_INDEX = 6
 
-/** Draws a border in the outermost cells of the box, for a machine's card or for the frame around a group of nodes. */
 export const drawBoxBorder = (
   { canvas }: MapDrawContext,
   { x, y, width, height }: CellBox,
@@ -62,7 +57,6 @@ const borderStyle = ({ id, selected, fault, isLeader }: MapCard, { highlightedId
   return isLeader ? 'ok' : highlightedIds?.includes(id) ? 'highlight' : 'dim'
 }
 
-/** Draws a joint, such as `├`, in each cell where a link meets the border of a machine's card. */
 const drawLinkJoints = (
   { canvas, placedLinks }: MapDrawContext,
   cardId: string,
@@ -78,7 +72,6 @@ const drawLinkJoints = (
   }
 }
 
-/** Draws a machine's card on the map: its border, its name and status, and as much of its text as fits. */
 export const drawMapCard = (context: MapDrawContext, card: MapCard, box: CellBox): void => {
   const { canvas, theme, view, placement } = context
   const { x, y } = box
@@ -87,7 +80,6 @@ export const drawMapCard = (context: MapDrawContext, card: MapCard, box: CellBox
   const style = borderStyle(card, view)
   drawBoxBorder(context, box, kind, style)
   drawLinkJoints(context, card.id, kind, style)
-  // While the sandbox offers a letter to type for selecting this machine, show the letter instead of the status.
   const mark = card.letter ?? statusGlyph
   drawMapText(
     context,
@@ -95,7 +87,6 @@ export const drawMapCard = (context: MapDrawContext, card: MapCard, box: CellBox
     mark === '' ? ` ${card.name} ` : ` ${mark} ${card.name} `,
     nameStyle(view, card.id),
   )
-  // Redraw the letter or status symbol in its own colour, because the call above used the name's colour.
   canvas.text(x + 2, y, mark, card.letter === null ? style : 'key')
   // If there is no room for a zone's frame, each of its cards shows the zone's name instead.
   const zone = view.zones?.find(({ nodes }) => nodes.includes(card.id))
@@ -109,7 +100,7 @@ export const drawMapCard = (context: MapDrawContext, card: MapCard, box: CellBox
     drawMapText(context, { x: x + (stringWidth(text) > cardTextWidth(box) ? 1 : 2), y: y + 1 + row }, text, textStyle)
 }
 
-/** Draws a client's name and status text on the map. `statusAt` is undefined if there is no room for the status. */
+/** `statusAt` is undefined if there is no room for the status. */
 export const drawMapClient = (
   context: MapDrawContext,
   client: ClientOnMap,
@@ -117,8 +108,7 @@ export const drawMapClient = (
   statusAt: Point | undefined,
 ): void => {
   drawMapText(context, nameAt, client.name, client.selected ? ['title', 'accent'] : nameStyle(context.view, client.id))
-  // A downward link starts just below the name, in the row of the status text. Draw a vertical line in that cell, so
-  // that the link still reaches the name when the status text is blank.
+  // A downward link starts in the row of the status, and must still reach the name when the status is blank.
   const ends = [...context.placedLinks.values()].map(({ from, to, path }) =>
     from === client.id ? path[0] : to === client.id ? path.at(-1) : undefined,
   )

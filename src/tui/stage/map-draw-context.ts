@@ -7,10 +7,7 @@ import type { MapView } from './map-view.ts'
 import type { MapPlacement } from './place-cards.ts'
 import type { PartitionWall } from './walls.ts'
 
-/**
- * The state that the steps of drawing one map share. `space` tracks the occupied cells, so that labels and markers can
- * avoid them. `wall` is the line that marks a partition, if one is drawn.
- */
+/** `wall` is the line that marks a partition, if one is drawn. */
 export interface MapDrawContext {
   readonly view: MapView
   readonly theme: Theme
@@ -23,10 +20,7 @@ export interface MapDrawContext {
 
 const isWordCharacter = (character: string): boolean => /[\p{L}\p{N}]/u.test(character)
 
-/**
- * Draws text on the map in `style`. If the lab file gives a word its own colour (`view.colours`), each whole-word match
- * is then drawn again in that colour.
- */
+/** Whole words to which the lab gives a colour (`view.colours`) get that colour. */
 export const drawMapText = ({ canvas, view }: MapDrawContext, { x, y }: Point, text: string, style: Style): void => {
   canvas.text(x, y, text, style)
   for (const [word, colour] of Object.entries(view.colours ?? {}))

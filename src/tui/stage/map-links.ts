@@ -14,12 +14,11 @@ import { canShareCross, hasCutMarker, undirectedLinkIdOf } from './link-bundles.
 import type { PlacedLink, PlacedLinks } from './link-paths.ts'
 import type { MapDrawContext } from './map-draw-context.ts'
 
-/** A cell of the map, with the links whose lines pass through it. */
 interface LineCell extends Point {
   readonly linksThrough: { readonly linkId: string; readonly placedLink: PlacedLink; readonly directionMask: number }[]
 }
 
-/** Packs a position into one number, assuming that a map is less than 1024 columns wide. */
+/** Assumes that a map is less than 1024 columns wide. */
 const cellKey = ({ x, y }: Point): number => y * 1024 + x
 
 const cellsOf = memoizeLast((links: PlacedLinks): ReadonlyMap<number, LineCell> => {
@@ -36,19 +35,13 @@ const cellsOf = memoizeLast((links: PlacedLinks): ReadonlyMap<number, LineCell> 
 const linksThroughCell = ({ placedLinks }: MapDrawContext, point: Point): LineCell['linksThrough'] =>
   cellsOf(placedLinks).get(cellKey(point))?.linksThrough ?? []
 
-/**
- * Draws the lines of all links: bright if in use, dimmed if idle, and in the accent colour if selected. Links can share
- * cells, and a cell is dashed and red only if all the links that are visible in it are cut.
- */
 export const drawMapLinks = ({ canvas, view, placedLinks }: MapDrawContext): void => {
   const busy = new Set(
     [...view.uncutLinks.filter(({ hasRecentTraffic }) => hasRecentTraffic), ...view.messages].map(undirectedLinkIdOf),
   )
   const selected = view.selectableLinks.filter(link => link.selected).map(undirectedLinkIdOf)
   for (const { x, y, linksThrough } of cellsOf(placedLinks).values()) {
-    // Where two lines cross, draw only the vertical line, so that the lines do not seem to join. Make an exception for
-    // links that are meant to merge into one line, such as several links to the same server. Such links have the same
-    // `bundle`.
+    // Where lines of different bundles cross, only the vertical one is drawn, so that they do not seem to join.
     const verticalBundle = linksThrough.find(({ directionMask }) => directionMask === VERTICAL_MASK)?.placedLink.bundle
     const visibleLinks =
       verticalBundle === undefined
@@ -70,17 +63,13 @@ export const drawMapLinks = ({ canvas, view, placedLinks }: MapDrawContext): voi
   }
 }
 
-/** The indexes of all of a path's cells except its two ends, those nearest to `index` first. */
 export const interiorIndexesByDistanceFrom = (path: readonly Point[], index: number): readonly number[] =>
   [...path.keys()].slice(1, -1).sort((a, b) => Math.abs(a - index) - Math.abs(b - index))
 
 const interiorIndexesFromMiddle = (path: readonly Point[]): readonly number[] =>
   interiorIndexesByDistanceFrom(path, (path.length - 1) / 2)
 
-/**
- * Whether one row of text can go in this box without hiding a link. The text may cover a horizontal stretch of
- * `ownLink`, the link that it labels, or of a link that merges into the same line (has the same `bundle`).
- */
+/** Text may cover a horizontal stretch of `ownLink`, the link that it labels, or of another link in its bundle. */
 export const isClearOfLinks = (
   context: MapDrawContext,
   { x, y, width }: Omit<CellBox, 'height'>,
@@ -96,19 +85,14 @@ export const isClearOfLinks = (
   return true
 }
 
-/**
- * Lists candidate boxes for a label of `width` columns near the cell at (`x`, `y`), best first: one box to the right,
- * one to the left, then every box above the cell, and every box below. Pass a larger `distance`, in rows, to get boxes
- * further from the cell.
- */
+/** The best places come first. `distance` is in rows. */
 export const placesForLabel = ({ x, y }: Point, width: number, distance = 1): readonly CellBox[] => {
   const half = Math.floor(width / 2)
   const shifts = Array.from({ length: width }, (_, shift) => shift).sort(
     (a, b) => Math.abs(a - half) - Math.abs(b - half),
   )
   const [rowAbove, rowBelow] = [y - distance, y + distance]
-  // Move the candidates beside the cell up as `distance` grows, so that a retry with a larger `distance` gets new
-  // places to try.
+  // The side positions move up too, so that a retry with a larger `distance` gets new places to try.
   const rowAtSides = y - (distance - 1)
   return [
     ...[x + 2, x - width - 1].map(left => oneRowBox({ x: left, y: rowAtSides }, width)),
@@ -121,10 +105,7 @@ const drawMarker = ({ canvas, space }: MapDrawContext, point: Point, marker: str
   space.take(oneRowBox(point))
 }
 
-/**
- * Writes a caption such as `n1 ╳ n4` near a link's middle. It is used when a marker, such as a cut's cross, cannot go
- * on the line itself, because every cell is taken or is shared with another link.
- */
+/** A caption such as `n1 ╳ n4` stands in for a marker that has no room on the line itself. */
 const drawLinkCaption = (context: MapDrawContext, { path, from }: PlacedLink, text: string, style: Style): void => {
   const { canvas, space, placement } = context
   const { x, y } = path[path.length >> 1] ?? placement.cards.get(from) ?? { x: 0, y: 0 }
@@ -142,9 +123,7 @@ const drawLinkCaption = (context: MapDrawContext, { path, from }: PlacedLink, te
 }
 
 /**
- * Chooses the cell in which to draw the cross (`╳`) on a cut link, and returns its index in `path`, or undefined if no
- * cell is suitable. A cross seems to apply to every link through its cell, so cells that a working link passes through
- * are ruled out.
+ * An index into `path`. A cross seems to apply to every link through its cell, which rules out working links' cells.
  */
 const findCrossIndex = (context: MapDrawContext, link: PlacedLink): number | undefined => {
   const { state, path } = link
@@ -157,18 +136,12 @@ const findCrossIndex = (context: MapDrawContext, link: PlacedLink): number | und
     linksAt(index).every(other => canShareCross(link, other))
   // A one-way cut also needs the next cell, for its arrow.
   const isSuitable = (index: number): boolean => canHoldMarker(index) && (!isOneWay || canHoldMarker(index + 1))
-  // Prefer the cell that the most cut links pass through, because a single `╳` there marks them all. Break ties towards
-  // the middle of the line.
+  // Prefer the cell that the most cut links pass through, because a single `╳` there marks them all.
   return interiorIndexesFromMiddle(path)
     .filter(isSuitable)
     .sort((a, b) => linksAt(b).length - linksAt(a).length)[0]
 }
 
-/**
- * Marks each cut link with a cross, plus an arrow if only one direction is cut. Links that merge into one line can
- * share a cross. A link with no room for its cross gets a caption instead, such as `n1 ╳ n4`. A `partitioned` link
- * needs no mark, because the partition's line runs across it.
- */
 export const drawCutLinkMarkers = (context: MapDrawContext): void => {
   const { cut, up, right, down, left } = context.theme.glyph
   const marked = new Set<PlacedLink>()
@@ -178,8 +151,6 @@ export const drawCutLinkMarkers = (context: MapDrawContext): void => {
     const isOneWay = state === 'cut-one-way'
     const index = findCrossIndex(context, link)
     if (index === undefined) {
-      // Write a caption instead of the cross. Some cut links are not drawn as lines at all (`isCaptionOnly`). If
-      // several of these start at the same node, list them in one caption: `n1 ╳ n3, n4`.
       const captionedLinks = link.isCaptionOnly
         ? [...context.placedLinks.values()].filter(other => other.isCaptionOnly && other.from === from)
         : [link]
@@ -191,8 +162,7 @@ export const drawCutLinkMarkers = (context: MapDrawContext): void => {
     const crossCell = path[index]!
     drawMarker(context, crossCell, cut, 'bad')
     if (isOneWay) {
-      // Draw the arrow just after the cross, pointing along the path. `findCrossIndex` leaves at least two cells after
-      // the cross of a one-way cut.
+      // `findCrossIndex` leaves at least two cells after the cross of a one-way cut.
       const [arrowCell, cellAfterArrow] = [path[index + 1]!, path[index + 2]!]
       drawMarker(context, arrowCell, [up, right, down, left][directionOf(arrowCell, cellAfterArrow)]!, 'bad')
     }
@@ -200,10 +170,6 @@ export const drawCutLinkMarkers = (context: MapDrawContext): void => {
   }
 }
 
-/**
- * Draws the markers for selecting links in the sandbox. While the learner is selecting by letter, each link shows the
- * letter to type. At other times, the selected link shows a pointer.
- */
 export const drawLinkSelectionMarkers = (context: MapDrawContext): void => {
   const { dash, pointer } = context.theme.glyph
   for (const link of context.view.selectableLinks) {
@@ -244,10 +210,7 @@ const placeDelayLabel = (
   )
 }
 
-/**
- * Labels each slow link with its delay, if there is room. To be unambiguous, the label goes beside a part of the line
- * that no link with another delay shares. Merged links with the same delay share a label.
- */
+/** To be unambiguous, a label goes beside a part of the line that no link with another delay shares. */
 export const labelLinkDelays = (context: MapDrawContext): void => {
   const { canvas, view, placedLinks } = context
   const delays = new Map(view.uncutLinks.map(link => [undirectedLinkIdOf(link), link.delay]))

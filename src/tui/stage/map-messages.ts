@@ -8,7 +8,6 @@ import { drawMapText, type MapDrawContext } from './map-draw-context.ts'
 import { interiorIndexesByDistanceFrom, isClearOfLinks, placesForLabel } from './map-links.ts'
 import type { MessageOnMap } from './map-view.ts'
 
-/** A message that was drawn on the map, with the cell of its arrowhead. */
 export interface DrawnMessage {
   readonly message: MessageOnMap
   readonly placedLink: PlacedLink
@@ -16,26 +15,16 @@ export interface DrawnMessage {
 }
 
 const MAX_LABELLED_MESSAGES = 24
-/**
- * The map counts as crowded when it has more messages than this limit. Each message is drawn as an arrowhead. If an
- * arrowhead's cell is taken, the arrowhead normally moves to the nearest free cell on its link, but a crowded map
- * leaves the arrowhead out.
- */
+/** On a crowded map, an arrowhead whose cell is taken is left out instead of moving to the nearest free cell. */
 const MAX_MESSAGES_BEFORE_CROWDED = 24
 
-/**
- * The distance within which identical messages share one label. A message gets no label of its own if the same text is
- * already drawn this close to the message's arrowhead.
- */
+/** Identical messages share a label within this distance. */
 const SHARED_LABEL_REACH = { columns: 12, rows: 2 }
 
 const styleOf = ({ state, selected, letter }: MessageOnMap): Style =>
   state === 'lost' ? 'bad' : selected || letter !== null ? 'accent' : 'strong'
 
-/**
- * Draws a message's arrowhead on its link, in the free cell that best matches how far it has travelled. A message lost
- * to a partition is drawn on the line that marks the partition. Returns the cell, or undefined if nothing was drawn.
- */
+/** A message lost to a partition is drawn on the wall. Undefined if nothing was drawn. */
 const drawArrowhead = (context: MapDrawContext, message: MessageOnMap, placedLink: PlacedLink): Point | undefined => {
   const { canvas, space, wall, theme, view } = context
   const path = placedLink.from === message.from ? placedLink.path : placedLink.path.toReversed()
@@ -46,8 +35,7 @@ const drawArrowhead = (context: MapDrawContext, message: MessageOnMap, placedLin
   const indexes =
     view.messages.length > MAX_MESSAGES_BEFORE_CROWDED ? [wanted] : interiorIndexesByDistanceFrom(path, wanted)
   const index = wallIndex > 0 ? wallIndex : indexes.find(at => space.isFree(oneRowBox(path[at]!)))
-  // The learner must see a message that is selected, or that shows a `letter` to type for selecting it. Such a message
-  // is drawn even if its link has no free cell.
+  // The learner must see a message that is selected or has a letter, even if its link has no free cell.
   if (index === undefined && message.letter === null && !message.selected) return undefined
   const at = index ?? wanted
   const arrowheadCell = index === undefined ? space.takeNear(oneRowBox(path[at]!)) : space.take(oneRowBox(path[at]!))
@@ -63,11 +51,6 @@ const drawArrowhead = (context: MapDrawContext, message: MessageOnMap, placedLin
   return arrowheadCell
 }
 
-/**
- * Finds a place for a message's label. The first choice is beside the arrowhead, the second is on top of the link's
- * line, and the last is two or three rows away. The label stays at least one column away from the `labels` that are
- * already placed.
- */
 const placeLabel = (
   context: MapDrawContext,
   { message, head, placedLink }: DrawnMessage,
@@ -87,11 +70,7 @@ const placeLabel = (
   )
 }
 
-/**
- * Draws each message as an arrowhead, and returns the messages that were drawn. A message may be left out if there is
- * no free cell for it. Only the first `MAX_LABELLED_MESSAGES` can get a label. Nearby messages on the same line share a
- * label if they have the same `label` and `state`.
- */
+/** Returns the messages that were drawn. Those without a free cell may be left out. */
 export const drawMapMessages = (context: MapDrawContext): readonly DrawnMessage[] => {
   const drawn = context.view.messages.flatMap(message => {
     const placedLink = context.placedLinks.get(undirectedLinkIdOf(message))

@@ -40,7 +40,6 @@ const faultOf = (session: LabSession, id: NodeId): MapCard['fault'] => {
   return misbehaves ? 'misbehaving' : null
 }
 
-/** The item that is selected on the map and, while the sandbox offers selection by letter, what each letter selects. */
 export interface MapSelectionState {
   readonly selection: SelectableMapItem | null
   readonly letters: ReadonlyMap<string, SelectableMapItem>
@@ -57,10 +56,7 @@ const selectionMarksOf = (
   return { selected: isDeepStrictEqual(selection, target), letter }
 }
 
-/**
- * Adds a `clock` fact to a machine's view. It gives the clock's offset from true time, which the machine itself cannot
- * know. Only machines that synchronise their clocks, and so report a correction, get this fact.
- */
+/** The clock's offset from true time, which the machine cannot know. Only machines that synchronise get this fact. */
 const withClockOffset = (session: LabSession, id: NodeId): NodeView => {
   const view = session.view(id)
   const clock = session.world.nodes[id]?.clock
@@ -70,10 +66,7 @@ const withClockOffset = (session: LabSession, id: NodeId): NodeView => {
   return { ...view, facts: [{ label: 'clock', value }, ...view.facts] }
 }
 
-/**
- * Adds the number of messages in a paused machine's inbox to the `queue` length on its card. The machine's own figure
- * leaves them out, because it runs no code while it is paused.
- */
+/** A paused machine runs no code, so its own `queue` figure leaves out the messages in its inbox. */
 const withInboxAddedToQueue = (view: NodeView, session: LabSession, id: NodeId): NodeView => {
   if (session.status(id) !== 'paused') return view
   const inboxLength = session.world.nodes[id]?.inbox.filter(({ type }) => type === 'message').length ?? 0
@@ -87,7 +80,6 @@ const withInboxAddedToQueue = (view: NodeView, session: LabSession, id: NodeId):
   return { ...view, facts: view.facts.map(addInbox) }
 }
 
-/** The default text on a machine's card if the card has nothing else to show. */
 const STATUS_TEXTS = { up: 'up', paused: 'frozen', down: 'dead' } as const
 
 const cardOf = (
@@ -125,19 +117,13 @@ const REQUEST_STATE_TEXTS: { readonly [state: string]: string } = {
   unanswered: 'no answer',
 }
 
-/**
- * A client's pending request, or else its latest one. Requests that completed before the learner started watching are
- * ignored.
- */
+/** Ignores requests that completed before the learner started watching. */
 const latestRequestOf = ({ lab, history }: LabSession, client: string): Operation | undefined => {
   const clientOps = history.filter(op => op.client === client && (op.returnedUs ?? Infinity) > setupEndUsOf(lab))
   return clientOps.findLast(isAwaitingReply) ?? clientOps.at(-1)
 }
 
-/**
- * The state of a client's request: `waits` while pending, and then the outcome, such as `answered` or `refused`. Empty
- * if there is no request. Do not change these strings, because lab files refer to them.
- */
+/** Lab files refer to these strings, so they must not change. */
 const requestStateOf = (op: Operation | undefined): string =>
   op === undefined ? '' : isAwaitingReply(op) ? 'waits' : outcomeNameOf(op)
 
@@ -172,21 +158,13 @@ const mapClientOf = (
   }
 }
 
-/**
- * Returns the id under which the map draws a node, which is usually the node's own id. A crowd of numbered clients,
- * such as c1 to c9, is drawn as a single entry, so every member of the crowd gets the first member's id.
- */
+/** A crowd of clients, such as c1 to c9, is drawn as a single entry, under its first member's id. */
 const representativeOf = ({ lab, clients }: LabSession, id: string): string => {
   const spot = lab.map[id]
-  // Compare positions by identity. The clients of a group, such as c1 to c9, share one position object, whereas
-  // unrelated clients may just happen to have equal coordinates.
+  // A crowd shares one position object, whereas unrelated clients may just happen to have equal coordinates.
   return clients.find(other => lab.map[other] === spot) ?? id
 }
 
-/**
- * The clients on the map. Clients that share a position (a crowd, such as c1 to c9) become a single entry, whose status
- * says how many of them are waiting.
- */
 const mapClientsOf = (
   session: LabSession,
   selectionState: MapSelectionState,
@@ -207,7 +185,6 @@ const mapClientsOf = (
   })
 }
 
-/** The label beside a message on the map, if its protocol gives it no `word` of its own. */
 const DEFAULT_MESSAGE_WORDS: { readonly [purpose in MessagePurpose]: string } = {
   request: 'request',
   reply: 'reply',
@@ -268,7 +245,6 @@ const zonesOf = ({ lab, settings }: LabSession): readonly Zone[] => {
   return zones.map(zone => ({ ...zone, label: sanitizeLine(zone.label) }))
 }
 
-/** The servers that have no highlight, no fault and no traffic so far. Empty if the page highlights no node. */
 const dimmedMachinesOf = (session: LabSession, highlightedNames: readonly string[]): readonly string[] => {
   const { lab, servers, counters } = session
   if (!lab.nodes.some(({ id }) => highlightedNames.includes(id))) return []
@@ -276,11 +252,6 @@ const dimmedMachinesOf = (session: LabSession, highlightedNames: readonly string
   return servers.filter(id => !highlightedNames.includes(id) && !active.includes(id) && faultOf(session, id) === null)
 }
 
-/**
- * Builds what the map shows of a run at its current moment. If `showList` contains `cards=NAME`, the cards use the text
- * templates in `cardSets[NAME]` of the lab file. A node is highlighted if its id is among `highlightedNames`, the words
- * that stand out in the page's text.
- */
 export const buildMapViewOfRun = (
   run: DrawableRun,
   selectionState: MapSelectionState = NOTHING_SELECTED,
@@ -293,7 +264,6 @@ export const buildMapViewOfRun = (
   const cardTemplates = cardSet === undefined ? lab.cards : { ...lab.cards, ...lab.definition.cardSets?.[cardSet] }
   const isCard = (id: NodeId): boolean => servers.includes(id)
   const { uncutLinks, cuts, wiring } = networkLinksOfRun(session, run.showsBackgroundTraffic)
-  // A crowd of clients, such as c1 to c9, is drawn as its first member, which represents the others.
   const representatives = new Map<string, string>(session.clients.map(id => [id, representativeOf(session, id)]))
   const shownAs = (id: string): string => representatives.get(id) ?? id
   const withRepresentatives = <Link extends LinkEnds>(link: Link): Link => ({

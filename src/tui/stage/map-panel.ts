@@ -7,12 +7,8 @@ import type { MapView } from './map-view.ts'
 import type { Panel } from './panel.ts'
 import { countRowsOfCards, minMapRows } from './place-cards.ts'
 
-/** The lines of text to reserve in each machine's card if the view has no `reservedCardLines`. */
 const DEFAULT_CARD_LINES = 4
-/**
- * In the sandbox, the learner can select a link by typing a letter, which is drawn on that link. If more links than
- * this have letters, the letters would probably overlap, so they are listed in a legend below the map instead.
- */
+/** More letters would probably overlap on the links, so they are listed in a legend below the map. */
 const MAX_LINK_LETTERS_ON_MAP = 3
 
 /** Memoized, because the map often stays unchanged for many frames while another panel is animating. */
@@ -34,11 +30,6 @@ const legendOf = ({ selectableLinks }: MapView, width: number): readonly Line[] 
   )
 }
 
-/**
- * Divides the panel's rows between the map and the legend below it. The legend lists the letters that the learner can
- * type to select a link, and is empty unless there are too many to draw on the links. The returned `map` omits the
- * letters if the legend shows them.
- */
 const splitOffLegend = (
   view: MapView,
   width: number,
@@ -59,10 +50,7 @@ interface MapMinimum {
   readonly minPanelRows?: number | undefined
 }
 
-/**
- * Creates the panel that shows the map of the cluster. `rowBudget` is a soft limit on the map's height, not counting
- * any legend: the map takes more rows if its cards would not fit.
- */
+/** `rowBudget` is a soft limit that excludes the legend: the map takes more rows if its cards would not fit. */
 export const clusterMapPanel = (
   view: MapView,
   rowBudget: number,

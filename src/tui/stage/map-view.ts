@@ -2,46 +2,35 @@ import type { MapPosition, Zone } from '../../lab/definition/lab.ts'
 import type { CategoricalColour } from '../../lab/panels/label.ts'
 import type { Style } from '../theme.ts'
 
-/** A machine on the map, drawn as a card with the state that matters for the page. */
 export interface MapCard {
   readonly id: string
   readonly name: string
   readonly spot: MapPosition
   /** The card's text, most important line first. A small card leaves out the last lines, and any that are too wide. */
   readonly lines: readonly string[]
-  /**
-   * Whether the machine claims to be in charge, for example as a leader or primary. Its card then has a heavy green
-   * border and a star, unless it is selected or faulty.
-   */
+  /** Whether the machine claims to be in charge, for example as a leader or primary. */
   readonly isLeader: boolean
-  /** The machine's fault, if any. A `misbehaving` machine is Byzantine or omits messages. */
+  /** A `misbehaving` machine is Byzantine or omits messages. */
   readonly fault: 'down' | 'paused' | 'misbehaving' | null
-  /** Whether the machine's state has just changed. If so, the card's text is emphasised. */
   readonly hasJustChanged: boolean
   readonly selected: boolean
-  /** The letter that the learner can type to select this machine. Null unless the sandbox is offering such letters. */
+  /** The letter that selects this item. Null, here and on other items, unless the sandbox is offering letters. */
   readonly letter: string | null
 }
 
-/** A client of the cluster, drawn as a name with a status below it. */
 export interface ClientOnMap {
   readonly id: string
   readonly name: string
   readonly spot: MapPosition
-  /**
-   * The server that the lab file attaches this client to (`at`), if any. Where possible, a partition's line is drawn so
-   * that the client and this server are on the same side.
-   */
+  /** The lab file's `at`. Where possible, a partition is drawn with the client and this server on the same side. */
   readonly homeServer: string | null
   /** The text below the name, such as `waits` or `booked ✓`. */
   readonly statusText: string
   readonly style: Style
   readonly selected: boolean
-  /** The letter that the learner can type to select this client. Null unless the sandbox is offering such letters. */
   readonly letter: string | null
 }
 
-/** A message on the map. It is drawn as an arrowhead that moves along its link, with a label nearby. */
 export interface MessageOnMap {
   readonly id: string
   readonly from: string
@@ -53,7 +42,6 @@ export interface MessageOnMap {
   /** A `held` message was stopped on its way by a `hold` action, and has no arrival time until it is released. */
   readonly state: 'in-flight' | 'lost' | 'held'
   readonly selected: boolean
-  /** The letter that the learner can type to select this message. Null unless the sandbox is offering such letters. */
   readonly letter: string | null
 }
 
@@ -65,9 +53,7 @@ export interface LinkEnds {
 
 /** A link that is cut from `from` to `to`. A cut in both directions is two of these. */
 export interface DirectedCutLink extends LinkEnds {
-  /**
-   * True if the map would not draw this link even without the cut, because the two nodes are not talking to each other.
-   */
+  /** The map would not draw this link even without the cut, because the two nodes are not talking to each other. */
   readonly isLinkUnused?: boolean
 }
 
@@ -82,14 +68,11 @@ export interface UncutLink extends LinkEnds {
   readonly delay?: string | undefined
 }
 
-/** A link that the learner has selected, or can select by typing a letter. */
 interface SelectableLink extends LinkEnds {
   readonly selected: boolean
-  /** The letter that the learner can type to select this link. Null unless the sandbox is offering such letters. */
   readonly letter: string | null
 }
 
-/** The two sides of a network partition. */
 export type Partition = readonly [readonly string[], readonly string[]]
 
 /**
@@ -104,7 +87,6 @@ export interface Wiring {
   readonly partitions: readonly Partition[]
 }
 
-/** Everything that the map of the cluster shows at one moment, before it is laid out. */
 export interface MapView {
   readonly cards: readonly MapCard[]
   readonly clients: readonly ClientOnMap[]
@@ -119,10 +101,7 @@ export interface MapView {
   readonly zones?: readonly Zone[]
   /** The nodes that the page's text mentions. */
   readonly highlightedIds?: readonly string[]
-  /**
-   * The servers that have had no traffic so far, and are neither faulty nor highlighted. They are dimmed so that the
-   * highlighted nodes stand out. Empty if the page highlights no node.
-   */
+  /** Idle servers, which are dimmed so that the highlighted nodes stand out. */
   readonly dimmedIds?: readonly string[]
   /** The colours that the lab assigns to values, wherever they appear in the map's text. */
   readonly colours?: { readonly [value: string]: CategoricalColour }

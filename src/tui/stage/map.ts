@@ -18,10 +18,6 @@ import type { ClientOnMap, MapView } from './map-view.ts'
 import { CLIENT_BOX_SIZE, layOutMap, type MapPlacement } from './place-cards.ts'
 import { currentWallOf } from './walls.ts'
 
-/**
- * The map's fixed texts: geographical names, such as cities, along its upper edge, and the labels of the frames around
- * groups of nodes.
- */
 const captionsOf = ({ placeNames }: MapView, { size, frames }: MapPlacement) => [
   ...placeNames.map((text, index) => {
     const x = Math.round((index / Math.max(1, placeNames.length - 1)) * (size.width - stringWidth(text)))
@@ -45,7 +41,6 @@ const statusAreaOf = (name: CellBox, space: FreeSpace): CellBox | undefined =>
     oneRowBox({ x: name.x, y: name.y + 1 }, CLIENT_BOX_SIZE.width - less),
   ).find(box => space.isFree(box))
 
-/** Places a client's `statusText` below its name, or as near as possible without covering a link. */
 const placeStatus = (context: MapDrawContext, { id, statusText }: ClientOnMap): CellBox | undefined => {
   const { space, placement } = context
   const { x, y } = placement.clients.get(id)!
@@ -58,11 +53,6 @@ const drawWall = ({ canvas, theme: { glyph } }: MapDrawContext, { x, y, width, h
     canvas.text(x, row, width > 1 ? glyph.double.repeat(width) : glyph.doubleVertical, 'bad')
 }
 
-/**
- * Draws the map, and also reports where everything was drawn, so that `hitTestMap` can tell what a click has hit. In
- * the result, `canvas` is the picture, and `placement`, `placedLinks` and `messages` hold the positions of the nodes,
- * links and messages. Use `drawMap` if you need only the picture.
- */
 export const drawMapWithPositions = (
   originalView: MapView,
   size: BoxSize,
@@ -100,14 +90,10 @@ export const drawMapWithPositions = (
   return { ...context, messages: drawMapMessages(context) }
 }
 
-/** Draws the cluster: machines as cards in fixed positions, clients beside them, and the messages in flight. */
 export const drawMap = (view: MapView, width: number, height: number, theme: Theme): Line[] =>
   drawMapWithPositions(view, { width, height }, theme).canvas.lines()
 
-/**
- * The id of the machine, client or message at this cell of the map, or null. A message within one column of the cell
- * takes precedence over a node. Lost messages are ignored.
- */
+/** The id of the machine, client or message at this cell, or null. */
 export const hitTestMap = (view: MapView, width: number, height: number, x: number, y: number): string | null => {
   const { placement, messages } = drawMapWithPositions(
     view,

@@ -15,10 +15,7 @@ import type { DirectedCutLink, LinkEnds, MapView, Partition, UncutLink } from '.
 
 type NetworkLinks = Pick<MapView, 'uncutLinks' | 'cuts' | 'wiring'>
 
-/**
- * Lists the paths that a node's protocol options (`config`) put on the map, following each option's `mapLinks`. A path
- * is a list of node ids in which each node sends to the next.
- */
+/** A path is a list of node ids in which each node sends to the next. */
 const pathsIn = ({ id, protocol }: NodeSpec, config: Json | undefined): readonly (readonly string[])[] => {
   const declared = protocolsByName.get(protocol.name)?.options.declared ?? {}
   return Object.entries(config ?? {}).flatMap(([option, value]) => {
@@ -48,18 +45,14 @@ const configurableNeighboursOf = memoizeLast((lab: LabSession['lab'], spec: LabS
   )
 })
 
-/** A link is labelled with its delay if the median one-way delay is at least this long. */
 const SLOW_LINK_MS = 30
 
 const latencyOf = ({ spec, world }: LabSession, from: NodeId, to: NodeId): DurationDistributionMs =>
   world.links[from]?.[to]?.overrides?.latencyMs ?? compileSpec(spec).link(from, to).spec.latencyMs
 
 /**
- * Formats the label for a slow link, given the link's latency distribution in each direction. Returns undefined if both
- * medians are below `SLOW_LINK_MS`.
- *
- * A constant or uniform latency is shown as `75 ms` or `2–250 ms`. Any other distribution is shown as `about 75 ms` if
- * it varies little, and otherwise as `delay varies`.
+ * `latencies` has one entry for each direction. Gives `75 ms`, `2–250 ms`, `about 75 ms` or `delay varies`, or
+ * undefined if the link is not slow.
  */
 export const formatLinkDelay = (latencies: readonly DurationDistributionMs[]): string | undefined => {
   const quantileInEachDirectionMs = (quantile: number): readonly number[] =>
@@ -74,7 +67,6 @@ export const formatLinkDelay = (latencies: readonly DurationDistributionMs[]): s
     const variesLittle = highestMs(0.99) < 1.5 * lowestMs(0.01)
     return variesLittle ? `about ${Math.round(highestMs(0.5))} ms` : 'delay varies'
   }
-  // Use the extreme quantiles as the lowest and highest delay.
   const [min, max] = [Math.max(0, lowestMs(1e-6)), highestMs(1 - 1e-6)]
   const ends = [min, max].map(ms => (min < 1000 ? Math.round(ms) : Number((ms / 1000).toFixed(1))))
   return `${[...new Set(ends)].join('–')} ${min < 1000 ? 'ms' : 's'}`
@@ -83,11 +75,7 @@ export const formatLinkDelay = (latencies: readonly DurationDistributionMs[]): s
 /** How long a link stays drawn as busy after a message is sent over it, so that it does not flicker under load. */
 const RECENT_TRAFFIC_US = 1_000_000
 
-/**
- * The `undirectedLinkIdOf` of each pair of nodes that has a message in flight, or has exchanged one in the last
- * `RECENT_TRAFFIC_US`. Messages sent before the latest `configure` action do not count, because it may have changed
- * which nodes talk to each other.
- */
+/** Messages from before the latest `configure` action do not count, because it may have changed who talks to whom. */
 const pairsWithRecentTraffic = (
   { trace, nowUs, messagesInFlight }: LabSession,
   includesBackgroundTraffic: boolean,
@@ -108,10 +96,7 @@ const pairsWithRecentTraffic = (
 const meshPeersOf = ({ protocol, peers }: NodeSpec): readonly NodeId[] =>
   protocolsByName.get(protocol.name)?.isFullMesh ? peers : []
 
-/**
- * Returns the pairs of nodes that are currently configured to talk directly to each other, as `undirectedLinkIdOf`
- * keys.
- */
+/** The pairs that are currently configured to talk to each other, as `undirectedLinkIdOf` keys. */
 const declaredPairsOf = ({ spec, world }: LabSession): ReadonlySet<string> =>
   new Set(
     spec.nodes.flatMap(node => {
@@ -151,8 +136,8 @@ const pairsOf = memoizeLast((lab: LabSession['lab'], spec: LabSession['spec']) =
     nodes.flatMap((a, index) =>
       nodes.slice(index + 1).map(b => {
         const isConfigurable = canCall(a.id, b.id) || canCall(b.id, a.id)
-        // Point the link from the caller to the callee, if only one can call the other. The direction lets the map
-        // merge a server's incoming links into one line, and its outgoing links into another.
+        // The direction lets the map merge a server's incoming links into one line, and its outgoing links into
+        // another.
         const [from, to] = canCall(b.id, a.id) && !canCall(a.id, b.id) ? [b.id, a.id] : [a.id, b.id]
         const isFixed = isConfigurable || meshPeersOf(a).includes(b.id)
         return { from, to, isFixed, whenIdle: isConfigurable ? 'if-configured' : 'if-used' } as const
@@ -171,10 +156,6 @@ const pairsOf = memoizeLast((lab: LabSession['lab'], spec: LabSession['spec']) =
   return [...amongThemselves(servers), ...toServers, ...amongThemselves(clients)]
 })
 
-/**
- * Lists the links that the map draws at the run's current moment, split into uncut and cut links. Two nodes can get a
- * link if they are configured to talk to each other or have exchanged a message.
- */
 export const networkLinksOfRun = (session: LabSession, includesBackgroundTraffic: boolean): NetworkLinks => {
   const { lab, spec, servers, contacts } = session
   const pairs = pairsOf(lab, spec)

@@ -1,7 +1,7 @@
 import type { Line } from '../line.ts'
 import type { Theme } from '../theme.ts'
 
-/** The heights that a panel asks for, all measured in rows. */
+/** All heights are in rows. */
 export interface HeightRange {
   /** The smallest height at which the panel is useful. */
   readonly min: number

@@ -55,7 +55,6 @@ const SHAPE_RENDERERS: { readonly [Kind in Shape['kind']]: (shape: Extract<Shape
 
 const shapePanel = (shape: Shape): Panel => (SHAPE_RENDERERS[shape.kind] as (shape: Shape) => Panel)(shape)
 
-/** Makes a panel that draws the picture at any size: a heading above its shapes, such as grids or gauges. */
 export const panelFromPicture = (picture: PanelPicture): Panel => {
   const [title, aside] = [sanitizeLine(picture.title), sanitizeLine(picture.aside ?? '')]
   const shapes = picture.shapes.map(shapePanel)

@@ -4,7 +4,7 @@ import { stringWidth } from '../width.ts'
 import { type BoxSize, boxesOverlap, type CellBox, expandBox, FreeSpace } from './free-space.ts'
 import type { MapView } from './map-view.ts'
 
-/** The number of columns for text in a machine's card on the map, inside its borders and padding. */
+/** Without the borders and the padding. */
 export const cardTextWidth = ({ width }: CellBox): number => width - 4
 
 interface ZoneFrame {
@@ -13,7 +13,6 @@ interface ZoneFrame {
   readonly box: CellBox
 }
 
-/** The positions of the servers' cards, the clients and the zones' frames on the map. */
 export interface MapPlacement {
   /** The part of the stage that the map uses. On a wide screen it is narrower than the stage. */
   readonly size: BoxSize
@@ -27,33 +26,22 @@ export interface MapPlacement {
   readonly frames: readonly ZoneFrame[]
 }
 
-/** The size of a client on the map: a name, and below it a status such as `booked ✓`. */
 export const CLIENT_BOX_SIZE: BoxSize = { width: 9, height: 2 }
 
-/**
- * Card widths, in columns. The layout uses the largest width from `min` to `max` that fits. `compact` and `roomy` are
- * the thresholds above which `minGapBetweenCards` demands a larger gap.
- */
+/** Above `compact` and `roomy`, `minGapBetweenCards` demands a larger gap. */
 const CARD_WIDTH = { min: 10, compact: 12, roomy: 14, max: 20 }
 
-/**
- * The fewest blank columns between two neighbouring cards that are each `width` columns wide. The layout picks the
- * widest cards that leave this gap, so cards grow only once there is ample room for message labels between them.
- */
+/** Cards grow only once there is ample room for message labels between them. */
 const minGapBetweenCards = (width: number): number =>
   width > CARD_WIDTH.roomy ? 14 : width > CARD_WIDTH.compact ? 8 : 3
 
 /** The columns that a card wider than `CARD_WIDTH.roomy` must leave between itself and a client. A rough choice. */
 const WIDE_CARD_CLIENT_GAP = 7
 
-/** The rows of a card's top and bottom borders. */
 const CARD_BORDER_ROWS = 2
 const ONE_LINE_CARD_ROWS = CARD_BORDER_ROWS + 1
 
-/**
- * On a map narrower than this, a zone's frame extends one column beyond its nodes on each side, instead of two. The
- * exact threshold is not important.
- */
+/** On a narrower map, a zone's frame has one column of padding instead of two. The exact value is not important. */
 const NARROW_MAP_WIDTH = 58
 
 const areApart = (boxes: readonly CellBox[], columns: number, rows: number): boolean =>
@@ -70,17 +58,13 @@ const boundsOf = (boxes: readonly CellBox[]): CellBox => {
   return { x, y, width: right - x, height: bottom - y }
 }
 
-/**
- * The rows that the map needs in addition to its cards. Place names take one row, and the frames around zones take two.
- */
+/** Place names take one row, and the frames around zones take two. */
 const countMarginRows = ({ placeNames, zones = [] }: MapView): number =>
   (placeNames.length > 0 ? 1 : 0) + (zones.length > 0 ? 2 : 0)
 
-/** The number of rows of cards on the map (at least 1). */
 export const countRowsOfCards = ({ cards }: MapView): number =>
   Math.max(1, new Set(cards.map(({ spot }) => spot.y)).size)
 
-/** Positions everything on the map, given the size of a card. */
 const arrange = (view: MapView, size: BoxSize, card: BoxSize): MapPlacement => {
   const { zones = [] } = view
   const inset = zones.length > 0 ? 1 : 0
@@ -99,8 +83,7 @@ const arrange = (view: MapView, size: BoxSize, card: BoxSize): MapPlacement => {
   const clients = new Map(
     view.clients.map(({ id, name, spot }) => {
       const box = { ...boxAt(spot, CLIENT_BOX_SIZE), width: stringWidth(name) }
-      // Align a client's name with the first line of text in the card beside it, so that the link between them is
-      // straight.
+      // Level with the first line of the card beside it, a client gets a straight link.
       const wanted = view.cards.some(otherCard => otherCard.spot.y === spot.y)
         ? { ...box, y: boxAt(spot, card).y + 1 }
         : box
@@ -123,7 +106,6 @@ const arrange = (view: MapView, size: BoxSize, card: BoxSize): MapPlacement => {
   return { size, cards, clients, frames }
 }
 
-/** Whether the frame around a group of nodes overlaps neither another frame nor a node outside the group. */
 const isFrameUnobstructed = (frame: ZoneFrame, { cards, clients, frames }: MapPlacement): boolean =>
   frames.every(other => other === frame || !boxesOverlap(frame.box, other.box)) &&
   [...cards, ...clients].every(([id, box]) => frame.nodes.includes(id) || !boxesOverlap(frame.box, box))
@@ -143,14 +125,10 @@ const hasRoomForClientLinks = ({ cards, clients }: MapPlacement): boolean =>
 const descending = (max: number, min: number): readonly number[] =>
   Array.from({ length: max - min + 1 }, (_, step) => max - step)
 
-/**
- * Lays out the map with the largest cards that fit. The cards are first made as wide as possible, and then as tall as
- * possible, up to `lines` lines of text.
- */
+/** Makes the cards as wide as possible first, and then as tall as possible, up to `lines` lines of text. */
 const findBestPlacement = (view: MapView, size: BoxSize, lines: number): MapPlacement => {
   const withOneLineCards = (width: number): MapPlacement => arrange(view, size, { width, height: ONE_LINE_CARD_ROWS })
-  // Reject card sizes at which the frame around a zone (a group of nodes) overlaps something else. If even the smallest
-  // cards cause an overlap, accept any size: overlapping frames are dropped below.
+  // If a frame is obstructed even with the smallest cards, any size will do: such frames are dropped below.
   const needsFrames = areFramesUnobstructed(withOneLineCards(CARD_WIDTH.min))
   const keepsFrames = (placement: MapPlacement): boolean => !needsFrames || areFramesUnobstructed(placement)
   const widest = Math.max(CARD_WIDTH.roomy, Math.min(CARD_WIDTH.max, Math.floor(size.width / 4)))
@@ -186,11 +164,7 @@ const onGrid = (view: MapView, rows: number): MapView => {
   return { ...view, cards: view.cards.map(move), clients: view.clients.map(move) }
 }
 
-/**
- * Adjusts the view so that its cards do not overlap at their smallest size. Tries these in order: the view unchanged,
- * the view without the zones' frames, and all nodes rearranged on an even grid. If the cards overlap every time,
- * returns the view unchanged.
- */
+/** If no rearrangement helps, returns the view unchanged. */
 const withoutOverlappingCards = (view: MapView, size: BoxSize): MapView => {
   const place = (candidate: MapView): MapPlacement =>
     arrange(candidate, size, { width: CARD_WIDTH.min, height: ONE_LINE_CARD_ROWS })
@@ -210,10 +184,7 @@ const withoutOverlappingCards = (view: MapView, size: BoxSize): MapView => {
 const MAX_COLUMNS_PER_NODE = 24
 const MIN_WIDTH_LIMIT = 74
 
-/**
- * Returns the map's maximum width in columns, which grows with the number of nodes in the fullest row. Cards have a
- * maximum width, so filling a very wide screen would only stretch the links.
- */
+/** Cards have a maximum width, so filling a very wide screen would only stretch the links. */
 const maxWidthOf = ({ cards, clients }: MapView): number => {
   const spots = [...cards, ...clients].map(({ spot }) => spot)
   return Math.max(
@@ -231,10 +202,7 @@ const placementKey = ({ cards, clients, zones, placeNames }: MapView): string =>
 
 const placementCache = createKeyedCache<MapPlacement>()
 
-/**
- * Positions the servers' cards, the clients and the zones' frames on a map of at most this size. It returns the same
- * object for the same layout, because `layOutLinks` uses that object as a cache key.
- */
+/** Returns the same object for the same layout, because `layOutLinks` uses that object as a cache key. */
 export const layOutMap = (view: MapView, { width, height }: BoxSize): MapPlacement => {
   const lines = view.reservedCardLines ?? Math.max(1, ...view.cards.map(card => card.lines.length))
   return placementCache(`${width} ${height} ${lines} ${placementKey(view)}`, () => {
@@ -243,15 +211,13 @@ export const layOutMap = (view: MapView, { width, height }: BoxSize): MapPlaceme
   })
 }
 
-/** The height of the smallest map: a one-line card, and one spare row. */
 const MIN_MAP_ROWS = ONE_LINE_CARD_ROWS + 1
 
 /** Estimates the height of a map with one line on each card, without laying it out. The rules are heuristics. */
 const estimateMapRows = (view: MapView): number => {
   const { cards, clients } = view
   const rowsOfCards = countRowsOfCards(view)
-  // Leave an extra screen row between the rows of cards if more than three cards stand side by side. As a rule of
-  // thumb, links then have no room between the cards, and must go round them.
+  // As a rule of thumb, with more than three cards side by side, links need an extra row to go round them.
   const hasCrowdedRow = cards.some(card => cards.filter(({ spot }) => spot.y === card.spot.y).length > 3)
   const gapRows = (rowsOfCards - 1) * (hasCrowdedRow ? 2 : 1)
   const clientOnlyLevels = new Set(
@@ -263,18 +229,10 @@ const estimateMapRows = (view: MapView): number => {
   return Math.max(MIN_MAP_ROWS, ONE_LINE_CARD_ROWS * rowsOfCards + gapRows + clientRows + countMarginRows(view))
 }
 
-/**
- * Limits the search for a height at which the map fits: `minMapRows` tries each height from its estimate up to the
- * estimate plus this many rows.
- */
 const MAX_EXTRA_ROWS = 4
 
 const minRowsCache = createKeyedCache<number>()
 
-/**
- * Returns the minimum height to request for the map, with one line of text on each card. This is the estimated height,
- * plus up to `MAX_EXTRA_ROWS` if the zones' frames or the clients' links need more room.
- */
 export const minMapRows = (view: MapView, width: number): number =>
   minRowsCache(`${width} ${placementKey(view)}`, () => {
     const fits = (height: number): boolean => {
@@ -284,6 +242,5 @@ export const minMapRows = (view: MapView, width: number): number =>
     }
     const estimate = estimateMapRows(view)
     for (let height = estimate; height <= estimate + MAX_EXTRA_ROWS; height++) if (fits(height)) return height
-    // Fall back to the estimate, because the map did not fit at any height that we tried.
     return estimate
   })

@@ -22,17 +22,13 @@ interface Series {
 /** The data of a chart that shows how many events happened in each interval of time. All series share one scale. */
 export interface RateChartView {
   readonly intervalUs: number
-  /**
-   * The exclusive end of the charted intervals, as an index from the start of the run. For example, 10 means that the
-   * last count in each series belongs to interval 9.
-   */
+  /** The exclusive end of the charted intervals, as an index from the start of the run. */
   readonly endInterval: number
   /** The lab's whole duration, in units of `intervalUs`. */
   readonly intervalsInFullRun: number
   readonly series: readonly Series[]
 }
 
-/** The measures that count failures. Their series are drawn in the theme's `bad` style. */
 const FAILURE_MEASURES: readonly string[] = ['fail', 'unserved', 'lost']
 
 const countsByInterval = (run: RunView, rate: RateSeries): ReadonlyMap<number, number> => {
@@ -44,10 +40,6 @@ const countsByInterval = (run: RunView, rate: RateSeries): ReadonlyMap<number, n
   )
 }
 
-/**
- * Builds the data of a rate chart. Each entry of `rates` becomes a series of event counts, one count per interval, for
- * at most `MAX_CHART_INTERVALS` intervals.
- */
 export const rateChartViewOf = (
   session: LabSession,
   { rates, intervalUs }: LabRateChart,
@@ -72,14 +64,12 @@ export const rateChartViewOf = (
 
 const DESCRIBED_INTERVALS = 20
 
-/** Describes each series for a screen reader: its total, and its latest counts. */
 export const describeRates = ({ series, intervalUs }: RateChartView): readonly string[] =>
   series.map(
     ({ label, total, counts }) =>
       `${label}: ${total} in all; every ${intervalUs / 1e6} s: ${counts.slice(-DESCRIBED_INTERVALS).join(', ')}`,
   )
 
-/** The maximum height of the plot of one series in a rate chart, without its label. */
 export const MAX_PLOT_ROWS = 5
 
 /**
@@ -97,16 +87,11 @@ const withoutIdleTail = (view: RateChartView, width: number): RateChartView => {
 }
 
 interface DrawnRateChart {
-  /** The screen rows of the whole chart. */
   readonly lines: readonly Line[]
   /** A short form, for when the chart does not fit: one screen row for each series, with its label and total. */
   readonly labelLines: readonly Line[]
 }
 
-/**
- * Draws one bar chart per series, stacked above a shared time axis. Each vertical bar shows the count for one interval.
- * The charts scroll once the run has more intervals than fit in `width`.
- */
 export const drawRateChart = (view: RateChartView, width: number, height: number, theme: Theme): DrawnRateChart => {
   const { series, endInterval, intervalsInFullRun, intervalUs } = withoutIdleTail(view, width)
   const intervalsOnAxis = Math.min(width, MAX_CHART_INTERVALS, Math.max(intervalsInFullRun, endInterval))

@@ -3,19 +3,14 @@ import { namesInShowList } from '../../course/lesson/show-list.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 
 /**
- * The sections that a page can add to the stage, besides the default map and story.
- *
- * - `panel`: diagrams that the lab file defines.
- * - `lanes`: the space-time diagram.
- * - `tradeoff`: the plot of stale reads against latency.
- * - `bars`: the charts.
+ * `panel` is a diagram that the lab defines, `lanes` the space-time diagram, `tradeoff` the plot of stale reads against
+ * latency, and `bars` the charts.
  */
 type ExtraSection = 'panel' | 'lanes' | 'tradeoff' | 'bars'
 
 /** A part of the stage, filled by one or more `Panel`s. An entry of a page's `show:` asks for at most one section. */
 export type StageSection = 'map' | 'story' | ExtraSection
 
-/** Whether a page has to ask for the section. Only the map and the story are shown by default. */
 export const isExtraSection = (section: StageSection): section is ExtraSection =>
   section !== 'map' && section !== 'story'
 
@@ -25,18 +20,11 @@ const sectionOf = (entry: ShowEntry): StageSection | undefined => {
   return entry.startsWith('panel=') ? 'panel' : undefined
 }
 
-/**
- * The sections of the stage that a page's `show:` list asks for, without duplicates. Several entries can lead to one
- * section. For example, `logs` and `causes` are both forms of the story.
- */
 export const requestedSections = (showList: readonly ShowEntry[]): readonly StageSection[] => [
   ...new Set(showList.map(sectionOf).filter(name => name !== undefined)),
 ]
 
-/**
- * Returns the sections of a page's `show:` list that the stage must make room for. The remaining sections are drawn
- * only if there is space left.
- */
+/** The other requested sections are drawn only if there is space left. */
 export const mandatorySections = (showList: readonly ShowEntry[]): readonly StageSection[] => {
   const requested = requestedSections(showList)
   if (requested.includes('panel')) return requested
@@ -51,14 +39,9 @@ export const mandatorySections = (showList: readonly ShowEntry[]): readonly Stag
   return [chart, ...storyIfListed]
 }
 
-/** Whether the lab's panel of this name is a still picture, which does not depend on the run. */
 export const isStillPicturePanel = ({ definition }: Lab, panel: string): boolean =>
   definition.panels?.[panel]?.kind === 'still'
 
-/**
- * Whether the page shows anything that depends on the run. False if its stage is empty, or has only fixed pictures
- * (panels of `kind: still`).
- */
 export const hasLiveContent = (showList: readonly ShowEntry[], lab: Lab): boolean =>
   requestedSections(showList).some(name => name !== 'panel') ||
   namesInShowList(showList, 'panel').some(name => !isStillPicturePanel(lab, name))

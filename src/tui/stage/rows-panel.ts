@@ -1,7 +1,6 @@
 import { type Line, line } from '../line.ts'
 import type { Panel } from './panel.ts'
 
-/** A panel for rows that are already drawn. If they do not all fit, its last line says how many were left out. */
 export const rowsPanel = (rows: readonly Line[]): Panel => ({
   heightRange: () => ({ min: rows.length, max: rows.length }),
   draw: (_, height) =>

@@ -15,51 +15,27 @@ export interface Lane {
   readonly name: string
 }
 
-/**
- * The cut links at one moment, as a sequence diagram shows them. Every number is an index into the diagram's list of
- * lanes.
- */
+/** The cut links at one moment. Every number is an index into the diagram's lanes. */
 interface CutMarkers {
-  /**
-   * The network partitions. Each is drawn as a vertical divider between two lanes, and given as the index of the lane
-   * just left of the divider.
-   */
+  /** Each partition is given as the lane just left of its divider. */
   readonly partitions: readonly number[]
-  /**
-   * The cut links that cross none of the `partitions`, and so are marked individually. A link that is cut both ways has
-   * two entries.
-   */
+  /** The cut links that cross none of the `partitions`. A link that is cut both ways has two entries. */
   readonly links: readonly { readonly from: number; readonly to: number }[]
 }
 
 /**
- * The sequence diagram beside the story, without the arrows, which come from the story's lines. Each node has a
- * vertical line (lane). The screen calls this diagram the timeline. The space-time diagram that a page asks for with
- * `show: lanes` is a different panel.
+ * The diagram beside the story, which the screen calls the timeline. Its arrows come from the story's lines. The
+ * space-time diagram of `show: lanes` is a different panel.
  */
 export interface SequenceDiagramView {
-  /**
-   * The lanes from left to right. A client is next to the server that it is attached to.
-   */
+  /** From left to right. */
   readonly lanes: readonly Lane[]
-  /**
-   * An arrow is labelled with one word for its message, such as `yes` or `vote?`. A lab can replace such words with its
-   * own, as in `{yes: 'agreed'}`.
-   */
+  /** The lab's own words for messages, as in `{yes: 'agreed'}`. */
   readonly arrowLabelOverrides?: { readonly [word: string]: string }
-  /** Says where in the diagram to mark the given cut links. */
   cutMarkersOf(cuts: CutLinkSet): CutMarkers
 }
 
-/**
- * Works out where the sequence diagram marks cut links.
- *
- * - `partitions` lists the dividers to draw between lanes. A divider is drawn where all servers on its left are cut
- *   off, in both directions, from all servers on its right.
- * - `links` lists the cuts to mark individually. Cuts that cross a divider are left out.
- *
- * `homeServerOf` maps a client to the server that it is attached to, and any other node to itself.
- */
+/** `homeServerOf` maps a client to the server that it is attached to, and any other node to itself. */
 export const computeCutMarkers = (
   cuts: CutLinkSet,
   lanes: readonly Lane[],
@@ -90,7 +66,6 @@ export const computeCutMarkers = (
   return { partitions, links }
 }
 
-/** The column of each lane. The first and last lanes are set in far enough for their names to fit. */
 const columnsOf = (lanes: readonly Lane[], width: number): readonly number[] => {
   const [first, last] = [lanes[0]?.name ?? '', lanes.at(-1)?.name ?? '']
   const from = Math.floor(stringWidth(first) / 2)
@@ -103,7 +78,6 @@ const columnsOf = (lanes: readonly Lane[], width: number): readonly number[] => 
 /** The distance between two lanes that fits an arrow labelled with one letter: `│─x─▶│`. */
 const MIN_LANE_DISTANCE = 5
 
-/** The fewest columns in which adjacent lanes have room for their names, and for an arrow labelled with one letter. */
 export const minSequenceDiagramWidth = (lanes: readonly Lane[]): number => {
   const widths = lanes.map(({ name }) => stringWidth(name))
   // Names are centred above their lanes, with at least one space between them.
@@ -158,10 +132,6 @@ const STATUS_MARKERS = {
   paused: { glyphName: 'paused', word: 'frozen', style: 'unknown' },
 } as const
 
-/**
- * Draws a machine's lane. While the machine is down or paused, a glyph replaces the vertical line. Each such stretch is
- * labelled once, if there is room, with its word from `STATUS_MARKERS`.
- */
 const drawLane = (
   canvas: Canvas,
   space: FreeSpace,
@@ -192,10 +162,6 @@ const drawLane = (
   }
 }
 
-/**
- * The columns at which to mark partitions and cut links. A cut link is marked next to the receiver's lane, on the side
- * facing the sender.
- */
 const cutColumnsOf = (
   { partitions, links }: CutMarkers,
   columns: readonly number[],
@@ -204,13 +170,7 @@ const cutColumnsOf = (
   links: links.map(({ from, to }) => (columns[to] ?? 0) + Math.sign(from - to)),
 })
 
-/**
- * Draws a sequence diagram beside the story, with a named vertical lane for each node. Time runs downwards, and a
- * message is a horizontal arrow next to the story line that mentions it.
- *
- * `rows` has the story line that starts in each row, or null. The arrows of the `current` story line are bold, and
- * later ones are dimmed. A lost message's arrow always has the style `bad`.
- */
+/** `rows` has the story line that starts in each row, or null. */
 export const drawSequenceDiagram = (
   view: SequenceDiagramView,
   rows: readonly (StoryLine | null)[],
@@ -223,7 +183,6 @@ export const drawSequenceDiagram = (
   let firstFreeColumn = 0
   for (const [index, { name }] of view.lanes.entries()) {
     const x = (columns[index] ?? 0) - Math.floor(stringWidth(name) / 2)
-    // If names are too close together, skip those that would overlap, so that the others stay readable.
     if (x < firstFreeColumn) continue
     canvas.text(x, 0, name, 'title')
     firstFreeColumn = x + stringWidth(name) + 1

@@ -10,12 +10,11 @@ import type { Lane } from './sequence-diagram.ts'
 import { drawPanelHeading } from './story-rows.ts'
 
 /**
- * The data of the space-time (Lamport) diagram that `show: lanes` draws. Each event, such as the sending or the arrival
- * of a message, has a row of its own. By contrast, the sequence diagram beside the story draws a whole message in one
- * row.
+ * The space-time (Lamport) diagram of `show: lanes`. Sending and receiving each have a row, whereas the sequence
+ * diagram beside the story draws a whole message in one.
  */
 export interface SpaceTimeView {
-  /** `storedValues` are the values that a node currently holds. They are listed below its lane, one per row. */
+  /** `storedValues` are the values that a node currently holds. */
   readonly lanes: readonly (Lane & { readonly storedValues?: readonly string[] })[]
   readonly events: readonly SpaceTimeEvent[]
   readonly past?: CausalPast
@@ -30,7 +29,7 @@ interface CausalPast {
   readonly causes: readonly SpaceTimeEvent[]
 }
 
-/** An event with its position: its row, the column of its lane, and the first and last column of its label. */
+/** `x` is the column of the event's lane. `left` and `right` are the first and last column of its label. */
 interface PlacedEvent {
   readonly event: SpaceTimeEvent
   readonly x: number
@@ -50,15 +49,12 @@ interface MessagePath {
   readonly bottom: number
 }
 
-/** The most columns between two lanes. If the lanes were further apart, a row would be hard to follow by eye. */
+/** If the lanes were further apart, a row would be hard to follow by eye. */
 const MAX_LANE_SPACING = 24
 
 const labelOf = ({ name, stamp }: SpaceTimeEvent): string => sanitizeLine(`${name} ${stamp}`).trim()
 
-/**
- * Finds a path for each message. Its vertical segment goes in the column that touches the fewest labels and other
- * messages. On a tie, the column closest to the receiver wins.
- */
+/** A message bends in the column that touches the fewest labels and messages, and on a tie nearest the receiver. */
 const pathsOf = (
   placed: readonly PlacedEvent[],
   columnOf: (id: string) => number,
@@ -96,7 +92,6 @@ const pathsOf = (
   return paths
 }
 
-/** Draws the horizontal segments at both ends of a message's arrow, with its label and its arrowhead. */
 const drawHorizontalSegments = (
   canvas: Canvas,
   { start, end, bend, bottom }: MessagePath,
@@ -157,7 +152,7 @@ const describeLoss = ({ lost = [] }: SpaceTimeView): string => {
   return latest === undefined ? '' : sanitizeLine(`${latest.name} is lost`)
 }
 
-/** Describes the diagram for a screen reader. Messages are numbered, so that a listener can tell which one arrives. */
+/** Messages are numbered, so that a listener can tell which one arrives. */
 const describeSpaceTime = (view: SpaceTimeView, maxEvents: number): Line[] => {
   const { lanes, events, past } = view
   const nameOf = (id: string): string => lanes.find(lane => lane.id === id)?.name ?? id
@@ -203,10 +198,6 @@ const isAnyInFlight = (events: readonly SpaceTimeEvent[]): boolean =>
       kind === 'sent' && !events.some(end => end.kind !== 'sent' && end.message?.id === message.id),
   )
 
-/**
- * Draws a space-time diagram: time runs down, every event has a row, and a message bends down to the row in which it
- * arrives. The oldest events are left out if there are too many. A screen reader gets sentences instead.
- */
 export const drawSpaceTimeDiagram = (view: SpaceTimeView, columns: number, height: number, theme: Theme): Line[] => {
   if (theme.screenReader) return describeSpaceTime(view, height)
   const { lanes, events, past, replaced = [], lost = [] } = view
@@ -260,7 +251,6 @@ const MAX_DESCRIBED_EVENTS = 50
 /** A rough choice: room for the nodes' names and a few events. */
 const MIN_PANEL_ROWS = 7
 
-/** The space-time diagram as a panel. It has no maximum height, because more rows show more events. */
 export const spaceTimePanel = (view: SpaceTimeView): Panel => ({
   heightRange: () => ({ min: MIN_PANEL_ROWS, max: Number.POSITIVE_INFINITY }),
   draw: (width, height, theme) => drawSpaceTimeDiagram(view, width, height, theme),

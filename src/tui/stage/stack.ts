@@ -4,17 +4,13 @@ import { layoutOf, PAGE_TERMINAL_SIZE } from '../screen/layout.ts'
 import type { Theme } from '../theme.ts'
 import type { HeightRange, Panel } from './panel.ts'
 
-/** A panel with the rows that `layOutPanelStack` has given it. */
 export interface PlacedPanel<P extends Panel = Panel> {
   readonly panel: P
   readonly top: number
   readonly height: number
 }
 
-/**
- * The height range of a stack of panels. The blank rows between them count only towards the maximum, because they are
- * dropped when room is short.
- */
+/** The blank rows between panels count only towards the maximum, because they are dropped when room is short. */
 export const panelStackHeightRange = (panels: readonly Panel[], width: number): HeightRange => {
   const ranges = panels.map(panel => panel.heightRange(width))
   return {
@@ -44,11 +40,7 @@ const heightRequestOf = <P extends Panel>(panel: P, width: number): HeightReques
 const byPriority = ({ panel: a }: HeightRequest<Panel>, { panel: b }: HeightRequest<Panel>): number =>
   Number(a.isOptional ?? false) - Number(b.isOptional ?? false) || (a.allocationOrder ?? 0) - (b.allocationOrder ?? 0)
 
-/**
- * Returns the panels that fit in `rows`, most important first. The first panel is always included, even if it has to be
- * cropped. A panel with `isOptional` is included only if the required panels can still have their preferred (`ideal`)
- * heights.
- */
+/** The most important panel comes first, and is always included, even if it has to be cropped. */
 const selectFittingPanels = <P extends Panel>(
   requests: readonly HeightRequest<P>[],
   rows: number,
@@ -63,13 +55,7 @@ const selectFittingPanels = <P extends Panel>(
   return admitted
 }
 
-/**
- * Shares out the rows among panels that stand one below the other, in the order of `panels`. Panels that do not fit are
- * left out.
- *
- * Each panel first gets its minimum height. If enough rows remain, a blank row goes between neighbours. The panels then
- * grow to their `ideal` heights, and finally to their maximums. In both rounds, the most important panel grows first.
- */
+/** Panels keep their order, and those that do not fit are left out. */
 export const layOutPanelStack = <P extends Panel>(
   panels: readonly P[],
   width: number,
@@ -80,8 +66,6 @@ export const layOutPanelStack = <P extends Panel>(
   let spare = rows - sum(fitting.map(({ min }) => min))
   const gap = spare >= fitting.length - 1 ? 1 : 0
   spare -= gap * (fitting.length - 1)
-  // Hand out the spare rows, most important panel first. Grow every panel to its `ideal` height before growing any
-  // panel to its `max`.
   for (const target of ['ideal', 'max'] as const)
     for (const request of fitting) {
       const growth = Math.min(spare, Math.max(0, request[target] - request.height))
@@ -98,7 +82,6 @@ export const layOutPanelStack = <P extends Panel>(
     })
 }
 
-/** Draws panels one below the other or, for a screen reader, returns their descriptions. */
 export const drawPanelStack = (panels: readonly Panel[], width: number, rows: number, theme: Theme): Line[] => {
   if (theme.screenReader) return panels.flatMap(panel => panel.describe(theme))
   const lines: Line[] = []

@@ -26,7 +26,6 @@ import { MIN_STORY_ROWS, storyPanel, withTimeBar } from './story-panel.ts'
 import type { StoryView } from './story-rows.ts'
 import { tradeoffChartPanel, tradeoffPointsToShow } from './tradeoff.ts'
 
-/** What the stage's panels are built from: a run, and the options for showing it. */
 export interface StageContext {
   readonly run: DrawableRun
   readonly layout: Layout
@@ -35,13 +34,11 @@ export interface StageContext {
   readonly showList: readonly ShowEntry[]
   /** The names of nodes and values that the page's text highlights. The panels highlight them too. */
   readonly highlightedNames: readonly string[]
-  /** What the learner has selected on the map, and the letters that they can type to select something else. */
   readonly selectionState?: MapSelectionState
   /** Whether to fill spare rows with the map and the story, if the page did not ask for them. */
   readonly fillsSpareRows?: boolean
-  /** The minimum height of the story panel, in rows. Other panels shrink to make room for it. */
+  /** Other panels shrink to make room for these rows. */
   readonly minStoryRows?: number
-  /** Drawn above the story. */
   readonly timeBar?: Line
   readonly lastTry?: PanelPageContext['lastTry']
 }
@@ -62,10 +59,7 @@ const MAX_MAP_ROWS = 21
 
 const TWO_LINE_CARD_ROWS = 4
 
-/**
- * A rough estimate of the screen rows that the map needs to show two lines of text on each card, capped at
- * `DEFAULT_MAP_ROWS`. For simplicity, clients count as being as tall as cards.
- */
+/** A rough estimate. For simplicity, clients count as being as tall as cards. */
 const heightForTwoLineCards = ({ cards, clients }: MapView): number => {
   const nodeRowCount = new Set([...cards, ...clients].map(({ spot }) => spot.y)).size
   return Math.min(DEFAULT_MAP_ROWS, TWO_LINE_CARD_ROWS * nodeRowCount + 1)
@@ -78,10 +72,6 @@ const maxMapRows = (context: StageContext, view: MapView): number => {
   return Math.min(MAX_MAP_ROWS, asksFor(context, 'story') ? Math.max(DEFAULT_MAP_ROWS, Math.round(rows * 0.6)) : rows)
 }
 
-/**
- * The height that the map demands on a small screen where it shares the stage with at most the story: all rows except
- * `MIN_STORY_ROWS`. Undefined in any other layout.
- */
 const singlePaneMinMapRows = (context: StageContext): number | undefined =>
   context.layout.isSideBySide || asksForExtraSection(context) ? undefined : context.layout.rows - MIN_STORY_ROWS
 
@@ -100,10 +90,7 @@ const pageContextOf = ({
 const silentWhilePlaying = ({ run }: StageContext, panel: Panel): Panel =>
   run.playing ? { ...panel, describe: () => [] } : panel
 
-/**
- * For each section of the stage, the function that builds its panels. The order of the entries is the order of the
- * sections on the stage, from top to bottom.
- */
+/** The order of the entries is the order of the sections on the stage, from top to bottom. */
 const SECTION_BUILDERS: { readonly [Section in StageSection]: (context: StageContext) => readonly Panel[] } = {
   map: context => {
     const view = buildMapViewOfRun(context.run, context.selectionState, context.showList, context.highlightedNames)
@@ -140,41 +127,25 @@ const SECTION_BUILDERS: { readonly [Section in StageSection]: (context: StageCon
 
 const SECTIONS_IN_ORDER = Object.keys(SECTION_BUILDERS) as readonly StageSection[]
 
-/**
- * The sections to show in addition to those that the page asks for, either to fill spare rows or to help a screen
- * reader.
- */
 const addedSectionsOf = (context: StageContext, screenReader: boolean): readonly StageSection[] => {
   const { showList, run, fillsSpareRows } = context
-  // Add nothing if the page shows only static diagrams. Otherwise the map and the story would show a run that is left
-  // over from an earlier page.
+  // Beside still pictures, the map and the story would show a run that is left over from an earlier page.
   if (!hasLiveContent(showList, run.session.lab)) return []
-  // Add the story for a screen reader, because the map cannot be read aloud. Skip the story if the page has a
-  // space-time diagram (`lanes`), whose description already lists the events.
+  // The map cannot be read aloud, so a screen reader gets the story, unless `lanes` already lists the events.
   if (screenReader) return asksFor(context, 'lanes') ? [] : ['story']
   if (!fillsSpareRows) return []
   return asksForExtraSection(context) ? ['map', 'story'] : ['story']
 }
 
-/**
- * A section's priority when the stage's height is divided among the sections. Lower numbers get their rows first. The
- * usual order is diagrams and charts, then the map, then the story.
- */
 const allocationOrderOf = (context: StageContext, section: StageSection): number => {
   if (section === 'story') return 2
   if (section !== 'map') return 0
-  // In the side-by-side layout, give the map its rows before the charts, because charts shrink more gracefully than
-  // cards. A lab's own diagram (`panel=NAME`) still comes first, because that diagram is the subject of its page.
+  // Charts shrink more gracefully than cards, but a lab's own diagram is the subject of its page and comes first.
   const isMapServedFirst = context.layout.isSideBySide && !asksFor(context, 'panel')
   return isMapServedFirst ? -1 : 1
 }
 
-/**
- * Creates the stage's panels, from top to bottom. The result covers the sections that the page's `showList` asks for,
- * plus any that are added for a tall screen or a screen reader.
- *
- * The panels may not all fit. `isOptional` and `allocationOrder` tell the layout which panels to favour.
- */
+/** The panels, from top to bottom. They may not all fit. */
 export const createStagePanels = (context: StageContext, screenReader: boolean): readonly PanelWithSection[] => {
   const mandatory = mandatorySections(context.showList)
   const wanted = [...requestedSections(context.showList), ...addedSectionsOf(context, screenReader)]

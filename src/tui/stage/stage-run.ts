@@ -11,7 +11,6 @@ import { type Direction, PLAIN_DIRECTION } from './direction.ts'
 import type { Forecast } from './forecast.ts'
 import type { Schedule } from './schedule.ts'
 
-/** The part of a `StageRun` that is needed to draw it. */
 export interface DrawableRun {
   /** When the learner starts watching, in simulated time. Earlier events are set-up, and are left out of the story. */
   readonly setupEndUs: number
@@ -46,10 +45,7 @@ export interface StageRun extends DrawableRun {
 export const pauseStageRun = (run: StageRun): StageRun =>
   run.playing ? { ...run, playing: false, schedule: null, playedMs: 0 } : run
 
-/**
- * The simulated time at which a lab's set-up, such as the first leader election, ends. The run opens at this time, so
- * the learner does not watch the set-up. It is 0 for a lab without one.
- */
+/** The simulated time at which a lab's set-up, such as the first election, ends and the run opens. 0 if it has none. */
 export const setupEndUsOf = (lab: Lab): number => lab.openAtMs * 1000
 
 const storyAfterSetup = ({ story }: LabSession, setupEndUs: number): readonly StoryLine[] =>
@@ -76,10 +72,7 @@ const openSession = (
   return { ...fields, ...AT_REST, skipped: [], session, story: storyAfterSetup(session, fields.setupEndUs) }
 }
 
-/**
- * Opens a lab on the stage. The run is simulated up to `setupEndUs`, where the learner starts watching, and is paused
- * there. `inputs.commands` are scheduled now, and again whenever `restartStageRun` restarts the run.
- */
+/** The run opens paused at `setupEndUs`. `inputs.commands` are scheduled now, and again on every restart. */
 export const createStageRun = (
   lab: Lab,
   inputs: RunInputs = {},
@@ -96,16 +89,12 @@ export const createStageRun = (
 /** Restarts the run with its `script` and without the learner's moves, and pauses at the end of the lab's set-up. */
 export const restartStageRun = (run: StageRun, settings: KnobSettings): StageRun => {
   const { session, script } = run
-  // Carry over only the knobs that the learner can change with a key. The script changes the other knobs, so their
-  // latest values must not apply from the start of the new run.
+  // The script changes the knobs that have no key, so their latest values must not apply from the start.
   const learnerSettings = session.lab.knobs.filter(({ key }) => key !== null).map(({ name }) => [name, settings[name]])
   return openSession(session.reset({ settings: Object.fromEntries(learnerSettings), commands: script }), run)
 }
 
-/**
- * A copy of the run with a new `session`, and the story of that session. If the session was merely rewound, the run
- * keeps its old story, so that the stage can show the later lines dimmed.
- */
+/** A run that was merely rewound keeps its old story, so that the stage can show the later lines dimmed. */
 export const stageRunWithSession = (run: StageRun, session: LabSession): StageRun => {
   const story = storyAfterSetup(session, run.setupEndUs)
   const isRewound = run.story.length > story.length && areShallowEqual(run.session.commands, session.commands)
@@ -120,20 +109,15 @@ const seekPastEvent = (session: LabSession, eventIndex: number): LabSession => {
   return (session.eventCount === eventCount ? session.stepBack() : session).seek({ eventCount })
 }
 
-/** How many events one press of the right arrow may simulate in search of an event that shows on the map. */
 const MAX_EVENTS_PER_ARROW_PRESS = 5000
 
-/**
- * The session at the next event that shows on the map, or at the run's end. Null if the search gives up first, as it
- * does when only hidden heartbeats are left.
- */
+/** Null if the search gives up before such an event or the run's end, as when only hidden heartbeats are left. */
 const sessionAtNextVisibleEvent = ({ session, showsBackgroundTraffic }: StageRun): LabSession | null => {
   const isVisible = (event: TraceEvent): boolean => isEventVisibleOnMap(event, showsBackgroundTraffic)
   const next = session.advanceTo(Number.POSITIVE_INFINITY, { events: MAX_EVENTS_PER_ARROW_PRESS, isAt: isVisible })
   return next.ended || (next.event !== null && isVisible(next.event)) ? next : null
 }
 
-/** The session at the previous event that shows on the map or has a story line, or else at the run's start. */
 const sessionAtPreviousVisibleEvent = ({ session, showsBackgroundTraffic }: StageRun): LabSession => {
   const eventsOnMap = session.trace.filter(event => isEventVisibleOnMap(event, showsBackgroundTraffic))
   const eventIndexes = new Set([...eventsOnMap, ...session.story].map(({ index }) => index))
@@ -142,10 +126,6 @@ const sessionAtPreviousVisibleEvent = ({ session, showsBackgroundTraffic }: Stag
   return seekPastEvent(session, previousEventIndex)
 }
 
-/**
- * Moves the run to the next (1) or previous (-1) event that the stage shows, and pauses. Stays in place if there is no
- * such event within reach.
- */
 export const stepToVisibleEvent = (run: StageRun, direction: 1 | -1): StageRun => {
   const session = direction === 1 ? sessionAtNextVisibleEvent(run) : sessionAtPreviousVisibleEvent(run)
   return pauseStageRun(session === null ? run : stageRunWithSession(run, session))
@@ -160,7 +140,6 @@ export const currentStoryLineIndex = ({ story, session }: Pick<StageRun, 'story'
     return session.story.some(line => line.index === eventIndex && line.text === text)
   })
 
-/** Moves the run to the next or previous story line, skipping other lines about the current event. */
 export const stepStoryLine = (run: StageRun, direction: 1 | -1): StageRun => {
   const { story } = run
   const currentEventIndex = story[currentStoryLineIndex(run)]?.index ?? -1

@@ -26,19 +26,14 @@ export const drawableRunOf = ({
   setupEndUs,
 })
 
-/** Lists the values that a run's drawing depends on. The stage must be redrawn when any of these values changes. */
 export const redrawDependenciesOf = (run: StageRun): readonly DrawableRun[keyof DrawableRun][] =>
   Object.values(drawableRunOf(run))
 
-/**
- * Picks the fields of a run that are needed to draw it. This hook returns the same object until one of them
- * changes, so that a tick that only advances the playback timers redraws nothing.
- */
+/** Keeps its identity across ticks that only advance the playback timers, so that those redraw nothing. */
 export const useDrawableRun = (run: StageRun): DrawableRun =>
   // biome-ignore lint/correctness/useExhaustiveDependencies: the list has every field that `drawableRunOf` reads
   useMemo(() => drawableRunOf(run), redrawDependenciesOf(run))
 
-/** The run's story, as the story panel shows it. */
 export const storyViewOf = (run: DrawableRun, title = 'what happened'): StoryView => ({
   title,
   lines: run.story,
@@ -47,10 +42,6 @@ export const storyViewOf = (run: DrawableRun, title = 'what happened'): StoryVie
   playing: run.playing,
 })
 
-/**
- * How a screen wants a run shown. By default the stage shows `DEFAULT_SHOW_LIST` with the whole story, and highlights
- * nothing.
- */
 export type StageOptions = Partial<Omit<StageContext, 'run' | 'layout'>>
 
 export const stageContextOf = (run: DrawableRun, layout: Layout, options: StageOptions): StageContext => ({
@@ -62,7 +53,6 @@ export const stageContextOf = (run: DrawableRun, layout: Layout, options: StageO
   ...options,
 })
 
-/** Draws the panels of a run, one below the other. */
 export const drawStage = (run: DrawableRun, layout: Layout, theme: Theme, options: StageOptions = {}): Line[] =>
   drawPanelStack(
     createStagePanels(stageContextOf(run, layout, options), theme.screenReader),
@@ -71,7 +61,6 @@ export const drawStage = (run: DrawableRun, layout: Layout, theme: Theme, option
     theme,
   )
 
-/** The panels that `drawStage` shows, each with its top row and its height. */
 export const layOutStage = (
   run: DrawableRun,
   layout: Layout,
@@ -82,14 +71,11 @@ export const layOutStage = (
   return layOutPanelStack(panels, layout.stageColumns, layout.rows)
 }
 
-/** The height of the map, which is always the top panel, or 0 if it is not shown. */
+/** 0 if the map is not shown. */
 export const heightOfMapPanel = (run: DrawableRun, layout: Layout, options: StageOptions): number =>
   layOutStage(run, layout, options).find(({ panel }) => panel.section === 'map')?.height ?? 0
 
-/**
- * The machines whose card on the map is too narrow to hold its first and most important line inside the padding. Each
- * comes with that line (`text`) and the columns available (`room`). Empty if the map is not shown.
- */
+/** Checks only the first, most important line of each card. `room` is in columns. */
 export const nodesWithOverlongCardText = (
   run: StageRun,
   layout: Layout,
@@ -105,10 +91,7 @@ export const nodesWithOverlongCardText = (
   })
 }
 
-/**
- * The id of the node or message at this cell of the stage, or null. Pass the `options` that the stage was
- * drawn with, because `showList` and the selection affect the map's layout.
- */
+/** The id of the node or message at this cell, or null. Pass the `options` that the stage was drawn with. */
 export const hitTestStage = (
   run: DrawableRun,
   layout: Layout,

@@ -5,10 +5,7 @@ import type { Panel } from './panel.ts'
 import { drawSequenceDiagram, minSequenceDiagramWidth, type SequenceDiagramView } from './sequence-diagram.ts'
 import { describeStoryForScreenReader, drawStory, type StoryView, storyHeading, storyRows } from './story-rows.ts'
 
-/**
- * The maximum width of the story's text. On a wide screen this keeps each line close to its arrow in the sequence
- * diagram beside it, and the diagram gets the spare columns.
- */
+/** On a wide screen, this keeps each line of the story close to its arrow in the sequence diagram. */
 const MAX_STORY_TEXT_COLUMNS = 56
 const MAX_LANE_COLUMNS = 14
 
@@ -41,7 +38,6 @@ const drawRowsWithSequenceDiagram = memoizeLast(
   },
 )
 
-/** Draws the story with each message's arrow on the row of its story line. The screen calls this view the timeline. */
 export const drawStoryWithSequenceDiagram = (
   story: StoryView,
   diagram: SequenceDiagramView,
@@ -70,7 +66,6 @@ export const withTimeBar = (story: Panel, timeBar: Line): Panel => ({
       : [timeBar, blankLine, ...story.draw(width, height - 2, theme)],
 })
 
-/** The story as a panel, with the sequence diagram beside its lines unless `diagram` is null. */
 export const storyPanel = (
   story: StoryView,
   diagram: SequenceDiagramView | null,

@@ -5,7 +5,6 @@ import type { Style, Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import { wrapText } from '../wrap-text.ts'
 
-/** The data of the story panel in the lower part of the stage. */
 export interface StoryView {
   readonly title: string
   readonly lines: readonly StoryLine[]
@@ -20,7 +19,6 @@ export interface StoryView {
   readonly isPreview?: boolean
 }
 
-/** Draws `title` and `rightText` with a horizontal line between them, as in `what happened ────── 1.03 s ▶`. */
 export const drawPanelHeading = (title: string, rightText: string, width: number, theme: Theme): Line => {
   const used = stringWidth(title) + stringWidth(rightText) + 2
   return line(
@@ -29,7 +27,6 @@ export const drawPanelHeading = (title: string, rightText: string, width: number
   )
 }
 
-/** The story's heading, with the simulated time and whether the run is playing. */
 export const storyHeading = (view: StoryView, width: number, theme: Theme): Line => {
   if (view.nowUs === null) return drawPanelHeading(view.title, '', width, theme)
   const seconds = formatUsAsSeconds(view.nowUs)
@@ -73,7 +70,7 @@ const rowsOf = (
   return texts.map((text, row) => (row === 0 ? [...head, ...text] : [{ text: ' '.repeat(lineWidth(head)) }, ...text]))
 }
 
-/** A screen row of the story: its text, and the story line that starts in it (null if it continues a wrapped line). */
+/** `storyLine` is null in a row that continues a wrapped line. */
 interface StoryRow {
   readonly text: Line
   readonly storyLine: StoryLine | null
@@ -89,8 +86,7 @@ export const storyRows = (
   height: number,
   theme: Theme,
 ): readonly StoryRow[] => {
-  // Lay out only the story lines near the current line, because a long run has hundreds. Each line takes at least one
-  // row, so lines further away cannot be visible. `view.current` is -1 if no line has happened yet.
+  // A long run has hundreds of lines. Each takes at least one row, so only those near the current one can be visible.
   const { current, deciding = current } = view
   const first = Math.max(0, deciding - height)
   const near = view.lines.slice(first, Math.max(0, deciding) + height + 2)
@@ -111,17 +107,12 @@ export const storyRows = (
   )
   const end = Math.max(height, last + 1 + below)
   const shown = rows.slice(Math.max(0, end - height), end)
-  // Drop any wrapped story line that the top or bottom edge would cut in two. A row whose `storyLine` is null continues
-  // the row above it.
+  // Drop any wrapped story line that the top or bottom edge would cut in two.
   const cut = [shown[0], rows[end]].flatMap(row => (row !== undefined && row.storyLine === null ? [row.index] : []))
   return shown.filter(({ index }) => !cut.includes(index))
 }
 
-/**
- * Describes the story up to the current line for a screen reader. The running clock and the marker for the current line
- * are left out, so that the text does not change with every frame. After a rewind, the text ends with `back at` and the
- * current line. A preview is described in full.
- */
+/** The running clock and the current line's marker are left out, so that the text does not change with every frame. */
 export const describeStoryForScreenReader = (
   { title, lines, current, isPreview }: StoryView,
   { glyph }: Theme,
@@ -136,7 +127,6 @@ export const describeStoryForScreenReader = (
   )
 }
 
-/** Draws the story's heading and sentences, padded to `height` rows. */
 export const drawStory = (view: StoryView, width: number, height: number, theme: Theme): Line[] => {
   const rows = storyRows(view, width, height - 1, theme).map(({ text }) => text)
   return [

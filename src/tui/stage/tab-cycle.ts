@@ -14,23 +14,13 @@ import { hasLiveContent, isExtraSection, requestedSections } from './requested-s
  */
 export type StageMode = 'default' | 'map' | 'timeline' | 'tries'
 
-/** Where the next press of `tab` leads, and what the footer calls that place. */
 export interface TabDestination {
   readonly stageMode: StageMode
   readonly focus: Pane
-  /** The word that the footer shows next to `tab`, such as "map" or "timeline". */
   readonly label: string
 }
 
-/**
- * Returns what the next press of `tab` will show, or null if there is nothing else to see. Repeated presses cycle
- * through:
- *
- * 1. The panels that the page asks for in `showList`.
- * 2. The map and the story, if the page shows a diagram or chart instead.
- * 3. The timeline, which is the story with a sequence diagram.
- * 4. The prose, if the screen is too small to show the prose beside the stage.
- */
+/** Null if there is nothing else to see. */
 export const tabKeyDestination = (
   stageMode: StageMode,
   showList: readonly ShowEntry[],
@@ -42,15 +32,12 @@ export const tabKeyDestination = (
   const showsRun = hasLiveContent(showList, lab)
   if (showList.length === 0 || (isSideBySide && !showsRun)) return null
   if (!isSideBySide && focus === 'prose') return { stageMode: 'default', focus: 'stage', label: 'picture' }
-  // Return to the page's initial view if there is nothing further to show. The timeline is the last view, and a page
-  // without a run has no map or timeline.
   if (stageMode === 'timeline' || !showsRun)
     return { stageMode: 'default', focus: 'prose', label: isSideBySide ? 'page' : 'words' }
   const [asksForMap, asksForStory] = [showList.includes('map'), showList.includes('story')]
   const asksForExtraSection = requestedSections(showList).some(isExtraSection)
   const alreadyShowsMapAndStory = isWide && asksForMap && asksForStory
   if (stageMode === 'default' && asksForExtraSection && !alreadyShowsMapAndStory) {
-    // Choose the footer's label for `tab` by what the learner gains: "story" if only the story is new.
     const addsOnlyStory = !isWide && asksForMap && !asksForStory
     return { stageMode: 'map', focus: 'stage', label: addsOnlyStory ? 'story' : 'map' }
   }
@@ -59,20 +46,17 @@ export const tabKeyDestination = (
 
 const TAB_HINT_PRIORITY = { extra: 0, essential: 4 }
 
-/** The footer's hint for `tab`, or an empty list if `tab` leads nowhere. */
 export const tabHints = (
   destination: TabDestination | null,
   stageMode: StageMode,
   isSideBySide: boolean,
 ): readonly KeyHint[] => {
   if (destination === null) return []
-  // Let a crowded footer drop this hint first if the prose and the page's panels are both visible already, and `tab`
-  // leads only to the optional timeline view.
+  // A crowded footer can spare this hint if both panes are visible and `tab` leads only to the timeline.
   const isExtra = isSideBySide && stageMode === 'default' && destination.stageMode === 'timeline'
   return [{ key: 'tab', label: destination.label, priority: TAB_HINT_PRIORITY[isExtra ? 'extra' : 'essential'] }]
 }
 
-/** The `show:` entries to draw in `stageMode`: the page's own `showList`, the timeline, or the map with the story. */
 export const showListForStageMode = (stageMode: StageMode, showList: readonly ShowEntry[]): readonly ShowEntry[] => {
   if (stageMode === 'default' || stageMode === 'tries') return showList
   // The stage draws a lone `story` entry as the full timeline: the story with a sequence diagram beside it.

@@ -10,14 +10,10 @@ import type { Panel } from './panel.ts'
 import { drawPanelHeading } from './story-rows.ts'
 
 interface ShownPoint extends TradeoffChartPoint {
-  /** Whether this point stands for the current setting of the knob that the chart varies. */
   readonly isChosen: boolean
 }
 
-/**
- * The points of the lab's tradeoff chart, or none if the lab has no such chart. The chart varies one knob, such as the
- * read quorum, and has an estimated point for each value. The point for the session's current value has `isChosen`.
- */
+/** One estimated point for each value of the knob that the chart varies, such as the read quorum. */
 export const tradeoffPointsToShow = ({ lab, settings }: LabSession): readonly ShownPoint[] =>
   estimateTradeoffChartPoints(lab, settings).map(point => ({
     ...point,
@@ -28,17 +24,12 @@ const formatStaleShare = (share: number): string => formatPercent(Number(share.t
 
 const formatWait = (ms: number): string => `${Math.round(ms)} ms`
 
-/**
- * Formats a point, as in `2 copies: 50 % stale, 42 ms`. The parts are the knob's value, the share of stale reads, and
- * the time to write and then read (the sum of the two median latencies).
- */
 const formatPoint = ({ label, staleFraction, writePlusReadMs }: TradeoffChartPoint): string =>
   `${label}: ${formatStaleShare(staleFraction)} stale, ${formatWait(writePlusReadMs)}`
 
 /** The columns to the left of the vertical axis, enough for `100 %`. */
 const AXIS_LABEL_COLUMNS = 5
 
-/** The cells that one point or label occupies in the scatter plot. A point is one column wide. */
 interface Footprint {
   readonly x: number
   readonly y: number
@@ -48,13 +39,11 @@ interface Footprint {
 /** The minimum number of columns between two labels, so that they do not read as one. */
 const LABEL_GAP_COLUMNS = 3
 
-/** Whether two points or labels are in the same row without enough space between them. */
 const areTooClose = (a: Footprint, b: Footprint): boolean => {
   const gap = a.width > 1 && b.width > 1 ? LABEL_GAP_COLUMNS : 1
   return a.y === b.y && a.x < b.x + b.width + gap && b.x < a.x + a.width + gap
 }
 
-/** Finds a place beside, above or below a point where a label of this width covers nothing. */
 const findLabelPlace = (
   point: Footprint,
   width: number,
@@ -80,10 +69,6 @@ const findLabelPlace = (
   )
 }
 
-/**
- * Draws a scatter plot with a point for each value of one knob. The x axis is the time spent waiting for a write and
- * then a read. The y axis is the share of stale reads.
- */
 export const drawTradeoffChart = (
   points: readonly ShownPoint[],
   width: number,
@@ -131,7 +116,6 @@ export const drawTradeoffChart = (
   return [drawPanelHeading('share of stale reads', '', width, theme), ...canvas.lines()]
 }
 
-/** The panel for `show: tradeoff`, which plots stale reads against latency. */
 export const tradeoffChartPanel = (points: readonly ShownPoint[]): Panel => ({
   heightRange: () => ({ min: 7, max: 19 }),
   draw: (width, height, theme) => drawTradeoffChart(points, width, height, theme),

@@ -12,7 +12,6 @@ export interface PartitionWall {
   readonly sideByNode: ReadonlyMap<string, boolean>
 }
 
-/** The connected components of a set of machines. `isConnected` says whether two of them are directly connected. */
 const connectedGroupsOf = (
   ids: readonly string[],
   isConnected: (a: string, b: string) => boolean,
@@ -28,21 +27,14 @@ const connectedGroupsOf = (
   return [...new Set(group.values())].map(name => ids.filter(id => group.get(id) === name))
 }
 
-/**
- * The column (`x`) or row (`y`) midway between two groups of boxes. Null unless every box in `first` comes before every
- * box in `second`, with a gap between the groups.
- */
+/** Null unless every box in `first` comes before every box in `second`, with a gap between the groups. */
 const dividingLine = (first: readonly CellBox[], second: readonly CellBox[], axis: 'x' | 'y'): number | null => {
   const end = Math.max(...first.map(box => box[axis] + (axis === 'x' ? box.width : box.height)))
   const next = Math.min(...second.map(box => box[axis]))
   return next > end ? end + Math.floor((next - end - 1) / 2) : null
 }
 
-/**
- * Finds the line to draw across the map for a network partition. The links that are cut both ways must split the
- * machines into exactly two groups, and one vertical or horizontal line must be able to separate the groups. Otherwise
- * the result is null.
- */
+/** Null unless the two-way cuts split the machines into exactly two groups that one straight line can separate. */
 const findPartitionWall = (
   isCut: (from: string, to: string) => boolean,
   clients: MapView['clients'],

@@ -11,25 +11,14 @@ import { chipOfLabel, textSpanOfLabel } from './label.ts'
 
 /** Each branch takes four rows: the labels above its tree nodes, the nodes, the labels below them, and its caption. */
 const BRANCH_ROWS = 4
-/**
- * If the tree is too wide, long chains of tree nodes are replaced by a count such as `9 more`. These are the minimum
- * lengths of such a chain in the first pass and, if that is not enough, in the second.
- */
+/** The shortest chain of nodes that is folded into a count such as `9 more`, in the first pass and in the second. */
 const FOLD_THRESHOLDS = [8, 4]
-/**
- * A tree that is too wide has its oldest ancestors replaced by a label such as `7 earlier`, but only if at least this
- * many can be replaced. Replacing fewer would save little, because the label is as wide as two or three tree nodes.
- */
+/** Folding fewer would save little, because a label such as `7 earlier` is as wide as two or three tree nodes. */
 const MIN_FOLDED_ANCESTORS = 4
 
-/**
- * A column of the diagram. Its `form` says what it shows: the `root`, the tree nodes at one depth (in `full` or as
- * `small` squares), or a `count` such as `9 more` that stands for several hidden columns.
- */
+/** `full` and `small` show the nodes at one depth. A `count` such as `9 more` stands for several hidden columns. */
 interface TreeColumn {
-  /**
-   * The distance from the tree's root, or -1 for a column that counts hidden ancestors with a text like `7 earlier`.
-   */
+  /** The distance from the root, or -1 for the column that counts hidden ancestors. */
   readonly depth: number
   /**
    * Whether the column has a labelled node, a fork or a branch's tip. Such a column is dropped only as a last resort.
@@ -67,14 +56,6 @@ const countColumn = (depth: number, text: string): TreeColumn => ({
   width: text.length + 1,
 })
 
-/**
- * Fits the tree's columns into `width`. It takes these steps in order, and stops as soon as the columns fit:
- *
- * 1. Replace the common ancestors by a count.
- * 2. Shrink the tree nodes to small squares (`■`).
- * 3. Replace each sequence of tree nodes without a label, fork or tip by a count.
- * 4. Drop the columns nearest the root.
- */
 const fitColumns = (branches: readonly BranchRow[], width: number): readonly TreeColumn[] => {
   const columns = fullColumns(branches)
   const all = (): readonly TreeColumn[] =>
@@ -168,10 +149,7 @@ const describeBranch = ({ elements, caption, parent }: BranchRow): readonly Line
     ),
   ].map(text => [textSpanOfLabel({ text })])
 
-/**
- * A panel that draws a tree with long branches, such as a blockchain, from left to right. If the tree is too wide or
- * too tall, labels such as `9 more` or `2 more branches` stand in for the parts that are left out.
- */
+/** Draws a tree with long branches, such as a blockchain, from left to right. */
 export const branchesPanel = ({ branches }: BranchesShape): Panel => ({
   // Always keep room for a second branch, so that nothing moves when the tree first forks.
   heightRange: () => ({ min: 2 * BRANCH_ROWS, max: Math.max(2, branches.length) * BRANCH_ROWS }),

@@ -3,22 +3,14 @@ import { prominenceOf, type Style } from '../../theme.ts'
 import { directionBit, directionOf, SOLID_LINE_GLYPHS } from '../directions.ts'
 import type { Point } from '../free-space.ts'
 
-/** A `Point` on the canvas, written as a pair. */
 export type PointTuple = readonly [x: number, y: number]
 
-/**
- * A line that joins the nodes of a diagram. `cells` lists its start, any waypoints and its end. Between two consecutive
- * entries, the line runs horizontally first and then vertically.
- */
+/** Between two consecutive `cells`, the line runs horizontally first and then vertically. */
 export interface Connector {
   readonly cells: readonly PointTuple[]
   readonly style: Style
 }
 
-/**
- * Draws the connectors, with corners where they bend and joints where they meet. A cell that several connectors share
- * gets the most prominent of their styles.
- */
 export const drawConnectors = (canvas: Canvas, connectors: readonly Connector[]): void => {
   const directionMaskByCell = new Map<string, number>()
   const drawTowards = (cell: Point, neighbour: Point, style: Style): void => {

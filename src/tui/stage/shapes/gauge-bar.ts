@@ -4,10 +4,7 @@ import type { Line, TextSpan } from '../../line.ts'
 import type { Theme } from '../../theme.ts'
 import { barText } from '../charts.ts'
 
-/**
- * The fill character for a part of a gauge. `index` is the position of the part's name in the legend. The characters
- * tell neighbouring parts apart even without colour, and repeat after five parts.
- */
+/** `index` is the part's position in the legend. The characters tell neighbouring parts apart even without colour. */
 export const gaugeFillOf = (index: number, unicode: boolean): string => (unicode ? '█▒▓═║' : '#=%+o').charAt(index % 5)
 
 /** The amount that fills the whole bar. Never 0, because it is used as a divisor. */
@@ -16,10 +13,7 @@ const scaleOf = ({ parts, max, limit }: Gauge): number => {
   return Math.max(max, limit?.amount ?? 0, total) || 1
 }
 
-/**
- * The column of the marker for a gauge's limit, if it has one, in a bar `width` columns wide. The marker is inserted as
- * a column of its own, so that it covers none of the bar.
- */
+/** The marker is inserted as a column of its own, so that it covers none of the bar. */
 export const gaugeLimitColumn = (gauge: Gauge, width: number): number | undefined => {
   if (gauge.limit === undefined) return undefined
   const column = Math.round((gauge.limit.amount / scaleOf(gauge)) * (width - 1))
@@ -36,13 +30,12 @@ const cellCounts = (unroundedWidths: readonly number[]): readonly number[] => {
   return counts.map((count, index) => (index === largest && count > 0 ? Math.max(1, count - excess) : count))
 }
 
-/** The columns that the bar's parts can fill: all but the column of the limit's marker. */
 const fillableWidth = ({ limit }: Gauge, width: number): number => Math.max(0, limit ? width - 1 : width)
 
 const unroundedPartWidths = (gauge: Gauge, width: number): readonly number[] =>
   gauge.parts.map(({ amount }) => (Math.max(0, amount) / scaleOf(gauge)) * fillableWidth(gauge, width))
 
-/** The column at which each part of a gauge's stacked bar begins, or undefined for an empty part. */
+/** Undefined for an empty part. */
 export const gaugePartStartColumns = (gauge: Gauge, width: number): readonly (number | undefined)[] =>
   cellCounts(unroundedPartWidths(gauge, width)).map((count, index, counts) => {
     if (count === 0) return undefined
@@ -52,10 +45,6 @@ export const gaugePartStartColumns = (gauge: Gauge, width: number): readonly (nu
     return limitColumn !== undefined && start >= limitColumn ? start + 1 : start
   })
 
-/**
- * Draws a gauge's stacked bar, `width` columns wide. Each named part gets its fill pattern from the position of its
- * name in `legendNames`.
- */
 export const drawGaugeBar = (gauge: Gauge, legendNames: readonly string[], width: number, theme: Theme): Line => {
   const { glyph, unicode } = theme
   const fillableCells = fillableWidth(gauge, width)
@@ -63,8 +52,7 @@ export const drawGaugeBar = (gauge: Gauge, legendNames: readonly string[], width
   const cellsPerPart = cellCounts(unroundedWidths)
   const filled = gauge.parts.flatMap(({ name, tint = 'plain' }, index): TextSpan[] => {
     const fill = gaugeFillOf(name === undefined ? 0 : legendNames.indexOf(name), unicode)
-    // If the last part is narrower than one cell, draw it as a sliver, such as `▎`. Earlier parts always get at least a
-    // whole cell, because a sliver would leave a hole in the middle of the bar.
+    // Only the last part may be a sliver, such as `▎`, because an earlier one would leave a hole in the bar.
     const isLast = index === cellsPerPart.findLastIndex(count => count > 0)
     const usesPartialBlock = unicode && isLast && fill === glyph.block && unroundedWidths[index]! < 1
     const cells = usesPartialBlock ? barText(unroundedWidths[index]!, 1, 1, theme) : fill.repeat(cellsPerPart[index]!)

@@ -17,19 +17,14 @@ import { textSpanOfLabel } from './label.ts'
 
 const MAX_PANEL_COLUMNS = 84
 const MIN_BAR_COLUMNS = 18
-/**
- * The columns reserved for the gauges' readings, so that the bars keep their length as the numbers change. It is a
- * rough choice, which fits a reading like `120 of 1000`.
- */
+/** Reserved so that the bars keep their length as the numbers change. A rough choice, which fits `120 of 1000`. */
 const MIN_VALUE_COLUMNS = 11
-/** The most gauges that count towards the panel's minimum height. Further gauges are drawn only if there is space. */
+/** Further gauges are drawn only if there is space. */
 const MAX_REQUIRED_GAUGES = 5
 
 interface Layout {
   readonly width: number
-  /**
-   * Whether the label and the value go above the bar. They do if placing them beside the bar would leave it too short.
-   */
+  /** Whether the label and the value go above the bar. */
   readonly isStacked: boolean
   readonly barLeft: number
   readonly barWidth: number
@@ -51,10 +46,6 @@ const layoutOf = (gauges: readonly Gauge[], available: number): Layout => {
     : { width, isStacked: false, barLeft, barWidth }
 }
 
-/**
- * The legend's entries, one for each distinct name among the gauges' parts. An entry shows an `amountText` only if a
- * single part has that name.
- */
 const legendOf = (gauges: readonly Gauge[]): readonly NamedPart[] => {
   const byName = new Map<string, NamedPart>()
   for (const { name, ...part } of gauges.flatMap(({ parts }) => parts))
@@ -63,10 +54,7 @@ const legendOf = (gauges: readonly Gauge[]): readonly NamedPart[] => {
   return [...byName.values()]
 }
 
-/**
- * Lays out the legend. An entry that shows an amount starts a new line, so that a growing number does not rewrap the
- * legend and change its height.
- */
+/** An entry with an amount starts a new line, so that a growing number does not change the legend's height. */
 const legendLines = (legend: readonly NamedPart[], width: number, unicode: boolean): readonly Line[] => {
   const lines: TextSpan[][] = []
   for (const [index, part] of legend.entries()) {
@@ -85,11 +73,7 @@ const legendLines = (legend: readonly NamedPart[], width: number, unicode: boole
   return lines
 }
 
-/**
- * Labels the parts of a gauge's bar, with one label per row and a line from each label up to its part. The rightmost
- * part comes first, so that no line crosses a label. Empty parts are listed last, without a line. Returns undefined if
- * a label does not fit.
- */
+/** The rightmost part comes first, so that no line crosses a label. Undefined if a label does not fit. */
 const partCallouts = (
   gauge: Gauge,
   { width, barLeft, barWidth }: Layout,
@@ -125,10 +109,6 @@ const limitLine = (gauge: Gauge, { width, barLeft, barWidth }: Layout, { glyph }
     : [blanks(column - length), label, { text: ` ${glyph.bottomRight}` }]
 }
 
-/**
- * Whether to draw the limit's label below this gauge. Consecutive gauges whose limits have the same label show it once,
- * below the last of them.
- */
 const showsLimitLabel = (gauge: Gauge, next: Gauge | undefined): boolean =>
   Boolean(gauge.limit?.label) && gauge.limit?.label !== next?.limit?.label
 
@@ -145,10 +125,7 @@ const hasNamedParts = ({ parts }: Gauge): boolean => parts.some(({ name }) => na
 const isUrgent = ({ label, value, note }: Gauge): boolean =>
   [label, value, note].some(text => text?.tint === 'bad' || text?.tint === 'highlight')
 
-/**
- * The gauges that fit, in their original order. Urgent gauges (`isUrgent`) are kept in preference to others. If some
- * gauges are left out, one row is reserved for saying how many.
- */
+/** If some gauges are left out, one row is reserved for saying how many. */
 const selectGauges = (gauges: readonly Gauge[], layout: Layout, rows: number): readonly Gauge[] => {
   if (rowCount(gauges, layout) <= rows) return gauges
   const ranked = gauges.toSorted((a, b) => Number(isUrgent(b)) - Number(isUrgent(a))).slice(0, Math.max(1, rows))
@@ -198,14 +175,13 @@ const describeGauge = ({ label, value, parts, limit, note }: Gauge): string => {
   return `${clauses.filter(Boolean).join('; ')}.`
 }
 
-/** Draws labelled bars one below the other, with their readings, their limits and a shared legend. */
 export const gaugesPanel = ({ gauges }: GaugesShape): Panel => ({
   heightRange: width => {
     const layout = layoutOf(gauges, width)
-    // Assume Unicode, because no theme is available here. The choice does not affect the legend's height.
+    // No theme is available here, and the choice does not affect the legend's height.
     const unicode = true
     const legendRows = legendLines(legendOf(gauges), layout.width, unicode).length
-    // Reserve a row for the text `and 3 more`, which appears when some gauges do not fit.
+    // For the text `and 3 more`.
     const overflowRows = gauges.length > MAX_REQUIRED_GAUGES ? 1 : 0
     return {
       min: rowCount(gauges.slice(0, MAX_REQUIRED_GAUGES), layout) + legendRows + overflowRows,

@@ -5,15 +5,12 @@ import { sanitizeLine } from '../../sanitize.ts'
 import { stringWidth } from '../../width.ts'
 import { wrapLabel } from './label.ts'
 
-/** The wrapped text of one cell, annotation or arrow in a grid's row. `x` and `width` are in terminal columns. */
+/** `x` and `width` are in terminal columns. */
 export interface PlacedText {
   readonly x: number
   readonly width: number
   readonly lines: readonly TintedLabel[]
-  /**
-   * `filled` draws the text on a solid block, as in `GridCell`. If `tentative` is set too, the block becomes a dashed
-   * outline, which marks something that is not yet final.
-   */
+  /** Draws the text on a solid block. With `tentative`, the block becomes a dashed outline. */
   readonly filled?: boolean | undefined
   readonly tentative?: boolean | undefined
   readonly centred?: boolean
@@ -21,14 +18,11 @@ export interface PlacedText {
   readonly topOffset?: number
 }
 
-/** A grid row whose text has been wrapped and positioned. `height` is in lines. */
 export interface PlacedRow {
   readonly texts: readonly PlacedText[]
   readonly height: number
-  /** Whether a box is drawn around the row's cells. */
   readonly isFramed?: boolean
   readonly dividerAfter?: number | undefined
-  /** Whether request and reply arrows (`GridRow.exchange`) run between this row and the next. */
   readonly hasArrowsToNextRow?: boolean
   readonly timer?: GridRow['timer']
   readonly wallBelow?: string | undefined
@@ -36,7 +30,6 @@ export interface PlacedRow {
   readonly arrowsBelow?: GridRow['arrowsBelow']
 }
 
-/** The position of a visible grid column. `x` and `width` are in terminal columns. */
 export interface PlacedColumn {
   /** The column's index in `GridShape.columns`, which includes columns that have scrolled out of view. */
   readonly index: number
@@ -44,10 +37,7 @@ export interface PlacedColumn {
   readonly width: number
 }
 
-/**
- * A grid laid out for one width. `columns` has the grid columns that are in view, and `gap` is the number of spaces
- * between them.
- */
+/** `columns` has only the grid columns that are in view. */
 export interface GridLayout {
   readonly columns: readonly PlacedColumn[]
   readonly gap: number
@@ -59,15 +49,11 @@ export interface GridLayout {
   readonly hiddenColumnsAtRight: number
 }
 
-/** The extra width of a cell that is drawn as a solid block (`filled`), which has a space or a bracket at each end. */
+/** A `filled` cell has a space or a bracket at each end. */
 const PADDING = 2
-/** The number of spaces between columns if the grid has room to spare. A tight grid has a single space. */
 const WIDE_GAP = 3
 const MIN_WIDTH_FOR_WIDE_GAP = 70
-/**
- * A row's remark (`note`) goes beside the row if this many columns are free there, or if it fits there unwrapped.
- * Otherwise it goes below the row.
- */
+/** With less room beside its row, a note that would have to wrap goes below the row. */
 const MIN_NOTE_WIDTH = 10
 
 const timerWidthFor = (panelWidth: number): number => (panelWidth >= MIN_WIDTH_FOR_WIDE_GAP ? 14 : 5)
@@ -81,10 +67,6 @@ const labelsOf = (cell: GridCell | undefined): readonly TintedLabel[] =>
 const isOnBlock = (cell: GridCell | undefined, label: TintedLabel): boolean =>
   cell?.filled === true && (label === cell || label.tint !== 'struck')
 
-/**
- * The width of the widest text in the cells, including padding. If `split` is given, it cuts each text into pieces, and
- * the widest piece is measured.
- */
 const widthOf = (cells: Cells, split = (text: string): string[] => [text]): number =>
   Math.max(
     0,
@@ -121,10 +103,7 @@ const shrink = (widths: readonly number[], min: readonly number[], room: number)
   return result
 }
 
-/**
- * The width of the row headers, followed by the width of each column. To fit `room`, each may shrink to the width of
- * its longest word. If the columns form a `sequence`, like the entries of a log, they scroll instead of shrinking.
- */
+/** The row headers come first. The columns of a `sequence`, such as a log, scroll instead of shrinking. */
 const columnWidths = (shape: GridShape, room: number): readonly number[] => {
   const { rows, columns, corner = '', headWidth = 0, cellWidth = 0 } = shape
   const all: readonly Cells[] = [
@@ -139,10 +118,7 @@ const columnWidths = (shape: GridShape, room: number): readonly number[] => {
   return shrink(natural, longestWords, room)
 }
 
-/**
- * The first and last index of the grid columns that fit into `room`. The range includes the column in focus, such as a
- * log's newest entry, and if possible the one before it. Beyond those, it prefers later columns to earlier ones.
- */
+/** Both indexes are inclusive. The range includes the column in focus, such as a log's newest entry. */
 const visibleRange = (shape: GridShape, widths: readonly number[], room: number): readonly [number, number] => {
   const end = widths.length - 1
   const focus = shape.sequence?.focus ?? shape.frame?.columnIndexes[0] ?? (shape.sequence ? end : 0)
@@ -156,7 +132,6 @@ const visibleRange = (shape: GridShape, widths: readonly number[], room: number)
   return [first, last]
 }
 
-/** Adds a row's `note`: beside the row at `xBeside` if there is room, or else below the row at `xBelow`. */
 const withNote = (
   row: PlacedRow,
   note: TintedLabel | undefined,
@@ -172,7 +147,6 @@ const withNote = (
 
 const ARROW_WIDTH = 2
 
-/** Adds two labelled arrows below a row: a request down to the next row, and the reply back up. */
 const withRequestAndReplyArrows = (row: PlacedRow, exchange: GridRow['exchange'], width: number): PlacedRow => {
   if (exchange === undefined) return row
   const { down, up } = exchange
@@ -192,20 +166,15 @@ const withRequestAndReplyArrows = (row: PlacedRow, exchange: GridRow['exchange']
   }
 }
 
-/** The widths of a grid's row headers and of all its columns, in view or not, and the spaces between them. */
+/** `widths` covers all columns, in view or not. */
 interface GridWidths {
   readonly headWidth: number
   readonly widths: readonly number[]
   readonly gap: number
 }
 
-/**
- * Computes the widths of a grid's row headers, columns and gaps, to fit in `room`, which is `panelWidth` less any
- * border on the right.
- */
 const measureGrid = (shape: GridShape, panelWidth: number, room: number): GridWidths => {
   const count = shape.columns.length
-  // Reserve one space before each column.
   const minSpaces = count
   const reservedForNotes = shape.noteWidth ? shape.noteWidth + 1 : 0
   const [textHeadWidth = 0, ...wantedWidths] = columnWidths(shape, room - minSpaces - reservedForNotes)
@@ -213,14 +182,12 @@ const measureGrid = (shape: GridShape, panelWidth: number, room: number): GridWi
   const wantedHeadWidth = Math.max(textHeadWidth, timerEnd)
   const omittedAtLeft = shape.sequence?.earlier ?? 0
   const scrolls = omittedAtLeft > 0 || wantedHeadWidth + sum(wantedWidths) + minSpaces > room
-  // Widen the row headers of a scrolling grid to fit the label above them, such as `3 earlier`, which says how many
-  // columns have scrolled out of view. Allow for the largest possible number, but use at most half of `room`.
+  // The row headers of a scrolling grid must fit the label above them, such as `3 earlier`, at its longest.
   const total = omittedAtLeft + count + (shape.sequence?.later ?? 0)
   const longestScrollLabel = shape.sequence ? `${total}-${total} of ${total}` : `${total} earlier`
   const headWidth = scrolls
     ? Math.min(Math.max(wantedHeadWidth, longestScrollLabel.length), Math.floor(room / 2))
     : wantedHeadWidth
-  // No column may be too wide to fit beside the row headers.
   const widths = wantedWidths.map(width => Math.min(width, room - headWidth - 1))
   const noteWidth = shape.noteWidth ?? widthOf(shape.rows.map(({ note }) => note))
   const fitsWideGaps = headWidth + sum(widths) + (count + 1) * WIDE_GAP + noteWidth <= room
@@ -233,7 +200,6 @@ const cornerOf = ({ corner = '', sequence }: GridShape, earlier: number, shown: 
   return earlier > 0 ? `${earlier} earlier` : corner
 }
 
-/** Decides which columns are shown and how wide they are, and wraps their text. */
 export const layOutGrid = (shape: GridShape, width: number): GridLayout => {
   const reservesRowFrames = shape.rows.some(({ frame }) => frame !== undefined)
   // A box around rows or columns, or a divider, may need a vertical line to the right of the last column.

@@ -12,10 +12,7 @@ import { type GridLayout, layOutGrid, type PlacedRow } from './grid-layout.ts'
 import { chipOfLabel, textSpanOfLabel, wrapLabel } from './label.ts'
 import { clockFace } from './marks.ts'
 
-/**
- * A grid insists on at most this many screen lines. A taller grid leaves out rows if space is short, rather than push
- * other panels off the stage. The number is a rough choice.
- */
+/** A taller grid leaves out rows rather than push other panels off the stage. The number is a rough choice. */
 const MAX_REQUIRED_LINES = 12
 
 const cellText = ({ text, detail }: GridCell): string => (detail?.text ? `${text} (${detail.text})` : text)
@@ -32,10 +29,9 @@ const footerHeight = ({ frame, divider }: GridShape, width: number): number =>
 const bodyHeight = ({ header, rows }: GridLayout): number =>
   rows.reduce((total, { height }) => total + height, header.height)
 
-/** Returns the total number of blank lines that the grid needs to separate its rows. */
 const separatorLineCount = (layout: GridLayout): number => {
   const { rows } = layout
-  // Add no lines if arrows join the rows, because an arrow must touch the rows at both its ends.
+  // An arrow must touch the rows at both its ends.
   if (rows.some(({ hasArrowsToNextRow }) => hasArrowsToNextRow)) return 0
   // Leave a line above and below every row, for the edges of a frame around the row.
   if (layout.reservesRowFrames) return rows.length + 1
@@ -43,10 +39,7 @@ const separatorLineCount = (layout: GridLayout): number => {
   return rows.some(({ height, texts }) => height > 1 || texts.some(({ filled }) => filled)) ? rows.length - 1 : 0
 }
 
-/**
- * Draws the boxes around framed rows. The top and bottom edges each need a blank screen line between the grid's rows,
- * so without `hasSeparatorLines` only the sides are drawn.
- */
+/** The top and bottom edges each need a blank line, so without `hasSeparatorLines` only the sides are drawn. */
 const drawRowFrames = (
   canvas: Canvas,
   { columns, rows }: GridLayout,
@@ -127,10 +120,7 @@ const drawWalls = (canvas: Canvas, rows: readonly PlacedRow[], tops: readonly nu
   }
 }
 
-/**
- * Draws a box around each column listed in `frame.columnIndexes`, and writes the frame's label below. Adjacent columns
- * share a box. The top edge of a box is on the same line as the column headers.
- */
+/** Adjacent columns share a box, whose top edge is on the line of the column headers. */
 const drawColumnFrames = (
   canvas: Canvas,
   { frame }: GridShape,
@@ -156,7 +146,6 @@ const drawColumnFrames = (
   }
 }
 
-/** Draws the divider, with a step to the left at each row that has a `dividerAfter`. */
 const drawDivider = (
   canvas: Canvas,
   { divider }: GridShape,
@@ -192,10 +181,6 @@ const drawDivider = (
   canvas.text(Math.max(0, x - stringWidth(text)), bottom, text, style)
 }
 
-/**
- * The rows that fit into `height`, in their original order. Rows are dropped from the bottom up, but rows with a text
- * tinted `highlight` or `bad` are dropped later, and pinned rows last.
- */
 const keepRows = ({ rows }: GridLayout, height: number): readonly PlacedRow[] => {
   const matters = ({ texts, isPinned = false }: PlacedRow): number =>
     2 * Number(isPinned) +
@@ -282,10 +267,7 @@ const withLinesForWalls = (layout: GridLayout): GridLayout => {
   return { ...layout, rows: layout.rows.map(row => ({ ...row, height: row.height + Number(needsLine(row)) })) }
 }
 
-/**
- * Draws a table of cells. If it is too tall, each cell's second line (`detail`) moves beside the first, and then rows
- * are left out.
- */
+/** In a grid that is too tall, each cell's `detail` first moves beside its text, and then rows are left out. */
 const fullGridPanel = (shape: GridShape): Panel => {
   // Layouts are cached by width, because the stage asks for the height range several times before it draws.
   const layouts = new Map<number, GridLayout>()

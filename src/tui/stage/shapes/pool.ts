@@ -5,7 +5,7 @@ import type { Theme } from '../../theme.ts'
 import type { Panel } from '../panel.ts'
 import { textSpanOfLabel } from './label.ts'
 
-/** The panel is drawn no wider than this, however wide the stage is. The number is a rough choice. */
+/** A rough choice. */
 const MAX_WIDTH = 84
 /** At the panel's minimum height, the legend first moves beside the queue, and then workers are only counted. */
 const MIN_WORKER_ROWS = 6
@@ -50,7 +50,6 @@ const queueLine = (shape: PoolShape, width: number, theme: Theme): Line => {
   ]
 }
 
-/** Each caller's name, with the number of its queued requests unless the queue is empty. */
 const callerTexts = ({ callers, queuedCallerIndexes }: PoolShape): readonly string[] =>
   callers.map(({ text }, index) =>
     queuedCallerIndexes.length === 0
@@ -102,10 +101,7 @@ const drawPool = (shape: PoolShape, width: number, height: number, theme: Theme)
   ]
 }
 
-/**
- * A panel that shows a worker pool, with its queue below. Each busy worker has a bar that shows how long its outgoing
- * call has waited. The bar is full when that call times out.
- */
+/** A busy worker's bar shows how long its outgoing call has waited, and is full when that call times out. */
 export const poolPanel = (shape: PoolShape): Panel => ({
   heightRange: () => {
     const nonWorkerRows = FIXED_ROWS + (shape.bulkhead ? 1 : 0)

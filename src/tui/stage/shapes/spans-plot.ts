@@ -7,12 +7,7 @@ import { stringWidth } from '../../width.ts'
 import { chipOfLabel } from './label.ts'
 import { maxTextWidth, type PlacedSpanBar, type SpansScale } from './spans-scale.ts'
 
-/**
- * A canvas that tracks which cells are taken, so that `tryPut` can place a label without covering anything.
- *
- * `put` writes text and marks its cells as taken. The inherited `text` method marks nothing, so use it for background
- * that a label may cover.
- */
+/** `put` marks its cells as taken. The inherited `text` does not, so use it for background that a label may cover. */
 export class PlotCanvas extends Canvas {
   readonly #taken = new Uint8Array(this.width * this.height)
 
@@ -38,16 +33,12 @@ export class PlotCanvas extends Canvas {
     return fits
   }
 
-  /** The column nearest to `x` at which the text stays inside the plot. */
   clampColumn(x: number, text: string): number {
     return Math.max(0, Math.min(x, this.width - stringWidth(text)))
   }
 }
 
-/**
- * One line of bars within a chart's row. A row whose bars overlap in time is split into several subrows, if there is
- * room. Only the first has the row's label and its marks (symbols for single moments).
- */
+/** A row whose bars overlap in time is split into subrows, if there is room. Only the first has the label and marks. */
 export interface BarSubrow {
   readonly label: TintedLabel
   readonly placedBars: readonly PlacedSpanBar[]
@@ -59,16 +50,12 @@ const fitsText = ({ left, right, lines }: PlacedSpanBar): boolean => maxTextWidt
 /** The fewest blanks between a bar's text and a note inside the bar, so that the two do not read as one phrase. */
 const MIN_BLANKS_BEFORE_NOTE = 3
 
-/**
- * Returns the bar's text with `bar.note` right-aligned after it. Returns undefined unless the bar is thick and
- * unfinished, the note is grey, and the text and the note fit on one line.
- */
 const textWithNote = ({ bar, left, right, lines: [text = '', second] }: PlacedSpanBar): string | undefined => {
   const note = sanitizeLine(bar.note?.text ?? '')
   const blanks = right - left - 2 - stringWidth(text + note)
   const isUnfinishedBlock = bar.isOpen && !bar.isThin
   const fitsOnOneLine = text !== '' && note !== '' && second === undefined && blanks >= MIN_BLANKS_BEFORE_NOTE
-  // Accept only a grey (`dim`) annotation, because text inside a bar loses its own colour.
+  // Text inside a bar loses its own colour.
   const isNoteUncoloured = bar.note?.tint === 'dim'
   return isUnfinishedBlock && fitsOnOneLine && isNoteUncoloured ? text + ' '.repeat(blanks) + note : undefined
 }
@@ -97,11 +84,6 @@ const drawBar = (plot: PlotCanvas, placed: PlacedSpanBar, top: number, theme: Th
   if (bar.isOpen) plot.put(right, top, glyph.now, tint)
 }
 
-/**
- * Draws one subrow of a Gantt chart: its bars, their labels and its `marks`. A chart row whose bars overlap in time is
- * split into several subrows, one below another. The drawing starts at screen row `top`, and is at most `height` screen
- * rows tall.
- */
 export const drawBarSubrow = (
   plot: PlotCanvas,
   subrow: BarSubrow,
@@ -119,8 +101,7 @@ export const drawBarSubrow = (
     const columnLeftOfBar = left - stringWidth(text) - 1
     const hasSpareRowBelow = yBelowBars > y
     const overrunsRightEdge = plot.clampColumn(left, text) < left
-    // If the plot's right edge pushes a label to the left of its bar, add an arrow that points at the bar. Without it,
-    // the label would seem to belong to a neighbour.
+    // Without an arrow, a label that the right edge pushes to the left of its bar would seem to belong to a neighbour.
     const needsArrow = hasSpareRowBelow && overrunsRightEdge && columnLeftOfBar >= 0
     const candidatePlaces: readonly (readonly [number, number, string])[] = [
       [right + 1, y, text],
@@ -145,8 +126,7 @@ export const drawBarSubrow = (
   for (const { mark, x } of marks) plot.put(x, markY, theme.glyph[mark.sign], mark.tint)
   const annotateBar = (label: TintedLabel | undefined, { bar, left, right }: PlacedSpanBar): boolean =>
     annotate(label, left, right + (bar.isOpen ? 1 : 0), top)
-  // Place the most important labels first, because free space may run out: all `note` labels, then all texts that are
-  // too long for their bars. Newer bars go before older bars.
+  // Free space may run out, so the most important labels go first: notes before texts, and newer bars before older.
   for (const placed of subrow.placedBars.toReversed())
     if (textWithNote(placed) === undefined && !annotateBar(placed.bar.note, placed) && yBelowBars === top)
       annotate(placed.bar.note, subrow.placedBars[0]?.left ?? 0, placed.right, top)

@@ -2,7 +2,7 @@ import { type SpanBar, type SpansShape, skippedUsBefore, type TimeAxis } from '.
 import { sanitizeLine } from '../../sanitize.ts'
 import { stringWidth } from '../../width.ts'
 
-/** A bar with the columns that it covers. `right` is exclusive. */
+/** `right` is exclusive. */
 export interface PlacedSpanBar {
   readonly bar: SpanBar
   readonly left: number
@@ -11,47 +11,29 @@ export interface PlacedSpanBar {
   readonly lines: readonly string[]
 }
 
-/**
- * The horizontal layout of a Gantt chart, in which each span of time is drawn as a bar. It gives the screen columns of
- * each visible bar, and maps times to columns. `columnOf` returns undefined for a time that is out of view.
- */
+/** The horizontal layout of a Gantt chart. `columnOf` returns undefined for a time that is out of view. */
 export interface SpansScale {
   readonly placedBars: ReadonlyMap<SpanBar, PlacedSpanBar>
-  /**
-   * How many bars are left out. On a time axis, these are the bars that ended before the axis starts. On an axis that
-   * shows only order, they are the bars that do not fit.
-   */
+  /** The bars that ended before a time axis starts, or that do not fit on an axis that shows only order. */
   readonly hiddenBarCount: number
   columnOf(atUs: number): number | undefined
 }
 
-/**
- * If the axis has a break (it jumps from `toUs` to `endAfterBreakUs`), the part before it gets this share of the width.
- */
+/** The share of the width before the axis jumps from `toUs` to `endAfterBreakUs`. */
 const SHARE_BEFORE_BREAK = 0.65
-/**
- * Limits how much `columnsPerUs` may shrink a plot when it rounds the scale down. If rounding would leave the plot with
- * less than this share of its width, the exact scale is used instead.
- */
+/** If rounding the scale down would leave the plot less than this share of its width, the exact scale is used. */
 const MIN_SHARE_AFTER_ROUNDING = 0.7
 
-/** The scale of a time axis that is `columns` wide, in columns per microsecond. */
 const columnsPerUs = ({ fromUs, toUs, unitUs, endAfterBreakUs, skips }: TimeAxis, columns: number): number => {
-  // Leave room at the right if the axis has a break and a final tick, as in `0 … 50 ms // 2 s`.
   const linearColumns = columns * (endAfterBreakUs === undefined ? 1 : SHARE_BEFORE_BREAK)
   const exact = linearColumns / Math.max(1, toUs - fromUs - skippedUsBefore(skips, toUs))
-  // Shrink the scale so that `unitUs`, a duration that several bars share, takes a whole number of columns. Otherwise
-  // rounding could draw one of these bars 3 columns wide and the next 4.
+  // `unitUs`, a duration that several bars share, must take a whole number of columns. Otherwise one of these bars
+  // could be 3 columns wide and the next 4.
   const even = unitUs === undefined ? exact : Math.floor(exact * unitUs) / unitUs
   return even >= MIN_SHARE_AFTER_ROUNDING * exact ? even : exact
 }
 
-/**
- * Lays out the bars of a Gantt chart on a linear time axis, `width` columns wide.
- *
- * If `axis.endAfterBreakUs` is set, the axis is linear only up to `axis.toUs`, and then jumps to `endAfterBreakUs` at
- * the right edge. The times in between all map to the column of `axis.toUs`.
- */
+/** If the axis has a break, all times between `toUs` and `endAfterBreakUs` map to the column of `toUs`. */
 export const layOutSpansByTime = ({ rows }: SpansShape, axis: TimeAxis, width: number): SpansScale => {
   const { fromUs, endAfterBreakUs } = axis
   const endUs = endAfterBreakUs ?? axis.toUs
@@ -88,19 +70,13 @@ const splitInTwoLines = (text: string): readonly string[] =>
     .reduce((best, lines) => (maxTextWidth(lines) < maxTextWidth(best) ? lines : best), [text, ''])
 
 /**
- * Returns a bar's end time, shifted by a fraction of a microsecond to break ties with start times.
- *
- * The end of a finished bar moves earlier, so that the bar does not overlap a bar that starts at the same instant. The
- * end moves later if the bar is still running at that instant, or if the bar has no duration and would otherwise end
- * before it starts.
+ * Breaks ties with start times. A finished bar ends just before a bar that starts at the same instant. A bar that is
+ * still running, or that has no duration and would otherwise end before it starts, ends just after.
  */
 export const endUsForSorting = ({ fromUs, toUs, isOpen }: SpanBar): number =>
   toUs + (toUs > fromUs && !isOpen ? -0.25 : 0.25)
 
-/**
- * Builds a scale that puts each moment (a bar's start or end, a symbol, a vertical line) as far left as possible. The
- * moments keep their order, and each bar stays wide enough for its text.
- */
+/** Puts each moment as far left as it can go while the moments keep their order and each bar fits its text. */
 const packLeft = (
   shape: SpansShape,
   bars: readonly SpanBar[],
@@ -132,17 +108,10 @@ const packLeft = (
   return { placedBars: new Map(placedBars), hiddenBarCount, columnOf: atUs => columns.get(atUs) }
 }
 
-/**
- * A rough guess at the width of the narrowest bar. `layOutSpansByOrder` divides the chart's width by this number to get
- * the most bars that are worth trying to fit.
- */
+/** A rough guess, which limits how many bars are worth trying to fit. */
 const ESTIMATED_MIN_BAR_COLUMNS = 5
 
-/**
- * Lays out the bars of a Gantt chart so that their positions show only the order of events, not the time between
- * events. Each bar is at least as wide as its text. If the bars do not all fit, the oldest are left out, and pinned
- * bars (`isPinned`) are left out last. With `allowsTwoLines`, texts are split over two lines if more bars fit that way.
- */
+/** Positions show only the order of events. The oldest bars are left out first, and pinned bars last. */
 export const layOutSpansByOrder = (shape: SpansShape, width: number, allowsTwoLines: boolean): SpansScale => {
   const bars = shape.rows
     .flatMap(row => row.bars)

@@ -29,7 +29,6 @@ const MAX_PLOT_COLUMNS = 100
 const MAX_SUBROWS_PER_ROW = 3
 /** The approximate minimum distance between two ticks of the time axis. */
 const TICK_COLUMNS = 8
-/** A screen reader gets only this many of the latest events. */
 const MAX_DESCRIBED_EVENTS = 12
 /** Marks the place where the axis skips time (see `TimeAxis.endAfterBreakUs`). */
 const BREAK = ' // '
@@ -52,9 +51,6 @@ const subrowsOf = ({ label, bars, marks = [] }: SpanRow, scale: SpansScale, max:
   )
 }
 
-/**
- * Keeps `count` rows, in their original order. It prefers rows with an `isPinned` bar, then the most recently active.
- */
 const keptRows = (rows: readonly SpanRow[], count: number): readonly SpanRow[] => {
   if (rows.length <= count) return rows
   const rank = ({ bars, marks }: SpanRow): number =>
@@ -103,10 +99,7 @@ const drawTicks = (
     }
 }
 
-/**
- * Draws `//` where the axis skips a period of time, both on the axis and in the bars that cross that period. The
- * ordinary ticks stop before the break, so this also draws the one tick after it, at the end of the axis.
- */
+/** The ordinary ticks stop before the break, so this also draws the one tick after it. */
 const drawBreak = (
   plot: PlotCanvas,
   axis: TimeAxis,
@@ -129,10 +122,7 @@ const drawBreak = (
   plot.put(plot.clampColumn(end - 1, text), bottom + 1, text, 'strong')
 }
 
-/**
- * Draws a vertical dashed line to show that one bar ended before another bar began. The line marks the end of the
- * earlier bar, and runs from the upper of the two bars down to the axis.
- */
+/** A vertical line that shows that one bar ended before another began. */
 const drawPrecedenceLine = (
   plot: PlotCanvas,
   shape: SpansShape,
@@ -264,7 +254,6 @@ const describeSpans = ({ axis, rows, verticalLines = [], omittedCount = 0 }: Spa
 /** The most screen lines that the bars add to the panel's minimum height. */
 const MAX_REQUIRED_BAR_LINES = 6
 
-/** Draws time intervals (spans) as bars, and instants as symbols, on an axis that shows either time or only order. */
 export const timeSpansPanel = (shape: SpansShape): Panel => ({
   heightRange: () => ({
     min: headerAndAxisRows(shape) + Math.min(MAX_REQUIRED_BAR_LINES, rowCount(shape) * (shape.isDense ? 1 : 2)),

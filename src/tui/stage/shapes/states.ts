@@ -57,11 +57,7 @@ const placeBoxes = ({ states, transitions }: StateMachineShape, width: number): 
   })
 }
 
-/**
- * The candidate arrows from one box to another, best first. Boxes in the same row or column get a straight arrow. Other
- * boxes get two L-shaped candidates, of which one starts horizontally and the other vertically. Arrows in opposite
- * directions run side by side.
- */
+/** The best candidate comes first. Arrows in opposite directions run side by side. */
 const candidateArrows = (transition: StateArrow, from: Box, to: Box): readonly Arrow[] => {
   const width = widthOf(transition.label)
   const [isRight, isDown] = [to.column > from.column, to.row > from.row]
@@ -94,10 +90,7 @@ const areasOf = ({ cells, labelAt: [x, y], transition }: Arrow): readonly Area[]
   ...(transition.label === '' ? [] : [areaBetween([x, y], [x + widthOf(transition.label) - 1, y])]),
 ]
 
-/**
- * Places the boxes and arrows. Returns null if something would be covered or cut off, or if a transition names an
- * unknown state.
- */
+/** Null if something would be covered or cut off, or if a transition names an unknown state. */
 const layOut = (shape: StateMachineShape, width: number): Diagram | null => {
   const boxes = placeBoxes(shape, width)
   if (boxes.some(({ right }) => right >= width)) return null
@@ -139,10 +132,6 @@ const drawArrow = (canvas: Canvas, { transition, cells, head, labelAt }: Arrow):
   canvas.text(...labelAt, sanitizeLine(transition.label), style)
 }
 
-/**
- * Describes a state by its name and notes, for screen readers and for the text that replaces a diagram that does not
- * fit. Notes that contain only symbols are left out.
- */
 const describeState = ({ name, notes }: StateBox): string =>
   [name, ...notes.flatMap(({ text }) => (/[\p{L}\p{N}]/u.test(text) ? text.trim() : []))].join(', ')
 
@@ -164,7 +153,6 @@ const outline = ({ states, transitions }: StateMachineShape): readonly Line[] =>
         ]),
     ])
 
-/** Draws a state machine as boxes and arrows, or as a text outline if they do not fit. */
 export const stateDiagramPanel = (shape: StateMachineShape): Panel => ({
   heightRange: width => {
     const rows = layOut(shape, width)?.height ?? outline(shape).length

@@ -1,10 +1,7 @@
 import { type Line, line, truncateLine } from '../../line.ts'
 import type { Theme } from '../../theme.ts'
 
-/**
- * Draws rows of text in place of a diagram that does not fit. The row at index `focus` stays visible, and a last line
- * counts the rows left out.
- */
+/** Stands in for a diagram that does not fit. The row at index `focus` stays visible. */
 export const drawTextFallback = (
   rows: readonly Line[],
   focus: number,

@@ -4,10 +4,7 @@ import { wrapText } from '../../wrap-text.ts'
 import type { Panel } from '../panel.ts'
 import { textSpanOfLabel } from './label.ts'
 
-/**
- * Draws lines of text, wrapped to the width. If the shape has a description (`alt`), its lines are ASCII art. Wrapping
- * would ruin the art, so it is cut off instead, and a screen reader gets the description.
- */
+/** Lines with a description (`alt`) are ASCII art, which wrapping would ruin, so they are cut off instead. */
 export const textPanel = ({ lines, alt }: TextShape): Panel => {
   const spans = lines.map(labels => labels.map(textSpanOfLabel))
   const rowsAt = (width: number): readonly Line[] =>

@@ -12,10 +12,7 @@ import { drawTextFallback } from './text-fallback.ts'
 const MIN_NODE_WIDTH = 7
 const MAX_TREE_WIDTH = 76
 
-/**
- * A tree node with the terminal columns that it owns (`right` is exclusive), and its texts wrapped to that width.
- * `level` is the node's depth, from 0. `edge` is the text on the line from its parents.
- */
+/** `right` is exclusive, and `level` counts from 0. `edge` is the text on the line from the node's parents. */
 interface PlacedNode {
   readonly node: TreeNode
   readonly parents: readonly PlacedNode[]
@@ -30,10 +27,7 @@ interface PlacedNode {
 const wrapTreeLabel = (label: TintedLabel | undefined, width: number): readonly TintedLabel[] =>
   label ? wrapLabel(label, Math.max(2, width)) : []
 
-/**
- * Divides the width among the nodes. Siblings share the width below their parents, in proportion to the number of
- * leaves under each sibling.
- */
+/** Siblings share the width below their parents, in proportion to their numbers of leaves. */
 const placeNodes = (nodes: readonly TreeNode[], width: number): readonly PlacedNode[] => {
   const leaves = new Map<string, number>()
   const countLeaves = (subtrees: readonly TreeNode[]): number =>
@@ -72,13 +66,10 @@ const isObstructedBy = (node: PlacedNode, other: PlacedNode): boolean =>
     ? node !== other && shareColumns(node, other)
     : other.level < node.level && node.parents.some(parent => parent.level < other.level && shareColumns(parent, other))
 
-/**
- * The row numbers of one level of the tree. The lines from the parents spread sideways in `branchRow`. `endRow` is
- * exclusive.
- */
+/** The lines from the parents spread sideways in `branchRow`. `endRow` is exclusive. */
 type Level = { readonly branchRow: number; readonly labelRow: number; readonly endRow: number }
 
-/** The screen rows at which each level of the tree is drawn. Empty if the nodes do not fit side by side. */
+/** Empty if the nodes do not fit side by side. */
 const levelsOf = (placed: readonly PlacedNode[]): readonly Level[] => {
   if (placed.some(a => a.right - a.left < MIN_NODE_WIDTH || placed.some(b => isObstructedBy(a, b)))) return []
   const levels: Level[] = []
@@ -157,10 +148,7 @@ const sentenceOf = ({ node, parents }: PlacedNode): Line => [
 const depthFirst = (placed: readonly PlacedNode[], parent?: PlacedNode): readonly PlacedNode[] =>
   placed.filter(({ parents }) => parents.at(-1) === parent).flatMap(child => [child, ...depthFirst(placed, child)])
 
-/**
- * Draws a tree from the top down, or as an indented outline if it does not fit. Unlike in a strict tree, branches can
- * merge, so a node may have several parents.
- */
+/** Unlike in a strict tree, branches can merge, so a node may have several parents. */
 export const treePanel = ({ nodes }: TreeShape): Panel => ({
   heightRange: width => {
     const rows = levelsOf(placeNodes(nodes, width)).at(-1)?.endRow ?? nodes.length
