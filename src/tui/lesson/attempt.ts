@@ -1,7 +1,6 @@
 import type { KnobSettings } from '../../lab/language/knob-text.ts'
 import type { LabSession } from '../../lab/session/session.ts'
 
-/** What the screen says about an attempt, under the goal. */
 export interface Verdict {
   /** `lost` means that the learner has to go back or change a switch, and `open` that they can carry on. */
   readonly kind: 'solved' | 'lost' | 'open'

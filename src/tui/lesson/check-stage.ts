@@ -37,10 +37,6 @@ const fitError = (run: StageRun, { showList }: Page): string | undefined => {
   return undefined
 }
 
-/**
- * Whether a `[words](stage:NAME)` link has something to highlight. It has if `name` is defined by the lab, appears as
- * text on the stage, or names something in a panel.
- */
 const isStageLinkTarget = (name: string, run: StageRun, { showList }: Page): boolean => {
   const { session, setupEndUs } = run
   const { names, definition } = session.lab
@@ -59,13 +55,7 @@ const isStageLinkTarget = (name: string, run: StageRun, { showList }: Page): boo
   )
 }
 
-/**
- * Checks a page's stage, both when the page opens and after its run has been played. It reports two kinds of problem:
- * - A panel does not fit in 80x24, the terminal size for which pages are written.
- * - A `[words](stage:NAME)` link has nothing to highlight.
- *
- * Each problem comes with the `line` of the lesson's file at which to report it.
- */
+/** Checks the stage at 80x24, both when the page opens and after its run. `line` is a line of the lesson's file. */
 export const findStageProblems = (
   state: LessonState,
 ): readonly { readonly problem: string; readonly line: number }[] => {

@@ -4,7 +4,7 @@ import type { Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import { indentLines, wrapAfterPrefix } from '../wrap-text.ts'
 
-/** A check mark if a condition holds, a cross if it fails, or a circle while it is undecided. */
+/** `holds` is undefined while the condition is undecided. */
 export const conditionMark = (holds: boolean | undefined, { glyph }: Theme): Line => {
   if (holds === undefined) return line(`${glyph.open} `)
   return holds ? line(`${glyph.ok} `, 'ok') : line(`${glyph.bad} `, 'bad')

@@ -56,7 +56,6 @@ const packRows = (items: readonly Line[], columns: number): readonly Line[] => {
   return rows
 }
 
-/** A row for each switch and each move. With `isPacked`, moves share rows. */
 export const drawControls = (state: LessonState, columns: number, isPacked: boolean, theme: Theme): readonly Line[] => {
   const { controls, chosenRow, run } = state
   const { session } = run
@@ -82,7 +81,6 @@ export const drawControls = (state: LessonState, columns: number, isPacked: bool
   ]
 }
 
-/** What time is doing, in a few words. */
 export const describeTime = ({ run, verdict, task, hasSeenEnd }: LessonState): string => {
   const { playing, linedUp, direction, showsResult } = run
   const day = task.kind === 'puzzle' && task.scenarioResults.length > 0 && `day ${task.scenarioIndex + 1}`
@@ -99,7 +97,6 @@ export const describeTime = ({ run, verdict, task, hasSeenEnd }: LessonState): s
   return direction.moves !== null && !isOver && !(task.kind === 'puzzle' && task.phase !== 'open') ? 'your move' : ''
 }
 
-/** The last row of the controls. */
 export const drawTimeRow = (state: LessonState, columns: number, theme: Theme): Line => {
   const { length } = state.controls.switches
   const bar = drawTimeBar(shownRunOf(state), describeTime(state), columns, theme)

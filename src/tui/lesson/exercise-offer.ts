@@ -5,14 +5,9 @@ import type { ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { currentPageOf, isLastPage, type LessonState } from './lesson-state.ts'
 
-/** A key with its label for the footer, and the `id` of the exercise that the key opens. */
 type ExerciseOffer = KeyHint & { readonly id: string }
 
-/**
- * The coding exercises that a lesson offers on its last page, each with the key that opens it and a label for the
- * footer. `e` opens a single exercise, and `b` (build) one from a project, which is a series of exercises. Nothing is
- * offered on other pages, or during a quiz question.
- */
+/** `e` opens a single exercise, and `b` (build) one from a project, which is a series of exercises. */
 export const exerciseOffersOf = (
   state: LessonState,
   { course, progress, hasExplicitExerciseFolder }: ScreenContext,
@@ -22,7 +17,6 @@ export const exerciseOffersOf = (
   const ofLesson = course.exercises.filter(({ after }) => after === lesson.id)
   const firstUnsolvedOrFirst = (exercises: readonly ExerciseSummary[]): ExerciseSummary | undefined =>
     exercises.find(({ id }) => !progress.exercises.get(id)?.passed) ?? exercises[0]
-  // If the page already binds the letter, offer ctrl plus that letter instead.
   const keyFor = (letter: string): string =>
     currentPageOf(state).offeredKeys.some(key => key.toLowerCase() === letter) ? `ctrl+${letter}` : letter
   const exercise = firstUnsolvedOrFirst(ofLesson.filter(({ project }) => !project))

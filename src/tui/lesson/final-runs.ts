@@ -11,7 +11,6 @@ const MAX_PLAYED_US = 30e6
 const advanceRunTo = (run: StageRun, untilUs: number): StageRun =>
   stageRunWithSession(run, run.session.advanceTo(untilUs))
 
-/** The runs with which a page can end: its prediction, the solutions of its goals or puzzle, or else its own run. */
 export const finalRunsOf = ({ task, lab, run }: LessonState): readonly StageRun[] => {
   const fresh = { ...run, story: [] }
   if (task.kind === 'goal') return task.goals.map(goal => stageRunWithSession(fresh, sessionWithGoalSolved(lab, goal)))
@@ -28,7 +27,6 @@ export const finalRunsOf = ({ task, lab, run }: LessonState): readonly StageRun[
   )
 }
 
-/** The page's run, not yet played, with the switches of each solution. */
 export const runsWithSolutionSettingsOf = ({ task, run }: LessonState): readonly StageRun[] =>
   (task.kind === 'goal' ? task.goals : task.kind === 'puzzle' ? [task.puzzle] : []).map(({ solution }) =>
     restartStageRun(run, settingsForEveryKnob(run.session.lab, solution.settings)),

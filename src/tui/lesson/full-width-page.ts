@@ -12,14 +12,12 @@ import type { ScreenTransition } from '../screen/transition.ts'
 import { stringWidth } from '../width.ts'
 import { currentPageOf, type LessonState } from './lesson-state.ts'
 
-/** The maximum width of a full-width page's text: the terminal's 80 columns, less a one-column margin on each side. */
 const FULL_WIDTH_COLUMNS = PAGE_TERMINAL_SIZE.columns - 2
 const FULL_WIDTH_ROWS = layoutOf(PAGE_TERMINAL_SIZE).rows
 
 const linesOf = ({ title, blocks }: Page, columns: number, screenReader = false): Line[] =>
   proseLines([paragraphBlock({ text: title, style: 'strong' }), ...blocks], columns, screenReader)
 
-/** The part of a full-width page that is visible at its scroll position. */
 export const scrollWindowOfFullWidthPage = (state: LessonState, context: ScreenContext): ScrollWindow => {
   const lines = linesOf(
     currentPageOf(state),
@@ -31,13 +29,7 @@ export const scrollWindowOfFullWidthPage = (state: LessonState, context: ScreenC
 
 const LESSON_ACTIONS: readonly (KeyAction | undefined)[] = ['next', 'previous', 'tip']
 
-/**
- * Handles a key on a page whose prose takes the whole width. Up and down scroll. Most other keys are swallowed, so that
- * they do not control the lesson's run while the stage is hidden.
- *
- * Returns null if the lesson should handle the key. That is the case for keys that turn the page or show a tip, and for
- * all keys on a page that is not full-width.
- */
+/** Null if the lesson should handle the key. Other keys are swallowed, so that they cannot control the hidden run. */
 export const onFullWidthPageKey = (
   state: LessonState,
   { id, action }: PressedKey,
@@ -47,10 +39,6 @@ export const onFullWidthPageKey = (
   return { state: { ...state, scrolledRows: scrollWindowOfFullWidthPage(state, context).topAfterKey(id) } }
 }
 
-/**
- * Checks that a page whose prose takes the whole width fits a terminal of 80x24. Returns an empty list if it does, and
- * otherwise the first problem with its remedy.
- */
 export const fullWidthPageFitErrors = (page: Page): readonly string[] => {
   const code = page.blocks.flatMap(block => (block.kind === 'code' ? block.lines.map(sanitizeLine) : []))
   const tooWide = code.find(line => stringWidth(line) > FULL_WIDTH_COLUMNS)

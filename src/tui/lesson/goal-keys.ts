@@ -12,15 +12,14 @@ import { explainWrongAttempt, goalTipText } from './tips.ts'
 import { isSameSetting, tryOfGoal, withTry } from './tries.ts'
 import { verdictOnMissedGoal } from './verdict.ts'
 
-/** The first goal of the page that has not been reached yet. */
 export const firstOpenGoal = ({ task }: LessonState): Goal | undefined =>
   task.kind === 'goal' ? task.goals.find(({ id }) => !task.reached.includes(id)) : undefined
 
-/** The goal that the learner is working on. Once all are reached, they may go on playing with the last. */
+/** Once all goals are reached, the learner may go on playing with the last. */
 export const currentGoalOf = (state: LessonState): Goal | undefined =>
   firstOpenGoal(state) ?? (state.task.kind === 'goal' ? state.task.goals.at(-1) : undefined)
 
-/** Updates the text of the current tip, so that it does not ask for something that has already been done. */
+/** Keeps the current tip from asking for something that has already been done. */
 const refreshTip = (state: LessonState): LessonState => {
   const { task, run } = state
   const goal = firstOpenGoal(state)
@@ -51,9 +50,6 @@ const verdictOf = (before: LessonState, state: LessonState, goal: Goal): Verdict
     : verdictOnMissedGoal(state, goal, isAtFinalMoment(run) ? explainWrongAttempt(goal, session) : null)
 }
 
-/**
- * Puts a changed run on a page with goals. Once it has stopped, judges it, and records the try and any goal reached.
- */
 export const onGoalRunChanged = (before: LessonState, run: StageRun): ScreenTransition<LessonState> => {
   const { task, controls, lesson } = before
   const goal = currentGoalOf(before)
@@ -79,7 +75,6 @@ export const onGoalRunChanged = (before: LessonState, run: StageRun): ScreenTran
   }
 }
 
-/** Shows the next, stronger tip. After the last tip it plays the goal's solution. */
 export const showNextTip = (state: LessonState): ScreenTransition<LessonState> => {
   const { task, lesson, lab, run } = state
   if (task.kind !== 'goal') return { state, notice: 'This page has no goal, so there is no tip.' }

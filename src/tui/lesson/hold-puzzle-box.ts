@@ -37,10 +37,7 @@ const conditionLines = (
   return stepLines(mark, { ...part, description: part.description + days, progressText }, room)
 }
 
-/**
- * The task box of a "make it hold" puzzle, in which the learner sets knobs until a guarantee holds. It lists the goal's
- * conditions, and the test scenarios with their results. The text on the screen calls a scenario a "day".
- */
+/** The screen calls a test scenario a "day". */
 export const holdPuzzleLines = (task: PuzzleTaskState, run: StageRun, room: TaskRoom, theme: Theme): Line[] => {
   const { puzzle, scenarioResults, scenarioIndex, fewestMoves } = task
   const { columns } = room

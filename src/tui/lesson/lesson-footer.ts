@@ -17,10 +17,6 @@ import { stagePlanOf } from './page-frame.ts'
 import { isPageLive, triesTableOf } from './page-stage.ts'
 import { pictureShowListOf } from './prediction-page.ts'
 
-/**
- * The footer hints for the lab's keys and knobs that are bound to these letters. A knob's hint includes its current
- * value.
- */
 export const labKeyHints = (
   lab: Lab,
   letters: readonly string[],
@@ -35,7 +31,6 @@ export const labKeyHints = (
     return [{ key: letter, label: knob.label, current, values: knob.values.map(({ label }) => label) }]
   })
 
-/** Where `tab` leads: to the tries if the page has no room for them, then to the map and the timeline. */
 export const tabKeyDestinationInLesson = (state: LessonState, context: ScreenContext): TabDestination | null => {
   const { task, stageMode, lesson, run } = state
   const page = currentPageOf(state)
@@ -111,10 +106,7 @@ const taskHints = (state: LessonState, enter: KeyHint): readonly KeyHint[] => {
   return isFullWidthPage(currentPageOf(state)) ? [enter] : [...runHints(state), enter]
 }
 
-/**
- * The footer's one row: the five keys that matter most on this page. `?` lists the rest. `extra` are keys that the
- * screen adds, and `own` replaces those of the page's task.
- */
+/** `extra` are keys that the screen adds, and `own` replaces those of the page's task. */
 export const lessonKeyHints = (
   state: LessonState,
   context: ScreenContext,

@@ -36,9 +36,7 @@ import {
 import { type PageTurnResult, turnPage } from './turn-page.ts'
 import { goBackToGoal } from './verdict.ts'
 
-/** The lesson screen's response to a key press or a timer tick. */
 export interface LessonScreenTransition extends PageTurnResult {
-  /** Changes to apply to the app's workshop state. */
   readonly workshop?: Partial<WorkshopState>
   /** The id of an incident for the app to open. */
   readonly incident?: string
@@ -55,7 +53,6 @@ const onRunChanged = (
   return notice === undefined ? transition : { ...transition, notice }
 }
 
-/** Advances the page's run by `elapsedMs` of real time, and handles the consequences, such as a goal being reached. */
 export const tickLesson = (state: LessonState, elapsedMs: number, progress: Progress): LessonScreenTransition => {
   if (state.task.kind === 'puzzle') return tickPuzzle({ ...state, task: state.task }, elapsedMs)
   const run = tickStageRun(state.run, elapsedMs)
@@ -88,7 +85,6 @@ const SKIP_WARNINGS = {
   predict: 'What do you expect? Press its number, or enter again to skip this.',
 } as const
 
-/** The warning to give before the page is left with its task unfinished. Null if it needs none. */
 const skipWarningOf = (state: LessonState): string | null => {
   const { task } = state
   const isUnfinished =
@@ -106,16 +102,9 @@ const warnOrSkip = (state: LessonState, warning: string, progress: Progress): Le
     ? turnPage(state, 1, progress)
     : { state: { ...state, hasWarnedAboutSkipping: true }, notice: warning }
 
-/**
- * Forgets that the learner was warned about skipping the task. Call it when they go on with the task, so that their
- * next attempt to skip it gets a new warning.
- */
+/** Call this when the learner goes on with the task, so that their next attempt to skip it gets a new warning. */
 const resetSkipWarning = (state: LessonState): LessonState => ({ ...state, hasWarnedAboutSkipping: false })
 
-/**
- * Handles the enter key, which moves to the next question or page. If the page's task is unfinished, the learner gets a
- * warning, and must press enter again to skip the task.
- */
 export const onEnterKeyInLesson = (state: LessonState, progress: Progress): LessonScreenTransition => {
   const { task } = state
   if (task.kind === 'questions' && task.quiz !== null) {
@@ -128,9 +117,7 @@ export const onEnterKeyInLesson = (state: LessonState, progress: Progress): Less
     return onRunChanged(state, { run: (state.run.playing ? jumpToStop : playStageRun)(state.run) }, progress)
   if (task.kind === 'puzzle' && task.phase === 'solved' && task.puzzle.explanation !== null)
     return { state: explainPuzzle({ ...state, task }) }
-  // Ignore enter between the learner's answer and the start of the run, which waits for the answer to be saved.
-  // Otherwise the page could turn before the learner sees the run. A vote starts no run, so there is nothing to wait
-  // for.
+  // The run starts only once the answer is saved, and the page must not turn before that. A vote starts no run.
   const isSavingAnswer = task.kind === 'predict' && task.chosenIndex !== null && !task.hasRunStarted && !task.isVoting
   if (isSavingAnswer) return { state }
   const warning = skipWarningOf(state)
@@ -151,10 +138,7 @@ const answerQuestion = (state: LessonState, key: string, progress: Progress): Le
   }
 }
 
-/**
- * Handles a key on a page of questions. Such a page hides the run, so no key acts on the run. The questions can be
- * skipped only in a lesson that is already finished.
- */
+/** A page of questions hides the run, so no key acts on it. */
 const onQuestionsPageKey = (
   state: LessonState,
   { id, action }: PressedKey,
@@ -211,7 +195,6 @@ const onRunAction = (state: LessonState, action: KeyAction, progress: Progress):
   return onRunChanged(resetSkipWarning(state), { ...result, run: next }, progress)
 }
 
-/** Handles a key in a lesson, according to the page's task. */
 export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progress): LessonScreenTransition => {
   const { action } = key
   const { task } = state
@@ -221,7 +204,6 @@ export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progr
   if (action === 'next-mode') return { state }
   if (action === 'next') return onEnterKeyInLesson(state, progress)
   if (action === 'previous') return turnPage(state, -1, progress)
-  // An incident's id is a digit, and pressing that digit opens the incident.
   if (task.kind === 'incidents' && task.incidents.includes(key.id)) return { state, incident: key.id }
   if (task.kind === 'predict' && !task.hasRunStarted)
     return isDigit ? answerPrediction(state, Number(key.id)) : { state }
@@ -232,10 +214,7 @@ export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progr
   return task.kind === 'puzzle' && isDigit ? onDigitInPuzzle({ ...state, task }, Number(key.id)) : { state }
 }
 
-/**
- * Whether the current lesson page has its own command for this key, in addition to the global commands in `keymap.ts`.
- * The app checks this before it treats a key as a typing slip, such as a letter typed with caps lock on.
- */
+/** The app asks this before it treats a key as a typing slip, such as a letter typed with caps lock on. */
 export const isKeyBoundInLesson = (state: LessonState, id: string): boolean => {
   const { task } = state
   if (task.kind !== 'questions') return currentPageOf(state).offeredKeys.includes(id)
@@ -244,10 +223,7 @@ export const isKeyBoundInLesson = (state: LessonState, id: string): boolean => {
   return isQuizOver ? id === QUIZ_RETRY_KEY : isKeyBoundInAnswerInput(quiz.input, id)
 }
 
-/**
- * Finds the typed letter among those that the page offers. Shift is optional: typing `k` finds `K`, unless the page
- * offers both.
- */
+/** Shift is optional: typing `k` finds `K`, unless the page offers both. */
 const offeredKeyFor = (state: LessonState, typed: string): string | undefined =>
   [typed, typed.toUpperCase()].find(letter => currentPageOf(state).offeredKeys.includes(letter))
 
@@ -264,11 +240,7 @@ export const pressLessonLabKey = (state: LessonState, letter: string, progress: 
   return { ...moved, events: [...(arrived.events ?? []), ...(moved.events ?? [])] }
 }
 
-/**
- * Shows the outcome of the learner's action once its progress events have been saved: marks an incident as solved,
- * shows the feedback on a quiz answer, or starts a prediction's run. We wait for the save so that the learner never
- * sees an outcome before their answer is recorded.
- */
+/** Outcomes wait for the save, so that the learner never sees one before their answer is recorded. */
 export const onLessonProgressSaved = (state: LessonState, events: readonly NewProgressEvent[]): LessonState => {
   const { task } = state
   if (task.kind === 'incidents') {

@@ -43,14 +43,6 @@ import { currentPageOf, type LessonState } from './lesson-state.ts'
 import { pageWordsOf, stageLayoutOf, stagePlanOf } from './page-frame.ts'
 import { drawPageStage } from './page-stage.ts'
 
-/**
- * The progress indicator, with one dot per page. A lesson on a route gets `RouteProgressIndicator` instead. The text
- * before the dots depends on the user:
- * - A learner on their own sees the playback speed if it is not 1x. At 1x, the first page shows the lesson's duration
- *   instead.
- * - A workshop participant is reminded of `#`, which shows the instructor a big sign saying "done" or "help".
- * - The instructor sees no text.
- */
 const LessonProgressIndicator = ({ context, state }: ScreenComponentProps<LessonState>): ReactNode => {
   const { glyph, screenReader } = context.theme
   const { role } = context.workshop
@@ -94,7 +86,7 @@ const drawQuestionsStage = memoizeLast(
   },
 )
 
-/** The activity to which enter leads from the last page, as the footer names it. Null for the home screen. */
+/** Null for the home screen. */
 const activityAfterLastPage = (
   context: ScreenContext,
   { id, route: routeId }: Lesson,
@@ -113,10 +105,6 @@ const activityAfterLastPage = (
     : activityAfterLesson(context, id)
 }
 
-/**
- * The keys and the instruction that a workshop puts in the footer, during a vote or after the instructor has answered a
- * question. Null at other times.
- */
 const workshopFooterOf = ({ task }: LessonState, { workshop: { role } }: ScreenContext): WorkshopFooter | null =>
   footerDuringVote(task, role) ?? (role === 'instructor' ? answerExplanationFooter(task) : null)
 
@@ -134,7 +122,6 @@ const noticeOf = (state: LessonState, context: ScreenContext, overflow: string |
   )
 }
 
-/** Shows the current page of a lesson: its prose and task, the stage, and the footer. */
 export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonState>): ReactNode => {
   const { size, focus, theme, course, workshop } = context
   const page = currentPageOf(state)

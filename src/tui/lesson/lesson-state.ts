@@ -32,28 +32,23 @@ import { controlsOf, type PageControls, pageDirectionOf } from './page-controls.
 import { describeRelevantKnobs } from './prediction-setup.ts'
 import { createPuzzleRun, initialPuzzleTaskState, type PuzzleTaskState } from './puzzle-state.ts'
 
-/** A page's task, and the learner's progress with it. */
 export type PageTaskState =
   | { readonly kind: 'read' }
   | PuzzleTaskState
-  /** Incidents to solve. Both arrays hold incident ids, such as "3". Pressing that digit opens the incident. */
+  /** An incident's id is a digit, such as "3", which the learner presses to open it. */
   | { readonly kind: 'incidents'; readonly incidents: readonly string[]; readonly solved: readonly string[] }
-  /**
-   * Goals to reach. A goal's id stays in `reached` for good, even on a later visit. `tipText` is the latest tip shown.
-   */
+  /** A goal's id stays in `reached` for good, even on a later visit. */
   | {
       readonly kind: 'goal'
       readonly goals: readonly Goal[]
       readonly reached: readonly string[]
-      /** How many tips the learner has been shown. */
       readonly tipsShown: number
       readonly tipText: string | null
     }
-  /** A prediction to make. The learner's answer is saved before the run that reveals the outcome starts. */
   | {
       readonly kind: 'predict'
       readonly prediction: PredictionQuestion
-      /** Describes the knob settings that matter for the prediction. Null if none do (see `describeRelevantKnobs`). */
+      /** Null if no knob setting matters for the prediction. */
       readonly knobSummary: string | null
       /** The indexes of the prediction's options, in the order in which they are displayed. */
       readonly order: readonly number[]
@@ -64,10 +59,7 @@ export type PageTaskState =
       readonly correctIndex: number | null
       /** The sentences that the previous page has shown, which need not be played slowly again. */
       readonly seen: readonly string[]
-      /**
-       * Whether the learner has begun to vote. In a workshop, participants vote on the answer, discuss it with a
-       * neighbour, and vote again before they see the run. Outside a workshop, pressing V starts the same procedure.
-       */
+      /** In a workshop, or after pressing V, learners vote, discuss and vote again before they see the run. */
       readonly isVoting: boolean
       /** The learner's latest round of voting: 1 before a workshop's discussion, 2 after it, or 0 for no vote yet. */
       readonly lastVoteRound: number
@@ -81,7 +73,6 @@ export type PageTaskState =
       readonly chosenIndex: number | null
       readonly correctIndex: number
     }
-  /** Quiz questions to answer. Once all are answered, `quiz` is null and `results` has the outcome. */
   | {
       readonly kind: 'questions'
       /** Whether these are the lesson's optional questions rather than its main ones. */
@@ -90,16 +81,13 @@ export type PageTaskState =
       readonly results: readonly AnsweredQuestion[]
     }
 
-/** The state of the lesson screen, which shows one page at a time. */
 export interface LessonState {
   readonly lesson: Lesson
   readonly lab: Lab
-  /** The index of the current page in `lesson.pages`. */
+  /** An index into `lesson.pages`. */
   readonly page: number
   readonly task: PageTaskState
-  /** The page's run, playing or paused, with its story. */
   readonly run: StageRun
-  /** The knob settings with which the page opened, kept to tell which knobs the learner has changed since. */
   readonly openingSettings: KnobSettings
   readonly controls: PageControls
   /** The row that the arrows change: an index into `controls.switches`, or their number for time. */
@@ -108,26 +96,19 @@ export interface LessonState {
   /** The run before the latest change of a switch. */
   readonly replacedRun: StageRun | null
   readonly verdict: Verdict | null
-  /** Whether the page's run has been at its end. */
   readonly hasSeenEnd: boolean
   readonly stageMode: StageMode
   /** Whether the page's "More" stands beside the stage, which then highlights what that text names. */
   readonly isReadingMore?: boolean
-  /** How many rows a full-width page, such as the lesson's closing summary, is scrolled down (default 0). */
+  /** Only a full-width page scrolls. Default 0. */
   readonly scrolledRows?: number
   /** Whether the learner has been warned that the task is unfinished, so that the next enter skips it. */
   readonly hasWarnedAboutSkipping: boolean
-  /**
-   * The state of the quiz (current question and answers so far) when the learner last left a quiz page. With it, the
-   * learner can reread an earlier page and then carry on with the quiz. Kept in memory only.
-   */
+  /** Lets the learner reread an earlier page and then carry on with the quiz. Kept in memory only. */
   readonly quizTaskToResume: Extract<PageTaskState, { readonly kind: 'questions' }> | null
 }
 
-/**
- * Returns the state with some fields of the page's task changed. Callers pass `state.task` again as `task`, after
- * narrowing it to its kind, so that `change` is checked against that kind.
- */
+/** `task` is `state.task` narrowed to its kind, so that `change` is checked against that kind. */
 export const withTaskChanges = <T extends PageTaskState>(
   state: LessonState,
   task: T,
@@ -137,23 +118,16 @@ export const withTaskChanges = <T extends PageTaskState>(
     draft.task = { ...task, ...change }
   })
 
-/**
- * Whether turning forward from the current page leaves the lesson. A lesson has its main path first and its optional
- * pages afterwards, and each of the two parts has its own last page.
- *
- * Pages that a workshop or a route leaves out (`skipped`) are ignored.
- */
+/** The main path and the optional pages that follow it each have their own last page. */
 export const isLastPage = ({ lesson, page }: Pick<LessonState, 'lesson' | 'page'>): boolean => {
   const isOnOptionalPage = lesson.pages[page]?.optional
   const laterPages = lesson.pages.slice(page + 1).filter(({ skipped }) => !skipped)
   return isOnOptionalPage ? laterPages.length === 0 : laterPages.every(({ optional }) => optional)
 }
 
-/** Whether no page comes before this one, apart from those that a workshop or a route leaves out (`skipped`). */
 export const isFirstPage = ({ lesson, page }: Pick<LessonState, 'lesson' | 'page'>): boolean =>
   lesson.pages.slice(0, page).every(({ skipped }) => skipped)
 
-/** The page at this index, counting from 0. Throws if there is none. */
 export const pageAt = (lesson: Lesson, index: number): Page => {
   const found = lesson.pages[index]
   if (found === undefined) throw new Error(`${lesson.id} has no page ${index + 1}`)
@@ -162,7 +136,6 @@ export const pageAt = (lesson: Lesson, index: number): Page => {
 
 export const currentPageOf = ({ lesson, page }: Pick<LessonState, 'lesson' | 'page'>): Page => pageAt(lesson, page)
 
-/** The option that the learner chose for a prediction, if any. */
 export const chosenOptionOf = ({
   prediction,
   chosenIndex,
@@ -260,7 +233,6 @@ const opensWithResult = ({ direction, session }: StageRun, page: Page): boolean 
     ),
   )
 
-/** The run that a page opens with. `before` is the run of the previous page. */
 const openingRunOf = (lesson: Lesson, page: Page, task: PageTaskState, lab: Lab, before: StageRun | null): StageRun => {
   const { showsBackgroundTraffic } = page
   if (task.kind === 'puzzle')
@@ -278,10 +250,9 @@ const openingRunOf = (lesson: Lesson, page: Page, task: PageTaskState, lab: Lab,
   return opensWithResult(run, page) ? showResult(run) : run
 }
 
-/** Whether the previous page is a puzzle. A puzzle has its own lab, so the page after it cannot continue its run. */
+/** A puzzle has its own lab, so the page after it cannot continue its run. */
 const followsPuzzle = ({ pages }: Lesson, page: number): boolean => pages[page - 1]?.task.kind === 'puzzle'
 
-/** Whether a page continues the previous page's run. */
 export const inheritsRun = (lesson: Lesson, page: number): boolean => {
   const { startScript, task } = pageAt(lesson, page)
   return (
@@ -292,16 +263,12 @@ export const inheritsRun = (lesson: Lesson, page: number): boolean => {
   )
 }
 
-/** Rebuilds the previous page's run, as if the learner had done nothing there. Null if `page` starts its own run. */
 const inheritedRun = (lesson: Lesson, lab: Lab, page: number, progress: Progress): StageRun | null =>
   inheritsRun(lesson, page) ? initialLessonStateAt(lesson, lab, page - 1, progress, null).run : null
 
 /**
- * Creates the state for the page at `pageIndex`, which is clamped to the lesson.
- *
- * Some pages continue the run of the page before. Pass that run as `previousRun`, or null if it is not available, as
- * when the learner resumes a lesson or turns back. With null, the run is rebuilt as if the learner had done nothing on
- * the page before.
+ * `pageIndex` is clamped to the lesson. If the page continues an earlier run and `previousRun` is null, that run is
+ * rebuilt as if the learner had done nothing on the page before.
  */
 export const initialLessonStateAt = (
   lesson: Lesson,
@@ -312,7 +279,6 @@ export const initialLessonStateAt = (
 ): LessonState => {
   const index = Math.max(0, Math.min(pageIndex, lesson.pages.length - 1))
   const target = pageAt(lesson, index)
-  // Start afresh on the page after a puzzle, because the puzzle's run belongs to a different lab.
   const runToContinue = followsPuzzle(lesson, index)
     ? null
     : (previousRun ?? inheritedRun(lesson, lab, index, progress))
@@ -337,32 +303,20 @@ export const initialLessonStateAt = (
   }
 }
 
-/**
- * Returns the index of the page at which to open a lesson: the page where the learner left off or, if there is nothing
- * to resume, the first page. Never returns a page that an excerpt leaves out (`skipped`).
- */
+/** Never returns a page that an excerpt leaves out (`skipped`). */
 export const pageIndexToResume = (lesson: Lesson, progress: Progress): number => {
   const { page, excerptPage, status, pagesRead } = lessonProgress(progress, lesson.id)
   const lastOpened = findPageById(lesson.pages, page)
   const isMidwayThroughOptionalPage = lastOpened?.optional && !isPageRead(lastOpened, pagesRead)
-  // Start a finished lesson from the beginning, unless the learner left in the middle of an optional page. Optional
-  // pages are offered at the end of a lesson, so the learner may still be reading after finishing.
+  // Optional pages are offered at the end of a lesson, so the learner may still be reading one after finishing.
   const pageInFullLesson = status === 'finished' && !isMidwayThroughOptionalPage ? null : page
-  // The position in an excerpt is saved separately from the position in the full lesson.
   const storedId = lesson.isExcerpt ? excerptPage : pageInFullLesson
   const stored = findPageById(lesson.pages, storedId) ?? lesson.pages[indexOfStoredId(lesson.pages, storedId)]
   const resumed = stored && lesson.isExcerpt ? nearestShownPage(lesson, stored) : stored
   return resumed && !resumed.skipped ? lesson.pages.indexOf(resumed) : lesson.pages.findIndex(({ skipped }) => !skipped)
 }
 
-/**
- * Updates the state after the lesson's files have changed. The learner stays on the page with the same id or, if that
- * id is gone, at the same position. What else is kept depends on the change:
- * - After a change to the lab or the puzzle, the page opens afresh.
- * - After a change to the quiz, to this page's task or to how this page starts its run, the task starts again. The
- *   current run goes on, unless the page starts its own.
- * - After any other change, the run and the answers are kept.
- */
+/** Keeps the page, the run and the answers, as far as the change to the lesson's files allows. */
 export const withReloadedLesson = (state: LessonState, lesson: Lesson, lab: Lab, progress: Progress): LessonState => {
   const before = currentPageOf(state)
   const found = lesson.pages.findIndex(page => idsOfPage(page).includes(before.id))

@@ -17,7 +17,6 @@ import { namedMomentOf } from '../stage/stops.ts'
 import { predictionDirectionOf, predictionPagesOf } from './prediction-page.ts'
 import { faultsToPreview } from './prediction-setup.ts'
 
-/** Creates the run that a prediction is about, ready to be played from its beginning. */
 export const createPredictionRun = (lab: Lab, { run }: PredictionQuestion, showsBackgroundTraffic: boolean): StageRun =>
   createStageRun(
     lab,
@@ -25,16 +24,10 @@ export const createPredictionRun = (lab: Lab, { run }: PredictionQuestion, shows
     showsBackgroundTraffic,
   )
 
-/**
- * The most events that `seekToCondition` simulates. Without this limit, a condition that never holds could keep it
- * running for ever.
- */
+/** Without a limit, a condition that never holds could keep the search running for ever. */
 const MAX_SEEK_EVENTS = 200_000
 
-/**
- * Seeks to the moment when the condition first holds. Null if that moment does not come within
- * `MAX_SEEK_EVENTS`.
- */
+/** Finds the first moment at which the condition holds. Null if it does not come within the limits. */
 const seekToCondition = (
   session: LabSession,
   condition: string | null,
@@ -51,10 +44,7 @@ const seekToCondition = (
   return conditionHolds(wanted, found) ? found : null
 }
 
-/**
- * Whether the run is still writing its initial data, which the learner need not see. This is assumed if every scripted
- * command is a write at time 0, and some operation is still pending.
- */
+/** A guess at whether the run is still writing its initial data, which the learner need not see. */
 const isWritingInitialData = ({ script, session }: StageRun): boolean =>
   script.length > 0 &&
   session.history.some(isAwaitingReply) &&
@@ -66,7 +56,6 @@ const isWritingInitialData = ({ script, session }: StageRun): boolean =>
 const initialDataWrittenAtUs = ({ session }: StageRun): number =>
   session.advanceTo(session.lab.untilUs, { isAt: (_, { history }) => !history.some(isAwaitingReply) }).nowUs
 
-/** The run of a page that starts its own, from the page's `startScript`. */
 export const createScriptedRun = (page: Page, lab: Lab): StageRun => {
   const setup = parseKnobsAndScript(page.startScript ?? '', lab.names)
   const run = createStageRun(lab, setup, page.showsBackgroundTraffic)
@@ -110,14 +99,13 @@ export const createPredictionPreviewRun = (
 const isRunOf = ({ run: declared }: PredictionQuestion, run: StageRun | null): run is StageRun =>
   run !== null && run.direction.truths.length > 0 && areShallowEqual(run.session.commands, declared.commands)
 
-/** Which option is right. `run` is the previous page's, which may have found that out already. */
+/** `run` is the previous page's, which may have found the right option already. */
 export const rightOptionIndexOf = (lab: Lab, prediction: PredictionQuestion, run: StageRun | null): number => {
   const truth = isRunOf(prediction, run) && run.forecast?.end ? run.forecast.truth?.condition : undefined
   const index = prediction.options.findIndex(({ rightWhen }) => rightWhen === truth)
   return index >= 0 ? index : findRightOptionIndex(lab, prediction)
 }
 
-/** A prediction's run at the page's `jumpToCondition`, or else at its end. `before` is reused if it is the same run. */
 export const createFinishedPredictionRun = (
   page: Page,
   lab: Lab,

@@ -6,7 +6,6 @@ import type { Goal } from '../../lab/definition/tasks.ts'
 import { parseCondition } from '../../lab/language/condition-text.ts'
 import { type Direction, PLAIN_DIRECTION } from '../stage/direction.ts'
 
-/** The lab's keys that a page offers. */
 export interface PageControls {
   /** Settings of the whole run. */
   readonly switches: readonly Knob[]

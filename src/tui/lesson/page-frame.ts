@@ -26,8 +26,8 @@ const isCrowded = memoizeLast(
 )
 
 /**
- * The room for the stage. If the words leave no room for a verdict, that takes two rows above the footer, and the stage
- * leaves them free from the start.
+ * If the words leave no room for a verdict, it takes two rows above the footer, which the stage leaves free from the
+ * start.
  */
 export const stageLayoutOf = (state: LessonState, { size, theme }: ScreenContext): Layout => {
   const short = layoutOf(size)
@@ -47,7 +47,6 @@ export interface PageWords {
   readonly overflow: string | null
 }
 
-/** The left pane, with `rows` rows: the page's text, its task, what it says about the run, and definitions of terms. */
 export const pageWordsOf = (state: LessonState, context: ScreenContext, rows: number): PageWords => {
   const { size, theme, focus, glossary } = context
   const { task } = state

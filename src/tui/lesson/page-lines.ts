@@ -17,10 +17,7 @@ const explanationParagraphs = (why: PuzzleExplanation, columns: number): readonl
     ['In production: ', why.production],
   ].map(([label = '', text = '']) => wrapToWidth([...line(label, 'title'), ...line(text)], columns))
 
-/**
- * A page's title, text and task. An answered question, a prediction's answer and a puzzle's explanation adapt to
- * `layout.rows`; other pages are as tall as their words.
- */
+/** Answers, explanations and a task's spare rows adapt to `layout.rows`, but the result may still be taller. */
 export const pageLines = (state: LessonState, layout: Layout, theme: Theme): readonly Line[] => {
   const { task } = state
   const columns = wrapWidthOf(layout.proseColumns, theme)

@@ -18,10 +18,6 @@ import { fullWidthPageFitErrors } from './full-width-page.ts'
 import { currentPageOf, initialLessonStateAt, type LessonState } from './lesson-state.ts'
 import { pageLines } from './page-lines.ts'
 
-/**
- * A problem with a page, such as text that does not fit. `problem` is a message that tells the lesson's author what to
- * fix.
- */
 export interface PageProblem {
   readonly page: Page
   readonly problem: string
@@ -35,14 +31,8 @@ const layout = layoutOf(PAGE_TERMINAL_SIZE)
 const PANE_ROWS = paneLayoutOf(PAGE_TERMINAL_SIZE).rows
 const theme = createTheme({ colour: false, unicode: true, screenReader: false })
 
-/**
- * Finds the authoring mistakes that show only when a lesson's pages are drawn and played in a terminal of 80x24:
- * - content that is cut off
- * - `[words](stage:NAME)` links with nothing to highlight
- * - a stop that never comes
- */
+/** Finds the authoring mistakes that show only when the pages are drawn and played at 80x24. */
 export const findPageProblems = (lesson: Lesson, lab: Lab): readonly PageProblem[] => {
-  // Test the worst case for height: the page after a prediction quotes the learner's answer, so assume the longest.
   const progress = progressWithLongestAnswers(lesson, lab)
   // Overlong text on the map tends to recur from page to page, so each card and each text is reported at most once.
   const seenCardIds = new Set<string>()
@@ -111,14 +101,10 @@ const stopErrors = (state: LessonState): readonly PageProblem[] => {
     }))
 }
 
-/** The cards on the map that are too narrow for their text. A page of questions shows no map, so it has none. */
 const overfullCards = ({ run, task }: LessonState, { showList }: Page): ReturnType<typeof nodesWithOverlongCardText> =>
   task.kind === 'questions' ? [] : nodesWithOverlongCardText(run, layout, showList)
 
-/**
- * The progress of a learner who has chosen the longest option in every prediction. The page after a prediction quotes
- * the chosen option, so this makes that page as tall as it can be.
- */
+/** The page after a prediction quotes the chosen option, so the longest option makes that page tallest. */
 const progressWithLongestAnswers = (lesson: Lesson, { predictions }: Lab): Progress =>
   foldProgress(
     predictions.map(({ id, options }, index) => {
@@ -128,9 +114,6 @@ const progressWithLongestAnswers = (lesson: Lesson, { predictions }: Lab): Progr
     }),
   )
 
-/**
- * The states in which a page's prose must fit the terminal. A page of questions has one for each question.
- */
 const statesToMeasure = (state: LessonState): readonly LessonState[] => {
   const { task } = state
   if (task.kind !== 'questions') return [state]

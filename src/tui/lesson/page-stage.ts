@@ -45,7 +45,6 @@ export const triesTableOf = ({ task, controls, tries, run }: LessonState): Tries
   return { headings, switches: controls.switches, tries, settings: run.session.initialSettings }
 }
 
-/** The panels above the controls. A page that shows only a story has that as its picture. */
 const picturesOf = (state: LessonState, run: DrawableRun, layout: Layout): readonly PanelWithSection[] => {
   const panels = createStagePanels(stageContextOf(run, layout, pageStageOptions(state, run, PLAIN_THEME)), false)
   return panels.some(({ section }) => section !== 'story')
@@ -182,10 +181,7 @@ const describeStage = (run: StageRun, layout: Layout, options: StageOptions, the
   return panels.flatMap(panel => (isStoryLeftOut && panel.section === 'story' ? [] : panel.describe(theme)))
 }
 
-/**
- * The picture, the switches and moves, the time bar, the tries and, if there is room, the story. A long notice
- * leaves fewer `visibleRows`, which only the story gives up.
- */
+/** A long notice leaves fewer `visibleRows`, which only the story gives up. */
 export const drawPageStage = (
   state: LessonState,
   layout: Layout,

@@ -20,10 +20,7 @@ const defines = ({ blocks }: Page, id: string): boolean =>
     }),
   )
 
-/**
- * Defines the terms that the lesson first uses on this page without explaining them, as many as fit in `rows`. A
- * prediction or a question gets no definitions, because one could give away the answer.
- */
+/** A prediction or a question gets no definitions, because one could give away the answer. */
 export const glossaryLines = (
   state: LessonState,
   glossary: readonly GlossaryEntry[],

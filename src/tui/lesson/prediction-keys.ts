@@ -13,12 +13,8 @@ import { predictionDirectionOf, predictionPagesOf } from './prediction-page.ts'
 import { correctOptionEvents, turnPage } from './turn-page.ts'
 
 /**
- * Records the learner's answer to the page's prediction. `digit` is the number shown beside the chosen option on the
- * screen. The run starts later, in `onLessonProgressSaved`, so that the learner cannot see the outcome before the
- * answer is recorded.
- *
- * Pass `voteRound` for a workshop vote, which is a provisional answer. A vote replaces any earlier vote, and does not
- * start the run.
+ * `digit` is the number shown beside the option. The run starts later, in `onLessonProgressSaved`. With `voteRound`,
+ * the answer is a provisional vote, which replaces any earlier vote and does not start the run.
  */
 export const answerPrediction = (
   state: LessonState,
@@ -36,8 +32,7 @@ export const answerPrediction = (
     lesson: lesson.id,
     prediction: task.prediction.id,
     option: option.id,
-    // Fill in a placeholder, because the progress file's format requires this field and we do not ask learners how sure
-    // they are of a prediction. The statistics on certainty ignore `predicted` events.
+    // A placeholder that the file format requires. The statistics on certainty ignore `predicted` events.
     certainty: CERTAINTY_FAIRLY_SURE,
     ...(isVote && { vote: voteRound }),
   }
@@ -45,7 +40,6 @@ export const answerPrediction = (
   return { state: withTaskChanges(state, task, { chosenIndex, ...vote }), events: [event] }
 }
 
-/** Plays the run that the page's prediction is about, from the moment that is on the stage. */
 export const startPredictionRun = (state: LessonState): LessonState => {
   const { task, lab, lesson } = state
   const page = currentPageOf(state)

@@ -12,9 +12,7 @@ import { isRedundantWithPage } from './prediction-setup.ts'
 
 type PredictionTask = Extract<PageTaskState, { readonly kind: 'predict' | 'answer' }>
 
-/**
- * The options, or only those in `shown`. There is always room for the marks, so that nothing moves when they appear.
- */
+/** There is always room for the marks, so that nothing moves when they appear. */
 export const optionLines = (
   { prediction, order, chosenIndex, correctIndex }: PredictionTask,
   columns: number,

@@ -18,7 +18,6 @@ export interface PredictionPages {
 const pictureOf = ({ showList, showsBackgroundTraffic }: Page): string =>
   `${showList.filter(entry => entry !== 'story').toSorted()} ${showsBackgroundTraffic}`
 
-/** Null unless `page` is a prediction or its answer. */
 export const predictionPagesOf = ({ pages }: Lesson, page: Page): PredictionPages | null => {
   if (page.task.kind !== 'predict' && page.task.kind !== 'answer') return null
   const index = pages.indexOf(page) - Number(page.task.kind === 'answer')
@@ -26,9 +25,7 @@ export const predictionPagesOf = ({ pages }: Lesson, page: Page): PredictionPage
   return { question, answer, sharesPicture: answer !== undefined && pictureOf(answer) === pictureOf(question) }
 }
 
-/**
- * What a page's stage shows. A question needs the story, which says what is about to happen, unless it has a diagram.
- */
+/** A question needs the story, which says what is about to happen, unless it has a diagram. */
 export const pictureShowListOf = (lesson: Lesson, page: Page): readonly ShowEntry[] => {
   const pages = predictionPagesOf(lesson, page)
   if (pages === null || (page !== pages.question && !pages.sharesPicture)) return page.showList

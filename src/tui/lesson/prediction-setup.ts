@@ -9,18 +9,12 @@ import type { Command, ScheduledCommand } from '../../lab/language/command.ts'
 import type { KnobSettings } from '../../lab/language/knob-text.ts'
 import { findRightOptionIndex } from '../../lab/tasks/prediction.ts'
 
-/**
- * The kinds of fault that may already be applied on the stage while the learner makes a prediction. Each leaves a
- * lasting state for the stage to show, such as a cut link or a crashed node.
- */
+/** These faults leave a lasting state for the stage to show, such as a cut link or a crashed node. */
 const PREVIEWED_FAULT_VERBS: readonly Command['verb'][] = ['cut', 'link', 'crash', 'pause']
 
 /**
- * Returns the faults with which a prediction's run opens, and their time, so that the page can show the faults before
- * the learner answers. Null if the run does not open with a fault.
- *
- * For example, given a cut at 100 ms, a write at 200 ms and a crash at 300 ms, returns only the cut. If the write were
- * at 50 ms, the result would be null.
+ * The faults with which a prediction's run opens, which the page shows before the learner answers. Null if the run
+ * opens with anything else.
  */
 export const faultsToPreview = (
   lab: Lab,
@@ -30,8 +24,8 @@ export const faultsToPreview = (
     command.verb === 'key'
       ? (labKeyBindingOf(lab, command)?.commands.some(isFault) ?? false)
       : PREVIEWED_FAULT_VERBS.includes(command.verb)
-  // Preview nothing if the first command is not scheduled at a fixed time, because we cannot tell whether the faults
-  // come before that command. We check only the first, assuming that authors list commands in the order they run.
+  // Without a fixed time, we cannot tell whether the faults come before the first command. Only the first is checked,
+  // on the assumption that authors list commands in the order in which they run.
   if (commands[0]?.when.type !== 'at') return null
   const atUs = Math.min(...commands.flatMap(({ when }) => (when.type === 'at' ? when.atUs : [])))
   const earliestFaults = commands.filter(
@@ -40,7 +34,6 @@ export const faultsToPreview = (
   return earliestFaults.length === 0 ? null : { commands: earliestFaults, atUs }
 }
 
-/** The knob's value after solving the goals on `earlierPages`. Undefined if no solution sets it. */
 const valueInEarlierSolutions = (lab: Lab, { name }: Knob, earlierPages: readonly Page[]): string | undefined =>
   earlierPages
     .flatMap(({ task }) => (task.kind === 'goal' ? task.goals : []))
@@ -48,11 +41,8 @@ const valueInEarlierSolutions = (lab: Lab, { name }: Knob, earlierPages: readonl
     .at(-1)
 
 /**
- * Describes the knob settings that the learner needs to know to make a prediction, or returns null if there are none.
- * Only knobs that have a keyboard key and affect this run are considered.
- *
- * A knob is listed if it is not at its default. But a learner who changed a knob for a goal on `earlierPages` may think
- * that it is still changed. So a knob at its default is listed too, if that belief would lead to a wrong answer.
+ * A learner who changed a knob for a goal on `earlierPages` may think that it is still changed. So a knob at its
+ * default is listed too, if that belief would lead to a wrong answer.
  */
 export const describeRelevantKnobs = (
   lab: Lab,
@@ -81,12 +71,9 @@ export const describeRelevantKnobs = (
 
 const wordsIn = (text: string): readonly string[] => text.toLowerCase().match(/[\p{L}\d']+/gu) ?? []
 
-/**
- * The fraction of a text's words that must occur on the page for `isRedundantWithPage` to be true. It is a heuristic.
- */
+/** A heuristic. */
 const MIN_REPEATED_FRACTION = 0.8
 
-/** Whether most of the text's words occur on the page, in any order, so that showing it would add little. */
 export const isRedundantWithPage = (text: string, { blocks }: Page): boolean => {
   const pageWords = new Set(blocks.flatMap(inlinesOfBlock).flatMap(spans => spans.flatMap(span => wordsIn(span.text))))
   const words = wordsIn(text)

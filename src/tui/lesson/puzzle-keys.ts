@@ -30,7 +30,6 @@ type PuzzleTransition = ScreenTransition<PuzzleLessonState>
 const learnerSettingsOf = ({ controls, run }: PuzzleLessonState): KnobSettings =>
   Object.fromEntries(controls.switches.map(({ name, initial }) => [name, run.session.initialSettings[name] ?? initial]))
 
-/** The learner's moves in this attempt: their knob settings and, if the aim is to break the system, their commands. */
 export const currentPuzzleMoves = (state: PuzzleLessonState): PuzzleMoves => ({
   settings: learnerSettingsOf(state),
   commands: state.task.puzzle.kind === 'break' ? state.run.session.commands : [],
@@ -48,7 +47,6 @@ const describeScore = ({ task, tries }: PuzzleLessonState, moves: number): strin
   return `Solved in ${formatCount(moves, 'move')}. ${comparison}`
 }
 
-/** Announces the solution, and records the score if it is the learner's own and their best so far. */
 const solve = (state: PuzzleLessonState): PuzzleTransition => {
   const { task, lesson, run } = state
   const moves = countPuzzleMoves(task.lab, currentPuzzleMoves(state))
@@ -68,7 +66,6 @@ const solve = (state: PuzzleLessonState): PuzzleTransition => {
   return { state: solved, events: isBest ? [event] : [] }
 }
 
-/** Shows why the solution works, beside the moment that the author has chosen for it. */
 export const explainPuzzle = (state: PuzzleLessonState): PuzzleLessonState => {
   const { task, run } = state
   const condition = task.puzzle.explanation?.decisiveMoment
@@ -118,7 +115,6 @@ export const onPuzzleRunChanged = (state: PuzzleLessonState, { run, notice }: Ru
   }
 }
 
-/** Plays one day of a `hold` puzzle. The days are tested first, if that has not been done for these settings. */
 const playDay = (state: PuzzleLessonState, requestedIndex: number | null): PuzzleLessonState => {
   const { task, run } = state
   const { puzzle, scenarioResults } = task
@@ -134,7 +130,7 @@ const playDay = (state: PuzzleLessonState, requestedIndex: number | null): Puzzl
   return { ...state, task: next, run: playStageRun(createPuzzleRun(next, learnerSettingsOf(state), run)) }
 }
 
-/** Starts a new attempt. By default it keeps the knob settings, unless they come from the solution that was shown. */
+/** Keeps the knob settings, unless they come from the solution that was shown. */
 const restartAttempt = (state: PuzzleLessonState, changes: KnobSettings = {}): PuzzleLessonState => {
   const task = { ...state.task, ...NEW_ATTEMPT_FIELDS }
   const settings = { ...(state.task.isShowingSolution ? {} : learnerSettingsOf(state)), ...changes }
@@ -173,7 +169,7 @@ const showNextTip = (state: PuzzleLessonState): PuzzleTransition => {
   }
 }
 
-/** Advances the puzzle's run. While the days of a `hold` puzzle are tested, each tick tests one. */
+/** While the days of a `hold` puzzle are tested, each tick tests one. */
 export const tickPuzzle = (state: PuzzleLessonState, elapsedMs: number): PuzzleTransition => {
   const { task, run } = state
   if (task.testing === null)
@@ -191,7 +187,6 @@ export const jumpToPuzzleStop = (testing: PuzzleLessonState): PuzzleTransition =
   return onPuzzleRunChanged(state, { run: jumpToStop(state.run) })
 }
 
-/** Handles one of the keymap's actions, such as `toggle-playback`, `undo` or `tip`, on a puzzle's page. */
 export const onPuzzleKeyAction = (testing: PuzzleLessonState, action: KeyAction): PuzzleTransition => {
   const state = finishTesting(testing)
   const { task, run, verdict } = state
@@ -207,7 +202,6 @@ export const onPuzzleKeyAction = (testing: PuzzleLessonState, action: KeyAction)
   return { ...undone, state: { ...state, run: undone.run, verdict: null, task: { ...task, phase: 'open' } } }
 }
 
-/** In a `hold` puzzle, a digit plays the day with that number. */
 export const onDigitInPuzzle = (state: PuzzleLessonState, digit: number): PuzzleTransition => ({
   state: state.task.puzzle.scenarios[digit - 1] === undefined ? state : { ...playDay(state, digit - 1), verdict: null },
 })

@@ -7,11 +7,8 @@ import { attemptGoal, type GoalAttemptResult } from '../../lab/tasks/unreachable
 import { createStageRun, type StageRun, withDirection } from '../stage/stage-run.ts'
 
 /**
- * The `PageTaskState` of a puzzle's page. There are two kinds of puzzle:
- *
- * - In "break it" (`break`), the learner presses keys to make the system fail in few moves.
- * - In "make it hold" (`hold`), the learner looks for knob settings with which the system passes several test
- *   scenarios. A scenario is a scripted run with a goal.
+ * In a `break` puzzle, the learner presses keys to make the system fail in few moves. In a `hold` puzzle, they look for
+ * knob settings with which it passes several test scenarios, each a scripted run with a goal.
  */
 export interface PuzzleTaskState {
   readonly kind: 'puzzle'
@@ -19,7 +16,6 @@ export interface PuzzleTaskState {
   readonly puzzle: Puzzle
   /** The learner's best score, in moves (commands and changed knobs); null while the puzzle is unsolved. */
   readonly fewestMoves: number | null
-  /** How many of the puzzle's tips the learner has opened. The last of those is on the screen. */
   readonly tipsShown: number
   /** Whether the stage is playing the solution, which does not count as solving the puzzle. */
   readonly isShowingSolution: boolean
@@ -31,13 +27,12 @@ export interface PuzzleTaskState {
   readonly testing: { readonly requestedIndex: number | null } | null
   /** Whether `scenarioResults` are on the screen, which they are once a scenario has been played to its end. */
   readonly isJudged: boolean
-  /** The result of each test scenario with the current knob settings; empty until the scenarios have been simulated. */
+  /** For the current knob settings. Empty until the scenarios have been simulated. */
   readonly scenarioResults: readonly GoalAttemptResult[]
-  /** The index of the test scenario that is on the stage. It stays 0 in a "break it" puzzle, which has no scenarios. */
+  /** The scenario on the stage. Always 0 in a `break` puzzle, which has none. */
   readonly scenarioIndex: number
 }
 
-/** The fields of a `PuzzleTaskState` that are reset whenever the learner starts a new attempt. */
 export const NEW_ATTEMPT_FIELDS = {
   isShowingSolution: false,
   phase: 'open',
@@ -47,11 +42,9 @@ export const NEW_ATTEMPT_FIELDS = {
   scenarioIndex: 0,
 } as const
 
-/** The state of a puzzle when its page opens, including the learner's best score from earlier visits. */
 export const initialPuzzleTaskState = (lab: Lab, { puzzleMoves, tipsOpened }: LessonProgress): PuzzleTaskState => {
   if (lab.puzzle === null) throw new Error(`the lab ${lab.id} has no puzzle`)
-  // Infer from the number of tips opened whether the learner has seen the solution. The solution is shown after the
-  // last tip and counts as a tip, so in a puzzle with 3 tips, a count of 4 means that the solution was shown.
+  // The solution is shown after the last tip, and counts as one more tip.
   const hasSeenSolution = (tipsOpened.get(lab.puzzle.id) ?? 0) > lab.puzzle.tips.length
   return {
     kind: 'puzzle',
@@ -64,7 +57,6 @@ export const initialPuzzleTaskState = (lab: Lab, { puzzleMoves, tipsOpened }: Le
   }
 }
 
-/** The run for the stage, at its start: the current scenario, or a fresh run for the learner to break. */
 export const createPuzzleRun = (
   { lab, puzzle, scenarioIndex }: PuzzleTaskState,
   settings: KnobSettings,
@@ -79,7 +71,6 @@ export const createPuzzleRun = (
 
 export const isTesting = ({ testing }: PuzzleTaskState): boolean => testing !== null
 
-/** Simulates the first scenario that has no result yet. */
 export const withNextResult = (task: PuzzleTaskState, settings: KnobSettings): PuzzleTaskState => {
   const { lab, puzzle, scenarioResults } = task
   const scenario = puzzle.scenarios[scenarioResults.length]

@@ -18,9 +18,7 @@ import { currentPuzzleMoves } from './puzzle-keys.ts'
 
 type Task<Kind extends PageTaskState['kind']> = Extract<PageTaskState, { readonly kind: Kind }>
 
-/**
- * A goal and its checklist. A step is ticked while it holds, and crossed once it cannot hold in this run.
- */
+/** A step is ticked while it holds, and crossed once it cannot hold in this run. */
 const goalLines = (goal: Goal, isReached: boolean, state: LessonState, room: TaskRoom, theme: Theme): Line[] => {
   const { columns } = room
   const run = shownRunOf(state)
@@ -47,7 +45,6 @@ const goalLines = (goal: Goal, isReached: boolean, state: LessonState, room: Tas
   ]
 }
 
-/** A puzzle's goal and each of its steps, all ticked. */
 export const solvedPuzzleLines = ({ description, parts }: Goal, columns: number, theme: Theme): readonly Line[][] => [
   wrapAfterPrefix(conditionMark(true, theme), line(description, 'strong'), columns),
   ...parts.map(part =>
@@ -55,7 +52,6 @@ export const solvedPuzzleLines = ({ description, parts }: Goal, columns: number,
   ),
 ]
 
-/** The goal and the move count of a `break` puzzle, in which the learner has to make the system fail. */
 const breakPuzzleLines = (task: Task<'puzzle'>, state: LessonState, room: TaskRoom, theme: Theme): readonly Line[] => {
   const { columns } = room
   const { lab, puzzle, isShowingSolution, fewestMoves } = task
@@ -71,14 +67,12 @@ const breakPuzzleLines = (task: Task<'puzzle'>, state: LessonState, room: TaskRo
   return [...goalLines(puzzle, fewestMoves !== null, state, room, theme), ...(showsBest ? best : [score])]
 }
 
-/** An incident's id is a digit, which the learner presses to open it. */
 const incidentLines = ({ incidents, solved }: Task<'incidents'>): Line[] =>
   incidents.map(id => [
     ...line(`${id} `, 'key'),
     ...(solved.includes(id) ? line(`Incident ${id} ✓ solved`, 'ok') : line(`Take incident ${id}`)),
   ])
 
-/** The page's task, shown below its prose: its goals, puzzle, incidents, prediction options or quiz score. */
 export const taskLines = (state: LessonState, room: TaskRoom, theme: Theme): readonly Line[] => {
   const { task } = state
   const { columns } = room

@@ -19,7 +19,6 @@ const mentionsKey = (text: string, key: string): boolean =>
     `(?<![\\w']|\\d )${key}(?![\\w'])${key === 'a' ? '(?=[,.]| and| then| once| twice| until| first| again)' : ''}`,
   ).test(text)
 
-/** Whether the learner has already used a keyboard key that the tip mentions. */
 const hasUsedKeyFromTip = (tip: string, goal: Goal, { lab, settings, moves }: LabSession): boolean => {
   const wanted = settingsForEveryKnob(lab, goal.solution.settings)
   const hasSetKnobToSolutionValue = lab.knobs.some(
@@ -53,9 +52,8 @@ const serialiseCommands = (commands: readonly ScheduledCommand[]): string =>
   JSON.stringify(commands.map(scheduled => scheduled.do))
 
 /**
- * The author's explanation of why this run did not reach the goal. The run is compared with the known mistakes in
- * `goal.wrongAttempts`, by knob settings and commands but not by timing. Null if none matches, or if several do,
- * because it is then unclear which explanation applies.
+ * Matches by knob settings and commands, but not by timing. Null if no known mistake matches, or if several do, because
+ * it is then unclear which explanation applies.
  */
 export const explainWrongAttempt = (goal: Goal, session: LabSession): string | null => {
   const { lab, initialSettings: settings, commands } = session
@@ -67,8 +65,7 @@ export const explainWrongAttempt = (goal: Goal, session: LabSession): string | n
     )
   })
   if (knownMistake === undefined || others.length > 0) return null
-  // With several commands, timing matters: the learner may have issued the same commands as `knownMistake` and still be
-  // able to reach the goal. In that case, do not tell them that they made the mistake.
+  // With several commands, timing matters: the same commands as in `knownMistake` may leave the goal within reach.
   const rulesOutGoal = (run: RunView): boolean => whyGoalIsUnreachable(goal, run) !== null
   const hasAvoidedDeadEnd =
     commands.length > 1 && !rulesOutGoal(session) && rulesOutGoal(attemptGoal(lab, goal, knownMistake).run)
@@ -84,8 +81,7 @@ export const goalTipText = (goal: Goal, tipNumber: number, state: LessonState): 
   const knobsToChange = controls.switches.filter(({ name }) => openingSettings[name] !== wanted[name])
   const hasCorrectedKnobs =
     knobsToChange.length > 0 && knobsToChange.every(({ name }) => session.settings[name] === wanted[name])
-  // If the learner has already followed the tip, tell them what to do next instead. Tips before the last can be vague
-  // ("Try another setting"), so they also count as followed once the knobs have the right values.
+  // Early tips can be vague ("Try another setting"), so they also count as followed once the knobs are right.
   const isEarlyTip = tipNumber < goal.tips.length
   const hasFollowedTip = hasUsedKeyFromTip(tip, goal, session) || (isEarlyTip && hasCorrectedKnobs)
   return hasFollowedTip ? (describeGoalAdvice(goal, run, controls) ?? tip) : tip

@@ -102,7 +102,6 @@ const GAP = 2
 const shorten = (text: string, columns: number): string =>
   stringWidth(text) <= columns ? text : text.slice(0, columns + 1).replace(/[,:]?( [\d.]+)? \S*$/, '')
 
-/** The heading, and the most recent tries that fit, in the order in which they were first made. */
 export const drawTries = (table: TriesTable, { columns, rows }: Size, theme: Theme): readonly Line[] => {
   const { switches, tries, settings } = table
   const count = Math.max(1, Math.floor((columns - MIN_SETTING_COLUMNS) / (MIN_CELL_COLUMNS + GAP)))

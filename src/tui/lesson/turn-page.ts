@@ -6,37 +6,24 @@ import type { ScreenTransition } from '../screen/transition.ts'
 import { inheritedRunWithGoalsSolved } from './expected-run.ts'
 import { currentPageOf, initialLessonStateAt, isLastPage, type LessonState } from './lesson-state.ts'
 
-/** The result of turning a lesson's page, which may lead out of the lesson at either end. */
 export interface PageTurnResult extends ScreenTransition<LessonState> {
   /** Set if the learner turned forward from the last page of the main path or of the optional pages. */
   readonly goesForwardFromLastPage?: boolean
-  /**
-   * Set if the learner turned back from the first page. If they are following a route, the app then opens the route's
-   * previous lesson.
-   */
   readonly goesBackFromFirstPage?: boolean
 }
 
-/**
- * Returns the progress event that records which option of a prediction was correct, so that the review can find wrong
- * predictions without simulating their runs. Returns no event unless this page reveals the answer to a prediction that
- * the learner made, and the correct option is not yet recorded.
- */
+/** Records a prediction's correct option, so that the review can find wrong predictions without simulating them. */
 export const correctOptionEvents = ({ lesson, task }: LessonState, progress: Progress): readonly NewProgressEvent[] => {
   if ((task.kind !== 'answer' && task.kind !== 'predict') || task.correctIndex === null) return []
   const { id, options } = task.prediction
   const saved = lessonProgress(progress, lesson.id).predictions.get(id)
   const correctOptionId = options[task.correctIndex]?.id
   if (saved === undefined || saved.truth !== null || correctOptionId === undefined) return []
-  // Store the correct option in `truth`. The `option` field is unused, but needs some value because older versions of
-  // netsplit, which may share this progress file, discard an `observed` event without `option`.
+  // `option` is unused, but older versions, which may share the progress file, discard an `observed` event without it.
   return [{ kind: 'observed', lesson: lesson.id, prediction: id, option: correctOptionId, truth: correctOptionId }]
 }
 
-/**
- * Returns the index of the first unread page of the main path, or of its last page if all have been read. Null unless
- * the learner is leaving a group of optional pages in an unfinished lesson.
- */
+/** Null unless the learner is leaving a group of optional pages in an unfinished lesson. */
 const pageToRejoinMainPath = (state: LessonState, direction: 1 | -1, progress: Progress): number | null => {
   const { id, pages } = state.lesson
   const { status, pagesRead } = lessonProgress(progress, id)
@@ -48,7 +35,7 @@ const pageToRejoinMainPath = (state: LessonState, direction: 1 | -1, progress: P
   return unread < 0 ? main.length - 1 : unread
 }
 
-/** Builds the event that says which page the learner is on. Once the caller saves it, the lesson resumes there. */
+/** Once this event is saved, the lesson resumes on the current page. */
 export const progressEventForCurrentPage = (state: LessonState): NewProgressEvent => ({
   kind: 'position',
   lesson: state.lesson.id,
@@ -57,13 +44,7 @@ export const progressEventForCurrentPage = (state: LessonState): NewProgressEven
   ...(state.lesson.route !== undefined && { route: state.lesson.route }),
 })
 
-/**
- * Turns to the next or previous page, and returns the progress events to save.
- *
- * If there is no page to turn to, stays on the page and sets `goesForwardFromLastPage` or `goesBackFromFirstPage`, so
- * that the caller can close the lesson. The last page of the main path counts as a last page, even if optional pages
- * follow.
- */
+/** At either end, stays on the page and sets `goesForwardFromLastPage` or `goesBackFromFirstPage`. */
 export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progress): PageTurnResult => {
   const { lesson, lab } = state
   const read: NewProgressEvent = { kind: 'page-read', lesson: lesson.id, page: currentPageOf(state).id }
@@ -76,15 +57,13 @@ export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progre
   if (direction === -1 && state.task.kind === 'answer' && state.task.chosenIndex !== null && to > 0) to -= 1
   while (lesson.pages[to]?.skipped) to += direction
   if (to < 0) return { state, goesBackFromFirstPage: true }
-  // Carry the current run over only when moving forward. Otherwise an earlier page would show events that the lesson
-  // has not reached at that point.
+  // Carried backwards, the run would make an earlier page show events that the lesson has not reached yet.
   const currentRun = direction === 1 ? state.run : null
   // Page `to` may continue the run of the page before it. If the learner is skipping that earlier page, build its run
   // from the author's solutions.
   const bypassesPreviousPage = jumpTarget !== null || lesson.pages[to - 1]?.skipped
   const runToContinue = bypassesPreviousPage ? inheritedRunWithGoalsSolved(lesson, lab, to) : currentRun
   const turned = initialLessonStateAt(lesson, lab, to, progress, runToContinue)
-  // Remember the quiz in progress, so that the learner can reread an earlier page without losing their answers.
   const quizTaskToResume = state.task.kind === 'questions' ? state.task : state.quizTaskToResume
   const next: LessonState = {
     ...turned,
