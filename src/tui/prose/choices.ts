@@ -9,19 +9,17 @@ interface Choices {
   readonly chosen?: readonly number[]
   /** Leaves out the blank rows between options. */
   readonly compact?: boolean
-  /** Shows a checkbox beside each option. */
   readonly multiSelect?: boolean
   /** The indexes of options to leave out because they are shown elsewhere. The others keep their digits. */
   readonly omitted?: readonly number[]
 }
 
-/** The options that the learner chose. They are not numbered, because the digit keys no longer select them. */
+/** The options are not numbered, because the digit keys no longer select them. */
 export const chosenOptionLines = (options: readonly string[], columns: number, { glyph }: Theme): readonly Line[] =>
   joinWithBlankRows(
     options.map(option => wrapAfterPrefix(line(`${glyph.event} `, 'accent'), line(option, 'strong'), columns)),
   )
 
-/** A numbered list of options, each chosen by pressing its digit. */
 export const choiceLines = (
   { options, chosen = [], compact = false, multiSelect = false, omitted = [] }: Choices,
   columns: number,

@@ -3,15 +3,13 @@ import { blankLine, type Line } from '../line.ts'
 /** Consecutive lines that are laid out as a unit, like a paragraph: blank rows go only between blocks. */
 export type LineBlock = readonly Line[]
 
-/** Joins the non-empty blocks, with a blank row between them. */
 export const joinWithBlankRows = (blocks: readonly LineBlock[]): LineBlock =>
   blocks.flatMap(block => (block.length === 0 ? [] : [blankLine, ...block])).slice(1)
 
-/** As many of the first blocks as fit in `rows`. */
 export const takeBlocksThatFit = (blocks: readonly LineBlock[], rows: number): readonly LineBlock[] =>
   blocks.filter((_, index) => blocks.slice(0, index + 1).flat().length <= rows)
 
-/** A heading with as many of the blocks as fit in `rows`. Empty if only the heading would fit. */
+/** Empty if only the heading would fit. */
 export const headingWithBlocksThatFit = (heading: Line, blocks: readonly LineBlock[], rows: number): LineBlock => {
   const fitting = takeBlocksThatFit(blocks, rows - 1)
   return fitting.length === 0 ? [] : [heading, ...fitting.flat()]

@@ -3,7 +3,7 @@ import { type Line, lineWidth, paintLines } from '../line.ts'
 import { PaintedRows } from '../terminal/rows.tsx'
 import { useTheme } from './styled-text.tsx'
 
-/** Shows text that is already wrapped, one line to a row. */
+/** `lines` must already be wrapped. */
 export const Lines = ({ lines }: { readonly lines: readonly Line[] }): ReactNode => (
   <PaintedRows
     rows={paintLines(lines, useTheme())}

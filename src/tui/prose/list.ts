@@ -5,7 +5,7 @@ import type { Theme } from '../theme.ts'
 import { wrapAfterPrefix } from '../wrap-text.ts'
 
 export interface ListItem {
-  /** The key that chooses it directly. */
+  /** The key that chooses the item directly. */
   readonly key?: string | undefined
   readonly label: string
 }

@@ -15,7 +15,7 @@ const STYLES: { readonly [style in NonNullable<InlineText['style']>]: Style } = 
   highlight: 'highlight',
 }
 
-/** Inserts no-break spaces, so that phrases such as "5 ms", "10 %" and "(day 2)" are not split across lines. */
+/** Keeps phrases such as "5 ms", "10 %" and "(day 2)" on one line. */
 export const withNoBreakSpaces = (text: string): string =>
   text.replace(/(?<=\d) (?=%|(?:s|ms|[kMG]B)\b)|(?<=\(day) /g, '\u00a0')
 
@@ -23,14 +23,10 @@ export const withNoBreakSpaces = (text: string): string =>
 export const inlinesToSpans = (inlines: readonly InlineText[]): Line =>
   inlines.map(({ text, style, colour }) => ({
     text: withNoBreakSpaces(sanitizeLine(text)),
-    // Draw a `stage:` link, which refers to something shown on the stage, in the same `colour` as its target.
+    // A `stage:` link has the colour of its target on the stage.
     ...(style && { style: colour === undefined ? STYLES[style] : (['highlight', colour] as const) }),
   }))
 
-/**
- * The bullet or number of the list item at `index`. In a nested list, it is preceded by the list's indent or quote
- * bars.
- */
 const listMarkerOf = (
   { margin = '', ordered, start = 1 }: Extract<ProseBlock, { kind: 'list' }>,
   index: number,
@@ -42,10 +38,6 @@ const listMarkerOf = (
  */
 const CODE_AND_COMMENT = /^((?:[^'"`]|'[^']*'|"[^"]*"|`[^`]*`)*?)((?<!\S)\/\/.*)$/
 
-/**
- * Lays out a line of code. If the line is too long, a trailing comment moves above the code, and the code wraps with a
- * deeper indent.
- */
 const codeLines = (line: string, columns: number): Line[] => {
   const [, code = line, comment = ''] = CODE_AND_COMMENT.exec(line) ?? []
   if (stringWidth(line) <= columns) return [[{ text: code }, { text: comment, style: 'accent' }]]
@@ -79,6 +71,5 @@ const blockLines = (block: ProseBlock, columns: number, screenReader: boolean): 
   }
 }
 
-/** Lays out prose as lines that can be counted and scrolled, with a blank line between blocks. */
 export const proseLines = (blocks: readonly ProseBlock[], columns: number, screenReader = false): Line[] =>
   blocks.flatMap(block => [[], ...blockLines(block, columns, screenReader)]).slice(1)

@@ -5,22 +5,15 @@ import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf } from '../screen/layout.ts'
 import { withViKeys } from './list.ts'
 
-/** The visible part of a long text. */
 export interface ScrollWindow {
   readonly lines: Line[]
-  /** The footer's key hints for scrolling to the rest of the text. */
   readonly keys: KeyHint[]
-  /**
-   * Returns the new scroll offset, in lines, that results from pressing `key`. Up and down scroll by a screenful, less
-   * `OVERLAP_ROWS`. The offset may be past the end of the text, which `scrollWindowOf` corrects.
-   */
+  /** The new offset, in lines. It may be past the end of the text, which `scrollWindowOf` corrects. */
   topAfterKey(key: string): number
 }
 
-/** How many rows stay visible from one screenful to the next. */
 const OVERLAP_ROWS = 2
 
-/** The part of `lines` that is visible when scrolled down by `scrolled` rows. A screen reader gets the whole text. */
 export const scrollWindowOf = (lines: readonly Line[], { size, theme }: ScreenContext, scrolled = 0): ScrollWindow => {
   const rows = theme.screenReader ? lines.length : layoutOf(size).rows
   const lastTop = Math.max(0, lines.length - rows)

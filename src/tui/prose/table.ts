@@ -4,10 +4,7 @@ import { longestWordWidth, wrapText } from '../wrap-text.ts'
 
 const GAP_COLUMNS = 2
 
-/**
- * The width of each of the table's columns. The widest are narrowed until the table fits. Null if it cannot fit without
- * breaking a word.
- */
+/** Null if the table cannot fit without breaking a word. */
 const columnWidths = (rows: readonly (readonly Line[])[], columns: number): readonly number[] | null => {
   const widest = (measure: (cell: Line) => number): number[] =>
     (rows[0] ?? []).map((_, index) => Math.max(1, ...rows.map(row => measure(row[index] ?? []))))
@@ -32,7 +29,6 @@ const drawRow = (cells: readonly Line[], widths: readonly number[]): Line[] => {
   )
 }
 
-/** Draws each row of a table as a block of "heading: cell" lines, with a blank line between blocks. */
 const drawRecords = (head: readonly Line[], body: readonly (readonly Line[])[], columns: number): Line[] => {
   const labels = head.map(cell => (cell.length === 0 ? [] : [...cell, { text: ': ' }]))
   return body
@@ -40,10 +36,7 @@ const drawRecords = (head: readonly Line[], body: readonly (readonly Line[])[], 
     .slice(1)
 }
 
-/**
- * Draws a table whose first row holds the headings. If the table does not fit, or for a screen reader, each row becomes
- * a block of "heading: cell" lines instead.
- */
+/** The first row holds the headings. */
 export const drawTable = (rows: readonly (readonly Line[])[], columns: number, screenReader = false): Line[] => {
   const [headings = [], ...body] = rows
   const head = headings.map((cell): Line => cell.map(span => ({ ...span, style: span.style ?? 'strong' })))

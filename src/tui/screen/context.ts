@@ -9,7 +9,6 @@ import type { Theme } from '../theme.ts'
 import type { WorkshopState } from '../workshop/workshop.ts'
 import type { Pane, Viewport } from './layout.ts'
 
-/** A lab as the sandbox's menu lists it. */
 export interface SandboxMenuLab {
   /** The lab's id, as in `netsplit lab NAME`. */
   readonly name: string
@@ -19,7 +18,7 @@ export interface SandboxMenuLab {
 
 /** What every screen may read besides its own state. */
 export interface ScreenContext {
-  /** The wall-clock time of the latest `AppMessage`, such as a key press, in ms since the Unix epoch. */
+  /** The wall-clock time of the latest `AppMessage`, in ms since the Unix epoch. */
   readonly nowMs: number
   readonly size: Viewport
   readonly theme: Theme
@@ -28,18 +27,14 @@ export interface ScreenContext {
   readonly glossary: readonly GlossaryEntry[]
   /** Empty until the search or the glossary needs them. */
   readonly pageLinks: readonly PageLink[]
-  /** The atlas's descriptions of real systems. Empty until a screen needs them. */
+  /** Empty until a screen needs it. */
   readonly atlas: readonly AtlasSystem[]
   readonly progress: Progress
-  /**
-   * When each question is next due for review. The schedule is empty at start-up. It is computed after the first frame,
-   * and again after each answer.
-   */
+  /** The review's schedule. Empty until after the first frame, and recomputed after each answer. */
   readonly schedule: readonly ScheduledQuestion[]
   readonly settings: UserSettings
-  /** Whether the command line's `--dir` has set the folder for exercise files. */
   readonly hasExplicitExerciseFolder?: boolean
-  /** The pane that has the focus. A small screen shows only this one. */
+  /** A small screen shows only this pane. */
   readonly focus: Pane
   readonly workshop: WorkshopState
   /** The digit of the option under the cursor. A numbered list has no cursor until a key has moved it. */
@@ -48,7 +43,6 @@ export interface ScreenContext {
   readonly notice: string | null
 }
 
-/** The props of a screen's component: the shared context, and the screen's own state. */
 export interface ScreenComponentProps<State> {
   readonly context: ScreenContext
   readonly state: State

@@ -9,15 +9,10 @@ import type { Lab } from '../../lab/definition/lab.ts'
 import type { UserSettings } from '../../progress/settings.ts'
 import type { ShareFormat } from '../share/share-run.ts'
 
-/**
- * A side effect that `updateApp` asks the runtime to perform. Most effects, such as `record` and `open-lab`, report
- * back with an `AppMessage`. `quit` never does, and `save-settings` does so only if it fails.
- */
+/** Most effects report back with an `AppMessage`. `quit` never does, and `save-settings` only if it fails. */
 export type AppEffect =
-  /** Saves events, such as an answer to a question, to the learner's progress. */
   | { readonly type: 'record'; readonly events: readonly NewProgressEvent[] }
   | { readonly type: 'save-settings'; readonly settings: UserSettings }
-  /** Loads a lesson and, by default, shows it. */
   | {
       readonly type: 'open-lesson'
       readonly id: string
@@ -35,12 +30,8 @@ export type AppEffect =
   | { readonly type: 'load-atlas' }
   /** Loads a question from its lesson, or generates it by simulating a run. */
   | { readonly type: 'load-question'; readonly questionRef: QuestionRef }
-  /** Computes the schedule of the spaced-repetition review. If `startsReview` is true, the review then starts. */
   | { readonly type: 'schedule-review'; readonly progress: Progress; readonly startsReview: boolean }
-  /**
-   * Loads the track's questions that the learner got wrong at the first attempt, for the track's recap screen. `next`
-   * is the lesson to open after that screen.
-   */
+  /** `next` is the lesson to open after the recap. */
   | {
       readonly type: 'load-track-recap'
       readonly track: Track
@@ -48,7 +39,6 @@ export type AppEffect =
       readonly next: LessonSummary | null
     }
   | { readonly type: 'copy'; readonly text: string }
-  /** Exports a run for sharing. `showList` says what the stage shows in a screencast. */
   | {
       readonly type: 'export-run'
       readonly lab: Lab
@@ -60,11 +50,7 @@ export type AppEffect =
   | ExerciseEffect
   | { readonly type: 'quit' }
 
-/**
- * A side effect that concerns a coding exercise. `open-exercise` names the exercise by `id`, and yields a
- * `JudgingSetup`, which holds the exercise and the path of the learner's file. The other effects act on an exercise
- * that is already open, and take that `JudgingSetup` to find the file.
- */
+/** `open-exercise` yields the `JudgingSetup` that the other effects take. */
 export type ExerciseEffect =
   | {
       readonly type: 'open-exercise'
@@ -72,16 +58,14 @@ export type ExerciseEffect =
       /** The folder that the learner chose for the exercise's files, if they were asked. */
       readonly folder?: string
       /**
-       * The path of an earlier solution that the learner chose to continue with. If the file is gone, opening fails
-       * with a notice, rather than silently creating a starter file in the solution's place.
+       * An earlier solution to continue with. If the file is gone, opening fails rather than putting a starter there.
        */
       readonly existingPath?: string
     }
-  /** Opens the learner's file in their editor. */
   | { readonly type: 'edit-exercise'; readonly judgingSetup: JudgingSetup }
   /** Replaces the learner's file with the starter, and keeps a copy of their version. */
   | { readonly type: 'reset-exercise'; readonly judgingSetup: JudgingSetup }
-  /** Runs this version (`text`) of the learner's file in one scenario, and records a trace for the replay screen. */
+  /** `text` is the version of the learner's file to run. */
   | {
       readonly type: 'replay-exercise'
       readonly judgingSetup: JudgingSetup

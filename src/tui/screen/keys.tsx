@@ -4,27 +4,20 @@ import { clipLine, type Line, lineWidth, paintLines, type TextSpan } from '../li
 import { useTheme } from '../prose/styled-text.tsx'
 import { PaintedRows } from '../terminal/rows.tsx'
 
-/** A keyboard key and what it does, as shown in the footer, such as `u undo`. */
 export interface KeyHint {
   readonly key: string
   readonly label: string
   /** Replaces the label when the footer is full. */
   readonly short?: string
-  /**
-   * When the footer's bottom row is full, the hint with the lowest priority is dropped, and among equals the rightmost.
-   * Default 0.
-   */
+  /** In a full bottom row, the lowest priority is dropped first, and among equals the rightmost. Default 0. */
   readonly priority?: number
-  /** If the key changes one of the lab's knobs, the knob's current value. */
+  /** For a knob's key, the knob's current value. */
   readonly current?: string
-  /** If the key changes one of the lab's knobs, all the values that it cycles through, in order. */
+  /** For a knob's key, all its values in the order in which the key cycles through them. */
   readonly values?: readonly string[]
 }
 
-/**
- * The text that follows the key in a hint: its label and, for a knob, its values with the current one in brackets, as
- * in `replicas 1 [3] 5`.
- */
+/** For example, `replicas 1 [3] 5`. */
 export const hintTextAfterKey = (
   { label, current, values = current === undefined ? [] : [current] }: KeyHint,
   screenReader = false,
@@ -60,7 +53,6 @@ const MIN_GAP_COLUMNS = 2
 const fitInOneRow = (hints: readonly KeyHint[], columns: number, gap = MIN_GAP_COLUMNS): boolean =>
   hints.reduce((sum, hint) => sum + lineWidth(hintLine(hint)), MARGIN_COLUMNS) + gap * (hints.length - 1) <= columns
 
-/** The gap between two hints, which narrows if the row would not fit otherwise. */
 const gapOf = (hints: readonly KeyHint[], columns: number): number =>
   fitInOneRow(hints, columns, USUAL_GAP_COLUMNS) ? USUAL_GAP_COLUMNS : MIN_GAP_COLUMNS
 
@@ -78,16 +70,13 @@ const collapseKnobHints = (
   return collapseKnobHints(hints.with(hints.indexOf(widest), withOnlyCurrentValue(widest)), hasRoom)
 }
 
-/** Wraps the hints into as many rows as they need. An empty list gives one empty row. */
+/** An empty list gives one empty row. */
 export const wrapKeyHints = (hints: readonly KeyHint[], columns: number): readonly (readonly KeyHint[])[] => {
   const count = Math.max(1, hints.findLastIndex((_, index) => fitInOneRow(hints.slice(0, index + 1), columns)) + 1)
   return count >= hints.length ? [hints] : [hints.slice(0, count), ...wrapKeyHints(hints.slice(count), columns)]
 }
 
-/**
- * Wraps the hints into at most `maxRows` rows, shortening as many knob hints as that takes, from `replicas 1 [3] 5` to
- * `replicas [3]`. If shortening them all is not enough, the result has more rows.
- */
+/** The result has more than `maxRows` rows if shortening all knob hints is not enough. */
 export const shortenAndWrapKeyHints = (
   hints: readonly KeyHint[],
   columns: number,
@@ -100,11 +89,7 @@ export const shortenAndWrapKeyHints = (
   return wrapKeyHints(collapseKnobHints(hints, hasRoom), columns)
 }
 
-/**
- * Fits the footer's bottom row, with common keys such as enter and esc, into `columns`. Labels are shortened first.
- * Then hints are dropped, but at least two remain. The last hint is always kept, because it is usually `?`, which lists
- * all keys.
- */
+/** The last hint is never dropped, because it is usually `?`, which lists all keys. */
 export const fitCommonKeyHints = (hints: readonly KeyHint[], columns: number): readonly KeyHint[] => {
   if (hints.length < 3 || fitInOneRow(hints, columns)) return hints
   const shortened = hints.map(hint => ({ ...hint, label: hint.short ?? hint.label }))
@@ -116,18 +101,15 @@ export const fitCommonKeyHints = (hints: readonly KeyHint[], columns: number): r
 interface KeyHintRowProps {
   readonly hints: readonly KeyHint[]
   readonly columns: number
-  /** Whether to dim the labels, as for common keys such as enter and esc. */
   readonly dimmed?: boolean
 }
 
-/** One row of key hints in the footer. */
 export const KeyHintRow = memo(({ hints, columns, dimmed = false }: KeyHintRowProps): ReactNode => {
   const theme = useTheme()
   const lines = hints.map(hint => hintLine(hint, dimmed, theme.screenReader))
   const gap = gapOf(hints, columns)
   const row = lines.flatMap((line, index) => [{ text: ' '.repeat(index === 0 ? MARGIN_COLUMNS : gap) }, ...line])
-  // Give a screen reader one line per hint, because `ScreenReaderStream` prints only the lines that are new. If the
-  // hints shared a line, a change to one hint would repeat every hint.
+  // `ScreenReaderStream` prints only new lines, so if the hints shared a line, a change to one would repeat them all.
   return (
     <PaintedRows
       rows={paintLines(theme.screenReader ? lines : [clipLine(row, columns)], theme)}

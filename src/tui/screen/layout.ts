@@ -1,19 +1,14 @@
-/** A number of columns and rows: those of the terminal, or the room for one part of a screen. */
 export interface Size {
   readonly columns: number
   readonly rows: number
 }
 
-/** The room that a whole screen is laid out in: the terminal's size, and whether it is on a projector. */
 export interface Viewport extends Size {
   /** Whether the screen is on a workshop's projector, which shows one pane at a time however much room there is. */
   readonly isProjected?: boolean
 }
 
-/**
- * The two panes of a screen: the prose (a page's text) and the stage (its pictures). A small screen shows only the one
- * that has the focus.
- */
+/** The prose is a page's text, and the stage its pictures. */
 export type Pane = 'prose' | 'stage'
 
 /** In a smaller terminal, the app shows only a request for more room, except in a short pane. */
@@ -34,53 +29,39 @@ export const isShortPane = ({ size, theme }: { size: Size; theme: { screenReader
   size.columns >= MIN_SHORT_PANE_SIZE.columns &&
   size.rows >= MIN_SHORT_PANE_SIZE.rows
 
-/** How the screen is divided: prose on the left, the stage on the right, key hints at the bottom. */
 export interface Layout {
-  /** The row on which the prose and the stage start, counting from 0. */
+  /** Counted from 0. */
   readonly paneTopRow: number
-  /** The height of the prose and the stage, in rows. Excludes the title and the footer. */
+  /** The height of the panes, without the title and the footer. */
   readonly rows: number
   readonly proseColumns: number
   readonly stageColumns: number
   /** False if only one pane is shown at a time, as on a small screen or a workshop's projector. */
   readonly isSideBySide: boolean
-  /**
-   * True if the panes are side by side and the terminal is at least 110x32, so `isWide` implies `isTall`. The stage
-   * then has room for extras, such as a sequence diagram beside the story.
-   */
+  /** The stage has room for extras, such as a sequence diagram beside the story. Implies `isTall`. */
   readonly isWide: boolean
-  /**
-   * True if the panes are side by side and the terminal has at least 28 rows. The stage then uses its spare rows to add
-   * the story and the map, even if the lesson's page does not ask for them.
-   */
+  /** The stage has spare rows for the story and the map, even if the page does not ask for them. */
   readonly isTall: boolean
 }
 
-/** The footer's height: one row for the notice and two for key hints. */
+/** One row for the notice and two for key hints. */
 const FOOTER_ROWS = 3
 const MARGIN_COLUMNS = 1
 const PANE_GAP_COLUMNS = 3
 
-/** The smallest size that shows prose and stage side by side: 80x24, less one row for tmux's status line. */
+/** 80x24, less one row for tmux's status line. */
 const MIN_SIDE_BY_SIDE_SIZE: Size = { columns: 80, rows: 23 }
 
-/** The smallest size at which the stage has room for extras, such as a sequence diagram beside the story. */
 const MIN_WIDE_SIZE: Size = { columns: 110, rows: 32 }
-/** The smallest terminal height at which the stage has spare rows, in which to add the story and the map. */
 const MIN_TALL_ROWS = 28
 
 const MIN_PROSE_COLUMNS = 30
 const WIDE_PROSE_COLUMNS = 42
 
-/** The stage's first column when it is beside the prose, counting from 0. */
+/** Counted from 0. */
 export const stageStartColumn = ({ proseColumns }: Layout): number => MARGIN_COLUMNS + proseColumns + PANE_GAP_COLUMNS
 
-/**
- * Divides a screen into its panes. The prose and the stage are side by side, unless the terminal is too small or is on
- * a workshop's projector.
- */
 export const layoutOf = ({ columns, rows, isProjected }: Viewport): Layout => {
-  // A terminal with fewer than the usual 24 rows gets no blank row under the title.
   const paneTopRow = rows < 24 ? 1 : 2
   const body = rows - paneTopRow - FOOTER_ROWS
   if (isProjected || columns < MIN_SIDE_BY_SIDE_SIZE.columns || rows < MIN_SIDE_BY_SIDE_SIZE.rows) {

@@ -5,23 +5,18 @@ import { sum } from '../../kernel/sum.ts'
 import { StyledText, useTheme } from '../prose/styled-text.tsx'
 
 export interface MenuEntry {
-  /** Identifies the entry in a `MenuMessage`. */
   readonly value: string
   readonly label: string
-  /** Dimmed text after the label, such as the progress in a track. */
   readonly suffix?: string
-  /** The heading of its description, if `label` is cut short. */
+  /** The heading of the entry's description, if `label` is cut short. */
   readonly title?: string
   /** The name of the group that this entry begins. */
   readonly heading?: string
-  /** Whether this is the last entry of its group, so that a blank row follows. */
   readonly endsGroup?: boolean
 }
 
-/** Menu entries that each have an `about` text. The pane beside the menu shows that of the highlighted entry. */
 export type DescribedMenuEntries = readonly (MenuEntry & { readonly about: string })[]
 
-/** What a `Menu` sends when the arrows move to an entry (`highlighted`) or enter picks it (`chosen`). */
 export type MenuMessage = { readonly type: 'highlighted' | 'chosen'; readonly value: string }
 
 interface MenuProps {
@@ -56,14 +51,12 @@ const Entry = (props: { readonly isSelected?: boolean; readonly label: string })
 export const heightOfMenu = (entries: readonly MenuEntry[]): number =>
   sum(entries.map(({ heading, endsGroup }) => 1 + Number(heading !== undefined) + Number(endsGroup === true)))
 
-/** Drops the blank rows if they do not fit, and then the headings. */
 const fitToRows = (entries: readonly MenuEntry[], rows: number): readonly MenuEntry[] => {
   const tight = entries.map(entry => ({ ...entry, endsGroup: false }))
   const fitting = [entries, tight].find(version => heightOfMenu(version) <= rows)
   return fitting ?? tight.map(({ heading: _, ...entry }) => entry)
 }
 
-/** A list to choose from with the arrows and enter. It calls `send` when an entry is highlighted or chosen. */
 export const Menu = ({ entries, highlightedValue, jumps = 0, rows, send }: MenuProps): ReactNode => {
   // In an empty list ink-select-input passes undefined, despite its types.
   const notify =

@@ -11,35 +11,26 @@ import { layoutOf } from './layout.ts'
 interface ScreenProps {
   readonly context: ScreenContext
   readonly title: string
-  /** A progress indicator, shown at the right end of the title row. */
   readonly indicator?: ReactNode
   /** A few words after the title, such as the time of a run whose stage has no room for a time bar. */
   readonly status?: string
-  /**
-   * The content of the prose pane. If it is a function, it is called with the number of rows that the footer leaves
-   * free.
-   */
+  /** A function is called with the number of rows that the footer leaves free, as for `stage`. */
   readonly prose?: ReactNode | ((rows: number) => ReactNode)
   /** Overrides the width of the prose, for text that also needs the stage's columns. */
   readonly proseColumns?: number
-  /**
-   * The rows of the stage, omitted for a screen with prose only. If this is a function, it is called with the number of
-   * rows that the footer leaves free.
-   */
+  /** Omitted for a screen with prose only. */
   readonly stage?: readonly Line[] | ((rows: number) => readonly Line[])
-  /** Whether a screen reader gets the whole stage. By default it gets only the rows that would be visible on screen. */
+  /** By default a screen reader gets only the rows that would be visible. */
   readonly screenReaderGetsFullStage?: boolean
-  /** Rows that span the full width and replace both the prose and the stage. */
+  /** Replaces both the prose and the stage. */
   readonly fullWidthLines?: readonly Line[]
-  /** Whether the full-width lines start in the very first column and may end in the last, without the usual margins. */
   readonly edgeToEdge?: boolean
-  /** A message in its own row above the key hints. Omit it to show the context's notice, or pass null to show none. */
+  /** Defaults to the context's notice. Null shows none. */
   readonly notice?: string | null
   /** A lesser remark in the footer, above `notice`, if there is room: for example, which lesson a question is from. */
   readonly aside?: string | null
   /**
-   * Whether the prose and the stage fit in `rows` rows. If they do not, `Screen` gives them the blank row under the
-   * title. Called only when the footer takes more rows than usual.
+   * If the panes do not fit, they get the blank row under the title. Called only when the footer is taller than usual.
    */
   readonly contentFitsIn?: (rows: number) => boolean
   /** The hints for this page's own keys. If omitted, as in a menu, the panes are one row taller. */
@@ -54,17 +45,10 @@ const NO_STAGE: readonly Line[] = []
 
 const TITLE_ROWS = 1
 
-/**
- * The usual combined height of two parts of the footer: one row for the notice, and one row for the page's key hints.
- * Either part takes more rows if its text wraps.
- */
 const NOTICE_AND_PAGE_KEY_ROWS = 2
 
 /**
- * Lays out the footer, and works out where the prose and the stage start (`paneTopRow`) and how many `rows` they get.
- *
- * A tall footer takes rows from the prose and the stage. If their content then no longer fits, we remove the blank row
- * under the title to make room.
+ * A tall footer takes rows from the panes. If their content then no longer fits, the blank row under the title goes.
  */
 const layOutFooter = ({ context, keys, aside = null, notice = context.notice, contentFitsIn }: FooterProps) => {
   const { size, theme } = context
@@ -77,8 +61,7 @@ const layOutFooter = ({ context, keys, aside = null, notice = context.notice, co
   const keyLines =
     keys === undefined ? [] : theme.screenReader ? [keys] : shortenAndWrapKeyHints(keys, size.columns, maxKeyRows)
   const asideLines = linesOf(aside).length + noticeLines.length + keyLines.length <= footerBudget ? linesOf(aside) : []
-  // Reserve a footer row for `notice` even while there is no notice, so that the layout does not jump when a notice
-  // appears.
+  // A row is reserved even without a notice, so that the layout does not jump when one appears.
   const minNoticeRows = keyLines.length < footerBudget ? 1 : 0
   const noticeRows = Math.max(minNoticeRows, asideLines.length + noticeLines.length)
   const rowsIfUnmoved = layout.rows + NOTICE_AND_PAGE_KEY_ROWS - noticeRows - keyLines.length
@@ -97,7 +80,6 @@ export const stageTopRow = (context: ScreenContext, stageHeight: number): number
   return paneTopRow - Math.max(0, stageHeight - rows)
 }
 
-/** The frame that every screen uses: prose on the left, the stage on the right, key hints at the bottom. */
 export const Screen = (props: ScreenProps): ReactNode => {
   const { context, title, indicator, fullWidthLines, edgeToEdge = false } = props
   const { size, theme, focus } = context
@@ -105,7 +87,6 @@ export const Screen = (props: ScreenProps): ReactNode => {
   const { asideLines, noticeLines, noticeRows, keyLines, paneTopRow, rows } = layOutFooter(props)
   const prose = typeof props.prose === 'function' ? props.prose(rows) : props.prose
   const stage = typeof props.stage === 'function' ? props.stage(rows) : (props.stage ?? NO_STAGE)
-  // A screen reader always gets both panes, one after the other.
   const showsBothPanes = layout.isSideBySide || theme.screenReader
   const switchesPanes = !showsBothPanes && fullWidthLines === undefined && stage.length > 0
   const commonKeyHints =
