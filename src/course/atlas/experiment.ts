@@ -11,16 +11,10 @@ import type { AtlasPreset } from './system.ts'
 interface DisplayedResponse {
   /** For example `OK`, `no answer` or `$200, stale`. */
   readonly responseText: string
-  /**
-   * The theme style that colours the response:
-   * - `ok`: a correct result.
-   * - `bad`: a wrong result, such as a stale or lost value.
-   * - `unknown`: no result. The colour for unknown outcomes is also used for requests that were refused.
-   */
+  /** `bad` is a wrong result, such as a stale or lost value. `unknown` is no result, which includes a refusal. */
   readonly style: 'ok' | 'unknown' | 'bad'
 }
 
-/** A row in the table of an `AtlasExperiment`: a request and its response, or the closing row about lost writes. */
 export interface AtlasExperimentRow extends DisplayedResponse {
   /**
    * The phase of the experiment in which the request was sent:
@@ -32,15 +26,14 @@ export interface AtlasExperimentRow extends DisplayedResponse {
    */
   readonly phase: 'no cut' | 'cut' | 'later' | 'healed'
   readonly request: string
-  /** How long the request took; null unless it succeeded. */
+  /** Null unless the request succeeded. */
   readonly tookMs: number | null
   /** The simulated time to which playback jumps to show this result. */
   readonly atUs: number
 }
 
-/** A finished partition experiment or fault-free experiment, on the simulation of one system configuration. */
 export interface AtlasExperiment {
-  /** The experiment's run, with playback positioned at its end. */
+  /** Positioned at the end of the run. */
   readonly session: LabSession
   readonly rows: readonly AtlasExperimentRow[]
 }
@@ -48,13 +41,12 @@ export interface AtlasExperiment {
 interface ExperimentRequest {
   readonly phase: AtlasExperimentRow['phase']
   readonly who: 'Alice' | 'Bob'
-  /** The new value for the key `price`, in dollars. Undefined for a read. */
+  /** In dollars. Undefined for a read. */
   readonly priceToWrite?: number
 }
 
 /**
- * The schedule of the partition experiment, in ms after the network is cut. `timeoutsExpireMs` is how long a partition
- * must last for all of the system's timeouts, such as an election timeout, to expire.
+ * In ms after the cut. `timeoutsExpireMs` is how long a partition must last for all of the system's timeouts to expire.
  */
 const timelineOf = (timeoutsExpireMs: number) => ({
   readsAfterTimeoutsMs: timeoutsExpireMs,
@@ -64,7 +56,7 @@ const timelineOf = (timeoutsExpireMs: number) => ({
   finalReadsMs: 2.5 * timeoutsExpireMs,
 })
 
-/** The requests of the partition experiment. `atMs` counts from the cut. */
+/** `atMs` counts from the cut. */
 const partitionRequests = (timeoutsExpireMs: number): readonly (ExperimentRequest & { readonly atMs: number })[] => {
   const { readsAfterTimeoutsMs, finalReadsMs } = timelineOf(timeoutsExpireMs)
   return [
@@ -84,11 +76,7 @@ const isWriteByAlice = ({ who, priceToWrite }: ExperimentRequest): boolean =>
 const commandOf = ({ who, priceToWrite }: ExperimentRequest): string =>
   priceToWrite === undefined ? `read(${who.toLowerCase()} price)` : `write(${who.toLowerCase()} price ${priceToWrite})`
 
-/**
- * The lab script of the partition experiment. It cuts Alice's server n1 off, and has Alice and Bob write and read. It
- * then heals the network, and has both read once more. `timeoutsExpireMs` is how long the system's timeouts take to
- * expire, and `aliceWrites` is false if her server is read-only.
- */
+/** `aliceWrites` is false if Alice's server is read-only. */
 export const scriptOfPartitionExperiment = (timeoutsExpireMs: number, aliceWrites: boolean): string => {
   const requests = partitionRequests(timeoutsExpireMs).filter(request => aliceWrites || !isWriteByAlice(request))
   const commands = requests.map(request => `${commandOf(request)}@${request.atMs}`)
@@ -101,7 +89,6 @@ const formatPrices = (values: readonly unknown[]): string =>
     .sort()
     .join(' and ')
 
-/** The response that is shown for a successful write. A successful read shows its value instead. */
 const WRITE_SUCCEEDED_TEXT = 'OK'
 
 const displayedResponseOf = (op: Operation | undefined, run: LabSession): DisplayedResponse => {
@@ -120,10 +107,7 @@ const displayedResponseOf = (op: Operation | undefined, run: LabSession): Displa
     : { responseText: read, style: 'ok' }
 }
 
-/**
- * Selecting a row shows the run at the moment of its response. A request without a response is shown this long after it
- * was sent instead. The number is a rough choice: time for a few messages of 10 ms each.
- */
+/** A request without a response is shown this long after it was sent: roughly a few messages of 10 ms each. */
 const SHOW_PENDING_AFTER_US = 40_000
 
 const requestRow = (
@@ -141,13 +125,9 @@ const requestRow = (
 const runOf = (lab: Lab, script: string, untilUs: number): LabSession =>
   LabSession.create(lab, { commands: parseScript(script, lab.names) }).advanceTo(untilUs)
 
-/**
- * When an experiment begins. Everything up to and including `openAtMs` is the lab's set-up, which is hidden from the
- * learner. The experiment begins 1 ms later, so that its first step is shown.
- */
+/** Everything up to and including `openAtMs` is the lab's set-up, which is hidden from the learner. */
 const experimentStartMs = (lab: Lab): number => lab.openAtMs + 1
 
-/** The table's closing row, which lists the writes that were acknowledged and then lost. */
 const lostWritesRow = (session: LabSession, requestRows: readonly AtlasExperimentRow[]): AtlasExperimentRow => {
   const lostIds = session.findingsOf('acked-write-lost').map(({ ops }) => ops[0])
   const lostPrices = session.history.filter(({ id }) => lostIds.includes(id)).map(({ input }) => input)
@@ -165,7 +145,6 @@ const lostWritesRow = (session: LabSession, requestRows: readonly AtlasExperimen
   }
 }
 
-/** Runs the experiment in which the server n1 is partitioned from the others and later rejoins. */
 export const runPartitionExperiment = (preset: AtlasPreset): AtlasExperiment => {
   const lab = resolveLabWithBuiltIns(preset.lab)
   const cutMs = experimentStartMs(lab)
@@ -178,13 +157,10 @@ export const runPartitionExperiment = (preset: AtlasPreset): AtlasExperiment => 
   return { session, rows: [...requestRows, lostWritesRow(session, requestRows)] }
 }
 
-/** How long the fault-free experiment runs: ample time for one write and then two reads. */
+/** Ample time for one write and then two reads. */
 const FAULT_FREE_DURATION_MS = 1000
 
-/**
- * Runs the atlas's experiment without a partition, which measures latency and staleness. One client changes the stored
- * value, a price, from $200 to $300. As soon as the write is acknowledged, both Alice and Bob read the price.
- */
+/** Measures latency and staleness: as soon as a write is acknowledged, both Alice and Bob read. */
 export const runFaultFreeExperiment = (preset: AtlasPreset): AtlasExperiment => {
   const lab = resolveLabWithBuiltIns(preset.lab)
   const write: ExperimentRequest = { phase: 'no cut', who: preset.aliceWrites ? 'Alice' : 'Bob', priceToWrite: 300 }
@@ -206,13 +182,12 @@ export const runFaultFreeExperiment = (preset: AtlasPreset): AtlasExperiment => 
   }
 }
 
-/** Formats the response in a row of an experiment's table, such as `no answer`, `OK (20 ms)` or `OK after 3 s`. */
+/** For example `no answer`, `OK (20 ms)` or `OK after 3 s`. */
 export const formatExperimentResponse = ({ phase, responseText, tookMs }: AtlasExperimentRow): string => {
   if (tookMs === null) return responseText
-  // Always show the latency in the fault-free experiment, whose purpose is to measure latency. All of that experiment's
-  // rows have the phase 'no cut'.
+  // The purpose of the fault-free experiment is to measure latency.
   if (phase === 'no cut') return `${responseText} (${tookMs} ms)`
-  // In the partition experiment, point out a slow write, because a plain "OK" would hide that the client had to wait.
+  // A plain "OK" would hide that the client had to wait.
   const isSlowWrite = responseText === WRITE_SUCCEEDED_TEXT && tookMs >= 1000
   return isSlowWrite ? `${responseText} after ${Math.round(tookMs / 1000)} s` : responseText
 }

@@ -11,33 +11,27 @@ import type { AtlasPreset, AtlasSystem } from './system.ts'
 
 const sharedSchema = labSchema.omit({ nodes: true, roles: true, untilMs: true, title: true, about: true })
 
-/** How the atlas simulates a real system: its servers and their protocols. */
 const modelSchema = z.strictObject({
-  /**
-   * How long a partition must last for all of the system's timeouts to expire. `presetLab` also sets the clients'
-   * timeouts and the length of the run in proportion to this time.
-   */
+  /** How long a partition must last for all of the system's timeouts to expire. */
   waitMs: z.int().positive().multipleOf(1000),
-  /** The servers. By default there are three, with the role `store`. */
+  /** The default is three servers with the role `store`. */
   nodes: labSchema.shape.nodes.optional(),
   roles: labSchema.shape.roles,
-  // Whether the client Alice can write. She always uses the server n1, so this is false if n1 is read-only, as a DNS
-  // cache is.
+  // Alice always uses n1, so this is false if n1 is read-only, as a DNS cache is.
   aliceWrites: z.boolean().default(true),
 })
 
-/** A preset in an atlas file: one configuration of a real system. The field names are the file's YAML keys. */
 const presetSchema = z.strictObject({
   id: z.string().regex(/^[a-z0-9-]+$/),
-  /** The name under which the learner sees this configuration, such as "defaults" or "durable writes". */
+  /** The configuration's name on the screen, such as "defaults" or "durable writes". */
   setting: z.string(),
-  /** The PACELC class with which this configuration is labelled on the screen, such as "PA/EL". */
+  /** The PACELC class, such as "PA/EL". */
   label: z.string(),
   /** A sentence or two about how this configuration behaves during a partition. */
   says: z.string(),
-  /** The protocol options that this preset overrides, such as `w: 3`, in the first role listed under `model.roles`. */
+  /** Overrides protocol options, such as `w: 3`, in the first role under `model.roles`. */
   set: z.record(z.string(), z.json()).default({}),
-  /** Replaces the system's `model` (its simulated servers and protocols) for this preset. */
+  /** Replaces the system's `model` for this preset. */
   model: modelSchema.optional(),
 })
 
@@ -53,10 +47,7 @@ const systemSchema = z.strictObject({
   settings: z.record(z.string(), z.string()),
   failure: z.strictObject({ says: z.string(), source: z.string() }),
   leftOut: z.string(),
-  /**
-   * Set if the atlas's experiments were also run on the real product. `version` is the version that was tested, and
-   * `says` describes how its results compare with the simulation's.
-   */
+  /** Set if the experiments were also run on the real product. `says` compares the results. */
   comparedWith: z.strictObject({ version: z.string(), says: z.string() }).nullable().default(null),
   sources: z.array(z.string()).min(1),
   model: modelSchema,
@@ -67,10 +58,7 @@ const TWO_SERVER_MAP = ['alice       bob   ', 'n1          n2    ']
 
 const HEAD_START_MS = 100
 
-/**
- * The default servers, n1 to n3. If they hold elections, n1 gets a head start, so that it is the first leader with
- * every seed.
- */
+/** If the servers hold elections, n1 gets a head start, so that it is the first leader with every seed. */
 const threeServers = (store: RoleDefinition | undefined): LabDefinition['nodes'] => {
   const range = store?.config?.electionTimeoutMs
   if (!Array.isArray(range)) return { 'n1..n3': { role: 'store' } }
@@ -81,11 +69,7 @@ const threeServers = (store: RoleDefinition | undefined): LabDefinition['nodes']
   }
 }
 
-/**
- * Builds the lab for one configuration of a system. The servers store a price, which Bob sets to $200 before the
- * learner sees the run. Pressing `e` starts the partition experiment, which cuts n1 off, sends requests to both sides
- * and then heals the network.
- */
+/** Bob sets the price to $200 before the learner sees the run. */
 const presetLab = (
   shared: z.infer<typeof sharedSchema>,
   { waitMs, roles, nodes, aliceWrites }: z.infer<typeof modelSchema>,
@@ -127,11 +111,7 @@ const presetLab = (
   }
 }
 
-/**
- * Parses the atlas, and builds a lab for each preset (a configuration of a system). `sharedLabFile` holds the lab
- * fields that all systems share, `files` has one file per system, and `labEvaluator` checks each lab. Throws
- * ContentError.
- */
+/** `files` has one file per system. Throws ContentError. */
 export const parseAtlas = (
   sharedLabFile: TextFile,
   files: readonly TextFile[],
@@ -144,7 +124,6 @@ export const parseAtlas = (
     return {
       id: basename(file, '.yaml'),
       ...system,
-      // Lessons call a system by its name, unless its file gives another.
       mentionedAs: mentionedAs ?? system.name,
       presets: presets.map(({ id, set: optionOverrides, model = defaultModel, ...texts }, index): AtlasPreset => {
         const lab = {

@@ -4,21 +4,17 @@ import type { CourseDefinition } from '../loading/course-file.ts'
 import type { Misconceptions } from '../quiz/misconceptions.ts'
 import type { BrokenRoute, Route } from '../route/route.ts'
 
-/** The index entry of a page that learners may skip. A menu at the end of the lesson offers these pages. */
+/** A page that learners may skip. A menu at the end of the lesson offers these pages. */
 export interface OptionalPageSummary {
   readonly id: string
   readonly aliases?: readonly PageAlias[] | undefined
   readonly title: string
   /** The page's position among all pages of its lesson, from 1. */
   readonly position: number
-  /**
-   * Whether the page shows the outcome that an earlier page asked the learner to predict. The menu leaves such a page
-   * out, because its title would give the outcome away.
-   */
+  /** The menu leaves such a page out, because its title would give the answer away. */
   readonly revealsPredictionAnswer: boolean
 }
 
-/** The lesson page that covers the material of a quiz question. */
 export interface TeachingPage {
   readonly lesson: string
   readonly id: string
@@ -29,22 +25,21 @@ export interface TeachingPage {
 
 export type TeachingPageByQuestion = { readonly [questionId: string]: TeachingPage }
 
-/** A lesson or track as the course index lists it for quizzes. Questions appear only by id, without their text. */
+/** The questions of a lesson or track, by id only. */
 export interface QuestionSet {
-  /** The id of the lesson, such as `cap/cp-or-ap`, or of the track. Each question has this id as its `ownerId`. */
+  /** The id of the lesson or track, which is the `ownerId` of each question. */
   readonly id: string
   readonly title: string
-  /** The ids of the questions in `quiz.yaml`. */
   readonly questionIds: readonly string[]
   /** In the order of `questionIds`. */
   readonly questionKinds?: readonly string[] | undefined
-  /** The ids of the predictions in the lesson's lab. The review asks them again as questions. */
+  /** The review asks the lab's predictions again as questions. */
   readonly predictionIds: readonly string[]
-  /** The page that teaches each question. A prediction is listed under its `predictionQuestionId`. */
+  /** A prediction is listed under its `predictionQuestionId`. */
   readonly teachingPageByQuestion?: TeachingPageByQuestion | undefined
 }
 
-/** A lesson's entry in the course index: what menus and quizzes need without loading the `Lesson`. */
+/** What menus and quizzes need without loading the `Lesson`. */
 export interface LessonSummary extends QuestionSet {
   readonly track: string
   readonly minutes: number
@@ -67,24 +62,19 @@ export interface LessonSummary extends QuestionSet {
   readonly claimIds: readonly string[]
 }
 
-/** The course index's entry for a track's own `quiz.yaml`. */
 export interface TrackQuizSummary {
-  /** The ids of its questions. Their answers are saved under the track's id. */
+  /** The questions in the track's own `quiz.yaml`. Their answers are saved under the track's id. */
   readonly questionIds: readonly string[]
   readonly questionKinds: readonly string[]
   /**
-   * The ids of the questions whose options are the titles of the track's lessons, such as "Which fallacy is behind this
-   * failure?" `pickQuizRound` includes some of these questions in every round.
+   * The questions whose options are the titles of the track's lessons, such as "Which fallacy is behind this failure?"
+   * Every round includes some of them.
    */
   readonly lessonTitleQuestionIds: readonly string[]
-  /** For each question, the lesson page that covers its material. */
   readonly teachingPageByQuestion: TeachingPageByQuestion
 }
 
-/**
- * A group of lessons on one subject, such as `cap`, in their order. A track may have a quiz of its own, besides those
- * of its lessons. Only then does it have the fields of `TrackQuizSummary`.
- */
+/** A track has the fields of `TrackQuizSummary` only if it has a quiz of its own, besides those of its lessons. */
 export interface Track extends Partial<TrackQuizSummary> {
   readonly id: string
   readonly title: string
@@ -97,14 +87,11 @@ export type GalleryDemo = CourseDefinition['gallery'][number]
 
 /** A course's table of contents: what menus need without loading any lesson or exercise. */
 export interface CourseIndex {
-  /**
-   * Whether this index has been narrowed to the lessons and exercises of a workshop's plan. If so, the tutor leads the
-   * learner from each one to the next, in the plan's order.
-   */
+  /** True if the index is narrowed to a workshop's plan. The tutor then leads the learner through it in order. */
   readonly isWorkshopSelection?: boolean
   readonly tracks: readonly Track[]
   readonly routes: readonly Route[]
-  /** Routes with errors. They are left out of `routes`, so that the rest of the course remains usable. */
+  /** These are left out of `routes`, so that the rest of the course remains usable. */
   readonly brokenRoutes?: readonly BrokenRoute[]
   readonly exercises: readonly ExerciseSummary[]
   readonly gallery: readonly GalleryDemo[]
@@ -114,18 +101,12 @@ export interface CourseIndex {
 export const allLessons = (course: Pick<CourseIndex, 'tracks'>): readonly LessonSummary[] =>
   course.tracks.flatMap(track => track.lessons)
 
-/**
- * All questions of these tracks, in sets. Each track contributes the set from its own `quiz.yaml`, which may be empty,
- * and then one set per lesson.
- */
+/** Each track contributes the set from its own `quiz.yaml`, which may be empty, and then one set per lesson. */
 export const questionSets = (tracks: readonly Track[]): readonly QuestionSet[] =>
   tracks.flatMap(({ id, lessons, questionIds = [], questionKinds, teachingPageByQuestion }) => [
     { id, title: 'Mixed questions', questionIds, questionKinds, predictionIds: [], teachingPageByQuestion },
     ...lessons,
   ])
 
-/**
- * Marks an exercise that comes before all of a workshop's lessons. It takes the place of the lesson id in
- * `ExerciseSummary.after`.
- */
+/** The `ExerciseSummary.after` of an exercise that comes before all of a workshop's lessons. */
 export const NO_PRECEDING_LESSON_ID = ''

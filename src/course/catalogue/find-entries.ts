@@ -51,7 +51,7 @@ interface NormalisedText {
   readonly stemmedForms: readonly string[]
 }
 
-/** The results of `normalise`. They are cached because one search looks at every glossary name several times. */
+/** One search looks at every glossary name several times. */
 const normalisedTextCache = new Map<string, NormalisedText>()
 
 const normalise = (text: string): NormalisedText => {
@@ -80,20 +80,10 @@ const hasAllStems = (text: string, stems: readonly string[]): boolean => {
   return stems.length > 0 && stems.every(stem => textStems.includes(stem))
 }
 
-/**
- * Word stems of up to this length are too short to match reliably, because unrelated abbreviations share them. For
- * example, CAS and CA both have the stem "ca".
- */
+/** Unrelated abbreviations share stems this short. For example, CAS and CA both have the stem "ca". */
 const MAX_AMBIGUOUS_STEM_LENGTH = 2
 
-/**
- * The entries that match the query, best first. An entry matches if one of its names:
- * 1. equals the query, except for case and punctuation;
- * 2. differs from the query only in spelling or inflection (`isLooseTextMatch`); or
- * 3. contains all of the query's words.
- *
- * A very short query that has matches of the first kind gets only those matches.
- */
+/** The best matches come first: equal names, then loose matches, then names that contain all of the query's words. */
 export const findGlossaryEntries = (query: string, glossary: readonly GlossaryEntry[]): readonly GlossaryEntry[] => {
   const { lettersAndDigits, stems } = normalise(query)
   const entriesWith = (matches: (name: string) => boolean): readonly GlossaryEntry[] =>
@@ -105,8 +95,6 @@ export const findGlossaryEntries = (query: string, glossary: readonly GlossaryEn
   const exact = entriesWith(
     name => name === query || (lettersAndDigits !== '' && lettersAndDigitsOf(name) === lettersAndDigits),
   )
-  // Return only the exact matches if the stem is very short. Otherwise a search for CAS would also find CA, because
-  // stemming removes the final "s".
   const hasAmbiguousStem = stemOf(lettersAndDigits).length <= MAX_AMBIGUOUS_STEM_LENGTH
   if (hasAmbiguousStem && exact.length > 0) return exact
   const loose = entriesWith(name => isLooseTextMatch(query, name))
@@ -116,10 +104,7 @@ export const findGlossaryEntries = (query: string, glossary: readonly GlossaryEn
 const MAX_SUGGESTIONS = 3
 const MAX_COMPARED_LENGTH = 60
 
-/**
- * Suggests terms for a query that matches nothing. Likely typos come first, then terms whose definition or example
- * mentions the query, then terms that share a word with it. Failing those, suggests the most similarly spelt names.
- */
+/** For a query that matches nothing. Likely typos come first. */
 export const suggestTerms = (query: string, glossary: readonly GlossaryEntry[]): readonly string[] => {
   const [lettersAndDigits, stems] = [lettersAndDigitsOf(query).slice(0, MAX_COMPARED_LENGTH), stemsOf(query)]
   const entryByName = new Map(
@@ -136,10 +121,7 @@ export const suggestTerms = (query: string, glossary: readonly GlossaryEntry[]):
   return [...new Set(likely.length > 0 ? likely : entriesOf(names))].slice(0, MAX_SUGGESTIONS).map(({ term }) => term)
 }
 
-/**
- * The glossary's names as hyphenated words, for tab completion. A name such as `time to live (TTL)` is left out,
- * because its two parts are names of their own.
- */
+/** A name such as `time to live (TTL)` is left out, because its two parts are names of their own. */
 export const glossaryCompletions = (glossary: readonly GlossaryEntry[]): readonly string[] => {
   const names = glossary.flatMap(namesOf).filter(name => !name.includes('('))
   return [...new Set(names.map(name => wordsOf(name).join('-')))].sort()

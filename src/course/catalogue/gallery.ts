@@ -4,10 +4,7 @@ import { resolveLabWithBuiltIns } from '../loading/lab-evaluator.ts'
 import type { Course } from '../loading/load.ts'
 import type { GalleryDemo } from './course.ts'
 
-/**
- * The lab of a demo in `netsplit gallery`, and the inputs of its run. They come from the solution of a goal, so
- * `netsplit lesson check` verifies that the demo still works. Throws if the lesson has no such goal.
- */
+/** A demo is the solution of a goal, so `netsplit lesson check` verifies that it still works. */
 export const galleryDemoInputs = (
   course: Course,
   { lesson, goal }: GalleryDemo,

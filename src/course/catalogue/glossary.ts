@@ -1,6 +1,5 @@
 import * as z from 'zod'
 
-/** The schema of `glossary.yaml`. */
 export const glossarySchema = z.strictObject({
   entries: z
     .array(
@@ -26,7 +25,6 @@ export const glossarySchema = z.strictObject({
           .optional(),
         /** The ids of related entries, which are shown under "See also". */
         see: z.array(z.string()).default([]),
-        /** A citation for the definition, such as a book or a product's documentation. */
         source: z.string().optional(),
       }),
     )

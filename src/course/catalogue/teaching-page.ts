@@ -27,10 +27,7 @@ export const allPagesOf = (course: Course): readonly PageWithLesson[] =>
     }))
   })
 
-/**
- * Returns the page that a glossary entry refers to in its optional `page` field, which has the form LESSON#PAGE.
- * Returns undefined if the field is not set, or if the page is not among `pages`.
- */
+/** Undefined if the entry has no `page`, or if that page is not among `pages`. */
 export const findPageNamedByGlossaryEntry = (
   { page: name }: GlossaryEntry,
   pages: readonly PageWithLesson[],
@@ -39,14 +36,6 @@ export const findPageNamedByGlossaryEntry = (
     ({ lesson, page }) => name?.startsWith(lesson.id) && idsOfPage(page).some(id => `${lesson.id}#${id}` === name),
   )
 
-/**
- * The page that teaches a term. In order of preference, it is:
- * - the page that the entry names;
- * - a page that links to the term and has the term as its title;
- * - a page whose prose links to the term, if possible neither an optional page nor a puzzle;
- * - a page whose "More" section (its further reading) links to the term;
- * - any page with the term as its title.
- */
 export const findTeachingPage = (
   entry: GlossaryEntry,
   pages: readonly PageWithLesson[],

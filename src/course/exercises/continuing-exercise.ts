@@ -3,20 +3,15 @@ import { parseYamlWithSchema, type YamlFile } from '../loading/yaml-file.ts'
 import { type Exercise, exerciseFileStem } from './exercise.ts'
 import { exerciseSchema } from './exercise-schema.ts'
 
-/**
- * Parses the exercise.yaml of an exercise that continues `previous`, so that the learner extends the same program.
- * Omitted YAML keys are inherited from `previous`, except those that describe a single exercise, such as `title` and
- * `task`. `rules`, `ruleTips`, `outline`, `evidence` and `story` are merged entry by entry. The learner's `file` is
- * always inherited.
- */
+/** An exercise that continues `previous` extends the same program, so it inherits the YAML keys that it omits. */
 export const parseContinuingExercise = (previous: Exercise, yaml: YamlFile): z.infer<typeof exerciseSchema> => {
   const {
-    // Leave these fields out of `inherited`, because they do not come from exercise.yaml.
+    // These fields do not come from exercise.yaml.
     id,
     mapPositions,
     files,
     earlierExercisesInProject,
-    // Leave these out too, because each exercise of a project needs its own title, task and so on.
+    // Each exercise of a project needs its own title, task and so on.
     title,
     about,
     task,

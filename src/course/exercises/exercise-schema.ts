@@ -30,10 +30,7 @@ const panel = z.strictObject({
   solidUpTo: text.optional().describe('The inspected number of items that are drawn solid; the others are dashed'),
 })
 
-/**
- * The schema of exercise.yaml. In a project (a series of exercises that extend one program), each exercise has its own
- * exercise.yaml. Users' files depend on the names of these keys.
- */
+/** Users' exercise.yaml files depend on the names of these keys. */
 export const exerciseSchema = z.strictObject({
   title: text.max(40),
   about: text.describe('One sentence for lists'),

@@ -9,20 +9,13 @@ export interface Exercise extends z.infer<typeof exerciseSchema> {
   readonly id: string
   readonly mapPositions: MapPositions
   /**
-   * The exercises that precede this one in its project (a series of exercises that extend one program), in order. Their
-   * judges are kept here because this exercise's judge.ts may import them.
+   * In order. A project is a series of exercises that extend one program. The earlier judges are kept because this
+   * exercise's judge.ts may import them.
    */
   readonly earlierExercisesInProject: readonly { readonly id: string; readonly judge: TextFile }[]
   /**
-   * The exercise's source files:
-   *
-   * - `starter`: the code that the learner begins with.
-   * - `solution`: the author's reference solution.
-   * - `machines`: the code of the machines that the learner does not write.
-   * - `judge`: the code that checks the runs.
-   * - `messages`: the type declarations of the messages.
-   * - `nemesis`: the code that decides faults during a run, if there is any.
-   * - `nemesisModules`: the files that the nemesis may import, by specifier.
+   * `machines` is the code of the machines that the learner does not write, and `nemesis` decides faults during a run.
+   * `nemesisModules` holds the files that the nemesis may import, by specifier.
    */
   readonly files: Readonly<Record<'starter' | 'solution' | 'machines' | 'judge' | 'messages', TextFile>> & {
     readonly nemesis?: TextFile
@@ -30,11 +23,7 @@ export interface Exercise extends z.infer<typeof exerciseSchema> {
   }
 }
 
-/**
- * An exercise's entry in the course index: what menus need without loading its code. `after` is the id of the lesson
- * that leads to it, and `continues` is the id of the exercise whose program it extends. The fields have the names of
- * the YAML keys, and `netsplit exercise --list --json` prints them.
- */
+/** What menus need without loading an exercise's code. `netsplit exercise --list --json` prints these fields. */
 export type ExerciseSummary = Pick<
   Exercise,
   'id' | 'title' | 'about' | 'after' | 'minutes' | 'rules' | 'continues' | 'project'
@@ -45,14 +34,10 @@ export const exerciseSummaryOf = (exercise: Exercise): ExerciseSummary => {
   return { id, title, about, after, minutes, rules, continues, project }
 }
 
-/**
- * The exercise that follows the exercise `id` in a project, which is a series of exercises that extend one program. The
- * screen calls each of them a stage.
- */
+/** The screen calls each exercise of a project a stage. */
 export const nextExerciseInProject = (exercises: readonly ExerciseSummary[], id: string): ExerciseSummary | undefined =>
   exercises.find(({ continues }) => continues === id)
 
-/** The tips for the broken rule, or the general tips if that rule has none or no rule is broken. */
 export const exerciseTipsFor = ({ tips, ruleTips }: Exercise, brokenRuleId: string | null): readonly string[] =>
   lookup(ruleTips, brokenRuleId ?? '') ?? tips
 
@@ -66,8 +51,7 @@ export interface JudgeTestSolution extends TextFile {
 }
 
 /**
- * In exercise.yaml, `runs: solution` makes a machine run the code that the learner writes. Any other value of `runs`
- * names a function in machines.ts. Users' exercises depend on this spelling.
+ * In exercise.yaml, `runs: solution` makes a machine run the learner's code. Users' exercises depend on this spelling.
  */
 export const LEARNER_CODE_KEYWORD = 'solution'
 

@@ -58,10 +58,7 @@ const mapPositionsOf = ({ machines, map }: ExerciseDefinition, yaml: YamlFile): 
   }
 }
 
-/**
- * Reads the exercise that is named under `continues` in `yaml`, from a sibling folder. `visitedIds` lists the exercises
- * that are already being read, to detect cycles.
- */
+/** `visitedIds` lists the exercises that are already being read, to detect cycles. */
 const readPreviousExercise = (folder: string, yaml: YamlFile, visitedIds: readonly string[]): Exercise | undefined => {
   const { continues } = parseYamlWithSchema(yaml, exerciseSchema.pick({ continues: true }).loose())
   if (continues === undefined) return undefined
@@ -107,11 +104,7 @@ const readWithEarlierExercises = (folder: string, visitedIds: readonly string[])
   return { ...definition, id, mapPositions: mapPositionsOf(definition, yaml), files, earlierExercisesInProject }
 }
 
-/**
- * Checks the `after` key in exercise.yaml, which names the lesson after which the exercise is offered. Throws
- * ContentError if that lesson is not in `lessonIds`. This is separate from `readExercise`, which does not know the
- * course's lessons.
- */
+/** Separate from `readExercise`, which does not know the course's lessons. Throws ContentError. */
 export const validatePrecedingLesson = (folder: string, lessonIds: readonly string[]): void => {
   const { file, text } = readContentFile(folder, 'exercise.yaml')
   const yaml = parseYamlFile(file, text)
@@ -122,26 +115,21 @@ export const validatePrecedingLesson = (folder: string, lessonIds: readonly stri
   throw new ContentError(yaml.locate(['after']), `there is no lesson "${after}"; ${remedy}`)
 }
 
-/** Reads the exercise in a folder. The folder's name is the exercise's id. Throws ContentError. */
+/** The folder's name is the exercise's id. Throws ContentError. */
 export const readExercise = (folder: string): Exercise => readWithEarlierExercises(folder, [])
 
-/** The folders under a course's `exercises/` that contain an exercise.yaml. */
 export const exerciseDefinitionFolders = (courseFolder: string): readonly string[] =>
   listFolder(join(courseFolder, 'exercises'))
     .map(name => join(courseFolder, 'exercises', name))
     .filter(folder => findFile(folder, 'exercise.yaml'))
 
-/** Reads a course's exercises, sorted by `order`. Throws ContentError. */
+/** Throws ContentError. */
 export const readExercises = (courseFolder: string): readonly Exercise[] =>
   exerciseDefinitionFolders(courseFolder)
     .map(readExercise)
     .sort((a, b) => a.order - b.order)
 
-/**
- * Reads the sample solutions with which an exercise's judge is tested. The judge must pass those in the folder
- * `right/`, and fail those in `wrong/`. Each file in `wrong/` must begin with `// breaks: ` and the id of the rule that
- * it breaks. Throws ContentError.
- */
+/** The judge must pass the solutions in `right/`, and fail those in `wrong/`. Throws ContentError. */
 export const readJudgeTestSolutions = (folder: string, { rules }: Exercise): readonly JudgeTestSolution[] => {
   const filesOf = (kind: string) =>
     fileNamesIn(join(folder, kind), ['.ts', '.js']).map(name => readContentFile(join(folder, kind), name))

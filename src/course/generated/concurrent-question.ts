@@ -17,16 +17,14 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
     const events = simulateRandomConversation(lab, random)
     const pairs = causalRelationsBetweenWrites(events)
     const concurrent = pairs.filter(({ causalPath }) => causalPath.length === 0)
-    // Take the wrong options from the causally related pairs, longest chain of messages first. A long chain is hard to
-    // spot, so the pair looks concurrent.
+    // A long chain of messages is hard to spot, so its pair looks concurrent and makes a good wrong option.
     const [longestChain, ...otherChains] = pairs
       .filter(({ causalPath }) => causalPath.length > 0)
       .sort((a, b) => b.causalPath.length - a.causalPath.length)
     const hasTwoPairsLinkedByMessages = (otherChains[0]?.causalPath.length ?? 0) >= 2
     if (concurrent.length === 0 || !hasTwoPairsLinkedByMessages) continue
     const right = random.choose(concurrent)
-    // Offer the concurrent pair, and up to three causally related pairs as wrong options. The quiz screen shuffles the
-    // options.
+    // The quiz screen shuffles the options.
     const offered = [...pairs.filter(pair => pair === right || pair === longestChain), ...otherChains.slice(0, 2)]
     return {
       id: `concurrent-${seed}`,
@@ -52,5 +50,4 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
   }
 }
 
-/** Generates "Which of these events are concurrent?" The answer follows from the messages of a simulated run. */
 export const concurrentEventsQuestionGenerator: QuestionGenerator = { kind: 'concurrent', generate: generateQuestion }

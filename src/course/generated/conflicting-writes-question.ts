@@ -6,21 +6,17 @@ import type { GeneratedQuestion, QuestionGenerator } from './generated-question.
 import { runQuestionScript } from './run-question-script.ts'
 import { SeededRandom } from './seeded-random.ts'
 
-/**
- * The setup of the question "Which write survives the merge?" Alice writes x at n1, and Bob writes x at n2. A partition
- * separates the two nodes for a while.
- */
+/** Alice writes x at n1, and Bob writes x at n2. A partition separates the two nodes for a while. */
 export interface ConflictingWritesSetup {
   /**
-   * How conflicting writes are resolved. With version vectors, a write replaces only the values that its writer had
-   * read, and the others survive as siblings.
+   * With version vectors, a write replaces only the values that its writer had read. The others survive as siblings.
    */
   readonly resolution: 'last-writer-wins' | 'version-vectors'
   /** How far the clocks of n1 and n2 are ahead of the true time. */
   readonly clockOffsetsMs: readonly [number, number]
   readonly partitionAtMs: number
   readonly aliceWritesAtMs: number
-  /** When Bob reads x before his write; null if he does not. */
+  /** Null if Bob does not read before his write. */
   readonly bobReadsAtMs: number | null
   readonly bobWritesAtMs: number
   /** The values that Alice and Bob write. */
@@ -43,7 +39,7 @@ const stampsOf = ({
   bobWritesAtMs + clockOffsetsMs[1],
 ]
 
-/** Calculates, without simulating, which of the two written values remain once the conflict has been resolved. */
+/** Calculated without simulating. */
 export const expectedSurvivingValues = (setup: ConflictingWritesSetup): readonly string[] => {
   const [alice, bob] = setup.values
   const [aliceStamp, bobStamp] = stampsOf(setup)
@@ -60,7 +56,7 @@ const VALUE_PAIRS = [
   ['green', 'black'],
 ] as const
 
-/** A random time in whole tenths of a second, which is how the question prints times. */
+/** In whole tenths of a second, which is how the question prints times. */
 const randomTimeMs = (random: SeededRandom, minMs: number, maxMs: number): number =>
   100 * random.between(minMs / 100, maxMs / 100)
 
@@ -107,10 +103,6 @@ const areWritesClearlyApart = (setup: ConflictingWritesSetup): boolean => {
 
 const RANDOM_SEQUENCE_NAME = 'what survives'
 
-/**
- * Picks random parameters for the quiz question "Which write survives the merge?" The store resolves the conflict
- * either by version vectors or by last-writer-wins.
- */
 export const generateConflictingWritesSetup = (seed: number): ConflictingWritesSetup => {
   for (let attempt = 0; ; attempt++) {
     const random = new SeededRandom(seed, `${RANDOM_SEQUENCE_NAME} ${attempt}`)
@@ -118,12 +110,11 @@ export const generateConflictingWritesSetup = (seed: number): ConflictingWritesS
     const usesLastWriterWins = random.next() < 0.5
     if (!usesLastWriterWins) return randomVersionVectorSetup(random, values)
     const setup = randomLastWriterWinsSetup(random, values)
-    // Try again if the two writes are so close in time that the learner could not tell which write wins.
+    // If the writes are too close in time, the learner cannot tell which one wins.
     if (areWritesClearlyApart(setup)) return setup
   }
 }
 
-/** Simulates until the partition has healed and the two nodes have merged their values. */
 export const simulateConflictingWrites = (setup: ConflictingWritesSetup, seed: number): RunView => {
   const lab = resolveLabWithBuiltIns({
     id: 'generated/what-survives',
@@ -263,7 +254,6 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
   }
 }
 
-/** Generates "Which write survives the merge?" The simulator supplies the answer. */
 export const conflictingWritesQuestionGenerator: QuestionGenerator = {
   kind: 'what-survives',
   generate: generateQuestion,

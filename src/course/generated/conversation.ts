@@ -8,16 +8,12 @@ import type { SeededRandom } from './seeded-random.ts'
 // The generated quiz questions on causal order are about a random run, here called a conversation. In it, three
 // people's phones make local writes and send messages to one another.
 
-/** The nodes in the generated quiz questions on causal order: three people who message one another by phone. */
 export const CONVERSATION_NODE_IDS = ['alice', 'bob', 'carol'] as const
 
 export const LAMPORT_CITATION =
   'Lamport. Time, clocks, and the ordering of events in a distributed system. CACM 21(7), 1978'
 
-/**
- * Creates the lab for the generated quiz questions on causal order: three phones with skewed clocks that message one
- * another. `loss` is the fraction of messages lost.
- */
+/** `loss` is the fraction of messages lost. */
 export const createConversationLab = (random: SeededRandom, loss: number): Lab =>
   resolveLabWithBuiltIns({
     id: 'generated/conversation',
@@ -30,15 +26,12 @@ export const createConversationLab = (random: SeededRandom, loss: number): Lab =
     untilMs: 20_000,
   })
 
-/**
- * Simulates the run behind a quiz question on causal order: three messages between phones, and four local writes, A to
- * D. Returns the events for a space-time diagram. Each event's `stamp` is the time on its phone's skewed clock.
- */
+/** Three messages and four local writes, A to D. Each event's `stamp` is the time on its phone's skewed clock. */
 export const simulateRandomConversation = (lab: Lab, random: SeededRandom): readonly SpaceTimeEvent[] => {
   let lastInvolved = random.choose(CONVERSATION_NODE_IDS)
-  // Pick the order of the steps. For example, 'AB---CD' means: write A, write B, send three messages, write C, write D.
+  // 'AB---CD' means: write A, write B, send three messages, write C, write D.
   const commands = [...random.choose(['AB---CD', 'A-B--CD', 'A-B-C-D', 'AB--C-D'])].map((step, index) => {
-    // Often let the phone that made the last write, or received the last message, act next. This creates causal chains.
+    // Letting the phone that was last involved act next creates causal chains.
     const actor = random.next() < 0.5 ? lastInvolved : random.choose(CONVERSATION_NODE_IDS)
     lastInvolved = step === '-' ? random.choose(CONVERSATION_NODE_IDS.filter(phone => phone !== actor)) : actor
     // The `logical-clocks` protocol gives the key `to` a special meaning: `write(alice to bob)` sends a message from
@@ -50,10 +43,7 @@ export const simulateRandomConversation = (lab: Lab, random: SeededRandom): read
   return spaceTimeEventsOf(runQuestionScript(lab, commands.join(' '), seed, { keepTrace: true }).trace)
 }
 
-/**
- * Two writes of a run, and how they are causally related. `first` is the earlier in real time. It "happened before"
- * `second` in Lamport's sense only if there is a `causalPath`.
- */
+/** `first` is the earlier in real time. It "happened before" `second` only if there is a `causalPath`. */
 export interface PairOfWrites {
   readonly first: SpaceTimeEvent
   readonly second: SpaceTimeEvent
@@ -64,10 +54,7 @@ export interface PairOfWrites {
   readonly causalPath: readonly string[]
 }
 
-/**
- * Lists every pair of writes in a run from `simulateRandomConversation`, with the chain of messages, if any, that leads
- * from the first write to the second. In those runs, every event of the kind `local` is a write.
- */
+/** In a run from `simulateRandomConversation`, every event of the kind `local` is a write. */
 export const causalRelationsBetweenWrites = (events: readonly SpaceTimeEvent[]): readonly PairOfWrites[] =>
   events.flatMap((first, index) => {
     if (first.kind !== 'local') return []
@@ -87,7 +74,6 @@ export const causalRelationsBetweenWrites = (events: readonly SpaceTimeEvent[]):
     return pairs
   })
 
-/** A sentence that says why the first write happened before the second, or why the two are concurrent. */
 export const explainOrderOfWrites = ({ first: { name: a }, second: { name: b }, causalPath }: PairOfWrites): string => {
   if (causalPath.length === 0) return `No chain of messages leads from ${a} to ${b}, or back.`
   if (causalPath.length === 1) return `${causalPath[0]} did both, so ${a} happened before ${b}.`

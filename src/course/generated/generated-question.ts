@@ -3,7 +3,6 @@ import type { SpaceTimeEvent } from '../../lab/story/space-time-events.ts'
 import type { QuizQuestion } from '../quiz/quiz-question.ts'
 import type { GeneratedQuestionKind } from './kinds.ts'
 
-/** What a question shows above its options: a history of operations, a space-time diagram, or lines of text. */
 export type QuestionIllustration =
   | { readonly kind: 'history'; readonly history: History }
   | {
@@ -18,9 +17,9 @@ export type GeneratedQuestion = Extract<QuizQuestion, { kind: 'single' }> & {
   readonly illustration: QuestionIllustration
 }
 
-/** Generates any number of questions of one kind. The same seed gives the same question on every machine. */
+/** The same seed gives the same question on every machine. */
 export interface QuestionGenerator {
-  /** It is part of the ids under which answers are saved, so it must not change. */
+  /** Part of the ids under which answers are saved, so it must not change. */
   readonly kind: GeneratedQuestionKind
   generate(seed: number): GeneratedQuestion
 }

@@ -7,7 +7,6 @@ import { partitionedWriteQuestionGenerator } from './partitioned-write-question.
 import { phoneLogQuestionGenerator } from './phone-log-question.ts'
 import { quorumReadQuestionGenerator } from './quorum-read-question.ts'
 
-/** The generators of quiz questions, one for each `GeneratedQuestionKind`, in any order. */
 export const QUESTION_GENERATORS: readonly QuestionGenerator[] = [
   linearizabilityQuestionGenerator,
   partitionedWriteQuestionGenerator,

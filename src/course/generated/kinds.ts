@@ -1,10 +1,8 @@
 /**
- * The kinds of generated quiz question. They are listed apart from their generators, so that menus load without the
- * generators' code.
+ * The kinds are listed apart from their generators, so that menus load without the generators' code.
  *
- * `similarQuestion` identifies a hand-written question on the same subject, by its id and the id of the lesson whose
- * quiz contains it (`ownerId`). A learner who gets a generated question wrong is referred to the page that explains the
- * hand-written question.
+ * A learner who gets a generated question wrong is referred to the page that explains its `similarQuestion`, a
+ * hand-written question on the same subject.
  */
 export const GENERATED_QUESTION_KINDS = [
   {

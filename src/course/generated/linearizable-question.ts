@@ -48,7 +48,6 @@ const randomScript = (random: SeededRandom): string => {
   return [...parts, ...lost].join(' ')
 }
 
-/** Whether each client has at most one operation pending at a time. */
 const isSequentialPerClient = (history: History): boolean =>
   CLIENTS.every(client => {
     const operations = history.filter(op => op.client === client)
@@ -64,10 +63,7 @@ const hasNearTie = (history: History): boolean =>
     ),
   )
 
-/**
- * Whether a history makes a good question. It needs several writes and several reads, and a read that overlaps a write.
- * It must also be possible to draw it unambiguously.
- */
+/** Besides being interesting, the history must be one that can be drawn unambiguously. */
 const isGoodQuestion = (history: History): boolean => {
   const reads = history.filter(op => op.kind === 'read')
   const writes = history.filter(op => op.kind === 'write')
@@ -87,8 +83,8 @@ const overlap = (a: Operation, b: Operation): boolean =>
   a.invokedUs < (b.returnedUs ?? Number.POSITIVE_INFINITY) && b.invokedUs < (a.returnedUs ?? Number.POSITIVE_INFINITY)
 
 /**
- * The pairs of R and W to choose from. No read asks all three replicas, so a read can miss a write that has not yet
- * reached them all. Many histories are therefore not linearizable.
+ * Pairs of R and W. No read asks all three replicas, so a read can miss a write that has not yet reached them all. Many
+ * histories are therefore not linearizable.
  */
 const QUORUMS = [
   [1, 1],
@@ -103,10 +99,7 @@ interface CheckedHistory {
   readonly violation: string | null
 }
 
-/**
- * Searches random runs for a history to ask about. The seed first decides whether the history should be linearizable,
- * so that both answers are common.
- */
+/** The seed first decides whether the history should be linearizable, so that both answers are common. */
 const findHistory = (seed: number): CheckedHistory => {
   const wantsViolation = new SeededRandom(seed, 'linearizable').next() < 0.5
   const labs = QUORUMS.map(([r, w]) => resolveLabWithBuiltIns(quorumLab(r, w)))
@@ -126,7 +119,7 @@ const describeLinearization = (history: History): string => {
   return order.map(op => `${formatNodeId(op.client)} ${describeOperation(op)}`).join(', then ')
 }
 
-/** Whether two concurrent reads returned different values, which looks like a violation but need not be one. */
+/** Concurrent reads that return different values look like a violation, but need not be one. */
 const hasDisagreeingReads = (history: History): boolean => {
   const reads = history.filter(op => op.kind === 'read' && op.outcome === 'ok')
   return reads.some(a => reads.some(b => a !== b && overlap(a, b) && a.output !== b.output))
@@ -179,5 +172,4 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
   }
 }
 
-/** Generates "Is this history linearizable?" The checker supplies the answer and the reason. */
 export const linearizabilityQuestionGenerator: QuestionGenerator = { kind: 'linearizable', generate: generateQuestion }

@@ -8,22 +8,14 @@ import type { GeneratedQuestion, QuestionGenerator } from './generated-question.
 import { runQuestionScript } from './run-question-script.ts'
 import { SeededRandom } from './seeded-random.ts'
 
-/** A replication scheme, with the texts for a question about whether it accepts a write during a partition. */
 interface ReplicationScheme {
-  /**
-   * The text that follows the number of nodes in the question, as in "5 nodes elect a leader and commit each write by
-   * majority".
-   */
+  /** Follows the number of nodes, as in "5 nodes elect a leader and commit each write by majority". */
   readonly description: string
   readonly role: RoleDefinition
-  /**
-   * Whether the nodes in `side` can accept a write, in a partitioned cluster of `count` nodes. The question takes its
-   * answer from a simulation, and the tests check that answer against this rule.
-   */
+  /** The question takes its answer from a simulation, and the tests check that answer against this rule. */
   canAcceptWrite(side: readonly string[], count: number): boolean
   readonly acceptedOptionText: string
   readonly notAcceptedOptionText: string
-  /** Two plausible but wrong answers to the question. */
   readonly distractors: readonly [
     { readonly say: string; readonly why: string; readonly misconception: string },
     { readonly say: string; readonly why: string; readonly misconception: string },
@@ -121,10 +113,6 @@ const chooseSides = (random: SeededRandom, nodes: readonly string[]): readonly (
   return [left, right.slice(0, second), right.slice(second)]
 }
 
-/**
- * The setup of the question "Can this side accept the write?" The side in question is `coordinatorSide`, where Alice
- * writes.
- */
 export interface PartitionedWriteSetup {
   readonly nodes: readonly string[]
   readonly sides: readonly (readonly string[])[]
@@ -136,7 +124,6 @@ export interface PartitionedWriteSetup {
 
 const RANDOM_SEQUENCE_NAME = 'who accepts'
 
-/** A random setup with three to six nodes that use Raft, a leaderless quorum or primary-backup. */
 export const generatePartitionedWriteSetup = (seed: number): PartitionedWriteSetup => {
   const random = new SeededRandom(seed, RANDOM_SEQUENCE_NAME)
   const count = random.between(3, 6)
@@ -148,12 +135,11 @@ export const generatePartitionedWriteSetup = (seed: number): PartitionedWriteSet
 }
 
 const CUT_AT_MS = 1000
-/** When Alice sends her write. Keep this in step with the question's text, which says "Two seconds after the cut". */
+/** Keep this in step with the question's text, which says "Two seconds after the cut". */
 const WRITE_AT_MS = CUT_AT_MS + 2000
-/** How long Alice's client waits for a reply. This is far longer than a successful write takes. */
+/** Far longer than a successful write takes. */
 const CLIENT_TIMEOUT_MS = 2500
 
-/** Simulates a cluster that replicates by `scheme`, such as Raft. It is partitioned, and then Alice writes. */
 export const simulatePartitionedWrite = (
   { nodes, sides, coordinator, scheme }: PartitionedWriteSetup,
   seed: number,
@@ -221,5 +207,4 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
   }
 }
 
-/** Generates "Can this side accept the write?", about a partitioned cluster. The simulator supplies the answer. */
 export const partitionedWriteQuestionGenerator: QuestionGenerator = { kind: 'who-accepts', generate: generateQuestion }

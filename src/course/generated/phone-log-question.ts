@@ -14,18 +14,12 @@ import { SeededRandom } from './seeded-random.ts'
 
 type Option = GeneratedQuestion['options'][number]
 
-/** The values that people write in this question. A write appears in the printed log as, for example, "picks soup". */
 const DISHES = ['soup', 'pizza', 'sushi', 'tacos']
 
-/**
- * Formats the events as one log per phone, with lines such as "picks soup" (a local write) or "sends message 1 to Bob".
- * Also returns `nameOf`, which gives an event's name in the log: "soup" or "message 1".
- */
 const logOf = (events: readonly SpaceTimeEvent[]) => {
   const logged = CONVERSATION_NODE_IDS.flatMap(id => events.filter(({ node, kind }) => node === id && kind !== 'lost'))
   const [writes, sent] = [logged.filter(({ kind }) => kind === 'local'), logged.filter(({ kind }) => kind === 'sent')]
-  // Name the writes (from `DISHES`) and number the messages in printed order. Names in order of time would give away
-  // the order of events, which the learner has to work out from the logs.
+  // Names follow the printed order, because names in order of time would give the answer away.
   const nameOf = (event: SpaceTimeEvent): string =>
     DISHES[writes.indexOf(event)] ?? `message ${sent.findIndex(({ message }) => message?.id === event.message?.id) + 1}`
   const textOf = (event: SpaceTimeEvent): string => {
@@ -71,8 +65,7 @@ const delayOption = (end: SpaceTimeEvent, nameOf: NameOf): Option => ({
 
 const generateQuestion = (seed: number): GeneratedQuestion => {
   const random = new SeededRandom(seed, 'log')
-  // Choose the right answer to "What does this log not tell you?": the order of two writes, whether a message arrived,
-  // or how long a message took. 'order' is listed twice to make it twice as likely.
+  // 'order' is listed twice to make it twice as likely.
   const unknowable = random.choose(['order', 'order', 'arrival', 'delay'] as const)
   const lab = createConversationLab(random, unknowable === 'arrival' ? 0.3 : 0)
   for (;;) {
@@ -101,8 +94,5 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
   }
 }
 
-/**
- * Generates "What does this log not tell you?", which shows the logs of three phones that exchange messages. Three of
- * the options can be worked out from the logs. The right option is the one that cannot.
- */
+/** Three of the options can be worked out from the phones' logs. The right option is the one that cannot. */
 export const phoneLogQuestionGenerator: QuestionGenerator = { kind: 'log', generate: generateQuestion }

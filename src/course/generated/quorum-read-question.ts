@@ -14,8 +14,8 @@ const WRITE_AT_MS = 1000
 const MIN_ARRIVAL_GAP_MS = 12
 
 /**
- * The setup of the question "What will this read return?" Three replicas have fixed, symmetric one-way latencies. Alice
- * writes at n1 with W = 1, and then Bob reads at `coordinator` with R = `r`.
+ * Three replicas have fixed, symmetric one-way latencies. Alice writes at n1 with W = 1, and then Bob reads at
+ * `coordinator` with R = `r`.
  */
 export interface QuorumReadSetup {
   readonly n1ToN2Ms: number
@@ -27,21 +27,18 @@ export interface QuorumReadSetup {
   readonly readAfterWriteMs: number
 }
 
-/** The timing of one replica's reply to Bob's read, given the one-way latencies to that replica. */
 const replyOfReplica = (
   { readAfterWriteMs }: QuorumReadSetup,
   { fromN1Ms, fromCoordinatorMs }: { readonly fromN1Ms: number; readonly fromCoordinatorMs: number },
 ) => ({
   roundTripMs: 2 * fromCoordinatorMs,
-  /** How much earlier Alice's write reaches the replica than Bob's read does. Negative if the read arrives first. */
+  /** Negative if Bob's read reaches the replica before Alice's write does. */
   writeArrivesEarlierByMs: readAfterWriteMs + fromCoordinatorMs - fromN1Ms,
 })
 
 /**
- * Calculates the answer to a quiz question without simulating. Alice overwrites the value 1 with 2 at n1, and then Bob
- * reads at `setup.coordinator`. Returns the value that Bob gets, which is the newest among the fastest `r` replies.
- *
- * Returns null if the answer could depend on two messages that arrive less than `MIN_ARRIVAL_GAP_MS` apart.
+ * What Bob reads after Alice overwrites 1 with 2, calculated without simulating. Null if the answer could depend on two
+ * messages that arrive less than `MIN_ARRIVAL_GAP_MS` apart.
  */
 export const expectedReadValue = (setup: QuorumReadSetup): 1 | 2 | null => {
   const toCoordinatorMs = setup.coordinator === 'n2' ? setup.n1ToN2Ms : setup.n1ToN3Ms
@@ -59,10 +56,7 @@ export const expectedReadValue = (setup: QuorumReadSetup): 1 | 2 | null => {
 
 const RANDOM_SEQUENCE_NAME = 'what reads'
 
-/**
- * Generates a random setup whose answer a learner can work out from the stated latencies. The seed first decides
- * whether the read should return the old value 1 or the new value 2, so that both answers are common.
- */
+/** The seed first decides whether the read should return the old or the new value, so that both answers are common. */
 export const generateQuorumReadSetup = (seed: number): QuorumReadSetup => {
   const targetValue = new SeededRandom(seed, RANDOM_SEQUENCE_NAME).next() < 0.5 ? 1 : 2
   for (let round = 0; ; round++) {
@@ -77,14 +71,11 @@ export const generateQuorumReadSetup = (seed: number): QuorumReadSetup => {
       readAfterWriteMs: random.between(1, 15) * 20,
     }
     const expected = expectedReadValue(setup)
-    // Accept a setup that gives the answer we are aiming for, `targetValue`. Also accept R = 3, which reads all three
-    // replicas and so always returns the new value. That case is worth learning, and would otherwise be rejected
-    // whenever we aim for the old value.
+    // R = 3 always returns the new value. That case is worth learning, so keep it even when aiming for the old value.
     if (expected !== null && (expected === targetValue || setup.r === 3)) return setup
   }
 }
 
-/** Simulates the run for a quiz question on quorums: x is 1 everywhere, Alice writes 2 at n1, and Bob then reads. */
 export const simulateQuorumRead = (setup: QuorumReadSetup, seed: number): RunView => {
   const lab = resolveLabWithBuiltIns({
     id: 'generated/what-reads',
@@ -118,7 +109,6 @@ export const simulateQuorumRead = (setup: QuorumReadSetup, seed: number): RunVie
   )
 }
 
-/** Returns the value that Bob read, and a `reason` that explains the result to the learner. */
 const describeRead = (run: RunView, setup: QuorumReadSetup): { readonly value: Json; readonly reason: string } => {
   const read = run.history.find(op => op.client === 'bob')
   if (read?.outcome !== 'ok' || read.returnedUs === null) throw new Error('the read of a question was not answered')
@@ -182,5 +172,4 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
   }
 }
 
-/** Generates "What will this read return?" The simulator supplies the answer. */
 export const quorumReadQuestionGenerator: QuestionGenerator = { kind: 'what-reads', generate: generateQuestion }

@@ -1,14 +1,10 @@
 import { randomSubstreamIdOf, sampleUniform } from '../../sim/random.ts'
 
-/**
- * The id of the stream of random numbers that `SeededRandom` uses. It is not among the simulator's `RANDOM_STREAM_IDS`,
- * so its numbers are independent of the simulator's.
- */
+/** Not among the simulator's `RANDOM_STREAM_IDS`, so that the numbers are independent of the simulator's. */
 const RANDOM_STREAM = 1000
 
 /**
- * A deterministic random number generator for questions, incidents and exercises. Its k-th number is a pure function of
- * (seed, name, k), so different names give independent sequences for one seed.
+ * The k-th number is a pure function of (seed, name, k), so different names give independent sequences for one seed.
  */
 export class SeededRandom {
   readonly #seed: number
@@ -32,7 +28,7 @@ export class SeededRandom {
     return min + Math.floor(this.next() * (max - min + 1))
   }
 
-  /** A uniformly chosen element. Throws if the list is empty. */
+  /** Throws if the list is empty. */
   choose<T>(list: readonly T[]): T {
     const chosen = list[this.between(0, list.length - 1)]
     if (chosen === undefined) throw new Error('there is nothing to draw from')

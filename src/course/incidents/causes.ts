@@ -6,42 +6,28 @@ import { DAILY_BACKUP, type RemedyName } from './shop.ts'
  */
 export interface IncidentCause {
   readonly label: string
-  /** The part of the shop in which customers notice the problem. */
   readonly affects: 'carts' | 'payments'
   readonly faultScript: string
-  /**
-   * The commands that end a fault that comes and goes. If they are set, `faultScript` runs periodically, and each time
-   * these commands follow after `INTERMITTENT_FAULT_DURATION_MS`.
-   */
+  /** If set, `faultScript` runs periodically, and these commands follow after `INTERMITTENT_FAULT_DURATION_MS`. */
   readonly intermittentEndScript?: string
-  /**
-   * The entry for this cause in the evidence table "Recent changes". Set only if an operator's action caused the
-   * incident.
-   */
+  /** Shown under "Recent changes". Set only if an operator's action caused the incident. */
   readonly changeLogEntry?: string
-  /**
-   * The remedy that the incident's final tip and the instructor's sheet recommend. Other remedies may work too,
-   * because the simulation decides whether the shop recovers.
-   */
+  /** The recommended remedy. Others may work too, because the simulation decides whether the shop recovers. */
   readonly remedy: RemedyName
   /** What else somebody who suspects this cause might try. The learner chooses among these and `remedy`. */
   readonly otherRemedies: readonly RemedyName[]
   readonly explanation: string
-  /**
-   * What the evidence would show if this were the cause. The text completes the sentence "Then …", which is shown to a
-   * learner who chose this cause by mistake.
-   */
+  /** Completes the sentence "Then …", which is shown to a learner who chose this cause by mistake. */
   readonly expectedEvidence: string
   readonly preventionAdvice: string
-  /** Two tips that the learner can ask for while diagnosing the incident. The second gives away more than the first. */
+  /** The second gives away more than the first. */
   readonly tips: readonly [string, string]
-  /** Two questions for an instructor to ask the learners. */
+  /** For an instructor to ask the learners. */
   readonly questions: readonly [string, string]
-  /** The id of the lesson that teaches this kind of failure. */
   readonly lesson: string
 }
 
-/** Every cause that an incident can have. Add new ones at the end: `netsplit incident 3` opens the third. */
+/** Add new causes at the end: `netsplit incident 3` opens the third. */
 export const INCIDENT_CAUSES: readonly IncidentCause[] = [
   {
     label: 'A db has crashed',

@@ -3,21 +3,13 @@ import type { IncidentCause } from './causes.ts'
 import type { IncidentSimulation } from './incident-simulation.ts'
 import type { CompletedCustomerRequest } from './telemetry.ts'
 
-/**
- * Tells a learner who chose this cause by mistake what the evidence would have shown if it were the true cause: "A db
- * has crashed? Then one db would report no metrics at all."
- */
 export const explainWrongCause = ({ label, expectedEvidence }: IncidentCause): string =>
   `${label}? Then ${expectedEvidence}.`
 
-/** Whether the customer saw a payment fail although the bank took the money. */
 export const failedButCharged = ({ symptoms, appliedTimesMs }: CompletedCustomerRequest): boolean =>
   symptoms.includes('payment failed') && appliedTimesMs.length > 0
 
-/**
- * Describes the worst damage that outlasts the fix, and how to make amends: `The bank overcharged for 2 payments.
- * Refund the money.`
- */
+/** Names only the worst damage that outlasts the fix. */
 export const describeLastingDamage = ({ requests }: IncidentSimulation): string => {
   const refunds = requests.filter(
     request => failedButCharged(request) || request.symptoms.includes('charged again'),

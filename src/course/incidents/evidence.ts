@@ -7,14 +7,11 @@ import { NOTE_TEXTS, REPLY_PREFIXES, SILENT_NODES_REASON_PREFIX } from '../../ke
 import { filterToMetricsWindow, type IncidentSimulation, METRICS_WINDOW_MS } from './incident-simulation.ts'
 import { CUSTOMER_SYMPTOMS, RESTART_LOG_TEXT, type TelemetryEntry } from './telemetry.ts'
 
-/**
- * A table of logs, metrics, a request trace or recent changes, which the learner opens to diagnose an incident. Keep
- * its rows within 46 columns, the width of the stage in an 80-column terminal; a test checks this.
- */
+/** Keep the rows within 46 columns, the width of the stage in an 80-column terminal; a test checks this. */
 export interface IncidentEvidence {
   readonly title: string
   readonly headerRow?: string
-  /** The table's rows, already formatted. `isAnomalous` marks those that a monitoring tool would highlight. */
+  /** `isAnomalous` marks the rows that a monitoring tool would highlight. */
   readonly rows: readonly { readonly text: string; readonly isAnomalous?: boolean }[]
   /** A sentence or two below the table on how to read it. */
   readonly legend: string
@@ -29,7 +26,7 @@ const formatRow = (name: string, ...cells: readonly (string | number)[]): string
 const messageEntries = (entries: readonly TelemetryEntry[], kind: 'sent' | 'received') =>
   entries.filter(entry => entry.kind !== 'note').filter(entry => entry.kind === kind)
 
-/** The log message for each note, keyed by the note's text. `peer` is the other machine involved. */
+/** Keyed by the note's text. `peer` is the other machine involved. */
 const LOG_MESSAGES: { readonly [note: string]: (peer: string) => string } = {
   [RESTART_LOG_TEXT]: () => 'started',
   [NOTE_TEXTS.suspect]: peer => `no answer from ${peer}`,
@@ -41,7 +38,6 @@ const LOG_MESSAGES: { readonly [note: string]: (peer: string) => string } = {
   [NOTE_TEXTS.duplicateRecognised]: () => 'duplicate payment',
 }
 
-/** Whether this node is one of the shop's two simulated customers. */
 const isCustomer = (node: string): boolean => node === 'shopper' || node === 'buyer'
 
 const logLine = (entry: TelemetryEntry): string | undefined => {
@@ -51,10 +47,9 @@ const logLine = (entry: TelemetryEntry): string | undefined => {
     if (entry.kind !== 'sent' || !label.startsWith(prefix)) return undefined
     return LOG_MESSAGES[NOTE_TEXTS.gaveUp]?.(label.slice(prefix.length))
   }
-  // Skip entries from the customers' devices. The learner plays the operator of an online shop, and can see only the
-  // logs of the shop's servers.
+  // The shop's operator cannot see the logs of the customers' devices.
   if (isCustomer(entry.node)) return undefined
-  // The payment service `pay` does not record whom it was waiting for, but the bank is the only machine that it calls.
+  // `pay` does not record whom it was waiting for, but the bank is the only machine that it calls.
   const peer = entry.node === 'pay' ? 'bank' : entry.peer
   return LOG_MESSAGES[entry.text]?.(peer)
 }
@@ -103,10 +98,7 @@ const machineMetrics = ({ incident, telemetry, nowMs, run }: IncidentSimulation)
     'Each machine measures itself, from getting a request to sending the answer. On a good day the bank takes 200 ms.',
 })
 
-/**
- * The network metrics ignore messages younger than this, because a message that is still in flight would otherwise be
- * counted as lost.
- */
+/** Younger messages are ignored, because one that is still in flight would be counted as lost. */
 const IN_FLIGHT_GRACE_MS = 600
 
 const networkMetrics = ({ incident: { dbs }, telemetry, nowMs }: IncidentSimulation): IncidentEvidence => {
@@ -164,10 +156,7 @@ export const traceOf = (
   return [{ text: `${kind === 'add' ? 'A customer pays $30' : cart} at ${formatSeconds(invokedUs / 1000)}` }, ...steps]
 }
 
-/**
- * The distributed trace of one request. Successive values of `traceIndex` cycle through up to three requests that went
- * wrong, and then one that went well, for comparison.
- */
+/** `traceIndex` cycles through up to three requests that went wrong, and then one that went well, for comparison. */
 const traceEvidence = ({ requests, telemetry, nowMs }: IncidentSimulation, traceIndex: number): IncidentEvidence => {
   const bad = filterToMetricsWindow(requests, nowMs).filter(({ symptoms }) => symptoms.length > 0)
   const client = requests.findLast(({ symptoms }) => symptoms.length > 0)?.operation.client
@@ -191,10 +180,7 @@ const changeEvidence = (simulation: IncidentSimulation): IncidentEvidence => ({
   legend: 'These are the changes that somebody wrote down. They may have nothing to do with it.',
 })
 
-/**
- * The kinds of evidence that the learner can open. `repeatCount` is 0 when the evidence is opened, and grows each time
- * the learner presses the same key again. Only the traces use the count, to show a different request each time.
- */
+/** `repeatCount` is 0 when the evidence is opened, and grows each time the learner presses the same key again. */
 export const EVIDENCE_SOURCES: readonly {
   readonly label: string
   readonly build: (simulation: IncidentSimulation, repeatCount: number) => IncidentEvidence
@@ -215,7 +201,7 @@ const SYMPTOM_PHRASES = {
   'charged again': 'were charged again',
 }
 
-/** The text of the alert: how many requests are affected and how, but not why. */
+/** Says how many requests are affected and how, but not why. */
 export const describeAlert = ({ requests, nowMs }: IncidentSimulation): string => {
   const all = filterToMetricsWindow(requests, nowMs)
   const parts = Object.entries({ shopper: 'cart requests', buyer: 'payments' }).flatMap(([client, name]) => {

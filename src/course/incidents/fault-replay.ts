@@ -2,7 +2,7 @@ import { traceOf } from './evidence.ts'
 import { INCIDENT_ROUND_MS, type IncidentSimulation } from './incident-simulation.ts'
 
 export interface FaultReplayStep {
-  /** How much of the incident has passed, in simulated time. */
+  /** Simulated time since the start of the incident. */
   readonly atMs: number
   readonly kind: 'false-lead' | 'fault' | 'trace' | 'alert'
   readonly text: string

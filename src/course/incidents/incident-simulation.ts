@@ -27,21 +27,16 @@ import {
  * a rough choice: an action gets 8 s to take effect, and recovery is judged on the remaining 6 s (`METRICS_WINDOW_MS`).
  */
 export const INCIDENT_ROUND_MS = 14_000
-/** The length of the sliding window over which metrics are computed and recovery is judged. */
+/** The sliding window over which metrics are computed and recovery is judged. */
 export const METRICS_WINDOW_MS = 6000
 
-/**
- * An incident that is being played: the run of the simulated online shop so far, what can be observed of it, and what
- * the learner has changed.
- */
 export interface IncidentSimulation {
   readonly incident: Incident
   readonly run: RunState
   readonly nowMs: number
-  /** Everything that the machines have logged so far. */
   readonly telemetry: readonly TelemetryEntry[]
   readonly requests: readonly CompletedCustomerRequest[]
-  /** The entries of the table "Recent changes": the actions of colleagues, and those of the learner. */
+  /** The actions of colleagues, and those of the learner. */
   readonly changeLog: readonly { readonly atMs: number; readonly description: string }[]
   /** Undoes the latest remedy, if that could do harm. */
   readonly rollback: OperatorAction | undefined
@@ -49,13 +44,10 @@ export interface IncidentSimulation {
   readonly drainedDb: string | null
 }
 
-/** Schedules every command of a script for `ms`: `crash(db1)` becomes `crash(db1)@500`. */
+/** `crash(db1)` becomes `crash(db1)@500`. */
 const scheduleAt = (commands: string, ms: number): string => commands.replaceAll(')', `)@${ms}`)
 
-/**
- * Calls `commandsAt` for each multiple `ms` of `everyMs` with `fromMs < ms <= fromMs + INCIDENT_ROUND_MS`, and returns
- * the results. `occurrence` is `ms / everyMs`.
- */
+/** Covers each multiple `ms` of `everyMs` with `fromMs < ms <= fromMs + INCIDENT_ROUND_MS`. */
 const periodicCommands = (
   fromMs: number,
   everyMs: number,
@@ -67,8 +59,8 @@ const periodicCommands = (
 }
 
 /**
- * The cart requests, which repeat in this order and go to the dbs round-robin. There are five, which is coprime with
- * the number of dbs (three or four). So every db gets each of the five in turn, and no fault goes unnoticed by luck.
+ * The requests go to the dbs round-robin. Five is coprime with the number of dbs (three or four), so every db gets each
+ * request in turn, and no fault goes unnoticed by luck.
  */
 const CART_REQUESTS = [
   'write(shopper ann)',
@@ -96,7 +88,6 @@ const recurringCommands = (
   ).map(script => fillDbPlaceholders(script, affectedDb, dbs)),
 ]
 
-/** Adds the commands to the run, and simulates the next `INCIDENT_ROUND_MS`. */
 const simulateRound = (simulation: IncidentSimulation, commands: readonly string[]): IncidentSimulation => {
   const run = copyRun(simulation.run)
   const nowMs = simulation.nowMs + INCIDENT_ROUND_MS
@@ -114,10 +105,7 @@ const simulateRound = (simulation: IncidentSimulation, commands: readonly string
   return { ...simulation, run, nowMs, telemetry, requests: completedRequestsOf(new RunView(run).history, telemetry) }
 }
 
-/**
- * Simulates an incident up to the moment at which the learner is alerted. By then some harmless changes have been made,
- * as false leads, and the fault has struck.
- */
+/** Simulates up to the moment at which the learner is alerted. */
 export const startIncidentSimulation = (incident: Incident): IncidentSimulation => {
   const { seed, cause, affectedDb, dbs, faultStartMs, falseLeads } = incident
   const run = createRun(
@@ -132,7 +120,7 @@ export const startIncidentSimulation = (incident: Incident): IncidentSimulation 
     { incident, run, nowMs: 0, telemetry: [], requests: [], changeLog, rollback: undefined, drainedDb: null },
     [
       ...falseLeads.map(lead => scheduleAt(lead.script, lead.atMs)),
-      // A lasting fault is injected once, here. An intermittent fault is injected repeatedly, by `recurringCommands`.
+      // An intermittent fault is injected by `recurringCommands` instead.
       cause.intermittentEndScript === undefined
         ? scheduleAt(fillDbPlaceholders(cause.faultScript, affectedDb, dbs), faultStartMs)
         : '',
@@ -158,8 +146,7 @@ const undrainActions = ({ drainedDb }: IncidentSimulation): readonly OperatorAct
   drainedDb === null ? [] : [{ description: `Put ${drainedDb} back into rotation`, script: 'set(drained=none)' }]
 
 /**
- * Carries out the learner's attempt to fix the root cause, and simulates another `INCIDENT_ROUND_MS`. `targetDb`
- * matters only for a remedy such as "Reboot $db".
+ * `targetDb` matters only for a remedy such as "Reboot $db".
  *
  * The previous remedy is rolled back in a round of its own, so that a backlog that it caused does not spoil this one. A
  * db that is out of rotation is put back, or the shop could look healthy just because the faulty db gets no requests.
@@ -175,17 +162,10 @@ export const applyRemedy = (simulation: IncidentSimulation, name: RemedyName, ta
   ])
 }
 
-/**
- * An operator's action that may relieve symptoms without a diagnosis. `drains` names the db that the action takes out
- * of rotation, if any.
- */
+/** A stopgap that may relieve symptoms without a diagnosis. `drains` names the db that it takes out of rotation. */
 type Mitigation = OperatorAction & { readonly drains?: string }
 
-/**
- * Lists the stopgaps that the learner can try before diagnosing the root cause: taking a database node out of rotation,
- * or undoing a colleague's recent change. The undo actions are decoys, because the colleagues' changes did not cause
- * the incident.
- */
+/** The undo actions are decoys, because the colleagues' changes did not cause the incident. */
 export const availableMitigations = ({ incident, changeLog }: IncidentSimulation): readonly Mitigation[] => {
   const wasApplied = (action: OperatorAction): boolean =>
     changeLog.some(({ description }) => description === changeLogEntryOf(action))
@@ -195,16 +175,11 @@ export const availableMitigations = ({ incident, changeLog }: IncidentSimulation
       script: `set(drained=${db})`,
       drains: db,
     })),
-    // Offer to undo each harmless change that looks like the cause, unless the learner has already undone that change.
     ...incident.falseLeads.flatMap(({ undo }) => (undo === undefined || wasApplied(undo) ? [] : undo)),
   ]
 }
 
-/**
- * Applies a stopgap that may relieve the symptoms, and simulates another `INCIDENT_ROUND_MS`. For example, draining a
- * database node takes it out of rotation, so that it gets no requests. Only one node can be drained at a time, so
- * draining a second puts the first back.
- */
+/** Only one db can be drained at a time, so draining a second puts the first back. */
 export const applyMitigation = (simulation: IncidentSimulation, mitigation: Mitigation): IncidentSimulation => {
   const drainedDb = mitigation.drains ?? simulation.drainedDb
   return applyActions(
@@ -213,12 +188,11 @@ export const applyMitigation = (simulation: IncidentSimulation, mitigation: Miti
   )
 }
 
-/** The items from the last `METRICS_WINDOW_MS` before `nowMs`. */
 export const filterToMetricsWindow = <T extends { readonly atMs: number }>(
   list: readonly T[],
   nowMs: number,
 ): readonly T[] => list.filter(({ atMs }) => atMs > nowMs - METRICS_WINDOW_MS && atMs <= nowMs)
 
-/** Whether no customer request that ended in the last `METRICS_WINDOW_MS` had a symptom. Also true if none ended. */
+/** Also true if no request ended in the last `METRICS_WINDOW_MS`. */
 export const areRecentRequestsHealthy = ({ requests, nowMs }: IncidentSimulation): boolean =>
   filterToMetricsWindow(requests, nowMs).every(({ symptoms }) => symptoms.length === 0)

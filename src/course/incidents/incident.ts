@@ -27,17 +27,12 @@ export interface Incident {
   readonly paymentIntervalMs: number
   /** Harmless operator actions, such as a release, that shortly precede the fault and so mislead the learner. */
   readonly falseLeads: readonly (OperatorAction & { readonly atMs: number })[]
-  /**
-   * The shuffled menu of diagnoses. It has every cause that affects the same part of the shop (carts or payments) as
-   * the true cause.
-   */
+  /** Shuffled. Has every cause that affects the same part of the shop as the true cause. */
   readonly candidateCauses: readonly IncidentCause[]
 }
 
-/** Whether `id` is the number of an incident. Incidents are numbered from 1, one for each of the `INCIDENT_CAUSES`. */
 export const isIncidentNumber = (id: string): boolean => /^[1-9]\d*$/.test(id) && Number(id) <= INCIDENT_CAUSES.length
 
-/** Whether `id` is a valid date such as `2027-01-31`, which names that day's incident. */
 export const isIncidentDate = (id: string): boolean =>
   /^2\d{3}-\d\d-\d\d$/.test(id) && new Date(id).toJSON()?.startsWith(id)
 
@@ -46,15 +41,12 @@ export const localDateOf = (nowMs: number): string =>
   new Date(nowMs - new Date(nowMs).getTimezoneOffset() * 60_000).toISOString().slice(0, 10)
 
 const DAILY_VARIANT_COUNT = 4
-/**
- * How many of the dbs take turns at being the faulty db in the numbered incidents (`netsplit incident N`). Do not
- * change this number, or the answer sheets that instructors have already printed would name the wrong db.
- */
+/** Do not change this number, or the answer sheets that instructors have printed would name the wrong db. */
 const NUMBERED_VARIANT_COUNT = 3
 
 interface IncidentParameters extends Pick<Incident, 'id' | 'seed'> {
   readonly cause: IncidentCause | undefined
-  /** A number from 0 to 3 that varies incidents with the same cause, for example in which database node is faulty. */
+  /** From 0 to 3. Varies incidents with the same cause, for example in which db is faulty. */
   readonly variant: number
 }
 
@@ -66,8 +58,7 @@ const generateIncident = ({ id, seed, cause, variant }: IncidentParameters): Inc
   const faultStartMs = random.between(40, 55) * 100
   const leads = random.shuffle(FALSE_LEADS).filter(({ description }) => description !== cause.changeLogEntry)
   const falseLeads = leads.slice(0, 2).map(lead => {
-    // A false lead always targets a healthy db. If it targeted the faulty db, no evidence could show that the lead is
-    // harmless.
+    // If a false lead targeted the faulty db, no evidence could show that the lead is harmless.
     const otherDb = random.choose(dbs.filter(other => other !== affectedDb))
     return { atMs: faultStartMs - random.between(1, 20) * 100, ...fillDbPlaceholdersInAction(lead, otherDb, dbs) }
   })
@@ -85,18 +76,14 @@ const generateIncident = ({ id, seed, cause, variant }: IncidentParameters): Inc
   }
 }
 
-/**
- * Generates the incident of the day. The calendar is divided into cycles with one day per cause, and each cycle goes
- * through all the causes in a random order.
- */
+/** The calendar is divided into cycles, each of which goes through all the causes in a random order. */
 const dailyIncident = (date: string): Incident => {
   const day = Date.parse(date) / DAY_MS
   const cycle = Math.floor(day / INCIDENT_CAUSES.length)
   const random = new SeededRandom(cycle, 'causes')
   const all = [...INCIDENT_CAUSES.keys()]
   const middle = Math.floor(all.length / 2)
-  // Order the causes for this cycle of days, in which each cause comes up once. Shuffle each half separately, so that
-  // the last cause of one cycle is never the first of the next.
+  // Shuffle each half separately, so that the last cause of one cycle is never the first of the next.
   const order = [all.slice(0, middle), all.slice(middle)].flatMap(half => random.shuffle(half))
   const index = order[day % order.length] ?? 0
   // Use a different variant each time a cause comes up again, so that a learner cannot reuse the previous answer.
@@ -110,21 +97,17 @@ const numberedIncident = (id: string): Incident => {
   return generateIncident({ id, seed: number, cause: INCIDENT_CAUSES[number - 1], variant })
 }
 
-/** The incident with this number (`netsplit incident`) or date (`netsplit today`). Throws if there is none. */
+/** Throws if there is no incident with this number or date. */
 export const incidentOf = (id: string): Incident => (isIncidentDate(id) ? dailyIncident(id) : numberedIncident(id))
 
 /** The shuffled menu for a learner who has named `suspect`. It does not depend on the true cause. */
 export const remediesFor = ({ seed }: Incident, suspect: IncidentCause): readonly RemedyName[] =>
   new SeededRandom(seed, suspect.label).shuffle([suspect.remedy, ...suspect.otherRemedies])
 
-/** The command that opens this incident, such as `netsplit incident 3`. */
 export const incidentCommandLine = ({ id }: Incident): string =>
   `netsplit ${isIncidentDate(id) ? 'today' : 'incident'} ${id}`
 
-/**
- * An incident's tips, each more revealing than the last. The final one names the cause and the remedy. The instructor's
- * sheet prints them as "Hints".
- */
+/** Each tip gives away more than the one before it. */
 export const incidentTips = ({ cause, affectedDb }: Incident): readonly string[] =>
   [...cause.tips, `${cause.label}. ${REMEDIES[cause.remedy].description}.`].map(tip =>
     fillDbPlaceholders(tip, affectedDb),

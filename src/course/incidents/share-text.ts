@@ -3,18 +3,16 @@
 import { EVIDENCE_SOURCES } from './evidence.ts'
 import { type Incident, incidentCommandLine } from './incident.ts'
 
-/** How a learner solved an incident. */
 export interface IncidentResult {
   /** How many kinds of evidence the learner looked at. */
   readonly evidenceCount: number
   readonly tipCount: number
-  /** Whether the last cause that the learner named was the true one. */
   readonly isCauseRight: boolean
   /** How many remedies the learner tried. */
   readonly tryCount: number
 }
 
-/** Formats a result as three lines to share. They give away neither the cause nor the remedy. */
+/** The text gives away neither the cause nor the remedy. */
 export const formatIncidentShareText = (
   incident: Incident,
   { evidenceCount, tipCount, isCauseRight, tryCount }: IncidentResult,
@@ -28,7 +26,7 @@ export const formatIncidentShareText = (
 // The escapes stand for ●, ○, ✓ and ✗. The build rejects non-ASCII characters in regular expressions.
 const SHARE_TEXT = /\nevidence (?:used )?(\u25cf*)\u25cb* {2}tips (\d+)\ncause ([\u2713\u2717]) {2}fixed on try (\d+)$/
 
-/** The inverse of `formatIncidentShareText`. Returns null for any other text. */
+/** Null for any text that is not a share text. */
 export const parseIncidentShareText = (text: string): IncidentResult | null => {
   const match = SHARE_TEXT.exec(text)
   if (match === null) return null

@@ -7,10 +7,6 @@ import { fillDbPlaceholders, REMEDIES } from './shop.ts'
 const numberedList = (texts: readonly string[]): string =>
   texts.map((text, index) => `${index + 1}. ${text}`).join('\n')
 
-/**
- * The Markdown sheet for an instructor who leads a group through an incident. The sheet reports the effect of each
- * remedy, which is found by simulating that remedy separately.
- */
 export const renderIncidentInstructorSheet = (incident: Incident): string => {
   const { id, cause, affectedDb, falseLeads, candidateCauses } = incident
   const simulation = startIncidentSimulation(incident)

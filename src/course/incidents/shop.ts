@@ -5,11 +5,8 @@ const toggleKnob = (set: { readonly [option: string]: number | boolean | string 
 })
 
 /**
- * The simulated online shop in which every incident happens, with these database nodes and no fault.
- *
- * The `web` node sends cart requests to the dbs round-robin. A db replies from its own replica, and forwards writes to
- * the other dbs. The `pay` node calls the bank, and retries after a timeout. The knobs exist so that an operator's
- * action can reconfigure the shop, with a command such as `set(throttleBackups=on)`.
+ * The online shop in which every incident happens. `web` sends cart requests to the dbs round-robin, and `pay` calls
+ * the bank. The knobs exist so that an operator's action can reconfigure the shop.
  */
 export const createShopLabDefinition = (dbs: readonly string[]): LabDefinition => ({
   id: 'incidents/shop',
@@ -67,9 +64,7 @@ export const createShopLabDefinition = (dbs: readonly string[]): LabDefinition =
   untilMs: 1e9,
 })
 
-/**
- * Something that the learner or a colleague does to the online shop during an incident, such as a restart or a release.
- */
+/** Something that the learner or a colleague does to the shop, such as a restart or a release. */
 export interface OperatorAction {
   readonly description: string
   /**
@@ -89,14 +84,13 @@ const setting = (knob: string, description: string): OperatorAction => ({
 })
 
 /**
- * All the fixes that the learner can try. A description says what is done, and not what it cures. A fix that can do
- * harm has an `undo`, which runs before the next fix is tried.
+ * A description says what is done, and not what it cures. A remedy that can do harm has an `undo`, which runs before
+ * the next one is tried.
  */
 export const REMEDIES = {
   restart: { description: 'Reboot $db', script: 'crash($db) restart($db)' },
   replaceHardware: {
     description: 'Give $db new hardware',
-    // Restart the node, and reset its extra processing delay (`slow`) and its message loss (`omit`) to 0.
     script: 'crash($db) restart($db) slow($db 0) omit($db receive 0)',
   },
   replaceCard: { description: "Swap $db's network card", script: 'omit($db receive 0)' },
@@ -126,23 +120,13 @@ export const REMEDIES = {
 
 export type RemedyName = keyof typeof REMEDIES
 
-/**
- * Whether the learner has to choose a database node for this remedy. The description of such a remedy names the node
- * with a placeholder, as in "Reboot $db".
- */
+/** Whether the learner has to choose a db for this remedy. */
 export const isRemedyForOneDb = (name: RemedyName): boolean => REMEDIES[name].description.includes('$db')
 
-/**
- * Fills in the placeholders in an incident's script, tip or description. `$db` becomes the database node `db`, such as
- * `db2`, and `$others` becomes the remaining nodes in `dbs`. `dbs` may be omitted if the text has no `$others`.
- */
+/** `dbs` may be omitted if the text has no `$others`. */
 export const fillDbPlaceholders = (text: string, db: string, dbs: readonly string[] = []): string =>
   text.replaceAll('$db', db).replaceAll('$others', dbs.filter(other => other !== db).join(','))
 
-/**
- * Returns a copy of `action` that targets the database node `db`. `$db` is replaced with `db`, and `$others` with the
- * rest of `dbs`, which lists all the database nodes.
- */
 export const fillDbPlaceholdersInAction = (
   action: OperatorAction,
   db: string,
@@ -153,10 +137,7 @@ export const fillDbPlaceholdersInAction = (
   ...(action.undo && { undo: fillDbPlaceholdersInAction(action.undo, db, dbs) }),
 })
 
-/**
- * Starts a backup that saturates the network link to the shop's databases. `backup` is a client node whose writes are
- * bulk transfers.
- */
+/** Saturates the link to the dbs. `backup` is a client whose writes are bulk transfers. */
 export const DAILY_BACKUP: OperatorAction = { description: 'The daily backup starts', script: 'write(backup all)' }
 
 /** Harmless actions that colleagues take shortly before the alert, and that therefore look like possible causes. */

@@ -9,10 +9,8 @@ import type { World } from '../../sim/world.ts'
 // What the machines and customers can observe of a run. The simulator also knows the faults and why each message was
 // lost, but none of that appears here.
 
-/** The text of the log entry that `TelemetryCollector` adds when a machine restarts. */
 export const RESTART_LOG_TEXT = 'started'
 
-/** A record in a machine's log: a message sent or received, or something that its protocol reported with `out.note`. */
 export type TelemetryEntry = {
   readonly node: string
   /** The simulator's own time, which no machine's clock error affects. */
@@ -27,23 +25,18 @@ export type TelemetryEntry = {
   | { readonly kind: 'note'; readonly text: string; readonly peer: string }
 )
 
-/**
- * Converts the simulation time `us` into a log entry's two timestamps: the true time (`atMs`), and the time on `node`'s
- * own clock, which may be wrong (`clockMs`).
- */
 const timesOf = (world: World, node: NodeId, us: number): Pick<TelemetryEntry, 'atMs' | 'clockMs'> => {
   const clock = world.nodes[node]?.clock
   return { atMs: us / 1000, clockMs: (clock === undefined ? us : wallClockUs(clock, us)) / 1000 }
 }
 
 /**
- * Turns the trace events of an incident into the entries that its machines would log. Call `record` with every event,
- * in order. A message to a busy machine causes two events, `arrive` when it enters the inbox and `deliver` when it is
- * handled, and the collector must see both to log the message only once.
+ * Call `record` with every event, in order. A message to a busy machine causes two events, `arrive` and `deliver`, and
+ * the collector must see both to log the message only once.
  */
 export class TelemetryCollector {
   readonly entries: TelemetryEntry[] = []
-  /** The ids of the messages that wait in an inbox. They are logged on arrival, and not again when they are handled. */
+  /** Messages that wait in an inbox are logged on arrival, and not again when they are handled. */
   readonly #inboxIds = new Set<string>()
 
   record({ index, atUs, cause, effects }: TraceEvent, world: World): void {
@@ -51,7 +44,7 @@ export class TelemetryCollector {
       void this.entries.push({ node, ...timesOf(world, node, us), op: message.info.op, kind, message })
     const logNote = (node: NodeId, text: string, data: Json): void => {
       const fields = (data ?? {}) as { readonly [name: string]: Json }
-      // Find the other machine that the note is about. Each kind of note uses its own field for that machine.
+      // Each kind of note uses its own field for the other machine.
       const peer = String(fields.node ?? fields.missing ?? fields.from ?? '')
       this.entries.push({ node, ...timesOf(world, node, atUs), op: fields.op, kind: 'note', text, peer })
     }
@@ -66,17 +59,15 @@ export class TelemetryCollector {
     }
     for (const effect of effects) {
       if (effect.type === 'note') logNote(effect.node, effect.text, effect.data)
-      // Log only the messages that the current event sent. `sentAt` is an event index, not a time.
+      // `sentAt` is an event index, not a time.
       if (!('message' in effect) || effect.message.sentAt !== index) continue
       const { from } = effect.message
-      // A node that is busy processing logs an outgoing message at the time when it finishes. The gap between a request
-      // and its reply then shows the processing time.
+      // A busy node logs a message when it finishes, so that the gap between request and reply shows its processing.
       logMessage('sent', from, Math.max(atUs, world.nodes[from]?.busyUntilUs ?? 0), effect.message)
     }
   }
 }
 
-/** What a customer can notice about a request that went wrong. */
 export const CUSTOMER_SYMPTOMS = [
   'cart failed',
   'cart slow',
@@ -98,13 +89,10 @@ export interface CompletedCustomerRequest {
   readonly appliedTimesMs: readonly number[]
 }
 
-/**
- * A successful cart request or payment that takes longer than this counts as slow. The limits are rough choices, well
- * above the times without a fault.
- */
+/** Rough choices, well above the times without a fault. */
 export const SLOW_REQUEST_MS_BY_KIND = { cart: 120, payment: 2000 }
 
-/** The acknowledged write that a read missed, if any. Assumes that written values only increase. */
+/** Assumes that written values only increase. */
 const findMissedWrite = (read: Operation, history: History): Operation | undefined => {
   if (!isRead(read) || read.outcome !== 'ok') return undefined
   const latest = history.findLast(
@@ -114,10 +102,6 @@ const findMissedWrite = (read: Operation, history: History): Operation | undefin
   return Number(latest?.input) > Number(read.output) ? latest : undefined
 }
 
-/**
- * The customer requests that got a response or were given up, with the symptoms that the customer noticed. `telemetry`
- * shows how many times each request was applied, which reveals a double charge.
- */
 export const completedRequestsOf = (
   history: History,
   telemetry: readonly TelemetryEntry[],

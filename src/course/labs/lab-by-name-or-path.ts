@@ -19,9 +19,6 @@ const loadLabFile = async (file: string): Promise<Lab> => {
   )
 }
 
-/**
- * Loads the file `name` if it ends in .yaml or .yml, and otherwise finds the course's lab of that name. Throws
- * ContentError if the lab is missing or invalid.
- */
+/** Throws ContentError if the lab is missing or invalid. */
 export const loadLabByNameOrPath = async (course: Course, name: string): Promise<Lab> =>
   looksLikeLabFilePath(name) ? loadLabFile(name) : loadLabByName(course, name)

@@ -22,14 +22,7 @@ export const isProvedEqual = (
   return !code.commands.some(({ do: command }) => command.verb === 'key' && entry.unless?.includes(command.key))
 }
 
-/**
- * Chooses the lab in which to replay a run code. In order of preference:
- * 1. The current lab that the code names, if the lab's hash matches the code or is proved equal to it.
- * 2. A matching lab from `course.firstReleaseLabs()`.
- * 3. The current lab despite its different hash, although the run may then go differently.
- *
- * Throws ContentError if none of these labs can be loaded.
- */
+/** The last resort is the current lab despite its different hash, although the run may then go differently. */
 const labForRunCode = async (course: Course, code: ParsedRunCode): Promise<Lab> => {
   const current = await loadLabByNameOrPath(course, code.lab).catch((error: unknown) => {
     if (error instanceof ContentError) return error
@@ -43,10 +36,7 @@ const labForRunCode = async (course: Course, code: ParsedRunCode): Promise<Lab> 
   return lab
 }
 
-/**
- * Resolves a run code to its lab and run in this course. `notice` warns if the lab has changed since the code was made.
- * Throws InvalidRunCodeError, or ContentError if the lab does not exist.
- */
+/** `notice` warns if the lab has changed since the code was made. Throws InvalidRunCodeError or ContentError. */
 export const resolveRunCode = async (
   course: Course,
   text: string,

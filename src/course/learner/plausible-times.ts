@@ -1,7 +1,7 @@
 import { DAY_MS } from '../../kernel/time.ts'
 import type { ProgressEvent } from './progress-event.ts'
 
-/** A progress event may be dated this far ahead and still be trusted, because computers' clocks never agree exactly. */
+/** An event may be dated this far ahead and still be trusted, because computers' clocks never agree exactly. */
 export const MAX_FUTURE_DATING_MS = 60_000
 
 /**

@@ -1,20 +1,20 @@
 import type { Json } from '../../kernel/json.ts'
 import type { Certainty, QuizAnswer } from '../quiz/grade.ts'
 
-/** The version of the format that this netsplit writes. Events with a higher `v` are kept but ignored. */
+/** Events with a higher `v` are kept but ignored. */
 export const PROGRESS_EVENT_VERSION = 1
 
-/** A progress event before it gets its id, time and version. Journals store these field names, so none can change. */
+/** Journals store these field names, so none can change. */
 export type NewProgressEvent =
   | {
       readonly kind: 'answered'
       readonly lesson: string
-      /** The id of the question that was answered. */
+      /** The question's id. */
       readonly item: string
       readonly answer: QuizAnswer
       readonly right: boolean
       readonly certainty: Certainty
-      /** 1 for the first time that this question was answered, 2 for the second, and so on. */
+      /** Counted from 1. */
       readonly attempt: number
       /**
        * Where the question was asked; absent if it was asked within a lesson. The value is one of:
@@ -74,7 +74,6 @@ export type NewProgressEvent =
   | { readonly kind: 'tip-used'; readonly lesson: string; readonly goal: string; readonly level: number }
   | { readonly kind: 'page-read'; readonly lesson: string; readonly page: string }
   | { readonly kind: 'lesson-finished'; readonly lesson: string }
-  /** `text` is a reflection that the learner wrote about the lesson. */
   | { readonly kind: 'reflected'; readonly lesson: string; readonly text: string }
   /** The page that the learner has opened. The latest such event says where to resume. */
   | {
@@ -86,16 +85,14 @@ export type NewProgressEvent =
       readonly route?: string
     }
 
-/** What is added to a `NewProgressEvent` when it is saved. */
 export type ProgressEventMetadata = {
   readonly id: string
   /** The wall-clock time, as ISO 8601 in UTC with milliseconds: `2026-01-31T09:30:00.000Z`. */
   readonly at: string
-  /** The version of the event's format: the `PROGRESS_EVENT_VERSION` of the netsplit that wrote it. */
+  /** The `PROGRESS_EVENT_VERSION` of the netsplit that wrote the event. */
   readonly v: number
 }
 
-/** Something that a learner did, as saved in the journal. */
 export type ProgressEvent = ProgressEventMetadata & NewProgressEvent
 
 /**
@@ -183,7 +180,6 @@ const checks: ReadonlyMap<unknown, readonly (readonly [string, Check])[]> = new 
 
 const ISO_TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/
 
-/** Whether this netsplit can interpret a stored event: its format version, kind and fields are all known and valid. */
 export const isSupportedProgressEvent = (event: JournalRecord): event is ProgressEvent & JournalRecord => {
   if (typeof event.v !== 'number' || event.v > PROGRESS_EVENT_VERSION) return false
   if (typeof event.at !== 'string' || !ISO_TIME.test(event.at)) return false

@@ -6,30 +6,16 @@ import { type ExerciseProgress, exerciseProgressFromEvents } from './exercise-pr
 import { withPlausibleTimes } from './plausible-times.ts'
 import { isSupportedProgressEvent, type JournalRecord, type ProgressEvent } from './progress-event.ts'
 
-/**
- * How far a learner has come in a lesson. Answering the lesson's questions in a quiz does not count as starting the
- * lesson.
- */
+/** Answering a lesson's questions in a quiz does not count as starting the lesson. */
 export type LessonStatus = 'new' | 'started' | 'finished'
 
-/** The learner's answer to a prediction (a multiple-choice question about how a run will go), and the outcome. */
 export interface PredictionProgress {
-  /**
-   * The id of the option that the learner chose first. Only the first choice is scored, because the learner may choose
-   * again after seeing the run.
-   */
+  /** An option's id. Only the first choice is scored, because the learner may choose again after seeing the run. */
   readonly firstChoice: string
-  /** The id of the option that the learner chose most recently. */
   readonly option: string
-  /**
-   * The latest round of a workshop's voting in which the learner voted: 1 before the discussion with a neighbour, 2
-   * after it.
-   */
+  /** In a workshop's voting, 1 is before the discussion with a neighbour, and 2 is after it. */
   readonly lastVoteRound?: number
-  /**
-   * How sure the learner was of `firstChoice`. Only early releases of netsplit asked this question. The tutor now
-   * always saves `CERTAINTY_FAIRLY_SURE`.
-   */
+  /** Only early releases asked how sure the learner was. The tutor now always saves `CERTAINTY_FAIRLY_SURE`. */
   readonly certainty: Certainty
   /** When the first choice was made, as an ISO 8601 time. */
   readonly at: string
@@ -37,9 +23,7 @@ export interface PredictionProgress {
   readonly truth: string | null
 }
 
-/**
- * The learner's latest answer to a question. `history` has all their answers to it, oldest first, including the latest.
- */
+/** The latest answer to a question. `history` has all answers, oldest first, including the latest. */
 export interface QuestionProgress {
   readonly answer: QuizAnswer
   readonly right: boolean
@@ -49,7 +33,6 @@ export interface QuestionProgress {
   readonly history: readonly Extract<ProgressEvent, { kind: 'answered' }>[]
 }
 
-/** What a learner has done in one lesson. */
 export interface LessonProgress {
   readonly lesson: string
   readonly status: LessonStatus
@@ -66,46 +49,32 @@ export interface LessonProgress {
   /** Page ids, in the order in which the pages were first read. */
   readonly pagesRead: readonly string[]
   readonly predictions: ReadonlyMap<string, PredictionProgress>
-  /**
-   * The goals that the learner has reached, keyed by goal id. Each entry has the run code of the first successful run,
-   * and the wall-clock time of that success in ISO 8601.
-   */
+  /** By goal id, the run code and the time (ISO 8601) of the first success. */
   readonly goals: ReadonlyMap<string, { readonly code: string; readonly at: string }>
   readonly answers: ReadonlyMap<string, QuestionProgress>
-  /**
-   * How many tips of each goal or puzzle the learner has opened. Watching a puzzle's solution counts as one more tip
-   * after its last.
-   */
+  /** By goal or puzzle. Watching a puzzle's solution counts as one more tip after its last. */
   readonly tipsOpened: ReadonlyMap<string, number>
-  /**
-   * The shareable summary of each solved incident, by incident id. The journal files incidents as if they were a lesson
-   * with the id `incidents`, so this map is empty for real lessons.
-   */
+  /** The share text of each solved incident, by id. Empty except for the pseudo lesson `incidents`. */
   readonly incidents: ReadonlyMap<string, string>
   /** The fewest moves in which the puzzle was solved; null while it is unsolved. */
   readonly puzzleMoves: number | null
   /** Whether the learner solved the puzzle without first watching its solution. */
   readonly solvedUnaided: boolean
-  /** The latest free text that the learner wrote to reflect on the lesson; null for none. */
   readonly reflection: string | null
   readonly startedAt: string | null
   readonly finishedAt: string | null
 }
 
-/** How many first attempts at questions had a given certainty, such as "sure", and how many of them were right. */
+/** Counts the first attempts at questions that had one level of certainty. */
 export interface CertaintyTally {
   readonly asked: number
   readonly right: number
 }
 
-/** How well the learner's stated certainty matches their results. */
 export type CertaintyCalibration = { readonly [C in Certainty]: CertaintyTally }
 
-/** A learner's progress, computed by folding the journal's events. */
 export interface Progress {
-  /**
-   * The lessons with recorded activity, keyed by id. Use `lessonProgress` to get an empty record for any other lesson.
-   */
+  /** Only lessons with recorded activity. `lessonProgress` gives an empty record for any other. */
   readonly lessons: ReadonlyMap<string, LessonProgress>
   readonly exercises: ReadonlyMap<string, ExerciseProgress>
   /**
@@ -117,7 +86,6 @@ export interface Progress {
   readonly routes: ReadonlyMap<string, { readonly lesson: string; readonly page: string }>
   /** The id of the route on which the latest page was opened; null if that page was not on a route. */
   readonly currentRoute: string | null
-  /** For each level of certainty that the learner stated, how often they were right. */
   readonly calibration: CertaintyCalibration
   /** How many stored events are malformed or come from a newer netsplit. They are kept, but ignored. */
   readonly unsupportedEventCount: number
@@ -159,24 +127,16 @@ const emptyLessonProgress = (lesson: string): MutableLessonProgress => ({
   finishedAt: null,
 })
 
-/** Sorts the oldest event first, and breaks ties by id. */
 export const compareProgressEventsByTime = (left: ProgressEvent, right: ProgressEvent): number =>
   compareStrings(left.at, right.at) || compareStrings(left.id, right.id)
 
-/**
- * Keeps the progress events that this release of netsplit understands, migrates them, and sorts them by time. If
- * `nowMs` is given, timestamps that lie in the future are corrected first.
- */
+/** Drops the events that this release does not understand. With `nowMs`, future timestamps are corrected. */
 export const toSortedProgressEvents = (events: readonly JournalRecord[], nowMs?: number): readonly ProgressEvent[] => {
   const migrated = events.filter(isSupportedProgressEvent).map(migrateProgressEvent)
   return (nowMs === undefined ? migrated : withPlausibleTimes(migrated, nowMs)).toSorted(compareProgressEventsByTime)
 }
 
-/**
- * Computes a learner's progress by applying the events in order of time.
- *
- * Pass `nowMs` for events read from a file, to correct any future timestamps that a wrong clock has written.
- */
+/** Pass `nowMs` for events read from a file, to correct any future timestamps that a wrong clock has written. */
 export const foldProgress = (events: readonly JournalRecord[], nowMs?: number): Progress => {
   const sortedEvents = toSortedProgressEvents(events, nowMs)
   const lessons = new Map<string, MutableLessonProgress>()
@@ -187,8 +147,7 @@ export const foldProgress = (events: readonly JournalRecord[], nowMs?: number): 
     lessons.set(event.lesson, draft)
     if (event.kind !== 'position') applyToLesson(draft, event)
     else if (event.route === undefined) {
-      // Record the page at which to resume the lesson. Pages opened on a route are left out, because each route has its
-      // own resume page in `routes`.
+      // Each route has its own resume page, in `routes`.
       position = { lesson: event.lesson, page: migratedPageIdOf(event), at: event.at }
       draft[event.excerpt ? 'excerptPage' : 'page'] = position.page
     }
@@ -262,10 +221,7 @@ const applyToLesson = (draft: MutableLessonProgress, event: LessonEvent): void =
   }
 }
 
-/**
- * Counts answers and right answers for each level of certainty, taking only the first attempt at each question.
- * Predictions are left out, because the learner is not asked how sure they are of one.
- */
+/** Predictions are left out, because the learner is not asked how sure they are of one. */
 const calibrationOf = (events: readonly ProgressEvent[]): CertaintyCalibration => {
   const counts = { 1: { asked: 0, right: 0 }, 2: { asked: 0, right: 0 }, 3: { asked: 0, right: 0 } }
   const count = (certainty: Certainty, right: boolean): void => {
@@ -283,10 +239,7 @@ const calibrationOf = (events: readonly ProgressEvent[]): CertaintyCalibration =
   return counts
 }
 
-/**
- * Returns the learner's progress in a lesson, or an empty record if there is none. `id` may also be a track's id, for
- * the track's own quiz, or `INCIDENTS_PSEUDO_LESSON_ID`, for the incidents.
- */
+/** `id` may also be a track's id, for the track's own quiz, or `INCIDENTS_PSEUDO_LESSON_ID`. */
 export const lessonProgress = (progress: Progress, id: string): LessonProgress =>
   progress.lessons.get(id) ?? emptyLessonProgress(id)
 

@@ -29,19 +29,15 @@ export interface LessonParts {
   readonly frontMatter: FrontMatter
   readonly pages: readonly Page[]
   readonly lab: LabDefinition
-  /** The puzzle's own lab, from `puzzle.yaml`, if the lesson has that file. */
   readonly puzzleLab: LabDefinition | undefined
   readonly quiz: readonly QuizQuestion[]
-  /** The YAML of the front matter and of the quiz, kept so that an error can point at its line. */
+  /** Kept so that an error can point at its line. */
   readonly yaml: { readonly frontMatter: YamlFile; readonly quiz: YamlFile }
-  /**
-   * The text that begins a line of lab commands in `lesson.md`, used to find the line number for a syntax error. Legacy
-   * lessons set this to `> lab:`. Other lessons omit it, and their lines begin with `start:` or `at:`.
-   */
+  /** Locates a script's syntax error in `lesson.md`. Only legacy lessons set it, to `> lab:`. */
   readonly scriptLinePrefix?: string
 }
 
-/** Checks the references between the parts of a lesson and joins them. Throws ContentError at the first error. */
+/** Throws ContentError at the first error. */
 export const assembleLesson = (parts: LessonParts, files: LessonFiles, labEvaluator: LabEvaluator): Lesson => {
   const { frontMatter, lab, puzzleLab, quiz, yaml } = parts
   const { file } = files.lesson
@@ -58,7 +54,6 @@ export const assembleLesson = (parts: LessonParts, files: LessonFiles, labEvalua
   validatePredictionOrder(pages, file)
   validateOptionalPages(pages, file)
   validateCorePages(frontMatter, pages, yaml.frontMatter)
-  // Validating the lab also yields the names that it defines, such as node ids, which the pages' scripts may use.
   const labNames = labEvaluator.validate(lab)
   validatePageScripts(pages, labNames, files.lesson, parts.scriptLinePrefix)
   for (const { task, stops } of pages)
@@ -109,7 +104,6 @@ const validatePage = (page: Page, lab: LabDefinition, file: string): void => {
   if (letter !== undefined) throw new ContentError({ file, line: page.line }, notInLabMessage('key', letter, letters))
 }
 
-/** Checks that each prediction page is directly followed by its answer page. */
 const validatePredictionOrder = (pages: readonly Page[], file: string): void => {
   for (const [index, page] of pages.entries()) {
     const previousTask = pages[index - 1]?.task
@@ -133,7 +127,7 @@ const validateStops = (stops: readonly PageStop[], names: LabNames, file: string
   }
 }
 
-/** Checks the syntax of each page's `start:` script and `at:` condition, so that opening the page cannot fail. */
+/** Parses the scripts now, so that opening a page cannot fail. */
 const validatePageScripts = (
   pages: readonly Page[],
   names: LabNames,

@@ -13,10 +13,7 @@ import type { Page } from './page.ts'
 
 type RunInputs = Pick<ResolvedRunDefinition, 'settings' | 'commands'>
 
-/**
- * A goal, together with what a learner can use to reach it: the keyboard keys and knobs ("controls") that its page
- * offers.
- */
+/** The controls are the keys and knobs that the goal's page offers. */
 interface GoalWithControls {
   readonly lab: Lab
   readonly goal: Goal
@@ -27,10 +24,8 @@ interface GoalWithControls {
 }
 
 /**
- * The knob settings and commands that are in place when the last of `pages` opens.
- *
  * A page without `start:` continues the run of the page before it. After a goal page, that run is assumed to be the
- * goal's solution. After a page that reveals the answer to a prediction, it is that prediction's run.
+ * goal's solution.
  */
 const initialInputsOfLastPage = (pages: readonly Page[], lab: Lab): RunInputs =>
   pages.reduce<RunInputs>(
@@ -43,10 +38,6 @@ const initialInputsOfLastPage = (pages: readonly Page[], lab: Lab): RunInputs =>
     { settings: {}, commands: [] },
   )
 
-/**
- * Defines a run like the goal's solution, but with the knobs in `settings` fixed throughout. Commands that would change
- * those knobs are removed.
- */
 const solutionWith = ({ lab, goal: { solution } }: GoalWithControls, settings: KnobSettings): ResolvedRunDefinition => {
   const fixed = lab.knobs.filter(({ name }) => Object.hasOwn(settings, name))
   const commands = solution.commands.filter(({ do: command }) =>
@@ -57,10 +48,7 @@ const solutionWith = ({ lab, goal: { solution } }: GoalWithControls, settings: K
   return { ...solution, settings: { ...solution.settings, ...settings }, commands }
 }
 
-/**
- * The pauses between key presses to try when checking whether careless key pressing reaches a goal. Each is a fraction
- * of the time that the author's solution takes. Several are tried, because timing can decide the outcome.
- */
+/** Pauses between key presses, as fractions of the solution's duration. Timing can decide the outcome. */
 const PAUSE_FRACTIONS = [0, 0.02, 0.2, 1]
 
 const runWithKeyPresses = (
@@ -70,8 +58,7 @@ const runWithKeyPresses = (
   settings: KnobSettings,
 ): ResolvedRunDefinition => {
   const openingUs = lab.openAtMs * 1000
-  // Space out the presses of `keys`, and extend the run to fit them. If the lab has a workload, fit the presses into
-  // the original duration instead, because a longer run would be slow to simulate.
+  // With a workload, the presses must fit the original duration, because a longer run would be slow to simulate.
   const hasWorkload = lab.workloads.length > 0
   const pauseDivisor = hasWorkload ? keys.length + 1 : 1
   const solutionDurationUs = goal.solution.untilUs - openingUs
@@ -108,7 +95,7 @@ const runsWithoutKnob = (target: GoalWithControls, knob: string): readonly Resol
   ]
 }
 
-/** The knob settings and script of the first run that reaches the goal, as in `policy=AP p@500`; undefined if none. */
+/** For example `policy=AP p@500`. Undefined if no run reaches the goal. */
 const describeFirstWinningRun = (lab: Lab, goal: Goal, runs: readonly ResolvedRunDefinition[]): string | undefined => {
   const print = ({ settings, commands }: ResolvedRunDefinition): string =>
     [...Object.entries(settings).map(entry => entry.join('=')), formatScript(commands)].join(' ').trim()
@@ -119,8 +106,8 @@ const describeFirstWinningRun = (lab: Lab, goal: Goal, runs: readonly ResolvedRu
 const requiredKnobErrors = (target: GoalWithControls): readonly LabError[] => {
   const { lab, goal } = target
   return goal.knobsThatMustChange.flatMap(knob => {
-    // Drop the goal's own requirement for this knob's value. That requirement would reject every run that leaves the
-    // knob alone, and so hide whether the knob makes a difference.
+    // The goal's own requirement for this knob would reject every run that leaves the knob alone, and so hide whether
+    // the knob makes a difference.
     const { [knob]: _, ...settings } = goal.requiredSettings
     const winner = describeFirstWinningRun(lab, { ...goal, requiredSettings: settings }, runsWithoutKnob(target, knob))
     if (winner === undefined) return []

@@ -1,19 +1,14 @@
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 
 /**
- * Matches a placeholder for a simulated result in a lesson's prose, such as `{{lost.percent}}`. The first capture group
- * (`lost`) is the id of a claim, which is a statement that the build verifies by simulation. The second (`percent`) is
- * the figure to quote. If the claim compares several knob values, the figure can end with one: `percent:mode=safe`.
+ * Matches `{{lost.percent}}`, which quotes the figure `percent` of the claim `lost`. If the claim compares several knob
+ * values, the figure can end with one: `percent:mode=safe`.
  */
 export const CLAIM_PLACEHOLDER = /\{\{([a-z0-9-]+)\.([a-z]+(?::[^}]+)?)\}\}/g
 
-/**
- * Like `CLAIM_PLACEHOLDER`, but also matches mistyped placeholders, such as `{{ Lost.percent }`, so that they can be
- * reported.
- */
+/** Also matches mistyped placeholders, such as `{{ Lost.percent }`, so that they can be reported. */
 export const LOOSE_CLAIM_PLACEHOLDER = /\{\{\s*([\w-]+)[^{}]*\}\}?/g
 
-/** The text that a learner sees in place of a figure that cannot be computed. */
 export const UNMEASURED_FIGURE_TEXT = '(not measured)'
 
 /**

@@ -9,17 +9,10 @@ import { findPageById } from './page-aliases.ts'
 import { type SelectedPage, toSelectedPage, withCurrentPageIds } from './selected-page.ts'
 import { isToRememberPage } from './to-remember-page.ts'
 
-/** The pages that a short workshop may show: the main path without the puzzle. */
 export const mainPathWithoutPuzzle = (pages: readonly Page[]): readonly Page[] =>
   mainPath(pages).filter(({ task }) => task.kind !== 'puzzle')
 
-/**
- * The lesson's core pages, which are the pages that a short workshop shows. The author can list them under `core` in
- * the front matter.
- *
- * By default, the core is the main path up to and including the first goal page or answer page, plus the page "To
- * remember". If there is no goal page or answer page, the core is the whole main path. The puzzle is always left out.
- */
+/** The core pages are those that a short workshop shows. */
 export const corePagesOf = ({ core, pages }: Lesson): readonly SelectedPage[] => {
   if (core !== undefined) return withCurrentPageIds(core.map(toSelectedPage), pages)
   const candidates = mainPathWithoutPuzzle(pages)
@@ -29,7 +22,6 @@ export const corePagesOf = ({ core, pages }: Lesson): readonly SelectedPage[] =>
   )
 }
 
-/** Throws ContentError unless the front matter's `core` list names distinct pages from `mainPathWithoutPuzzle`. */
 export const validateCorePages = (
   { core = [] }: FrontMatter,
   pages: readonly Page[],

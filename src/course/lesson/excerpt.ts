@@ -5,20 +5,15 @@ import type { Page } from './page.ts'
 import { type ProseBlock, paragraphBlock } from './prose.ts'
 import type { SelectedPage } from './selected-page.ts'
 
-/**
- * Whether a workshop or route shows the page at index `at`. A prediction page and its answer page go together, so
- * selecting either shows both.
- */
+/** A prediction page and its answer page go together, so selecting either shows both. */
 export const isPageShown = ({ task }: Page, at: number, selectedIndexes: readonly number[]): boolean =>
   selectedIndexes.includes(at) ||
   (task.kind === 'predict' && selectedIndexes.includes(at + 1)) ||
   (task.kind === 'answer' && selectedIndexes.includes(at - 1))
 
 /**
- * A copy of the lesson in which the `promoted` pages are no longer optional, with a new estimate of `minutes`.
- * Consecutive optional pages are promoted together, because one may continue the run of another.
- *
- * The copy's pages are in file order. Call `inReadingOrder` to move the remaining optional pages to the end.
+ * Consecutive optional pages are promoted together, because one may continue the run of another. The result's pages are
+ * in file order; call `inReadingOrder` to move the remaining optional pages to the end.
  */
 export const promoteToMainPath = (lesson: Lesson, promoted: readonly Page[]): Lesson => {
   const pages = lesson.pages
@@ -35,11 +30,8 @@ const paragraphIfAny = (text: string | undefined): readonly ProseBlock[] =>
   text === undefined ? [] : [paragraphBlock(text)]
 
 /**
- * A copy of the lesson that shows only the selected pages, in the lesson's order and numbered from 1. Selecting a
- * prediction or its answer page shows both.
- *
- * The other pages stay in the copy, marked `skipped`, because a shown page may continue a run that a skipped page
- * starts. The copy's `minutes` still includes the skipped pages.
+ * Pages that are not selected stay in the copy, marked `skipped`, because a shown page may continue a run that a
+ * skipped page starts. The copy's `minutes` still includes them.
  */
 export const excerptOf = (lesson: Lesson, selection: readonly SelectedPage[]): Lesson => {
   const entryFor = ({ id }: Page): SelectedPage | undefined => selection.find(({ pageId }) => pageId === id)
@@ -56,16 +48,11 @@ export const excerptOf = (lesson: Lesson, selection: readonly SelectedPage[]): L
       ],
     }),
   )
-  // A selection that covers the whole main path does not count as an excerpt. Otherwise a learner could read every main
-  // page and still not have the lesson marked as finished, because excerpts never get that mark.
+  // An excerpt is never marked as finished, so a selection that covers the whole main path must not count as one.
   const isExcerpt = mainPath(lesson.pages).some(({ id }) => pages.some(page => page.id === id && page.skipped))
   return { ...promoted, pages: inReadingOrder(pages), isExcerpt, isRenumbered: true }
 }
 
-/**
- * The page itself if the excerpt shows it. Otherwise the next page that it shows, in the order of the lesson's file, or
- * its last page.
- */
 export const nearestShownPage = ({ pages }: Lesson, page: Page): Page => {
   if (!page.skipped) return page
   const shown = pages.filter(({ skipped }) => !skipped)

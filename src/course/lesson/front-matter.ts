@@ -19,7 +19,6 @@ const corePage = z.strictObject({
     .describe("A sentence above the page's text that replaces the omitted pages."),
 })
 
-/** The schema of the YAML at the top of a `lesson.md`. */
 export const frontMatterSchema = z.strictObject({
   id: z
     .string()
@@ -54,10 +53,7 @@ export const frontMatterSchema = z.strictObject({
 
 export type FrontMatter = z.infer<typeof frontMatterSchema>
 
-/**
- * Splits a `lesson.md` into its front matter (`head`, parsed as YAML but not validated) and its Markdown `body`, which
- * starts on line `bodyLine`. Throws ContentError if the front matter is missing or is not YAML.
- */
+/** `head` is not yet validated. Throws ContentError if the front matter is missing or is not YAML. */
 export const splitFrontMatter = ({ file, text }: TextFile): { head: YamlFile; body: string; bodyLine: number } => {
   const lines = text.replace(/\r\n/g, '\n').split('\n')
   const isFence = (line = ''): boolean => line.trimEnd() === '---'
@@ -68,8 +64,7 @@ export const splitFrontMatter = ({ file, text }: TextFile): { head: YamlFile; bo
       { file, line: 1 },
       'the front matter is missing; begin the file with a line ---, the keys, and another line ---',
     )
-  // Take line 2 up to the closing `---`, with the opening `---` blanked out in case empty lines precede it. A fixed
-  // first line keeps the line numbers in YAML errors right.
+  // Always start at line 2, even if empty lines precede the opening `---`, to keep the line numbers in errors right.
   const yamlText = lines.with(start, '').slice(1, end).join('\n')
   return {
     head: parseYamlFile(file, yamlText, 2),
@@ -78,10 +73,7 @@ export const splitFrontMatter = ({ file, text }: TextFile): { head: YamlFile; bo
   }
 }
 
-/**
- * Throws ContentError if the id in the front matter differs from `folderId`, which is the `track/lesson` at the end of
- * the path of the lesson's folder.
- */
+/** `folderId` is the `track/lesson` at the end of the folder's path. */
 export const validateIdMatchesFolder = ({ id }: FrontMatter, folderId: string, frontMatterYaml: YamlFile): void => {
   if (id !== folderId)
     throw new ContentError(

@@ -1,7 +1,6 @@
 import type { GlossaryEntry } from '../catalogue/glossary.ts'
 import { type ProseBlock, proseLinkTargetsOf } from './prose.ts'
 
-/** An error message for each term that these blocks of prose link to, but that the glossary lacks. */
 export const describeBrokenGlossaryLinks = (
   blocks: readonly ProseBlock[],
   glossary: readonly GlossaryEntry[],

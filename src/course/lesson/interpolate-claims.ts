@@ -4,20 +4,13 @@ import { withErrorLocation } from '../loading/content-error.ts'
 import type { LabEvaluator } from '../loading/lab-evaluator.ts'
 import { CLAIM_PLACEHOLDER, isMissingExpect, UNMEASURED_FIGURE_TEXT } from './claim-placeholders.ts'
 
-/**
- * Formats a number for prose: non-integers below 100 get three significant digits, larger values are rounded to
- * integers, and thousands separators start at 10,000.
- */
 const formatNumber = (value: number): string => {
   if (!Number.isInteger(value) && Math.abs(value) < 100) return String(Number(value.toPrecision(3)))
   const integer = value.toFixed(0)
   return Math.abs(value) < 10_000 ? integer : formatWithCommas(Number(integer))
 }
 
-/**
- * Replaces each placeholder in a lesson's text with a simulated result. For example, `{{lost.percent}}` becomes the
- * figure `percent` of the lab's claim `lost`. `firstLine` is the line of `file` on which `text` starts.
- */
+/** Replaces placeholders such as `{{lost.percent}}` with simulated results. `text` starts on `firstLine` of `file`. */
 export const interpolateClaims = (
   text: string,
   file: string,

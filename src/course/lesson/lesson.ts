@@ -4,13 +4,12 @@ import type { FrontMatter } from './front-matter.ts'
 import type { Page } from './page.ts'
 import { findPageById } from './page-aliases.ts'
 
-/** A parsed and checked lesson. It must be plain JSON, because the build stores it in that form. */
+/** Must be plain JSON, because the build stores it in that form. */
 export interface Lesson extends FrontMatter {
   readonly track: string
   /** In reading order: the pages that everybody reads, then the optional pages. */
   readonly pages: readonly Page[]
   readonly lab: LabDefinition
-  /** The lab of the lesson's puzzle, from `puzzle.yaml`. */
   readonly puzzle?: LabDefinition
   readonly quiz: readonly QuizQuestion[]
   /**
@@ -26,22 +25,16 @@ export interface Lesson extends FrontMatter {
   readonly route?: string
 }
 
-/**
- * The id by which the command line and run codes refer to the lab of a lesson's puzzle. `lesson` is the lesson's id.
- */
+/** The command line and run codes refer to a puzzle's lab by this id. */
 export const puzzleLabId = (lesson: string): string => `${lesson}/puzzle`
 
 /** The id of the page or alias that has this `Page.number`. Any other name is returned as text. */
 export const pageIdOfName = ({ pages }: Lesson, name: number | string): string =>
   pages.flatMap(page => [page, ...(page.aliases ?? [])]).find(({ number }) => number === Number(name))?.id ?? `${name}`
 
-/**
- * Finds a page by its id or its `Page.number`, or by those of an alias. That number can differ from the page's
- * position, because an author may set it.
- */
+/** Finds a page by its id or its `Page.number`, which can differ from its position, or by those of an alias. */
 export const findPage = (lesson: Lesson, name: number | string): Page | undefined =>
   findPageById(lesson.pages, pageIdOfName(lesson, name))
 
-/** Lists pages for an error message: `1 (one-room-left), 2 (the-cut)`. */
 export const formatPageList = (pages: readonly Page[]): string =>
   pages.map(({ number, id }) => `${number} (${id})`).join(', ')

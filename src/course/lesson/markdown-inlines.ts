@@ -4,18 +4,16 @@ import { ContentError } from '../loading/content-error.ts'
 import { indexOfControlCharacter } from '../loading/control-character.ts'
 import type { InlineText } from './prose.ts'
 
-/** Where a Markdown token is: its file and line, and whether it is nested in another block. */
 export interface MarkdownLocation {
   readonly file: string
   readonly line: number
   /**
-   * Whether the token is inside a block quote or a list, where unsupported Markdown becomes plain text instead of an
-   * error. Earlier releases of netsplit were this lenient, so users' lessons may rely on it.
+   * Inside a quote or a list, unsupported Markdown becomes plain text instead of an error. Earlier releases were this
+   * lenient, there and inside emphasis, so users' lessons may rely on it.
    */
   readonly isNested?: boolean
 }
 
-/** Pairs each token with its location, counting lines from `start`, where the first token begins. */
 export const locateTokens = (
   tokens: readonly Token[],
   start: MarkdownLocation,
@@ -29,11 +27,8 @@ export const locateTokens = (
 }
 
 /**
- * Converts inline tokens from the `marked` parser to styled text. It supports `**strong**`, `*emphasis*`, `` `code` ``,
- * `[words](glossary:entry)`, and `[words](stage:n1)`, which highlights n1 on the stage. `style` is that of the
- * enclosing token, and the innermost style wins.
- *
- * Throws ContentError for unsupported Markdown at the top level of a paragraph.
+ * `style` is that of the enclosing token, and the innermost style wins. Throws ContentError for unsupported Markdown at
+ * the top level of a paragraph.
  */
 export const parseInlines = (
   tokens: readonly Token[],
@@ -57,8 +52,6 @@ const inlinesWithLineBreaks = (
   style?: InlineText['style'],
 ): InlineText[] =>
   locateTokens(tokens, start).flatMap(([token, where]): InlineText[] => {
-    // Inside emphasis, a block quote or a list, show unsupported Markdown as plain text instead of throwing. Earlier
-    // releases of netsplit did the same, and users' lessons must still load.
     const isNested = style !== undefined || where.isNested
     switch (token.type) {
       case 'text':
@@ -156,7 +149,7 @@ const parseGlossaryLink = (link: Tokens.Link, where: MarkdownLocation): InlineTe
 
 const HIGHLIGHT_LINK_PREFIX = 'stage:'
 
-/** Parses a link that highlights something on the stage: `[the leader](stage:n1)`, or just `[n1](stage:)`. */
+/** `[the leader](stage:n1)`, or just `[n1](stage:)`. */
 const parseHighlightLink = (link: Tokens.Link, where: MarkdownLocation): InlineText => {
   const words = parseInlines(link.tokens, where, 'highlight').map(({ text }) => text)
   const text = words.join('')

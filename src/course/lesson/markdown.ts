@@ -4,16 +4,12 @@ import { locateTokens, type MarkdownLocation, parseInlines } from './markdown-in
 import type { InlineText, ProseBlock } from './prose.ts'
 
 /**
- * The limit on a page's Markdown, in characters. It applies separately to the main text and the "More" section. The
- * parser, marked, can take quadratic time: at worst half a second at this length, and half a minute at 50,000
- * characters.
+ * In characters, for the main text and the "More" section separately. The parser, marked, can take quadratic time: at
+ * worst half a second at this length, and half a minute at 50,000 characters.
  */
 const MAX_TEXT_LENGTH = 5000
 
-/**
- * The maximum width of the margin of nested quotes and lists. Deeper levels are indented no further, to leave room for
- * the text.
- */
+/** Deeper quotes and lists are indented no further, to leave room for the text. */
 const MAX_MARGIN_COLUMNS = 12
 
 const nestingTooDeepError = (where: MarkdownLocation): ContentError =>
@@ -34,16 +30,13 @@ const tokensOf = (text: string, where: MarkdownLocation): readonly Token[] => {
   }
 }
 
-/** Parses a lesson's Markdown into blocks. `firstLine` is the line of the file on which `text` starts. */
+/** `firstLine` is the line of the file on which `text` starts. */
 export const parseMarkdown = (text: string, file: string, firstLine: number): ProseBlock[] => {
   const where = { file, line: firstLine }
   return blocksOf(tokensOf(text, where), where, '')
 }
 
-/**
- * Converts tokens to a flat list of blocks. A nested block gets a `margin`, which is a prefix of quote bars and list
- * indents.
- */
+/** The result is flat: a nested block gets a `margin` of quote bars and list indents. */
 const blocksOf = (tokens: readonly Token[], start: MarkdownLocation, fullMargin: string): ProseBlock[] => {
   const margin = fullMargin.slice(0, MAX_MARGIN_COLUMNS)
   return locateTokens(tokens, { ...start, isNested: margin !== '' }).flatMap(([token, where]) =>
@@ -52,8 +45,7 @@ const blocksOf = (tokens: readonly Token[], start: MarkdownLocation, fullMargin:
 }
 
 const blocksOfToken = (token: MarkedToken, where: MarkdownLocation, margin: string): ProseBlock[] => {
-  // A heading in a quote or list becomes a bold paragraph. One at the top level is rejected below, because it could be
-  // mistaken for the title of a page.
+  // A heading at the top level is rejected below, because it could be mistaken for the title of a page.
   if (token.type === 'heading' && where.isNested)
     return [{ kind: 'paragraph', text: parseInlines(token.tokens, where, 'strong') }]
   if (token.type === 'table' && !where.isNested) return [tableBlock(token, where)]
@@ -82,7 +74,7 @@ const blocksOfToken = (token: MarkedToken, where: MarkdownLocation, margin: stri
 }
 
 const tableBlock = ({ header, rows, raw }: Tokens.Table, { file, line }: MarkdownLocation): ProseBlock => {
-  // Reject a row with more cells than the header, because the Markdown parser would silently drop the extra cells.
+  // The Markdown parser would silently drop the extra cells.
   const overfull = raw.split('\n').findIndex(row => cellCount(row) > header.length)
   if (overfull >= 0)
     throw new ContentError(
@@ -102,8 +94,8 @@ const cellCount = (row: string): number =>
     .split('|').length
 
 /**
- * Converts a Markdown list. A `ProseBlock` of kind `list` holds only one paragraph per item. An item with more content
- * therefore splits the list in two, and the extra content goes in between, indented.
+ * A `list` block holds only one paragraph per item. An item with more content therefore splits the list in two, and the
+ * extra content goes in between, indented.
  */
 const listBlocks = ({ ordered, start, items }: Tokens.List, first: MarkdownLocation, margin: string): ProseBlock[] => {
   const blocks: ProseBlock[] = []

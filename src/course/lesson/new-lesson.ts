@@ -7,15 +7,13 @@ import { parseYamlFile, parseYamlWithSchema } from '../loading/yaml-file.ts'
 const DEFAULT_TRACK = 'my-lessons'
 
 /**
- * The line length at which `netsplit lesson new` wraps a list in course.yaml. Keep it equal to `lineWidth` in
- * biome.json. Otherwise adding a lesson to netsplit's own course could make the formatting check fail.
+ * Keep this equal to `lineWidth` in biome.json, or a new lesson in netsplit's own course could fail the format check.
  */
 const MAX_LINE_LENGTH = 120
 
 const COURSE_FILE_HEADER =
   '# The tracks and the order of their lessons. The lesson b of the track a is the folder a/b.\ntracks:\n'
 
-/** The whole text of course.yaml after a lesson was added to it, and that lesson's id. */
 export interface CourseYamlWithNewLesson {
   readonly lessonId: string
   readonly courseYaml: string
@@ -42,10 +40,7 @@ const blockOf = ({ lines }: Entry, indent: string): string =>
 
 const lineStartAt = (text: string, offset: number): number => text.lastIndexOf('\n', offset - 1) + 1
 
-/**
- * Appends an item to a list in brackets. A line that gets too long is broken in the style of Biome, the formatter that
- * checks netsplit's own course.yaml.
- */
+/** A line that gets too long is broken in the style of Biome, which checks netsplit's own course.yaml. */
 const appendToFlowList = (text: string, list: YAMLSeq, item: string): string => {
   const [start = 0, end = 0] = list.range ?? []
   const ranges = list.items.map(node => (node as Node).range ?? [])
@@ -66,7 +61,7 @@ const appendToFlowList = (text: string, list: YAMLSeq, item: string): string => 
   return text.slice(0, lineStart) + keyLine + lines.map(line => indent + line).join('\n') + text.slice(end)
 }
 
-/** Appends an entry to a non-empty YAML list, in the list's own style. All other text is left unchanged. */
+/** The list must not be empty. All other text is left unchanged. */
 const appendToList = (text: string, list: YAMLSeq, entry: Entry): string => {
   if (list.flow) return appendToFlowList(text, list, entry.inline)
   const [start = 0] = list.range ?? []
@@ -79,11 +74,8 @@ const appendToList = (text: string, list: YAMLSeq, entry: Entry): string => {
 }
 
 /**
- * Adds a lesson to the end of its track in the text of course.yaml, and returns the new text and the lesson's full id.
+ * `course` is null if there is no course.yaml yet. `name` is `track/lesson`, or just `lesson` for the last track.
  * Throws ContentError if the file is invalid or already lists the lesson.
- *
- * `course` is null if there is no course.yaml yet. `name` is either `track/lesson` or just `lesson`. A new track is
- * created as needed, and a lesson without a track goes into the last track.
  */
 export const addLessonToCourseYaml = (course: TextFile | null, name: string): CourseYamlWithNewLesson => {
   const { tracks, gallery } =
@@ -93,8 +85,7 @@ export const addLessonToCourseYaml = (course: TextFile | null, name: string): Co
   const lessonId = name.includes('/') ? name : `${tracks.at(-1)?.id ?? DEFAULT_TRACK}/${name}`
   const [track = '', lesson = ''] = lessonId.split('/')
   if (course === null || tracks.length === 0) {
-    // Write the whole file afresh, because there is no track to append to. Carry over any comments, and the `gallery`
-    // section (the course's list of example runs).
+    // There is no track to append to, so write the whole file afresh.
     const comments = course?.text.match(/^#.*\n/gm)?.join('') ?? ''
     const galleryYaml = gallery.length === 0 ? '' : stringify({ gallery })
     return {

@@ -30,7 +30,6 @@ export const parseAliases = (
     return { id, number: Number(number) }
   })
 
-/** Throws ContentError if an alias has the id or the number of a page or of another alias. */
 export const validateAliases = (
   pages: readonly (AliasedPage & { readonly number: number; readonly title: string; readonly line: number })[],
   file: string,

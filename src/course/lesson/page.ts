@@ -12,15 +12,12 @@ import { DEFAULT_SHOW_LIST, isLabDefinedShowEntry, type LabDefinedShowEntry, nam
 export type PageTask =
   | { readonly kind: 'read' }
   | { readonly kind: 'goal'; readonly goals: readonly string[] }
-  /** Predict what will happen. The run follows, and then the answer page. */
   | { readonly kind: 'predict'; readonly prediction: string }
-  /** Read the answer to the previous page's prediction: what happened in the run, and why. */
   | { readonly kind: 'answer'; readonly prediction: string }
-  /** Solve these incidents (simulated outages that the learner must diagnose), given by their ids, such as `'3'`. */
+  /** Ids of incidents, such as `'3'`. */
   | { readonly kind: 'incidents'; readonly incidents: readonly string[] }
-  /** Answer the lesson's quiz questions one by one: the optional ones if `optional` is set, or else the others. */
+  /** The quiz's optional questions if `optional` is set, or else the others. */
   | { readonly kind: 'questions'; readonly optional?: boolean }
-  /** Solve the puzzle, which has a lab of its own. */
   | { readonly kind: 'puzzle' }
 
 /**
@@ -50,40 +47,24 @@ export type ShowEntry = (typeof BUILT_IN_SHOW_ENTRIES)[number] | LabDefinedShowE
 
 /** One screen of a lesson: a `##` section of `lesson.md`. */
 export interface Page {
-  /**
-   * The id by which saved progress, workshop files and `--page` refer to the page. It defaults to a slug of the title.
-   * Changing it detaches the progress that was saved for the page.
-   */
+  /** Saved progress, workshop files and `--page` refer to this id, so changing it detaches the page's progress. */
   readonly id: string
-  /**
-   * The number by which workshop files and `--page` refer to this page. Defaults to the page's position in `lesson.md`.
-   * An author can set `number:` explicitly, to keep the number stable when pages are inserted.
-   */
+  /** For workshop files and `--page`. An author can set `number:` to keep it stable when pages are inserted. */
   readonly number: number
   readonly aliases?: readonly PageAlias[] | undefined
   readonly title: string
   readonly task: PageTask
-  /** What the stage shows on this page, from its `show:` line. */
   readonly showList: readonly ShowEntry[]
-  /** The keyboard keys that this page offers. Each runs a script from the lab's `keys`, or turns a knob. */
+  /** Each key runs a script from the lab's `keys`, or turns a knob. */
   readonly offeredKeys: readonly string[]
-  /**
-   * The knob settings and script with which the page starts a new run. For example, `policy=AP p@500` sets a knob and
-   * presses `p` at 500 ms. If null, the page continues the previous page's run.
-   */
+  /** Starts a new run, as in `policy=AP p@500`. If null, the page continues the previous page's run. */
   readonly startScript: string | null
-  /**
-   * A condition, such as `alice ok` (a request of Alice's has succeeded). When the page opens, the run jumps to the
-   * moment at which the condition first holds.
-   */
+  /** When the page opens, the run jumps to the moment at which this condition, such as `alice ok`, first holds. */
   readonly jumpToCondition: string | null
   readonly stops?: readonly PageStop[]
   /** Overrides the lesson's `moves`. */
   readonly moves?: MoveMode
-  /**
-   * Whether background traffic, such as heartbeats, is shown too. An author turns this on by adding `chatter` to the
-   * page's `show:` setting.
-   */
+  /** Set by `chatter` in `show:`. Background traffic is heartbeats and the like. */
   readonly showsBackgroundTraffic: boolean
   readonly blocks: readonly ProseBlock[]
   /** The page's "More" section: extra detail, which the learner opens from the `?` menu. */
@@ -93,7 +74,7 @@ export interface Page {
   /** Whether the page is off the main path, and offered as "going deeper" at the end of the lesson. */
   readonly optional?: boolean
   readonly lineOfShowSetting?: number | undefined
-  /** The page's `name: value` lines in `lesson.md` that have no effect, because a later line repeats the name. */
+  /** The settings that have no effect, because a later line repeats their name. */
   readonly overriddenSettings?: readonly SettingLine[]
   /** Whether the page is left out by a workshop or route that shows only part of the lesson. */
   readonly skipped?: boolean
@@ -115,10 +96,7 @@ interface SettingLine {
 
 type PageSettings = ReadonlyMap<string, SettingLine>
 
-/**
- * The page settings, which are the `name: value` lines below a page's title. Their table in docs/labs.md is generated
- * from this.
- */
+/** The `name: value` lines below a page's title. Their table in docs/labs.md is generated from this. */
 export const PAGE_SETTING_DOCS = {
   goal: { example: 'goal: charged-twice', means: 'The learner has to reach the listed goals of the lab.' },
   predict: { example: 'predict: lost-question', means: 'The learner says what will happen, before the run.' },
@@ -190,7 +168,7 @@ const TASK_SETTINGS = ['goal', 'predict', 'answer', 'questions', 'puzzle', 'inci
 /** More than any lesson needs. Together with the limit on a page's length, this bounds the parsing time. */
 const MAX_PAGES = 50
 
-/** Splits a lesson's Markdown into pages. `firstLine` is the line of the file on which `text` begins. */
+/** `firstLine` is the line of the file on which `text` begins. */
 export const parsePages = (text: string, file: string, firstLine: number): Page[] => {
   const lines = text.split('\n')
   const starts = withoutFencedCode(lines).flatMap((line, index) => (HEADING.test(line) ? [index] : []))
@@ -214,10 +192,7 @@ export const parsePages = (text: string, file: string, firstLine: number): Page[
   return assignIdsAndNumbers(pages, file)
 }
 
-/**
- * A page whose default `id` and `number` have not been assigned yet. Each of these fields is present only if the author
- * wrote an `id:` or `number:` line.
- */
+/** `id` and `number` are present only if the author wrote them. */
 type PageDraft = Omit<Page, 'id' | 'number'> & Partial<Pick<Page, 'id' | 'number'>>
 
 const assignIdsAndNumbers = (drafts: readonly PageDraft[], file: string): Page[] => {
@@ -249,7 +224,6 @@ const parseIdAndNumber = (settings: PageSettings, file: string): Pick<PageDraft,
   return { ...(id && { id: id.value }), ...(number && { number: Number(number.value) }) }
 }
 
-/** The lines `name: value` right below the title. */
 const settingLinesOf = (lines: readonly string[], file: string, firstLine: number): readonly SettingLine[] => {
   const settings: SettingLine[] = []
   for (const [index, text] of lines.entries()) {
@@ -289,10 +263,7 @@ const taskOf = (settings: PageSettings, file: string): PageTask => {
   return kind === 'goal' ? { kind, goals: ids } : { kind, prediction: id }
 }
 
-/**
- * The entries of a page's `show:`. Without that setting, a page with only prose or questions shows the same as the
- * previous page, and any other page gets `DEFAULT_SHOW_LIST`.
- */
+/** Without `show:`, a page with only prose or questions shows the same as the previous page. */
 const showListOf = (settings: PageSettings, file: string, previous: PageDraft | undefined): readonly ShowEntry[] => {
   const { value, line } = settings.get('show') ?? { value: '', line: 1 }
   const isProseOnly = [...settings.keys()].every(name =>

@@ -9,13 +9,7 @@ import { parseYamlWithSchema, type YamlFile } from '../loading/yaml-file.ts'
 /** A lab's id and default title, taken from the lesson or file that it belongs to. */
 export type LabIdentity = Pick<LabDefinition, 'id' | 'title'>
 
-/**
- * Builds a lab's definition from YAML in the current format. Throws ContentError if the lab is invalid or cannot be
- * run.
- *
- * This call can be slow: if a bar in a chart shows a figure from a claim, `labEvaluator` simulates the claim's runs to
- * compute the bar's height.
- */
+/** Can be slow, because a chart's bar that quotes a claim is measured by simulation. Throws ContentError. */
 export const labDefinitionFromYaml = (
   yaml: YamlFile,
   { id, title }: LabIdentity,
@@ -40,7 +34,6 @@ const sourceOf = (
   return { file: yaml.file, protocols }
 }
 
-/** Sets the height of each bar that names a `claim` to what that claim measures, such as a median latency. */
 const resolveClaimBars = (
   lab: LabDefinition,
   charts: readonly ChartDefinition[],

@@ -4,17 +4,12 @@ import type { LessonFiles } from './lesson-files.ts'
 import { mainPath } from './main-path.ts'
 import type { Page } from './page.ts'
 
-/** The keyboard keys that a learner may use in the puzzle. */
 const allowedKeysOf = ({ knobs = {}, keys = {}, puzzle }: LabDefinition): readonly string[] => {
   const knobKeys = Object.values(knobs).flatMap(({ key }) => key ?? [])
   // A puzzle with fixed scenarios (`days`) is solved by knob settings alone, so it offers only the knobs' keys.
   return puzzle?.days === undefined ? [...Object.keys(keys), ...knobKeys] : knobKeys
 }
 
-/**
- * Throws ContentError if the lesson has a puzzle page without a `puzzle.yaml`, or the reverse. Also throws if the page
- * does not end the main path, has `start:` or `at:`, or lists a keyboard key that the puzzle does not allow.
- */
 export const validatePuzzlePage = (
   pages: readonly Page[],
   puzzleLab: LabDefinition | undefined,
@@ -41,7 +36,6 @@ export const validatePuzzlePage = (
     throw errorHere(`the puzzle cannot offer the key ${unknownKey}; choose from ${letters.join(', ')}`)
 }
 
-/** If the puzzle page lists no keyboard keys, makes it offer every key that the puzzle allows. */
 export const withDefaultPuzzleKeys = (
   pages: readonly Page[],
   puzzleLab: LabDefinition | undefined,

@@ -18,10 +18,6 @@ type PageEntry =
   | string
   | { readonly page: string; readonly scene?: string | undefined; readonly closing?: string | undefined }
 
-/**
- * Parses a YAML entry with which an author picks a page for a route or a short workshop. The YAML key `scene` holds the
- * page's `introduction`.
- */
 export const toSelectedPage = (entry: PageEntry): SelectedPage =>
   typeof entry === 'string'
     ? { pageId: entry }

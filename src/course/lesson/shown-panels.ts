@@ -4,7 +4,6 @@ import { ContentError } from '../loading/content-error.ts'
 import type { Page } from './page.ts'
 import { namesInShowList } from './show-list.ts'
 
-/** Throws ContentError if the page's `show:` names a panel that the lab does not have. */
 export const validateShownPanels = (page: Page, lab: LabDefinition, file: string): void => {
   const panels = Object.keys(panelDefinitionsOf(lab))
   const unknown = namesInShowList(page.showList, 'panel').find(name => !panels.includes(name))

@@ -5,16 +5,11 @@ import type { Page } from './page.ts'
 import { textWithStops } from './page-text.ts'
 import { type InlineText, inlinesOfBlock, transformBlockText } from './prose.ts'
 
-/**
- * Finds a malformed `[text](stage:target)` link that the Markdown parser left as plain text, and returns its target.
- */
+/** The Markdown parser leaves a malformed `[text](stage:target)` link as plain text. */
 const unparsedLinkTargetOf = ({ text, style }: InlineText): string | undefined =>
   style === 'code' ? undefined : /\]\(stage:([^)]*)\)/.exec(text)?.[1]
 
-/**
- * Colours each stage link on the page like its target. A stage link, such as `[the leader](stage:n1)`, points from the
- * prose at something in the pictures beside it. Throws ContentError if a link is malformed.
- */
+/** A stage link, such as `[the leader](stage:n1)`, takes the colour of its target. Throws ContentError. */
 export const validateAndColourStageLinks = (page: Page, lab: LabDefinition, file: string): Page => {
   const inlines = [...textWithStops(page), ...page.more].flatMap(inlinesOfBlock).flat()
   const [unparsedTarget] = inlines.flatMap(inline => unparsedLinkTargetOf(inline) ?? [])

@@ -1,12 +1,11 @@
 import type { Lesson } from './lesson.ts'
 
-/** The ids of the lab's goals that a page sets. Any others stay in the lab for scripts and saved run codes. */
+/** Goals that no page sets stay in the lab for scripts and saved run codes. */
 export const goalIdsInUse = ({ lab, pages }: Lesson): readonly string[] =>
   (lab.goals ?? [])
     .map(({ id }) => id)
     .filter(id => pages.some(({ task }) => task.kind === 'goal' && task.goals.includes(id)))
 
-/** The ids of the lab's predictions that a page or a question asks for. */
 export const predictionIdsInUse = ({ lab, pages, quiz }: Lesson): readonly string[] =>
   (lab.predictions ?? [])
     .map(({ id }) => id)

@@ -1,22 +1,17 @@
 import type { Page } from './page.ts'
 
-/**
- * Whether this is the lesson's summary page, "To remember". Either the id or the title identifies the page, because an
- * author can change each independently.
- */
+/** Either the id or the title identifies the page, because an author can change each independently. */
 export const isToRememberPage = ({ id, title }: Page): boolean => id === 'to-remember' || title === 'To remember'
 
 /** Whether the page says `show: nothing` itself, rather than inheriting an empty stage. */
 const asksForNoStage = ({ showList, lineOfShowSetting }: Page): boolean =>
   showList.length === 0 && lineOfShowSetting !== undefined
 
-/** Whether the page is drawn without a stage, so that its prose fills the whole width of the screen. */
 export const isFullWidthPage = (page: Page): boolean => {
   const { task, offeredKeys, startScript, jumpToCondition, blocks } = page
   const needsStage = task.kind !== 'read' || offeredKeys.length > 0 || startScript !== null || jumpToCondition !== null
   if (needsStage) return false
   if (asksForNoStage(page)) return true
-  // Give the summary page, "To remember", the whole width if it has code or a table, which need more room than plain
-  // text.
+  // Code and tables need more room than plain text.
   return isToRememberPage(page) && blocks.some(({ kind }) => kind === 'code' || kind === 'table')
 }

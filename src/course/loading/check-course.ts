@@ -34,22 +34,17 @@ export interface CoursePart {
   check(): PartCheckResult
 }
 
-/** What the check of one lesson, one route or the sandbox labs found. */
 interface PartCheckResult extends LessonCheckResult {
   /** Likely mistakes in the content, which do not make the check fail. */
   readonly warnings: readonly ContentError[]
 }
 
-/** What the checks need from netsplit itself: its reserved keys, its page layout and its bundled course. */
 export interface CourseCheckContext extends LessonUiChecks {
   /** The course that ships with netsplit, whose glossary and misconceptions the checked course may refer to. */
   readonly bundled?: Course
 }
 
-/**
- * Lists what to check in `folder`. For a course's folder, that is its lessons, routes and sandbox labs. For a lesson's
- * folder, it is that lesson alone. Throws ContentError if the course file, glossary or other shared content is invalid.
- */
+/** `folder` holds a course or a single lesson. Throws ContentError if content that all lessons share is invalid. */
 export const coursePartsToCheck = (folder: string, checkContext: CourseCheckContext): readonly CoursePart[] => {
   if (findFile(folder, 'lesson.md')) {
     const lessonFolder = resolve(folder)
@@ -77,10 +72,7 @@ export const coursePartsToCheck = (folder: string, checkContext: CourseCheckCont
   ]
 }
 
-/**
- * Checks that the lesson which an exercise follows (`after` in its exercise.yaml) exists, either in the exercise's own
- * course or in the one that ships with netsplit (`bundled`). Returns the errors, of which there is at most one.
- */
+/** The lesson in an exercise's `after` may be in the exercise's own course or in the bundled one. */
 export const checkPrecedingLesson = (exerciseFolder: string, bundled: Course): readonly ContentError[] =>
   errorsOf(() => {
     // An exercise's folder is `COURSE/exercises/ID`.

@@ -26,7 +26,7 @@ export interface LessonCheckResult {
   readonly errors: readonly ContentError[]
 }
 
-/** What `checkLesson` needs from the UI. The caller passes these in, because `course/` cannot import `tui/`. */
+/** The caller passes these in, because `course/` cannot import `tui/`. */
 export interface LessonUiChecks {
   /** Keyboard keys with a fixed meaning in every lab, which no lab may bind. */
   readonly reservedKeys: readonly string[]
@@ -47,10 +47,7 @@ export interface LessonUiChecks {
   }[]
 }
 
-/**
- * Loads a lesson and collects its errors, including pages that do not fit the screen. This can be slow, because it
- * simulates runs to verify the goals' solutions, the predictions, the puzzle and the lab's `claims`.
- */
+/** Can be slow, because it simulates the goals' solutions, the predictions, the puzzle and the claims. */
 export const checkLesson = (
   files: LessonFiles,
   labEvaluator: LabEvaluator,
@@ -95,10 +92,7 @@ export const checkLesson = (
 const startScriptOf = ({ pages }: Lesson, goalId: string): string | null =>
   pages.find(({ task }) => task.kind === 'goal' && task.goals.includes(goalId))?.startScript ?? null
 
-/**
- * Returns the lesson with the extra paragraphs that a short workshop adds to its core pages. Used to check that each
- * page fits the screen even at its longest.
- */
+/** Each page must fit the screen even with the paragraphs that a short workshop adds. */
 const withWorkshopIntroductions = (lesson: Lesson): Lesson => {
   const { pages } = excerptOf(lesson, corePagesOf(lesson))
   return {
@@ -123,7 +117,6 @@ const checkPuzzle = (
   ].map(({ path, message }) => new ContentError(yaml.locate(path), message))
 }
 
-/** Simulates each of the lab's claims, and reports those that do not hold. */
 export const claimErrors = (lab: Lab, { checkClaim }: LabEvaluator): readonly LabError[] =>
   lab.claims.flatMap((claim, index) => {
     const { holds, sentence } = checkClaim(lab, claim)
@@ -158,10 +151,7 @@ const duplicateIndexes = <T>(list: readonly T[], idOf: (item: T) => string): rea
   return ids.flatMap((id, index) => (ids.indexOf(id) < index ? index : []))
 }
 
-/**
- * Reports goals and predictions that no page or question uses, because no learner would ever see them. A lesson with
- * aliases is exempt, because it keeps the tasks of its former pages for scripts and saved progress.
- */
+/** A lesson with aliases is exempt, because it keeps the tasks of its former pages for scripts and saved progress. */
 const unusedTaskErrors = (lesson: Lesson, lab: Lab): readonly LabError[] => {
   if (hasAliases(lesson)) return []
   return [

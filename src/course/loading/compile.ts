@@ -29,10 +29,7 @@ const schemas = {
 const withoutLabSource = (key: string, value: unknown): unknown =>
   key === 'source' && Object.hasOwn(Object(value), 'protocols') ? undefined : value
 
-/**
- * Checks the course in the folder `from`, and compiles it into the folder `to`. The output is the JSON files named in
- * `COMPILED_COURSE_FILES`, plus JSON Schemas for editors. Throws ContentError.
- */
+/** Also writes JSON Schemas for editors. Throws ContentError. */
 export const compileCourse = (from: string, to: string): void => {
   const course = loadCourseFolder(from, createLabEvaluator())
   const [broken] = course.index.brokenRoutes ?? []

@@ -17,7 +17,6 @@ export class ContentError extends Error {
   }
 }
 
-/** Returns the result of `action`, or the ContentError that it throws. */
 export const catchContentError = <T>(action: () => T): T | ContentError => {
   try {
     return action()
@@ -28,7 +27,6 @@ export const catchContentError = <T>(action: () => T): T | ContentError => {
   }
 }
 
-/** Returns the result of `action`, and rethrows any failure as a ContentError at `location`. */
 export const withErrorLocation = <T>(location: ConstructorParameters<typeof ContentError>[0], action: () => T): T => {
   try {
     return action()

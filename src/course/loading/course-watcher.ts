@@ -4,27 +4,17 @@ import { allLessons, type CourseIndex } from '../catalogue/course.ts'
 import { ContentError } from './content-error.ts'
 import type { Course } from './load.ts'
 
-/**
- * How long to wait after the last file event before reloading. Some editors truncate a file before writing it, and many
- * write several files per save.
- */
+/** Some editors truncate a file before writing it, and many write several files per save. */
 const DEBOUNCE_MS = 100
 /** Matches Markdown files, YAML files and folders, but not editors' backup and lock files, such as `lab.yaml~`. */
 const CONTENT_FILE_NAME = /^[^.#~]+(\.md|\.ya?ml)?$/i
 /** Matches `a.ts` and `a.d.ts`, but not editors' backup and lock files, such as `a.ts~` and `.#a.ts`. */
 const TYPESCRIPT_FILE_NAME = /^[^.#~]+(\.d)?\.ts$/i
 
-/**
- * Starts watching a course's files, and goes on until the process ends. After each change, `listener` gets the reloaded
- * course, or the error that prevents loading it.
- */
+/** Watches until the process ends. After each change, `listener` gets the reloaded course or the loading error. */
 export type CourseWatcher = (listener: (result: Course | Error) => void) => void
 
 /**
- * Returns a function that starts watching the course in `folder`. After each change, the course is reloaded with `read`
- * and passed to `listener`. `initial` is the course as loaded now, and determines which subfolders are watched at
- * first.
- *
  * Folders are watched rather than files, because many editors save by replacing the file. Watching does not keep the
  * process alive.
  */
@@ -41,8 +31,7 @@ export const createCourseFolderWatcher =
       for (const watcher of before) watcher.close()
     }
     const onEvent = (watchedFolder: string, name: string | null): void => {
-      // Reload for a TypeScript file only in a folder that defines an exercise, `exercises/ID/`. Any other TypeScript
-      // file is not course content: it may be the solution of a learner who works inside the course folder.
+      // A TypeScript file outside `exercises/ID/` may be the solution of a learner who works in the course folder.
       const isExerciseFolder = dirname(watchedFolder) === join(folder, 'exercises')
       const isExerciseCode = isExerciseFolder && TYPESCRIPT_FILE_NAME.test(name ?? '')
       if (name !== null && !CONTENT_FILE_NAME.test(name) && !isExerciseCode) return
@@ -57,8 +46,7 @@ export const createCourseFolderWatcher =
         watchAll()
       } catch (error) {
         listener(error instanceof Error ? error : new Error(String(error)))
-        // Also watch the folder of the file with the error. It may belong to a new lesson, which `index` does not list
-        // until the lesson has loaded.
+        // The file with the error may belong to a new lesson, which `index` does not list until it has loaded.
         watchAll(error instanceof ContentError ? [dirname(error.file)] : [])
       }
     }
@@ -73,10 +61,7 @@ const foldersOf = (folder: string, course: CourseIndex): readonly string[] => [
   ...allLessons(course).map(({ id }) => join(folder, id)),
 ]
 
-/**
- * Lists the subfolders of `exercises/`, so that they can be watched. They are read from disk because the loaded course
- * omits a folder that has no `exercise.yaml` yet.
- */
+/** Read from disk, because the loaded course omits a folder that has no `exercise.yaml` yet. */
 const exerciseFoldersOf = (folder: string): readonly string[] => {
   try {
     return readdirSync(join(folder, 'exercises')).map(name => join(folder, 'exercises', name))
@@ -85,10 +70,7 @@ const exerciseFoldersOf = (folder: string): readonly string[] => {
   }
 }
 
-/**
- * Starts watching `folder`, and returns the watcher in an array. The array is empty if the folder cannot be watched,
- * for example because it does not exist. If the folder is created later, the watcher of its parent folder notices.
- */
+/** Empty if the folder cannot be watched. If it is created later, the watcher of its parent notices. */
 const tryWatchFolder = (
   folder: string,
   onEvent: (event: string, name: string | null) => void,

@@ -7,33 +7,22 @@ import { CLAIM_FIGURES, type ClaimResult, checkClaim, figureOfClaimResult } from
 import { protocolsByName } from '../../protocols/registry.ts'
 import { createInMemoryMemoizer } from './memoize.ts'
 
-/** Turns a lab's definition into a runnable lab that may use any built-in protocol. Throws LabError. */
+/** Throws LabError. */
 export const resolveLabWithBuiltIns = (definition: LabDefinition): Lab => resolveLab(definition, protocolsByName)
 
-/**
- * Validates labs and simulates their claims, for the code that loads and checks a course. A claim is a statement about
- * many simulated runs, such as "this setting loses a write in most runs".
- */
+/** A claim is a statement about many simulated runs, such as "this setting loses a write in most runs". */
 export interface LabEvaluator {
-  /**
-   * Checks that the lab can be run, and throws LabError if not. Returns the names that the lab defines, such as its
-   * node ids, which are needed to parse commands and conditions.
-   */
+  /** Throws LabError if the lab cannot be run. */
   validate(definition: LabDefinition): LabNames
-  /** Simulates the claim's runs, and says whether the claim holds. */
   checkClaim(lab: Lab, claim: Claim): ClaimResult
   /**
-   * Simulates the claim's runs, and returns a figure: a number about them for a lesson to quote. `selector` names the
-   * figure, such as `percent`. If the claim compares several settings, `percent:LABEL` picks the one with that label.
-   * Throws if the claim is unknown, is false or lacks that figure.
+   * `selector` names a figure, such as `percent`, or `percent:LABEL` if the claim compares several settings. Throws if
+   * the claim is unknown, is false or lacks that figure.
    */
   measureFigure(definition: LabDefinition, claimId: string, selector: string): number
 }
 
-/**
- * Creates the object that validates labs and simulates their claims while a course is loaded or checked. Simulating a
- * claim is slow, so the results are cached with `memoize`.
- */
+/** Simulating a claim is slow, so the results are cached with `memoize`. */
 export const createLabEvaluator = (memoize = createInMemoryMemoizer()): LabEvaluator => {
   const checkClaimWithCache = (lab: Lab, claim: Claim): ClaimResult => {
     // Charts, panels and the source are left out of the cache key, because they cannot affect a claim's result.
@@ -43,7 +32,6 @@ export const createLabEvaluator = (memoize = createInMemoryMemoizer()): LabEvalu
   }
   return {
     checkClaim: checkClaimWithCache,
-    // `resolveLabWithBuiltIns` throws if the lab is invalid.
     validate: definition => resolveLabWithBuiltIns(definition).names,
     measureFigure: (definition, id, selector) => {
       const [name = '', label] = selector.split(':')

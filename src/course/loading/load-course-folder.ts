@@ -32,7 +32,6 @@ import { type Memoizer, passThroughMemoizer } from './memoize.ts'
 import { readContentFile, type TextFile } from './read-content-file.ts'
 import { parseYamlFile, parseYamlWithSchema } from './yaml-file.ts'
 
-/** Builds the lesson's entry in the course index. */
 export const lessonSummaryOf = (lesson: Lesson): LessonSummary => ({
   id: lesson.id,
   track: lesson.track,
@@ -61,10 +60,7 @@ export const lessonSummaryOf = (lesson: Lesson): LessonSummary => ({
   teachingPageByQuestion: teachingPagesOf(lesson),
 })
 
-/**
- * The names of a folder's subfolders. An unreadable folder counts as empty, because a course may sit among unrelated
- * folders.
- */
+/** An unreadable folder counts as empty, because a course may sit among unrelated folders. */
 const foldersIn = (folder: string): readonly string[] => {
   try {
     return listFolder(folder).filter(name => lstatSync(join(folder, name)).isDirectory())
@@ -73,10 +69,7 @@ const foldersIn = (folder: string): readonly string[] => {
   }
 }
 
-/**
- * Throws ContentError for a lesson folder that `course.yaml` does not list, because no learner would ever find that
- * lesson.
- */
+/** No learner would ever find a lesson that `course.yaml` does not list. */
 const rejectUnlistedLessons = (folder: string, course: CourseDefinition): void => {
   for (const track of foldersIn(folder)) {
     const listed = course.tracks.find(({ id }) => id === track)?.lessons ?? []
@@ -91,10 +84,7 @@ const rejectUnlistedLessons = (folder: string, course: CourseDefinition): void =
   }
 }
 
-/**
- * Reads `course.yaml`. Throws ContentError if there is a lesson folder that it does not list. A course with only
- * exercises does not need the file.
- */
+/** A course with only exercises does not need a `course.yaml`. Throws ContentError. */
 export const readCourseFile = (folder: string): CourseDefinition => {
   const hasFile = findFile(folder, 'course.yaml') !== null
   const hasExercises = exerciseDefinitionFolders(folder).length > 0
@@ -115,10 +105,7 @@ export const readCourseFile = (folder: string): CourseDefinition => {
   return course
 }
 
-/**
- * Reads the files of the lesson in `folder`, without parsing them. `id` is the lesson's `track/lesson`. Throws
- * ContentError if a file is missing; only `puzzle.yaml` is optional.
- */
+/** `id` is `track/lesson`. Throws ContentError if a required file is missing. */
 export const readLessonFiles = (id: string, folder: string): LessonFiles => ({
   id,
   lesson: readContentFile(folder, 'lesson.md'),
@@ -128,19 +115,13 @@ export const readLessonFiles = (id: string, folder: string): LessonFiles => ({
 })
 
 export interface LoadCourseOptions {
-  /** Caches the parsed lessons, labs, glossary and atlas. By default nothing is cached. */
+  /** By default nothing is cached. */
   readonly memoize?: Memoizer
-  /**
-   * The course that ships with netsplit. Pass it when loading a user's course, which inherits its glossary,
-   * misconceptions, atlas and sandbox labs. Omit it when loading the bundled course itself.
-   */
+  /** The course that ships with netsplit, from which a user's course inherits. Omit it to load that course itself. */
   readonly bundled?: Course
 }
 
-/**
- * Reads and validates a whole course folder. Throws ContentError at the first error. It does not simulate the goals'
- * solutions to see that they work; `checkLesson` does that.
- */
+/** Throws ContentError at the first error. The goals' solutions are not simulated; `checkLesson` does that. */
 export const loadCourseFolder = (
   folder: string,
   labEvaluator: LabEvaluator,
@@ -148,8 +129,7 @@ export const loadCourseFolder = (
 ): Course => {
   const courseFile = readCourseFile(folder)
   const shared = readCourseWideContent(folder, bundled, memoize)
-  // Reuse the bundled course's atlas, because a user's course cannot have its own. If `bundled` is undefined, we are
-  // loading the bundled course itself, so read the atlas from `folder`.
+  // A user's course cannot have an atlas of its own.
   const atlas = bundled?.atlas() ?? readAtlas(join(folder, 'atlas'), labEvaluator, memoize)
   const lessons = new Map<string, Lesson>()
   const quizzes = readTrackQuizzes(folder, courseFile, shared)
@@ -199,7 +179,6 @@ export const loadCourseFolder = (
   }
 }
 
-/** Throws ContentError if a run in the gallery names a lesson or goal that does not exist. */
 const validateGallery = (
   gallery: CourseDefinition['gallery'],
   lessons: ReadonlyMap<string, Lesson>,
@@ -213,9 +192,7 @@ const validateGallery = (
     )
 }
 
-/**
- * Reads the `quiz.yaml` in each track's folder, where there is one. The questions in these files belong to no lesson.
- */
+/** The questions in a track's own `quiz.yaml` belong to no lesson. */
 export const readTrackQuizzes = (
   folder: string,
   { tracks }: CourseDefinition,
@@ -239,10 +216,9 @@ const readAtlas = (folder: string, labEvaluator: LabEvaluator, memoize: Memoizer
   return memoize(['atlas', ...names, ...texts], 'Reading the atlas', () => parseAtlas(common, files, labEvaluator))
 }
 
-/** The names of the lab files in a folder, in the order in which `loadSandboxLabs` returns their labs. */
+/** In the order in which `loadSandboxLabs` returns the labs. */
 export const sandboxLabFiles = (folder: string): readonly string[] => fileNamesIn(folder, ['.yaml', '.yml'])
 
-/** Reads the sandbox labs in a folder. Each file has the format of lab.yaml, and must describe itself in `about`. */
 export const loadSandboxLabs = (
   folder: string,
   labEvaluator: LabEvaluator,
@@ -258,16 +234,11 @@ export const loadSandboxLabs = (
   })
 }
 
-/** What all lessons of a course share: the glossary, and the common misconceptions that wrong answers refer to. */
 export interface CourseWideContent {
   readonly glossary: readonly GlossaryEntry[]
   readonly misconceptions: Misconceptions
 }
 
-/**
- * Reads what all lessons of a course share: the folder's glossary and misconceptions, added to those of `bundled`. That
- * is the course that ships with netsplit, or undefined if `folder` holds that course itself. Throws ContentError.
- */
 export const readCourseWideContent = (
   folder: string,
   bundled: Course | undefined,
@@ -277,7 +248,7 @@ export const readCourseWideContent = (
   misconceptions: readMisconceptions(folder, bundled),
 })
 
-/** The entries of `misconceptions.yaml`, merged over the bundled course's. The file is optional in a user's course. */
+/** The file is optional in a user's course. */
 const readMisconceptions = (folder: string, bundled: Course | undefined): Misconceptions => {
   const inherited = bundled?.index.misconceptions ?? {}
   if (bundled !== undefined && !findFile(folder, 'misconceptions.yaml')) return inherited
@@ -285,7 +256,7 @@ const readMisconceptions = (folder: string, bundled: Course | undefined): Miscon
   return { ...inherited, ...parseYamlWithSchema(parseYamlFile(file, text), misconceptionsSchema) }
 }
 
-/** The entries of `glossary.yaml`, followed by the bundled course's. The file is optional in a user's course. */
+/** The file is optional in a user's course. */
 const readGlossary = (
   folder: string,
   bundled: Course | undefined,
@@ -317,7 +288,6 @@ const parseGlossary = ({ file, text }: TextFile, inheritedIds: readonly string[]
   return entries
 }
 
-/** Throws ContentError if the lesson refers to a glossary entry or a misconception that is not defined. */
 export const validateLessonReferences = (
   lesson: Lesson,
   files: LessonFiles,
@@ -329,9 +299,8 @@ export const validateLessonReferences = (
 }
 
 /**
- * Throws ContentError for a broken glossary link in a page's text or stops. A broken link in the page's "More"
- * section gets only a warning, from `lessonWarnings`, because earlier releases accepted it and users' lessons must
- * still load.
+ * A broken link in a page's "More" section gets only a warning, because earlier releases accepted it and users' lessons
+ * must still load.
  */
 const validateGlossaryLinks = ({ pages }: Lesson, glossary: readonly GlossaryEntry[], file: string): void => {
   for (const { blocks, line } of pages.flatMap(page => [page, ...(page.stops ?? [])])) {

@@ -12,13 +12,11 @@ import type { LabEvaluator } from './lab-evaluator.ts'
 import type { TextFile } from './read-content-file.ts'
 import { parseYamlFile } from './yaml-file.ts'
 
-/** Parses a lab file as YAML, and migrates it if it is in the legacy format. */
 export const parseAndMigrateLabYaml = ({ file, text }: TextFile): UnvalidatedLab => {
   const yaml = parseYamlFile(file, text)
   return isLegacyLab(yaml) ? migrateLab(yaml) : { yaml }
 }
 
-/** `labDefinitionFromYaml`, plus the migration's report if the lab was migrated. Throws ContentError. */
 const toValidatedDefinition = (
   { yaml, migration }: UnvalidatedLab,
   identity: LabIdentity,
@@ -28,17 +26,14 @@ const toValidatedDefinition = (
   ...(migration && { migration }),
 })
 
-/**
- * Parses and validates a lab file in the current or the legacy format. `identity` supplies the lab's id and default
- * title. Throws ContentError if the lab is invalid.
- */
+/** Accepts the current and the legacy format. Throws ContentError. */
 export const loadLabDefinition = (
   labFile: TextFile,
   identity: LabIdentity,
   labEvaluator: LabEvaluator,
 ): LabDefinitionWithMigrationReport => toValidatedDefinition(parseAndMigrateLabYaml(labFile), identity, labEvaluator)
 
-/** Loads a lesson's own lab, and the lab of its puzzle if the lesson has a `puzzleFile`. Throws ContentError. */
+/** Throws ContentError. */
 export const loadLessonLabs = (
   parsedLab: UnvalidatedLab,
   puzzleFile: TextFile | undefined,

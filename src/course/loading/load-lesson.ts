@@ -11,10 +11,7 @@ import type { LabEvaluator } from './lab-evaluator.ts'
 import { loadLessonLabs, parseAndMigrateLabYaml } from './load-lab.ts'
 import { parseYamlFile, parseYamlWithSchema } from './yaml-file.ts'
 
-/**
- * Loads a lesson in the current or the legacy format. At the first error, throws a ContentError that gives the file,
- * the line and how to fix it.
- */
+/** Accepts the current and the legacy format. Throws ContentError at the first error. */
 export const loadLesson = (files: LessonFiles, labEvaluator: LabEvaluator): Lesson => {
   const { file, text } = files.lesson
   const { head: frontMatterYaml, body, bodyLine } = splitFrontMatter(files.lesson)

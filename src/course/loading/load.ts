@@ -10,16 +10,13 @@ import type { FirstReleaseLab } from '../migrations/first-release-labs.ts'
 import type { TrackQuizzes } from '../quiz/track-quiz.ts'
 import { ContentError } from './content-error.ts'
 
-/**
- * A lab for playing freely with one protocol. It belongs to no lesson, and is defined in a course's `labs/NAME.yaml`.
- */
+/** A lab for playing freely with one protocol, outside any lesson. It is defined in a course's `labs/NAME.yaml`. */
 export interface SandboxLab {
   readonly name: string
   readonly about: string
   readonly lab: LabDefinition
 }
 
-/** Whether the argument of `netsplit run` or `netsplit lab` is the path of a lab file rather than a lab's name. */
 export const looksLikeLabFilePath = (name: string): boolean => /\.ya?ml$/i.test(name)
 
 /**
@@ -28,10 +25,7 @@ export const looksLikeLabFilePath = (name: string): boolean => /\.ya?ml$/i.test(
  */
 export interface Course {
   readonly index: CourseIndex
-  /**
-   * The course that ships with netsplit, from which this course inherits shared content. Set only for a user's own
-   * course.
-   */
+  /** Set only for a user's own course. */
   readonly bundled?: Course | undefined
   /** Throws ContentError for a lesson that is not in the index. */
   lesson(id: string): Lesson
@@ -40,13 +34,12 @@ export interface Course {
   trackQuizzes(): TrackQuizzes
   glossary(): readonly GlossaryEntry[]
   atlas(): readonly AtlasSystem[]
-  /** The labs of netsplit's first release. They appear in no menu, and are kept so that old run codes still work. */
+  /** These labs appear in no menu, and are kept so that old run codes still work. */
   firstReleaseLabs(): readonly FirstReleaseLab[]
-  /** The labs for playing freely with a protocol, outside any lesson. */
   readonly sandboxLabs: readonly SandboxLab[]
 }
 
-/** The JSON files into which the build compiles a course. The lesson `cap/cp-or-ap` is in `cap.cp-or-ap.json`. */
+/** The lesson `cap/cp-or-ap` is in `cap.cp-or-ap.json`. */
 export const COMPILED_COURSE_FILES = {
   index: 'course.json',
   glossary: 'glossary.json',
@@ -66,7 +59,6 @@ export const unknownLessonError = (id: string, index: Pick<CourseIndex, 'tracks'
       .join(', ')}`,
   )
 
-/** Opens the content that the build compiled. */
 export const openCompiledCourse = (folder: string): Course => {
   const read = (file: string): unknown => JSON.parse(readFileSync(join(folder, file), 'utf8'))
   const index = read(COMPILED_COURSE_FILES.index) as CourseIndex
@@ -81,7 +73,7 @@ export const openCompiledCourse = (folder: string): Course => {
     trackQuizzes: () => read(COMPILED_COURSE_FILES.trackQuizzes) as TrackQuizzes,
     atlas: () => read(COMPILED_COURSE_FILES.atlas) as readonly AtlasSystem[],
     firstReleaseLabs: () => read(COMPILED_COURSE_FILES.firstReleaseLabs) as readonly FirstReleaseLab[],
-    // Use a getter, so that the file is not read until the sandbox labs are needed.
+    // A getter, so that the file is not read until it is needed.
     get sandboxLabs() {
       return read(COMPILED_COURSE_FILES.labs) as readonly SandboxLab[]
     },

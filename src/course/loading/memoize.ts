@@ -6,10 +6,9 @@
  */
 export type Memoizer = <T>(key: readonly string[], progressMessage: string, compute: () => T) => T
 
-/** Caches nothing, and computes every result afresh. */
 export const passThroughMemoizer: Memoizer = (_key, _progressMessage, compute) => compute()
 
-/** A get-or-compute cache in a Map. Results are never evicted. */
+/** Results are never evicted. */
 export const createInMemoryMemoizer = (): Memoizer => {
   const results = new Map<string, unknown>()
   return <T>(key: readonly string[], _progressMessage: string, compute: () => T): T => {

@@ -7,7 +7,6 @@ import { inlinesOfBlock } from '../lesson/prose.ts'
 import { ContentError } from './content-error.ts'
 import type { TextFile } from './read-content-file.ts'
 
-/** Matches a code span or a fenced code block in Markdown. */
 const MARKDOWN_CODE = /(`+|~{3,})[\s\S]*?\1/g
 
 /** The text of a page as the learner reads it, without its code. */
@@ -20,10 +19,7 @@ const proseOf = (page: Page): string =>
 
 const withoutSpaces = (text: string): string => text.replace(/\s/g, '')
 
-/**
- * The numbers of the lines below the page's title on which `typed` starts, outside code. This searches the Markdown,
- * because parsed prose has no line numbers.
- */
+/** Searches the Markdown, because parsed prose has no line numbers. */
 const linesOfPlaceholder = (typed: string, page: Page, markdown: string): readonly number[] => {
   const belowTitle = markdown.split('\n').slice(page.line).join('\n')
   const text = belowTitle.replace(MARKDOWN_CODE, code => code.replace(/[^\n]/g, ' '))
@@ -32,19 +28,13 @@ const linesOfPlaceholder = (typed: string, page: Page, markdown: string): readon
     .map(({ index }) => page.line + text.slice(0, index).split('\n').length)
 }
 
-/**
- * The figure that a mistyped placeholder asks for, spelt correctly: `{{ lost.Hits: policy = AP }}` gives
- * `hits:policy=AP`. The knob and its value keep their case. Undefined if the placeholder names no figure.
- */
+/** `{{ lost.Hits: policy = AP }}` gives `hits:policy=AP`. Undefined if the placeholder names no figure. */
 const typedFigureOf = (typed: string): string | undefined => {
   const [, figure, variant = ''] = /\.([a-z]+)(:[^}]+)?/i.exec(withoutSpaces(typed)) ?? []
   return figure === undefined ? undefined : figure.toLowerCase() + variant
 }
 
-/**
- * Reports mistyped placeholders for a value that one of the lab's `claims` measures, such as `{{ Lost.percent }}` for
- * `{{lost.percent}}`. The learner would see the braces instead of the value.
- */
+/** For `{{ Lost.percent }}`, the learner would see the braces instead of the value of `{{lost.percent}}`. */
 export const mistypedPlaceholderErrors = ({ pages, lab }: Lesson, { file, text }: TextFile): readonly ContentError[] =>
   pages.flatMap(page =>
     [...proseOf(page).matchAll(LOOSE_CLAIM_PLACEHOLDER)].flatMap(([typed, name = ''], index, matches) => {
@@ -58,10 +48,7 @@ export const mistypedPlaceholderErrors = ({ pages, lab }: Lesson, { file, text }
     }),
   )
 
-/**
- * Reports a placeholder such as `{{lost.percent}}` if the claim `lost` has no `expect` condition. No run could then be
- * counted, so the lesson would show "(not measured)".
- */
+/** Without an `expect`, a claim counts no runs, so `{{lost.percent}}` would show "(not measured)". */
 export const missingExpectErrors = ({ file, text }: TextFile, lab: LabDefinition): readonly ContentError[] =>
   text
     .split('\n')

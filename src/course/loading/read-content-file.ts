@@ -12,9 +12,7 @@ export interface TextFile {
 
 const MAX_FILE_BYTES = 2 ** 20
 
-/**
- * Reads a content file. Throws ContentError if it is missing, too large or not text, or contains a control character.
- */
+/** Throws ContentError if the file is missing, too large or not text, or contains a control character. */
 export const readContentFile = (folder: string, name: string): TextFile => {
   const file = findFile(folder, name) ?? join(folder, name)
   const text = readText(file)

@@ -7,16 +7,12 @@ import type { Course } from './load.ts'
 import { loadCourseFolder } from './load-course-folder.ts'
 import { createInMemoryMemoizer, type Memoizer } from './memoize.ts'
 
-/** How many files the disk cache keeps. A typical one holds a parsed lesson, which takes about 30 kB. */
+/** A typical entry holds a parsed lesson, which takes about 30 kB. */
 const MAX_CACHE_ENTRIES = 500
 
 const hashOf = (text: string | Buffer): string => createHash('sha256').update(text).digest('hex')
 
-/**
- * Creates a `Memoizer` that caches on disk, for the slow steps of loading a user's course, such as parsing a lesson.
- * The cache key includes a hash of the running bundle, so another build never reuses a result. On a cache miss,
- * `onProgress` is called before the computation starts.
- */
+/** The key includes a hash of the running bundle, so another build never reuses a result. */
 export const createDiskMemoizer = (onProgress: (text: string) => void): Memoizer => {
   const bundleHash = hashOf(readFileSync(fileURLToPath(import.meta.url)))
   // A lesson may quote several figures of one simulation. Cache in memory too, so that the simulation runs only once
@@ -35,11 +31,8 @@ export const createDiskMemoizer = (onProgress: (text: string) => void): Memoizer
 }
 
 /**
- * Reads a course that a user has written, through the disk cache. It inherits the glossary and other shared content
- * from `bundled`, the course that ships with netsplit. Throws ContentError at the first error.
- *
- * This can be slow, because the numbers that pages and charts quote are measured by simulation. `setStatusLine`
- * therefore gets a message before each slow step, and '' at the end to clear the line.
+ * Can be slow, because the numbers that pages and charts quote are measured by simulation. `setStatusLine` gets a
+ * message before each slow step, and '' at the end. Throws ContentError at the first error.
  */
 export const readUserCourse = (
   folder: string,

@@ -19,21 +19,14 @@ import { indexOfControlCharacter } from './control-character.ts'
 
 type Path = readonly PropertyKey[]
 
-/** A parsed YAML file that can map a path in its value back to a line and column. */
 export interface YamlFile {
   readonly file: string
   readonly value: unknown
-  /**
-   * The position of the entry at `path`, such as `['goals', 0, 'when']`. If there is no such entry, returns the
-   * position of its nearest ancestor that exists.
-   */
+  /** The position of the entry at `path`, such as `['goals', 0, 'when']`, or else of its nearest existing ancestor. */
   locate(path: Path): { file: string; line: number; column: number }
 }
 
-/**
- * Parses a YAML text, and throws ContentError if it is invalid. `file` is its name for messages, and `firstLine` is the
- * line of the file on which the text starts (2 for front matter).
- */
+/** `firstLine` is the line of the file on which the text starts (2 for front matter). Throws ContentError. */
 export const parseYamlFile = (file: string, text: string, firstLine = 1): YamlFile => {
   const lines = new LineCounter()
   const document = parseDocument(withPlainSpaces(text), { lineCounter: lines, uniqueKeys: true, prettyErrors: false })
@@ -121,28 +114,20 @@ const readAsOption = (option: unknown): void => {
   if (isScalar(right) && /^(yes|no)$/i.test(right.source ?? '')) right.value = right.source?.toLowerCase() === 'yes'
 }
 
-/**
- * Replaces no-break spaces with plain spaces in indentation and after keys, where YAML requires plain spaces. Text
- * copied from a web page often contains no-break spaces.
- */
+/** Text copied from a web page often has no-break spaces where YAML requires plain ones. */
 const withPlainSpaces = (text: string): string =>
   text.replace(/^[ \u00a0]*(?:-[ \u00a0]+)*(?:[\w-]+:[ \u00a0]+)?/gm, syntax => syntax.replaceAll('\u00a0', ' '))
 
-/**
- * Converts a document to a plain value. YAML aliases (`*name`) are rejected, because even a few aliases can expand to
- * gigabytes and content files do not need them.
- */
+/** YAML aliases (`*name`) are rejected, because even a few can expand to gigabytes. */
 const toValue = (document: ReturnType<typeof parseDocument>, rejectAlias: () => never): unknown => {
   try {
     return document.toJS({ maxAliasCount: 0 })
   } catch {
-    // Assume that `toJS` threw because it met a YAML alias, which `maxAliasCount: 0` forbids. Syntax errors have
-    // already been reported during parsing.
+    // Syntax errors have already been reported, so assume that `toJS` met an alias.
     return rejectAlias()
   }
 }
 
-/** The path of the first key or string value that contains a control character; null if there is none. */
 const findControlCharacterPath = (value: unknown, path: Path = []): Path | null => {
   if (typeof value === 'string') return indexOfControlCharacter(value) < 0 ? null : path
   if (typeof value !== 'object' || value === null) return null
@@ -176,10 +161,7 @@ const offsetOf = (root: Node | null, path: Path): number => {
   return offset
 }
 
-/**
- * Parses the file's value with `schema` and returns the result. If the value is invalid, throws a ContentError that
- * gives the line, the column and how to fix it.
- */
+/** Throws ContentError if the value is invalid. */
 export const parseYamlWithSchema = <T>(yaml: YamlFile, schema: z.ZodType<T>): T => {
   const result = schema.safeParse(yaml.value, { error: suggestKey })
   if (result.success) return result.data
@@ -189,9 +171,8 @@ export const parseYamlWithSchema = <T>(yaml: YamlFile, schema: z.ZodType<T>): T 
 }
 
 /**
- * A zod error map that words the error for an unknown key as a "did you mean" suggestion. This must happen during
- * parsing, because the valid keys come from the schema, and the issues that zod returns afterwards do not refer to the
- * schema.
+ * The suggestion must be made during parsing, because the issues that zod returns afterwards do not refer to the
+ * schema, which has the valid keys.
  */
 const suggestKey: z.core.$ZodErrorMap = issue => {
   if (issue.code !== 'unrecognized_keys') return undefined
@@ -205,11 +186,8 @@ const issuePath = (issue: z.core.$ZodIssue): Path =>
   issue.code === 'unrecognized_keys' ? [...issue.path, issue.keys[0] ?? ''] : issue.path
 
 /**
- * Picks the most informative issue, which is the one with the deepest path. For a union, that issue comes from the
- * branch that matched furthest.
- *
- * At equal depth, an unknown key wins. A misspelt key shows up as both an unknown key and a missing key, and the
- * unknown key is the one to report.
+ * The deepest path wins; for a union, that is the branch that matched furthest. At equal depth an unknown key wins,
+ * because a misspelt key shows up as both unknown and missing.
  */
 const mostSpecificIssue = (issues: readonly z.core.$ZodIssue[]): z.core.$ZodIssue => {
   const candidates = issues.map(issue => {

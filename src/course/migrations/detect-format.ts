@@ -12,10 +12,8 @@ import type { YamlFile } from '../loading/yaml-file.ts'
 import { legacyLabSchema } from './lab/lab-schema.ts'
 import { LEGACY_PAGE_HEADING } from './lesson/pages.ts'
 
-/** The keys of a knob's value that the legacy format did not have. */
 const CURRENT_ONLY_KNOB_VALUE_KEYS: readonly string[] = ['set', 'zones']
 
-/** Whether an error from the legacy schema is about a key that only the current format has, such as `map`. */
 const isAboutCurrentOnlyKey = (issue: z.core.$ZodIssue): boolean => {
   if (issue.code !== 'unrecognized_keys') return false
   const { path, keys } = issue
@@ -48,15 +46,8 @@ export const isLegacyLab = ({ value }: YamlFile): boolean => {
   }
 }
 
-/**
- * Whether a lesson is in the legacy format. It is if its front matter lacks `teaches` and one of its page headings
- * matches `LEGACY_PAGE_HEADING`.
- */
 export const isLegacyLesson = (frontMatter: YamlFile, text: string): boolean =>
   !Object.hasOwn(frontMatter.value ?? {}, 'teaches') && LEGACY_PAGE_HEADING.test(text)
 
-/**
- * Whether the lesson was migrated from the legacy format. Only such a lesson has no learning outcomes (`teaches`),
- * because the current format requires at least one.
- */
+/** Only a migrated lesson has no `teaches`, because the current format requires at least one entry. */
 export const isMigratedLesson = ({ teaches }: Lesson): boolean => teaches.length === 0

@@ -1,10 +1,9 @@
 import { ContentError } from '../loading/content-error.ts'
 import type { YamlFile } from '../loading/yaml-file.ts'
 
-/** The keys and list indexes that lead to a value in a YAML file, such as `['goals', 0, 'when']`. */
+/** For example `['goals', 0, 'when']`. */
 export type YamlKeyPath = readonly PropertyKey[]
 
-/** Tells the author what the migration did to one part of a legacy file, such as a goal. */
 export interface MigrationNotice {
   /**
    * What happened to the goal, option or other part of the file:
@@ -27,12 +26,11 @@ export class MigrationLog {
     this.#original = original
   }
 
-  /** Records that the migration dropped or changed the value at `path` in the original file. */
+  /** `path` is a path in the original file. */
   addNotice(kind: MigrationNotice['kind'], path: YamlKeyPath, message: string): void {
     this.notices.push({ kind, line: this.#original.locate(path).line, message })
   }
 
-  /** Makes an error, without throwing it, that points at `path` in the original file. */
   error(path: YamlKeyPath, sentence: string): ContentError {
     return new ContentError(this.#original.locate(path), sentence)
   }
@@ -42,12 +40,7 @@ export class MigrationLog {
     this.#origins.set(to.join('\n'), from)
   }
 
-  /**
-   * Migrates a list, and records each new entry's original path for error messages. `migrate` turns one original entry
-   * into any number of new entries.
-   *
-   * `listPath` is where the list is in the original file, and `newListPath` is where it goes in the migrated file.
-   */
+  /** `migrate` turns one entry into any number of new ones, whose original paths are recorded for error messages. */
   migrateList<T, U>(
     listPath: YamlKeyPath,
     entries: readonly T[],
@@ -63,10 +56,7 @@ export class MigrationLog {
     return result
   }
 
-  /**
-   * Wraps the migrated `value` as a YamlFile whose `locate` returns positions in the original file. Fields that are
-   * undefined are removed.
-   */
+  /** The result's `locate` returns positions in the original file. Fields that are undefined are removed. */
   toMigratedFile(value: unknown): YamlFile {
     const locate: YamlFile['locate'] = path => this.#original.locate(this.#originOf(path))
     return { file: this.#original.file, value: JSON.parse(JSON.stringify(value)), locate }

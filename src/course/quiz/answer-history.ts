@@ -2,13 +2,9 @@ import type { QuestionSet } from '../catalogue/course.ts'
 import type { Progress, QuestionProgress } from '../learner/progress.ts'
 import { compareProgressEventsByTime, lessonProgress } from '../learner/progress.ts'
 
-/** The progress event that records one answer to a question. */
 export type AnswerEvent = QuestionProgress['history'][number]
 
-/**
- * Every answer that the learner gave to the questions in `sets`, oldest first. A set holds the questions of one lesson,
- * or of one track's own `quiz.yaml`.
- */
+/** Oldest first. */
 export const answersTo = (
   sets: readonly Pick<QuestionSet, 'id' | 'questionIds'>[],
   progress: Progress,
@@ -20,10 +16,7 @@ export const answersTo = (
     })
     .sort(compareProgressEventsByTime)
 
-/**
- * Returns the learner's answers since they last started a quiz from the beginning, oldest first. `quizId` is the id of
- * the quiz's topic, or undefined for the questions within a lesson.
- */
+/** Oldest first. `quizId` is the id of the quiz's topic, or undefined for the questions within a lesson. */
 export const answersSinceQuizRestart = (
   sets: readonly Pick<QuestionSet, 'id' | 'questionIds'>[],
   quizId: string | undefined,
@@ -32,8 +25,7 @@ export const answersSinceQuizRestart = (
   const sinceRestart = new Map<string, AnswerEvent>()
   for (const answer of answersTo(sets, progress).filter(event => event.quiz === quizId)) {
     const question = `${answer.lesson} ${answer.item}`
-    // Treat a second answer to the same question as the start of a new pass. No event records a restart, but a pass
-    // asks each question only once.
+    // No event records a restart, but a pass asks each question only once, so a second answer starts a new pass.
     if (sinceRestart.has(question)) sinceRestart.clear()
     sinceRestart.set(question, answer)
   }

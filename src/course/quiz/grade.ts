@@ -4,39 +4,25 @@ import type { QuizQuestion } from './quiz-question.ts'
 /** How sure the learner was of an answer: 1 a guess, 2 fairly sure, 3 sure. */
 export type Certainty = 1 | 2 | 3
 
-/** The lowest `Certainty`: the learner said that they were guessing. */
 export const CERTAINTY_GUESSED = 1
-/** The default `Certainty`: the learner said neither that they were guessing nor that they were sure. */
+/** The default: the learner said neither that they were guessing nor that they were sure. */
 export const CERTAINTY_FAIRLY_SURE: Certainty = 2
-/** The highest `Certainty`: the learner said that they were sure of the answer. */
 export const CERTAINTY_SURE = 3
 
-/**
- * A learner's answer to a question. `choices` holds the chosen options, and `order` holds the steps in the order that
- * the learner gave them. Both hold 0-based indexes into the lists in `quiz.yaml`, however those lists were shuffled on
- * the screen.
- */
+/** `choices` and `order` hold 0-based indexes into the lists in `quiz.yaml`, however the screen shuffled them. */
 export type QuizAnswer =
   | { readonly kind: 'choices'; readonly choices: readonly number[] }
   | { readonly kind: 'order'; readonly order: readonly number[] }
   | { readonly kind: 'number'; readonly value: number }
 
-/**
- * One option of a graded question, as the feedback shows it. For a question that asks to put steps in order, `right`
- * and `chosen` are always true, and only `AnswerGrade.right` says whether the order was correct.
- */
+/** For an `order` question, `right` and `chosen` are always true, and only `AnswerGrade.right` has the verdict. */
 export interface OptionFeedback {
-  /** What the option says, as shown to the learner. */
   readonly say: string
-  /** Whether the option is part of the right answer. */
   readonly right: boolean
-  /** Whether the option is part of the learner's answer. */
   readonly chosen: boolean
-  /** Why the option is right or wrong. */
   readonly why: string
 }
 
-/** A graded answer: whether it is right, and an explanation for each option. */
 export interface AnswerGrade {
   readonly right: boolean
   /**
@@ -48,13 +34,7 @@ export interface AnswerGrade {
 
 type ChoiceQuestion = Extract<QuizQuestion, { kind: 'single' | 'multiple' | 'line' }>
 
-/**
- * The texts of the options that `quiz.yaml` lists for a question, in file order. The options of an `order` question are
- * its steps, and those of a `line` question are lines of a program.
- *
- * Two kinds list none. An `estimate` asks for a number. A `run` question ("what happens in this run?") only gets its
- * options when `toGradableQuestion` copies them from the lab.
- */
+/** In file order. A `run` question has no options until `toGradableQuestion` copies them from the lab. */
 export const optionTexts = (question: QuizQuestion): readonly string[] => {
   switch (question.kind) {
     case 'single':
@@ -76,10 +56,7 @@ export const optionTexts = (question: QuizQuestion): readonly string[] => {
   }
 }
 
-/**
- * Grades an answer. A question of kind `run` only refers to a prediction in the lab file, so convert it with
- * `toGradableQuestion` first.
- */
+/** Convert a `run` question with `toGradableQuestion` first. */
 export const gradeAnswer = (question: Exclude<QuizQuestion, { kind: 'run' }>, answer: QuizAnswer): AnswerGrade => {
   switch (question.kind) {
     case 'single':

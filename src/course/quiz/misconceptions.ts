@@ -4,7 +4,6 @@ import { ContentError } from '../loading/content-error.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
 import { parseYamlFile } from '../loading/yaml-file.ts'
 
-/** `misconceptions.yaml`: common misconceptions, keyed by the names that lessons use for them. */
 export const misconceptionsSchema = z.record(
   z.string().regex(/^[a-z0-9-]+$/, 'a name may contain only lower-case letters, digits and dashes'),
   z.strictObject({
@@ -13,10 +12,8 @@ export const misconceptionsSchema = z.record(
   }),
 )
 
-/** What people wrongly believe and what is true instead, by the name of the misconception. */
 export type Misconceptions = z.infer<typeof misconceptionsSchema>
 
-/** The fields by which a question, or one of its options, can refer to misconceptions in a YAML file. */
 interface QuestionOrOption {
   readonly misconception?: string | undefined
   readonly misconceptions?: readonly string[] | undefined
@@ -25,10 +22,7 @@ interface QuestionOrOption {
 
 type Path = readonly (string | number)[]
 
-/**
- * Every misconception that the questions refer to, each with the YAML path of the reference. `path` is the path of the
- * list of questions.
- */
+/** `path` is the YAML path of the list of questions. */
 export const misconceptionReferences = (
   questions: readonly QuestionOrOption[],
   path: Path = [],
@@ -39,10 +33,7 @@ export const misconceptionReferences = (
     ...misconceptionReferences(options, [...path, index, 'options']),
   ])
 
-/**
- * Throws ContentError if a question refers to an undefined misconception. `key` is the YAML key of the list of
- * questions.
- */
+/** `key` is the YAML key of the list of questions. Throws ContentError for an undefined misconception. */
 export const validateMisconceptions = (
   { file, text }: TextFile,
   key: 'items' | 'predictions',

@@ -6,7 +6,7 @@ import { ContentError } from '../loading/content-error.ts'
 import { parseYamlWithSchema, type YamlFile } from '../loading/yaml-file.ts'
 import { type QuizQuestion, quizSchema } from './quiz-question.ts'
 
-/** Validates a lesson's questions against the schema and the lesson's lab. Throws ContentError. */
+/** Throws ContentError. */
 export const parseQuiz = (yaml: YamlFile, lab: LabDefinition): readonly QuizQuestion[] => {
   const { items: questions } = parseYamlWithSchema(yaml, quizSchema)
   const predictions = (lab.predictions ?? []).map(prediction => prediction.id)
@@ -28,10 +28,7 @@ export const parseQuiz = (yaml: YamlFile, lab: LabDefinition): readonly QuizQues
   return questions
 }
 
-/**
- * Throws ContentError if a question's `page:` field names a page that is not in `pages`. `pageId` is the value of that
- * field, and `at` is the question's index in `quiz`.
- */
+/** `at` is the question's index in `quiz`. */
 export const validateQuestionPage = (quiz: YamlFile, at: number, pageId: string, pages: readonly Page[]): void => {
   if (findPageById(pages, pageId)) return
   throw new ContentError(

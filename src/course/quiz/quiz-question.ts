@@ -109,7 +109,6 @@ const run = z.strictObject({
   prediction: z.string().min(1).describe("The lab's prediction that supplies the question and its answer."),
 })
 
-/** The schema of one question, an entry of `items` in `quiz.yaml`. The schemas above describe each kind of question. */
 export const quizQuestionSchema = z
   .discriminatedUnion('kind', [single, multiple, order, estimate, line, run])
   .superRefine((question, context) => {
@@ -136,17 +135,10 @@ export const quizQuestionSchema = z
     }
   })
 
-/**
- * One question of a `quiz.yaml`, of any kind. Three public formats call it an item: that file (`items:`), the journal
- * (`item`) and `netsplit list --json` (`quizItems`).
- */
+/** Three public formats call a question an item: `quiz.yaml`, the journal and `netsplit list --json` (`quizItems`). */
 export type QuizQuestion = z.infer<typeof quizQuestionSchema>
 
-/** The `quiz.yaml` of a lesson or a track. */
 export const quizSchema = z.strictObject({ items: z.array(quizQuestionSchema).min(1) })
 
-/**
- * A `QuizQuestion` that holds its own text and answer. That is every kind but `run` ("what happens in this run?"),
- * which only refers to a prediction in the lab file. `toGradableQuestion` turns a `run` question into one of these.
- */
+/** A `run` question only refers to a prediction in the lab file. `toGradableQuestion` makes it self-contained. */
 export type SelfContainedQuestion = Exclude<QuizQuestion, { kind: 'run' }>

@@ -7,7 +7,6 @@ import type { Route } from '../route/route.ts'
 import { CERTAINTY_GUESSED, CERTAINTY_SURE } from './grade.ts'
 import { shuffle } from './shuffle.ts'
 
-/** Identifies a question that `netsplit quiz` or the review can ask. */
 export type QuestionRef =
   /** The owner is the lesson or track whose `quiz.yaml` holds the question. */
   | { readonly kind: 'hand-written'; readonly ownerId: string; readonly questionId: string }
@@ -20,26 +19,18 @@ export type HandWrittenQuestionRef = Extract<QuestionRef, { kind: 'hand-written'
  * the review of missed questions (`SPACED_REVIEW_TOPIC`).
  */
 export interface QuizTopic {
-  /**
-   * The argument of `netsplit quiz` that selects this topic: a track (`fallacies`), a lesson (`cap/cp-or-ap`), a route
-   * or `everything`. For questions generated from simulator runs, it is `runs` (all kinds) or names one kind, as in
-   * `runs/linearizable`.
-   */
+  /** The argument of `netsplit quiz`: a track, a lesson, a route, `everything`, `runs` or `runs/KIND`. */
   readonly id: string
   readonly title: string
   readonly about: string
-  /** The hand-written questions: a set for each lesson, and one for each track's own `quiz.yaml`. */
+  /** A set for each lesson, and one for each track's own `quiz.yaml`. */
   readonly handWrittenSets: readonly QuestionSet[]
-  /** The kinds of questions to generate; empty if the topic's questions come from lessons. */
+  /** Empty if the topic's questions come from lessons. */
   readonly generatedKinds: readonly GeneratedQuestionKind[]
-  /** Whether the topic is asked in rounds of `QUESTIONS_PER_ROUND` questions. */
   readonly hasRounds?: boolean
 }
 
-/**
- * A long quiz is asked in batches of this many questions, called rounds. Only a quiz on a track or on the whole course
- * has rounds, and only if it has more questions than this.
- */
+/** A long quiz on a track or on the whole course is asked in batches, called rounds. */
 export const QUESTIONS_PER_ROUND = 10
 
 const questionCount = (sets: readonly QuestionSet[]): number =>
@@ -55,10 +46,6 @@ const topicOfTracks = (id: string, title: string, tracks: readonly Track[]): Qui
   return { id, title, about, handWrittenSets, generatedKinds: [], hasRounds }
 }
 
-/**
- * The topics that the quiz menu offers, in its order: each track, the whole course, and questions generated from
- * simulator runs (all kinds mixed, then each kind alone).
- */
 export const quizMenuTopics = (course: CourseIndex): readonly QuizTopic[] => [
   ...course.tracks.map(track => topicOfTracks(track.id, track.title, [track])),
   topicOfTracks('everything', 'Everything', course.tracks),
@@ -80,7 +67,7 @@ export const quizMenuTopics = (course: CourseIndex): readonly QuizTopic[] => [
   ),
 ]
 
-/** The topic of the quiz that ends a route. It has only the questions that the route lists. */
+/** The quiz that ends a route. */
 export const quizTopicOfRoute = ({ id, title, about, questions }: Route, course: CourseIndex): QuizTopic => ({
   id,
   title,
@@ -92,7 +79,6 @@ export const quizTopicOfRoute = ({ id, title, about, questions }: Route, course:
   generatedKinds: [],
 })
 
-/** Finds a quiz topic by its id. The id of a route or a lesson also counts as a topic. */
 export const findTopic = (course: CourseIndex, id: string): QuizTopic | undefined =>
   quizMenuTopics(course).find(topic => topic.id === id) ??
   course.routes.filter(route => route.id === id).map(route => quizTopicOfRoute(route, course))[0] ??
@@ -100,14 +86,13 @@ export const findTopic = (course: CourseIndex, id: string): QuizTopic | undefine
     .filter(lesson => lesson.id === id)
     .map(lesson => ({ id, title: lesson.title, about: lesson.about, handWrittenSets: [lesson], generatedKinds: [] }))[0]
 
-/** All ids that `findTopic` knows. */
 export const allQuizTopicIds = (course: CourseIndex): readonly string[] => [
   ...quizMenuTopics(course).map(topic => topic.id),
   ...course.routes.map(route => route.id),
   ...allLessons(course).map(lesson => lesson.id),
 ]
 
-/** The order in which the full quiz on a topic asks one lesson's questions, by the learner's latest answer to each. */
+/** Orders the questions of one lesson, by the learner's latest answer to each. */
 const ASKING_ORDER = ['confidently-wrong', 'unanswered', 'wrong', 'guessed', 'right'] as const
 
 const answerStatusOf = (progress: Progress, ownerId: string, questionId: string): (typeof ASKING_ORDER)[number] => {
@@ -117,7 +102,6 @@ const answerStatusOf = (progress: Progress, ownerId: string, questionId: string)
   return answer.certainty === CERTAINTY_SURE ? 'confidently-wrong' : 'wrong'
 }
 
-/** The set's questions, sorted by `ASKING_ORDER`. Ties are shuffled, with the set's id as the seed. */
 const questionsInAskingOrder = (
   { id: ownerId, questionIds }: QuestionSet,
   progress: Progress,
@@ -127,11 +111,7 @@ const questionsInAskingOrder = (
     .sort((a, b) => a.rank - b.rank)
     .map(({ questionId }): QuestionRef => ({ kind: 'hand-written', ownerId, questionId }))
 
-/**
- * The hand-written questions of a topic that are not in `done`, in the order in which to ask them. The lessons are
- * interleaved, so that a learner who stops early has seen questions from all of them. Within a lesson, confident
- * mistakes come first, then new questions, other mistakes, lucky guesses and the rest.
- */
+/** The lessons are interleaved, so that a learner who stops early has seen questions from all of them. */
 export const remainingTopicQuestions = (
   topic: QuizTopic,
   progress: Progress,
@@ -142,23 +122,16 @@ export const remainingTopicQuestions = (
       const all = questionsInAskingOrder(set, progress)
       const remaining = all.filter(ref => !done.some(answered => isDeepStrictEqual(answered, ref)))
       const doneCount = all.length - remaining.length
-      // Interleave the question sets evenly, by sorting on how far through its own set each question comes (0 to 1).
+      // Sorting on how far through its own set each question comes (0 to 1) interleaves the sets evenly.
       return remaining.map((ref, at) => ({ ref, shareAskedBefore: (doneCount + at) / all.length }))
     })
     .sort((a, b) => a.shareAskedBefore - b.shareAskedBefore)
     .map(({ ref }) => ref)
 
-/**
- * Returns the made-up lesson id under which answers to one kind of generated question are saved, such as
- * `runs/linearizable`. The journal requires a lesson id for every answer, but these questions are generated from
- * simulator runs and belong to no lesson.
- */
+/** The journal requires a lesson id for every answer, but generated questions belong to no lesson. */
 export const pseudoLessonIdForGeneratedKind = (kind: GeneratedQuestionKind): string => `runs/${kind}`
 
-/**
- * Chooses the next generated question of a quiz. The kinds in `topic.generatedKinds` take turns as `questionIndex`
- * increases. Returns undefined if the topic has no generated questions.
- */
+/** The kinds take turns. Undefined if the topic has no generated questions. */
 export const nextGeneratedQuestionRef = (
   topic: QuizTopic,
   questionIndex: number,
@@ -166,8 +139,7 @@ export const nextGeneratedQuestionRef = (
 ): QuestionRef | undefined => {
   const generatedKind = topic.generatedKinds[questionIndex % Math.max(1, topic.generatedKinds.length)]
   if (generatedKind === undefined) return undefined
-  // Derive the seed from how many questions of this kind the learner has answered, so that each answer leads to a new
-  // question. Those answers are saved under a made-up lesson id.
+  // The seed counts the learner's answers, so that each answer leads to a new question.
   const answeredOfKind = lessonProgress(progress, pseudoLessonIdForGeneratedKind(generatedKind)).answers.size
   return { kind: 'generated', generatedKind, seed: answeredOfKind + 1 }
 }

@@ -7,9 +7,6 @@ import { type HandWrittenQuestionRef, QUESTIONS_PER_ROUND, type QuizTopic } from
 import { RETRY_QUIZ_ID, toScorableAnswer, whereQuestionIsTaught } from './scores.ts'
 import { shuffle } from './shuffle.ts'
 
-/**
- * A question that could be picked for a round, which is a batch of `QUESTIONS_PER_ROUND` questions from a long quiz.
- */
 interface Candidate {
   readonly ref: HandWrittenQuestionRef
   /** The id of the lesson that teaches the question. */
@@ -17,10 +14,7 @@ interface Candidate {
   readonly status: 'missed' | 'unseen' | 'guessed' | 'known'
   readonly attemptCount: number
   readonly kind: string | undefined
-  /**
-   * True if the options are lesson titles, and the learner must pick the lesson that fits a described failure: "One
-   * order in 5,000 never ships. Which fallacy is behind it?"
-   */
+  /** The options are lesson titles, as in "One order in 5,000 never ships. Which fallacy is behind it?" */
   readonly isLessonTitleQuestion: boolean
 }
 
@@ -77,10 +71,7 @@ const isSameKind = (a: Candidate, b: Candidate): boolean =>
 
 const trackOf = ({ lesson }: Candidate): string | undefined => lesson.split('/')[0]
 
-/**
- * Rates `candidate` as the next question to add to those already `picked`. Each penalty in the result is one criterion,
- * the most important first. Candidates are compared penalty by penalty, and the lower value wins.
- */
+/** One penalty per criterion, the most important first. The lower value wins. */
 const penaltiesOf = (
   candidate: Candidate,
   picked: readonly Candidate[],
@@ -127,11 +118,7 @@ const withKindsAlternating = (rest: readonly Candidate[], previous?: Candidate):
   return next === undefined ? [] : [next, ...withKindsAlternating(rest.toSpliced(rest.indexOf(next), 1), next)]
 }
 
-/**
- * Picks the questions for the next round of a long quiz, up to `QUESTIONS_PER_ROUND`. Questions that the learner got
- * wrong or has never seen are preferred, going by the earlier `answers`. See `penaltiesOf` for the full criteria.
- * `seed` breaks ties.
- */
+/** Prefers the questions that the learner got wrong or has never seen. `seed` breaks ties. */
 export const pickQuizRound = (
   course: CourseIndex,
   topic: QuizTopic,
@@ -141,7 +128,6 @@ export const pickQuizRound = (
   const all = shuffle(candidatesOf(course, topic, answers), seed)
   const lessonTitleQuestions = all.filter(({ isLessonTitleQuestion }) => isLessonTitleQuestion)
   const picked: Candidate[] = []
-  // Pick greedily, ranking the remaining candidates against the questions picked so far.
   while (picked.length < Math.min(QUESTIONS_PER_ROUND, all.length)) {
     const ranked = all
       .filter(candidate => !picked.includes(candidate))
@@ -149,36 +135,24 @@ export const pickQuizRound = (
       .sort((a, b) => compareLexicographically(a.penalties, b.penalties))
     picked.push(...ranked.slice(0, 1).map(({ candidate }) => candidate))
   }
-  // Ask missed and unseen questions first, then guessed, then known. Shuffle within each group, so that the order does
-  // not reveal which lesson a question comes from.
+  // Shuffle, so that the order does not reveal which lesson a question comes from.
   return withKindsAlternating(shuffle(picked, seed)).map(({ ref }) => ref)
 }
 
-/** Up to `QUESTIONS_PER_ROUND` questions of a long quiz. Quizzes of generated questions have no rounds. */
 export interface QuizRound {
-  /**
-   * The topic's id and the round's number, as in `fallacies#2`. This id is saved with each answer, and is the seed for
-   * picking the round's questions.
-   */
+  /** For example `fallacies#2`. The id is saved with each answer, and is the seed for picking the questions. */
   readonly id: string
   readonly givenAnswers: readonly AnswerEvent[]
   readonly remainingQuestions: readonly HandWrittenQuestionRef[]
 }
 
-/**
- * The number of the round in which the answer was given, such as 2 for the quiz id `fallacies#2`. It is 0 if the answer
- * was not given in a round on this topic.
- */
+/** 2 for the quiz id `fallacies#2`, and 0 if the answer was not given in a round on this topic. */
 export const roundNumberOf = ({ quiz }: Pick<AnswerEvent, 'quiz'>, topic: Pick<QuizTopic, 'id'>): number => {
   const [, name, number] = /^(.*)#(\d{1,9})$/.exec(quiz ?? '') ?? []
   return name === topic.id ? Number(number) : 0
 }
 
-/**
- * A long quiz is asked in rounds of `QUESTIONS_PER_ROUND` questions. This is the learner's unfinished round on the
- * topic, or else their next one. Rounds are not stored, but reconstructed from the round id that is saved with each
- * answer.
- */
+/** Rounds are not stored, but reconstructed from the round id that is saved with each answer. */
 export const currentOrNextQuizRound = (course: CourseIndex, topic: QuizTopic, progress: Progress): QuizRound => {
   const answers = answersTo(topic.handWrittenSets, progress)
   const numberOf = (answer: AnswerEvent): number => roundNumberOf(answer, topic)

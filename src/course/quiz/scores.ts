@@ -9,19 +9,14 @@ import type { HandWrittenQuestionRef, QuestionRef } from './quiz-topic.ts'
 /** Saved as an answer's `quiz` id when the learner retries their mistakes straight after a quiz. */
 export const RETRY_QUIZ_ID = 'retry'
 
-/** What scoring needs to know about an answer, whether it comes from the journal or was just given. */
 export interface ScorableAnswer {
   readonly questionRef: QuestionRef
   readonly right: boolean
   readonly certainty: Certainty
 }
 
-/**
- * The learner's score on the questions that belong to one lesson, or to one track. A question counts for the lesson
- * that teaches it. A question in a track's own quiz that names no lesson counts for the track.
- */
+/** A question counts for the lesson that teaches it. A track's question that names no lesson counts for the track. */
 export interface LessonOrTrackScore {
-  /** A lesson's id, such as `cap/cp-or-ap`, or a track's, such as `cap`. */
   readonly id: string
   readonly title: string
   readonly asked: number
@@ -31,9 +26,7 @@ export interface LessonOrTrackScore {
   readonly page: TeachingPage | undefined
 }
 
-/**
- * Converts a saved answer into the form that scoring uses. The caller must pass only answers to hand-written questions.
- */
+/** The answer must be to a hand-written question. */
 export const toScorableAnswer = ({
   lesson: lessonOrTrackId,
   item: questionId,
@@ -45,10 +38,7 @@ export const toScorableAnswer = ({
   certainty,
 })
 
-/**
- * The latest answer to each question. Retries straight after a quiz are ignored, because the learner had just been
- * shown the right answer.
- */
+/** Retries straight after a quiz are ignored, because the learner had just been shown the right answer. */
 const latestScorableAnswers = (answers: readonly AnswerEvent[]): readonly ReturnType<typeof toScorableAnswer>[] => {
   const counted = answers.filter(({ quiz }) => quiz !== RETRY_QUIZ_ID)
   return [...new Map(counted.map(answer => [`${answer.lesson} ${answer.item}`, toScorableAnswer(answer)])).values()]
@@ -61,11 +51,8 @@ const generatedKindNamed = (name: GeneratedQuestionKind): (typeof GENERATED_QUES
 }
 
 /**
- * The lesson that teaches a question, and the page in it that explains the answer. If no page does, the result falls
- * back to the lesson or track whose quiz holds the question.
- *
- * A generated question has no page of its own. It borrows the page of a similar hand-written question
- * (`similarQuestion`).
+ * Falls back to the lesson or track whose quiz holds the question. A generated question borrows the page of its
+ * `similarQuestion`.
  */
 export const whereQuestionIsTaught = (
   course: CourseIndex,
@@ -80,12 +67,6 @@ export const whereQuestionIsTaught = (
   return { id, title: sets.find(set => set.id === id)?.title ?? fallbackTitle, page }
 }
 
-/**
- * Groups quiz answers by the lesson that teaches each question, and returns one score per lesson. A score's `page` is
- * the page to reread: the page with the most wrong answers.
- *
- * A question that no lesson teaches counts towards a score for its track.
- */
 export const lessonScores = (
   course: CourseIndex,
   answers: readonly ScorableAnswer[],
@@ -107,28 +88,19 @@ export const lessonScores = (
   })
 }
 
-/** The scores with at least one mistake, the weakest first. The screen and the JSON call them weak topics. */
+/** The weakest first. The screen and the JSON call them weak topics. */
 export const weakLessonScores = (scores: readonly LessonOrTrackScore[]): readonly LessonOrTrackScore[] =>
   scores
     .filter(({ asked, right }) => right < asked)
     .sort((a, b) => a.right / a.asked - b.right / b.asked || b.asked - a.asked)
 
-/** The learner's score on each lesson, counting only their latest saved answer to each question of the course. */
 export const latestLessonScores = (course: CourseIndex, progress: Progress): readonly LessonOrTrackScore[] =>
   lessonScores(course, latestScorableAnswers(answersTo(questionSets(course.tracks), progress)))
 
-/**
- * How many of a lesson's questions the learner must get right, without saying that they guessed, before it is safe to
- * skip the lesson. Blind guessing among three options gets one question right one time in 3, but three questions only
- * one time in 27.
- */
+/** Blind guessing among three options gets one question right one time in 3, but three only one time in 27. */
 export const MIN_RIGHT_ANSWERS_TO_SKIP_LESSON = 3
 
-/**
- * Finds lessons that the learner seems to know without having started them. A lesson qualifies if it appears in
- * `endedQuizScores` and the learner has never missed or guessed a question about that lesson. The returned scores cover
- * all quizzes so far.
- */
+/** Only lessons in `endedQuizScores` qualify, but the returned scores cover all quizzes so far. */
 export const perfectScoresOfUnstartedLessons = (
   course: CourseIndex,
   progress: Progress,

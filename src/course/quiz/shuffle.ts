@@ -9,7 +9,7 @@ export const shuffledOrder = (count: number, seed: string): number[] =>
     .sort((a, b) => a.hash - b.hash || a.index - b.index)
     .map(entry => entry.index)
 
-/** A shuffled copy. The same seed always gives the same order. */
+/** The same seed always gives the same order. */
 export const shuffle = <Item>(items: readonly Item[], seed: string): Item[] =>
   shuffledOrder(items.length, seed).map(index => items[index] as Item)
 

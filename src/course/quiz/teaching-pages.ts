@@ -5,29 +5,20 @@ import { predictionIdsInUse } from '../lesson/tasks-in-use.ts'
 import { predictionQuestionId } from '../review/question-history.ts'
 import type { QuizQuestion } from './quiz-question.ts'
 
-/**
- * The id of the page in `lesson` that explains a question from a track's `quiz.yaml`. Such a question names its page as
- * `LESSON/PAGE`. Returns undefined if it names no page, or a page of another lesson.
- */
+/** A track's question names its page as `LESSON/PAGE`. Undefined if it names no page of `lesson`. */
 export const pageIdOfTrackQuestion = ({ page }: QuizQuestion, lesson: Lesson): string | undefined => {
   const prefix = `${lesson.id.split('/').at(-1)}/`
   return page?.startsWith(prefix) ? page.slice(prefix.length) : undefined
 }
 
-/**
- * The page to open for `pageId`. A prediction would only ask another question, so its answer is used instead.
- * If the id is unknown or undefined, the lesson's first page is used.
- */
+/** A prediction would only ask another question, so its answer is used instead. The default is the first page. */
 const teachingPage = ({ id: lesson, pages }: Lesson, pageId: string | undefined): TeachingPage => {
   const found = pages.findIndex(page => pageId !== undefined && idsOfPage(page).includes(pageId))
   const at = Math.max(0, found >= 0 && pages[found + 1]?.task.kind === 'answer' ? found + 1 : found)
   return { lesson, id: pages[at]?.id ?? '', title: pages[at]?.title ?? '', position: at + 1 }
 }
 
-/**
- * For each question of a lesson, the page that teaches it, by the question's id. The lesson's predictions are included
- * under their `predictionQuestionId`, because the review asks them as questions. A retired prediction has no page.
- */
+/** Predictions are included, because the review asks them as questions. A retired prediction has no page. */
 export const teachingPagesOf = (lesson: Lesson): TeachingPageByQuestion => {
   const pageOf = (prediction: string): string | undefined =>
     lesson.pages.find(({ task }) => task.kind === 'predict' && task.prediction === prediction)?.id ??
@@ -41,17 +32,10 @@ export const teachingPagesOf = (lesson: Lesson): TeachingPageByQuestion => {
   ])
 }
 
-/**
- * Whether the question asks the learner to pick `lesson` by its title. For example, the question "Which fallacy is
- * behind it?" may have the right answer "Latency is zero", which is also the title of a lesson.
- */
+/** For example, the right answer to "Which fallacy is behind it?" may be the lesson title "Latency is zero". */
 const isLessonTitleQuestion = (question: QuizQuestion, lesson: Lesson): boolean =>
   question.kind === 'single' && question.options.some(({ say, right }) => right && say === lesson.title)
 
-/**
- * Builds the course index's entry for a track's `quiz.yaml`. The entry lists the ids of the questions, and the page
- * that teaches each question.
- */
 export const summariseTrackQuiz = (
   track: string,
   questions: readonly QuizQuestion[],
@@ -62,8 +46,6 @@ export const summariseTrackQuiz = (
     const lesson = lessons.find(candidate => pageIdOfTrackQuestion(question, candidate) !== undefined)
     return lesson === undefined ? [] : { question, lesson }
   })
-  // Find the questions that ask the learner to name a lesson, such as "Which fallacy is behind this outage?". The quiz
-  // needs their ids in order to fill half of each round with these questions.
   const lessonTitleQuestions = withLesson.filter(({ question, lesson }) => isLessonTitleQuestion(question, lesson))
   return {
     questionIds: questions.map(({ id }) => id),

@@ -14,7 +14,7 @@ import { pageIdOfTrackQuestion } from './teaching-pages.ts'
 /** Maps a track's id to the questions in the track's own `quiz.yaml`. These questions belong to no lesson. */
 export type TrackQuizzes = { readonly [track: string]: readonly SelfContainedQuestion[] }
 
-/** Parses `TRACK/quiz.yaml`, given the names of the track's lessons. Throws ContentError at the first error. */
+/** `lessons` are the names of the track's lessons. Throws ContentError at the first error. */
 export const parseTrackQuiz = (
   file: TextFile,
   lessons: readonly string[],
@@ -40,10 +40,7 @@ export const parseTrackQuiz = (
   })
 }
 
-/**
- * Checks the questions in the track's `quiz.yaml` whose `page: LESSON/PAGE` names this lesson. Throws ContentError if
- * the lesson has no such page.
- */
+/** Throws ContentError if a question in the track's `quiz.yaml` names a page that this lesson lacks. */
 export const validateTrackQuizPages = (lesson: Lesson, trackFolder: string): void => {
   if (!findFile(trackFolder, 'quiz.yaml')) return
   const { file, text } = readContentFile(trackFolder, 'quiz.yaml')

@@ -2,22 +2,17 @@ import { formatCount } from '../../kernel/plural.ts'
 import { DAY_MS } from '../../kernel/time.ts'
 import type { QuestionRef } from '../quiz/quiz-topic.ts'
 
-/** A question that is scheduled for spaced repetition. */
 export interface ScheduledQuestion {
   /** The id of the lesson or track that the question belongs to. */
   readonly ownerId: string
   readonly questionId: string
-  /** The local calendar day on which the question becomes due, in days since the Unix epoch. */
+  /** A local calendar day, in days since the Unix epoch. */
   readonly dueDay: number
-  /**
-   * True if the learner got the question wrong despite saying that they were "sure". Such questions are reviewed first.
-   */
+  /** Such questions are reviewed first. */
   readonly wasConfidentlyWrong: boolean
 }
 
-/**
- * The most questions that one review asks, however long the learner was away. Five questions take about two minutes.
- */
+/** A maximum, however long the learner was away. Five questions take about two minutes. */
 export const QUESTIONS_PER_REVIEW = 5
 
 const DAY_STARTS_AT_HOUR = 4
@@ -48,10 +43,7 @@ const interleaveBy = (
     .sort((a, b) => a.turn - b.turn)
     .map(({ question }) => question)
 
-/**
- * Picks up to `QUESTIONS_PER_REVIEW` due questions for one review, alternating between tracks and between lessons.
- * Within a lesson, confident mistakes come first, and then the longest overdue questions.
- */
+/** Alternates between tracks and between lessons. */
 export const pickReviewQuestions = (schedule: readonly ScheduledQuestion[], nowMs: number): readonly QuestionRef[] => {
   const due = dueQuestions(schedule, nowMs).toSorted(
     (a, b) => Number(b.wasConfidentlyWrong) - Number(a.wasConfidentlyWrong) || a.dueDay - b.dueDay,
@@ -62,7 +54,6 @@ export const pickReviewQuestions = (schedule: readonly ScheduledQuestion[], nowM
     .map(({ ownerId, questionId }): QuestionRef => ({ kind: 'hand-written', ownerId, questionId }))
 }
 
-/** A sentence that says how many questions are due, or when the next one will be. */
 export const describeReviewStatus = (schedule: readonly ScheduledQuestion[], nowMs: number): string => {
   if (schedule.length === 0) return 'Nothing to review yet. What you get wrong comes back a day later.'
   const due = dueQuestions(schedule, nowMs).length

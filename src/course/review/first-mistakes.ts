@@ -6,7 +6,6 @@ import type { Course } from '../loading/load.ts'
 import { gradeAnswer, type QuizAnswer } from '../quiz/grade.ts'
 import type { SelfContainedQuestion } from '../quiz/quiz-question.ts'
 
-/** A question or prediction that the learner got wrong at the first attempt, with the correction to show them. */
 export interface FirstAttemptMistake {
   readonly lessonTitle: string
   readonly question: string
@@ -20,9 +19,7 @@ export interface FirstAttemptMistake {
   readonly correction: string
 }
 
-/**
- * The wrong answer and its correction. Null if the question has changed so much that the saved answer does not fit it.
- */
+/** Null if the question has changed so much that the saved answer does not fit it. */
 const describeMistake = (
   question: SelfContainedQuestion,
   answer: QuizAnswer,
@@ -48,11 +45,7 @@ const describeMistake = (
 const withExplanation = ({ say, why }: { readonly say: string; readonly why: string }): string =>
   `${say}${/[.!?:]$/.test(say) ? '' : '.'} ${why}`
 
-/**
- * The predictions and questions of a lesson that the learner got wrong at the first attempt, each with the right
- * answer. A mistake is left out if the lesson has since changed so that the chosen option is gone. `questionOf` looks
- * up a question by id.
- */
+/** A mistake is left out if the lesson has since changed so that the chosen option is gone. */
 export const firstAttemptMistakesIn = (
   course: Course,
   { id, title, questionIds }: LessonSummary,

@@ -2,14 +2,14 @@ import type { QuestionSet } from '../catalogue/course.ts'
 import { lessonProgress, type Progress } from '../learner/progress.ts'
 import { CERTAINTY_GUESSED, type Certainty } from '../quiz/grade.ts'
 
-/** One answer to a question or prediction, as the review schedule sees it. `at` is an ISO 8601 time. */
+/** `at` is an ISO 8601 time. */
 export interface DatedAnswer {
   readonly at: string
   readonly right: boolean
   readonly certainty: Certainty
 }
 
-/** A question or prediction, with every answer to it, oldest first. */
+/** The attempts are listed oldest first. */
 export interface QuestionHistory {
   /** The id of the lesson or track that the question belongs to. */
   readonly ownerId: string
@@ -18,16 +18,10 @@ export interface QuestionHistory {
   readonly attempts: readonly DatedAnswer[]
 }
 
-/**
- * The question id under which spaced repetition asks a prediction again. It cannot clash with another question's id,
- * because those never contain a colon.
- */
+/** Spaced repetition asks a prediction again under this id. Other questions' ids never contain a colon. */
 export const predictionQuestionId = (prediction: string): string => `prediction:${prediction}`
 
-/**
- * The history of each question and prediction answered in these sets. It leaves out predictions whose outcome is not
- * known yet, and questions that were removed from the course.
- */
+/** Leaves out predictions whose outcome is not known yet, and questions that were removed from the course. */
 export const questionHistories = (sets: readonly QuestionSet[], progress: Progress): readonly QuestionHistory[] =>
   sets.flatMap(({ id: ownerId, predictionIds, questionIds }) => {
     const saved = lessonProgress(progress, ownerId)
@@ -49,6 +43,6 @@ export const questionHistories = (sets: readonly QuestionSet[], progress: Progre
     return [...predicted, ...questions.filter(({ attempts }) => attempts.length > 0)]
   })
 
-/** Decides whether a question is scheduled for review. A lucky guess counts like a mistake. */
+/** For the review, a lucky guess counts like a mistake. */
 export const wasEverMissedOrGuessed = ({ attempts }: QuestionHistory): boolean =>
   attempts.some(({ right, certainty }) => !right || certainty === CERTAINTY_GUESSED)

@@ -10,10 +10,7 @@ import {
   wasEverMissedOrGuessed,
 } from './question-history.ts'
 
-/**
- * FSRS, a spaced-repetition scheduler. `enable_short_term: false` turns off its repetitions within a day, because
- * reviews are scheduled in whole days.
- */
+/** FSRS is a spaced-repetition scheduler. Its repetitions within a day are off, because reviews go by whole days. */
 const scheduler = fsrs({ enable_short_term: false })
 
 /** The FSRS rating for a right answer, by its `Certainty`: 1 a guess, 2 fairly sure, 3 sure. */
@@ -49,9 +46,6 @@ const scheduleQuestion = ({ ownerId, questionId, attempts }: QuestionHistory): S
   return { ownerId, questionId, ...next }
 }
 
-/**
- * The day on which each wrongly answered or guessed question is due for review. The schedule is not stored, but
- * computed from the learner's answers.
- */
+/** The schedule is not stored, but computed from the learner's answers. */
 export const reviewScheduleOf = (course: CourseIndex, progress: Progress): readonly ScheduledQuestion[] =>
   questionHistories(questionSets(course.tracks), progress).filter(wasEverMissedOrGuessed).map(scheduleQuestion)

@@ -8,12 +8,8 @@ import { selfStudyMinutesOfPages } from '../workshop/page-times.ts'
 import { type RouteContext, readRoute } from './read-route.ts'
 import { excerptForRouteStop, type Route, type RouteStop } from './route.ts'
 
-/**
- * Extra time for each lesson that a route visits (a "stop"), in which the learner gets used to that lesson's lab. A
- * lesson's own estimate does not cover this.
- */
+/** Time to get used to each lesson's lab, which the lesson's own estimate does not cover. */
 const MINUTES_PER_STOP = 0.5
-/** The time for each question of the quiz that ends a route. */
 const MINUTES_PER_QUESTION = 1
 /** The time to read a stop's `ask` and its answer, about 30 words. */
 const MINUTES_PER_ASK = 0.2
@@ -30,10 +26,6 @@ const estimateRouteMinutes = ({ stops, questions }: Route, context: RouteContext
   return Math.ceil(sum(onPages) + sum(betweenPages) + questions.length * MINUTES_PER_QUESTION)
 }
 
-/**
- * Returns the YAML keys with which the route file adds text to this page, for use in an error message. The key `scene`
- * adds an introduction above the page, and the key `closing` adds a remark below it.
- */
 const yamlKeysOfAddedText = ({ shownPages }: RouteStop, { id }: Page): readonly string[] => {
   const entry = shownPages.find(({ pageId }) => pageId === id)
   return [...(entry?.introduction ? ['scene'] : []), ...(entry?.closing ? ['closing'] : [])]
@@ -66,10 +58,6 @@ const routeErrors = (
   ]
 }
 
-/**
- * Checks the route file `name`. It reports invalid content, a stated duration that is too short, and pages that
- * overflow the screen because of text that the route adds to them.
- */
 export const checkRoute = (name: string, context: RouteContext, uiChecks: LessonUiChecks): readonly ContentError[] => {
   const errors = catchContentError(() => routeErrors(name, context, uiChecks))
   return errors instanceof ContentError ? [errors] : errors

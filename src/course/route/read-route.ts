@@ -16,7 +16,6 @@ import { numberedPages } from '../workshop/counted-pages.ts'
 import type { BrokenRoute, Route, RouteStop, SuggestionAfterRoute } from './route.ts'
 import { type RouteDefinition, routeSchema } from './route-file.ts'
 
-/** The course content against which the references in a route file are resolved. */
 export interface RouteContext {
   /** The course's folder, which contains `routes/`. */
   readonly folder: string
@@ -26,10 +25,8 @@ export interface RouteContext {
   exercises(): readonly { readonly id: string; readonly title: string }[]
 }
 
-/** Creates a ContentError that points at the value at `path` in a route's YAML file. */
 export type RouteErrorFactory = (path: readonly (string | number)[], sentence: string) => ContentError
 
-/** The names, without their folder, of the files in a course's `routes/`. */
 export const listRouteFiles = (courseFolder: string): readonly string[] =>
   fileNamesIn(join(courseFolder, 'routes'), ['.yaml', '.yml'])
 
@@ -130,10 +127,7 @@ const recommendationOf = (
   throw errorAt(['open'], `there is nothing called "${id}"; name a route, a track, a lesson or an exercise`)
 }
 
-/**
- * Reads the route in the file `name`, one of `listRouteFiles`. Throws ContentError at the first error. For a caller
- * that makes further checks, the returned `errorAt` creates an error that points at a place in that file.
- */
+/** Throws ContentError at the first error. The returned `errorAt` is for a caller that makes further checks. */
 export const readRoute = (
   name: string,
   context: RouteContext,
@@ -175,10 +169,7 @@ export const readRoute = (
   return { route: { id, title, about, minutes, stops, questions, next }, errorAt }
 }
 
-/**
- * Reads a course's routes, sorted by duration and then by the position of their first lesson. Invalid routes go into
- * `brokenRoutes`, and are removed from the other routes' recommendations.
- */
+/** Invalid routes go into `brokenRoutes`, and are removed from the other routes' recommendations. */
 export const readRoutes = (context: RouteContext): Pick<CourseIndex, 'routes' | 'brokenRoutes'> => {
   const valid: Route[] = []
   const brokenRoutes: BrokenRoute[] = []

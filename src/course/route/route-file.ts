@@ -18,7 +18,7 @@ const page = z.union([
 /** A lesson that the route visits. */
 const stop = z.strictObject({
   lesson: text,
-  /** Replaces the lesson's title. It is kept short, because it must fit the top row of a page. */
+  /** Replaces the lesson's title, and must fit the top row of a page. */
   title: text.max(38).optional(),
   /** How to solve the problem that the stop demonstrates. It appears in the route's summary. */
   remedy: sentence,
@@ -39,7 +39,6 @@ const recommendation = z.strictObject({
   why: text.max(400),
 })
 
-/** The schema of `routes/NAME.yaml`. */
 export const routeSchema = z.strictObject({
   /** Kept short, because it shares a row of the home screen's menu with the route's duration. */
   title: text.max(23),
@@ -54,5 +53,4 @@ export const routeSchema = z.strictObject({
   next: z.array(recommendation).default([]),
 })
 
-/** A route as its YAML file states it. `readRoute` checks its references and turns it into a `Route`. */
 export type RouteDefinition = z.infer<typeof routeSchema>

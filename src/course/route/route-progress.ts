@@ -4,15 +4,14 @@ import { type LessonStatus, lessonProgress, type Progress } from '../learner/pro
 import { findRoute, pageIndexInRoute, pagesOfRoute, type Route, type RoutePageRef } from './route.ts'
 
 /**
- * Whether the learner has completed the route's closing quiz. Answers in a lesson or another quiz do not count. Answers
- * to questions that the quiz no longer has do, so that a finished route stays finished when its questions are replaced.
+ * Answers to questions that the quiz no longer has count too, so that a finished route stays finished when its
+ * questions are replaced.
  */
 const isQuizDone = ({ id, questions }: Route, { lessons }: Progress): boolean =>
   [...lessons.values()]
     .flatMap(({ answers }) => [...answers.values()])
     .filter(({ history }) => history.some(({ quiz }) => quiz === id)).length >= questions.length
 
-/** A route is started once the learner opens one of its pages, and finished once they complete its closing quiz. */
 export const statusOfRoute = (route: Route, progress: Progress): LessonStatus =>
   isQuizDone(route, progress) ? 'finished' : progress.routes.has(route.id) ? 'started' : 'new'
 
@@ -33,10 +32,7 @@ export const routePageToContinue = (route: Route, progress: Progress): RoutePage
   return isOver ? null : place
 }
 
-/**
- * The route on which the learner last opened a page, unless they have finished both its pages and its quiz. Undefined
- * if the last page that they opened was outside any route.
- */
+/** Undefined if the last page that the learner opened was outside any route, or if they have finished that route. */
 export const routeToContinue = (course: CourseIndex, progress: Progress): Route | undefined => {
   const route = findRoute(course, progress.currentRoute)
   return route && (routePageToContinue(route, progress) !== null || !isQuizDone(route, progress)) ? route : undefined

@@ -7,12 +7,9 @@ import type { PagePosition } from '../workshop/counted-pages.ts'
 /** A stop on a route: one lesson that the route visits, and which of its pages are shown. */
 export interface RouteStop {
   readonly lesson: string
-  /** The title that the lesson has on this route, in place of its own. */
+  /** Replaces the lesson's own title. */
   readonly title: string
-  /**
-   * How to solve the problem that the stop's pages demonstrate, for the summary at the end of the route: "Make fewer
-   * round trips, by asking for many things in one call." Called `remedy` in the route file.
-   */
+  /** How to solve the problem that the stop demonstrates. Called `remedy` in the route file. */
   readonly advice?: string | undefined
   /** A question that the learner is asked after the stop's last page. `advice` answers it. */
   readonly ask?: string | undefined
@@ -24,7 +21,6 @@ export interface RouteStop {
   readonly nearestPageIds: Readonly<Record<string, string>>
 }
 
-/** Something that a learner who has finished a route could do next. */
 export interface SuggestionAfterRoute {
   readonly kind: 'route' | 'track' | 'lesson' | 'exercise'
   readonly id: string
@@ -38,20 +34,19 @@ export interface Route {
   readonly title: string
   readonly about: string
   readonly minutes: number
-  /** The lessons that the route visits, in order. No lesson appears twice. */
+  /** No lesson appears twice. */
   readonly stops: readonly RouteStop[]
   /** The closing quiz. A question's owner is the lesson or track whose `quiz.yaml` holds it. */
   readonly questions: readonly { readonly ownerId: string; readonly questionId: string }[]
   readonly next: readonly SuggestionAfterRoute[]
 }
 
-/** A route whose file failed to load, kept so that its error can be shown. */
+/** Kept so that the error can be shown. */
 export interface BrokenRoute {
   readonly id: string
   readonly error: ContentError
 }
 
-/** Identifies a page on a route, by the ids of its lesson and of the page. */
 export interface RoutePageRef {
   readonly lesson: string
   readonly page: string
@@ -62,15 +57,13 @@ export const findRoute = (
   id: string | null | undefined,
 ): Route | undefined => routes.find(route => route.id === id)
 
-/** The title that a lesson has on a route, if there is such a route and it visits the lesson. */
 export const titleOnRoute = (route: Route | undefined, lessonId: string): string | undefined =>
   route?.stops.find(({ lesson }) => lesson === lessonId)?.title
 
-/** Each page that the route shows, in order. */
 export const pagesOfRoute = ({ stops }: Route): readonly RoutePageRef[] =>
   stops.flatMap(({ lesson, shownPages }) => shownPages.map(({ pageId }) => ({ lesson, page: pageId })))
 
-/** The 0-based index of a page in the route, or -1 if the route does not have it. */
+/** -1 if the route does not have the page. */
 export const pageIndexInRoute = (route: Route, wanted: RoutePageRef | undefined): number =>
   pagesOfRoute(route).findIndex(({ lesson, page }) => lesson === wanted?.lesson && page === wanted.page)
 
@@ -85,22 +78,13 @@ export const positionOnRoute = (route: Route, page: RoutePageRef): PagePosition 
   count: displayedRoutePageCount(route),
 })
 
-/**
- * Returns a copy of `lesson` that shows only the pages that the route stop lists, and has the stop's title.
- *
- * To show the lesson to a learner who is following the route, use `lessonOnRoute`, which also sets the route's id so
- * that the learner's place on the route is saved.
- */
+/** For a learner who is following the route, use `lessonOnRoute`, so that their place on the route is saved. */
 export const excerptForRouteStop = ({ title, shownPages }: RouteStop, lesson: Lesson): Lesson => ({
   ...excerptOf(lesson, shownPages),
   title,
 })
 
-/**
- * The lesson as a learner who follows this route sees it. The result carries the route's id, so that the screens save
- * the learner's place on the route and lead on to its next stop. A lesson that the route does not visit is returned
- * unchanged.
- */
+/** The result carries the route's id, so that the screens save the learner's place and lead on to the next stop. */
 export const lessonOnRoute = (route: Route | undefined, lesson: Lesson): Lesson => {
   const stop = route?.stops.find(candidate => candidate.lesson === lesson.id)
   return route && stop ? { ...excerptForRouteStop(stop, lesson), route: route.id } : lesson

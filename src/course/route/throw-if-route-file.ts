@@ -4,10 +4,7 @@ import type { YamlFile } from '../loading/yaml-file.ts'
 
 const quoteIfSpaced = (path: string): string => (/\s/.test(path) ? `"${path}"` : path)
 
-/**
- * Throws ContentError if the user has passed a route file where a workshop file is expected. A route file has `stops`
- * and no `lessons`. Routes are opened by name, through their course.
- */
+/** For a route file that the user passed where a workshop file is expected. */
 export const throwIfRouteFile = (path: string, { file, value }: YamlFile): void => {
   if (typeof value !== 'object' || value === null || !('stops' in value) || 'lessons' in value) return
   const isInPlace = basename(dirname(resolve(path))) === 'routes'

@@ -36,13 +36,7 @@ const ignoredMeasureWarnings = ({ claims = [] }: LabDefinition): readonly LabErr
       : [],
   )
 
-/**
- * Finds likely mistakes in a lab file, such as misspelt names. Each warning is returned as a `ContentError` whose
- * message starts with "warning:". This can be slow, because it simulates the lab.
- *
- * If the lab belongs to a lesson, pass `lesson` to also check the names in each page's `start:` script and `at:`
- * condition.
- */
+/** Can be slow, because it simulates the lab. With `lesson`, the names in the pages' settings are checked too. */
 export const labWarnings = (
   definition: LabDefinition,
   labFile: TextFile,
@@ -91,7 +85,7 @@ const pageWarnings = (page: Page, file: string, glossary: readonly GlossaryEntry
   ...describeBrokenGlossaryLinks(page.more, glossary).map(message => warning({ file, line: page.line }, message)),
 ]
 
-/** Warns of claims' placeholders in a lesson's YAML, where the learner would see the braces instead of a number. */
+/** In a lesson's YAML, the learner would see a placeholder's braces instead of a number. */
 const placeholderWarnings = (
   { lesson, lab, quiz, puzzle }: LessonFiles,
   claimIds: readonly string[],
@@ -104,7 +98,7 @@ const placeholderWarnings = (
   )
 }
 
-/** Finds likely mistakes in a lesson's files. This can be slow, because it simulates the labs. */
+/** Can be slow, because it simulates the labs. */
 export const lessonWarnings = (
   { pages, lab, puzzle }: Lesson,
   files: LessonFiles,

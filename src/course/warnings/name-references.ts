@@ -27,17 +27,14 @@ export interface RuntimeNameReference {
   readonly path: DefinitionPath
 }
 
-/** The labels of the facts (values that nodes report) used in a condition, measure or script. Empty for other text. */
+/** `text` is a condition, a measure or a script. Any other text has no labels. */
 export const factLabelsIn = (text: string, { names, nodes }: Lab): readonly string[] => {
   // The lab language has only these two keywords that take the label of a fact.
   if (!/\b(fact|shows)\b/.test(text)) return []
-  // Replace the wildcard `*` with the id of a real node, so that the text parses. Panels and charts use `*` to mean any
-  // node.
+  // Panels and charts use `*` to mean any node, but only a real id parses.
   const expression = text.replaceAll('*', nodes[0]?.id ?? '')
-  // Try every parser, because `text` may be a condition, a measure or a script.
   return [parseCondition, parseMeasureExpression, parseKnobsAndScript].flatMap(parse => {
     try {
-      // Collect every `fact` property in the syntax tree, such as `commitIndex` in `n1 shows commitIndex=3`.
       return stringsIn(parse(expression, names)).flatMap(([path, name]) => (path.at(-1) === 'fact' ? name : []))
     } catch (error) {
       if (error instanceof ScriptError) return []
@@ -100,10 +97,6 @@ const referencesIn = (text: string, path: DefinitionPath, lab: Lab): readonly Ru
   ]
 }
 
-/**
- * Every place where the lab file mentions a fact, a data key or a story event. These names exist only at run time, so
- * the caller checks their spelling against the names that turn up in a simulation.
- */
 export const runtimeNameReferencesIn = (lab: Lab): readonly RuntimeNameReference[] => [
   ...stringsIn(lab.definition).flatMap(([path, text]) => referencesIn(text, path, lab)),
   ...Object.keys(lab.story).map((name): RuntimeNameReference => ({ kind: 'story', name, path: ['story', name] })),

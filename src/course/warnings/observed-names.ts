@@ -4,21 +4,15 @@ import type { RunInputs } from '../../lab/run/run-state.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
 import { observeTrialRuns } from './trial-runs.ts'
 
-/**
- * The names of the facts, data keys, notes and faults that turned up while a lab was simulated. The names used in the
- * lab file are compared with these to find typos.
- */
+/** What turned up while a lab was simulated. The names in the lab file are compared with these to find typos. */
 export interface ObservedNames {
   /** The labels of the values that nodes report for their cards. */
   readonly facts: Set<string>
   /** The data keys that nodes stored or clients asked for. */
   readonly keys: Set<string>
   readonly roles: Set<string>
-  /** The labels of the messages that were sent. */
   readonly messages: Set<string>
-  /** The texts of the notes that protocols wrote into the trace. */
   readonly notes: Set<string>
-  /** The kinds of fault that occurred, such as `crash`. */
   readonly faults: Set<string>
 }
 
@@ -34,18 +28,12 @@ const recordNames = (names: ObservedNames, { cause, effects }: TraceEvent, run: 
     names.roles.add(role)
     for (const { label } of facts) names.facts.add(label)
     for (const key of Object.keys(values)) names.keys.add(key)
-    // Treat `clock` as a known key, so that the placeholder `{clock}` on a card does not cause an unknown-name warning.
+    // `{clock}` on a card must not cause an unknown-name warning.
     if (clockCorrectionUs !== undefined) names.keys.add('clock')
   }
 }
 
-/**
- * Simulates a lab and returns the fact labels, data keys, notes and fault kinds that occur. The caller uses the result
- * to find misspelt names in the lab file.
- *
- * `extraRuns` are simulated in addition to the runs that the lab file describes. To save time, no further run is
- * started once `isEnough` returns true.
- */
+/** `extraRuns` are added to those of the lab file. No further run is started once `isEnough` returns true. */
 export const collectNamesBySimulating = (
   lab: Lab,
   extraRuns: readonly RunInputs[],

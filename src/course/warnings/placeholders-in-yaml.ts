@@ -6,7 +6,7 @@ interface TypedPlaceholder {
   readonly line: number
 }
 
-/** Finds the placeholders in YAML text that name one of the claims, such as `{{lost.percent}}`. Skips comments. */
+/** Skips the YAML's comments. */
 export const findPlaceholdersInYaml = (text: string, claimIds: readonly string[]): readonly TypedPlaceholder[] => {
   const found: TypedPlaceholder[] = []
   visit(parseDocument(text), {

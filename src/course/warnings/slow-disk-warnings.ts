@@ -5,11 +5,8 @@ import { parseStaticNodeSet } from '../../lab/definition/resolve-nodes.ts'
 import type { NodeSpec } from '../../sim/spec.ts'
 
 /**
- * Warns about each node that has a slow disk (`syncMs`) and acknowledges writes before they are durable. It checks the
- * initial settings, and each change of a single knob.
- *
- * The lab may be meant to show such writes being lost, so nothing is thrown. Each LabError only carries a warning's
- * text and its place in the file.
+ * A node with a slow disk that acknowledges writes before they are durable gets only a warning, because the lab may be
+ * meant to show them being lost. Checks the initial settings, and each change of a single knob.
  */
 export const slowDiskWarnings = (lab: Lab): readonly LabError[] => {
   const slowEntries = Object.entries(lab.definition.nodes).filter(([, { syncMs = 0 }]) => syncMs !== 0)

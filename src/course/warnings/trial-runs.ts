@@ -8,13 +8,6 @@ import { RunView } from '../../lab/run/run-view.ts'
 import { advanceRunByOneEvent, letTimePassUntil } from '../../lab/run/scheduler.ts'
 import { puzzleTimeLimitUs, timedKeyPressesIn } from '../../lab/tasks/puzzle.ts'
 
-/**
- * Returns the inputs of every run that a lab file describes:
- * - the solution and the wrong attempts of each goal;
- * - the run of each prediction;
- * - the runs of each claim, with one variant per choice of knob settings;
- * - each scenario of a `hold` puzzle, with the knob settings of the puzzle's solution and of each wrong attempt.
- */
 export const runsDeclaredIn = ({ goals, predictions, claims, puzzle }: Lab): readonly RunInputs[] => [
   ...goals.flatMap(({ solution, wrongAttempts }) => [solution, ...wrongAttempts]),
   ...predictions.map(({ run }) => run),
@@ -24,10 +17,7 @@ export const runsDeclaredIn = ({ goals, predictions, claims, puzzle }: Lab): rea
   ),
 ]
 
-/**
- * Generates runs that press each of the lab's `keys` once, to discover facts and notes that appear only after a key
- * press. There is one run with the initial settings, and one for each value of each knob.
- */
+/** Some facts and notes appear only after a key press. */
 const keyPressRunsOf = ({ keys, knobs, names, openAtMs, untilUs }: Lab): readonly RunInputs[] => {
   const gapMs = Math.max(0, untilUs / 1000 - openAtMs) / (keys.length + 1)
   const presses = keys.map(({ letter }, index) => `${letter}@${Math.round(openAtMs + (index + 0.5) * gapMs)}`)
@@ -36,7 +26,7 @@ const keyPressRunsOf = ({ keys, knobs, names, openAtMs, untilUs }: Lab): readonl
   return [{}, ...settings].map(setting => ({ settings: setting, commands }))
 }
 
-/** The runs that a lab and its pages (`extraRuns`) describe, and those that press every key. */
+/** `extraRuns` are those of a lesson's pages. */
 export const trialRunsOf = (lab: Lab, extraRuns: readonly RunInputs[]): readonly RunInputs[] => [
   ...runsDeclaredIn(lab),
   ...extraRuns,

@@ -37,10 +37,7 @@ const knownNames = (lab: Lab, observed: ObservedNames): Record<Reference['kind']
   }
 }
 
-/**
- * Whether `name` is in `known`. A client reports its open requests as facts `alice#1`, `alice#2` and so on, so if
- * `alice#1` is known, any number is accepted.
- */
+/** A client reports its open requests as the facts `alice#1`, `alice#2` and so on, so any number is accepted. */
 const isKnown = ({ kind, name }: Reference, known: readonly string[]): boolean =>
   kind === 'message'
     ? known.some(label => label.startsWith(name))
@@ -56,10 +53,7 @@ const COMPLAINTS: Readonly<Record<Reference['kind'], string>> = {
   story: 'the story has no event',
 }
 
-/**
- * Finds likely typos: the `references` whose name (of a fact, data key or story event) is never seen when the lab is
- * simulated. Each gets a warning message. `extraRuns` are further runs to try, such as those of a lesson's pages.
- */
+/** A name that is never seen when the lab is simulated is probably a typo. */
 export const findUnknownNames = <T extends Reference>(
   lab: Lab,
   references: readonly T[],

@@ -10,10 +10,7 @@ import type { ProtocolWithOptions } from '../../protocols/options.ts'
 import { protocolsByName } from '../../protocols/registry.ts'
 import { runsDeclaredIn } from './trial-runs.ts'
 
-/**
- * One place where a lab file sets a protocol option. `roles` names the entries of the file's `roles` that it applies
- * to.
- */
+/** One place where a lab file sets a protocol option. */
 interface OptionSetting {
   readonly roles: readonly string[]
   readonly option: string
@@ -76,7 +73,6 @@ const destinationsOf = (lab: Lab): readonly string[] => [
   ]),
 ]
 
-/** Reports each protocol option in a lab file that names a node or address that the lab does not have. */
 export const unknownNodeWarnings = (lab: Lab): readonly LabError[] => {
   const known = destinationsOf(lab)
   return optionSettingsOf(lab).flatMap(setting => {

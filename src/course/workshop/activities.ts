@@ -7,22 +7,17 @@ import type { ChosenCourse } from './chosen-course.ts'
 import { type PageWithDuration, type PastWorkshopEvents, pagesWithDurationsOf } from './page-times.ts'
 import { WORKSHOP_PLANNING_MINUTES } from './times.ts'
 
-/** The part of a workshop that is spent on a lesson's pages, or on the puzzle that ends the lesson. */
 export interface LessonOrPuzzleActivity {
   readonly kind: 'lesson' | 'puzzle'
   readonly lesson: Lesson
   /** The lesson's 1-based position in the workshop. */
   readonly number: number
   readonly pages: readonly PageWithDuration[]
-  /**
-   * True if the lesson was split in two because the workshop runs out of time. Set on both parts: the first is in
-   * `WorkshopPlan.schedule`, and the second in `WorkshopPlan.leftOut`.
-   */
+  /** Set on both parts of a lesson that was split for lack of time, in the plan's `schedule` and `leftOut`. */
   readonly isPartialLesson?: boolean
   readonly minutes: number
 }
 
-/** One thing that a workshop can spend time on. */
 export type WorkshopActivity =
   | LessonOrPuzzleActivity
   | {
@@ -41,14 +36,10 @@ export type WorkshopActivity =
 export const totalMinutes = (parts: readonly { readonly minutes: number }[]): number =>
   sum(parts.map(({ minutes }) => minutes))
 
-/**
- * The course's exercises, except those of a project. A project is a series of exercises that takes hours, which is too
- * long to add to a workshop unasked.
- */
+/** A project takes hours, which is too long to add to a workshop unasked. */
 const nonProjectExercises = ({ index }: ChosenCourse): readonly ExerciseSummary[] =>
   index.exercises.filter(({ project }) => project === undefined)
 
-/** The `candidates` that belong to this lesson, as activities with added time for discussing each. */
 const exerciseActivitiesOfLesson = (
   afterLessonId: string,
   candidates: readonly ExerciseSummary[],
@@ -63,10 +54,7 @@ const exerciseActivitiesOfLesson = (
       return { kind: 'exercise', exercise, number, afterLessonId, minutes: minutes + WORKSHOP_PLANNING_MINUTES.debrief }
     })
 
-/**
- * Everything that a workshop on `course` could do if time were unlimited. Each lesson is followed by its puzzle and its
- * exercises. Page times measured in `pastWorkshop` replace the estimates.
- */
+/** Everything that a workshop could do if time were unlimited. Times measured in `pastWorkshop` replace estimates. */
 export const candidateActivitiesOf = (
   course: ChosenCourse,
   pastWorkshop: PastWorkshopEvents,
@@ -85,11 +73,8 @@ export const candidateActivitiesOf = (
 }
 
 /**
- * The exercises that can fill spare time in a workshop that gets as far as `lesson`: those of that lesson and of all
- * earlier ones. The most recently taught lesson comes first. Exercises of a project are left out, because a project
- * takes hours.
- *
- * The order of lessons comes from `fullIndex`, because `course` may list only the workshop's lessons.
+ * Exercises to fill spare time, those of the most recently taught lesson first. The order of lessons comes from
+ * `fullIndex`, because `course` may list only the workshop's lessons.
  */
 export const exerciseActivitiesUpToLesson = (
   lesson: string,
@@ -101,19 +86,11 @@ export const exerciseActivitiesUpToLesson = (
   return coveredIds.flatMap(id => exerciseActivitiesOfLesson(id, nonProjectExercises(course), course))
 }
 
-/**
- * The numbers of the incidents (simulated outages) that the activity's lesson pages ask the learner to solve. A page
- * sets that task with a line such as `incidents: 1 2 3`. Only lessons and puzzles have pages.
- */
 export const incidentNumbersOnPagesOf = (activity: WorkshopActivity): readonly number[] =>
   'pages' in activity
     ? activity.pages.flatMap(({ page: { task } }) => (task.kind === 'incidents' ? task.incidents.map(Number) : []))
     : []
 
-/**
- * Creates an activity for each incident, except those that a lesson page in `activities` already asks the learner to
- * solve.
- */
 export const activitiesForUnusedIncidents = (activities: readonly WorkshopActivity[]): readonly WorkshopActivity[] => {
   const allNumbers = INCIDENT_CAUSES.map((_, at) => at + 1)
   const usedNumbers = activities.flatMap(incidentNumbersOnPagesOf)

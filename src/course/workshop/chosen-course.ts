@@ -48,13 +48,11 @@ type ErrorFactory = (key: string, sentence: string) => ContentError
  * is wrapped in a `Course`, so that the screens need to handle only one type.
  */
 export interface ChosenCourse extends Course {
-  /** The title to show for the material. If absent, `titleOfChosenCourse` uses the tracks' titles. */
+  /** The default is the tracks' titles. */
   readonly title?: string
   /**
-   * True if the user has specified the exact pages and exercises, through a workshop file, a route, or a list of
-   * lessons such as `cap:1-3`.
-   * - If true, `planWorkshop` takes the pages in order until time runs out.
-   * - If false or absent, `planWorkshop` may skip pages to fit in more lessons.
+   * True if the user has specified the exact pages. `planWorkshop` then takes them in order until time runs out,
+   * instead of skipping pages to fit in more lessons.
    */
   readonly hasFixedSequence?: boolean
   /**
@@ -63,17 +61,11 @@ export interface ChosenCourse extends Course {
    * `NO_PRECEDING_LESSON_ID`.
    */
   readonly listedExercises?: readonly ExerciseSummary[]
-  /**
-   * The ids of the exercises that were loaded from the folder of the workshop file, because the course does not have
-   * them. Absent unless the user named a workshop file that lists exercises.
-   */
+  /** The exercises that were loaded from the workshop file's folder. Absent unless that file lists exercises. */
   readonly localExerciseIds?: readonly string[]
 }
 
-/**
- * Returns a copy of the course whose index lists only `lessons`. Routes are removed from the index, because they lead
- * to unlisted lessons.
- */
+/** Routes are removed from the index, because they lead to unlisted lessons. */
 const courseWithOnlyLessons = (course: Course, title: string, lessons: readonly Lesson[]): Course => ({
   ...course,
   index: {
@@ -94,7 +86,6 @@ const unlockCodeOf = (lesson: Lesson, pageName: number | string): string =>
     .slice(0, 3)
     .join('')
 
-/** Makes the pages that a workshop file's entry lists under `pages` or `locked` non-optional. */
 const withListedPagesOnMainPath = (lesson: Lesson, { pages: wanted = [], locked = [] }: Entry): Lesson =>
   promoteToMainPath(
     lesson,
@@ -105,9 +96,8 @@ const hasLesson = ({ index }: Course, id: string | undefined): boolean =>
   allLessons(index).some(lesson => lesson.id === id)
 
 /**
- * Moves exercises to the end of `chosen` if the lesson that they should follow does not exist in `sourceCourse`, the
- * course from which `chosen` was taken. For example, an exercise in a user's own course may be set to follow one of
- * netsplit's built-in lessons.
+ * An exercise in a user's own course may follow a lesson that the course lacks, such as a built-in one. `sourceCourse`
+ * is the course from which `chosen` was taken.
  */
 const withExercisesOfUnknownLessonsAtEnd = (chosen: ChosenCourse, sourceCourse: Course = chosen): ChosenCourse => {
   const after = allLessons(chosen.index).at(-1)?.id ?? NO_PRECEDING_LESSON_ID
@@ -117,10 +107,7 @@ const withExercisesOfUnknownLessonsAtEnd = (chosen: ChosenCourse, sourceCourse: 
   return { ...chosen, index: { ...chosen.index, exercises } }
 }
 
-/**
- * Loads the exercises that a workshop file lists but the course does not have. They are looked for in the workshop
- * file's own folder.
- */
+/** Exercises that the course does not have are looked for in the workshop file's own folder. */
 const readLocalExercises = (
   path: string,
   entries: readonly Entry[],
@@ -195,8 +182,7 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
     )
     // In a lesson that was rebuilt, a locked page may once have been chosen as the other half of a prediction.
     if (hasAliases(lesson)) wanted?.push(...(locked ?? []))
-    // Lock everything from each `locked` page onwards, up to the next `locked` page, with the same unlock code. Do this
-    // before `inReadingOrder` reorders the pages, so that optional pages get the code of their original position.
+    // Lock the pages before `inReadingOrder`, so that optional pages get the code of their original position.
     const pages = lesson.pages.map((page, at): Page => {
       const skipped = wanted !== undefined && !isPageShown(page, at, wanted)
       const [unlockCode, ...otherUnlockCodes] = (entry.locked ?? [])
@@ -221,7 +207,7 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
   return { ...workshop, index, exercises: () => known, localExerciseIds: localExercises.map(({ id }) => id) }
 }
 
-/** Reads a single lesson. Its folder can be anywhere, so its id comes from `id:` in lesson.md, not from the path. */
+/** The folder can be anywhere, so the id comes from `id:` in lesson.md, not from the path. */
 const readSingleLesson = (folder: string, course: Course): Course => {
   const files = readLessonFiles('', folder)
   const id = /^id: *["']?([\w/-]+)/m.exec(files.lesson.text)?.[1] ?? ''
@@ -233,25 +219,22 @@ const readSingleLesson = (folder: string, course: Course): Course => {
   return courseWithOnlyLessons({ ...course, index, glossary: () => shared.glossary }, 'Your lesson', [lesson])
 }
 
-/** Loads a course that the user wrote. A course without lessons becomes a workshop made of all its exercises. */
+/** A course without lessons becomes a workshop made of all its exercises. */
 const readOwnCourse = (folder: string, bundled: Course): ChosenCourse => {
   const course = withExercisesOfUnknownLessonsAtEnd(loadCourseFolder(folder, createLabEvaluator(), { bundled }))
   if (allLessons(course.index).length > 0) return course
   return { ...course, title: 'Your exercises', hasFixedSequence: true, listedExercises: course.index.exercises }
 }
 
-/**
- * The path that a command-line argument refers to, without a suffix that selects lessons, such as `:1-3`. For a
- * lesson.md or course.yaml, this is the folder that contains it.
- */
+/** Without a suffix such as `:1-3`. For a lesson.md or course.yaml, the path is that of its folder. */
 export const pathOfCourseArgument = (argument: string): string => {
   const { base } = splitOffSelectionSuffix(argument)
   return ['lesson.md', 'course.yaml'].includes(basename(base).toLowerCase()) ? dirname(base) : base
 }
 
 /**
- * Presents a route as a course without exercises, so that a workshop can teach it. A short workshop may stop early but
- * must not skip pages, because the text that a route adds to a page assumes that the earlier pages were read.
+ * A short workshop may stop early but must not skip pages, because the text that a route adds to a page assumes that
+ * the earlier pages were read.
  */
 const routeCourse = ({ title, stops }: Route, course: Course): ChosenCourse => {
   const lessons = stops.map(stop => excerptForRouteStop(stop, course.lesson(stop.lesson)))
@@ -287,19 +270,10 @@ const namedCourse = (name: string, course: Course): ChosenCourse => {
   )
 }
 
-/**
- * The heading for a `ChosenCourse`: its own title if it has one, as a workshop file does, or else its tracks' titles.
- */
 export const titleOfChosenCourse = ({ title, index }: ChosenCourse): string =>
   title ?? index.tracks.map(track => track.title).join(', ')
 
-/**
- * Narrows a course to the lessons and exercises in `selectionText`. For example, `2.4-6.e1` selects lesson 2, lessons 4
- * to 6, and exercise 1.
- *
- * Throws ContentError if the text is invalid or the course `hasFixedSequence`. The error quotes `wholeArgument`, the
- * command-line argument as the user typed it.
- */
+/** `2.4-6.e1` selects lessons 2 and 4 to 6, and exercise 1. Throws a ContentError that quotes `wholeArgument`. */
 export const narrowCourseToSelection = (
   course: ChosenCourse,
   selectionText: string,
@@ -312,7 +286,6 @@ export const narrowCourseToSelection = (
     )
   const { lessons, exercises } = resolveWorkshopSelection(selectionText, course, wholeArgument)
   const ids = lessons.map(({ id }) => id)
-  // Place each exercise after its own lesson. If that lesson is not selected, use the last selected lesson.
   const precedingLessonOf = ({ after }: ExerciseSummary): string | undefined =>
     ids.find(id => id === after) ?? ids.at(-1)
   const listedExercises = ids.flatMap(id =>
@@ -332,11 +305,8 @@ export const narrowCourseToSelection = (
 }
 
 /**
- * Builds a course that contains only what a command-line argument names. The argument can be:
- * - the id of a track, route or lesson in `fullCourse`;
- * - the path of a workshop file, or of a lesson or course that the user wrote.
- *
- * A suffix narrows the result further: `fallacies:1-3` is the first three lessons of the track `fallacies`.
+ * `argument` is the id of a track, route or lesson, or the path of a workshop file, lesson or course. A suffix narrows
+ * the result: `fallacies:1-3` is the first three lessons of that track.
  */
 export const resolveChosenCourse = (argument: string, fullCourse: Course): ChosenCourse => {
   const { base, selection } = splitOffSelectionSuffix(argument)

@@ -6,30 +6,23 @@ import type { Page } from '../lesson/page.ts'
 import { displayedPageNumber } from './counted-pages.ts'
 import { median, minutesOnPages, WORKSHOP_PLANNING_MINUTES } from './times.ts'
 
-/** A page, with the time that a workshop allows for it. */
 export interface PageWithDuration {
   readonly page: Page
-  /**
-   * The page's number on the participants' screens. It can differ from `page.number`, for example because a shortened
-   * lesson numbers its remaining pages 1, 2, 3.
-   */
+  /** The number on the participants' screens, which can differ from `page.number`. */
   readonly displayedNumber: number
-  /** The whole minutes that a workshop allows for the page, at least 1. */
+  /** Whole minutes, at least 1. */
   readonly minutes: number
   /** Whether `minutes` is based on how long the participants of an earlier workshop took, rather than estimated. */
   readonly isMeasured: boolean
 }
 
-/**
- * The progress events of an earlier workshop, one list for each participant. They show how long each page really takes.
- * Empty if there was no such workshop.
- */
+/** One list for each participant of an earlier workshop. Empty if there was none. */
 export type PastWorkshopEvents = readonly (readonly ProgressEvent[])[]
 
 /** A stop has one sentence, and a plain page about four. */
 const WEIGHT_OF_STOP = 0.25
 
-/** A heuristic for how long pages take: a plain page or a question counts 1, a goal or puzzle 3, and an incident 6. */
+/** A heuristic for how long pages take, in plain pages. */
 export const weightOfPages = (lesson: Lesson, pages: readonly Page[]): number => {
   const weight = (page: Page): number =>
     page.task.kind === 'incidents'
@@ -40,29 +33,22 @@ export const weightOfPages = (lesson: Lesson, pages: readonly Page[]): number =>
   return sum(pages.map(page => weight(page) + WEIGHT_OF_STOP * (page.stops?.length ?? 0)))
 }
 
-/** Estimates the time for `pages` as a share of the lesson's `minutes`, which is the time for its main path. */
+/** A share of the lesson's `minutes`, which is the time for its main path. */
 export const selfStudyMinutesOfPages = (lesson: Lesson, pages: readonly Page[]): number =>
   weightOfPages(lesson, pages) * (lesson.minutes / weightOfPages(lesson, mainPath(lesson.pages)))
 
-/** The minutes that a learner working alone needs for a lesson. For an excerpt, only the pages that it shows count. */
+/** For an excerpt, only the pages that it shows count. */
 export const selfStudyMinutes = (lesson: Lesson): number => {
   if (!lesson.isExcerpt) return lesson.minutes
   const shownPages = lesson.pages.filter(({ skipped }) => !skipped)
   return Math.round(selfStudyMinutesOfPages(lesson, shownPages))
 }
 
-/**
- * Returns the lesson's pages, each with the minutes that a workshop should allow for the page. Leaves out optional
- * pages, and pages that were not chosen for the workshop (`skipped`).
- *
- * The minutes are the median time that the participants of `pastWorkshop` took, or an estimate if nobody finished the
- * page. For a prediction, time for a discussion is added unless the measured time already includes a discussion.
- */
+/** A page gets the median time that the participants of `pastWorkshop` took, or an estimate if nobody finished it. */
 export const pagesWithDurationsOf = (lesson: Lesson, pastWorkshop: PastWorkshopEvents): readonly PageWithDuration[] => {
   const people = pastWorkshop.map(events => ({
     spent: minutesOnPages(events, lesson),
-    // In a workshop, participants vote on a prediction, discuss it with a neighbour and vote again. A second vote
-    // therefore shows that the discussion took place.
+    // Participants vote again after discussing a prediction, so a second vote shows that the discussion took place.
     discussed: events.flatMap(event =>
       event.kind === 'predicted' && event.lesson === lesson.id && event.vote === 2 ? event.prediction : [],
     ),

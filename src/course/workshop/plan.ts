@@ -14,13 +14,9 @@ import { minutesForCorePages, selectActivitiesWithinBudget } from './select-acti
 import { formatWorkshopSelection } from './selection.ts'
 import { WORKSHOP_PLANNING_MINUTES } from './times.ts'
 
-/**
- * An activity with its place in the timetable. `at` is its start, in minutes from the start of the workshop.
- * `isOptional` is true if the activity was added to fill spare time.
- */
+/** `at` is in minutes from the start of the workshop. An optional activity was added to fill spare time. */
 export type ScheduledActivity = WorkshopActivity & { readonly at: number; readonly isOptional: boolean }
 
-/** The timetable of a workshop that lasts `minutes`. */
 export interface WorkshopPlan {
   readonly minutes: number
   /** Everything between the welcome and the closing. Empty if nothing fits. */
@@ -28,29 +24,20 @@ export interface WorkshopPlan {
   /** The lessons, remainders of lessons, puzzles and exercises for which there is no time. */
   readonly leftOut: readonly WorkshopActivity[]
   readonly spareMinutes: number
-  /**
-   * The text that tells `netsplit learn` which pages to show, such as `1c` (the core pages of lesson 1) in `netsplit
-   * learn fallacies:1c`. Set only if the plan leaves out some pages.
-   */
+  /** For example the `1c` of `netsplit learn fallacies:1c`. Set only if the plan leaves out some pages. */
   readonly selection?: string
-  /**
-   * How long the workshop would have to be to cover the core pages of every lesson, except the lessons that their
-   * author marks as `supplementary`. Set only if the workshop is shorter than that.
-   */
+  /** Does not count `supplementary` lessons. Set only if the workshop is shorter than this. */
   readonly workshopMinutesToCoverCorePages?: number
 }
 
-/** Activities, divided into those that fit into the time and those that do not. */
 interface ActivitySplit {
   readonly taken: readonly WorkshopActivity[]
   readonly leftOut: readonly WorkshopActivity[]
 }
 
-/** A shorter workshop has no break. */
 const MIN_MINUTES_FOR_BREAK = 60
-/** A workshop gets a break for every 80 minutes of its length: two from 160 minutes, three from 240, and so on. */
+/** Two breaks from 160 minutes, three from 240, and so on. */
 const MINUTES_PER_BREAK = 80
-/** In a workshop of at least this length, every break is a long one. */
 const MIN_MINUTES_FOR_LONG_BREAKS = 120
 
 /**
@@ -74,8 +61,8 @@ const split = (
 }
 
 /**
- * Takes the activities that fit, in order. A lesson that is too long ends the list, with as many of its pages as fit,
- * because what follows builds on it. Any other activity that is too long is skipped.
+ * A lesson that is too long ends the list, with as many of its pages as fit, because what follows builds on it. Any
+ * other activity that is too long is skipped.
  */
 const takeWhatFits = (candidates: readonly WorkshopActivity[], budgetMinutes: number): ActivitySplit => {
   const taken: WorkshopActivity[] = []
@@ -127,24 +114,17 @@ const breaksFor = (minutes: number): readonly WorkshopActivity[] =>
     }),
   )
 
-/** The time between the welcome and the closing, without the breaks. */
 const usableMinutes = (minutes: number): number =>
   minutes - WORKSHOP_PLANNING_MINUTES.welcome - WORKSHOP_PLANNING_MINUTES.closing - totalMinutes(breaksFor(minutes))
 
-/**
- * The length of the shortest workshop that lasts at least `minMinutes` and leaves `neededMinutes` for activities. Each
- * length is tried in turn, because a longer workshop may gain a break and so leave less time.
- */
+/** Each length is tried in turn, because a longer workshop may gain a break and so leave less time. */
 const shortestWorkshopFor = (neededMinutes: number, minMinutes = 1): number => {
   let length = minMinutes
   while (usableMinutes(length) < neededMinutes) length++
   return length
 }
 
-/**
- * The length of the shortest workshop that covers everything in `course`, including the welcome, the breaks and the
- * closing. Page times measured in `pastWorkshop` replace the estimates.
- */
+/** Includes the welcome, the breaks and the closing. */
 export const workshopMinutesToCoverAll = (course: ChosenCourse, pastWorkshop: PastWorkshopEvents): number =>
   shortestWorkshopFor(totalMinutes(candidateActivitiesOf(course, pastWorkshop)))
 
@@ -169,10 +149,7 @@ const buildPlan = (
   }
 }
 
-/**
- * A key for comparing activities. A lesson has the same key however many of its pages are included. Incidents and
- * breaks are identified by their kind alone.
- */
+/** A lesson has the same key however many of its pages are included. Incidents and breaks go by their kind alone. */
 const keyOf = (activity: WorkshopActivity): string =>
   `${activity.kind} ${'pages' in activity ? activity.lesson.id : activity.kind === 'exercise' ? activity.exercise.id : ''}`
 
@@ -188,11 +165,8 @@ const pageCount = (activities: readonly WorkshopActivity[]): number =>
   sum(activities.map(activity => ('pages' in activity ? activity.pages.length : 0)))
 
 /**
- * Builds the timetable for a workshop that lasts `minutes`. Leaves out material if there is too much, and adds optional
- * exercises and incidents if there is time to spare.
- *
- * `course` holds only the lessons that the instructor has chosen, such as one track, whereas `fullIndex` lists all
- * available lessons. Page times measured in `pastWorkshop` replace the estimates.
+ * Leaves out material if there is too much, and adds optional exercises and incidents if there is time to spare.
+ * `course` holds only the chosen lessons, whereas `fullIndex` lists all of them.
  */
 export const planWorkshop = (
   course: ChosenCourse,
@@ -202,7 +176,6 @@ export const planWorkshop = (
 ): WorkshopPlan => {
   const candidates = candidateActivitiesOf(course, pastWorkshop)
   const budgetMinutes = usableMinutes(minutes)
-  // Builds the plan, and fills any spare time with optional exercises and incidents.
   const buildPlanAndFillSpareTime = (activitySplit: ActivitySplit): WorkshopPlan => {
     const lastLessonActivity = activitySplit.taken.findLast(
       (activity): activity is LessonOrPuzzleActivity => 'pages' in activity,
@@ -211,8 +184,7 @@ export const planWorkshop = (
       exerciseActivitiesUpToLesson(lastLessonActivity?.lesson.id ?? '', course, fullIndex),
       candidates,
     )
-    // Add no optional activities if nothing from the course fits. The schedule must then stay empty, so that
-    // `netsplit teach` reports that the workshop is too short.
+    // If nothing from the course fits, the schedule must stay empty, so that `netsplit teach` reports it.
     const minutesLeft = activitySplit.taken.length > 0 ? budgetMinutes - totalMinutes(activitySplit.taken) : 0
     return buildPlan(
       minutes,
@@ -225,8 +197,8 @@ export const planWorkshop = (
 
   const selection = selectActivitiesWithinBudget(course, candidates, budgetMinutes, pastWorkshop)
   const selectionText = formatWorkshopSelection(selection)
-  // Derive the activities from `selectionText`, such as `1c.2-3`, because participants will pass that string to
-  // `netsplit learn`. This guarantees that the participants see the same pages as the plan lists.
+  // Participants will pass `selectionText` to `netsplit learn`, so derive the activities from it too. They then see the
+  // same pages as the plan lists.
   const selectedActivities =
     selection.lessons.length === 0
       ? []

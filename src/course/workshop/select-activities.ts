@@ -18,10 +18,6 @@ interface NumberedLesson {
 const numberedLessons = (course: Course): readonly NumberedLesson[] =>
   allLessons(course.index).map(({ id }, at) => ({ lesson: course.lesson(id), number: at + 1 }))
 
-/**
- * The lessons that a short workshop should cover, which are those not marked `supplementary`. If every lesson is
- * marked, returns them all.
- */
 const mainLessonsOf = (lessons: readonly NumberedLesson[]): readonly NumberedLesson[] => {
   const mainLessons = lessons.filter(({ lesson }) => !lesson.supplementary)
   return mainLessons.length > 0 ? mainLessons : lessons
@@ -30,10 +26,7 @@ const mainLessonsOf = (lessons: readonly NumberedLesson[]): readonly NumberedLes
 const minutesFor = (lesson: Lesson, selection: SelectedLesson, pastWorkshop: PastWorkshopEvents): number =>
   totalMinutes(pagesWithDurationsOf(applyLessonSelection(lesson, selection), pastWorkshop))
 
-/**
- * How many minutes a workshop needs for the core pages (the short version) of all lessons that are not marked
- * `supplementary`. It uses the page times measured in `pastWorkshop`, where there are any.
- */
+/** Does not count `supplementary` lessons. */
 export const minutesForCorePages = (course: Course, pastWorkshop: PastWorkshopEvents): number =>
   sum(
     mainLessonsOf(numberedLessons(course)).map(({ lesson, number }) =>
@@ -57,8 +50,8 @@ class WorkshopSelectionBuilder {
   }
 
   /**
-   * Selects the pages of a lesson that `pageFilter` describes, in place of those selected from it so far. Returns
-   * false, and changes nothing, if that would exceed the budget or add less than `minAddedMinutes`.
+   * Replaces the pages selected from the lesson so far. Returns false, and changes nothing, if that would exceed the
+   * budget or add less than `minAddedMinutes`.
    */
   #trySelect(
     { lesson, number }: NumberedLesson,

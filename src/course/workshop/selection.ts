@@ -8,26 +8,20 @@ import { toSelectedPage } from '../lesson/selected-page.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { Course } from '../loading/load.ts'
 
-/**
- * A lesson chosen for a workshop. By default, the workshop shows the whole lesson. The two optional fields shorten the
- * lesson, and can be combined: `{withCorePages: true, upToPage: 3}` shows pages 1 to 3 plus any later core pages.
- */
+/** The whole lesson by default. `{withCorePages: true, upToPage: 3}` shows pages 1 to 3 plus any later core pages. */
 export interface SelectedLesson {
   /** The lesson's 1-based position among the lessons being selected from, such as those of a track. */
   readonly number: number
   /** Includes the core pages, which are the lesson's short version. */
   readonly withCorePages?: boolean
-  /** If set, selects the lesson's pages from the start up to and including the page with this `Page.number`. */
+  /** A `Page.number`, inclusive. */
   readonly upToPage?: number | undefined
 }
 
-/**
- * The lessons and exercises chosen for a workshop, by number. Participants pass the selection on the command line. For
- * example, `netsplit learn fallacies:1-3.e2` opens lessons 1 to 3 and exercise 2 of the track `fallacies`.
- */
+/** Participants pass the selection on the command line, as in `netsplit learn fallacies:1-3.e2`. */
 export interface WorkshopSelection {
   readonly lessons: readonly SelectedLesson[]
-  /** The selected exercises, as 1-based positions in the course's `index.exercises`. */
+  /** 1-based positions in the course's `index.exercises`. */
   readonly exercises: readonly number[]
 }
 
@@ -55,26 +49,20 @@ export const formatWorkshopSelection = ({ lessons, exercises }: WorkshopSelectio
   ].join('.')
 }
 
-/**
- * Shortens a lesson to the pages that a workshop has selected: all pages up to `upToPage`, plus the core pages if
- * `withCorePages` is set. The shortened lesson has no puzzle, and its pages are renumbered from 1.
- *
- * Returns the lesson unchanged if neither option is set.
- */
+/** A shortened lesson has no puzzle, and its pages are renumbered from 1. */
 export const applyLessonSelection = (lesson: Lesson, { withCorePages, upToPage }: SelectedLesson): Lesson => {
   if (!withCorePages && upToPage === undefined) return lesson
   const pagesBeforePuzzle = mainPathWithoutPuzzle(lesson.pages)
   const firstPages = pagesBeforePuzzle.slice(0, pagesBeforePuzzle.findIndex(({ number }) => number === upToPage) + 1)
   const corePages = withCorePages ? corePagesOf(lesson) : []
   const laterCorePages = corePages.filter(({ pageId }) => !firstPages.some(({ id }) => id === pageId))
-  // Select `firstPages` by id alone, without any `introduction`. An `introduction` is a text that tells the reader what
-  // happened on skipped pages, and nothing is skipped before or between `firstPages`.
+  // An `introduction` makes up for skipped pages, and nothing is skipped before or between `firstPages`.
   const firstPagesWithoutIntroductions = firstPages.map(({ id }) => toSelectedPage(id))
   const kept = [...firstPagesWithoutIntroductions, ...laterCorePages]
   const skipsOnlyPuzzle = pagesBeforePuzzle.every(({ id }) => kept.some(({ pageId }) => pageId === id))
   if (!skipsOnlyPuzzle) return excerptOf(lesson, kept)
-  // Hide only the puzzle. Avoid `excerptOf`, because reading an excerpt never counts as finishing the lesson.
-  // `isRenumbered` makes the screen count only visible pages, so that the total in "page 3 of 9" excludes the puzzle.
+  // Avoid `excerptOf`, because reading an excerpt never counts as finishing the lesson. `isRenumbered` keeps the puzzle
+  // out of the total in "page 3 of 9".
   const pages = lesson.pages.map(page => ({ ...page, skipped: page.task.kind === 'puzzle' }))
   return { ...lesson, pages, isRenumbered: true }
 }
@@ -94,11 +82,8 @@ const LESSON_RANGE = /^(\d{1,3})(?:-(\d{1,3}))?(c)?(?:p(\d{1,3}))?$/
 const EXERCISE = /^e(\d{1,3})$/
 
 /**
- * Returns the lessons and exercises of `course` that `selectionText` lists. The text is a dot-separated list:
- * `1-3.4c.5p2.e1` means lessons 1 to 3, the core pages of lesson 4, lesson 5 up to page 2, and exercise 1.
- *
- * Throws ContentError if the list does not match `course`. In place of a file name, the error quotes `wholeArgument`,
- * the command-line argument that contains the list, such as `fallacies:1-3`.
+ * The inverse of `formatWorkshopSelection`. If the text does not match `course`, throws a ContentError that quotes
+ * `wholeArgument`, such as `fallacies:1-3`.
  */
 export const resolveWorkshopSelection = (
   selectionText: string,

@@ -2,7 +2,6 @@ import type { ProgressEvent } from '../learner/progress-event.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import { findPageById } from '../lesson/page-aliases.ts'
 
-/** The fixed durations, minimums and allowances that a workshop plan uses. */
 export const WORKSHOP_PLANNING_MINUTES = {
   welcome: 5,
   /** For discussing a prediction with a neighbour. */
@@ -57,7 +56,6 @@ export const minutesOnPages = (events: readonly ProgressEvent[], lesson: Lesson)
   return new Map([...spent].filter(([page]) => readPages.has(page)))
 }
 
-/** The middle value, or the mean of the two middle values. Null for an empty list. */
 export const median = (numbers: readonly number[]): number | null => {
   const sorted = numbers.toSorted((a, b) => a - b)
   const [low, high] = [sorted[Math.ceil(sorted.length / 2) - 1], sorted[Math.floor(sorted.length / 2)]]

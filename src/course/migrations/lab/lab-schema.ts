@@ -47,10 +47,7 @@ const goal = z.looseObject({
 const gauge = z.strictObject({ say: z.string(), unit: z.string().optional(), measure: z.string(), most: z.number() })
 const chart = z.looseObject({ meter: z.string(), series: z.string(), gauges: z.array(gauge) }).partial()
 
-/**
- * The schema of a legacy lab file. It checks only the fields that the migration reads, and leaves the rest to the
- * current schema.
- */
+/** Checks only the fields that the migration reads, and leaves the rest to the current schema. */
 export const legacyLabSchema = labSchema
   // The legacy format did not have these fields.
   .omit({ map: true, titles: true, words: true, called: true, story: true, tradeoff: true, invariants: true })
@@ -62,12 +59,9 @@ export const legacyLabSchema = labSchema
       .partial()
       .optional(),
     knobs: byName(knob).default({}),
-    /**
-     * The displays that the legacy lab offered, such as `cluster` or `numbers`. The migration reads only `views[0]`: if
-     * that is `numbers`, the lesson's pages show the lab's charts by default.
-     */
+    /** Only `views[0]` is read: if it is `numbers`, the lesson's pages show the lab's charts by default. */
     views: names.optional(),
-    /** A legacy option for the layout of cards. It is accepted so that old files still load, but has no effect. */
+    /** Accepted so that old files still load, but has no effect. */
     factsFirst: z.boolean().optional(),
     /** Legacy indicator lights, which are no longer drawn. */
     lamps: z.array(z.strictObject({ say: z.string(), out: z.json() })).default([]),
@@ -82,9 +76,6 @@ export const legacyLabSchema = labSchema
     claims: z.array(z.looseObject({ id: z.string(), run, expect: z.json().optional() })).default([]),
   })
 
-/** A parsed lab file in the legacy format, that of netsplit's first release. */
 export type LegacyLabDefinition = z.infer<typeof legacyLabSchema>
-/** The overrides that a legacy lab applies while a knob has a certain value. */
 export type LegacyKnobOverrides = z.infer<typeof knobOverrides>
-/** How a legacy lab file describes a run, such as a goal's solution: knob settings and a script (`do`). */
 export type LegacyRunDefinition = z.infer<typeof run>

@@ -3,17 +3,10 @@ import type { ScheduledCommand } from '../../../lab/language/command.ts'
 import { formatScriptValue, ScriptError } from '../../../lab/language/scanner.ts'
 import { parseScript } from '../../../lab/language/script-text.ts'
 
-/**
- * Rewrites a legacy script in the current syntax. The legacy syntax also allowed `isolate` for `cut`, and `@after` for
- * `@when`.
- */
 export const migrateScript = (text: string): string =>
   text.replace(/\bisolate(?=\s*\()/g, 'cut').replace(/([@&]\s*)after(?=\s*\()/g, '$1when')
 
-/**
- * Parses a legacy script. An invalid script yields no commands and no error. The error is reported later, with its
- * position, when the migrated file is validated.
- */
+/** An invalid script is reported later, with its position, when the migrated file is validated. */
 export const parseLegacyScriptOrEmpty = (text: string): readonly ScheduledCommand[] => {
   try {
     return parseScript(migrateScript(text))
@@ -39,10 +32,7 @@ const FINDING_FIELDS = ['by', 'at', 'key', 'min', 'before', 'after']
 const OUTCOME_FIELDS = ['is', 'value', 'key', 'from', 'min']
 const COMPARISONS = Object.entries({ atLeast: '>=', atMost: '<=', is: '=' })
 
-/**
- * One shape of a condition in the legacy object syntax, such as `{ node: n1, is: leader }`: the field that identifies
- * the shape, the other fields that it may have, and a function that writes it as text.
- */
+/** One shape of a condition in the legacy object syntax, such as `{ node: n1, is: leader }`. */
 type ConditionShape = readonly [mainField: string, otherFields: readonly string[], text: (fields: JsonObject) => string]
 
 const CONDITION_SHAPES: readonly ConditionShape[] = [
@@ -75,11 +65,8 @@ const CONDITION_SHAPES: readonly ConditionShape[] = [
 ]
 
 /**
- * Converts a condition to the current text syntax. Besides text, the legacy format allowed two other forms:
- * - An object. For example, `{ node: n1, is: leader }` means `n1 is leader`.
- * - A list of conditions that must all hold.
- *
- * An object of unknown shape is written as JSON, which the current parser rejects.
+ * Besides text, the legacy format allowed an object, or a list of conditions that must all hold. An object of unknown
+ * shape is written as JSON, which the current parser rejects.
  */
 export const migrateCondition = (condition: Json): string => {
   if (typeof condition === 'string') return condition

@@ -13,47 +13,30 @@ import {
 import { type DropReasons, migratePredictionsGoalsAndClaims } from './predictions-goals-and-claims.ts'
 import type { UnsupportedInputs } from './unsupported-inputs.ts'
 
-/**
- * What was lost or changed when a legacy lab was migrated.
- *
- * Do not rename these fields, because the files `lessons/first-labs/*.yaml` contain saved reports.
- */
+/** Do not rename these fields, because the files `lessons/first-labs/*.yaml` contain saved reports. */
 export interface LabMigrationReport {
-  /** The knob values and key bindings that need a removed feature, and are therefore missing from the migrated lab. */
   readonly unsupportedInputs: UnsupportedInputs
-  /** Messages for the lab's author, each describing something that the migration dropped or changed. */
   readonly notes: readonly MigrationNotice[]
 }
 
-/** A lab's definition, with the report of its migration if it was written in the legacy format. */
 export type LabDefinitionWithMigrationReport = LabDefinition & { readonly migration?: LabMigrationReport }
 
-/**
- * A lab file that has been parsed as YAML, and migrated if it was in the legacy format. It has not yet been checked
- * against the current schema.
- */
+/** Parsed as YAML and migrated if necessary, but not yet checked against the current schema. */
 export interface UnvalidatedLab {
-  /** The lab's YAML. Even after a migration, `locate` returns lines of the file as its author wrote it. */
+  /** Even after a migration, `locate` returns lines of the file as its author wrote it. */
   readonly yaml: YamlFile
   /** Absent if the lab was already in the current format. */
   readonly migration?: LabMigrationReport
 }
 
-/**
- * A migrated lab. It also holds the original lab (`legacyLab`), whose goals and predictions are needed to migrate the
- * lesson's pages.
- */
+/** Keeps `legacyLab`, whose goals and predictions are needed to migrate the lesson's pages. */
 export interface MigratedLab extends UnvalidatedLab {
   readonly migration: LabMigrationReport
   readonly legacyLab: LegacyLabDefinition
-  /** For each goal, prediction or claim that was dropped, a sentence that names the removed feature that it needs. */
   readonly dropReasons: DropReasons
 }
 
-/**
- * Migrates the `network` section of a legacy lab file. Its `places` (named sets of nodes) become `groups`. Each
- * `between` entry, which links two places, becomes a `links` entry that lists the nodes of both.
- */
+/** `places` become `groups`, and each `between` entry becomes a link that lists the nodes of both places. */
 const migrateNetwork = (lab: LegacyLabDefinition, log: MigrationLog): object => {
   const { places, between = {}, links = {}, ...network } = lab.network ?? {}
   if (places === undefined) return {}
@@ -80,12 +63,7 @@ const migrateNetwork = (lab: LegacyLabDefinition, log: MigrationLog): object => 
   return { network: { ...network, links: Object.fromEntries(mergedLinks) }, groups: { ...groups, ...lab.groups } }
 }
 
-/**
- * Builds the `cards` section for a legacy lab. Each node's card gets a line for each data key that the lab uses, such
- * as `x`, and for each fact that `show` lists for the node's role.
- *
- * Also builds a `words` section (text replacements) that hides "no x", because legacy cards omitted missing keys.
- */
+/** The `words` hide "no x", because legacy cards omitted missing keys. */
 const migrateCards = (lab: LegacyLabDefinition): object => {
   const scripts = [
     lab.script ?? '',
@@ -114,7 +92,6 @@ const meterBars = (measure: string, max: unknown): readonly object[] => [
   { say: 'full scale', value: max },
 ]
 
-/** Migrates the charts of a legacy lab file. Its `meter`, `gauges` and `series` charts all become bar charts. */
 const migrateCharts = (lab: LegacyLabDefinition, log: MigrationLog): readonly object[] =>
   log.migrateList(['charts'], lab.charts, ({ scale, meter, most, series, gauges, ...chart }, path): object[] => {
     if (scale === 'log' || series)
@@ -137,7 +114,6 @@ const migratePrices = ({ prices }: LegacyLabDefinition, log: MigrationLog): obje
   return mapValues(prices.of, ({ say: _, ...price }) => price)
 }
 
-/** Adds a notice for what the screen no longer draws: indicator lights (`lamps`), and cards for clients. */
 const reportLostDisplays = ({ lamps, cards }: LegacyLabDefinition, log: MigrationLog): void => {
   for (const [at, { say, out }] of lamps.entries())
     log.addNotice(
@@ -149,16 +125,11 @@ const reportLostDisplays = ({ lamps, cards }: LegacyLabDefinition, log: Migratio
     log.addNotice('display-changed', ['cards'], `clients (${cards.join(', ')}) are drawn without cards`)
 }
 
-/**
- * Converts a lab file from the legacy format to the current format. Knob values, keys, goals, predictions and claims
- * that need a feature which netsplit no longer has are dropped, and the result lists them. Throws ContentError if the
- * file is not a valid legacy lab.
- */
+/** Whatever needs a removed feature is dropped, and listed in the result. Throws ContentError. */
 export const migrateLab = (original: YamlFile): MigratedLab => {
   const lab = parseYamlWithSchema(original, legacyLabSchema)
   const log = new MigrationLog(original)
-  // Keep the fields that exist only in the legacy format out of the migrated YAML. Later steps can still read them from
-  // the original `lab`, which is returned as `legacyLab`.
+  // These fields exist only in the legacy format.
   const { id: _id, views: _views, factsFirst: _factsFirst, show: _show, lamps: _lamps, ...rest } = lab
   reportLostDisplays(lab, log)
   const { sections, unsupportedInputs } = migrateNodesKnobsAndKeys(lab, log)

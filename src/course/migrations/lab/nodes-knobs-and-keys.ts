@@ -9,33 +9,28 @@ import { migrateApiProtocolFieldLists, migrateOption, REMOVED_PROTOCOLS } from '
 import { removedFeatureMessage, type UnsupportedInputs } from './unsupported-inputs.ts'
 
 /**
- * The stand-in for a removed protocol. A node that ran a removed protocol has to stay in the lab, because commands may
- * still name it. The node runs a name registry instead, which does nothing because nobody queries it.
+ * A node whose protocol was removed has to stay in the lab, because commands may still name it. A name registry that
+ * nobody queries does nothing.
  */
 const IDLE_PROTOCOL = 'name-registry'
 
 interface Context {
   readonly lab: LegacyLabDefinition
   readonly log: MigrationLog
-  /** Called when the YAML at `path` uses a feature that netsplit no longer has. May throw to reject the lab. */
+  /** May throw to reject the lab. */
   readonly onRemovedFeature: (path: YamlKeyPath, feature: string) => void
 }
 
-/** Expands a lab file's lists and ranges of nodes, such as `alice, n1..n3`, into single node ids. */
+/** Expands lists and ranges such as `alice, n1..n3`. */
 export const expandNodePatterns = (patterns: readonly string[]): readonly string[] =>
   patterns.flatMap(pattern => pattern.split(/\s*,\s*/)).flatMap(name => expandNodeRange(name) ?? name)
 
-/** The nodes of a legacy lab, with ranges such as `n1..n3` expanded. */
 export const legacyNodesOf = (
   lab: LegacyLabDefinition,
 ): readonly (LegacyLabDefinition['nodes'][string] & { readonly id: string })[] =>
   Object.entries(lab.nodes).flatMap(([pattern, node]) => expandNodePatterns([pattern]).map(id => ({ ...node, id })))
 
-/**
- * The name that an entry of `roles` (a configuration shared by several nodes) gets in the migrated lab. A role with the
- * same name as a node gets the suffix `-role`. Otherwise `NAME.option` under a knob's `set` could mean either the role
- * or the node.
- */
+/** A role with the name of a node gets a suffix, or `NAME.option` under a knob's `set` could mean either. */
 export const migratedRoleName = (lab: LegacyLabDefinition, role: string): string =>
   Object.hasOwn(lab.roles, role) && legacyNodesOf(lab).some(({ id }) => id === role) ? `${role}-role` : role
 
@@ -68,7 +63,6 @@ const migrateConfig = (
   )
 }
 
-/** The nodes that the lab cannot run because their protocol has been removed. */
 const nodesWithRemovedProtocol = (lab: LegacyLabDefinition): readonly { id: string; role: string; feature: string }[] =>
   legacyNodesOf(lab).flatMap(({ id, role }) => {
     const protocol = lab.roles[role]?.protocol ?? ''
@@ -78,7 +72,6 @@ const nodesWithRemovedProtocol = (lab: LegacyLabDefinition): readonly { id: stri
     return preventsRunning ? { id, role, feature: `the protocol ${protocol}` } : []
   })
 
-/** Whether a knob value takes the node `id` out of the lab. */
 const leavesOut = (overrides: LegacyKnobOverrides | undefined, id: string): boolean =>
   expandNodePatterns(overrides?.without ?? []).includes(id)
 
@@ -118,17 +111,10 @@ const migrateKnobOverrides = (
   }
 }
 
-/**
- * Maps each dropped knob value (`KNOB=VALUE`) or key (its letter) to the removed feature that it needed. For example,
- * `{ 'finds=dns': 'the protocol resolver' }` says that setting the knob `finds` to `dns` needed the removed protocol
- * `resolver`.
- */
+/** For example `{ 'finds=dns': 'the protocol resolver' }`. */
 type RemovedFeatures = UnsupportedInputs['removedFeatureByInput']
 
-/**
- * Migrates the knobs, and drops each knob value that needs a removed feature. Throws ContentError if a knob's initial
- * value would have to be dropped.
- */
+/** Drops each value that needs a removed feature. Throws ContentError if that is a knob's initial value. */
 const migrateKnobs = (context: Context): { knobs: object; droppedValues: RemovedFeatures } => {
   const droppedValues: Record<string, string> = {}
   const knobs = mapValues(context.lab.knobs, (knob, name) => ({
@@ -151,7 +137,6 @@ const migrateKnobs = (context: Context): { knobs: object; droppedValues: Removed
   return { knobs, droppedValues }
 }
 
-/** Migrates the keyboard bindings, and drops each binding whose script sets a knob to one of `droppedValues`. */
 const migrateKeyBindings = (
   { lab, log }: Context,
   droppedValues: RemovedFeatures,
@@ -181,11 +166,7 @@ const migrateRoles = (context: Context): object =>
     }),
   )
 
-/**
- * Builds the sections of the new lab file that describe the nodes and their controls. A knob value or keyboard binding
- * that needs a removed feature is dropped, and listed in `unsupportedInputs`. Throws ContentError if the lab cannot
- * even start without a removed feature.
- */
+/** Throws ContentError if the lab cannot even start without a removed feature. */
 export const migrateNodesKnobsAndKeys = (
   lab: LegacyLabDefinition,
   log: MigrationLog,

@@ -2,17 +2,10 @@ import type { Json } from '../../../kernel/json.ts'
 import type { ProtocolConfig } from '../../../lab/definition/lab.ts'
 import { protocolsByName } from '../../../protocols/registry.ts'
 
-/** The removed or renamed options of one protocol, grouped by how the migration treats them. */
 interface RemovedOptions {
-  /**
-   * Options that have become constants, each with the constant's value. A lab that sets another value still runs: it
-   * gets the constant and a notice.
-   */
+  /** A lab that sets another value still runs: it gets the constant and a notice. */
   readonly nowConstant?: ProtocolConfig
-  /**
-   * Removed options, each with the only value that netsplit still supports. For example, `{ failover: true }` means
-   * that failover is now always on: a legacy `failover: true` is simply dropped, but `failover: false` cannot be run.
-   */
+  /** `{ failover: true }` means that a legacy `failover: true` is dropped, and `failover: false` cannot be run. */
   readonly onlySupportedValues?: ProtocolConfig
   /** Options that had no effect unless a removed feature was enabled. They are dropped silently. */
   readonly ignored?: readonly string[]
@@ -77,7 +70,6 @@ const REMOVED_OPTIONS: Readonly<Record<string, RemovedOptions>> = {
   },
 }
 
-/** The protocols that legacy labs may name, but that netsplit no longer has. */
 export const REMOVED_PROTOCOLS: readonly string[] = ['availability', 'courier', 'resolver']
 
 const RENAMED_VALUES = new Map<Json, string>([
@@ -91,20 +83,14 @@ const RENAMED_VALUES = new Map<Json, string>([
  * behaviour (`behaviourChange`). An empty object means that it is dropped without any effect.
  */
 interface MigratedOption {
-  /** The option's name and value in the current format. Absent if the option is left out of the migrated config. */
   readonly entry?: readonly [string, Json]
-  /** Set if the option cannot be migrated: the name of the removed feature that it depends on. */
   readonly missingFeature?: string
-  /** A message for the lab's author about what now works differently. */
   readonly behaviourChange?: string
 }
 
 const listOf = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : [])
 
-/**
- * Whether the legacy option `order` of the primary-backup protocol lists the nodes sorted by name. No other list can be
- * migrated, because backups always take over in the order of their names.
- */
+/** Only a sorted `order` can be migrated, because backups always take over in the order of their names. */
 const isSortedByName = (order: Json): boolean =>
   `${listOf(order)
     .map(String)
@@ -127,14 +113,11 @@ const migrateRemovedOption = (protocol: string, option: string, value: Json): Mi
 }
 
 /**
- * Migrates one protocol option from a legacy lab's config. The result says whether the option is kept, is dropped, or
- * needs a feature that netsplit no longer has. An unknown option is kept, for the later validation to report.
- *
- * `protocolNames` lists every protocol that the config may apply to, because a knob can switch a node's protocol.
+ * An unknown option is kept, for the later validation to report. There can be several `protocolNames`, because a knob
+ * can switch a node's protocol.
  */
 export const migrateOption = (protocolNames: readonly string[], option: string, value: Json): MigratedOption => {
-  // Reject `backoff: fixed`, which is no longer supported. This needs a special case, because the option `backoff`
-  // itself still exists and would be kept below.
+  // A special case, because the option `backoff` itself still exists and would be kept below.
   if (option === 'backoff' && value === 'fixed') return { missingFeature: 'fixed backoff' }
   const kept: MigratedOption = { entry: [option, value] }
   if (protocolNames.some(name => Object.hasOwn(protocolsByName.get(name)?.options.declared ?? {}, option))) return kept
@@ -142,9 +125,8 @@ export const migrateOption = (protocolNames: readonly string[], option: string, 
 }
 
 /**
- * Merges the three parallel lists in a legacy config of the `api` protocol (`fields`, `fieldContents` and `fieldBytes`)
- * into one `fields` list, with entries such as `name json 100`. A list that `config` lacks is taken from `base`, the
- * config that it overrides.
+ * Merges three parallel lists into one, with entries such as `name json 100`. A list that `config` lacks is taken from
+ * `base`, the config that it overrides.
  */
 export const migrateApiProtocolFieldLists = (config: ProtocolConfig, base: ProtocolConfig): ProtocolConfig => {
   const setsAnyList = ['fields', 'fieldBytes', 'fieldContents'].some(list => Object.hasOwn(config, list))

@@ -7,7 +7,7 @@ import type { LegacyLabDefinition, LegacyRunDefinition } from './lab-schema.ts'
 import { migrateCondition, migrateScript, parseLegacyScriptOrEmpty } from './language.ts'
 import { type UnsupportedInputs, whyLegacyRunIsUnsupported } from './unsupported-inputs.ts'
 
-/** Why the migration dropped each goal, prediction or claim, keyed by kind and id, as in `prediction who-wins`. */
+/** Keyed by kind and id, as in `prediction who-wins`. */
 export type DropReasons = Map<string, string>
 
 const migrateRun = (run: LegacyRunDefinition): LegacyRunDefinition => ({ ...run, do: run.do && migrateScript(run.do) })
@@ -15,10 +15,6 @@ const migrateRun = (run: LegacyRunDefinition): LegacyRunDefinition => ({ ...run,
 const optionalCondition = (condition: Json | undefined): string | undefined =>
   condition === undefined ? undefined : migrateCondition(condition)
 
-/**
- * Returns an error message if `run` or its `conditions` use a knob value or key that the migration dropped, and
- * otherwise undefined.
- */
 const whyUnsupported = (
   unsupportedInputs: UnsupportedInputs,
   run: LegacyRunDefinition,
@@ -35,8 +31,7 @@ const whyUnsupported = (
 }
 
 /**
- * Returns the runs to check for support when a claim repeats its `run` with `name` set to `value`. `name` is either a
- * knob or a `$name` placeholder in the script. A script can be parsed only with all its placeholders replaced, so there
+ * `name` is a knob or a `$name` placeholder. A script can be parsed only with all its placeholders replaced, so there
  * is a run for each combination of the other placeholders' values.
  */
 const runsOfClaimValue = (
@@ -57,20 +52,13 @@ const runsOfClaimValue = (
   }))
 }
 
-/**
- * Builds the `predictions`, `goals` and `claims` of the new lab file. One that uses an unsupported knob value or key
- * binding is dropped, and `dropReasons` says why.
- */
 export const migratePredictionsGoalsAndClaims = (
   lab: LegacyLabDefinition,
   log: MigrationLog,
   unsupportedInputs: UnsupportedInputs,
 ): { predictions: object[]; goals: object[]; claims: object[]; dropReasons: DropReasons } => {
   const dropReasons: DropReasons = new Map()
-  /**
-   * Returns true, and records the reason, if `run` or `conditions` need a feature that netsplit no longer has. `what`
-   * names the item being checked, such as "goal x".
-   */
+  /** `what` names the item, such as "goal x". */
   const reportIfUnsupported = (
     what: string,
     path: YamlKeyPath,

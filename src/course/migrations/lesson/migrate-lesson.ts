@@ -26,7 +26,7 @@ import { migratePages } from './pages.ts'
 
 const legacyFrontMatterSchema = frontMatterSchema
   .omit({ teaches: true })
-  // Accept the legacy field `covers`, which lists the lines of a source text that the lesson covers, such as `L85-119`.
+  // `covers` lists the lines of a source text that the lesson covers, such as `L85-119`.
   .extend({ covers: z.array(z.string()).default([]) })
 
 const legacyQuestionSchema = z.looseObject({
@@ -85,10 +85,7 @@ const migratePredictionTexts = (lesson: Lesson, questions: readonly LegacyQuesti
   return { ...lesson, pages, lab: { ...lesson.lab, predictions } }
 }
 
-/**
- * Replaces a figure's placeholder in `body` with "(not measured)" if the figure can no longer be computed, so that the
- * legacy lesson still loads. The returned `remarks` explain each replacement to the learner.
- */
+/** Replaces the figures that can no longer be computed, so that the legacy lesson still loads. */
 const markUnmeasuredFigures = (
   body: string,
   lab: LabDefinition,
@@ -112,11 +109,9 @@ const markUnmeasuredFigures = (
   return { text: lines.join('\n'), remarks }
 }
 
-/** Turns a file's migration notices into remarks: sentences for the learner to read on the lesson's first page. */
 const noticesToRemarks = (file: string, notices: readonly MigrationNotice[]): readonly string[] =>
   notices.map(({ line, message }) => `${file}:${line}: ${message}.`)
 
-/** Adds a notice about the legacy format, followed by `remarks`, to the "More" section of the lesson's first page. */
 const withRemarks = (lesson: Lesson, remarks: readonly string[]): Lesson => {
   const paragraphs = [
     "This lesson is written in netsplit's first format. Long questions need a terminal larger than 80x24.",
@@ -126,10 +121,7 @@ const withRemarks = (lesson: Lesson, remarks: readonly string[]): Lesson => {
   return { ...lesson, pages }
 }
 
-/**
- * Loads a lesson in the legacy format, by migrating each part and then checking it like a current one. Whatever cannot
- * be migrated is listed in the first page's "More" section. Throws ContentError.
- */
+/** Whatever cannot be migrated is listed in the first page's "More" section. Throws ContentError. */
 export const loadLegacyLesson = (files: LessonFiles, labEvaluator: LabEvaluator): Lesson => {
   const { file } = files.lesson
   const { head, body, bodyLine } = splitFrontMatter(files.lesson)
@@ -151,8 +143,6 @@ export const loadLegacyLesson = (files: LessonFiles, labEvaluator: LabEvaluator)
   const pages = migratePages(prose, file, bodyLine, migratedLab)
 
   const yaml = { frontMatter: head, quiz: migratedQuiz }
-  // Legacy pages put their scripts on lines that start with `> lab:`. Pass that prefix, so that a syntax error in a
-  // script is reported at the right line.
   const parts = { frontMatter, pages, lab, puzzleLab, quiz, yaml, scriptLinePrefix: '> lab:' }
   const remarks = [
     ...(covers.length === 0 ? [] : [`It covers ${covers.join(', ')} of its source text.`]),

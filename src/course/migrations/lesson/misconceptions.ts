@@ -1,9 +1,6 @@
 import type { MigrationLog, YamlKeyPath } from '../migration-log.ts'
 
-/**
- * The current name of each misconception, keyed by its number in the legacy lesson format. A number that is missing
- * here has no counterpart today, and is dropped with a notice.
- */
+/** Keyed by the legacy format's numbers. A number that is missing here has no counterpart today. */
 const NAMES: Readonly<Record<string, string>> = {
   M1: 'pick-two-of-three',
   M2: 'consistent-stores-stop',
@@ -59,10 +56,6 @@ const NAMES: Readonly<Record<string, string>> = {
   M69: 'only-the-content-is-sent',
 }
 
-/**
- * Converts the misconception numbers of the legacy lesson format, such as `M13`, to names. A number without a name is
- * dropped, and reported in `log` at `path`.
- */
 export const migrateMisconceptions = (
   numbers: readonly string[],
   log: MigrationLog,

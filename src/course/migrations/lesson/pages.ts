@@ -14,16 +14,10 @@ const PAGE_KINDS = 'hook attempt predict observe explain myth goal handle pictur
 const GOAL_PAGE_KINDS = ['attempt', 'goal', 'handle']
 const SETTING = /(?<=^(?:\S+=\S+\s+)*)([\w-]+)=([\w-]+)/g
 
-/**
- * Matches a page heading in the legacy format, such as `## goal lose-data: Lose a write`. It captures the page's kind
- * (`goal`), the ids of its goals or prediction (`lose-data`), and its title.
- */
+/** Matches `## goal lose-data: Lose a write`, and captures the kind, the ids of the task and the title. */
 export const LEGACY_PAGE_HEADING = new RegExp(`^## (${PAGE_KINDS.join('|')})((?: [a-z0-9-]+)*): (\\S.*)$`, 'm')
 
-/**
- * A page in the legacy format: a heading such as `## goal lose-data: Lose a write`, an optional line with a start
- * script (`> lab: SCRIPT`), and prose.
- */
+/** A heading, an optional line with a start script (`> lab: SCRIPT`), and prose. */
 interface LegacyPage extends Pick<Page, 'title' | 'blocks' | 'line'> {
   readonly startScript: string | null
   /** The first word of the heading, such as `goal`, `predict` or `explain`. */
@@ -68,27 +62,17 @@ const setupOf = (knobs: object = {}): string =>
     .map(pair => pair.join('='))
     .join(' ')
 
-/** What the learner does on a page, such as predicting or reaching a goal, and what the page needs for that. */
 interface MigratedTask {
   readonly task: PageTask
   /** Paragraphs to append to the page's prose. */
   readonly blocks?: readonly ProseBlock[]
-  /**
-   * How many screen rows the goals or the prediction's options take up. If the page has to be split, these rows are
-   * reserved on the part that carries the task.
-   */
+  /** The rows that the goals or options take up. They are reserved on the part of a split page that has the task. */
   readonly screenRows?: number
-  /** The knob settings with which the page's run starts, as `name=value` pairs. */
+  /** The `name=value` pairs with which the page's run starts. */
   readonly knobSettings?: string
-  /**
-   * The view that a legacy prediction asks for in its `watch` field. The value `numbers` puts the lab's charts, if it
-   * has any, on the stage instead of the story. Any other value shows the story.
-   */
+  /** A legacy prediction's `watch`. The value `numbers` shows the lab's charts instead of the story. */
   readonly legacyView?: unknown
-  /**
-   * Strings that may be keyboard keys that the task needs. They include the words of a goal's tips, because a tip may
-   * say which key to press. `keyboardKeysToOffer` keeps only the keys that the lab binds.
-   */
+  /** May include strings that are not keys; `keyboardKeysToOffer` keeps only those that the lab binds. */
   readonly keyboardKeyCandidates?: readonly string[]
 }
 
@@ -138,8 +122,7 @@ const keyboardKeyCandidatesOf = (
       command.verb === 'key' ? command.key : command.verb === 'set' ? (knobs[command.knob]?.key ?? []) : [],
     ),
     ...Object.keys(run.knobs ?? {}).flatMap(name => knobs[name]?.key ?? []),
-    // A tip may say which key to press, so each of its words is a candidate, except the English words "a", "A" and "I".
-    // Words that the lab does not bind are dropped later.
+    // A tip may say which key to press, so each of its words is a candidate, except the English "a", "A" and "I".
     ...`${tips}`.split(/[\s,.;:()]+/).filter(word => !/^[aAI]$/.test(word)),
   ]
 }
@@ -165,13 +148,10 @@ const migrateTask = (page: LegacyPage, lab: MigratedLab): MigratedTask => {
   return { task: page.kind === 'quiz' ? { kind: 'questions' } : READ }
 }
 
-/** The most keys to offer on a goal page that mentions none. Pages in the current format offer at most five keys. */
+/** For a goal page that mentions no key. Pages in the current format offer at most five. */
 const MAX_FALLBACK_KEYS = 5
 
-/**
- * Chooses which of the lab's keys a migrated page offers in its footer. Legacy pages did not list their keys, so this
- * picks the keys that the page's prose mentions or that its task uses.
- */
+/** Legacy pages did not list their keys, so offer those that the prose mentions or the task uses. */
 const keyboardKeysToOffer = (
   page: LegacyPage,
   { keyboardKeyCandidates = [] }: MigratedTask,
@@ -184,8 +164,6 @@ const keyboardKeysToOffer = (
   const letters = [...Object.keys(legacyLab.keys ?? {}).filter(works), ...knobKeys]
   const mentioned = page.text.match(/(?<=\*\*|`)\w(?=\*\*|`)/g) ?? []
   const wanted = [...new Set([...keyboardKeyCandidates, ...mentioned])].filter(key => letters.includes(key))
-  // Fall back to the lab's first few keys if a goal page would otherwise offer none, because the learner needs keys to
-  // attempt the goal.
   return wanted.length === 0 && GOAL_PAGE_KINDS.includes(page.kind) ? letters.slice(0, MAX_FALLBACK_KEYS) : wanted
 }
 
@@ -233,7 +211,7 @@ const migratePage = (page: LegacyPage, lab: MigratedLab): readonly Omit<Page, 'n
   )
 }
 
-/** Migrates the pages of a lesson in the legacy format. A page that is too long for the current layout is split. */
+/** A page that is too long for the current layout is split. */
 export const migratePages = (text: string, file: string, firstLine: number, lab: MigratedLab): readonly Page[] => {
   const lines = text.split('\n')
   const first = lines.findIndex(line => line.trim() !== '')

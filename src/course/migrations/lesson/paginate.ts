@@ -2,17 +2,16 @@ import { sum } from '../../../kernel/sum.ts'
 import type { InlineText, ProseBlock } from '../../lesson/prose.ts'
 
 /**
- * The width of the prose pane in an 80x24 terminal. Legacy pages were written for the terminal's full width, so they
- * must be split to fit it. The number is copied from `tui/screen/layout.ts`, because `course/` cannot import `tui/`.
+ * Copied from `tui/screen/layout.ts`, because `course/` cannot import `tui/`. Legacy pages were written for the
+ * terminal's full width, so they must be split to fit.
  */
 export const PROSE_COLUMNS_AT_80X24 = 30
 /**
- * The height of the prose pane in an 80x24 terminal, which a page's title and text share: 24 rows, less 2 above the
- * pane and 3 for the footer. The number is copied from `tui/screen/layout.ts`, because `course/` cannot import `tui/`.
+ * The rows that a page's title and text share: 24, less 2 above the pane and 3 for the footer. Also copied from
+ * `tui/screen/layout.ts`.
  */
 export const PROSE_ROWS_AT_80X24 = 19
 
-/** How many rows a text takes when it is wrapped to `PROSE_COLUMNS_AT_80X24` minus `indent` columns. */
 export const rowCountInProsePane = (text: string, indent = 0): number => {
   const width = PROSE_COLUMNS_AT_80X24 - indent
   const rowOfWholeWords = `\\S.{0,${width - 1}}(?=\\s|$)`
@@ -65,10 +64,8 @@ const splitToFit = (block: ProseBlock, rows: number): readonly ProseBlock[] => {
 }
 
 /**
- * Distributes blocks over pages of `rows` rows each, and splits a block that is taller than a page if it can.
- *
- * A goal or prediction takes up `taskRows` rows on the first or the last page, as `taskOn` says. Filling starts from
- * that page, so that the task shares it with as much of the adjoining text as fits.
+ * The task takes up `taskRows` rows on the page that `taskOn` names. Filling starts from that page, so that the task
+ * shares it with as much of the adjoining text as fits.
  */
 export const paginateBlocks = (
   blocks: readonly ProseBlock[],

@@ -1,7 +1,4 @@
-/**
- * The ids of the questions whose options differ from those in netsplit's first release (f186573), by lesson id.
- * Options may have been added, removed or reordered.
- */
+/** Question ids by lesson id. Options were added, removed or reordered since the first release (f186573). */
 export const QUESTIONS_WITH_OPTIONS_CHANGED_SINCE_FIRST_RELEASE: ReadonlyMap<string, readonly string[]> = new Map([
   ['cap/availability', ['which-line']],
   ['cap/consistency', ['legal-pairs', 'stale-line']],

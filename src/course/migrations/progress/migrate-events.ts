@@ -3,14 +3,10 @@ import { RETIRED_LESSON_ID, RETIRED_LESSON_SUCCESSOR } from '../retired-lesson.t
 import { QUESTIONS_WITH_OPTIONS_CHANGED_SINCE_FIRST_RELEASE } from './changed-questions.ts'
 import { LEGACY_PAGE_PREFIXES_BY_LESSON } from './legacy-pages.ts'
 
-// This file migrates progress events in the legacy format, which refer to lessons that have since been rewritten. The
-// events are migrated when they are read, never on disk, so it does not matter whether they come from a progress.json,
-// the journal or an export.
+// Legacy progress events refer to lessons that have since been rewritten. They are migrated when they are read, never
+// on disk, so it does not matter whether they come from a progress.json, the journal or an export.
 
-/**
- * The lesson to which each goal, prediction or question moved when its old lesson was split. The key is the id of the
- * old lesson, a space, and the id of the goal, prediction or question.
- */
+/** Where each goal, prediction or question went when its lesson was split. The key is `OLD_LESSON ID`. */
 const MOVED_TO_LESSON: ReadonlyMap<string, string> = new Map([
   ['failures/byzantine longest-chain', 'failures/proof-of-work'],
   ['fallacies/secure own-room', 'fallacies/behind-the-firewall'],
@@ -25,14 +21,10 @@ const isLegacyEvent = (event: ProgressEvent): boolean => 'by' in event
 const goalOrQuestionIdOf = (event: ProgressEvent): string =>
   'goal' in event ? event.goal : 'prediction' in event ? event.prediction : 'item' in event ? event.item : ''
 
-/**
- * Translates a progress event of the first release so that it refers to the current lessons. A newer event is returned
- * unchanged. Translating an event twice does no harm.
- */
+/** Migrating an event twice does no harm. */
 export const migrateProgressEvent = (event: ProgressEvent): ProgressEvent => {
   if (!isLegacyEvent(event) || !('lesson' in event)) return event
-  // Credit the replacement of a retired lesson with having been started or finished. Goals and answers do not carry
-  // over, because the replacement has different goals and questions.
+  // Goals and answers do not carry over to the retired lesson's successor, which has different ones.
   if (event.lesson === RETIRED_LESSON_ID && (event.kind === 'lesson-finished' || event.kind === 'position'))
     return { ...event, lesson: RETIRED_LESSON_SUCCESSOR }
   const lesson = MOVED_TO_LESSON.get(`${event.lesson} ${goalOrQuestionIdOf(event)}`) ?? event.lesson
@@ -46,15 +38,10 @@ export const migrateProgressEvent = (event: ProgressEvent): ProgressEvent => {
   return { ...event, lesson }
 }
 
-/**
- * Returns the id of the page at which to resume after a `position` event, which records that a page was opened. If that
- * page has since been replaced, returns the id of the replacement.
- *
- * Do not mark the returned page as read, because the learner may never have seen the replacement.
- */
+/** The page at which to resume. Do not mark it as read, because it may be a replacement that the learner never saw. */
 export const migratedPageIdOf = (event: Extract<ProgressEvent, { kind: 'position' }>): string => {
   if (!isLegacyEvent(event)) return event.page
-  // `LEGACY_PAGE_PREFIXES_BY_LESSON` has only the first words of each legacy id: `quiz` stands for `quiz-anything`.
+  // `quiz` stands for `quiz-anything`.
   const matchesPage = (firstWords: string): boolean =>
     event.page === firstWords || event.page.startsWith(`${firstWords}-`)
   const found = Object.entries(LEGACY_PAGE_PREFIXES_BY_LESSON[event.lesson] ?? {}).find(([, legacyPages]) =>
