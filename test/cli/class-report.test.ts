@@ -69,10 +69,10 @@ it('a tie between wrong answers never goes to one that was given up after the di
   const votes = keys => participantIn(LESSON).openPage(LESSON, 'lose-the-request').press(keys).events
   const mistakeOf = async people =>
     (await reportOn(people)).lessons[0].pages.find(({ votes }) => votes).votes.favouriteMistake
-  expect(await mistakeOf({ ann: votes('1 V 2') })).toMatchObject({ say: 'Never', count: 1, kept: 1 })
-  expect(await mistakeOf({ ann: votes('2 V 1') })).toMatchObject({ say: 'Twice', count: 1, kept: 1 })
-  expect(await mistakeOf({ ann: votes('1 V 3'), ben: votes('2 V 3') })).toBeNull()
-  expect((await reportOn({ ann: votes('1 V 3') })).text).toContain('chosen by 1 and kept by 0: "Twice"')
+  expect(await mistakeOf({ ann: votes('2 V 3') })).toMatchObject({ say: 'Never', count: 1, kept: 1 })
+  expect(await mistakeOf({ ann: votes('3 V 2') })).toMatchObject({ say: 'Twice', count: 1, kept: 1 })
+  expect(await mistakeOf({ ann: votes('2 V 1'), ben: votes('3 V 1') })).toBeNull()
+  expect((await reportOn({ ann: votes('2 V 1') })).text).toContain('chosen by 1 and kept by 0: "Twice"')
 })
 
 it('says who solved a puzzle only after watching its solution', async () => {
