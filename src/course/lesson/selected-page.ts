@@ -15,8 +15,7 @@ export interface SelectedPage {
 
 /** An entry in a route's `pages` or a lesson's `core`, as written in YAML. A bare string is the page's id. */
 type PageEntry =
-  | string
-  | { readonly page: string; readonly scene?: string | undefined; readonly closing?: string | undefined }
+  string | { readonly page: string; readonly scene?: string | undefined; readonly closing?: string | undefined }
 
 export const toSelectedPage = (entry: PageEntry): SelectedPage =>
   typeof entry === 'string'

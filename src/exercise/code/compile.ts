@@ -44,13 +44,11 @@ const instrument = (code: string, isSolution: boolean, onImport: (name: string, 
       if (node.expression) wrap(node.body, `(${step},`, ')')
       else after.set(node.body.start + 1, `${step};`)
     },
-    // biome-ignore lint/correctness/noComponentHookFactories: a visitor, not a React component
     CatchClause: ({ param, body }) => {
       if (!param) wrap(body, '(__error){__hooks.enterCatch(__error);', '}')
       else if (param.type === 'Identifier') wrap(body, `{__hooks.enterCatch(${param.name});`, '}')
       else wrap({ ...body, start: param.start }, '__error){__hooks.enterCatch(__error);try{throw __error}catch(', '}')
     },
-    // biome-ignore lint/correctness/noComponentHookFactories: a visitor, not a React component
     TemplateLiteral: ({ start }) => {
       // A pasted Markdown fence parses as template literals, so it would fail only later, with a baffling error.
       if (code.startsWith('```', start)) throw new SyntaxError('Unexpected ```')

@@ -53,8 +53,7 @@ type Config = ConfigOf<typeof databaseClientOptions>
  * reads a number and writes back that number plus `value`.
  */
 type Step =
-  | { readonly f: 'r'; readonly key: string }
-  | { readonly f: 'w' | 'add'; readonly key: string; readonly value: number }
+  { readonly f: 'r'; readonly key: string } | { readonly f: 'w' | 'add'; readonly key: string; readonly value: number }
 
 type OpenTransaction = {
   readonly request: ClientRequest

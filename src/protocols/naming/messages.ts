@@ -76,8 +76,7 @@ type Records = {
  * load balancer has forwarded the call and then given up on it.
  */
 type InstanceCallResult =
-  | { readonly outcome: 'ok'; readonly output: Json }
-  | { readonly outcome: 'fail' | 'unknown'; readonly reason: string }
+  { readonly outcome: 'ok'; readonly output: Json } | { readonly outcome: 'fail' | 'unknown'; readonly reason: string }
 
 const formatAddresses = (addresses: readonly Address[]): string => addresses.join(' ') || 'none'
 

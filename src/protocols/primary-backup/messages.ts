@@ -79,13 +79,7 @@ export type SnapshotFromPrimary = {
 }
 
 export type PrimaryBackupMessage =
-  | Call
-  | CallReply
-  | ReplicateRequest
-  | ReplicateAck
-  | LogMismatchReply
-  | FencedNotice
-  | SnapshotFromPrimary
+  Call | CallReply | ReplicateRequest | ReplicateAck | LogMismatchReply | FencedNotice | SnapshotFromPrimary
 
 /** Epoch 2 of node n1 is `e2@n1`. */
 export const formatEpoch = ({ n, of: primary }: Epoch): string => `e${n}@${primary}`

@@ -87,8 +87,7 @@ export type RequestBody = {
 }
 
 export type PlainResult =
-  | { readonly outcome: 'ok'; readonly output: Json }
-  | { readonly outcome: 'fail'; readonly reason: string }
+  { readonly outcome: 'ok'; readonly output: Json } | { readonly outcome: 'fail'; readonly reason: string }
 type ReplyBody = { readonly op: RequestId; readonly result: PlainResult }
 
 /**

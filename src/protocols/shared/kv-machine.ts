@@ -66,8 +66,7 @@ export type WriteListener = (key: string, op: RequestId, overwrittenOp: RequestI
  * executed. `expired`: the command may have run and had its response evicted, so it must not run, and it gets no reply.
  */
 export type AtMostOnceResult =
-  | { readonly is: 'executed' | 'repeated'; readonly output: Json }
-  | { readonly is: 'expired' }
+  { readonly is: 'executed' | 'repeated'; readonly output: Json } | { readonly is: 'expired' }
 
 // Keys and client names are arbitrary strings, such as `constructor`, so only own properties count.
 const storedAt = (machine: Pick<KvMachineState, 'values'>, key: string): ValueWithOrigin | undefined =>

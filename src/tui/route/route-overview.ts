@@ -14,8 +14,7 @@ import { wrapAfterPrefix, wrapText } from '../wrap-text.ts'
  * with that question, and then its answer.
  */
 export type RouteOverview =
-  | { readonly part: 'introduction' | 'summary' }
-  | { readonly part: 'question' | 'answer'; readonly stop: RouteStop }
+  { readonly part: 'introduction' | 'summary' } | { readonly part: 'question' | 'answer'; readonly stop: RouteStop }
 
 export type RouteOverviewState = RouteOverview & { readonly route: Route; readonly scrolledRows: number }
 

@@ -25,8 +25,7 @@ export type TerminalInput =
 
 /** The two replies to `BACKGROUND_QUERY`. */
 export type TerminalReply =
-  | { readonly kind: 'background'; readonly background: Background }
-  | { readonly kind: 'device-attributes' }
+  { readonly kind: 'background'; readonly background: Background } | { readonly kind: 'device-attributes' }
 
 const SHIFT = 1
 const ALT = 2

@@ -11,8 +11,7 @@ import { bench } from '../../support/driver.ts'
 type Asked = { readonly kind: OperationKind; readonly input: Json }
 /** A client asks a replica, having read what it holds or nothing, or one replica gives another its copy. */
 type Step =
-  | { readonly at: number; readonly asks: Asked; readonly read: boolean }
-  | { readonly from: number; readonly to: number }
+  { readonly at: number; readonly asks: Asked; readonly read: boolean } | { readonly from: number; readonly to: number }
 
 const letters = fc.string({ unit: fc.constantFrom('a', 'b', 'c'), maxLength: 4 })
 const element = fc.constantFrom('tea', 'milk', 'bread')
