@@ -24,10 +24,12 @@ const FILLER = /^(at about|about|almost|nearly|exactly|just|only|for|up to|(fewe
 
 const quantityOf = (say: string): Quantity | undefined => {
   const text = say.toLowerCase().replace(FILLER, '')
+  const phrase = lookup(PHRASES, text)
+  if (phrase) return phrase
   if (/^all( \d+| [a-z]+)?$/.test(text)) return { value: Infinity, unit: null }
   const [, sign, dollar, number = '', noun = ''] = /^(-?)(\$?)([\d.,]+|[a-z]+) ?(%|[a-z]*)$/.exec(text) ?? []
   const value = Number(`${sign}${COUNTS.indexOf(number) + 1 || number.replace(/,(?=\d{3})/g, '')}`)
-  if (Number.isNaN(value)) return lookup(PHRASES, text)
+  if (Number.isNaN(value)) return undefined
   const unit = noun === 'times' ? '' : noun.replace(/(?<=..)s$/, '')
   const seconds = lookup(SECONDS, unit)
   if (seconds !== undefined) return { value: value * seconds, unit: 's' }

@@ -28,6 +28,7 @@ it.each([
   ['-$20', 'About 5 cents', '$2', 'About $8,000'],
   ['0.5 ms', '1,200 ms', 'About 2 s', '8 minutes'],
   ['About a quarter', 'About half', 'Nearly all of them'],
+  ['A quarter', 'About half', 'Three quarters'],
   ['1 call', '3 calls', '27 calls'],
 ])('quantities have a fixed order: %s, %s, %s', (...texts) => {
   expect(ordersOf(...texts.toReversed())).toEqual([texts.join(' / ')])
