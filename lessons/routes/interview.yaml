@@ -230,14 +230,14 @@ questions:
   - { from: cap/cp-or-ap, id: must-refuse }
   - { from: pacelc/latency-or-consistency, id: likes }
   - { from: base/tunable-consistency, id: which-numbers }
-  - { from: fallacies/latency, id: stampede }
   - { from: start/one-click, id: two-silences }
-  - { from: fallacies/backoff, id: reconnect }
   - { from: challenges/containing-failure, id: just-in-time }
-  - { from: failures/symmetric-partition, id: what-is-it }
   - { from: onward/raft, id: followers-needed }
   - { from: failures/timing, id: fence-story }
   - { from: onward/transactions, id: spent }
+  - { from: scaling/sharding, id: tenth-server }
+  - { from: scaling/caching, id: which-order }
+  - { from: scaling/queues, id: slow-worker }
 next:
   - open: pay-once
     why: Interviewers often ask for details. Write an idempotent payment yourself, and watch it run while messages get lost.
