@@ -71,8 +71,13 @@ const valuesOf = ({ const: only, enum: several, items }: Schema): readonly strin
 
 const isLiveLabel = ({ properties = {} }: Schema): boolean => Object.keys(properties).join() === 'text,when,tint'
 
-/** The members of these objects as a list within a list. Links have a table of their own. */
-const memberList = (objects: readonly Schema[], indent = ''): string => {
+/** Links have a table of their own. `firstPaths` maps each set of fields to the member that lists it in full. */
+const memberList = (
+  objects: readonly Schema[],
+  indent = '',
+  parent = '',
+  firstPaths = new Map<string, string>(),
+): string => {
   const areLinks = objects.some(one => one.properties?.latencyMs !== undefined)
   const members = objects.flatMap(one => Object.entries(one.properties ?? {}))
   const items = members.map(([name, schema]) => {
@@ -83,8 +88,14 @@ const memberList = (objects: readonly Schema[], indent = ''): string => {
     // Panels have a page of their own, and live labels a section in it. Only their own kind lists gauges in full.
     const isListedElsewhere = name === 'panels' || (name === 'gauges' && !isNeeded)
     const parts = isListedElsewhere ? [] : objectsIn(schema).filter(one => !isLiveLabel(one))
-    const inner = memberList(parts, `${indent}  `)
-    return `${indent}- ${code(name)}${isNeeded ? ' (needed)' : ''}: ${schema.description}${choice}${inner && `\n${inner}`}`
+    const line = `${indent}- ${code(name)}${isNeeded ? ' (needed)' : ''}: ${schema.description}${choice}`
+    const [path, fields] = [`${parent}${name}`, JSON.stringify(parts.map(one => [one.properties, one.required]))]
+    const firstPath = firstPaths.get(fields) ?? path
+    if (firstPath !== path) return `${line} It takes the same fields as ${code(firstPath)}.`
+    const inner = memberList(parts, `${indent}  `, `${path}.`, firstPaths)
+    if (inner === '') return line
+    firstPaths.set(fields, path)
+    return `${line}\n${inner}`
   })
   // Alternatives have members in common.
   return [...new Set(items)].filter(item => item !== '').join('\n')
