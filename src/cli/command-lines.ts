@@ -6,7 +6,8 @@ import { shellQuote } from './shell-quote.ts'
 export const pathArgument = (path: string): string => shellQuote(path.startsWith('-') ? `./${path}` : path)
 
 /** `folder` is the value of `--lessons`, or null for the bundled course. */
-const lessonsOption = (folder: string | null): string => (folder === null ? '' : ` --lessons ${pathArgument(folder)}`)
+export const lessonsOption = (folder: string | null): string =>
+  folder === null ? '' : ` --lessons ${pathArgument(folder)}`
 
 export const commandLineForPage = (lesson: string, page: string, folder: string | null): string =>
   `netsplit learn ${lesson} --page ${shellQuote(page)}${lessonsOption(folder)}`

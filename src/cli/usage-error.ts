@@ -10,5 +10,5 @@ const MAX_QUOTED_LENGTH = 60
 
 export const quoted = (word: string): string => `"${truncateText(sanitizeLine(word), MAX_QUOTED_LENGTH)}"`
 
-/** Never shortens the path, so that it can be copied. In a command to paste, use `shellQuote`. */
+/** Never shortens the path, so that it can be copied. In a command to paste, use `pathArgument`. */
 export const quotedPath = (path: string): string => `"${sanitizeLine(path)}"`

@@ -111,3 +111,48 @@ it.each(bundledCourse.index.tracks)(
     for (const code of pages.filter(isToRememberPage).flatMap(codeOf)) expect(handout).toContain(code)
   },
 )
+
+it('the commands of "lesson new" work in a folder whose name starts with a dash', async () => {
+  process.chdir(temporary())
+  mkdirSync('-mine')
+  const commands = commandsIn((await paste('netsplit --lessons=-mine lesson new first')).out)
+  expect(commands).toHaveLength(2)
+  for (const line of commands) await paste(line)
+})
+
+it('the commands that judge and watch a solution work with names that start with a dash', async () => {
+  process.chdir(temporary())
+  cpSync(COURSE, '-mine', { recursive: true })
+  cpSync(join(PROJECT, 'lessons/exercises/pay-once'), '-mine/exercises/pay-once', { recursive: true })
+  const env = { NETSPLIT_CONFIG_DIR: temporary() }
+  const setUp = await netsplit(['exercise', 'pay-once', '--lessons=-mine', '--dir=-work'], { env })
+  const judged = await netsplit([...commandsIn(setUp.out)[0].split(' ').slice(1), '--runs', '20'], { env })
+  expect(judged.exit, judged.err).toBe(1)
+  const checked = await netsplit(['exercise', 'pay-once', '--lessons=-mine', '--check=-work/pay-once.ts', '--runs=20'])
+  const { start } = await paste(commandsIn(checked.out).at(-1))
+  expect(resolve(start.file)).toBe(resolve('-work/pay-once.ts'))
+})
+
+it('the command that undoes a reset works if the backup has a dollar sign in its path', async () => {
+  process.chdir(temporary())
+  const env = { NETSPLIT_CONFIG_DIR: resolve('$config') }
+  const event = { kind: 'position', lesson: 'start/one-click', page: 'first', id: 'a', at: new Date(0), v: 1 }
+  writeFileSync('ann.jsonl', JSON.stringify(event))
+  await netsplit(['progress', 'import', 'ann.jsonl'], { env })
+  const { out } = await netsplit(['progress', 'reset', '--yes'], { env })
+  expect((await paste(/netsplit .*/.exec(out)[0])).out).toContain('Imported 1 new event')
+})
+
+it('the commands that "progress" and "explore" suggest work in a course of your own', async () => {
+  process.chdir(leadersFolder())
+  const env = { NETSPLIT_CONFIG_DIR: temporary() }
+  const answer = { kind: 'choices', choices: [0] }
+  const event = { kind: 'answered', lesson: 'trial/again', item: 'what-follows', answer, right: false, certainty: 2 }
+  writeFileSync('ann.jsonl', JSON.stringify({ ...event, attempt: 1, id: 'a', at: new Date(0), v: 1 }))
+  await netsplit(['progress', 'import', 'ann.jsonl'], { env })
+  for (const args of [['progress'], ['explore', 'trial/again', '--find', 'ghost-write', '--do', 'w']]) {
+    const { out, err } = await netsplit([...args, '--lessons', 'work/our course'], { env })
+    expect(err).toBe('')
+    expect(lessonIds((await paste(/netsplit (lab|learn|quiz) .*/.exec(out)[0])).course)).toContain('trial/again')
+  }
+})

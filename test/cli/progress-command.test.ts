@@ -38,6 +38,7 @@ describe('progress show', () => {
         tracks,
         progressFile: 'CONFIG/progress.jsonl',
         eventCount: 3,
+        courseFolder: null,
       }),
     ).toMatchFileSnapshot('golden/progress.txt')
     expect((await netsplit(['progress'], at(directory))).out).toBe(out)

@@ -3,6 +3,8 @@ import { formatWithCommas } from '../../kernel/format-number.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { sanitizeLine } from '../../tui/sanitize.ts'
 import { defineCommand } from '../command.ts'
+import { lessonsOption } from '../command-lines.ts'
+import type { CommandContext } from '../context.ts'
 import { loadNamesOfAllLabs, looksLikeRunCode } from '../names.ts'
 import {
   flagOption,
@@ -81,7 +83,7 @@ export const exploreCommand = defineCommand({
     context.stdout.write(
       args.format === 'json'
         ? formatExploreJson(report, options)
-        : formatInterleavingCounts(report, options) + formatExploreReport(report, options, context.unicode),
+        : formatInterleavingCounts(report, options) + formatExploreReport(report, options, context),
     )
     if (report.found !== null) context.exitCode = 1
     else if (!searchFiguresOf(report).complete) context.exitCode = 3
@@ -173,7 +175,11 @@ const formatNotFound = (report: InterleavingSearchReport, options: ExploreComman
   ].join('\n')
 }
 
-const formatExploreReport = (report: ExploreReport, options: ExploreCommandOptions, unicode: boolean): string => {
+const formatExploreReport = (
+  report: ExploreReport,
+  options: ExploreCommandOptions,
+  context: CommandContext,
+): string => {
   const { finding } = options
   if (report.kind === 'too-few-requests')
     return `No run shows ${finding}, because ${report.reason}.\nSay what the clients do, as in --do "write(CLIENT KEY) read(CLIENT KEY)".\n`
@@ -188,10 +194,10 @@ const formatExploreReport = (report: ExploreReport, options: ExploreCommandOptio
     `Found ${finding}.${steps}`,
     sanitizeLine(found.evidence),
     '',
-    formatRunStory(found, unicode).trimEnd(),
+    formatRunStory(found, context.unicode).trimEnd(),
     '',
     `commands  ${sanitizeLine(found.commands)}`,
-    `watch it  netsplit lab '${sanitizeLine(found.code)}'`,
+    `watch it  netsplit lab '${sanitizeLine(found.code)}'${lessonsOption(context.courseFolder)}`,
     '',
   ].join('\n')
 }

@@ -11,9 +11,9 @@ import { findFile } from '../../files/list-files.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { sanitizeLine } from '../../tui/sanitize.ts'
 import { defineCommand } from '../command.ts'
+import { pathArgument } from '../command-lines.ts'
 import type { CommandContext } from '../context.ts'
 import { optionalPositional } from '../options.ts'
-import { shellQuote } from '../shell-quote.ts'
 import { createStatusLine } from '../status-line.ts'
 import { quoted, quotedPath, UsageError } from '../usage-error.ts'
 
@@ -51,8 +51,8 @@ const createLesson = async (lessons: string, name: string, context: CommandConte
   const path = join(lessons, id)
   context.stdout.write(
     `Created a small working lesson in ${sanitizeLine(path)}. Edit it as you like:\n\n` +
-      `  netsplit --lessons ${shellQuote(lessons)} learn ${id}\n` +
-      `  netsplit lesson check ${shellQuote(path)}\n\n` +
+      `  netsplit --lessons ${pathArgument(lessons)} learn ${id}\n` +
+      `  netsplit lesson check ${pathArgument(path)}\n\n` +
       'The first command opens it, and reloads it whenever you save. The second reports any problems.\n',
   )
 }

@@ -2,18 +2,19 @@ import { foldProgress } from '../../course/learner/progress.ts'
 import { isSupportedProgressEvent, type JournalRecord } from '../../course/learner/progress-event.ts'
 import { systemErrorCode, UnreadableFileError } from '../../files/read-file.ts'
 import { formatCount } from '../../kernel/plural.ts'
+import { sum } from '../../kernel/sum.ts'
 import { configDirectory } from '../../progress/config-directory.ts'
 import { describeConflictedCopies, findConflictedCopies } from '../../progress/conflicted-copies.ts'
 import { effectiveProgressEvents, MAX_JOURNAL_BYTES, serializeJournalRecords } from '../../progress/journal.ts'
 import { journalPath, loadJournal } from '../../progress/load-journal.ts'
 import type { SaveStatus } from '../../progress/save-status.ts'
 import { defineCommand } from '../command.ts'
+import { pathArgument } from '../command-lines.ts'
 import type { CommandContext } from '../context.ts'
 import { formatJson } from '../format-json.ts'
 import { flagOption, optionalPositional, variadicPositional } from '../options.ts'
 import { describeUnsupportedEvents, readProgressExports, UNSUPPORTED_EVENTS_REMEDY } from '../progress-exports.ts'
 import { describeInputFile } from '../read-input.ts'
-import { shellQuote } from '../shell-quote.ts'
 import { loadTrackRows } from '../tracks.ts'
 import { quoted, quotedPath, UsageError } from '../usage-error.ts'
 import { formatProgress } from './progress/format-progress.ts'
@@ -64,7 +65,7 @@ const readEvents = (context: CommandContext): readonly JournalRecord[] => {
   if (notice !== null) context.warn(notice)
   const copies = findConflictedCopies(directory, records)
   if (copies !== null) {
-    const files = copies.files.map(file => shellQuote(file)).join(' ')
+    const files = copies.files.map(pathArgument).join(' ')
     context.warn(`${describeConflictedCopies(copies)} To merge, run: netsplit progress import ${files}`)
   }
   return events
@@ -98,6 +99,7 @@ const showProgress = async (json: boolean, context: CommandContext): Promise<voi
       tracks,
       progressFile,
       eventCount: events.length,
+      courseFolder: context.courseFolder,
     }),
   )
 }
@@ -127,7 +129,7 @@ const whyNotWritten = (error: unknown): string => {
 const importFrom = async (files: readonly string[], context: CommandContext): Promise<void> => {
   const progressExports = await readProgressExports(files, MAX_JOURNAL_BYTES, context)
   const events = effectiveProgressEvents(progressExports.flatMap(progressExport => progressExport.events))
-  const damaged = progressExports.reduce((sum, progressExport) => sum + progressExport.damagedLineCount, 0)
+  const damaged = sum(progressExports.map(({ damagedLineCount }) => damagedLineCount))
   const { store, requireSaved } = await openStore(context)
   const storedById = new Map(store.events.map(event => [event.id, event]))
   const newEvents = events.filter(event => {
@@ -163,6 +165,6 @@ const reset = async (yes: boolean, context: CommandContext): Promise<void> => {
   context.stdout.write(
     backupPath === null
       ? 'There was no progress to reset.\n'
-      : `Your progress has been reset. To restore it: netsplit progress import ${quotedPath(backupPath)}\n`,
+      : `Your progress has been reset. To restore it: netsplit progress import ${pathArgument(backupPath)}\n`,
   )
 }

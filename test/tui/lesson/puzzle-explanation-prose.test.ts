@@ -56,6 +56,7 @@ it.each([
       tracks: [],
       progressFile: '',
       eventCount: 0,
+      courseFolder: null,
     }),
   ).toMatch(summary)
 })

@@ -9,9 +9,9 @@ import { readLearnerSolution } from '../../../exercise/workspace.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import { formatUsAsSeconds } from '../../../kernel/time.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
+import { lessonsOption, pathArgument } from '../../command-lines.ts'
 import type { CommandContext } from '../../context.ts'
 import { formatJson } from '../../format-json.ts'
-import { shellQuote } from '../../shell-quote.ts'
 import { createStatusLine } from '../../status-line.ts'
 import { UsageError } from '../../usage-error.ts'
 
@@ -37,11 +37,10 @@ const judgeFile = async ({ file, ...job }: JudgingSetup, context: CommandContext
 
 const watchCommandLine = ({ exercise, file, seed, runs }: JudgingSetup, lessons: string | null): string =>
   [
-    `netsplit exercise ${exercise.id} --file ${shellQuote(file)}`,
+    `netsplit exercise ${exercise.id} --file ${pathArgument(file)}`,
     ...(seed === DEFAULT_JUDGE_SEED ? [] : [`--seed ${seed}`]),
     ...(runs === exercise.runs ? [] : [`--runs ${runs}`]),
-    ...(lessons === null ? [] : [`--lessons ${shellQuote(lessons)}`]),
-  ].join(' ')
+  ].join(' ') + lessonsOption(lessons)
 
 const jsonStep = ({ atUs, text, line }: Pick<ReplayStep, 'atUs' | 'text' | 'line'>) => ({
   atMs: atUs / 1000,

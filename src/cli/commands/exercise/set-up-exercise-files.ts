@@ -6,8 +6,8 @@ import { ignoredJsFileNotice, prepareWorkspace, tryReadSolutionText } from '../.
 import { configDirectory } from '../../../progress/config-directory.ts'
 import { recordRecentExerciseFolders } from '../../../progress/exercise-folders.ts'
 import { resolveExerciseLocation } from '../../../tutor/exercise-location.ts'
+import { lessonsOption, pathArgument } from '../../command-lines.ts'
 import type { CommandContext } from '../../context.ts'
-import { shellQuote } from '../../shell-quote.ts'
 
 const printFileLocation = (
   exercise: Exercise,
@@ -15,14 +15,14 @@ const printFileLocation = (
   newerFileElsewhere: string | null,
   context: CommandContext,
 ): void => {
-  const path = shellQuote(file)
-  const lessons = context.courseFolder === null ? '' : ` --lessons ${shellQuote(context.courseFolder)}`
+  const path = pathArgument(file)
+  const lessons = lessonsOption(context.courseFolder)
   context.stdout.write(
     `The task and the code are in ${path}. To judge it:\n  netsplit exercise ${exercise.id} --check ${path}${lessons}\n`,
   )
   if (newerFileElsewhere !== null)
     context.warn(
-      `you last worked on this in ${newerFileElsewhere}; to continue there, add --dir ${shellQuote(dirname(newerFileElsewhere))}`,
+      `you last worked on this in ${newerFileElsewhere}; to continue there, add --dir ${pathArgument(dirname(newerFileElsewhere))}`,
     )
   if (hasOutdatedInstructions(exercise, tryReadSolutionText(file) ?? ''))
     context.warn(`the task has changed since ${file} was written; to read it, get a new starter with --dir FOLDER`)

@@ -4,6 +4,7 @@ import { routePageToContinue, statusOfRoute } from '../../../course/route/route-
 import { formatCount } from '../../../kernel/plural.ts'
 import { formatRoutePosition } from '../../../tui/route/route-entries.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
+import { lessonsOption } from '../../command-lines.ts'
 import { formatTable } from '../../format-table.ts'
 import type { TrackRow } from '../../tracks.ts'
 import type { ProgressRecommendations } from './recommendations.ts'
@@ -15,6 +16,7 @@ export interface ProgressReport {
   readonly tracks: readonly TrackRow[]
   readonly progressFile: string
   readonly eventCount: number
+  readonly courseFolder: string | null
 }
 
 const CERTAINTY_LABELS = [
@@ -34,10 +36,10 @@ const positionLines = ({ position, currentRoute }: Progress, { next }: ProgressR
   return [`Continue with  ${name}`, ...last]
 }
 
-const weakLessonLines = ({ weakTopics }: ProgressRecommendations): readonly string[] => {
+const weakLessonLines = ({ weakTopics }: ProgressRecommendations, courseFolder: string | null): readonly string[] => {
   const rows = weakTopics.map(({ id, title, right, asked, page }) => [
     `  ${sanitizeLine(title)}: ${right} of ${asked} right`,
-    `    netsplit ${sanitizeLine(page === null ? `quiz ${id}` : `learn ${id} --page ${page}`)}`,
+    `    netsplit ${sanitizeLine(page === null ? `quiz ${id}` : `learn ${id} --page ${page}`)}${lessonsOption(courseFolder)}`,
   ])
   return rows.length === 0 ? [] : ['Weak topics (latest answers, without retries)', ...rows.flat(), '']
 }
@@ -59,6 +61,7 @@ export const formatProgress = ({
   tracks,
   progressFile,
   eventCount,
+  courseFolder,
 }: ProgressReport): string => {
   const tracksTable = tracks.map(({ title, lessons: rows }) => [
     sanitizeLine(title),
@@ -83,7 +86,7 @@ export const formatProgress = ({
   return [
     ...positionLines(progress, recommendations),
     '',
-    ...weakLessonLines(recommendations),
+    ...weakLessonLines(recommendations, courseFolder),
     ...routeLines(routes, progress),
     'Tracks',
     ...formatTable(tracksTable, ['left', 'right', 'right']),
