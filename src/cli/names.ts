@@ -51,6 +51,9 @@ export const requireLearnTarget = (noun: string, argument: string, course: Cours
 export const idsOfTracksAndLessons = ({ index }: Course): readonly string[] =>
   index.tracks.flatMap(track => [track.id, ...track.lessons.map(({ id }) => id)])
 
+export const isTrackRouteOrLesson = (name: string, course: Course): boolean =>
+  idsOfTracksAndLessons(course).includes(name) || course.index.routes.some(({ id }) => id === name)
+
 export const loadNamesOfAllLabs = async (course: Course): Promise<readonly string[]> => {
   const { listLabs } = await import('../course/labs/labs.ts')
   const puzzles = course.index.tracks.flatMap(({ lessons }) => lessons.filter(({ hasPuzzle }) => hasPuzzle))

@@ -9,21 +9,19 @@ const allValues = (parsed: string | string[]): string[] =>
   [parsed].flat().map(argument => (argument === STDIN_PLACEHOLDER ? '-' : argument))
 const lastValue = (parsed: string | string[]): string => allValues(parsed).at(-1) ?? ''
 
-const lastValueSpec = (describe: string) => ({ describe, type: 'string', coerce: lastValue }) as const
-const allValuesSpec = (describe: string) => ({ describe, type: 'string', coerce: allValues }) as const
+export const optionalPositional = (describe: string) => ({ describe, type: 'string', coerce: lastValue }) as const
 
-export const optionalPositional = (describe: string) => lastValueSpec(describe)
+export const requiredPositional = (describe: string) =>
+  ({ ...optionalPositional(describe), demandOption: true }) as const
 
-export const requiredPositional = (describe: string) => ({ ...lastValueSpec(describe), demandOption: true }) as const
-
-export const variadicPositional = (describe: string) => allValuesSpec(describe)
+export const variadicPositional = (describe: string) => ({ describe, type: 'string', coerce: allValues }) as const
 
 export const flagOption = (describe: string) => ({ describe, type: 'boolean' }) as const
 
 /** If the option is repeated, the last value counts. */
-export const stringOption = (describe: string) => ({ ...lastValueSpec(describe), requiresArg: true })
+export const stringOption = (describe: string) => ({ ...optionalPositional(describe), requiresArg: true })
 
-export const repeatableOption = (describe: string) => ({ ...allValuesSpec(describe), requiresArg: true })
+export const repeatableOption = (describe: string) => ({ ...variadicPositional(describe), requiresArg: true })
 
 export const spaceJoinedRepeatableOption = (describe: string) => ({
   ...stringOption(describe),

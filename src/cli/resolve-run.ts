@@ -2,14 +2,16 @@ import { loadLabByNameOrPath } from '../course/labs/lab-by-name-or-path.ts'
 import { resolveRunCode } from '../course/labs/resolve-run-code.ts'
 import { formatMigrationNotices } from '../course/migrations/notices.ts'
 import type { Lab } from '../lab/definition/lab.ts'
+import type { ScheduledCommand } from '../lab/language/command.ts'
+import { formatCommand } from '../lab/language/command-text.ts'
 import { parseKnobSettings } from '../lab/language/knob-text.ts'
+import { requestInputError } from '../lab/language/request-input.ts'
 import { parseScript } from '../lab/language/script-text.ts'
 import type { ParsedRunCode } from '../lab/session/run-code.ts'
 import type { CommandContext } from './context.ts'
 import { looksLikeRunCode, requireLab } from './names.ts'
 import { parseSeed } from './options.ts'
-import { requireWellFormedRequests } from './request-input.ts'
-import { UsageError } from './usage-error.ts'
+import { quoted, UsageError } from './usage-error.ts'
 
 /** `set` has knob settings (`policy=AP`), and `do` has timed keys or commands (`p@500` presses p at 500 ms). */
 export interface RunArguments {
@@ -23,6 +25,18 @@ export interface RunArguments {
 /** `endUs` is null if the run ends at the lab's default time. */
 export type ResolvedRunArguments = Pick<ParsedRunCode, 'seed' | 'settings' | 'commands' | 'endUs'> & {
   readonly lab: Lab
+}
+
+/**
+ * The stores and the checkers read a malformed `cas` or `txn` differently, which could show a false violation. The
+ * script parser accepts it, because stored labs and run codes with such a command must still open.
+ */
+const requireWellFormedRequests = (commands: readonly ScheduledCommand[]): void => {
+  for (const { do: command } of commands) {
+    if (command.verb !== 'request') continue
+    const error = requestInputError(command.kind, command.value ?? null)
+    if (error !== undefined) throw new UsageError(`in ${quoted(formatCommand(command))}, ${error}`)
+  }
 }
 
 /** Throws UsageError if a run code comes with `--seed`, `--set` or `--do`. Notices about the lab go to stderr. */

@@ -1,14 +1,15 @@
+import type { Argv } from 'yargs'
+import yargs from 'yargs'
 import { sanitize, sanitizeLine } from '../tui/sanitize.ts'
-import { cliCommands } from './command-list.ts'
+import { cliCommands, commandGroups } from './command-list.ts'
 import { homeCommand } from './commands/home.ts'
 import { printCompletions } from './completion.ts'
 import { type CliDependencies, type CommandContext, createCommandContext } from './context.ts'
 import { expandHomeInArguments } from './expand-home.ts'
 import type { Io } from './io.ts'
-import { configureMainHelp } from './main-help.ts'
-import { STDIN_PLACEHOLDER } from './options.ts'
-import { createArgumentParser } from './parser.ts'
+import { globalOptionNames, globalOptions, STDIN_PLACEHOLDER } from './options.ts'
 import { UsageError } from './usage-error.ts'
+import { describeYargsError, YARGS_ERROR_TEMPLATES } from './yargs-errors.ts'
 
 /** Errors whose message is meant for the user. They are matched by name, so that their modules need not be loaded. */
 const USER_ERROR_NAMES = new Set([
@@ -61,6 +62,42 @@ const dispatch = async (argv: readonly string[], dependencies: CliDependencies, 
     },
   )
   return context?.exitCode ?? 0
+}
+
+/** `argv` is not parsed here. The error messages need it to name the command and option that were typed. */
+const createArgumentParser = (argv: readonly string[], version: string) =>
+  yargs()
+    .scriptName('netsplit')
+    .usage('Usage: $0 [COMMAND] [options]   (without a command, opens the tutor)')
+    .detectLocale(false)
+    // yargs's typings omit the singular and plural forms that it documents.
+    .updateStrings(YARGS_ERROR_TEMPLATES as unknown as Record<string, string>)
+    .exitProcess(false)
+    .wrap(80)
+    .parserConfiguration({ 'boolean-negation': false, 'dot-notation': false })
+    .strict()
+    .version(version)
+    .showHelpOnFail(false)
+    .fail((message, error) => {
+      throw error instanceof UsageError ? error : new UsageError(describeYargsError(message ?? error.message, argv))
+    })
+    .options(globalOptions)
+    .group(globalOptionNames, 'Global options:')
+
+/** The global options are named but not described, so that the help fits on one screen. */
+const configureMainHelp = (parser: Argv): Argv => {
+  for (const name of globalOptionNames) parser.hide(name)
+  // In an epilogue, yargs lines up the columns at the tabs.
+  const groups = commandGroups.map(({ title, commands }) =>
+    [`${title}:`, ...commands.map(({ name, describe }) => `  ${name}  \t${describe}`)].join('\n'),
+  )
+  const options = globalOptionNames.filter(name => name !== 'help').map(name => `--${name}`)
+  const footer = [
+    `Options: ${options.join(', ')}`,
+    'Exit codes: 0 success, 1 negative result, 2 wrong usage or input, 3 undecided',
+    'Run "$0 COMMAND --help" for examples, and for what each option does.',
+  ].join('\n')
+  return parser.epilogue([...groups, footer].join('\n\n'))
 }
 
 const describeError = (error: unknown): string => {

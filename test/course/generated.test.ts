@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest'
 import { checkLinearizable } from '../../src/check/linearizable.ts'
 import { objectModels } from '../../src/check/model.ts'
 import {
-  expectedSurvivingValues,
   generateConflictingWritesSetup,
   simulateConflictingWrites,
   survivingValuesOf,
@@ -24,6 +23,16 @@ import { validateMisconceptions } from '../../src/course/quiz/misconceptions.ts'
 import { quizQuestionSchema } from '../../src/course/quiz/quiz-question.ts'
 import type { History, Operation } from '../../src/kernel/operation.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
+
+const expectedSurvivingValues = setup => {
+  const [alice, bob] = setup.values
+  const [aliceOffsetMs, bobOffsetMs] = setup.clockOffsetsMs
+  if (setup.resolution === 'last-writer-wins')
+    return [setup.aliceWritesAtMs + aliceOffsetMs > setup.bobWritesAtMs + bobOffsetMs ? alice : bob]
+  // In a generated setup, Bob reads at least a second after Alice writes, so only the partition can hide her value.
+  const bobHasSeenAlice = setup.bobReadsAtMs !== null && setup.aliceWritesAtMs < setup.partitionAtMs
+  return bobHasSeenAlice ? [bob] : [alice, bob]
+}
 
 const seeds = (count: number): readonly number[] => Array.from({ length: count }, (_, k) => k + 1)
 

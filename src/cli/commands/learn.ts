@@ -11,7 +11,7 @@ import type { AppStartOptions } from '../../tutor/start-app.ts'
 import { defineCommand } from '../command.ts'
 import { commandLineForNotes } from '../command-lines.ts'
 import { requireTerminal } from '../context.ts'
-import { redirectRetiredLessonId, requireLearnTarget } from '../names.ts'
+import { isTrackRouteOrLesson, redirectRetiredLessonId, requireLearnTarget } from '../names.ts'
 import { flagOption, requiredPositional, stringOption } from '../options.ts'
 import { UsageError } from '../usage-error.ts'
 
@@ -105,9 +105,7 @@ const createChosenCourseWatcher = async (
 ): Promise<CourseWatcher> => {
   const { resolveChosenCourse, pathOfCourseArgument } = await import('../../course/workshop/chosen-course.ts')
   const idOrPath = pathOfCourseArgument(name)
-  const { tracks, routes } = course.index
-  const isId = [...tracks, ...routes, ...allLessons(course.index)].some(({ id }) => id === idOrPath)
-  if (!isId || !courseFolder)
+  if (!isTrackRouteOrLesson(idOrPath, course) || !courseFolder)
     return createCourseFolderWatcher(idOrPath, chosen, () => resolveChosenCourse(name, course))
   const { readUserCourse } = await import('../../course/loading/read-lessons.ts')
   return createCourseFolderWatcher(courseFolder, course, () =>

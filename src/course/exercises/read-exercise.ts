@@ -7,11 +7,15 @@ import type { MapPositions } from '../../lab/definition/lab.ts'
 import { LabError } from '../../lab/definition/lab-error.ts'
 import { resolveMapPositions } from '../../lab/definition/resolve-map.ts'
 import { ContentError } from '../loading/content-error.ts'
-import type { TextFile } from '../loading/read-content-file.ts'
-import { readContentFile } from '../loading/read-content-file.ts'
+import { readContentFile, type TextFile } from '../loading/read-content-file.ts'
 import { parseYamlFile, parseYamlWithSchema, type YamlFile } from '../loading/yaml-file.ts'
-import { parseContinuingExercise } from './continuing-exercise.ts'
-import { CODE_ERROR_PSEUDO_RULE, type Exercise, type JudgeTestSolution, LEARNER_CODE_KEYWORD } from './exercise.ts'
+import {
+  CODE_ERROR_PSEUDO_RULE,
+  type Exercise,
+  exerciseFileStem,
+  type JudgeTestSolution,
+  LEARNER_CODE_KEYWORD,
+} from './exercise.ts'
 import { exerciseSchema } from './exercise-schema.ts'
 
 type ExerciseDefinition = z.infer<typeof exerciseSchema>
@@ -69,6 +73,39 @@ const readPreviousExercise = (folder: string, yaml: YamlFile, visitedIds: readon
   if (visitedIds.includes(continues)) fail('the stages form a cycle; remove "continues" from the first one')
   if (!findFile(sibling, 'exercise.yaml')) fail(`there is no exercise "${continues}" beside this one; name its folder`)
   return readWithEarlierExercises(sibling, visitedIds)
+}
+
+/** An exercise that continues `previous` extends the same program, so it inherits the YAML keys that it omits. */
+const parseContinuingExercise = (previous: Exercise, yaml: YamlFile): ExerciseDefinition => {
+  const {
+    // These fields do not come from exercise.yaml.
+    id,
+    mapPositions,
+    files,
+    earlierExercisesInProject,
+    // Each exercise of a project needs its own title, task and so on.
+    title,
+    about,
+    task,
+    tips,
+    reasons,
+    starter,
+    ...inherited
+  } = previous
+  const definition = parseYamlWithSchema(
+    { ...yaml, value: { ...inherited, ...(yaml.value as object) } },
+    exerciseSchema,
+  )
+  return {
+    ...definition,
+    file: exerciseFileStem(previous),
+    rules: { ...previous.rules, ...definition.rules },
+    ruleTips: { ...previous.ruleTips, ...definition.ruleTips },
+    // Leave `outline` undefined if neither exercise defines it, because even `{}` hides messages from a run's summary.
+    ...((previous.outline || definition.outline) && { outline: { ...previous.outline, ...definition.outline } }),
+    evidence: { ...previous.evidence, ...definition.evidence },
+    story: { ...previous.story, ...definition.story },
+  }
 }
 
 const readNemesisModules = (folder: string): Record<string, TextFile> =>

@@ -39,16 +39,6 @@ const stampsOf = ({
   bobWritesAtMs + clockOffsetsMs[1],
 ]
 
-/** Calculated without simulating. */
-export const expectedSurvivingValues = (setup: ConflictingWritesSetup): readonly string[] => {
-  const [alice, bob] = setup.values
-  const [aliceStamp, bobStamp] = stampsOf(setup)
-  if (setup.resolution === 'last-writer-wins') return [aliceStamp > bobStamp ? alice : bob]
-  // In a generated setup, Bob reads at least a second after Alice writes, so only the partition can hide her value.
-  const bobHasSeenAlice = setup.bobReadsAtMs !== null && setup.aliceWritesAtMs < setup.partitionAtMs
-  return bobHasSeenAlice ? [bob] : [alice, bob]
-}
-
 const VALUE_PAIRS = [
   ['red', 'blue'],
   ['tea', 'coffee'],

@@ -11,7 +11,7 @@ const endUs = (op: Operation): number =>
  * The result omits failed operations and pending reads. It may also omit a pending write, which need not have taken
  * effect.
  */
-export const findLinearizationByBruteForce = (history: History, initialValue: Json = null): History | null => {
+export const findLinearizationByBruteForce = (history: History): History | null => {
   const extend = (remaining: History, value: Json, order: History): History | null => {
     if (remaining.every(op => op.outcome === 'unknown')) return order
     const earliestEndUs = Math.min(...remaining.map(endUs))
@@ -29,7 +29,7 @@ export const findLinearizationByBruteForce = (history: History, initialValue: Js
   }
   return extend(
     history.filter(op => op.outcome !== 'fail' && (op.kind === 'write' || op.outcome === 'ok')),
-    initialValue,
+    null,
     [],
   )
 }

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { joinWithOr } from '../../kernel/join-words.ts'
 import type { Operation } from '../../kernel/operation.ts'
+import { sum } from '../../kernel/sum.ts'
 import { formatSeconds } from '../../kernel/time.ts'
 import type { MessageRecord } from '../../kernel/trace.ts'
 import { NOTE_TEXTS, REPLY_PREFIXES, SILENT_NODES_REASON_PREFIX } from '../../kernel/trace-texts.ts'
@@ -112,7 +113,7 @@ const networkMetrics = ({ incident: { dbs }, telemetry, nowMs }: IncidentSimulat
     const outbound = sent.filter(({ from, to }) => from === node && others.includes(to))
     const inbound = sent.filter(({ from, to }) => to === node && others.includes(from))
     const both = [...outbound, ...inbound]
-    const rate = both.reduce((sum, { info }) => sum + info.bytes, 0) / METRICS_WINDOW_MS
+    const rate = sum(both.map(({ info }) => info.bytes)) / METRICS_WINDOW_MS
     const text = formatRow(`${node} → ${name}`, formatDelivered(outbound), formatDelivered(inbound), rate.toFixed(1))
     return { text, isAnomalous: both.some(({ id }) => !arrived.has(id)) }
   }

@@ -55,10 +55,3 @@ export const paragraphBlock = (...text: readonly (InlineText | string)[]): Prose
   kind: 'paragraph',
   text: text.map(part => (typeof part === 'string' ? { text: part } : part)),
 })
-
-export const transformBlockText = (block: ProseBlock, change: (inline: InlineText) => InlineText): ProseBlock => {
-  if (block.kind === 'code') return block
-  if (block.kind === 'table') return { ...block, rows: block.rows.map(row => row.map(cell => cell.map(change))) }
-  if (block.kind === 'list') return { ...block, items: block.items.map(item => item.map(change)) }
-  return { ...block, text: block.text.map(change) }
-}

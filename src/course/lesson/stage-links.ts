@@ -2,8 +2,8 @@ import { lookup } from '../../kernel/lookup.ts'
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { Page } from './page.ts'
-import { textWithStops } from './page-text.ts'
-import { type InlineText, inlinesOfBlock, transformBlockText } from './prose.ts'
+import { textWithStops, transformPageText } from './page-text.ts'
+import { type InlineText, inlinesOfBlock } from './prose.ts'
 
 /** The Markdown parser leaves a malformed `[text](stage:target)` link as plain text. */
 const unparsedLinkTargetOf = ({ text, style }: InlineText): string | undefined =>
@@ -18,17 +18,8 @@ export const validateAndColourStageLinks = (page: Page, lab: LabDefinition, file
       { file, line: page.line },
       `a name with a space needs brackets; write (<stage:${unparsedTarget}>)`,
     )
-  const withColour = (inline: InlineText): InlineText => {
-    const { highlight: target } = inline
-    const colour = target === undefined ? undefined : lookup(lab.colours ?? {}, target)
+  return transformPageText(page, inline => {
+    const colour = inline.highlight === undefined ? undefined : lookup(lab.colours ?? {}, inline.highlight)
     return colour === undefined ? inline : { ...inline, colour }
-  }
-  const coloured = (blocks: Page['blocks']): Page['blocks'] =>
-    blocks.map(block => transformBlockText(block, withColour))
-  return {
-    ...page,
-    blocks: coloured(page.blocks),
-    more: coloured(page.more),
-    ...(page.stops && { stops: page.stops.map(stop => ({ ...stop, blocks: coloured(stop.blocks) })) }),
-  }
+  })
 }

@@ -1,10 +1,12 @@
 import type { Lesson } from './lesson.ts'
+import type { Page } from './page.ts'
+
+export const pageOfGoal = (pages: readonly Page[], id: string): Page | undefined =>
+  pages.find(({ task }) => task.kind === 'goal' && task.goals.includes(id))
 
 /** Goals that no page sets stay in the lab for scripts and saved run codes. */
 export const goalIdsInUse = ({ lab, pages }: Lesson): readonly string[] =>
-  (lab.goals ?? [])
-    .map(({ id }) => id)
-    .filter(id => pages.some(({ task }) => task.kind === 'goal' && task.goals.includes(id)))
+  (lab.goals ?? []).map(({ id }) => id).filter(id => pageOfGoal(pages, id))
 
 export const predictionIdsInUse = ({ lab, pages, quiz }: Lesson): readonly string[] =>
   (lab.predictions ?? [])

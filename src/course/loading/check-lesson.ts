@@ -11,7 +11,7 @@ import type { LessonFiles } from '../lesson/lesson-files.ts'
 import { mainPath } from '../lesson/main-path.ts'
 import type { Page } from '../lesson/page.ts'
 import { hasAliases } from '../lesson/page-aliases.ts'
-import { goalIdsInUse, predictionIdsInUse } from '../lesson/tasks-in-use.ts'
+import { goalIdsInUse, pageOfGoal, predictionIdsInUse } from '../lesson/tasks-in-use.ts'
 import { isMigratedLesson } from '../migrations/detect-format.ts'
 import { removedFeatureErrors } from '../migrations/notices.ts'
 import { ContentError, catchContentError } from './content-error.ts'
@@ -62,7 +62,7 @@ export const checkLesson = (
     ...reservedKeyErrors(lab, reservedKeys),
     ...duplicateOptionErrors(lab),
     ...unusedTaskErrors(lesson, lab),
-    ...lab.goals.flatMap(goal => goalErrors(lab, goal, startScriptOf(lesson, goal.id))),
+    ...lab.goals.flatMap(goal => goalErrors(lab, goal, pageOfGoal(lesson.pages, goal.id)?.startScript ?? null)),
     ...errorsForBypassableGoals(lesson.pages, lab),
     ...lab.predictions.flatMap(prediction => predictionDefinitionErrors(lab, prediction)),
     ...claimErrors(lab, labEvaluator),
@@ -88,9 +88,6 @@ export const checkLesson = (
     ],
   }
 }
-
-const startScriptOf = ({ pages }: Lesson, goalId: string): string | null =>
-  pages.find(({ task }) => task.kind === 'goal' && task.goals.includes(goalId))?.startScript ?? null
 
 /** Each page must fit the screen even with the paragraphs that a short workshop adds. */
 const withWorkshopIntroductions = (lesson: Lesson): Lesson => {

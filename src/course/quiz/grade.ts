@@ -1,5 +1,5 @@
 import { assertNever } from '../../kernel/assert-never.ts'
-import type { QuizQuestion } from './quiz-question.ts'
+import type { QuizQuestion, SelfContainedQuestion } from './quiz-question.ts'
 
 /** How sure the learner was of an answer: 1 a guess, 2 fairly sure, 3 sure. */
 export type Certainty = 1 | 2 | 3
@@ -57,7 +57,7 @@ export const optionTexts = (question: QuizQuestion): readonly string[] => {
 }
 
 /** Convert a `run` question with `toGradableQuestion` first. */
-export const gradeAnswer = (question: Exclude<QuizQuestion, { kind: 'run' }>, answer: QuizAnswer): AnswerGrade => {
+export const gradeAnswer = (question: SelfContainedQuestion, answer: QuizAnswer): AnswerGrade => {
   switch (question.kind) {
     case 'single':
     case 'multiple':

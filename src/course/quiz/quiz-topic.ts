@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { formatCount } from '../../kernel/plural.ts'
+import { sum } from '../../kernel/sum.ts'
 import { allLessons, type CourseIndex, type QuestionSet, questionSets, type Track } from '../catalogue/course.ts'
 import { GENERATED_QUESTION_KINDS, type GeneratedQuestionKind } from '../generated/kinds.ts'
 import { lessonProgress, type Progress } from '../learner/progress.ts'
@@ -33,8 +34,7 @@ export interface QuizTopic {
 /** A long quiz on a track or on the whole course is asked in batches, called rounds. */
 export const QUESTIONS_PER_ROUND = 10
 
-const questionCount = (sets: readonly QuestionSet[]): number =>
-  sets.reduce((sum, set) => sum + set.questionIds.length, 0)
+const questionCount = (sets: readonly QuestionSet[]): number => sum(sets.map(set => set.questionIds.length))
 
 const topicOfTracks = (id: string, title: string, tracks: readonly Track[]): QuizTopic => {
   const handWrittenSets = questionSets(tracks)

@@ -1,9 +1,12 @@
 // This file finds likely mistakes in content. They are warnings rather than errors, because files that loaded in an
 // earlier release must still load. A warning does not change the exit code of `lesson check`.
+
+import { parseDocument, visit } from 'yaml'
 import { type DefinitionPath, LabError } from '../../lab/definition/lab-error.ts'
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
 import type { GlossaryEntry } from '../catalogue/glossary.ts'
+import { LOOSE_CLAIM_PLACEHOLDER } from '../lesson/claim-placeholders.ts'
 import { splitFrontMatter } from '../lesson/front-matter.ts'
 import { describeBrokenGlossaryLinks } from '../lesson/glossary-links.ts'
 import type { Lesson } from '../lesson/lesson.ts'
@@ -16,7 +19,6 @@ import type { TextFile } from '../loading/read-content-file.ts'
 import { emptyTextWarnings } from './empty-texts.ts'
 import { findMismatchByRunning } from './mismatch-warning.ts'
 import { conditionNamesIn, factLabelsIn, runtimeNameReferencesIn } from './name-references.ts'
-import { findPlaceholdersInYaml } from './placeholders-in-yaml.ts'
 import { slowDiskWarnings } from './slow-disk-warnings.ts'
 import { ttlPanelWarnings } from './ttl-panel-warnings.ts'
 import { findUnknownNames } from './unknown-names.ts'
@@ -84,6 +86,25 @@ const pageWarnings = (page: Page, file: string, glossary: readonly GlossaryEntry
   ),
   ...describeBrokenGlossaryLinks(page.more, glossary).map(message => warning({ file, line: page.line }, message)),
 ]
+
+interface TypedPlaceholder {
+  readonly typed: string
+  readonly line: number
+}
+
+/** Skips the YAML's comments. */
+const findPlaceholdersInYaml = (text: string, claimIds: readonly string[]): readonly TypedPlaceholder[] => {
+  const found: TypedPlaceholder[] = []
+  visit(parseDocument(text), {
+    Scalar: (_, { range }) => {
+      const [start = 0, end = 0] = range ?? []
+      for (const { 0: typed, 1: name = '', index } of text.slice(start, end).matchAll(LOOSE_CLAIM_PLACEHOLDER))
+        if (claimIds.includes(name.toLowerCase()))
+          found.push({ typed: typed.replace(/\s+/g, ' '), line: text.slice(0, start + index).split('\n').length })
+    },
+  })
+  return found
+}
 
 /** In a lesson's YAML, the learner would see a placeholder's braces instead of a number. */
 const placeholderWarnings = (

@@ -27,20 +27,26 @@ export interface RuntimeNameReference {
   readonly path: DefinitionPath
 }
 
-/** `text` is a condition, a measure or a script. Any other text has no labels. */
-export const factLabelsIn = (text: string, { names, nodes }: Lab): readonly string[] => {
-  // The lab language has only these two keywords that take the label of a fact.
-  if (!/\b(fact|shows)\b/.test(text)) return []
-  // Panels and charts use `*` to mean any node, but only a real id parses.
-  const expression = text.replaceAll('*', nodes[0]?.id ?? '')
-  return [parseCondition, parseMeasureExpression, parseKnobsAndScript].flatMap(parse => {
+type Parser<Result> = (text: string, names: Lab['names']) => Result
+
+/** The results of those parsers that accept `text`. */
+const parseWithEach = <Result>(text: string, { names, nodes }: Lab, parsers: readonly Parser<Result>[]): Result[] =>
+  parsers.flatMap(parse => {
     try {
-      return stringsIn(parse(expression, names)).flatMap(([path, name]) => (path.at(-1) === 'fact' ? name : []))
+      // Panels and charts use `*` to mean any node, but only a real id parses.
+      return [parse(text.replaceAll('*', nodes[0]?.id ?? ''), names)]
     } catch (error) {
       if (error instanceof ScriptError) return []
       throw error
     }
   })
+
+/** `text` is a condition, a measure or a script. Any other text has no labels. */
+export const factLabelsIn = (text: string, lab: Lab): readonly string[] => {
+  // The lab language has only these two keywords that take the label of a fact.
+  if (!/\b(fact|shows)\b/.test(text)) return []
+  const parsed = parseWithEach<unknown>(text, lab, [parseCondition, parseMeasureExpression, parseKnobsAndScript])
+  return stringsIn(parsed).flatMap(([path, name]) => (path.at(-1) === 'fact' ? name : []))
 }
 
 type ConditionName = Pick<RuntimeNameReference, 'kind' | 'name'>
@@ -53,24 +59,13 @@ const namesInCondition = (condition: Condition): readonly ConditionName[] => {
   return label === undefined ? [] : [{ kind: 'message', name: label }]
 }
 
+const conditionsInScript: Parser<Condition[]> = (text, names) =>
+  (parseKnobsAndScript(text, names).commands ?? []).flatMap(({ when }) => (when.type === 'when' ? when.condition : []))
+
 /** The keys, roles and message labels that a condition names, or the conditions within a script. */
-export const conditionNamesIn = (text: string, { names, nodes }: Lab): readonly ConditionName[] => {
-  const expression = text.replaceAll('*', nodes[0]?.id ?? '')
-  const parsers = [
-    () => [parseCondition(expression, names)],
-    () =>
-      (parseKnobsAndScript(expression, names).commands ?? []).flatMap(({ when }) =>
-        when.type === 'when' ? when.condition : [],
-      ),
-  ]
-  const found = parsers.flatMap(parse => {
-    try {
-      return parse().flatMap(namesInCondition)
-    } catch (error) {
-      if (error instanceof ScriptError) return []
-      throw error
-    }
-  })
+export const conditionNamesIn = (text: string, lab: Lab): readonly ConditionName[] => {
+  const parsed = parseWithEach<Condition | Condition[]>(text, lab, [parseCondition, conditionsInScript])
+  const found = parsed.flat().flatMap(namesInCondition)
   return [...new Map(found.map(reference => [`${reference.kind} ${reference.name}`, reference])).values()]
 }
 

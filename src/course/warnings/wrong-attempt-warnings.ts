@@ -4,13 +4,14 @@ import type { ScheduledCommand } from '../../lab/language/command.ts'
 import { formatCommand } from '../../lab/language/command-text.ts'
 import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
 import type { Page } from '../lesson/page.ts'
+import { pageOfGoal } from '../lesson/tasks-in-use.ts'
 
 const textsOf = (commands: readonly ScheduledCommand[]): readonly string[] => commands.map(one => formatCommand(one.do))
 
 /** A wrong attempt that leaves out its page's `start:` fails for that reason alone, and so proves nothing. */
 export const wrongAttemptWarnings = (lab: Lab, pages: readonly Page[]): readonly LabError[] =>
   lab.goals.flatMap(({ id, solution, wrongAttempts }, goalIndex) => {
-    const start = pages.find(({ task }) => task.kind === 'goal' && task.goals.includes(id))?.startScript
+    const start = pageOfGoal(pages, id)?.startScript
     if (!start) return []
     const solved = textsOf(solution.commands)
     const needed = textsOf(parseKnobsAndScript(start, lab.names).commands ?? []).filter(text => solved.includes(text))

@@ -1,4 +1,4 @@
-import { basename, dirname, join } from 'node:path'
+import { basename, dirname, join, parse, resolve } from 'node:path'
 import * as z from 'zod'
 import { findFile, hasExtension } from '../../files/list-files.ts'
 import { allLessons, NO_PRECEDING_LESSON_ID } from '../catalogue/course.ts'
@@ -21,10 +21,9 @@ import {
 } from '../loading/load-course-folder.ts'
 import { loadLesson } from '../loading/load-lesson.ts'
 import { readContentFile } from '../loading/read-content-file.ts'
-import { parseYamlFile, parseYamlWithSchema } from '../loading/yaml-file.ts'
+import { parseYamlFile, parseYamlWithSchema, type YamlFile } from '../loading/yaml-file.ts'
 import { shuffledOrder } from '../quiz/shuffle.ts'
 import { excerptForRouteStop, findRoute, type Route } from '../route/route.ts'
-import { throwIfRouteFile } from '../route/throw-if-route-file.ts'
 import { resolveWorkshopSelection } from './selection.ts'
 import { splitOffSelectionSuffix } from './split-selection.ts'
 
@@ -142,6 +141,20 @@ const exerciseOf = (
     minutes: entry.minutes ?? exercise.minutes,
     after: earlierEntries.findLast(({ lesson }) => lesson)?.lesson ?? NO_PRECEDING_LESSON_ID,
   }
+}
+
+const quoteIfSpaced = (path: string): string => (/\s/.test(path) ? `"${path}"` : path)
+
+/** For a route file that the user passed where a workshop file is expected. */
+const throwIfRouteFile = (path: string, { file, value }: YamlFile): void => {
+  if (typeof value !== 'object' || value === null || !('stops' in value) || 'lessons' in value) return
+  const isInPlace = basename(dirname(resolve(path))) === 'routes'
+  const course = isInPlace ? quoteIfSpaced(join(dirname(path), '..')) : 'COURSE'
+  const move = isInPlace ? '' : 'put it into COURSE/routes and '
+  throw new ContentError(
+    { file },
+    `this is a route, which learn and teach open by its name; ${move}run netsplit --lessons ${course} learn ${parse(path).name}`,
+  )
 }
 
 const readWorkshop = (path: string, course: Course): ChosenCourse => {

@@ -1,4 +1,7 @@
 import { compareStrings } from '../../../kernel/compare-strings.ts'
+import type { Lab } from '../../../lab/definition/lab.ts'
+import { createRun } from '../../../lab/run/create-run.ts'
+import type { RunInputs } from '../../../lab/run/run-state.ts'
 import { warsModelOfProfile } from '../../../lab/staleness/latency-profiles.ts'
 import { stalenessReport } from '../../../lab/staleness/trials.ts'
 import { latencyPercentilesOf } from '../../../lab/sweep/lab-runs.ts'
@@ -19,7 +22,6 @@ import {
   type LabSweepReport,
   type StalenessSweepOptions,
 } from './format-sweep.ts'
-import { throwIfNothingToSweep } from './nothing-to-sweep.ts'
 
 type FormattedReport = Record<'text' | 'json' | 'csv', string>
 
@@ -70,6 +72,22 @@ export const runStalenessSweep = async (
     json: `${JSON.stringify(report)}\n`,
     csv: formatStalenessCsv(report),
   }
+}
+
+/**
+ * If the user has forgotten `--do`, the sweep would run for minutes and find nothing. A lab whose keys send requests
+ * expects somebody to press them.
+ */
+const throwIfNothingToSweep = (lab: Lab, inputs: RunInputs): void => {
+  const isEmptyRun = [inputs.commands ?? [], lab.script, createRun(lab, inputs).workloadStates].every(
+    ({ length }) => length === 0,
+  )
+  const requestKeys = lab.keys.filter(({ commands }) => commands.some(({ do: command }) => command.verb === 'request'))
+  if (!isEmptyRun || requestKeys.length === 0) return
+  const example = requestKeys.slice(0, 2).map(({ letter }, index) => `${letter}@${(index + 1) * 1000}`)
+  throw new UsageError(
+    `no client sends a request in these runs of the lab ${lab.id}; say what the clients do, as in --do "${example.join(' ')}"`,
+  )
 }
 
 /** Undefined if ctrl+c came before any result. */

@@ -1,11 +1,11 @@
 import { homedir } from 'node:os'
 import { basename, dirname, join, resolve } from 'node:path'
-import { allLessons } from '../../../course/catalogue/course.ts'
 import type { Course } from '../../../course/loading/load.ts'
 import { pathOfCourseArgument } from '../../../course/workshop/chosen-course.ts'
 import { splitOffSelectionSuffix } from '../../../course/workshop/split-selection.ts'
 import { findFile } from '../../../files/list-files.ts'
 import { pathArgument } from '../../command-lines.ts'
+import { isTrackRouteOrLesson } from '../../names.ts'
 
 export interface HandedOutFile {
   readonly name: string
@@ -67,12 +67,10 @@ interface MaterialsRequest {
 /** `toOutputText` converts text to the handout's character set, such as ASCII. */
 export const workshopMaterialsOf = (
   { teachArgument, lessonsFolder, plannedSelection, exerciseIds = [] }: MaterialsRequest,
-  { index }: Course,
+  course: Course,
   toOutputText: (text: string) => string,
 ): WorkshopMaterials => {
   const { base: idOrPath, selection = plannedSelection } = splitOffSelectionSuffix(teachArgument)
-  const isId = (name: string): boolean =>
-    [...index.tracks, ...index.routes, ...allLessons(index)].some(({ id }) => id === name)
   const toSafeName = (name: string): string => toOutputText(name).replace(UNSAFE_IN_FILE_NAME, '_')
   const filesByPath = new Map<string, HandedOutFile>()
 
@@ -99,11 +97,11 @@ export const workshopMaterialsOf = (
     if (isInCourse && areSubfolderNamesSafe) return [addFile(courseFolder), ...trackAndLesson].join('/')
     const name = addFile(path)
     // Without ./, `netsplit learn` would open the track, route or lesson with that id.
-    return isId(name) ? `./${name}` : name
+    return isTrackRouteOrLesson(name, course) ? `./${name}` : name
   }
 
   const lessonsArgument = lessonsFolder === null ? null : quotePortably(addFile(resolve(lessonsFolder)))
-  const path = isId(idOrPath) ? null : resolve(pathOfCourseArgument(idOrPath))
+  const path = isTrackRouteOrLesson(idOrPath, course) ? null : resolve(pathOfCourseArgument(idOrPath))
   const argument = path === null ? idOrPath : addFilesToLearnFrom(path)
   const withSelection = (name: string): string => (selection === undefined ? name : `${name}:${selection}`)
   const ownCourse = [...filesByPath].findLast(([folder]) => path?.startsWith(folder) && findFile(folder, 'course.yaml'))

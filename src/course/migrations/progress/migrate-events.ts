@@ -1,6 +1,5 @@
 import type { ProgressEvent } from '../../learner/progress-event.ts'
 import { RETIRED_LESSON_ID, RETIRED_LESSON_SUCCESSOR } from '../retired-lesson.ts'
-import { QUESTIONS_WITH_OPTIONS_CHANGED_SINCE_FIRST_RELEASE } from './changed-questions.ts'
 import { LEGACY_PAGE_PREFIXES_BY_LESSON } from './legacy-pages.ts'
 
 // Legacy progress events refer to lessons that have since been rewritten. They are migrated when they are read, never
@@ -13,6 +12,30 @@ const MOVED_TO_LESSON: ReadonlyMap<string, string> = new Map([
   ['fallacies/secure three-doors', 'fallacies/behind-the-firewall'],
   ['fallacies/secure badges', 'fallacies/behind-the-firewall'],
   ['fallacies/secure words', 'fallacies/behind-the-firewall'],
+])
+
+/** Question ids by lesson id. Options were added, removed or reordered since the first release (f186573). */
+const QUESTIONS_WITH_OPTIONS_CHANGED_SINCE_FIRST_RELEASE: ReadonlyMap<string, readonly string[]> = new Map([
+  ['cap/availability', ['which-line']],
+  ['cap/consistency', ['legal-pairs', 'stale-line']],
+  ['cap/cp-or-ap', ['three-cut-one-two', 'asked-again']],
+  ['cap/misconceptions', ['stay-available']],
+  ['cap/the-ca-myth', ['proof-steps']],
+  ['failures/asymmetric-partition', ['switch-for']],
+  ['failures/byzantine', ['why-three-f', 'longest-chain']],
+  ['failures/crash', ['how-many', 'line', 'frozen-again']],
+  ['failures/omission', ['which-failure']],
+  ['failures/symmetric-partition', ['how-many', 'line']],
+  ['failures/timing', ['brake-sensor', 'which-clock', 'fence-story']],
+  ['fallacies/administrator', ['order-of-steps', 'green']],
+  ['fallacies/bandwidth', ['worth-gzip']],
+  ['fallacies/homogeneous', ['tolerant-price', 'keep-alive-choice']],
+  ['fallacies/latency', ['what-helps', 'chain-cure']],
+  ['fallacies/reliable', ['which-line', 'what-drains']],
+  ['fallacies/secure', ['which-line', 'padlock', 'bolts', 'words']],
+  ['fallacies/topology', ['between', 'tenant', 'name-or-address']],
+  ['fallacies/transport-cost', ['which-line', 'what-it-costs', 'fresh-and-small']],
+  ['start/why-distribute', ['three-replicas']],
 ])
 
 /** Only legacy events have the field `by`, which held the id of the installation. */
