@@ -150,7 +150,7 @@ it('the commands that "progress" and "explore" suggest work in a course of your 
   const event = { kind: 'answered', lesson: 'trial/again', item: 'what-follows', answer, right: false, certainty: 2 }
   writeFileSync('ann.jsonl', JSON.stringify({ ...event, attempt: 1, id: 'a', at: new Date(0), v: 1 }))
   await netsplit(['progress', 'import', 'ann.jsonl'], { env })
-  for (const args of [['progress'], ['explore', 'trial/again', '--find', 'ghost-write', '--do', 'w']]) {
+  for (const args of [['progress'], ['explore', 'trial/again', '--find', 'unacked-but-kept']]) {
     const { out, err } = await netsplit([...args, '--lessons', 'work/our course'], { env })
     expect(err).toBe('')
     expect(lessonIds((await paste(/netsplit (lab|learn|quiz) .*/.exec(out)[0])).course)).toContain('trial/again')
