@@ -1,5 +1,4 @@
 import { generateQuizQuestion } from '../course/generated/generators.ts'
-import { foldProgress } from '../course/learner/progress.ts'
 import type { Lesson } from '../course/lesson/lesson.ts'
 import { resolveLabWithBuiltIns } from '../course/loading/lab-evaluator.ts'
 import type { Course } from '../course/loading/load.ts'
@@ -8,30 +7,16 @@ import type { QuestionRef } from '../course/quiz/quiz-topic.ts'
 import { firstAttemptMistakesIn } from '../course/review/first-mistakes.ts'
 import { predictionQuestionId } from '../course/review/question-history.ts'
 import type { AppMessage } from '../tui/app/app-message.ts'
-import { initialLessonStateAt, pageAt } from '../tui/lesson/lesson-state.ts'
 import { toGradableQuestion } from '../tui/quiz/gradable-question.ts'
+import { openPredictionRun } from '../tui/quiz/prediction-run.ts'
 import type { LoadedQuestion } from '../tui/quiz/topic-quiz.ts'
 import type { AppEffect } from '../tui/screen/effect.ts'
 
-/** A prediction needs a page on which to show its run. If the lesson has none for it, one is made up. */
 const prepareQuestion = (lesson: Lesson, question: QuizQuestion): LoadedQuestion => {
   if (question.kind !== 'run') return question
-  const { prediction } = question
   const lab = resolveLabWithBuiltIns(lesson.lab)
-  const page = lesson.pages.find(({ task }) => task.kind === 'predict' && task.prediction === prediction) ?? {
-    ...pageAt(lesson, 0),
-    task: { kind: 'predict', prediction },
-    showList: ['map', 'story'],
-  }
-  const pages = [...lesson.pages, page]
-  const predictionLessonState = initialLessonStateAt(
-    { ...lesson, pages },
-    lab,
-    pages.indexOf(page),
-    foldProgress([]),
-    null,
-  )
-  return { ...toGradableQuestion(lesson, lab, question), isCompact: true, predictionLessonState }
+  const gradable = toGradableQuestion(lesson, lab, question)
+  return { ...gradable, isCompact: true, predictionRun: openPredictionRun(lesson, lab, gradable.sourcePrediction!) }
 }
 
 /** A lesson's predictions count as questions too. Throws if there is no such question. */

@@ -216,7 +216,7 @@ export const isScreenPlaying = (model: AppModel): boolean => {
 }
 
 const runOnStage = (screen: AppScreen): StageRun | undefined =>
-  screen.kind === 'quiz' ? screen.state.predictionLessonState?.run : stageRunOfScreen(screen)
+  screen.kind === 'quiz' ? screen.state.predictionRun?.run : stageRunOfScreen(screen)
 
 /** Whether a run is being simulated ahead, one slice a tick. Those ticks should come at once, and show nothing new. */
 export const isScreenComputing = (model: AppModel): boolean => {

@@ -6,8 +6,7 @@ import { onIncidentKey, tickIncident } from '../incident/incident-keys.ts'
 import type { PressedKey } from '../keymap.ts'
 import { onFullWidthPageKey } from '../lesson/full-width-page.ts'
 import { isKeyBoundInLesson, onLessonKey, tickLesson } from '../lesson/lesson-keys.ts'
-import { tickQuizPredictionRun } from '../quiz/prediction-run.ts'
-import { isKeyBoundInTopicQuiz, onTopicQuizKey } from '../quiz/quiz-keys.ts'
+import { isKeyBoundInTopicQuiz, onTopicQuizKey, tickTopicQuiz } from '../quiz/quiz-keys.ts'
 import { onTrackRecapKey } from '../review/track-recap.ts'
 import { isKeyBoundInSandbox, onSandboxKey } from '../sandbox/sandbox-keys.ts'
 import { tickSandbox, withTicksSaved } from '../sandbox/sandbox-state.ts'
@@ -57,7 +56,7 @@ const HANDLERS_BY_SCREEN: {
   }),
   quiz: (model, state) => ({
     onKey: key => applyScreenTransition(model, 'quiz', onTopicQuizKey(state, key, model)),
-    onTick: elapsedMs => applyScreenTransition(model, 'quiz', { state: tickQuizPredictionRun(state, elapsedMs) }),
+    onTick: elapsedMs => applyScreenTransition(model, 'quiz', { state: tickTopicQuiz(state, elapsedMs) }),
     isKeyBound: id => isKeyBoundInTopicQuiz(state, id),
     handlesEscape: true,
   }),

@@ -12,7 +12,7 @@ const proseFingerprintOf = (model: AppModel): string => {
   const screen = currentScreen(model)
   const { kind } = screen
   if (kind === 'quiz')
-    return `${kind} ${screen.state.questionIndex} ${screen.state.currentRef === null} ${!screen.state.predictionLessonState}`
+    return `${kind} ${screen.state.questionIndex} ${screen.state.currentRef === null} ${!screen.state.predictionRun}`
   if (kind === 'exercise')
     return `${model.screens.length} ${kind} ${screen.state.attempt.version} ${screen.state.tipIndex} ${screen.state.playback === null}`
   if (kind !== 'lesson') return `${model.screens.length} ${kind}`

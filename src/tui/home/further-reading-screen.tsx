@@ -4,6 +4,7 @@ import { isFullWidthPage } from '../../course/lesson/to-remember-page.ts'
 import type { PressedKey } from '../keymap.ts'
 import { currentPageOf, type LessonState } from '../lesson/lesson-state.ts'
 import { stageLayoutOf } from '../lesson/page-frame.ts'
+import { pageStageOf } from '../lesson/page-run.ts'
 import { drawPageStage } from '../lesson/page-stage.ts'
 import { Lines } from '../prose/lines.tsx'
 import { proseLines } from '../prose/prose-lines.ts'
@@ -66,7 +67,9 @@ export const FurtherReadingScreen = ({
       prose={<Lines lines={lines} />}
       proseColumns={columns}
       stage={rows =>
-        hasStage(state) ? drawPageStage(beside, stageLayoutOf(beside, context), theme, rows).slice(0, rows) : []
+        hasStage(state)
+          ? drawPageStage(pageStageOf(beside), stageLayoutOf(beside, context), theme, rows).slice(0, rows)
+          : []
       }
       keys={keys}
       commonKeyHints={[{ key: 'esc', label: 'back' }]}

@@ -4,11 +4,11 @@ import type { LabSession } from '../../lab/session/session.ts'
 import { type Line, line, lineWidth, truncateLine } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import { currentForecastOf, goesOnByItself } from '../stage/playback.ts'
+import type { StageRun } from '../stage/stage-run.ts'
 import { describePlayback, drawTimeBar } from '../stage/time-bar.ts'
 import type { Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import type { LessonState } from './lesson-state.ts'
-import { shownRunOf } from './page-run.ts'
 
 const cursor = (isChosen: boolean, { glyph }: Theme): Line => line(isChosen ? `${glyph.pointer} ` : '  ', 'accent')
 
@@ -97,8 +97,8 @@ export const describeTime = ({ run, verdict, task, hasSeenEnd }: LessonState): s
   return direction.moves !== null && !isOver && !(task.kind === 'puzzle' && task.phase !== 'open') ? 'your move' : ''
 }
 
-export const drawTimeRow = (state: LessonState, columns: number, theme: Theme): Line => {
+export const drawTimeRow = (state: LessonState, run: StageRun, columns: number, theme: Theme): Line => {
   const { length } = state.controls.switches
-  const bar = drawTimeBar(shownRunOf(state), describeTime(state), columns, theme)
+  const bar = drawTimeBar(run, describeTime(state), columns, theme)
   return theme.screenReader ? bar : [...cursor(length > 0 && state.chosenRow === length, theme), ...bar]
 }

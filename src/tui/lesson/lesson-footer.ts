@@ -14,7 +14,7 @@ import { type NextActivity, shortLabelOfNextActivity } from '../workshop/plan-or
 import { isMidRun } from './lesson-keys.ts'
 import { currentPageOf, isFirstPage, isLastPage, type LessonState } from './lesson-state.ts'
 import { stagePlanOf } from './page-frame.ts'
-import { isPageLive, triesTableOf } from './page-stage.ts'
+import { isPageLive, triesTableOf } from './page-run.ts'
 import { pictureShowListOf } from './prediction-page.ts'
 
 export const labKeyHints = (

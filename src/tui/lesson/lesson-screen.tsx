@@ -11,7 +11,7 @@ import { selfStudyMinutes } from '../../course/workshop/page-times.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
 import { activityAfterLesson, offeredOptionalPages } from '../home/optional-pages.ts'
-import { blankLine, type Line } from '../line.ts'
+import type { Line } from '../line.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import { Lines } from '../prose/lines.tsx'
 import { withOptionCursor } from '../prose/numbered-options.ts'
@@ -41,7 +41,8 @@ import { scrollWindowOfFullWidthPage } from './full-width-page.ts'
 import { labKeyHints, lessonKeyHints } from './lesson-footer.ts'
 import { currentPageOf, type LessonState } from './lesson-state.ts'
 import { pageWordsOf, stageLayoutOf, stagePlanOf } from './page-frame.ts'
-import { drawPageStage } from './page-stage.ts'
+import { pageStageOf } from './page-run.ts'
+import { drawPageStage, padded } from './page-stage.ts'
 
 const LessonProgressIndicator = ({ context, state }: ScreenComponentProps<LessonState>): ReactNode => {
   const { glyph, screenReader } = context.theme
@@ -197,9 +198,14 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
   const stage = (room: number): readonly Line[] => {
     const layout = stageLayoutOf(state, context)
     const pictureRows = room - goalLines.length
-    const lines = drawPageStage(state, { ...layout, rows: layout.rows - goalLines.length }, theme, pictureRows)
+    const lines = drawPageStage(
+      pageStageOf(state),
+      { ...layout, rows: layout.rows - goalLines.length },
+      theme,
+      pictureRows,
+    )
     if (goalLines.length === 0) return theme.screenReader ? lines : lines.slice(0, room)
-    return [...Array.from({ length: pictureRows }, (_, row) => lines[row] ?? blankLine), ...goalLines]
+    return [...padded(lines, pictureRows), ...goalLines]
   }
   const time = `${formatUsAsSeconds(run.session.nowUs)} s  ${describeTime(state)}`.trim()
   const hasRoomInTitle = size.columns >= PAGE_TERMINAL_SIZE.columns

@@ -10,7 +10,6 @@ import { indexOfStoredId } from '../../kernel/stable-ids.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { settingsForEveryKnob } from '../../lab/definition/lab-spec.ts'
 import type { Goal, PredictionQuestion } from '../../lab/definition/tasks.ts'
-import type { ScheduledCommand } from '../../lab/language/command.ts'
 import type { KnobSettings } from '../../lab/language/knob-text.ts'
 import { editState } from '../edit-state.ts'
 import { savedIncidentShareText } from '../incident/incident-state.ts'
@@ -18,16 +17,10 @@ import { toGradableQuestions } from '../quiz/gradable-question.ts'
 import { type AnsweredQuestion, type QuizState, startQuiz } from '../quiz/quiz-state.ts'
 import { isSameJsonIncludingKeyOrder } from '../same-json.ts'
 import { showResult } from '../stage/playback.ts'
-import { type StageRun, setupEndUsOf, withDirection } from '../stage/stage-run.ts'
+import { type StageRun, withDirection } from '../stage/stage-run.ts'
 import type { StageMode } from '../stage/tab-cycle.ts'
 import type { Try, Verdict } from './attempt.ts'
-import {
-  createAnswerRun,
-  createFinishedPredictionRun,
-  createPredictionPreviewRun,
-  createScriptedRun,
-  rightOptionIndexOf,
-} from './opening-run.ts'
+import { createAnswerRun, createQuestionRun, createScriptedRun, rightOptionIndexOf } from './opening-run.ts'
 import { controlsOf, type PageControls, pageDirectionOf } from './page-controls.ts'
 import { describeRelevantKnobs } from './prediction-setup.ts'
 import { createPuzzleRun, initialPuzzleTaskState, type PuzzleTaskState } from './puzzle-state.ts'
@@ -218,10 +211,6 @@ const initialTaskState = (
   }
 }
 
-/** The commands of a prediction's run that the learner watches. Those before `setupEndUsOf` take effect unseen. */
-export const predictionCommandsAfterSetup = (lab: Lab, { run }: PredictionQuestion): readonly ScheduledCommand[] =>
-  run.commands.filter(({ when }) => when.type !== 'at' || when.atUs >= setupEndUsOf(lab))
-
 /** A page of switches opens with the result of its setting, unless that would solve it or skip one of its stops. */
 const opensWithResult = ({ direction, session }: StageRun, page: Page): boolean =>
   direction.showsWholeRun &&
@@ -238,12 +227,7 @@ const openingRunOf = (lesson: Lesson, page: Page, task: PageTaskState, lab: Lab,
   if (task.kind === 'puzzle')
     return createPuzzleRun(task, {}, { direction: pageDirectionOf(lesson, page, task.lab, []), showsBackgroundTraffic })
   if (task.kind === 'answer') return createAnswerRun(lesson, page, lab, task.prediction, before)
-  // On a prediction page, leave out the commands that would give away the answer. Pages that show the nodes' logs are
-  // exempt, because they ask the learner to work out the answer from the final logs.
-  if (task.kind === 'predict')
-    return page.showList.includes('logs')
-      ? createFinishedPredictionRun(page, lab, task.prediction, null)
-      : createPredictionPreviewRun(page, lab, task.prediction, predictionCommandsAfterSetup(lab, task.prediction))
+  if (task.kind === 'predict') return createQuestionRun(page, lab, task.prediction)
   const start =
     page.startScript === null && before !== null ? { ...before, showsBackgroundTraffic } : createScriptedRun(page, lab)
   const run = withDirection(start, pageDirectionOf(lesson, page, lab, task.kind === 'goal' ? task.goals : []))

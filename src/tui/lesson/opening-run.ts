@@ -10,14 +10,15 @@ import { conditionHolds } from '../../lab/run/condition-holds.ts'
 import type { LabSession } from '../../lab/session/session.ts'
 import { findRightOptionIndex } from '../../lab/tasks/prediction.ts'
 import { areShallowEqual } from '../memoize-last.ts'
-import { isMomentOf, PLAIN_DIRECTION } from '../stage/direction.ts'
-import { currentForecastOf, isAtFinalMoment, jumpToStop, showResult } from '../stage/playback.ts'
-import { createStageRun, type StageRun, stageRunWithSession, withDirection } from '../stage/stage-run.ts'
+import { type Direction, isMomentOf, PLAIN_DIRECTION } from '../stage/direction.ts'
+import { currentForecastOf, isAtFinalMoment, jumpToStop, playStageRun, showResult } from '../stage/playback.ts'
+import { hasLiveContent } from '../stage/requested-sections.ts'
+import { createStageRun, type StageRun, setupEndUsOf, stageRunWithSession, withDirection } from '../stage/stage-run.ts'
 import { namedMomentOf } from '../stage/stops.ts'
-import { predictionDirectionOf, predictionPagesOf } from './prediction-page.ts'
+import { type PredictionPicture, predictionDirectionOf, predictionPagesOf } from './prediction-page.ts'
 import { faultsToPreview } from './prediction-setup.ts'
 
-export const createPredictionRun = (lab: Lab, { run }: PredictionQuestion, showsBackgroundTraffic: boolean): StageRun =>
+const createPredictionRun = (lab: Lab, { run }: PredictionQuestion, showsBackgroundTraffic: boolean): StageRun =>
   createStageRun(
     lab,
     { settings: run.settings, seed: run.seed, commands: run.commands, untilUs: run.untilUs },
@@ -76,13 +77,18 @@ export const returnToOpening = (page: Page, restarted: StageRun): StageRun => {
   return session === null ? restarted : stageRunWithSession(restarted, session)
 }
 
-/** A prediction's run without the commands that would give away the answer, which are `commandsAfterSetup`. */
-export const createPredictionPreviewRun = (
-  page: Page,
-  lab: Lab,
-  { run: declaredRun }: PredictionQuestion,
-  commandsAfterSetup: readonly ScheduledCommand[],
-): StageRun => {
+/** The commands of a prediction's run that the learner watches. Those before `setupEndUsOf` take effect unseen. */
+export const predictionCommandsAfterSetup = (lab: Lab, { run }: PredictionQuestion): readonly ScheduledCommand[] =>
+  run.commands.filter(({ when }) => when.type !== 'at' || when.atUs >= setupEndUsOf(lab))
+
+/**
+ * The run beside a question, without the commands that would give away the answer. A page that shows the nodes' logs is
+ * exempt, because it asks the learner to work out the answer from the final logs.
+ */
+export const createQuestionRun = (page: PredictionPicture, lab: Lab, prediction: PredictionQuestion): StageRun => {
+  if (page.showList.includes('logs')) return createFinishedPredictionRun(page, lab, prediction, null)
+  const { run: declaredRun } = prediction
+  const commandsAfterSetup = predictionCommandsAfterSetup(lab, prediction)
   // Keep any faults that come before all other commands, such as an initial partition, because they set the scene.
   const faults = faultsToPreview(lab, commandsAfterSetup)
   const commands = declaredRun.commands.filter(
@@ -96,6 +102,20 @@ export const createPredictionPreviewRun = (
   )
 }
 
+/** Plays on from where `preview` stands or, without one, from the beginning. */
+export const playPrediction = (
+  { showList, showsBackgroundTraffic }: PredictionPicture,
+  lab: Lab,
+  prediction: PredictionQuestion,
+  direction: Direction,
+  preview: StageRun | null,
+): StageRun => {
+  const fresh = createPredictionRun(lab, prediction, showsBackgroundTraffic)
+  const goesOn = preview !== null && !showList.includes('logs')
+  const run = goesOn ? stageRunWithSession(fresh, fresh.session.advanceTo(preview.setupEndUs)) : fresh
+  return (hasLiveContent(showList, lab) ? playStageRun : showResult)(withDirection(run, direction))
+}
+
 const isRunOf = ({ run: declared }: PredictionQuestion, run: StageRun | null): run is StageRun =>
   run !== null && run.direction.truths.length > 0 && areShallowEqual(run.session.commands, declared.commands)
 
@@ -106,8 +126,8 @@ export const rightOptionIndexOf = (lab: Lab, prediction: PredictionQuestion, run
   return index >= 0 ? index : findRightOptionIndex(lab, prediction)
 }
 
-export const createFinishedPredictionRun = (
-  page: Page,
+const createFinishedPredictionRun = (
+  page: PredictionPicture,
   lab: Lab,
   prediction: PredictionQuestion,
   before: StageRun | null,

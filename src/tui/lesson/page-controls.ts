@@ -29,7 +29,8 @@ export const controlsOf = ({ offeredKeys }: Page, lab: Lab, goals: readonly Goal
   return { switches, moves: offeredKeys.filter(letter => switches.every(({ key }) => key !== letter)) }
 }
 
-export const drawsMessages = ({ showList }: Page): boolean => showList.includes('map') || showList.includes('lanes')
+export const drawsMessages = ({ showList }: Pick<Page, 'showList'>): boolean =>
+  showList.includes('map') || showList.includes('lanes')
 
 export const pageDirectionOf = (lesson: Lesson, page: Page, lab: Lab, goals: readonly Goal[]): Direction => {
   const { switches, moves } = controlsOf(page, lab, goals)

@@ -9,6 +9,7 @@ import { wrapToWidth, wrapWidthOf } from '../wrap-text.ts'
 import { currentPageOf, type LessonState } from './lesson-state.ts'
 import { pageLines } from './page-lines.ts'
 import { pageMessageOf, promptOf } from './page-message.ts'
+import { pageStageOf } from './page-run.ts'
 import { planStage, type StagePlan } from './page-stage.ts'
 import { glossaryLines } from './page-terms.ts'
 import { answerLines } from './prediction-lines.ts'
@@ -33,12 +34,12 @@ export const stageLayoutOf = (state: LessonState, { size, theme }: ScreenContext
   const short = layoutOf(size)
   const wantsShort = !short.isSideBySide || isCrowded(state, size, theme)
   const tall = paneLayoutOf(size)
-  if (!short.isSideBySide || planStage(state, tall).controls === 'footer') return short
-  return wantsShort && planStage(state, short).controls !== 'footer' ? short : tall
+  if (!short.isSideBySide || planStage(pageStageOf(state), tall).controls === 'footer') return short
+  return wantsShort && planStage(pageStageOf(state), short).controls !== 'footer' ? short : tall
 }
 
 export const stagePlanOf = (state: LessonState, context: ScreenContext): StagePlan =>
-  planStage(state, stageLayoutOf(state, context))
+  planStage(pageStageOf(state), stageLayoutOf(state, context))
 
 export interface PageWords {
   readonly columns: number

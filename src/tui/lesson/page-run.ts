@@ -1,58 +1,68 @@
 import type { Page } from '../../course/lesson/page.ts'
 import { textWithStops } from '../../course/lesson/page-text.ts'
 import { proseLinkTargetsOf } from '../../course/lesson/prose.ts'
+import type { PredictionQuestion } from '../../lab/definition/tasks.ts'
 import { storyLinesOfScheduledCommands } from '../../lab/story/narrate-run.ts'
 import type { Line } from '../line.ts'
+import { memoizeLast } from '../memoize-last.ts'
 import type { Layout } from '../screen/layout.ts'
-import { storyForShowList } from '../stage/logs.ts'
+import { workloadEndUsOf } from '../stage/forecast.ts'
 import { currentForecastOf, isAtFinalMoment, isComputing } from '../stage/playback.ts'
-import { drawStage, type StageOptions, storyViewOf } from '../stage/stage.ts'
-import type { DrawableRun, StageRun } from '../stage/stage-run.ts'
+import { hasLiveContent } from '../stage/requested-sections.ts'
+import { drawStage, storyViewOf } from '../stage/stage.ts'
+import type { StageRun } from '../stage/stage-run.ts'
 import type { StoryView } from '../stage/story-rows.ts'
 import { showListForStageMode } from '../stage/tab-cycle.ts'
 import type { Theme } from '../theme.ts'
-import { currentPageOf, type LessonState, predictionCommandsAfterSetup } from './lesson-state.ts'
-import { pictureShowListOf } from './prediction-page.ts'
-import { isSameSetting } from './tries.ts'
+import type { Try } from './attempt.ts'
+import { drawControls, drawTimeRow } from './draw-controls.ts'
+import { sampleRunsOf } from './final-runs.ts'
+import { currentGoalOf } from './goal-keys.ts'
+import { currentPageOf, type LessonState } from './lesson-state.ts'
+import { predictionCommandsAfterSetup } from './opening-run.ts'
+import { type PagePicture, type PageStage, stageOptionsOf } from './page-stage.ts'
+import { type PredictionPicture, pictureShowListOf } from './prediction-page.ts'
+import { columnsOf, isSameSetting, type TriesTable } from './tries.ts'
 
 /** The run in the picture. The old one stays until a switch's result is known, so that the picture does not blink. */
 export const shownRunOf = ({ run, replacedRun }: LessonState): StageRun =>
   replacedRun !== null && run.showsResult && isComputing(run) ? replacedRun : run
 
 /** The line at which a prediction's right answer became true, once the run has stopped. */
-const decidingLineOf = ({ run }: LessonState): Pick<StoryView, 'deciding'> => {
+const decidingLineOf = (run: StageRun): Pick<StoryView, 'deciding'> => {
   const since = currentForecastOf(run)?.truth?.since
   if (since === undefined || run.direction.at !== null || !isAtFinalMoment(run)) return {}
   const deciding = run.story.findLastIndex(({ index }) => index === since.count - 1)
   return deciding < 0 ? {} : { deciding }
 }
 
-const storyOf = (state: LessonState, run: DrawableRun, page: Page): StoryView => {
-  const { task, lab } = state
+/** While a prediction is `unplayed`, the story says what is going to happen. */
+export const pageStoryOf = (
+  run: StageRun,
+  { showList }: PredictionPicture,
+  unplayed: PredictionQuestion | null,
+): StoryView => {
   // A page that shows `logs` opens with the run finished, and asks the learner to work out the answer from them.
-  if (task.kind !== 'predict' || task.hasRunStarted || page.showList.includes('logs'))
-    return { ...storyViewOf(run), ...decidingLineOf(state) }
-  const lines = storyLinesOfScheduledCommands(lab, predictionCommandsAfterSetup(lab, task.prediction)).filter(
-    ({ atUs }) => atUs <= task.prediction.run.untilUs,
+  if (unplayed === null || showList.includes('logs')) return { ...storyViewOf(run), ...decidingLineOf(run) }
+  const { lab } = run.session
+  const lines = storyLinesOfScheduledCommands(lab, predictionCommandsAfterSetup(lab, unplayed)).filter(
+    ({ atUs }) => atUs <= unplayed.run.untilUs,
   )
   const title = lines.length === 0 ? 'what happens next?' : 'what will happen'
   return { ...storyViewOf(run, title), lines, current: -1, isPreview: true }
 }
 
-export const pageStageOptions = (
-  state: LessonState,
-  run: DrawableRun,
-  theme: Theme,
-): StageOptions & Required<Pick<StageOptions, 'showList' | 'story'>> => {
+const pagePictureOf = (state: LessonState): PagePicture => {
   const page = currentPageOf(state)
-  const { stageMode, tries, controls, lesson } = state
-  const showList = showListForStageMode(stageMode, pictureShowListOf(lesson, page))
-  const isOther = ({ settings }: (typeof tries)[number]): boolean =>
+  const run = shownRunOf(state)
+  const { stageMode, tries, controls, lesson, task } = state
+  const isOther = ({ settings }: Try): boolean =>
     !isSameSetting(controls.switches, settings, run.session.initialSettings)
   const lastTry = tries.findLast(isOther)?.session
   return {
-    showList,
-    story: { ...storyForShowList(showList, storyOf(state, run, page), run.session, theme), nowUs: null },
+    run,
+    showList: showListForStageMode(stageMode, pictureShowListOf(lesson, page)),
+    story: pageStoryOf(run, page, task.kind === 'predict' && !task.hasRunStarted ? task.prediction : null),
     highlightedNames: proseLinkTargetsOf(
       [...textWithStops(page), ...(state.isReadingMore ? page.more : [])],
       'highlight',
@@ -62,10 +72,51 @@ export const pageStageOptions = (
 }
 
 /** Draws a page's run without its controls, for a preview. `storyTitle` replaces the heading of an ordinary story. */
-export const drawPageRun = (state: LessonState, layout: Layout, theme: Theme, storyTitle?: string): readonly Line[] => {
+export const drawPageRun = (state: LessonState, layout: Layout, theme: Theme, storyTitle: string): readonly Line[] => {
   if (currentPageOf(state).showList.length === 0) return []
-  const options = pageStageOptions(state, state.run, theme)
-  const { story } = options
-  const title = story.title === 'what happened' ? (storyTitle ?? story.title) : story.title
+  const { story, ...options } = stageOptionsOf(pagePictureOf(state), theme)
+  const title = story.title === 'what happened' ? storyTitle : story.title
   return drawStage(state.run, layout, theme, { ...options, story: { ...story, title } })
 }
+
+export const triesTableOf = (state: LessonState): TriesTable | null => {
+  const { task, controls, tries, run } = state
+  const goal = currentGoalOf(state)
+  const isHold = task.kind === 'puzzle' && task.puzzle.kind === 'hold'
+  if (controls.switches.length === 0 || !(goal || isHold)) return null
+  const headings = goal ? columnsOf(goal).map(({ column, description }) => column ?? description) : ['result']
+  return { headings, switches: controls.switches, tries, settings: run.session.initialSettings }
+}
+
+/** Whether time matters on this page. It does not for a table or a tree, if nothing runs and there are no keys. */
+export const isPageLive = (state: LessonState, showList = currentPageOf(state).showList): boolean => {
+  const { script, session } = state.run
+  const { lab } = session
+  const isDiagram = (entry: string): boolean =>
+    ['table', 'tree'].includes(lab.definition.panels?.[entry.replace(/^panel=/, '')]?.kind ?? '')
+  const { task, offeredKeys } = currentPageOf(state)
+  const isIdle = task.kind === 'read' && script.length + offeredKeys.length === 0 && workloadEndUsOf(session) === 0
+  return hasLiveContent(showList, lab) && !(isIdle && showList.every(isDiagram))
+}
+
+const samples = new WeakMap<Page, readonly StageRun[]>()
+
+export const pageStageOf = memoizeLast((state: LessonState): PageStage => {
+  const page = currentPageOf(state)
+  const picture = pagePictureOf(state)
+  const isLive = isPageLive(state, picture.showList)
+  const sampleRuns = samples.get(page) ?? sampleRunsOf(state, page.showList)
+  samples.set(page, sampleRuns)
+  return {
+    ...picture,
+    sampleRuns,
+    isLive,
+    drawControls: (columns, isPacked, theme) => [
+      ...drawControls(state, columns, isPacked, theme),
+      ...(isLive ? [drawTimeRow(state, picture.run, columns, theme)] : []),
+    ],
+    table: triesTableOf(state),
+    needsTries: state.task.kind === 'goal' && state.task.goals.some(({ parts }) => parts.some(({ column }) => column)),
+    showsOnlyTries: state.stageMode === 'tries',
+  }
+})

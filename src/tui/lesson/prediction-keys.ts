@@ -2,12 +2,11 @@ import type { Progress } from '../../course/learner/progress.ts'
 import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import { CERTAINTY_FAIRLY_SURE } from '../../course/quiz/grade.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
-import { currentForecastOf, isAtFinalMoment, playStageRun, showResult } from '../stage/playback.ts'
-import { hasLiveContent } from '../stage/requested-sections.ts'
-import { type StageRun, stageRunWithSession, withDirection } from '../stage/stage-run.ts'
+import { currentForecastOf, isAtFinalMoment } from '../stage/playback.ts'
+import type { StageRun } from '../stage/stage-run.ts'
 import { namedMomentOf } from '../stage/stops.ts'
 import { currentPageOf, type LessonState, withTaskChanges } from './lesson-state.ts'
-import { createPredictionRun, rightOptionIndexOf } from './opening-run.ts'
+import { playPrediction, rightOptionIndexOf } from './opening-run.ts'
 import { fitsBesideItsOptions } from './prediction-lines.ts'
 import { predictionDirectionOf, predictionPagesOf } from './prediction-page.ts'
 import { correctOptionEvents, turnPage } from './turn-page.ts'
@@ -45,12 +44,9 @@ export const startPredictionRun = (state: LessonState): LessonState => {
   const page = currentPageOf(state)
   const pages = predictionPagesOf(lesson, page)
   if (task.kind !== 'predict' || pages === null) return state
-  const fresh = createPredictionRun(lab, task.prediction, page.showsBackgroundTraffic)
-  const isPreview = !task.hasRunStarted && !page.showList.includes('logs')
-  const run = isPreview ? stageRunWithSession(fresh, fresh.session.advanceTo(state.run.setupEndUs)) : fresh
-  const directed = withDirection(run, predictionDirectionOf(pages, lab, task.prediction, task.seen))
-  const play = hasLiveContent(page.showList, lab) ? playStageRun : showResult
-  return withTaskChanges({ ...state, run: play(directed) }, task, { hasRunStarted: true })
+  const direction = predictionDirectionOf(pages, lab, task.prediction, task.seen)
+  const run = playPrediction(page, lab, task.prediction, direction, state.run)
+  return withTaskChanges({ ...state, run }, task, { hasRunStarted: true })
 }
 
 /** At the decisive moment, marks the options. The answer's words appear too, if they belong to this picture and fit. */

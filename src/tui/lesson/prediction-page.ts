@@ -6,10 +6,12 @@ import { parseCondition } from '../../lab/language/condition-text.ts'
 import { type Direction, PLAIN_DIRECTION } from '../stage/direction.ts'
 import { drawsMessages } from './page-controls.ts'
 
+/** As much of a page as it takes to show a prediction's run. */
+export type PredictionPicture = Pick<Page, 'showList' | 'showsBackgroundTraffic' | 'jumpToCondition' | 'stops'>
+
 /** The two sections of `lesson.md` that make one prediction on the screen. */
-export interface PredictionPages {
-  readonly question: Page
-  /** Undefined in a quiz, which asks a prediction by itself. */
+export interface PredictionPages<Question = Page> {
+  readonly question: Question
   readonly answer: Page | undefined
   /** Whether the answer appears beside the question's picture. Otherwise it has a picture of its own. */
   readonly sharesPicture: boolean
@@ -26,21 +28,25 @@ export const predictionPagesOf = ({ pages }: Lesson, page: Page): PredictionPage
 }
 
 /** A question needs the story, which says what is about to happen, unless it has a diagram. */
-export const pictureShowListOf = (lesson: Lesson, page: Page): readonly ShowEntry[] => {
-  const pages = predictionPagesOf(lesson, page)
-  if (pages === null || (page !== pages.question && !pages.sharesPicture)) return page.showList
-  const { showList } = pages.question
+export const questionShowListOf = ({ showList }: PredictionPicture): readonly ShowEntry[] => {
   const hasDiagram = showList.some(entry => ['lanes', 'logs', 'story'].includes(entry) || entry.startsWith('panel='))
   return hasDiagram ? showList : [...showList, 'story']
 }
 
-export const stopsOfPrediction = ({ question, answer }: PredictionPages): NonNullable<Page['stops']> => [
+export const pictureShowListOf = (lesson: Lesson, page: Page): readonly ShowEntry[] => {
+  const pages = predictionPagesOf(lesson, page)
+  return pages !== null && (page === pages.question || pages.sharesPicture)
+    ? questionShowListOf(pages.question)
+    : page.showList
+}
+
+export const stopsOfPrediction = ({ question, answer }: PredictionPages<PredictionPicture>): NonNullable<Page['stops']> => [
   ...(question.stops ?? []),
   ...(answer?.stops ?? []),
 ]
 
 export const predictionDirectionOf = (
-  pages: PredictionPages,
+  pages: PredictionPages<PredictionPicture>,
   lab: Lab,
   { options }: PredictionQuestion,
   seen: readonly string[] = [],

@@ -1,24 +1,88 @@
-import { startPredictionRun } from '../lesson/prediction-keys.ts'
-import { isAtFinalMoment, jumpToStop, tickStageRun } from '../stage/playback.ts'
+import type { Lesson } from '../../course/lesson/lesson.ts'
+import { textWithStops } from '../../course/lesson/page-text.ts'
+import { proseLinkTargetsOf } from '../../course/lesson/prose.ts'
+import type { Lab } from '../../lab/definition/lab.ts'
+import type { PredictionQuestion } from '../../lab/definition/tasks.ts'
+import { sampleRunsOf } from '../lesson/final-runs.ts'
+import { createQuestionRun, playPrediction } from '../lesson/opening-run.ts'
+import { pageStoryOf } from '../lesson/page-run.ts'
+import type { PageStage } from '../lesson/page-stage.ts'
+import {
+  type PredictionPages,
+  type PredictionPicture,
+  predictionDirectionOf,
+  predictionPagesOf,
+  questionShowListOf,
+} from '../lesson/prediction-page.ts'
+import { describeRelevantKnobs } from '../lesson/prediction-setup.ts'
+import { line } from '../line.ts'
+import type { Direction } from '../stage/direction.ts'
+import { isAtFinalMoment } from '../stage/playback.ts'
+import { hasLiveContent } from '../stage/requested-sections.ts'
 import type { StageRun } from '../stage/stage-run.ts'
-import type { TopicQuizState } from './topic-quiz.ts'
+import { describePlayback, drawTimeBar } from '../stage/time-bar.ts'
 
-/** The run ignores the stops of its page, because a quiz does not show their sentences. */
-export const playQuizPredictionRun = (state: TopicQuizState): TopicQuizState => {
-  if (state.predictionLessonState === undefined) return state
-  const page = startPredictionRun(state.predictionLessonState)
-  const run = { ...page.run, direction: { ...page.run.direction, stops: [] } }
-  return { ...state, predictionLessonState: { ...page, run } }
+/** A prediction's run, as a quiz shows it. */
+export interface PredictionRun extends Pick<PageStage, 'run' | 'highlightedNames' | 'sampleRuns'> {
+  readonly prediction: PredictionQuestion
+  readonly picture: PredictionPicture
+  readonly direction: Direction
+  readonly knobSummary: string | null
+  readonly hasStarted: boolean
+  readonly hasSeenEnd: boolean
 }
 
-const withRun = (state: TopicQuizState, change: (run: StageRun) => StageRun): TopicQuizState => {
-  const { predictionLessonState: page } = state
-  if (page === undefined) return state
-  const run = change(page.run)
-  return { ...state, predictionLessonState: { ...page, run, hasSeenEnd: page.hasSeenEnd || isAtFinalMoment(run) } }
+/** For a prediction that no page of its lesson asks. */
+const MAP_AND_STORY: PredictionPages<PredictionPicture> = {
+  question: { showList: ['map', 'story'], showsBackgroundTraffic: false, jumpToCondition: null },
+  answer: undefined,
+  sharesPicture: false,
 }
 
-export const tickQuizPredictionRun = (state: TopicQuizState, elapsedMs: number): TopicQuizState =>
-  withRun(state, run => tickStageRun(run, elapsedMs))
+export const openPredictionRun = (lesson: Lesson, lab: Lab, prediction: PredictionQuestion): PredictionRun => {
+  const page = lesson.pages.find(({ task }) => task.kind === 'predict' && task.prediction === prediction.id)
+  const pages = (page && predictionPagesOf(lesson, page)) ?? MAP_AND_STORY
+  const picture = pages.question
+  const run = createQuestionRun(picture, lab, prediction)
+  return {
+    prediction,
+    picture,
+    run,
+    // A quiz does not show the sentences of the page's stops.
+    direction: { ...predictionDirectionOf(pages, lab, prediction), stops: [] },
+    knobSummary: describeRelevantKnobs(lab, prediction, lesson.pages.slice(0, page && lesson.pages.indexOf(page))),
+    highlightedNames: page ? proseLinkTargetsOf(textWithStops(page), 'highlight') : [],
+    sampleRuns: sampleRunsOf({ lab, run, task: { kind: 'predict', prediction } }, picture.showList),
+    hasStarted: false,
+    hasSeenEnd: false,
+  }
+}
 
-export const finishQuizPredictionRun = (state: TopicQuizState): TopicQuizState => withRun(state, jumpToStop)
+export const playPredictionRun = (shown: PredictionRun): PredictionRun => {
+  const { picture, prediction, direction, run: before, hasStarted } = shown
+  const run = playPrediction(picture, before.session.lab, prediction, direction, hasStarted ? null : before)
+  return { ...shown, run, hasStarted: true }
+}
+
+export const withPlayedRun = (shown: PredictionRun, run: StageRun): PredictionRun => ({
+  ...shown,
+  run,
+  hasSeenEnd: shown.hasSeenEnd || isAtFinalMoment(run),
+})
+
+export const predictionStageOf = (shown: PredictionRun): PageStage => {
+  const { run, picture, prediction, hasStarted, highlightedNames, sampleRuns } = shown
+  const showList = questionShowListOf(picture)
+  const isLive = hasLiveContent(showList, run.session.lab)
+  const status = run.showsResult ? 'space replays' : (describePlayback(run) ?? '')
+  return {
+    run,
+    showList,
+    highlightedNames,
+    sampleRuns,
+    isLive,
+    story: pageStoryOf(run, picture, hasStarted ? null : prediction),
+    drawControls: (columns, _, theme) =>
+      isLive ? [[...line(theme.screenReader ? '' : '  '), ...drawTimeBar(run, status, columns, theme)]] : [],
+  }
+}

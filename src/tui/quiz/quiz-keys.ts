@@ -4,9 +4,10 @@ import { gradeAnswer } from '../../course/quiz/grade.ts'
 import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
+import { jumpToStop, tickStageRun } from '../stage/playback.ts'
 import { isKeyBoundInAnswerInput, onAnswerInputKey } from './answer-input.ts'
 import { paginateMissedQuestions } from './missed-questions.ts'
-import { finishQuizPredictionRun, playQuizPredictionRun } from './prediction-run.ts'
+import { playPredictionRun, withPlayedRun } from './prediction-run.ts'
 import {
   countQuestionAttempts,
   currentQuizQuestion,
@@ -71,6 +72,14 @@ const withQuestionLoading = (state: TopicQuizState): ScreenTransition<TopicQuizS
   effects: effectsToLoadQuestion(state),
 })
 
+const playRun = (state: TopicQuizState): TopicQuizState =>
+  state.predictionRun ? { ...state, predictionRun: playPredictionRun(state.predictionRun) } : state
+
+export const tickTopicQuiz = (state: TopicQuizState, elapsedMs: number): TopicQuizState => {
+  const { predictionRun: shown } = state
+  return shown ? { ...state, predictionRun: withPlayedRun(shown, tickStageRun(shown.run, elapsedMs)) } : state
+}
+
 const onResultKey = (
   state: TopicQuizState,
   { id, action }: PressedKey,
@@ -100,7 +109,7 @@ export const onTopicQuizKey = (
   const { course, progress } = context
   if (id === QUIZ_ROUND_KEY && canStartQuizRound(state))
     return withQuestionLoading(startOrResumeQuizRound(state.topic, course, progress))
-  const { currentRef, currentQuestionState } = state
+  const { currentRef, currentQuestionState, predictionRun } = state
   const isOnResultScreen = currentRef === null
   if (isOnResultScreen) return onResultKey(state, key, context)
   if (action === 'leave') {
@@ -115,16 +124,16 @@ export const onTopicQuizKey = (
     const next = onCurrentQuestionKey(currentQuestionState, id, ownerIdOfQuestion(currentRef), progress)
     return { state: { ...state, currentQuestionState: next.quiz }, events: next.events }
   }
-  if (id === 'space') return { state: playQuizPredictionRun(state) }
+  if (id === 'space') return { state: playRun(state) }
   if (action !== 'next') return { state }
-  if (state.predictionLessonState?.run.playing) return { state: finishQuizPredictionRun(state) }
+  if (predictionRun?.run.playing)
+    return { state: { ...state, predictionRun: withPlayedRun(predictionRun, jumpToStop(predictionRun.run)) } }
   // The run hides the answer's explanations, so close it and stay on this question.
-  const isShowingRun = state.predictionLessonState !== undefined
-  if (isShowingRun) return { state: { ...state, predictionLessonState: undefined } }
+  if (predictionRun) return { state: { ...state, predictionRun: undefined } }
   return withQuestionLoading(advanceTopicQuiz(state, progress))
 }
 
 export const onQuizProgressSaved = (state: TopicQuizState, events: readonly NewProgressEvent[]): TopicQuizState =>
   state.currentQuestionState !== null && includesAnswerBeingSaved(events, state.currentQuestionState)
-    ? playQuizPredictionRun({ ...state, currentQuestionState: withGradedAnswer(state.currentQuestionState) })
+    ? playRun({ ...state, currentQuestionState: withGradedAnswer(state.currentQuestionState) })
     : state

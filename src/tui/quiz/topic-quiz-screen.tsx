@@ -14,6 +14,7 @@ import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { paginateMissedQuestions } from './missed-questions.ts'
+import { predictionStageOf } from './prediction-run.ts'
 import {
   drawQuestionStage,
   keyHintsForSubmitting,
@@ -58,7 +59,7 @@ const resultKeyHints = (state: TopicQuizState, context: ScreenContext): readonly
 }
 
 const commonKeyHintsOf = (state: TopicQuizState, { optionCursor }: ScreenContext): readonly KeyHint[] => {
-  const { currentQuestionState: quiz, currentRef, predictionLessonState } = state
+  const { currentQuestionState: quiz, currentRef, predictionRun } = state
   const round = canStartQuizRound(state) ? [{ key: QUIZ_ROUND_KEY, label: roundLabel(state) }] : []
   const leave = [
     ...(optionCursor ? [{ key: 'enter', label: 'read the page' }] : []),
@@ -69,7 +70,7 @@ const commonKeyHintsOf = (state: TopicQuizState, { optionCursor }: ScreenContext
   if (quiz === null) return [stop]
   return quiz.feedback === null
     ? [...keyHintsForSubmitting(quiz), ...round, stop]
-    : [{ key: 'enter', label: predictionLessonState?.run.playing === false ? 'explain' : 'next' }, stop]
+    : [{ key: 'enter', label: predictionRun?.run.playing === false ? 'explain' : 'next' }, stop]
 }
 
 const roundLabel = (state: TopicQuizState): string => {
@@ -78,7 +79,7 @@ const roundLabel = (state: TopicQuizState): string => {
 }
 
 export const TopicQuizScreen = ({ context, state }: ScreenComponentProps<TopicQuizState>): ReactNode => {
-  const { currentQuestionState: quiz, currentRef, questionRefs, topic, predictionLessonState, questionIndex } = state
+  const { currentQuestionState: quiz, currentRef, questionRefs, topic, predictionRun, questionIndex } = state
   const { size, theme } = context
   const layout = layoutOf(size)
   const isOnResultScreen = currentRef === null
@@ -104,26 +105,22 @@ export const TopicQuizScreen = ({ context, state }: ScreenComponentProps<TopicQu
     )
   if (isQuestionLoading)
     return <Screen {...common} prose={<StyledText style="dim">Preparing the run.</StyledText>} keys={[]} />
-  const proseColumns = predictionLessonState ? layout.proseColumns : questionProseWidth(quiz, layout)
+  const proseColumns = predictionRun ? layout.proseColumns : questionProseWidth(quiz, layout)
   // The options get their marks only when the run has shown which is right.
-  const shownQuiz = predictionLessonState?.hasSeenEnd === false ? { ...quiz, feedback: null } : quiz
-  const prose = questionLines(shownQuiz, { ...layout, proseColumns }, theme, predictionLessonState !== undefined)
+  const shownQuiz = predictionRun?.hasSeenEnd === false ? { ...quiz, feedback: null } : quiz
+  const prose = questionLines(shownQuiz, { ...layout, proseColumns }, theme, predictionRun !== undefined)
   return (
     <Screen
       {...common}
       prose={<Lines lines={withOptionCursor(prose, context)} />}
       proseColumns={proseColumns}
-      aside={
-        predictionLessonState?.task.kind === 'predict'
-          ? predictionLessonState.task.knobSummary
-          : describeTeachingLesson(state, context)
-      }
+      aside={predictionRun ? predictionRun.knobSummary : describeTeachingLesson(state, context)}
       stage={
-        predictionLessonState
-          ? drawPageStage(predictionLessonState, layout, theme)
+        predictionRun
+          ? drawPageStage(predictionStageOf(predictionRun), layout, theme)
           : withOptionCursor(drawQuestionStage(quiz, layout, theme), context)
       }
-      keys={predictionLessonState && quiz.feedback ? [{ key: 'space', label: 'play' }] : questionKeyHints(quiz)}
+      keys={predictionRun && quiz.feedback ? [{ key: 'space', label: 'play' }] : questionKeyHints(quiz)}
     />
   )
 }

@@ -11,16 +11,13 @@ import {
 } from '../../course/quiz/quiz-topic.ts'
 import { currentOrNextQuizRound, roundNumberOf } from '../../course/quiz/round.ts'
 import { RETRY_QUIZ_ID, type ScorableAnswer, toScorableAnswer } from '../../course/quiz/scores.ts'
-import type { LessonState } from '../lesson/lesson-state.ts'
 import type { AppEffect } from '../screen/effect.ts'
 import { isAnswerInputEmpty } from './answer-input.ts'
 import type { GradableQuestion } from './gradable-question.ts'
+import type { PredictionRun } from './prediction-run.ts'
 import { countQuestionAttempts, currentQuizQuestion, type QuizState, startQuiz } from './quiz-state.ts'
 
-export type LoadedQuestion = GradableQuestion & {
-  /** For a prediction: a temporary state, made only so that the lesson screen's code can draw the run. */
-  readonly predictionLessonState?: LessonState
-}
+export type LoadedQuestion = GradableQuestion & { readonly predictionRun?: PredictionRun }
 
 /** Questions are loaded one at a time, because they come from many lessons or are generated. */
 export interface TopicQuizState {
@@ -37,8 +34,8 @@ export interface TopicQuizState {
   readonly currentRef: QuestionRef | null
   /** A quiz of one question, to reuse the code of a lesson's quiz. Null while loading, and on the result screen. */
   readonly currentQuestionState: QuizState | null
-  /** The run to predict, held in a `LessonState` so that the lesson screen's code can draw it. */
-  readonly predictionLessonState?: LessonState | undefined
+  /** Undefined once the learner has closed the run to read the explanations. */
+  readonly predictionRun?: PredictionRun | undefined
   /** Covers the questions that the learner has moved past, and is emptied when a retry starts. */
   readonly results: readonly TopicAnswerResult[]
   /** Absent until the learner starts a retry. */
@@ -148,7 +145,7 @@ const isLoadingQuestion = (state: TopicQuizState, ref: QuestionRef): boolean =>
 export const withLoadedQuestion = (
   state: TopicQuizState,
   ref: QuestionRef,
-  question: LoadedQuestion,
+  { predictionRun, ...question }: LoadedQuestion,
   progress: Progress,
 ): TopicQuizState => {
   if (!isLoadingQuestion(state, ref)) {
@@ -160,7 +157,7 @@ export const withLoadedQuestion = (
   const asked = { ...question, isGenerated: ref.kind === 'generated' }
   const timesAsked = countQuestionAttempts(progress, ownerIdOfQuestion(ref), question)
   const currentQuestionState = startQuiz([asked], { id: state.id, timesAsked: [timesAsked] }) ?? null
-  return { ...state, currentQuestionState, predictionLessonState: question.predictionLessonState }
+  return { ...state, currentQuestionState, predictionRun }
 }
 
 /** The caller must then load the next question with `effectsToLoadQuestion`. */
@@ -186,7 +183,7 @@ export const advanceTopicQuiz = (state: TopicQuizState, progress: Progress): Top
 export const stopTopicQuiz = (state: TopicQuizState, progress: Progress): TopicQuizState => ({
   ...(state.currentQuestionState?.feedback ? advanceTopicQuiz(state, progress) : state),
   currentRef: null,
-  predictionLessonState: undefined,
+  predictionRun: undefined,
   currentQuestionState: null,
 })
 

@@ -217,7 +217,7 @@ describe('saved progress', () => {
   it('brings back a retired prediction in the review and the recap, but not a dropped question', () => {
     const { options } = lesson.lab.predictions.find(({ id }) => id === 'inherited')
     const ref = { kind: 'hand-written', ownerId: ID, questionId: 'prediction:inherited' }
-    const [wrong, truth] = loadQuestion(after, ref).predictionLessonState.task.prediction.options
+    const [wrong, truth] = loadQuestion(after, ref).predictionRun.prediction.options
     const progress = foldProgress(
       stored(
         { kind: 'predicted', prediction: 'inherited', option: wrong.id, certainty: 2 },

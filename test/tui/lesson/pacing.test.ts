@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { allLessons } from '../../../src/course/catalogue/course.ts'
+import { pageStageOf } from '../../../src/tui/lesson/page-run.ts'
 import { drawPageStage } from '../../../src/tui/lesson/page-stage.ts'
 import { plainText } from '../../../src/tui/line.ts'
 import { paneLayoutOf } from '../../../src/tui/screen/layout.ts'
@@ -17,7 +18,7 @@ const PREDICTIONS = allLessons(bundledCourse.index).flatMap(({ id }) =>
 
 /** The picture and the story. The time bar does not count as movement. */
 const stageOf = ({ lesson, model }) =>
-  drawPageStage(lesson, paneLayoutOf(model.size), plainTheme)
+  drawPageStage(pageStageOf(lesson), paneLayoutOf(model.size), plainTheme)
     .map(plainText)
     .filter(row => !/^. time /.test(row))
     .join('\n')

@@ -22,7 +22,7 @@ test.each(course.index.tracks)('the questions of $id that are on no page fit at 
     const trial = new Trial(course)
     trial.model = openQuiz(trial.model, SPACED_REVIEW_TOPIC, [questionRef])[0]
     const { rows } = trial.send({ type: 'question-loaded', questionRef, question: item })
-    const hasStage = item.predictionLessonState !== undefined || ('code' in item && item.code !== undefined)
+    const hasStage = item.predictionRun !== undefined || ('code' in item && item.code !== undefined)
     const words = squeezed(rows.map(row => (hasStage ? row.slice(0, 32) : row)).join(''))
     const code = 'code' in item && item.code ? item.code.split('\n') : []
     return (

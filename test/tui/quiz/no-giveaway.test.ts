@@ -19,7 +19,7 @@ const squeezed = (text: string) => text.replace(/\s/g, '')
 const FRAME = wordsOf(`Quiz Review Everything question of answer sure guess esc stop for now enter done tab picture
   mark all that are right put them in order type number choose line just questions`)
 
-const withoutRun = ({ predictionLessonState: _, ...question }: LoadedQuestion): LoadedQuestion => question
+const withoutRun = ({ predictionRun: _, ...question }: LoadedQuestion): LoadedQuestion => question
 
 const ask = (
   topic: QuizTopic,

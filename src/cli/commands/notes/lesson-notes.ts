@@ -15,8 +15,8 @@ import {
   type LessonState,
   type PageTaskState,
   pageAt,
-  predictionCommandsAfterSetup,
 } from '../../../tui/lesson/lesson-state.ts'
+import { predictionCommandsAfterSetup } from '../../../tui/lesson/opening-run.ts'
 import { hasLiveContent } from '../../../tui/stage/requested-sections.ts'
 import type { StageRun } from '../../../tui/stage/stage-run.ts'
 import { createTheme, type Theme } from '../../../tui/theme.ts'
