@@ -3,16 +3,14 @@ import { Immer } from 'immer'
 /** Auto-freezing is off, because it would traverse the whole run in every frame. */
 const { produce } = new Immer({ autoFreeze: false })
 
-/**
- * Iterables and simulated runs stay read-only, and can only be replaced as a whole. Runs are too large to edit through
- * Immer's proxies.
- */
-type Draft<T> = T extends { readonly session: unknown } | Iterable<unknown>
-  ? T
-  : { -readonly [K in keyof T]: Draft<T[K]> }
+type Run = { readonly session: unknown }
 
-/**
- * Inside `edit`, read a simulated run from `base`. Reading through the draft creates a proxy for every object visited,
- * which is slow.
- */
-export const editState = <T>(base: T, edit: (draft: Draft<T>) => void): T => produce(base, edit)
+/** A draft has no runs, because Immer would wrap or search every object in them. */
+type Draft<T> = T extends readonly (infer Item)[]
+  ? readonly Draft<Item>[]
+  : T extends Iterable<unknown>
+    ? T
+    : { -readonly [K in keyof T as NonNullable<T[K]> extends Run ? never : K]: Draft<T[K]> }
+
+/** To replace a run, or a state that holds one, put it into `base`: `editState({ ...state, run }, recipe)`. */
+export const editState = <T>(base: T, recipe: (draft: Draft<T>) => void): T => produce(base, recipe)

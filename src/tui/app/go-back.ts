@@ -1,4 +1,3 @@
-import { editState } from '../edit-state.ts'
 import { isLastPage } from '../lesson/lesson-state.ts'
 import { menuValueOf } from '../screen/menu-value.ts'
 import { pauseStageRun } from '../stage/stage-run.ts'
@@ -17,19 +16,24 @@ export const goBack = (model: AppModel): AppModel => {
         })
   if (screen.kind === 'help' && screen.openText !== null)
     return replaceCurrentScreen(model, { ...screen, openText: null })
-  return editState(popScreen(model), draft => {
-    if (screen.kind === 'lesson' && !screen.state.lesson.isLookUp) {
-      const { state } = screen
-      draft.offersWayOn = false
-      const isRoute = state.lesson.route !== undefined
-      // A route goes on after a lesson's last page, to its next lesson or its quiz.
-      const hasMoreToRead = isRoute || !isLastPage(state)
-      draft.lastLesson = hasMoreToRead ? { ...state, run: pauseStageRun(state.run) } : null
+  const left = popScreen(model)
+  if (screen.kind === 'lesson' && !screen.state.lesson.isLookUp) {
+    const { state } = screen
+    // A route goes on after a lesson's last page, to its next lesson or its quiz.
+    const hasMoreToRead = state.lesson.route !== undefined || !isLastPage(state)
+    const lastLesson = hasMoreToRead ? { ...state, run: pauseStageRun(state.run) } : null
+    return { ...left, offersWayOn: false, lastLesson }
+  }
+  if (screen.kind === 'incident')
+    return {
+      ...left,
+      suspendedIncidents: { ...left.suspendedIncidents, [screen.state.simulation.incident.id]: screen.state },
     }
-    if (screen.kind === 'incident') draft.suspendedIncidents[screen.state.simulation.incident.id] = screen.state
-    if (screen.kind !== 'sandbox') return
-    draft.suspendedSandboxes[screen.state.labId] = screen.state
-    if (screen.state.run.session.eventCount > 0)
-      draft.notice = 'This run is kept until you quit. It resumes when you open the same sandbox again.'
-  })
+  if (screen.kind !== 'sandbox') return left
+  const { state } = screen
+  const notice =
+    state.run.session.eventCount > 0
+      ? 'This run is kept until you quit. It resumes when you open the same sandbox again.'
+      : left.notice
+  return { ...left, notice, suspendedSandboxes: { ...left.suspendedSandboxes, [state.labId]: state } }
 }

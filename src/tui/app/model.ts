@@ -148,10 +148,10 @@ export const popScreen = (model: AppModel): AppModel => {
   return { ...model, screens: [home, ...others.slice(0, -1)] }
 }
 
-export const withWorkshopChanges = (model: AppModel, patch: Partial<WorkshopState>): AppModel => ({
-  ...model,
-  workshop: { ...model.workshop, ...patch },
-})
+export const withWorkshopChanges = (model: AppModel, change: Partial<WorkshopState>): AppModel =>
+  editState(model, ({ workshop }) => {
+    Object.assign(workshop, change)
+  })
 
 export const withWorkshopRole = (model: AppModel, role: WorkshopRole): AppModel =>
   editState(model, ({ workshop, size }) => {

@@ -1,3 +1,4 @@
+import { editState } from '../edit-state.ts'
 import { tabKeyDestinationInExercise } from '../exercise/exercise-stage.ts'
 import { tabKeyDestinationInLesson } from '../lesson/lesson-footer.ts'
 import { tabKeyDestinationInSandbox } from '../sandbox/sandbox-stage.ts'
@@ -9,22 +10,30 @@ export const onTabKey = (model: AppModel, screen: AppScreen): AppModel | null =>
   if (screen.kind === 'lesson') {
     const to = tabKeyDestinationInLesson(screen.state, model)
     if (to !== null) {
-      const state = { ...screen.state, stageMode: to.stageMode }
-      return replaceCurrentScreen({ ...model, focus: to.focus }, { ...screen, state })
+      const edited = editState(screen, ({ state }) => {
+        state.stageMode = to.stageMode
+      })
+      return replaceCurrentScreen({ ...model, focus: to.focus }, edited)
     }
   }
   if (screen.kind === 'sandbox') {
     const to = tabKeyDestinationInSandbox(screen.state, model)
     if (to !== null) {
-      const state = { ...screen.state, stageMode: to.stageMode, selection: null }
-      return replaceCurrentScreen({ ...model, focus: to.focus }, { ...screen, state })
+      const edited = editState(screen, ({ state }) => {
+        state.stageMode = to.stageMode
+        state.selection = null
+      })
+      return replaceCurrentScreen({ ...model, focus: to.focus }, edited)
     }
   }
   if (screen.kind === 'exercise') {
     const to = tabKeyDestinationInExercise(screen.state, model)
     if (to !== null) {
-      const state = { ...screen.state, mode: to.mode, panelGroupIndex: to.panelGroupIndex }
-      return replaceCurrentScreen({ ...model, focus: to.focus }, { ...screen, state })
+      const edited = editState(screen, ({ state }) => {
+        state.mode = to.mode
+        state.panelGroupIndex = to.panelGroupIndex
+      })
+      return replaceCurrentScreen({ ...model, focus: to.focus }, edited)
     }
   }
   return layoutOf(model.size).isSideBySide ? null : { ...model, focus: model.focus === 'prose' ? 'stage' : 'prose' }

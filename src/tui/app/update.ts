@@ -1,4 +1,5 @@
 import { allLessons } from '../../course/catalogue/course.ts'
+import { editState } from '../edit-state.ts'
 import { initiallyHighlightedExerciseId } from '../home/exercises.ts'
 import { keyActionOf, type PressedKey } from '../keymap.ts'
 import { exerciseOffersOf } from '../lesson/exercise-offer.ts'
@@ -56,8 +57,10 @@ export const updateApp = (model: AppModel, message: AppMessage): AppUpdateResult
   const [dispatched, effects] = dispatchMessage(model, message)
   const updated = withValidOptionCursor(model, dispatched)
   const { columns, rows } = viewportOf(currentScreen(updated), updated.terminalSize, updated.theme)
-  const isResized = columns !== updated.size.columns || rows !== updated.size.rows
-  const next = isResized ? { ...updated, size: { ...updated.size, columns, rows } } : updated
+  const next = editState(updated, ({ size }) => {
+    size.columns = columns
+    size.rows = rows
+  })
   // A tall screen shows a page's glossary entries below its prose, so they have to be loaded.
   const needsGlossary =
     (message.type === 'lesson-loaded' || message.type === 'resize') &&

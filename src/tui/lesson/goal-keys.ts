@@ -1,6 +1,7 @@
 import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import type { Goal } from '../../lab/definition/tasks.ts'
 import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
+import { editState } from '../edit-state.ts'
 import { areShallowEqual } from '../memoize-last.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 import { isOutOfReach, openGoalsOf } from '../stage/direction.ts'
@@ -85,8 +86,11 @@ export const showNextTip = (state: LessonState): ScreenTransition<LessonState> =
     { kind: 'tip-used', lesson: lesson.id, goal: goal.id, level: Math.min(level, goal.tips.length + 1) },
   ]
   if (level <= goal.tips.length) {
-    const tipped = withTaskChanges(state, task, { tipsShown: level, tipText: goal.tips[level - 1] ?? null })
-    return { state: refreshTip({ ...tipped, verdict: state.verdict && { ...state.verdict, text: '' } }), events }
+    const tipped = editState(state, draft => {
+      Object.assign(draft.task, { tipsShown: level, tipText: goal.tips[level - 1] ?? null })
+      if (draft.verdict) draft.verdict.text = ''
+    })
+    return { state: refreshTip(tipped), events }
   }
   const { settings, seed, commands } = goal.solution
   const solution = createStageRun(lab, { settings, seed, commands }, run.showsBackgroundTraffic)

@@ -30,7 +30,7 @@ import {
   onDigitInPuzzle,
   onMoveInPuzzle,
   onPuzzleKeyAction,
-  setPuzzleSwitch,
+  restartAttempt,
   tickPuzzle,
 } from './puzzle-keys.ts'
 import { type PageTurnResult, turnPage } from './turn-page.ts'
@@ -170,7 +170,8 @@ const onSwitch = (state: LessonState, knob: Knob, direction: 1 | -1, progress: P
     return onRunChanged({ ...chosen, replacedRun: shownRunOf(state) }, { run: next }, progress)
   }
   const value = nextKnobValue(knob, run.session.initialSettings[knob.name], direction) ?? knob.initial
-  return { state: setPuzzleSwitch({ ...chosen, task }, knob.name, value) }
+  // In a puzzle one has to think first, so a switch shows no result until space is pressed.
+  return { state: restartAttempt({ ...chosen, task }, { [knob.name]: value }) }
 }
 
 /** On a page with switches, the arrows choose a row and change it. Null if the action is not theirs, or is for time. */

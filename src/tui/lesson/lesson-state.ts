@@ -101,14 +101,14 @@ export interface LessonState {
   readonly quizTaskToResume: Extract<PageTaskState, { readonly kind: 'questions' }> | null
 }
 
-/** `task` is `state.task` narrowed to its kind, so that `change` is checked against that kind. */
+/** `_task` is `state.task` narrowed to its kind, so that `change` is checked against that kind. */
 export const withTaskChanges = <T extends PageTaskState>(
   state: LessonState,
-  task: T,
+  _task: T,
   change: Partial<T>,
 ): LessonState =>
-  editState(state, draft => {
-    draft.task = { ...task, ...change }
+  editState(state, ({ task }) => {
+    Object.assign(task, change)
   })
 
 /** The main path and the optional pages that follow it each have their own last page. */

@@ -15,7 +15,7 @@ import { createTheme } from '../theme.ts'
 import { findStageProblems } from './check-stage.ts'
 import { finalRunsOf } from './final-runs.ts'
 import { fullWidthPageFitErrors } from './full-width-page.ts'
-import { currentPageOf, initialLessonStateAt, type LessonState } from './lesson-state.ts'
+import { currentPageOf, initialLessonStateAt, type LessonState, withTaskChanges } from './lesson-state.ts'
 import { pageLines } from './page-lines.ts'
 
 export interface PageProblem {
@@ -77,7 +77,7 @@ const cardPathOf = ({ nodes, definition }: Lab, { showList }: Page, id: string):
 const explanationFitErrors = (state: LessonState): readonly string[] => {
   const { task } = state
   if (task.kind !== 'puzzle' || task.puzzle.explanation === null) return []
-  const rows = countProseRows({ ...state, task: { ...task, phase: 'explained' } })
+  const rows = countProseRows(withTaskChanges(state, task, { phase: 'explained' }))
   if (rows <= layout.rows) return []
   return [
     `"why" in puzzle.yaml needs ${rows} rows in a terminal of 80x24, and there are ${layout.rows}; use fewer words`,
@@ -117,10 +117,9 @@ const progressWithLongestAnswers = (lesson: Lesson, { predictions }: Lab): Progr
 const statesToMeasure = (state: LessonState): readonly LessonState[] => {
   const { task } = state
   if (task.kind !== 'questions') return [state]
-  return (task.quiz?.questions ?? []).map(question => ({
-    ...state,
-    task: { ...task, quiz: startQuiz([question]) ?? null },
-  }))
+  return (task.quiz?.questions ?? []).map(question =>
+    withTaskChanges(state, task, { quiz: startQuiz([question]) ?? null }),
+  )
 }
 
 const countProseRows = (state: LessonState): number => pageLines(state, layout, theme).length

@@ -40,7 +40,10 @@ export const pictureShowListOf = (lesson: Lesson, page: Page): readonly ShowEntr
     : page.showList
 }
 
-export const stopsOfPrediction = ({ question, answer }: PredictionPages<PredictionPicture>): NonNullable<Page['stops']> => [
+export const stopsOfPrediction = ({
+  question,
+  answer,
+}: PredictionPages<PredictionPicture>): NonNullable<Page['stops']> => [
   ...(question.stops ?? []),
   ...(answer?.stops ?? []),
 ]

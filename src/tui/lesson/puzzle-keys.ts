@@ -11,6 +11,7 @@ import {
 } from '../../lab/tasks/puzzle.ts'
 import { replayUntilCondition } from '../../lab/tasks/replay-until-condition.ts'
 import { whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
+import { editState } from '../edit-state.ts'
 import type { KeyAction } from '../keymap.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 import { isOutOfReach } from '../stage/direction.ts'
@@ -51,16 +52,12 @@ const solve = (state: PuzzleLessonState): PuzzleTransition => {
   const { task, lesson, run } = state
   const moves = countPuzzleMoves(task.lab, currentPuzzleMoves(state))
   const isBest = !task.isShowingSolution && (task.fewestMoves === null || moves < task.fewestMoves)
-  const solved: PuzzleLessonState = {
-    ...state,
-    verdict: { kind: 'solved', text: describeScore(state, moves) },
-    task: {
-      ...task,
-      phase: task.phase === 'open' ? 'solved' : task.phase,
-      tipsShown: 0,
-      ...(isBest && { fewestMoves: moves }),
-    },
-  }
+  const solved = editState(state, draft => {
+    draft.verdict = { kind: 'solved', text: describeScore(state, moves) }
+    draft.task.tipsShown = 0
+    if (task.phase === 'open') draft.task.phase = 'solved'
+    if (isBest) draft.task.fewestMoves = moves
+  })
   const watched = task.hasSeenSolution && { watched: true }
   const event = { kind: 'puzzle-solved', lesson: lesson.id, moves, code: run.session.runCode(), ...watched } as const
   return { state: solved, events: isBest ? [event] : [] }
@@ -70,7 +67,9 @@ export const explainPuzzle = (state: PuzzleLessonState): PuzzleLessonState => {
   const { task, run } = state
   const condition = task.puzzle.explanation?.decisiveMoment
   const moment = condition && replayUntilCondition(run.session, condition, run.session.nowUs + task.lab.untilUs)
-  return { ...state, task: { ...task, phase: 'explained' }, run: stageRunWithSession(run, moment ?? run.session) }
+  return editState({ ...state, run: stageRunWithSession(run, moment ?? run.session) }, draft => {
+    draft.task.phase = 'explained'
+  })
 }
 
 const judgeBreakPuzzle = (state: PuzzleLessonState): PuzzleTransition => {
@@ -96,7 +95,9 @@ const judgeHoldPuzzle = (before: PuzzleLessonState): PuzzleTransition => {
   const cells = [{ holds: isReached, text: isReached ? 'every day' : `day ${failedIndex + 1}` }]
   const result = { settings: learnerSettingsOf(before), isReached, cells, session: null }
   const tries = task.isShowingSolution ? before.tries : withTry(before.tries, controls.switches, result)
-  const state = { ...before, tries, task: { ...task, isJudged: true } }
+  const state = editState({ ...before, tries }, draft => {
+    draft.task.isJudged = true
+  })
   if (isReached) return solve(state)
   const mistake =
     scenarioIndex === failedIndex ? explainKnownMistake(task.lab, puzzle, currentPuzzleMoves(state)) : null
@@ -107,7 +108,7 @@ const judgeHoldPuzzle = (before: PuzzleLessonState): PuzzleTransition => {
   return { state: { ...state, verdict: { kind: 'lost', text } } }
 }
 
-export const onPuzzleRunChanged = (state: PuzzleLessonState, { run, notice }: RunAfterKeyPress): PuzzleTransition => {
+const onPuzzleRunChanged = (state: PuzzleLessonState, { run, notice }: RunAfterKeyPress): PuzzleTransition => {
   const verdict = run.playing && state.task.phase === 'open' ? null : state.verdict
   return {
     ...(notice !== undefined && { notice }),
@@ -119,7 +120,9 @@ const playDay = (state: PuzzleLessonState, requestedIndex: number | null): Puzzl
   const { task, run } = state
   const { puzzle, scenarioResults } = task
   if (scenarioResults.length < puzzle.scenarios.length)
-    return { ...state, task: { ...task, testing: { requestedIndex } }, run: playStageRun(run) }
+    return editState({ ...state, run: playStageRun(run) }, draft => {
+      draft.task.testing = { requestedIndex }
+    })
   const failedIndex = scenarioResults.findIndex(({ isReached }) => !isReached)
   const hardestIndex = puzzle.explanation?.scenarioIndex ?? scenarioResults.length - 1
   const next = {
@@ -131,23 +134,20 @@ const playDay = (state: PuzzleLessonState, requestedIndex: number | null): Puzzl
 }
 
 /** Keeps the knob settings, unless they come from the solution that was shown. */
-const restartAttempt = (state: PuzzleLessonState, changes: KnobSettings = {}): PuzzleLessonState => {
+export const restartAttempt = (state: PuzzleLessonState, changes: KnobSettings = {}): PuzzleLessonState => {
   const task = { ...state.task, ...NEW_ATTEMPT_FIELDS }
   const settings = { ...(state.task.isShowingSolution ? {} : learnerSettingsOf(state)), ...changes }
   return { ...state, task, verdict: null, run: createPuzzleRun(task, settings, state.run) }
 }
 
-/** In a puzzle one has to think first, so a switch shows no result until space is pressed. */
-export const setPuzzleSwitch = (state: PuzzleLessonState, name: string, value: string): PuzzleLessonState =>
-  restartAttempt(state, { [name]: value })
-
 const showSolution = (before: PuzzleLessonState): PuzzleLessonState => {
   const { lab, puzzle } = before.task
   const restarted = restartAttempt(before, { ...before.openingSettings, ...puzzle.solution.settings })
-  const state = {
-    ...restarted,
-    task: { ...restarted.task, isShowingSolution: true, hasSeenSolution: true, tipsShown: 0 },
-  }
+  const state = editState(restarted, ({ task }) => {
+    task.isShowingSolution = true
+    task.hasSeenSolution = true
+    task.tipsShown = 0
+  })
   if (puzzle.kind === 'hold') return playDay(state, null)
   const { settings, commands } = puzzle.solution
   const inputs = {
@@ -162,7 +162,11 @@ const showSolution = (before: PuzzleLessonState): PuzzleLessonState => {
 const showNextTip = (state: PuzzleLessonState): PuzzleTransition => {
   const { task, lesson } = state
   const level = task.tipsShown + 1
-  const tipped = { ...state, verdict: null, task: { ...task, tipsShown: level, phase: 'open' as const } }
+  const tipped = editState(state, draft => {
+    draft.verdict = null
+    draft.task.tipsShown = level
+    draft.task.phase = 'open'
+  })
   return {
     state: level > task.puzzle.tips.length ? showSolution(state) : tipped,
     events: [{ kind: 'tip-used', lesson: lesson.id, goal: task.puzzle.id, level }],
@@ -199,7 +203,11 @@ export const onPuzzleKeyAction = (testing: PuzzleLessonState, action: KeyAction)
   const isLost = verdict?.kind === 'lost' && task.puzzle.kind === 'break'
   const undone = isLost ? goBackToGoal(state, task.puzzle) : applyRunControlAction(run, action)
   if (undone.run === run) return { ...undone, state }
-  return { ...undone, state: { ...state, run: undone.run, verdict: null, task: { ...task, phase: 'open' } } }
+  const reopened = editState({ ...state, run: undone.run }, draft => {
+    draft.verdict = null
+    draft.task.phase = 'open'
+  })
+  return { ...undone, state: reopened }
 }
 
 export const onDigitInPuzzle = (state: PuzzleLessonState, digit: number): PuzzleTransition => ({

@@ -11,6 +11,7 @@ import {
 } from '../../course/quiz/quiz-topic.ts'
 import { currentOrNextQuizRound, roundNumberOf } from '../../course/quiz/round.ts'
 import { RETRY_QUIZ_ID, type ScorableAnswer, toScorableAnswer } from '../../course/quiz/scores.ts'
+import { editState } from '../edit-state.ts'
 import type { AppEffect } from '../screen/effect.ts'
 import { isAnswerInputEmpty } from './answer-input.ts'
 import type { GradableQuestion } from './gradable-question.ts'
@@ -149,10 +150,10 @@ export const withLoadedQuestion = (
   progress: Progress,
 ): TopicQuizState => {
   if (!isLoadingQuestion(state, ref)) {
-    const isFor = (result: TopicAnswerResult): boolean => !result.question && isDeepStrictEqual(result.questionRef, ref)
-    return state.results.some(isFor)
-      ? { ...state, results: state.results.map(result => (isFor(result) ? { ...result, question } : result)) }
-      : state
+    const index = state.results.findIndex(result => !result.question && isDeepStrictEqual(result.questionRef, ref))
+    return editState(state, ({ results }) => {
+      if (results[index]) results[index].question = question
+    })
   }
   const asked = { ...question, isGenerated: ref.kind === 'generated' }
   const timesAsked = countQuestionAttempts(progress, ownerIdOfQuestion(ref), question)

@@ -6,6 +6,7 @@ import { commandMenuItemsFor, type SelectableMapItem } from '../../lab/session/c
 import { counterfactualWithoutCommand } from '../../lab/session/counterfactual.ts'
 import type { LabSession } from '../../lab/session/session.ts'
 import { describeCommandOrKeyPress } from '../../lab/story/describe-command.ts'
+import { editState } from '../edit-state.ts'
 import { keyActionOf, type PressedKey } from '../keymap.ts'
 import { cursorAfterKey, type ListItem } from '../prose/list.ts'
 import type { ScreenContext } from '../screen/context.ts'
@@ -158,11 +159,12 @@ export const onSandboxKey = (
   const pressed = isDigitForHiddenMenu ? { state } : (onMenuKey(state, key) ?? onModeKey(state, key))
   const transition = { ...pressed, state: withExperimentJudged(pressed.state) }
   if (transition.state.mode.kind === 'selecting-by-letter') return { ...transition, focus: 'stage' }
-  // The timeline would cover the menu, so return to the sandbox's usual panels.
-  const stageMode = transition.state.stageMode === 'timeline' ? 'default' : transition.state.stageMode
-  return hasMenu(transition.state)
-    ? { ...transition, state: { ...transition.state, stageMode }, focus: 'prose' }
-    : transition
+  if (!hasMenu(transition.state)) return transition
+  return editState<SandboxTransition>(transition, draft => {
+    draft.focus = 'prose'
+    // The timeline would cover the menu, so return to the sandbox's usual panels.
+    if (draft.state.stageMode === 'timeline') draft.state.stageMode = 'default'
+  })
 }
 
 const onModeKey = (state: SandboxState, key: PressedKey): SandboxTransition => {
@@ -203,8 +205,10 @@ const showNextTip = (state: SandboxState): SandboxTransition => {
   const { experiments } = state
   const count = currentExperimentOf(experiments)?.tips.length ?? 0
   if (count === 0) return { state, notice: 'There is no tip here.' }
-  const tipsShown = (experiments.tipsShown + 1) % (count + 1)
-  return { ...change(state, { experiments: { ...experiments, tipsShown } }), focus: 'prose' }
+  const tipped = editState(state, draft => {
+    draft.experiments.tipsShown = (experiments.tipsShown + 1) % (count + 1)
+  })
+  return { state: tipped, notice: null, focus: 'prose' }
 }
 
 const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTransition => {

@@ -4,6 +4,7 @@ import type { RunInputs } from '../../lab/run/run-state.ts'
 import type { SelectableMapItem } from '../../lab/session/command-menu.ts'
 import { isBackgroundTraffic } from '../../lab/story/background-traffic.ts'
 import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
+import { editState } from '../edit-state.ts'
 import { keyActionOf } from '../keymap.ts'
 import type { ListCursor } from '../prose/list.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
@@ -111,11 +112,10 @@ export const withExperimentJudged = (state: SandboxState): SandboxState => {
   const { experiments, run, counterfactual } = state
   const goal = currentExperimentOf(experiments)
   if (!goal || counterfactual || experiments.hasSucceeded || !isGoalReached(goal, run.session)) return state
-  return {
-    ...state,
-    run: isSteady(run) ? pauseStageRun(run) : run,
-    experiments: { ...experiments, hasSucceeded: true, doneIds: [...new Set([...experiments.doneIds, goal.id])] },
-  }
+  return editState({ ...state, run: isSteady(run) ? pauseStageRun(run) : run }, draft => {
+    draft.experiments.hasSucceeded = true
+    draft.experiments.doneIds = [...new Set([...experiments.doneIds, goal.id])]
+  })
 }
 
 /** Adds the progress events for the ticks that a transition has earned. */
