@@ -126,16 +126,11 @@ export const wrapWidthOf = (columns: number, { screenReader }: Theme): number =>
 export const indentLines = (lines: readonly Line[], columns: number): Line[] =>
   lines.map(row => [{ text: ' '.repeat(columns) }, ...row])
 
-export const wrapAfterPrefix = (prefix: Line, text: Line, columns: number): Line[] => {
-  const indent = lineWidth(prefix)
-  return wrapToWidth(text, columns - indent).map((row, index) => [
+export const wrapAfterPrefix = (prefix: Line, text: Line, columns: number, indent = lineWidth(prefix)): Line[] =>
+  wrapToWidth(text, columns - indent).map((row, index) => [
     ...(index === 0 ? prefix : line(' '.repeat(indent))),
     ...row,
   ])
-}
 
-export const wrapWithHangingMarker = (marker: string, text: Line, columns: number, indent = marker.length): Line[] =>
-  wrapToWidth(text, columns - indent).map((row, at) => [
-    { text: at === 0 ? marker : ' '.repeat(indent), style: 'dim' },
-    ...row,
-  ])
+export const wrapWithHangingMarker = (marker: string, text: Line, columns: number, indent?: number): Line[] =>
+  wrapAfterPrefix(line(marker, 'dim'), text, columns, indent)

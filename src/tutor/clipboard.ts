@@ -1,9 +1,8 @@
-import { spawn } from 'node:child_process'
+import { execFile, spawn } from 'node:child_process'
 import { text as readText } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
 import { writeText } from 'tinyclip'
 import type { Terminal } from '../tui/terminal/open-terminal.ts'
-import { copyInTmux } from './copy-in-tmux.ts'
 
 /** Over SSH, the user pastes from another computer's clipboard. Linux has no clipboard without a desktop or WSL. */
 const hasLocalClipboard = ({ env, platform }: NodeJS.Process): boolean =>
@@ -39,6 +38,13 @@ const writeInBackground = (text: string): Promise<boolean> =>
     writer.unref()
     writer.stdin.on('error', () => {}).end(text)
   }).catch(() => false)
+
+/** By default, tmux ignores a program's own clipboard requests. Does nothing without tmux 3.2 or later. */
+const copyInTmux = (text: string): void => {
+  const { stdin } = execFile('tmux', ['load-buffer', '-w', '-'], () => {})
+  stdin?.on('error', () => {})
+  stdin?.end(text)
+}
 
 /** Each write waits for the one before, so that the latest text ends up on the clipboard. */
 let latestWrite = Promise.resolve(false)

@@ -1,3 +1,8 @@
+import type { CourseIndex } from '../course/catalogue/course.ts'
+import { ContentError } from '../course/loading/content-error.ts'
+import { allQuizTopicIds, findTopic } from '../course/quiz/quiz-topic.ts'
+import { formatSuggestion } from '../kernel/suggestion.ts'
+import { openFullQuiz, openQuiz } from '../tui/app/open.ts'
 import { allLessons } from '../course/catalogue/course.ts'
 import { galleryDemoInputs } from '../course/catalogue/gallery.ts'
 import { loadLabByName } from '../course/labs/labs.ts'
@@ -29,7 +34,6 @@ import type { WorkshopRole } from '../tui/workshop/workshop.ts'
 import type { ExerciseEffectContext } from './exercise-effects.ts'
 import type { ExerciseLaunchOptions } from './exercise-launch-options.ts'
 import { loadQuestion, loadTrackRecap } from './load-question.ts'
-import { openQuizByTopicId } from './open-quiz-by-topic-id.ts'
 import { createDiskPersistence, createInMemoryPersistence } from './persistence.ts'
 
 export type AppStartOptions = {
@@ -157,6 +161,18 @@ const flushProgress = async (store: ProgressStore | undefined): Promise<void> =>
   setTimeout(() => process.stderr.write('netsplit is waiting for the disk; press ctrl+c to give up.\n'), 1000).unref()
 }
 
+/** A null `id` means the whole course. `all` asks every question, not a round. */
+const openQuizByTopicId = (model: AppModel, id: string | null, all = false): AppUpdateResult => {
+  const topic = findTopic(model.course, id ?? 'everything')
+  // Pass the id as `file`, so that the `ContentError` message starts with the id that was not found.
+  if (!topic)
+    throw new ContentError(
+      { file: id ?? '' },
+      `there is no such topic; ${formatSuggestion(id ?? '', allQuizTopicIds(model.course))}`,
+    )
+  return all ? openFullQuiz(model, topic) : openQuiz(model, topic)
+}
+
 const openStartScreen = (home: AppModel, start: AppStartOptions): AppUpdateResult => {
   switch (start.kind) {
     case 'lesson':
@@ -170,7 +186,7 @@ const openStartScreen = (home: AppModel, start: AppStartOptions): AppUpdateResul
     case 'review':
       return updateApp(home, { type: 'chosen', value: 'review' })
     case 'quiz':
-      return openQuizByTopicId(home, home.course, start.topic, start.all)
+      return openQuizByTopicId(home, start.topic, start.all)
     case 'exercise': {
       const [list] = updateApp(home, { type: 'chosen', value: 'exercises' })
       return start.id === undefined ? [list, []] : updateApp(list, { type: 'chosen', value: start.id })

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type Line, lineWidth, plainText } from '../../src/tui/line.ts'
-import { wrapText } from '../../src/tui/wrap-text.ts'
+import { wrapText, wrapWithHangingMarker } from '../../src/tui/wrap-text.ts'
 
 const texts = (lines: readonly Line[]): string[] => lines.map(plainText)
 
@@ -62,4 +62,8 @@ describe('wrap', () => {
       { seed: 6, numRuns: 500 },
     )
   })
+})
+
+it('indents the rows after a marker by its width, even if it has wide characters', () => {
+  expect(texts(wrapWithHangingMarker('東京 ', [{ text: 'one two' }], 10))).toEqual(['東京 one', '     two'])
 })

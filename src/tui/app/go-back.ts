@@ -35,5 +35,5 @@ export const goBack = (model: AppModel): AppModel => {
     state.run.session.eventCount > 0
       ? 'This run is kept until you quit. It resumes when you open the same sandbox again.'
       : left.notice
-  return { ...left, notice, suspendedSandboxes: { ...left.suspendedSandboxes, [state.labId]: state } }
+  return { ...left, notice, suspendedSandboxes: { ...left.suspendedSandboxes, [state.run.session.lab.id]: state } }
 }

@@ -50,7 +50,6 @@ import { onTabKey } from './on-tab.ts'
 import { effectsToLoadGlossary, openGoToScreen, openReview } from './open.ts'
 import { onOptionCursorKey, withValidOptionCursor } from './option-cursor.ts'
 import { currentScreenHandlers } from './screen-handlers.ts'
-import { changeSpeed } from './speed.ts'
 import { updateFocus } from './update-focus.ts'
 
 export const updateApp = (model: AppModel, message: AppMessage): AppUpdateResult => {
@@ -217,6 +216,18 @@ const offerKeyToWorkshop = (model: AppModel, screen: AppScreen, key: PressedKey)
   if (key.id === '@' && model.workshop.role !== 'alone') return [openGoToScreen(model), []]
   const transition = screen.kind === 'lesson' ? onWorkshopKey(screen.state, key, model) : null
   return transition === null ? null : applyLessonTransition(model, transition)
+}
+
+/** Multiples of the default speed. */
+const SPEEDS: readonly number[] = [0.25, 0.5, 1, 2, 4, 8]
+
+const changeSpeed = (model: AppModel, action: 'faster' | 'slower'): AppUpdateResult => {
+  const { speed } = model.settings
+  const next = action === 'faster' ? SPEEDS.find(option => option > speed) : SPEEDS.findLast(option => option < speed)
+  if (next === undefined) return [{ ...model, notice: `Runs cannot play ${action}.` }, []]
+  const settings = { ...model.settings, speed: next }
+  const notice = next === 1 ? 'Runs play at normal speed.' : `Runs play at ${next} times normal speed.`
+  return [{ ...model, settings, notice }, [{ type: 'save-settings', settings }]]
 }
 
 const offerKeyToGlobalActions = (

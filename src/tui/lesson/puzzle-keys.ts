@@ -90,7 +90,7 @@ const judgeHoldPuzzle = (before: PuzzleLessonState): PuzzleTransition => {
   const { task, run, controls } = before
   const { puzzle, scenarioResults, scenarioIndex } = task
   if (scenarioResults.length < puzzle.scenarios.length || !isAtFinalMoment(run)) return { state: before }
-  const failedIndex = scenarioResults.findIndex(({ isReached }) => !isReached)
+  const failedIndex = scenarioResults.indexOf(false)
   const isReached = failedIndex < 0
   const cells = [{ holds: isReached, text: isReached ? 'every day' : `day ${failedIndex + 1}` }]
   const result = { settings: learnerSettingsOf(before), isReached, cells, session: null }
@@ -102,7 +102,7 @@ const judgeHoldPuzzle = (before: PuzzleLessonState): PuzzleTransition => {
   const mistake =
     scenarioIndex === failedIndex ? explainKnownMistake(task.lab, puzzle, currentPuzzleMoves(state)) : null
   const why = mistake ?? whyGoalIsUnreachable(puzzle.scenarios[scenarioIndex]?.goal ?? puzzle, run.session)
-  const text = scenarioResults[scenarioIndex]?.isReached
+  const text = scenarioResults[scenarioIndex]
     ? `This day goes well, but day ${failedIndex + 1} does not.`
     : `Day ${scenarioIndex + 1} fails. ${why ?? 'Try another setting.'}`
   return { state: { ...state, verdict: { kind: 'lost', text } } }
@@ -123,7 +123,7 @@ const playDay = (state: PuzzleLessonState, requestedIndex: number | null): Puzzl
     return editState({ ...state, run: playStageRun(run) }, draft => {
       draft.task.testing = { requestedIndex }
     })
-  const failedIndex = scenarioResults.findIndex(({ isReached }) => !isReached)
+  const failedIndex = scenarioResults.indexOf(false)
   const hardestIndex = puzzle.explanation?.scenarioIndex ?? scenarioResults.length - 1
   const next = {
     ...task,

@@ -3,7 +3,7 @@ import type { Lab } from '../../lab/definition/lab.ts'
 import type { Puzzle } from '../../lab/definition/tasks.ts'
 import type { KnobSettings } from '../../lab/language/knob-text.ts'
 import { puzzleTimeLimitUs, runDefinitionForScenario } from '../../lab/tasks/puzzle.ts'
-import { attemptGoal, type GoalAttemptResult } from '../../lab/tasks/unreachable-goal.ts'
+import { attemptGoal } from '../../lab/tasks/unreachable-goal.ts'
 import { createStageRun, type StageRun, withDirection } from '../stage/stage-run.ts'
 
 /**
@@ -27,8 +27,8 @@ export interface PuzzleTaskState {
   readonly testing: { readonly requestedIndex: number | null } | null
   /** Whether `scenarioResults` are on the screen, which they are once a scenario has been played to its end. */
   readonly isJudged: boolean
-  /** For the current knob settings. Empty until the scenarios have been simulated. */
-  readonly scenarioResults: readonly GoalAttemptResult[]
+  /** Whether each scenario passes with the current knob settings. Empty until the scenarios have been simulated. */
+  readonly scenarioResults: readonly boolean[]
   /** The scenario on the stage. Always 0 in a `break` puzzle, which has none. */
   readonly scenarioIndex: number
 }
@@ -75,6 +75,6 @@ export const withNextResult = (task: PuzzleTaskState, settings: KnobSettings): P
   const { lab, puzzle, scenarioResults } = task
   const scenario = puzzle.scenarios[scenarioResults.length]
   if (scenario === undefined) return task
-  const result = attemptGoal(lab, scenario.goal, runDefinitionForScenario(scenario, settings))
-  return { ...task, scenarioResults: [...scenarioResults, result] }
+  const { isReached } = attemptGoal(lab, scenario.goal, runDefinitionForScenario(scenario, settings))
+  return { ...task, scenarioResults: [...scenarioResults, isReached] }
 }

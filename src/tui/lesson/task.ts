@@ -1,4 +1,4 @@
-import type { Goal } from '../../lab/definition/tasks.ts'
+import type { Goal, GoalPart } from '../../lab/definition/tasks.ts'
 import { goalPartStates } from '../../lab/tasks/goal-parts.ts'
 import { countPuzzleMoves } from '../../lab/tasks/puzzle.ts'
 import { isPermanentlyFalse } from '../../lab/tasks/unreachable-goal.ts'
@@ -7,14 +7,15 @@ import { joinWithBlankRows } from '../prose/line-blocks.ts'
 import { withNoBreakSpaces } from '../prose/prose-lines.ts'
 import { quizScoreLines } from '../quiz/result.ts'
 import { isAtFinalMoment } from '../stage/playback.ts'
+import type { StageRun } from '../stage/stage-run.ts'
 import type { Theme } from '../theme.ts'
 import { indentLines, wrapAfterPrefix } from '../wrap-text.ts'
 import { conditionMark, stepLines, type TaskRoom } from './checklist.ts'
-import { holdPuzzleLines } from './hold-puzzle-box.ts'
 import type { LessonState, PageTaskState } from './lesson-state.ts'
 import { shownRunOf } from './page-run.ts'
 import { optionLines } from './prediction-lines.ts'
 import { currentPuzzleMoves } from './puzzle-keys.ts'
+import type { PuzzleTaskState } from './puzzle-state.ts'
 
 type Task<Kind extends PageTaskState['kind']> = Extract<PageTaskState, { readonly kind: Kind }>
 
@@ -65,6 +66,52 @@ const breakPuzzleLines = (task: Task<'puzzle'>, state: LessonState, room: TaskRo
   // The verdict has the score of a puzzle that has just been solved.
   const showsBest = fewestMoves !== null && task.phase === 'open' && !room.isTight
   return [...goalLines(puzzle, fewestMoves !== null, state, room, theme), ...(showsBest ? best : [score])]
+}
+
+const conditionLines = (
+  part: GoalPart,
+  task: PuzzleTaskState,
+  run: StageRun,
+  room: TaskRoom,
+  theme: Theme,
+): readonly Line[] => {
+  const { puzzle, scenarioResults, scenarioIndex } = task
+  const { session } = run
+  const scenarioNumbers = puzzle.scenarios.flatMap(({ goal }, index) => (goal.parts.includes(part) ? index + 1 : []))
+  const [conditionState] =
+    scenarioResults.length > 0 && scenarioNumbers.includes(scenarioIndex + 1)
+      ? goalPartStates({ ...puzzle, parts: [part] }, session)
+      : []
+  const isJudged = isAtFinalMoment(run) && (session.ended || isPermanentlyFalse(part.when, session))
+  const holdsInAllItsScenarios = task.isJudged && scenarioNumbers.every(number => scenarioResults[number - 1])
+  // A scenario stops as soon as one condition fails, which leaves the others undecided.
+  const isLeftUndecided = isAtFinalMoment(run) && !isJudged && !holdsInAllItsScenarios
+  const heldSoFar = isLeftUndecided && conditionState?.holds
+  const mark = heldSoFar
+    ? line(`${theme.glyph.half} `, 'ok')
+    : conditionMark(holdsInAllItsScenarios || (isJudged ? conditionState?.holds : undefined), theme)
+  const days = scenarioNumbers.length < puzzle.scenarios.length ? ` (day ${scenarioNumbers.join(', ')})` : ''
+  const progressText = conditionState?.progressText ?? null
+  return stepLines(mark, { ...part, description: part.description + days, progressText }, room)
+}
+
+/** The screen calls a test scenario a "day". */
+const holdPuzzleLines = (task: PuzzleTaskState, run: StageRun, room: TaskRoom, theme: Theme): Line[] => {
+  const { puzzle, scenarioResults, scenarioIndex, fewestMoves } = task
+  const { columns } = room
+  const mark = conditionMark(fewestMoves === null ? undefined : true, theme)
+  return [
+    ...wrapAfterPrefix(mark, line(puzzle.description, 'strong'), columns),
+    ...puzzle.parts.flatMap(part => conditionLines(part, task, run, room, theme)),
+    line('one test run for each day:', 'dim'),
+    ...puzzle.scenarios.flatMap(({ description }, index) =>
+      wrapAfterPrefix(
+        [...line(`${index + 1} `, 'key'), ...conditionMark(task.isJudged ? scenarioResults[index] : undefined, theme)],
+        line(description, scenarioResults.length > 0 && index === scenarioIndex ? 'strong' : 'plain'),
+        columns,
+      ),
+    ),
+  ]
 }
 
 const incidentLines = ({ incidents, solved }: Task<'incidents'>): Line[] =>

@@ -1,3 +1,4 @@
+import { sum } from '../../kernel/sum.ts'
 import type { Knob } from '../../lab/definition/lab.ts'
 import type { Goal, GoalPart } from '../../lab/definition/tasks.ts'
 import type { Condition, ConditionOf } from '../../lab/language/condition.ts'
@@ -119,17 +120,16 @@ export const drawTries = (table: TriesTable, { columns, rows }: Size, theme: The
   // The widths depend on no try, so that the columns stay where they are.
   const widthsWithin = (max: number): number[] =>
     headings.map(heading => GAP + Math.max(MIN_CELL_COLUMNS - 1, Math.min(max, stringWidth(heading))))
-  const totalOf = (widths: readonly number[]): number => widths.reduce((a, b) => a + b, 0)
-  const detail = DETAILS.find(one => longest(one) + totalOf(widthsWithin(MIN_CELL_COLUMNS)) <= columns) ?? 'terse'
+  const detail = DETAILS.find(one => longest(one) + sum(widthsWithin(MIN_CELL_COLUMNS)) <= columns) ?? 'terse'
   const room = Math.floor((columns - Math.max(longest(detail), 12)) / headings.length) - GAP
   const widths = widthsWithin(Math.min(MAX_CELL_COLUMNS, room))
-  const first = Math.min(columns - totalOf(widths), Math.max(longest(detail), 12))
+  const first = Math.min(columns - sum(widths), Math.max(longest(detail), 12))
   const row = (label: Line, cells: readonly Line[]): Line => {
     const parts = [...(theme.screenReader ? label : fitToWidth(label, first, theme))]
     const start = lineWidth(parts) + GAP
     // A cell that is too wide takes from the gap after it, so that the next column stays in line.
     for (const [index, cell] of cells.entries())
-      parts.push(...line(' '.repeat(Math.max(1, start + totalOf(widths.slice(0, index)) - lineWidth(parts)))), ...cell)
+      parts.push(...line(' '.repeat(Math.max(1, start + sum(widths.slice(0, index)) - lineWidth(parts)))), ...cell)
     return parts
   }
   const body = tries

@@ -1,6 +1,6 @@
 import { displayedRoutePageCount, type Route, type RouteStop } from '../../course/route/route.ts'
 import { formatCount } from '../../kernel/plural.ts'
-import { blankLine, type Line, line, lineWidth } from '../line.ts'
+import { blankLine, joinColumns, type Line, line, lineWidth } from '../line.ts'
 import { joinWithBlankRows } from '../prose/line-blocks.ts'
 import { type ScrollWindow, scrollWindowOf } from '../prose/scroll.ts'
 import { sanitizeLine } from '../sanitize.ts'
@@ -25,13 +25,6 @@ export const hasClosingScreen = ({ stops }: Route): boolean => stops.some(({ adv
 export const describeRouteLength = (route: Route): string =>
   `A route of ${formatCount(displayedRoutePageCount(route), 'chosen page')} and a short quiz, in about ${formatCount(route.minutes, 'minute')}.`
 
-const inTwoColumns = (rows: readonly Line[], width: number): readonly Line[] => {
-  const half = Math.ceil(rows.length / 2)
-  return rows
-    .slice(0, half)
-    .map((left, index) => [...left, ...line(' '.repeat(width - lineWidth(left))), ...(rows[half + index] ?? [])])
-}
-
 const drawIntroduction = (route: Route, columns: number, { size, theme }: ScreenContext): readonly Line[] => {
   const about = wrapText(sanitizeLine(route.about), columns)
   const length = wrapText(`${describeRouteLength(route)} You can stop at any time and continue later.`, columns)
@@ -42,7 +35,10 @@ const drawIntroduction = (route: Route, columns: number, { size, theme }: Screen
     singleColumn.length > layoutOf(size).rows &&
     !theme.screenReader &&
     lessonTitles.every(row => lineWidth(row) <= width)
-  return usesTwoColumns ? joinWithBlankRows([about, inTwoColumns(lessonTitles, width), length]) : singleColumn
+  if (!usesTwoColumns) return singleColumn
+  const half = Math.ceil(lessonTitles.length / 2)
+  const halves = [lessonTitles.slice(0, half), lessonTitles.slice(half)].map(lines => ({ lines, width }))
+  return joinWithBlankRows([about, joinColumns(halves, theme, 0), length])
 }
 
 const drawSummary = ({ stops }: Route, columns: number): readonly Line[] => [

@@ -14,7 +14,7 @@ const MIN_STORY_ROWS = 9
 /** At 80x24, the time bar and five lines. */
 const MIN_STORY_ROWS_BELOW_PICTURE = 6
 
-const showListOf = (lab: Lab): readonly ShowEntry[] => {
+export const defaultShowList = (lab: Lab): readonly ShowEntry[] => {
   const panel = [...lab.panels.keys()].find(name => !isStillPicturePanel(lab, name))
   return panel === undefined ? DEFAULT_SHOW_LIST : [`panel=${panel}`, 'story']
 }
@@ -26,7 +26,7 @@ export const sandboxStageOptions = (
   layout: Layout,
 ): StageOptions => {
   const { stageMode, selection } = state
-  const showList = showListForStageMode(stageMode, showListOf(run.session.lab))
+  const showList = showListForStageMode(stageMode, defaultShowList(run.session.lab))
   const usualOptions = {
     showList,
     fillsSpareRows: showList.includes('map'),
@@ -51,5 +51,5 @@ export const tabKeyDestinationInSandbox = (
   const layout = layoutOf(context.size)
   const hasMenuOnSmallScreen = selection !== null && !layout.isSideBySide
   const isBusy = mode.kind !== 'normal' || hasMenuOnSmallScreen
-  return isBusy ? null : tabKeyDestination(stageMode, showListOf(lab), lab, context)
+  return isBusy ? null : tabKeyDestination(stageMode, defaultShowList(lab), lab, context)
 }

@@ -45,7 +45,6 @@ export const NORMAL_SANDBOX_MODE: SandboxMode = { kind: 'normal' }
 
 /** A sandbox is a lab without a lesson, in which any fault can be injected. */
 export interface SandboxState {
-  readonly labId: string
   readonly run: StageRun
   readonly selection: SelectableMapItem | null
   readonly cursor: ListCursor
@@ -81,7 +80,6 @@ export const initialSandboxState = (
   const settings = { ...goal?.requiredSettings, ...inputs.settings }
   const run = advanceToTime(createStageRun(lab, { ...inputs, settings }, false, openingUsOf(lab, goal)), atUs)
   return {
-    labId: lab.id,
     // A restart replays `run.script`. Leave it empty, so that a learner who opens somebody else's run code can
     // restart the lab without that person's commands.
     run: { ...run, script: [], direction: sandboxDirectionOf(experiments) },

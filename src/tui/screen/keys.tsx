@@ -71,7 +71,7 @@ const collapseKnobHints = (
 }
 
 /** An empty list gives one empty row. */
-export const wrapKeyHints = (hints: readonly KeyHint[], columns: number): readonly (readonly KeyHint[])[] => {
+const wrapKeyHints = (hints: readonly KeyHint[], columns: number): readonly (readonly KeyHint[])[] => {
   const count = Math.max(1, hints.findLastIndex((_, index) => fitInOneRow(hints.slice(0, index + 1), columns)) + 1)
   return count >= hints.length ? [hints] : [hints.slice(0, count), ...wrapKeyHints(hints.slice(count), columns)]
 }

@@ -1,13 +1,12 @@
 import type { ShowEntry } from '../../course/lesson/page.ts'
-import { DEFAULT_SHOW_LIST } from '../../course/lesson/show-list.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { RunInputs } from '../../lab/run/run-state.ts'
 import { alignLeftAndRight, blankLine, line, paintLines } from '../line.ts'
+import { defaultShowList } from '../sandbox/sandbox-stage.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Layout } from '../screen/layout.ts'
 import { storyForShowList } from '../stage/logs.ts'
 import { isComputing, playStageRun, tickStageRun } from '../stage/playback.ts'
-import { isStillPicturePanel } from '../stage/requested-sections.ts'
 import { drawStage, storyViewOf } from '../stage/stage.ts'
 import { createStageRun, type StageRun } from '../stage/stage-run.ts'
 import { createTheme } from '../theme.ts'
@@ -32,11 +31,6 @@ const layout: Layout = {
 
 export const LAST_FRAME_HOLD_MS = 3000
 const FRAME_MS = 100
-
-const defaultShowList = (lab: Lab): readonly ShowEntry[] => {
-  const first = [...lab.panels.keys()].find(name => !isStillPicturePanel(lab, name))
-  return first === undefined ? DEFAULT_SHOW_LIST : [`panel=${first}`, 'story']
-}
 
 /** Plays a run as the tutor does. An empty `pageShowList` stands for the lab's default. */
 export const recordScreencast = (
