@@ -61,7 +61,7 @@ test('no run enters a draft when a sandbox is played, left and kept', () => {
     lab: loadLabByName(bundledCourse, 'raft'),
     run: {},
   })
-  trial.press('w').play().press('tab escape')
+  trial.press('w').play().press('tab escape escape')
   expect(trial.model.suspendedSandboxes).toHaveProperty('raft')
   expect(onRunInDraft).not.toHaveBeenCalled()
 })

@@ -3,7 +3,7 @@ import { DEFAULT_SHOW_LIST } from '../../course/lesson/show-list.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { type Layout, layoutOf } from '../screen/layout.ts'
-import { isStillPicturePanel } from '../stage/requested-sections.ts'
+import { defaultShowList } from '../stage/requested-sections.ts'
 import { heightOfMapPanel, type StageOptions } from '../stage/stage.ts'
 import type { DrawableRun } from '../stage/stage-run.ts'
 import { showListForStageMode, type TabDestination, tabKeyDestination } from '../stage/tab-cycle.ts'
@@ -13,11 +13,6 @@ import { type SandboxState, selectableItemsByLetter } from './sandbox-state.ts'
 const MIN_STORY_ROWS = 9
 /** At 80x24, the time bar and five lines. */
 const MIN_STORY_ROWS_BELOW_PICTURE = 6
-
-export const defaultShowList = (lab: Lab): readonly ShowEntry[] => {
-  const panel = [...lab.panels.keys()].find(name => !isStillPicturePanel(lab, name))
-  return panel === undefined ? DEFAULT_SHOW_LIST : [`panel=${panel}`, 'story']
-}
 
 /** Shared by drawing and click handling, so that they agree on where the map is. */
 export const sandboxStageOptions = (

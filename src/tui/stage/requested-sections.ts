@@ -1,5 +1,5 @@
 import type { ShowEntry } from '../../course/lesson/page.ts'
-import { namesInShowList } from '../../course/lesson/show-list.ts'
+import { DEFAULT_SHOW_LIST, namesInShowList } from '../../course/lesson/show-list.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 
 /**
@@ -41,6 +41,11 @@ export const mandatorySections = (showList: readonly ShowEntry[]): readonly Stag
 
 export const isStillPicturePanel = ({ definition }: Lab, panel: string): boolean =>
   definition.panels?.[panel]?.kind === 'still'
+
+export const defaultShowList = (lab: Lab): readonly ShowEntry[] => {
+  const panel = [...lab.panels.keys()].find(name => !isStillPicturePanel(lab, name))
+  return panel === undefined ? DEFAULT_SHOW_LIST : [`panel=${panel}`, 'story']
+}
 
 export const hasLiveContent = (showList: readonly ShowEntry[], lab: Lab): boolean =>
   requestedSections(showList).some(name => name !== 'panel') ||
