@@ -1,6 +1,4 @@
-import type { ShowEntry } from '../../course/lesson/page.ts'
 import { DEFAULT_SHOW_LIST } from '../../course/lesson/show-list.ts'
-import type { Lab } from '../../lab/definition/lab.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { type Layout, layoutOf } from '../screen/layout.ts'
 import { defaultShowList } from '../stage/requested-sections.ts'
