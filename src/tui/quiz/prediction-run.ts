@@ -4,6 +4,7 @@ import { proseLinkTargetsOf } from '../../course/lesson/prose.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { PredictionQuestion } from '../../lab/definition/tasks.ts'
 import { sampleRunsOf } from '../lesson/final-runs.ts'
+import { pageAt } from '../lesson/lesson-state.ts'
 import { createQuestionRun, playPrediction } from '../lesson/opening-run.ts'
 import { pageStoryOf } from '../lesson/page-run.ts'
 import type { PageStage } from '../lesson/page-stage.ts'
@@ -32,16 +33,16 @@ export interface PredictionRun extends Pick<PageStage, 'run' | 'highlightedNames
   readonly hasSeenEnd: boolean
 }
 
-/** For a prediction that no page of its lesson asks. */
-const MAP_AND_STORY: PredictionPages<PredictionPicture> = {
-  question: { showList: ['map', 'story'], showsBackgroundTraffic: false, jumpToCondition: null },
-  answer: undefined,
-  sharesPicture: false,
+/** For a prediction that no page asks. A lesson that opens with heartbeats in its picture needs them here too. */
+const mapAndStoryOf = (lesson: Lesson): PredictionPages<PredictionPicture> => {
+  const { showsBackgroundTraffic } = pageAt(lesson, 0)
+  const question: PredictionPicture = { showList: ['map', 'story'], showsBackgroundTraffic, jumpToCondition: null }
+  return { question, answer: undefined, sharesPicture: false }
 }
 
 export const openPredictionRun = (lesson: Lesson, lab: Lab, prediction: PredictionQuestion): PredictionRun => {
   const page = lesson.pages.find(({ task }) => task.kind === 'predict' && task.prediction === prediction.id)
-  const pages = (page && predictionPagesOf(lesson, page)) ?? MAP_AND_STORY
+  const pages = (page && predictionPagesOf(lesson, page)) ?? mapAndStoryOf(lesson)
   const picture = pages.question
   const run = createQuestionRun(picture, lab, prediction)
   return {
