@@ -9,17 +9,16 @@ import type { MapView } from '../stage/map-view.ts'
 import type { Panel } from '../stage/panel.ts'
 import { cardTextWidth, layOutMap } from '../stage/place-cards.ts'
 import { drawPanelStack, panelStackHeightRange } from '../stage/stack.ts'
+import { MIN_STORY_ROWS } from '../stage/story-panel.ts'
 import type { Theme } from '../theme.ts'
 import { codePanel } from './code-panel.ts'
 import { type ExerciseState, showsFullWidthText } from './exercise-state.ts'
 import { inspectedListPanel } from './list-panel.ts'
-import type { ReplayPlayback } from './replay-cursor.ts'
-import { latestVisibleStep } from './replay-cursor.ts'
+import { latestVisibleStep, type ReplayPlayback } from './replay-cursor.ts'
 import { storyPanelOfReplay } from './replay-story.ts'
 import { buildMapViewOfReplay, sequenceDiagramViewOfReplay } from './replay-views.ts'
 import { hasMachineStateToShow, machineStatePanel } from './state-panel.ts'
 
-const MIN_STORY_ROWS = 4
 /** The rows that the story leaves for the code on a wide screen. */
 const MIN_WIDE_CODE_ROWS = 3
 const MIN_MAP_ROWS = 5

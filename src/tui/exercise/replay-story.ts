@@ -3,20 +3,16 @@ import { summaryRowsOf, unfoldedRowsOf } from '../../exercise/replay/summary-row
 import { formatReplayStep, type RecordedClusterState, type RecordedPacketFlight } from '../../exercise/run/recording.ts'
 import { messageId, nodeId } from '../../kernel/ids.ts'
 import { formatCount } from '../../kernel/plural.ts'
-import { formatUsAsSeconds } from '../../kernel/time.ts'
 import { createStoryArrow, type StoryArrow } from '../../lab/story/arrows.ts'
 import type { StoryLine } from '../../lab/story/story.ts'
-import { type Line, line, takeColumns } from '../line.ts'
+import { takeColumns } from '../line.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import type { Panel } from '../stage/panel.ts'
 import type { SequenceDiagramView } from '../stage/sequence-diagram.ts'
 import { storyPanel } from '../stage/story-panel.ts'
-import { describeStoryForScreenReader, type StoryView } from '../stage/story-rows.ts'
-import type { Theme } from '../theme.ts'
-import { wrapText } from '../wrap-text.ts'
+import { countStoryRows, type StoryView } from '../stage/story-rows.ts'
 import type { ExerciseState } from './exercise-state.ts'
-import type { ReplayPlayback } from './replay-cursor.ts'
-import { clusterStateAt, isAtReplayEnd, type ReplayCursor } from './replay-cursor.ts'
+import { clusterStateAt, isAtReplayEnd, type ReplayCursor, type ReplayPlayback } from './replay-cursor.ts'
 
 /** A narrower story omits line numbers, because the code panel shows the current one anyway. */
 const MIN_WIDTH_FOR_CODE_LINE_NUMBERS = 60
@@ -89,18 +85,13 @@ const shortenLines = memoizeLast(
     }),
 )
 
-const countRows = (lines: readonly StoryLine[], width: number): number => {
-  const textWidth = width - Math.max(5, formatUsAsSeconds(lines.at(-1)?.atUs ?? 0).length) - 2
-  return lines.reduce((sum, { text, kind }) => sum + wrapText(text, textWidth - (kind === 'finding' ? 2 : 0)).length, 0)
-}
-
 /**
  * Fits a long story into `rows` without losing the faults, which usually caused the failure: first the latest of the
  * earlier faults, then a count of the hidden steps, and then the last lines.
  */
 const withFaultsInView = memoizeLast((lines: readonly StoryLine[], width: number, rows: number) => {
   const fits = (selection: readonly StoryLine[], maxRows: number): boolean =>
-    selection.length <= maxRows && countRows(selection, width) <= maxRows
+    selection.length <= maxRows && countStoryRows(selection, width) <= maxRows
   if (fits(lines, rows)) return lines
   let best = lines
   for (let first = lines.length - 2; first > 0; first--) {
@@ -119,16 +110,6 @@ const withFaultsInView = memoizeLast((lines: readonly StoryLine[], width: number
   }
   return best
 })
-
-/** Old lines are dropped a block at a time, because a screen reader rereads the text when its beginning changes. */
-const describeRecentStory = ({ lines, current, ...rest }: StoryView, theme: Theme): Line[] => {
-  const currentBlock = Math.floor(current / SCREEN_READER_BLOCK_LINES)
-  const first = Math.max(0, currentBlock - 1) * SCREEN_READER_BLOCK_LINES
-  return describeStoryForScreenReader(
-    { ...rest, lines: lines.slice(first, current + 1), current: current - first },
-    theme,
-  )
-}
 
 /** Hiding the middle lets the faults near the start and the broken rule at the end share the screen. */
 const shouldHideMiddleOfStory = ({ judgingSetup }: ExerciseState, cursor: ReplayCursor): boolean => {
@@ -172,7 +153,7 @@ export const storyPanelOfReplay = (
   }
   return {
     heightRange: width => {
-      const needed = 1 + countRows(linesAt(width, rowsToRequest.max).slice(0, rowsToRequest.max), width)
+      const needed = 1 + countStoryRows(linesAt(width, rowsToRequest.max).slice(0, rowsToRequest.max), width)
       const min = Math.max(rowsToRequest.min, Math.min(rowsToRequest.max, needed))
       return { min, ideal: min, max: Infinity }
     },
@@ -184,9 +165,12 @@ export const storyPanelOfReplay = (
       return storyPanel(view, diagram).draw(width, height, theme)
     },
     describe: theme => {
-      const spoken = describeRecentStory(viewOf(storyLinesOf(replay, showsSummary, true)), theme)
-      // A screen reader reads out only new lines, and a step back adds none. So repeat the current step in a new line.
-      return hasSteppedBack ? [...spoken, [...line('back at '), ...spoken.at(-1)!]] : spoken
+      const lines = storyLinesOf(replay, showsSummary, true)
+      const { current } = viewOf(lines)
+      // Old lines are dropped a block at a time, because a screen reader rereads the text when its beginning changes.
+      const first = Math.max(0, Math.floor(current / SCREEN_READER_BLOCK_LINES) - 1) * SCREEN_READER_BLOCK_LINES
+      // The panel says "back at" whenever it has lines after the current one.
+      return storyPanel(viewOf(lines.slice(first, hasSteppedBack ? undefined : current + 1)), null).describe(theme)
     },
   }
 }

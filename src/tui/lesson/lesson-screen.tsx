@@ -27,7 +27,7 @@ import { layoutOf, PAGE_TERMINAL_SIZE, paneLayoutOf, type Size } from '../screen
 import { Screen } from '../screen/screen.tsx'
 import { sequenceDiagramViewOfRun } from '../stage/diagrams-of-run.ts'
 import { storyViewOf } from '../stage/stage.ts'
-import { drawStoryWithSequenceDiagram } from '../stage/story-panel.ts'
+import { storyPanel } from '../stage/story-panel.ts'
 import type { Theme } from '../theme.ts'
 import type { NextActivity } from '../workshop/plan-order.ts'
 import { projectedGoalLines } from '../workshop/projected-goal.ts'
@@ -180,13 +180,7 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
     contentFitsIn: (room: number) => keys.length === 0 && words.lines.findLastIndex(row => row.length > 0) < room,
   }
   if (showsTimeline) {
-    const lines = drawStoryWithSequenceDiagram(
-      storyViewOf(run),
-      sequenceDiagramViewOfRun(run),
-      size.columns - 2,
-      rows - 1,
-      theme,
-    )
+    const lines = storyPanel(storyViewOf(run), sequenceDiagramViewOfRun(run)).draw(size.columns - 2, rows - 1, theme)
     return (
       <Screen
         {...props}

@@ -12,7 +12,7 @@ import { Screen } from '../screen/screen.tsx'
 import { sequenceDiagramViewOfRun } from '../stage/diagrams-of-run.ts'
 import { canPause } from '../stage/lab-keys.ts'
 import { drawStage, storyViewOf, useDrawableRun } from '../stage/stage.ts'
-import { drawStoryWithSequenceDiagram } from '../stage/story-panel.ts'
+import { storyPanel } from '../stage/story-panel.ts'
 import type { StoryView } from '../stage/story-rows.ts'
 import { tabHints } from '../stage/tab-cycle.ts'
 import { describePlayback, drawTimeBar } from '../stage/time-bar.ts'
@@ -106,13 +106,7 @@ export const SandboxScreen = ({ context, state }: ScreenComponentProps<SandboxSt
     const fullStory = storyViewOf(visible)
     const story = isStoryCausallyFiltered ? filterByCausality(fullStory, session) : fullStory
     if (isFullWidth)
-      return drawStoryWithSequenceDiagram(
-        story,
-        sequenceDiagramViewOfRun(visible),
-        size.columns - 2,
-        layout.rows,
-        theme,
-      )
+      return storyPanel(story, sequenceDiagramViewOfRun(visible)).draw(size.columns - 2, layout.rows, theme)
     return drawStage(visible, layout, theme, {
       // The title of a filtered story says how to get the whole one back, so the bar must not replace it.
       ...(isStoryCausallyFiltered ? { story } : { story: { ...story, nowUs: null }, timeBar }),

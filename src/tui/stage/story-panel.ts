@@ -1,9 +1,10 @@
-import { blankLine, joinColumns, type Line } from '../line.ts'
+import { formatUsAsSeconds } from '../../kernel/time.ts'
+import { blankLine, joinColumns, type Line, line } from '../line.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import type { Theme } from '../theme.ts'
 import type { Panel } from './panel.ts'
 import { drawSequenceDiagram, minSequenceDiagramWidth, type SequenceDiagramView } from './sequence-diagram.ts'
-import { describeStoryForScreenReader, drawStory, type StoryView, storyHeading, storyRows } from './story-rows.ts'
+import { drawPanelHeading, type StoryView, storyRows } from './story-rows.ts'
 
 /** On a wide screen, this keeps each line of the story close to its arrow in the sequence diagram. */
 const MAX_STORY_TEXT_COLUMNS = 56
@@ -38,16 +39,29 @@ const drawRowsWithSequenceDiagram = memoizeLast(
   },
 )
 
-export const drawStoryWithSequenceDiagram = (
-  story: StoryView,
-  diagram: SequenceDiagramView,
-  width: number,
-  height: number,
-  theme: Theme,
-): Line[] => [
-  storyHeading(story, width, theme),
-  ...drawRowsWithSequenceDiagram(story.lines, story.current, diagram, width, height - 1, theme),
-]
+const drawHeading = (view: StoryView, width: number, theme: Theme): Line => {
+  if (view.nowUs === null) return drawPanelHeading(view.title, '', width, theme)
+  const seconds = formatUsAsSeconds(view.nowUs)
+  const state = view.playing ? theme.glyph.playing : theme.glyph.paused
+  return drawPanelHeading(view.title, `${seconds} s ${state}`, width, theme)
+}
+
+const drawRows = (story: StoryView, width: number, height: number, theme: Theme): Line[] => {
+  const rows = storyRows(story, width, height, theme)
+  return Array.from({ length: height }, (_, row) => rows[row]?.text ?? blankLine)
+}
+
+/** The running clock and the current line's marker are left out, so that the text does not change with every frame. */
+const describeStory = ({ title, lines, current, isPreview }: StoryView, { glyph }: Theme): Line[] => {
+  const sentences = (isPreview ? lines : lines.slice(0, current + 1)).map(storyLine => {
+    const findingMark = storyLine.kind === 'finding' ? `${glyph.note} ` : ''
+    return `${formatUsAsSeconds(storyLine.atUs)} ${findingMark}${storyLine.text}`
+  })
+  const isBack = !isPreview && current < lines.length - 1
+  return [title, ...sentences, ...(isBack ? [`back at ${sentences.at(-1) ?? 'the start'}`] : [])].map(text =>
+    line(text),
+  )
+}
 
 /** Room for a heading and three rows of text. */
 export const MIN_STORY_ROWS = 4
@@ -72,9 +86,11 @@ export const storyPanel = (
   minRows = diagram === null ? MIN_STORY_ROWS : MIN_ROWS_WITH_SEQUENCE_DIAGRAM,
 ): Panel => ({
   heightRange: () => ({ min: minRows, ideal: Math.max(minRows, MIN_STORY_ROWS), max: Number.POSITIVE_INFINITY }),
-  draw: (width, height, theme) =>
-    diagram === null
-      ? drawStory(story, width, height, theme)
-      : drawStoryWithSequenceDiagram(story, diagram, width, height, theme),
-  describe: theme => describeStoryForScreenReader(story, theme),
+  draw: (width, height, theme) => [
+    drawHeading(story, width, theme),
+    ...(diagram === null
+      ? drawRows(story, width, height - 1, theme)
+      : drawRowsWithSequenceDiagram(story.lines, story.current, diagram, width, height - 1, theme)),
+  ],
+  describe: theme => describeStory(story, theme),
 })

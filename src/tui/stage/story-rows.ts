@@ -1,6 +1,6 @@
 import { formatUsAsSeconds } from '../../kernel/time.ts'
 import type { StoryLine } from '../../lab/story/story.ts'
-import { blankLine, type Line, line, lineWidth } from '../line.ts'
+import { type Line, line, lineWidth } from '../line.ts'
 import type { Style, Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import { wrapText } from '../wrap-text.ts'
@@ -27,16 +27,21 @@ export const drawPanelHeading = (title: string, rightText: string, width: number
   )
 }
 
-export const storyHeading = (view: StoryView, width: number, theme: Theme): Line => {
-  if (view.nowUs === null) return drawPanelHeading(view.title, '', width, theme)
-  const seconds = formatUsAsSeconds(view.nowUs)
-  const state = view.playing ? theme.glyph.playing : theme.glyph.paused
-  return drawPanelHeading(view.title, `${seconds} s ${state}`, width, theme)
-}
-
 type StoryPosition = Pick<StoryView, 'current' | 'deciding'>
 
 const MIN_TIME_COLUMNS = 5
+const FINDING_MARK_COLUMNS = 2
+
+const timeColumnsOf = (lines: readonly StoryLine[]): number =>
+  Math.max(MIN_TIME_COLUMNS, formatUsAsSeconds(Math.max(0, ...lines.map(({ atUs }) => atUs))).length)
+
+const wrapSentence = ({ text, kind }: StoryLine, timeColumns: number, width: number, style?: Style): Line[] =>
+  wrapText(line(text, style), width - timeColumns - 2 - (kind === 'finding' ? FINDING_MARK_COLUMNS : 0))
+
+export const countStoryRows = (lines: readonly StoryLine[], width: number): number => {
+  const timeColumns = timeColumnsOf(lines)
+  return lines.flatMap(storyLine => wrapSentence(storyLine, timeColumns, width)).length
+}
 
 const styleOf = (storyLine: StoryLine, index: number, { current, deciding = current }: StoryPosition): Style =>
   index > current || storyLine.kind === 'aside'
@@ -54,13 +59,12 @@ const rowsOf = (
   theme: Theme,
 ): readonly Line[] => {
   const { current, deciding = current } = position
-  const style = styleOf(storyLine, index, position)
   const mark = index === deciding ? theme.glyph.now : ' '
   const findingMark: Line =
     storyLine.kind === 'finding'
       ? [{ text: `${theme.glyph.note} `, style: index > current ? 'dim' : storyLine.good ? 'ok' : 'bad' }]
       : []
-  const texts = wrapText([{ text: storyLine.text, style }], width - timeColumns - 2 - lineWidth(findingMark))
+  const texts = wrapSentence(storyLine, timeColumns, width, styleOf(storyLine, index, position))
   const head: Line = [
     { text: mark, style: 'accent' },
     { text: (storyLine.kind === 'aside' ? '' : formatUsAsSeconds(storyLine.atUs)).padStart(timeColumns), style: 'dim' },
@@ -90,7 +94,7 @@ export const storyRows = (
   const { current, deciding = current } = view
   const first = Math.max(0, deciding - height)
   const near = view.lines.slice(first, Math.max(0, deciding) + height + 2)
-  const timeColumns = Math.max(MIN_TIME_COLUMNS, formatUsAsSeconds(Math.max(0, ...near.map(({ atUs }) => atUs))).length)
+  const timeColumns = timeColumnsOf(near)
   const rows = near.flatMap((storyLine, at) =>
     rowsOf(storyLine, first + at, view, timeColumns, width, theme).map(
       (text, row): StoryRow & { readonly index: number } => ({
@@ -110,28 +114,4 @@ export const storyRows = (
   // Drop any wrapped story line that the top or bottom edge would cut in two.
   const cut = [shown[0], rows[end]].flatMap(row => (row !== undefined && row.storyLine === null ? [row.index] : []))
   return shown.filter(({ index }) => !cut.includes(index))
-}
-
-/** The running clock and the current line's marker are left out, so that the text does not change with every frame. */
-export const describeStoryForScreenReader = (
-  { title, lines, current, isPreview }: StoryView,
-  { glyph }: Theme,
-): Line[] => {
-  const sentences = (isPreview ? lines : lines.slice(0, current + 1)).map(storyLine => {
-    const findingMark = storyLine.kind === 'finding' ? `${glyph.note} ` : ''
-    return `${formatUsAsSeconds(storyLine.atUs)} ${findingMark}${storyLine.text}`
-  })
-  const isBack = !isPreview && current < lines.length - 1
-  return [title, ...sentences, ...(isBack ? [`back at ${sentences.at(-1) ?? 'the start'}`] : [])].map(text =>
-    line(text),
-  )
-}
-
-export const drawStory = (view: StoryView, width: number, height: number, theme: Theme): Line[] => {
-  const rows = storyRows(view, width, height - 1, theme).map(({ text }) => text)
-  return [
-    storyHeading(view, width, theme),
-    ...rows,
-    ...Array.from({ length: Math.max(0, height - 1 - rows.length) }, () => blankLine),
-  ]
 }
