@@ -6,7 +6,6 @@ import type { TextFile } from '../course/loading/read-content-file.ts'
 import { decodeText } from '../files/decode-text.ts'
 import { decodeTextOrThrow, readUserFile, systemErrorCode, UnreadableFileError } from '../files/read-file.ts'
 import { UnusableCodeError } from './code/code-error.ts'
-import { detectNonPlainTextFormat } from './code/non-plain-text.ts'
 import { instructionsFileOf, withTaskComment } from './task-comment.ts'
 import { adaptSourceForLearnerFolder, machinesFileText, sharedTypings, writeTsconfig } from './typings.ts'
 
@@ -41,6 +40,17 @@ const whyMissing = (file: string): string => {
     ? 'does not exist; check its name'
     : `does not exist, but ${sibling} does; name that file, or open the exercise again`
 }
+
+/** The magic bytes of document formats, matched against the file decoded as Latin-1. */
+const SIGNATURES: readonly (readonly [RegExp, string])[] = [
+  [/^(\xef\xbb\xbf)?\s*\{\\rtf/, 'rich text (RTF)'],
+  [/^(PK\cC\cD|\xd0\xcf\cQ\xe0)/, 'a document or an archive, such as .docx'],
+  [/^%PDF-/, 'a PDF'],
+  [/^(\xef\xbb\xbf)?\s*<(!doctype html|html)\b/i, 'a web page (HTML)'],
+]
+
+const detectNonPlainTextFormat = (bytes: Buffer): string | undefined =>
+  SIGNATURES.find(([signature]) => signature.test(bytes.toString('latin1', 0, 100)))?.[1]
 
 /** Throws UnusableCodeError if the file is missing, too large or not plain text. */
 export const readLearnerSolution = (file: string): TextFile => {

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { setImmediate } from 'node:timers/promises'
 import type { Breach, Day, Random, Rules } from '../../../lessons/exercises/netsplit-judge.d.ts'
 import { CODE_ERROR_PSEUDO_RULE, type Exercise } from '../../course/exercises/exercise.ts'
@@ -13,8 +14,18 @@ import { callErrorReportOf, uncaughtErrorOf } from '../run/machine/call-error.ts
 import { type ExerciseScenario, findScenarioProblem, toExerciseScenario, toJudgeApiRandom } from '../run/scenario.ts'
 import { Coverage } from './coverage.ts'
 import { toJudgeApiRun } from './judge-api-run.ts'
-import { createScenarioHelpersModule } from './scenario-helpers-module.ts'
 import type { JudgedRecording } from './verdict.ts'
+
+const SCENARIO_HELPERS_FILE = 'netsplit-days.ts'
+
+/** Compiled only if a judge.ts imports it. */
+const createScenarioHelpersModule = (realm: Realm): CompiledModule => ({
+  file: SCENARIO_HELPERS_FILE,
+  evaluate: () => {
+    const text = readFileSync(new URL(`../lessons/exercises/${SCENARIO_HELPERS_FILE}`, import.meta.url), 'utf8')
+    return realm.loadExerciseFile({ file: SCENARIO_HELPERS_FILE, text }).evaluate()
+  },
+})
 
 /** What an exercise's judge.ts exports. In that API, a scenario is a "day" in the life of the system. */
 interface JudgeModule {

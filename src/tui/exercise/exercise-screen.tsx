@@ -9,10 +9,9 @@ import type { KeyHint } from '../screen/keys.tsx'
 import { isShortPane, layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { lessonBeforeExercise, shortLabelOfNextActivity } from '../workshop/plan-order.ts'
-import { drawExerciseStage, tabKeyDestinationInExercise } from './exercise-stage.ts'
+import { drawExerciseStage, drawShortPane, tabKeyDestinationInExercise } from './exercise-stage.ts'
 import { canSearchOn, type ExerciseState, hasPassedExercise, showsFullWidthText } from './exercise-state.ts'
 import { fullWidthTextLines, fullWidthTextRows } from './full-width-text.ts'
-import { drawShortPane } from './short-pane.ts'
 import { verdictLines } from './verdict-prose.ts'
 
 const hint = (key: string, label: string, applies = true): KeyHint[] => (applies ? [{ key, label }] : [])

@@ -1,8 +1,8 @@
 import type { Exercise } from '../../course/exercises/exercise.ts'
 import type { JudgedRecording } from '../../exercise/judge/verdict.ts'
-import { type Line, line, plainText, truncateLine } from '../line.ts'
+import { joinColumns, type Line, line, plainText, truncateLine } from '../line.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import { isShortPane, type Layout, layoutOf, type Pane, type Size } from '../screen/layout.ts'
+import { isShortPane, type Layout, layoutOf, type Pane, paneLayoutOf, type Size } from '../screen/layout.ts'
 import { drawMap } from '../stage/map.ts'
 import { clusterMapPanel } from '../stage/map-panel.ts'
 import type { MapView } from '../stage/map-view.ts'
@@ -18,6 +18,7 @@ import { latestVisibleStep, type ReplayPlayback } from './replay-cursor.ts'
 import { storyPanelOfReplay } from './replay-story.ts'
 import { buildMapViewOfReplay, sequenceDiagramViewOfReplay } from './replay-views.ts'
 import { hasMachineStateToShow, machineStatePanel } from './state-panel.ts'
+import { shortVerdictLines } from './verdict-prose.ts'
 
 /** The rows that the story leaves for the code on a wide screen. */
 const MIN_WIDE_CODE_ROWS = 3
@@ -143,14 +144,6 @@ const codeAroundError = ({ judgingSetup, attempt }: ExerciseState, rows: number,
     : []
 }
 
-export const drawStoryOrCode = (state: ExerciseState, { columns, rows }: Size, theme: Theme): Line[] => {
-  const panels =
-    state.playback === null
-      ? codeAroundError(state, rows, theme)
-      : [storyPanelOfReplay(state, state.playback, null, { min: rows, max: rows })]
-  return drawPanelStack(panels, columns, rows, theme)
-}
-
 const panelsOf = (state: ExerciseState, layout: Layout, theme: Theme): readonly Panel[] => {
   const { playback } = state
   const { exercise } = state.judgingSetup
@@ -166,4 +159,36 @@ export const drawExerciseStage = (state: ExerciseState, { size, theme }: ScreenC
   const showsDiagram = state.mode === 'timeline' && state.playback !== null
   const width = showsDiagram ? size.columns - 2 : layout.stageColumns
   return drawPanelStack(panelsOf(state, layout, theme), width, layout.rows, theme)
+}
+
+const drawStoryOrCode = (state: ExerciseState, { columns, rows }: Size, theme: Theme): Line[] => {
+  const panels =
+    state.playback === null
+      ? codeAroundError(state, rows, theme)
+      : [storyPanelOfReplay(state, state.playback, null, { min: rows, max: rows })]
+  return drawPanelStack(panels, columns, rows, theme)
+}
+
+const GAP_COLUMNS = 3
+const MIN_VERDICT_COLUMNS = 32
+const MAX_VERDICT_COLUMNS = 56
+/** From this width on, the story names the lines of the learner's code. */
+const STORY_COLUMNS = 60
+
+/**
+ * For an editor's terminal pane, which is wide but has few rows: the verdict beside the story. A verdict that is too
+ * long for that, such as a tip, gets the whole width.
+ */
+export const drawShortPane = (state: ExerciseState, { size, theme }: ScreenContext): readonly Line[] => {
+  const { rows, stageColumns: columns } = paneLayoutOf(size)
+  const left = Math.max(MIN_VERDICT_COLUMNS, Math.min(MAX_VERDICT_COLUMNS, columns - GAP_COLUMNS - STORY_COLUMNS))
+  const right = columns - GAP_COLUMNS - left
+  const verdict = shortVerdictLines(state, { columns: left, rows }, theme)
+  const story = drawStoryOrCode(state, { columns: right, rows }, theme)
+  if (verdict.length > rows || story.length === 0) return shortVerdictLines(state, { columns, rows }, theme)
+  const panes = [
+    { lines: verdict, width: left },
+    { lines: story, width: right },
+  ]
+  return joinColumns(panes, theme, GAP_COLUMNS)
 }

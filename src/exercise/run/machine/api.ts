@@ -1,7 +1,8 @@
+import { formatWithOptions, inspect, types } from 'node:util'
 import type { Data, Machine, World } from '../../../../lessons/exercises/netsplit.d.ts'
 import type { SeededRandom } from '../../../course/generated/seeded-random.ts'
 import { sanitizeAndTruncate } from '../../code/code-error.ts'
-import { formatConsoleArguments } from '../../code/format-console-arguments.ts'
+import type { ExecutionMonitor } from '../../code/execution-monitor.ts'
 import type { MachineRuntime } from '../../code/supplied/realm-host.ts'
 import type { ExerciseNetwork } from '../network.ts'
 import type { NoteHandler } from '../note-handler.ts'
@@ -12,6 +13,24 @@ import type { MachineDisk } from './disk.ts'
 import type { MachineProcess } from './machine-process.ts'
 import type { MachineMessaging } from './messaging.ts'
 import type { MachineTimers } from './timers.ts'
+
+const FORMAT_OPTIONS = { customInspect: false }
+
+/**
+ * Never runs the learner's code. The judge runs a scenario twice and formats values only the second time, so a
+ * `toString` that throws or has side effects would make the two runs differ.
+ */
+const formatConsoleArguments = (monitor: ExecutionMonitor, values: readonly unknown[]): string => {
+  const errorToNameAndMessage = (value: unknown): unknown => (types.isNativeError(value) ? `${value}` : value)
+  const formatted = monitor.withCodeBlocked(() =>
+    formatWithOptions(FORMAT_OPTIONS, ...values.map(errorToNameAndMessage)),
+  )
+  if (formatted !== undefined) return formatted
+  // Formatting has thrown, usually because `%s` tried to call the learner's own `toString`.
+  const formatValue = (value: unknown): string =>
+    typeof value === 'string' ? value : (monitor.withCodeBlocked(() => inspect(value, FORMAT_OPTIONS)) ?? '[object]')
+  return values.map(formatValue).join(' ')
+}
 
 const DEFAULT_TIMEOUT_MS = 1000
 
