@@ -15,7 +15,6 @@ const GLYPH_FORMS = {
   open: ['○', 'o'],
   half: ['◐', 'o'],
   note: ['◆', '*'],
-  goal: ['○', 'o'],
   star: ['★', '*'],
   hollowStar: ['☆', '+'],
   bullet: ['•', '*'],
@@ -52,8 +51,6 @@ const GLYPH_FORMS = {
   heavyBottomRight: ['┛', '+'],
   dashed: ['╌', '-'],
   dashedVertical: ['╎', ':'],
-  spanStart: ['├', '['],
-  spanEnd: ['┤', ']'],
   block: ['█', '#'],
   shade: ['░', '.'],
 } as const satisfies Readonly<Record<string, readonly [string, string]>>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { ASCII_GLYPHS, UNICODE_GLYPHS, verticalBarGlyphs } from '../../src/tui/glyphs.ts'
+import { ASCII_GLYPHS, toAscii, UNICODE_GLYPHS, verticalBarGlyphs } from '../../src/tui/glyphs.ts'
 import { createTheme, prominenceOf } from '../../src/tui/theme.ts'
 import { stringWidth } from '../../src/tui/width.ts'
 
@@ -42,6 +42,7 @@ describe('in ASCII', () => {
     for (const name of Object.keys(UNICODE_GLYPHS) as (keyof typeof UNICODE_GLYPHS)[]) {
       expect(stringWidth(UNICODE_GLYPHS[name]), name).toBe(1)
       expect(ASCII_GLYPHS[name], name).toMatch(/^[ -~]$/)
+      expect(toAscii(UNICODE_GLYPHS[name]), name).toBe(ASCII_GLYPHS[name])
     }
     expect(verticalBarGlyphs(true)).toHaveLength(9)
     expect(verticalBarGlyphs(false)).toHaveLength(9)
