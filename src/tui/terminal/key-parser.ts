@@ -49,7 +49,6 @@ export class KeyParser {
   #mouseCharactersLeft = 0
   #pasted = ''
   #pasteTail = ''
-  #isPasteTruncated = false
   #inputs: ParsedInput[] = []
 
   get waitingFor(): AwaitedInput {
@@ -206,7 +205,6 @@ export class KeyParser {
       this.#state = 'paste'
       this.#pasted = ''
       this.#pasteTail = ''
-      this.#isPasteTruncated = false
       return
     }
     if (final === 'c' && this.#body.startsWith('?')) {
@@ -250,7 +248,6 @@ export class KeyParser {
 
   #keepPasted(text: string): void {
     const room = MAX_PASTE_LENGTH - this.#pasted.length
-    if (text.length > room) this.#isPasteTruncated = true
     if (room > 0) this.#pasted += text.slice(0, room)
   }
 
@@ -258,7 +255,7 @@ export class KeyParser {
     this.#state = 'ground'
     this.#keepPasted(rest)
     const text = this.#pasted.replace(/\r\n?/g, '\n')
-    this.#inputs.push({ kind: 'paste', text, isTruncated: this.#isPasteTruncated })
+    this.#inputs.push({ kind: 'paste', text })
     this.#pasted = ''
     this.#pasteTail = ''
   }

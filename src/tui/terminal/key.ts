@@ -21,7 +21,7 @@ export type TerminalInput =
   /** The left mouse button was pressed on this cell, counted from 0. */
   | { readonly kind: 'click'; readonly column: number; readonly row: number }
   /** Pasted text, with `\n` line endings. The text must never be treated as keys. */
-  | { readonly kind: 'paste'; readonly text: string; readonly isTruncated: boolean }
+  | { readonly kind: 'paste'; readonly text: string }
 
 /** The two replies to `BACKGROUND_QUERY`. */
 export type TerminalReply =

@@ -16,27 +16,14 @@ export interface TerminalOptions {
   readonly onKey: (key: TerminalKey) => void
   /** Receives a left click on this cell, counted from 0. Called only after `setMouseReporting(true)`. */
   readonly onClick?: (column: number, row: number) => void
-  /**
-   * Receives pasted text with `\n` line endings. The text has not been sanitised. `isTruncated` says that it was cut
-   * off at `MAX_PASTE_LENGTH`.
-   */
-  readonly onPaste: (text: string, isTruncated: boolean) => void
-  readonly onResize: (size: Size) => void
+  /** Receives pasted text with `\n` line endings. The text has not been sanitised. */
+  readonly onPaste: (text: string) => void
+  readonly onResize: () => void
   /**
    * Called when the tutor has the terminal back and has repainted it: after ctrl+z and `fg`, or after an editor has
    * used it. Clocks that measure real time should restart here.
    */
-  readonly onResume?: () => void
-  /**
-   * Called when input ends or a read or write fails, for example because the terminal's window was closed. The process
-   * then ends. Not called if SIGHUP ends the process first.
-   */
-  readonly onDisconnect?: () => void
-  /**
-   * Called with an uncaught error, after the screen has been restored. By default the error is printed and the process
-   * exits with code 1.
-   */
-  readonly onCrash?: (error: unknown) => void
+  readonly onResume: () => void
 }
 
 /** The tutor owns the terminal from `openTerminal` until `close`. */
@@ -53,15 +40,13 @@ export interface Terminal {
   setMouseReporting(on: boolean): void
   /** The callback runs just before the terminal is restored for good, whether by `close`, a signal or a crash. */
   onClose(callback: () => void): void
-  /** Restores the terminal, and then passes the error to `onCrash`. */
+  /** Restores the terminal, prints the error and exits. */
   crash(error: unknown): void
   /**
    * Lends the terminal to another program, such as an editor, until `use` returns. Resolves to null if the terminal is
    * already closed.
    */
   lend<Result>(use: () => Result): Promise<Result | null>
-  /** Restores the terminal and suspends the process until the shell resumes it. Ctrl+z does this automatically. */
-  suspend(): void
   /** Restores the terminal. Nothing is written or read afterwards, even by asynchronous work that finishes later. */
   close(): void
 }
@@ -92,7 +77,7 @@ const reportCrash = (error: unknown): void => {
 
 /** Call this only if `capabilities.interactive` is true. */
 export const openTerminal = (options: TerminalOptions): Terminal => {
-  const { capabilities, onCrash = reportCrash } = options
+  const { capabilities } = options
   const { stdin, stdout } = process
   const frames = capabilities.screenReader ? new ScreenReaderStream(stdout) : new FrameStream(stdout)
   const closeCallbacks: (() => void)[] = []
@@ -114,13 +99,13 @@ export const openTerminal = (options: TerminalOptions): Terminal => {
     onResume: () => {
       refreshSize(stdout)
       handleResize()
-      options.onResume?.()
+      options.onResume()
     },
-    onCrash,
+    onCrash: reportCrash,
   })
   const reader = new KeyReader(input => {
     if (closed) return
-    if (input.kind === 'paste') options.onPaste(input.text, input.isTruncated)
+    if (input.kind === 'paste') options.onPaste(input.text)
     else if (input.kind === 'click') options.onClick?.(input.column, input.row)
     else if (input.key.id === 'ctrl+z') guard.suspend()
     else options.onKey(input.key)
@@ -128,13 +113,12 @@ export const openTerminal = (options: TerminalOptions): Terminal => {
   const read = (bytes: Buffer): void => reader.read(bytes)
   const handleResize = (): void => {
     frames.repaint()
-    options.onResize(frames.size)
+    options.onResize()
   }
   // A disconnected terminal produces EIO, EPIPE or end of input. It never comes back, so the program ends.
   const handleDisconnect = (): void => {
     if (closed) return
     guard.leave()
-    options.onDisconnect?.()
     guard.exit(EXIT_DISCONNECTED)
   }
 
@@ -154,10 +138,9 @@ export const openTerminal = (options: TerminalOptions): Terminal => {
     onClose: stop => closeCallbacks.push(stop),
     crash: error => {
       guard.leave()
-      onCrash(error)
+      reportCrash(error)
     },
     lend: use => whilePaused(stdin, () => (closed ? null : guard.lend(use))),
-    suspend: () => guard.suspend(),
     close: () => guard.leave(),
   }
 }

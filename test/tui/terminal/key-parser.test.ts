@@ -127,14 +127,14 @@ describe('pasted text', () => {
     const inputs = parse('a\x1b[200~q\r\nrm -rf\x1b[A\x03\x1b[201~b')
     expect(inputs).toEqual([
       { kind: 'key', key: { id: 'a', text: 'a' } },
-      { kind: 'paste', text: 'q\nrm -rf\x1b[A\x03', isTruncated: false },
+      { kind: 'paste', text: 'q\nrm -rf\x1b[A\x03' },
       { kind: 'key', key: { id: 'b', text: 'b' } },
     ])
   })
 
   it('is cut when it is huge', () => {
     const [paste, key] = parse(`\x1b[200~${'x'.repeat(1_000_000)}\x1b[201~k`)
-    expect(paste).toEqual({ kind: 'paste', text: 'x'.repeat(65_536), isTruncated: true })
+    expect(paste).toEqual({ kind: 'paste', text: 'x'.repeat(65_536) })
     expect(key).toEqual({ kind: 'key', key: { id: 'k', text: 'k' } })
   })
 
@@ -142,7 +142,7 @@ describe('pasted text', () => {
     const parser = new KeyParser()
     parser.feed(bytesOf('\x1b[200~lost'))
     expect(parser.waitingFor).toBe('paste')
-    expect(parser.flush()).toEqual([{ kind: 'paste', text: 'lost', isTruncated: false }])
+    expect(parser.flush()).toEqual([{ kind: 'paste', text: 'lost' }])
     expect(idsOf(parser.feed(bytesOf('q')))).toEqual(['q'])
   })
 })
