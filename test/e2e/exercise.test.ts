@@ -62,3 +62,13 @@ it('the last page of a lesson leads to its exercise, and back', async () => {
   await press('e', 'You run the shop')
   await press('\x1b', 'coding exercise')
 })
+
+it("endless recursion in an async function is reported at its line, without V8's own complaints", async () => {
+  const file = join(temporary(), 'mine.ts')
+  writeFileSync(file, "const pay = async () => await pay()\nexport default machine => machine.on('buy', pay)")
+  for (const option of ['--check', '--file']) {
+    const { terminal } = open(['exercise', 'pay-once', option, file])
+    await terminal.runUntil(/mine\.ts:1: The code throws\s[\s\S]*RangeError/)
+    expect(terminal.raw).not.toContain('PromiseRejectCallback')
+  }
+})
