@@ -3,6 +3,7 @@ import type { Progress } from '../../course/learner/progress.ts'
 import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import { type JudgedRecording, PENDING_VERDICT } from '../../exercise/judge/verdict.ts'
 import type { ExerciseAttempt, JudgingSetup } from '../../exercise/judging-setup.ts'
+import { editState } from '../edit-state.ts'
 import { playbackAtReplayEnd, playReplayFrom, type ReplayPlayback, tickReplay } from './replay-cursor.ts'
 
 export interface ExerciseState {
@@ -72,12 +73,14 @@ export const canSearchOn = ({ judgingSetup, attempt }: ExerciseState): boolean =
   attempt.verdict.status === 'passed' && hasEnoughRunsToPass(judgingSetup)
 
 /** The app restarts the judge, because its `judgingSetup` is a new object. */
-export const toggleSearch = (state: ExerciseState): ExerciseState => {
-  const { search = { status: 'stopped', seed: state.judgingSetup.seed + 1, runsOfSeed: 0 } } = state.attempt
-  const status = search.status === 'running' ? 'stopped' : 'running'
-  const attempt: ExerciseAttempt = { ...state.attempt, search: { ...search, status } }
-  return { ...state, attempt, tipIndex: null, judgingSetup: { ...state.judgingSetup, resumes: attempt } }
-}
+export const toggleSearch = (state: ExerciseState): ExerciseState =>
+  editState(state, draft => {
+    const { attempt, judgingSetup } = draft
+    attempt.search ??= { status: 'stopped', seed: judgingSetup.seed + 1, runsOfSeed: 0 }
+    attempt.search.status = attempt.search.status === 'running' ? 'stopped' : 'running'
+    judgingSetup.resumes = attempt
+    draft.tipIndex = null
+  })
 
 export const tickExercise = (state: ExerciseState, elapsedMs: number): ExerciseState => ({
   ...state,

@@ -3,7 +3,7 @@ import { loadLabByName } from '../../../src/course/labs/labs.ts'
 import { openCompiledCourse } from '../../../src/course/loading/load.ts'
 import { runJudgeJob } from '../../../src/exercise/process/run-job.ts'
 import { backgroundWorkToRun } from '../../../src/tui/app/model.ts'
-import { tickExercise } from '../../../src/tui/exercise/exercise-state.ts'
+import { tickExercise, toggleSearch } from '../../../src/tui/exercise/exercise-state.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 import { Trial } from '../app/trial.ts'
 
@@ -58,6 +58,7 @@ it('draws in ASCII', () => {
   const trial = judged(new Trial(course, { columns: 120, rows: 40 }, createTheme({ colour: false, unicode: false })))
   expect(textOf(trial.play())).toContain('took $60')
   expect(textOf(trial)).toMatch(/^[ -~\n]+$/)
+  expect(textOf(trial)).toMatch(/-\+ yours +\+-/)
 })
 
 it('progress keeps the rule that stopped somebody, and only a pass over all runs', () => {
@@ -71,6 +72,16 @@ it('progress keeps the rule that stopped somebody, and only a pass over all runs
   expect(trial.press('s').screen.state.mode).toBe('run')
   expect(progressAfter({ verdict }).passed).toBe(true)
   expect(progressAfter().passed).toBe(true)
+})
+
+it('starting a search hands the judge the updated attempt, and never reads the recordings', () => {
+  const { state } = judged(new Trial(course)).screen
+  const replay = new Proxy({}, { ownKeys: () => expect.unreachable(), get: () => expect.unreachable() })
+  const attempt = { ...state.attempt, verdict: { ...failed, replays: [replay] } }
+  const next = toggleSearch({ ...state, attempt, playback: { ...state.playback, replay } })
+  expect(next.attempt.search).toEqual({ status: 'running', seed: 2, runsOfSeed: 0 })
+  expect(next.judgingSetup.resumes === next.attempt).toBe(true)
+  expect(toggleSearch(next).judgingSetup.resumes.search.status).toBe('stopped')
 })
 
 it('a covered exercise does not hold up a sweep', () => {
