@@ -131,6 +131,3 @@ export const wrapAfterPrefix = (prefix: Line, text: Line, columns: number, inden
     ...(index === 0 ? prefix : line(' '.repeat(indent))),
     ...row,
   ])
-
-export const wrapWithHangingMarker = (marker: string, text: Line, columns: number, indent?: number): Line[] =>
-  wrapAfterPrefix(line(marker, 'dim'), text, columns, indent)

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type Line, lineWidth, plainText } from '../../src/tui/line.ts'
-import { wrapText, wrapWithHangingMarker } from '../../src/tui/wrap-text.ts'
+import { wrapAfterPrefix, wrapText } from '../../src/tui/wrap-text.ts'
 
 const texts = (lines: readonly Line[]): string[] => lines.map(plainText)
 
@@ -65,5 +65,5 @@ describe('wrap', () => {
 })
 
 it('indents the rows after a marker by its width, even if it has wide characters', () => {
-  expect(texts(wrapWithHangingMarker('東京 ', [{ text: 'one two' }], 10))).toEqual(['東京 one', '     two'])
+  expect(texts(wrapAfterPrefix([{ text: '東京 ' }], [{ text: 'one two' }], 10))).toEqual(['東京 one', '     two'])
 })

@@ -5,25 +5,22 @@ import {
   splitInlineCode,
 } from '../../course/exercises/inline-code.ts'
 import { keyHelpRows } from '../home/menus.ts'
-import { blankLine, joinColumns, type Line, line, lineWidth, plainText } from '../line.ts'
+import { blankLine, joinColumns, type Line, line, lineWidth } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { isShortPane, layoutOf, paneLayoutOf } from '../screen/layout.ts'
 import type { Style, Theme } from '../theme.ts'
-import { wrapText } from '../wrap-text.ts'
+import { wrapAfterPrefix } from '../wrap-text.ts'
 import type { ExerciseState } from './exercise-state.ts'
 import { stepDetailLines } from './step-details.ts'
 
 export const inlineCodeSpans = (text: string, style: Style = 'plain'): Line =>
   splitInlineCode(text).map((part, index) => ({ text: part, style: index % 2 === 1 ? 'accent' : style }))
 
-const wrapWithIndent = (firstPrefix: string, restPrefix: string, text: Line, columns: number): Line[] =>
-  plainText(text) === ''
-    ? [blankLine]
-    : wrapText(text, columns - restPrefix.length, 100).map((row, index) => [
-        { text: index === 0 ? firstPrefix : restPrefix },
-        ...row,
-      ])
+const MAX_TEXT_COLUMNS = 100
+
+const wrapWithIndent = (prefix: string, text: Line, columns: number, indent = prefix.length): Line[] =>
+  wrapAfterPrefix(line(prefix), text, Math.min(columns, indent + MAX_TEXT_COLUMNS), indent)
 
 const proseLines = (text: string, columns: number): Line[] =>
   text
@@ -31,8 +28,8 @@ const proseLines = (text: string, columns: number): Line[] =>
     .map(sourceLine => makeInlineCodeUnbreakable(sanitizeLine(sourceLine)))
     .flatMap(sourceLine =>
       sourceLine.startsWith('- ')
-        ? wrapWithIndent('- ', '  ', inlineCodeSpans(sourceLine.slice(2)), columns)
-        : wrapWithIndent('', '', inlineCodeSpans(sourceLine), columns),
+        ? wrapWithIndent('- ', inlineCodeSpans(sourceLine.slice(2)), columns)
+        : wrapWithIndent('', inlineCodeSpans(sourceLine), columns),
     )
     .map(row => row.map(span => ({ ...span, text: restoreInlineCodeSpaces(span.text) })))
 
@@ -44,12 +41,8 @@ const codeLines = (code: string, columns: number): Line[] =>
     .flatMap(sourceLine => {
       const indent = ' '.repeat(Math.min(20, sourceLine.length - sourceLine.trimStart().length))
       const style = /^\s*(\/\/|\/?\*)/.test(sourceLine) ? 'dim' : 'accent'
-      return wrapWithIndent(
-        indent,
-        sourceLine.length > columns ? `${indent}    ` : indent,
-        line(sanitizeLine(sourceLine.trim()), style),
-        columns,
-      )
+      const hangingIndent = indent.length + (sourceLine.length > columns ? 4 : 0)
+      return wrapWithIndent(indent, line(sanitizeLine(sourceLine.trim()), style), columns, hangingIndent)
     })
 
 const adviceIfStuck = ({ id, continues }: Exercise, exercises: readonly ExerciseSummary[]): string =>

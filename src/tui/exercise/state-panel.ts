@@ -2,7 +2,6 @@ import { formatNodeId } from '../../check/format.ts'
 import { type Exercise, LEARNER_CODE_KEYWORD } from '../../course/exercises/exercise.ts'
 import type { JudgedRecording } from '../../exercise/judge/verdict.ts'
 import { formatValueSnapshot, formatValueSnapshotToFit } from '../../exercise/replay/format-snapshot.ts'
-import type { RecordedClusterState } from '../../exercise/run/recording.ts'
 import type { Shape } from '../../lab/panels/picture.ts'
 import type { GridCell, GridRow, GridShape } from '../../lab/panels/shapes/grid.ts'
 import { line } from '../line.ts'
@@ -17,9 +16,13 @@ import {
   type ReplayCursor,
   visibleStepIndexesOf,
 } from './replay-cursor.ts'
-import { type MachineStateCell, type MachineStateRow, machineStateRows, stateCellLabels } from './state-rows.ts'
-
-type MachineStates = RecordedClusterState['machineStates']
+import {
+  type MachineStateCell,
+  type MachineStateRow,
+  type MachineStates,
+  machineStateRows,
+  stateCellLabels,
+} from './state-rows.ts'
 
 const MAX_HEADER_COLUMNS = 16
 const MIN_CELL_WIDTH = 9

@@ -86,7 +86,7 @@ const diskCells = (
   return new Map(omittedKeyCount > 0 ? [...cells, ['disk', more]] : cells)
 }
 
-type MachineStates = Readonly<Record<string, RecordedMachineState>>
+export type MachineStates = Readonly<Record<string, RecordedMachineState>>
 
 /**
  * `hasNarrowCells` saves width: a small object gets a row per field, such as `vote.term`, and an unsynced disk key is

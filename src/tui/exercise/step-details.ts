@@ -8,7 +8,7 @@ import { formatUsAsSeconds } from '../../kernel/time.ts'
 import { blankLine, type Line, line } from '../line.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import { textSpanOfLabel } from '../stage/shapes/label.ts'
-import { wrapText, wrapWithHangingMarker } from '../wrap-text.ts'
+import { wrapAfterPrefix, wrapText } from '../wrap-text.ts'
 import { latestVisibleStep, type ReplayCursor } from './replay-cursor.ts'
 import { currentAndPreviousMachineStates, machineDisplayName, machinesRunningLearnerCode } from './state-panel.ts'
 import { machineStateRows, stateCellLabels } from './state-rows.ts'
@@ -23,7 +23,7 @@ const bodyLines = ({ title, json, fullLength }: RecordedPacketBody, columns: num
     line(title, 'title'),
     ...text.split('\n').flatMap(row => {
       const indent = ' '.repeat(2 + Math.min(20, row.length - row.trimStart().length))
-      return wrapWithHangingMarker(indent, line(replaceUnprintable(row.trim()), 'accent'), columns)
+      return wrapAfterPrefix(line(indent), line(replaceUnprintable(row.trim()), 'accent'), columns)
     }),
     ...(isComplete ? [] : wrapText(line(truncationNotice, 'dim'), columns)),
   ]
@@ -41,7 +41,7 @@ const stateLines = (exercise: Exercise, cursor: ReplayCursor, columns: number): 
       const [value, remark] = stateCellLabels(cell, formatValueSnapshot)
       const aside = value.text && remark.text ? ` (${remark.text})` : remark.text
       const text = [textSpanOfLabel(value), textSpanOfLabel({ ...remark, text: aside })]
-      return wrapWithHangingMarker(`  ${machineDisplayName(exercise, machines[index]!)}  `, text, columns)
+      return wrapAfterPrefix(line(`  ${machineDisplayName(exercise, machines[index]!)}  `, 'dim'), text, columns)
     }),
   ])
 }
@@ -52,7 +52,7 @@ export const stepDetailLines = memoizeLast((exercise: Exercise, cursor: ReplayCu
   const text = formatReplayStep({ ...step, text: (cursor.showsSummary && step.summaryText) || step.text })
   const { inspectProblem: inspectCallbackError } = cursor.replay
   const parts = [
-    wrapWithHangingMarker(`${formatUsAsSeconds(step.atUs)} `, line(text, 'strong'), columns),
+    wrapAfterPrefix(line(`${formatUsAsSeconds(step.atUs)} `, 'dim'), line(text, 'strong'), columns),
     step.packetBody === null ? [] : bodyLines(step.packetBody, columns),
     inspectCallbackError === null ? [] : wrapText(line(inspectCallbackError, 'bad'), columns, columns),
     stateLines(exercise, cursor, columns),

@@ -1,10 +1,10 @@
 import type { InlineText, ProseBlock } from '../../course/lesson/prose.ts'
 import { assertNever } from '../../kernel/assert-never.ts'
-import type { Line } from '../line.ts'
+import { type Line, line } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Style } from '../theme.ts'
 import { stringWidth } from '../width.ts'
-import { wrapText, wrapWithHangingMarker } from '../wrap-text.ts'
+import { wrapAfterPrefix, wrapText } from '../wrap-text.ts'
 import { drawTable } from './table.ts'
 
 const STYLES: { readonly [style in NonNullable<InlineText['style']>]: Style } = {
@@ -38,11 +38,11 @@ const listMarkerOf = (
  */
 const CODE_AND_COMMENT = /^((?:[^'"`]|'[^']*'|"[^"]*"|`[^`]*`)*?)((?<!\S)\/\/.*)$/
 
-const codeLines = (line: string, columns: number): Line[] => {
-  const [, code = line, comment = ''] = CODE_AND_COMMENT.exec(line) ?? []
-  if (stringWidth(line) <= columns) return [[{ text: code }, { text: comment, style: 'accent' }]]
-  const indent = ' '.repeat(Math.min(line.length - line.trimStart().length, columns >> 1))
-  if (comment === '') return wrapWithHangingMarker(indent, [{ text: code }], columns, indent.length + 4)
+const codeLines = (text: string, columns: number): Line[] => {
+  const [, code = text, comment = ''] = CODE_AND_COMMENT.exec(text) ?? []
+  if (stringWidth(text) <= columns) return [[{ text: code }, { text: comment, style: 'accent' }]]
+  const indent = ' '.repeat(Math.min(text.length - text.trimStart().length, columns >> 1))
+  if (comment === '') return wrapAfterPrefix([{ text: indent }], [{ text: code }], columns, indent.length + 4)
   return [
     ...wrapText([{ text: comment.slice(2), style: 'accent' }], columns - indent.length - 3).map(
       (part): Line => [{ text: `${indent}// `, style: 'accent' }, ...part],
@@ -55,13 +55,13 @@ const blockLines = (block: ProseBlock, columns: number, screenReader: boolean): 
   const { margin = '' } = block
   switch (block.kind) {
     case 'paragraph':
-      return wrapWithHangingMarker(margin, inlinesToSpans(block.text), columns)
+      return wrapAfterPrefix(line(margin, 'dim'), inlinesToSpans(block.text), columns)
     case 'list':
       return block.items.flatMap((item, index) =>
-        wrapWithHangingMarker(listMarkerOf(block, index), inlinesToSpans(item), columns),
+        wrapAfterPrefix(line(listMarkerOf(block, index), 'dim'), inlinesToSpans(item), columns),
       )
     case 'code':
-      return block.lines.flatMap(line => codeLines(margin + sanitizeLine(line), columns))
+      return block.lines.flatMap(text => codeLines(margin + sanitizeLine(text), columns))
     case 'table': {
       const cells = block.rows.map(row => row.map(inlinesToSpans))
       return drawTable(cells, columns, screenReader)
