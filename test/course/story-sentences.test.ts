@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { parseScript } from '../../src/lab/language/script-text.ts'
 import { LabSession } from '../../src/lab/session/session.ts'
 import { displayNameOf, storyLinesOfScheduledCommands } from '../../src/lab/story/narrate-run.ts'
 import { courseLabs } from '../support/course-labs.ts'
@@ -27,4 +28,10 @@ it.each(courseLabs)('the story of $id says what a person would say', ({ lab, run
   expect(matching(/^Repair the network$/), 'a story tells, and gives no orders').toEqual([])
   for (const name of groupNames)
     expect(matching(new RegExp(`\\b${name} \\w+s\\b`)), `list ${name} under "crowds"`).toEqual([])
+})
+
+it("a prediction announces a request in the words of the story, with the client's own template", () => {
+  const { lab } = courseLabs.find(({ id }) => id === 'base/acid-or-base')!
+  const lines = storyLinesOfScheduledCommands(lab, parseScript('write(bob x)@1000', lab.names))
+  expect(lines.map(({ text }) => text)).toContain('The bank asks Bob for $20')
 })

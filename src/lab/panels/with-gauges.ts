@@ -27,8 +27,8 @@ export const withGauges =
         }),
       observeKnob: (state: StateWithTotals<State> | undefined, run) =>
         next(state, { ...state, own: source.observeKnob?.(state?.own, run) ?? state?.own }),
-      picture: (run, pageContext, state: StateWithTotals<State> | undefined) => {
-        const picture = source.picture(run, pageContext, state?.own)
+      picture: (run, pageContext, state: StateWithTotals<State> | undefined, lastTry?: StateWithTotals<State>) => {
+        const picture = source.picture(run, pageContext, state?.own, lastTry?.own)
         const shapes = below
           .picture(run, pageContext, state?.totals)
           .shapes.filter(shape => shape.kind === 'gauges' && shape.gauges.length > 0)

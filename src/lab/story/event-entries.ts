@@ -28,10 +28,10 @@ const valuesOf = (op: Operation, context: StoryContext): TemplateValues => ({
   value: toPlaceholderValues(isRead(op) ? op.output : op.input),
 })
 
-const requestTemplate = (
+export const requestTemplate = (
   verb: string,
-  { client, kind }: Operation,
-  { templateFor }: StoryContext,
+  { client, kind }: Pick<Operation, 'client' | 'kind'>,
+  { templateFor }: Pick<StoryContext, 'templateFor'>,
 ): string | undefined =>
   templateFor(`${client} ${verb} ${kind}`, null) ??
   templateFor(`${client} ${verb}`, null) ??

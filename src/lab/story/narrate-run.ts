@@ -10,6 +10,7 @@ import type { KnobSettings } from '../language/knob-text.ts'
 import type { CommandLogEntry, RunConstants, RunState } from '../run/run-state.ts'
 import { DEFAULT_SENTENCE_TEMPLATES } from './default-sentences.ts'
 import { describeCommand } from './describe-command.ts'
+import { requestTemplate } from './event-entries.ts'
 import { narrateEvent } from './narrate-event.ts'
 import { withNetworkChange, withNewContacts } from './network-change.ts'
 import { formatSentence, toPlaceholderValues } from './sentence.ts'
@@ -157,13 +158,9 @@ export const storyLinesOfScheduledCommands = (lab: Lab, commands: readonly Sched
             (isHealOfAllLinks(first) ? HEALED : formatSentence(describeCommand(first), {})),
         }
       }
-      const template =
-        lab.story[`asks ${first.kind}`] ??
-        lab.story.asks ??
-        DEFAULT_SENTENCE_TEMPLATES[`asks ${first.kind}`] ??
-        DEFAULT_SENTENCE_TEMPLATES.asks ??
-        ''
       const client = first.clients[0] as NodeId
+      const templateFor = (key: string) => lab.story[key] ?? DEFAULT_SENTENCE_TEMPLATES[key]
+      const template = requestTemplate('asks', { client, kind: first.kind }, { templateFor }) ?? ''
       const server = lab.nodes.find(({ id }) => id === client)?.homeServer
       const value = first.value === null ? [] : toPlaceholderValues(first.value)
       const values = {

@@ -12,10 +12,10 @@ export const primaryBackupOptions = defineOptions({
   }),
   primary: nodeOption({
     default: '',
-    doc: 'The node that is primary; if empty, the first node in alphabetical order. To fail over by hand, change this option during a run.',
+    doc: 'The node that is primary; if empty, the node with the shortest name, or the alphabetically first of several. To fail over by hand, change this option during a run.',
   }),
   failover: enumOption(['manual', 'automatic'], {
-    doc: 'Who replaces a silent primary: you (`manual`), or the next backup in alphabetical order, which promotes itself without a vote (`automatic`).',
+    doc: 'Who replaces a silent primary: you (`manual`), or the next backup by length of name and then alphabetically, which promotes itself without a vote (`automatic`).',
   }),
   heartbeatMs: numberOption({ min: 0.001, default: 100, doc: 'How often the primary sends heartbeats.' }),
   // The failover timeout. No election takes place, but users' lab files depend on this key.

@@ -214,6 +214,8 @@ export const withRelay = <Disk, Memory, Message extends object, Timer extends st
       const innerView = protocol.view({ disk, memory: memory.inner })
       return { ...innerView, facts: [...detourFacts(memory), ...innerView.facts] }
     },
+    details: ({ disk, memory }) => protocol.details?.({ disk, memory: memory.inner }) ?? {},
+    noteSentences: protocol.noteSentences ?? {},
     describe: message => {
       if (!isRelayMessage(message)) return protocol.describe(message)
       if (message.t === 'relay-hello') return describeHello(message)

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
+import type { TraceEvent } from '../../../src/kernel/trace.ts'
 import type { Lab } from '../../../src/lab/definition/lab.ts'
 import type { LiveLabelDefinition } from '../../../src/lab/definition/panels/live-label-schema.ts'
 import type { PanelDefinition } from '../../../src/lab/definition/panels/panel-schema.ts'
@@ -7,6 +8,7 @@ import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import type { KnobSettings } from '../../../src/lab/language/knob-text.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { compileLiveLabel } from '../../../src/lab/panels/live-label.ts'
+import { ballotsAfterEvent } from '../../../src/lab/panels/sources/logs-ballots.ts'
 import { LabSession } from '../../../src/lab/session/session.ts'
 import { attemptGoal } from '../../../src/lab/tasks/unreachable-goal.ts'
 import { protocolsByName } from '../../../src/protocols/registry.ts'
@@ -123,6 +125,21 @@ describe('elections', () => {
     expect(arrows(3410)).toEqual(['▲ vote for n3?', '▲ vote for n3?'])
     expect(arrows(3450)).toEqual(['▲ vote for n3? ✗ lost', '▲ vote for n3?  ▼ n2: yes'])
     expect(arrows(4000)).toEqual(['', ''])
+  })
+
+  it('takes the tenth message on a link for newer than the ninth', () => {
+    const sending = (ordinal: number) => {
+      const message = {
+        id: `n1>n2#${ordinal}`,
+        from: 'n1',
+        to: 'n2',
+        sentAt: ordinal,
+        info: { purpose: 'election', word: 'vote?' },
+      }
+      return { cause: { type: 'timer' }, effects: [{ type: 'sent', message }] } as unknown as TraceEvent
+    }
+    const kept = (...ordinals: number[]) => ordinals.map(sending).reduce(ballotsAfterEvent, [])[0]?.request.message.id
+    expect([kept(9, 10), kept(10, 9)]).toEqual(['n1>n2#10', 'n1>n2#10'])
   })
 
   it('tells a refused vote in the logs', () => {

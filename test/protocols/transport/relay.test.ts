@@ -163,6 +163,13 @@ describe('Raft over it', () => {
     expect(straight.view('n2').term).toBeGreaterThan(1)
   })
 
+  test('gives panels its log and the story its sentences', () => {
+    const relayed = withRelay(raft)
+    const { state } = world(relayed).run(300).world.nodes.n1!
+    expect(relayed.details?.(state!).log).toMatchObject({ term: 1, votedFor: 'n1' })
+    expect(relayed.noteSentences).toEqual(raft.noteSentences)
+  })
+
   test('stays linearizable while links come and go in any direction, and messages are lost and overtake one another', () => {
     for (let seed = 1; seed <= 12; seed += 1) {
       const chaos = world(withRelay(raft), {

@@ -16,7 +16,7 @@ export interface Ballot {
 const isVote = ({ info }: MessageRecord): boolean => info.purpose === 'election'
 
 const withLeg = (ballots: readonly Ballot[], leg: Leg): readonly Ballot[] => {
-  const { id, from, to, info } = leg.message
+  const { id, from, to, info, sentAt } = leg.message
   if (info.word !== 'vote?')
     return ballots.map(ballot => {
       const { request, reply } = ballot
@@ -25,7 +25,7 @@ const withLeg = (ballots: readonly Ballot[], leg: Leg): readonly Ballot[] => {
       return isThisReply ? { request, reply: leg } : ballot
     })
   const others = ballots.filter(({ request: { message } }) => message.from !== from || message.to !== to)
-  const isOutdated = ballots.some(ballot => !others.includes(ballot) && ballot.request.message.id > id)
+  const isOutdated = ballots.some(ballot => !others.includes(ballot) && ballot.request.message.sentAt > sentAt)
   return isOutdated ? ballots : [...others, { request: leg }]
 }
 
