@@ -1,3 +1,4 @@
+import { groupBy } from '../kernel/group-by.ts'
 import type { History, Operation } from '../kernel/operation.ts'
 
 /**
@@ -27,12 +28,7 @@ export interface ProgramOrder {
  * that operation, because it may take effect at any later time.
  */
 export const programOrderOf = (history: History): ProgramOrder => {
-  const clients = new Map<string, Operation[]>()
-  for (const op of history) {
-    const operations = clients.get(op.client)
-    if (operations) operations.push(op)
-    else clients.set(op.client, [op])
-  }
+  const clients = groupBy(history, op => op.client)
   const programs: Operation[][][] = []
   const indeterminate: IndeterminateOperation[] = []
   for (const [client, operations] of [...clients.values()].entries()) {

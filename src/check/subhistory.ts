@@ -1,5 +1,6 @@
+import { groupBy } from '../kernel/group-by.ts'
 import type { Json } from '../kernel/json.ts'
-import type { History, Operation } from '../kernel/operation.ts'
+import type { History } from '../kernel/operation.ts'
 import { INFERABLE_MODELS, type ObjectModel, type ObjectState } from './model.ts'
 import { keysOfOperation, multiRegisterModel } from './transaction.ts'
 
@@ -34,15 +35,8 @@ export const splitByObject = (history: History, model: ObjectModel, initial?: Js
       parents.set(findRoot(key), findRoot(keys[0] as string))
     }
   }
-  const groups = new Map<string, Operation[]>()
-  for (const op of history) {
-    const first = keysOfOperation(op)[0]
-    if (first === undefined) continue
-    const root = findRoot(first)
-    const group = groups.get(root)
-    if (group) group.push(op)
-    else groups.set(root, [op])
-  }
+  const withKeys = history.filter(op => keysOfOperation(op).length > 0)
+  const groups = groupBy(withKeys, op => findRoot(keysOfOperation(op)[0] as string))
   return [...groups.values()].map(operations => {
     const keys = [...new Set(operations.flatMap(keysOfOperation))].sort()
     const groupModel = operations.some(op => op.kind === 'txn') ? multiRegisterModel(initial, model) : model

@@ -90,7 +90,7 @@ describe('raft', () => {
     for (let seed = 1; seed <= 4; seed++) {
       const run = play(lab, faults, { knobs: { load: 'on' }, seed, untilMs: 14_000 })
       expect(run.verdicts(500_000).map(({ answer }) => answer)).toEqual(['holds'])
-      expect(run.operationTally).toMatchObject({ ackedAndLost: 0, staleReads: 0, dirtyReads: 0 })
+      for (const name of ['acked-write-lost', 'stale-read', 'dirty-read']) expect(seen(run)).not.toContain(name)
       expect(seen(run)).not.toContain('split-brain')
       expect(seen(run)).not.toContain('diverged')
     }
@@ -99,7 +99,7 @@ describe('raft', () => {
   test('that commits alone loses what it acknowledged', () => {
     const run = play(lab, 'i@1000 b@1100 w@2000 h@3500', { knobs: { broken: 'commit-minority' } })
     expect(outcomes(run)).toEqual(['bob#1 ok', 'alice#1 ok'])
-    expect(run.operationTally.ackedAndLost).toBe(1)
+    expect(run.findingsOf('acked-write-lost').length).toBe(1)
   })
 
   test('that answers reads unconfirmed answers an old value', () => {
@@ -115,7 +115,8 @@ describe('quorum', () => {
   const lab = open('quorum')
 
   test('with R + W > N reads are fresh; with one and one some are stale', () => {
-    const stale = (quorum: string): number => play(lab, '', { knobs: { quorum, load: 'on' } }).operationTally.staleReads
+    const stale = (quorum: string): number =>
+      play(lab, '', { knobs: { quorum, load: 'on' } }).findingsOf('stale-read').length
     expect(stale('n3r2w2')).toBe(0)
     expect(stale('n3r1w1')).toBeGreaterThan(0)
   })
@@ -127,7 +128,7 @@ describe('quorum', () => {
     const sloppy = play(lab, cut, { knobs: { sloppy: 'sloppy', conflict: 'siblings' } })
     expect(outcomes(sloppy)).toEqual(['alice#1 ok', 'bob#1 ok'])
     expect(sloppy.view(n1).values.x?.value).toEqual([1, 2])
-    expect(sloppy.operationTally.ackedAndLost).toBe(0)
+    expect(sloppy.findingsOf('acked-write-lost').length).toBe(0)
   })
 })
 
@@ -154,14 +155,14 @@ describe('primary-backup', () => {
   test('whose OK waits for a backup, and whose lonely primary stops, loses nothing', () => {
     const run = play(lab, cut, { knobs: { failover: 'automatic', mode: 'semi-synchronous', fence: 'stops' } })
     expect(outcomes(run)).toEqual(['alice#1 unknown', 'bob#1 ok'])
-    expect(run.operationTally.ackedAndLost).toBe(0)
+    expect(run.findingsOf('acked-write-lost').length).toBe(0)
     expect(seen(run)).not.toContain('two-leaders')
   })
 
   test('that answers before its copies leave loses the last write when the primary dies', () => {
     const late = 'w@500 x@600 w@700 k@750 o@1200 b@1600 X@2000 K@2500'
-    expect(play(lab, late).operationTally.ackedAndLost).toBe(1)
-    expect(play(lab, late, { knobs: { mode: 'synchronous' } }).operationTally.ackedAndLost).toBe(0)
+    expect(play(lab, late).findingsOf('acked-write-lost').length).toBe(1)
+    expect(play(lab, late, { knobs: { mode: 'synchronous' } }).findingsOf('acked-write-lost').length).toBe(0)
   })
 })
 

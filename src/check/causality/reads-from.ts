@@ -1,3 +1,4 @@
+import { groupBy } from '../../kernel/group-by.ts'
 import type { Access } from './accesses.ts'
 
 /** For each read, the index of the write that it saw, or `nowhere` if nobody wrote the value. Undefined for a write. */
@@ -15,21 +16,15 @@ export const resolveReadsFrom = (
   accesses: readonly Access[],
   startOf: (key: string) => string,
 ): ReadsFrom | AmbiguousReadsFrom => {
-  const writers = new Map<string, number[]>()
-  for (const [at, { type, key, value }] of accesses.entries()) {
-    if (type !== 'write') continue
-    const name = JSON.stringify([key, value])
-    const known = writers.get(name)
-    if (known) known.push(at)
-    else writers.set(name, [at])
-  }
+  const writes = [...accesses.entries()].filter(([, { type }]) => type === 'write')
+  const writers = groupBy(writes, ([, { key, value }]) => JSON.stringify([key, value]))
   let ambiguousRead: Access | undefined
   const sources = accesses.map(access => {
     if (access.type === 'write') return undefined
     const found = writers.get(JSON.stringify([access.key, access.value])) ?? []
     const possible = found.length + (access.value === startOf(access.key) ? 1 : 0)
     if (possible > 1) ambiguousRead ??= access
-    return possible === 0 ? 'nowhere' : (found[0] ?? 'initial')
+    return possible === 0 ? 'nowhere' : (found[0]?.[0] ?? 'initial')
   })
   if (ambiguousRead === undefined) return sources
   return { ambiguousRead, thinAirRead: accesses[sources.indexOf('nowhere')] }

@@ -4,6 +4,7 @@ import type { TraceEvent } from '../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Detector } from '../finding.ts'
 import { formatHistoryValue, formatNodeId, SECONDS_TIME_FORMAT, sanitizeAndElideMiddle } from '../format.ts'
+import { withEntry } from './copy-map.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 
 interface Decision {
@@ -27,19 +28,6 @@ const withFaulty = (faulty: ReadonlySet<NodeId>, { cause }: TraceEvent): Readonl
   return cause.nodes.every(node => faulty.has(node)) ? faulty : new Set([...faulty, ...cause.nodes])
 }
 
-const withDecision = (
-  firstByInstance: Decisions['firstByInstance'],
-  instance: string,
-  decision: Decision,
-): Decisions['firstByInstance'] => {
-  const next = new Map(firstByInstance).set(instance, decision)
-  for (const oldest of next.keys()) {
-    if (next.size <= MAX_CONSENSUS_INSTANCES) break
-    next.delete(oldest)
-  }
-  return next
-}
-
 /** Protocols report their decisions with `out.note('decided', …)`. */
 export const disagreementDetector: Detector<Decisions> = {
   name: 'disagreement',
@@ -56,7 +44,12 @@ export const disagreementDetector: Detector<Decisions> = {
       const { about, value = null } = data
       const before = firstByInstance.get(about)
       if (before === undefined || faulty.has(before.node)) {
-        firstByInstance = withDecision(firstByInstance, about, { node: effect.node, value, atUs: event.atUs })
+        firstByInstance = withEntry(
+          firstByInstance,
+          about,
+          { node: effect.node, value, atUs: event.atUs },
+          MAX_CONSENSUS_INSTANCES,
+        )
         continue
       }
       if (isSameJson(before.value, value)) continue

@@ -1,12 +1,54 @@
-import type { NodeId, RequestId } from '../../kernel/ids.ts'
+import { isDeletion, type NodeId, type RequestId } from '../../kernel/ids.ts'
+import { canonicalJson, type Json } from '../../kernel/json.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
+import type { ReplicaValue } from '../../kernel/view.ts'
 import type { DetectorContext } from '../detector-context.ts'
 import type { Detector, FindingName } from '../finding.ts'
 import { SECONDS_TIME_FORMAT, sanitizeAndElideMiddle } from '../format.ts'
+import { withEntry } from './copy-map.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { memoizeFold } from './memoize-fold.ts'
-import { type ComparableCopy, committedLiveCopiesOf, copiesAgree, keysAffectedByEvent } from './replica-convergence.ts'
 import { appliedWritesOf } from './run-notes.ts'
+
+interface ComparableCopy {
+  readonly node: NodeId
+  /** The value, or all its siblings, serialised so that copies can be compared with `===`. */
+  readonly value: string
+  /** The ids of the writes that produced the value and its siblings. */
+  readonly ops: readonly RequestId[]
+}
+
+const comparableValueOf = (copy: ReplicaValue): string => {
+  const values: Json[] = copy.siblings?.map(sibling => sibling.value) ?? [copy.value]
+  return values.map(canonicalJson).sort().join(' | ')
+}
+
+/** A copy that may still be rolled back is left out. */
+const committedLiveCopiesOf = (key: string, context: DetectorContext): readonly ComparableCopy[] =>
+  context.servers.flatMap(node => {
+    const copy = context.status(node) === 'up' ? lookup(context.view(node).values, key) : undefined
+    if (copy === undefined || copy.tentative || isDeletion(copy.op)) return []
+    const ops = [copy.op, ...(copy.siblings ?? []).map(sibling => sibling.op)].filter(op => op !== null)
+    return [{ node, value: comparableValueOf(copy), ops }]
+  })
+
+const copiesAgree = (copies: readonly ComparableCopy[]): boolean =>
+  copies.every(copy => copy.value === copies[0]?.value)
+
+const keysOnLiveServers = (context: DetectorContext): readonly string[] => [
+  ...new Set(
+    context.servers.flatMap(node => (context.status(node) === 'up' ? Object.keys(context.view(node).values) : [])),
+  ),
+]
+
+/** A node's start or an outside action, such as a fault, may change any key. */
+const keysAffectedByEvent = (event: TraceEvent, context: DetectorContext): readonly string[] => {
+  const { type } = event.cause
+  if (type === 'start' || type === 'act') return keysOnLiveServers(context)
+  const keys = appliedWritesOf(event).map(note => note.key)
+  return keys.length < 2 ? keys : [...new Set(keys)]
+}
 
 /** Copies have `diverged` if they hold concurrent writes, or still differ after a quiet period of `settlingUs`. */
 type Difference =
@@ -37,12 +79,7 @@ const MAX_WRITES_PER_KEY = 48
 const withPredecessor = (predecessors: WritePredecessors, op: RequestId, predecessor: RequestId): WritePredecessors => {
   const known = predecessors.get(op) ?? []
   if (known.includes(predecessor)) return predecessors
-  const next = new Map(predecessors).set(op, [...known, predecessor])
-  for (const oldest of next.keys()) {
-    if (next.size <= MAX_WRITES_PER_KEY) break
-    next.delete(oldest)
-  }
-  return next
+  return withEntry(predecessors, op, [...known, predecessor], MAX_WRITES_PER_KEY)
 }
 
 const descendsFrom = (predecessors: WritePredecessors, write: RequestId, ancestor: RequestId): boolean => {

@@ -7,6 +7,7 @@ import type { Detector, Finding } from '../finding.ts'
 import { formatHistoryValue, formatNodeId, SECONDS_TIME_FORMAT, sanitizeAndElideMiddle } from '../format.ts'
 import { casInput, isCasMismatch } from '../model.ts'
 import { transactionAccessesOf } from '../transaction.ts'
+import { withoutKey } from './copy-map.ts'
 import { completedOperationsOf } from './run-notes.ts'
 import { isQuiescent } from './write-survival.ts'
 import { jsonTextWrittenBy, possibleWritesOf } from './written-values.ts'
@@ -119,11 +120,7 @@ export const lostUpdateDetector: Detector<LostUpdateState> = {
         if (finding !== undefined) findings = [...findings, finding]
         updates = [...updates, update].slice(-MAX_UPDATES)
       }
-      if (lastReads.has(clientKey)) {
-        const rest = new Map(lastReads)
-        rest.delete(clientKey)
-        lastReads = rest
-      }
+      lastReads = withoutKey(lastReads, clientKey)
     }
     if (findings.some(({ final }) => !final))
       findings = findings.map(finding => (finding.final ? finding : withLoser(finding, context)))

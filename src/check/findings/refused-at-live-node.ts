@@ -5,6 +5,7 @@ import type { DetectorContext } from '../detector-context.ts'
 import type { Detector, Finding } from '../finding.ts'
 import { formatNodeId, SECONDS_TIME_FORMAT, sanitizeAndElideMiddle } from '../format.ts'
 import { isCasMismatch } from '../model.ts'
+import { withoutKey } from './copy-map.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { completedOperationsOf, invokedRequestOf } from './run-notes.ts'
 
@@ -130,12 +131,6 @@ const detect = (
   }
 }
 
-const without = (openRequests: AvailabilityState['openRequests'], id: RequestId): AvailabilityState['openRequests'] => {
-  const rest = new Map(openRequests)
-  rest.delete(id)
-  return rest
-}
-
 /** Detects a violation of availability in the sense of the CAP theorem. */
 export const refusedAtLiveNodeDetector: Detector<AvailabilityState> = {
   name: 'refused-at-live-node',
@@ -157,7 +152,7 @@ export const refusedAtLiveNodeDetector: Detector<AvailabilityState> = {
     for (const op of completedOperationsOf(event, context)) {
       const request = openRequests.get(op.id)
       if (request === undefined) continue
-      openRequests = without(openRequests, op.id)
+      openRequests = withoutKey(openRequests, op.id)
       if (op.outcome === 'ok' || isCasMismatch(op)) continue
       const finding = detect(op, request, current, context, event.index)
       if (finding !== undefined) findings = appendFinding(findings, finding)

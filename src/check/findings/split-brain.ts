@@ -4,6 +4,7 @@ import type { TraceEvent } from '../../kernel/trace.ts'
 import type { DetectorContext } from '../detector-context.ts'
 import type { Detector, Finding } from '../finding.ts'
 import { describeOperation, formatNodeId, SECONDS_TIME_FORMAT } from '../format.ts'
+import { withEntry, withoutKey } from './copy-map.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { type LeadershipState, leadershipAfterEvent, NO_LEADERS, type TwoLeaderPeriod } from './leadership.ts'
 import { appliedWritesOf, completedOperationsOf } from './run-notes.ts'
@@ -48,10 +49,8 @@ const withRepliers = (
     const periodsOfNode = periods.filter(({ a, b }) => a === node || b === node)
     if (info.op === undefined || info.purpose !== 'reply' || periodsOfNode.length === 0) continue
     const before = (next.get(info.op) ?? []).filter(leader => leader.node !== node)
-    const longer = new Map(next).set(info.op, [...before, ...periodsOfNode.map(period => ({ period, node }))])
-    const [oldest] = longer.keys()
-    if (longer.size > MAX_TRACKED_OPERATIONS && oldest !== undefined) longer.delete(oldest)
-    next = longer
+    const repliers = [...before, ...periodsOfNode.map(period => ({ period, node }))]
+    next = withEntry(next, info.op, repliers, MAX_TRACKED_OPERATIONS)
   }
   return next
 }
@@ -78,13 +77,6 @@ const leaderOperationsOf = (
       : repliers.filter(leader => leader.node === node).map(leader => leader.period)
   // An operation that was invoked before the period may have been committed safely under a single leader.
   return periods.filter(period => op.invokedUs >= period.sinceUs).map(period => ({ period, node, op }))
-}
-
-const withoutOp = (repliersByOp: SplitBrainState['repliersByOp'], op: RequestId): SplitBrainState['repliersByOp'] => {
-  if (!repliersByOp.has(op)) return repliersByOp
-  const rest = new Map(repliersByOp)
-  rest.delete(op)
-  return rest
 }
 
 const MAX_ENDED_PERIODS = 16
@@ -162,7 +154,7 @@ export const splitBrainDetector: Detector<SplitBrainState> = {
     const completed = hasTwoLeadersOrPendingReplies ? completedOperationsOf(event, context) : []
     for (const op of completed) {
       if (op.outcome === 'ok') leaderOperations.push(...leaderOperationsOf(op, repliersByOp, twoLeaderPeriods))
-      repliersByOp = withoutOp(repliersByOp, op.id)
+      repliersByOp = withoutKey(repliersByOp, op.id)
     }
     let { findings, firstOpOfEachRival } = state
     for (const { period, node, op } of leaderOperations) {

@@ -4,6 +4,7 @@ import type { DetectorContext } from '../detector-context.ts'
 import type { Detector, Finding } from '../finding.ts'
 import { formatHistoryValue, formatNodeId, SECONDS_TIME_FORMAT, sanitizeAndElideMiddle } from '../format.ts'
 import { attemptedWriteKeys } from './attempted-write-keys.ts'
+import { withoutKey } from './copy-map.ts'
 import { couldIncrementsExplainRead } from './could-increments-explain-read.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { completedOperationsOf, invokedRequestOf } from './run-notes.ts'
@@ -98,9 +99,7 @@ export const staleReadDetector: Detector<StaleReads> = {
         if (jsonTextWrittenBy(op, key) !== undefined) latestWrites = withAcknowledgedWrite(latestWrites, op, key)
       const requiredWrite = isRead(op) ? requiredWriteByRead.get(op.id) : undefined
       if (requiredWrite === undefined) continue
-      const rest = new Map(requiredWriteByRead)
-      rest.delete(op.id)
-      requiredWriteByRead = rest
+      requiredWriteByRead = withoutKey(requiredWriteByRead, op.id)
       const finding = op.outcome === 'ok' ? detect(op, requiredWrite, context, event.index) : undefined
       if (finding !== undefined) findings = appendFinding(findings, finding)
     }

@@ -1,3 +1,4 @@
+import { groupBy } from '../../kernel/group-by.ts'
 import type { ObjectTransition } from '../model.ts'
 import type { RankedOperation } from './ranked-operation.ts'
 
@@ -35,15 +36,10 @@ export interface IndexedHistory {
 }
 
 const groupIndeterminate = (operations: readonly RankedOperation[]): readonly IndeterminateGroup[] => {
-  const byEffect = new Map<string, RankedOperation[]>()
-  for (const operation of operations) {
-    if (operation.responseRank !== Number.POSITIVE_INFINITY) continue
-    const group = byEffect.get(operation.transition.effectId)
-    if (group) group.push(operation)
-    else byEffect.set(operation.transition.effectId, [operation])
-  }
+  const indeterminate = operations.filter(({ responseRank }) => responseRank === Number.POSITIVE_INFINITY)
+  const byEffect = groupBy(indeterminate, ({ transition }) => transition.effectId)
   return [...byEffect.values()].map(group => ({
-    transition: (group[0] as RankedOperation).transition,
+    transition: group[0].transition,
     invocationRanks: group.map(operation => operation.invocationRank),
     operations: group,
   }))

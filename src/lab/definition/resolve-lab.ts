@@ -1,25 +1,72 @@
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import { msToUs } from '../../kernel/time.ts'
 import type { LabNames, NodeNames } from '../language/lab-names.ts'
+import { findPathToPrototypeKey, reservedNameMessage } from '../language/reserved-name.ts'
 import { parseScript } from '../language/script-text.ts'
 import { panelDataSourcesOf, panelDefinitionsOf } from '../panels/resolve-panels.ts'
 import { labDefaults } from './defaults.ts'
-import type { Knob, Lab, LabKeyBinding, ProtocolRegistry } from './lab.ts'
-import { LabError, withLabErrorPath } from './lab-error.ts'
+import type { Knob, Lab, LabKeyBinding, ProtocolRegistry, Workload } from './lab.ts'
+import { type DefinitionPath, LabError, withLabErrorPath } from './lab-error.ts'
 import { labHash } from './lab-hash.ts'
-import type { LabDefinition } from './lab-schema.ts'
+import type { LabDefinition, WorkloadDefinition } from './lab-schema.ts'
 import { resolvePrices } from './price.ts'
-import { rejectReservedNames } from './reject-reserved-names.ts'
 import { resolveCharts, resolveTradeoffChart } from './resolve-charts.ts'
 import { resolveDeadlines } from './resolve-deadlines.ts'
 import { resolveKnobs } from './resolve-knobs.ts'
 import { resolveMapPositions, resolveZones } from './resolve-map.ts'
 import { resolveNetwork } from './resolve-network.ts'
-import { parseStaticNodeSet, requireNode, resolveNodeNames, resolveNodes } from './resolve-nodes.ts'
+import {
+  parseStaticNodeSet,
+  parseStaticNodeSets,
+  requireNode,
+  resolveNodeNames,
+  resolveNodes,
+} from './resolve-nodes.ts'
 import { resolvePuzzle } from './resolve-puzzle.ts'
 import { resolveRoles } from './resolve-roles.ts'
 import { resolvePredictionsGoalsAndClaims } from './resolve-tasks.ts'
-import { resolveWorkloads } from './resolve-workloads.ts'
+
+const loadOf = ({ ratePerS, every, thinkMs }: WorkloadDefinition): Workload['load'] =>
+  ratePerS === undefined
+    ? { type: 'closed', thinkMs: thinkMs ?? 0 }
+    : { type: 'open', ratePerS, even: every === 'even' }
+
+const resolveWorkloads = (definition: LabDefinition, names: NodeNames): readonly Workload[] =>
+  Object.entries(definition.workloads ?? {}).map(([name, workload]): Workload => {
+    const path = ['workloads', name, 'clients']
+    const clients = parseStaticNodeSets(workload.clients, names, path)
+    const server = clients.find(id => names.servers.includes(id))
+    if (server !== undefined)
+      throw new LabError(path, `${server} is a server; name a client, or give its role "kind: client".`)
+    return {
+      name,
+      clients,
+      load: loadOf(workload),
+      mix: Object.entries(workload.mix).map(([kind, weight]) => ({ kind: kind as keyof typeof workload.mix, weight })),
+      keys: workload.keys,
+      startUs: Math.round((workload.startMs ?? 0) * 1000),
+      endUs: workload.endMs === undefined ? Number.MAX_SAFE_INTEGER : msToUs(workload.endMs),
+      maxOperationsPerClient: workload.count ?? Number.MAX_SAFE_INTEGER,
+    }
+  })
+
+const rejectReservedName = (name: string, path: DefinitionPath): void => {
+  if (name in Object.prototype) throw new LabError(path, reservedNameMessage(name))
+}
+
+/**
+ * Rejects a key `__proto__` anywhere, and a node, role, knob or goal with a name such as `constructor`. Plain objects
+ * can therefore be indexed directly by those four kinds of name. Any other name needs `lookup`.
+ */
+const rejectReservedNames = (definition: LabDefinition): void => {
+  const path = findPathToPrototypeKey(definition)
+  if (path !== null) throw new LabError(path, reservedNameMessage())
+  for (const list of Object.keys(definition.nodes))
+    for (const name of list.split(',')) rejectReservedName(name.trim(), ['nodes', list])
+  for (const part of ['roles', 'knobs'] as const)
+    for (const name of Object.keys(definition[part] ?? {})) rejectReservedName(name, [part, name])
+  for (const [index, { id }] of (definition.goals ?? []).entries()) rejectReservedName(id, ['goals', index, 'id'])
+}
 
 const resolveKeys = (definition: LabDefinition, names: LabNames): readonly LabKeyBinding[] =>
   Object.entries(definition.keys ?? {}).map(([letter, key]) => {

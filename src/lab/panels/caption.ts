@@ -3,6 +3,7 @@ import type { DefinitionPath } from '../definition/lab-error.ts'
 import type { LiveLabelDefinition } from '../definition/panels/live-label-schema.ts'
 import type { RunView } from '../run/run-view.ts'
 import type { PanelPageContext } from './data-source.ts'
+import { BLANK } from './label.ts'
 import { compileLiveLabel } from './live-label.ts'
 import type { TextShape } from './shapes/text.ts'
 
@@ -15,4 +16,15 @@ export const compileCaption = (
   if (definition === undefined) return () => []
   const label = compileLiveLabel(definition, lab, [...path, 'caption'])
   return (run, pageContext) => [{ kind: 'text', lines: [[label(run, pageContext) ?? { text: ' ' }]] }]
+}
+
+/** A line for each note, which stays blank while the note has no text to show. */
+export const compileNotes = (
+  definitions: readonly LiveLabelDefinition[] | undefined,
+  lab: Lab,
+  path: DefinitionPath,
+): ((run: RunView, pageContext: PanelPageContext) => readonly TextShape[]) => {
+  if (!definitions?.length) return () => []
+  const notes = definitions.map((note, index) => compileLiveLabel(note, lab, [...path, 'notes', index]))
+  return (run, pageContext) => [{ kind: 'text', lines: notes.map(note => [note(run, pageContext) ?? BLANK]) }]
 }

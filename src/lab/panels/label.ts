@@ -13,6 +13,8 @@ export interface TintedLabel {
   readonly tint?: Tint | undefined
 }
 
+export const BLANK: TintedLabel = { text: '' }
+
 /**
  * For something that has just vanished, such as an overwritten value. The bars show that in terminals that cannot
  * strike text through, and become `~` in ASCII.

@@ -178,19 +178,3 @@ export const evaluateMeasure = (
   context: MeasureContext,
 ): number | null =>
   computeStatistic(samplesOfMeasure(expression, history, counters, context), selectedStatisticOf(expression))
-
-/** The bins have equal width, and reach from the smallest value to the largest. */
-export const countValuesInBins = (
-  values: readonly number[],
-  bins: number,
-): readonly { readonly from: number; readonly to: number; readonly count: number }[] => {
-  if (values.length === 0) return []
-  const min = values.reduce((a, b) => Math.min(a, b))
-  const width = (values.reduce((a, b) => Math.max(a, b)) - min) / bins || 1
-  const counts = new Array<number>(bins).fill(0)
-  for (const value of values) {
-    const bin = Math.min(bins - 1, Math.floor((value - min) / width))
-    counts[bin] = (counts[bin] ?? 0) + 1
-  }
-  return counts.map((count, bin) => ({ from: min + bin * width, to: min + (bin + 1) * width, count }))
-}

@@ -1,5 +1,4 @@
 import type { Finding, FindingName } from '../../check/finding.ts'
-import { type OperationTally, tallyOperations } from '../../check/findings/operation-tally.ts'
 import type { ConsistencyModelName, ConsistencyVerdict } from '../../check/verdict.ts'
 import type { NodeDetails } from '../../kernel/details.ts'
 import type { NodeId } from '../../kernel/ids.ts'
@@ -7,7 +6,7 @@ import { copyJson } from '../../kernel/json.ts'
 import type { History } from '../../kernel/operation.ts'
 import { msToUs } from '../../kernel/time.ts'
 import type { NodeStatus, TraceEvent } from '../../kernel/trace.ts'
-import type { NodeView } from '../../kernel/view.ts'
+import type { Fact, NodeView } from '../../kernel/view.ts'
 import { compileSpec } from '../../sim/compiled-spec.ts'
 import {
   countUndeliveredMessages,
@@ -161,6 +160,13 @@ export class RunView implements ConditionContext {
     this.run.viewCache.set(node, view)
     return view
   }
+  /** The node's options as they are now, which a knob may have changed. Defaults are not filled in. */
+  config(node: NodeId): object {
+    return Object(this.world.nodes[node]?.config ?? this.spec.nodes.find(({ id }) => id === node)?.config)
+  }
+  fact(node: NodeId, label: string): Fact | undefined {
+    return this.view(node).facts.find(fact => fact.label === label)
+  }
   /** Protocol-specific data for panels, such as a Raft log, beyond the generic `view`. Empty if the node is down. */
   details(node: NodeId): NodeDetails {
     const state = this.world.nodes[node]?.state
@@ -210,6 +216,10 @@ export class RunView implements ConditionContext {
   isCut(from: NodeId, to: NodeId): boolean {
     return isLinkCut(this.run.world, from, to)
   }
+  /** Whether all links between the nodes before `index` and the rest are cut both ways. */
+  isSplitAt(nodes: readonly NodeId[], index: number): boolean {
+    return nodes.slice(0, index).every(a => nodes.slice(index).every(b => this.isCut(a, b) && this.isCut(b, a)))
+  }
   // Whether anything is wrong with a node or the network now, such as a crash, a changed clock or a cut or slow link.
   get faulty(): boolean {
     // Do not cache the answer at time 0, while nodes are still starting. A node that is down counts as faulty only
@@ -249,9 +259,6 @@ export class RunView implements ConditionContext {
       .flatMap(({ name }) => this.findingsOf(name))
       .sort((a, b) => a.atUs - b.atUs || a.atIndex - b.atIndex)
     return this.#cache.findings
-  }
-  get operationTally(): OperationTally {
-    return tallyOperations(this.history, this.findings)
   }
   get contacts(): Story['contacts'] {
     return this.run.story.contacts

@@ -7,12 +7,7 @@ export interface Counterfactual {
   /** The run without the command, played up to the same simulated time as the original. */
   readonly without: LabSession
   /** Ignores the events that the command itself produced. Null if the runs have not differed so far. */
-  readonly divergence: {
-    readonly atUs: number
-    /** Either index is null if its run has no more events. */
-    readonly originalEventIndex: number | null
-    readonly counterfactualEventIndex: number | null
-  } | null
+  readonly divergesAtUs: number | null
 }
 
 /** Leaves out event indexes, including a message's `sentAt`, because the command's own events shift them. */
@@ -47,10 +42,7 @@ export const counterfactualWithoutCommand = (session: LabSession, commandIndex: 
     const [left, right] = [traceWith[k], traceWithout[k]]
     if (comparisonKey(left) === comparisonKey(right)) continue
     const atUs = Math.min(left?.atUs ?? Number.MAX_SAFE_INTEGER, right?.atUs ?? Number.MAX_SAFE_INTEGER)
-    return {
-      without,
-      divergence: { atUs, originalEventIndex: left?.index ?? null, counterfactualEventIndex: right?.index ?? null },
-    }
+    return { without, divergesAtUs: atUs }
   }
-  return { without, divergence: null }
+  return { without, divergesAtUs: null }
 }

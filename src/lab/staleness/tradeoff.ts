@@ -5,13 +5,38 @@ import { quorumOptions } from '../../protocols/quorum/config.ts'
 import { quorumStore } from '../../protocols/quorum/quorum.ts'
 import { replicasOfKey } from '../../protocols/quorum/state.ts'
 import { distributionQuantileMs } from '../../sim/distribution.ts'
-import type { SimSpec } from '../../sim/spec.ts'
+import type { DurationDistributionMs, SimSpec } from '../../sim/spec.ts'
 import type { Lab, TradeoffChartSetup } from '../definition/lab.ts'
 import { buildSimSpec, linkSpecOf } from '../definition/lab-spec.ts'
 import type { KnobSettings } from '../language/knob-text.ts'
 import { fractionAtMost, histogramQuantileMs } from './histogram.ts'
-import { runStalenessTrials } from './wars.ts'
-import { warsModelOfLab } from './wars-model-of-lab.ts'
+import { runStalenessTrials, type WarsLatencies, type WarsModel } from './wars.ts'
+
+/** Either coordinator may also be a replica. */
+interface StalenessTrialCoordinators {
+  readonly writeCoordinator: NodeId
+  readonly readCoordinator: NodeId
+}
+
+export const warsModelOfLab = (
+  spec: SimSpec,
+  replicas: readonly NodeId[],
+  { writeCoordinator, readCoordinator }: StalenessTrialCoordinators,
+  { r, w }: Pick<WarsModel, 'r' | 'w'>,
+): WarsModel => {
+  const latencyOf = (from: NodeId, to: NodeId): DurationDistributionMs =>
+    from === to ? 0 : linkSpecOf(spec, from, to).latencyMs
+  const latencies = replicas.map(
+    (replica): WarsLatencies => ({
+      write: latencyOf(writeCoordinator, replica),
+      acknowledgement: latencyOf(replica, writeCoordinator),
+      read: latencyOf(readCoordinator, replica),
+      response: latencyOf(replica, readCoordinator),
+    }),
+  )
+  // The links' latencies already include any distance between data centres, so none is added.
+  return { replicas: latencies, r, w, interDataCentreMs: 0 }
+}
 
 export interface TradeoffChartPoint {
   /** As it is written in the knob settings. */

@@ -1,6 +1,6 @@
 import type { Finding } from '../../check/finding.ts'
 import { formatNodeId } from '../../check/format.ts'
-import type { NodeId } from '../../kernel/ids.ts'
+import { messageId, type NodeId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { isLinkCut } from '../../sim/simulator.ts'
 import { labKeyBindingOf } from '../definition/key-press.ts'
@@ -12,9 +12,15 @@ import { DEFAULT_SENTENCE_TEMPLATES } from './default-sentences.ts'
 import { describeCommand } from './describe-command.ts'
 import { requestTemplate } from './event-entries.ts'
 import { narrateEvent } from './narrate-event.ts'
-import { withNetworkChange, withNewContacts } from './network-change.ts'
 import { formatSentence, toPlaceholderValues } from './sentence.ts'
-import { NO_CUT_LINKS, type Story, type StoryContext, type StoryLine, withActionEntry } from './story.ts'
+import {
+  appendToStoryList,
+  NO_CUT_LINKS,
+  type Story,
+  type StoryContext,
+  type StoryLine,
+  withActionEntry,
+} from './story.ts'
 import { storyLinesWithFindings } from './story-lines.ts'
 
 const HEALED = 'The network is repaired'
@@ -102,12 +108,35 @@ const narrateDelayedFault = (
   return withActionEntry(story, text, { atUs, index })
 }
 
+/** `world` is the state after the event. Returns the same story if no link or node is affected. */
+const withNetworkChange = (story: Story, { atUs, cause, effects }: TraceEvent, world: RunState['world']): Story => {
+  const links = cause.type === 'act' ? cause.links : []
+  const before = story.network.at(-1)
+  let statuses = before?.statuses
+  for (const effect of effects) if (effect.type === 'status') statuses = { ...statuses, [effect.node]: effect.status }
+  if (links.length === 0 && statuses === before?.statuses) return story
+  const cuts = new Set(before?.cuts)
+  for (const [from, to] of links) {
+    if (isLinkCut(world, from, to)) cuts.add(`${from}>${to}`)
+    else cuts.delete(`${from}>${to}`)
+  }
+  return { ...story, network: appendToStoryList(story.network, { atUs, cuts, statuses }) }
+}
+
+const withNewContacts = (story: Story, { effects }: TraceEvent): Story => {
+  let { contacts } = story
+  for (const effect of effects) {
+    if (effect.type !== 'sent' && effect.type !== 'lost') continue
+    const { id, from, to } = effect.message
+    if (id === messageId(from, to, 1)) contacts = [...contacts, { from, to }]
+  }
+  return contacts === story.contacts ? story : { ...story, contacts }
+}
+
 export const storyAfterEvent = (run: RunState, event: TraceEvent): Story => {
   const withFaultSentence = narrateDelayedFault(run, event)
   const withAllSentences = narrateEvent(withFaultSentence, event, storyContextOf(run.constants, run.world.history))
-  return withNetworkChange(withNewContacts(withAllSentences, event), event, (from, to) =>
-    isLinkCut(run.world, from, to),
-  )
+  return withNetworkChange(withNewContacts(withAllSentences, event), event, run.world)
 }
 
 /** The screen asks for the lines on every frame. The key is `constants`, because all copies of a run share it. */

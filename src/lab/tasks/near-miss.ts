@@ -3,10 +3,7 @@ import type { Goal } from '../definition/tasks.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import { runUntilGoalOrEnd } from '../run/run-lab.ts'
 import type { LabSession } from '../session/session.ts'
-import { commandsOfKeyPresses, type TimedLabKeyPress, timedKeyPressesIn } from './puzzle.ts'
-
-/** Each press advances the clock by 1 µs, so presses that were lined up are not quite simultaneous. */
-const SIMULTANEOUS_US = 100
+import { commandsOfKeyPresses, SIMULTANEOUS_US, type TimedLabKeyPress, timedKeyPressesIn } from './puzzle.ts'
 
 /** Vaguer than any reason that the goal's author has given. */
 export const WRONG_MOMENT = 'Those are the right moves, but one came at the wrong moment.'

@@ -45,7 +45,7 @@ export const firstScenarioFailure = (
 }
 
 /** Even presses during a pause are not quite simultaneous, because each advances the clock by 1 µs. */
-const SIMULTANEOUS_US = 100
+export const SIMULTANEOUS_US = 100
 
 /**
  * The author's explanation of the wrong attempt that `moves` repeat. Attempts are matched by their settings and keys,

@@ -47,6 +47,7 @@ import {
   compressedHoursSinceStart,
   formatLocalDayAndHour,
   isLocalHourBetween,
+  modulo,
   US_PER_COMPRESSED_HOUR,
 } from './local-time.ts'
 import { type AdministrativeDomainMessage, describeAdministrativeDomainMessage } from './messages.ts'
@@ -83,12 +84,7 @@ const workOnTickets = ({ memory }: AdministrativeDomainState, now: number, out: 
 }
 
 const scheduleNextHour = (now: number, out: AdministrativeDomainOutbox): void =>
-  out.setTimer(
-    'hour',
-    usToTimerRange(
-      US_PER_COMPRESSED_HOUR - (((now % US_PER_COMPRESSED_HOUR) + US_PER_COMPRESSED_HOUR) % US_PER_COMPRESSED_HOUR),
-    ),
-  )
+  out.setTimer('hour', usToTimerRange(US_PER_COMPRESSED_HOUR - modulo(now, US_PER_COMPRESSED_HOUR)))
 
 const on = (
   state: AdministrativeDomainState,

@@ -10,7 +10,7 @@ export const compressedHoursSinceStart = (nowUs: number): number => nowUs / US_P
 export const localTimeInCompressedHours = (utcOffsetH: number, nowUs: number): number =>
   compressedHoursSinceStart(nowUs) + utcOffsetH
 
-const modulo = (value: number, divisor: number): number => ((value % divisor) + divisor) % divisor
+export const modulo = (value: number, divisor: number): number => ((value % divisor) + divisor) % divisor
 
 /** Whether the local time of day is in [`fromH`, `toH`). The range may wrap around midnight. */
 export const isLocalHourBetween = (utcOffsetH: number, nowUs: number, fromH: number, toH: number): boolean => {

@@ -30,6 +30,7 @@ import { sum } from '../../kernel/sum.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, enumOption, nodeListOption, numberOption } from '../options.ts'
+import { attemptIdOf } from '../shared/admission-record.ts'
 import { type Call, type CallReply, clientRequestToCall } from '../shared/call.ts'
 import { describeCallOrReply } from '../shared/call-message.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
@@ -108,8 +109,6 @@ const increment = (counts: Counts, server: NodeId): void => {
   counts[server] = (lookup(counts, server) ?? 0) + 1
 }
 
-const attemptOf = ({ op, attempt }: Call | CallReply): string => `${op}/${attempt}`
-
 const keysOf = ({ kind, key, input }: Call): readonly string[] =>
   kind === 'txn' && Array.isArray(input) && input.length > 0 ? input.map(step => String(step?.key)) : [key]
 
@@ -144,9 +143,9 @@ const route = ({ disk, memory }: State, { from, call }: ClientCall, out: Out): v
     out.sync()
   }
   increment(memory.requests, server)
-  memory.open[attemptOf(call)] = { from, call }
+  memory.open[attemptIdOf(call)] = { from, call }
   out.send(server, call)
-  out.setTimer(`timeout:${attemptOf(call)}`, msToTimerRange(memory.config.timeoutMs))
+  out.setTimer(`timeout:${attemptIdOf(call)}`, msToTimerRange(memory.config.timeoutMs))
 }
 
 const createTask = (server: NodeId, op: RequestId, kind: 'read' | 'write', key: string, input: Json = null): Task => ({
@@ -272,12 +271,12 @@ const advance = (state: State, out: Out): boolean => {
 const receiveReply = ({ disk, memory }: State, reply: CallReply, out: Out): void => {
   const { result } = reply
   const task = disk.move?.tasks.find(({ call, result }) => call.op === reply.op && result === undefined)
-  const open = lookup(memory.open, attemptOf(reply))
+  const open = lookup(memory.open, attemptIdOf(reply))
   const call = (task ?? open)?.call
   if (call !== undefined && result.outcome === 'redirect' && result.to !== null) out.send(result.to, call)
   else if (open !== undefined) {
-    delete memory.open[attemptOf(reply)]
-    out.cancelTimer(`timeout:${attemptOf(reply)}`)
+    delete memory.open[attemptIdOf(reply)]
+    out.cancelTimer(`timeout:${attemptIdOf(reply)}`)
     replyToCall(memory.self, out, open.from, reply, result)
   } else if (task !== undefined && result.outcome === 'ok') task.result = freezeJson(result.output)
   // An old copy is never read again, so a store that refuses to delete it need not hold up the move.
@@ -293,7 +292,7 @@ const on = (state: State, event: NodeEvent<Call | CallReply, Timer, Config>, out
     const { from, message } = event
     if (message.t === 'answer') receiveReply(state, message, out)
     // A copy of an open call is dropped, which also ends a loop between routers.
-    else if (message.t === 'call' && !Object.hasOwn(memory.open, attemptOf(message)))
+    else if (message.t === 'call' && !Object.hasOwn(memory.open, attemptIdOf(message)))
       route(state, { from, call: message }, out)
   } else if (event.type === 'timer') {
     if (event.timer === 'repeat') sendTasks(state, out)

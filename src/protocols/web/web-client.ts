@@ -16,7 +16,7 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { textOf } from '../../kernel/json.ts'
-import type { ClientRequest, OperationCompletion } from '../../kernel/operation.ts'
+import { type ClientRequest, isRead, type OperationCompletion } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, enumOption, nodeListOption, numberOption } from '../options.ts'
@@ -107,17 +107,17 @@ const acceptedEncodings = ({ charset, negotiates }: WebClientConfig): readonly T
 
 const requestFor = ({ memory }: WebClientState, { request, charset }: PendingRequest): HttpRequest => {
   const { config } = memory
-  const { id: op, kind, key, input } = request
-  const isRead = kind === 'get' || kind === 'read'
+  const { id: op, key, input } = request
+  const isGet = isRead(request)
   return {
     is: 'request',
     op,
-    method: isRead ? 'GET' : 'PUT',
+    method: isGet ? 'GET' : 'PUT',
     key,
-    body: isRead ? null : encodeText(textOf(input ?? ''), charset),
-    charset: config.declares && !isRead ? charset : null,
+    body: isGet ? null : encodeText(textOf(input ?? ''), charset),
+    charset: config.declares && !isGet ? charset : null,
     accepts: config.declares ? acceptedEncodings(config) : null,
-    newField: !isRead && config.newField,
+    newField: !isGet && config.newField,
   }
 }
 

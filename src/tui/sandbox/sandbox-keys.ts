@@ -90,11 +90,11 @@ const leaveOutCommand = (state: SandboxState, index: number): SandboxTransition 
   const original = originalRunOf(state)
   const command = original.session.commands[index]
   if (command === undefined) return { state, notice: 'There is no fault to leave out yet.' }
-  const { without, divergence } = counterfactualWithoutCommand(original.session, index)
+  const { without, divergesAtUs } = counterfactualWithoutCommand(original.session, index)
   const divergenceText =
-    divergence === null
+    divergesAtUs === null
       ? 'It makes no difference so far.'
-      : `The runs diverge at ${formatUsAsSeconds(divergence.atUs)} s.`
+      : `The runs diverge at ${formatUsAsSeconds(divergesAtUs)} s.`
   const run = pauseStageRun({ ...original, session: without, story: without.story })
   const notice = `Without "${describeCommandOrKeyPress(original.session.lab, command.do)}". ${divergenceText} v goes back, ↑ ↓ leave out another.`
   return change(state, { selection: null, counterfactual: { index, original }, run }, notice)

@@ -3,11 +3,8 @@ import { allDetectors } from '../../../src/check/findings/detectors.ts'
 import { disagreementDetector } from '../../../src/check/findings/disagreement.ts'
 import { convergedDetector, divergedDetector } from '../../../src/check/findings/diverged.ts'
 import { falseSuspicionDetector } from '../../../src/check/findings/false-suspicion.ts'
-import { tallyOperations } from '../../../src/check/findings/operation-tally.ts'
 import { refusedAtLiveNodeDetector } from '../../../src/check/findings/refused-at-live-node.ts'
-import { convergenceOf } from '../../../src/check/findings/replica-convergence.ts'
 import { splitBrainDetector } from '../../../src/check/findings/split-brain.ts'
-import { staleReadDetector } from '../../../src/check/findings/stale-read.ts'
 import { twoLeadersDetector } from '../../../src/check/findings/two-leaders.ts'
 import { nodeId } from '../../../src/kernel/ids.ts'
 import { Play } from './play.ts'
@@ -159,13 +156,6 @@ describe('diverged and converged', () => {
     calm.applied(1, 'n1', calm.invoke(0, 'alice', 'write', 1), null, 1).tick(2)
     expect(calm.found).toEqual([])
   })
-
-  test('convergence over the views says which keys differ', () => {
-    const { play, b } = parted(divergedDetector)
-    expect(convergenceOf(play.scene)).toEqual({ converged: false, differing: ['x'] })
-    play.applied(10, 'n1', b, null, 'B').inFlight(0)
-    expect(convergenceOf(play.scene)).toEqual({ converged: true, differing: [] })
-  })
 })
 
 describe('refused-at-live-node', () => {
@@ -245,22 +235,6 @@ describe('false-suspicion', () => {
 test('the table has a definition for every name, once', () => {
   expect(new Set(allDetectors.map(detector => detector.name)).size).toBe(16)
   for (const { definition } of allDetectors) expect(definition).toMatch(/^[A-Z].{40,}\.$/)
-})
-
-test('the scoreboard counts operations', () => {
-  const play = new Play(staleReadDetector)
-  play.done(0, 10, 'alice', 'write', 1)
-  play.done(20, 30, 'alice', 'write', 2)
-  play.done(40, 50, 'bob', 'read', 1)
-  play.complete(70, play.invoke(60, 'bob', 'write', 3), 'unknown')
-  expect(tallyOperations(play.scene.history, play.found)).toEqual({
-    ackedAndKept: 2,
-    ackedAndLost: 0,
-    unackedButKept: 0,
-    staleReads: 1,
-    refusedAtLiveNode: 0,
-    dirtyReads: 0,
-  })
 })
 
 describe('disagreement', () => {

@@ -5,7 +5,6 @@ import type { NodeView } from '../../../src/kernel/view.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import {
   computeStatistic,
-  countValuesInBins,
   evaluateMeasure,
   samplesOfMeasure,
   stalenessOfReadsMs,
@@ -45,14 +44,6 @@ describe('statistics', () => {
   it('have nothing to say of nothing, but that it is none', () => {
     expect(computeStatistic([], 'count')).toBe(0)
     expect(computeStatistic([], 'p99')).toBeNull()
-  })
-
-  it('count every value in a histogram once', () => {
-    expect(countValuesInBins([1, 2, 2, 3, 5], 2)).toEqual([
-      { from: 1, to: 3, count: 3 },
-      { from: 3, to: 5, count: 2 },
-    ])
-    expect(countValuesInBins([7, 7], 3).reduce((sum, bin) => sum + bin.count, 0)).toBe(2)
   })
 })
 

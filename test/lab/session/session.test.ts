@@ -233,8 +233,8 @@ describe('the same run without a fault', () => {
   it('is the same until the fault shows, and draws the same for links that it does not touch', () => {
     const script = parseScript('w@700 crash(n5)@1000 w@1500')
     const session = LabSession.create(raftLab, { seed: 5, commands: script }).advanceTo(2_000_000)
-    const { without, divergence } = counterfactualWithoutCommand(session, 1)
-    expect(divergence?.atUs).toBeGreaterThanOrEqual(1_000_000)
+    const { without, divergesAtUs } = counterfactualWithoutCommand(session, 1)
+    expect(divergesAtUs).toBeGreaterThanOrEqual(1_000_000)
     expect(without.history.map(op => op.outcome)).toEqual(['ok', 'ok'])
     const arrivals = (one: LabSession) =>
       new Map(
@@ -254,7 +254,7 @@ describe('the same run without a fault', () => {
     const session = LabSession.create(quietLab, { commands: parseScript('w@100 restart(store)@200') }).advanceTo(
       1_000_000,
     )
-    expect(counterfactualWithoutCommand(session, 1).divergence).toBeNull()
+    expect(counterfactualWithoutCommand(session, 1).divergesAtUs).toBeNull()
   })
 })
 

@@ -6,9 +6,9 @@ import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { runLab } from '../../../src/lab/run/run-lab.ts'
 import { wilsonInterval } from '../../../src/lab/run/wilson-interval.ts'
+import { warsModelOfLab } from '../../../src/lab/staleness/tradeoff.ts'
 import { stalenessReport } from '../../../src/lab/staleness/trials.ts'
 import { runStalenessTrials } from '../../../src/lab/staleness/wars.ts'
-import { warsModelOfLab } from '../../../src/lab/staleness/wars-model-of-lab.ts'
 import { protocolsByName } from '../../../src/protocols/registry.ts'
 
 const RUNS = 300

@@ -108,7 +108,7 @@ describe('a reply that a write has overtaken', () => {
         },
         { protocol: 'server' },
       )
-      return seeds(8).reduce((sum, seed) => sum + play(lab, script, seed).operationTally.staleReads, 0)
+      return seeds(8).reduce((sum, seed) => sum + play(lab, script, seed).findingsOf('stale-read').length, 0)
     }
     expect(staleReads({}, {})).toBeGreaterThan(0)
     for (const coalesce of [false, true])

@@ -11,7 +11,7 @@ import type { RunView } from '../../run/run-view.ts'
 import { compileCaption } from '../caption.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
 import { formatDurationUs } from '../format-quantity.ts'
-import { struckLabel, type TintedLabel } from '../label.ts'
+import { BLANK, struckLabel, type TintedLabel } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
 import type { GaugesShape } from '../shapes/gauges.ts'
@@ -23,19 +23,17 @@ type Tally = Counts & { readonly values: readonly string[] }
 type Tallies = { readonly [server: string]: Tally }
 
 const NONE: Tally = { served: 0, lost: 0, longestQueue: 0, values: [] }
-const BLANK: TintedLabel = { text: '' }
 const MIN_DELAY_MS = 30
 
 const factOf = (run: RunView, server: NodeId, name: string | undefined): string | undefined =>
-  name === undefined ? undefined : run.view(server).facts.find(({ label }) => label === name)?.value
+  name === undefined ? undefined : run.fact(server, name)?.value
 
 const queueOf = (run: RunView, server: NodeId): number =>
   run.status(server) === 'down' ? 0 : Number.parseInt(factOf(run, server, FACT_LABELS.queue) ?? '0', 10)
 
 type NodeLists = { readonly backends?: readonly NodeId[]; readonly extras?: readonly NodeId[] }
 
-const currentOptions = ({ world, spec }: RunView, node: NodeId): NodeLists =>
-  (world.nodes[node]?.config ?? spec.nodes.find(({ id }) => id === node)?.config ?? {}) as NodeLists
+const currentOptions = (run: RunView, node: NodeId): NodeLists => run.config(node)
 
 const observe = (
   before: Tallies,

@@ -61,8 +61,7 @@ const readingUs = (node: NodeId, run: RunView): number => {
   return clock ? wallClockUs(clock, run.nowUs) + (run.view(node).clockCorrectionUs ?? 0) : run.nowUs
 }
 
-const uncertaintyMs = (node: NodeId, run: RunView): number =>
-  run.view(node).facts.find(({ label }) => label === 'uncertainty')?.amount ?? 0
+const uncertaintyMs = (node: NodeId, run: RunView): number => run.fact(node, 'uncertainty')?.amount ?? 0
 
 const clockOf = (node: NodeId, run: RunView, state: TintedLabel | undefined): RulerClock => {
   const errorMs = Math.round((readingUs(node, run) - run.nowUs) / 1000)

@@ -5,8 +5,9 @@ import { type DefinitionPath, LabError } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { parseStaticNodeSet } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
+import { compileNotes } from '../caption.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
-import { struckLabel, type TintedLabel } from '../label.ts'
+import { BLANK, struckLabel, type TintedLabel } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import type { ClusterMachine, Side, SiteMachine, StarMachine } from '../shapes/cluster.ts'
 import { formatStoredValue } from '../value-text.ts'
@@ -24,7 +25,6 @@ interface ClusterState {
 
 const MAX_MACHINES = 6
 const INITIAL_STATE: ClusterState = { lastValues: new Map(), earlierValues: new Map() }
-const BLANK: TintedLabel = { text: '' }
 
 const storedValue = (run: RunView, node: NodeId, key: string): { text: string; isCommitted: boolean } | undefined => {
   const { values, facts } = run.view(node)
@@ -73,10 +73,7 @@ const headOf = (run: RunView, node: NodeId): Pick<ClusterMachine, 'name' | 'fram
 }
 
 const sidesOf = (run: RunView, nodes: readonly NodeId[], enough: string | undefined): readonly Side[] => {
-  const isSeparated = (a: NodeId, b: NodeId): boolean => run.isCut(a, b) && run.isCut(b, a)
-  const starts = [...nodes.keys()].filter(index =>
-    nodes.slice(0, index).every(left => nodes.slice(index).every(right => isSeparated(left, right))),
-  )
+  const starts = [...nodes.keys()].filter(index => run.isSplitAt(nodes, index))
   const needsQuorum = nodes.some(node => run.details(node).log !== undefined)
   return starts.map((first, index) => {
     const members = nodes.slice(first, starts[index + 1])
@@ -121,7 +118,7 @@ const compileMachine = (definition: Definition, node: NodeId, site: string, lab:
 }
 
 export const createClusterDataSource: PanelDataSourceFactory<Definition, ClusterState> = (definition, lab, path) => {
-  const { title, nodes, timers, keys = [], overwritten, above = {}, notes = [] } = definition
+  const { title, nodes, timers, keys = [], overwritten, above = {} } = definition
   const watchedKeys = overwritten ? [...keys, overwritten] : keys
   const machines = Object.entries(typeof nodes === 'string' ? { '': nodes } : nodes).flatMap(([site, text]) =>
     parseStaticNodeSet(text, lab.names, [...path, 'nodes']).map(node =>
@@ -137,7 +134,7 @@ export const createClusterDataSource: PanelDataSourceFactory<Definition, Cluster
   const aside = compileLiveLabel(definition.aside, lab, [...path, 'aside'])
   const centre = compileLiveLabel(definition.centre, lab, [...path, 'centre'])
   const quorum = compileLiveLabel(definition.quorum ?? 'a quorum', lab, [...path, 'quorum'])
-  const captions = notes.map((note, index) => compileLiveLabel(note, lab, [...path, 'notes', index]))
+  const notes = compileNotes(definition.notes, lab, path)
   return {
     observe: (state = INITIAL_STATE, event, run) => {
       const countdowns = timers ? countdownsAfterEvent(state.countdowns, event) : undefined
@@ -158,7 +155,6 @@ export const createClusterDataSource: PanelDataSourceFactory<Definition, Cluster
       const boxes = present.map(({ at }) => at(run, pageContext, state))
       const centreName = centre(run, pageContext)?.text
       const top = boxes.find(({ id }) => id === centreName)
-      const lines = captions.map(caption => [caption(run, pageContext) ?? { text: ' ' }])
       return {
         title,
         aside: aside(run, pageContext)?.text,
@@ -174,7 +170,7 @@ export const createClusterDataSource: PanelDataSourceFactory<Definition, Cluster
                   quorum(run, pageContext)?.text,
                 ),
               },
-          ...(lines.length > 0 ? [{ kind: 'text', lines } as const] : []),
+          ...notes(run, pageContext),
         ],
       }
     },

@@ -83,8 +83,7 @@ const markOf = (operation: Operation | undefined, { timers }: HerdState, nowUs: 
 }
 
 const roomOf = (run: RunView, server: NodeId): number | undefined => {
-  const config = run.world.nodes[server]?.config ?? run.spec.nodes.find(({ id }) => id === server)?.config
-  const { workers = 0, queueLimit = 0 } = (config ?? {}) as { workers?: number; queueLimit?: number }
+  const { workers = 0, queueLimit = 0 } = run.config(server) as { workers?: number; queueLimit?: number }
   return workers > 0 && queueLimit > 0 ? workers + queueLimit : undefined
 }
 

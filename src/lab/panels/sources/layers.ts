@@ -29,7 +29,7 @@ interface LayersState {
 const EMPTY: LayersState = { attempts: [] }
 
 const policyOf = (run: RunView, node: NodeId): { readonly retries?: number; readonly timeoutMs?: number } =>
-  Object(run.world.nodes[node]?.config ?? run.spec.nodes.find(({ id }) => id === node)?.config)
+  run.config(node)
 
 const withMessage = (
   attempts: readonly Attempt[],

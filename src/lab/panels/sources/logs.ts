@@ -78,11 +78,10 @@ export const raftLogViewsOf = (run: RunView, { colourOf }: PanelPageContext): re
     const { log } = run.status(node) === 'down' ? run.detailsAfterRestart(node) : run.details(node)
     return log === undefined ? [] : [{ ...log, node }]
   })
+  const nodes = logs.map(({ node }) => node)
   return logs.map((log, position) => {
     const { node } = log
-    const [above, below] = [logs.slice(0, position + 1), logs.slice(position + 1)]
-    const endsSide =
-      below.length > 0 && above.every(a => below.every(b => run.isCut(a.node, b.node) && run.isCut(b.node, a.node)))
+    const endsSide = position + 1 < nodes.length && run.isSplitAt(nodes, position + 1)
     const linkedPeerCount = logs.filter(peer => peer.node !== node && !run.isCut(node, peer.node)).length
     const isLinkedToMajority = linkedPeerCount + 1 > logs.length / 2
     const role = run.status(node) === 'up' ? run.view(node).role : run.status(node)

@@ -1,4 +1,7 @@
+import type { NodeId } from '../../../kernel/ids.ts'
+import { lookup } from '../../../kernel/lookup.ts'
 import { formatSuggestion } from '../../../kernel/suggestion.ts'
+import type { TraceEvent } from '../../../kernel/trace.ts'
 import type { Lab } from '../../definition/lab.ts'
 import { type DefinitionPath, LabError, withLabErrorPath } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
@@ -7,13 +10,61 @@ import { requireNode } from '../../definition/resolve-nodes.ts'
 import { parseCondition } from '../../language/condition-text.ts'
 import { conditionHolds } from '../../run/condition-holds.ts'
 import type { RunView } from '../../run/run-view.ts'
+import { compileNotes } from '../caption.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
-import type { TintedLabel } from '../label.ts'
+import { BLANK, struckLabel } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
-import type { PathArrow, PathShape } from '../shapes/path.ts'
-import { entryAfterEvent, entryLines } from './path-entry.ts'
+import type { PathArrow, PathLine, PathShape } from '../shapes/path.ts'
 import { latestRows, type MessageRows, observeMessages, pathRowsOf, slowLinksOf } from './path-messages.ts'
-import type { RememberedTtlEntry } from './ttl-entries.ts'
+import { type RememberedTtlEntry, timeLeftUs, ttlEntriesAfterEvent } from './ttl-entries.ts'
+
+const entryAfterEvent = (
+  before: RememberedTtlEntry | undefined,
+  node: NodeId,
+  key: string,
+  event: TraceEvent,
+  run: RunView,
+): RememberedTtlEntry | undefined => {
+  if (!('node' in event.cause) || event.cause.node !== node || run.status(node) === 'down') return before
+  return ttlEntriesAfterEvent(before ? [before] : [], node, event, run).find(({ name }) => name === key)
+}
+
+const leaseLines = (
+  node: NodeId,
+  key: string,
+  run: RunView,
+  nameOf: (node: NodeId) => string,
+): readonly PathLine[] | undefined => {
+  const leases = (run.details(node).fillLeases ?? []).filter(lease => lease.key === key)
+  const [first, ...others] = leases.filter(({ isRevoked }) => !isRevoked)
+  if (first === undefined) return leases.length > 0 ? [struckLabel('lease'), { text: 'revoked' }] : undefined
+  return others.length > 0
+    ? [{ text: `${others.length + 1}`, tint: 'highlight' }, { text: 'leases' }]
+    : [{ text: 'lease', tint: 'highlight' }, { text: `for ${nameOf(first.holder)}` }]
+}
+
+/** Two lines for a cache's box: the entry's value, and the rest of its TTL or what became of it; or else its lease. */
+const entryLines = (
+  entry: RememberedTtlEntry | undefined,
+  node: NodeId,
+  key: string,
+  run: RunView,
+  { colourOf }: PanelPageContext,
+  nameOf: (node: NodeId) => string,
+): readonly PathLine[] => {
+  if (run.world.nodes[node] !== undefined && run.status(node) === 'down')
+    return [{ text: 'down', tint: 'bad' }, { text: '' }]
+  const lease = entry?.status === 'present' ? undefined : leaseLines(node, key, run, nameOf)
+  if (lease !== undefined) return lease
+  if (entry?.value === undefined) return [{ text: 'empty', tint: 'dim' }, { text: '' }]
+  const text = lookup(run.lab.valueLabels, entry.value) ?? entry.value
+  if (entry.status === 'lost') return [struckLabel(text), { text: 'lost' }]
+  if (entry.status === 'removed') return [struckLabel(text), { text: entry.untilUs === null ? 'deleted' : 'expired' }]
+  const value: PathLine = { text, tint: colourOf(text) }
+  if (entry.untilUs === null) return [value, { text: 'no TTL' }]
+  const leftUs = Math.max(0, timeLeftUs(entry, node, run))
+  return [value, { text: `${Math.ceil(leftUs / 1e6)} s left`, share: Math.min(1, leftUs / entry.ttlUs) }]
+}
 
 type Definition = PanelDefinitionOf<'path'>
 
@@ -24,8 +75,6 @@ interface PathState {
 }
 
 const NOTHING_YET: PathState = { messages: [], entries: [] }
-
-const BLANK: TintedLabel = { text: '' }
 
 const compileArrow = (
   arrow: NonNullable<Definition['arrows']>[number][number],
@@ -54,7 +103,7 @@ export const createPathDataSource: PanelDataSourceFactory<Definition, PathState>
   const { title, lineNames = [], messageRows = 0 } = definition
   const names = definition.boxes.map(({ name }) => name)
   const aside = compileLiveLabel(definition.aside, lab, [...path, 'aside'])
-  const notes = (definition.notes ?? []).map((note, index) => compileLiveLabel(note, lab, [...path, 'notes', index]))
+  const notes = compileNotes(definition.notes, lab, path)
   const boxes = definition.boxes.map(({ name, lines, entry, marks, node: nodeName }, position) => {
     const boxPath = [...path, 'boxes', position]
     if (names.indexOf(name) < position) throw new LabError(boxPath, `two boxes are called "${name}"; rename one`)
@@ -109,11 +158,10 @@ export const createPathDataSource: PanelDataSourceFactory<Definition, PathState>
         ],
         slowLinks: slowLinksOf(boxes, run),
       }
-      const lines = notes.map(note => [note(run, pageContext) ?? BLANK])
       return {
         title,
         aside: aside(run, pageContext)?.text,
-        shapes: lines.length > 0 ? [shape, { kind: 'text', lines }] : [shape],
+        shapes: [shape, ...notes(run, pageContext)],
       }
     },
   }

@@ -148,9 +148,7 @@ const stepsShape = (scene: Scene, { key, title, noun }: NonNullable<Definition['
     const last = scene.steps.findLast(({ node }) => node === worker)
     return last && !endsWork(last) ? { text: `busy with ${labelOf(last.op, 'dim').text}`, tint: 'dim' } : undefined
   }
-  const { deduplicate } = Object(
-    run.world.nodes[store]?.config ?? run.spec.nodes.find(({ id }) => id === store)?.config,
-  )
+  const { deduplicate } = Object(run.config(store))
   const rows = [
     { label: { text: 'queue' }, chips: queue },
     ...lanes.map(({ node, label, chips }) => ({

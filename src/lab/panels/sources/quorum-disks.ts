@@ -9,7 +9,7 @@ import { requireNode } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { compileCaption } from '../caption.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
-import { struckLabel, type TintedLabel } from '../label.ts'
+import { BLANK, struckLabel, type TintedLabel } from '../label.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
 import type { MachineBox } from '../shapes/boxes.ts'
 import type { GridCell } from '../shapes/grid.ts'
@@ -41,7 +41,6 @@ interface Remark {
 const INITIAL_STATE: DisksState = { lastHeld: new Map(), heardUs: new Map(), restarts: new Map() }
 const REBOOTED: Status = { status: { text: 'rebooted', tint: 'plain' }, shortStatus: 'back' }
 const NEW_DISK: Status = { status: { text: 'new disk', tint: 'plain' }, shortStatus: 'wiped' }
-const BLANK: TintedLabel = { text: '' }
 
 const contentsOf = (run: RunView, node: NodeId, key: string): Contents => {
   const memory = run.details(node).quorum?.storedValue(key) ?? null
@@ -84,14 +83,11 @@ const valueLabel = (value: Json, { lab }: RunView, { colourOf }: PanelPageContex
   return { text, tint: value === null ? 'plain' : (colourOf(text) ?? 'cyan') }
 }
 
-const factOf = (run: RunView, node: NodeId, name: string): string | undefined =>
-  run.view(node).facts.find(({ label }) => label === name)?.value
-
 const statusOf = (run: RunView, node: NodeId, { restarts }: DisksState): Status | undefined => {
   if (run.status(node) !== 'up') return { status: { text: run.status(node), tint: 'bad' } }
   if (run.servers.length > 1 && run.servers.every(peer => peer === node || run.isCut(node, peer)))
     return { status: { text: 'cut off', tint: 'highlight' } }
-  if (factOf(run, node, 'copies first') !== undefined) return { status: { text: 'copying', tint: 'highlight' } }
+  if (run.fact(node, 'copies first') !== undefined) return { status: { text: 'copying', tint: 'highlight' } }
   return restarts.get(node)
 }
 
@@ -108,7 +104,7 @@ const partsOf = (
   })
 
 const silenceRemarks = (run: RunView, listener: NodeId, { heardUs }: DisksState): readonly Remark[] => {
-  const suspects = factOf(run, listener, 'suspects')?.split(' ') ?? []
+  const suspects = run.fact(listener, 'suspects')?.value.split(' ') ?? []
   const ofOthers =
     (labelOf: (node: NodeId) => TintedLabel): Remark['of'] =>
     node =>

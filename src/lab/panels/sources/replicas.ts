@@ -9,10 +9,10 @@ import { type DefinitionPath, LabError } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { parseStaticNodeSet, requireNode } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
-import { compileCaption } from '../caption.ts'
+import { compileCaption, compileNotes } from '../caption.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import { formatDurationUs } from '../format-quantity.ts'
-import { struckLabel, type TintedLabel } from '../label.ts'
+import { BLANK, struckLabel, type TintedLabel } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
 import type { ReplicaBox, RequestRow, Wire, WireMessage } from '../shapes/replicas.ts'
@@ -39,16 +39,13 @@ interface ReplicasState {
 
 const INITIAL_STATE: ReplicasState = { versions: {}, lost: [] }
 const LEADING_ROLES: readonly unknown[] = ['leader', 'primary']
-const BLANK: TintedLabel = { text: '' }
 const MESSAGE_WORDS: { readonly [purpose: string]: string } = { acknowledge: 'got it', repair: 'compare' }
 const REQUEST_WORDS: { readonly [purpose: string]: string } = { request: 'ask', reply: 'reply' }
 
 const isCut = (run: RunView, a: NodeId, b: NodeId): boolean => run.isCut(a, b) && run.isCut(b, a)
 
 const wallsOf = (run: RunView, nodes: readonly NodeId[]): readonly number[] =>
-  [...nodes.slice(1).keys()].filter(index =>
-    nodes.slice(0, index + 1).every(left => nodes.slice(index + 1).every(right => isCut(run, left, right))),
-  )
+  [...nodes.slice(1).keys()].filter(index => run.isSplitAt(nodes, index + 1))
 
 const stateAfterEvent = (
   before: ReplicasState,
@@ -148,8 +145,7 @@ const compileRequests = (
     const cells = columns.map(({ text }, at) => compileLiveLabel(text, lab, [...path, 'columns', at, 'text'], client))
     const option = kind === 'write' ? 'w' : 'r'
     const quorumSizeOf = (run: RunView, node: NodeId): number => {
-      const config = run.world.nodes[node]?.config ?? run.spec.nodes.find(({ id }) => id === node)?.config
-      return Number((config as { readonly r?: number; readonly w?: number } | undefined)?.[option] ?? 0)
+      return Number((run.config(node) as { readonly r?: number; readonly w?: number })[option] ?? 0)
     }
     return (run, pageContext) =>
       !run.clients.includes(client)
@@ -202,7 +198,7 @@ const compileBox = (
 }
 
 export const createReplicasDataSource: PanelDataSourceFactory<Definition, ReplicasState> = (definition, lab, path) => {
-  const { title, overwritten, roundTrips = false, above = {}, columns = [], notes = [] } = definition
+  const { title, overwritten, roundTrips = false, above = {}, columns = [] } = definition
   const nodes = parseStaticNodeSet(definition.nodes, lab.names, [...path, 'nodes'])
   if (nodes.length < 2 || nodes.length > 3) throw new LabError([...path, 'nodes'], 'name two or three replicas.')
   const stranger = Object.keys(above).find(name => !nodes.some(node => node === name))
@@ -210,7 +206,7 @@ export const createReplicasDataSource: PanelDataSourceFactory<Definition, Replic
     throw new LabError([...path, 'above', stranger], `"${stranger}" has no box; use one of ${nodes.join(', ')}.`)
   const aside = compileLiveLabel(definition.aside, lab, [...path, 'aside'])
   const caption = compileCaption(definition.caption, lab, path)
-  const noteLabels = notes.map((note, index) => compileLiveLabel(note, lab, [...path, 'notes', index]))
+  const notes = compileNotes(definition.notes, lab, path)
   const boxes = nodes.map(node => compileBox(definition, node, lab, path))
   const requests = compileRequests(definition, nodes, lab, path)
   return {
@@ -229,9 +225,7 @@ export const createReplicasDataSource: PanelDataSourceFactory<Definition, Replic
           headings: requests.length > 0 ? columns.map(({ heading }) => heading) : [],
         },
         ...caption(run, pageContext),
-        ...(notes.length > 0
-          ? [{ kind: 'text', lines: noteLabels.map(note => [note(run, pageContext) ?? { text: ' ' }]) } as const]
-          : []),
+        ...notes(run, pageContext),
       ],
     }),
   }

@@ -4,15 +4,15 @@ import { type DefinitionPath, LabError } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { parseStaticNodeSet } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
+import { compileNotes } from '../caption.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
-import type { TintedLabel } from '../label.ts'
+import { BLANK, type TintedLabel } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import type { GridCell, GridRow, GridShape } from '../shapes/grid.ts'
 
 type Definition = PanelDefinitionOf<'table'>
 type Evaluator<T> = (run: RunView, pageContext: PanelPageContext) => T | undefined
 
-const BLANK: TintedLabel = { text: '' }
 const DEFAULT_CELL_WIDTH = 8
 
 /** Square brackets, as in `[x=1]`, ask for a solid background, and a line break starts the cell's second line. */
@@ -76,7 +76,7 @@ export const createTableDataSource: PanelDataSourceFactory<Definition> = (defini
   const { title, corner, cellWidth = DEFAULT_CELL_WIDTH } = definition
   const aside = compileLiveLabel(definition.aside, lab, [...path, 'aside'])
   const columns = definition.columns.map((head, index) => compileLiveLabel(head, lab, [...path, 'columns', index]))
-  const notes = (definition.notes ?? []).map((note, index) => compileLiveLabel(note, lab, [...path, 'notes', index]))
+  const notes = compileNotes(definition.notes, lab, path)
   const frame = compileFrames(definition, lab, [...path, 'frames'])
   const rows = definition.rows.flatMap((row, index) => {
     const rowPath = [...path, 'rows', index]
@@ -98,11 +98,10 @@ export const createTableDataSource: PanelDataSourceFactory<Definition> = (defini
         rows: rows.flatMap(row => row(run, pageContext) ?? []),
         frame: frame(run, pageContext),
       }
-      const lines = notes.map(note => [note(run, pageContext) ?? BLANK])
       return {
         title,
         aside: aside(run, pageContext)?.text,
-        shapes: lines.length > 0 ? [grid, { kind: 'text', lines }] : [grid],
+        shapes: [grid, ...notes(run, pageContext)],
       }
     },
   }

@@ -11,9 +11,10 @@ import { parseCondition } from '../../language/condition-text.ts'
 import { conditionHolds } from '../../run/condition-holds.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { toPlaceholderValues } from '../../story/sentence.ts'
+import { compileNotes } from '../caption.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import { formatQuantity } from '../format-quantity.ts'
-import type { TintedLabel } from '../label.ts'
+import { BLANK, type TintedLabel } from '../label.ts'
 import { compileLiveLabel, type LiveLabel } from '../live-label.ts'
 import {
   idleStretches,
@@ -61,7 +62,6 @@ const MAX_SERIES_ENTRIES = 300
 const MIN_BAR_US = 10
 /** If the last change was at 2 s, the axis stops growing at 3 s, or idle time would squeeze the bars to the left. */
 const MAX_AXIS_STRETCH = 1.5
-const BLANK: TintedLabel = { text: '' }
 
 const append = (
   { entries, droppedCount, wasConditionTrue }: Series,
@@ -202,7 +202,7 @@ export const createTimelineDataSource: PanelDataSourceFactory<Definition, Series
     return { ...line, recorder }
   })
   const aside = compileLiveLabel(definition.aside, lab, [...path, 'aside'])
-  const notes = (definition.notes ?? []).map((note, index) => compileLiveLabel(note, lab, [...path, 'notes', index]))
+  const notes = compileNotes(definition.notes, lab, path)
   const presentRows = (run: RunView): readonly Row[] =>
     rows.filter(({ node }) => node === undefined || node in run.world.nodes)
   const observe = (
@@ -230,7 +230,6 @@ export const createTimelineDataSource: PanelDataSourceFactory<Definition, Series
       const startUs =
         definition.fromMs === undefined ? Math.min(pageContext.setupEndUs, run.nowUs) : definition.fromMs * 1000
       const axis = axisOf(definition, allSeries, startUs, run.nowUs)
-      const lines = notes.map(note => [note(run, pageContext) ?? BLANK])
       return {
         title: definition.title,
         aside: aside(run, pageContext)?.text,
@@ -249,7 +248,7 @@ export const createTimelineDataSource: PanelDataSourceFactory<Definition, Series
             isDense: definition.dense,
             omittedCount: sum([...allSeries.values()].map(({ droppedCount }) => droppedCount)),
           },
-          ...(lines.length > 0 ? [{ kind: 'text' as const, lines }] : []),
+          ...notes(run, pageContext),
         ],
       }
     },

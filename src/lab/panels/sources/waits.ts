@@ -4,8 +4,8 @@ import { FACT_LABELS } from '../../../kernel/trace-texts.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { requireNode } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
+import { compileNotes } from '../caption.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
-import { compileLiveLabel } from '../live-label.ts'
 import type { Wait, WaitsShape } from '../shapes/waits.ts'
 
 const MAX_WAITS = 500
@@ -29,11 +29,9 @@ export const createWaitsDataSource: PanelDataSourceFactory<PanelDefinitionOf<'wa
   path,
 ) => {
   const server = requireNode(definition.server, lab.nodes, [...path, 'server'])
-  const notes = (definition.notes ?? []).map((note, index) => compileLiveLabel(note, lab, [...path, 'notes', index]))
+  const notes = compileNotes(definition.notes, lab, path)
   const queueIn = (run: RunView): number =>
-    run.servers.includes(server)
-      ? (run.view(server).facts?.find(({ label }) => label === FACT_LABELS.queue)?.amount ?? 0)
-      : 0
+    run.servers.includes(server) ? (run.fact(server, FACT_LABELS.queue)?.amount ?? 0) : 0
   return {
     observe: (longest = 0, { cause }, run) =>
       cause.type === 'deliver' && cause.node === server ? Math.max(longest, queueIn(run)) : longest,
@@ -48,7 +46,7 @@ export const createWaitsDataSource: PanelDataSourceFactory<PanelDefinitionOf<'wa
         queue,
         longestQueue: Math.max(longest, queue),
       }
-      const lines = notes.map(note => [note(run, pageContext) ?? { text: '' }])
+      const lines = notes(run, pageContext).flatMap(shape => shape.lines)
       return { title: definition.title, shapes: [chart, { kind: 'text', lines }] }
     },
   }

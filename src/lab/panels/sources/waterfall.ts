@@ -8,10 +8,10 @@ import { matchesOperation, scanOperationSelector } from '../../language/operatio
 import { Scanner } from '../../language/scanner.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { displayNameOf } from '../../story/narrate-run.ts'
+import { compileNotes } from '../caption.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import { formatDurationUs, formatQuantity } from '../format-quantity.ts'
 import type { TintedLabel } from '../label.ts'
-import { compileLiveLabel } from '../live-label.ts'
 import { roundedUpTimeAxis, type SpanBar, type SpanRow, type TimeAxis } from '../shapes/spans.ts'
 import {
   createDistributedTrace,
@@ -232,7 +232,7 @@ export const createWaterfallDataSource: PanelDataSourceFactory<Definition, reado
   const clients = parseStaticNodeSet(clientsPartOf(selectorText), lab.names, [...path, 'of'])
   requireClients(clients, lab, [...path, 'of'])
   const selector = withLabErrorPath([...path, 'of'], () => scanOperationSelector(new Scanner(selectorText)))
-  const notes = (definition.notes ?? []).map((note, index) => compileLiveLabel(note, lab, [...path, 'notes', index]))
+  const notes = compileNotes(definition.notes, lab, path)
   return {
     observe: (before, event, run) => {
       const { cause, atUs } = event
@@ -278,7 +278,7 @@ export const createWaterfallDataSource: PanelDataSourceFactory<Definition, reado
             kind: 'text',
             lines: [
               legendOf(tracedRequests, rows, processingLabel, run.nowUs),
-              ...notes.map(note => [note(run, pageContext) ?? { text: '' }]),
+              ...notes(run, pageContext).flatMap(({ lines }) => lines),
             ],
           },
         ],

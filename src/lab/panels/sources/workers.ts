@@ -3,6 +3,7 @@ import type { NodeId } from '../../../kernel/ids.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { displayNameOf } from '../../story/narrate-run.ts'
+import { compileNotes } from '../caption.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import { requireServiceNode } from '../require-service-node.ts'
@@ -72,7 +73,7 @@ export const createWorkersDataSource: PanelDataSourceFactory<PanelDefinitionOf<'
   path,
 ) => {
   const node = requireServiceNode(definition.node, lab, [...path, 'node'])
-  const notes = (definition.notes ?? []).map((note, index) => compileLiveLabel(note, lab, [...path, 'notes', index]))
+  const notes = compileNotes(definition.notes, lab, path)
   const aside = compileLiveLabel(definition.aside, lab, [...path, 'aside'])
   return {
     observe: (peak, { cause, effects }, run) => {
@@ -87,16 +88,12 @@ export const createWorkersDataSource: PanelDataSourceFactory<PanelDefinitionOf<'
       const busy = workerPool.workers.filter(Boolean).length
       // A finished run would otherwise show nothing but free workers.
       const pastPeak = busy === 0 && run.haveWorkloadsFinished ? peak : undefined
-      const lines = notes.map(note => [note(run, pageContext) ?? { text: '' }])
       return {
         title,
         aside:
           aside(run, pageContext)?.text ??
           (pastPeak ? 'all done' : `workers busy: ${busy} of ${workerPool.workers.length}`),
-        shapes: [
-          poolShape(workerPool, node, run, pageContext, pastPeak),
-          ...(lines.length > 0 ? [{ kind: 'text' as const, lines }] : []),
-        ],
+        shapes: [poolShape(workerPool, node, run, pageContext, pastPeak), ...notes(run, pageContext)],
       }
     },
   }
