@@ -1,4 +1,5 @@
 import { formatWithCommas } from '../../kernel/format-number.ts'
+import { barChartShape, type ChartBar } from '../../lab/panels/charts.ts'
 import { formatQuantity } from '../../lab/panels/format-quantity.ts'
 import type { LabSession } from '../../lab/session/session.ts'
 import { type LabSweepRequest, type LabSweepResults, latencyPercentilesOf } from '../../lab/sweep/lab-runs.ts'
@@ -6,7 +7,8 @@ import { countsOf, describePromise, outcomesOf, type Standing } from '../../lab/
 import { type Line, line } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Layout } from '../screen/layout.ts'
-import { type ChartBar, type ChartView, drawCharts } from '../stage/charts.ts'
+import { panelFromPicture } from '../stage/picture-panel.ts'
+import { drawPanelStack } from '../stage/stack.ts'
 import type { Theme } from '../theme.ts'
 import { wrapText } from '../wrap-text.ts'
 
@@ -65,7 +67,13 @@ const latencyBars = ({ readMs, writeMs }: LabSweepResults): readonly ChartBar[] 
           ],
   )
 
-const chartsOf = (runs: LabSweepResults | null): readonly ChartView[] => [
+interface Chart {
+  readonly title: string
+  readonly bars: readonly ChartBar[]
+  readonly max?: number
+}
+
+const chartsOf = (runs: LabSweepResults | null): readonly Chart[] => [
   { title: 'broken promises', bars: runs === null ? [] : outcomeBars(runs, 'broken'), max: 1 },
   { title: 'not promised here', bars: runs === null ? [] : outcomeBars(runs, 'not promised'), max: 1 },
   { title: 'allowed even with strong consistency', bars: runs === null ? [] : outcomeBars(runs, 'allowed'), max: 1 },
@@ -83,7 +91,7 @@ const warningOf = (runs: LabSweepResults | null): string | null => {
 const ROWS_PER_BAR = 2
 
 /** A chart that is left without bars is dropped, unless it is the first. */
-const fitCharts = (charts: readonly ChartView[], rows: number): readonly ChartView[] => {
+const fitCharts = (charts: readonly Chart[], rows: number): readonly Chart[] => {
   let rowsLeft = rows
   return charts.flatMap((chart, index) => {
     const bars = chart.bars.slice(0, Math.max(0, Math.floor((rowsLeft - 1) / ROWS_PER_BAR)))
@@ -112,5 +120,8 @@ export const drawSweep = (
   }
   const room = Math.max(0, rows - warning.length)
   const progress = `${formatWithCommas(done)} of ${formatWithCommas(sweep.count)} runs`
-  return [...drawCharts(fitCharts(charts, room), progress, stageColumns, room, theme), ...warning]
+  const panels = fitCharts(charts, room).map(({ title, bars, max }, index) =>
+    panelFromPicture({ title, aside: index === 0 ? progress : undefined, shapes: [barChartShape(bars, max)] }),
+  )
+  return [...drawPanelStack(panels, stageColumns, room, theme), ...warning]
 }

@@ -2,6 +2,7 @@ import { line, plainText, truncateLine } from '../line.ts'
 import type { Style, Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import { wrapText } from '../wrap-text.ts'
+import { drawBorder } from './border.ts'
 import { directionOf } from './directions.ts'
 import type { CellBox, Point } from './free-space.ts'
 import { drawMapText, type MapDrawContext } from './map-draw-context.ts'
@@ -19,28 +20,8 @@ const fitCardLines = (lines: readonly string[], { width, height }: CellBox, { gl
   return [`${plainText(wrapText([{ text: first }], room - 1)[0] ?? [])}${glyph.ellipsis}`]
 }
 
-/**
- * Each string has four corners, the horizontal edge and the vertical edge. `light` and `heavy` are for cards, and end
- * with the joints for links that leave up, right, down and left. `dashed` frames a group of nodes.
- */
-const BORDERS = { light: '╭╮╰╯─│┴├┬┤', heavy: '┏┓┗┛━┃┷┠┯┨', dashed: '┌┐└┘╌╎' }
-const FIRST_JOINT_INDEX = 6
-
-export const drawBoxBorder = (
-  { canvas }: MapDrawContext,
-  { x, y, width, height }: CellBox,
-  kind: keyof typeof BORDERS,
-  style: Style,
-): void => {
-  const [topLeft, topRight, bottomLeft, bottomRight, horizontal = '', vertical = ''] = BORDERS[kind]
-  const edge = horizontal.repeat(Math.max(0, width - 2))
-  canvas.text(x, y, `${topLeft}${edge}${topRight}`, style)
-  canvas.text(x, y + height - 1, `${bottomLeft}${edge}${bottomRight}`, style)
-  for (let row = 1; row < height - 1; row++) {
-    canvas.text(x, y + row, vertical, style)
-    canvas.text(x + width - 1, y + row, vertical, style)
-  }
-}
+/** For links that leave a card up, right, down and left. */
+const JOINTS = { light: '┴├┬┤', heavy: '┷┠┯┨' }
 
 const nameStyle = ({ highlightedIds, dimmedIds }: MapView, id: string): Style =>
   highlightedIds?.includes(id) ? 'highlight' : dimmedIds?.includes(id) ? 'dim' : 'title'
@@ -63,12 +44,11 @@ const drawLinkJoints = (
   kind: 'light' | 'heavy',
   style: Style,
 ): void => {
-  const jointsByDirection = BORDERS[kind].slice(FIRST_JOINT_INDEX)
   for (const { from, to, path } of placedLinks.values()) {
     if (from !== cardId && to !== cardId) continue
     const [borderCell, outsideCell] = from === cardId ? path : path.toReversed()
     if (borderCell && outsideCell)
-      canvas.text(borderCell.x, borderCell.y, jointsByDirection.charAt(directionOf(borderCell, outsideCell)), style)
+      canvas.text(borderCell.x, borderCell.y, JOINTS[kind].charAt(directionOf(borderCell, outsideCell)), style)
   }
 }
 
@@ -78,7 +58,7 @@ export const drawMapCard = (context: MapDrawContext, card: MapCard, box: CellBox
   const statusGlyph = statusGlyphOf(card, theme)
   const kind = statusGlyph === '' ? 'light' : 'heavy'
   const style = borderStyle(card, view)
-  drawBoxBorder(context, box, kind, style)
+  drawBorder(context.canvas, box, style, kind)
   drawLinkJoints(context, card.id, kind, style)
   const mark = card.letter ?? statusGlyph
   drawMapText(

@@ -7,7 +7,6 @@ import type { MapView } from './map-view.ts'
 import type { Panel } from './panel.ts'
 import { countRowsOfCards, minMapRows } from './place-cards.ts'
 
-const DEFAULT_CARD_LINES = 4
 /** More letters would probably overlap on the links, so they are listed in a legend below the map. */
 const MAX_LINK_LETTERS_ON_MAP = 3
 
@@ -58,7 +57,7 @@ export const clusterMapPanel = (
 ): Panel => ({
   heightRange: width => {
     const cardRowCount = countRowsOfCards(view)
-    const textLinesPerCard = view.reservedCardLines ?? DEFAULT_CARD_LINES
+    const textLinesPerCard = view.reservedCardLines ?? 1
     const heightWithOneLineCards = minMapRows(view, width)
     const minLinesPerCard = Math.max(1, Math.min(textLinesPerCard, minCardLines))
     const legibleHeight = heightWithOneLineCards + cardRowCount * (minLinesPerCard - 1)

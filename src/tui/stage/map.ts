@@ -2,9 +2,10 @@ import { Canvas } from '../canvas.ts'
 import type { Line } from '../line.ts'
 import { createTheme, type Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
+import { drawBorder } from './border.ts'
 import { type BoxSize, boxesOverlap, type CellBox, expandBox, FreeSpace, oneRowBox } from './free-space.ts'
 import { layOutLinks } from './link-paths.ts'
-import { drawBoxBorder, drawMapCard, drawMapClient } from './map-cards.ts'
+import { drawMapCard, drawMapClient } from './map-cards.ts'
 import { drawMapText, type MapDrawContext } from './map-draw-context.ts'
 import {
   drawCutLinkMarkers,
@@ -77,7 +78,7 @@ export const drawMapWithPositions = (
   }
   const statuses = view.clients.map(client => placeStatus(context, client))
   for (const box of statusAreas) space.take(box)
-  for (const { box } of placement.frames) drawBoxBorder(context, box, 'dashed', 'dim')
+  for (const { box } of placement.frames) drawBorder(context.canvas, box, 'dim', 'group')
   drawMapLinks(context)
   if (wall) drawWall(context, space.take(wall.box))
   for (const { box, text, style } of captions) drawMapText(context, box, text, style)

@@ -1,11 +1,11 @@
 import type { ShowEntry } from '../../course/lesson/page.ts'
 import { namesInShowList } from '../../course/lesson/show-list.ts'
 import { lookup } from '../../kernel/lookup.ts'
-import { formatUsAsSeconds } from '../../kernel/time.ts'
+import { chartPicturesOf } from '../../lab/panels/charts.ts'
 import type { PanelPageContext } from '../../lab/panels/data-source.ts'
+import type { PanelPicture } from '../../lab/panels/picture.ts'
 import type { Line } from '../line.ts'
 import type { Layout } from '../screen/layout.ts'
-import { chartsOfRun, chartsPanel } from './charts.ts'
 import { sequenceDiagramViewOfRun, spaceTimeViewOfRun, spaceTimeViewWithPast } from './diagrams-of-run.ts'
 import { buildMapViewOfRun, type MapSelectionState } from './map-of-run.ts'
 import { clusterMapPanel } from './map-panel.ts'
@@ -21,6 +21,7 @@ import {
 } from './requested-sections.ts'
 import { minSequenceDiagramWidth } from './sequence-diagram.ts'
 import { spaceTimePanel } from './space-time-diagram.ts'
+import { drawPanelStack, panelStackHeightRange } from './stack.ts'
 import type { DrawableRun } from './stage-run.ts'
 import { MIN_STORY_ROWS, storyPanel, withTimeBar } from './story-panel.ts'
 import type { StoryView } from './story-rows.ts'
@@ -90,6 +91,20 @@ const pageContextOf = ({
 const silentWhilePlaying = ({ run }: StageContext, panel: Panel): Panel =>
   run.playing ? { ...panel, describe: () => [] } : panel
 
+/** Only the top chart is required, and without its bars, so that charts do not push the map off the stage. */
+const chartsPanel = (pictures: readonly PanelPicture[]): Panel => {
+  const charts = pictures.map(panelFromPicture)
+  const top = pictures[0]?.shapes[0]
+  return {
+    heightRange: width => ({
+      ...panelStackHeightRange(charts, width),
+      min: top?.kind === 'gauges' ? 1 + top.gauges.length : (charts[0]?.heightRange(width).min ?? 0),
+    }),
+    draw: (width, height, theme) => drawPanelStack(charts, width, height, theme),
+    describe: theme => charts.flatMap(chart => chart.describe(theme)),
+  }
+}
+
 /** The order of the entries is the order of the sections on the stage, from top to bottom. */
 const SECTION_BUILDERS: { readonly [Section in StageSection]: (context: StageContext) => readonly Panel[] } = {
   map: context => {
@@ -109,9 +124,9 @@ const SECTION_BUILDERS: { readonly [Section in StageSection]: (context: StageCon
   ],
   tradeoff: ({ run }) => [tradeoffChartPanel(tradeoffPointsToShow(run.session))],
   bars: context => {
-    const { session } = context.run
-    const charts = chartsOfRun(session, namesInShowList(context.showList, 'chart'), context.lastTry)
-    return [silentWhilePlaying(context, chartsPanel(charts, `now ${formatUsAsSeconds(session.nowUs)} s`))]
+    const { run, showList, layout, lastTry } = context
+    const pictures = chartPicturesOf(run.session, namesInShowList(showList, 'chart'), layout.stageColumns, lastTry)
+    return [silentWhilePlaying(context, chartsPanel(pictures))]
   },
   story: context => {
     const { run, story, layout } = context

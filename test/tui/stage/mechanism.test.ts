@@ -2,10 +2,12 @@ import { describe, expect, test } from 'vitest'
 import { parsePages } from '../../../src/course/lesson/page.ts'
 import type { LabDefinition } from '../../../src/lab/definition/lab-schema.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
+import { chartPicturesOf } from '../../../src/lab/panels/charts.ts'
+import type { LoadShape } from '../../../src/lab/panels/shapes/load.ts'
+import type { LabSession } from '../../../src/lab/session/session.ts'
 import { formatRepeatedSentence } from '../../../src/lab/story/sentence.ts'
 import { plainText } from '../../../src/tui/line.ts'
 import { layoutOf } from '../../../src/tui/screen/layout.ts'
-import { chartsOfRun, describeChartsForScreenReader } from '../../../src/tui/stage/charts.ts'
 import { drawMap } from '../../../src/tui/stage/map.ts'
 import { buildMapViewOfRun } from '../../../src/tui/stage/map-of-run.ts'
 import { drawStage, hitTestStage } from '../../../src/tui/stage/stage.ts'
@@ -153,6 +155,7 @@ describe('rates', () => {
   const chartOf = (...measures: string[]) => [
     { id: 'load', title: 'load', rates: measures.map(measure => ({ say: measure, measure })) },
   ]
+  const ratesOf = (session: LabSession) => chartPicturesOf(session, ['load'], 46)[0].shapes[0] as LoadShape
   const outage = (...measures: string[]) =>
     runOf(
       {
@@ -166,16 +169,16 @@ describe('rates', () => {
 
   test('show a collapse and a recovery, on the page that asks for them', () => {
     const running = outage('ok of alice')
-    expect(picture(running, 'bars chart=load')).toMatch(/peak 4 a second, \d+ in all\n.*█{15} {16}█{15}\n0 s ─+ 6 s/s)
+    expect(picture(running, 'bars chart=load')).toMatch(/\d+ in all\n.*█{14} {14}█{14}\n0 s ─ peak 4 a second ─+ 6 s/s)
     expect(picture(running, 'bars')).not.toContain('load')
-    expect(describeChartsForScreenReader(chartsOfRun(running.session, ['load']))[0]).toContain('4, 0, 0, 4')
+    expect(ratesOf(running.session).alt[0]).toContain('4, 0, 0, 4')
   })
 
   test.each([74, 300])('stay in view at %i s, long after the last request', seconds => {
     const load = { clients: ['alice'], ratePerS: 4, every: 'even' as const, mix: { read: 1 }, keys: ['x'], count: 8 }
     const running = runOf({ ...loners, workloads: { load }, charts: chartOf('ok of alice') }, seconds * 1000)
     expect(running.session.nowUs).toBe(seconds * 1e6)
-    expect(picture(running, 'bars chart=load')).toMatch(/peak 4 a second, 8 in all\n.*█ *\n0 s ─+/s)
+    expect(picture(running, 'bars chart=load')).toMatch(/ 8 in all\n.*█ *\n0 s ─ peak 4 a second ─+/s)
   })
 
   test.each(['operations', 'ok', 'unserved', 'calls of n1', 'messages of n1', 'lost'])(
@@ -183,9 +186,10 @@ describe('rates', () => {
     measure => {
       const { session } = outage(measure)
       for (const moment of [session, session.seek({ us: 3e6 })]) {
-        const series = chartsOfRun(moment, ['load'])[0]?.rates?.series[0]
-        expect(series?.total).toBeGreaterThan(0)
-        expect(series?.counts.reduce((sum, count) => sum + count)).toBe(series?.total)
+        const { arrivals, legend } = ratesOf(moment).series[0]
+        const total = [...arrivals.values()].reduce((sum, { accepted }) => sum + accepted, 0)
+        expect(total).toBeGreaterThan(0)
+        expect(legend[0].text).toBe(`${total} in all`)
       }
     },
   )

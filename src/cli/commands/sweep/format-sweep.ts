@@ -6,7 +6,7 @@ import type { LatencyPercentiles, ViolationProportion } from '../../../lab/sweep
 import { describePromise, outcomesOf, type Standing, type SweepCounts } from '../../../lab/sweep/outcomes.ts'
 import { ASCII_GLYPHS, UNICODE_GLYPHS } from '../../../tui/glyphs.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
-import { barText } from '../../../tui/stage/charts.ts'
+import { barText } from '../../../tui/stage/shapes/gauge-bar.ts'
 import { formatCsv } from '../../format-csv.ts'
 import { formatTable } from '../../format-table.ts'
 

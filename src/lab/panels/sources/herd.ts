@@ -1,7 +1,8 @@
 import type { NodeId } from '../../../kernel/ids.ts'
 import { isAwaitingReply, type Operation } from '../../../kernel/operation.ts'
+import { formatCount } from '../../../kernel/plural.ts'
 import { sum } from '../../../kernel/sum.ts'
-import { msToUs } from '../../../kernel/time.ts'
+import { formatUsAsSeconds, msToUs } from '../../../kernel/time.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
 import { NOTE_TEXTS, REPLY_PREFIXES } from '../../../kernel/trace-texts.ts'
 import type { Workload } from '../../definition/lab.ts'
@@ -9,7 +10,7 @@ import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { requireNode } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
-import type { Arrivals, LoadShape } from '../shapes/load.ts'
+import { type Arrivals, type LoadSeries, type LoadShape, sizeOf } from '../shapes/load.ts'
 import type { Mark, MarksShape } from '../shapes/marks.ts'
 
 const INTERVAL_US = 100_000
@@ -18,6 +19,7 @@ const AXIS_LENGTHS_US = [2e6, 4e6, 6e6, 10e6, 20e6] as const
 /** Requests after this time are counted but not drawn, which keeps the state bounded. */
 const MAX_AXIS_US = 60e6
 const MAX_MARKS = 500
+const DESCRIBED_INTERVALS = 12
 const NONE: Arrivals = { accepted: 0, dropped: 0 }
 
 const LEGEND: MarksShape['legend'] = [
@@ -91,6 +93,25 @@ const roomOf = (run: RunView, server: NodeId): number | undefined => {
 const firstWaveOf = ({ load, maxOperationsPerClient }: Workload): number =>
   Math.min(maxOperationsPerClient, load.type === 'open' ? Math.ceil((load.ratePerS * INTERVAL_US) / 1e6) : 1)
 
+const describeLoad = (
+  { arrivals, total }: HerdState,
+  room: number | undefined,
+  outages: LoadShape['outages'],
+): readonly string[] => {
+  const seconds = (us: number): string => `${formatUsAsSeconds(us, 1)} s`
+  const busiest = [...arrivals]
+    .sort(([, a], [, b]) => sizeOf(b) - sizeOf(a))
+    .slice(0, DESCRIBED_INTERVALS)
+    .sort(([a], [b]) => a - b)
+    .map(([interval, counts]) => `${sizeOf(counts)} at ${seconds(interval * INTERVAL_US)}`)
+  return [
+    ...(room === undefined ? [] : [`The server has room for ${room} requests.`]),
+    ...outages.map(({ fromUs, toUs }) => `It is down from ${seconds(fromUs)} to ${seconds(toUs)}.`),
+    `Requests: ${sizeOf(total)}, of which ${total.accepted} accepted and ${total.dropped} dropped.`,
+    ...(busiest.length === 0 ? [] : [`Busiest moments: ${busiest.join(', ')}.`]),
+  ]
+}
+
 export const createHerdDataSource: PanelDataSourceFactory<PanelDefinitionOf<'herd'>, HerdState> = (
   definition,
   lab,
@@ -116,16 +137,28 @@ export const createHerdDataSource: PanelDataSourceFactory<PanelDefinitionOf<'her
         marks.some(({ sign }) => sign === 'timer') ? run.nowUs : 0,
         ...[...state.arrivals.keys()].map(interval => interval * INTERVAL_US),
       )
-      const load: LoadShape = {
-        kind: 'load',
-        intervalUs: INTERVAL_US,
-        axisUs: [minAxisUs, ...AXIS_LENGTHS_US].find(length => endUs < length) ?? MAX_AXIS_US,
+      const room = roomOf(run, server)
+      const outages = state.outages.map(outage => ({ toUs: run.nowUs, ...outage }))
+      const series: LoadSeries = {
+        label: { text: formatCount(sizeOf(state.total), 'request'), tint: 'strong' },
+        legend: [
+          { text: ` ${state.total.accepted} accepted  `, sample: 'accepted' },
+          { text: ` ${state.total.dropped} dropped`, sample: 'dropped' },
+        ],
+        tint: 'ok',
         arrivals: state.arrivals,
         lastTry: lastTry?.arrivals,
-        total: state.total,
-        max: Math.max(1, expectedAtOnce, ...intervals.map(([, { accepted, dropped }]) => accepted + dropped)),
-        room: roomOf(run, server),
-        outages: state.outages.map(outage => ({ toUs: run.nowUs, ...outage })),
+      }
+      const load: LoadShape = {
+        kind: 'load',
+        series: [series],
+        intervalUs: INTERVAL_US,
+        fromUs: 0,
+        axisUs: [minAxisUs, ...AXIS_LENGTHS_US].find(length => endUs < length) ?? MAX_AXIS_US,
+        max: Math.max(1, expectedAtOnce, ...intervals.map(([, counts]) => sizeOf(counts))),
+        room,
+        outages,
+        alt: describeLoad(state, room, outages),
       }
       return { title: definition.title, shapes: [{ kind: 'marks', marks, legend: LEGEND }, load] }
     },

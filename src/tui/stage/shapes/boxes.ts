@@ -1,11 +1,11 @@
-import type { TintedLabel } from '../../../lab/panels/label.ts'
 import type { BoxesShape, MachineBox } from '../../../lab/panels/shapes/boxes.ts'
 import { Canvas } from '../../canvas.ts'
-import { type Line, type TextSpan, truncateLine } from '../../line.ts'
-import type { Style, Theme } from '../../theme.ts'
+import type { Line } from '../../line.ts'
+import type { Theme } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
+import { drawBorder } from '../border.ts'
 import type { Panel } from '../panel.ts'
-import { chipOfLabel, textSpanOfLabel } from './label.ts'
+import { chipOfLabel, drawCentred, drawOnEdge, textSpanOfLabel } from './label.ts'
 
 const MIN_BOX_WIDTH = 8
 const ROOMY_BOX_WIDTH = 12
@@ -34,46 +34,36 @@ const drawBoxes = (shape: BoxesShape, width: number, height: number, hasDividers
   const bottom = partY(partNames.length - 1) + 1
   const remarkY = (index: number): number => bottom + 2 + index
 
-  const centre = (x: number, y: number, room: number, span: TextSpan): void => {
-    const fitted = truncateLine([span], room, theme)
-    const text = fitted.map(part => part.text).join('')
-    canvas.text(x + ((room - stringWidth(text)) >> 1), y, text, span.style)
-  }
-  const frame = (x: number, outer: number, top: number, end: number, style: Style): void => {
-    const edge = glyph.horizontal.repeat(Math.max(0, outer - 2))
-    canvas.text(x, top, glyph.topLeft + edge + glyph.topRight, style)
-    for (let y = top + 1; y < end; y++)
-      for (const side of [x, x + outer - 1]) canvas.text(side, y, glyph.vertical, style)
-    canvas.text(x, end, glyph.bottomLeft + edge + glyph.bottomRight, style)
-  }
-  const onEdge = (x: number, y: number, outer: number, label: TintedLabel): void => {
-    const margin = stringWidth(label.text) + 4 <= outer ? ' ' : ''
-    centre(x + 1, y, outer - 2, textSpanOfLabel({ ...label, text: margin + label.text + margin }))
-  }
-
   for (const [index, name] of partNames.entries()) canvas.text(0, partY(index), name)
   for (const [index, text] of remarkNames.entries()) canvas.text(0, remarkY(index), textSpanOfLabel({ text }).text)
   for (const [position, { name, status, shortStatus, parts, remarks, ring }] of boxes.entries()) {
     const x = headWidth + position * pitch
     const style = status?.tint ?? 'dim'
-    frame(x, boxWidth, 0, bottom, style)
-    onEdge(x, 0, boxWidth, name)
+    drawBorder(canvas, { x, y: 0, width: boxWidth, height: bottom + 1 }, style)
+    drawOnEdge(canvas, x, 0, boxWidth, name, theme)
     if (status) {
       const fits = stringWidth(status.text) <= boxWidth - 2
-      onEdge(x, bottom, boxWidth, fits ? status : { ...status, text: shortStatus ?? status.text })
+      drawOnEdge(canvas, x, bottom, boxWidth, fits ? status : { ...status, text: shortStatus ?? status.text }, theme)
     }
     for (const [index, part] of parts.entries()) {
       const divider = glyph.teeLeft + glyph.horizontal.repeat(Math.max(0, boxWidth - 2)) + glyph.teeRight
       if (hasDividers && index > 0) canvas.text(x, partY(index) - 1, divider, style)
-      centre(x + 1, partY(index), boxWidth - 2, part.filled ? chipOfLabel(part, theme) : textSpanOfLabel(part))
+      drawCentred(
+        canvas,
+        x + 1,
+        partY(index),
+        boxWidth - 2,
+        [part.filled ? chipOfLabel(part, theme) : textSpanOfLabel(part)],
+        theme,
+      )
     }
     // Where the boxes touch, a ring borrows a column from its left neighbour, which that one's remarks leave free.
     const [ringX, ringWidth] = pitch === boxWidth ? [x - 1, boxWidth + 1] : [x, boxWidth]
     for (const [index, remark] of remarks.entries())
-      centre(ringX + 1, remarkY(index), ringWidth - 2, textSpanOfLabel(remark))
+      drawCentred(canvas, ringX + 1, remarkY(index), ringWidth - 2, [textSpanOfLabel(remark)], theme)
     if (ring === undefined) continue
-    frame(ringX, ringWidth, bottom + 1, remarkY(remarks.length), 'highlight')
-    onEdge(ringX, remarkY(remarks.length), ringWidth, { text: ring, tint: 'highlight' })
+    drawBorder(canvas, { x: ringX, y: bottom + 1, width: ringWidth, height: remarks.length + 2 }, 'highlight')
+    drawOnEdge(canvas, ringX, remarkY(remarks.length), ringWidth, { text: ring, tint: 'highlight' }, theme)
   }
   if (boxes.length < shape.boxes.length) canvas.text(0, 0, `${shape.boxes.length - boxes.length} more`, 'dim')
   return canvas.lines()

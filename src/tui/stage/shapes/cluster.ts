@@ -1,12 +1,14 @@
+import { sum } from '../../../kernel/sum.ts'
 import type { TintedLabel } from '../../../lab/panels/label.ts'
 import type { ClusterMachine, SitesShape, StarMachine, StarShape } from '../../../lab/panels/shapes/cluster.ts'
 import { Canvas } from '../../canvas.ts'
-import { type Line, plainText, truncateLine } from '../../line.ts'
+import type { Line } from '../../line.ts'
 import type { Theme } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
-import { barText } from '../charts.ts'
+import { drawBorder } from '../border.ts'
 import type { Panel } from '../panel.ts'
-import { textSpanOfLabel } from './label.ts'
+import { barText } from './gauge-bar.ts'
+import { drawCentred, drawOnEdge, textSpanOfLabel } from './label.ts'
 
 const MAX_BOX_WIDTH = 18
 /** With less room for each machine, the boxes touch. */
@@ -25,15 +27,6 @@ interface Span {
 
 const middleOf = ({ x, width }: Span): number => x + (width >> 1)
 
-const centreLine = (canvas: Canvas, { x, width }: Span, y: number, line: Line, theme: Theme): void => {
-  const fitted = truncateLine(line, Math.max(0, width), theme)
-  let column = Math.max(0, x + ((width - stringWidth(plainText(fitted))) >> 1))
-  for (const { text, style } of fitted) {
-    canvas.text(column, y, text, style)
-    column += stringWidth(text)
-  }
-}
-
 const joined = (labels: readonly TintedLabel[]): Line =>
   labels.flatMap((label, index) => [...(index > 0 ? [textSpanOfLabel({ text: ' ' })] : []), textSpanOfLabel(label)])
 
@@ -49,7 +42,7 @@ const drawContent = (
   theme: Theme,
 ): void => {
   if (!('share' in content)) {
-    centreLine(canvas, span, y, joined(content.map(label => fitStruck(label, span.width))), theme)
+    drawCentred(canvas, span.x, y, span.width, joined(content.map(label => fitStruck(label, span.width))), theme)
     return
   }
   const width = Math.max(0, span.width)
@@ -57,42 +50,15 @@ const drawContent = (
   canvas.text(span.x, y, barText(content.share, 1, width, theme), 'blue')
 }
 
-const writeOnEdge = (canvas: Canvas, { x, width }: Span, y: number, label: TintedLabel, theme: Theme): void => {
-  if (label.text === '') return
-  const margin = stringWidth(label.text) + 4 <= width ? ' ' : ''
-  centreLine(
-    canvas,
-    { x: x + 1, width: width - 2 },
-    y,
-    joined([{ ...label, text: margin + label.text + margin }]),
-    theme,
-  )
-}
-
-const drawFrame = (
-  canvas: Canvas,
-  { x, width }: Span,
-  top: number,
-  bottom: number,
-  style: ClusterMachine['frame'],
-  { glyph }: Theme,
-): void => {
-  const edge = glyph.horizontal.repeat(Math.max(0, width - 2))
-  canvas.text(x, top, glyph.topLeft + edge + glyph.topRight, style)
-  for (let y = top + 1; y < bottom; y++)
-    for (const side of [x, x + width - 1]) canvas.text(side, y, glyph.vertical, style)
-  canvas.text(x, bottom, glyph.bottomLeft + edge + glyph.bottomRight, style)
-}
-
 const drawBox = (canvas: Canvas, span: Span, top: number, { frame, lines }: ClusterMachine, theme: Theme): void => {
-  drawFrame(canvas, span, top, top + lines.length + 1, frame, theme)
+  drawBorder(canvas, { ...span, y: top, height: lines.length + 2 }, frame)
   for (const [row, content] of lines.entries())
     drawContent(canvas, { x: span.x + 1, width: span.width - 2 }, top + 1 + row, content, theme)
 }
 
 /** Boxes of one width in a row, each with the gap that comes before it. */
 const layOut = (gaps: readonly number[], stageWidth: number): readonly Span[] => {
-  const room = stageWidth - gaps.reduce((a, b) => a + b, 0)
+  const room = stageWidth - sum(gaps)
   const width = Math.min(MAX_BOX_WIDTH, Math.floor(room / gaps.length))
   let end = 0
   return gaps.map(gap => {
@@ -139,12 +105,12 @@ const drawSites = (shape: SitesShape, width: number, height: number, theme: Them
         machines.findLastIndex(other => other.site === site),
       )
       canvas.text(whole.x, 0, glyph.dashed.repeat(Math.max(0, whole.width)), 'dim')
-      centreLine(canvas, whole, 0, joined([{ text: ` ${site} `, tint: 'strong' }]), theme)
+      drawCentred(canvas, whole.x, 0, whole.width, joined([{ text: ` ${site} `, tint: 'strong' }]), theme)
     }
     for (const [row, label] of above.entries())
-      centreLine(canvas, { x: span.x - 1, width: span.width + 2 }, top - above.length + row, joined([label]), theme)
+      drawCentred(canvas, span.x - 1, top - above.length + row, span.width + 2, joined([label]), theme)
     drawBox(canvas, span, top, machine, theme)
-    writeOnEdge(canvas, span, top, name, theme)
+    drawOnEdge(canvas, span.x, top, span.width, name, theme)
     canvas.text(middleOf(span), busY - 1, glyph.teeDown, frame)
     const next = spans[index + 1]
     const joint = index === 0 ? glyph.bottomLeft : next ? glyph.teeUp : glyph.bottomRight
@@ -155,7 +121,7 @@ const drawSites = (shape: SitesShape, width: number, height: number, theme: Them
     const span = spanning(spans, first, last)
     const full = verdict ? { ...verdict, text: `${count}: ${verdict.text}` } : { text: count }
     const label = stringWidth(full.text) <= span.width ? full : { ...full, text: count }
-    centreLine(canvas, span, busY + 1, joined([label]), theme)
+    drawCentred(canvas, span.x, busY + 1, span.width, joined([label]), theme)
     if (first === 0) continue
     const wallX = span.x - 1 - (gaps[first]! >> 1)
     for (let y = 0; y <= busY + 1; y++) canvas.text(wallX, y, y === busY ? glyph.lost : glyph.heavyVertical, 'bad')
@@ -185,8 +151,8 @@ const heightOfStar = ({ centre }: StarShape, wireRows: number): number =>
 const hears = (listener: StarMachine, speaker: StarMachine): boolean => !listener.deafTo.includes(speaker.id)
 
 const drawCentre = (canvas: Canvas, span: Span, { name, frame, lines, status }: StarMachine, theme: Theme): void => {
-  drawFrame(canvas, span, 0, CENTRE_HEIGHT - 1, frame, theme)
-  writeOnEdge(canvas, span, 0, name, theme)
+  drawBorder(canvas, { ...span, y: 0, height: CENTRE_HEIGHT }, frame)
+  drawOnEdge(canvas, span.x, 0, span.width, name, theme)
   const parts = [...lines, [status]]
   const shown = lines.some(part => 'share' in part || part.some(({ text }) => text !== '')) ? parts : [[status]]
   const width = Math.floor((span.width - 4) / shown.length)
@@ -237,16 +203,16 @@ const drawStar = (shape: StarShape, width: number, height: number, theme: Theme)
     const { name, status, lines, wire } = machine
     const lastX = span.x + span.width - 2
     drawBox(canvas, span, top, machine, theme)
-    writeOnEdge(canvas, span, top + lines.length + 1, status, theme)
+    drawOnEdge(canvas, span.x, top + lines.length + 1, span.width, status, theme)
     if (wire) {
       drawArrow(canvas, span.x + 2, CENTRE_HEIGHT - 1, top, !hears(machine, centre), theme)
       const { text, style } = textSpanOfLabel(wire)
       canvas.text(span.x + 4, CENTRE_HEIGHT + (wireRows >> 1), text, style)
-      writeOnEdge(canvas, { x: span.x + 2, width: span.width - 2 }, top, name, theme)
+      drawOnEdge(canvas, span.x + 2, top, span.width - 2, name, theme)
     } else {
       drawArrow(canvas, span.x + 1, CENTRE_HEIGHT - 1, top, !hears(machine, centre), theme)
       drawArrow(canvas, lastX, top, CENTRE_HEIGHT - 1, !hears(centre, machine), theme)
-      writeOnEdge(canvas, { x: span.x + 1, width: span.width - 2 }, top, name, theme)
+      drawOnEdge(canvas, span.x + 1, top, span.width - 2, name, theme)
     }
   }
   if (others.length === 2) drawLinkBetween(canvas, spans[0]!.width, top + 1, others[0]!, others[1]!, theme)

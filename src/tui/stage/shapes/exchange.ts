@@ -6,6 +6,7 @@ import { takeColumns } from '../../line.ts'
 import { sanitizeLine } from '../../sanitize.ts'
 import type { Theme } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
+import { drawBorder } from '../border.ts'
 import type { Panel } from '../panel.ts'
 import { textSpanOfLabel } from './label.ts'
 
@@ -20,11 +21,9 @@ const drawLabel = (canvas: Canvas, x: number, y: number, label: TintedLabel, roo
   canvas.text(x, y, `${padding}${takeColumns(text, room)}${padding}`, style)
 }
 
-const drawBox = (canvas: Canvas, x: number, width: number, box: ExchangeShape['left'], { glyph }: Theme): void => {
-  const [edge, bottom] = [glyph.horizontal.repeat(width - 2), canvas.height - 1]
-  canvas.text(x, 0, `${glyph.topLeft}${edge}${glyph.topRight}`)
-  for (let y = 1; y < bottom; y++) canvas.text(x, y, `${glyph.vertical}${' '.repeat(width - 2)}${glyph.vertical}`)
-  canvas.text(x, bottom, `${glyph.bottomLeft}${edge}${glyph.bottomRight}`)
+const drawBox = (canvas: Canvas, x: number, width: number, box: ExchangeShape['left']): void => {
+  const bottom = canvas.height - 1
+  drawBorder(canvas, { x, y: 0, width, height: canvas.height })
   drawLabel(canvas, x + 1, 0, { ...box.name, tint: box.name.tint ?? 'strong' }, width - 4, ' ')
   const padding = stringWidth(box.state?.text ?? '') > width - 4 ? '' : ' '
   if (box.state) drawLabel(canvas, x + 1, bottom, box.state, width - 2, padding)
@@ -94,8 +93,8 @@ export const exchangePanel = (shape: ExchangeShape): Panel => ({
     const attempts = shape.attempts.filter(attempt => !(isCrowded && attempt.every(({ isMinor }) => isMinor)))
     const shown = latestThatFit(attempts, rows)
     const hidden = shape.earlier + attempts.length - shown.length
-    drawBox(canvas, 0, LEFT_WIDTH, shape.left, theme)
-    drawBox(canvas, canvas.width - RIGHT_WIDTH, RIGHT_WIDTH, shape.right, theme)
+    drawBox(canvas, 0, LEFT_WIDTH, shape.left)
+    drawBox(canvas, canvas.width - RIGHT_WIDTH, RIGHT_WIDTH, shape.right)
     if (shape.above) drawLabel(header, 2, 0, shape.above, canvas.width - 2)
     if (hidden > 0) canvas.text(LEFT_WIDTH + 1, 0, `${hidden} earlier`, 'dim')
     for (const [index, row] of shown.flat().entries()) drawRow(canvas, 1 + index, row, theme)

@@ -1,8 +1,21 @@
 import { sum } from '../../../kernel/sum.ts'
 import type { Gauge } from '../../../lab/panels/shapes/gauges.ts'
+import { PARTIAL_BLOCKS } from '../../glyphs.ts'
 import type { Line, TextSpan } from '../../line.ts'
 import type { Theme } from '../../theme.ts'
-import { barText } from '../charts.ts'
+
+/** `max` is `width` columns long. Any value above zero is visible, however small. */
+export const barText = (
+  value: number,
+  max: number,
+  width: number,
+  { glyph, unicode }: Pick<Theme, 'glyph' | 'unicode'>,
+): string => {
+  const eighths = max === 0 ? 0 : Math.round((value / max) * width * 8)
+  const rest = unicode ? (PARTIAL_BLOCKS[eighths % 8] ?? '').trim() : ''
+  const text = `${glyph.block.repeat(Math.floor(eighths / 8))}${rest}`
+  return text === '' && value > 0 ? (unicode ? '▏' : '|') : text
+}
 
 /** `index` is the part's position in the legend. The characters tell neighbouring parts apart even without colour. */
 export const gaugeFillOf = (index: number, unicode: boolean): string => (unicode ? '█▒▓═║' : '#=%+o').charAt(index % 5)

@@ -134,15 +134,22 @@ const selectGauges = (gauges: readonly Gauge[], layout: Layout, rows: number): r
   return kept()
 }
 
+const captionOf = ({ label, value }: Gauge, { width }: Layout, theme: Theme): Line =>
+  alignLeftAndRight([textSpanOfLabel(label)], [blanks(1), textSpanOfLabel(value)], width, theme)
+
 const barLines = (gauge: Gauge, names: readonly string[], layout: Layout, theme: Theme): readonly Line[] => {
   const [label, value] = [textSpanOfLabel(gauge.label), textSpanOfLabel(gauge.value)]
   const bar = drawGaugeBar(gauge, names, layout.barWidth, theme)
   return layout.isStacked
-    ? [alignLeftAndRight([label], [blanks(1), value], layout.width, theme), bar]
+    ? [captionOf(gauge, layout, theme), bar]
     : [[...fitToWidth([label], layout.barLeft, theme), ...bar, blanks(1), value]]
 }
 
 const drawGauges = (gauges: readonly Gauge[], layout: Layout, height: number, theme: Theme): readonly Line[] => {
+  // Bars that only repeat their values are given up before any gauge is.
+  const isPlain = gauges.every(gauge => !gauge.note && !gauge.limit && !hasNamedParts(gauge))
+  if (isPlain && gauges.length <= height && height < rowCount(gauges, layout))
+    return gauges.map(gauge => captionOf(gauge, layout, theme))
   const legend = legendOf(gauges)
   const names = legend.map(({ name }) => name)
   const legendRows = legendLines(legend, layout.width, theme.unicode)

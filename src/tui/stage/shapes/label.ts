@@ -1,5 +1,6 @@
 import type { TintedLabel } from '../../../lab/panels/label.ts'
-import { plainText, type TextSpan } from '../../line.ts'
+import type { Canvas } from '../../canvas.ts'
+import { type Line, lineWidth, plainText, type TextSpan, takeColumns, truncateLine } from '../../line.ts'
 import { sanitizeLine } from '../../sanitize.ts'
 import type { Theme } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
@@ -10,6 +11,34 @@ export const textSpanOfLabel = ({ text, tint = 'plain' }: TintedLabel): TextSpan
   text: sanitizeLine(text),
   style: tint,
 })
+
+export const drawCentred = (canvas: Canvas, x: number, y: number, width: number, line: Line, theme: Theme): void => {
+  const fitted = truncateLine(line, width, theme)
+  let column = Math.max(0, x + ((width - lineWidth(fitted)) >> 1))
+  for (const { text, style } of fitted) {
+    canvas.text(column, y, text, style)
+    column += stringWidth(text)
+  }
+}
+
+/** Centres a label on the top or bottom edge of a box that is `width` wide, between blanks if they fit. */
+export const drawOnEdge = (
+  canvas: Canvas,
+  x: number,
+  y: number,
+  width: number,
+  label: TintedLabel,
+  theme: Theme,
+): void => {
+  const margin = label.text !== '' && stringWidth(label.text) + 4 <= width ? ' ' : ''
+  drawCentred(canvas, x + 1, y, width - 2, [textSpanOfLabel({ ...label, text: margin + label.text + margin })], theme)
+}
+
+/** Cuts the label off after `width` columns, without an ellipsis. */
+export const drawLabel = (canvas: Canvas, x: number, y: number, label: TintedLabel, width = canvas.width): void => {
+  const { text, style } = textSpanOfLabel(label)
+  canvas.text(x, y, takeColumns(text, Math.max(0, width)), style)
+}
 
 /** An empty label still takes a line. */
 export const wrapLabel = ({ text, tint }: TintedLabel, width: number): readonly TintedLabel[] =>

@@ -2,11 +2,12 @@ import { sum } from '../../../kernel/sum.ts'
 import type { TintedLabel } from '../../../lab/panels/label.ts'
 import type { PathLine, PathShape } from '../../../lab/panels/shapes/path.ts'
 import { Canvas } from '../../canvas.ts'
-import { type Line, plainText, truncateLine } from '../../line.ts'
+import type { Line } from '../../line.ts'
 import type { Theme } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
+import { drawBorder } from '../border.ts'
 import type { Panel } from '../panel.ts'
-import { textSpanOfLabel } from './label.ts'
+import { drawCentred, drawOnEdge, textSpanOfLabel } from './label.ts'
 import { drawPathRows } from './path-arrows.ts'
 
 const MAX_PITCH = 28
@@ -38,21 +39,15 @@ const drawPath = (shape: PathShape, width: number, height: number, rowGap: numbe
   const middleOf = (position: number): number => left + position * pitch + 1 + half
   const bottom = boxHeightOf(shape) - 1
 
-  const centre = (x: number, y: number, room: number, label: TintedLabel, isOnLine = false): void => {
-    if (label.text === '' || room < 1) return
-    const span = textSpanOfLabel(label)
-    const fitted = plainText(truncateLine([span], room, theme))
-    const text = isOnLine && stringWidth(fitted) + 2 <= room ? ` ${fitted} ` : fitted
-    canvas.text(x + ((room - stringWidth(text)) >> 1), y, text, span.style)
-  }
+  const centre = (x: number, y: number, room: number, label: TintedLabel, isOnLine = false): void =>
+    isOnLine
+      ? drawOnEdge(canvas, x - 1, y, room + 2, label, theme)
+      : drawCentred(canvas, x, y, room, [textSpanOfLabel(label)], theme)
 
   for (const [index, name] of lineNames.entries()) canvas.text(0, 1 + index, name)
   for (const [position, { name, lines }] of shape.boxes.entries()) {
     const x = left + position * pitch
-    const edge = glyph.horizontal.repeat(inner)
-    canvas.text(x, 0, glyph.topLeft + edge + glyph.topRight, 'dim')
-    for (let y = 1; y < bottom; y++) canvas.text(x, y, glyph.vertical + ' '.repeat(inner) + glyph.vertical, 'dim')
-    canvas.text(x, bottom, glyph.bottomLeft + edge + glyph.bottomRight, 'dim')
+    drawBorder(canvas, { x, y: 0, width: inner + 2, height: bottom + 1 }, 'dim')
     for (let y = bottom; y < height; y++)
       canvas.text(middleOf(position), y, y === bottom ? glyph.teeDown : glyph.vertical, 'dim')
     centre(x + 1, 0, inner, name, true)

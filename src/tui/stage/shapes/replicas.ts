@@ -4,8 +4,9 @@ import { Canvas } from '../../canvas.ts'
 import type { Line } from '../../line.ts'
 import type { Theme } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
+import { drawBorder } from '../border.ts'
 import type { Panel } from '../panel.ts'
-import { textSpanOfLabel } from './label.ts'
+import { drawLabel, textSpanOfLabel } from './label.ts'
 
 const MAX_BOX_WIDTH = 18
 const MAX_GAP = 11
@@ -41,13 +42,8 @@ const layOut = ({ boxes, headings }: ReplicasShape, stageWidth: number): Layout 
   }
 }
 
-const write = (canvas: Canvas, x: number, y: number, label: TintedLabel, maxWidth = canvas.width): void => {
-  const { text, style } = textSpanOfLabel(label)
-  canvas.text(x, y, text.slice(0, Math.max(0, maxWidth)), style)
-}
-
 const centre = (canvas: Canvas, x: number, width: number, y: number, label: TintedLabel): void =>
-  write(canvas, x + Math.max(0, (width - stringWidth(label.text)) >> 1), y, label, width)
+  drawLabel(canvas, x + Math.max(0, (width - stringWidth(label.text)) >> 1), y, label, width)
 
 const rowsAbove = ({ boxes }: ReplicasShape): number => Math.max(...boxes.map(({ above }) => above.length))
 const rowsInside = ({ boxes }: ReplicasShape): number => Math.max(...boxes.map(({ lines }) => lines.length))
@@ -56,14 +52,10 @@ const drawBoxes = (canvas: Canvas, shape: ReplicasShape, layout: Layout, bottom:
   const top = bottom - rowsInside(shape) - 1
   for (const [index, { name, isDown, leads, above, lines }] of shape.boxes.entries()) {
     const { x, width } = layout.boxes[index]!
-    const style = isDown ? 'dim' : 'plain'
     const inner = Math.max(0, width - 2)
-    const edge = (isDown ? glyph.dashed : glyph.horizontal).repeat(inner)
-    const side = isDown ? glyph.dashedVertical : glyph.vertical
-    canvas.text(x, top, glyph.topLeft + edge + glyph.topRight, style)
-    for (let y = top + 1; y < bottom; y++) canvas.text(x, y, side + ' '.repeat(inner) + side, style)
-    canvas.text(x, bottom, glyph.bottomLeft + edge + glyph.bottomRight, style)
-    write(canvas, x + 1, top, { ...name, text: ` ${leads ? `${glyph.star} ` : ''}${name.text} ` }, inner)
+    const box = { x, y: top, width, height: bottom - top + 1 }
+    drawBorder(canvas, box, isDown ? 'dim' : 'plain', isDown ? 'down' : 'light')
+    drawLabel(canvas, x + 1, top, { ...name, text: ` ${leads ? `${glyph.star} ` : ''}${name.text} ` }, inner)
     for (const [row, label] of above.entries()) centre(canvas, x, width, top - rowsAbove(shape) + row, label)
     for (const [row, label] of lines.entries()) centre(canvas, x + 1, inner, top + 1 + row, label)
   }
@@ -119,7 +111,7 @@ const drawMessages = (
     const x = isRightwards ? start + 1 + travelled : start - travelled - stringWidth(text)
     if (taken.some(([first, last]) => x < last && first < x + stringWidth(text))) continue
     taken.push([x, x + stringWidth(text)])
-    write(canvas, x, y, { text, tint: isLost && !wire.isCut ? 'dim' : label.tint })
+    drawLabel(canvas, x, y, { text, tint: isLost && !wire.isCut ? 'dim' : label.tint })
     if (isLost && wire.isCut) canvas.text(isRightwards ? x + stringWidth(text) - 1 : x, y, mark, 'bad')
   }
 }
@@ -143,7 +135,7 @@ const drawRequest = (
   const { x, width } = layout.boxes[row.origin]!
   centre(canvas, x, width, y, { text: stringWidth(row.label) + 2 > width ? row.label : ` ${row.label} `, tint })
   for (const wall of wallsInTheWay(row, shape.walls)) canvas.text(layout.wallColumns[wall]!, y, glyph.lost, 'bad')
-  for (const [index, cell] of row.cells.entries()) write(canvas, layout.right + 1 + index * CELL_WIDTH, y, cell)
+  for (const [index, cell] of row.cells.entries()) drawLabel(canvas, layout.right + 1 + index * CELL_WIDTH, y, cell)
 }
 
 const wireRows = ({ wires }: ReplicasShape): number => (wires.some(isOuter) ? 2 : Math.min(1, wires.length))
@@ -175,7 +167,7 @@ const draw = (shape: ReplicasShape, width: number, height: number, theme: Theme)
     for (let row = 0; row <= y; row++) canvas.text(layout.wallColumns[wall]!, row, theme.glyph.heavyVertical, 'bad')
   for (const wire of shape.wires) drawMessages(canvas, wire, shape, layout, rowOf(wire), theme)
   for (const [index, text] of shape.headings.entries())
-    write(canvas, layout.right + 1 + index * CELL_WIDTH, bottom, { text, tint: 'dim' })
+    drawLabel(canvas, layout.right + 1 + index * CELL_WIDTH, bottom, { text, tint: 'dim' })
   for (const [index, request] of shape.requests.entries())
     drawRequest(canvas, request, shape, layout, rows[wireRows(shape) + index]!, theme)
   return canvas.lines()

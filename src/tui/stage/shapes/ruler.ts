@@ -2,11 +2,11 @@ import { formatUsAsSeconds } from '../../../kernel/time.ts'
 import { struckLabel, type TintedLabel } from '../../../lab/panels/label.ts'
 import type { RulerClock, RulerShape, RulerWrite } from '../../../lab/panels/shapes/ruler.ts'
 import { Canvas } from '../../canvas.ts'
-import { takeColumns } from '../../line.ts'
 import type { Theme } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
+import { drawBorder } from '../border.ts'
 import type { Panel } from '../panel.ts'
-import { textSpanOfLabel } from './label.ts'
+import { drawLabel, textSpanOfLabel } from './label.ts'
 
 const ROWS = 9
 const TRUE_TIME_ROW = 4
@@ -18,16 +18,8 @@ const MIN_AXIS_US = 400_000
 /** Timestamps come with two decimals, which must not bend the line of a clock that is right. */
 const STAMP_ROUNDING_US = 5000
 
-const drawLabel = (canvas: Canvas, x: number, y: number, label: TintedLabel, room = canvas.width): void => {
-  const { text, style } = textSpanOfLabel(label)
-  canvas.text(x, y, takeColumns(text, Math.max(0, room)), style)
-}
-
-const drawClock = (canvas: Canvas, x: number, width: number, clock: RulerClock, { glyph }: Theme): void => {
-  const edge = glyph.horizontal.repeat(Math.max(0, width - 2))
-  canvas.text(x, 0, `${glyph.topLeft}${edge}${glyph.topRight}`)
-  for (const side of [x, x + width - 1]) canvas.text(side, 1, glyph.vertical)
-  canvas.text(x, 2, `${glyph.bottomLeft}${edge}${glyph.bottomRight}`)
+const drawClock = (canvas: Canvas, x: number, width: number, clock: RulerClock): void => {
+  drawBorder(canvas, { x, y: 0, width, height: 3 })
   drawLabel(canvas, x + 1, 0, { text: ` ${clock.name} `, tint: 'strong' }, width - 2)
   drawLabel(canvas, x + width - 3 - stringWidth(clock.error.text), 0, { ...clock.error, text: ` ${clock.error.text} ` })
   drawLabel(canvas, x + 2, 1, { text: `clock ${clock.reading}`, tint: 'strong' }, width - 3)
@@ -131,7 +123,7 @@ export const rulerPanel = (shape: RulerShape): Panel => ({
   draw: (width, height, theme) => {
     const canvas = new Canvas(Math.min(width, MAX_WIDTH), Math.min(height, ROWS), theme)
     const pitch = Math.floor((canvas.width + 1) / Math.max(1, shape.clocks.length))
-    for (const [index, clock] of shape.clocks.entries()) drawClock(canvas, index * pitch, pitch - 1, clock, theme)
+    for (const [index, clock] of shape.clocks.entries()) drawClock(canvas, index * pitch, pitch - 1, clock)
     for (const [y, name] of [
       [TRUE_TIME_ROW, 'true time'],
       [TIMESTAMP_ROW, 'timestamp'],

@@ -4,8 +4,9 @@ import { Canvas } from '../../canvas.ts'
 import type { Line } from '../../line.ts'
 import type { Theme } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
+import { drawBorder } from '../border.ts'
 import type { Panel } from '../panel.ts'
-import { textSpanOfLabel } from './label.ts'
+import { drawLabel, textSpanOfLabel } from './label.ts'
 
 const MAX_PITCH = 22
 /** Narrower boxes touch, to leave room for their text. */
@@ -14,11 +15,11 @@ const QUEUE_ROW = 2
 const DEAD: TintedLabel = { text: 'dead', tint: 'bad' }
 
 const centre = (canvas: Canvas, x: number, width: number, y: number, ...labels: readonly TintedLabel[]): void => {
-  const spans = labels.map(textSpanOfLabel)
-  let left = Math.max(0, (width - stringWidth(spans.map(({ text }) => text).join(' ')) + 1) >> 1)
-  for (const { text, style } of spans) {
-    canvas.text(x + left, y, text.slice(0, Math.max(0, width - left)), style)
-    left += stringWidth(text) + 1
+  const texts = labels.map(label => textSpanOfLabel(label).text)
+  let left = Math.max(0, (width - stringWidth(texts.join(' ')) + 1) >> 1)
+  for (const [index, label] of labels.entries()) {
+    drawLabel(canvas, x + left, y, label, width - left)
+    left += stringWidth(texts[index]!) + 1
   }
 }
 
@@ -37,13 +38,9 @@ const drawQueue = (canvas: Canvas, server: ServerBox, x: number, width: number, 
 const drawBox = (canvas: Canvas, server: ServerBox, x: number, width: number, { glyph }: Theme): void => {
   const { name, isDown, served, lost } = server
   const [top, bottom] = [QUEUE_ROW + 1, QUEUE_ROW + server.lines.length + 2]
-  const style = isDown ? 'dim' : 'plain'
   const inner = Math.max(0, width - 2)
-  const edge = (isDown ? glyph.dashed : glyph.horizontal).repeat(inner)
-  const side = isDown ? glyph.dashedVertical : glyph.vertical
-  canvas.text(x, top, glyph.topLeft + edge + glyph.topRight, style)
-  for (let y = top + 1; y < bottom; y++) canvas.text(x, y, side + ' '.repeat(inner) + side, style)
-  canvas.text(x, bottom, glyph.bottomLeft + edge + glyph.bottomRight, style)
+  const box = { x, y: top, width, height: bottom - top + 1 }
+  drawBorder(canvas, box, isDown ? 'dim' : 'plain', isDown ? 'down' : 'light')
   centre(canvas, x + 1, inner, top, { ...name, text: ` ${name.text} ` })
   for (const [row, labels] of linesOf(server).entries()) centre(canvas, x + 1, inner, top + 1 + row, ...labels)
   const margin = width < ROOMY_PITCH ? '' : ' '

@@ -5,8 +5,8 @@ import { line } from '../../line.ts'
 import { sanitizeLine } from '../../sanitize.ts'
 import type { Theme, Tone } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
-import { barText } from '../charts.ts'
 import type { Panel } from '../panel.ts'
+import { barText } from './gauge-bar.ts'
 
 const LEFT = 'server A '.length
 /** The axis, two strips with the marks of what moved between them, and the headings of the bars. */

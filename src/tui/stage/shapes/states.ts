@@ -3,6 +3,8 @@ import { Canvas } from '../../canvas.ts'
 import type { Line } from '../../line.ts'
 import { sanitizeLine } from '../../sanitize.ts'
 import { stringWidth } from '../../width.ts'
+import { drawBorder } from '../border.ts'
+import { boxesOverlap, type CellBox } from '../free-space.ts'
 import type { Panel } from '../panel.ts'
 import { drawConnectors, type PointTuple } from './connectors.ts'
 import { textSpanOfLabel } from './label.ts'
@@ -12,9 +14,7 @@ const ROW_GAP = 2
 const MAX_COLUMN_GAP = 20
 const CURRENT_PREFIX = 'now: '
 
-/** A rectangle of cells. All four bounds are inclusive. */
-type Area = { readonly left: number; readonly right: number; readonly top: number; readonly bottom: number }
-type Box = StateBox & Area
+type Box = StateBox & CellBox
 type Arrow = {
   readonly transition: StateArrow
   readonly cells: readonly PointTuple[]
@@ -24,13 +24,11 @@ type Arrow = {
 type Diagram = { readonly boxes: readonly Box[]; readonly arrows: readonly Arrow[]; readonly height: number }
 
 const widthOf = (text: string): number => stringWidth(sanitizeLine(text))
-const overlaps = (a: Area, b: Area): boolean =>
-  a.left <= b.right && b.left <= a.right && a.top <= b.bottom && b.top <= a.bottom
-const areaBetween = ([x0, y0]: PointTuple, [x1, y1]: PointTuple): Area => ({
-  left: Math.min(x0, x1),
-  right: Math.max(x0, x1),
-  top: Math.min(y0, y1),
-  bottom: Math.max(y0, y1),
+const areaBetween = ([x0, y0]: PointTuple, [x1, y1]: PointTuple): CellBox => ({
+  x: Math.min(x0, x1),
+  y: Math.min(y0, y1),
+  width: Math.abs(x1 - x0) + 1,
+  height: Math.abs(y1 - y0) + 1,
 })
 
 const placeBoxes = ({ states, transitions }: StateMachineShape, width: number): readonly Box[] => {
@@ -52,8 +50,8 @@ const placeBoxes = ({ states, transitions }: StateMachineShape, width: number): 
   const spare = width - offset(widths, widths.length, 0)
   const gap = Math.max(2, Math.min(MAX_COLUMN_GAP, Math.floor(spare / Math.max(1, widths.length - 1))))
   return states.map(state => {
-    const [left, top] = [offset(widths, state.column, gap), offset(heights, state.row, ROW_GAP)]
-    return { ...state, left, top, right: left + widths[state.column]! - 1, bottom: top + heights[state.row]! - 1 }
+    const [x, y] = [offset(widths, state.column, gap), offset(heights, state.row, ROW_GAP)]
+    return { ...state, x, y, width: widths[state.column]!, height: heights[state.row]! }
   })
 }
 
@@ -61,11 +59,11 @@ const placeBoxes = ({ states, transitions }: StateMachineShape, width: number): 
 const candidateArrows = (transition: StateArrow, from: Box, to: Box): readonly Arrow[] => {
   const width = widthOf(transition.label)
   const [isRight, isDown] = [to.column > from.column, to.row > from.row]
-  const [x0, x1] = isRight ? [from.right + 1, to.left - 1] : [from.left - 1, to.right + 1]
-  const [y0, y1] = isDown ? [from.bottom + 1, to.top - 1] : [from.top - 1, to.bottom + 1]
+  const [x0, x1] = isRight ? [from.x + from.width, to.x - 1] : [from.x - 1, to.x + to.width]
+  const [y0, y1] = isDown ? [from.y + from.height, to.y - 1] : [from.y - 1, to.y + to.height]
   const [horizontalHead, verticalHead] = [isRight ? '▶' : '◀', isDown ? '▼' : '▲']
-  const xAt = (box: Box): number => ((box.left + box.right) >> 1) - (isDown ? 2 : 0)
-  const yAt = (box: Box): number => (isRight ? box.top + 1 : box.bottom - 1)
+  const xAt = (box: Box): number => box.x + ((box.width - 1) >> 1) - (isDown ? 2 : 0)
+  const yAt = (box: Box): number => (isRight ? box.y + 1 : box.y + box.height - 2)
   const labelAlong = (a: number, b: number, y: number): PointTuple => [(a + b + 1 - width) >> 1, y + (isRight ? -1 : 1)]
   const arrow = (head: string, labelAt: PointTuple, ...cells: PointTuple[]): Arrow => ({
     transition,
@@ -85,7 +83,7 @@ const candidateArrows = (transition: StateArrow, from: Box, to: Box): readonly A
   ]
 }
 
-const areasOf = ({ cells, labelAt: [x, y], transition }: Arrow): readonly Area[] => [
+const areasOf = ({ cells, labelAt: [x, y], transition }: Arrow): readonly CellBox[] => [
   ...cells.slice(1).map((cell, index) => areaBetween(cells[index]!, cell)),
   ...(transition.label === '' ? [] : [areaBetween([x, y], [x + widthOf(transition.label) - 1, y])]),
 ]
@@ -93,10 +91,10 @@ const areasOf = ({ cells, labelAt: [x, y], transition }: Arrow): readonly Area[]
 /** Null if something would be covered or cut off, or if a transition names an unknown state. */
 const layOut = (shape: StateMachineShape, width: number): Diagram | null => {
   const boxes = placeBoxes(shape, width)
-  if (boxes.some(({ right }) => right >= width)) return null
-  const taken: Area[] = [...boxes]
-  const isFree = (area: Area): boolean =>
-    area.left >= 0 && area.right < width && !taken.some(other => overlaps(area, other))
+  if (boxes.some(box => box.x + box.width > width)) return null
+  const taken: CellBox[] = [...boxes]
+  const isFree = (area: CellBox): boolean =>
+    area.x >= 0 && area.x + area.width <= width && !taken.some(other => boxesOverlap(area, other))
   const arrows: Arrow[] = []
   for (const transition of shape.transitions) {
     const [from, to] = [transition.from, transition.to].map(name => boxes.find(box => box.name === name))
@@ -105,24 +103,15 @@ const layOut = (shape: StateMachineShape, width: number): Diagram | null => {
     arrows.push(arrow)
     taken.push(...areasOf(arrow))
   }
-  return { boxes, arrows, height: Math.max(0, ...boxes.map(({ bottom }) => bottom + 1)) }
+  return { boxes, arrows, height: Math.max(0, ...boxes.map(({ y, height }) => y + height)) }
 }
 
-const drawBox = (canvas: Canvas, { left, right, top, bottom, name, notes, isCurrent }: Box): void => {
-  const style = isCurrent ? 'highlight' : 'dim'
-  const [upper, middle, lower] = isCurrent ? ['┏━┓', '┃ ┃', '┗━┛'] : ['╭─╮', '│ │', '╰─╯']
-  for (let y = top; y <= bottom; y++) {
-    const glyphs = y === top ? upper : y === bottom ? lower : middle
-    canvas.text(left, y, glyphs.charAt(0) + glyphs.charAt(1).repeat(right - left - 1) + glyphs.charAt(2), style)
-  }
-  canvas.text(
-    left + 1,
-    top,
-    ` ${isCurrent ? CURRENT_PREFIX : ''}${sanitizeLine(name)} `,
-    isCurrent ? 'highlight' : 'plain',
-  )
+const drawBox = (canvas: Canvas, box: Box): void => {
+  const { x, y, name, notes, isCurrent } = box
+  drawBorder(canvas, box, isCurrent ? 'highlight' : 'dim', isCurrent ? 'heavy' : 'light')
+  canvas.text(x + 1, y, ` ${isCurrent ? CURRENT_PREFIX : ''}${sanitizeLine(name)} `, isCurrent ? 'highlight' : 'plain')
   for (const [row, note] of notes.map(textSpanOfLabel).entries())
-    canvas.text(left + 2, top + 1 + row, note.text, isCurrent ? note.style : 'dim')
+    canvas.text(x + 2, y + 1 + row, note.text, isCurrent ? note.style : 'dim')
 }
 
 const drawArrow = (canvas: Canvas, { transition, cells, head, labelAt }: Arrow): void => {

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { lineWidth, plainText } from '../../../../src/tui/line.ts'
 import { boxesPanel } from '../../../../src/tui/stage/shapes/boxes.ts'
+import { serversPanel } from '../../../../src/tui/stage/shapes/servers.ts'
 import { createTheme } from '../../../../src/tui/theme.ts'
 
 const ascii = createTheme({ colour: false, unicode: false })
@@ -49,5 +50,13 @@ it('stays within any space, whatever its texts', () => {
       expect(lines.length).toBeLessThanOrEqual(height)
       expect(lines.filter(row => lineWidth(row) > width || plainText(row).includes('\x1b'))).toEqual([])
     }),
+  )
+})
+
+it("cuts a text of wide characters at the edge of a server's box", () => {
+  const server = { name: { text: 'n1' }, lines: [{ text: '東'.repeat(20) }], queued: 0, longestQueue: 0 }
+  const panel = serversPanel({ kind: 'servers', users: { text: '' }, balancer: { text: '' }, servers: [server] })
+  expect(panel.draw(46, 8, ascii).map(row => plainText(row).trim())).toContainEqual(
+    expect.stringMatching(/^\|東+ ?\|$/),
   )
 })

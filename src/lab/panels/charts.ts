@@ -1,0 +1,131 @@
+import { sum } from '../../kernel/sum.ts'
+import { formatUsAsSeconds } from '../../kernel/time.ts'
+import type { LabBarChart, LabChart, LabRateChart, LabTableChart, RateSeries } from '../definition/lab.ts'
+import { resolveNodeSetLeniently } from '../language/node-set.ts'
+import { MAX_CHART_INTERVALS } from '../run/rate-chart-counts.ts'
+import type { RunView } from '../run/run-view.ts'
+import type { LabSession } from '../session/session.ts'
+import { formatQuantity } from './format-quantity.ts'
+import type { PanelPicture, Shape } from './picture.ts'
+import type { GaugesShape } from './shapes/gauges.ts'
+import type { GridShape } from './shapes/grid.ts'
+import type { LoadSeries, LoadShape } from './shapes/load.ts'
+
+export interface ChartBar {
+  readonly label: string
+  readonly value: number
+  readonly valueText: string
+}
+
+export const barChartShape = (
+  bars: readonly ChartBar[],
+  max = Math.max(0, ...bars.map(({ value }) => value)),
+): GaugesShape => ({
+  kind: 'gauges',
+  gauges: bars.map(({ label, value, valueText }) => ({
+    label: { text: label },
+    parts: [{ amount: value, tint: 'cyan' }],
+    max,
+    value: { text: valueText, tint: 'strong' },
+  })),
+})
+
+const barsOf = (session: LabSession, { unit, bars }: LabBarChart): readonly ChartBar[] =>
+  bars.map(({ label, quantity }) => {
+    const value = typeof quantity === 'number' ? quantity : session.measure(quantity)
+    return { label, value: value ?? 0, valueText: value === null ? 'nothing yet' : formatQuantity(value, unit) }
+  })
+
+const tableShape = (session: LabSession, { columns, rows }: LabTableChart): GridShape => ({
+  kind: 'grid',
+  columns: columns.map(({ label }) => ({ text: label, tint: 'dim' })),
+  rows: rows.map(({ label, measures }) => ({
+    head: { text: label },
+    cells: measures.map((measure, column) => {
+      const value = session.measure(measure)
+      return { text: value === null ? '' : formatQuantity(value, columns[column]!.unit), tint: 'strong' }
+    }),
+  })),
+  // Fits most numbers, so that the columns stay in place as the numbers arrive.
+  cellWidth: 7,
+})
+
+const FAILURE_MEASURES: readonly string[] = ['fail', 'unserved', 'lost']
+const DESCRIBED_INTERVALS = 20
+/** The scale to the left of the plot, for counts of up to three digits. */
+const SCALE_COLUMNS = 4
+
+/** Covers the intervals from `first` up to but not including `end`. */
+const arrivalsOf = (run: RunView, rate: RateSeries, first: number, end: number): LoadSeries['arrivals'] => {
+  const nodes = rate.measure.of ? resolveNodeSetLeniently(rate.measure.of, run) : [...run.servers, ...run.clients]
+  const intervals = run.rateChartCounts.get(rate)?.filter(({ interval }) => first <= interval && interval < end)
+  return new Map(
+    intervals?.map(({ interval, counts }) => [
+      interval - first,
+      { accepted: sum(nodes.map(node => counts.get(node) ?? 0)), dropped: 0 },
+    ]),
+  )
+}
+
+const peakOf = (plots: readonly (LoadSeries['arrivals'] | undefined)[]): number =>
+  Math.max(0, ...plots.flatMap(plot => [...(plot?.values() ?? [])].map(({ accepted }) => accepted)))
+
+/** Each interval gets at least one column, so a long run scrolls. */
+const ratesShape = (session: LabSession, chart: LabRateChart, width: number, lastTry?: RunView): LoadShape => {
+  const { rates, intervalUs } = chart
+  const maxLength = Math.min(width - SCALE_COLUMNS, MAX_CHART_INTERVALS)
+  const now = Math.floor(session.nowUs / intervalUs)
+  const fullRun = Math.ceil(session.lab.untilUs / intervalUs)
+  const lastEvent = Math.max(0, ...rates.map(rate => session.rateChartCounts.get(rate)?.at(-1)?.interval ?? 0))
+  // In a long idle period, scrolling stops when the last event has reached the middle, so that it stays in view.
+  const end = Math.min(now + 1, Math.max(lastEvent + 1 + (maxLength >> 1), maxLength, fullRun))
+  const length = Math.min(maxLength, Math.max(fullRun, end))
+  const first = Math.max(0, end - length)
+  const totals = rates.map(({ measure }) => `${session.measure(measure) ?? 0} in all`)
+  const series = rates.map(
+    (rate, index): LoadSeries => ({
+      label: { text: rate.label },
+      legend: [{ text: totals[index]!, tint: 'strong' }],
+      tint: FAILURE_MEASURES.includes(rate.measure.name) ? 'bad' : 'cyan',
+      arrivals: arrivalsOf(session, rate, first, end),
+      lastTry: lastTry && arrivalsOf(lastTry, rate, first, first + length),
+    }),
+  )
+  const peak = peakOf(series.map(({ arrivals }) => arrivals))
+  return {
+    kind: 'load',
+    series,
+    intervalUs,
+    fromUs: first * intervalUs,
+    axisUs: length * intervalUs,
+    unfinishedInterval: now - first,
+    max: Math.max(1, peak, peakOf(series.map(plot => plot.lastTry))),
+    caption: peak === 0 ? undefined : `peak ${Number(((peak * 1e6) / intervalUs).toPrecision(3))} a second`,
+    outages: [],
+    alt: series.map(({ label, arrivals }, index) => {
+      const counts = Array.from({ length: end - first }, (_, interval) => arrivals.get(interval)?.accepted ?? 0)
+      const latest = counts.slice(-DESCRIBED_INTERVALS).join(', ')
+      return `${label.text}: ${totals[index]}; every ${intervalUs / 1e6} s: ${latest}`
+    }),
+  }
+}
+
+const shapeOf = (session: LabSession, chart: LabChart, width: number, lastTry?: RunView): Shape => {
+  if (chart.kind === 'table') return tableShape(session, chart)
+  return chart.kind === 'rates' ? ratesShape(session, chart, width, lastTry) : barChartShape(barsOf(session, chart))
+}
+
+/** Empty `ids` select the lab's default charts, which are those without an id. `width` is in columns. */
+export const chartPicturesOf = (
+  session: LabSession,
+  ids: readonly string[],
+  width: number,
+  lastTry?: RunView,
+): readonly PanelPicture[] =>
+  session.lab.charts
+    .filter(({ id }) => (id === null ? ids.length === 0 : ids.includes(id)))
+    .map((chart, index) => ({
+      title: chart.title,
+      aside: index === 0 ? `now ${formatUsAsSeconds(session.nowUs)} s` : undefined,
+      shapes: [shapeOf(session, chart, width, lastTry)],
+    }))
