@@ -71,6 +71,3 @@ export const stringWidth = (text: string, options?: Options): number => {
 
 export const padEndToWidth = (text: string, columns: number): string =>
   text + ' '.repeat(Math.max(0, columns - stringWidth(text)))
-
-export const padStartToWidth = (text: string, columns: number): string =>
-  ' '.repeat(Math.max(0, columns - stringWidth(text))) + text
