@@ -16,6 +16,9 @@ import { type NodeSetExpression, resolveNodeSet } from '../language/node-set.ts'
 import { nextKnobValue } from '../tasks/knob-settings.ts'
 import type { RunView } from './run-view.ts'
 
+/** Begins the reason for skipping a command whose selector matches nothing in flight. */
+export const NO_MESSAGE = 'no message'
+
 /**
  * `missing` means that the command's target, such as a leader or a message, may still appear. A refusal means that
  * waiting cannot help.
@@ -111,7 +114,8 @@ const selectMessages = (selector: MessageSelector, run: RunView): readonly Messa
 
 const resolveMessage = (command: CommandOf<'message'>, run: RunView): Resolution => {
   const selected = selectMessages(command.selector, run)
-  if (selected.length === 0) return { missing: `no message "${formatMessageSelector(command.selector)}" is in flight` }
+  if (selected.length === 0)
+    return { missing: `${NO_MESSAGE} "${formatMessageSelector(command.selector)}" is in flight` }
   return { acts: selected.map(message => ({ act: 'message', message, do: command.do })) }
 }
 

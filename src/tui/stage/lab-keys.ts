@@ -1,6 +1,7 @@
 import type { Knob, Lab } from '../../lab/definition/lab.ts'
 import { restartsRunWhenPressed } from '../../lab/definition/restarts-run.ts'
 import type { Command } from '../../lab/language/command.ts'
+import { NO_MESSAGE } from '../../lab/run/resolve-command.ts'
 import { isLabKeyUsable } from '../../lab/session/key-usable.ts'
 import { repeatMoves } from '../../lab/session/repeat-moves.ts'
 import type { LabSession } from '../../lab/session/session.ts'
@@ -155,18 +156,15 @@ export const turnSwitch = (run: StageRun, knob: Knob, direction: 1 | -1): StageR
 /** Makes a move at the moment that is on the screen. */
 export const issueMove = (run: StageRun, move: Command): RunAfterKeyPress => {
   const { session } = run
-  // A request starts 1 µs later, or the checkers would treat it as concurrent with the latest event. A fault does not
-  // wait, because the message that it is aimed at may arrive in that time.
+  // A request starts 1 µs later, or the checkers would treat it as concurrent with the latest event. So does a lab key,
+  // which may hold one. A fault from a menu does not wait, because the message that it is aimed at may arrive by then.
   const ready = move.verb === 'key' || move.verb === 'request' ? session.advanceTo(session.nowUs + 1) : session
   const nextSession = ready.issueCommand({ do: move, when: { type: 'soon' } })
   const issuedCommand = nextSession.commands.at(-1)
   const logEntry = nextSession.commandLog.find(({ command }) => command === issuedCommand)
-  return logEntry?.state === 'skipped' && logEntry.why !== null
-    ? {
-        run,
-        notice: `Nothing happened: ${logEntry.why.replace(/^no message .*/, 'no such message is on its way right now').replace(/\.$/, '')}.`,
-      }
-    : { run: afterMove(run, nextSession) }
+  if (logEntry?.state !== 'skipped' || logEntry.why === null) return { run: afterMove(run, nextSession) }
+  const why = logEntry.why.startsWith(NO_MESSAGE) ? 'no such message is on its way right now' : logEntry.why
+  return { run, notice: `Nothing happened: ${why.replace(/\.$/, '')}.` }
 }
 
 /** Makes a move at the run's next stop, so that the run is the same however quickly the key was pressed. */

@@ -59,3 +59,9 @@ it.each(['restart(store)', 'restart(store) crash(store)@500'])('says why the key
   const started = { ...run, session: run.session.advanceTo(100_000) }
   expect(onLabKey(started, 'x').notice).toMatch(/^Nothing happened: store /)
 })
+
+it('says that no such message is on its way, without quoting the selector of the key', () => {
+  const keys = { x: 'drop(store>store#9999)' }
+  const run = createStageRun(resolveLab({ ...quietLab.definition, id: 'test/no-message', keys }, registry))
+  expect(onLabKey(run, 'x').notice).toBe('Nothing happened: no such message is on its way right now.')
+})
