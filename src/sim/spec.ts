@@ -98,6 +98,7 @@ export type SimAction =
   | { readonly act: 'cut'; readonly from: readonly NodeId[]; readonly to: readonly NodeId[]; readonly oneWay: boolean }
   /** Heals the given links, or all cut links. */
   | { readonly act: 'heal'; readonly links?: readonly (readonly [NodeId, NodeId])[] }
+  /** The links are directed: a pair changes only the way from its first node to its second. */
   | { readonly act: 'link'; readonly links: readonly (readonly [NodeId, NodeId])[]; readonly set: Partial<LinkSpec> }
   | { readonly act: 'crash'; readonly node: NodeId }
   | { readonly act: 'restart'; readonly node: NodeId; readonly disk: 'kept' | 'lost' }

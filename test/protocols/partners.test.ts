@@ -26,7 +26,7 @@ test('the table has every option that names nodes to send to, and only protocols
   const listed = Object.entries(PARTNERS).flatMap(([name, options]) =>
     Object.keys(options).map(option => `${name}.${option}`),
   )
-  expect([...listed, ...NOT_SENT_TO].sort()).toEqual(declared.sort())
+  expect([...listed, ...NOT_SENT_TO].sort(), 'list the option in PARTNERS or NOT_SENT_TO').toEqual(declared.sort())
   expect([...protocolsByName.keys()]).toEqual(
     expect.arrayContaining(Object.values(PARTNERS).flatMap(Object.values).flat()),
   )

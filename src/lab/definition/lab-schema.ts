@@ -275,7 +275,9 @@ export const labSchema = z.strictObject({
       panelSchema,
     )
     .exactOptional()
-    .describe('Pictures by name, for `show: panel=NAME`. The sandbox shows the first. See [Panels](panels.md).'),
+    .describe(
+      'Pictures by name, for `show: panel=NAME`. The sandbox shows the first that is not a `still`. See [Panels](panels.md).',
+    ),
   colours: z
     .record(z.string(), z.enum(CATEGORICAL_COLOURS))
     .exactOptional()

@@ -220,7 +220,7 @@ export const claimSchema = z
     in: z
       .union([z.enum(['always', 'sometimes', 'never']), z.tuple([share, share])])
       .exactOptional()
-      .describe('In how many runs it must hold (default `always`); `[0.1, 0.3]` is a share from 10 % to 30 %.'),
+      .describe('How often it must hold: `always` (default), `sometimes`, `never`, or a share such as `[0.1, 0.3]`.'),
     measure: z.string().exactOptional().describe('A number to measure over all runs: `latency of alice p99`.'),
     atLeast: z.number().exactOptional().describe('The minimum for the measure.'),
     atMost: z.number().exactOptional().describe('The maximum for the measure.'),

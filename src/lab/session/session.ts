@@ -33,7 +33,7 @@ import {
 //
 // When the learner presses `p`, which in this example stands for `cut(left|right)`:
 //
-// 1. `session.press('p')` creates a command at the playback position, and advances the run until it is executed.
+// 1. `issueCommand` creates a command at the playback position, and advances the run until it is executed.
 // 2. `seekRun` (rewindable-run.ts) copies the run, so that the old session is unchanged, and adds the command.
 // 3. `stepRun` (run/scheduler.ts) repeatedly performs whatever is due next, in this case the command.
 // 4. `handleDueCommand` (run/run-commands.ts) expands the key press into its commands, and only queues them as steps.

@@ -211,6 +211,7 @@ export const layOutMap = (view: MapView, { width, height }: BoxSize): MapPlaceme
   })
 }
 
+/** A row of cards, and one spare row. */
 const MIN_MAP_ROWS = ONE_LINE_CARD_ROWS + 1
 
 /** Estimates the height of a map with one line on each card, without laying it out. The rules are heuristics. */
