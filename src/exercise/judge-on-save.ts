@@ -74,7 +74,7 @@ export const judgeOnSave = async (
   const { exercise, file, runs } = setup
   let { resumes } = setup
   let judging = new AbortController()
-  // The judge tries this first after the next save. After a pass, it is the run on show.
+  // The judge tries this scenario first after the next save. After a pass, it is the one that is shown.
   let lastFailedScenario: ExerciseScenario | undefined = resumes?.verdict.replays[0]?.scenario
   let foundScenarios = resumes?.foundScenarios ?? []
   let version = resumes?.version ?? 0

@@ -11,8 +11,8 @@ const slug = (text: string, separators: RegExp): string =>
 const asciiSlug = (text: string): string => slug(text, /[^a-z0-9]+/g)
 
 /**
- * Each keeps more of the text than the last. Saved progress contains these ids, so neither the functions nor their
- * order may change.
+ * The next function is tried if an id comes out empty or the same as another item's. Saved progress contains these ids,
+ * so neither the functions nor their order may change.
  */
 const SLUGIFIERS: readonly ((text: string) => string)[] = [
   asciiSlug,
@@ -32,8 +32,8 @@ export const idFromText = (text: string, siblingTexts: readonly string[]): strin
 }
 
 /**
- * -1 if there is none. Progress in the legacy format holds only the ASCII slug of each id, so a unique match of that
- * slug counts too.
+ * Returns -1 if no item matches. Progress in the legacy format holds only the ASCII slug of each id, so a unique match
+ * of that slug counts too.
  */
 export const indexOfStoredId = (
   list: readonly { readonly id: string }[],

@@ -84,7 +84,7 @@ type RoleOrState = (typeof SELECTABLE_ROLES_AND_STATES)[number]
 
 /** A summary of a node's state, for its card, the panels and the anomaly detectors. */
 export interface NodeView {
-  /** `down` after a crash. */
+  /** A protocol role such as `leader`, a state such as `waiting`, or `down` after a crash. */
   readonly role: RoleOrState | 'down'
   /**
    * Set while the node believes that it is a leader or lock holder. `over` is the key that it controls (`*` for all

@@ -41,7 +41,7 @@ export interface Route {
   readonly next: readonly SuggestionAfterRoute[]
 }
 
-/** Kept so that the error can be shown. */
+/** A route whose file failed to load, kept so that its error can be shown. */
 export interface BrokenRoute {
   readonly id: string
   readonly error: ContentError

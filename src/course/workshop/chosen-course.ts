@@ -145,7 +145,7 @@ const exerciseOf = (
 
 const quoteIfSpaced = (path: string): string => (/\s/.test(path) ? `"${path}"` : path)
 
-/** For a route file that the user passed where a workshop file is expected. */
+/** The user may have passed a route file where a workshop file is expected. */
 const throwIfRouteFile = (path: string, { file, value }: YamlFile): void => {
   if (typeof value !== 'object' || value === null || !('stops' in value) || 'lessons' in value) return
   const isInPlace = basename(dirname(resolve(path))) === 'routes'
@@ -239,7 +239,7 @@ const readOwnCourse = (folder: string, bundled: Course): ChosenCourse => {
   return { ...course, title: 'Your exercises', hasFixedSequence: true, listedExercises: course.index.exercises }
 }
 
-/** Without a suffix such as `:1-3`. For a lesson.md or course.yaml, the path is that of its folder. */
+/** Drops a suffix such as `:1-3`. For a lesson.md or course.yaml, the path is that of its folder. */
 export const pathOfCourseArgument = (argument: string): string => {
   const { base } = splitOffSelectionSuffix(argument)
   return ['lesson.md', 'course.yaml'].includes(basename(base).toLowerCase()) ? dirname(base) : base

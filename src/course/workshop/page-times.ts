@@ -33,7 +33,7 @@ export const weightOfPages = (lesson: Lesson, pages: readonly Page[]): number =>
   return sum(pages.map(page => weight(page) + WEIGHT_OF_STOP * (page.stops?.length ?? 0)))
 }
 
-/** A share of the lesson's `minutes`, which is the time for its main path. */
+/** Estimated as a share of the lesson's `minutes`, which is the time for its main path. */
 export const selfStudyMinutesOfPages = (lesson: Lesson, pages: readonly Page[]): number =>
   weightOfPages(lesson, pages) * (lesson.minutes / weightOfPages(lesson, mainPath(lesson.pages)))
 

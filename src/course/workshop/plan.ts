@@ -24,7 +24,7 @@ export interface WorkshopPlan {
   /** The lessons, remainders of lessons, puzzles and exercises for which there is no time. */
   readonly leftOut: readonly WorkshopActivity[]
   readonly spareMinutes: number
-  /** For example the `1c` of `netsplit learn fallacies:1c`. Set only if the plan leaves out some pages. */
+  /** Which pages to show, such as the `1c` of `netsplit learn fallacies:1c`. Set only if the plan leaves some out. */
   readonly selection?: string
   /** Does not count `supplementary` lessons. Set only if the workshop is shorter than this. */
   readonly workshopMinutesToCoverCorePages?: number

@@ -8,7 +8,10 @@ import { toSelectedPage } from '../lesson/selected-page.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { Course } from '../loading/load.ts'
 
-/** The whole lesson by default. `{withCorePages: true, upToPage: 3}` shows pages 1 to 3 plus any later core pages. */
+/**
+ * The whole lesson is shown by default. `{withCorePages: true, upToPage: 3}` shows pages 1 to 3 plus any later core
+ * pages.
+ */
 export interface SelectedLesson {
   /** The lesson's 1-based position among the lessons being selected from, such as those of a track. */
   readonly number: number

@@ -31,7 +31,7 @@ const CODE_BLOCKED: CodeErrorInfo = { file: '', line: null, text: '' }
 export interface InstrumentationHooks {
   enterFunction(line: number): void
   enterLoopBody(line: number): void
-  /** Lets an error that the block swallows be reported. */
+  /** Lets an error that a `catch` block swallows be reported. */
   enterCatch(error: unknown): void
   /** Traces a reply object to its line. Returns `value`. */
   beforeReturn(line: number, value: unknown): unknown
@@ -91,7 +91,7 @@ export class ExecutionMonitor {
     Atomics.add(this.#watchdogMemory, WATCHDOG_MEMORY_INDEXES.beat, 1)
   }
 
-  /** The first error stays. The running code throws at its next loop iteration or call. */
+  /** Only the first error is kept. The running code throws at its next loop iteration or call. */
   report(location: CodeLocation, text: string): void {
     this.codeError ??= { ...location, text }
   }

@@ -29,7 +29,7 @@ const createRealmIntrinsics = () => ({
   Promise,
   Error,
   parse: JSON.parse,
-  // Strict mode already forbids assigning to `eval`, and each file gets its own `globalThis`.
+  // Two need no protection: strict mode forbids assigning to `eval`, and each file gets its own `globalThis`.
   protectedGlobalNames: Object.freeze(
     Object.getOwnPropertyNames(globalThis).filter(name => !/^(eval|globalThis)$/.test(name)),
   ),

@@ -97,7 +97,7 @@ const distinctReplays = (replays: readonly JudgedRecording[]): JudgedRecording[]
 
 const FAULTY_SCENARIOS_TO_COMPARE = 10
 
-/** `played` has the runs already made, by index. */
+/** `played` holds the runs that have already been executed, by index. */
 const findScenarioToShowOnPass = async (
   runner: SolutionRunner,
   seed: number,

@@ -6,8 +6,8 @@ const MIN_BUDGET_EVENTS = 40_000
 const MAX_BUDGET_EVENTS = 600_000
 
 /**
- * In simulated events. A code error gets only the minimum, because a costly one probably means that the code ran wild,
- * and each rerun would fill the memory again.
+ * The budget is in simulated events. A run with a code error gets only the minimum: if it was costly, the code probably
+ * ran wild, and each rerun would fill the memory again.
  */
 const budgetFor = ({ codeError, costInEvents }: ScenarioResult): number =>
   codeError === null

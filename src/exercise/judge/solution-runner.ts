@@ -133,7 +133,7 @@ export class SolutionRunner {
     return steered
   }
 
-  /** Throws UnusableCodeError, blaming judge.ts. */
+  /** Throws UnusableCodeError, blaming judge.ts, if the scenario is invalid. */
   validateScenario(scenario: ExerciseScenario): ExerciseScenario {
     const problem = findScenarioProblem(scenario, this.exercise)
     return problem === null ? scenario : this.#throwJudgeError(problem)

@@ -35,7 +35,7 @@ const parseUpdate = (line: string): Partial<JudgeJobReport> => {
   try {
     return isFromWatchdog(line) ? JSON.parse(line) : deserialize(Buffer.from(line, 'base64'))
   } catch {
-    // The child may have been killed while writing.
+    // Ignore a malformed line, because the child may have been killed while writing.
     return {}
   }
 }
@@ -65,7 +65,7 @@ export const runJudgeJob = (job: JudgeJob, options: RunJobOptions = {}): Promise
     }
     createInterface({ input: child.stdout }).on('line', line => {
       // A `machine.inspect` callback may be what hangs or fills the memory, so the `close` handler retries without
-      // them.
+      // these callbacks.
       if (!(isFromWatchdog(line) && report.hasBegunInspecting)) apply(parseUpdate(line))
     })
     child.stderr.on('data', appendToErrorText)

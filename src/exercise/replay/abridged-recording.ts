@@ -13,7 +13,7 @@ import { type ExerciseNarrator, packetLabelOf } from './exercise-narrator.ts'
 import { type RunLogEntry, textOfRunLogEntry } from './run-log-entry.ts'
 import { type SummaryEntries, summariseRunLog } from './summarise-run-log.ts'
 
-/** The scenario's requests and faults, and the final entries, are kept even beyond this. */
+/** The scenario's requests and faults, and the final entries, are kept even beyond this limit. */
 const MAX_ENTRIES = 4000
 const FINAL_ENTRIES_ALWAYS_KEPT = 1000
 

@@ -13,7 +13,7 @@ export class DiskTracker {
   readonly #readDurable: (key: string) => JsonText
   readonly #values = new Map<string, string>()
   readonly #unsynced = new Set<string>()
-  /** At most `MAX_KEYS`. A key that was hidden to make room reappears at its next write. */
+  /** Holds at most `MAX_KEYS` entries. A key that was hidden to make room reappears at its next write. */
   readonly #shownEntries = new Map<string, DiskEntry>()
 
   constructor(snapshots: Snapshotter, readDurable: (key: string) => JsonText) {

@@ -51,7 +51,7 @@ export class LogEntryClassifier {
   recordTimeout(call: ExercisePacket): RunLogEntry['importance'] {
     // Hide timeouts of routine calls between the solution's machines, such as periodic gossip.
     if (this.isBetweenSolutionMachines(call) && this.#isSelfInitiated(call)) return 'background'
-    // Otherwise `recordSend` could hide a retry of the call as a mere repeat.
+    // Forget the call's body, or `recordSend` could hide a retry of the call as a mere repeat.
     this.#latestBodies.delete(repeatKeyOf(call))
     return 'main'
   }
@@ -74,7 +74,7 @@ export class LogEntryClassifier {
   onReachabilityChange(machine?: string): void {
     this.#unreachableReceiverTags.clear()
     if (machine === undefined) return
-    // Otherwise the summary would hide the machine's first heartbeat after a restart as a mere repeat.
+    // Forget the machine's messages, or the summary would hide its first heartbeat after a restart as a mere repeat.
     for (const repeatKey of this.#latestBodies.keys())
       if (repeatKey.startsWith(`${machine} `)) this.#latestBodies.delete(repeatKey)
   }

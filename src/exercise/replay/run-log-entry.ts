@@ -34,7 +34,10 @@ export interface RunLogEntry extends Pick<ReplayStep, 'atUs' | 'kind' | 'line' |
   readonly shortText?: string
   /** The summary may replace entries with the same key by a count, such as all `charge` calls from shop to bank. */
   readonly repeatKey: string
-  /** Typically the message's body. If it matches too, the summary says "N more times" instead of "N more like it". */
+  /**
+   * Typically the message's body. If it matches as well as `repeatKey`, the summary says "N more times" instead of "N
+   * more like it".
+   */
   readonly exactRepeatKey: string
   /** An exercise can limit the run's summary to certain types of requests and notes. */
   readonly requestOrNoteType?: string

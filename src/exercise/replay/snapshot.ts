@@ -59,7 +59,7 @@ const textOfBuiltIn = (value: object): string | null => {
   return typeof tag === 'string' ? tag.slice(0, MAX_STRING_LENGTH) : null
 }
 
-/** Also returns the number of pairs. A class instance gets an extra pair with the name of its class. */
+/** The key-value pairs and their number. A class instance gets an extra pair with the name of its class. */
 const liveEntriesOf = (value: object, kind: ContainerKind): readonly [Iterable<Pair>, number] => {
   if (kind === 'array') return [(value as unknown[]).entries(), (value as unknown[]).length]
   if (kind !== 'object') return [(value as Map<unknown, unknown>).entries(), (value as Map<unknown, unknown>).size]

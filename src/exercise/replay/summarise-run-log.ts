@@ -6,7 +6,7 @@ import { type FaultGroupTag, type RunLogEntry, textOfRunLogEntry } from './run-l
 
 /** The summary replaces similar entries with a count once there are this many. */
 const MIN_REPEATS = 4
-/** Four attempts that end in success have only three timeouts. */
+/** One fewer, because four attempts that end in success have only three timeouts. */
 const MIN_ROUTINE_OUTCOMES = MIN_REPEATS - 1
 const MIN_GROUPED_FAULTS = 3
 

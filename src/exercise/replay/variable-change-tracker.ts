@@ -1,7 +1,10 @@
 import { isDeepStrictEqual, types } from 'node:util'
 import type { MachineProcess } from '../run/machine/machine-process.ts'
 
-/** Low, because the callback runs after every statement. A slower one still shows its variables, but cites no lines. */
+/**
+ * The limit is low because the `machine.inspect` callback runs after every statement. A slower callback still shows its
+ * variables, but no line is cited for their changes.
+ */
 const MAX_STEPS_PER_CALLBACK = 10_000
 /** A larger collection is too slow to compare after every statement, so no line is cited for its changes. */
 const MAX_ITEMS = 500

@@ -40,7 +40,7 @@ export class ExerciseCluster {
       onUndelivered: packet => recorder?.recordUndelivered(network.packets[packet]!),
     })
     const recorder = isRecorded ? new ExerciseRecorder(exercise, simulation.world) : null
-    // Taking stack traces is slow.
+    // Only recorded runs look for source lines, because taking stack traces is slow.
     const lineFinder = isRecorded ? new CallerLineFinder(compiled.solutionText) : null
     const requests = new RequestScheduler(exercise.machines, simulation, recorder)
     const faults = new FaultLog(simulation, scenario.faults)

@@ -5,7 +5,10 @@ import type { ScenarioRequest } from './scenario.ts'
 import type { ExerciseSimulation } from './simulation.ts'
 
 export class RequestScheduler {
-  /** Copies, in which `atMs` is the actual start time. `endMs` and `result` are filled in when a request finishes. */
+  /**
+   * Copies of the requests, in which `atMs` is the actual start time. `endMs` and `result` are filled in when a request
+   * finishes.
+   */
   readonly started: (Run['requests'][number] & ScenarioRequest)[] = []
   /** The requests that are due and not yet finished, oldest first. */
   #open: ScenarioRequest[] = []

@@ -72,7 +72,7 @@ export interface KnobValue {
   readonly links: { readonly [link: string]: Partial<LinkSpec> }
   readonly excludedNodes: readonly NodeId[]
   readonly syncMsByNode: { readonly [node: string]: number }
-  /** Null keeps the lab's zones. */
+  /** Shown instead of the lab's own zones, unless null. */
   readonly zones: readonly Zone[] | null
 }
 
@@ -95,7 +95,7 @@ export interface LabKeyBinding {
   readonly label: string
   /** Replaces the story's sentence, which is otherwise built from `label`. An empty text leaves the press out. */
   readonly storyTextOverride: string | null
-  /** Their times are relative to the key press. */
+  /** The commands' times are relative to the key press. */
   readonly commands: readonly ScheduledCommand[]
 }
 
@@ -135,7 +135,7 @@ export interface LabBarChart extends ChartHeading {
   readonly unit: ChartUnit
   readonly bars: readonly {
     readonly label: string
-    /** A number is a constant for comparison. */
+    /** Either measured in the run, or a constant for comparison. */
     readonly quantity: MeasureExpression | number
   }[]
 }

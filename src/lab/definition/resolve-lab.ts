@@ -91,7 +91,7 @@ const boundLettersOf = (definition: LabDefinition, knobs: readonly Knob[]): read
   return letters
 }
 
-/** Typos in these settings would otherwise go unnoticed. */
+/** A misspelt role or node in the cards or display names would otherwise go unnoticed. */
 const validateDisplaySettings = (
   { cards, cardSets, called: displayNames }: LabDefinition,
   nodes: Lab['nodes'],

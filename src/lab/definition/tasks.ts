@@ -55,7 +55,7 @@ export interface Goal {
   readonly when: Condition
   /** The goal counts as reached only while these knobs have these values. */
   readonly requiredSettings: KnobSettings
-  /** `lesson check` tests this by trying to reach the goal with each knob left alone in turn. */
+  /** `lesson check` tests this list by trying to reach the goal with each knob left alone in turn. */
   readonly knobsThatMustChange: readonly string[]
   /** The naive attempts, which `lesson check` tries, press every key once or set every knob to its last value. */
   readonly naiveAttemptsMustFail: boolean
@@ -65,7 +65,7 @@ export interface Goal {
   readonly deadEnds: readonly { readonly when: Condition; readonly because: string }[]
   readonly tips: readonly string[]
   readonly solution: ResolvedRunDefinition
-  /** A learner who makes one of these is told why it fails. `lesson check` verifies that none reaches the goal. */
+  /** A learner who makes one of these attempts is told why it fails. `lesson check` verifies that none succeeds. */
   readonly wrongAttempts: readonly WrongAttempt[]
 }
 

@@ -35,7 +35,7 @@ export const countInterleavings = (space: StateSpace, maxTransitions: number): I
     }
     return true
   }
-  // Returns false if it had to give up at a limit.
+  // Returns false if counting had to stop at a limit.
   const countFrom = (state: Int32Array): boolean => {
     if (++transitionsTaken > maxTransitions || path.length > MAX_PATH_LENGTH) return false
     const successors: [transition: number, state: Int32Array][] = []

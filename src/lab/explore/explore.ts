@@ -86,7 +86,7 @@ export interface ExplorationResult {
   readonly bytes: number
 }
 
-/** A rough choice. */
+/** The search gives up after this many counterexamples that the simulator could not reproduce. A rough choice. */
 const MAX_FAILED_REPLAYS = 30
 const NOT_REPRODUCED = 'the search suspected some runs that the simulator could not reproduce'
 /** Times are stored in µs as 32-bit signed integers. After an overflow, the search may have missed runs. */

@@ -10,7 +10,7 @@ import { pendingSyncs } from './sync-timers.ts'
 interface StateEncoding {
   readonly localTransitions: LocalTransitionCache
   readonly codec: StateVectorCodec
-  /** In their order in a state vector. */
+  /** The clients that make requests, in their order in a state vector. */
   readonly clients: readonly NodeId[]
   /** Whether any node reads its clock (see `Protocol.ignoresClock`). The time is then part of a state. */
   readonly isTimed: boolean

@@ -14,8 +14,8 @@ export interface SearchOrigin {
   readonly spec: SimSpec
   readonly world: World
   /**
-   * Keyed as in `n1 election`. The search needs a timer's whole range of delays, but the simulator keeps only the one
-   * that it sampled.
+   * Keyed by node and timer, as in `n1 election`. The search needs a timer's whole range of delays, but the simulator
+   * keeps only the one that it sampled.
    */
   readonly timerRanges: ReadonlyMap<string, TimerRange & { readonly setUs: number }>
 }

@@ -5,7 +5,7 @@ import type { RunInputs } from '../run/run-state.ts'
 import { reproducesFinding, shrinkCommandsWithProgress } from '../session/shrink-commands.ts'
 import type { RequestCommand } from './requests.ts'
 
-/** A rough choice. */
+/** How many seeds are tried to make the simulator show a finding. A rough choice. */
 export const MAX_SEED_ATTEMPTS = 300
 
 /** Each seed is tried with one of these, in rotation. The values and their order are a rough choice. */

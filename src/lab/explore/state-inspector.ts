@@ -49,7 +49,9 @@ export class StateInspector {
     }
   }
 
-  /** Links are blocked by a partition, or because the search is trying out very slow messages for one server. */
+  /**
+   * A blocked link counts, whether it is due to a partition or to the search making one server's messages very slow.
+   */
   hasActiveFault(state: Int32Array): boolean {
     return (
       state[BLOCKED_LINKS_SLOT] !== 0 ||

@@ -2,7 +2,10 @@ import type { FindingGracePeriod } from './finding-monitor.ts'
 import type { StateSpace } from './state-space.ts'
 import { FINDING_MONITOR_SLOT } from './state-vectors.ts'
 
-/** Messages take no simulated time, so nodes that reply to each other forever would keep the period from ending. */
+/**
+ * Messages take no simulated time, so without a limit, nodes that reply to each other forever would keep the grace
+ * period from ending.
+ */
 const MAX_GRACE_PERIOD_TRANSITIONS = 5000
 
 export const hasDetectorConfirmedFinding = ({ monitor }: StateSpace, state: Int32Array): boolean =>

@@ -26,7 +26,7 @@ const transitionCost = (transition: number): number => {
   }
 }
 
-/** Lets the caller pause. A rough choice. */
+/** The search yields so that its caller can pause. The number is a rough choice. */
 const EXPANSIONS_PER_YIELD = 256
 
 const NO_PARENT = -1

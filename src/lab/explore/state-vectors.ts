@@ -5,7 +5,7 @@ import type { LocalTransition, LocalTransitionCache } from './local-transition-c
 
 /** In µs. Stays 0 if no node reads its clock, so that states that differ only in their time count as one. */
 export const NOW_SLOT = 0
-/** Holds 0 for none, or else 1 plus an index into `StateSpace.blockedLinkSets`. */
+/** Holds 0 if no link is blocked, or else 1 plus an index into `StateSpace.blockedLinkSets`. */
 export const BLOCKED_LINKS_SLOT = 1
 export const FAULT_COUNT_SLOT = 2
 export const FINDING_MONITOR_SLOT = 3
@@ -148,7 +148,7 @@ export class StateVectorCodec {
     return this.#buffer.slice(0, end)
   }
 
-  /** A typed array silently ignores writes past its end. */
+  /** The buffer must grow in advance, because a typed array silently ignores writes past its end. */
   #reserve(slots: number): void {
     if (slots > this.#buffer.length) this.#buffer = new Int32Array(2 * slots)
   }

@@ -82,7 +82,7 @@ export interface RunPosition {
 
 export const RUN_START: RunPosition = { atUs: 0, eventsBefore: 0 }
 
-/** Times are simulated time. */
+/** All times are in simulated time. */
 export type CommandTiming =
   /** As soon as the command's targets exist: `crash(leader)` waits for a leader. This is the default. */
   | { readonly type: 'soon' }

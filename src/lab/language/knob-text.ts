@@ -27,7 +27,7 @@ export const scanKnobSettings = (scanner: Scanner): KnobSettings => {
   return values
 }
 
-/** Throws ScriptError, also for unknown knobs and values. */
+/** Throws ScriptError for bad syntax, or for an unknown knob or value. */
 export const parseKnobSettings = (text: string, names: LabNames): KnobSettings => {
   const scanner = new Scanner(text, names)
   const values = scanKnobSettings(scanner)

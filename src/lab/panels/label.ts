@@ -21,7 +21,7 @@ export const BLANK: TintedLabel = { text: '' }
  */
 export const struckLabel = (text: string): TintedLabel => ({ text: `―${text}―`, tint: 'struck' })
 
-/** For screen readers. */
+/** Replaces the bars of each `struckLabel` with words, for a screen reader. */
 export const spellOutStruck = (sentence: string): string => sentence.replace(/\u2015(.*?)\u2015/g, '$1 (struck out)')
 
 /** `old` and `lit` must stay, so that existing lab files still load. */

@@ -28,7 +28,7 @@ export interface ConditionContext extends DetectorContext, Pick<NodeSetContext, 
   /** The event against which `sent`, `delivered` and `lost` conditions are tested. With null, they are false. */
   readonly event: TraceEvent | null
   readonly settings: KnobSettings
-  /** By verb, such as `crash`. Unused verbs have no entry. */
+  /** Keyed by a command's verb, such as `crash`. Unused verbs have no entry. */
   readonly lastExecutedUs: { readonly [verb: string]: number }
   hasMet(deadline: Deadline): boolean
   isCut(from: NodeId, to: NodeId): boolean

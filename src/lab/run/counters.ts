@@ -10,7 +10,7 @@ export interface RunCounters {
   readonly sentBytes: CountsByNode
   /** Messages such as requests for votes, by sender. */
   readonly electionMessages: CountsByNode
-  /** By sender, whether lost at the moment of sending or in flight. */
+  /** Counted by sender, whether a message was lost at the moment of sending or in flight. */
   readonly lostMessages: CountsByNode
   readonly receivedRequests: CountsByNode
   /** A replica reports each write with an `applied` note. */

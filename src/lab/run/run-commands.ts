@@ -81,7 +81,7 @@ const toAbsoluteTime = (pressedUs: number, when: CommandTiming): CommandTiming =
   return when.type === 'when' ? { ...when, from: { atUs: when.from.atUs + pressedUs, eventsBefore: 0 } } : when
 }
 
-/** Otherwise a condition could be met by a message that was sent before the command began to wait. */
+/** The latest event is hidden, or a condition could be met by a message sent before the command began to wait. */
 const assignDueTimesIgnoringLatestEvent = (run: RunState): void => {
   const { event } = run
   run.event = null
@@ -101,7 +101,7 @@ export const handleDueCommand = (run: RunState, waiting: WaitingCommand): void =
   const hasCondition = command.when.type === 'when'
   if (hasCondition && !waiting.isCheckingCondition) {
     replace([{ ...waiting, isCheckingCondition: true }])
-    // The condition may already hold.
+    // The command's condition may already hold.
     assignDueTimesIgnoringLatestEvent(run)
     return
   }

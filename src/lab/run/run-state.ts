@@ -150,7 +150,7 @@ export interface RunState {
   goals: { readonly [goal: string]: GoalCompletion }
   /** The texts of the `constants.deadlines` that have been met. */
   metDeadlines: readonly string[]
-  /** By verb, such as `crash`. */
+  /** Keyed by a command's verb, such as `crash`. */
   lastExecutedUs: { readonly [verb: string]: number }
   readonly counters: RunCounters
   /** This and the next two fields are empty unless `constants.collectsDisplayData` is on. */

@@ -247,7 +247,7 @@ export class RunView implements ConditionContext {
   get kindAndOrdinalLookup(): KindAndOrdinalLookup {
     return createKindAndOrdinalLookup(this.history)
   }
-  /** Empty if the run does not look for that kind (see `AnalysisOptions.findings`). */
+  /** Empty if the run does not look for this kind of finding (see `AnalysisOptions.findings`). */
   findingsOf(name: FindingName): readonly Finding[] {
     const index = this.run.constants.detectors.findIndex(detector => detector.name === name)
     const findings = this.run.constants.detectors[index]?.report(this.run.detectorStates[index], this) ?? []

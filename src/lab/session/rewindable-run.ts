@@ -21,7 +21,7 @@ export interface RewindableRun {
 }
 
 const MAX_RETAINED_EVENTS = 4096
-/** These events are kept or simulated again after a rewind, so that the screen can show recent messages. */
+/** After a rewind, this many events are kept or simulated again, so that the screen can show recent messages. */
 export const MIN_RETAINED_EVENTS = 256
 /** The spacing is counted in events. It is small, so that stepping back is cheap. */
 const DENSE_SNAPSHOT_SPACING = 64

@@ -14,7 +14,7 @@ export class InvalidRunCodeError extends Error {
   }
 }
 
-/** The names in its settings and commands are unchecked until `validateRunCodeForLab` is called. */
+/** The names in the settings and commands are unchecked until `validateRunCodeForLab` is called. */
 export interface ParsedRunCode {
   /** The lab's id, or the path of its file. */
   readonly lab: string

@@ -6,8 +6,8 @@ import { runLab } from '../run/run-lab.ts'
 import type { RunInputs } from '../run/run-state.ts'
 
 /**
- * Two findings need not be `final`. An unacknowledged write that has reached a live replica already shows the anomaly,
- * and in a lost update only the loser can still change.
+ * Two kinds of finding count without being `final`. An unacknowledged write that has reached a live replica already
+ * shows the anomaly, and in a lost update only the loser can still change.
  */
 export const isConclusiveFinding = ({ name, final }: Finding): boolean =>
   final || name === 'unacked-but-kept' || name === 'lost-update'

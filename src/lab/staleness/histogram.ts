@@ -7,7 +7,7 @@ import { sum } from '../../kernel/sum.ts'
  */
 export type LatencyHistogram = Uint32Array
 
-/** Of a 32-bit float, the exponent and 11 bits of the mantissa remain. */
+/** A duration's bin is its 32-bit float without these low bits, which leaves 11 bits of the mantissa. */
 const DROPPED_BITS = 12
 const bits = new Int32Array(1)
 const float = new Float32Array(bits.buffer)
@@ -40,7 +40,7 @@ export const mergeHistograms = (a: LatencyHistogram, b: LatencyHistogram): Laten
   return merged
 }
 
-/** By the nearest-rank method. `fraction` is from 0 to 1. */
+/** Uses the nearest-rank method. `fraction` is from 0 to 1. */
 export const histogramQuantileMs = (histogram: LatencyHistogram, fraction: number): number => {
   const total = sum(histogram)
   let remaining = Math.max(1, Math.ceil(total * fraction))

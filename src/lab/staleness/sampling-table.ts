@@ -1,14 +1,14 @@
 import { sampleDistributionMs } from '../../sim/distribution.ts'
 import type { DurationDistributionMs } from '../../sim/spec.ts'
 
-/** A rough choice. */
+/** A table divides the probabilities from 0 to 1 into 2^INTERVAL_BITS equal intervals. The number is a rough choice. */
 const INTERVAL_BITS = 10
 const INTERVAL_COUNT = 1 << INTERVAL_BITS
 /** The high bits of a random 32-bit word pick an interval, and the low bits the offset within it. */
 const OFFSET_BITS = 32 - INTERVAL_BITS
 const INTERVAL_WIDTH = 1 << OFFSET_BITS
 
-/** A relative error. In an interval with more, samples are computed exactly. */
+/** The error is relative. In an interval where it would be larger, samples are computed exactly. */
 const MAX_INTERPOLATION_ERROR = 1e-4
 
 /**

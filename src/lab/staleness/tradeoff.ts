@@ -39,7 +39,7 @@ export const warsModelOfLab = (
 }
 
 export interface TradeoffChartPoint {
-  /** As it is written in the knob settings. */
+  /** The value of the knob that the chart varies, as it is written in the knob settings. */
   readonly knobValue: string
   readonly label: string
   /** The sum of the median write latency and the median read latency. */
@@ -110,7 +110,7 @@ const pointsOf = (lab: Lab, tradeoff: TradeoffChartSetup, settings: KnobSettings
     }
   })
 
-/** The chart is drawn many times a second. */
+/** The points are cached because the chart is drawn many times a second. */
 const pointsCache = new WeakMap<Lab, Map<string, readonly TradeoffChartPoint[]>>()
 
 /**

@@ -93,7 +93,7 @@ export const runStalenessTrials = (
     let replicaLocalToWriter = -1
     let replicaLocalToReader = -1
     if (interDataCentreMs > 0) {
-      // The draw has index `n`, because the loop below uses 0 to `n - 1`.
+      // Draw at index `n`, because the loop below uses 0 to `n - 1`.
       sampleRandomBits(seed, RANDOM_STREAM_IDS.staleness, substream, n, randomWords)
       replicaLocalToWriter = chooseReplica(randomWords[0] as number, n)
       replicaLocalToReader = chooseReplica(randomWords[1] as number, n)

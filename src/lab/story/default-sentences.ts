@@ -36,8 +36,9 @@ export const DEFAULT_SENTENCE_TEMPLATES: { readonly [key: string]: string } = {
 }
 
 /**
- * Each must fit one line of the story, and be true of every run in which its detector reports, and of several findings
- * merged into one line. `{by}` is the affected client, `{node}` the first of `{nodes}`, and `{others}` the rest.
+ * Each sentence must fit one line of the story, and be true of every run in which its detector reports, and of several
+ * findings merged into one line. `{by}` is the affected client, `{node}` the first of `{nodes}`, and `{others}` the
+ * rest.
  */
 export const FINDING_SENTENCE_TEMPLATES: { readonly [name in FindingName]: string } = {
   'stale-read': '{by} {reads|read} an old value',

@@ -9,7 +9,7 @@ import { formatNodeSet, type NodeSetExpression } from '../language/node-set.ts'
 
 const formatNodes = (set: NodeSetExpression): string => formatNodeSet(set).replaceAll(',', ' ')
 
-/** `_` stands for the messages. */
+/** `_` stands for the messages that the command acts on. */
 const MESSAGE_TEMPLATES = {
   hold: 'hold back _',
   release: 'release _',

@@ -25,7 +25,7 @@ import { storyLinesWithFindings } from './story-lines.ts'
 
 const HEALED = 'The network is repaired'
 
-/** `Alice`, `n1`, `the bank`. A server's id with a digit reads as a name, so it gets no "the". */
+/** For example `Alice`, `n1` or `the bank`. A server's id with a digit reads as a name, so it gets no "the". */
 export const displayNameOf = (lab: Lab, id: NodeId): string => {
   const node = lab.nodes.find(candidate => candidate.id === id)
   if (node === undefined) return id

@@ -41,7 +41,7 @@ const findingEntry = (finding: Finding, context: StoryContext): StoryEntry => {
   return { ...entry, crowd: finding.by && crowdNamedIn(entry, context.crowdMemberOf(finding.by, finding.ops[0])) }
 }
 
-/** As in `n1 wrongly thinks n3 and n4 are dead`. Null if the findings cannot be merged. */
+/** Gives a sentence such as `n1 wrongly thinks n3 and n4 are dead`, or null if the findings cannot be merged. */
 const mergeFindings = (last: StoryEntry | undefined, entry: StoryEntry): StoryEntry | null => {
   if (entry.kind !== 'finding' || last?.kind !== 'finding' || last.template !== entry.template) return null
   const crowd = mergeCrowds(last.crowd, entry.crowd)

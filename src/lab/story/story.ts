@@ -48,7 +48,7 @@ export interface Story {
   /** Entries hold templates instead of finished text, so that a later event can still be merged into a sentence. */
   readonly entries: readonly StoryEntry[]
   readonly relayedReplies: readonly RelayedReply[]
-  /** A snapshot after each change, oldest first. */
+  /** A snapshot of the cut links and node statuses after each change, oldest first. */
   readonly network: readonly Pick<StoryLine, 'atUs' | 'cuts' | 'statuses'>[]
   /** Who has sent a message to whom, in the order of the first messages. */
   readonly contacts: readonly { readonly from: NodeId; readonly to: NodeId }[]
@@ -66,7 +66,7 @@ export interface StoryContext {
    * down`. For a note, `node` is the node that wrote it; otherwise it is null.
    */
   templateFor(templateName: string, node: NodeId | null): string | undefined
-  /** `Alice`, `n1`, `the bank`. */
+  /** For example `Alice`, `n1` or `the bank`. */
   nameOf(node: NodeId): string
   /** Undefined if the client is in no crowd. */
   crowdMemberOf(client: NodeId, request: string | undefined): CrowdMembers | undefined

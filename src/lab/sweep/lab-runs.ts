@@ -25,7 +25,7 @@ export interface LabSweepRequest {
   readonly count: number
 }
 
-/** `seed` is the lowest among the runs. */
+/** How many runs had a particular finding or verdict, and the lowest seed among them. */
 interface Occurrences {
   readonly runs: number
   readonly seed: number
@@ -78,7 +78,7 @@ const countSkipped = (
   skippedCommands[command] = { runs: previous.runs + runs, why: previous.why < why ? previous.why : why }
 }
 
-/** A history that needs more remains undecided. */
+/** A history that needs more steps remains undecided. */
 const CHECKER_STEPS_PER_RUN = 20_000
 
 const answerOf = (model: 'linearizable' | 'causal', run: RunView): ConsistencyVerdict['answer'] =>

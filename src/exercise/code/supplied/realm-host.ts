@@ -25,13 +25,16 @@ export interface MachineRuntime {
   halt(text: string): never
 }
 
-/** Few solutions need `assert` or `crypto`, and the judge starts a new process whenever the learner saves. */
+/**
+ * Saves start-up time: few solutions need `assert` or `crypto`, and the judge starts a new process whenever the learner
+ * saves.
+ */
 const lazyRequire = createRequire(import.meta.url)
 
 /** What the realm gets from outside. `currentRuntime` must throw if no machine is running. */
 export const createRealmHost = (currentRuntime: () => MachineRuntime) => ({
   currentRuntime,
-  /** Like built-in properties, these are not enumerable. */
+  /** The new properties are not enumerable, like built-in ones. */
   define: (target: object, properties: object): void => {
     for (const [key, value] of Object.entries(properties))
       Object.defineProperty(target, key, { value, writable: true, enumerable: false, configurable: true })

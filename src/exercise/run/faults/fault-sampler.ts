@@ -43,7 +43,7 @@ export class FaultSampler {
   readonly #seed: number
   readonly #simulation: ExerciseSimulation
   readonly #log: FaultLog
-  /** By the id of the single message that a fault targets, or `ANY_MESSAGE`. */
+  /** Keyed by the id of the single message that a fault targets, or by `ANY_MESSAGE`. */
   readonly #messageFaults = new Map<string, readonly MessageFaultEntry[]>()
   readonly #afterActionFaults: readonly (ScenarioFault & MachineFault)[]
   /**

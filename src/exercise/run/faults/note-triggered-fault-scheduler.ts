@@ -21,7 +21,7 @@ const resolveTargets = (fault: NoteTriggeredFault, machines: readonly string[]):
  * 1, which crash the leader. The second "elected" note triggers those of turn 2, which cut off the new leader.
  */
 export class NoteTriggeredFaultScheduler {
-  /** In the order in which they will strike. */
+  /** The faults not yet triggered, in the order in which they will strike. */
   #waiting: readonly NoteTriggeredFault[]
   /** These undo the latest turn's faults when the next turn is triggered. */
   #previousTurnCleanups: (() => void)[] = []

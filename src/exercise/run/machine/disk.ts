@@ -14,7 +14,7 @@ interface SyncBatch {
   readonly waiting: (() => void)[]
 }
 
-/** The simulator decides which of the contents survive a crash. */
+/** The simulator decides which of the disk's contents survive a crash. */
 export class MachineDisk {
   /** Oldest first. The simulator will send one `synced` event for each batch. */
   readonly #pendingSyncs: SyncBatch[] = []

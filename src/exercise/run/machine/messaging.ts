@@ -106,7 +106,7 @@ export class MachineMessaging {
     else this.#handle(packet)
   }
 
-  /** Returns whether there were any. */
+  /** Returns whether any messages had arrived before their handler was registered. */
   retryEarlyMessages(): boolean {
     if (this.#earlyMessages.length === 0) return false
     for (const packet of this.#earlyMessages.splice(0)) this.#handle(packet)

@@ -41,7 +41,7 @@ export class SolutionResourceQuota {
   /** Returns an error message if the total exceeds the limit. */
   spend(resource: QuotaResource, amount: number): string | null {
     this.used[resource] += amount
-    // Recording thousands of messages is slow. With heartbeats, a flood ends in a quota error rather than as a hang.
+    // Recording thousands of messages is slow. Heartbeats keep the watchdog from taking a flood for a hang.
     const isCountedOneByOne = resource !== 'characters'
     if (isCountedOneByOne && this.used[resource] % 1000 === 0) this.#monitor.heartbeat()
     const [limitPerTenSeconds, messageTemplate] = LIMITS_PER_TEN_SECONDS[resource]

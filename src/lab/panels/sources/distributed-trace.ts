@@ -17,7 +17,7 @@ export interface TracedCall {
 export interface DistributedTrace {
   readonly op: RequestId
   readonly client: NodeId
-  /** Only the first `maxCalls`. The rest are counted. */
+  /** Only the first `maxCalls` calls. The rest are counted in `omittedCallCount`. */
   readonly calls: readonly TracedCall[]
   readonly omittedCallCount: number
   readonly firstOmittedCallUs?: number

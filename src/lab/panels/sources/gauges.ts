@@ -27,7 +27,7 @@ interface GaugeWithScaleKey {
 
 const format = (amount: number, unit: ChartUnit = 'count'): string => formatQuantity(amount, unit).replace(/\.00$/, '')
 
-/** The result is null while a gauge without `parts` has no value, like a latency before the first reply. */
+/** The compiled function returns null while a gauge without `parts` has no value, like a latency before any reply. */
 const compileParts = (
   definition: GaugeDefinition,
   context: GaugeCompileContext,

@@ -6,7 +6,7 @@ import type { GridCell, GridRow, GridShape } from '../shapes/grid.ts'
 
 export interface RaftLogView extends ReplicatedLogDetails {
   readonly node: NodeId
-  /** A node that is not running has its status here instead, such as `down`. */
+  /** The Raft role or, for a node that is not running, its status, such as `down`. */
   readonly role: string
   /** Whether cut links separate the node from a majority of the servers, whether or not those servers are up. */
   readonly isCutOff?: boolean
@@ -33,7 +33,7 @@ interface TermColour {
 
 export interface RaftLogsPanelData {
   readonly logs: readonly RaftLogView[]
-  /** These cannot be derived from `logs`, because a crash resets a node's commit index. */
+  /** Commits cannot be derived from `logs`, because a crash resets a node's commit index. */
   readonly commits: readonly CommittedEntry[]
   readonly termColours: readonly TermColour[]
   /** The latest vote that was refused because the candidate's log was behind. */

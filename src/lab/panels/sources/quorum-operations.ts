@@ -12,7 +12,7 @@ export interface StampedValue {
 }
 
 export interface ObservedQuorumOperation {
-  /** As it was when it reached the coordinator. For its current outcome, look up its id in the run's history. */
+  /** The operation as it was when it reached the coordinator. For its current outcome, look it up in the history. */
   readonly clientOp: Operation
   readonly coordinator: NodeId
   /** R for a read, W for a write. */
@@ -28,7 +28,8 @@ export interface ObservedQuorumOperation {
   readonly storedValues: { readonly [node: string]: StampedValue | undefined }
   readonly timestampUs: number | undefined
   /**
-   * Such as `down` or `cut off`. Refreshed at the coordinator's events, and frozen once `hasRepliedToClient` is true.
+   * A reason is, for example, `down` or `cut off`. Refreshed at the coordinator's events, and frozen once
+   * `hasRepliedToClient` is true.
    */
   readonly unreachableReasons: { readonly [node: string]: string }
   /** The nodes that got this write from a repair instead of from its coordinator. */

@@ -26,7 +26,7 @@ interface QuorumContext extends PanelPageContext {
   readonly run: RunView
   readonly key: string
   readonly hasVersions: boolean
-  /** Timestamps matter once a clock is wrong. */
+  /** Whether values are shown with their timestamps, which matter once a clock is wrong. */
   readonly hasTimestamps: boolean
   /** Undefined draws a placeholder column headed "next write". */
   readonly write: ObservedQuorumOperation | undefined

@@ -56,7 +56,7 @@ interface Row {
 }
 
 const EMPTY_SERIES: Series = { entries: [], droppedCount: 0, wasConditionTrue: false }
-/** A panel's state must be bounded. */
+/** A series needs a limit because a panel's state must be bounded. */
 const MAX_SERIES_ENTRIES = 300
 /** Each key press advances the clock by 1 µs, so a few quick presses could otherwise leave a sliver of a bar. */
 const MIN_BAR_US = 10

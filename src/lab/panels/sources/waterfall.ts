@@ -35,7 +35,10 @@ interface TracedRequest extends DistributedTrace {
 const NETWORK_STYLE = { text: '', tint: 'cyan', alt: 'travelling' } as const
 const MACHINE_STYLE = { text: '', tint: 'magenta', alt: 'processing', isShaded: true } as const
 const WAITING_STYLE = { text: '', tint: 'dim', isThin: true } as const
-/** A shorter phase of a call gets no bar, because even one screen column would make it look far longer than it is. */
+/**
+ * A phase that takes at most this fraction of its call gets no bar, because even one screen column would make it look
+ * far longer than it is.
+ */
 const MIN_PHASE_FRACTION = 0.03
 const AXIS_MARGIN = 1.05
 /** The axis gets a break (`//`) if a request takes this many times as long as its drawn calls. A rough choice. */
