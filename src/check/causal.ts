@@ -49,7 +49,7 @@ const resolveKvReadsFrom = (accesses: readonly Access[], startOf: (key: string) 
 const addsBlindly = (op: Operation): boolean =>
   op.kind === 'add' || (op.kind === 'txn' && transactionAccessesOf(op).some(access => access.incrementBy !== undefined))
 
-/** Says why if the causal order cannot be derived. `initial` overrides the model's initial value. */
+/** Returns the reason if the causal order cannot be derived. `initial` overrides the model's initial value. */
 export const deriveCausality = (
   history: History,
   model: ObjectModel,

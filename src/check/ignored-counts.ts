@@ -8,7 +8,7 @@ import type { RequestedConsistency } from './verdict.ts'
 export interface ParserIgnoredEntryCounts {
   /** In EDN and JSON files, the parser follows Knossos and takes a read of nil to mean "result unknown". */
   readonly nilReads: number
-  /** Likewise for reads inside transactions. */
+  /** Reads of nil inside transactions, which also mean "result unknown". */
   readonly nilSteps: number
   readonly nemesis: number
   /** `:info` entries whose `:invoke` is missing. */

@@ -23,7 +23,7 @@ interface SavedLinearization {
  * checkpoint, and keeps only the states to which those operations (the prefix) can lead.
  */
 interface ObjectCheck {
-  /** Every new search starts from these. */
+  /** The possible outcomes of the discarded operations, from which every new search starts. */
   readonly prefixLinearizations: readonly SavedLinearization[]
   /** In order of invocation: the recent and the pending ones, and older ones that will never get a response. */
   readonly operations: readonly Operation[]

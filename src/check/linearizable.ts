@@ -17,7 +17,7 @@ export interface LinearizabilityOptions {
   readonly budget?: number
   /** In search steps. */
   readonly yieldEvery?: number
-  /** Shared by the searches of all keys. */
+  /** The memory limit, shared by the searches of all keys. */
   readonly maxBytes?: number
   readonly timeFormat?: TimeFormat
   /** Default true. False saves time, but a violation may then name no operations and have no explanation. */

@@ -84,7 +84,7 @@ export const casInput = (op: Operation): { readonly from: Json; readonly to: Jso
   return { from: input?.from ?? null, to: input?.to ?? null }
 }
 
-/** The operation may then take effect at any time after its invocation, or never, and reveals nothing. */
+/** Without a response, an operation may take effect at any time after its invocation, or never, and reveals nothing. */
 export const withoutResponse = ({ reason: _, ...op }: Operation): Operation => ({
   ...op,
   outcome: 'unknown',

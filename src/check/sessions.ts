@@ -103,7 +103,7 @@ function* findViolation(
   return undefined
 }
 
-/** The session check compares every pair of reads and writes. */
+/** Limited because the session check compares every pair of accesses. */
 const MAX_ACCESSES_FOR_SESSIONS = 3_000
 
 /**

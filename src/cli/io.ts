@@ -19,7 +19,7 @@ export interface Io {
   /** Makes the next ctrl+c call `stop` instead of ending the process. Returns a function that removes the handler. */
   readonly onInterrupt: (stop: () => void) => () => void
   readonly env: { readonly [name: string]: string | undefined }
-  /** Both stdin and stdout are terminals. One whose TERM is "dumb" counts only with a screen reader. */
+  /** Whether both stdin and stdout are terminals. A terminal whose TERM is "dumb" counts only with a screen reader. */
   readonly interactive: boolean
   readonly unicode: boolean
 }

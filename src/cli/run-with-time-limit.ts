@@ -7,7 +7,7 @@ import { createStatusLine } from './status-line.ts'
 /** How long to compute before checking for ctrl+c, which Node delivers only between iterations of the event loop. */
 const TIME_SLICE_MS = 20
 const STATUS_DELAY_MS = 1000
-/** A rough choice. */
+/** When time runs out, the message suggests a limit this many times as long. A rough choice. */
 const SUGGESTED_LIMIT_FACTOR = 6
 
 /**

@@ -30,7 +30,7 @@ export interface Causality {
   readonly causalOrder: TransitiveClosure
 }
 
-/** At each `yield`, the caller may give up. */
+/** A bad pattern is a violation of causal consistency (Bouajjani et al.). At each `yield`, the caller may give up. */
 export type BadPatternSearch = Generator<void, BadPattern | undefined, void>
 
 const selectAccesses = (accesses: readonly Access[], ...indexes: readonly number[]): readonly Access[] =>

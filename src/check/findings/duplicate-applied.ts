@@ -19,7 +19,7 @@ interface Duplicates {
   readonly findings: FindingList
 }
 
-/** An arbitrary bound on memory. A duplicate of an older write goes unnoticed, but retries usually follow soon. */
+/** An arbitrary bound on memory. A duplicate of an older write goes unnoticed, but retries usually come soon. */
 const MAX_WRITES_PER_NODE = 96
 
 const appliedWriteOf = ({ key, op, index }: AppliedWriteNote): AppliedWrite => ({

@@ -29,7 +29,7 @@ interface LostUpdateState {
   readonly findings: readonly Finding[]
 }
 
-/** A conflict with an older update goes unnoticed. */
+/** Only the latest updates are kept, so a conflict with an older one goes unnoticed. */
 const MAX_UPDATES = 64
 
 /** A plain write is based on `lastRead`, a cas on the value that it expected, and a transaction on its own reads. */

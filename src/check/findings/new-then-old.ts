@@ -9,7 +9,7 @@ import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from '.
 import { appliedWritesOf, completedOperationsOf, invokedRequestOf } from './run-notes.ts'
 import { jsonTextWrittenBy, possibleWritesOf, succeededBeforeInvocationOf } from './written-values.ts'
 
-/** The two reads show since when and until when the value was visible. */
+/** The two reads mark the start and the end of the period in which the value was visible. */
 interface SeenValue {
   readonly value: string
   readonly firstReturnedRead: Operation
@@ -161,7 +161,7 @@ export const newThenOldDetector: Detector<NewThenOldState> = {
         next = { ...next, invokedWrites: new Map(next.invokedWrites).set(key, writes) }
       }
     }
-    // Which write overwrote which tells the order of two writes that overlap in time.
+    // If two writes overlap in time, their order follows from which one overwrote the other.
     for (const { key, op, predecessor } of appliedWritesOf(event)) {
       const edges = next.predecessorEdges.get(key) ?? []
       if (predecessor === null || edges.some(edge => edge.op === op && edge.predecessor === predecessor)) continue

@@ -20,7 +20,7 @@ interface OutOfOrderState {
 /** An operation whose number is remembered is a duplicate, and is not reported as out of order. */
 const MAX_RECENT_SEQUENCE_NUMBERS = 64
 
-/** A rough guess. A sequence number further below is taken for a duplicate. */
+/** A sequence number more than this far below the oldest remembered one counts as a duplicate. A rough guess. */
 const MAX_GAP_BELOW_OLDEST_REMEMBERED = 64
 
 export const outOfOrderDetector: Detector<OutOfOrderState> = {

@@ -70,7 +70,7 @@ const leaderOperationsOf = (
   const repliers = repliersByOp.get(op.id) ?? []
   const node = servingNodeOf(op, repliers)
   if (node === undefined) return []
-  // Some protocols' replies carry no operation id, so none is recorded. The current periods stand in then.
+  // If no reply was recorded (some protocols' replies carry no operation id), the current periods are used instead.
   const periods =
     repliers.length === 0
       ? twoLeaderPeriods.filter(({ a, b }) => a === node || b === node)

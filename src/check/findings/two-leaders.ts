@@ -8,7 +8,7 @@ interface TwoLeaders {
   readonly findings: FindingList
 }
 
-/** `splitBrainDetector` reports the cases in which both nodes act on their belief. */
+/** Two nodes merely believe that they are in charge. If both act on that belief, `splitBrainDetector` reports it. */
 export const twoLeadersDetector: Detector<TwoLeaders> = {
   name: 'two-leaders',
   definition:

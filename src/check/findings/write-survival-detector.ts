@@ -31,8 +31,8 @@ export interface TrackedWrite {
 
 interface TrackedWriteState extends TrackedWrite {
   /**
-   * The fault-free period of the last check, or null before the first. Each new fault could lose the write, so it is
-   * checked again in every such period.
+   * When the fault-free period of the last check began, or null before the first check. Each new fault could lose the
+   * write, so it is checked again in every such period.
    */
   readonly lastCheckedPeriodStartUs: number | null
 }

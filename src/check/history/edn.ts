@@ -18,7 +18,7 @@ export type EdnReaderSyntax = 'edn' | 'json'
 /** Stands in for a value that the file omits. */
 export const EDN_NIL: Edn = { is: 'nil', line: 0 }
 
-/** The items of a collection keep their tags. */
+/** Strips only the outer tags: the items of a collection keep theirs. */
 export const stripTags = (value: Edn): Edn => (value.is === 'tagged' ? stripTags(value.value) : value)
 
 const MAX_NESTING_DEPTH = 100

@@ -21,7 +21,7 @@ export interface JepsenEntry {
 /** JSON exports spell `:ok` as "ok" or ":ok". */
 export const keywordNameOf = (value: Edn): string => ednToPlainText(value).replace(/^:/, '')
 
-/** Tests with several nemeses use other names too (see `isNemesisEntry`). */
+/** Tests with several nemeses also use other names, such as `:clock-nemesis` (see `isNemesisEntry`). */
 export const isDefaultNemesisProcess = (process: Edn): boolean => keywordNameOf(process) === 'nemesis'
 
 /** As in Clojure, an absent value counts as nil. */

@@ -45,7 +45,7 @@ const looksLikeTuple = ({ value }: JepsenEntry): boolean => {
   return rest.length === 1 && isNonNil(key) && itemsOfList(key) === undefined
 }
 
-/** Without the flag, all keys would wrongly be checked as a single register. */
+/** Without `--independent`, all keys would wrongly be checked as a single register. */
 export const rejectTuplesWithoutIndependentFlag = (operations: readonly JepsenEntryPair[], file: string): void => {
   const allLookLikeTuples = operations.every(({ invocation }) => looksLikeTuple(invocation))
   for (const { kind, invocation } of operations) {

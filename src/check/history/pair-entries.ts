@@ -16,7 +16,7 @@ export interface JepsenEntryPair {
   readonly invocation: JepsenEntry
   /** The invocation's position in the file, which serves as its time. */
   readonly invokedAt: number
-  /** Its type is `ok`, `fail` or `info`. */
+  /** An entry of type `ok`, `fail` or `info`. */
   readonly completion?: JepsenEntry | undefined
   readonly completedAt?: number
 }

@@ -24,7 +24,7 @@ export const historySizeError = (bytes: number, file: string): HistoryFileError 
  */
 const fenceOrCommentLine = /(?<=^|\n)(?:```|\/\/|# )[^\n"]*(?=\n|$)/g
 
-/** A rough choice. */
+/** How many characters are searched for a NUL, the sign of a binary file. A rough choice. */
 const BINARY_PROBE_LENGTH = 65_536
 
 /**

@@ -27,7 +27,7 @@ const MAX_STEPS_FOR_ALL_ATTEMPTS = 60_000
 
 const STEPS_PER_YIELD = 250
 
-/** A rough estimate. */
+/** A rough estimate of what it costs to set up a search. */
 const setupStepsPerOperation = (model: ObjectModel): number => (supportsLookahead(model) ? 5 : 1)
 
 type Pausable<Result> = Generator<void, Result, void>
@@ -163,7 +163,7 @@ function* shrink({ operations, startStates }: Segment, culprit: Operation, teste
   return yield* shrinkByDroppingResponses(operations, candidates, isViolation, () => tester.exhausted)
 }
 
-/** Older operations are kept only if they are part of the conflict. */
+/** Beyond this limit, older operations are kept only if they are part of the conflict. */
 const MAX_EVIDENCE_OPERATIONS = 2_000
 
 /** `checker` must have proved a violation. The conflict may not be minimal, because the search steps are limited. */

@@ -75,11 +75,11 @@ const createWrite = (ownBounds: TimeBounds): Write => {
   return write
 }
 
-/** The search takes at least quadratic time. */
+/** Limited because the search takes at least quadratic time. */
 const MAX_OPERATIONS = 10_000
 /** A rough estimate, in comparisons of timestamps. */
 const COMPARISONS_PER_STEP = 300
-/** An estimate. */
+/** The estimated cost of checking whether a read may have seen a write. */
 const COMPARISONS_PER_CANDIDATE_WRITE = 2
 const BYTES_PER_CANDIDATE_WRITE = 8
 
@@ -96,7 +96,7 @@ const BYTES_PER_CANDIDATE_WRITE = 8
  * response, which slow down `WingGongSearch`, cost next to nothing here.
  */
 export class ReadsFromRelationSearch {
-  /** One for each read examined, and one for every `COMPARISONS_PER_STEP` comparisons. */
+  /** One step for each read examined, and one for every `COMPARISONS_PER_STEP` comparisons. */
   steps = 0
   #comparisonsNotYetInSteps = 0
   /** An estimate that counts only the lists of candidate writes. */

@@ -186,7 +186,7 @@ export class WingGongSearch {
     return linearizeEagerly(this.#history, this.#lookahead, responseIndex, partial)
   }
 
-  /** False for the operations that `linearizeEagerly` places without guessing. */
+  /** Whether an operation must be tried at several positions. False for those that `linearizeEagerly` places. */
   #needsBranch({ isReadOnly, addedElement }: ObjectTransition): boolean {
     return !isReadOnly && (this.#lookahead === undefined || addedElement === undefined)
   }

@@ -68,8 +68,8 @@ export const exploreCommand = defineCommand({
     const seconds = parseSeconds(args.seconds)
     const { resolveRunArguments } = await import('../resolve-run.ts')
     const { exploreLabInterruptibly } = await import('./explore/explore-lab.ts')
-    // `run` and `sweep` reject these flags beside a run code. An error here would change the exit code of existing
-    // scripts.
+    // `run` and `sweep` reject these flags beside a run code. `explore` only warns, because an error would change the
+    // exit code of existing scripts.
     for (const name of ['seed', 'set', 'do'] as const)
       if (options.isRunCodeGiven && args[name] !== undefined)
         context.warn(`--${name} is ignored, because a run code has its own seed, switches and commands`)

@@ -66,7 +66,7 @@ const progressFilesAt = (path: string, commandLinePaths: readonly string[], warn
   const nested = folders.flatMap(({ files }) => files)
   if (nested.length === 0) return direct
   if (fileNamesIn(path, ['.jsonl']).length > 0) {
-    // If the user gave further paths, they may name those subfolders.
+    // No warning if the user gave further paths, because they may name the skipped subfolders.
     if (commandLinePaths.length === 1)
       warn(
         `skipped: the folders in ${describeInputFile(path)}, which has exports of its own; to include them, name them too`,

@@ -23,7 +23,7 @@ const innermostFolder = (parts: PathParts) => parts.at(-2) ?? parts[0]
 
 interface ParticipantFiles {
   readonly filePerParticipant: readonly string[]
-  /** A participant may have handed in several. */
+  /** The paths of all progress files, of which a participant may have handed in several. */
   readonly allFiles: readonly string[]
   /** If true, the owner of ada/monday.jsonl is called "ada" rather than "monday". */
   readonly prefersFolderNames: boolean

@@ -46,7 +46,8 @@ interface ExperimentRequest {
 }
 
 /**
- * In ms after the cut. `timeoutsExpireMs` is how long a partition must last for all of the system's timeouts to expire.
+ * Times are in ms after the network is cut. `timeoutsExpireMs` is how long a partition must last for all of the
+ * system's timeouts to expire.
  */
 const timelineOf = (timeoutsExpireMs: number) => ({
   readsAfterTimeoutsMs: timeoutsExpireMs,

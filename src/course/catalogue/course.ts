@@ -11,7 +11,7 @@ export interface OptionalPageSummary {
   readonly title: string
   /** The page's position among all pages of its lesson, from 1. */
   readonly position: number
-  /** The menu leaves such a page out, because its title would give the answer away. */
+  /** If true, the menu leaves the page out, because its title would give the answer away. */
   readonly revealsPredictionAnswer: boolean
 }
 
@@ -91,7 +91,7 @@ export interface CourseIndex {
   readonly isWorkshopSelection?: boolean
   readonly tracks: readonly Track[]
   readonly routes: readonly Route[]
-  /** These are left out of `routes`, so that the rest of the course remains usable. */
+  /** Routes with errors are left out of `routes`, so that the rest of the course remains usable. */
   readonly brokenRoutes?: readonly BrokenRoute[]
   readonly exercises: readonly ExerciseSummary[]
   readonly gallery: readonly GalleryDemo[]

@@ -11,7 +11,7 @@ export interface PageLink {
   readonly terms: readonly string[]
 }
 
-/** Loads all lessons. */
+/** Calling this loads all lessons. */
 export const pageLinksOf = (course: Course): readonly PageLink[] => {
   const pages = allPagesOf(course)
   const taught = course.glossary().map(entry => ({ id: entry.id, by: findTeachingPage(entry, pages)?.page }))

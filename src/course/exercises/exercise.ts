@@ -9,8 +9,8 @@ export interface Exercise extends z.infer<typeof exerciseSchema> {
   readonly id: string
   readonly mapPositions: MapPositions
   /**
-   * In order. A project is a series of exercises that extend one program. The earlier judges are kept because this
-   * exercise's judge.ts may import them.
+   * A project is a series of exercises that extend one program. The earlier ones are listed in order, with their
+   * judges, because this exercise's judge.ts may import them.
    */
   readonly earlierExercisesInProject: readonly { readonly id: string; readonly judge: TextFile }[]
   /**

@@ -3,7 +3,7 @@ const INLINE_CODE = /(?<![`\w])`([^`\s](?:[^`]*[^`\s])?)`(?![`\w])/g
 
 /** A private-use character that stands in for a space at which the line must not break. */
 const SPACE_PLACEHOLDER = '\ue000'
-/** Moving longer code whole to the next line would leave a large gap. */
+/** Longer code may be wrapped, because moving it whole to the next line would leave a large gap. */
 const MAX_UNWRAPPED_CODE_LENGTH = 40
 
 /** Prose and code alternate. The code is at the odd indices, without its backticks. */

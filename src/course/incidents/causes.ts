@@ -20,7 +20,7 @@ export interface IncidentCause {
   /** Completes the sentence "Then …", which is shown to a learner who chose this cause by mistake. */
   readonly expectedEvidence: string
   readonly preventionAdvice: string
-  /** The second gives away more than the first. */
+  /** The second tip gives away more than the first. */
   readonly tips: readonly [string, string]
   /** For an instructor to ask the learners. */
   readonly questions: readonly [string, string]

@@ -99,7 +99,7 @@ const machineMetrics = ({ incident, telemetry, nowMs, run }: IncidentSimulation)
     'Each machine measures itself, from getting a request to sending the answer. On a good day the bank takes 200 ms.',
 })
 
-/** Younger messages are ignored, because one that is still in flight would be counted as lost. */
+/** The network metrics ignore messages younger than this, because one still in flight would be counted as lost. */
 const IN_FLIGHT_GRACE_MS = 600
 
 const networkMetrics = ({ incident: { dbs }, telemetry, nowMs }: IncidentSimulation): IncidentEvidence => {

@@ -47,7 +47,7 @@ export interface IncidentSimulation {
 /** `crash(db1)` becomes `crash(db1)@500`. */
 const scheduleAt = (commands: string, ms: number): string => commands.replaceAll(')', `)@${ms}`)
 
-/** Covers each multiple `ms` of `everyMs` with `fromMs < ms <= fromMs + INCIDENT_ROUND_MS`. */
+/** Calls `commandsAt` for each multiple `ms` of `everyMs` with `fromMs < ms <= fromMs + INCIDENT_ROUND_MS`. */
 const periodicCommands = (
   fromMs: number,
   everyMs: number,
@@ -193,6 +193,6 @@ export const filterToMetricsWindow = <T extends { readonly atMs: number }>(
   nowMs: number,
 ): readonly T[] => list.filter(({ atMs }) => atMs > nowMs - METRICS_WINDOW_MS && atMs <= nowMs)
 
-/** Also true if no request ended in the last `METRICS_WINDOW_MS`. */
+/** Whether no request that ended in the last `METRICS_WINDOW_MS` had a symptom, so also true if none ended. */
 export const areRecentRequestsHealthy = ({ requests, nowMs }: IncidentSimulation): boolean =>
   filterToMetricsWindow(requests, nowMs).every(({ symptoms }) => symptoms.length === 0)

@@ -27,7 +27,7 @@ export interface Incident {
   readonly paymentIntervalMs: number
   /** Harmless operator actions, such as a release, that shortly precede the fault and so mislead the learner. */
   readonly falseLeads: readonly (OperatorAction & { readonly atMs: number })[]
-  /** Shuffled. Has every cause that affects the same part of the shop as the true cause. */
+  /** A shuffled list with every cause that affects the same part of the shop as the true cause. */
   readonly candidateCauses: readonly IncidentCause[]
 }
 

@@ -52,7 +52,7 @@ export interface LessonProgress {
   /** By goal id, the run code and the time (ISO 8601) of the first success. */
   readonly goals: ReadonlyMap<string, { readonly code: string; readonly at: string }>
   readonly answers: ReadonlyMap<string, QuestionProgress>
-  /** By goal or puzzle. Watching a puzzle's solution counts as one more tip after its last. */
+  /** Counts by goal or puzzle. Watching a puzzle's solution counts as one more tip after its last. */
   readonly tipsOpened: ReadonlyMap<string, number>
   /** The share text of each solved incident, by id. Empty except for the pseudo lesson `incidents`. */
   readonly incidents: ReadonlyMap<string, string>
@@ -147,7 +147,7 @@ export const foldProgress = (events: readonly JournalRecord[], nowMs?: number): 
     lessons.set(event.lesson, draft)
     if (event.kind !== 'position') applyToLesson(draft, event)
     else if (event.route === undefined) {
-      // Each route has its own resume page, in `routes`.
+      // Pages opened on a route are left out, because each route has its own resume page in `routes`.
       position = { lesson: event.lesson, page: migratedPageIdOf(event), at: event.at }
       draft[event.excerpt ? 'excerptPage' : 'page'] = position.page
     }

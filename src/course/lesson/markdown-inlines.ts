@@ -149,7 +149,7 @@ const parseGlossaryLink = (link: Tokens.Link, where: MarkdownLocation): InlineTe
 
 const HIGHLIGHT_LINK_PREFIX = 'stage:'
 
-/** `[the leader](stage:n1)`, or just `[n1](stage:)`. */
+/** Parses a link such as `[the leader](stage:n1)`, or just `[n1](stage:)`. */
 const parseHighlightLink = (link: Tokens.Link, where: MarkdownLocation): InlineText => {
   const words = parseInlines(link.tokens, where, 'highlight').map(({ text }) => text)
   const text = words.join('')

@@ -29,7 +29,7 @@ const schemas = {
 const withoutLabSource = (key: string, value: unknown): unknown =>
   key === 'source' && Object.hasOwn(Object(value), 'protocols') ? undefined : value
 
-/** Also writes JSON Schemas for editors. Throws ContentError. */
+/** Besides the compiled course, this writes JSON Schemas for editors. Throws ContentError. */
 export const compileCourse = (from: string, to: string): void => {
   const course = loadCourseFolder(from, createLabEvaluator())
   const [broken] = course.index.brokenRoutes ?? []

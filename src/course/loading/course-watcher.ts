@@ -4,7 +4,7 @@ import { allLessons, type CourseIndex } from '../catalogue/course.ts'
 import { ContentError } from './content-error.ts'
 import type { Course } from './load.ts'
 
-/** Some editors truncate a file before writing it, and many write several files per save. */
+/** Reloading waits because some editors truncate a file before writing it, and many write several files per save. */
 const DEBOUNCE_MS = 100
 /** Matches Markdown files, YAML files and folders, but not editors' backup and lock files, such as `lab.yaml~`. */
 const CONTENT_FILE_NAME = /^[^.#~]+(\.md|\.ya?ml)?$/i
@@ -70,7 +70,7 @@ const exerciseFoldersOf = (folder: string): readonly string[] => {
   }
 }
 
-/** Empty if the folder cannot be watched. If it is created later, the watcher of its parent notices. */
+/** Returns no watcher if the folder cannot be watched. If it is created later, the watcher of its parent notices. */
 const tryWatchFolder = (
   folder: string,
   onEvent: (event: string, name: string | null) => void,

@@ -248,7 +248,7 @@ export const readCourseWideContent = (
   misconceptions: readMisconceptions(folder, bundled),
 })
 
-/** The file is optional in a user's course. */
+/** `misconceptions.yaml` is optional in a user's course. */
 const readMisconceptions = (folder: string, bundled: Course | undefined): Misconceptions => {
   const inherited = bundled?.index.misconceptions ?? {}
   if (bundled !== undefined && !findFile(folder, 'misconceptions.yaml')) return inherited
@@ -256,7 +256,7 @@ const readMisconceptions = (folder: string, bundled: Course | undefined): Miscon
   return { ...inherited, ...parseYamlWithSchema(parseYamlFile(file, text), misconceptionsSchema) }
 }
 
-/** The file is optional in a user's course. */
+/** `glossary.yaml` is optional in a user's course. */
 const readGlossary = (
   folder: string,
   bundled: Course | undefined,

@@ -25,7 +25,7 @@ export const looksLikeLabFilePath = (name: string): boolean => /\.ya?ml$/i.test(
  */
 export interface Course {
   readonly index: CourseIndex
-  /** Set only for a user's own course. */
+  /** The course that ships with netsplit, from which this one inherits. Set only for a user's own course. */
   readonly bundled?: Course | undefined
   /** Throws ContentError for a lesson that is not in the index. */
   lesson(id: string): Lesson

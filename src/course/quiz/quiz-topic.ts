@@ -131,7 +131,7 @@ export const remainingTopicQuestions = (
 /** The journal requires a lesson id for every answer, but generated questions belong to no lesson. */
 export const pseudoLessonIdForGeneratedKind = (kind: GeneratedQuestionKind): string => `runs/${kind}`
 
-/** The kinds take turns. Undefined if the topic has no generated questions. */
+/** The kinds in `topic.generatedKinds` take turns. Undefined if the topic has no generated questions. */
 export const nextGeneratedQuestionRef = (
   topic: QuizTopic,
   questionIndex: number,

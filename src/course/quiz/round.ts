@@ -14,7 +14,7 @@ interface Candidate {
   readonly status: 'missed' | 'unseen' | 'guessed' | 'known'
   readonly attemptCount: number
   readonly kind: string | undefined
-  /** The options are lesson titles, as in "One order in 5,000 never ships. Which fallacy is behind it?" */
+  /** True if the options are lesson titles, as in "One order in 5,000 never ships. Which fallacy is behind it?" */
   readonly isLessonTitleQuestion: boolean
 }
 

@@ -51,8 +51,8 @@ const generatedKindNamed = (name: GeneratedQuestionKind): (typeof GENERATED_QUES
 }
 
 /**
- * Falls back to the lesson or track whose quiz holds the question. A generated question borrows the page of its
- * `similarQuestion`.
+ * If no page explains the answer, falls back to the lesson or track whose quiz holds the question. A generated question
+ * borrows the page of its `similarQuestion`.
  */
 export const whereQuestionIsTaught = (
   course: CourseIndex,
@@ -88,7 +88,7 @@ export const lessonScores = (
   })
 }
 
-/** The weakest first. The screen and the JSON call them weak topics. */
+/** The scores with a mistake, weakest first. The screen and the JSON call them weak topics. */
 export const weakLessonScores = (scores: readonly LessonOrTrackScore[]): readonly LessonOrTrackScore[] =>
   scores
     .filter(({ asked, right }) => right < asked)

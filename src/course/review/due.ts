@@ -8,7 +8,7 @@ export interface ScheduledQuestion {
   readonly questionId: string
   /** A local calendar day, in days since the Unix epoch. */
   readonly dueDay: number
-  /** Such questions are reviewed first. */
+  /** Questions that the learner got wrong despite being sure are reviewed first. */
   readonly wasConfidentlyWrong: boolean
 }
 

@@ -37,7 +37,10 @@ export interface ParticipantAnswer {
   readonly isSecondVote: boolean
 }
 
-/** In the order of `events`, with repeated answers. A prediction does not count once its run has been watched. */
+/**
+ * In the order of `events`. A question may be answered more than once. A prediction does not count if its run had
+ * already been watched.
+ */
 export const participantAnswersOf = (
   events: readonly ProgressEvent[],
   questions: QuestionsByLessonAndId,

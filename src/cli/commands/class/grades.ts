@@ -24,7 +24,10 @@ export interface ExerciseGrade {
   /** Repeats `status`, because the JSON of `netsplit exercise --check` has this field too. */
   readonly passed: boolean
   readonly file: string | null
-  /** The files that were not judged. If `file` is null, those with the right name but the wrong extension. */
+  /**
+   * The student's other files for this exercise, which were not judged. If `file` is null, they have the right name but
+   * the wrong extension.
+   */
   readonly otherFiles: readonly string[]
   /** If the status is `missing`, what the student handed in instead. */
   readonly foundFiles: readonly string[]

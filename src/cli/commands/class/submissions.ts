@@ -93,7 +93,7 @@ const attributeToStudents = (
   }
 }
 
-/** A guess, because the subfolders may also be those of a single student. */
+/** Only a guess, because subfolders may also belong to a single student. */
 const holdsSeveralStudents = ({ students, hasAnonymousSolution, isDownload }: StudentsInFolder): boolean => {
   // A solution that is named after nobody, such as FOLDER/pay-once.ts, marks the folder as one student's work.
   if (hasAnonymousSolution) return false

@@ -28,7 +28,7 @@ export interface TermExplanation {
 
 export interface CourseToSearch {
   readonly pages: readonly PageWithLesson[]
-  /** Null for the bundled course. */
+  /** The course's folder, or null for the bundled course. */
   readonly folder: string | null
 }
 

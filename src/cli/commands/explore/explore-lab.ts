@@ -28,7 +28,7 @@ import { UsageError } from '../../usage-error.ts'
 
 export interface ExploreCommandOptions {
   readonly finding: string
-  /** A run code is only shrunk, and there is no search. */
+  /** If true, the given run is only shrunk, and there is no search. */
   readonly isRunCodeGiven: boolean
   /** As typed after `--faults`, and not validated yet. */
   readonly faults: readonly string[]

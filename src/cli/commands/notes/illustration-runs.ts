@@ -58,7 +58,7 @@ const describeActions = (
   ]
 }
 
-/** Also describes how a learner gets to the goal from `pageRun`, the run with which the page opens. */
+/** The result also describes how a learner gets to the goal from `pageRun`, the run with which the page opens. */
 export const playGoalSolution = (goal: Goal, page: Page, lab: Lab, pageRun: StageRun): IllustrationRun => {
   const { settings, seed, commands, untilUs } = goal.solution
   const solutionRun = createStageRun(lab, { settings, seed, commands }, page.showsBackgroundTraffic)

@@ -46,7 +46,10 @@ const checkbox = (text: string): string => wrapParagraph(text, '  [ ] ')
 
 const INCIDENT_TASK = 'Find the cause in the evidence, and get the shop working again.'
 
-/** The description would promise too much if the workshop skips pages other than optional ones and the puzzle. */
+/**
+ * The lesson's description is left out if the workshop skips pages, because it would promise too much. Optional pages
+ * and the puzzle do not count as skipped.
+ */
 const aboutLesson = ({ lesson, pages }: LessonOrPuzzleActivity): readonly string[] => {
   const omitsPages = pages.length < mainPathWithoutPuzzle(lesson.pages).length
   return omitsPages ? [] : [wrapParagraph(lesson.about)]

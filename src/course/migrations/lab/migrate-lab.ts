@@ -63,7 +63,7 @@ const migrateNetwork = (lab: LegacyLabDefinition, log: MigrationLog): object => 
   return { network: { ...network, links: Object.fromEntries(mergedLinks) }, groups: { ...groups, ...lab.groups } }
 }
 
-/** The `words` hide "no x", because legacy cards omitted missing keys. */
+/** Also builds a `words` section that hides "no x", because legacy cards omitted missing keys. */
 const migrateCards = (lab: LegacyLabDefinition): object => {
   const scripts = [
     lab.script ?? '',

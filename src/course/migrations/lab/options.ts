@@ -3,7 +3,10 @@ import type { ProtocolConfig } from '../../../lab/definition/lab.ts'
 import { protocolsByName } from '../../../protocols/registry.ts'
 
 interface RemovedOptions {
-  /** A lab that sets another value still runs: it gets the constant and a notice. */
+  /**
+   * Options that have become constants, with their values. A lab that sets another value still runs: it gets the
+   * constant and a notice.
+   */
   readonly nowConstant?: ProtocolConfig
   /** `{ failover: true }` means that a legacy `failover: true` is dropped, and `failover: false` cannot be run. */
   readonly onlySupportedValues?: ProtocolConfig

@@ -148,7 +148,7 @@ const migrateTask = (page: LegacyPage, lab: MigratedLab): MigratedTask => {
   return { task: page.kind === 'quiz' ? { kind: 'questions' } : READ }
 }
 
-/** For a goal page that mentions no key. Pages in the current format offer at most five. */
+/** The limit for a goal page that mentions no key. Pages in the current format offer at most five keys. */
 const MAX_FALLBACK_KEYS = 5
 
 /** Legacy pages did not list their keys, so offer those that the prose mentions or the task uses. */
