@@ -1,7 +1,7 @@
 import { settingsForEveryKnob } from '../../../src/lab/definition/lab-spec.ts'
 import { stepsToGoal as findSteps } from '../../../src/tui/workshop/steps-to-goal.ts'
 
-const arrive = trial => (trial.lesson.run.playing ? trial.press('enter') : trial)
+export const arrive = trial => (trial.lesson.run.playing ? trial.press('enter') : trial)
 
 /** `wait` lets time pass to the next stop. Any other step is a key. */
 export const takeStep = (trial, step) => (step === 'wait' ? arrive(trial).press('space') : trial.press(step))

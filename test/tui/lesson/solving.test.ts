@@ -1,0 +1,81 @@
+import { expect, it } from 'vitest'
+import { allLessons } from '../../../src/course/catalogue/course.ts'
+import { isGoalReached } from '../../../src/lab/tasks/goal-parts.ts'
+import { createTheme } from '../../../src/tui/theme.ts'
+import { stringWidth } from '../../../src/tui/width.ts'
+import { bundledCourse } from '../../support/bundled-course.ts'
+import { Trial } from '../app/trial.ts'
+import { arrive, solveByKeys, stepsToGoal, takeStep } from './solve-by-keys.ts'
+
+const PAGES = allLessons(bundledCourse.index).flatMap(({ id }) =>
+  bundledCourse
+    .lesson(id)
+    .pages.flatMap(({ task, id: page }, index) =>
+      task.kind === 'goal' || task.kind === 'puzzle' ? { id, page, index } : [],
+    ),
+)
+
+const OTHER_SCREENS = [
+  [
+    { columns: 60, rows: 18 },
+    { colour: false, unicode: false },
+  ],
+  [
+    { columns: 200, rows: 55 },
+    { colour: false, unicode: true },
+  ],
+]
+
+const placesOf = ({ rows }) => ({
+  title: rows.findIndex((row, index) => index > 0 && /^ \S/.test(row)),
+  goal: rows.findIndex(row => /^ [○◐✓] /.test(row)),
+  time: rows.findIndex(row => / time [━╌●]/.test(row)),
+  footer: rows.findLastIndex(row => row.endsWith('? more')),
+})
+
+const expectToFitOtherScreens = trial => {
+  for (const [size, theme] of OTHER_SCREENS) {
+    trial.model = { ...trial.model, theme: createTheme(theme) }
+    const { rows } = trial.send({ type: 'resize', size })
+    expect(rows.length).toBeLessThanOrEqual(size.rows)
+    const misfits = rows.filter(row => stringWidth(row) > size.columns || (!theme.unicode && /[^ -~¼Ãü≤≥]/.test(row)))
+    expect(misfits).toEqual([])
+    for (const key of trial.lesson.controls.moves) expect(rows.join('\n')).toMatch(new RegExp(` ${key} \\S`))
+  }
+}
+
+const wait = (trial, ms) => {
+  for (let waited = 0; waited < ms; waited += 250) trial.send({ type: 'tick', elapsedMs: 250 })
+  return trial
+}
+
+/** Solves a goal with no pause between the moves, and with 10 s. Returns the model after the last hasty move. */
+const expectSameRunAtAnySpeed = (trial, opened, goal) => {
+  trial.model = opened
+  const steps = stepsToGoal(trial, goal)
+  expect(steps, 'a way from stop to stop').not.toBeNull()
+  const [hasty, slow] = [0, 10_000].map(pauseMs => {
+    trial.model = opened
+    for (const step of steps) wait(takeStep(trial, step), pauseMs)
+    return { afterLastMove: trial.model, session: wait(trial, 10_000).lesson.run.session }
+  })
+  expect(isGoalReached(goal, hasty.session)).toBe(true)
+  expect(slow.session.runCode()).toBe(hasty.session.runCode())
+  return hasty.afterLastMove
+}
+
+// One test, because solving a page takes far longer than looking at it.
+it.each(PAGES)(
+  '$id, $page: is solved by the same run at any typing speed, keeps its layout, and fits 60x18 and 200x55',
+  ({ id, index }) => {
+    const trial = new Trial(bundledCourse).openLesson(id, index + 1)
+    const opened = trial.model
+    const { task } = trial.lesson
+    const before = placesOf(trial)
+    // Such a puzzle has no moves, so speed cannot matter.
+    if (task.puzzle?.kind === 'hold') solveByKeys(trial)
+    else trial.model = (task.goals ?? [task.puzzle]).map(goal => expectSameRunAtAnySpeed(trial, opened, goal))[0]
+    expect(placesOf(arrive(trial))).toEqual(before)
+    expectToFitOtherScreens(trial)
+  },
+)
