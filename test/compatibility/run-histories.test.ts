@@ -1,13 +1,15 @@
 import { describe, expect, it } from 'vitest'
-import { resolveRunCode } from '../../src/course/labs/resolve-run-code.ts'
+import { isProvedEqual, resolveRunCode } from '../../src/course/labs/resolve-run-code.ts'
 import { runLab } from '../../src/lab/run/run-lab.ts'
 import { builtCourse } from './built-course.ts'
 import { historyDigest } from './history-digest.ts'
+import { releasedLabs } from './lab-proof.ts'
 import { samplesOf } from './samples.ts'
 import { userOf } from './user.ts'
 
 const runs = samplesOf('run-codes')
 const runsOf = (lab: string) => runs.filter(([code]) => code.split(':')[1] === lab)
+const recordedByCode = new Map(releasedLabs.flatMap(lab => lab.runs).map(run => [run.text, run]))
 
 describe('a released run code gives the same history', () => {
   // Starting the program for each of these hundreds of codes would take minutes.
@@ -15,6 +17,9 @@ describe('a released run code gives the same history', () => {
     expect(runsOf(name)).not.toEqual([])
     for (const [code, release, digest] of runsOf(name)) {
       const { lab, seed, settings, commands, endUs } = await resolveRunCode(builtCourse, code)
+      const recorded = recordedByCode.get(code)
+      // lab-hashes.test.ts makes this run in this lab, and expects this history and the same events too.
+      if (recorded?.history === digest && isProvedEqual(recorded.code, lab)) continue
       const { history } = runLab(lab, { seed, settings, commands, untilUs: endUs })
       expect.soft(historyDigest(history), `${release} ${code}`).toBe(digest)
     }
