@@ -52,8 +52,14 @@ const withClock = (protocol: AnyProtocol, overrides: JsonObject, clock: Clock): 
   },
   on: (state, event, out) => {
     if (event.type === 'configured') return
-    const now = 'ignoresClock' in state && state.ignoresClock ? clock(event.now) : event.now
-    protocol.on(state, { ...event, now }, out)
+    if (!('ignoresClock' in state && state.ignoresClock)) return protocol.on(state, event, out)
+    const timed = {
+      ...event,
+      get now() {
+        return clock(event.now)
+      },
+    }
+    protocol.on(state, timed, out)
   },
 })
 
@@ -79,8 +85,13 @@ const falseClaimsIn = ({ lab, settings }: Setup, entry: ProtocolWithOptions): re
     return runLab(resolveLab(definition, registry), { commands, settings, untilUs: 5_000_000 }, options).trace
   }
   return configsOf(entry).filter(config => {
-    const expected = traceWith(config, nowUs => nowUs)
-    return WRONG_CLOCKS.some(clock => !isDeepStrictEqual(traceWith(config, clock), expected))
+    let isClockRead = false
+    const expected = traceWith(config, nowUs => {
+      isClockRead = true
+      return nowUs
+    })
+    // A run that never reads the clock is the same with any clock.
+    return isClockRead && WRONG_CLOCKS.some(clock => !isDeepStrictEqual(traceWith(config, clock), expected))
   })
 }
 
