@@ -1,15 +1,14 @@
-import { afterAll, beforeAll, beforeEach, expect } from 'vitest'
-import { startPostgres } from './postgres.ts'
+import { beforeAll, beforeEach, expect } from 'vitest'
+import { emptyPostgres } from './postgres.ts'
 import { takeaway } from './takeaway.ts'
 
-let postgres: Awaited<ReturnType<typeof startPostgres>>
+let postgres: Awaited<ReturnType<typeof emptyPostgres>>
 
 beforeAll(async () => {
-  postgres = await startPostgres()
+  postgres = await emptyPostgres()
   await postgres.exec('CREATE TABLE cards (id text PRIMARY KEY, points bigint, version bigint)')
 })
 beforeEach(() => postgres.exec("TRUNCATE cards; INSERT INTO cards VALUES ('card', 100, 0)"))
-afterAll(() => postgres.close())
 
 const db = {
   async read(id: string) {

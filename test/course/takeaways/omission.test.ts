@@ -1,15 +1,14 @@
-import { afterAll, beforeAll, beforeEach, expect, vi } from 'vitest'
-import { startPostgres } from './postgres.ts'
+import { beforeAll, beforeEach, expect, vi } from 'vitest'
+import { emptyPostgres } from './postgres.ts'
 import { takeaway } from './takeaway.ts'
 
-let postgres: Awaited<ReturnType<typeof startPostgres>>
+let postgres: Awaited<ReturnType<typeof emptyPostgres>>
 
 beforeAll(async () => {
-  postgres = await startPostgres()
+  postgres = await emptyPostgres()
   await postgres.exec('CREATE TABLE sales (id uuid PRIMARY KEY, cents bigint)')
 })
 beforeEach(() => postgres.exec('TRUNCATE sales'))
-afterAll(() => postgres.close())
 
 const sale = { id: '5f0c1c52-8a3e-4b6d-9c1a-000000000001', cents: 300 }
 const nextSale = { id: '5f0c1c52-8a3e-4b6d-9c1a-000000000002', cents: 300 }

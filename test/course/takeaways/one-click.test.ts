@@ -1,18 +1,17 @@
 import type { PGlite } from '@electric-sql/pglite'
-import { afterAll, beforeAll, beforeEach, expect } from 'vitest'
-import { startPostgres } from './postgres.ts'
+import { beforeAll, beforeEach, expect } from 'vitest'
+import { emptyPostgres } from './postgres.ts'
 import { takeaway } from './takeaway.ts'
 
 let postgres: PGlite
 
 beforeAll(async () => {
-  postgres = await startPostgres()
+  postgres = await emptyPostgres()
   await postgres.exec(`
     CREATE TABLE accounts (id text PRIMARY KEY, debited bigint NOT NULL DEFAULT 0);
     CREATE TABLE receipts (account text, key text, cents bigint NOT NULL, PRIMARY KEY (account, key))`)
 })
 beforeEach(() => postgres.exec("TRUNCATE accounts, receipts; INSERT INTO accounts VALUES ('alice'), ('bob')"))
-afterAll(() => postgres.close())
 
 const queriesOn = connection => {
   const first = async (sql, ...values) => (await connection.query(sql, values)).rows[0]

@@ -1,16 +1,15 @@
 import type { PGlite } from '@electric-sql/pglite'
-import { afterAll, beforeAll, beforeEach, expect, vi } from 'vitest'
-import { startPostgres } from './postgres.ts'
+import { beforeAll, beforeEach, expect, vi } from 'vitest'
+import { emptyPostgres } from './postgres.ts'
 import { takeaway } from './takeaway.ts'
 
 let db: PGlite
 
 beforeAll(async () => {
-  db = await startPostgres()
+  db = await emptyPostgres()
   await db.exec('CREATE TABLE handled (id text PRIMARY KEY); CREATE TABLE stock (item text PRIMARY KEY, sold int)')
 })
 beforeEach(() => db.exec("TRUNCATE handled, stock; INSERT INTO stock VALUES ('lamp', 0)"))
-afterAll(() => db.close())
 
 const ORDER = { id: 'a', item: 'lamp' }
 const sold = async () => (await db.query('SELECT sold FROM stock')).rows[0].sold

@@ -1,17 +1,16 @@
-import { afterAll, beforeAll, beforeEach, expect, vi } from 'vitest'
-import { startPostgres } from './postgres.ts'
+import { beforeAll, beforeEach, expect, vi } from 'vitest'
+import { emptyPostgres } from './postgres.ts'
 import { takeaway } from './takeaway.ts'
 
 type Row = { song: string }
 
-let postgres: Awaited<ReturnType<typeof startPostgres>>
+let postgres: Awaited<ReturnType<typeof emptyPostgres>>
 
 beforeAll(async () => {
-  postgres = await startPostgres()
+  postgres = await emptyPostgres()
   await postgres.exec('CREATE TABLE songs (stream text, seq bigint, song text, PRIMARY KEY (stream, seq))')
 })
 beforeEach(() => postgres.exec('TRUNCATE songs'))
-afterAll(() => postgres.close())
 
 const database = () => ({ query: vi.fn((sql: string, values: unknown[]) => postgres.query(sql, values)) })
 
