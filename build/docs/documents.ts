@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { createLabEvaluator } from '../../src/course/loading/lab-evaluator.ts'
+import type { Course } from '../../src/course/loading/load.ts'
 import { loadCourseFolder } from '../../src/course/loading/load-course-folder.ts'
 import { parseYamlFile } from '../../src/course/loading/yaml-file.ts'
 import { conceptIndex } from './concept-index.ts'
@@ -10,12 +11,11 @@ import { syllabus } from './syllabus.ts'
 const unproved = { ...createLabEvaluator(), measureFigure: () => 0 }
 
 /** The documents that are made from the source. A test says when one of them is out of date. */
-export const documents: { readonly [file: string]: () => string } = {
+export const documents: { readonly [file: string]: (course?: Course) => string } = {
   'docs/labs.md': () => labsDocument(readFileSync('docs/labs.md', 'utf8')),
   'docs/panels.md': () => labsDocument(readFileSync('docs/panels.md', 'utf8')),
   'docs/protocols.md': () => labsDocument(readFileSync('docs/protocols.md', 'utf8')),
-  'docs/syllabus.md': () => {
-    const course = loadCourseFolder('lessons', unproved)
+  'docs/syllabus.md': (course = loadCourseFolder('lessons', unproved)) => {
     const concepts = parseYamlFile('docs/concepts.yaml', readFileSync('docs/concepts.yaml', 'utf8'))
     return syllabus(course, conceptIndex(concepts, course))
   },
