@@ -24,7 +24,12 @@ const bin = (name, packageName = name) => {
 const build = { name: 'build', command: ['build/build.mjs'] }
 const types = { name: 'types', command: [bin('tsc', 'typescript'), '-b'] }
 const lint = { name: 'lint', command: [bin('biome', '@biomejs/biome'), 'check', '--error-on-warnings', '.'] }
-const spelling = { name: 'spelling', command: [bin('cspell'), 'lint', '--no-progress', '--no-summary'] }
+// cspell checks a file again if its contents, the configuration or a dictionary has changed.
+const spellingCache = ['--cache', '--cache-strategy=content', '--cache-location=node_modules/.cache/cspell.json']
+const spelling = {
+  name: 'spelling',
+  command: [bin('cspell'), 'lint', '--no-progress', '--no-summary', ...spellingCache],
+}
 const deadCode = { name: 'dead code', command: [bin('knip')] }
 const allChecks = [build, types, lint, spelling, deadCode]
 
