@@ -36,19 +36,19 @@ const MEDIUM = [
   'test/cli/{help-examples,lesson-warnings,own-material,printed-commands}.test.ts',
   'test/compatibility/{inventory,lab-hashes,progress,saved-files,state-paths,teachers-lessons}.test.ts',
   'test/course/aliases/rebuilt-lesson.test.ts',
-  'test/course/{atlas/experiment,incidents,migrations/first-format,story-sentences,takeaways/one-click,workshop-plan}.test.ts',
-  'test/course/takeaways/{omission,unreliable-network}.test.ts',
+  'test/course/{atlas/experiment,incidents,migrations/first-format,story-sentences,workshop-plan}.test.ts',
+  'test/course/takeaways/{non-determinism,omission,one-click,queues,unreliable-network}.test.ts',
   'test/exercise/{long-days,our-solutions,raft/story,replay,search-on,slips,stages,supplied,typings}.test.ts',
   'test/lab/explore/{findings,like-the-simulator,state-space}.test.ts',
-  'test/lab/properties.test.ts',
+  'test/lab/{any-lab,inherited-names,properties}.test.ts',
   'test/lab/staleness/{simulator,tradeoff,wars}.test.ts',
   'test/progress/{file-lock,kill}.test.ts',
   'test/protocols/{facts,ignores-clock,leases/lease-faults,services/server-faults}.test.ts',
   'test/protocols/{naming/naming,security/secure}-properties.test.ts',
   'test/tui/stage/{shapes/gauges,stage-run}.test.ts',
-  'test/tui/lesson/{holds-still,pacing,typing-speed}.test.ts',
+  'test/tui/lesson/{pacing,solving}.test.ts',
   'test/tui/exercise/{debugger,exercise-screen,short-pane}.test.ts',
-  'test/tui/workshop/projected-goal.test.ts',
+  'test/tui/{sandbox/experiments,workshop/projected-goal}.test.ts',
   'test/tui/{quiz/fit,quiz/no-giveaway,route/bundled-routes,share/share-run,stage/map,stage/map-holds-still}.test.ts',
   'test/tutor/{find-run-with-finding,parallel-sweep}.test.ts',
 ]
@@ -64,8 +64,14 @@ const project = (test: TestUserConfig) => ({
   plugins,
   // Vite hands on what begins with VITE_; nothing of the caller's shell may reach a test.
   envPrefix: [],
-  // The timeouts are only for what hangs: on a busy machine a test may take many times as long as on a quiet one.
-  test: { pool: 'forks', testTimeout: 1_200_000, hookTimeout: 1_200_000, ...test },
+  test: {
+    pool: 'forks',
+    setupFiles: ['test/support/setup.ts'],
+    // The timeouts are only for what hangs: on a busy machine a test may take many times as long as on a quiet one.
+    testTimeout: 1_200_000,
+    hookTimeout: 1_200_000,
+    ...test,
+  },
 })
 
 export default defineConfig({

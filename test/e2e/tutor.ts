@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach } from 'vitest'
+import { cleanUpAfterTest } from '../support/clean-up.ts'
 import { skipWithout } from '../support/platform.ts'
 import { SHARED_CACHE } from './program.ts'
 import { type RunningTerminal, startTerminal, type TerminalSettings } from './terminal.ts'
@@ -9,17 +9,10 @@ import { type RunningTerminal, startTerminal, type TerminalSettings } from './te
 /** The course of the tests; the program reads it through `--lessons`. */
 export const TRIAL = ['--lessons', 'test/trial-course']
 
-const running: RunningTerminal[] = []
-const folders: string[] = []
-afterEach(async () => {
-  for (const terminal of running.splice(0)) await terminal.dispose()
-  for (const folder of folders.splice(0)) rmSync(folder, { recursive: true, force: true })
-})
-
 /** A folder that is gone after the test. */
 export const temporary = (): string => {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-app-'))
-  folders.push(folder)
+  cleanUpAfterTest(() => rmSync(folder, { recursive: true, force: true }))
   return folder
 }
 
@@ -28,7 +21,7 @@ export const launch = (settings: TerminalSettings): RunningTerminal => {
   skipWithout('a POSIX terminal')
   if (settings.command === 'bash' || settings.command === 'zsh') skipWithout(settings.command)
   const terminal = startTerminal({ home: temporary(), ...settings, env: { ...SHARED_CACHE, ...settings.env } })
-  running.push(terminal)
+  cleanUpAfterTest(terminal.dispose)
   return terminal
 }
 
