@@ -6,7 +6,7 @@ import { compiledCourseFolder } from './course/loading/compiled-course-folder.ts
 import { openCompiledCourse } from './course/loading/load.ts'
 import { capabilitiesOfOwnTerminal } from './tui/terminal/capabilities.ts'
 
-/** Also the entry point of the worker threads, and of the process that writes to the clipboard. */
+/** The entry point of the UI and the CLI, and also of worker threads and the process that writes to the clipboard. */
 const main = async (): Promise<void> => {
   if (!isMainThread) {
     if (workerData.kind === 'notes') return (await import('./cli/commands/notes/parallel-notes.ts')).runNotesWorker()

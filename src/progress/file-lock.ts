@@ -56,7 +56,7 @@ const removeIfStale = async (lock: string): Promise<void> => {
   if (Math.abs(Date.now() - (await lstat(lock)).mtimeMs) > STALE_MS) await unlock(lock, owners)
 }
 
-/** The folder stays if it has another owner. */
+/** The lock's folder stays if it has an owner besides `owners`. */
 const unlock = async (lock: string, owners: readonly string[]): Promise<void> => {
   for (const owner of owners) await rm(join(lock, owner), { force: true })
   await rmdir(lock).catch(ignoreErrors('ENOENT', 'ENOTEMPTY'))

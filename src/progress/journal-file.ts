@@ -27,9 +27,9 @@ export class JournalFile {
   readonly #path: string
   readonly #fileSystem: JournalFileSystem
   readonly #records = new Map<string, JournalRecord>()
-  /** The other `#records` have yet to be written. */
+  /** Any of the `#records` whose key is not here has yet to be written. */
   readonly #keysInFile = new Set<string>()
-  /** A change since the last read means that the file was replaced. */
+  /** The file's device, inode and creation time at the last read. A change means that the file was replaced. */
   #fileIdentity = ''
   #readOffset = 0
   /** Tags every event that this process writes. Replaced after a reset. */

@@ -37,7 +37,7 @@ export interface LinkSpec {
   readonly bandwidth: number | null
   /** Null for no limit. A message that does not fit is lost (`queue-full`). */
   readonly queueBytes: number | null
-  /** In bytes; null for no limit. A larger message is lost (`too-big`). */
+  /** The largest message that the link carries, in bytes; null for no limit. A larger one is lost (`too-big`). */
   readonly mtu: number | null
   /**
    * The name of a physical line, such as an office's uplink, whose bandwidth and queue this link shares with all links

@@ -2,7 +2,7 @@ import { graphemesOf } from '../kernel/graphemes.ts'
 import type { Style, Theme } from './theme.ts'
 import { isNarrowCodeUnit, stringWidth } from './width.ts'
 
-/** Has no control characters, except that a span passed to `wrapText` may have newlines. */
+/** Text in one style, without control characters. Only a span passed to `wrapText` may have newlines. */
 export interface TextSpan {
   readonly text: string
   readonly style?: Style

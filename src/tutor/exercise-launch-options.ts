@@ -1,12 +1,12 @@
 /** The arguments of `netsplit exercise`. */
 export interface ExerciseLaunchOptions {
-  /** If omitted, the list of exercises opens. */
+  /** The exercise to open. If omitted, the list of exercises opens. */
   readonly id?: string | undefined
   /** The folder for the learner's exercise files, from `--dir`. */
   readonly folder?: string | undefined
   /** A solution file to judge instead of the usual one, for the exercise `id` and any later stages of its project. */
   readonly file?: string | undefined
   readonly seed?: number | undefined
-  /** By default the exercise decides. */
+  /** How many runs the solution is judged on. By default the exercise decides. */
   readonly runs?: number | undefined
 }

@@ -58,7 +58,7 @@ export const createDiskPersistence = (openStore: () => Promise<ProgressStore>, d
   }
 }
 
-/** For `--fresh` and `--projector`. */
+/** With `--fresh` and `--projector`, progress lasts only until the program ends, and settings are not saved. */
 export const createInMemoryPersistence = (): Persistence => {
   const events: JournalRecord[] = []
   return {

@@ -76,7 +76,7 @@ const reachesGoal = (session: LabSession, goal: Goal, presses: readonly Solution
   return runUntilGoalOrEnd(lab, goal, run).goals[goal.id] !== undefined
 }
 
-/** Null if all knobs of `keys` already have the values with which the solution starts. */
+/** Considers only the knobs that `keys` set. Null if they already have the values with which the solution starts. */
 const adviceForKnobs = (goal: Goal, { lab, settings }: LabSession, keys: readonly string[]): GoalAdvice | null => {
   const wanted = settingsForEveryKnob(lab, goal.solution.settings)
   for (const knob of lab.knobs) {

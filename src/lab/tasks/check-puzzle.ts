@@ -74,7 +74,7 @@ const whyFails = (lab: Lab, puzzle: Puzzle, { settings, presses }: PuzzleAttempt
 const SHORTER_DELAY_FACTOR = 0.75
 const LONGER_DELAY_FACTOR = 1.25
 
-/** All delays shorter, all longer, and the two ways of alternating. */
+/** Four variants: all delays shorter, all longer, and the two ways of alternating shorter and longer. */
 const timingVariants = (lab: Lab, { settings, presses }: PuzzleAttempt): readonly PuzzleAttempt[] =>
   [SHORTER_DELAY_FACTOR, LONGER_DELAY_FACTOR].flatMap(odd =>
     [SHORTER_DELAY_FACTOR, LONGER_DELAY_FACTOR].map(even => {

@@ -15,7 +15,7 @@ import { wilsonInterval } from '../run/wilson-interval.ts'
  * A claim (a lesson's statement about its lab) has a variant for each combination of its knob and placeholder values.
  */
 export interface ClaimVariantResult {
-  /** Such as `policy=CP`. Empty if the claim has only one variant. */
+  /** The variant's values, such as `policy=CP`. Empty if the claim has only one variant. */
   readonly label: string
   readonly holds: boolean
   /** One run per seed or, in an exhaustive check, one per possible order of the clients' requests. */

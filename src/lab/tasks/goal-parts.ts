@@ -7,7 +7,7 @@ import type { RunView } from '../run/run-view.ts'
 /** One line of a goal's checklist (`steps` in a lab file). */
 export interface GoalPartState {
   readonly description: string
-  /** Can become false again. */
+  /** A part that holds now can become false again. */
   readonly holds: boolean
   /** Null if the part has no template, or there is nothing to measure yet. */
   readonly progressText: string | null

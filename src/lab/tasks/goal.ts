@@ -36,7 +36,7 @@ const isSolvedAfter = (lab: Lab, goal: Goal, startScript: string): boolean => {
   })
 }
 
-/** `startScript` is that of the goal's page. */
+/** `startScript` is the script with which the goal's page starts its run. */
 export const goalErrors = (lab: Lab, goal: Goal, startScript: string | null = null): readonly LabError[] => {
   const { id, solution, wrongAttempts } = goal
   const path = ['goals', lab.goals.indexOf(goal)]

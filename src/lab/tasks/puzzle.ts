@@ -20,7 +20,7 @@ export const commandsOfKeyPresses = (presses: readonly TimedLabKeyPress[]): read
 
 export type PuzzleMoves = Pick<ResolvedRunDefinition, 'settings' | 'commands'>
 
-/** Letting time pass is free. */
+/** Each command and each changed knob is one move. Letting time pass is free. */
 export const countPuzzleMoves = ({ knobs }: Lab, { settings, commands }: PuzzleMoves): number =>
   commands.length + knobs.filter(({ name, initial }) => (settings[name] ?? initial) !== initial).length
 

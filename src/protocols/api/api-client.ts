@@ -37,7 +37,7 @@ import { type ApiMessage, type ApiReply, type ApiRequest, describeApiMessage } f
 
 export const apiClientOptions = defineOptions({
   servers: nodeListOption({ doc: 'The client calls the first server in this list, and ignores any others.' }),
-  // The baseline for the cost of remote calls.
+  // This option gives the baseline for the cost of remote calls.
   atHand: booleanOption({ default: false, doc: 'The client keeps all data in local memory and makes no calls.' }),
   items: numberOption({ integer: true, min: 1, default: 1, doc: 'How many items a page has.' }),
   itemsPerCall: numberOption({

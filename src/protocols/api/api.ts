@@ -93,7 +93,10 @@ type ApiMemory = {
   working: { [core: string]: Job }
   /** The replies that slow start has sent only in part, by the id of their call. */
   sending: { [id: string]: OutgoingReply }
-  /** For `keepEncoded`. A simulated body has no real bytes, so an entry is just its size and CPU cost. */
+  /**
+   * The cache for the option `keepEncoded`. A simulated body has no real bytes, so an entry is just its size and CPU
+   * cost.
+   */
   encoded: { [cacheKey: string]: EncodingCost }
   /** The most memory that the replies being built have taken at any one time. */
   peakBytes: number

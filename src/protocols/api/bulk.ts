@@ -41,7 +41,10 @@ export const bulkTransferOptions = defineOptions({
 
 type BulkConfig = ConfigOf<typeof bulkTransferOptions>
 
-/** Also the capacity of the token bucket, so an idle sender can send one piece without waiting. */
+/**
+ * The largest piece of a transfer. It is also the capacity of the token bucket, so an idle sender can send one piece
+ * without waiting.
+ */
 const PIECE_BYTES = 64_000
 const RETRANSMIT_MS = 2000
 
@@ -61,7 +64,7 @@ type Transfer = {
 
 type BulkMemory = {
   config: BulkConfig
-  /** By the id of the write that started the transfer. */
+  /** The transfers in progress, by the id of the write that started them. */
   open: { [op: string]: Transfer }
   /** The tokens in the rate limiter's bucket, in bytes, as of `bucketAtUs`. */
   bucket: number

@@ -32,7 +32,7 @@ export interface ApiRequest {
   /** The index of the first item to read. */
   readonly from: number
   readonly count: number
-  /** Empty for all fields. */
+  /** The fields wanted from each item; empty for all. */
   readonly fields: readonly string[]
   readonly format: PayloadFormat
   readonly gzip: boolean
@@ -93,7 +93,7 @@ const formatCondition = ({ have: cachedVersion }: ApiRequest): string =>
 export const bytesFact = (label: string, bytes: number): Fact =>
   bytes < 1000 ? numberFact(label, bytes, ' B') : decimalFact(label, bytes / 1000, bytes < 10_000 ? 1 : 0, ' kB')
 
-/** `512 B`, `1.5 kB` or `351 kB`, where a kB is 1000 bytes. */
+/** Formats a size as `512 B`, `1.5 kB` or `351 kB`, where a kB is 1000 bytes. */
 export const formatBytes = (bytes: number): string =>
   // Sizes look the same in message labels as on a node's card.
   bytesFact('', bytes).value

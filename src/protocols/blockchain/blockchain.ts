@@ -135,7 +135,7 @@ const requestRandomNumber = (memory: BlockchainMemory, now: number, out: Out): v
   out.setTimer('draw', { minUs: 1, maxUs: MAX_RANDOM_DELAY_US })
 }
 
-/** Strictly between 0 and 1. Call this when the `draw` timer fires. */
+/** The result is strictly between 0 and 1. Call this when the `draw` timer fires, whose random delay it measures. */
 const readRandomNumber = ({ drawTimerSetAtUs }: BlockchainMemory, now: number): number =>
   Math.min(MAX_RANDOM_DELAY_US, Math.max(1, now - drawTimerSetAtUs)) / (MAX_RANDOM_DELAY_US + 1)
 

@@ -71,7 +71,7 @@ type GeneralsMessage = OralMessage | SignedMessage
 
 /** A battle is one instance of the algorithm, which ends in a decision to attack or retreat. */
 type BattleState = {
-  /** Counted from 1, and 0 before the first battle. */
+  /** Battles are numbered from 1, so this is 0 before the first. */
   readonly number: number
   /** The commander sends its order in round 0. */
   round: number

@@ -75,9 +75,9 @@ type ClientConfig = ConfigOf<typeof storeClientOptions>
 
 type OpenOperation = {
   readonly request: ClientRequest
-  /** With the client's name, the idempotency key. Null if `idempotencyKeys` is off. */
+  /** Together with the client's name, this forms the idempotency key. Null if `idempotencyKeys` is off. */
   readonly seq: number | null
-  /** Includes the calls after a redirect. */
+  /** The calls sent so far, including those after a redirect. */
   attempts: number
   /** Null during the backoff before a retry. */
   currentAttempt: InFlightAttempt | null

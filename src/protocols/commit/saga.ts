@@ -42,7 +42,7 @@ type Saga = {
   /** The step being executed or compensated. The saga is over when the index passes either end of `steps`. */
   stepIndex: number
   isCompensating: boolean
-  /** With the coordinator's name, the idempotency key of the current step or compensation. */
+  /** Together with the coordinator's name, this forms the idempotency key of the current step or compensation. */
   seq: number
 }
 /** `sagas` includes finished ones, so that a repeated call gets the same reply. */

@@ -318,7 +318,7 @@ export const crdt: Protocol<CrdtDisk, CrdtMemory, CrdtMessage, 'gossip', CrdtCon
       self,
       peers: [...peers],
       config,
-      // With equal starting values, nearly all replicas would contact the same peer.
+      // If all replicas started at the same round, nearly all of them would contact the same peer.
       gossipRound: peers.filter(peer => peer < self).length,
       caughtUpUs: {},
     },

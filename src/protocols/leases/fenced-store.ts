@@ -44,10 +44,10 @@ type Out = Outbox<LeaseMessage, never>
 type Get = Extract<LeaseMessage, { t: 'get' }>
 type Put = Extract<LeaseMessage, { t: 'put' }>
 
-/** Counted across all keys. */
+/** How many of its latest writes, across all keys, the store remembers in order to recognise duplicates. */
 const DEDUP_WINDOW_WRITES = 64
 
-/** Also records the token if it is the highest so far for the key. */
+/** False if the store has seen a higher token for the key. Records the token if it is the highest so far. */
 const admitToken = ({ disk }: FencedStoreState, { key, op }: Get | Put, token: number, out: Out): boolean => {
   const fence = lookup(disk.highestTokens, key) ?? 0
   if (token < fence) {

@@ -160,7 +160,7 @@ const leaseExpiryUs = (
   requestedUs: number,
   { termUs, untilUs }: Grant,
 ): number | null => {
-  // This relies on the two clocks agreeing.
+  // Using the lock service's expiry time relies on its clock agreeing with this node's.
   if (config.expiry === 'deadline') return untilUs
   return termUs === null ? null : requestedUs + termUs
 }

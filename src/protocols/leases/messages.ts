@@ -21,7 +21,7 @@ export type LockServiceMessage =
       readonly token: FencingToken
       /** The lease's duration. Null if the lease lasts until it is released. */
       readonly termUs: number | null
-      /** By the lock service's clock. Null if the lease lasts until it is released. */
+      /** When the lease ends, by the lock service's clock. Null if the lease lasts until it is released. */
       readonly untilUs: number | null
     }
   /** Refuses the request, because the node `by` holds the lock. */

@@ -16,7 +16,7 @@ const BODY_PREFIX = 'line '
 /** A record that arrives with any other body has been damaged. */
 export const intactRecordBody = (seq: number): string => `${BODY_PREFIX}${seq}`
 
-/** `7` for `line 7`. It stays text, because the body may be damaged. */
+/** Returns `7` for the body `line 7`. The number stays text, because the body may be damaged. */
 export const seqTextInBody = ({ body }: Pick<LogRecord, 'body'>): string => body.replace(BODY_PREFIX, '')
 
 /**

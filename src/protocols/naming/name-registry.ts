@@ -65,8 +65,8 @@ type Memory = {
   readonly peers: readonly NodeId[]
   gossipRound: number
   /**
-   * By the instance's clock. Kept after a registration has expired, so that stale gossip cannot bring the instance
-   * back.
+   * The times are by each instance's clock. They are kept after a registration has expired, so that stale gossip cannot
+   * bring the instance back.
    */
   latestHeartbeats: { [registration: string]: number }
   /** The key is the name and the address, such as `pay n1`. */

@@ -25,7 +25,7 @@ export type AdministrativeDomainMemory = {
   nowUs: number
   /** The calls being forwarded to the next service, by the number of their TLS handshake. */
   pendingCalls: { [n: string]: InboundServiceCall }
-  /** By caller. */
+  /** Keyed by the calling service. */
   inboundHandshakes: {
     [node: string]: {
       /** The caller's highest handshake number so far, for recognising a duplicate or late `client-hello`. */

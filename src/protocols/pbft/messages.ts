@@ -134,7 +134,7 @@ const ESTIMATED_SIGNATURES_PER_VIEW_CHANGE = 4
 
 const shortDigest = (digest: string): string => digest.slice(0, 3)
 
-/** `alice#1: write x=2` */
+/** For example, `alice#1: write x=2`. */
 export const formatPbftRequest = (request: PbftRequest): string => `${request.op}: ${formatCall(request)}`
 
 export const describePbftMessage = (m: PbftMessage): MessageInfo => {

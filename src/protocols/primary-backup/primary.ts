@@ -44,7 +44,7 @@ export const startLeading = (state: PrimaryBackupState, now: number, out: Primar
   sendHeartbeatsToBackups(state, out)
 }
 
-/** The next free index if this primary's epoch has no entry yet. */
+/** Falls back to the next free index if this primary's epoch has no entry yet. */
 const firstIndexOfEpoch = ({ disk }: PrimaryBackupState): number => {
   const last = disk.epochStarts.at(-1)
   return last !== undefined && compareEpochs(last.epoch, disk.epoch) === 0 ? last.from : disk.lastLogIndex + 1

@@ -79,7 +79,7 @@ export type QuorumMemory = {
   // When each node was last heard from, on this node's clock. For a node that has never been heard from, the entry is
   // the time of the first ping to it.
   heardUs: { [node: string]: number }
-  // Counted since the node started, and part of each read's id.
+  // The reads coordinated since the node started. The count is part of each read's id.
   readCount: number
   gossipRound: number
   isPingTimerSet: boolean

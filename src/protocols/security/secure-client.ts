@@ -96,7 +96,7 @@ type Memory = {
   readonly self: NodeId
   config: Config
   pending: { [op: string]: Pending }
-  /** Only for display, so the certificate need not have been valid. Empty until one arrives. */
+  /** Only for display, and set even if the certificate was invalid. Empty until a certificate arrives. */
   lastCertificateSigner: string
   tokens: { [user: string]: Signed<AccessToken> }
 }

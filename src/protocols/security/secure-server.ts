@@ -212,7 +212,7 @@ const refuse = (memory: Memory, from: NodeId, { kind, reason }: Refusal, out: Ou
 
 const checksNonces = ({ freshness }: Config): boolean => freshness === 'nonce' || freshness === 'both'
 
-/** Old nonces would otherwise fill the disk. */
+/** Without expiry, old nonces would fill the disk. */
 const expireNonces = ({ disk, memory }: Server, now: number): void => {
   for (const [nonce, seenUs] of Object.entries(disk.noncesSeenUs))
     if (seenUs < now - memory.config.rememberMs * 1000) delete disk.noncesSeenUs[nonce]

@@ -30,7 +30,7 @@ export type JobInProgress = {
   readonly breakerGenerations: { [dependency: string]: number }
   /** The dependencies that were skipped or timed out. The reply is sent without their contribution. */
   omittedDependencies: readonly NodeId[]
-  /** Held here while the job waits for `pendingDependencies`. */
+  /** The backend's result, held here while the job waits for `pendingDependencies`. */
   downstreamResult: CallReply['result'] | null
 }
 

@@ -27,7 +27,7 @@ export const wasAttemptAccepted = ({ accepted }: AdmissionRecord, call: Call): b
 export const wasAttemptRefused = ({ refused }: AdmissionRecord, call: Call): boolean =>
   refused.includes(attemptIdOf(call))
 
-/** The server must not then refuse a duplicate, because the original may still take effect. */
+/** Once an attempt is accepted, the server must not refuse a duplicate, because the original may still take effect. */
 export const withAcceptedAttempt = ({ accepted, refused }: AdmissionRecord, call: Call): AdmissionRecord => ({
   accepted: withId(accepted, attemptIdOf(call)),
   refused,

@@ -6,5 +6,5 @@ export const usToTimerRange = (delayUs: number): TimerRange => ({ minUs: delayUs
 
 export const msToTimerRange = (delayMs: number): TimerRange => usToTimerRange(msToUs(delayMs))
 
-/** `alice#3` for `timeout:alice#3`. A name without a colon is returned whole. */
+/** Returns `alice#3` for the timer `timeout:alice#3`. A name without a colon is returned whole. */
 export const timerSubject = (timer: string): string => timer.slice(timer.indexOf(':') + 1)

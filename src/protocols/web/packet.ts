@@ -10,7 +10,7 @@ export type HttpRequest = {
   readonly key: string
   /** Raw bytes. Only `charset` says how to decode them. */
   readonly body: readonly number[] | null
-  /** As in `Content-Type: text/plain; charset=utf-8`. Null if the request does not declare one. */
+  /** The encoding of `body`, as in `Content-Type: text/plain; charset=utf-8`. Null if the request declares none. */
   readonly charset: TextEncoding | null
   /**
    * The encodings that the client accepts in a response, or null if it does not say. This is the `Accept-Charset`

@@ -36,7 +36,7 @@ export interface AppPorts {
   copy(text: string): Promise<boolean>
   /** Returns a notice that names the file, or says why it could not be written. */
   exportRun(effect: Extract<AppEffect, { type: 'export-run' }>): Promise<string>
-  /** Repeatedly yields the results so far. */
+  /** Repeats a run with many seeds, and keeps yielding the results so far. */
   sweep(job: LabSweepRequest, signal: AbortSignal): AsyncIterable<LabSweepResults>
   /** First varies the seed of the sandbox's current run, and then tries combinations of faults. */
   searchForFinding(job: FindingSearchJob, signal: AbortSignal): AsyncIterable<FindingSearchProgress>

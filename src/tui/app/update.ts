@@ -168,7 +168,7 @@ const interpretRawKey = (model: AppModel, key: AppMessageOf<'key'>): AppUpdateRe
   return isCovered ? dispatchKey(model, screen, key) : [{ ...model, notice: intended.hint }, []]
 }
 
-/** In order of precedence. A handler returns null to pass the key on. */
+/** Offers the key to each handler in order of precedence. A handler returns null to pass the key on. */
 const dispatchKey = (model: AppModel, screen: AppScreen, { id }: TerminalKey): AppUpdateResult => {
   const key: PressedKey = { id, action: keyActionOf(id, keyScopesOf(screen)) }
   return (

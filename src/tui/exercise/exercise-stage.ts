@@ -26,7 +26,7 @@ const MIN_MAP_ROWS = 5
 const MIN_MAP_ROWS_WITH_STACKED_CLIENTS = 7
 /** The height of a card with one line of text and a border. */
 const CARD_ROWS = 3
-/** For a map that is alone above the story on a wide screen. A rough choice. */
+/** On a wide screen, a map that is alone above the story gets these extra rows. The number is a rough choice. */
 const EXTRA_ROWS_OF_ROOMY_MAP = 4
 const MIN_ROWS_FOR_TWO_STATE_PANELS = 30
 

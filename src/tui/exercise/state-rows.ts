@@ -13,7 +13,7 @@ export interface MachineStateCell {
   /** Text to show instead of `value`, such as "nothing" for a disk key that is absent. */
   readonly placeholder?: string | undefined
   readonly isChanged: boolean
-  /** Such as "not synced". Its `value` is the one that a crash lost, or the durable one behind an unsynced write. */
+  /** A label such as "not synced". Its `value` is what a crash lost, or the durable value behind an unsynced write. */
   readonly remark?: (TintedLabel & { readonly value?: unknown }) | undefined
 }
 
@@ -29,7 +29,7 @@ type Cells = ReadonlyMap<string, MachineStateCell>
 const MAX_FIELDS = 4
 const MAX_FIELD_NAME = 12
 
-/** Such a value is easier to compare field by field. */
+/** An object with only a few scalar fields is easier to compare field by field. */
 const isSmallFlatObject = (value: unknown): value is Readonly<Record<string, unknown>> => {
   if (!isContainerValue(value) || containerKindOf(value) !== 'object') return false
   const fields = Object.entries(value)

@@ -25,7 +25,7 @@ export const SEARCH_KIND_LABELS: { readonly [Kind in CourseSearchItem['kind']]: 
   shortcut: 'key',
 }
 
-/** Unique among the items of one kind. */
+/** The id is unique only among the items of one kind. */
 const identityOf = (item: CourseSearchItem): string => {
   if (item.kind === 'page') return `${item.page.lesson} ${item.page.position}`
   return item.kind === 'shortcut' ? item.title : item.id

@@ -87,7 +87,7 @@ const drawQuestionsStage = memoizeLast(
   },
 )
 
-/** Null for the home screen. */
+/** Null if the home screen comes next. */
 const activityAfterLastPage = (
   context: ScreenContext,
   { id, route: routeId }: Lesson,

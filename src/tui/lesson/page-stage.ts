@@ -25,7 +25,7 @@ export interface PageStage extends PagePicture {
   /** The switches, the moves and the time bar. */
   readonly drawControls: (columns: number, isPacked: boolean, theme: Theme) => readonly Line[]
   readonly table?: TriesTable | null
-  /** Whether the tries matter more than the picture's ideal size. */
+  /** Whether the `table` of tries matters more than the picture's ideal size. */
   readonly needsTries?: boolean
   readonly showsOnlyTries?: boolean
 }

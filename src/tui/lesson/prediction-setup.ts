@@ -71,7 +71,7 @@ export const describeRelevantKnobs = (
 
 const wordsIn = (text: string): readonly string[] => text.toLowerCase().match(/[\p{L}\d']+/gu) ?? []
 
-/** A heuristic. */
+/** A text is redundant if this fraction of its words occurs on the page. The value is a heuristic. */
 const MIN_REPEATED_FRACTION = 0.8
 
 export const isRedundantWithPage = (text: string, { blocks }: Page): boolean => {

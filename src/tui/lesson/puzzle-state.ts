@@ -29,7 +29,7 @@ export interface PuzzleTaskState {
   readonly isJudged: boolean
   /** Whether each scenario passes with the current knob settings. Empty until the scenarios have been simulated. */
   readonly scenarioResults: readonly boolean[]
-  /** The scenario on the stage. Always 0 in a `break` puzzle, which has none. */
+  /** The scenario on the stage. Always 0 in a `break` puzzle, which has no scenarios. */
   readonly scenarioIndex: number
 }
 

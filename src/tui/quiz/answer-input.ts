@@ -47,7 +47,7 @@ const submit = (input: AnswerInput): AnswerInputUpdate => {
   return { input: { ...input, phase: 'submitted' }, submission: { answer, certainty: input.certainty } }
 }
 
-/** A second press removes the mark. */
+/** These keys mark how certain an answer is. A second press removes the mark. */
 export const CERTAINTY_KEYS = [
   { key: 's', label: 'sure', certainty: CERTAINTY_SURE },
   { key: 'g', label: 'a guess', certainty: CERTAINTY_GUESSED },
@@ -67,7 +67,7 @@ const pickOption = (input: AnswerInput, digit: number): AnswerInputUpdate => {
 }
 
 const NUMBER_KEY = /^[0-9.-]$/
-/** A rough choice. */
+/** The length of the longest number that the learner can type. The limit is a rough choice. */
 const MAX_TYPED_CHARACTERS = 12
 
 /**

@@ -33,7 +33,7 @@ export interface PredictionRun extends Pick<PageStage, 'run' | 'highlightedNames
   readonly hasSeenEnd: boolean
 }
 
-/** For a prediction that no page asks. A lesson that opens with heartbeats in its picture needs them here too. */
+/** The picture for a prediction that no page asks. It shows heartbeats if the lesson's first page does. */
 const mapAndStoryOf = (lesson: Lesson): PredictionPages<PredictionPicture> => {
   const { showsBackgroundTraffic } = pageAt(lesson, 0)
   const question: PredictionPicture = { showList: ['map', 'story'], showsBackgroundTraffic, jumpToCondition: null }

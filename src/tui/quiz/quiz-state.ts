@@ -13,7 +13,7 @@ import type { GradableQuestion } from './gradable-question.ts'
 interface QuizSoFar {
   readonly questions: readonly GradableQuestion[]
   /**
-   * By index in `questions`. The count seeds the shuffle of the options, so that a repeated question looks different.
+   * Indexed like `questions`. The count seeds the shuffle of the options, so that a repeated question looks different.
    */
   readonly timesAsked: readonly number[]
   /** Whether `resumeLessonQuiz` has applied the learner's saved answers. */
@@ -68,7 +68,7 @@ export const optionOrderOf = (question: GradableQuestion, timesAsked = 0): reado
   const options = 'options' in question ? question.options : []
   const orderOnLessonPage = isRepeatedPrediction ? withCatchAllsLast(shuffledOrder(count, prediction.id), options) : []
   const previousOrder = timesAsked === 0 ? orderOnLessonPage : optionOrderOf(question, timesAsked - 1)
-  // For example, 1 2 3 0 gives away most of the answer, because two of its three adjacent pairs are already right.
+  // An order such as 1 2 3 0 gives away most of the answer, because two of its three adjacent pairs are already right.
   const isNearlySolved = (order: readonly number[]): boolean =>
     question.kind === 'order' &&
     2 * order.filter((step, position) => order[position + 1] === step + 1).length > count - 1

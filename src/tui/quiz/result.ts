@@ -29,7 +29,7 @@ const rightAnswerOf = (question: GradableQuestion): string => {
   return question.options.flatMap(({ say, right }) => (right ? say.replace(/\.$/, '') : [])).join('; ')
 }
 
-/** A question with several reasons gives the first. */
+/** If the question has several reasons, only the first is returned. */
 export const answerWithReason = (question: GradableQuestion): { readonly answer: string; readonly reason: string } => {
   const right = gradeAnswer(question, { kind: 'choices', choices: [] }).options.filter(option => option.right)
   return {

@@ -10,7 +10,7 @@ import { stringWidth } from '../width.ts'
 import { formatRoutePosition } from './route-entries.ts'
 
 const MAX_DOTS = 16
-/** One at each end of the title row, and two after the lesson's title. */
+/** One empty column at each end of the title row, and two after the lesson's title. */
 const PADDING_COLUMNS = 4
 
 /** A dot for each chapter, which is filled at the chapter's end. */

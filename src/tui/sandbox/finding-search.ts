@@ -21,7 +21,9 @@ export interface FindingSearchJob {
   readonly usesSyntheticRequests: boolean
   /** The learner's current settings, for the model checker. */
   readonly settings: KnobSettings
-  /** For the model checker to interleave. If the list is empty, it uses the requests of the lab's keys. */
+  /**
+   * The learner's requests, for the model checker to interleave. If there are none, it uses those of the lab's keys.
+   */
   readonly requests: readonly ScheduledCommand[]
   readonly finding: FindingName
 }

@@ -7,7 +7,7 @@ import type { DrawableRun } from '../stage/stage-run.ts'
 import { showListForStageMode, type TabDestination, tabKeyDestination } from '../stage/tab-cycle.ts'
 import { type SandboxState, selectableItemsByLetter } from './sandbox-state.ts'
 
-/** For a wide screen. The sandbox has no lesson text, so only the story explains what is going on. */
+/** The minimum on a wide screen. The sandbox has no lesson text, so only the story explains what is going on. */
 const MIN_STORY_ROWS = 9
 /** At 80x24, the time bar and five lines. */
 const MIN_STORY_ROWS_BELOW_PICTURE = 6

@@ -17,7 +17,7 @@ export interface KeyHint {
   readonly values?: readonly string[]
 }
 
-/** For example, `replicas 1 [3] 5`. */
+/** For a knob, lists its values with the current one in brackets, as in `replicas 1 [3] 5`. */
 export const hintTextAfterKey = (
   { label, current, values = current === undefined ? [] : [current] }: KeyHint,
   screenReader = false,

@@ -14,7 +14,7 @@ interface ScreenProps {
   readonly indicator?: ReactNode
   /** A few words after the title, such as the time of a run whose stage has no room for a time bar. */
   readonly status?: string
-  /** A function is called with the number of rows that the footer leaves free, as for `stage`. */
+  /** If this is a function, it is called with the number of rows that the footer leaves free, as for `stage`. */
   readonly prose?: ReactNode | ((rows: number) => ReactNode)
   /** Overrides the width of the prose, for text that also needs the stage's columns. */
   readonly proseColumns?: number

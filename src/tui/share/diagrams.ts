@@ -11,7 +11,7 @@ import { sanitizeLine } from '../sanitize.ts'
 const escapeMermaid = (text: string): string =>
   sanitizeLine(text).replace(/[#;%<>&$]/g, character => `#${character.charCodeAt(0)};`)
 
-/** Nobody reads more, and Mermaid rejects a diagram of over 50,000 characters. */
+/** Nobody reads a longer diagram, and Mermaid rejects one of over 50,000 characters. */
 const MAX_MERMAID_LINES = 400
 
 /** Leaves out background traffic. Messages appear when they arrive or are lost. */

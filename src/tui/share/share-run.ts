@@ -30,7 +30,9 @@ const mainSentencesOf = (story: readonly StoryLine[]): readonly string[] => {
   return story.filter(storyLine => kept.includes(storyLine)).map(({ text }) => `- ${sanitizeLine(text)}`)
 }
 
-/** An id can be a file path. One outside the current folder is cut down to keep the user's folders private. */
+/**
+ * An id can be a file path. One outside the current folder is cut to the file name, to keep the user's folders private.
+ */
 const publicLabId = (id: string): string =>
   // Use the Windows path functions on every platform, because they understand both `/` and `\`.
   win32.isAbsolute(id) || id.startsWith('..') ? win32.basename(id) : id

@@ -26,7 +26,7 @@ export const boxesOverlap = (a: CellBox, b: CellBox): boolean =>
 const offsetsWithin = (radius: number): readonly number[] =>
   Array.from({ length: 2 * radius + 1 }, (_, index) => index - radius)
 
-/** About the same distance both ways, because a terminal cell is about twice as tall as it is wide. */
+/** The two limits are about the same distance on screen, because a cell is about twice as tall as it is wide. */
 const MAX_SHIFT = { columns: 9, rows: 4 }
 
 const NEARBY_OFFSETS = offsetsWithin(MAX_SHIFT.rows)

@@ -7,7 +7,7 @@ import type { MapView } from './map-view.ts'
 import type { Panel } from './panel.ts'
 import { countRowsOfCards, minMapRows } from './place-cards.ts'
 
-/** More letters would probably overlap on the links, so they are listed in a legend below the map. */
+/** If more links than this have letters, the letters would probably overlap, so they go in a legend below the map. */
 const MAX_LINK_LETTERS_ON_MAP = 3
 
 /** Memoized, because the map often stays unchanged for many frames while another panel is animating. */

@@ -4,7 +4,7 @@ import { stringWidth } from '../width.ts'
 import { type BoxSize, boxesOverlap, type CellBox, expandBox, FreeSpace } from './free-space.ts'
 import type { MapView } from './map-view.ts'
 
-/** Without the borders and the padding. */
+/** Subtracts the card's borders and padding. */
 export const cardTextWidth = ({ width }: CellBox): number => width - 4
 
 interface ZoneFrame {
@@ -28,7 +28,7 @@ export interface MapPlacement {
 
 export const CLIENT_BOX_SIZE: BoxSize = { width: 9, height: 2 }
 
-/** Above `compact` and `roomy`, `minGapBetweenCards` demands a larger gap. */
+/** In columns. For cards wider than `compact` and `roomy`, `minGapBetweenCards` demands a larger gap. */
 const CARD_WIDTH = { min: 10, compact: 12, roomy: 14, max: 20 }
 
 /** Cards grow only once there is ample room for message labels between them. */

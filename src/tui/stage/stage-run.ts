@@ -111,7 +111,7 @@ const seekPastEvent = (session: LabSession, eventIndex: number): LabSession => {
 
 const MAX_EVENTS_PER_ARROW_PRESS = 5000
 
-/** Null if the search gives up before such an event or the run's end, as when only hidden heartbeats are left. */
+/** Null if the search gives up before a visible event or the run's end, as when only hidden heartbeats are left. */
 const sessionAtNextVisibleEvent = ({ session, showsBackgroundTraffic }: StageRun): LabSession | null => {
   const isVisible = (event: TraceEvent): boolean => isEventVisibleOnMap(event, showsBackgroundTraffic)
   const next = session.advanceTo(Number.POSITIVE_INFINITY, { events: MAX_EVENTS_PER_ARROW_PRESS, isAt: isVisible })

@@ -20,7 +20,7 @@ export interface TabDestination {
   readonly label: string
 }
 
-/** Null if there is nothing else to see. */
+/** What the next press of `tab` will show, or null if there is nothing else to see. */
 export const tabKeyDestination = (
   stageMode: StageMode,
   showList: readonly ShowEntry[],

@@ -1,4 +1,4 @@
-/** A hint for the user takes the place of the key if that is uncertain. */
+/** The key that the user meant to press or, if that is uncertain, a hint to show them instead. */
 export type IntendedKey = { readonly id: string } | { readonly hint: string }
 
 const pairs = (typed: string, intended: string): [string, string][] =>

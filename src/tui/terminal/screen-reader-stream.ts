@@ -1,7 +1,10 @@
 import { stripVTControlCharacters } from 'node:util'
 import { FrameStream } from './frame-stream.ts'
 
-/** A playing run changes the screen many times a second. */
+/**
+ * A frame must stay unchanged for this long to be printed, because a playing run changes the screen many times a
+ * second.
+ */
 const DEBOUNCE_MS = 300
 
 /** Prints only the lines that were not in the last printed frame, as plain text without control sequences. */

@@ -15,8 +15,8 @@ import type { WorkshopFooter, WorkshopRole } from './workshop.ts'
 // neighbour, vote again, and only then see the run.
 
 /**
- * 0, 1 (voted alone) or 2 (voted again). Null if no vote is open: voting closes when the run starts, and outside a
- * workshop it opens only when the learner presses `V`.
+ * Returns 0, 1 (voted alone) or 2 (voted again). Null if no vote is open: voting closes when the run starts, and
+ * outside a workshop it opens only when the learner presses `V`.
  */
 const roundsVoted = (task: PageTaskState, role: WorkshopRole): number | null =>
   task.kind === 'predict' && !task.hasRunStarted && (task.isVoting || role !== 'alone') ? task.lastVoteRound : null

@@ -46,7 +46,7 @@ const FALLBACK_GRAPHICAL_EDITORS = [
   'mousepad',
   'notepad',
 ]
-/** Those that show on screen how to quit come first. */
+/** The editors that show on screen how to quit come first. */
 const FALLBACK_TERMINAL_EDITORS = ['nano', 'micro', 'nvim', 'vim', 'vi']
 // cspell:enable
 
