@@ -23,10 +23,11 @@ import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import type { Panel } from '../stage/panel.ts'
+import { panelFromPicture } from '../stage/picture-panel.ts'
 import { rowsPanel } from '../stage/rows-panel.ts'
 import { drawPanelStack } from '../stage/stack.ts'
 import { wrapToWidth, wrapWidthOf } from '../wrap-text.ts'
-import { drawFaultReplay, drawIncidentDashboard, drawIncidentEvidence, drawShopArchitecture } from './incident-stage.ts'
+import { dashboardShape, drawFaultReplay, drawIncidentEvidence, drawShopArchitecture } from './incident-stage.ts'
 import {
   currentIncidentShareText,
   EVIDENCE_MENU_CHOICES,
@@ -155,7 +156,10 @@ const proseOf = (context: ScreenContext, state: IncidentState): IncidentProse =>
 const panelsOf = ({ size, theme, progress }: ScreenContext, state: IncidentState): readonly Panel[] => {
   const { simulation, shownEvidence, timesEvidenceReopened, shownMs } = state
   const layout = layoutOf(size)
-  const dashboard = rowsPanel(drawIncidentDashboard(simulation, shownMs, theme))
+  const dashboard = panelFromPicture({
+    title: 'Dashboard: bad requests, how many and when',
+    shapes: [dashboardShape(simulation, shownMs)],
+  })
   if (isIncidentSolved(state) && state.phase.kind === 'debrief-cause')
     return [rowsPanel(drawFaultReplay(state, layout, theme))]
   if (isIncidentSolved(state)) {

@@ -1,19 +1,16 @@
 import { formatPaddedSeconds, type IncidentEvidence } from '../../course/incidents/evidence.ts'
 import { INCIDENT_ROUND_MS, type IncidentSimulation } from '../../course/incidents/incident-simulation.ts'
 import { CUSTOMER_SYMPTOMS, SLOW_REQUEST_MS_BY_KIND } from '../../course/incidents/telemetry.ts'
-import { sum } from '../../kernel/sum.ts'
-import { verticalBarGlyphs } from '../glyphs.ts'
-import { blankLine, type Line, line, lineWidth, type TextSpan, truncateLine } from '../line.ts'
+import type { SpanBar, SpanRow, SpansShape } from '../../lab/panels/shapes/spans.ts'
+import { blankLine, type Line, line, lineWidth, truncateLine } from '../line.ts'
 import type { Layout } from '../screen/layout.ts'
+import { timeSpansPanel } from '../stage/shapes/spans.ts'
+import { drawPanelStack } from '../stage/stack.ts'
 import type { Theme, Tone } from '../theme.ts'
 import { wrapAfterPrefix, wrapText } from '../wrap-text.ts'
 import { type IncidentState, replayOf } from './incident-state.ts'
 
-const LABEL_COLUMNS = 16
-const END_TIME_COLUMNS = '28 s'.length
-const ROUND_SECONDS = INCIDENT_ROUND_MS / 1000
-/** The height of the bar for a second with one bad request, in eighths of a row. Each further request adds one. */
-const MIN_BAR_EIGHTHS = 4
+const LABEL_COLUMNS = Math.max(...CUSTOMER_SYMPTOMS.map(({ length }) => length)) + 1
 
 /**
  * The bank may charge a second time after the request has completed. Such a charge appears when it happens, so that it
@@ -27,43 +24,27 @@ const symptomsWithTimes = ({ atMs: completedMs, symptoms, appliedTimesMs }: Inci
   }))
 }
 
-/**
- * One column for each second up to `shownMs`, so that the caller can reveal them one by one. The chart covers the last
- * two rounds (`INCIDENT_ROUND_MS`); a round follows each change that the learner makes.
- */
-export const drawIncidentDashboard = (
+/** The last two rounds, filled in up to `shownMs`. A round follows each change that the learner makes. */
+export const dashboardShape = (
   { requests, nowMs }: IncidentSimulation,
   shownMs: number,
-  { screenReader, unicode }: Theme,
-  shownSymptoms: readonly (typeof CUSTOMER_SYMPTOMS)[number][] = CUSTOMER_SYMPTOMS,
-): readonly Line[] => {
-  const startS = Math.max(0, nowMs / 1000 - 2 * ROUND_SECONDS)
-  const isFirstRound = nowMs === INCIDENT_ROUND_MS
-  const timedSymptoms = requests.flatMap(symptomsWithTimes)
-  const seconds = Array.from({ length: Math.floor(shownMs / 1000) - startS }, (_, index) =>
-    timedSymptoms.filter(({ atMs }) => Math.floor(atMs / 1000) === startS + index).map(({ symptom }) => symptom),
-  )
-  const barOf = (count: number): string => verticalBarGlyphs(unicode)[Math.min(8, MIN_BAR_EIGHTHS + count - 1)] ?? ''
-  const cell = (count: number, index: number): TextSpan[] => [
-    { text: index === ROUND_SECONDS ? '│' : isFirstRound && index > 0 ? ' ' : '', style: 'accent' },
-    count === 0 ? { text: '·', style: 'dim' } : { text: barOf(count), style: ['bad', 'strong'] },
-  ]
-  const rows = shownSymptoms.map((symptom): Line => {
-    const counts = seconds.map(symptoms => symptoms.filter(candidate => candidate === symptom).length)
-    const last = counts.findLastIndex(count => count > 0)
-    const first = counts.findIndex(count => count > 0)
-    const total = sum(counts)
-    const when = `${total} from ${startS + first} s on, last seen at ${startS + last} s`
-    if (screenReader) return line(`${symptom}: ${last < 0 ? 'none' : when}`)
-    return [{ text: symptom.padEnd(LABEL_COLUMNS), style: last < 0 ? 'dim' : 'plain' }, ...counts.flatMap(cell)]
+  symptoms: readonly (typeof CUSTOMER_SYMPTOMS)[number][] = CUSTOMER_SYMPTOMS,
+): SpansShape => {
+  const fromMs = Math.max(0, nowMs - 2 * INCIDENT_ROUND_MS)
+  const shown = requests.flatMap(symptomsWithTimes).filter(({ atMs }) => atMs >= fromMs && atMs < shownMs)
+  const rows = symptoms.map((symptom): SpanRow => {
+    const seconds = shown.filter(event => event.symptom === symptom).map(({ atMs }) => Math.floor(atMs / 1000))
+    const bad = [...new Set(seconds)].sort((a, b) => a - b)
+    const ends = bad.filter(second => !bad.includes(second + 1))
+    const bars = bad
+      .filter(second => !bad.includes(second - 1))
+      .map((first, at): SpanBar => ({ text: '', tint: 'bad', fromUs: first * 1e6, toUs: (ends[at]! + 1) * 1e6 }))
+    const text = symptom.padEnd(LABEL_COLUMNS) + `${seconds.length}`.padStart(2)
+    return { label: { text, tint: bars.length > 0 ? 'plain' : 'dim' }, bars }
   })
-  const chartColumns = isFirstRound ? 2 * ROUND_SECONDS - 1 : 2 * ROUND_SECONDS + 1
-  const axis = `${startS} s`.padEnd(ROUND_SECONDS) + (isFirstRound ? '' : '↑ change')
-  return [
-    line('Dashboard: bad requests in each second', 'title'),
-    ...rows,
-    line(`${' '.repeat(LABEL_COLUMNS)}${axis.padEnd(chartColumns - END_TIME_COLUMNS)}${nowMs / 1000} s`, 'dim'),
-  ]
+  const change = { text: 'your change', atUs: (nowMs - INCIDENT_ROUND_MS) * 1000 }
+  const axis = { kind: 'time', fromUs: fromMs * 1000, toUs: nowMs * 1000 } as const
+  return { kind: 'spans', axis, rows, verticalLines: change.atUs > 0 ? [change] : [], isDense: true }
 }
 
 const REPLAY_STYLES = { 'false-lead': 'dim', fault: 'bad', trace: 'plain', alert: 'plain' } as const
@@ -78,7 +59,8 @@ export const drawFaultReplay = (
   const requests = state.simulation.requests.filter(({ atMs }) => atMs <= INCIDENT_ROUND_MS)
   const symptoms = CUSTOMER_SYMPTOMS.filter(symptom => requests.some(request => request.symptoms.includes(symptom)))
   const start = { ...state.simulation, requests, nowMs: INCIDENT_ROUND_MS }
-  const [, ...chart] = drawIncidentDashboard(start, Math.ceil(steps[shown - 1]!.atMs / 1000) * 1000, theme, symptoms)
+  const shape = dashboardShape(start, Math.ceil(steps[shown - 1]!.atMs / 1000) * 1000, symptoms)
+  const chart = drawPanelStack([timeSpansPanel(shape)], stageColumns, rows, theme)
   const head = [line('What really happened', 'title'), ...chart, blankLine]
   const story = steps.slice(0, shown).flatMap(({ kind, atMs, text }) => {
     const words = line(text, REPLAY_STYLES[kind])

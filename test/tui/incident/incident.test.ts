@@ -1,8 +1,10 @@
 import { expect, it } from 'vitest'
 import { INCIDENT_CAUSES } from '../../../src/course/incidents/causes.ts'
 import { incidentOf, localDateOf, remediesFor } from '../../../src/course/incidents/incident.ts'
+import { startIncidentSimulation } from '../../../src/course/incidents/incident-simulation.ts'
 import { fillDbPlaceholders, isRemedyForOneDb } from '../../../src/course/incidents/shop.ts'
 import { openIncident } from '../../../src/tui/app/open.ts'
+import { dashboardShape } from '../../../src/tui/incident/incident-stage.ts'
 import { wrapText } from '../../../src/tui/wrap-text.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
@@ -63,3 +65,19 @@ it.each(INCIDENT_CAUSES.map(({ label }, index) => [label, `${index + 1}`]))(
     expect(stage()).toBe(whole)
   },
 )
+
+it('the dashboard counts the bad requests and says when they came, and marks a change', () => {
+  const before = startIncidentSimulation(incidentOf('1'))
+  const failed = before.requests.filter(({ symptoms, atMs }) => symptoms.includes('cart failed') && atMs < before.nowMs)
+  const [cartFailed, ...others] = dashboardShape(before, before.nowMs).rows
+  expect(cartFailed.label.text).toMatch(new RegExp(`^cart failed +${failed.length}$`))
+  for (const { atMs } of failed)
+    expect(cartFailed.bars.some(({ fromUs, toUs }) => fromUs <= atMs * 1000 && atMs * 1000 < toUs)).toBe(true)
+  expect(others.flatMap(({ bars }) => bars)).toEqual([])
+  expect(dashboardShape(before, incidentOf('1').faultStartMs).rows[0].bars).toEqual([])
+
+  const trial = new Trial(bundledCourse)
+  trial.model = openIncident(trial.model, '1')
+  expect(text(trial)).not.toContain('your change')
+  expect(text(trial.press('7 2').play())).toContain('your change')
+})
