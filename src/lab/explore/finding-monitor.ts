@@ -125,7 +125,7 @@ const DETECTOR_NOTES: readonly string[] = [
 export class FindingMonitor {
   readonly #detector: Detector
   readonly #states = new Interner<MonitorState>()
-  /** Memoises `advance`: `nextStateIds[stateId].get(localTransition.id)`. */
+  /** Caches `advance`: `nextStateIds[stateId].get(localTransition.id)`. */
   readonly #nextStateIds: Map<number, number>[] = []
   /** Gives operations and detector states numeric ids, from which `#intern` builds a short key for each state. */
   readonly #keyParts = new Interner<unknown>()
