@@ -1,14 +1,13 @@
 import { readFileSync } from 'node:fs'
 import { type RunningTerminal, startTerminal } from '../test/e2e/terminal.ts'
 
-/** Held to: resident megabytes at any time while an hour of simulated time is played on the screen. */
+/** Resident megabytes at any time while an hour of simulated time is played on the screen. */
 const LIMIT_MB = 180
 const SIZE = { cols: 120, rows: 40 } as const
-/** Pressed in turn, one a second: the clients ask, and now and then the network is cut and healed. */
-const LETTERS = 'wbrswbrspwbrshwbrs'
+/** Pressed in turn: the clients ask, and now and then the network is cut and healed. */
+const LETTERS = 'wbwbwbpwhbwbwbwbwbwb'
+const SECONDS_BETWEEN_LETTERS = 10
 const FASTEST = 8
-
-const pause = (ms: number): Promise<void> => new Promise(resolve => setTimeout(resolve, ms))
 
 /** Megabytes that a process has in memory just now (Linux). */
 const residentMb = (pid: number): number =>
@@ -18,6 +17,14 @@ const residentMb = (pid: number): number =>
 const shownSeconds = (terminal: RunningTerminal): number => {
   const [, minutes = '0', seconds] = /time \S+ (?:(\d+):)?([\d.]+) s /.exec(terminal.screen()) ?? []
   return 60 * Number(minutes) + Number(seconds ?? Number.NaN)
+}
+
+/** The sandbox waits at every stop, so it takes many presses of space. */
+const playUntil = async (terminal: RunningTerminal, untilSeconds: number): Promise<void> => {
+  for (let seconds = shownSeconds(terminal); seconds < untilSeconds; seconds = shownSeconds(terminal)) {
+    terminal.send(' ')
+    await terminal.runUntil(() => shownSeconds(terminal) > seconds && terminal.screen().includes('your move'))
+  }
 }
 
 /**
@@ -31,10 +38,10 @@ export const main = async ([lab = 'cap/cp-or-ap', until = '3600']: readonly stri
   let told = 0
   try {
     await terminal.runUntil('what happened')
-    terminal.send(` ${'+'.repeat(FASTEST)}`)
+    terminal.send('+'.repeat(FASTEST))
     for (let round = 0; shownSeconds(terminal) < Number(until); round++) {
       terminal.send(LETTERS.charAt(round % LETTERS.length))
-      await pause(1000)
+      await playUntil(terminal, shownSeconds(terminal) + SECONDS_BETWEEN_LETTERS)
       const resident = residentMb(terminal.pid)
       highest = Math.max(highest, resident)
       const seconds = shownSeconds(terminal)
