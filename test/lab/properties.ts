@@ -216,6 +216,7 @@ export const STALE_WITHOUT_FAULTS = [
   'fallacies/topology',
   'scaling/queues',
   'balancer',
+  'cache',
   'queue',
   'scaling/caching',
 ]
