@@ -65,6 +65,8 @@ panels:
           - { text: gave up, when: bob.write unknown, tint: bad }
     notes:
       - - { text: Both bookings are kept., when: servers has room=Alice and servers has room=Bob }
+        - text: "Bookings are plain writes: the last wins."
+          when: knob policy=CP and alice.write ok and bob.write ok
         - text: Alice's confirmed booking is gone.
           when: alice.write ok and servers has room=Bob and not n1 has room=Alice
           tint: bad

@@ -55,6 +55,11 @@ describe('machines side by side', () => {
     expect(read(run(shop, SPLIT, 2000, { design: 'majority' }), 'cities')).toContain('n1 in Berlin, leads, A?')
   })
 
+  it('does not blame a CP store for confirming two writes that it has put in order', () => {
+    expect(read(run(hotel, 'w@500 b@1000', 3000), 'hotel')).toContain('plain writes')
+    expect(read(run(hotel, 'p@500 w@1000 b@1020', 3000, { policy: 'AP' }), 'hotel')).toContain('two confirmations')
+  })
+
   it.each(['CP', 'AP'])('strikes out an overwritten value in %s, only where it was stored', policy => {
     const session = run(hotel, 'p@500 w@1000 b@1020 h@2000', 4000, { policy })
     expect(read(session, 'hotel')).toMatch(/n2, Bob, Alice \(struck out\)\.\nn3, Bob\./)
