@@ -111,7 +111,6 @@ const saveLinearizations = (
   }))
 }
 
-/** The checkpoint moves to the oldest pending invocation, or to `nowUs` if nothing is pending. */
 const advanceCheckpoint = (
   check: ObjectCheck,
   model: ObjectModel,

@@ -22,7 +22,6 @@ interface GradedOption extends OptionFeedback {
 
 type DisplayedOption = Omit<GradedOption, 'prefix'>
 
-/** Only one step is explained: the first that the learner misplaced or, if there is none, the last. */
 const displayedSteps = (steps: readonly OptionFeedback[], picked: readonly number[]): readonly DisplayedOption[] => {
   const firstMisplaced = steps.findIndex((_, index) => picked[index] !== index)
   const explainedIndex = firstMisplaced < 0 ? steps.length - 1 : firstMisplaced

@@ -76,7 +76,6 @@ const moveSelection = (state: SandboxState, direction: 1 | -1): SandboxTransitio
   return change(state, { selection: next ?? null, cursor: null })
 }
 
-/** The latest command that is not a client request, or else the last one. Returns -1 if there are no commands. */
 const defaultCommandToLeaveOut = ({ lab, commands }: LabSession): number => {
   const isNonRequest = ({ do: command }: ScheduledCommand): boolean => {
     const first = command.verb === 'key' ? labKeyBindingOf(lab, command)?.commands[0]?.do : command
