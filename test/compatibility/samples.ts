@@ -14,6 +14,7 @@ export const RELEASES = [
   '86b1dde4',
   'bcc39636',
   '593c88a3',
+  'a0018ddc',
 ]
 
 const readJson = (file: string) => JSON.parse(readFileSync(file, 'utf8'))
