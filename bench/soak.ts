@@ -21,9 +21,11 @@ const shownSeconds = (terminal: RunningTerminal): number => {
 
 /** The sandbox waits at every stop, so it takes many presses of space. */
 const playUntil = async (terminal: RunningTerminal, untilSeconds: number): Promise<void> => {
-  for (let seconds = shownSeconds(terminal); seconds < untilSeconds; seconds = shownSeconds(terminal)) {
+  while (shownSeconds(terminal) < untilSeconds) {
+    // Two stops can be too close for the time bar to tell apart, so any new frame counts.
+    const written = terminal.raw.length
     terminal.send(' ')
-    await terminal.runUntil(() => shownSeconds(terminal) > seconds && terminal.screen().includes('your move'))
+    await terminal.runUntil(() => terminal.raw.length > written && terminal.screen().includes('your move'))
   }
 }
 
