@@ -216,7 +216,6 @@ export const STALE_WITHOUT_FAULTS = [
   'fallacies/topology',
   'scaling/queues',
   'balancer',
-  'cache',
   'queue',
   'scaling/caching',
 ]
@@ -224,7 +223,9 @@ export const STALE_WITHOUT_FAULTS = [
 /** A run of a bundled lab as it opens, without faults or concurrency. Most labs promise nothing, but should hold here. */
 export const tryCalm = (name, seed) => {
   const lab = { ...bundledLab(name), workloads: [], goals: [], script: [] }
-  const calm = trial(name, lab, {}, seed, calmScript(lab, seed))
+  // The admin of this lab is there to bypass the cache.
+  const allows = command => name !== 'cache' || !command.includes('(admin ')
+  const calm = trial(name, lab, {}, seed, calmScript(lab, seed, allows))
   const { answer, evidence } = calm.run?.verdict('linearizable') ?? {}
   return { ...calm, violation: answer === 'violated' ? evidence.explanation : undefined }
 }

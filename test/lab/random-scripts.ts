@@ -222,10 +222,12 @@ export const randomScript = (
 }
 
 /** Random requests without any fault, far enough apart for most stores to come to rest between them. */
-export const calmScript = (lab, seed) => {
+export const calmScript = (lab, seed, allows) => {
   const choices = new Choices(seed)
   const makers = commandMakersOf(lab, {}, choices, choices.of([0, 0.5]))
   const verbs = [1, 2, 3].flatMap(() => [choices.of(REQUESTS), choices.of(REQUESTS), 'read'])
-  const script = verbs.map((verb, at) => `${makers[verb]()}@${1000 * (at + 1)}`).filter(command => parses(lab, command))
+  const script = verbs
+    .map((verb, at) => `${makers[verb]()}@${1000 * (at + 1)}`)
+    .filter(command => parses(lab, command) && allows(command))
   return { script: script.join('\n'), untilUs: (verbs.length + 2) * 1_000_000 }
 }
