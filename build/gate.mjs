@@ -31,7 +31,7 @@ const spelling = {
   command: [bin('cspell'), 'lint', '--no-progress', '--no-summary', ...spellingCache],
 }
 const deadCode = { name: 'dead code', command: [bin('knip')] }
-const allChecks = [build, types, lint, spelling, deadCode]
+const checks = [types, lint, spelling, deadCode]
 
 /** A step that runs vitest. If it is `live`, it prints each file as it ends; otherwise only failures, at the end. */
 const tests = (name, selection, { live }) => {
@@ -46,9 +46,9 @@ const changed = () => tests('tests', ['related', ...changedFiles(), '--exclude=t
 
 /** Groups of steps. The steps of a group run side by side. */
 const PLANS = {
-  quick: () => [allChecks, [quick]],
+  quick: () => [[build], [...checks, quick]],
   slow: () => [[build], [slow]],
-  all: () => [allChecks, [quick], [slow]],
+  all: () => [[build], [...checks, quick], [slow]],
   changed: () => [[build, types, lint], [changed()]],
 }
 
