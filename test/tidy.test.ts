@@ -11,17 +11,31 @@ const LAYERS: { readonly [layer: string]: readonly string[] } = {
   protocols: ['kernel'],
   check: ['kernel'],
   lab: ['kernel', 'sim', 'protocols', 'check'],
+  player: ['kernel', 'check', 'lab'],
   files: [],
-  course: ['files', 'kernel', 'sim', 'protocols', 'check', 'lab'],
+  course: ['files', 'kernel', 'sim', 'protocols', 'check', 'lab', 'player'],
   exercise: ['files', 'kernel', 'sim', 'check', 'course', ...EXERCISE_API],
-  progress: ['files', 'kernel', 'sim', 'protocols', 'check', 'lab', 'course'],
-  tui: ['files', 'kernel', 'sim', 'protocols', 'check', 'lab', 'course', 'exercise', 'progress'],
-  tutor: ['files', 'kernel', 'sim', 'protocols', 'check', 'lab', 'course', 'exercise', 'progress', 'tui'],
-  cli: ['tutor', 'files', 'kernel', 'sim', 'protocols', 'check', 'lab', 'course', 'exercise', 'progress', 'tui'],
+  progress: ['files', 'kernel', 'sim', 'protocols', 'check', 'lab', 'player', 'course'],
+  tui: ['files', 'kernel', 'sim', 'protocols', 'check', 'lab', 'player', 'course', 'exercise', 'progress'],
+  tutor: ['files', 'kernel', 'sim', 'protocols', 'check', 'lab', 'player', 'course', 'exercise', 'progress', 'tui'],
+  cli: [
+    'tutor',
+    'files',
+    'kernel',
+    'sim',
+    'protocols',
+    'check',
+    'lab',
+    'player',
+    'course',
+    'exercise',
+    'progress',
+    'tui',
+  ],
 }
 /** The only files directly in src/. They may import from every layer, and nothing imports them. */
 const ENTRY_POINTS = ['src/judge.ts', 'src/main.ts']
-const PURE = ['kernel', 'sim', 'protocols', 'check', 'lab']
+const PURE = ['kernel', 'sim', 'protocols', 'check', 'lab', 'player']
 
 /** The packages that pure folders may use, and where: nothing of the machine in them. */
 const PURE_PACKAGES: readonly (readonly [name: string, home: string])[] = [['zod', 'src/lab/definition/']]

@@ -14,7 +14,7 @@ declare module 'vitest' {
 
 /** All code that can affect how a course is read: `src/course` and the layers that it may import. */
 const COURSE_READER = [
-  ...['kernel', 'sim', 'protocols', 'check', 'lab', 'files', 'course'].map(layer => `src/${layer}`),
+  ...['kernel', 'sim', 'protocols', 'check', 'lab', 'player', 'files', 'course'].map(layer => `src/${layer}`),
   'test/support/read-course.ts',
   'build/bundle.mjs',
   'build/patches.mjs',

@@ -1,8 +1,8 @@
 import * as z from 'zod'
+import { MOVE_MODES } from '../../player/direction.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
 import { parseYamlFile, type YamlFile } from '../loading/yaml-file.ts'
-import { MOVE_MODES } from './page-stops.ts'
 
 const source = z.strictObject({
   cite: z.string().min(1).describe('Authors, title, venue, year.'),

@@ -1,3 +1,4 @@
+import { MOVE_MODES, type MoveMode } from '../../player/direction.ts'
 import { ContentError } from '../loading/content-error.ts'
 import { parseMarkdown } from './markdown.ts'
 import type { ProseBlock } from './prose.ts'
@@ -9,10 +10,6 @@ export interface PageStop {
   readonly blocks: readonly ProseBlock[]
   readonly line: number
 }
-
-export const MOVE_MODES = ['at-once', 'lined-up'] as const
-/** Whether a move starts the run, or waits for space so that several can happen together. */
-export type MoveMode = (typeof MOVE_MODES)[number]
 
 interface Setting {
   readonly value: string

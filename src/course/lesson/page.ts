@@ -1,10 +1,11 @@
 import { idFromText, STABLE_ID_PATTERN } from '../../kernel/stable-ids.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
+import type { MoveMode } from '../../player/direction.ts'
 import { ContentError } from '../loading/content-error.ts'
 import { withoutFencedCode } from './code-fences.ts'
 import { parseMarkdown } from './markdown.ts'
 import { type PageAlias, parseAliases } from './page-aliases.ts'
-import { type MoveMode, type PageStop, parseMoveMode, parseStop } from './page-stops.ts'
+import { type PageStop, parseMoveMode, parseStop } from './page-stops.ts'
 import type { ProseBlock } from './prose.ts'
 import { DEFAULT_SHOW_LIST, isLabDefinedShowEntry, type LabDefinedShowEntry, namesInShowList } from './show-list.ts'
 

@@ -29,7 +29,7 @@ import {
 // - `RunView` (run/run-view.ts): read-only access to a `RunState`, valid until that state advances.
 // - `RewindableRun` (session/rewindable-run.ts): a `RunState`, plus earlier snapshots to rewind to.
 // - `LabSession` (this file): a `RewindableRun`, plus the learner's commands. A `RunView` that stays valid.
-// - `StageRun` (tui/stage/stage-run.ts): a session on the screen, with its playback state and the story so far.
+// - `StageRun` (player/stage-run.ts): a session on the screen, with its playback state and the story so far.
 //
 // When the learner presses `p`, which in this example stands for `cut(left|right)`:
 //

@@ -1,6 +1,6 @@
+import { pauseStageRun } from '../../player/stage-run.ts'
 import { isLastPage } from '../lesson/lesson-state.ts'
 import { menuValueOf } from '../screen/menu-value.ts'
-import { pauseStageRun } from '../stage/stage-run.ts'
 import { type AppModel, currentScreen, popScreen, replaceCurrentScreen } from './model.ts'
 
 /** A closed incident or sandbox can be resumed later, and so can a lesson that has pages left. */

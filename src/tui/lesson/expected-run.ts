@@ -4,7 +4,7 @@ import type { Lab } from '../../lab/definition/lab.ts'
 import type { Goal } from '../../lab/definition/tasks.ts'
 import { LabSession } from '../../lab/session/session.ts'
 import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
-import { type StageRun, stageRunWithSession } from '../stage/stage-run.ts'
+import { type StageRun, stageRunWithSession } from '../../player/stage-run.ts'
 import { inheritsRun, initialLessonStateAt } from './lesson-state.ts'
 
 /** The solution's commands are issued one by one, so that the learner can undo them. */

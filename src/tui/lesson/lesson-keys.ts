@@ -3,12 +3,7 @@ import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import { RETRY_QUIZ_ID } from '../../course/quiz/scores.ts'
 import type { Knob } from '../../lab/definition/lab.ts'
 import { nextKnobValue } from '../../lab/tasks/knob-settings.ts'
-import type { KeyAction, PressedKey } from '../keymap.ts'
-import { isAnswerInputEmpty, isKeyBoundInAnswerInput } from '../quiz/answer-input.ts'
-import { onCurrentQuestionKey, QUIZ_RETRY_KEY } from '../quiz/quiz-keys.ts'
-import { advanceQuiz, includesAnswerBeingSaved, startQuiz, withGradedAnswer } from '../quiz/quiz-state.ts'
-import { wronglyAnsweredQuestions } from '../quiz/result.ts'
-import { applyRunControlAction, makeMove, onLabKey, type RunAfterKeyPress, turnSwitch } from '../stage/lab-keys.ts'
+import { makeMove, onLabKey, type RunAfterKeyPress, turnSwitch } from '../../player/lab-keys.ts'
 import {
   goesOnByItself,
   isAtFinalMoment,
@@ -17,7 +12,13 @@ import {
   playStageRun,
   replayStageRun,
   tickStageRun,
-} from '../stage/playback.ts'
+} from '../../player/playback.ts'
+import type { KeyAction, PressedKey } from '../keymap.ts'
+import { isAnswerInputEmpty, isKeyBoundInAnswerInput } from '../quiz/answer-input.ts'
+import { onCurrentQuestionKey, QUIZ_RETRY_KEY } from '../quiz/quiz-keys.ts'
+import { advanceQuiz, includesAnswerBeingSaved, startQuiz, withGradedAnswer } from '../quiz/quiz-state.ts'
+import { wronglyAnsweredQuestions } from '../quiz/result.ts'
+import { applyRunControlAction } from '../stage/run-controls.ts'
 import type { WorkshopState } from '../workshop/workshop.ts'
 import { currentGoalOf, firstOpenGoal, onGoalRunChanged, showNextTip } from './goal-keys.ts'
 import { currentPageOf, type LessonState, withTaskChanges } from './lesson-state.ts'

@@ -1,5 +1,6 @@
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { Page } from '../../course/lesson/page.ts'
+import { areShallowEqual } from '../../kernel/memoize-last.ts'
 import { isAwaitingReply } from '../../kernel/operation.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { PredictionQuestion } from '../../lab/definition/tasks.ts'
@@ -9,12 +10,17 @@ import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
 import { conditionHolds } from '../../lab/run/condition-holds.ts'
 import type { LabSession } from '../../lab/session/session.ts'
 import { findRightOptionIndex } from '../../lab/tasks/prediction.ts'
-import { areShallowEqual } from '../memoize-last.ts'
-import { type Direction, isMomentOf, PLAIN_DIRECTION } from '../stage/direction.ts'
-import { currentForecastOf, isAtFinalMoment, jumpToStop, playStageRun, showResult } from '../stage/playback.ts'
+import { type Direction, isMomentOf, PLAIN_DIRECTION } from '../../player/direction.ts'
+import { currentForecastOf, isAtFinalMoment, jumpToStop, playStageRun, showResult } from '../../player/playback.ts'
+import {
+  createStageRun,
+  type StageRun,
+  setupEndUsOf,
+  stageRunWithSession,
+  withDirection,
+} from '../../player/stage-run.ts'
+import { namedMomentOf } from '../../player/stops.ts'
 import { hasLiveContent } from '../stage/requested-sections.ts'
-import { createStageRun, type StageRun, setupEndUsOf, stageRunWithSession, withDirection } from '../stage/stage-run.ts'
-import { namedMomentOf } from '../stage/stops.ts'
 import { type PredictionPicture, predictionDirectionOf, predictionPagesOf } from './prediction-page.ts'
 import { faultsToPreview } from './prediction-setup.ts'
 

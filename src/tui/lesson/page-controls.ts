@@ -4,7 +4,7 @@ import type { Knob, Lab } from '../../lab/definition/lab.ts'
 import { restartsRunWhenPressed } from '../../lab/definition/restarts-run.ts'
 import type { Goal } from '../../lab/definition/tasks.ts'
 import { parseCondition } from '../../lab/language/condition-text.ts'
-import { type Direction, PLAIN_DIRECTION } from '../stage/direction.ts'
+import { type Direction, PLAIN_DIRECTION } from '../../player/direction.ts'
 
 export interface PageControls {
   /** Settings of the whole run. */

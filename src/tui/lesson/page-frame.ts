@@ -1,5 +1,5 @@
+import { memoizeLast } from '../../kernel/memoize-last.ts'
 import { blankLine, type Line, plainText } from '../line.ts'
-import { memoizeLast } from '../memoize-last.ts'
 import { joinWithBlankRows } from '../prose/line-blocks.ts'
 import { questionProseWidth } from '../quiz/question-lines.ts'
 import type { ScreenContext } from '../screen/context.ts'

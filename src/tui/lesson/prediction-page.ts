@@ -3,7 +3,7 @@ import type { Page, ShowEntry } from '../../course/lesson/page.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { PredictionQuestion } from '../../lab/definition/tasks.ts'
 import { parseCondition } from '../../lab/language/condition-text.ts'
-import { type Direction, PLAIN_DIRECTION } from '../stage/direction.ts'
+import { type Direction, PLAIN_DIRECTION } from '../../player/direction.ts'
 import { drawsMessages } from './page-controls.ts'
 
 /** As much of a page as it takes to show a prediction's run. */

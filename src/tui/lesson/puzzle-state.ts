@@ -4,7 +4,7 @@ import type { Puzzle } from '../../lab/definition/tasks.ts'
 import type { KnobSettings } from '../../lab/language/knob-text.ts'
 import { puzzleTimeLimitUs, runDefinitionForScenario } from '../../lab/tasks/puzzle.ts'
 import { attemptGoal } from '../../lab/tasks/unreachable-goal.ts'
-import { createStageRun, type StageRun, withDirection } from '../stage/stage-run.ts'
+import { createStageRun, type StageRun, withDirection } from '../../player/stage-run.ts'
 
 /**
  * In a `break` puzzle, the learner presses keys to make the system fail in few moves. In a `hold` puzzle, they look for

@@ -2,7 +2,7 @@ import { lessonProgress, type Progress, sandboxPseudoLessonId } from '../../cour
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { Goal } from '../../lab/definition/tasks.ts'
 import { timedKeyPressesIn } from '../../lab/tasks/puzzle.ts'
-import { setupEndUsOf } from '../stage/stage-run.ts'
+import { setupEndUsOf } from '../../player/stage-run.ts'
 
 /** The things to try in a sandbox, which are goals of its lab. */
 export interface Experiments {

@@ -7,8 +7,8 @@ import { isLabKeyUsable } from '../../lab/session/key-usable.ts'
 import type { LabSession } from '../../lab/session/session.ts'
 import { FINDING_PHRASES } from '../../lab/story/default-sentences.ts'
 import type { LabSweepRequest } from '../../lab/sweep/lab-runs.ts'
-import { isKnobCommand } from '../stage/lab-keys.ts'
-import { type StageRun, stageRunWithSession } from '../stage/stage-run.ts'
+import { isKnobCommand } from '../../player/lab-keys.ts'
+import { type StageRun, stageRunWithSession } from '../../player/stage-run.ts'
 import { createSweepMode } from './sweep.ts'
 
 /**

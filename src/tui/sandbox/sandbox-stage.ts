@@ -1,9 +1,9 @@
 import { DEFAULT_SHOW_LIST } from '../../course/lesson/show-list.ts'
+import type { DrawableRun } from '../../player/stage-run.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { type Layout, layoutOf } from '../screen/layout.ts'
 import { defaultShowList } from '../stage/requested-sections.ts'
 import { heightOfMapPanel, type StageOptions } from '../stage/stage.ts'
-import type { DrawableRun } from '../stage/stage-run.ts'
 import { showListForStageMode, type TabDestination, tabKeyDestination } from '../stage/tab-cycle.ts'
 import { type SandboxState, selectableItemsByLetter } from './sandbox-state.ts'
 

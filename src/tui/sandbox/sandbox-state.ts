@@ -4,12 +4,8 @@ import type { RunInputs } from '../../lab/run/run-state.ts'
 import type { SelectableMapItem } from '../../lab/session/command-menu.ts'
 import { isBackgroundTraffic } from '../../lab/story/background-traffic.ts'
 import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
-import { editState } from '../edit-state.ts'
-import { keyActionOf } from '../keymap.ts'
-import type { ListCursor } from '../prose/list.ts'
-import type { ScreenTransition } from '../screen/transition.ts'
-import { type Direction, PLAIN_DIRECTION } from '../stage/direction.ts'
-import { isAtFinalMoment, isSteady, playStageRun, tickStageRun } from '../stage/playback.ts'
+import { type Direction, PLAIN_DIRECTION } from '../../player/direction.ts'
+import { isAtFinalMoment, isSteady, playStageRun, tickStageRun } from '../../player/playback.ts'
 import {
   createStageRun,
   type DrawableRun,
@@ -17,7 +13,11 @@ import {
   type StageRun,
   stageRunWithSession,
   withDirection,
-} from '../stage/stage-run.ts'
+} from '../../player/stage-run.ts'
+import { editState } from '../edit-state.ts'
+import { keyActionOf } from '../keymap.ts'
+import type { ListCursor } from '../prose/list.ts'
+import type { ScreenTransition } from '../screen/transition.ts'
 import type { StageMode } from '../stage/tab-cycle.ts'
 import { currentExperimentOf, type Experiments, experimentsOf, openingUsOf } from './experiments.ts'
 import type { SandboxSearchMode } from './finding-search.ts'

@@ -1,14 +1,14 @@
 import type { ShowEntry } from '../../course/lesson/page.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { RunInputs } from '../../lab/run/run-state.ts'
+import { isComputing, playStageRun, tickStageRun } from '../../player/playback.ts'
+import { createStageRun, type StageRun } from '../../player/stage-run.ts'
 import { alignLeftAndRight, blankLine, line, paintLines } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Layout } from '../screen/layout.ts'
 import { storyForShowList } from '../stage/logs.ts'
-import { isComputing, playStageRun, tickStageRun } from '../stage/playback.ts'
 import { defaultShowList } from '../stage/requested-sections.ts'
 import { drawStage, storyViewOf } from '../stage/stage.ts'
-import { createStageRun, type StageRun } from '../stage/stage-run.ts'
 import { createTheme } from '../theme.ts'
 
 /** `rows` include their ANSI styles. `atMs` counts from the start of the screencast. */

@@ -1,15 +1,15 @@
 import { formatNodeId } from '../../check/format.ts'
 import type { NodeId } from '../../kernel/ids.ts'
+import { memoizeLast } from '../../kernel/memoize-last.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { lightCone } from '../../lab/session/light-cone.ts'
 import { type SpaceTimeEvent, spaceTimeEventsOf } from '../../lab/story/space-time-events.ts'
 import type { CutLinkSet } from '../../lab/story/story.ts'
-import { memoizeLast } from '../memoize-last.ts'
+import type { DrawableRun } from '../../player/stage-run.ts'
 import type { Partition } from './map-view.ts'
 import { plannedPartitionsOf } from './network-of-run.ts'
 import { computeCutMarkers, type Lane, type SequenceDiagramView } from './sequence-diagram.ts'
 import type { SpaceTimeView } from './space-time-diagram.ts'
-import type { DrawableRun } from './stage-run.ts'
 
 /**
  * Orders the lanes from left to right, so that no partition can come between a client and its side. A client is next to

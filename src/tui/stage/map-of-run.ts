@@ -15,6 +15,7 @@ import type { SelectableMapItem } from '../../lab/session/command-menu.ts'
 import type { LabSession } from '../../lab/session/session.ts'
 import { isBackgroundTraffic } from '../../lab/story/background-traffic.ts'
 import { outcomeNameOf } from '../../lab/story/default-sentences.ts'
+import { currentStoryLineIndex, type DrawableRun, setupEndUsOf } from '../../player/stage-run.ts'
 import { wallClockUs } from '../../sim/clock.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Style } from '../theme.ts'
@@ -27,7 +28,6 @@ import {
 } from './map-card-text.ts'
 import type { ClientOnMap, LinkEnds, MapCard, MapView, MessageOnMap } from './map-view.ts'
 import { networkLinksOfRun } from './network-of-run.ts'
-import { currentStoryLineIndex, type DrawableRun, setupEndUsOf } from './stage-run.ts'
 
 const faultOf = (session: LabSession, id: NodeId): MapCard['fault'] => {
   const status = session.status(id)

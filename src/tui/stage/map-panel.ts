@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
+import { memoizeLast } from '../../kernel/memoize-last.ts'
 import type { Line } from '../line.ts'
-import { memoizeLast } from '../memoize-last.ts'
 import { stringWidth } from '../width.ts'
 import { drawMap, hitTestMap } from './map.ts'
 import type { MapView } from './map-view.ts'

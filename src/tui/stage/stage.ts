@@ -1,6 +1,7 @@
 import { useMemo } from 'react'
 import type { ShowEntry } from '../../course/lesson/page.ts'
 import { DEFAULT_SHOW_LIST } from '../../course/lesson/show-list.ts'
+import { currentStoryLineIndex, type DrawableRun, type StageRun } from '../../player/stage-run.ts'
 import type { Line } from '../line.ts'
 import type { Layout } from '../screen/layout.ts'
 import type { Theme } from '../theme.ts'
@@ -9,7 +10,6 @@ import { buildMapViewOfRun } from './map-of-run.ts'
 import { cardTextWidth, layOutMap } from './place-cards.ts'
 import { drawPanelStack, layOutPanelStack, type PlacedPanel } from './stack.ts'
 import { createStagePanels, type PanelWithSection, type StageContext } from './stage-panels.ts'
-import { currentStoryLineIndex, type DrawableRun, type StageRun } from './stage-run.ts'
 import type { StoryView } from './story-rows.ts'
 
 export const drawableRunOf = ({

@@ -1,6 +1,6 @@
+import { memoizeLast } from '../../kernel/memoize-last.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
 import { blankLine, joinColumns, type Line, line } from '../line.ts'
-import { memoizeLast } from '../memoize-last.ts'
 import type { Theme } from '../theme.ts'
 import type { Panel } from './panel.ts'
 import { drawSequenceDiagram, minSequenceDiagramWidth, type SequenceDiagramView } from './sequence-diagram.ts'

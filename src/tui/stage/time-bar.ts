@@ -1,10 +1,10 @@
 import { formatUsAsSeconds } from '../../kernel/time.ts'
+import { currentForecastOf, isComputing } from '../../player/playback.ts'
+import { frameAt } from '../../player/schedule.ts'
+import type { StageRun } from '../../player/stage-run.ts'
+import { finalMomentOf } from '../../player/stops.ts'
 import { type Line, line } from '../line.ts'
 import type { Theme } from '../theme.ts'
-import { currentForecastOf, isComputing } from './playback.ts'
-import { frameAt } from './schedule.ts'
-import type { StageRun } from './stage-run.ts'
-import { finalMomentOf } from './stops.ts'
 
 /** Null while the run stands still. */
 export const describePlayback = (run: StageRun): string | null => {

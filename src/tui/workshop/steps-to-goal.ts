@@ -4,10 +4,11 @@ import type { Goal } from '../../lab/definition/tasks.ts'
 import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
 import { type TimedLabKeyPress, timedKeyPressesIn } from '../../lab/tasks/puzzle.ts'
 import { whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
+import { makeMove, turnSwitch } from '../../player/lab-keys.ts'
+import { isAtFinalMoment, jumpToStop } from '../../player/playback.ts'
+import type { StageRun } from '../../player/stage-run.ts'
 import type { PageControls } from '../lesson/page-controls.ts'
-import { applyRunControlAction, makeMove, turnSwitch } from '../stage/lab-keys.ts'
-import { isAtFinalMoment, jumpToStop } from '../stage/playback.ts'
-import type { StageRun } from '../stage/stage-run.ts'
+import { applyRunControlAction } from '../stage/run-controls.ts'
 
 /** A move's letter or `space`, and the run in which it is pressed. */
 export interface Step {

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest'
 import { resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
 import { chartPicturesOf } from '../../../src/lab/panels/charts.ts'
 import { LabSession } from '../../../src/lab/session/session.ts'
+import { createStageRun } from '../../../src/player/stage-run.ts'
 import { plainText } from '../../../src/tui/line.ts'
 import { layoutOf } from '../../../src/tui/screen/layout.ts'
 import { panelFromPicture } from '../../../src/tui/stage/picture-panel.ts'
 import { drawStage } from '../../../src/tui/stage/stage.ts'
-import { createStageRun } from '../../../src/tui/stage/stage-run.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 
 const plain = createTheme({ colour: false, unicode: true })

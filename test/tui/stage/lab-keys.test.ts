@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
-import { applyRunControlAction, onLabKey } from '../../../src/tui/stage/lab-keys.ts'
-import { createStageRun, type StageRun, stepToVisibleEvent } from '../../../src/tui/stage/stage-run.ts'
+import { onLabKey } from '../../../src/player/lab-keys.ts'
+import { createStageRun, type StageRun, stepToVisibleEvent } from '../../../src/player/stage-run.ts'
+import { applyRunControlAction } from '../../../src/tui/stage/run-controls.ts'
 import { quietLab, raftLab, registry } from '../../lab/mini-labs.ts'
 
 /** Alice's write, step by step until she has her answer. */

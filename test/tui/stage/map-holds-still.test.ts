@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { parseKnobsAndScript } from '../../../src/lab/language/script-text.ts'
+import { createStageRun, type StageRun, stageRunWithSession } from '../../../src/player/stage-run.ts'
 import { plainText } from '../../../src/tui/line.ts'
 import { sequenceDiagramViewOfRun } from '../../../src/tui/stage/diagrams-of-run.ts'
 import { drawMapWithPositions } from '../../../src/tui/stage/map.ts'
 import { buildMapViewOfRun } from '../../../src/tui/stage/map-of-run.ts'
-import { createStageRun, type StageRun, stageRunWithSession } from '../../../src/tui/stage/stage-run.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 import { courseLabs } from '../../support/course-labs.ts'
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { parsePages, type ShowEntry } from '../../../src/course/lesson/page.ts'
 import { resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
+import { createStageRun } from '../../../src/player/stage-run.ts'
 import { layoutOf } from '../../../src/tui/screen/layout.ts'
 import { layOutStage } from '../../../src/tui/stage/stage.ts'
-import { createStageRun } from '../../../src/tui/stage/stage-run.ts'
 import { parseTiny, tinyLesson } from '../../course/tiny-lesson.ts'
 
 const WORDS = ['map', 'story', 'lanes', 'bars', 'tradeoff', 'logs', 'ids', 'causes']

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import { loadLabByName } from '../../../src/course/labs/labs.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
+import { createStageRun } from '../../../src/player/stage-run.ts'
 import { plainText } from '../../../src/tui/line.ts'
 import { sequenceDiagramViewOfRun } from '../../../src/tui/stage/diagrams-of-run.ts'
 import { drawSequenceDiagram } from '../../../src/tui/stage/sequence-diagram.ts'
-import { createStageRun } from '../../../src/tui/stage/stage-run.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 

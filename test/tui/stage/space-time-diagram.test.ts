@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import { resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
 import { parseKnobsAndScript } from '../../../src/lab/language/script-text.ts'
+import { createStageRun } from '../../../src/player/stage-run.ts'
 import { plainText } from '../../../src/tui/line.ts'
 import { spaceTimeViewOfRun, spaceTimeViewWithPast } from '../../../src/tui/stage/diagrams-of-run.ts'
 import { drawSpaceTimeDiagram } from '../../../src/tui/stage/space-time-diagram.ts'
-import { createStageRun } from '../../../src/tui/stage/stage-run.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { plainTheme } from '../app/trial.ts'
 

@@ -7,17 +7,17 @@ import { restartsRunWhenPressed } from '../../../lab/definition/restarts-run.ts'
 import type { Goal } from '../../../lab/definition/tasks.ts'
 import type { LabSession } from '../../../lab/session/session.ts'
 import { isGoalReached } from '../../../lab/tasks/goal-parts.ts'
-import { labKeyHints } from '../../../tui/lesson/lesson-footer.ts'
-import { PLAIN_DIRECTION } from '../../../tui/stage/direction.ts'
-import { makeMove, restartWithTurnedKnob } from '../../../tui/stage/lab-keys.ts'
-import { jumpToStop, playStageRun, showResult } from '../../../tui/stage/playback.ts'
+import { PLAIN_DIRECTION } from '../../../player/direction.ts'
+import { makeMove, restartWithTurnedKnob } from '../../../player/lab-keys.ts'
+import { jumpToStop, playStageRun, showResult } from '../../../player/playback.ts'
 import {
   createStageRun,
   restartStageRun,
   type StageRun,
   stageRunWithSession,
   withDirection,
-} from '../../../tui/stage/stage-run.ts'
+} from '../../../player/stage-run.ts'
+import { labKeyHints } from '../../../tui/lesson/lesson-footer.ts'
 
 /** A run that `netsplit notes --full` plays and draws, in place of the one that a learner would make in the tutor. */
 export interface IllustrationRun {

@@ -8,6 +8,7 @@ import { isFullWidthPage } from '../../../course/lesson/to-remember-page.ts'
 import { resolveLabWithBuiltIns } from '../../../course/loading/lab-evaluator.ts'
 import { assertNever } from '../../../kernel/assert-never.ts'
 import type { Lab } from '../../../lab/definition/lab.ts'
+import type { StageRun } from '../../../player/stage-run.ts'
 import {
   currentPageOf,
   inheritsRun,
@@ -18,7 +19,6 @@ import {
 } from '../../../tui/lesson/lesson-state.ts'
 import { predictionCommandsAfterSetup } from '../../../tui/lesson/opening-run.ts'
 import { hasLiveContent } from '../../../tui/stage/requested-sections.ts'
-import type { StageRun } from '../../../tui/stage/stage-run.ts'
 import { createTheme, type Theme } from '../../../tui/theme.ts'
 import { commandLineForPage } from '../../command-lines.ts'
 import { type IllustrationRun, playGoalSolution, pressKeysNamedOnPage } from './illustration-runs.ts'

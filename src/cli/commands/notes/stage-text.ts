@@ -1,9 +1,9 @@
 import type { ShowEntry } from '../../../course/lesson/page.ts'
+import type { StageRun } from '../../../player/stage-run.ts'
 import { type Line, plainText } from '../../../tui/line.ts'
 import { layoutOf, PAGE_TERMINAL_SIZE } from '../../../tui/screen/layout.ts'
 import { storyForShowList } from '../../../tui/stage/logs.ts'
 import { layOutStage, storyViewOf } from '../../../tui/stage/stage.ts'
-import type { StageRun } from '../../../tui/stage/stage-run.ts'
 import { storyRows } from '../../../tui/stage/story-rows.ts'
 import type { Theme } from '../../../tui/theme.ts'
 

@@ -1,12 +1,11 @@
-import type { Knob, Lab } from '../../lab/definition/lab.ts'
-import { restartsRunWhenPressed } from '../../lab/definition/restarts-run.ts'
-import type { Command } from '../../lab/language/command.ts'
-import { NO_MESSAGE } from '../../lab/run/resolve-command.ts'
-import { isLabKeyUsable } from '../../lab/session/key-usable.ts'
-import { repeatMoves } from '../../lab/session/repeat-moves.ts'
-import type { LabSession } from '../../lab/session/session.ts'
-import { nextKnobValue } from '../../lab/tasks/knob-settings.ts'
-import type { KeyAction } from '../keymap.ts'
+import type { Knob, Lab } from '../lab/definition/lab.ts'
+import { restartsRunWhenPressed } from '../lab/definition/restarts-run.ts'
+import type { Command } from '../lab/language/command.ts'
+import { NO_MESSAGE } from '../lab/run/resolve-command.ts'
+import { isLabKeyUsable } from '../lab/session/key-usable.ts'
+import { repeatMoves } from '../lab/session/repeat-moves.ts'
+import type { LabSession } from '../lab/session/session.ts'
+import { nextKnobValue } from '../lab/tasks/knob-settings.ts'
 import { isOutOfReach } from './direction.ts'
 import { startForecast } from './forecast.ts'
 import {
@@ -20,14 +19,7 @@ import {
   showResult,
   tickStageRun,
 } from './playback.ts'
-import {
-  pauseStageRun,
-  restartStageRun,
-  type StageRun,
-  stageRunWithSession,
-  stepStoryLine,
-  stepToVisibleEvent,
-} from './stage-run.ts'
+import { pauseStageRun, restartStageRun, type StageRun, stageRunWithSession } from './stage-run.ts'
 
 export interface RunAfterKeyPress {
   readonly run: StageRun
@@ -54,7 +46,7 @@ export const rewindTo = (run: StageRun, session: LabSession): StageRun => ({
 /** Whether space pauses a playing run. Where there are moves it jumps instead, so that no run depends on timing. */
 export const canPause = (run: StageRun): boolean => run.direction.moves === null || isSteady(run)
 
-const onSpace = (run: StageRun): StageRun => {
+export const onSpace = (run: StageRun): StageRun => {
   if (run.playing) return canPause(run) ? pauseStageRun(run) : jumpToStop(run)
   // An experiment opens on a cluster at rest, where nothing new may happen.
   if (run.direction.isEndless && run.forecast === null && run.session.commands.length === 0 && run.setupEndUs > 0)
@@ -68,7 +60,7 @@ const onSpace = (run: StageRun): StageRun => {
   return isDecided || run.session.ended ? replayStageRun(run) : letTimePass(withCheckpoint(run))
 }
 
-const undo = (run: StageRun): RunAfterKeyPress => {
+export const undo = (run: StageRun): RunAfterKeyPress => {
   const move = run.session.moves.at(-1)
   if (move === undefined) return { run, notice: 'There is nothing to undo.' }
   const us = Math.max(run.setupEndUs, Math.min(run.session.nowUs, move.atUs - 1))
@@ -84,40 +76,11 @@ const afterMove = (before: StageRun, session: LabSession): StageRun => {
     : { ...run, forecast, linedUp: run.linedUp + 1 }
 }
 
-const redo = (run: StageRun): RunAfterKeyPress => {
+export const redo = (run: StageRun): RunAfterKeyPress => {
   // Redo is `U`, so the learner may have meant `u`, which is undo.
   if (!run.session.canRedo) return { run, notice: 'There is nothing to redo. To undo, press u with caps lock off.' }
   const session = run.session.redo()
   return { run: afterMove(pauseStageRun(run), session.seek({ us: session.moves.at(-1)!.atUs })) }
-}
-
-export const applyRunControlAction = (run: StageRun, action: KeyAction): RunAfterKeyPress => {
-  const stepping = { ...run, showsResult: false, linedUp: 0 }
-  switch (action) {
-    case 'toggle-playback':
-      return { run: onSpace(run) }
-    case 'left':
-    case 'right':
-      return { run: stepToVisibleEvent(stepping, action === 'left' ? -1 : 1) }
-    case 'up':
-    case 'down':
-      return { run: stepStoryLine(stepping, action === 'up' ? -1 : 1) }
-    case 'undo':
-      return undo(run)
-    case 'redo':
-      return redo(run)
-    case 'restart':
-      return { run: restartStageRun(run, run.session.settings), notice: 'The run starts again with the same settings.' }
-    case 'toggle-verbose': {
-      const toggled = { ...pauseStageRun(run), showsBackgroundTraffic: !run.showsBackgroundTraffic }
-      return {
-        run: run.playing ? playStageRun(toggled) : toggled,
-        notice: run.showsBackgroundTraffic ? 'Background messages are hidden.' : 'Background messages are shown.',
-      }
-    }
-    default:
-      return { run }
-  }
 }
 
 export const isKnobCommand = (lab: Lab, command: Command): boolean =>

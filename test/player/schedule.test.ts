@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { frameAt, lastKeyframeOf, scheduleOf } from '../../../src/tui/stage/schedule.ts'
+import { frameAt, lastKeyframeOf, scheduleOf } from '../../src/player/schedule.ts'
 
 const START = { us: 0, count: 0 }
 const PLAIN = { followsMessages: false }

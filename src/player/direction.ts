@@ -1,10 +1,13 @@
-import type { MoveMode } from '../../course/lesson/page-stops.ts'
-import type { Goal } from '../../lab/definition/tasks.ts'
-import type { Condition } from '../../lab/language/condition.ts'
-import { conditionHolds } from '../../lab/run/condition-holds.ts'
-import type { RunView } from '../../lab/run/run-view.ts'
-import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
-import { whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
+import type { Goal } from '../lab/definition/tasks.ts'
+import type { Condition } from '../lab/language/condition.ts'
+import { conditionHolds } from '../lab/run/condition-holds.ts'
+import type { RunView } from '../lab/run/run-view.ts'
+import { isGoalReached } from '../lab/tasks/goal-parts.ts'
+import { whyGoalIsUnreachable } from '../lab/tasks/unreachable-goal.ts'
+
+export const MOVE_MODES = ['at-once', 'lined-up'] as const
+/** Whether a move starts the run, or waits for space so that several can happen together. */
+export type MoveMode = (typeof MOVE_MODES)[number]
 
 /** What a run is played for, which decides where it stops. */
 export interface Direction {

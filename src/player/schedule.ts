@@ -1,4 +1,4 @@
-import { sum } from '../../kernel/sum.ts'
+import { sum } from '../kernel/sum.ts'
 
 /** A point in a run. Several events can share a time, so it also counts the events that have happened. */
 export interface Moment {
@@ -101,9 +101,11 @@ const scenesOf = (beats: readonly Beat[], from: Moment, pacing: Pacing): readonl
   return scenes
 }
 
+const decayAfter = (repeats: number): number => Math.exp(repeats * Math.log(REPEAT_FACTOR))
+
 /** The weight of the `nth` of `total` repeats, counting from 0. */
 const repeatFactor = (nth: number, total: number): number =>
-  Math.max(REPEAT_FACTOR ** nth, Math.min(REPEAT_FACTOR ** 3, REPEATS_SHARE / total))
+  Math.max(decayAfter(nth), Math.min(decayAfter(3), REPEATS_SHARE / total))
 
 /** A long exchange of messages starts slowly, like repeated sentences. */
 const withEasing = (scene: Scene): Scene => ({

@@ -1,4 +1,4 @@
-import { areShallowEqual } from '../memoize-last.ts'
+import { areShallowEqual } from '../kernel/memoize-last.ts'
 import { extendForecast, type Forecast, momentOf, startForecast, workloadEndUsOf } from './forecast.ts'
 import { frameAt, isBefore, lastKeyframeOf, type Moment, type Schedule, scheduleOf } from './schedule.ts'
 import { pauseStageRun, type StageRun, stageRunWithSession } from './stage-run.ts'
