@@ -34,7 +34,7 @@ const MEDIUM = [
   'test/check/{incremental,interruptible-computation,linearization/one-pass,weaker}.test.ts',
   'test/cli/{class-grade,exercise,explore-command,full-notes,keys-to-goal,lesson-command,printed-plan,sweep}.test.ts',
   'test/cli/{help-examples,lesson-warnings,own-material,printed-commands}.test.ts',
-  'test/compatibility/{inventory,lab-hashes,progress,saved-files,state-paths,teachers-lessons}.test.ts',
+  'test/compatibility/{inventory,lab-hashes,progress,saved-files,state-paths,stricter-goals,teachers-lessons}.test.ts',
   'test/course/aliases/rebuilt-lesson.test.ts',
   'test/course/{atlas/experiment,incidents,migrations/first-format,story-sentences,workshop-plan}.test.ts',
   'test/course/takeaways/{non-determinism,omission,one-click,queues,unreliable-network}.test.ts',

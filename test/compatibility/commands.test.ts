@@ -17,6 +17,7 @@ for (const [release, commands] of Object.entries({
   eeb9ce3: [...later],
   fb10aa24: readSample(released('fb10aa24'), 'commands'),
   '167e87bd': readSample(released('167e87bd'), 'commands'),
+  '094f188b': readSample(released('094f188b'), 'commands'),
 }))
   describe(`a script for ${release}`, () => {
     it.each(commands)('netsplit %s', (line, sample) => {

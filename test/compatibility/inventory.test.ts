@@ -63,3 +63,7 @@ it.each(samplesOf('labs').filter(([, , { defaults }]) => defaults))(
 it.each(samplesOf('exercises'))('the exercise %s of %s keeps its number', (id, _release, { number }) => {
   expect(builtCourse.index.exercises[number - 1]?.id).toBe(id)
 })
+
+it.each(samplesOf('experiments'))('the sandbox %s of %s keeps the ids of its experiments', (id, _release, ids) => {
+  expect(idsOf(loadLabByName(builtCourse, id).goals)).toEqual(atLeast(ids))
+})

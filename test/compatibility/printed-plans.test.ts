@@ -11,21 +11,25 @@ import { findRoute } from '../../src/course/route/route.ts'
 import { resolveChosenCourse } from '../../src/course/workshop/chosen-course.ts'
 import { temporary } from '../e2e/tutor.ts'
 import { builtCourse, unlockCodesOf } from './built-course.ts'
-import { samplesOf } from './samples.ts'
+import { RELEASES, samplesOf } from './samples.ts'
 
 const idsOf = items => items.map(({ id }) => id)
 
-/** The core of a rebuilt lesson, and its pages on a route, are chosen again. Those of any other lesson stay. */
-const isRebuilt = id => hasAliases(builtCourse.lesson(id))
+/**
+ * The core of a rebuilt lesson, and its pages on a route, are chosen again. Those of any other lesson stay. No lesson
+ * has been rebuilt since 094f188b.
+ */
+const isRebuiltSince = (release, id) =>
+  RELEASES.indexOf(release) < RELEASES.indexOf('094f188b') && hasAliases(builtCourse.lesson(id))
 
-describe.each(samplesOf('plans'))('the plan %s of %s', (name, _release, before) => {
+describe.each(samplesOf('plans'))('the plan %s of %s', (name, release, before) => {
   it('opens the same lessons and exercises, with every page that it had of a lesson that was not rebuilt', () => {
     const plan = resolveChosenCourse(name, builtCourse)
     expect(idsOf(allLessons(plan.index))).toEqual(Object.keys(before.lessons))
     expect(idsOf(plan.listedExercises)).toEqual(before.exercises)
     for (const [id, pages] of Object.entries(before.lessons)) {
       const shown = plan.lesson(id).pages.filter(({ skipped }) => !skipped)
-      if (isRebuilt(id)) expect(mainPath(shown), id).not.toEqual([])
+      if (isRebuiltSince(release, id)) expect(mainPath(shown), id).not.toEqual([])
       else expect(idsOf(shown), id).toEqual(expect.arrayContaining(pages))
     }
   })
@@ -33,8 +37,9 @@ describe.each(samplesOf('plans'))('the plan %s of %s', (name, _release, before) 
 
 it.each(samplesOf('cores'))(
   'the lesson %s of %s keeps its core, or a place in it resumes in the new one',
-  (id, _release, pages) => {
-    if (!isRebuilt(id)) expect(corePagesOf(builtCourse.lesson(id)).map(({ pageId }) => pageId)).toEqual(pages)
+  (id, release, pages) => {
+    if (!isRebuiltSince(release, id))
+      expect(corePagesOf(builtCourse.lesson(id)).map(({ pageId }) => pageId)).toEqual(pages)
     const core = resolveChosenCourse(`${id}:1c`, builtCourse).lesson(id)
     for (const page of pages) expect(nearestShownPage(core, findPage(core, page)).skipped, page).toBe(false)
   },
@@ -42,13 +47,13 @@ it.each(samplesOf('cores'))(
 
 it.each(samplesOf('routes'))(
   'the route %s of %s keeps its stops, the places saved on them, and a finished quiz',
-  (id, _release, before) => {
+  (id, release, before) => {
     const { stops, questions } = findRoute(builtCourse.index, id)
     for (const { number, lesson, pages } of before.stops) {
       expect(stops[number - 1]?.lesson).toBe(lesson)
       const { shownPages, nearestPageIds } = stops[number - 1]
       const shown = shownPages.map(({ pageId }) => pageId)
-      if (!isRebuilt(lesson)) expect(shown, lesson).toEqual(pages)
+      if (!isRebuiltSince(release, lesson)) expect(shown, lesson).toEqual(pages)
       for (const page of pages) expect(shown, lesson).toContain(nearestPageIds[page] ?? page)
     }
     // A route is finished once as many questions are answered as its quiz has, so a longer quiz would undo that.

@@ -88,8 +88,8 @@ describe.each(samplesOf('achievements'))('%s of %s', (file, release, before) => 
   })
 })
 
-it('the journal of 167e87bd keeps its finished route', () => {
-  const progress = foldProgress(linesOf(readFileSync(released('167e87bd', 'progress.jsonl'), 'utf8')))
+it.each(['167e87bd', '094f188b'])('the journal of %s keeps its finished route', release => {
+  const progress = foldProgress(linesOf(readFileSync(released(release, 'progress.jsonl'), 'utf8')))
   const route = findRoute(builtCourse.index, 'essentials')
   expect(statusOfRoute(route, progress)).toBe('finished')
   expect(routePageToContinue(route, progress)).toBeNull()

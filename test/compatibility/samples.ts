@@ -15,6 +15,7 @@ export const RELEASES = [
   'bcc39636',
   '593c88a3',
   'a0018ddc',
+  '094f188b',
 ]
 
 const readJson = (file: string) => JSON.parse(readFileSync(file, 'utf8'))

@@ -96,6 +96,17 @@ describe('of the files of 167e87bd', () => {
   })
 })
 
+describe('of the files of 094f188b', () => {
+  it('the settings still choose the background', async () => {
+    expect((await readUserSettings(userOf('094f188b', ['settings.json']).config)).theme.background).toBe('light')
+  })
+
+  it('the starter stale-price.ts counts as untouched', () => {
+    const exercise = builtCourse.exercises().find(({ id }) => id === 'stale-price')
+    expect(isUntouchedStarter(exercise, readFileSync(released('094f188b/starters/stale-price.ts'), 'utf8'))).toBe(true)
+  })
+})
+
 it.each(samplesOf('panels'))('the panel %s of %s is still read whole', (_name, _release, panel) => {
   expect(panelSchema.parse(panel)).toMatchObject(panel)
 })

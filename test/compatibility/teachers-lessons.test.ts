@@ -69,6 +69,53 @@ describe("a teacher's lesson of 3aeb9ee7", () => {
   })
 })
 
+describe("a teacher's lesson of 094f188b", () => {
+  const course = resolveChosenCourse(released('094f188b', 'course'), builtCourse)
+
+  it('can be played through its stops, both kinds of move and its switches', () => {
+    const trial = new Trial(course).openLesson('cafe/prices').play()
+    pressEnterUntil(trial, () => trial.words.includes('The office has the new price.'))
+    play(trial, 'space')
+    expect(trial.words).toContain('So has the till.')
+    turnTo(trial, 'bob-pays-too-little')
+    play(trial, 'p w r')
+    turnTo(trial, 'and-without-a-fault')
+    play(trial, '1')
+    turnTo(trial, 'both-at-once')
+    play(trial, 'w r space')
+    turnTo(trial, 'somebody-has-to-wait')
+    play(trial, 'o')
+    expect(goalsReached(trial)).toEqual(['old-price', 'together', 'right-price'])
+    turnTo(trial, 'questions')
+    play(trial, '1 enter 1')
+    pressEnterUntil(trial, () => saved(trial, 'lesson-finished').length > 0)
+  })
+
+  it("gives the author's reason when a goal is lost", () => {
+    const trial = new Trial(course).openPage('cafe/prices', 'bob-pays-too-little')
+    play(trial, 'w space p r')
+    expect(trial.words).toContain('The till has the new price for good.')
+  })
+
+  it('finds a page by each of its aliases', () => {
+    const lesson = course.lesson('cafe/prices')
+    for (const name of ['ask-the-office', 11, 'wait-for-the-copy', 12])
+      expect(findPage(lesson, pageIdOfName(lesson, name)).id).toBe('somebody-has-to-wait')
+  })
+
+  it('can be finished although its solution could not win on the screen', () => {
+    const unwinnable = resolveChosenCourse(released('094f188b', 'unwinnable'), builtCourse)
+    const trial = new Trial(unwinnable).openLesson('acme/double-charge')
+    turnTo(trial, 'friday')
+    play(trial, '1')
+    turnTo(trial, 'fix-it')
+    play(trial, 'v')
+    turnTo(trial, 'questions')
+    play(trial, '1')
+    pressEnterUntil(trial, () => saved(trial, 'lesson-finished').length > 0)
+  })
+})
+
 /** The keys that reach each goal from the top of its page. */
 const SOLUTIONS = {
   'f186573/lessons/own/two-sites': { slow: 'm b space' },
