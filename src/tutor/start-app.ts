@@ -7,7 +7,7 @@ import { ContentError } from '../course/loading/content-error.ts'
 import type { CourseWatcher } from '../course/loading/course-watcher.ts'
 import { resolveLabWithBuiltIns } from '../course/loading/lab-evaluator.ts'
 import type { Course } from '../course/loading/load.ts'
-import { allQuizTopicIds, findTopic } from '../course/quiz/quiz-topic.ts'
+import { allQuizTopicIds, findTopic, hasQuestions } from '../course/quiz/quiz-topic.ts'
 import type { RoutePageRef } from '../course/route/route.ts'
 import { formatSuggestion } from '../kernel/suggestion.ts'
 import type { Lab } from '../lab/definition/lab.ts'
@@ -168,6 +168,8 @@ const openQuizByTopicId = (model: AppModel, id: string | null, all = false): App
       { file: id ?? '' },
       `there is no such topic; ${formatSuggestion(id ?? '', allQuizTopicIds(model.course))}`,
     )
+  if (!hasQuestions(topic))
+    return [{ ...model, notice: `${topic.id === 'everything' ? 'This course' : `"${topic.title}"`} has no quiz.` }, []]
   return all ? openFullQuiz(model, topic) : openQuiz(model, topic)
 }
 

@@ -247,7 +247,7 @@ describe('lesson check', () => {
 
   test('goes on after a lesson that cannot be read, and counts what is wrong', async () => {
     for (const name of ['a', 'b', 'c']) await lesson('new', name)
-    rmSync(join(folder, 'my-lessons', 'a', 'quiz.yaml'))
+    rmSync(join(folder, 'my-lessons', 'a', 'lab.yaml'))
     change('my-lessons/b/lesson.md', '## To remember', '## Questions')
     change('my-lessons/b/lab.yaml', 'solution: p@600 w@700 r@1500', 'solution: w@700')
     const { exit, out } = await lesson('check')

@@ -47,9 +47,6 @@ it.each([
   [{ stops: [stop([{ page: first, closing: 'Incomprehensibly '.repeat(17) }])] }, /shorten the closing/],
   [{ stops: [{ ...stop([first]), ask: 'Why?' }] }, /has no answer; write one under "remedy"/],
   [{ questions: [{ ...question, id: 'nope' }] }, /has no question "nope"/],
-  [{ questions: [] }, /list at least one question/],
-  [{ questions: null }, /list at least one question/],
-  [{ questions: undefined }, /list at least one question/],
   [{ next: [{ open: 'nowhere', why: 'No.' }] }, /nothing called "nowhere"/],
   [{ minutes: 1 }, /takes about \d+ minutes/],
 ])('lesson check refuses a route with %j', (change, message) => {

@@ -47,6 +47,12 @@ export const assembleLesson = (parts: LessonParts, files: LessonFiles, labEvalua
     validateShownPanels(page, pageLab, file)
     return validateAndColourStageLinks(page, pageLab, file)
   })
+  const questionsPage = pages.find(({ task }) => task.kind === 'questions')
+  if (questionsPage !== undefined && quiz.length === 0)
+    throw new ContentError(
+      { file, line: questionsPage.line },
+      'this page has no questions to ask; write some in quiz.yaml, or remove the page',
+    )
   const allPages = withOptionalQuestionsPage(pages, quiz)
   validateAliases(allPages, file)
   for (const page of pages) if (page.task.kind !== 'puzzle') validatePage(page, lab, file)

@@ -5,6 +5,7 @@ export interface LessonFiles {
   readonly id: string
   readonly lesson: TextFile
   readonly lab: TextFile
+  /** Its text is empty if there is no such file. */
   readonly quiz: TextFile
   readonly puzzle?: TextFile
 }

@@ -168,7 +168,7 @@ const unusedTaskErrors = (lesson: Lesson, lab: Lab): readonly LabError[] => {
   ]
 }
 
-const pageErrors = ({ pages }: Lesson, { lesson, quiz }: LessonFiles): readonly ContentError[] => [
+const pageErrors = ({ pages, quiz: questions }: Lesson, { lesson, quiz }: LessonFiles): readonly ContentError[] => [
   ...duplicateIndexes(pages, ({ id }) => id).map(
     index =>
       new ContentError(
@@ -176,7 +176,7 @@ const pageErrors = ({ pages }: Lesson, { lesson, quiz }: LessonFiles): readonly 
         'an earlier page has the same title; change one of them',
       ),
   ),
-  ...(pages.some(({ task }) => task.kind === 'questions')
+  ...(questions.length === 0 || pages.some(({ task }) => task.kind === 'questions')
     ? []
     : [
         new ContentError(

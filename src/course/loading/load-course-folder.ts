@@ -110,7 +110,9 @@ export const readLessonFiles = (id: string, folder: string): LessonFiles => ({
   id,
   lesson: readContentFile(folder, 'lesson.md'),
   lab: readContentFile(folder, 'lab.yaml'),
-  quiz: readContentFile(folder, 'quiz.yaml'),
+  quiz: findFile(folder, 'quiz.yaml')
+    ? readContentFile(folder, 'quiz.yaml')
+    : { file: join(folder, 'quiz.yaml'), text: '' },
   ...(findFile(folder, 'puzzle.yaml') ? { puzzle: readContentFile(folder, 'puzzle.yaml') } : {}),
 })
 

@@ -6,9 +6,13 @@ import { ContentError } from '../loading/content-error.ts'
 import { parseYamlWithSchema, type YamlFile } from '../loading/yaml-file.ts'
 import { type QuizQuestion, quizSchema } from './quiz-question.ts'
 
+/** An empty file has no questions. Throws ContentError. */
+export const questionsIn = (yaml: YamlFile): readonly QuizQuestion[] =>
+  yaml.value === null ? [] : (parseYamlWithSchema(yaml, quizSchema).items ?? [])
+
 /** Throws ContentError. */
 export const parseQuiz = (yaml: YamlFile, lab: LabDefinition): readonly QuizQuestion[] => {
-  const { items: questions } = parseYamlWithSchema(yaml, quizSchema)
+  const questions = questionsIn(yaml)
   const predictions = (lab.predictions ?? []).map(prediction => prediction.id)
   for (const [index, question] of questions.entries()) {
     const first = questions.findIndex(other => other.id === question.id)
@@ -20,7 +24,7 @@ export const parseQuiz = (yaml: YamlFile, lab: LabDefinition): readonly QuizQues
         notInLabMessage('prediction', question.prediction, predictions),
       )
   }
-  if (questions.every(({ optional }) => optional))
+  if (questions.length > 0 && questions.every(({ optional }) => optional))
     throw new ContentError(
       yaml.locate(['items', 0, 'optional']),
       'every question is optional; leave at least one on the main path',

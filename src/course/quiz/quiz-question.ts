@@ -138,7 +138,7 @@ export const quizQuestionSchema = z
 /** Three public formats call a question an item: `quiz.yaml`, the journal and `netsplit list --json` (`quizItems`). */
 export type QuizQuestion = z.infer<typeof quizQuestionSchema>
 
-export const quizSchema = z.strictObject({ items: z.array(quizQuestionSchema).min(1) })
+export const quizSchema = z.strictObject({ items: z.array(quizQuestionSchema).nullish() })
 
 /** A `run` question only refers to a prediction in the lab file. `toGradableQuestion` makes it self-contained. */
 export type SelfContainedQuestion = Exclude<QuizQuestion, { kind: 'run' }>

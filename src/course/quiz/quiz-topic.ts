@@ -36,6 +36,9 @@ export const QUESTIONS_PER_ROUND = 10
 
 const questionCount = (sets: readonly QuestionSet[]): number => sum(sets.map(set => set.questionIds.length))
 
+export const hasQuestions = ({ handWrittenSets, generatedKinds }: QuizTopic): boolean =>
+  questionCount(handWrittenSets) + generatedKinds.length > 0
+
 const topicOfTracks = (id: string, title: string, tracks: readonly Track[]): QuizTopic => {
   const handWrittenSets = questionSets(tracks)
   const count = questionCount(handWrittenSets)

@@ -3,12 +3,11 @@ import type { Lesson } from '../lesson/lesson.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
 import { readContentFile } from '../loading/read-content-file.ts'
-import { parseYamlFile, parseYamlWithSchema } from '../loading/yaml-file.ts'
+import { parseYamlFile } from '../loading/yaml-file.ts'
 import type { Misconceptions } from './misconceptions.ts'
 import { validateMisconceptions } from './misconceptions.ts'
-import { validateQuestionPage } from './parse-quiz.ts'
+import { questionsIn, validateQuestionPage } from './parse-quiz.ts'
 import type { SelfContainedQuestion } from './quiz-question.ts'
-import { quizSchema } from './quiz-question.ts'
 import { pageIdOfTrackQuestion } from './teaching-pages.ts'
 
 /** Maps a track's id to the questions in the track's own `quiz.yaml`. These questions belong to no lesson. */
@@ -21,7 +20,7 @@ export const parseTrackQuiz = (
   misconceptions: Misconceptions,
 ): readonly SelfContainedQuestion[] => {
   const yaml = parseYamlFile(file.file, file.text)
-  const { items: questions } = parseYamlWithSchema(yaml, quizSchema)
+  const questions = questionsIn(yaml)
   validateMisconceptions(file, 'items', questions, misconceptions)
   return questions.map((question, at) => {
     if (questions.findIndex(({ id }) => id === question.id) < at)
@@ -45,7 +44,7 @@ export const validateTrackQuizPages = (lesson: Lesson, trackFolder: string): voi
   if (!findFile(trackFolder, 'quiz.yaml')) return
   const { file, text } = readContentFile(trackFolder, 'quiz.yaml')
   const yaml = parseYamlFile(file, text)
-  for (const [at, question] of parseYamlWithSchema(yaml, quizSchema).items.entries()) {
+  for (const [at, question] of questionsIn(yaml).entries()) {
     const page = pageIdOfTrackQuestion(question, lesson)
     if (page !== undefined) validateQuestionPage(yaml, at, page, lesson.pages)
   }

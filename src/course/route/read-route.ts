@@ -104,7 +104,8 @@ const questionOf = (
     question => question.id,
   )
   if (ids.includes(id)) return { ownerId: from, questionId: id }
-  const advice = ids.length === 0 ? 'name one of its lessons' : formatSuggestion(id, ids)
+  const withoutQuiz = from.includes('/') ? 'write it in its quiz.yaml, or remove this entry' : 'name one of its lessons'
+  const advice = ids.length === 0 ? withoutQuiz : formatSuggestion(id, ids)
   throw errorAt(['id'], `${from} has no question "${id}"; ${advice}`)
 }
 
@@ -141,11 +142,6 @@ export const readRoute = (
     )
   if (context.tracks.some(track => track.id === id))
     throw errorAt([], `a track is called "${id}", too; rename the file`)
-  if (definition.questions.length === 0)
-    throw errorAt(
-      ['questions'],
-      'a route ends with a quiz; list at least one question under "questions", with its "from" and "id"',
-    )
   const parseUniqueEntries = <Entry, Result>(
     key: string,
     entries: readonly Entry[],

@@ -45,7 +45,6 @@ export const routeSchema = z.strictObject({
   about: text.max(400),
   minutes: z.int().min(1).max(600),
   stops: z.array(stop).min(1),
-  // A route needs questions. A missing or blank list is let through, so that `readRoute` can say how to write one.
   questions: z
     .array(question)
     .nullish()

@@ -5,15 +5,18 @@ import { findRoute, pageIndexInRoute, pagesOfRoute, type Route, type RoutePageRe
 
 /**
  * Answers to questions that the quiz no longer has count too, so that a finished route stays finished when its
- * questions are replaced.
+ * questions are replaced. True for a route without a quiz.
  */
-const isQuizDone = ({ id, questions }: Route, { lessons }: Progress): boolean =>
+export const isQuizDone = ({ id, questions }: Route, { lessons }: Progress): boolean =>
   [...lessons.values()]
     .flatMap(({ answers }) => [...answers.values()])
     .filter(({ history }) => history.some(({ quiz }) => quiz === id)).length >= questions.length
 
-export const statusOfRoute = (route: Route, progress: Progress): LessonStatus =>
-  isQuizDone(route, progress) ? 'finished' : progress.routes.has(route.id) ? 'started' : 'new'
+export const statusOfRoute = (route: Route, progress: Progress): LessonStatus => {
+  const isFinished =
+    route.questions.length > 0 ? isQuizDone(route, progress) : routePageToContinue(route, progress) === null
+  return isFinished ? 'finished' : progress.routes.has(route.id) ? 'started' : 'new'
+}
 
 /**
  * The page on which the learner left a route, or its first page if they have not begun. Null if they left on the last

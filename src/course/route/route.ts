@@ -36,7 +36,7 @@ export interface Route {
   readonly minutes: number
   /** No lesson appears twice. */
   readonly stops: readonly RouteStop[]
-  /** The closing quiz. A question's owner is the lesson or track whose `quiz.yaml` holds it. */
+  /** The closing quiz, which may be empty. A question's owner is the lesson or track whose `quiz.yaml` holds it. */
   readonly questions: readonly { readonly ownerId: string; readonly questionId: string }[]
   readonly next: readonly SuggestionAfterRoute[]
 }

@@ -1,7 +1,7 @@
 import { allLessons } from '../../course/catalogue/course.ts'
 import { quizTopicOfRoute } from '../../course/quiz/quiz-topic.ts'
 import { findRoute, pageIndexInRoute, pagesOfRoute, type Route, type RoutePageRef } from '../../course/route/route.ts'
-import { routePageToContinue, statusOfRoute } from '../../course/route/route-progress.ts'
+import { isQuizDone, routePageToContinue, statusOfRoute } from '../../course/route/route-progress.ts'
 import type { PressedKey } from '../keymap.ts'
 import { currentPageOf, type LessonState } from '../lesson/lesson-state.ts'
 import { menuEntriesAtRouteEnd } from '../route/route-entries.ts'
@@ -28,9 +28,7 @@ const returnHomeAfterRoute = (model: AppModel): AppModel => ({ ...model, lastLes
 const openRouteEnd = (model: AppModel, route: Route): AppUpdateResult => {
   const highlighted = menuEntriesAtRouteEnd(model, route.id)[0]?.value ?? ''
   const end = pushScreen(returnHomeAfterRoute(model), { kind: 'route-end', route: route.id, highlighted })
-  return statusOfRoute(route, model.progress) === 'finished'
-    ? [end, []]
-    : openQuiz(end, quizTopicOfRoute(route, model.course))
+  return isQuizDone(route, model.progress) ? [end, []] : openQuiz(end, quizTopicOfRoute(route, model.course))
 }
 
 const openOverview = (model: AppModel, route: Route, overview: RouteOverview): AppUpdateResult => [

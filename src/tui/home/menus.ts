@@ -1,6 +1,6 @@
 import { textWithStops } from '../../course/lesson/page-text.ts'
 import { proseLinkTargetsOf } from '../../course/lesson/prose.ts'
-import { quizMenuTopics } from '../../course/quiz/quiz-topic.ts'
+import { hasQuestions, quizMenuTopics } from '../../course/quiz/quiz-topic.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { ComparisonMenuState } from '../atlas/atlas-state.ts'
 import { describeTerm, glossaryRows } from '../glossary/glossary-rows.ts'
@@ -189,7 +189,9 @@ export const menuViewOf = (context: ScreenContext, screen: MenuState, origin: Me
     case 'topics':
       return {
         title: 'Quiz',
-        entries: quizMenuTopics(context.course).map(({ id, title, about }) => ({ value: id, label: title, about })),
+        entries: quizMenuTopics(context.course)
+          .filter(hasQuestions)
+          .map(({ id, title, about }) => ({ value: id, label: title, about })),
       }
     case 'glossary':
       return {

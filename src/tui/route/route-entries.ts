@@ -1,7 +1,7 @@
 import { allLessons } from '../../course/catalogue/course.ts'
 import type { Progress } from '../../course/learner/progress.ts'
 import { findRoute, positionOnRoute, type Route, type RoutePageRef } from '../../course/route/route.ts'
-import { routePageToContinue, statusOfRoute } from '../../course/route/route-progress.ts'
+import { isQuizDone, routePageToContinue, statusOfRoute } from '../../course/route/route-progress.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { sum } from '../../kernel/sum.ts'
 import { sanitizeLine } from '../sanitize.ts'
@@ -33,7 +33,7 @@ export const describeRoute = (route: Route, { progress }: ScreenContext): string
 }
 
 export const enterKeyLabelAtRouteEnd = (route: Route, { progress }: ScreenContext): string =>
-  statusOfRoute(route, progress) === 'finished' ? 'where to go' : 'a short quiz'
+  isQuizDone(route, progress) ? 'where to go' : 'a short quiz'
 
 const formatShortDuration = (minutes: number): string => (minutes % 60 === 0 ? `${minutes / 60} h` : `${minutes} min`)
 
@@ -94,7 +94,11 @@ const KIND_DESCRIPTIONS = {
 export const menuEntriesAtRouteEnd = ({ course, progress }: ScreenContext, id: string): DescribedMenuEntries => {
   const route = findRoute(course, id)
   if (route === undefined) return []
-  const isFinished = statusOfRoute(route, progress) === 'finished'
+  const quiz = {
+    value: 'quiz',
+    label: isQuizDone(route, progress) ? 'Take the quiz again' : 'Finish the quiz',
+    about: `${formatCount(route.questions.length, 'question')} about the pages of this route.`,
+  }
   return [
     ...route.next.map(({ kind, id, title, why }, index) => ({
       value: menuValueOf(kind, id),
@@ -102,11 +106,7 @@ export const menuEntriesAtRouteEnd = ({ course, progress }: ScreenContext, id: s
       about: `${sanitizeLine(why)}\n\nThis is ${KIND_DESCRIPTIONS[kind]}.`,
       endsGroup: index === route.next.length - 1,
     })),
-    {
-      value: 'quiz',
-      label: isFinished ? 'Take the quiz again' : 'Finish the quiz',
-      about: `${formatCount(route.questions.length, 'question')} about the pages of this route.`,
-    },
+    ...(route.questions.length > 0 ? [quiz] : []),
     { value: 'again', label: 'Start the route again', about: 'Read it from the first page. Your answers are kept.' },
     { value: 'home', label: 'All lessons', about: 'Go to the home screen.' },
   ]

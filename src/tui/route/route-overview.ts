@@ -23,7 +23,7 @@ const MAX_COLUMNS = 78
 export const hasClosingScreen = ({ stops }: Route): boolean => stops.some(({ advice }) => advice !== undefined)
 
 export const describeRouteLength = (route: Route): string =>
-  `A route of ${formatCount(displayedRoutePageCount(route), 'chosen page')} and a short quiz, in about ${formatCount(route.minutes, 'minute')}.`
+  `A route of ${formatCount(displayedRoutePageCount(route), 'chosen page')}${route.questions.length > 0 ? ' and a short quiz' : ''}, in about ${formatCount(route.minutes, 'minute')}.`
 
 const drawIntroduction = (route: Route, columns: number, { size, theme }: ScreenContext): readonly Line[] => {
   const about = wrapText(sanitizeLine(route.about), columns)

@@ -61,7 +61,7 @@ describe('a course', () => {
     expect(compiled.glossary()).toEqual(read.glossary())
   })
 
-  test.each(['lesson.md', 'lab.yaml', 'quiz.yaml'])('without a %s is refused', name => {
+  test.each(['lesson.md', 'lab.yaml'])('without a %s is refused', name => {
     rmSync(join(folder, 'trial', 'tiny', name))
     expect(refused()).toBe(`trial/tiny/${name}: there is no such file; add it`)
   })

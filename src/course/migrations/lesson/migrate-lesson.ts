@@ -133,7 +133,7 @@ export const loadLegacyLesson = (files: LessonFiles, labEvaluator: LabEvaluator)
   const { lab, puzzleLab } = loadLessonLabs(migratedLab, files.puzzle, frontMatter, labEvaluator)
 
   const legacyQuiz = parseYamlFile(files.quiz.file, files.quiz.text)
-  const { items: questions } = parseYamlWithSchema(legacyQuiz, legacyQuizSchema)
+  const questions = legacyQuiz.value === null ? [] : parseYamlWithSchema(legacyQuiz, legacyQuizSchema).items
   const quizLog = new MigrationLog(legacyQuiz)
   const migratedQuiz = quizLog.toMigratedFile({ items: migrateQuestions(questions, quizLog, migratedLab) })
   const quiz = parseQuiz(migratedQuiz, lab)
