@@ -1,4 +1,4 @@
-import { memoizeLast } from '../kernel/memoize-last.ts'
+import { memoizeLast, memoizeWeakly } from '../kernel/memoize-last.ts'
 import { msToUs } from '../kernel/time.ts'
 import { deadlinesIn } from '../lab/definition/resolve-deadlines.ts'
 import type { ScheduledCommand } from '../lab/language/command.ts'
@@ -19,7 +19,7 @@ export const sessionAt = memoizeLast(
 )
 
 /** The forecast's beats, in which a finding counts as a sentence. */
-export const beatsOf = memoizeLast(({ beats, ahead }: Forecast): readonly Beat[] => {
+export const beatsOf = memoizeWeakly(({ beats, ahead }: Forecast): readonly Beat[] => {
   const byCount = new Map(beats.map(beat => [beat.count, beat]))
   for (const { kind, index, atUs, text } of ahead.story) {
     const count = index + 1
@@ -52,7 +52,7 @@ export const namedMomentOf = ({ direction: { at }, firstMet, truth }: Forecast):
 }
 
 /** Where the run ends if the learner makes no move. */
-export const finalMomentOf = memoizeLast((forecast: Forecast): Moment | null => {
+export const finalMomentOf = memoizeWeakly((forecast: Forecast): Moment | null => {
   const { end, ahead, direction, firstMet, minUs } = forecast
   if (end !== 'horizon' || direction.truths.length > 0) return namedMomentOf(forecast) ?? momentOf(ahead)
   if (ahead.ended && direction.moves === null && direction.goals.length > 0) return momentOf(ahead)
@@ -77,7 +77,7 @@ const stopsBeforeDeadlines = ({ start, ahead, direction }: Forecast, lastMoveUs:
   const deadlinesUs = openGoalsOf(direction, start)
     .flatMap(goal => [goal, ...goal.deadEnds].flatMap(({ when }) => deadlinesIn(when)))
     .flatMap(([, deadline]) => (start.hasMet(deadline) ? [] : msToUs(deadline.ms)))
-    .filter(us => us > lastMoveUs)
+    .filter(us => us > lastMoveUs && Number.isFinite(us))
   if (deadlinesUs.length === 0) return []
   const commandsUs = ahead.commandLog.map(({ atUs }) => atUs ?? 0)
   return deadlinesUs

@@ -20,9 +20,10 @@ export interface RuntimeNameReference {
    * - `field`: in a panel's text, like `x` in `{n1.x}`
    * - `key`, `role`, `message`: in a condition, like `x` in `n1 has x=1`, `leader` in `n1 is leader`, and `vote` in
    *   `sent like vote`
+   * - `note`: in a condition, like `applied` in `n1 notes applied`
    * - `story`: as a YAML key in the `story` section
    */
-  readonly kind: 'fact' | 'card' | 'field' | 'key' | 'role' | 'message' | 'story'
+  readonly kind: 'fact' | 'card' | 'field' | 'key' | 'role' | 'message' | 'note' | 'story'
   readonly name: string
   readonly path: DefinitionPath
 }
@@ -54,6 +55,7 @@ type ConditionName = Pick<RuntimeNameReference, 'kind' | 'name'>
 const namesInCondition = (condition: Condition): readonly ConditionName[] => {
   if ('of' in condition) return [condition.of].flat().flatMap(namesInCondition)
   if (condition.type === 'is') return [{ kind: 'role', name: condition.is }]
+  if (condition.type === 'notes') return [{ kind: 'note', name: condition.text }]
   if ('key' in condition && condition.key !== undefined) return [{ kind: 'key', name: condition.key }]
   const label = condition.type === 'message' && 'like' in condition.selector ? condition.selector.like : undefined
   return label === undefined ? [] : [{ kind: 'message', name: label }]

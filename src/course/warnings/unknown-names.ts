@@ -70,8 +70,12 @@ const REQUEST_EVENTS = ['asks', 'answered', 'refused', 'unanswered'].flatMap(eve
   ...OPERATION_KINDS.map(kind => `${event} ${kind}`),
 ])
 
-const storyKeysOf = ({ nodes, roles, knobs }: Lab, { notes, faults }: ObservedNames): readonly string[] => {
-  const narrated = possibleProtocols({ roles, knobs }).flatMap(({ noteSentences }) => Object.keys(noteSentences ?? {}))
+const narratedNotesOf = (lab: Lab): readonly string[] =>
+  possibleProtocols(lab).flatMap(({ noteSentences }) => Object.keys(noteSentences ?? {}))
+
+const storyKeysOf = (lab: Lab, { notes, faults }: ObservedNames): readonly string[] => {
+  const { nodes } = lab
+  const narrated = narratedNotesOf(lab)
   return [
     ...Object.keys({ ...DEFAULT_SENTENCE_TEMPLATES, ...FINDING_SENTENCE_TEMPLATES }),
     ...[...faults].map(kind => `after ${kind}`),
@@ -89,6 +93,7 @@ const knownNames = (lab: Lab, observed: ObservedNames): Record<Reference['kind']
     key: [...keys],
     role: [...roles, 'up', 'paused', 'down'],
     message: [...messages],
+    note: [...observed.notes, ...narratedNotesOf(lab)],
     story: storyKeysOf(lab, observed),
   }
 }
@@ -106,6 +111,7 @@ const COMPLAINTS: Readonly<Record<Reference['kind'], string>> = {
   key: 'no machine or request has the key',
   role: 'no machine has the role',
   message: 'no label of a message begins with',
+  note: 'no machine makes the note',
   story: 'the story has no event',
 }
 

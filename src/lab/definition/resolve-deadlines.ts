@@ -8,7 +8,7 @@ import type { Lab } from './lab.ts'
 import type { LabDefinition } from './lab-schema.ts'
 import { stringsIn } from './strings-in.ts'
 
-export const mayHaveDeadline = (text: string): boolean => /\bbefore\s+\d/.test(text)
+export const mayHaveDeadline = (text: string): boolean => /\bbefore\s+\d|\bever\s*\(/.test(text)
 
 export const deadlinesIn = (condition: Condition): readonly (readonly [string, Deadline])[] => [
   ...('of' in condition ? [condition.of].flat().flatMap(deadlinesIn) : []),

@@ -52,10 +52,11 @@ export const resolvePuzzle = (
   const goal = resolveGoal({ ...asGoal, id: 'puzzle' }, context, ['puzzle'])
   const scenarioNames = Object.keys(definition.days ?? {})
   for (const [index, { on = [] }] of definition.steps.entries()) {
-    const unknown = on.find(name => !scenarioNames.includes(name))
+    const ofCauses = goal.parts[index]?.causes?.flatMap(cause => cause.on ?? []) ?? []
+    const unknown = [...on, ...ofCauses].find(name => !scenarioNames.includes(name))
     if (unknown !== undefined)
       throw new LabError(
-        ['puzzle', 'steps', index, 'on'],
+        ['puzzle', 'steps', index, on.includes(unknown) ? 'on' : 'because'],
         `there is no day "${unknown}"; ${formatSuggestion(unknown, scenarioNames)}`,
       )
   }
@@ -69,6 +70,7 @@ export const resolvePuzzle = (
   const scenarios = Object.entries(definition.days ?? {}).map(([name, scenario]): PuzzleScenario => {
     const parts = goal.parts.filter((_, index) => definition.steps[index]?.on?.includes(name) ?? true)
     return {
+      name,
       description: scenario.say,
       run: resolveRunDefinition(scenario, context, ['puzzle', 'days', name]),
       goal: { ...goal, parts, when: { type: 'all', of: [{ type: 'ended' }, ...parts.map(({ when }) => when)] } },

@@ -12,7 +12,7 @@ import type { Lab } from './lab.ts'
 import { type DefinitionPath, LabError, withLabErrorPath } from './lab-error.ts'
 import type { LabDefinition } from './lab-schema.ts'
 import type { ClaimDefinition, GoalDefinition, PredictionDefinition, RunDefinition } from './task-schema.ts'
-import type { Claim, Goal, PredictionQuestion, ResolvedRunDefinition } from './tasks.ts'
+import type { Claim, ConditionalText, Goal, PredictionQuestion, ResolvedRunDefinition } from './tasks.ts'
 
 export type RunDefinitionContext = Pick<Lab, 'names' | 'seed' | 'untilUs'>
 
@@ -93,30 +93,39 @@ const resolvePrediction = (
   })),
 })
 
+interface TextDefinition {
+  readonly text: string
+  readonly when?: string
+  readonly on?: readonly string[]
+}
+
+const resolveTexts = (
+  texts: readonly TextDefinition[],
+  names: LabNames,
+  path: DefinitionPath,
+): readonly ConditionalText[] =>
+  texts.map(({ text, when, on }, index) => {
+    // The pieces at odd indexes are placeholders, such as `{waiting of alice}`. Parse them only to report mistakes.
+    for (const [position, piece] of splitPlaceholders(text).entries())
+      if (position % 2 === 1) withLabErrorPath(path, () => parseMeasureExpression(withoutDurationUnit(piece), names))
+    const condition = when === undefined ? null : parseConditionAtPath(when, names, [...path, index, 'when'])
+    return { template: text, when: condition, ...(on && { on }) }
+  })
+
 export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionContext, path: DefinitionPath): Goal => {
   const requiredSettings = validateSettings(definition.knobs, context.names, [...path, 'knobs'])
   const runOf = (run: RunDefinition, ...subPath: DefinitionPath): ResolvedRunDefinition =>
     resolveRunDefinition({ ...run, knobs: { ...requiredSettings, ...run.knobs } }, context, [...path, ...subPath])
-  const parts = (definition.steps ?? []).map(({ say: description, when, now = [], column = null }, index) => {
-    const partPath = [...path, 'steps', index]
-    const nowPath = [...partPath, 'now']
-    const choices = typeof now === 'string' ? [{ text: now }] : now
-    // The pieces at odd indexes are placeholders, such as `{waiting of alice}`. Parse them only to report mistakes.
-    for (const { text } of choices)
-      for (const [position, piece] of splitPlaceholders(text).entries())
-        if (position % 2 === 1)
-          withLabErrorPath(nowPath, () => parseMeasureExpression(withoutDurationUnit(piece), context.names))
+  const textsOf = (texts: string | readonly TextDefinition[], ...subPath: DefinitionPath): readonly ConditionalText[] =>
+    resolveTexts(typeof texts === 'string' ? [{ text: texts }] : texts, context.names, [...path, ...subPath])
+  const parts = (definition.steps ?? []).map(({ say: description, when, now = [], because, column = null }, index) => {
+    const progressChoices = textsOf(now, 'steps', index, 'now')
     return {
       description,
-      when: parseConditionAtPath(when, context.names, [...partPath, 'when']),
-      progressTemplate: choices.at(-1)?.text ?? null,
-      ...(typeof now !== 'string' &&
-        now.length > 0 && {
-          progressChoices: now.map(({ text, when }, at) => ({
-            template: text,
-            when: when === undefined ? null : parseConditionAtPath(when, context.names, [...nowPath, at, 'when']),
-          })),
-        }),
+      when: parseConditionAtPath(when, context.names, [...path, 'steps', index, 'when']),
+      progressTemplate: progressChoices.at(-1)?.template ?? null,
+      ...(typeof now !== 'string' && now.length > 0 && { progressChoices }),
+      ...(because && { causes: textsOf(because, 'steps', index, 'because') }),
       column,
     }
   })
@@ -140,6 +149,7 @@ export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionCo
       when: parseConditionAtPath(when, context.names, [...path, 'lost', index, 'when']),
       because,
     })),
+    remarks: textsOf(definition.remarks ?? [], 'remarks'),
     tips: definition.tips ?? [],
     solution: runOf(
       typeof definition.solution === 'string' ? { do: definition.solution } : definition.solution,

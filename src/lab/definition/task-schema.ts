@@ -47,20 +47,24 @@ export const predictionSchema = z.strictObject({
   options: z.array(option).min(2).max(6).describe('The answers to choose from.'),
 })
 
-const progressChoice = z.strictObject({
+const conditionalText = z.strictObject({
   text: text.describe('The text, with measures in braces.'),
   when: condition.exactOptional().describe('The condition under which it applies (default: always).'),
 })
 
+const textOrChoices = <Choice extends z.ZodType>(choice: Choice) =>
+  z.union([text, z.array(choice).min(1)], { error: 'write a string, or a list of {text, when}' }).exactOptional()
+
+const BECAUSE =
+  'The cause, for a run that has failed this step. Of a list, the first entry that applies is shown. It never stops a run.'
+
 const step = z.strictObject({
   say: text.describe('What must be true, in a few words.'),
   when: condition.describe('It is ticked while this condition holds.'),
-  now: z
-    .union([text, z.array(progressChoice).min(1)], { error: 'write a string, or a list of {text, when}' })
-    .exactOptional()
-    .describe(
-      'How far it is, with measures in braces: `{waiting of alice} s so far`. Of a list, the first entry that applies is shown.',
-    ),
+  now: textOrChoices(conditionalText).describe(
+    'How far it is, with measures in braces: `{waiting of alice} s so far`. Of a list, the first entry that applies is shown.',
+  ),
+  because: textOrChoices(conditionalText).describe(BECAUSE),
   column: text
     .max(14, 'keep the heading of a column to 14 characters')
     .exactOptional()
@@ -79,6 +83,13 @@ const losingConditions = z
   .exactOptional()
   .describe(
     'Conditions under which the learner has lost and the run stops. Exceeding an upper limit on a count stops the run automatically, and needs no entry here.',
+  )
+
+const remarks = z
+  .array(conditionalText.extend({ when: condition.describe('The condition under which it applies.') }))
+  .exactOptional()
+  .describe(
+    'Explanations of a miss after which the learner can carry on. The first that applies is shown once the run is at rest.',
   )
 
 export const goalSchema = z
@@ -114,6 +125,7 @@ export const goalSchema = z
       .exactOptional()
       .describe('Three tips, each stronger than the one before.'),
     lost: losingConditions,
+    remarks,
     why: text
       .max(150, 'keep it to two lines of the screen, 150 characters')
       .exactOptional()
@@ -136,13 +148,16 @@ const attempt = {
   do: z.string().exactOptional().describe('Without `days`: the keys to press, each with its time, `d@0 w@0 p@2000`.'),
 }
 
+const on = z.array(z.string()).min(1).exactOptional().describe('The `days` on which it counts (default: all).')
+
 /** A lab file calls a scenario a "day", as in "the day the link fails". */
 export const puzzleSchema = z.strictObject({
   say: text.describe('The outcome to achieve. It must not say which keys to press.'),
   steps: z
     .array(
       step.extend({
-        on: z.array(z.string()).min(1).exactOptional().describe('The `days` on which it counts (default: all).'),
+        on,
+        because: textOrChoices(conditionalText.extend({ on })).describe(BECAUSE),
       }),
     )
     .min(1)
@@ -156,6 +171,7 @@ export const puzzleSchema = z.strictObject({
     .exactOptional()
     .describe('For "make it hold": the runs on which the chosen switches are tried, by name.'),
   lost: losingConditions,
+  remarks,
   tips: z
     .array(text)
     .length(3, 'a puzzle has three tips: a question, the idea, the keys')

@@ -34,6 +34,15 @@ export interface PredictionQuestion {
   }[]
 }
 
+/** An author's text, with measures in braces. */
+export interface ConditionalText {
+  readonly template: string
+  /** Null means always. */
+  readonly when: Condition | null
+  /** The names of the puzzle's scenarios to which it is limited. */
+  readonly on?: readonly string[]
+}
+
 /** A condition with its own check mark. The parts of a goal have no order: they must all hold at the same moment. */
 export interface GoalPart {
   readonly description: string
@@ -41,7 +50,9 @@ export interface GoalPart {
   /** `now` in a lab file. For example, `{waiting of alice} s so far` may become `3 s so far`. */
   readonly progressTemplate: string | null
   /** If `now` is a list: the first that applies is shown, and `progressTemplate` only reserves the room. */
-  readonly progressChoices?: readonly { readonly template: string; readonly when: Condition | null }[]
+  readonly progressChoices?: readonly ConditionalText[]
+  /** `because` in a lab file: why a run has failed this part. */
+  readonly causes?: readonly ConditionalText[]
   /** The heading of the part's column in the table of tries. */
   readonly column: string | null
 }
@@ -63,6 +74,8 @@ export interface Goal {
   readonly successExplanation: string | null
   /** Conditions that end the attempt as a failure. */
   readonly deadEnds: readonly { readonly when: Condition; readonly because: string }[]
+  /** For a run that has come to rest with the goal still open. */
+  readonly remarks: readonly ConditionalText[]
   readonly tips: readonly string[]
   readonly solution: ResolvedRunDefinition
   /** A learner who makes one of these attempts is told why it fails. `lesson check` verifies that none succeeds. */
@@ -71,6 +84,7 @@ export interface Goal {
 
 /** A scripted run of a puzzle. The learner's knob settings must reach the `goal` of every scenario. */
 export interface PuzzleScenario {
+  readonly name: string
   readonly description: string
   readonly run: ResolvedRunDefinition
   /** The puzzle's goal, reduced to the conditions that apply to this scenario. It is checked when the run ends. */

@@ -137,6 +137,12 @@ export const NODE_CONDITION_SYNTAX: { readonly [word: string]: NodeConditionSynt
     examples: { 'n2 reaches n1': 'the link from n2 to n1 is not cut' },
     scan: (scanner, nodes) => ({ type: 'reaches', nodes, to: scanNodeSet(scanner, 'the receiver') }),
   },
+  notes: {
+    examples: {
+      'n1 notes "becomes leader"': 'n1 has just added this note to the trace; of several nodes, one is enough',
+    },
+    scan: (scanner, nodes) => ({ type: 'notes', nodes, text: textOf(scanner.value('the note')) }),
+  },
   shows: {
     examples: { 'n1 shows commitIndex=3': 'n1 shows this fact; protocols.md says which facts there are' },
     scan: (scanner, nodes) => {

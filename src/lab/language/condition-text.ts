@@ -1,5 +1,6 @@
 import { allDetectors } from '../../check/findings/detectors.ts'
 import { assertNever } from '../../kernel/assert-never.ts'
+import { memoizeWeakly } from '../../kernel/memoize-last.ts'
 import { scanCommandVerb } from './command-text.ts'
 import type { Condition, Deadline, OperationStatusFilter } from './condition.ts'
 import { CONDITION_SYNTAX, NODE_CONDITION_SYNTAX, OPERATION_STATUS_EXAMPLES, scanTimeLimit } from './condition-table.ts'
@@ -62,6 +63,9 @@ const scanWithoutDeadline = (scanner: Scanner): Condition => {
 
 const scanAtom = (scanner: Scanner): Condition => {
   if (scanner.eatWord('not')) return { type: 'not', of: scanAtom(scanner) }
+  // Without the parenthesis, `ever` is the name of a node.
+  if (/^\s*ever\s*\(/.test(scanner.text.slice(scanner.at)) && scanner.eatWord('ever'))
+    return { type: 'before', of: scanWithoutDeadline(scanner), ms: Number.POSITIVE_INFINITY }
   const condition = scanWithoutDeadline(scanner)
   const start = scanner.at
   const ms = scanTimeLimit(scanner, 'before')
@@ -108,10 +112,12 @@ const formatOperation = (c: Extract<Condition, { type: 'operation' }>): string =
 const formatOperand = (condition: Condition): string =>
   condition.type === 'all' || condition.type === 'any' ? `(${formatCondition(condition)})` : formatCondition(condition)
 
-const formatDeadline = ({ of, ms }: Deadline): string => {
+/** A run looks its deadlines up by this text, after every event. */
+const formatDeadline = memoizeWeakly(({ of, ms }: Deadline): string => {
+  if (!Number.isFinite(ms)) return `ever (${formatCondition(of)})`
   const needsParentheses = 'of' in of || of.type === 'see'
   return `${needsParentheses ? `(${formatCondition(of)})` : formatCondition(of)} before ${ms}`
-}
+})
 
 export const formatCondition = (c: Condition): string => {
   switch (c.type) {
@@ -125,6 +131,8 @@ export const formatCondition = (c: Condition): string => {
       return `${formatNodeSet(c.nodes)} has ${c.key}=${formatScriptValue(c.value)}`
     case 'shows':
       return `${formatNodeSet(c.nodes)} shows ${formatScriptValue(c.fact)}=${formatScriptValue(c.value)}`
+    case 'notes':
+      return `${formatNodeSet(c.nodes)} notes ${formatScriptValue(c.text)}`
     case 'reaches':
       return `${formatNodeSet(c.nodes)} reaches ${formatNodeSet(c.to)}`
     case 'message':

@@ -60,6 +60,8 @@ export type Condition =
   | { readonly type: 'reaches'; readonly nodes: NodeSetExpression; readonly to: NodeSetExpression }
   /** A matching message has just been sent, delivered or lost. */
   | { readonly type: 'message'; readonly happened: 'sent' | 'delivered' | 'lost'; readonly selector: MessageSelector }
+  /** A node of the set has just added this note to the trace. */
+  | { readonly type: 'notes'; readonly nodes: NodeSetExpression; readonly text: string }
   /** The consistency checker currently gives this answer for the run's history. */
   | {
       readonly type: 'verdict'
@@ -78,7 +80,7 @@ export type Condition =
   /** A lab file writes `faulty` for `is: true`, and `calm` for `is: false`. */
   | { readonly type: 'faulty'; readonly is: boolean }
   | { readonly type: 'ended' }
-  /** `of` has held at some moment before this time, which counts from the start of the run. */
+  /** `of` has held at some moment before this time, which counts from the start of the run. Infinite for `ever`. */
   | { readonly type: 'before'; readonly of: Condition; readonly ms: number }
   | { readonly type: 'all'; readonly of: readonly Condition[] }
   | { readonly type: 'any'; readonly of: readonly Condition[] }

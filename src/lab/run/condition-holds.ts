@@ -25,7 +25,7 @@ import type { KindAndOrdinalLookup } from '../language/operation-selector.ts'
 
 /** What a condition can read of a run, just after an event. */
 export interface ConditionContext extends DetectorContext, Pick<NodeSetContext, 'groups'> {
-  /** The event against which `sent`, `delivered` and `lost` conditions are tested. With null, they are false. */
+  /** The event against which `sent`, `delivered`, `lost` and `notes` are tested. With null, they are false. */
   readonly event: TraceEvent | null
   readonly settings: KnobSettings
   /** Keyed by a command's verb, such as `crash`. Unused verbs have no entry. */
@@ -176,6 +176,10 @@ export const conditionHolds = (c: Condition, context: ConditionContext): boolean
     case 'shows':
       return everyNode(c.nodes, context, view =>
         view.facts.some(fact => fact.label === c.fact && fact.value === c.value),
+      )
+    case 'notes':
+      return (context.event?.effects ?? []).some(
+        effect => effect.type === 'note' && effect.text === c.text && isInNodeSet(effect.node, c.nodes, context),
       )
     case 'reaches':
       return reaches(c, context)

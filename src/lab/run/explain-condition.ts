@@ -55,7 +55,7 @@ export const explainUnmetCondition = (c: Condition, run: RunView): string => {
     case 'not':
       return `it holds that ${formatCondition(c.of)}`
     case 'before':
-      return `${formatCondition(c.of)} did not hold at any moment before ${c.ms} ms`
+      return `${formatCondition(c.of)} did not hold at any moment${Number.isFinite(c.ms) ? ` before ${c.ms} ms` : ''}`
     case 'measure':
       return `${formatCondition(c)} was expected, but it is ${run.measure(c.measure) ?? 'not measured'}`
     case 'verdict':
@@ -67,6 +67,7 @@ export const explainUnmetCondition = (c: Condition, run: RunView): string => {
     case 'is':
     case 'has':
     case 'shows':
+    case 'notes':
     case 'reaches':
     case 'message':
     case 'faulty':

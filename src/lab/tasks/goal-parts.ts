@@ -17,7 +17,7 @@ const formatValue = (value: number): string =>
   String(Math.abs(value) < 10 ? Number(value.toFixed(2)) : Math.round(value))
 
 /** Null if any of the measures has no value yet. */
-const interpolateMeasures = (text: string, context: ConditionContext): string | null => {
+export const interpolateMeasures = (text: string, context: ConditionContext): string | null => {
   const parts = splitPlaceholders(text).map((part, index) => {
     if (index % 2 === 0) return part
     const measure = withoutDurationUnit(part)

@@ -1,3 +1,4 @@
+import { runToCompletion } from '../../check/interruptible-computation.ts'
 import { msToUs } from '../../kernel/time.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { Goal } from '../definition/tasks.ts'
@@ -110,15 +111,26 @@ export interface GoalAttemptResult {
   readonly run: RunView
 }
 
+const STEPS_PER_SLICE = 64
+
 /** Runs a lab until the goal is reached or becomes unreachable, or the run ends. */
-export const attemptGoal = (lab: Lab, goal: Goal, inputs: RunInputs): GoalAttemptResult => {
+export function* attemptGoalInSlices(
+  lab: Lab,
+  goal: Goal,
+  inputs: RunInputs,
+): Generator<void, GoalAttemptResult, void> {
   const untilUs = inputs.untilUs ?? lab.untilUs
-  const findings = [goal, ...goal.deadEnds].flatMap(({ when }) => findingsMentionedIn(when))
+  const texts = goal.parts.flatMap(({ causes = [], progressChoices = [] }) => [...causes, ...progressChoices])
+  const findings = [goal, ...goal.deadEnds, ...texts].flatMap(({ when }) => (when ? findingsMentionedIn(when) : []))
   const run = createRun({ ...lab, goals: [goal] }, { ...inputs, untilUs }, { findings })
-  for (;;) {
+  for (let steps = 1; ; steps++) {
     if (stepRun(run, untilUs) === 'nothing-due') letTimePassUntil(run, untilUs)
     const view = new RunView(run)
     const isReached = run.goals[goal.id] !== undefined
     if (isReached || run.ended || whyGoalIsUnreachable(goal, view) !== null) return { isReached, run: view }
+    if (steps % STEPS_PER_SLICE === 0) yield
   }
 }
+
+export const attemptGoal = (lab: Lab, goal: Goal, inputs: RunInputs): GoalAttemptResult =>
+  runToCompletion(attemptGoalInSlices(lab, goal, inputs))
