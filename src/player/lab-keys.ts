@@ -19,7 +19,7 @@ import {
   showResult,
   tickStageRun,
 } from './playback.ts'
-import { pauseStageRun, restartStageRun, type StageRun, stageRunWithSession } from './stage-run.ts'
+import { pauseStageRun, restartStageRun, type StageRun, stageRunWithSession, stepToVisibleEvent } from './stage-run.ts'
 
 export interface RunAfterKeyPress {
   readonly run: StageRun
@@ -46,19 +46,27 @@ export const rewindTo = (run: StageRun, session: LabSession): StageRun => ({
 /** Whether space pauses a playing run. Where there are moves it jumps instead, so that no run depends on timing. */
 export const canPause = (run: StageRun): boolean => run.direction.moves === null || isSteady(run)
 
+const isAtEnd = (run: StageRun): boolean => run.session.ended || isAtFinalMoment(run)
+
+/** Whether the run is over, so that space plays it again instead of letting time pass. */
+export const replaysOnSpace = (run: StageRun): boolean => {
+  const { direction, forecast, session, showsResult } = run
+  if (run.playing || !isAtEnd(run)) return false
+  const isDecided = direction.moves === null || forecast?.end !== 'horizon' || isOutOfReach(direction, session)
+  return isDecided || showsResult || session.ended
+}
+
 export const onSpace = (run: StageRun): StageRun => {
   if (run.playing) return canPause(run) ? pauseStageRun(run) : jumpToStop(run)
   // An experiment opens on a cluster at rest, where nothing new may happen.
   if (run.direction.isEndless && run.forecast === null && run.session.commands.length === 0 && run.setupEndUs > 0)
     return letTimePass(run)
-  const isDecided =
-    run.direction.moves === null ||
-    run.forecast?.end !== 'horizon' ||
-    run.showsResult ||
-    isOutOfReach(run.direction, run.session)
-  if (!run.session.ended && !isAtFinalMoment(run)) return playStageRun(withCheckpoint(run))
-  return isDecided || run.session.ended ? replayStageRun(run) : letTimePass(withCheckpoint(run))
+  if (replaysOnSpace(run)) return replayStageRun(run)
+  return (isAtEnd(run) ? letTimePass : playStageRun)(withCheckpoint(run))
 }
+
+export const stepThroughTime = (run: StageRun, direction: 1 | -1): StageRun =>
+  stepToVisibleEvent({ ...run, showsResult: false, linedUp: 0 }, direction)
 
 export const undo = (run: StageRun): RunAfterKeyPress => {
   const move = run.session.moves.at(-1)

@@ -43,35 +43,3 @@ export const firstScenarioFailure = (
   }
   return null
 }
-
-/** Even presses during a pause are not quite simultaneous, because each advances the clock by 1 µs. */
-export const SIMULTANEOUS_US = 100
-
-/**
- * The author's explanation of the wrong attempt that `moves` repeat. Attempts are matched by their settings and keys,
- * and timing breaks ties. Null unless exactly one matches.
- */
-export const explainKnownMistake = (
-  lab: Lab,
-  { wrongAttempts, solution }: Puzzle,
-  moves: PuzzleMoves,
-): string | null => {
-  const settingsAndKeysOf = ({ settings, commands }: PuzzleMoves): string =>
-    [
-      ...lab.knobs.map(({ name, initial }) => settings[name] ?? initial),
-      ...timedKeyPressesIn(commands).map(({ key }) => key),
-    ].join()
-  // Where an attempt waits, but not for how long: "a and b at once, wait, c" gives "false,false,true".
-  const waitPatternOf = ({ commands }: PuzzleMoves): string =>
-    timedKeyPressesIn(commands)
-      .map(({ atUs }, index, all) => atUs - (all[index - 1]?.atUs ?? lab.openAtMs * 1000) > SIMULTANEOUS_US)
-      .join()
-  // Include the solution as a candidate, with no explanation. Otherwise a learner who presses the right keys at the
-  // right times could be told about a wrong attempt that has the same keys but different timing.
-  const solutionWithoutExplanation = { ...solution, because: null }
-  const knownAttempts = [solutionWithoutExplanation, ...wrongAttempts]
-  const similar = knownAttempts.filter(attempt => settingsAndKeysOf(attempt) === settingsAndKeysOf(moves))
-  const matches =
-    similar.length > 1 ? similar.filter(attempt => waitPatternOf(attempt) === waitPatternOf(moves)) : similar
-  return matches.length === 1 ? (matches[0]?.because ?? null) : null
-}

@@ -1,6 +1,7 @@
 import type { JudgingSetup } from '../../exercise/judging-setup.ts'
 import type { LabSweepRequest } from '../../lab/sweep/lab-runs.ts'
 import { isComputing } from '../../player/playback.ts'
+import type { SharedWork } from '../../player/sliced.ts'
 import type { StageRun } from '../../player/stage-run.ts'
 import type { AtlasComparisonScreenState, AtlasSystemScreenState } from '../atlas/atlas-state.ts'
 import { editState } from '../edit-state.ts'
@@ -10,6 +11,7 @@ import type { MenuOrigin, MenuState } from '../home/menus.ts'
 import { type IncidentState, isIncidentPlaying } from '../incident/incident-state.ts'
 import type { KeyScope } from '../keymap.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
+import { searchForTip } from '../lesson/tips.ts'
 import type { TopicQuizState } from '../quiz/topic-quiz.ts'
 import type { TrackRecapState } from '../review/track-recap.ts'
 import type { RouteOverviewState } from '../route/route-overview.ts'
@@ -18,6 +20,7 @@ import type { SandboxState } from '../sandbox/sandbox-state.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { isBelowMinTerminalSize, isShortPane, layoutOf, type Size } from '../screen/layout.ts'
 import type { Theme } from '../theme.ts'
+import { searchForInstructor } from '../workshop/projector.ts'
 import type { WorkshopRole, WorkshopState } from '../workshop/workshop.ts'
 
 /** The state of each screen that is not a menu. */
@@ -218,10 +221,19 @@ export const isScreenPlaying = (model: AppModel): boolean => {
 const runOnStage = (screen: AppScreen): StageRun | undefined =>
   screen.kind === 'quiz' ? screen.state.predictionRun?.run : stageRunOfScreen(screen)
 
-/** Whether a run is being simulated ahead, one slice a tick. Those ticks should come at once, and show nothing new. */
+/** The unfinished search whose result the screen is going to show. */
+export const pendingSearchOf = (model: AppModel): SharedWork<unknown> | null => {
+  const screen = currentScreen(model)
+  if (screen.kind !== 'lesson') return null
+  const isInstructor = model.workshop.role === 'instructor'
+  const search = searchForTip(screen.state) ?? (isInstructor ? searchForInstructor(screen.state, model.focus) : null)
+  return search?.result === undefined ? search : null
+}
+
+/** Whether a run or a search is computed, one slice a tick. Those ticks should come at once, and show nothing new. */
 export const isScreenComputing = (model: AppModel): boolean => {
   const run = runOnStage(currentScreen(model))
-  return run !== undefined && isComputing(run) && isScreenPlaying(model)
+  return (run !== undefined && isComputing(run) && isScreenPlaying(model)) || pendingSearchOf(model) !== null
 }
 
 /** A menu can be hidden by a help text or, on a small screen, by the stage. */

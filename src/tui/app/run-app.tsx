@@ -4,8 +4,10 @@ import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import type { ExerciseAttempt, JudgingSetup } from '../../exercise/judging-setup.ts'
 import type { LabSweepRequest, LabSweepResults } from '../../lab/sweep/lab-runs.ts'
 import { prepareTurn } from '../../player/lab-keys.ts'
+import { searchForUndo } from '../../player/ways.ts'
 import type { UserSettings } from '../../progress/settings.ts'
 import { keyActionOf } from '../keymap.ts'
+import { gameOf } from '../lesson/page-game.ts'
 import type { FindingSearchJob, FindingSearchProgress } from '../sandbox/finding-search.ts'
 import type { AppEffect } from '../screen/effect.ts'
 import { noticeAfterCopy } from '../share/copy-notice.ts'
@@ -69,11 +71,12 @@ const opensScreen = (effect: AppEffect): boolean =>
 /** These effects neither wait for the others nor delay them. */
 const skipsQueue = ({ type }: AppEffect): boolean => type === 'quit' || type === 'copy' || type === 'export-run'
 
-/** Works ahead on the likeliest next key, which turns the chosen switch. False if there is nothing to do. */
+/** Works ahead on the likeliest next keys: undo after a loss, and the chosen switch. False if there is nothing to do. */
 const prepareNextKey = (model: AppModel): boolean => {
   const screen = currentScreen(model)
   if (screen.kind !== 'lesson') return false
   const { run, controls, chosenRow, task } = screen.state
+  if (searchForUndo(gameOf(screen.state), run)?.advance()) return true
   const knob = controls.switches[chosenRow]
   return knob !== undefined && !run.playing && task.kind !== 'puzzle' && prepareTurn(run, knob)
 }
@@ -139,7 +142,9 @@ export const runApp = (
   const dispatch = (message: AppMessage): void => {
     model = { ...model, nowMs: Date.now() }
     const [next, effects] = updateApp(model, message)
-    const isSlice = message.type === 'tick' && isScreenComputing(next)
+    // The tick that ends a run is drawn, even if a search follows.
+    const isSlice =
+      message.type === 'tick' && isScreenComputing(next) && isScreenPlaying(next) === isScreenPlaying(model)
     const changed = next !== model && !isSlice
     const isNewPage = currentPageId(next) !== currentPageId(model)
     model = next

@@ -39,6 +39,7 @@ import {
   currentScreen,
   isTooSmall,
   keyScopesOf,
+  pendingSearchOf,
   popScreen,
   pushScreen,
   replaceCurrentScreen,
@@ -100,6 +101,8 @@ const dispatchMessage = (model: AppModel, message: AppMessage): AppUpdateResult 
     case 'background':
       return [{ ...model, theme: createTheme({ ...model.theme, background: message.background }) }, []]
     case 'tick':
+      // A search keeps its result outside the model, so only a new model gets that drawn.
+      if (pendingSearchOf(model)?.advance()) return [{ ...model }, []]
       return currentScreenHandlers(model).onTick?.(message.elapsedMs * model.settings.speed) ?? [model, []]
     case 'highlighted':
       return [onMenuHighlighted(model, message.value), []]

@@ -1,12 +1,6 @@
 import type { KnobSettings } from '../../lab/language/knob-text.ts'
 import type { LabSession } from '../../lab/session/session.ts'
 
-export interface Verdict {
-  /** `lost` means that the learner has to go back or change a switch, and `open` that they can carry on. */
-  readonly kind: 'solved' | 'lost' | 'open'
-  readonly text: string
-}
-
 interface Cell {
   readonly holds: boolean
   readonly text: string

@@ -3,7 +3,8 @@ import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import { RETRY_QUIZ_ID } from '../../course/quiz/scores.ts'
 import type { Knob } from '../../lab/definition/lab.ts'
 import { nextKnobValue } from '../../lab/tasks/knob-settings.ts'
-import { makeMove, onLabKey, type RunAfterKeyPress, turnSwitch } from '../../player/lab-keys.ts'
+import { pressSwitch } from '../../player/game.ts'
+import { makeMove, onLabKey, type RunAfterKeyPress } from '../../player/lab-keys.ts'
 import {
   goesOnByItself,
   isAtFinalMoment,
@@ -18,11 +19,11 @@ import { isAnswerInputEmpty, isKeyBoundInAnswerInput } from '../quiz/answer-inpu
 import { onCurrentQuestionKey, QUIZ_RETRY_KEY } from '../quiz/quiz-keys.ts'
 import { advanceQuiz, includesAnswerBeingSaved, startQuiz, withGradedAnswer } from '../quiz/quiz-state.ts'
 import { wronglyAnsweredQuestions } from '../quiz/result.ts'
-import { applyRunControlAction } from '../stage/run-controls.ts'
+import { applyGameAction } from '../stage/run-controls.ts'
 import type { WorkshopState } from '../workshop/workshop.ts'
-import { currentGoalOf, firstOpenGoal, onGoalRunChanged, showNextTip } from './goal-keys.ts'
+import { onGoalRunChanged, showNextTip } from './goal-keys.ts'
 import { currentPageOf, type LessonState, withTaskChanges } from './lesson-state.ts'
-import { returnToOpening } from './opening-run.ts'
+import { firstOpenGoal, gameOf } from './page-game.ts'
 import { shownRunOf } from './page-run.ts'
 import { answerPrediction, onPredictionRunChanged, startPredictionRun } from './prediction-keys.ts'
 import {
@@ -35,7 +36,6 @@ import {
   tickPuzzle,
 } from './puzzle-keys.ts'
 import { type PageTurnResult, turnPage } from './turn-page.ts'
-import { goBackToGoal } from './verdict.ts'
 
 export interface LessonScreenTransition extends PageTurnResult {
   readonly workshop?: Partial<WorkshopState>
@@ -166,8 +166,7 @@ const onSwitch = (state: LessonState, knob: Knob, direction: 1 | -1, progress: P
   const { task, run, controls } = state
   const chosen = { ...resetSkipWarning(state), chosenRow: controls.switches.indexOf(knob) }
   if (task.kind !== 'puzzle') {
-    const turned = turnSwitch(run, knob, direction)
-    const next = run.session.moves.length === 0 ? returnToOpening(currentPageOf(state), turned) : turned
+    const next = pressSwitch(gameOf(state), run, knob, direction)
     return onRunChanged({ ...chosen, replacedRun: shownRunOf(state) }, { run: next }, progress)
   }
   const value = nextKnobValue(knob, run.session.initialSettings[knob.name], direction) ?? knob.initial
@@ -188,13 +187,10 @@ const onArrow = (state: LessonState, action: KeyAction, progress: Progress): Les
 }
 
 const onRunAction = (state: LessonState, action: KeyAction, progress: Progress): LessonScreenTransition => {
-  const { task, run, verdict, controls } = state
+  const { task, run } = state
   if (task.kind === 'puzzle') return onPuzzleKeyAction({ ...resetSkipWarning(state), task }, action)
   if (action === 'tip') return showNextTip(state)
-  const goal = action === 'undo' && verdict?.kind === 'lost' && controls.moves.length > 0 && currentGoalOf(state)
-  const result = goal ? goBackToGoal(state, goal) : applyRunControlAction(run, action)
-  const next = action === 'restart' ? returnToOpening(currentPageOf(state), result.run) : result.run
-  return onRunChanged(resetSkipWarning(state), { ...result, run: next }, progress)
+  return onRunChanged(resetSkipWarning(state), applyGameAction(gameOf(state), run, action), progress)
 }
 
 export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progress): LessonScreenTransition => {

@@ -10,18 +10,19 @@ import { indexOfStoredId } from '../../kernel/stable-ids.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { settingsForEveryKnob } from '../../lab/definition/lab-spec.ts'
 import type { Goal, PredictionQuestion } from '../../lab/definition/tasks.ts'
-import type { KnobSettings } from '../../lab/language/knob-text.ts'
+import { controlsOf, type PageControls } from '../../player/controls.ts'
 import { showResult } from '../../player/playback.ts'
 import { type StageRun, withDirection } from '../../player/stage-run.ts'
+import type { Verdict } from '../../player/verdict.ts'
 import { editState } from '../edit-state.ts'
 import { savedIncidentShareText } from '../incident/incident-state.ts'
 import { toGradableQuestions } from '../quiz/gradable-question.ts'
 import { type AnsweredQuestion, type QuizState, startQuiz } from '../quiz/quiz-state.ts'
 import { isSameJsonIncludingKeyOrder } from '../same-json.ts'
 import type { StageMode } from '../stage/tab-cycle.ts'
-import type { Try, Verdict } from './attempt.ts'
+import type { Try } from './attempt.ts'
 import { createAnswerRun, createQuestionRun, createScriptedRun, rightOptionIndexOf } from './opening-run.ts'
-import { controlsOf, type PageControls, pageDirectionOf } from './page-controls.ts'
+import { pageDirectionOf } from './page-controls.ts'
 import { describeRelevantKnobs } from './prediction-setup.ts'
 import { createPuzzleRun, initialPuzzleTaskState, type PuzzleTaskState } from './puzzle-state.ts'
 
@@ -36,7 +37,6 @@ export type PageTaskState =
       readonly goals: readonly Goal[]
       readonly reached: readonly string[]
       readonly tipsShown: number
-      readonly tipText: string | null
     }
   | {
       readonly kind: 'predict'
@@ -81,7 +81,7 @@ export interface LessonState {
   readonly page: number
   readonly task: PageTaskState
   readonly run: StageRun
-  readonly openingSettings: KnobSettings
+  readonly openingRun: StageRun
   readonly controls: PageControls
   /** The row that the arrows change: an index into `controls.switches`, or their number for time. */
   readonly chosenRow: number
@@ -179,7 +179,6 @@ const initialTaskState = (
         goals,
         reached: goals.flatMap(({ id }) => (reachedBefore.has(id) ? [id] : [])),
         tipsShown: 0,
-        tipText: null,
       }
     }
     case 'predict': {
@@ -274,8 +273,8 @@ export const initialLessonStateAt = (
     page: index,
     task,
     run,
-    openingSettings: run.session.settings,
-    controls: controlsOf(target, run.session.lab, run.direction.goals),
+    openingRun: run,
+    controls: controlsOf(target.offeredKeys, run.session.lab, run.direction.goals),
     chosenRow: 0,
     tries: [],
     replacedRun: null,

@@ -5,13 +5,11 @@ import { isAwaitingReply } from '../../kernel/operation.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { PredictionQuestion } from '../../lab/definition/tasks.ts'
 import type { ScheduledCommand } from '../../lab/language/command.ts'
-import { parseCondition } from '../../lab/language/condition-text.ts'
 import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
-import { conditionHolds } from '../../lab/run/condition-holds.ts'
-import type { LabSession } from '../../lab/session/session.ts'
 import { findRightOptionIndex } from '../../lab/tasks/prediction.ts'
-import { type Direction, isMomentOf, PLAIN_DIRECTION } from '../../player/direction.ts'
+import { type Direction, PLAIN_DIRECTION } from '../../player/direction.ts'
 import { currentForecastOf, isAtFinalMoment, jumpToStop, playStageRun, showResult } from '../../player/playback.ts'
+import { seekToCondition } from '../../player/seek-to-condition.ts'
 import {
   createStageRun,
   type StageRun,
@@ -30,26 +28,6 @@ const createPredictionRun = (lab: Lab, { run }: PredictionQuestion, showsBackgro
     { settings: run.settings, seed: run.seed, commands: run.commands, untilUs: run.untilUs },
     showsBackgroundTraffic,
   )
-
-/** Without a limit, a condition that never holds could keep the search running for ever. */
-const MAX_SEEK_EVENTS = 200_000
-
-/** Finds the first moment at which the condition holds. Null if it does not come within the limits. */
-const seekToCondition = (
-  session: LabSession,
-  condition: string | null,
-  untilUs = Number.POSITIVE_INFINITY,
-): LabSession | null => {
-  if (condition === null) return null
-  const wanted = parseCondition(condition, session.lab.names)
-  const start = session.seek({ eventCount: 0 })
-  if (conditionHolds(wanted, start)) return start
-  const found = start.advanceTo(untilUs, {
-    events: MAX_SEEK_EVENTS,
-    isAt: (_, view) => isMomentOf(wanted, view),
-  })
-  return conditionHolds(wanted, found) ? found : null
-}
 
 /** A guess at whether the run is still writing its initial data, which the learner need not see. */
 const isWritingInitialData = ({ script, session }: StageRun): boolean =>
@@ -74,13 +52,6 @@ export const createScriptedRun = (page: Page, lab: Lab): StageRun => {
     run,
     seekToCondition(run.session, page.jumpToCondition) ?? run.session.advanceTo(lab.untilUs),
   )
-}
-
-/** Moves a restarted run to the page's `at:`, where the learner's moves begin. A run without moves is watched anew. */
-export const returnToOpening = (page: Page, restarted: StageRun): StageRun => {
-  if (page.startScript === null || page.task.kind === 'puzzle' || restarted.direction.moves === null) return restarted
-  const session = seekToCondition(restarted.session, page.jumpToCondition, restarted.session.lab.untilUs)
-  return session === null ? restarted : stageRunWithSession(restarted, session)
 }
 
 /** The commands of a prediction's run that the learner watches. Those before `setupEndUsOf` take effect unseen. */

@@ -8,7 +8,7 @@ import type { Theme } from '../theme.ts'
 import { wrapToWidth, wrapWidthOf } from '../wrap-text.ts'
 import { currentPageOf, type LessonState } from './lesson-state.ts'
 import { pageLines } from './page-lines.ts'
-import { pageMessageOf, promptOf } from './page-message.ts'
+import { pageMessageOf, promptOf, waitingLine } from './page-message.ts'
 import { pageStageOf } from './page-run.ts'
 import { planStage, type StagePlan } from './page-stage.ts'
 import { glossaryLines } from './page-terms.ts'
@@ -56,7 +56,9 @@ export const pageWordsOf = (state: LessonState, context: ScreenContext, rows: nu
   const width = wrapWidthOf(columns, theme)
   const words = pageLines(state, { ...base, proseColumns: columns }, theme)
   const message = task.kind === 'puzzle' && task.phase === 'explained' ? null : pageMessageOf(state, theme)
-  const below = message ?? promptOf(state)
+  const isAtWork = task.kind === 'goal' || (task.kind === 'puzzle' && task.phase === 'open')
+  const essential = message ?? (isAtWork ? waitingLine(state) : null)
+  const below = essential ?? promptOf(state)
   const withMessage = joinWithBlankRows([words, below === null ? [] : wrapToWidth(below, width)])
   const isHidden = !base.isSideBySide && focus === 'stage' && !theme.screenReader
   const fits = theme.screenReader || (withMessage.length <= rows && !isHidden)
@@ -67,7 +69,7 @@ export const pageWordsOf = (state: LessonState, context: ScreenContext, rows: nu
     ...(hidesRightOption
       ? [`The right answer: ${task.prediction.options[task.correctIndex]?.say.replace(/\.?$/, '.')}`]
       : []),
-    ...(fits || message === null ? [] : [plainText(message).replaceAll('\n', ' · ')]),
+    ...(fits || essential === null ? [] : [plainText(essential).replaceAll('\n', ' · ')]),
   ]
   const overflowRows = wrapToWidth(overflow.join(' '), size.columns - 2).length
   // A notice of two rows covers the pane's last row.

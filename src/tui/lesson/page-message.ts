@@ -2,16 +2,20 @@ import { inlinesOfBlock } from '../../course/lesson/prose.ts'
 import { labKeyBindingOf } from '../../lab/definition/key-press.ts'
 import { describeCommandOrKeyPress } from '../../lab/story/describe-command.ts'
 import { momentOf } from '../../player/forecast.ts'
-import { currentForecastOf, isAtFinalMoment } from '../../player/playback.ts'
+import { currentForecastOf, goesOnByItself } from '../../player/playback.ts'
 import { latestPageStop } from '../../player/stops.ts'
+import { describeWhatIsUnderWay } from '../../player/under-way.ts'
+import { standingOf } from '../../player/verdict.ts'
 import { type Line, line } from '../line.ts'
 import { inlinesToSpans, withNoBreakSpaces } from '../prose/prose-lines.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Theme } from '../theme.ts'
 import { conditionMark } from './checklist.ts'
 import { currentPageOf, type LessonState } from './lesson-state.ts'
+import { gameOf } from './page-game.ts'
 import { feedbackOnAnswer } from './prediction-lines.ts'
 import { predictionPagesOf, stopsOfPrediction } from './prediction-page.ts'
+import { tipOf } from './tips.ts'
 
 const textLine = (text: string): Line => line(withNoBreakSpaces(sanitizeLine(text)))
 
@@ -44,8 +48,21 @@ const stopSentence = (state: LessonState): Line | null => {
   return stop === undefined ? null : inlinesToSpans(stop.blocks.flatMap(inlinesOfBlock).flat())
 }
 
+export const waitingLine = (state: LessonState): Line | null => {
+  const { run } = state
+  if (run.playing || run.direction.moves === null || standingOf(gameOf(state), run) !== 'waiting') return null
+  const orMove = goesOnByItself(run) ? '.' : ', or make a move first.'
+  return [
+    ...textLine(describeWhatIsUnderWay(run)),
+    ...line(' Press '),
+    ...line('space', 'key'),
+    ...line(` to go on${orMove}`),
+  ]
+}
+
 /** What to press next, for a page that has no message and room to spare. */
-export const promptOf = ({ run, task, tries, controls }: LessonState): Line | null => {
+export const promptOf = (state: LessonState): Line | null => {
+  const { run, task, tries, controls } = state
   const withSpace = (text: string): Line => [...line(`${text} `), ...line('space', 'key'), ...line('.')]
   if (run.playing || (task.kind === 'puzzle' && task.phase === 'explained')) return null
   if (task.kind === 'puzzle' && task.puzzle.kind === 'hold')
@@ -55,13 +72,12 @@ export const promptOf = ({ run, task, tries, controls }: LessonState): Line | nu
     return withSpace('The picture shows the result. Turn a switch, or watch the run with')
   if (run.direction.moves === 'lined-up' && run.session.moves.length === 0 && run.story.length === 0)
     return withSpace('Here your moves wait until you press')
-  const isAtStop = run.direction.moves !== null && currentForecastOf(run)?.end && !isAtFinalMoment(run)
-  return isAtStop ? withSpace('Time stands still. Make a move, or press') : null
+  return waitingLine(state)
 }
 
-const tipOf = ({ task }: LessonState): Line | null => {
-  const tip = task.kind === 'puzzle' ? task.puzzle.tips[task.tipsShown - 1] : task.kind === 'goal' && task.tipText
-  return tip ? [...line('Tip: ', 'strong'), ...textLine(tip)] : null
+const tipLine = (state: LessonState): Line | null => {
+  const tip = tipOf(state)
+  return tip === null ? null : [...line('Tip: ', 'strong'), ...textLine(tip)]
 }
 
 /** What a page says about its run right now, below its task. It may have line breaks, and is not wrapped yet. */
@@ -71,9 +87,9 @@ export const pageMessageOf = (state: LessonState, theme: Theme): Line | null => 
   if (feedback !== null) return textLine(feedback)
   if (verdict?.text && verdict.kind !== 'open')
     return [...(verdict.kind === 'lost' ? conditionMark(false, theme) : []), ...textLine(verdict.text)]
-  const waiting = verdict?.text ? textLine(verdict.text) : null
-  const tip = tipOf(state)
+  const remark = verdict?.text ? textLine(verdict.text) : null
+  const tip = tipLine(state)
   const moves = linedUpMoves(state)
   if (tip !== null && moves !== null) return [...moves.slice(0, -3), ...tip]
-  return moves ?? tip ?? stopSentence(state) ?? waiting
+  return moves ?? tip ?? remark ?? stopSentence(state)
 }

@@ -4,33 +4,32 @@ import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
 import {
   commandsOfKeyPresses,
   countPuzzleMoves,
-  explainKnownMistake,
   type PuzzleMoves,
   puzzleTimeLimitUs,
   timedKeyPressesIn,
 } from '../../lab/tasks/puzzle.ts'
 import { replayUntilCondition } from '../../lab/tasks/replay-until-condition.ts'
-import { whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
-import { isOutOfReach } from '../../player/direction.ts'
+import { settingsOfSwitches } from '../../player/controls.ts'
+import { failedIndexesOf, verdictOnDays } from '../../player/days.ts'
+import { takesMoves } from '../../player/game.ts'
 import { makeMove, type RunAfterKeyPress } from '../../player/lab-keys.ts'
 import { isAtFinalMoment, jumpToStop, playStageRun, tickStageRun } from '../../player/playback.ts'
 import { createStageRun, pauseStageRun, stageRunWithSession, withDirection } from '../../player/stage-run.ts'
 import { editState } from '../edit-state.ts'
 import type { KeyAction } from '../keymap.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
-import { applyRunControlAction } from '../stage/run-controls.ts'
-import type { Verdict } from './attempt.ts'
+import { applyGameAction } from '../stage/run-controls.ts'
 import type { LessonState } from './lesson-state.ts'
+import { gameOf, verdictToShow } from './page-game.ts'
 import { createPuzzleRun, isTesting, NEW_ATTEMPT_FIELDS, type PuzzleTaskState, withNextResult } from './puzzle-state.ts'
+import { nextTipNumberOf } from './tips.ts'
 import { withTry } from './tries.ts'
-import { goBackToGoal, verdictOnMissedGoal } from './verdict.ts'
 
 export type PuzzleLessonState = LessonState & { readonly task: PuzzleTaskState }
 type PuzzleTransition = ScreenTransition<PuzzleLessonState>
 
-/** The settings of the page's switches. The session's other settings may come from one of the puzzle's scenarios. */
 const learnerSettingsOf = ({ controls, run }: PuzzleLessonState): KnobSettings =>
-  Object.fromEntries(controls.switches.map(({ name, initial }) => [name, run.session.initialSettings[name] ?? initial]))
+  settingsOfSwitches(controls.switches, run.session.initialSettings)
 
 export const currentPuzzleMoves = (state: PuzzleLessonState): PuzzleMoves => ({
   settings: learnerSettingsOf(state),
@@ -77,13 +76,7 @@ const judgeBreakPuzzle = (state: PuzzleLessonState): PuzzleTransition => {
   const { task, run } = state
   if (isGoalReached(task.puzzle, run.session)) return solve({ ...state, run: pauseStageRun(run) })
   if (run.playing || task.phase !== 'open') return { state }
-  const isOver = isOutOfReach(run.direction, run.session) || (isAtFinalMoment(run) && run.linedUp === 0)
-  if (!isOver) return { state: { ...state, verdict: null } }
-  const mistake = isAtFinalMoment(run) ? explainKnownMistake(task.lab, task.puzzle, currentPuzzleMoves(state)) : null
-  const timeIsUp: Verdict = { kind: 'lost', text: `${mistake ?? 'Time is up.'} Press u to go back.` }
-  return {
-    state: { ...state, verdict: run.session.ended ? timeIsUp : verdictOnMissedGoal(state, task.puzzle, mistake) },
-  }
+  return { state: { ...state, verdict: verdictToShow(gameOf(state), run) } }
 }
 
 /** Gives the result of all days, once the learner has seen the end of one. */
@@ -91,7 +84,7 @@ const judgeHoldPuzzle = (before: PuzzleLessonState): PuzzleTransition => {
   const { task, run, controls } = before
   const { puzzle, scenarioResults, scenarioIndex } = task
   if (scenarioResults.length < puzzle.scenarios.length || !isAtFinalMoment(run)) return { state: before }
-  const failedIndex = scenarioResults.indexOf(false)
+  const [failedIndex = -1] = failedIndexesOf(scenarioResults)
   const isReached = failedIndex < 0
   const cells = [{ holds: isReached, text: isReached ? 'every day' : `day ${failedIndex + 1}` }]
   const result = { settings: learnerSettingsOf(before), isReached, cells, session: null }
@@ -100,13 +93,7 @@ const judgeHoldPuzzle = (before: PuzzleLessonState): PuzzleTransition => {
     draft.task.isJudged = true
   })
   if (isReached) return solve(state)
-  const mistake =
-    scenarioIndex === failedIndex ? explainKnownMistake(task.lab, puzzle, currentPuzzleMoves(state)) : null
-  const why = mistake ?? whyGoalIsUnreachable(puzzle.scenarios[scenarioIndex]?.goal ?? puzzle, run.session)
-  const text = scenarioResults[scenarioIndex]
-    ? `This day goes well, but day ${failedIndex + 1} does not.`
-    : `Day ${scenarioIndex + 1} fails. ${why ?? 'Try another setting.'}`
-  return { state: { ...state, verdict: { kind: 'lost', text } } }
+  return { state: { ...state, verdict: verdictOnDays(task.lab, result.settings, scenarioResults, scenarioIndex) } }
 }
 
 const onPuzzleRunChanged = (state: PuzzleLessonState, { run, notice }: RunAfterKeyPress): PuzzleTransition => {
@@ -124,7 +111,7 @@ const playDay = (state: PuzzleLessonState, requestedIndex: number | null): Puzzl
     return editState({ ...state, run: playStageRun(run) }, draft => {
       draft.task.testing = { requestedIndex }
     })
-  const failedIndex = scenarioResults.indexOf(false)
+  const [failedIndex = -1] = failedIndexesOf(scenarioResults)
   const hardestIndex = puzzle.explanation?.scenarioIndex ?? scenarioResults.length - 1
   const next = {
     ...task,
@@ -143,7 +130,7 @@ export const restartAttempt = (state: PuzzleLessonState, changes: KnobSettings =
 
 const showSolution = (before: PuzzleLessonState): PuzzleLessonState => {
   const { lab, puzzle } = before.task
-  const restarted = restartAttempt(before, { ...before.openingSettings, ...puzzle.solution.settings })
+  const restarted = restartAttempt(before, { ...before.openingRun.session.settings, ...puzzle.solution.settings })
   const state = editState(restarted, ({ task }) => {
     task.isShowingSolution = true
     task.hasSeenSolution = true
@@ -162,9 +149,9 @@ const showSolution = (before: PuzzleLessonState): PuzzleLessonState => {
 
 const showNextTip = (state: PuzzleLessonState): PuzzleTransition => {
   const { task, lesson } = state
-  const level = task.tipsShown + 1
+  const level = nextTipNumberOf(state)
   const tipped = editState(state, draft => {
-    draft.verdict = null
+    draft.verdict = state.verdict?.kind === 'lost' ? { kind: 'lost', text: '' } : null
     draft.task.tipsShown = level
     draft.task.phase = 'open'
   })
@@ -194,15 +181,14 @@ export const jumpToPuzzleStop = (testing: PuzzleLessonState): PuzzleTransition =
 
 export const onPuzzleKeyAction = (testing: PuzzleLessonState, action: KeyAction): PuzzleTransition => {
   const state = finishTesting(testing)
-  const { task, run, verdict } = state
+  const { task, run } = state
   if (action === 'tip') return showNextTip(state)
   if (action === 'restart') return { state: restartAttempt(state) }
   const movesForward = action === 'toggle-playback' || action === 'right'
   if (task.puzzle.kind === 'hold' && movesForward && task.scenarioResults.length === 0)
     return { state: playDay(state, null) }
-  if (action !== 'undo') return onPuzzleRunChanged(state, applyRunControlAction(run, action))
-  const isLost = verdict?.kind === 'lost' && task.puzzle.kind === 'break'
-  const undone = isLost ? goBackToGoal(state, task.puzzle) : applyRunControlAction(run, action)
+  if (action !== 'undo') return onPuzzleRunChanged(state, applyGameAction(gameOf(state), run, action))
+  const undone = applyGameAction(gameOf(state), run, action)
   if (undone.run === run) return { ...undone, state }
   const reopened = editState({ ...state, run: undone.run }, draft => {
     draft.verdict = null
@@ -219,9 +205,8 @@ export const onMoveInPuzzle = (before: PuzzleLessonState, letter: string): Puzzl
   const arrived = before.run.playing ? jumpToPuzzleStop(before) : { state: before }
   const isOver = arrived.state.task.isShowingSolution || arrived.state.task.phase !== 'open'
   const state = isOver ? restartAttempt(arrived.state) : arrived.state
-  const moved =
-    (state.verdict?.kind === 'lost' && isOutOfReach(state.run.direction, state.run.session)) || state.run.session.ended
-      ? { state }
-      : onPuzzleRunChanged({ ...state, verdict: null }, makeMove(state.run, letter))
+  // A move that is refused brings back the verdict, which a tip may have replaced.
+  const result = takesMoves(gameOf(state), state.run) ? makeMove(state.run, letter) : { run: state.run }
+  const moved = onPuzzleRunChanged(state, result)
   return { ...moved, events: [...(arrived.events ?? []), ...(moved.events ?? [])] }
 }

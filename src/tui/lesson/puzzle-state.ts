@@ -1,9 +1,10 @@
+import { runToCompletion } from '../../check/interruptible-computation.ts'
 import type { LessonProgress } from '../../course/learner/progress.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { Puzzle } from '../../lab/definition/tasks.ts'
 import type { KnobSettings } from '../../lab/language/knob-text.ts'
 import { puzzleTimeLimitUs, runDefinitionForScenario } from '../../lab/tasks/puzzle.ts'
-import { attemptGoal } from '../../lab/tasks/unreachable-goal.ts'
+import { type DayResult, tryDay } from '../../player/days.ts'
 import { createStageRun, type StageRun, withDirection } from '../../player/stage-run.ts'
 
 /**
@@ -27,8 +28,8 @@ export interface PuzzleTaskState {
   readonly testing: { readonly requestedIndex: number | null } | null
   /** Whether `scenarioResults` are on the screen, which they are once a scenario has been played to its end. */
   readonly isJudged: boolean
-  /** Whether each scenario passes with the current knob settings. Empty until the scenarios have been simulated. */
-  readonly scenarioResults: readonly boolean[]
+  /** How each scenario goes with the current knob settings. Empty until the scenarios have been simulated. */
+  readonly scenarioResults: readonly DayResult[]
   /** The scenario on the stage. Always 0 in a `break` puzzle, which has no scenarios. */
   readonly scenarioIndex: number
 }
@@ -75,6 +76,5 @@ export const withNextResult = (task: PuzzleTaskState, settings: KnobSettings): P
   const { lab, puzzle, scenarioResults } = task
   const scenario = puzzle.scenarios[scenarioResults.length]
   if (scenario === undefined) return task
-  const { isReached } = attemptGoal(lab, scenario.goal, runDefinitionForScenario(scenario, settings))
-  return { ...task, scenarioResults: [...scenarioResults, isReached] }
+  return { ...task, scenarioResults: [...scenarioResults, runToCompletion(tryDay(lab, scenario, settings))] }
 }

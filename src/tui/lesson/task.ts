@@ -24,7 +24,7 @@ const goalLines = (goal: Goal, isReached: boolean, state: LessonState, room: Tas
   const { columns } = room
   const run = shownRunOf(state)
   const parts = goalPartStates(goal, run.session)
-  const isOver = run.direction.moves === null && isAtFinalMoment(run)
+  const isOver = run.direction.moves === null ? isAtFinalMoment(run) : run.session.ended
   const hasFailedSince = isOver && parts.some(({ holds }) => !holds)
   const mark =
     isReached && !hasFailedSince
@@ -82,17 +82,22 @@ const conditionLines = (
     scenarioResults.length > 0 && scenarioNumbers.includes(scenarioIndex + 1)
       ? goalPartStates({ ...puzzle, parts: [part] }, session)
       : []
-  const isJudged = isAtFinalMoment(run) && (session.ended || isPermanentlyFalse(part.when, session))
-  const holdsInAllItsScenarios = task.isJudged && scenarioNumbers.every(number => scenarioResults[number - 1])
-  // A scenario stops as soon as one condition fails, which leaves the others undecided.
-  const isLeftUndecided = isAtFinalMoment(run) && !isJudged && !holdsInAllItsScenarios
-  const heldSoFar = isLeftUndecided && conditionState?.holds
-  const mark = heldSoFar
-    ? line(`${theme.glyph.half} `, 'ok')
-    : conditionMark(holdsInAllItsScenarios || (isJudged ? conditionState?.holds : undefined), theme)
   const days = scenarioNumbers.length < puzzle.scenarios.length ? ` (day ${scenarioNumbers.join(', ')})` : ''
-  const progressText = conditionState?.progressText ?? null
-  return stepLines(mark, { ...part, description: part.description + days, progressText }, room)
+  const linesWith = (mark: Line, progressText = conditionState?.progressText ?? null): readonly Line[] =>
+    stepLines(mark, { ...part, description: part.description + days, progressText }, room)
+  if (!task.isJudged) return linesWith(conditionMark(undefined, theme))
+  const failedDays = scenarioNumbers.filter(number => scenarioResults[number - 1]?.failed.has(part))
+  if (failedDays.length > 0) {
+    // The number beside a cross has to be the one that failed, which another day or a later moment may have.
+    const isShown = failedDays.includes(scenarioIndex + 1)
+    if (isShown && !conditionState?.holds) return linesWith(conditionMark(false, theme))
+    const number = scenarioResults[failedDays[0]! - 1]!.failed.get(part)
+    const elsewhere = number && scenarioNumbers.length > 1 ? `${number} on day ${failedDays[0]}` : (number ?? null)
+    return linesWith(conditionMark(false, theme), isShown ? null : elsewhere)
+  }
+  // A day stops as soon as one step fails, which leaves the others undecided.
+  const isMet = scenarioNumbers.every(number => scenarioResults[number - 1]?.isComplete)
+  return linesWith(conditionMark(isMet || undefined, theme))
 }
 
 /** The screen calls a test scenario a "day". */
@@ -106,7 +111,10 @@ const holdPuzzleLines = (task: PuzzleTaskState, run: StageRun, room: TaskRoom, t
     line('one test run for each day:', 'dim'),
     ...puzzle.scenarios.flatMap(({ description }, index) =>
       wrapAfterPrefix(
-        [...line(`${index + 1} `, 'key'), ...conditionMark(task.isJudged ? scenarioResults[index] : undefined, theme)],
+        [
+          ...line(`${index + 1} `, 'key'),
+          ...conditionMark(task.isJudged ? scenarioResults[index]?.isPassed : undefined, theme),
+        ],
         line(description, scenarioResults.length > 0 && index === scenarioIndex ? 'strong' : 'plain'),
         columns,
       ),

@@ -1,14 +1,13 @@
 import { settingsForEveryKnob } from '../../lab/definition/lab-spec.ts'
 import type { Goal } from '../../lab/definition/tasks.ts'
-import type { ScheduledCommand } from '../../lab/language/command.ts'
-import type { RunView } from '../../lab/run/run-view.ts'
+import type { KnobSettings } from '../../lab/language/knob-text.ts'
 import type { LabSession } from '../../lab/session/session.ts'
-import { adviceForGoal, type GoalAdvice } from '../../lab/tasks/advice.ts'
-import { attemptGoal, whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
-import { jumpToStop, playStageRun } from '../../player/playback.ts'
-import type { StageRun } from '../../player/stage-run.ts'
+import { pressesBetween } from '../../player/controls.ts'
+import { NEXT_EVENT, WAIT } from '../../player/game.ts'
+import type { SharedWork } from '../../player/sliced.ts'
+import { RESTART, UNDO, wayOnOf } from '../../player/ways.ts'
 import type { LessonState } from './lesson-state.ts'
-import type { PageControls } from './page-controls.ts'
+import { gameOf } from './page-game.ts'
 
 /**
  * Whether a text mentions a keyboard key, as in `Press p.` The letter s in "n1's" or "2 s" is not a mention. To tell
@@ -31,72 +30,59 @@ const hasUsedKeyFromTip = (tip: string, goal: Goal, { lab, settings, moves }: La
 
 const REPEAT_PHRASES = ['', '', ' twice', ' three times', ' four times']
 
-const formatAdvice = (advice: GoalAdvice, hasSwitches: boolean): string => {
-  switch (advice.do) {
-    case 'set-knob':
-      return `Press ${advice.key}${REPEAT_PHRASES[advice.times] ?? ` ${advice.times} times`}.`
-    case 'press': {
-      const { key, when } = advice
-      if (when === 'now') return `Press ${key}.`
-      const howFar = when === 'later' ? 'a few times' : `until you read "${when.afterLine}"`
-      return `${hasSwitches ? 'On the time row, press' : 'Press'} → ${howFar}. Then press ${key}.`
-    }
-    case 'wait':
-      return 'Press space, and watch.'
-    case 'restart':
-      return 'It is easier from the beginning. Press ! to start again.'
-  }
+/** The first step of a way, such as "Press p twice." */
+export const describeNextStep = (keys: readonly string[], { controls, run }: LessonState): string => {
+  const [key] = keys
+  const count = [...keys, null].findIndex(other => other !== key)
+  const times = REPEAT_PHRASES[count] ?? ` ${count} times`
+  if (key === WAIT) return keys.length === count ? 'Press space, and watch.' : 'Press space to let time pass.'
+  if (key === UNDO) return `Press u${times} to go back to a point from which you can win.`
+  if (key === RESTART) return 'It is easier from the beginning. Press ! to start again.'
+  if (key === NEXT_EVENT) return `${controls.switches.length > 0 ? 'On the time row, press' : 'Press'} →${times}.`
+  const knob = controls.switches.find(candidate => candidate.key === key)
+  if (knob === undefined) return `Press ${key}.`
+  const index = knob.values.findIndex(({ name }) => name === run.session.initialSettings[knob.name])
+  return `Press ${key} until it says "${knob.values[(index + count) % knob.values.length]!.label}".`
 }
 
-const serialiseCommands = (commands: readonly ScheduledCommand[]): string =>
-  JSON.stringify(commands.map(scheduled => scheduled.do))
+const tipsShownOf = ({ task }: LessonState): number => ('tipsShown' in task ? task.tipsShown : 0)
 
-/**
- * Matches by knob settings and commands, but not by timing. Null if no known mistake matches, or if several do, because
- * it is then unclear which explanation applies.
- */
-export const explainWrongAttempt = (goal: Goal, session: LabSession): string | null => {
-  const { lab, initialSettings: settings, commands } = session
-  const [knownMistake, ...others] = goal.wrongAttempts.filter(attempt => {
-    const attemptSettings = settingsForEveryKnob(lab, attempt.settings)
+/** The author's last tip is written for the page's opening, and an earlier one is outdated once it has been followed. */
+const isOutdated = (state: LessonState, goal: Goal): boolean => {
+  const { session } = state.run
+  const opening = state.openingRun.session
+  const { switches, moves } = state.controls
+  const isSetTo = (settings: KnobSettings): boolean =>
+    pressesBetween(switches, session.initialSettings, settings).length === 0
+  const hasSwitched = !isSetTo(opening.initialSettings)
+  const tipNumber = tipsShownOf(state)
+  if (tipNumber < goal.tips.length)
     return (
-      serialiseCommands(attempt.commands) === serialiseCommands(commands) &&
-      lab.knobs.every(({ name }) => attemptSettings[name] === settings[name])
+      hasUsedKeyFromTip(goal.tips[tipNumber - 1]!, goal, session) || (hasSwitched && isSetTo(goal.solution.settings))
     )
-  })
-  if (knownMistake === undefined || others.length > 0) return null
-  // With several commands, timing matters: the same commands as in `knownMistake` may leave the goal within reach.
-  const rulesOutGoal = (run: RunView): boolean => whyGoalIsUnreachable(goal, run) !== null
-  const hasAvoidedDeadEnd =
-    commands.length > 1 && !rulesOutGoal(session) && rulesOutGoal(attemptGoal(lab, goal, knownMistake).run)
-  return hasAvoidedDeadEnd ? null : knownMistake.because
+  return hasSwitched || session.canUndo || (moves.length > 0 && session.nowUs !== opening.nowUs)
 }
 
-/** The goal's n-th tip, counting from 1. Somebody who has already done what it says is told the next step instead. */
-export const goalTipText = (goal: Goal, tipNumber: number, state: LessonState): string => {
-  const { run, controls, openingSettings } = state
-  const { session } = run
-  const tip = goal.tips[tipNumber - 1] ?? ''
-  const wanted = settingsForEveryKnob(session.lab, goal.solution.settings)
-  const knobsToChange = controls.switches.filter(({ name }) => openingSettings[name] !== wanted[name])
-  const hasCorrectedKnobs =
-    knobsToChange.length > 0 && knobsToChange.every(({ name }) => session.settings[name] === wanted[name])
-  // Early tips can be vague ("Try another setting"), so they also count as followed once the knobs are right.
-  const isEarlyTip = tipNumber < goal.tips.length
-  const hasFollowedTip = hasUsedKeyFromTip(tip, goal, session) || (isEarlyTip && hasCorrectedKnobs)
-  return hasFollowedTip ? (describeGoalAdvice(goal, run, controls) ?? tip) : tip
+/** The search for the step that replaces the author's tip. Null if no tip needs one. */
+export const searchForTip = (state: LessonState): SharedWork<readonly string[] | null> | null => {
+  if (tipsShownOf(state) === 0 || state.run.playing) return null
+  const game = gameOf(state)
+  return game.goal && isOutdated(state, game.goal) ? wayOnOf(game, state.run) : null
 }
 
-/**
- * What to do next, such as "Press p twice.", worked out from the goal's solution and the run so far. Null if unknown.
- */
-export const describeGoalAdvice = (goal: Goal, run: StageRun, { switches, moves }: PageControls): string | null => {
-  const keys = [...switches.flatMap(({ key }) => key ?? []), ...moves]
-  const advice = adviceForGoal(goal, run.session, keys)
-  if (advice?.do !== 'press' || advice.when === 'now') return advice && formatAdvice(advice, switches.length > 0)
-  // The moment for the move may lie between two stops, where only the arrows lead.
-  const { session } = jumpToStop(playStageRun(run))
-  const there = session.nowUs > run.session.nowUs ? adviceForGoal(goal, session, keys) : null
-  const isInTime = there?.do === 'press' && there.key === advice.key
-  return isInTime ? 'Press space to let time pass.' : formatAdvice(advice, switches.length > 0)
+export const tipOf = (state: LessonState): string | null => {
+  const { goal } = gameOf(state)
+  const tip = goal?.tips[tipsShownOf(state) - 1]
+  if (goal === undefined || tip === undefined || !isOutdated(state, goal)) return tip ?? null
+  const search = searchForTip(state)
+  if (search === null) return null
+  if (search.result === undefined) return 'Looking for a way from here.'
+  return search.result?.length ? describeNextStep(search.result, state) : `From the start of the page: ${tip}`
+}
+
+/** After the last tip comes the solution, but not while a verdict hides that tip. */
+export const nextTipNumberOf = (state: LessonState): number => {
+  const shown = tipsShownOf(state)
+  const isHidden = state.verdict?.kind === 'lost' && state.verdict.text !== ''
+  return isHidden && shown > 0 && shown === gameOf(state).goal?.tips.length ? shown : shown + 1
 }

@@ -1,25 +1,21 @@
-import { onSpace, type RunAfterKeyPress, redo, undo } from '../../player/lab-keys.ts'
+import { runToCompletion } from '../../check/interruptible-computation.ts'
+import { type Game, restartGame } from '../../player/game.ts'
+import { onSpace, type RunAfterKeyPress, redo, replaysOnSpace, stepThroughTime, undo } from '../../player/lab-keys.ts'
 import { playStageRun } from '../../player/playback.ts'
-import {
-  pauseStageRun,
-  restartStageRun,
-  type StageRun,
-  stepStoryLine,
-  stepToVisibleEvent,
-} from '../../player/stage-run.ts'
+import { pauseStageRun, restartStageRun, type StageRun, stepStoryLine } from '../../player/stage-run.ts'
+import { goBack } from '../../player/ways.ts'
 import type { KeyAction } from '../keymap.ts'
 
 export const applyRunControlAction = (run: StageRun, action: KeyAction): RunAfterKeyPress => {
-  const stepping = { ...run, showsResult: false, linedUp: 0 }
   switch (action) {
     case 'toggle-playback':
       return { run: onSpace(run) }
     case 'left':
     case 'right':
-      return { run: stepToVisibleEvent(stepping, action === 'left' ? -1 : 1) }
+      return { run: stepThroughTime(run, action === 'left' ? -1 : 1) }
     case 'up':
     case 'down':
-      return { run: stepStoryLine(stepping, action === 'up' ? -1 : 1) }
+      return { run: stepStoryLine({ ...run, showsResult: false, linedUp: 0 }, action === 'up' ? -1 : 1) }
     case 'undo':
       return undo(run)
     case 'redo':
@@ -36,4 +32,14 @@ export const applyRunControlAction = (run: StageRun, action: KeyAction): RunAfte
     default:
       return { run }
   }
+}
+
+/** Like `applyRunControlAction`, on a page that has rules. */
+export const applyGameAction = (game: Game, run: StageRun, action: KeyAction): RunAfterKeyPress => {
+  if (action === 'undo') return runToCompletion(goBack(game, run))
+  if (action === 'restart')
+    return { run: restartGame(game, run), notice: 'The run starts again with the same switches.' }
+  const result = applyRunControlAction(run, action)
+  const isReplay = action === 'toggle-playback' && run.direction.moves !== null && replaysOnSpace(run)
+  return isReplay ? { ...result, notice: 'The run plays again from its start.' } : result
 }

@@ -1,7 +1,7 @@
 import { goalPartStates } from '../../lab/tasks/goal-parts.ts'
 import { conditionMark } from '../lesson/checklist.ts'
-import { currentGoalOf, firstOpenGoal } from '../lesson/goal-keys.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
+import { currentGoalOf, firstOpenGoal } from '../lesson/page-game.ts'
 import { pageMessageOf } from '../lesson/page-message.ts'
 import { shownRunOf } from '../lesson/page-run.ts'
 import { blankLine, type Line, line } from '../line.ts'

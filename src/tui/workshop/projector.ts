@@ -1,40 +1,20 @@
 import type { Progress } from '../../course/learner/progress.ts'
 import type { OptionFeedback } from '../../course/quiz/grade.ts'
-import { memoizeLast } from '../../kernel/memoize-last.ts'
-import type { Goal } from '../../lab/definition/tasks.ts'
-import { isAtFinalMoment } from '../../player/playback.ts'
-import type { StageRun } from '../../player/stage-run.ts'
+import type { SharedWork } from '../../player/sliced.ts'
+import { wayOnOf } from '../../player/ways.ts'
 import type { PressedKey } from '../keymap.ts'
-import { firstOpenGoal } from '../lesson/goal-keys.ts'
 import { type LessonScreenTransition, onEnterKeyInLesson } from '../lesson/lesson-keys.ts'
 import type { LessonState, PageTaskState } from '../lesson/lesson-state.ts'
-import type { PageControls } from '../lesson/page-controls.ts'
-import { describeGoalAdvice } from '../lesson/tips.ts'
+import { firstOpenGoal, gameOf } from '../lesson/page-game.ts'
+import { describeNextStep } from '../lesson/tips.ts'
 import { isAnswerInputEmpty } from '../quiz/answer-input.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Pane } from '../screen/layout.ts'
-import { describeSwitchesToSet, type Step, stepsToGoal } from './steps-to-goal.ts'
 import type { WorkshopFooter } from './workshop.ts'
 
-/** Searching takes too long to repeat after every key, so the way to a goal is kept. */
-const waysToGoals = new WeakMap<Goal, readonly Step[]>()
-
-/** The first space may find that nothing happens, and only the second lets time pass. */
-const placeOf = (run: StageRun): string => `${run.session.runCode()} ${run.linedUp} ${isAtFinalMoment(run)}`
-
-const nextKeyToGoal = (run: StageRun, controls: PageControls, goal: Goal): string | undefined => {
-  const place = placeOf(run)
-  const keyOnWay = (): string | undefined => waysToGoals.get(goal)?.find(step => placeOf(step.run) === place)?.key
-  if (keyOnWay() === undefined && !(waysToGoals.has(goal) && run.session.canUndo))
-    waysToGoals.set(goal, stepsToGoal(run, controls, goal) ?? [])
-  return keyOnWay()
-}
-
-const adviceOf = memoizeLast((run: StageRun, controls: PageControls, goal: Goal): string => {
-  const step = describeSwitchesToSet(run, controls, goal)[0] ?? nextKeyToGoal(run, controls, goal)
-  if (step !== undefined) return step === 'space' ? 'Press space to run, and watch.' : `Press ${step}.`
-  return describeGoalAdvice(goal, run, controls) ?? 'Press t for a tip.'
-})
+/** The search for the leader's next key. Null if the projector does not name one. */
+export const searchForInstructor = (state: LessonState, focus: Pane): SharedWork<readonly string[] | null> | null =>
+  focus === 'stage' && !state.run.playing && firstOpenGoal(state) ? wayOnOf(gameOf(state), state.run) : null
 
 const showsUntouchedQuestion = ({ task }: LessonState): boolean =>
   task.kind === 'questions' && task.quiz !== null && isAnswerInputEmpty(task.quiz.input)
@@ -52,9 +32,10 @@ export const instructorNotice = (state: LessonState, focus: Pane): string | null
   if (goal === undefined) return task.kind === 'goal' ? 'The goal is reached. Next: enter turns the page.' : null
   // This text is for the participants, who read the projector and press `#` on their own computers.
   if (focus === 'prose') return 'Try it yourself. Press # when done, twice for help.'
-  // The advice takes several simulations, which is too slow for every frame of playback.
   if (run.playing) return run.showsResult ? null : 'Enter jumps to the next stop.'
-  return `Next: ${adviceOf(run, state.controls, goal)}`
+  const keys = searchForInstructor(state, focus)?.result
+  if (keys === undefined) return null
+  return `Next: ${keys?.length ? describeNextStep(keys, state) : 'Press t for a tip.'}`
 }
 
 const gradedOptions = (task: PageTaskState): readonly OptionFeedback[] => {

@@ -17,6 +17,7 @@ import {
   currentScreen,
   isScreenComputing,
   isScreenPlaying,
+  pendingSearchOf,
 } from '../../../src/tui/app/model.ts'
 import { effectToOpenRoutePage } from '../../../src/tui/app/route-transitions.ts'
 import { updateApp } from '../../../src/tui/app/update.ts'
@@ -85,6 +86,7 @@ export class Trial {
   play(until: () => boolean = () => false): this {
     for (let ticks = 0; ticks < 3000 && isScreenPlaying(this.model) && !until(); ticks++)
       this.send({ type: 'tick', elapsedMs: 66 })
+    while (pendingSearchOf(this.model)) this.send({ type: 'tick', elapsedMs: 0 })
     return this
   }
 

@@ -1,21 +1,26 @@
-import { foldProgress } from '../../../course/learner/progress.ts'
+import { runToCompletion } from '../../../check/interruptible-computation.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import type { Page } from '../../../course/lesson/page.ts'
 import type { Lab } from '../../../lab/definition/lab.ts'
 import type { Goal } from '../../../lab/definition/tasks.ts'
-import { inheritedRunWithGoalsSolved } from '../../../tui/lesson/expected-run.ts'
-import { initialLessonStateAt } from '../../../tui/lesson/lesson-state.ts'
-import { describeSwitchesToSet, stepsToGoal } from '../../../tui/workshop/steps-to-goal.ts'
+import { NEXT_EVENT } from '../../../player/game.ts'
+import { keysOf } from '../../../player/search.ts'
+import { solutionOf } from '../../../player/ways.ts'
+import { expectedStateAt } from '../../../tui/lesson/expected-run.ts'
+import { gameOf } from '../../../tui/lesson/page-game.ts'
 
 /** For example, "Press p, then w, then space." Null if a move has to be made between two stops. */
 export const describeKeysToGoal = (lesson: Lesson, lab: Lab, page: Page, goal: Goal): string | null => {
-  const index = lesson.pages.indexOf(page)
-  const inherited = inheritedRunWithGoalsSolved(lesson, lab, index)
-  const { run, controls, task } = initialLessonStateAt(lesson, lab, index, foldProgress([]), inherited)
-  const isHoldPuzzle = task.kind === 'puzzle' && task.puzzle.kind === 'hold'
-  const keys = isHoldPuzzle ? ['space'] : stepsToGoal(run, controls, goal)?.map(({ key }) => key)
-  const steps = keys && [...describeSwitchesToSet(run, controls, goal), ...keys]
-  if (!steps?.length) return null
+  const state = expectedStateAt(lesson, lab, lesson.pages.indexOf(page))
+  const { run, controls } = state
+  const path = runToCompletion(solutionOf(gameOf(state, goal)).wait())
+  if (!path?.steps.length || keysOf(path).includes(NEXT_EVENT)) return null
+  const steps = keysOf(path).flatMap((key, index, keys) => {
+    const knob = controls.switches.find(candidate => candidate.key === key)
+    const wanted = knob?.values.find(({ name }) => name === path.run.session.initialSettings[knob.name])
+    if (wanted === undefined) return key
+    return keys[index - 1] === key ? [] : `${key} until it says "${wanted.label}"`
+  })
   // A move waits for the next stop by itself, but space during a run only jumps there.
   const startsRun = (step: string): boolean =>
     step === 'space' || (run.direction.moves === 'at-once' && controls.moves.includes(step))

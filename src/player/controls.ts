@@ -1,0 +1,43 @@
+import type { Knob, Lab } from '../lab/definition/lab.ts'
+import { valueCombinations } from '../lab/definition/resolve-tasks.ts'
+import { restartsRunWhenPressed } from '../lab/definition/restarts-run.ts'
+import type { Goal } from '../lab/definition/tasks.ts'
+import type { KnobSettings } from '../lab/language/knob-text.ts'
+
+export interface PageControls {
+  /** Settings of the whole run. */
+  readonly switches: readonly Knob[]
+  /** The letters that act at a moment of the run, such as a crash or an operator's switch. */
+  readonly moves: readonly string[]
+}
+
+const isTurnedBySolution = ({ name, key }: Knob, { solution }: Goal): boolean =>
+  solution.commands.some(
+    ({ do: command }) =>
+      (command.verb === 'key' && command.key === key) || (command.verb === 'set' && command.knob === name),
+  )
+
+/** A knob that could also change during a run is a switch if the page's goals are solved by setting it beforehand. */
+export const controlsOf = (offeredKeys: readonly string[], lab: Lab, goals: readonly Goal[]): PageControls => {
+  const switches = offeredKeys
+    .flatMap(letter => lab.knobs.find(({ key }) => key === letter) ?? [])
+    .filter(
+      knob => restartsRunWhenPressed(knob) || (goals.length > 0 && !goals.some(goal => isTurnedBySolution(knob, goal))),
+    )
+  return { switches, moves: offeredKeys.filter(letter => switches.every(({ key }) => key !== letter)) }
+}
+
+/** The letters to press, in order, to turn the switches from one setting to another. */
+export const pressesBetween = (switches: readonly Knob[], from: KnobSettings, to: KnobSettings): readonly string[] =>
+  switches.flatMap(({ name, key, values, initial }) => {
+    const indexIn = (settings: KnobSettings): number =>
+      values.findIndex(value => value.name === (settings[name] ?? initial))
+    return Array<string>((indexIn(to) - indexIn(from) + values.length) % values.length).fill(key!)
+  })
+
+export const everySettingOf = (switches: readonly Knob[]): readonly KnobSettings[] =>
+  valueCombinations(Object.fromEntries(switches.map(({ name, values }) => [name, values.map(value => value.name)])))
+
+/** Leaves out the settings that are not the learner's, such as those of a puzzle's day. */
+export const settingsOfSwitches = (switches: readonly Knob[], settings: KnobSettings): KnobSettings =>
+  Object.fromEntries(switches.map(({ name, initial }) => [name, settings[name] ?? initial]))

@@ -1,0 +1,65 @@
+import type { Lab } from '../lab/definition/lab.ts'
+import type { GoalPart, Puzzle, PuzzleScenario } from '../lab/definition/tasks.ts'
+import type { KnobSettings } from '../lab/language/knob-text.ts'
+import { goalPartStates } from '../lab/tasks/goal-parts.ts'
+import { runDefinitionForScenario } from '../lab/tasks/puzzle.ts'
+import { attemptGoalInSlices } from '../lab/tasks/unreachable-goal.ts'
+import { describeMiss, failedPartsOf, type Reason, reasonsForLoss, reasonsForWrongSetting } from './reasons.ts'
+import type { Sliced } from './sliced.ts'
+import type { Verdict } from './verdict.ts'
+
+/** How a setting fares in one scenario of a `hold` puzzle. */
+export interface DayResult {
+  readonly isPassed: boolean
+  /** Whether the day ran to its end, so that the steps that have not failed are met. */
+  readonly isComplete: boolean
+  /** The steps that the day has failed, each with its number at that moment. */
+  readonly failed: ReadonlyMap<GoalPart, string | null>
+  readonly reasons: readonly Reason[]
+  /** Empty if the day is passed. */
+  readonly cause: string
+}
+
+export function* tryDay(lab: Lab, scenario: PuzzleScenario, settings: KnobSettings): Sliced<DayResult> {
+  const { goal, name } = scenario
+  const inputs = runDefinitionForScenario(scenario, settings)
+  const { isReached, run } = yield* attemptGoalInSlices(lab, goal, inputs)
+  if (isReached) return { isPassed: true, isComplete: true, failed: new Map(), reasons: [], cause: '' }
+  const reasons = reasonsForLoss(goal, run, run.ended, name)
+  // A `lost` rule can end the day before any step has failed. The rest of the day shows which one it dooms.
+  const hasFailedStep = failedPartsOf(goal, run, run.ended).length > 0
+  const end = hasFailedStep ? run : (yield* attemptGoalInSlices(lab, { ...goal, deadEnds: [] }, inputs)).run
+  const parts = failedPartsOf(goal, end, end.ended)
+  const states = goalPartStates({ ...goal, parts }, end)
+  const failed = new Map(parts.map((part, index) => [part, states[index]!.progressText]))
+  return { isPassed: false, isComplete: run.ended, failed, reasons, cause: reasons[0]?.text ?? describeMiss(goal, run) }
+}
+
+export function* tryDays(lab: Lab, { scenarios }: Puzzle, settings: KnobSettings): Sliced<readonly DayResult[]> {
+  const days: DayResult[] = []
+  for (const scenario of scenarios) days.push(yield* tryDay(lab, scenario, settings))
+  return days
+}
+
+export const failedIndexesOf = (days: readonly DayResult[]): readonly number[] =>
+  days.flatMap(({ isPassed }, index) => (isPassed ? [] : index))
+
+/** What the page says once the day at `shownIndex` has been played. */
+export const verdictOnDays = (
+  lab: Lab,
+  settings: KnobSettings,
+  days: readonly DayResult[],
+  shownIndex: number,
+): Verdict => {
+  const failed = failedIndexesOf(days)
+  const [first] = failed
+  if (first === undefined) return { kind: 'solved', text: '' }
+  const shown = days[shownIndex]!
+  if (shown.isPassed)
+    return { kind: 'lost', text: `This day goes well, but day ${first + 1} does not. Press ${first + 1} to watch it.` }
+  const mistakes = shownIndex === first ? reasonsForWrongSetting(lab.puzzle!, lab, { settings, commands: [] }) : []
+  const next = failed.find(index => index > shownIndex)
+  const wayOn = next === undefined ? '' : ` Press ${next + 1} to see day ${next + 1} fail.`
+  const text = `Day ${shownIndex + 1} fails. ${mistakes[0]?.text ?? shown.cause}${wayOn}`
+  return { kind: 'lost', text, reasons: [...mistakes, ...shown.reasons] }
+}

@@ -1,0 +1,189 @@
+import { memoizeWeakly } from '../kernel/memoize-last.ts'
+import type { KnobSettings } from '../lab/language/knob-text.ts'
+import { timedKeyPressesIn } from '../lab/tasks/puzzle.ts'
+import { pressesBetween } from './controls.ts'
+import { arrive, type Game, NEXT_EVENT, startStep, WAIT } from './game.ts'
+import { currentForecastOf, isAtFinalMoment } from './playback.ts'
+import type { Sliced } from './sliced.ts'
+import type { StageRun } from './stage-run.ts'
+import { type Standing, standingOf } from './verdict.ts'
+
+// The search for a win. It plays by the rules of the screen, so whatever it finds is a list of keys that a learner can
+// press. It is bounded by a number of steps, never by time, and when it finds nothing there may still be a win.
+
+/** A position, and the steps that have led there. */
+export interface Path {
+  readonly run: StageRun
+  readonly steps: readonly { readonly key: string; readonly from: StageRun }[]
+}
+
+export const pathAt = (run: StageRun): Path => ({ run, steps: [] })
+
+export const extendPath = ({ run: from, steps }: Path, key: string, run: StageRun): Path => ({
+  run,
+  steps: [...steps, { key, from }],
+})
+
+export const keysOf = ({ steps }: Path): readonly string[] => steps.map(({ key }) => key)
+
+/** The most stops that are passed in a row. */
+const MAX_WAITS = 8
+const MAX_EVENTS_BETWEEN_MOVES = 30
+
+/** The moves of the goal's solution, each with the time until the next. */
+const solutionMovesOf = ({ goal, controls }: Game): readonly { readonly key: string; readonly pauseUs: number }[] =>
+  (goal?.solution.commands ?? [])
+    .flatMap(({ do: command, when }) =>
+      command.verb === 'key' && controls.moves.includes(command.key)
+        ? { key: command.key, atUs: when.type === 'at' ? when.atUs : 0 }
+        : [],
+    )
+    .map(({ key, atUs }, index, all) => ({ key, pauseUs: (all[index + 1]?.atUs ?? atUs) - atUs }))
+
+type Moves = ReturnType<typeof solutionMovesOf>
+
+/** The learner, the page's script or the previous page may have made some of the moves, in any order. */
+const movesLeftIn = ({ session }: StageRun, moves: Moves): Moves =>
+  timedKeyPressesIn(session.commands).reduce((left, made) => {
+    const index = left.findIndex(({ key }) => key === made.key)
+    return left.filter((_, other) => other !== index)
+  }, moves)
+
+/** Walks through a game, and simulates each step only once. */
+export class Search {
+  readonly #game: Game
+  readonly #successorsOf = memoizeWeakly((_: StageRun) => new Map<string, StageRun | null>())
+  readonly #merge: (run: StageRun) => StageRun
+  #stepsLeft = Number.POSITIVE_INFINITY
+  readonly standingOf = memoizeWeakly((run: StageRun): Standing => standingOf(this.#game, run))
+
+  /** `merge` may replace a new position with an equal one. */
+  constructor(game: Game, merge = (run: StageRun): StageRun => run) {
+    this.#game = game
+    this.#merge = merge
+  }
+
+  /** Null if the step is refused, or the limit of `within` has been reached. */
+  *step(path: Path, key: string): Sliced<Path | null> {
+    if (this.#stepsLeft-- <= 0) return null
+    const successors = this.#successorsOf(path.run)
+    if (!successors.has(key)) {
+      yield
+      const started = startStep(this.#game, path.run, key)
+      successors.set(key, started && this.#merge(yield* arrive(started)))
+    }
+    const next = successors.get(key)
+    return next ? extendPath(path, key, next) : null
+  }
+
+  *within(maxSteps: number, work: Sliced<Path | null>): Sliced<Path | null> {
+    this.#stepsLeft = maxSteps
+    const result = yield* work
+    this.#stepsLeft = Number.POSITIVE_INFINITY
+    return result
+  }
+
+  /** Only the last setting on the way is played. */
+  *setSwitches(from: Path, settings: KnobSettings): Sliced<Path> {
+    let path = from
+    for (const key of pressesBetween(this.#game.controls.switches, from.run.session.initialSettings, settings)) {
+      yield
+      path = extendPath(path, key, startStep(this.#game, path.run, key)!)
+    }
+    return { ...path, run: yield* arrive(path.run) }
+  }
+
+  #isDecided({ run }: Path): boolean {
+    return this.standingOf(run) === 'solved' || this.standingOf(run) === 'lost'
+  }
+
+  /** Presses the keys until the game is decided, and leaves out any that are refused. */
+  *#press(from: Path, keys: readonly string[]): Sliced<Path> {
+    let path = from
+    for (const key of keys) if (!this.#isDecided(path)) path = (yield* this.step(path, key)) ?? path
+    return path
+  }
+
+  *winByWaiting(from: Path): Sliced<Path | null> {
+    let path: Path | null = from
+    for (let waits = 0; path !== null && waits <= MAX_WAITS; waits++) {
+      if (this.standingOf(path.run) === 'solved') return path
+      const end = currentForecastOf(path.run)?.end
+      if (this.#isDecided(path) || (end && end !== 'reached')) break
+      path = yield* this.step(path, WAIT)
+    }
+    return null
+  }
+
+  /** Makes the moves, and between two of them lets as much time pass as `waitKey` can without exceeding the pause. */
+  *#imitate(from: Path, moves: Moves, waitKey: string): Sliced<Path | null> {
+    let path = from
+    for (const { key, pauseUs } of moves) {
+      const untilUs = path.run.session.nowUs + pauseUs
+      path = yield* this.#press(path, [key])
+      for (let waits = 0; pauseUs > 0 && waits < MAX_EVENTS_BETWEEN_MOVES && !isAtFinalMoment(path.run); waits++) {
+        const next = yield* this.#press(path, [waitKey])
+        const mustPlay = waitKey === WAIT && path.run.linedUp > 0
+        const { nowUs, eventCount } = next.run.session
+        if ((nowUs > untilUs && !mustPlay) || eventCount === path.run.session.eventCount) break
+        path = next
+      }
+    }
+    return yield* this.winByWaiting(path)
+  }
+
+  /** Makes the moves in their order, with as few waits between them as possible. */
+  *#retime(from: Path, moves: Moves): Sliced<Path | null> {
+    const queue = [{ before: from, made: 0, waits: 0 }]
+    for (const { before, made, waits } of queue) {
+      let path = waits === 0 ? before : yield* this.step(before, WAIT)
+      for (let next = made; path !== null && this.standingOf(path.run) !== 'lost'; next++) {
+        if (this.standingOf(path.run) === 'solved') return path
+        if (waits < MAX_WAITS) queue.push({ before: path, made: next, waits: waits + 1 })
+        path = next < moves.length ? yield* this.#press(path, [moves[next]!.key]) : null
+      }
+    }
+    return null
+  }
+
+  /** Turns the author's solution, which has times, into steps. It acts between two stops only as a last resort. */
+  *playSolution(from: Path, maxSteps: number): Sliced<Path | null> {
+    const all = solutionMovesOf(this.#game)
+    const left = movesLeftIn(from.run, all)
+    const attempts = [
+      ...[left, all].flatMap(moves => [this.#imitate(from, moves, WAIT), this.#retime(from, moves)]),
+      this.#imitate(from, left, NEXT_EVENT),
+      this.findWin(from, []),
+    ]
+    for (const attempt of attempts) {
+      const win = yield* this.within(maxSteps, attempt)
+      if (win !== null) return win
+    }
+    return null
+  }
+
+  /** Tries every rest of the known solutions, the shortest first, and then the author's moves that are still missing. */
+  *finishSolution(from: Path, solutions: readonly (readonly string[])[]): Sliced<Path | null> {
+    const rests = solutions.flatMap(keys => keys.map((_, index) => keys.slice(index)))
+    for (const rest of [[], ...rests].sort((a, b) => a.length - b.length)) {
+      const win = yield* this.winByWaiting(yield* this.#press(from, rest))
+      if (win !== null) return win
+    }
+    return yield* this.#imitate(from, movesLeftIn(from.run, solutionMovesOf(this.#game)), WAIT)
+  }
+
+  /** Goes breadth first through the moves, and tries to finish a solution from each position. Call it `within` a limit. */
+  *findWin(from: Path, solutions: readonly (readonly string[])[]): Sliced<Path | null> {
+    const queue = new Map([[from.run, from]])
+    for (const path of queue.values()) {
+      if (this.standingOf(path.run) === 'lost') continue
+      const win = yield* this.finishSolution(path, solutions)
+      if (win !== null) return win
+      for (const key of [...this.#game.controls.moves, WAIT]) {
+        const next = yield* this.step(path, key)
+        if (next !== null && !queue.has(next.run)) queue.set(next.run, next)
+      }
+    }
+    return null
+  }
+}

@@ -1,0 +1,57 @@
+import type { NodeId } from '../kernel/ids.ts'
+import { joinWithAnd } from '../kernel/join-words.ts'
+import { isAwaitingReply } from '../kernel/operation.ts'
+import { formatQuantity } from '../lab/panels/format-quantity.ts'
+import type { LabSession } from '../lab/session/session.ts'
+import { isBackgroundTraffic } from '../lab/story/background-traffic.ts'
+import { displayNameOf } from '../lab/story/narrate-run.ts'
+import { workloadEndUsOf } from './forecast.ts'
+import { currentForecastOf } from './playback.ts'
+import type { StageRun } from './stage-run.ts'
+
+const MAX_NAMES = 2
+
+/** Null if there are too many to list. */
+const namesOf = ({ lab }: LabSession, nodes: readonly NodeId[]): string | null => {
+  const names = [...new Set(nodes)].map(id => displayNameOf(lab, id))
+  return names.length > MAX_NAMES ? null : joinWithAnd(names)
+}
+
+const describeOpenRequests = (session: LabSession): string | null => {
+  const background = session.lab.workloads.flatMap(({ clients }) => clients)
+  const open = session.history.filter(op => isAwaitingReply(op) && !background.includes(op.client))
+  if (open.length === 0) return null
+  const names = namesOf(
+    session,
+    open.map(({ client }) => client),
+  )
+  if (open.length === 1) return `A request from ${names} has no answer yet.`
+  return `${open.length} requests${names === null ? '' : ` from ${names}`} have no answer yet.`
+}
+
+const describeMessages = ({ session, showsBackgroundTraffic }: StageRun): string | null => {
+  const receivers = session.messagesInFlight
+    .filter(
+      ({ message, arrivesUs }) => arrivesUs !== null && (showsBackgroundTraffic || !isBackgroundTraffic(message.info)),
+    )
+    .map(({ message }) => message.to)
+  if (receivers.length === 0) return null
+  const names = namesOf(session, receivers)
+  const subject = receivers.length === 1 ? 'A message is on its way' : 'Messages are on their way'
+  return `${subject}${names === null ? '' : ` to ${names}`}.`
+}
+
+const describeNextEvent = (run: StageRun): string => {
+  const { nowUs, eventCount } = run.session
+  const next = currentForecastOf(run)?.beats.find(({ count }) => count > eventCount)
+  if (next === undefined) return 'Only time has to pass.'
+  const ms = Math.round((next.us - nowUs) / 1000)
+  return `The next event is due ${ms === 0 ? 'now' : `in ${formatQuantity(ms, 'ms')}`}.`
+}
+
+/** What a run at a stop is waiting for, without giving away how that ends. */
+export const describeWhatIsUnderWay = (run: StageRun): string =>
+  describeOpenRequests(run.session) ??
+  (workloadEndUsOf(run.session) > run.session.nowUs ? 'More requests are coming.' : null) ??
+  describeMessages(run) ??
+  describeNextEvent(run)

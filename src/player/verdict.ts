@@ -1,0 +1,85 @@
+import type { Goal } from '../lab/definition/tasks.ts'
+import { goalHoldsNow } from '../lab/run/condition-holds.ts'
+import { isGoalReached } from '../lab/tasks/goal-parts.ts'
+import type { PageControls } from './controls.ts'
+import { isOutOfReach } from './direction.ts'
+import type { Game } from './game.ts'
+import { currentForecastOf, isAtFinalMoment } from './playback.ts'
+import {
+  describeMiss,
+  hasBegunSolution,
+  type Reason,
+  reasonsForLoss,
+  reasonsForWrongMoves,
+  reasonsForWrongSetting,
+  remarksOn,
+} from './reasons.ts'
+import type { StageRun } from './stage-run.ts'
+import { describeWhatIsUnderWay } from './under-way.ts'
+
+/** `waiting` means that something is under way, and `open` that the run is at rest and the learner can carry on. */
+export type Standing = 'solved' | 'lost' | 'waiting' | 'open'
+
+export interface Verdict {
+  readonly kind: Standing
+  /** Empty if there is nothing to say. */
+  readonly text: string
+  /** Every explanation that applies. `text` has the first. */
+  readonly reasons?: readonly Reason[]
+}
+
+/** Needs no search, so it is known at once and is the same on every machine. */
+export const standingOf = ({ goal }: Game, run: StageRun): Standing => {
+  const { session, direction } = run
+  if (goal !== undefined) {
+    if (isGoalReached(goal, session)) return 'solved'
+    if (direction.moves === null ? isAtFinalMoment(run) : session.ended) return 'lost'
+    if (!direction.showsWholeRun && isOutOfReach(direction, session)) return 'lost'
+  }
+  return run.linedUp > 0 || (currentForecastOf(run)?.end && !isAtFinalMoment(run)) ? 'waiting' : 'open'
+}
+
+/** A later move can change the picture beside which the goal's `why` would stand. */
+export const explainWin = (goal: Goal, { session, showsResult }: StageRun): string => {
+  const wonUs = session.goals[goal.id]?.atUs ?? session.nowUs
+  const hasMovedOn = session.moves.some(({ atUs }) => wonUs < atUs && atUs <= session.nowUs)
+  return hasMovedOn && !(showsResult && goalHoldsNow(goal, session))
+    ? 'You reached the goal earlier in this run, and are now playing on.'
+    : (goal.successExplanation ?? '')
+}
+
+const wayBackOf = ({ switches, moves }: PageControls, cause: string): string => {
+  if (moves.length > 0) return switches.length > 0 ? 'Turn a switch, or press u to go back.' : 'Press u to go back.'
+  return switches.length === 0 || /\btry\b/i.test(cause) ? '' : 'Try another setting.'
+}
+
+const verdictOnLoss = (goal: Goal, controls: PageControls, { session }: StageRun): Verdict => {
+  const { lab, initialSettings: settings, commands, ended } = session
+  const hasMoves = controls.moves.length > 0
+  const rules = reasonsForLoss(goal, session, ended || !hasMoves)
+  const reasons = hasMoves
+    ? rules.length > 0
+      ? rules
+      : reasonsForWrongMoves(goal, session)
+    : [...reasonsForWrongSetting(goal, lab, { settings, commands }), ...rules]
+  const cause = reasons[0]?.text ?? (hasMoves && ended ? 'Time is up.' : describeMiss(goal, session))
+  return { kind: 'lost', text: `${cause} ${wayBackOf(controls, cause)}`.trim(), reasons }
+}
+
+/** An unfinished goal is no mistake, so this says only what the author has to say about a miss. */
+const verdictAtRest = (goal: Goal, { session }: StageRun): Verdict => {
+  const remarks = remarksOn(goal, session)
+  const reasons = remarks.length > 0 || hasBegunSolution(goal, session) ? remarks : reasonsForWrongMoves(goal, session)
+  return { kind: 'open', text: reasons[0]?.text ?? '', reasons }
+}
+
+/** What the page says at a stop. A puzzle with days is judged by `verdictOnDays`. */
+export const verdictOf = (game: Game, run: StageRun): Verdict => {
+  const { goal, controls } = game
+  const kind = standingOf(game, run)
+  if (kind === 'waiting') return { kind, text: describeWhatIsUnderWay(run) }
+  if (goal === undefined) return { kind, text: '' }
+  if (kind === 'solved') return { kind, text: explainWin(goal, run) }
+  if (kind === 'lost') return verdictOnLoss(goal, controls, run)
+  return isAtFinalMoment(run) ? verdictAtRest(goal, run) : { kind, text: '' }
+}

@@ -1,0 +1,126 @@
+import { memoizeWeakly } from '../kernel/memoize-last.ts'
+import { pressesBetween } from './controls.ts'
+import { tryDays } from './days.ts'
+import { type Game, NEXT_EVENT, positionKeyOf, restartGame, WAIT } from './game.ts'
+import { type RunAfterKeyPress, rewindTo, undo } from './lab-keys.ts'
+import { extendPath, keysOf, type Path, pathAt, Search } from './search.ts'
+import { SharedWork, type Sliced } from './sliced.ts'
+import type { StageRun } from './stage-run.ts'
+import { standingOf } from './verdict.ts'
+
+// The three questions that are put to the search: how a page is won from its opening, how from where the learner
+// stands, and where undo leads after a loss.
+
+export const UNDO = 'u'
+export const RESTART = '!'
+
+const MAX_STEPS_FOR_SOLUTION = 600
+const MAX_STEPS_FOR_TIP = 100
+const MAX_UNDOS = 4
+
+/** Turns the switches as the solution does, and plays that setting. */
+function* winBySwitches(game: Game, run: StageRun): Sliced<Path | null> {
+  const { goal, puzzle } = game
+  const search = new Search(game)
+  const path = yield* search.setSwitches(pathAt(run), goal!.solution.settings)
+  if (puzzle?.kind !== 'hold') return yield* search.winByWaiting(path)
+  const days = yield* tryDays(run.session.lab, puzzle, puzzle.solution.settings)
+  return days.every(({ isPassed }) => isPassed) ? extendPath(path, WAIT, path.run) : null
+}
+
+function* solve(game: Game): Sliced<Path | null> {
+  const { goal, opening, controls } = game
+  if (goal === undefined) return null
+  if (controls.moves.length === 0) return yield* winBySwitches(game, opening)
+  const search = new Search(game)
+  // The run that a page inherits may already be spoilt.
+  const restarts = opening.session.canUndo ? [extendPath(pathAt(opening), RESTART, restartGame(game, opening))] : []
+  for (const start of [pathAt(opening), ...restarts]) {
+    const win = yield* search.playSolution(
+      yield* search.setSwitches(start, goal.solution.settings),
+      MAX_STEPS_FOR_SOLUTION,
+    )
+    if (win !== null) return win
+  }
+  return null
+}
+
+/** The author's solution, as steps from the page's opening. Null if it cannot be made to win on the screen. */
+export const solutionOf = memoizeWeakly((game: Game) => new SharedWork(solve(game)))
+
+/** The solution's moves and waits, without its switches. */
+export function* solutionStepsOf(game: Game): Sliced<readonly string[]> {
+  const path = yield* solutionOf(game).wait()
+  return (path ? keysOf(path) : []).filter(key => [WAIT, NEXT_EVENT, ...game.controls.moves].includes(key))
+}
+
+const hasSolutionSettings = ({ controls, goal }: Game, { session }: StageRun): boolean =>
+  pressesBetween(controls.switches, session.initialSettings, goal!.solution.settings).length === 0
+
+function* findWayBack(game: Game, run: StageRun): Sliced<StageRun> {
+  const solutions = [yield* solutionStepsOf(game)]
+  const search = new Search(game)
+  const earlier = run.checkpoints
+    .map(session => rewindTo(run, session))
+    .filter(back => search.standingOf(back) !== 'lost')
+  for (const back of earlier.toReversed()) if (yield* search.finishSolution(pathAt(back), solutions)) return back
+  // If the setting is at fault, the moves are worth keeping.
+  const beforeLastMove = earlier.findLast(({ session }) => session.moves.length < run.session.moves.length)
+  return beforeLastMove && !hasSolutionSettings(game, run) ? beforeLastMove : restartGame(game, run)
+}
+
+const forEachPosition = <Result>(find: (game: Game, run: StageRun) => Sliced<Result>) => {
+  const workOf = memoizeWeakly((game: Game) => memoizeWeakly((run: StageRun) => new SharedWork(find(game, run))))
+  return (game: Game, run: StageRun): SharedWork<Result> => workOf(game)(run)
+}
+
+const wayBackOf = forEachPosition(findWayBack)
+
+/** After a loss, undo returns to the latest stop from which a win is found. Null where it only takes back a move. */
+export const searchForUndo = (game: Game, run: StageRun): SharedWork<StageRun> | null =>
+  !run.playing && game.controls.moves.length > 0 && standingOf(game, run) === 'lost' ? wayBackOf(game, run) : null
+
+export function* goBack(game: Game, run: StageRun): Sliced<RunAfterKeyPress> {
+  const search = searchForUndo(game, run)
+  if (search === null) return undo(run)
+  const back = yield* search.wait()
+  const undone = run.session.moves.length - back.session.moves.length
+  return { run: back, ...(undone > 1 && { notice: `That took back ${undone} moves.` }) }
+}
+
+function* winByMoves(game: Game, run: StageRun): Sliced<Path | null> {
+  const solutions = [yield* solutionStepsOf(game)]
+  const search = new Search(game)
+  let path = pathAt(run)
+  if (!hasSolutionSettings(game, run)) {
+    const winAsItIs = yield* search.finishSolution(path, solutions)
+    if (winAsItIs !== null) return winAsItIs
+    path = yield* search.setSwitches(path, game.goal!.solution.settings)
+  }
+  let win = yield* search.within(MAX_STEPS_FOR_TIP, search.findWin(path, solutions))
+  const restarted = extendPath(path, RESTART, restartGame(game, path.run))
+  for (let undos = 0; win === null && undos < MAX_UNDOS; undos++) {
+    const back = yield* goBack(game, path.run)
+    if (back.run === path.run) break
+    path = extendPath(path, UNDO, back.run)
+    win = yield* search.finishSolution(path, solutions)
+  }
+  return win ?? (yield* search.playSolution(restarted, MAX_STEPS_FOR_SOLUTION))
+}
+
+/** A learner who follows a tip stays on the way that it came from, instead of being sent along a new one at each step. */
+const knownWaysOf = memoizeWeakly((_: Game) => new Map<string, readonly string[]>())
+
+function* findWayOn(game: Game, run: StageRun): Sliced<readonly string[] | null> {
+  const knownWays = knownWaysOf(game)
+  const known = knownWays.get(positionKeyOf(run))
+  if (known !== undefined) return known
+  const path = yield* (game.controls.moves.length === 0 ? winBySwitches : winByMoves)(game, run)
+  if (path === null) return null
+  const keys = keysOf(path)
+  for (const [index, { from }] of path.steps.entries()) knownWays.set(positionKeyOf(from), keys.slice(index))
+  return keys
+}
+
+/** The keys of a win from this position, which may begin by going back. Null if none is found. */
+export const wayOnOf = forEachPosition(findWayOn)
