@@ -11,7 +11,7 @@ const LAYERS: { readonly [layer: string]: readonly string[] } = {
   protocols: ['kernel'],
   check: ['kernel'],
   lab: ['kernel', 'sim', 'protocols', 'check'],
-  player: ['kernel', 'check', 'lab'],
+  player: ['kernel', 'sim', 'check', 'lab'],
   files: [],
   course: ['files', 'kernel', 'sim', 'protocols', 'check', 'lab', 'player'],
   exercise: ['files', 'kernel', 'sim', 'check', 'course', ...EXERCISE_API],

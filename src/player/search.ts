@@ -27,7 +27,7 @@ export const extendPath = ({ run: from, steps }: Path, key: string, run: StageRu
 export const keysOf = ({ steps }: Path): readonly string[] => steps.map(({ key }) => key)
 
 /** The most stops that are passed in a row. */
-const MAX_WAITS = 8
+export const MAX_WAITS = 8
 const MAX_EVENTS_BETWEEN_MOVES = 30
 
 /** The moves of the goal's solution, each with the time until the next. */

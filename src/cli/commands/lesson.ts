@@ -13,9 +13,20 @@ import { sanitizeLine } from '../../tui/sanitize.ts'
 import { defineCommand } from '../command.ts'
 import { pathArgument } from '../command-lines.ts'
 import type { CommandContext } from '../context.ts'
-import { optionalPositional } from '../options.ts'
+import {
+  flagOption,
+  optionalPositional,
+  parsePositiveInteger,
+  parseSeed,
+  repeatableOption,
+  stringOption,
+} from '../options.ts'
 import { createStatusLine } from '../status-line.ts'
 import { quoted, quotedPath, UsageError } from '../usage-error.ts'
+import type { OutcomeOptions } from './lesson/show-outcomes.ts'
+
+/** All positions of a page stay in memory. */
+const MAX_OUTCOME_LIMIT = 50_000
 
 export const lessonCommand = defineCommand({
   command: 'lesson <action> [target]',
@@ -27,15 +38,38 @@ export const lessonCommand = defineCommand({
       'For new, the name of the lesson; for check, a lesson id, or a lesson or course folder (default: the current folder)',
     ),
   },
+  options: {
+    outcomes: flagOption('Show what a learner can reach on each page, instead of the usual checks'),
+    page: stringOption('With --outcomes, only the page with this id or number'),
+    keys: repeatableOption('With --outcomes, only the screen after these keys, as in "w space r"'),
+    limit: stringOption('With --outcomes, the work for a page with moves (default: 2500)'),
+    seed: stringOption('With --outcomes, the seed of the sampled moves'),
+  },
   examples: [
     ['$0 lesson new my-track/first-steps', 'Create a small working lesson to edit'],
     ['$0 lesson check', 'Run your lessons, and report each problem with its location'],
+    ['$0 lesson check --outcomes', 'Read the screens that other settings and moves lead to'],
     ['$0 --lessons . learn my-track/first-steps', 'Open your lesson; it reloads whenever you save'],
   ],
-  handler: async ({ action, target }, context) => {
+  handler: async ({ action, target, outcomes, ...args }, context) => {
     const folder = context.courseFolder ?? '.'
+    const stray = (['page', 'keys', 'limit', 'seed'] as const).find(name => args[name] !== undefined)
+    if (outcomes ? action !== 'check' : stray)
+      throw new UsageError(
+        `--${stray ?? 'outcomes'} has no effect here; use it with "netsplit lesson check --outcomes"`,
+      )
+    const options = {
+      page: args.page,
+      keys: args.keys ?? [],
+      limit: parsePositiveInteger(args.limit, 'limit', MAX_OUTCOME_LIMIT),
+      seed: parseSeed(args.seed),
+    }
     if (action === 'check')
-      return checkFolder(target === undefined ? folder : resolveCheckTarget(target, folder), context)
+      return checkFolder(
+        target === undefined ? folder : resolveCheckTarget(target, folder),
+        outcomes ? options : null,
+        context,
+      )
     if (target === undefined)
       throw new UsageError('netsplit lesson new needs a name for the lesson, as in: netsplit lesson new first-steps')
     if (/^[a-z0-9-]+(\/[a-z0-9-]+)?$/.test(target)) return createLesson(folder, target, context)
@@ -67,7 +101,7 @@ const resolveCheckTarget = (target: string, courseFolder: string): string => {
   )
 }
 
-const checkFolder = async (folder: string, context: CommandContext): Promise<void> => {
+const checkFolder = async (folder: string, outcomes: OutcomeOptions | null, context: CommandContext): Promise<void> => {
   const isExercise = findFile(folder, 'exercise.yaml') !== null
   const { exerciseDefinitionFolders } = await import('../../course/exercises/read-exercise.ts')
   const exercises = isExercise ? [folder] : exerciseDefinitionFolders(folder)
@@ -85,6 +119,7 @@ const checkFolder = async (folder: string, context: CommandContext): Promise<voi
     context.exitCode = 1
     return
   }
+  if (outcomes !== null) return (await import('./lesson/show-outcomes.ts')).showOutcomes(parts, outcomes, context)
   let problemCount = 0
   for (const [index, part] of parts.entries()) {
     show(`Checking ${part.name}, ${index + 1} of ${parts.length}. Press ctrl+c to stop.`)

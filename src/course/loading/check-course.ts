@@ -26,12 +26,15 @@ import {
   validateLessonReferences,
 } from './load-course-folder.ts'
 import { parseAndMigrateLabYaml } from './load-lab.ts'
+import { loadLesson } from './load-lesson.ts'
 import { readContentFile, type TextFile } from './read-content-file.ts'
 
 /** A part of a course that is checked separately: a lesson, a route, or the folder of sandbox labs. */
 export interface CoursePart {
   readonly name: string
   check(): PartCheckResult
+  /** Only a lesson has this. It skips the checks, and throws ContentError if the files are invalid. */
+  load?(): { readonly lesson: Lesson; readonly file: string }
 }
 
 interface PartCheckResult extends LessonCheckResult {
@@ -42,6 +45,8 @@ interface PartCheckResult extends LessonCheckResult {
 export interface CourseCheckContext extends LessonUiChecks {
   /** The course that ships with netsplit, whose glossary and misconceptions the checked course may refer to. */
   readonly bundled?: Course
+  /** Plays the solutions by the rules of the screen. What it finds is only a warning, because such lessons are in use. */
+  readonly findUnwinnableGoals?: LessonUiChecks['findPageProblems']
 }
 
 /** `folder` holds a course or a single lesson. Throws ContentError if content that all lessons share is invalid. */
@@ -81,10 +86,10 @@ export const checkPrecedingLesson = (exerciseFolder: string, bundled: Course): r
     validatePrecedingLesson(exerciseFolder, [...localIds, ...allLessons(bundled.index).map(({ id }) => id)])
   })
 
-const memoizeCheck = ({ name, check }: CoursePart): CoursePart => {
+const memoizeCheck = ({ check, ...part }: CoursePart): CoursePart => {
   let result: PartCheckResult | undefined
   return {
-    name,
+    ...part,
     check: () => {
       result ??= check()
       return result
@@ -131,8 +136,17 @@ const sandboxLabErrors = (
   ),
 ]
 
-const lessonPart = (id: string, folder: string, shared: CourseWideContent, uiChecks: LessonUiChecks): CoursePart => ({
+const lessonPart = (
+  id: string,
+  folder: string,
+  shared: CourseWideContent,
+  uiChecks: CourseCheckContext,
+): CoursePart => ({
   name: id,
+  load: () => {
+    const files = readLessonFiles(id, folder)
+    return { lesson: loadLesson(files, createLabEvaluator()), file: files.lesson.file }
+  },
   check: reportingRunErrors(() => {
     const files = catchContentError(() => readLessonFiles(id, folder))
     if (files instanceof ContentError) return { lesson: null, errors: [files], warnings: [] }
@@ -140,7 +154,16 @@ const lessonPart = (id: string, folder: string, shared: CourseWideContent, uiChe
     const sharedContentErrors = lesson === null ? [] : errorsOf(() => validateLessonReferences(lesson, files, shared))
     const trackQuizErrors = lesson === null ? [] : errorsOf(() => validateTrackQuizPages(lesson, join(folder, '..')))
     const warnings = lesson === null ? [] : lessonWarnings(lesson, files, shared.glossary)
-    return { lesson, errors: [...sharedContentErrors, ...trackQuizErrors, ...errors], warnings }
+    const unwinnable =
+      lesson && errors.length === 0 && uiChecks.findUnwinnableGoals?.(lesson, resolveLabWithBuiltIns(lesson.lab))
+    const playWarnings = (unwinnable || []).map(
+      ({ page, problem }) => new ContentError({ file: files.lesson.file, line: page.line }, `warning: ${problem}`),
+    )
+    return {
+      lesson,
+      errors: [...sharedContentErrors, ...trackQuizErrors, ...errors],
+      warnings: [...warnings, ...playWarnings],
+    }
   }),
 })
 

@@ -12,6 +12,7 @@ import { startQuiz } from '../quiz/quiz-state.ts'
 import { layoutOf, PAGE_TERMINAL_SIZE, paneLayoutOf } from '../screen/layout.ts'
 import { nodesWithOverlongCardText } from '../stage/stage.ts'
 import { createTheme } from '../theme.ts'
+import { wrapToWidth } from '../wrap-text.ts'
 import { findStageProblems } from './check-stage.ts'
 import { finalRunsOf } from './final-runs.ts'
 import { fullWidthPageFitErrors } from './full-width-page.ts'
@@ -123,3 +124,11 @@ const statesToMeasure = (state: LessonState): readonly LessonState[] => {
 }
 
 const countProseRows = (state: LessonState): number => pageLines(state, layout, theme).length
+
+/** A verdict stands below the goal, or else in two rows above the footer. */
+export const hasRoomForVerdict = (state: LessonState, text: string): boolean => {
+  const rowsIn = (columns: number): number => wrapToWidth(`${theme.glyph.bad} ${text}`, columns).length
+  return (
+    rowsIn(PAGE_TERMINAL_SIZE.columns - 2) <= 2 || countProseRows(state) + 1 + rowsIn(layout.proseColumns) <= PANE_ROWS
+  )
+}

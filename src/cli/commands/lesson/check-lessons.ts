@@ -1,6 +1,7 @@
 import { type CoursePart, coursePartsToCheck } from '../../../course/loading/check-course.ts'
 import type { Course } from '../../../course/loading/load.ts'
 import { keysThatLabsCannotBind } from '../../../tui/keymap.ts'
+import { findUnwinnableGoals } from '../../../tui/lesson/lesson-games.ts'
 import { findPageProblems } from '../../../tui/lesson/page-problems.ts'
 
 /**
@@ -8,4 +9,9 @@ import { findPageProblems } from '../../../tui/lesson/page-problems.ts'
  * lessons may use the glossary and misconceptions of `bundled`.
  */
 export const loadCoursePartsForLessonCheck = (folder: string, bundled?: Course): readonly CoursePart[] =>
-  coursePartsToCheck(folder, { reservedKeys: keysThatLabsCannotBind, findPageProblems, ...(bundled && { bundled }) })
+  coursePartsToCheck(folder, {
+    reservedKeys: keysThatLabsCannotBind,
+    findPageProblems,
+    findUnwinnableGoals,
+    ...(bundled && { bundled }),
+  })

@@ -1,0 +1,64 @@
+import type { KnobSettings } from '../../lab/language/knob-text.ts'
+import { type GoalPartState, goalPartStates } from '../../lab/tasks/goal-parts.ts'
+import { settingsOfSwitches } from '../controls.ts'
+import type { Game } from '../game.ts'
+import { keysOf, type Path } from '../search.ts'
+import { type Verdict, verdictOf } from '../verdict.ts'
+
+/** A position that a learner can reach, as far as an author has to know it. */
+export interface Outcome {
+  readonly keys: readonly string[]
+  /** Those of the page's switches. */
+  readonly settings: KnobSettings
+  readonly verdict: Verdict
+  /** The steps of the goal. A page without a goal has its findings instead. */
+  readonly steps: readonly GoalPartState[]
+}
+
+export const PROBLEM_DESCRIPTIONS = {
+  unexplained: 'a failure without a reason',
+  'dead-end': 'a likely dead end without a "lost" rule',
+  'win-after-loss': 'a win after the page has said that the goal is lost',
+  'shorter-win': 'a win in fewer moves than the best known',
+} as const
+
+export interface OutcomeProblem {
+  readonly kind: keyof typeof PROBLEM_DESCRIPTIONS
+  readonly outcome: Outcome
+}
+
+export interface Exploration {
+  readonly outcomes: readonly Outcome[]
+  readonly problems: readonly OutcomeProblem[]
+  /** Null on a page without moves, where every setting is tried. */
+  readonly coverage: {
+    /** Every sequence of this many steps was tried. Longer ones, up to `maxSteps`, were sampled. */
+    readonly completeSteps: number
+    readonly maxSteps: number
+    /** The open positions from which the limit left no room to search for a win. */
+    readonly unsearched: number
+  } | null
+}
+
+export const outcomeOf = (game: Game, path: Path): Outcome => {
+  const { session } = path.run
+  const findings = (): readonly string[] => [...new Set(session.findings.map(({ name }) => name))].sort()
+  return {
+    keys: keysOf(path),
+    settings: settingsOfSwitches(game.controls.switches, session.initialSettings),
+    verdict: verdictOf(game, path.run),
+    steps: game.goal
+      ? goalPartStates(game.goal, session)
+      : findings().map(description => ({ description, holds: true, progressText: null })),
+  }
+}
+
+export const isUnexplainedLoss = ({ verdict }: Outcome): boolean => verdict.kind === 'lost' && !verdict.reasons?.length
+
+/** Outcomes with the same key get the same words and ticks. */
+export const groupKeyOf = ({ verdict, steps }: Outcome): string =>
+  JSON.stringify([
+    verdict.kind,
+    verdict.reasons?.[0]?.template,
+    steps.map(({ description, holds }) => holds && description),
+  ])
