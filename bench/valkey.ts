@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
+import { transformSync } from 'esbuild'
 import { formatTable } from '../src/cli/format-table.ts'
 import { parseScript } from '../src/lab/language/script-text.ts'
 import { runLab } from '../src/lab/run/run-lab.ts'
@@ -39,7 +40,7 @@ const plainShop = (valkey: Valkey, db: Database): Shop => ({
 
 const shopOfLesson = (valkey: Valkey, db: Database): Shop => {
   const code = /^```ts\n(.*?)^```/ms.exec(readFileSync('lessons/scaling/caching/lesson.md', 'utf8'))?.[1] ?? ''
-  const body = `${code.replace(/: (string|Promise<string>)/g, '')}\nreturn { getPrice, setPrice }`
+  const body = `${transformSync(code, { loader: 'ts' }).code}\nreturn { getPrice, setPrice }`
   return new Function('valkey', 'db', 'sleep', body)(valkey, db, sleep)
 }
 

@@ -296,7 +296,7 @@ spare-servers-are-enough:
   fact: Everything else that each request passes, such as the load balancer, needs a spare, too.
 synchronised-means-equal:
   belief: A clock that was set over the network is right.
-  fact: It can be wrong by half the round trip, and it drifts from then on.
+  fact: It can be wrong by half the round trip plus the server's own error, and it drifts from then on.
 tcp-is-enough:
   belief: TCP delivers everything once and in order.
   fact: It does so within one connection, and after a new connection messages can be missing or come twice.

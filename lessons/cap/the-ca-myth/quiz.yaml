@@ -35,14 +35,32 @@ items:
       - say: "No: it is CA until it steps down"
         why: The writes that get lost are exactly the ones that it confirmed in that time.
         misconception: pick-two-of-three
+  - id: who-is-served
+    page: one-machine
+    kind: single
+    stem: Two shops share one database server, which is sold as "CA". The link to one shop is cut. Who is served?
+    misconceptions: [pick-two-of-three, consistent-stores-stop]
+    options:
+      - say: Both shops, because it is available
+        why: The server answers every request that reaches it. Whatever its label, no request crosses a cut link.
+        misconception: pick-two-of-three
+      - say: Neither shop, to keep it consistent
+        why: The server has no replica to wait for, so it can go on answering the connected shop.
+        misconception: consistent-stores-stop
+      - say: The shop that is still connected
+        right: true
+        why: A single copy is never stale, and some authors call that CA. But the shop that is cut off gets no answer.
+      - say: Both shops, but one gets stale data
+        why: Stale data would have to come from a second copy, on that shop's side of the cut. There is none.
   - id: single-postgres
+    optional: true
     page: one-machine
     kind: single
     stem: One database server, two web servers. The link to one of them is cut. What does CAP say about the database?
     misconceptions: [pick-two-of-three]
     options:
-      - say: "It is CA: the server still runs."
-        why: CA would be a promise of several replicas that cannot reach each other. Here there is only one.
+      - say: "It is CA: both sides are served."
+        why: Some authors do call a single server CA. But the web server that is cut off still gets no answer.
         misconception: pick-two-of-three
       - say: "Nothing: it has no replicas."
         right: true

@@ -264,7 +264,7 @@ goals:
         }
   - id: quick
     say: Make commit wait quick
-    why: The uncertainty is half the round trip plus the possible drift since the last sync. A nearby server and frequent syncs keep both small.
+    why: With an exact server, the uncertainty is half the round trip plus the possible drift since the last sync. So sync often, with a nearby server.
     needs: [line, asks]
     steps:
       - { say: Bob shuts the tap, when: 'n1,n2 has tap="shut"' }

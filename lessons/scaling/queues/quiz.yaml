@@ -30,11 +30,11 @@ items:
         why: Taking a message does not delete it. It comes back unless it is acked.
       - line: 4
         right: true
-        why: The ack deletes the message, so a crash before mail.send() loses the invoice. Ack last; the key makes a repeat harmless.
+        why: The ack deletes the message, so a crash before mail.send() loses the invoice. Ack last, and use a mail provider that honours the key.
       - line: 5
         why: The invoice has to be made before it is sent. Making it twice does no harm.
       - line: 6
-        why: Sending comes after making the invoice, and its key guards against a repeat.
+        why: Sending comes after making the invoice, and its key can guard against a repeat.
   - id: one-account
     page: more-workers
     kind: single

@@ -64,7 +64,7 @@ puzzle:
   why:
     works: Bob's write reached his old server after his key had been copied. D never heard of it, and the old copy was deleted.
     tempting: A test that writes before or after the copy passes. Only a write during it is lost.
-    production: Hold a key's writes while it moves. Or replay them on the new server, and hold them only for the final switch.
+    production: Hold a key's writes while it moves. Give each value a version too, so that a late copy cannot overwrite a newer write.
     at: see stale-read
   lost:
     - {

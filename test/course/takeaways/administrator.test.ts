@@ -34,3 +34,8 @@ takeaway('fallacies/administrator', 'waits for a late owner, and finishes once t
   expect(waiting.map(({ shows }) => shows)).toEqual(['new', 'new', 'old', 'old'])
   expect(afterWindows(waiting, PATH)).toEqual(PATH.map(() => ({ shows: 'new', trusts: ['new'] })))
 })
+
+takeaway('fallacies/administrator', 'keeps the old certificate while it has observed no neighbour', load => {
+  const { nextStep } = load()
+  expect(PATH.reduce(me => nextStep(me, []), start()[0])).toEqual({ shows: 'old', trusts: ['old', 'new'] })
+})

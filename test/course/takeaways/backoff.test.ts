@@ -1,4 +1,5 @@
 import { expect, vi } from 'vitest'
+import { hangUp, httpClient, reply, serve } from './http-server.ts'
 import { takeaway } from './takeaway.ts'
 
 /** An API whose answer depends on how long its caller has slept. It can stay silent until the timeout. */
@@ -49,4 +50,10 @@ takeaway('fallacies/backoff', 'gives concurrent calls their own waits and their 
   await Promise.all([getWithRetries('/a', 1), getWithRetries('/b', 1)])
   expect(api.waits).toEqual([125, 375])
   expect(api.fetch).toHaveBeenCalledTimes(4)
+})
+
+takeaway('fallacies/backoff', 'gets past a dropped connection, a timeout and a 503 over HTTP', async load => {
+  const client = httpClient()
+  const url = await serve(hangUp, client.timeOut, reply(503, 'busy'), reply(200, 'news'))
+  expect(await (await load(client).getWithRetries(url)).text()).toBe('news')
 })

@@ -1,4 +1,4 @@
-import { gunzipSync, gzipSync } from 'node:zlib'
+import { gunzipSync } from 'node:zlib'
 import { expect, vi } from 'vitest'
 import { takeaway } from './takeaway.ts'
 
@@ -9,7 +9,7 @@ takeaway('fallacies/bandwidth', 'exports every order and keeps to the rate on a 
   let nowMs = 0
   await load({
     db: { ordersById: ({ after, limit }) => orders.filter(({ id }) => id > after).slice(0, limit) },
-    gzip: gzipSync,
+
     sleep: ms => {
       nowMs += ms
     },
@@ -32,7 +32,7 @@ const warehouse = reply => {
     return reply()
   })
   const db = { ordersById: ({ after, limit }) => orders.filter(({ id }) => id > after).slice(0, limit) }
-  return { orders, stored, given: { db, upload, gzip: gzipSync, sleep: () => undefined } }
+  return { orders, stored, given: { db, upload, sleep: () => undefined } }
 }
 
 takeaway('fallacies/bandwidth', 'sends nothing more while a reply is late', async load => {
@@ -55,4 +55,10 @@ takeaway('fallacies/bandwidth', 'fails on a lost reply, and is complete after a 
   await expect(load(given).exportOrders(2000)).rejects.toThrow('timed out')
   await load(given).exportOrders(2000)
   expect([...stored.values()]).toEqual(orders)
+})
+
+takeaway('fallacies/bandwidth', 'uploads nothing from an empty table', async load => {
+  const upload = vi.fn()
+  await load({ db: { ordersById: async () => [] }, upload }).exportOrders(2000)
+  expect(upload).not.toHaveBeenCalled()
 })

@@ -1,4 +1,4 @@
-import { expect } from 'vitest'
+import { expect, vi } from 'vitest'
 import { takeaway } from './takeaway.ts'
 
 const scope: string = 'orders:read orders:write'
@@ -61,5 +61,18 @@ takeaway(
     now = 301_000
     finishCheck()
     await expect(late).rejects.toThrow('bad token')
+  },
+)
+
+takeaway(
+  'fallacies/behind-the-firewall',
+  'refuses a call while the signature check fails, and allows the next',
+  async load => {
+    const token = { iss: 'login', sub: 'alice', aud: 'orders', scope, iat: 0, exp: 300 }
+    const verifySignature = vi.fn(async () => token).mockRejectedValueOnce(new Error('unavailable'))
+    const { authorise } = load({ Date: { now: () => 100_000 }, loginPublicKey: '', verifySignature })
+    const read = () => authorise({ mtlsPeer: 'web', token }, 'orders:read', 'alice')
+    await expect(read()).rejects.toThrow('unavailable')
+    await expect(read()).resolves.toBeUndefined()
   },
 )

@@ -1,4 +1,4 @@
-import { expect } from 'vitest'
+import { expect, vi } from 'vitest'
 import { takeaway } from './takeaway.ts'
 
 /** Valkey's GET, SET and DEL, and a database whose next reply can be held back. `npm run bench valkey` uses the real one. */
@@ -12,7 +12,7 @@ const createShop = () => {
     set: async (key, value, condition, ...rest) => {
       expect([condition, rest.at(-2)]).toEqual([expect.stringMatching(/^(NX|IFEQ)$/), 'EX'])
       if (get(key) !== (condition === 'NX' ? null : rest[0])) return null
-      entries.set(key, { value, until: shop.now + rest.at(-1) })
+      entries.set(key, { value: String(value ?? ''), until: shop.now + rest.at(-1) })
       return 'OK'
     },
   }
@@ -90,8 +90,8 @@ takeaway(
   'never returns the lease of a reader that died, and caches again once it expires',
   async load => {
     const shop = createShop()
-    shop.duringRead = () => Promise.reject(new Error('crash'))
-    await expect(load(shop.given).getPrice('ticket')).rejects.toThrow('crash')
+    shop.duringRead = () => new Promise(() => {})
+    void load(shop.given).getPrice('ticket')
     const { getPrice } = load(shop.given)
     expect(await getPrice('ticket')).toBe('$10')
     expect(shop.now).toBeCloseTo(5, 0)
@@ -99,3 +99,41 @@ takeaway(
     expect(shop.reads).toBe(2)
   },
 )
+
+takeaway('scaling/caching', 'lets the next reader in at once after a database error', async load => {
+  const shop = createShop()
+  const { getPrice } = load(shop.given)
+  shop.duringRead = () => Promise.reject(new Error('timeout'))
+  await expect(getPrice('ticket')).rejects.toThrow('timeout')
+  expect([await getPrice('ticket'), shop.now]).toEqual(['$10', 0])
+})
+
+takeaway('scaling/caching', 'answers a hit like the miss, even if the price is absent or odd', async load => {
+  for (const price of [null, undefined, '', 'null', 'lease: $99 a month']) {
+    const shop = Object.assign(createShop(), { price })
+    const { getPrice, setPrice } = load(shop.given)
+    expect([await getPrice('car'), await getPrice('car'), shop.reads]).toEqual([price ?? null, price ?? null, 1])
+    await setPrice('car', '$12')
+    expect(await getPrice('car')).toBe('$12')
+  }
+})
+
+takeaway('scaling/caching', 'frees the lease if the cache fails to store the price', async load => {
+  const shop = createShop()
+  const { getPrice } = load(shop.given)
+  shop.duringRead = async () => {
+    vi.spyOn(shop.given.valkey, 'set').mockRejectedValueOnce(new Error('reset'))
+  }
+  await expect(getPrice('ticket')).rejects.toThrow('reset')
+  expect([await getPrice('ticket'), shop.now]).toEqual(['$10', 0])
+})
+
+takeaway('scaling/caching', 'reports a failed delete, so that the writer can retry', async load => {
+  const shop = createShop()
+  const { getPrice, setPrice } = load(shop.given)
+  await getPrice('ticket')
+  vi.spyOn(shop.given.valkey, 'del').mockRejectedValueOnce(new Error('reset'))
+  await expect(setPrice('ticket', '$12')).rejects.toThrow('reset')
+  await setPrice('ticket', '$12')
+  expect(await getPrice('ticket')).toBe('$12')
+})

@@ -1,4 +1,5 @@
 import { expect, vi } from 'vitest'
+import { hangUp, httpClient, reply, serve } from './http-server.ts'
 import { takeaway } from './takeaway.ts'
 
 interface Call {
@@ -52,4 +53,12 @@ takeaway('challenges/containing-failure', 'frees the place of a call that throws
   expect(await ask(1)[0]).toEqual([])
   ask(10)
   expect(calls).toHaveLength(3)
+})
+
+takeaway('challenges/containing-failure', 'shows reviews again after three failed HTTP calls', async load => {
+  const client = httpClient()
+  const url = await serve(hangUp, client.timeOut, reply(502, 'Bad Gateway'), reply(200, '["five stars"]'))
+  const getReviews = async (_, signal) => (await fetch(url, { signal })).json()
+  const { reviewsOrNone } = load({ ...client, getReviews })
+  for (const reviews of [[], [], [], ['five stars']]) expect(await reviewsOrNone('Emma')).toEqual(reviews)
 })

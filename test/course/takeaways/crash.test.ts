@@ -1,4 +1,4 @@
-import { expect } from 'vitest'
+import { expect, vi } from 'vitest'
 import { takeaway } from './takeaway.ts'
 
 /** A log whose entries survive a power cut only once they are synced. */
@@ -54,4 +54,13 @@ takeaway('failures/crash', 'keeps concurrent notes, and takes a late retry after
   const after = load({ log })
   expect(await after.add('nuts')).toBe('saved')
   expect(after.read()).toEqual(['nuts', 'milk'])
+})
+
+takeaway('failures/crash', 'starts on an empty log, and saves a note whose first append failed', async load => {
+  const { log, disk } = fakeLog()
+  vi.spyOn(log, 'append').mockRejectedValueOnce(new Error('disk full'))
+  const { add, read } = load({ log })
+  expect(read()).toEqual([])
+  await expect(add('nuts')).rejects.toThrow('disk full')
+  expect([await add('nuts'), read(), disk.durable]).toEqual(['saved', ['nuts'], ['nuts']])
 })

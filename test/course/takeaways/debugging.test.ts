@@ -1,4 +1,5 @@
 import { expect, vi } from 'vitest'
+import { serveHandler } from './http-server.ts'
 import { takeaway } from './takeaway.ts'
 
 takeaway('challenges/debugging', 'ties each line of two overlapping requests to its caller', async load => {
@@ -31,4 +32,18 @@ takeaway('challenges/debugging', 'lets no field replace its ids', async load => 
   const span = load({ console: { log } }).startSpan(new Headers())
   span.log('failed', { trace: 'a stack trace' })
   expect(JSON.parse(log.mock.calls[0][0]).trace).toBe(span.headers['x-trace-id'])
+})
+
+takeaway('challenges/debugging', 'carries the trace across an HTTP call', async load => {
+  const log = vi.fn()
+  const { startSpan } = load({ console: { log } })
+  const url = await serveHandler(request => {
+    startSpan(request.headers).log('saved')
+    return new Response()
+  })
+  const sale = startSpan(new Headers())
+  await fetch(url, { headers: sale.headers })
+  sale.log('sold')
+  const [saved, sold] = log.mock.calls.map(([line]) => JSON.parse(line))
+  expect(saved).toMatchObject({ trace: sold.trace, parent: sold.span })
 })

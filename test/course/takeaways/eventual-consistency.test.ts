@@ -1,4 +1,5 @@
 import { expect } from 'vitest'
+import { httpClient, reply, serve } from './http-server.ts'
 import { takeaway } from './takeaway.ts'
 
 const isFresh = (time: string) => time === '8pm'
@@ -45,4 +46,13 @@ takeaway('base/eventual-consistency', 'gives up on a lost reply without disturbi
 takeaway('base/eventual-consistency', 'reports the error of a replica that is restarting', async load => {
   const restarting = () => Promise.reject(new Error('503'))
   await expect(load(fakeTime()).eventually(restarting, isFresh, 5000)).rejects.toThrow('503')
+})
+
+takeaway('base/eventual-consistency', 'polls an empty replica over HTTP, and gives up on a silent one', async load => {
+  const client = httpClient()
+  const url = await serve(reply(404), reply(200, '7pm'), reply(200, '8pm'), client.timeOut)
+  const read = async signal => (await fetch(url, { signal })).text()
+  const { eventually } = load({ ...client, setTimeout: wake => wake() })
+  expect(await eventually(read, isFresh, 5000)).toBe('8pm')
+  await expect(eventually(read, isFresh, 5000)).rejects.toThrow('timed out')
 })

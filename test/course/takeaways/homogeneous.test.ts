@@ -1,4 +1,5 @@
 import { expect } from 'vitest'
+import { hangUp, httpClient, reply, serve } from './http-server.ts'
 import { takeaway } from './takeaway.ts'
 
 const NAME = 'https://example.com/name'
@@ -42,3 +43,24 @@ takeaway('fallacies/homogeneous', 'gives up on a lost body, while a concurrent c
   timers[0].abort(new Error('timed out'))
   await expect(report).rejects.toThrow('timed out')
 })
+
+takeaway('fallacies/homogeneous', 'reads Latin-1 and an empty body over HTTP', async load => {
+  const headers = { 'content-type': 'Text/Plain; charset="ISO-8859-1"' }
+  const url = await serve(reply(200, Buffer.from('Müller', 'latin1'), headers), reply(200, '', headers))
+  const { fetchText } = load(httpClient())
+  expect([await fetchText(url), await fetchText(url)]).toEqual(['Müller', ''])
+})
+
+takeaway(
+  'fallacies/homogeneous',
+  'fails on a redirect, a dropped connection or silence, and then recovers',
+  async load => {
+    const client = httpClient()
+    const { fetchText } = load(client)
+    for (const fault of [reply(302, '', { location: '/login' }), hangUp, client.timeOut]) {
+      const url = await serve(fault, reply(200, 'Müller', { 'content-type': 'text/plain' }))
+      await expect(fetchText(url)).rejects.toThrow(/fetch failed|timed out/)
+      expect(await fetchText(url)).toBe('Müller')
+    }
+  },
+)

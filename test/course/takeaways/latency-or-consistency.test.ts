@@ -39,3 +39,9 @@ takeaway('pacelc/latency-or-consistency', 'leaves no failure unhandled when k is
   await expect(load({}).firstK(2, [call])).rejects.toThrow('out of range')
   expect(then).toHaveBeenCalledWith(expect.any(Function), expect.any(Function))
 })
+
+takeaway('pacelc/latency-or-consistency', 'counts an empty answer, and fails without replicas', async load => {
+  const { firstK } = load()
+  expect(await firstK(1, [silent(), Promise.resolve(undefined)])).toEqual([undefined])
+  await expect(firstK(1, [])).rejects.toThrow('out of range')
+})

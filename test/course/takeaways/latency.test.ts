@@ -28,3 +28,7 @@ takeaway('fallacies/latency', 'fails the load whose reply is lost, and not a con
     { value: [2, 1] },
   ])
 })
+
+takeaway('fallacies/latency', 'makes no call for an empty list', async load => {
+  expect(await load({ api: { prices: expect.unreachable } }).loadPrices([])).toEqual([])
+})

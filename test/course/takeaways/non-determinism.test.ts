@@ -63,3 +63,8 @@ takeaway('challenges/non-determinism', 'counts exactly the updates that it confi
   expect(confirmed).toBeLessThan(20)
   expect(await storedPoints()).toBe(100 + confirmed)
 })
+
+takeaway('challenges/non-determinism', 'says that the card is missing from an empty table', async load => {
+  await postgres.exec('TRUNCATE cards')
+  await expect(load({ db, sleep }).update('card', plus(1))).rejects.toThrow('no such card')
+})

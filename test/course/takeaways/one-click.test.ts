@@ -40,10 +40,11 @@ const interleavingDatabase = () => {
       const finished = new Promise<void>(resolve => {
         unlock = resolve
       })
-      const lockAccount = account => {
+      const lockAccount = async account => {
         const holder = locks.get(account)
         locks.set(account, finished)
-        return holder
+        await holder
+        return queriesOn(postgres).lockAccount(account)
       }
       return work({ ...queriesOn(postgres), lockAccount }).finally(unlock)
     },
@@ -91,4 +92,10 @@ takeaway('start/one-click', 'refuses a known key with another amount', async loa
   await charge('alice', 'a', 30)
   await expect(charge('alice', 'a', 40)).rejects.toThrow('key reused')
   expect(await debits()).toEqual({ alice: 30 })
+})
+
+takeaway('start/one-click', 'gives no receipt for an account that does not exist', async load => {
+  await postgres.exec('TRUNCATE accounts')
+  await expect(load({ db }).charge('alice', 'a', 30)).rejects.toThrow('no such account')
+  expect((await postgres.query('SELECT * FROM receipts')).rows).toEqual([])
 })

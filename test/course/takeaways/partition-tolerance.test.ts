@@ -28,3 +28,16 @@ takeaway('cap/partition-tolerance', 'two offices agree even on equal timestamps'
   compare(n1, n3)
   expect(n1).toEqual(n3)
 })
+
+takeaway('cap/partition-tolerance', 'gives a new office the price, whichever office begins', load => {
+  const { compare } = load()
+  const known = () => office(20, 1)
+  for (const [a, b, result] of [
+    [{}, known(), known()],
+    [known(), {}, known()],
+    [{}, {}, {}],
+  ]) {
+    compare(a, b)
+    expect([a, b]).toEqual([result, result])
+  }
+})

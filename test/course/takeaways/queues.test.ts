@@ -38,3 +38,14 @@ takeaway('scaling/queues', 'sends no ack if it crashes before the commit, and co
   await load({ db }).onOrder(ORDER, ack)
   expect([await sold(), ack.mock.calls.length]).toEqual([1, 1])
 })
+
+takeaway('scaling/queues', 'sends no ack without a stock row, and counts the order once there is one', async load => {
+  const ack = vi.fn()
+  const { onOrder } = load({ db })
+  await db.exec('TRUNCATE stock')
+  await expect(onOrder(ORDER, ack)).rejects.toThrow('unknown item')
+  expect(ack).not.toHaveBeenCalled()
+  await db.exec("INSERT INTO stock VALUES ('lamp', 0)")
+  await onOrder(ORDER, ack)
+  expect([await sold(), ack.mock.calls.length]).toEqual([1, 1])
+})

@@ -1,4 +1,4 @@
-import { expect } from 'vitest'
+import { expect, vi } from 'vitest'
 import { takeaway } from './takeaway.ts'
 
 const LAST = { term: 2, index: 4 }
@@ -36,4 +36,21 @@ takeaway('onward/raft', 'refuses a late request, and steps down for a newer term
   expect(onVoteRequest(me, request('n2', 2))).toEqual({ term: 3, granted: false })
   expect(onVoteRequest(me, request('n2', 4, { term: 1, index: 1 }))).toEqual({ term: 4, granted: false })
   expect(me).toMatchObject({ role: 'follower', votedFor: null })
+})
+
+takeaway('onward/raft', 'votes in the first election, when all logs are empty', load => {
+  const last = { term: 0, index: 0 }
+  const { onVoteRequest } = load({ saveToDisk })
+  expect(onVoteRequest({ term: 0, votedFor: null, last }, request('n2', 1, last))).toEqual({ term: 1, granted: true })
+})
+
+takeaway('onward/raft', 'sends no vote if the disk fails, and saves it when asked again', load => {
+  const save = vi.fn().mockImplementationOnce(() => {
+    throw new Error('disk full')
+  })
+  const { onVoteRequest } = load({ saveToDisk: save })
+  const me = node()
+  expect(() => onVoteRequest(me, request('n2', 4))).toThrow('disk full')
+  expect(onVoteRequest(me, request('n2', 4)).granted).toBe(true)
+  expect(save).toHaveBeenCalledTimes(2)
 })

@@ -1,7 +1,6 @@
-import { once } from 'node:events'
-import { createServer } from 'node:http'
-import type { AddressInfo } from 'node:net'
-import { expect, onTestFinished, vi } from 'vitest'
+import { text } from 'node:stream/consumers'
+import { expect, vi } from 'vitest'
+import { hangUp, httpClient, reply, serve } from './http-server.ts'
 import { takeaway } from './takeaway.ts'
 
 /** A bank that charges once for each idempotency key. Its replies are HTTP statuses, or get lost until the timeout. */
@@ -54,13 +53,26 @@ takeaway('fallacies/reliable', 'backs off, and reports an unknown outcome after 
 })
 
 takeaway('fallacies/reliable', 'does not take a redirect to a login page for a payment', async load => {
-  const server = createServer((request, response) =>
+  const url = await serve((request, response) =>
     (request.url === '/login' ? response : response.writeHead(302, { location: '/login' })).end(),
-  ).listen(0, '127.0.0.1')
-  onTestFinished(() => server.close().closeAllConnections())
-  await once(server, 'listening')
-  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/charges`
-  const { pay } = load({ fetch, sleep: vi.fn(), AbortSignal: { timeout: () => undefined } })
+  )
+  const { pay } = load(httpClient())
   expect((await fetch(url, { method: 'POST' })).status).toBe(200)
   expect(await pay(url, 'payment-1', '$30')).toBe('unknown')
 })
+
+takeaway(
+  'fallacies/reliable',
+  'sends the same JSON and key over HTTP after a dropped connection and a timeout',
+  async load => {
+    const client = httpClient()
+    const received = []
+    const bank = [hangUp, client.timeOut, reply(200)].map(answer => async (request, response) => {
+      const { method, headers } = request
+      received.push([method, headers['content-type'], headers['idempotency-key'], await text(request)])
+      answer(request, response)
+    })
+    expect(await load(client).pay(await serve(...bank), 'payment-1', '{"cents":30}')).toBe('paid')
+    expect(received).toEqual(Array(3).fill(['POST', 'application/json', 'payment-1', '{"cents":30}']))
+  },
+)

@@ -1,5 +1,5 @@
 import { generateKeyPairSync, sign } from 'node:crypto'
-import { expect } from 'vitest'
+import { expect, vi } from 'vitest'
 import { takeaway } from './takeaway.ts'
 
 const keys = { alice: generateKeyPairSync('ed25519'), bob: generateKeyPairSync('ed25519') }
@@ -15,7 +15,7 @@ const bank = load => {
     return true
   }
   const given = { Date: { now: () => world.now }, nonces: { addIfAbsent }, keyOnFile: name => keys[name].publicKey }
-  return { world, start: () => load(given).accept }
+  return { world, nonces: given.nonces, start: () => load(given).accept }
 }
 
 const payment = (fields = {}, sender = 'alice') => {
@@ -56,3 +56,16 @@ takeaway('fallacies/secure', 'refuses a replay that reaches the store after the 
   world.storeDelayMs = 200_000
   await expect(accept(...payment())).rejects.toThrow('expired')
 })
+
+takeaway(
+  'fallacies/secure',
+  'refuses a payment while the nonce store fails, and accepts it once afterwards',
+  async load => {
+    const { nonces, start } = bank(load)
+    const accept = start()
+    vi.spyOn(nonces, 'addIfAbsent').mockRejectedValueOnce(new Error('unavailable'))
+    await expect(accept(...payment())).rejects.toThrow('unavailable')
+    expect(await accept(...payment())).toBe(20)
+    await expect(accept(...payment())).rejects.toThrow('replayed')
+  },
+)

@@ -21,3 +21,7 @@ takeaway('scaling/sharding', 'wraps around past the last point', load => {
   const beyond = KEYS.filter(key => hash(key) > hash(`${last}#0`))
   expect(new Set(beyond.map(createRing(['A', 'B'], 1)))).toEqual(new Set([first]))
 })
+
+takeaway('scaling/sharding', 'refuses an empty list of servers', load => {
+  expect(() => load().createRing([])).toThrow('needs a server')
+})

@@ -30,3 +30,7 @@ takeaway('base/soft-state', 'refills after a restart', load => {
   onHeartbeat('t1')
   expect(members()).toEqual(['t1'])
 })
+
+takeaway('base/soft-state', 'lists nobody before the first heartbeat', load => {
+  expect(load().members()).toEqual([])
+})

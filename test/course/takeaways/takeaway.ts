@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
-import { transformSync } from 'esbuild'
 import { expect, it, vi } from 'vitest'
 import { parsePages } from '../../../src/course/lesson/page.ts'
 import { isToRememberPage } from '../../../src/course/lesson/to-remember-page.ts'
+import { loadModule } from './load-module.ts'
 
 /** The code on a bundled lesson's "To remember" page. A block marked `text` is a picture, not code. */
 export const takeawayCode = (lesson: string): string => {
@@ -15,24 +15,11 @@ export const takeawayCode = (lesson: string): string => {
     .join('\n')
 }
 
-/**
- * Runs the code afresh and returns its top-level declarations. `given` supplies its free names, and can replace
- * globals.
- */
+/** Loads the code afresh. Give it only what a reader would supply, or the test hides a missing import. */
 // biome-ignore lint/suspicious/noExplicitAny: the compiler never sees the code of a page
 type Load = (given?: Record<string, unknown>) => any
 
-const DECLARATION = /^(?:async function|function|class|const|let)\*? (\w+)/gm
-
-const run = (source: string, given: Record<string, unknown>): unknown => {
-  const names = [...source.matchAll(DECLARATION)].map(([, name]) => name)
-  const { code } = transformSync(`${source}\nexport { ${names} }`, { loader: 'ts', format: 'cjs' })
-  const module = { exports: {} }
-  const fetch = () => expect.unreachable('give the code a fake fetch')
-  const scope = { module, require: process.getBuiltinModule, fetch, ...given }
-  new Function(...Object.keys(scope), `'use strict'\n${code}`)(...Object.values(scope))
-  return module.exports
-}
+const fetch = () => expect.unreachable('give the code a fake fetch, or httpClient()')
 
 /**
  * A test of the very code that a lesson gives people to copy. It fails unless it runs that code and asserts something.
@@ -41,7 +28,7 @@ export const takeaway = (lesson: string, behaviour: string, test: (load: Load) =
   it(`${lesson} ${behaviour}`, async () => {
     const source = takeawayCode(lesson)
     if (source === '') throw new Error(`${lesson} has no code on its "To remember" page`)
-    const load = vi.fn<Load>((given = {}) => run(source, given))
+    const load = vi.fn<Load>((given = {}) => loadModule(source, { fetch, ...given }))
     expect.hasAssertions()
     await test(load)
     if (load.mock.calls.length === 0) throw new Error('the test never loaded the code')

@@ -1,4 +1,6 @@
-import { expect } from 'vitest'
+import { readFileSync } from 'node:fs'
+import { expect, it, vi } from 'vitest'
+import { emptyPostgres } from './postgres.ts'
 import { takeaway } from './takeaway.ts'
 
 /** A database of one row, which outlives the code that uses it. A transaction that throws changes nothing. */
@@ -53,4 +55,24 @@ takeaway('failures/timing', 'counts once when a write is sent again after a lost
   await write(2, (await read(2)) + 1)
   await expect(write(1, 1)).rejects.toThrow('stale fencing token')
   expect(await read(3)).toBe(2)
+})
+
+takeaway('failures/timing', 'reports a failed transaction, and takes the write again', async load => {
+  const transaction = vi.fn(database().transaction).mockRejectedValueOnce(new Error('reset'))
+  const { read, write } = load({ transaction })
+  await expect(write(1, 7)).rejects.toThrow('reset')
+  await write(1, 7)
+  expect(await read(2)).toBe(7)
+})
+
+it('the SQL of failures/timing refuses the old holder once the next one has read', async () => {
+  const [read, write] = /```sql(.*?)```/s.exec(readFileSync('lessons/failures/timing/lesson.md', 'utf8'))[1].split(';')
+  const postgres = await emptyPostgres()
+  await postgres.exec('CREATE TABLE counter (id int, highest int, value int); INSERT INTO counter VALUES (1, 0, 0)')
+  const run = (sql, ...values) => postgres.query(sql.replaceAll(':token', '$1').replace(':value', '$2'), values)
+  expect((await run(read, 2)).rows).toEqual([{ value: 0 }])
+  expect((await run(write, 1, 9)).affectedRows).toBe(0)
+  expect((await run(read, 1)).rows).toEqual([])
+  await run(write, 2, 1)
+  expect((await run(read, 3)).rows).toEqual([{ value: 1 }])
 })

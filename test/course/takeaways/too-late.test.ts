@@ -1,4 +1,5 @@
 import { expect, vi } from 'vitest'
+import { serveHandler } from './http-server.ts'
 import { takeaway } from './takeaway.ts'
 
 takeaway('failures/too-late', 'sheds what exceeds the limit, and recovers after failures', async load => {
@@ -55,4 +56,18 @@ takeaway('failures/too-late', 'counts late work until it ends, and frees its pla
   await late
   const next = await Promise.all(Array.from({ length: LIMIT + 1 }, () => shed(quick)))
   expect(next.map(({ status }) => status)).toEqual([...Array(LIMIT).fill(200), 503])
+})
+
+takeaway('failures/too-late', 'answers 503 over HTTP while it is full, and 200 afterwards', async load => {
+  const { shed, LIMIT } = load()
+  let finish = () => {}
+  const busy = new Promise<void>(resolve => {
+    finish = resolve
+  })
+  const url = await serveHandler(() => shed(() => busy.then(quick)))
+  const statuses = Array.from({ length: LIMIT + 1 }, async () => (await fetch(url)).status)
+  expect(await Promise.race(statuses)).toBe(503)
+  finish()
+  expect((await Promise.all(statuses)).sort()).toEqual([...Array(LIMIT).fill(200), 503])
+  expect(await (await fetch(url)).text()).toBe('platform 1')
 })

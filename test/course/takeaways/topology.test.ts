@@ -50,3 +50,14 @@ takeaway('fallacies/topology', 'follows a service that restarts at another addre
   const { call } = load({ ...network(async address => address), resolve })
   expect([await call('kitchen', 'pizza'), await call('kitchen', 'pizza')]).toEqual(['n3', 'n4'])
 })
+
+takeaway('fallacies/topology', 'recovers after a failed lookup and an empty one', async load => {
+  const resolve = vi
+    .fn(async () => ['n3'])
+    .mockRejectedValueOnce(new Error('no DNS'))
+    .mockResolvedValueOnce([])
+  const { call } = load({ ...network(async address => address), resolve })
+  await expect(call('kitchen', 'pizza')).rejects.toThrow('no DNS')
+  await expect(call('kitchen', 'pizza')).rejects.toThrow('No instance')
+  expect(await call('kitchen', 'pizza')).toBe('n3')
+})

@@ -1,5 +1,6 @@
 import { gunzipSync } from 'node:zlib'
 import { expect } from 'vitest'
+import { serveHandler } from './http-server.ts'
 import { takeaway } from './takeaway.ts'
 
 const profile = { name: 'Alice', bio: 'Tea', posts: ['unused'] }
@@ -39,4 +40,13 @@ takeaway('fallacies/transport-cost', 'declares its body as gzipped JSON', load =
   const { headers } = respond(get(), prepare(profile))
   expect(headers.get('content-type')).toBe('application/json')
   expect(headers.get('content-encoding')).toBe('gzip')
+})
+
+takeaway('fallacies/transport-cost', 'sends JSON that fetch can read over HTTP, and then a 304', async load => {
+  const { prepare, respond } = load()
+  const url = await serveHandler(request => respond(request, prepare(profile)))
+  const first = await fetch(url)
+  expect(await first.json()).toEqual({ name: 'Alice', bio: 'Tea' })
+  const second = await fetch(url, get(first.headers.get('etag')))
+  expect([second.status, await second.text()]).toEqual([304, ''])
 })

@@ -1,4 +1,3 @@
-import { randomUUID } from 'node:crypto'
 import { expect } from 'vitest'
 import { takeaway } from './takeaway.ts'
 
@@ -18,13 +17,13 @@ const firstK = (k: number, calls: Promise<unknown>[]) =>
     void Promise.allSettled(counted).then(() => reject(new Error('timeout')))
   })
 
-const replica = (initial: typeof FRIDAY, asReturned = (item: typeof FRIDAY): unknown => item) => {
+const replica = (initial: typeof FRIDAY | null | undefined, asReturned = (item: typeof FRIDAY): unknown => item) => {
   let held = initial
   return {
     get: async () => asReturned(held),
     putIfNewer: async (item: typeof FRIDAY) => {
       await tick()
-      if (item.version === held.version ? item.id > held.id : item.version > held.version) held = item
+      if (!held || (item.version === held.version ? item.id > held.id : item.version > held.version)) held = item
     },
   }
 }
@@ -34,7 +33,7 @@ const losingReplies = (target: ReturnType<typeof replica>) => ({
   putIfNewer: (item: typeof FRIDAY) => target.putIfNewer(item).then(timeOut),
 })
 
-const around = (...replicas: unknown[]) => ({ firstK, randomUUID, R: 2, W: 2, replicas: [...replicas, unreachable] })
+const around = (...replicas: unknown[]) => ({ firstK, R: 2, W: 2, replicas: [...replicas, unreachable] })
 
 takeaway('base/tunable-consistency', 'never goes back after showing a write that is still in flight', async load => {
   const [n3, n4, n5] = [replica(SUNDAY), replica(FRIDAY), replica(FRIDAY)]
@@ -94,3 +93,23 @@ takeaway(
     expect(await load(around(n5, n4)).read()).toBe('Sunday')
   },
 )
+
+takeaway('base/tunable-consistency', 'reads nothing from empty replicas, and takes the first write', async load => {
+  for (const nothing of [undefined, null]) {
+    const { read, write } = load(around(replica(nothing), replica(nothing)))
+    expect(await read()).toBe(nothing)
+    await write('Friday')
+    expect(await read()).toBe('Friday')
+  }
+})
+
+takeaway('base/tunable-consistency', 'repairs an empty replica, whether it answers first or last', async load => {
+  for (const items of [
+    [undefined, FRIDAY],
+    [FRIDAY, undefined],
+  ]) {
+    const replicas = items.map(item => replica(item))
+    expect(await load(around(...replicas)).read()).toBe('Friday')
+    expect(await Promise.all(replicas.map(one => one.get()))).toEqual([FRIDAY, FRIDAY])
+  }
+})

@@ -63,3 +63,13 @@ takeaway('challenges/unreliable-network', 'survives a lost ack and a restart of 
     ['after', 1],
   ])
 })
+
+takeaway('challenges/unreliable-network', 'has an empty queue until the retry of a failed insert', async load => {
+  const db = database()
+  const { receive, queueOf } = load({ db, ack: vi.fn() })
+  db.query.mockRejectedValueOnce(new Error('reset'))
+  await expect(receive('phone', 1, 'A')).rejects.toThrow('reset')
+  expect(await queueOf('phone')).toEqual([])
+  await receive('phone', 1, 'A')
+  expect(songs(await queueOf('phone'))).toBe('A')
+})
