@@ -36,7 +36,7 @@ const MEDIUM = [
   'test/cli/{help-examples,lesson-warnings,own-material,printed-commands}.test.ts',
   'test/compatibility/{inventory,lab-hashes,progress,saved-files,state-paths,stricter-goals,teachers-lessons}.test.ts',
   'test/course/aliases/rebuilt-lesson.test.ts',
-  'test/course/{atlas/experiment,incidents,migrations/first-format,no-quiz,story-sentences,workshop-plan}.test.ts',
+  'test/course/{atlas/experiment,incidents,migrations/first-format,no-quiz,prerequisites,story-sentences,workshop-plan}.test.ts',
   'test/course/takeaways/{non-determinism,omission,one-click,queues,timing,unreliable-network}.test.ts',
   'test/exercise/{long-days,our-solutions,raft/story,replay,search-on,slips,stages,supplied,typings}.test.ts',
   'test/lab/explore/{findings,like-the-simulator,state-space}.test.ts',

@@ -25,6 +25,7 @@ import { runLab } from '../../src/lab/run/run-lab.ts'
 import { DEFAULT_SENTENCE_TEMPLATES, FINDING_SENTENCE_TEMPLATES } from '../../src/lab/story/default-sentences.ts'
 import type { OptionDeclaration } from '../../src/protocols/options.ts'
 import { CHECKED_STORES, PARTNERS, STORES } from '../../src/protocols/partners.ts'
+import { describePrerequisites, prerequisitesOf } from '../../src/protocols/prerequisites.ts'
 import { protocolsByName, type RegisteredProtocol } from '../../src/protocols/registry.ts'
 import { genericByzantineStrategies } from '../../src/sim/strategies.ts'
 import { keysThatLabsCannotBind } from '../../src/tui/keymap.ts'
@@ -44,12 +45,17 @@ const exampleList = (examples: readonly SyntaxExamples[]): string =>
     .map(([text, means]) => `- ${code(text)}: ${means}`)
     .join('\n')
 
-const optionTable = (declared: { readonly [name: string]: OptionDeclaration<Json> }): string =>
+const prerequisiteSentence = (protocol: string, option: string): string => {
+  const prerequisites = prerequisitesOf(protocol, option)
+  return prerequisites.length === 0 ? '' : ` It does nothing without ${describePrerequisites(prerequisites, code)}.`
+}
+
+const optionTable = (declared: { readonly [name: string]: OptionDeclaration<Json> }, protocol = ''): string =>
   table(
     ['option', 'what it does', 'value', 'default'],
     Object.entries(declared).map(([name, { doc, expects, default: usual }]) => [
       code(name),
-      doc,
+      doc + prerequisiteSentence(protocol, name),
       expects,
       code(JSON.stringify(usual)),
     ]),
@@ -139,7 +145,7 @@ const protocolSection = ({ protocol, summary, kind, options, isFullMesh }: Regis
     `${summary} ${kind === 'client' ? 'For clients.' : ''}`.trim(),
     isFullMesh ? 'Full mesh: the map links all servers of a role to one another.' : '',
     facts.length === 0 ? '' : `Facts at the start: ${facts.map(({ label }) => code(label)).join(', ')}.`,
-    first === protocol ? optionTable(options.declared) : `It has the options of ${code(first.name)}.`,
+    first === protocol ? optionTable(options.declared, protocol.name) : `It has the options of ${code(first.name)}.`,
     notes.length === 0 ? '' : `Notes, and what the story says:\n\n${notes.join('\n')}`,
   ]
     .filter(part => part !== '')

@@ -241,3 +241,24 @@ test('a # that cuts text short is found in every file of a course', async () => 
   })
   expect(warnings.map(warning => warning.split(': ')[0])).toEqual(['/course.yaml:3', 'lab.yaml:21', 'lesson.md:3'])
 })
+
+test.each([
+  ['questions: Try these.', /lesson\.md:\d+: warning: the text after "questions:" is ignored/],
+  ['questions:\n\n## End\nshow: nothing\nstop: alice ok => Done.\n\nWords.', /nobody sees this stop/],
+])('text that no page shows is a warning: %j', async (text, message) => {
+  expect(await editedLesson('questions:', text)).toEqual([expect.stringMatching(message)])
+})
+
+test.each(['quiz.yml', 'quiz.yaml.txt'])('a quiz in %s is a warning', async name => {
+  expect(await warningsOf({ [`trial/${name}`]: tinyLesson.quiz })).toEqual([
+    `/trial/${name}: warning: netsplit does not read this file; rename it to quiz.yaml`,
+  ])
+})
+
+test('deduplicate without idempotency keys is a warning', async () => {
+  expect(await editedLab(', client.idempotencyKeys: true', '')).toEqual([
+    expect.stringMatching(
+      /^lab\.yaml:5:\d+: warning: "deduplicate" does nothing without "idempotencyKeys: true" on a client/,
+    ),
+  ])
+})

@@ -48,7 +48,7 @@ Get one.
 roles: { client: { protocol: client }, store: { protocol: server } }
 untilMs: 2000
 keys: { w: write(alice x) }
-knobs: { i: { key: i, values: { off: {}, on: { set: { store.deduplicate: true } } } } }
+knobs: { i: { key: i, values: { off: {}, on: { set: { store.deduplicate: true, client.idempotencyKeys: true } } } } }
 predictions:
   - id: answer
     ask: What will she hear?

@@ -77,6 +77,7 @@ export interface Page {
   readonly lineOfShowSetting?: number | undefined
   /** The settings that have no effect, because a later line repeats their name. */
   readonly overriddenSettings?: readonly SettingLine[]
+  readonly settingsWithIgnoredValue?: readonly SettingLine[]
   /** Whether the page is left out by a workshop or route that shows only part of the lesson. */
   readonly skipped?: boolean
   /** Set if a workshop file has locked the page. */
@@ -105,7 +106,11 @@ export const PAGE_SETTING_DOCS = {
     example: 'answer: lost-question',
     means: 'The page says what did happen, and why. It must follow the `predict:` page.',
   },
-  questions: { example: 'questions:', means: 'The questions of `quiz.yaml`, one after the other.' },
+  questions: {
+    example: 'questions:',
+    means:
+      "The questions of `quiz.yaml`, one after the other. The page's title and text come after them, beside the result.",
+  },
   puzzle: {
     example: 'puzzle:',
     means: 'The puzzle of `puzzle.yaml`. Only the last page of the main path can have it.',
@@ -307,6 +312,9 @@ const parsePage = (lines: readonly string[], file: string, line: number, earlier
   const overriddenSettings = settingLines.filter(
     setting => setting.name !== 'stop' && settings.get(setting.name) !== setting,
   )
+  const settingsWithIgnoredValue = settingLines.filter(
+    ({ name, value }) => ['questions', 'puzzle'].includes(name) && !['', 'true'].includes(value),
+  )
   const from = 1 + settingLines.length
   const end = withoutFencedCode(lines).findIndex(text => MORE.test(text))
   const blocks = parseMarkdown(lines.slice(from, end < 0 ? undefined : end).join('\n'), file, line + from)
@@ -333,6 +341,7 @@ const parsePage = (lines: readonly string[], file: string, line: number, earlier
     more,
     line,
     ...(settings.has('show') && { lineOfShowSetting: settings.get('show')?.line }),
+    ...(settingsWithIgnoredValue.length > 0 && { settingsWithIgnoredValue }),
     ...(overriddenSettings.length > 0 && { overriddenSettings }),
   }
 }

@@ -12,6 +12,7 @@ import { describeBrokenGlossaryLinks } from '../lesson/glossary-links.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { LessonFiles } from '../lesson/lesson-files.ts'
 import type { Page } from '../lesson/page.ts'
+import { isFullWidthPage } from '../lesson/to-remember-page.ts'
 import { ContentError } from '../loading/content-error.ts'
 import { resolveLabWithBuiltIns } from '../loading/lab-evaluator.ts'
 import { parseAndMigrateLabYaml } from '../loading/load-lab.ts'
@@ -23,6 +24,7 @@ import { slowDiskWarnings } from './slow-disk-warnings.ts'
 import { ttlPanelWarnings } from './ttl-panel-warnings.ts'
 import { findUnknownNames } from './unknown-names.ts'
 import { unknownNodeWarnings } from './unknown-nodes.ts'
+import { unmetPrerequisiteWarnings } from './unmet-prerequisites.ts'
 import { wrongAttemptWarnings } from './wrong-attempt-warnings.ts'
 
 const warning = (at: ConstructorParameters<typeof ContentError>[0], sentence: string): ContentError =>
@@ -70,6 +72,7 @@ export const labWarnings = (
     ...(mismatch ? [warning(mismatch.place, mismatch.sentence)] : []),
     ...[
       ...unknownNodeWarnings(lab),
+      ...unmetPrerequisiteWarnings(lab),
       ...slowDiskWarnings(lab),
       ...ttlPanelWarnings(lab),
       ...ignoredMeasureWarnings(definition),
@@ -83,6 +86,12 @@ export const labWarnings = (
 const pageWarnings = (page: Page, file: string, glossary: readonly GlossaryEntry[]): readonly ContentError[] => [
   ...(page.overriddenSettings ?? []).map(({ name, line }) =>
     warning({ file, line }, `this page sets "${name}:" again below, so this line has no effect; remove one of them`),
+  ),
+  ...(page.settingsWithIgnoredValue ?? []).map(({ name, line }) =>
+    warning({ file, line }, `the text after "${name}:" is ignored; remove it, or move it below the page's settings`),
+  ),
+  ...(page.task.kind === 'questions' || isFullWidthPage(page) ? (page.stops ?? []) : []).map(({ line }) =>
+    warning({ file, line }, 'this page plays no run, so nobody sees this stop; move it to a page that does'),
   ),
   ...describeBrokenGlossaryLinks(page.more, glossary).map(message => warning({ file, line: page.line }, message)),
 ]

@@ -1,4 +1,4 @@
-import { basename } from 'node:path'
+import { basename, dirname } from 'node:path'
 import { isPair, isScalar, parseDocument, type Scalar, visit } from 'yaml'
 import { filesBelow, hasExtension } from '../../files/list-files.ts'
 import { splitFrontMatter } from '../lesson/front-matter.ts'
@@ -51,11 +51,16 @@ const yamlOf = (path: string): string => {
 /** As in TRACK/LESSON/quiz.yaml. */
 const CONTENT_DEPTH = 2
 
-/** Warns of text that YAML silently cuts short, in all files of a course, a lesson or an exercise. */
+/** These files are optional, so nothing else notices that one has the wrong extension. */
+const MISNAMED_FILE = /^(quiz|puzzle|glossary|misconceptions)\.(?:yml|yaml\.txt)$/i
+
+/** Warns of text that is never read or that YAML cuts short, in all files of a course, a lesson or an exercise. */
 export const lostTextWarnings = (folder: string): readonly ContentError[] =>
-  filesBelow(folder, CONTENT_DEPTH)
-    .filter(file => hasExtension(file, ['.yaml', '.yml']) || basename(file).toLowerCase() === 'lesson.md')
-    .flatMap(file => {
-      const yaml = catchContentError(() => yamlOf(file))
-      return yaml instanceof ContentError ? [] : lostTextIn(file, yaml)
-    })
+  filesBelow(folder, CONTENT_DEPTH).flatMap(file => {
+    const [, name] = MISNAMED_FILE.exec(basename(file)) ?? []
+    if (name !== undefined && !['labs', 'routes'].includes(basename(dirname(file))))
+      return new ContentError({ file }, `warning: netsplit does not read this file; rename it to ${name}.yaml`)
+    if (!hasExtension(file, ['.yaml', '.yml']) && basename(file).toLowerCase() !== 'lesson.md') return []
+    const yaml = catchContentError(() => yamlOf(file))
+    return yaml instanceof ContentError ? [] : lostTextIn(file, yaml)
+  })

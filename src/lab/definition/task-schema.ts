@@ -28,7 +28,9 @@ const option = z.strictObject({
     .exactOptional()
     .describe('Names it in saved progress (default: a slug of `say`). Set it to the old slug before you reword `say`.'),
   say: text.describe('The answer to choose.'),
-  why: text.describe('What is true about it, shown once the run is over.'),
+  why: text.describe(
+    "What is true about it. A lesson shows it to whoever wrongly chose it. The right option's appears in quizzes and the review.",
+  ),
   truth: condition
     .exactOptional()
     .describe(

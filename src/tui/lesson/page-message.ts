@@ -83,7 +83,7 @@ const tipLine = (state: LessonState): Line | null => {
 /** What a page says about its run right now, below its task. It may have line breaks, and is not wrapped yet. */
 export const pageMessageOf = (state: LessonState, theme: Theme): Line | null => {
   const { verdict, task } = state
-  const feedback = task.kind === 'predict' || task.kind === 'answer' ? feedbackOnAnswer(state, task) : null
+  const feedback = task.kind === 'predict' || task.kind === 'answer' ? feedbackOnAnswer(task) : null
   if (feedback !== null) return textLine(feedback)
   if (verdict?.text && verdict.kind !== 'open')
     return [...(verdict.kind === 'lost' ? conditionMark(false, theme) : []), ...textLine(verdict.text)]

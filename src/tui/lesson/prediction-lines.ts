@@ -8,7 +8,6 @@ import { wrapAfterPrefix, wrapToWidth } from '../wrap-text.ts'
 import { conditionMark } from './checklist.ts'
 import { chosenOptionOf, currentPageOf, type LessonState, type PageTaskState } from './lesson-state.ts'
 import { predictionPagesOf } from './prediction-page.ts'
-import { isRedundantWithPage } from './prediction-setup.ts'
 
 type PredictionTask = Extract<PageTaskState, { readonly kind: 'predict' | 'answer' }>
 
@@ -76,10 +75,8 @@ export const fitsBesideItsOptions = (state: LessonState): boolean => {
   return state.task.kind === 'answer' && answerLines(state, state.task, { columns, rows }, theme).showsRightOption
 }
 
-/** What is wrong with the chosen option, unless the answer says much the same. */
-export const feedbackOnAnswer = (state: LessonState, task: PredictionTask): string | null => {
+export const feedbackOnAnswer = (task: PredictionTask): string | null => {
   const why =
     task.correctIndex === null || task.chosenIndex === task.correctIndex ? undefined : chosenOptionOf(task)?.why
-  const isRedundant = task.kind === 'answer' && why !== undefined && isRedundantWithPage(why, currentPageOf(state))
-  return why === undefined || isRedundant ? null : `About your answer: ${why}`
+  return why === undefined ? null : `About your answer: ${why}`
 }

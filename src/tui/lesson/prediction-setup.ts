@@ -1,6 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Page } from '../../course/lesson/page.ts'
-import { inlinesOfBlock } from '../../course/lesson/prose.ts'
 import { labKeyBindingOf } from '../../lab/definition/key-press.ts'
 import type { Knob, Lab } from '../../lab/definition/lab.ts'
 import { buildSimSpec } from '../../lab/definition/lab-spec.ts'
@@ -67,15 +66,4 @@ export const describeRelevantKnobs = (
     return matters ? `${label}: ${values.find(option => option.name === value)?.label}` : []
   })
   return descriptions.length === 0 ? null : `Settings for this run · ${descriptions.join(' · ')}`
-}
-
-const wordsIn = (text: string): readonly string[] => text.toLowerCase().match(/[\p{L}\d']+/gu) ?? []
-
-/** A text is redundant if this fraction of its words occurs on the page. The value is a heuristic. */
-const MIN_REPEATED_FRACTION = 0.8
-
-export const isRedundantWithPage = (text: string, { blocks }: Page): boolean => {
-  const pageWords = new Set(blocks.flatMap(inlinesOfBlock).flatMap(spans => spans.flatMap(span => wordsIn(span.text))))
-  const words = wordsIn(text)
-  return words.filter(word => pageWords.has(word)).length >= MIN_REPEATED_FRACTION * words.length
 }

@@ -135,9 +135,9 @@ it('a prediction shows its switches and its first fault, and nothing of the outc
 })
 
 it.each([
-  [1, /✗ \d An OK.* The request never arrives at n1\. \|/],
+  [1, /✗ \d An OK.* The request never arrives at n1\. About your answer: The request never arrives/],
   [2, /✗ \d A no.* The request never arrives at n1\. About your answer: Only a server can refuse\./],
-])('a wrong answer is corrected, and explained unless the page says the same (%i)', (option, says) => {
+])('a wrong answer is corrected, and explained even if the page says the same (%i)', (option, says) => {
   const trial = prediction()
   const { words } = trial.press(`${trial.lesson.task.order.indexOf(option) + 1} enter`)
   expect(words).toMatch(/✓ \d Silence/)
