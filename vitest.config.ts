@@ -19,7 +19,7 @@ const ALONE = [
 /** These go through the whole course or start the program. If one of them began last, all other cores would wait for it. */
 const LONG = [
   'test/compatibility/{commands,run-histories}.test.ts',
-  'test/course/{generated,lessons,sandbox-labs}.test.ts',
+  'test/course/{generated,lessons,outcomes,sandbox-labs}.test.ts',
   'test/e2e/{install-from-git,offline,package,release}.test.ts',
   'test/e2e/{app,background,clipboard,command-line,completion,disk,earlier-file,editor,exercise,handout,life-cycle}.test.ts',
   'test/e2e/{own-lessons,raft-project,random-keys,settings}.test.ts',

@@ -12,6 +12,7 @@ if (lessonId === undefined || !existsSync(`lessons/${lessonId}/lesson.md`)) {
 const CHECKS = [
   { file: 'test/course/lessons.test.ts', title: lessonId },
   { file: 'test/course/lessons.test.ts', title: 'the course' },
+  { file: 'test/course/outcomes.test.ts', title: lessonId },
   { file: 'test/compatibility/inventory.test.ts', title: lessonId },
   { file: 'test/course/workshop-plan.test.ts', title: 'every lesson has a core' },
   { file: 'test/course/quiz/guessing.test.ts', title: 'beats chance' },

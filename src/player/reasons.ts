@@ -61,6 +61,9 @@ const wrongAttemptsLike = ({ wrongAttempts }: Goal, { knobs }: Lab, moves: Puzzl
 export const reasonsForWrongSetting = (goal: Goal, lab: Lab, moves: PuzzleMoves): readonly Reason[] =>
   wrongAttemptsLike(goal, lab, moves).map(verbatim)
 
+export const hasSolutionMoves = ({ solution }: Goal, { commands }: LabSession): boolean =>
+  actionsOf(solution.commands) === actionsOf(commands)
+
 const resultOf = (goal: Goal, run: RunView): string =>
   JSON.stringify([
     [...goal.parts, ...goal.deadEnds].map(({ when }) => conditionHolds(when, run)),
@@ -78,7 +81,7 @@ export const reasonsForWrongMoves = (goal: Goal, session: LabSession): readonly 
   }
   const attempts = wrongAttemptsLike(goal, lab, { settings, commands })
   // With background clients no two runs have the same result, so the moves themselves have to be the mistake.
-  const isAboutTiming = actionsOf(goal.solution.commands) === actionsOf(commands)
+  const isAboutTiming = hasSolutionMoves(goal, session)
   const matches = lab.workloads.length === 0 ? attempts.filter(hasSameResult) : isAboutTiming ? [] : attempts
   return matches.length === 1 ? matches.map(verbatim) : []
 }

@@ -162,7 +162,7 @@ export class Search {
     return null
   }
 
-  /** Tries every rest of the known solutions, the shortest first, and then the author's moves that are still missing. */
+  /** Tries every rest of the known solutions, the shortest first, and then the author's remaining moves. */
   *finishSolution(from: Path, solutions: readonly (readonly string[])[]): Sliced<Path | null> {
     const rests = solutions.flatMap(keys => keys.map((_, index) => keys.slice(index)))
     for (const rest of [[], ...rests].sort((a, b) => a.length - b.length)) {
@@ -172,7 +172,7 @@ export class Search {
     return yield* this.#imitate(from, movesLeftIn(from.run, solutionMovesOf(this.#game)), WAIT)
   }
 
-  /** Goes breadth first through the moves, and tries to finish a solution from each position. Call it `within` a limit. */
+  /** Goes breadth first through the moves, and tries to finish a solution from each position. Needs `within`. */
   *findWin(from: Path, solutions: readonly (readonly string[])[]): Sliced<Path | null> {
     const queue = new Map([[from.run, from]])
     for (const path of queue.values()) {

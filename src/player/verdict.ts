@@ -1,13 +1,16 @@
 import type { Goal } from '../lab/definition/tasks.ts'
 import { goalHoldsNow } from '../lab/run/condition-holds.ts'
+import type { LabSession } from '../lab/session/session.ts'
 import { isGoalReached } from '../lab/tasks/goal-parts.ts'
 import type { PageControls } from './controls.ts'
+import { pressesBetween } from './controls.ts'
 import { isOutOfReach } from './direction.ts'
 import type { Game } from './game.ts'
 import { currentForecastOf, isAtFinalMoment } from './playback.ts'
 import {
   describeMiss,
   hasBegunSolution,
+  hasSolutionMoves,
   type Reason,
   reasonsForLoss,
   reasonsForWrongMoves,
@@ -56,21 +59,28 @@ const wayBackOf = ({ switches, moves }: PageControls, cause: string): string => 
 const verdictOnLoss = (goal: Goal, controls: PageControls, { session }: StageRun): Verdict => {
   const { lab, initialSettings: settings, commands, ended } = session
   const hasMoves = controls.moves.length > 0
-  const rules = reasonsForLoss(goal, session, ended || !hasMoves)
-  const reasons = hasMoves
-    ? rules.length > 0
-      ? rules
-      : reasonsForWrongMoves(goal, session)
-    : [...reasonsForWrongSetting(goal, lab, { settings, commands }), ...rules]
+  const reasons = [
+    ...(hasMoves ? reasonsForWrongMoves(goal, session) : reasonsForWrongSetting(goal, lab, { settings, commands })),
+    ...reasonsForLoss(goal, session, ended || !hasMoves),
+  ]
   const cause = reasons[0]?.text ?? (hasMoves && ended ? 'Time is up.' : describeMiss(goal, session))
   return { kind: 'lost', text: `${cause} ${wayBackOf(controls, cause)}`.trim(), reasons }
 }
 
-/** An unfinished goal is no mistake, so this says only what the author has to say about a miss. */
-const verdictAtRest = (goal: Goal, { session }: StageRun): Verdict => {
+/** `lesson check` has run the solution, so a run with exactly its moves can differ only in its switches or timing. */
+const compareWithSolution = (goal: Goal, { switches }: PageControls, session: LabSession): string => {
+  const { settings, seed } = goal.solution
+  if (!hasSolutionMoves(goal, session) || seed !== session.seed) return ''
+  return pressesBetween(switches, session.initialSettings, settings).length > 0
+    ? `${describeMiss(goal, session)} Try another setting.`
+    : 'The same moves can win if they come at other moments.'
+}
+
+/** An unfinished goal is no mistake, so this says nothing unless a whole try has missed. */
+const verdictAtRest = (goal: Goal, controls: PageControls, { session }: StageRun): Verdict => {
   const remarks = remarksOn(goal, session)
   const reasons = remarks.length > 0 || hasBegunSolution(goal, session) ? remarks : reasonsForWrongMoves(goal, session)
-  return { kind: 'open', text: reasons[0]?.text ?? '', reasons }
+  return { kind: 'open', text: reasons[0]?.text ?? compareWithSolution(goal, controls, session), reasons }
 }
 
 /** What the page says at a stop. A puzzle with days is judged by `verdictOnDays`. */
@@ -81,5 +91,5 @@ export const verdictOf = (game: Game, run: StageRun): Verdict => {
   if (goal === undefined) return { kind, text: '' }
   if (kind === 'solved') return { kind, text: explainWin(goal, run) }
   if (kind === 'lost') return verdictOnLoss(goal, controls, run)
-  return isAtFinalMoment(run) ? verdictAtRest(goal, run) : { kind, text: '' }
+  return isAtFinalMoment(run) ? verdictAtRest(goal, controls, run) : { kind, text: '' }
 }

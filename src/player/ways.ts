@@ -19,8 +19,8 @@ const MAX_STEPS_FOR_TIP = 100
 const MAX_UNDOS = 4
 
 /** Turns the switches as the solution does, and plays that setting. */
-function* winBySwitches(game: Game, run: StageRun): Sliced<Path | null> {
-  const { goal, puzzle } = game
+function* winBySwitches(game: Game): Sliced<Path | null> {
+  const { goal, puzzle, opening: run } = game
   const search = new Search(game)
   const path = yield* search.setSwitches(pathAt(run), goal!.solution.settings)
   if (puzzle?.kind !== 'hold') return yield* search.winByWaiting(path)
@@ -31,7 +31,7 @@ function* winBySwitches(game: Game, run: StageRun): Sliced<Path | null> {
 function* solve(game: Game): Sliced<Path | null> {
   const { goal, opening, controls } = game
   if (goal === undefined) return null
-  if (controls.moves.length === 0) return yield* winBySwitches(game, opening)
+  if (controls.moves.length === 0) return yield* winBySwitches(game)
   const search = new Search(game)
   // The run that a page inherits may already be spoilt.
   const restarts = opening.session.canUndo ? [extendPath(pathAt(opening), RESTART, restartGame(game, opening))] : []
@@ -108,14 +108,22 @@ function* winByMoves(game: Game, run: StageRun): Sliced<Path | null> {
   return win ?? (yield* search.playSolution(restarted, MAX_STEPS_FOR_SOLUTION))
 }
 
-/** A learner who follows a tip stays on the way that it came from, instead of being sent along a new one at each step. */
+/** A learner who follows a tip stays on its way, because a new search at each step could lead in a circle. */
 const knownWaysOf = memoizeWeakly((_: Game) => new Map<string, readonly string[]>())
 
 function* findWayOn(game: Game, run: StageRun): Sliced<readonly string[] | null> {
+  const { controls, goal, puzzle } = game
+  if (controls.moves.length === 0) {
+    // A setting has the same result from every position, so the solution's is played only once.
+    if ((yield* solutionOf(game).wait()) === null) return null
+    const presses = pressesBetween(controls.switches, run.session.initialSettings, goal!.solution.settings)
+    return puzzle !== null || presses.length === 0 ? [...presses, WAIT] : presses
+  }
   const knownWays = knownWaysOf(game)
   const known = knownWays.get(positionKeyOf(run))
   if (known !== undefined) return known
-  const path = yield* (game.controls.moves.length === 0 ? winBySwitches : winByMoves)(game, run)
+  // At the opening, the projector has to name the keys that the leader's notes print.
+  const path = yield* run === game.opening ? solutionOf(game).wait() : winByMoves(game, run)
   if (path === null) return null
   const keys = keysOf(path)
   for (const [index, { from }] of path.steps.entries()) knownWays.set(positionKeyOf(from), keys.slice(index))

@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest'
+import { runToCompletion } from '../../src/check/interruptible-computation.ts'
 import { describeKeysToGoal } from '../../src/cli/commands/teach/keys-to-goal.ts'
 import { allLessons } from '../../src/course/catalogue/course.ts'
 import { inheritedRunWithGoalsSolved } from '../../src/tui/lesson/expected-run.ts'
 import { initialLessonStateAt } from '../../src/tui/lesson/lesson-state.ts'
-import { instructorNotice } from '../../src/tui/workshop/projector.ts'
+import { instructorNotice, searchForInstructor } from '../../src/tui/workshop/projector.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 import { Trial } from '../tui/app/trial.ts'
 
@@ -49,7 +50,10 @@ it.each(PAGES)("$id, $page: the leader's notes and the projector name the keys t
     expect(text).not.toBeNull()
     for (const step of /^Press (.*?)\.( Let the run stop before each space\.)?$/.exec(text)[1].split(', then ')) {
       if (goal === task.goals?.[0] && !isReached(trial, goal))
-        expect(instructorNotice(trial.lesson, 'stage').replace(' to run, and watch', '')).toBe(`Next: Press ${step}.`)
+        runToCompletion(searchForInstructor(trial.lesson, 'stage').wait())
+      expect(instructorNotice(trial.lesson, 'stage').replace(/ to run, and watch| to let time pass/, '')).toBe(
+        `Next: Press ${step}.`,
+      )
       follow(trial, step)
     }
     expect(isReached(trial, goal), text).toBe(true)

@@ -45,7 +45,7 @@ interface PartCheckResult extends LessonCheckResult {
 export interface CourseCheckContext extends LessonUiChecks {
   /** The course that ships with netsplit, whose glossary and misconceptions the checked course may refer to. */
   readonly bundled?: Course
-  /** Plays the solutions by the rules of the screen. What it finds is only a warning, because such lessons are in use. */
+  /** Plays the solutions by the rules of the screen. It only warns, because released lessons must still pass. */
   readonly findUnwinnableGoals?: LessonUiChecks['findPageProblems']
 }
 

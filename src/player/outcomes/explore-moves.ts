@@ -67,10 +67,11 @@ class MoveExplorer {
     if (this.#completeSteps < this.#maxSteps) yield* limited(slices * SHARES.sample, this.#sample(roots, seed))
     if (goal !== undefined) {
       yield* limited(slices * SHARES.losses, this.#playOnAfterLosses())
-      // Under a setting that never wins, every position is a dead end. There it is the solution's moves that need a reason.
+      // Under a setting that never wins, every position is a dead end. Only the solution's moves need a reason.
       const failing = roots.filter(({ run }) => !this.#winnable.has(run))
       for (const path of tries.filter((_, index) => failing.includes(roots[index]!)))
-        if (verdictOf(this.#game, path.run).text === '') this.#report('unexplained', path)
+        if (!this.#is('solved', path.run) && !verdictOf(this.#game, path.run).reasons?.length)
+          this.#report('unexplained', path)
       yield* this.#findDeadEnds(new Set(failing.map(({ run }) => run)), slices * SHARES.deadEnds)
     }
     return {
@@ -148,7 +149,7 @@ class MoveExplorer {
     }
   }
 
-  /** The shortest path of each group comes first, then the second shortest of each, so that a limit leaves out no group. */
+  /** The groups take turns, each with its shortest paths first, so that a limit leaves out no group. */
   #takeTurns(standing: Standing): readonly Path[] {
     const paths = [...this.#paths.values()].filter(({ run }) => this.#is(standing, run)).sort(byLength)
     return [...groupBy(paths, path => groupKeyOf(outcomeOf(this.#game, path))).values()]
@@ -185,7 +186,7 @@ class MoveExplorer {
   }
 }
 
-/** Tries every sequence of steps up to the solution's length plus one, under every setting, as far as the limit allows. */
+/** Tries every sequence of steps up to the solution's length plus one, under every setting, within the limit. */
 export function* exploreMoves(game: Game, options: ExplorationOptions): Sliced<Exploration> {
   return yield* new MoveExplorer(game, yield* solutionStepsOf(game)).explore(options)
 }

@@ -7,7 +7,7 @@ import { standingOf } from '../verdict.ts'
 /** Each move takes 1 µs, which must not keep two positions apart. */
 const roundedToMs = (us: number | null): number | null => us && Math.round(us / 1000)
 
-/** Equal for positions whose machines, network, requests and ticks agree to the millisecond, however they came about. */
+/** Equal for positions whose machines, network, requests and ticks agree to the millisecond. */
 export const fingerprintOf = (game: Game, run: StageRun): string => {
   const { session, linedUp } = run
   const { world, history, commandLog, messagesInFlight, lab } = session

@@ -3,11 +3,9 @@ import type { Progress } from '../../course/learner/progress.ts'
 import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import type { ExerciseAttempt, JudgingSetup } from '../../exercise/judging-setup.ts'
 import type { LabSweepRequest, LabSweepResults } from '../../lab/sweep/lab-runs.ts'
-import { prepareTurn } from '../../player/lab-keys.ts'
-import { searchForUndo } from '../../player/ways.ts'
 import type { UserSettings } from '../../progress/settings.ts'
 import { keyActionOf } from '../keymap.ts'
-import { gameOf } from '../lesson/page-game.ts'
+import { workAhead } from '../lesson/work-ahead.ts'
 import type { FindingSearchJob, FindingSearchProgress } from '../sandbox/finding-search.ts'
 import type { AppEffect } from '../screen/effect.ts'
 import { noticeAfterCopy } from '../share/copy-notice.ts'
@@ -71,14 +69,9 @@ const opensScreen = (effect: AppEffect): boolean =>
 /** These effects neither wait for the others nor delay them. */
 const skipsQueue = ({ type }: AppEffect): boolean => type === 'quit' || type === 'copy' || type === 'export-run'
 
-/** Works ahead on the likeliest next keys: undo after a loss, and the chosen switch. False if there is nothing to do. */
 const prepareNextKey = (model: AppModel): boolean => {
   const screen = currentScreen(model)
-  if (screen.kind !== 'lesson') return false
-  const { run, controls, chosenRow, task } = screen.state
-  if (searchForUndo(gameOf(screen.state), run)?.advance()) return true
-  const knob = controls.switches[chosenRow]
-  return knob !== undefined && !run.playing && task.kind !== 'puzzle' && prepareTurn(run, knob)
+  return screen.kind === 'lesson' && workAhead(screen.state)
 }
 
 const currentPageId = (model: AppModel): string | null => {

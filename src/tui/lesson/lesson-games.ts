@@ -15,7 +15,7 @@ export interface PageGame {
   readonly game: Game
 }
 
-/** A game for each goal and puzzle, and for each other page with controls. Opening a page may simulate, so this is lazy. */
+/** A game for each goal, puzzle and other page with controls. Lazy, because opening a page may simulate. */
 export function* gamesOfLesson(lesson: Lesson, lab: Lab, pages = lesson.pages): Generator<PageGame> {
   for (const page of pages) {
     const { kind } = page.task

@@ -35,7 +35,7 @@ export const describeNextStep = (keys: readonly string[], { controls, run }: Les
   const [key] = keys
   const count = [...keys, null].findIndex(other => other !== key)
   const times = REPEAT_PHRASES[count] ?? ` ${count} times`
-  if (key === WAIT) return keys.length === count ? 'Press space, and watch.' : 'Press space to let time pass.'
+  if (key === WAIT) return keys.length === count ? 'Press space to run, and watch.' : 'Press space to let time pass.'
   if (key === UNDO) return `Press u${times} to go back to a point from which you can win.`
   if (key === RESTART) return 'It is easier from the beginning. Press ! to start again.'
   if (key === NEXT_EVENT) return `${controls.switches.length > 0 ? 'On the time row, press' : 'Press'} →${times}.`
@@ -45,9 +45,9 @@ export const describeNextStep = (keys: readonly string[], { controls, run }: Les
   return `Press ${key} until it says "${knob.values[(index + count) % knob.values.length]!.label}".`
 }
 
-const tipsShownOf = ({ task }: LessonState): number => ('tipsShown' in task ? task.tipsShown : 0)
+export const tipsShownOf = ({ task }: LessonState): number => ('tipsShown' in task ? task.tipsShown : 0)
 
-/** The author's last tip is written for the page's opening, and an earlier one is outdated once it has been followed. */
+/** The last tip is written for the page's opening, and an earlier one is outdated once it has been followed. */
 const isOutdated = (state: LessonState, goal: Goal): boolean => {
   const { session } = state.run
   const opening = state.openingRun.session

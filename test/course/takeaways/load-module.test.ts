@@ -6,5 +6,5 @@ it.each(["require('node:crypto')", '__dirname'])('a snippet that uses %s fails, 
 })
 
 it('a snippet fails if it imports a name that the module does not export', () => {
-  expect(() => loadModule("import { sleep } from 'node:timers'\nconst pause = () => sleep(1)")).toThrow('sleep')
+  expect(() => loadModule("import { delay } from 'node:timers'\nconst pause = () => delay(1)")).toThrow('delay')
 })

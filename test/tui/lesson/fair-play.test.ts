@@ -3,6 +3,7 @@ import { createLabEvaluator, resolveLabWithBuiltIns } from '../../../src/course/
 import { readLessonFiles } from '../../../src/course/loading/load-course-folder.ts'
 import { loadLesson } from '../../../src/course/loading/load-lesson.ts'
 import { goalErrors } from '../../../src/lab/tasks/goal.ts'
+import { tipOf } from '../../../src/tui/lesson/tips.ts'
 import { readCourse } from '../../support/read-course.ts'
 import { Trial } from '../app/trial.ts'
 
@@ -65,8 +66,8 @@ it('a solution must not pass through a dead end', () => {
 
 it('no tip leads to a switch that is set already', () => {
   const trial = goal().press('t')
-  expect(trial.lesson.task.tipText).toBe('Alice has to retry.')
-  expect(trial.press('r i').lesson.task.tipText).toBe('Press w.')
+  expect(tipOf(trial.lesson)).toBe('Alice has to retry.')
+  expect(tipOf(trial.press('r i').lesson)).toBe('Press w.')
 })
 
 it('a failed run says what is missing, and points to the switches', () => {
@@ -102,10 +103,9 @@ it('the right keys without the pause between them are told apart from wrong ones
   )
   const lab = { ...files.lab, text: text.replace(/^ {4}lost:.*\n/m, '') }
   const lesson = lessonWith('## Goal\ngoal: once\nkeys: w k\nstart: retries=two ids=yes\n', { lab })
-  const after = keys =>
-    new Trial({ ...course, lesson: () => lesson }).openLesson(ID).press(keys).play().lesson.verdict.text
-  expect(after('w k space')).toMatch(/^Those are the right moves, but they came at the same moment/)
-  expect(after('k w space')).not.toMatch(/same moment/)
+  const after = keys => new Trial({ ...course, lesson: () => lesson }).openLesson(ID).press(keys).play().lesson.verdict
+  expect(after('w k space').text).toBe('The same moves can win if they come at other moments.')
+  expect(after('k w space')).toBeNull()
 })
 
 it('a prediction lists a switch that an earlier goal turned only if that would change the answer', () => {

@@ -55,7 +55,9 @@ describe('make it hold', () => {
     const trial = days().press('r space').play()
     expect(text(trial)).toMatch(/✗ no needless retry.*1 ✓ a reply is lost.*2 ✗ replies are slow/s)
     expect(trial.lesson.verdict.text).toBe('Day 2 fails. The timeout is shorter than a slow reply takes.')
-    expect(trial.press('1').play().lesson.verdict.text).toBe('This day goes well, but day 2 does not.')
+    expect(trial.press('1').play().lesson.verdict.text).toBe(
+      'This day goes well, but day 2 does not. Press 2 to watch it.',
+    )
     expect(text(trial.press('o'))).toContain('2 ○ replies are slow')
     expect(saved(trial).puzzleMoves).toBeNull()
     expect(saved(trial.press('space').play()).puzzleMoves).toBe(2)

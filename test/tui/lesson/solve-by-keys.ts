@@ -1,4 +1,5 @@
 import { runToCompletion } from '../../../src/check/interruptible-computation.ts'
+import { fnv1a32 } from '../../../src/kernel/fnv32.ts'
 import { keysOf } from '../../../src/player/search.ts'
 import { solutionOf } from '../../../src/player/ways.ts'
 import { gameOf } from '../../../src/tui/lesson/page-game.ts'
@@ -22,4 +23,14 @@ export const solveByKeys = trial => {
   if (steps === null) throw new Error(`the stops offer no way to "${goal.description}"`)
   for (const step of steps) takeStep(trial, step)
   return arrive(trial)
+}
+
+/** A random setting and up to four random moves, which the seed decides. */
+export const wanderingKeys = ({ switches, moves }, seed) => {
+  let draws = 0
+  const below = count => (fnv1a32(`${draws++} ${seed}`) >>> 8) % count
+  return [
+    ...switches.flatMap(({ key, values }) => Array(below(values.length)).fill(key)),
+    ...Array.from({ length: moves.length && 1 + below(4) }, () => moves[below(moves.length)]),
+  ]
 }

@@ -1,11 +1,14 @@
 import { describe, expect, it } from 'vitest'
+import { runToCompletion } from '../../../src/check/interruptible-computation.ts'
 import { allLessons } from '../../../src/course/catalogue/course.ts'
-import type { Goal } from '../../../src/lab/definition/tasks.ts'
+import { wayOnOf } from '../../../src/player/ways.ts'
 import { isMidRun } from '../../../src/tui/lesson/lesson-keys.ts'
-import { describeGoalAdvice } from '../../../src/tui/lesson/tips.ts'
+import { gameOf } from '../../../src/tui/lesson/page-game.ts'
+import { describeNextStep, searchForTip, tipOf } from '../../../src/tui/lesson/tips.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { shopCourse } from '../../support/shop-course.ts'
 import { Trial } from '../app/trial.ts'
+import { arrive, wanderingKeys } from './solve-by-keys.ts'
 import { openToy } from './toy-lesson.ts'
 
 const course = bundledCourse
@@ -26,7 +29,7 @@ const next = (trial: Trial): void => {
   if (trial.lesson.page === page) trial.press('enter')
 }
 
-const hint = ({ lesson }: Trial): string | null => (lesson.task.kind === 'goal' ? lesson.task.tipText : null)
+const hint = ({ lesson }: Trial): string | null => tipOf(lesson)
 
 it("a key in the page's own script does not count as following a tip", () => {
   const trial = openToy('## Both\ngoal: both\nkeys: w r\nstart: w@0\n\nTry.\n')
@@ -37,7 +40,7 @@ it('a tip tells the next step once what it names has been done', () => {
   const trial = atGoal('start/one-click').press('t t t')
   expect(hint(trial)).toBe('Press d, then w, then space.')
   expect(hint(trial.press('d'))).toBe('Press w.')
-  expect(hint(trial.press('w'))).toBe('Press space, and watch.')
+  expect(hint(trial.press('w'))).toBe('Press space to run, and watch.')
   expect(hint(trial.press('!'))).toBe('Press d, then w, then space.')
   // A payment that went well is no reason to start again.
   expect(hint(trial.press('w space').play())).toBe('Press d.')
@@ -50,9 +53,9 @@ it('once nothing moves any more the screen says by itself whether the goal can s
   expect(trial.press('! w space').play().lesson.verdict.text).toMatch(/^The answer arrives/)
 })
 
-it('does not suggest a restart when pressing the advised switch restarts the run anyway', () => {
+it('a loss on a page with switches and moves offers both ways on', () => {
   const trial = new Trial(course).openPage('failures/byzantine', 'let-them-vote')
-  expect(trial.press('m r space').play().lesson.verdict.text).toMatch(/Try another setting\.$/)
+  expect(trial.press('m r space').play().lesson.verdict.text).toMatch(/Turn a switch, or press u to go back\.$/)
 })
 
 it('a wrong attempt does not explain a run that has the same keys but avoids its dead end', () => {
@@ -86,43 +89,34 @@ goals:
   expect(trial.press('! p w right h space').play().lesson.task.reached).toEqual(['mended'])
 })
 
-const isReached = ({ lesson }: Trial, { id }: Goal): boolean =>
-  lesson.task.kind === 'goal' && lesson.task.reached.includes(id)
-
-/** Does what a piece of advice says, as it is written. */
-const follow = (trial: Trial, advice: string): void => {
-  const [, key, times] =
-    /[Pp]ress (\S+?)(?: (twice|three times|four times|\d times))?[.,]?(?: and watch\.| to .*)?$/.exec(advice)
-  if (advice.includes('→')) {
-    const cue = /you read "(.*)"/.exec(advice)?.[1]
-    const { eventCount } = trial.lesson.run.session
-    const isThere = () => trial.lesson.run.session.story.some(({ index, text }) => index >= eventCount && text === cue)
-    while (trial.lesson.chosenRow < trial.lesson.controls.switches.length) trial.press('down')
-    for (let step = 0; step < (cue ? 30 : 2) && !isThere(); step++) trial.press('right')
-    if (cue === undefined) return
-  }
-  const count = { twice: 2, 'three times': 3, 'four times': 4 }[times] ?? Number.parseInt(times ?? '1', 10)
-  for (let press = 0; press < count; press++) trial.press(key)
-  if (trial.lesson.run.playing) trial.press('enter')
+/** Does what a tip says, as it is written. */
+const follow = (trial, tip) => {
+  const [, key, times, label] =
+    /^(?:It is easier.*)?Press (space|\S)(?: (twice|\w+ times)| until it says "(.*)")?/.exec(tip)
+  const knob = trial.lesson.controls.switches.find(one => one.key === key)
+  const says = () => knob.values.find(({ name }) => name === trial.lesson.run.session.initialSettings[knob.name]).label
+  const count = { twice: 2, 'three times': 3, 'four times': 4 }[times] ?? 1
+  for (let presses = 0; label ? says() !== label : presses < count; presses++) arrive(trial.press(key))
 }
 
-describe('whoever follows the steps reaches every goal', () => {
+describe('after random keys, following the last tip wins', () => {
   it.each(allLessons(course.index).map(({ id }) => id))('of %s', id => {
-    const failed: string[] = []
-    for (const [index, page] of course.lesson(id).pages.entries()) {
-      if (page.task.kind !== 'goal') continue
-      const trial = new Trial(course).openLesson(id, index + 1)
-      for (const goal of trial.lesson.task.goals) {
-        const steps: string[] = []
-        while (steps.length < 20 && !isReached(trial, goal)) {
-          const advice = describeGoalAdvice(goal, trial.lesson.run, trial.lesson.controls)
-          if (advice === null) break
-          steps.push(advice)
-          follow(trial, advice)
-        }
-        if (!isReached(trial, goal)) failed.push(`${goal.id}: ${steps.slice(0, 9).join(' ')}`)
-        trial.press('!')
+    const failed = []
+    for (const page of course.lesson(id).pages.filter(({ task }) => task.kind === 'goal' || task.kind === 'puzzle')) {
+      const trial = new Trial(course).openPage(id, page.id).press('t t t')
+      const isWon = () => trial.events.some(({ kind }) => kind === 'goal-reached' || kind === 'puzzle-solved')
+      const keys = wanderingKeys(trial.lesson.controls, `${id} ${page.id}`)
+      for (const key of keys) arrive(trial.press(key))
+      const tips = []
+      while (tips.length < 20 && !isWon()) {
+        // Back at the opening the author's own words are shown, which a test cannot follow.
+        const search = wayOnOf(gameOf(trial.lesson), trial.lesson.run)
+        tips.push(
+          searchForTip(trial.lesson) ? hint(trial) : describeNextStep(runToCompletion(search.wait()), trial.lesson),
+        )
+        follow(trial, tips.at(-1))
       }
+      if (!isWon()) failed.push(`${page.id}, after ${keys.join(' ')}: ${tips.join(' ')}`)
     }
     expect(failed).toEqual([])
   })

@@ -2,11 +2,12 @@ import { cpSync, mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { runToCompletion } from '../../../src/check/interruptible-computation.ts'
 import { resolveLearnTarget } from '../../../src/cli/commands/learn.ts'
 import type { Course } from '../../../src/course/loading/load.ts'
 import { resolveChosenCourse } from '../../../src/course/workshop/chosen-course.ts'
 import { withWorkshopRole } from '../../../src/tui/app/model.ts'
-import { instructorNotice } from '../../../src/tui/workshop/projector.ts'
+import { instructorNotice, searchForInstructor } from '../../../src/tui/workshop/projector.ts'
 import type { WorkshopRole } from '../../../src/tui/workshop/workshop.ts'
 import { netsplit } from '../../cli/session.ts'
 import { released } from '../../compatibility/samples.ts'
@@ -116,13 +117,16 @@ describe('in the room', () => {
   })
 
   it('the projector says which key runs the simulation', () => {
-    expect(instructorNotice(at(2).press('d w').lesson, 'stage')).toBe('Next: Press space to run, and watch.')
+    expect(instructorNotice(at(2, 'instructor').press('d w').lesson, 'stage')).toBe(
+      'Next: Press space to run, and watch.',
+    )
   })
 
   it('the projector says how far to step if the next move belongs between two stops', () => {
     const course = resolveChosenCourse(released('eeb9ce3/lessons/challenges/debugging'), bundledCourse)
     const { lesson } = new Trial(course).openPage('challenges/debugging', 'bring-it-back').press('b')
-    expect(instructorNotice(lesson, 'stage')).toBe('Next: Press → until you read "West receives 10". Then press a.')
+    runToCompletion(searchForInstructor(lesson, 'stage').wait())
+    expect(instructorNotice(lesson, 'stage')).toBe('Next: Press →.')
   })
 
   it('a workshop file chooses and locks pages', () => {

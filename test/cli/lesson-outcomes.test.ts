@@ -1,0 +1,51 @@
+import { expect, it } from 'vitest'
+import { tinyLesson } from '../course/tiny-lesson.ts'
+import { labWith, READ_GOAL } from '../player/toy-game.ts'
+import { folderWith } from './folder-with.ts'
+import { netsplit } from './session.ts'
+
+const check = (args, keys = 'w r k', goal = READ_GOAL) => {
+  const folder = folderWith({
+    'course.yaml': 'tracks: [{ id: trial, title: Trial, lessons: [tiny] }]',
+    'trial/tiny/lesson.md': tinyLesson.lesson.replace(
+      /^## .*/ms,
+      `## Read it\ngoal: goal\nkeys: ${keys}\nmoves: at-once\n\nTry.\n`,
+    ),
+    'trial/tiny/lab.yaml': labWith(goal),
+  })
+  return netsplit(['lesson', 'check', folder, ...args])
+}
+
+it('--outcomes prints each group with its keys and its screen, and only warns', async () => {
+  const { exit, out, err } = await check(['--outcomes'])
+  expect(out).toMatch(
+    /up to 3 steps was tried.*won, \d+ positions: w r\n.*That is why\..*Played 1 page, with 1 warning/s,
+  )
+  expect(err).toMatch(/lesson\.md:\d+: warning: the page read-it has a likely dead end without a "lost" rule: "k"/)
+  expect(exit).toBe(0)
+})
+
+it('--keys prints only the screen after those keys', async () => {
+  const { out } = await check(['--outcomes', '--page', '1', '--keys', 'w t t t'])
+  expect(out).toContain('Tip: Press r.')
+  expect(out).not.toContain('positions')
+})
+
+it.each([
+  ['--outcomes --page nowhere', 'there is no page "nowhere"'],
+  ['--outcomes --keys z', 'does not offer'],
+  ['--outcomes --limit 0', '--limit takes a whole number'],
+  ['--page 1', '--page has no effect here'],
+])('%s is refused with the reason', async (args, reason) => {
+  expect(await check(args.split(' '))).toMatchObject({ exit: 2, err: expect.stringContaining(reason) })
+})
+
+it.each([
+  ['waits for the end of the run', 'w r', 'when: ended and alice ok, solution: w@0', 'replace "ended"'],
+  ['needs a key that the page lacks', 'w', READ_GOAL, 'give the page the "keys:"'],
+])('lesson check warns about a solution that %s', async (_, keys, goal, remedy) => {
+  const { exit, err } = await check([], keys, goal)
+  expect(err).toContain('warning: the solution of the goal goal does not win on the screen')
+  expect(err).toContain(remedy)
+  expect(exit).toBe(0)
+})

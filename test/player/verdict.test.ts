@@ -1,0 +1,46 @@
+import { expect, it } from 'vitest'
+import { CRASH_RULE, openMoves, openSwitches, play } from './toy-game.ts'
+
+it('the first move of the solution gets no reproach, even if it is listed as a wrong attempt', () => {
+  expect(play(openMoves('w r', 'wrong: [{ do: w@0, because: Nobody reads. }]'), 'w').lesson.verdict).toBeNull()
+})
+
+it('a remark explains a miss, and the learner can carry on', () => {
+  const trial = play(
+    openMoves('w r', 'remarks: [{ when: bob ok and not alice invoked, text: Nothing is written yet. }]'),
+    'r',
+  )
+  expect(trial.lesson.verdict).toMatchObject({ kind: 'open', text: 'Nothing is written yet.' })
+  expect(play(trial, 'w r').lesson.verdict).toEqual({ kind: 'solved', text: 'That is why.' })
+})
+
+it('a stop says what is under way, and that space goes on', () => {
+  expect(play(openMoves('w r l'), 'l w').words).toContain(
+    'A request from Alice has no answer yet. Press space to go on',
+  )
+})
+
+it('a loss has its cause and the way back', () => {
+  expect(play(openMoves('w r k', CRASH_RULE), 'k').words).toContain('✗ Nobody restarts n1. Press u to go back.')
+})
+
+it("a move after the win takes the goal's why away, because the picture may no longer fit it", () => {
+  expect(play(openMoves('w r k'), 'w r k').lesson.verdict.text).toMatch(/^You reached the goal earlier/)
+})
+
+it('a failed setting gets the first cause that applies, whatever the other switches', () => {
+  const trial = openSwitches('[{ when: knob distance=far, text: Too far. }, { text: "{calls} slow call." }]')
+  expect(['o', 'd', 'o'].map(key => trial.press(key).lesson.verdict.text)).toEqual([
+    'Too far. Try another setting.',
+    '1 slow call. Try another setting.',
+    '1 slow call. Try another setting.',
+  ])
+})
+
+it.each([
+  ['p w h', false],
+  ['w p h', true],
+])('"ever" remembers a note of the protocol: %s gives %s', (keys, isRemembered) => {
+  const trial = openMoves('w r p h', 'remarks: [{ when: ever (n1 notes applied), text: Applied. }]')
+  expect(play(trial, keys).lesson.verdict?.text === 'Applied.').toBe(isRemembered)
+})
