@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -7,23 +6,14 @@ import { allLessons } from '../src/course/catalogue/course.ts'
 import { openCompiledCourse } from '../src/course/loading/load.ts'
 import { currentPageOf } from '../src/tui/lesson/lesson-state.ts'
 import { startTerminal } from '../test/e2e/terminal.ts'
-import { environmentIn } from '../test/support/environment.ts'
 import { Trial } from '../test/tui/app/trial.ts'
+import { bareNodeMs, quantile } from './support/ratios.ts'
 
 /** The result in multiples of `node -e 0`, and the key in ms, as in `bench frame`. */
 const LIMITS = { median: 1.5, p90: 5, keyMedianMs: 5, keyP99Ms: 16 } as const
 const SIZE = { columns: 120, rows: 40 } as const
 const OPEN_MS = 200
 const RIGHT = '\x1b[C'
-
-const quantile = (values: readonly number[], share: number): number =>
-  values.toSorted((a, b) => a - b)[Math.min(values.length - 1, Math.floor(values.length * share))] ?? Number.NaN
-
-const bareNodeMs = (): number => {
-  const startMs = performance.now()
-  spawnSync(process.execPath, ['-e', '0'], { env: environmentIn(tmpdir()) })
-  return performance.now() - startMs
-}
 
 interface Target {
   readonly lesson: string

@@ -1,0 +1,12 @@
+import { spawnSync } from 'node:child_process'
+import { tmpdir } from 'node:os'
+import { environmentIn } from '../../test/support/environment.ts'
+
+export const quantile = (values: readonly number[], share: number): number =>
+  values.toSorted((a, b) => a - b)[Math.min(values.length - 1, Math.floor(values.length * share))] ?? Number.NaN
+
+export const bareNodeMs = (): number => {
+  const startMs = performance.now()
+  spawnSync(process.execPath, ['-e', '0'], { env: environmentIn(tmpdir()) })
+  return performance.now() - startMs
+}
