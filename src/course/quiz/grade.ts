@@ -89,7 +89,8 @@ const gradeOrder = ({ steps }: Extract<QuizQuestion, { kind: 'order' }>, order: 
 })
 
 const gradeEstimate = (question: Extract<QuizQuestion, { kind: 'estimate' }>, value: number): AnswerGrade => {
-  const right = value >= question.answer / question.within && value <= question.answer * question.within
+  const bounds = [question.answer / question.within, question.answer * question.within]
+  const right = value >= Math.min(...bounds) && value <= Math.max(...bounds)
   const withUnit = (amount: number): string => `${amount} ${question.unit}`.trim()
   const say =
     right && value !== question.answer ? `${withUnit(question.answer)} (you said ${value})` : withUnit(question.answer)

@@ -4,23 +4,18 @@ import { initiallyHighlightedExerciseId } from '../home/exercises.ts'
 import { keyActionOf, type PressedKey } from '../keymap.ts'
 import { exerciseOffersOf } from '../lesson/exercise-offer.ts'
 import { currentPageOf } from '../lesson/lesson-state.ts'
-import { isErasingKey, textAfterErasing } from '../prose/text-field.ts'
 import { effectsToScheduleReview } from '../review/review.ts'
 import { isSameJsonIncludingKeyOrder } from '../same-json.ts'
 import { experimentsOf, savedExperimentsOf } from '../sandbox/experiments.ts'
 import { onSandboxClick } from '../sandbox/sandbox-keys.ts'
 import { initialSandboxState, initialSandboxStateForGallery } from '../sandbox/sandbox-state.ts'
-import { sanitize } from '../sanitize.ts'
 import { isShortPane, layoutOf } from '../screen/layout.ts'
 import { onShareKey } from '../share/share-keys.ts'
 import { resolveIntendedKey } from '../terminal/intended-key.ts'
 import { ESCAPE_WITHDRAWN, type TerminalKey } from '../terminal/key.ts'
 import { createTheme } from '../theme.ts'
-import { isPrefixOfPageOrExerciseNumber } from '../workshop/go-to.ts'
-import { requiredUnlockCode } from '../workshop/workshop.ts'
-import { onWorkshopKey, pasteUnlockCode } from '../workshop/workshop-keys.ts'
+import { onWorkshopKey } from '../workshop/workshop-keys.ts'
 import type { AppMessage, AppMessageOf, AppUpdateResult } from './app-message.ts'
-import { applyScreenTransition } from './apply-screen-transition.ts'
 import {
   onCourseChanged,
   onExerciseMessage,
@@ -35,7 +30,6 @@ import { onMenuChosen, onMenuHighlighted } from './menu-choices.ts'
 import {
   type AppModel,
   type AppScreen,
-  type AppScreenOf,
   currentScreen,
   isTooSmall,
   keyScopesOf,
@@ -51,6 +45,7 @@ import { onTabKey } from './on-tab.ts'
 import { effectsToLoadGlossary, openGoToScreen, openReview } from './open.ts'
 import { onOptionCursorKey, withValidOptionCursor } from './option-cursor.ts'
 import { currentScreenHandlers } from './screen-handlers.ts'
+import { asksForUnlockCode, onPaste, onTextFieldKey } from './text-fields.ts'
 import { updateFocus } from './update-focus.ts'
 
 export const updateApp = (model: AppModel, message: AppMessage): AppUpdateResult => {
@@ -156,14 +151,14 @@ const isKeyBound = (model: AppModel, id: string): boolean => {
   const screen = currentScreen(model)
   // While the learner types a numeric unlock code, treat no key as a command, so that we can warn about the keyboard
   // layout. For example, AZERTY's 6 key types `-` without shift, and the learner should be told to hold shift.
-  if (screen.kind === 'lesson' && requiredUnlockCode(screen.state, model.workshop) !== null) return false
+  if (asksForUnlockCode(model)) return false
   return keyActionOf(id, keyScopesOf(screen)) !== undefined || (currentScreenHandlers(model).isKeyBound?.(id) ?? false)
 }
 
 const interpretRawKey = (model: AppModel, key: AppMessageOf<'key'>): AppUpdateResult => {
   const screen = currentScreen(model)
-  const isTyping = screen.kind === 'search' && !isTooSmall(model) && (key.text !== undefined || isErasingKey(key.id))
-  if (isTyping) return [onSearchInput(model, screen, key), []]
+  const edited = onTextFieldKey(model, key)
+  if (edited !== null) return [edited, []]
   const intended = resolveIntendedKey(key.id, id => isKeyBound(model, id))
   if ('id' in intended) return dispatchKey(model, screen, intended)
   // The share dialogue and a workshop's banner need the key press in order to close, so they get it instead of a hint.
@@ -186,8 +181,8 @@ const dispatchKey = (model: AppModel, screen: AppScreen, { id }: TerminalKey): A
 }
 
 const offerKeyToQuit = (model: AppModel, { id, action }: PressedKey): AppUpdateResult | null => {
-  const closesBanner = id === 'q' && model.workshop.banner !== null && !isTooSmall(model)
-  return action === 'quit' && !closesBanner ? [model, [{ type: 'quit' }]] : null
+  const isTaken = id === 'q' && ((model.workshop.banner !== null && !isTooSmall(model)) || asksForUnlockCode(model))
+  return action === 'quit' && !isTaken ? [model, [{ type: 'quit' }]] : null
 }
 
 /** A short pane has room for exercises, so the request for more room there has a way back to them. */
@@ -258,26 +253,6 @@ const offerKeyToGlobalActions = (
 const offerKeyToExercises = (model: AppModel, screen: AppScreen, { id }: PressedKey): AppUpdateResult | null => {
   const offer = screen.kind === 'lesson' && exerciseOffersOf(screen.state, model).find(({ key }) => key === id)
   return offer ? [model, [{ type: 'open-exercise', id: offer.id }]] : null
-}
-
-const MAX_QUERY_LENGTH = 60
-
-const onSearchInput = (model: AppModel, screen: AppScreenOf<'search'>, { id, text }: AppMessageOf<'key'>): AppModel => {
-  const query =
-    text === undefined ? textAfterErasing(screen.query, id) : (screen.query + text).slice(0, MAX_QUERY_LENGTH)
-  return replaceCurrentScreen(model, { ...screen, query, highlighted: '' })
-}
-
-/** Pasted text goes only to text inputs, and is never interpreted as commands. */
-const onPaste = (model: AppModel, text: string): AppUpdateResult => {
-  const screen = currentScreen(model)
-  if (screen.kind === 'search')
-    return [onSearchInput(model, screen, { type: 'key', id: '', text: sanitize(text).replaceAll('\n', ' ') }), []]
-  if (screen.kind === 'go-to' && isPrefixOfPageOrExerciseNumber(text.trim()))
-    return applyScreenTransition(model, screen.kind, { state: text.trim() })
-  return screen.kind === 'lesson'
-    ? applyLessonTransition(model, pasteUnlockCode(screen.state, text, model))
-    : [model, []]
 }
 
 const onClick = (model: AppModel, { column, row }: AppMessageOf<'click'>): AppModel => {

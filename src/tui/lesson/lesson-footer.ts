@@ -2,7 +2,7 @@ import { isFullWidthPage } from '../../course/lesson/to-remember-page.ts'
 import { findRoute } from '../../course/route/route.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { canPause } from '../../player/lab-keys.ts'
-import { isAnswerInputEmpty } from '../quiz/answer-input.ts'
+import { ownsBackspace } from '../quiz/answer-input.ts'
 import { keyHintsForSubmitting, questionKeyHints } from '../quiz/question-lines.ts'
 import { QUIZ_RETRY_KEY } from '../quiz/quiz-keys.ts'
 import { wronglyAnsweredQuestions } from '../quiz/result.ts'
@@ -66,7 +66,7 @@ const backHint = (state: LessonState, { course }: ScreenContext): KeyHint => {
   const route = findRoute(course, state.lesson.route)
   const isAtStart = isFirstPage(state) && (route === undefined || route.stops[0]?.lesson === state.lesson.id)
   const isHalfAnswered =
-    state.task.kind === 'questions' && state.task.quiz?.feedback === null && !isAnswerInputEmpty(state.task.quiz.input)
+    state.task.kind === 'questions' && state.task.quiz?.feedback === null && ownsBackspace(state.task.quiz.input)
   return isAtStart || isHalfAnswered
     ? { key: 'esc', label: 'leave', priority: 2 }
     : { key: 'backspace', label: 'back', priority: 2 }

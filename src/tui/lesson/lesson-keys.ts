@@ -15,7 +15,8 @@ import {
   tickStageRun,
 } from '../../player/playback.ts'
 import type { KeyAction, PressedKey } from '../keymap.ts'
-import { isAnswerInputEmpty, isKeyBoundInAnswerInput } from '../quiz/answer-input.ts'
+import { BACK_FROM_FIELD_KEY, BACK_FROM_FIELD_NOTICE } from '../prose/text-field.ts'
+import { isAnswerInputEmpty, isKeyBoundInAnswerInput, ownsBackspace } from '../quiz/answer-input.ts'
 import { onCurrentQuestionKey, QUIZ_RETRY_KEY } from '../quiz/quiz-keys.ts'
 import { advanceQuiz, includesAnswerBeingSaved, startQuiz, withGradedAnswer } from '../quiz/quiz-state.ts'
 import { wronglyAnsweredQuestions } from '../quiz/result.ts'
@@ -81,7 +82,7 @@ export const isMidRun = ({ run, task, hasSeenEnd, replacedRun, controls }: Lesso
 const SKIP_WARNINGS = {
   incidents: 'An incident is still open. Press its number, or enter again to skip it.',
   goal: 'The goal is still open. Press enter again to skip it, or t for a tip.',
-  questions: 'Choose an answer, or press enter again to skip the questions.',
+  questions: 'Give an answer, or press enter again to skip the questions.',
   puzzle: 'Press enter again to skip the puzzle. It will wait for you on the home screen.',
   predict: 'What do you expect? Press its number, or enter again to skip this.',
 } as const
@@ -129,7 +130,7 @@ const answerQuestion = (state: LessonState, key: string, progress: Progress): Le
   const { task, lesson } = state
   if (task.kind !== 'questions' || task.quiz === null) return { state }
   const { quiz, events } = onCurrentQuestionKey(task.quiz, key, lesson.id, progress)
-  const isMissing = key === 'enter' && quiz.input.phase === 'answer'
+  const isMissing = key === 'enter' && quiz.input.phase === 'answer' && quiz.input.format !== 'number'
   return {
     state: withTaskChanges(state, task, { quiz }),
     events,
@@ -148,11 +149,13 @@ const onQuestionsPageKey = (
   const { task } = state
   if (task.kind !== 'questions') return { state }
   const isAsking = task.quiz !== null && task.quiz.feedback === null
-  const isBack = action === 'previous' && (!isAsking || (task.quiz !== null && isAnswerInputEmpty(task.quiz.input)))
+  const isErasing = isAsking && ownsBackspace(task.quiz.input)
+  const isEmpty = isAsking && isAnswerInputEmpty(task.quiz.input)
+  const isBack = isErasing ? isEmpty && id === BACK_FROM_FIELD_KEY : action === 'previous'
   if (isBack) return turnPage(state, -1, progress)
+  if (isEmpty && action === 'previous') return { state, notice: BACK_FROM_FIELD_NOTICE }
   const isFinished = lessonProgress(progress, state.lesson.id).status === 'finished'
-  if (isAsking && isFinished && action === 'next' && task.quiz !== null && isAnswerInputEmpty(task.quiz.input))
-    return warnOrSkip(state, SKIP_WARNINGS.questions, progress)
+  if (isEmpty && isFinished && action === 'next') return warnOrSkip(state, SKIP_WARNINGS.questions, progress)
   if (isAsking) return answerQuestion(resetSkipWarning(state), id, progress)
   if (action === 'next') return onEnterKeyInLesson(state, progress)
   const again =

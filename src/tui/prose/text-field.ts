@@ -2,6 +2,10 @@ import { graphemesOf } from '../../kernel/graphemes.ts'
 
 export const isErasingKey = (key: string): boolean => ['backspace', 'ctrl+u', 'ctrl+w'].includes(key)
 
+/** Where backspace erases, it cannot also turn the page, because a held key would run on through the lesson. */
+export const BACK_FROM_FIELD_KEY = 'left'
+export const BACK_FROM_FIELD_NOTICE = 'For the previous page, press the left arrow.'
+
 /** As in a shell, ctrl+u erases everything and ctrl+w the last word. */
 export const textAfterErasing = (text: string, key: string): string => {
   if (key === 'ctrl+u') return ''

@@ -1,6 +1,7 @@
 import type { Certainty, QuizAnswer } from '../../course/quiz/grade.ts'
 import { CERTAINTY_FAIRLY_SURE, CERTAINTY_GUESSED, CERTAINTY_SURE } from '../../course/quiz/grade.ts'
-import { isErasingKey, textAfterErasing } from '../prose/text-field.ts'
+import { isErasingKey } from '../prose/text-field.ts'
+import { type AskedQuantity, readNumber } from './read-number.ts'
 
 export type AnswerFormat = 'single' | 'multiple' | 'order' | 'number'
 
@@ -11,6 +12,9 @@ export interface AnswerInput {
   /** Indexes into the question's options, in the order in which they were chosen. */
   readonly picked: readonly number[]
   readonly typed: string
+  /** Why enter did not submit `typed`. It is shown until the next edit. */
+  readonly problem?: string | undefined
+  readonly hasErased?: boolean
   readonly certainty: Certainty
   readonly phase: 'answer' | 'submitted'
 }
@@ -32,26 +36,47 @@ export const createAnswerInput = (format: AnswerFormat, displayOrder: readonly n
 export const isAnswerInputEmpty = ({ phase, picked, typed }: AnswerInput): boolean =>
   phase === 'answer' && picked.length === 0 && typed === ''
 
-const answerOf = ({ format, displayOrder, picked, typed }: AnswerInput): QuizAnswer | null => {
+/** Backspace stays with an answer that it has emptied, because the key may still be held down. */
+export const ownsBackspace = (input: AnswerInput): boolean =>
+  input.format === 'number' || input.hasErased === true || !isAnswerInputEmpty(input)
+
+export const withTypedText = (input: AnswerInput, typed: string): AnswerInput => ({
+  ...input,
+  typed,
+  problem: undefined,
+})
+
+const chosenAnswerOf = ({ format, displayOrder, picked }: AnswerInput): QuizAnswer | null => {
   if (format === 'order') return picked.length === displayOrder.length ? { kind: 'order', order: picked } : null
-  if (format === 'number')
-    return /\d/.test(typed) && Number.isFinite(Number(typed)) ? { kind: 'number', value: Number(typed) } : null
   return picked.length === 0 ? null : { kind: 'choices', choices: picked.toSorted((a, b) => a - b) }
 }
 
 const withoutSubmitting = (input: AnswerInput): AnswerInputUpdate => ({ input, submission: null })
 
-const submit = (input: AnswerInput): AnswerInputUpdate => {
-  const answer = answerOf(input)
+const submit = (input: AnswerInput, answer = chosenAnswerOf(input)): AnswerInputUpdate => {
   if (answer === null) return withoutSubmitting(input)
   return { input: { ...input, phase: 'submitted' }, submission: { answer, certainty: input.certainty } }
 }
 
+export const submitNumber = (input: AnswerInput, asked: AskedQuantity): AnswerInputUpdate => {
+  if (input.phase === 'submitted') return withoutSubmitting(input)
+  const reading = readNumber(input.typed, asked)
+  return 'value' in reading
+    ? submit(input, { kind: 'number', ...reading })
+    : withoutSubmitting({ ...input, ...reading })
+}
+
 /** These keys mark how certain an answer is. A second press removes the mark. */
 export const CERTAINTY_KEYS = [
-  { key: 's', label: 'sure', certainty: CERTAINTY_SURE },
-  { key: 'g', label: 'a guess', certainty: CERTAINTY_GUESSED },
+  { key: 's', arrow: 'up', label: 'sure', certainty: CERTAINTY_SURE },
+  { key: 'g', arrow: 'down', label: 'a guess', certainty: CERTAINTY_GUESSED },
 ] as const
+
+/** A number's field takes all letters, so the arrows stand in for them. */
+export const certaintyKeysOf = ({
+  format,
+}: AnswerInput): readonly { key: string; label: string; certainty: Certainty }[] =>
+  CERTAINTY_KEYS.map(entry => (format === 'number' ? { ...entry, key: entry.arrow } : entry))
 
 const pickOption = (input: AnswerInput, digit: number): AnswerInputUpdate => {
   const { format, displayOrder, picked } = input
@@ -66,33 +91,22 @@ const pickOption = (input: AnswerInput, digit: number): AnswerInputUpdate => {
   return next.picked.length === displayOrder.length ? submit(next) : withoutSubmitting(next)
 }
 
-const NUMBER_KEY = /^[0-9.-]$/
-/** The length of the longest number that the learner can type. The limit is a rough choice. */
-const MAX_TYPED_CHARACTERS = 12
-
 /**
  * Enter and the digits that pick an option are left out, because this only serves to detect a wrong keyboard layout.
  */
-export const isKeyBoundInAnswerInput = ({ format }: AnswerInput, key: string): boolean =>
-  CERTAINTY_KEYS.some(entry => entry.key === key) || (format === 'number' && NUMBER_KEY.test(key))
+export const isKeyBoundInAnswerInput = (input: AnswerInput, key: string): boolean =>
+  certaintyKeysOf(input).some(entry => entry.key === key)
 
 /** A single choice is submitted at once, and an order as soon as it is complete. The other formats wait for enter. */
 export const onAnswerInputKey = (input: AnswerInput, key: string): AnswerInputUpdate => {
-  const { phase, format } = input
-  if (phase === 'submitted') return withoutSubmitting(input)
-  const certainty = CERTAINTY_KEYS.find(entry => entry.key === key)?.certainty
+  if (input.phase === 'submitted') return withoutSubmitting(input)
+  const certainty = certaintyKeysOf(input).find(entry => entry.key === key)?.certainty
   if (certainty !== undefined)
     return withoutSubmitting({ ...input, certainty: certainty === input.certainty ? CERTAINTY_FAIRLY_SURE : certainty })
   if (key === 'enter') return submit(input)
   if (isErasingKey(key)) {
     const picked = key === 'ctrl+u' ? [] : input.picked.slice(0, -1)
-    return withoutSubmitting({ ...input, typed: textAfterErasing(input.typed, key), picked })
+    return withoutSubmitting({ ...input, picked, hasErased: true })
   }
-  if (format === 'number')
-    return withoutSubmitting(
-      NUMBER_KEY.test(key) && input.typed.length < MAX_TYPED_CHARACTERS
-        ? { ...input, typed: input.typed + key }
-        : input,
-    )
   return /^[1-9]$/.test(key) ? pickOption(input, Number(key)) : withoutSubmitting(input)
 }

@@ -1,4 +1,5 @@
 import { optionTexts } from '../../course/quiz/grade.ts'
+import { formatKeyboardKey } from '../keymap.ts'
 import { type Line, line } from '../line.ts'
 import { choiceLines, chosenOptionLines } from '../prose/choices.ts'
 import { joinWithBlankRows } from '../prose/line-blocks.ts'
@@ -10,11 +11,12 @@ import { rowsPanel } from '../stage/rows-panel.ts'
 import { drawPanelStack } from '../stage/stack.ts'
 import type { Theme } from '../theme.ts'
 import { wrapToWidth, wrapWidthOf } from '../wrap-text.ts'
-import { CERTAINTY_KEYS } from './answer-input.ts'
+import { type AnswerInput, certaintyKeysOf } from './answer-input.ts'
 import { drawAnsweredQuestion, drawOptionExplanations, optionMarkOf } from './feedback.ts'
 import type { GradableQuestion } from './gradable-question.ts'
 import { illustrationPanel } from './illustration.ts'
 import { currentQuizQuestion, type QuizState } from './quiz-state.ts'
+import { type AskedQuantity, readNumber } from './read-number.ts'
 
 const INSTRUCTIONS = {
   single: 'answer',
@@ -29,9 +31,13 @@ export const questionKeyHints = (quiz: QuizState): readonly KeyHint[] => {
   if (feedback !== null) return []
   const question = currentQuizQuestion(quiz)
   const digits = `1-${input.displayOrder.length}`
-  const answerHint: KeyHint = { key: question.kind === 'estimate' ? '0-9' : digits, label: INSTRUCTIONS[question.kind] }
-  const marks = CERTAINTY_KEYS.map(({ key, label, certainty }) => ({
-    key,
+  const answerHint: KeyHint = {
+    key: question.kind === 'estimate' ? '0-9' : digits,
+    label: INSTRUCTIONS[question.kind],
+    ...(question.kind === 'estimate' && { short: 'type' }),
+  }
+  const marks = certaintyKeysOf(input).map(({ key, label, certainty }) => ({
+    key: formatKeyboardKey(key),
     label: `[${certainty === input.certainty ? 'x' : ' '}] ${label}`,
   }))
   return [answerHint, ...marks]
@@ -55,12 +61,33 @@ export const questionProseWidth = (quiz: QuizState, layout: Layout): number =>
     ? Math.min(MAX_QUESTION_COLUMNS, stageStartColumn(layout) + layout.stageColumns - BOTH_MARGINS_COLUMNS)
     : layout.proseColumns
 
+/** Spaces group the digits, because a comma would raise the very doubt that the reading is there to settle. */
+const formatReading = (value: number): string =>
+  `${value}`.replace(/^-?\d{5,}/, whole => whole.replace(/\B(?=(\d{3})+$)/g, ' '))
+
+const numberFieldLines = (
+  { typed, phase, problem }: AnswerInput,
+  asked: AskedQuantity,
+  columns: number,
+): readonly Line[] => {
+  const unit = sanitizeLine(asked.unit)
+  const reading = readNumber(typed, asked)
+  const field: Line = [
+    { text: `${typed}${phase === 'answer' ? '_' : ''}`, style: 'accent' },
+    { text: /^[\d\s.,-]*$/.test(typed) ? ` ${unit}` : '', style: 'dim' },
+  ]
+  const remarks = [
+    ...('value' in reading ? [line(`Read as ${formatReading(reading.value)} ${unit}`, 'dim')] : []),
+    ...(problem === undefined ? [] : [line(sanitizeLine(problem), 'unknown')]),
+  ]
+  return [field, ...remarks].flatMap(text => wrapToWidth(text, columns))
+}
+
 const answerLines = (quiz: QuizState, columns: number, theme: Theme): readonly Line[] => {
   const question = currentQuizQuestion(quiz)
   const { input } = quiz
   if (question.kind === 'line') return []
-  if (question.kind === 'estimate')
-    return wrapToWidth(line(`${input.typed}${input.phase === 'answer' ? '_' : ''} ${question.unit}`, 'accent'), columns)
+  if (question.kind === 'estimate') return numberFieldLines(input, question, columns)
   const texts = optionTexts(question).map(sanitizeLine)
   const textsOf = (options: readonly number[]): readonly string[] => options.map(index => texts[index] ?? '')
   const picked = chosenOptionLines(textsOf(input.picked), columns, theme)

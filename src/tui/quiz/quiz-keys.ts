@@ -5,7 +5,7 @@ import { jumpToStop, tickStageRun } from '../../player/playback.ts'
 import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
-import { isKeyBoundInAnswerInput, onAnswerInputKey } from './answer-input.ts'
+import { isKeyBoundInAnswerInput, onAnswerInputKey, submitNumber } from './answer-input.ts'
 import { paginateMissedQuestions } from './missed-questions.ts'
 import { playPredictionRun, withPlayedRun } from './prediction-run.ts'
 import {
@@ -39,10 +39,13 @@ export const onCurrentQuestionKey = (
   progress: Progress,
 ): { readonly quiz: QuizState; readonly events: readonly NewProgressEvent[] } => {
   if (quiz.answerBeingSaved !== null) return { quiz, events: [] }
-  const { input, submission } = onAnswerInputKey(quiz.input, key)
+  const question = currentQuizQuestion(quiz)
+  const { input, submission } =
+    question.kind === 'estimate' && key === 'enter'
+      ? submitNumber(quiz.input, question)
+      : onAnswerInputKey(quiz.input, key)
   const next: QuizState = { ...quiz, input, answerBeingSaved: submission }
   if (submission === null) return { quiz: next, events: [] }
-  const question = currentQuizQuestion(quiz)
   const { right } = gradeAnswer(question, submission.answer)
   const attempt = countQuestionAttempts(progress, ownerId, question) + 1
   return {

@@ -126,11 +126,11 @@ export const startOrResumeTopicQuiz = (topic: QuizTopic, course: CourseIndex, pr
   return !topic.hasRounds || stoppedInFullQuiz ? fullQuiz : startOrResumeQuizRound(topic, course, progress)
 }
 
-/** No round is offered once the learner has begun to enter an answer, because switching would discard it. */
+/** No round is offered over a begun answer, which it would discard, or over a number's field, which takes its key. */
 export const canStartQuizRound = ({ topic, id, currentRef, currentQuestionState: quiz }: TopicQuizState): boolean => {
   const isOnResultScreen = currentRef === null
   const asksAllQuestions = id === topic.id
-  const isQuestionUntouched = quiz !== null && isAnswerInputEmpty(quiz.input)
+  const isQuestionUntouched = quiz !== null && quiz.input.format !== 'number' && isAnswerInputEmpty(quiz.input)
   return topic.hasRounds === true && (isOnResultScreen || (asksAllQuestions && isQuestionUntouched))
 }
 

@@ -64,7 +64,7 @@ const bannerContentOf = ({ workshop }: ScreenContext, state: LessonState): Banne
     keys: [
       { key: '0-9', label: 'code' },
       { key: '#', label: 'done or help' },
-      { key: 'backspace', label: 'previous page' },
+      { key: '←', label: 'previous page' },
     ],
   }
 }

@@ -5,15 +5,17 @@ import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenComponentProps } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
+import { placeOfTypedText } from './go-to.ts'
 
 /** Lets a workshop participant catch up with the others. The state is the text typed so far. */
 export const GoToScreen = ({ context, state: typed }: ScreenComponentProps<string>): ReactNode => {
   const { course } = context
+  const wanted = placeOfTypedText(typed)
   const destinations = [
-    ...(typed.startsWith('e') ? [] : allLessons(course).map(({ title }, index) => ({ place: `${index + 1}`, title }))),
+    ...(wanted.startsWith('e') ? [] : allLessons(course).map(({ title }, index) => ({ place: `${index + 1}`, title }))),
     ...course.exercises.map(({ title }, index) => ({ place: `e${index + 1}`, title: `Exercise: ${title}` })),
   ]
-  const selectedNumber = destinations.findIndex(({ place }) => place === typed.split('.')[0]) + 1
+  const selectedNumber = destinations.findIndex(({ place }) => place === wanted.split('.')[0]) + 1
   const rows = destinations.map(
     ({ place, title }, index): Line => [
       { text: `${place} `.padStart(4), style: 'key' },

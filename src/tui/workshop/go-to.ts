@@ -1,6 +1,5 @@
 import { allLessons } from '../../course/catalogue/course.ts'
 import type { PressedKey } from '../keymap.ts'
-import { isErasingKey, textAfterErasing } from '../prose/text-field.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 
@@ -31,15 +30,19 @@ const goToPage = (typed: string, context: ScreenContext): ScreenTransition<strin
   return { state: '', notice }
 }
 
-export const onGoToKey = (
-  input: string,
-  { id, action }: PressedKey,
-  context: ScreenContext,
-): ScreenTransition<string> => {
-  if (action === 'next') return (input.startsWith('e') ? goToExercise : goToPage)(input, context)
-  const typed = isErasingKey(id) ? textAfterErasing(input, id) : input + id.toLowerCase().replace(/^(space|,)$/, '.')
-  return { state: isPrefixOfPageOrExerciseNumber(typed) ? typed : input }
-}
+/** A place is like "2.5" (lesson 2, page 5) or "e2" (exercise 2). A comma or a space does for the dot. */
+export const placeOfTypedText = (typed: string): string =>
+  typed
+    .normalize('NFKC')
+    .trim()
+    .toLowerCase()
+    .replace(/^e\s+/, 'e')
+    .replace(/[\s,.]+/g, '.')
 
-/** A whole input is like "2.5" (lesson 2, page 5) or "e2" (exercise 2). */
-export const isPrefixOfPageOrExerciseNumber = (typed: string): boolean => /^(e\d?\d?|\d\d?(\.\d?\d?)?)?$/.test(typed)
+export const onGoToKey = (typed: string, { action }: PressedKey, context: ScreenContext): ScreenTransition<string> => {
+  if (action !== 'next') return { state: typed }
+  const place = placeOfTypedText(typed)
+  if (/^e\d*$/.test(place)) return goToExercise(place, context)
+  if (/^(\d+\.?\d*)?$/.test(place)) return goToPage(place, context)
+  return { state: typed, notice: 'Type a lesson and a page in digits, such as 1.2.' }
+}

@@ -2,22 +2,26 @@ import type { PressedKey } from '../keymap.ts'
 import type { LessonScreenTransition } from '../lesson/lesson-keys.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { chosenOptionOf, withTaskChanges } from '../lesson/lesson-state.ts'
-import { isErasingKey, textAfterErasing } from '../prose/text-field.ts'
+import { turnPage } from '../lesson/turn-page.ts'
+import { BACK_FROM_FIELD_KEY, BACK_FROM_FIELD_NOTICE, isErasingKey, textAfterErasing } from '../prose/text-field.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { onInstructorQuestionKey } from './projector.ts'
 import { onVoteKey } from './vote.ts'
-import type { WorkshopState } from './workshop.ts'
 import { requiredUnlockCode, unlocksCurrentPage } from './workshop.ts'
 
 const onLockedPageKey = (
   state: LessonState,
   { id, action }: PressedKey,
   code: string,
-  workshop: WorkshopState,
+  { workshop, progress }: ScreenContext,
 ): LessonScreenTransition | null => {
   const { role, acceptedUnlockCodes, typedUnlockDigits } = workshop
   if (action === 'leave') return null
-  if (action === 'previous' && typedUnlockDigits === '') return null
+  if (id === BACK_FROM_FIELD_KEY) return { ...turnPage(state, -1, progress), workshop: { typedUnlockDigits: '' } }
+  // The instructor types no code, so their backspace has nothing to erase.
+  if (action === 'previous' && typedUnlockDigits === '')
+    return role === 'instructor' ? null : { state, notice: BACK_FROM_FIELD_NOTICE }
+  if (/^[a-z]$/i.test(id)) return { state, notice: 'The code has only digits. To leave, press esc.' }
   if (isErasingKey(id)) return { state, workshop: { typedUnlockDigits: textAfterErasing(typedUnlockDigits, id) } }
   const digits = /^\d$/.test(id) ? typedUnlockDigits + id : typedUnlockDigits
   if (unlocksCurrentPage(state, digits) || (role === 'instructor' && action === 'next'))
@@ -87,7 +91,7 @@ export const onWorkshopKey = (
   if (workshop.banner !== null) return onBannerKey(state, key, context)
   if (key.action === 'status-banner') return { state, workshop: { banner: 'done' } }
   const code = requiredUnlockCode(state, workshop)
-  if (code !== null) return onLockedPageKey(state, key, code, workshop)
+  if (code !== null) return onLockedPageKey(state, key, code, context)
   if (key.action === 'vote-banner' || (key.id === 'v' && state.task.kind === 'predict')) return onVoteBannerKey(state)
   return (
     (workshop.role === 'instructor' ? onInstructorQuestionKey(state, key, progress) : null) ??

@@ -42,12 +42,4 @@ describe('a question', () => {
       order: [0, 1, 2],
     })
   })
-
-  it('about a number takes one', () => {
-    expect(pressed(createAnswerInput('number', []), 'enter').input.phase).toBe('answer')
-    expect(pressed(createAnswerInput('number', []), '1 2 backspace 5 enter').submission?.answer).toEqual({
-      kind: 'number',
-      value: 15,
-    })
-  })
 })
