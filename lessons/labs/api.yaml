@@ -1,6 +1,6 @@
 # An API, an edge before it, two clients. Pages of many items; every way to fetch them is a knob.
 title: An API and its pages
-about: An API whose answers have sizes and take processor time, an edge that keeps copies, and every way to fetch a page of many items.
+about: A page loads many items from an API, through an edge cache. Compare the ways to fetch them, and see what round trips and large responses cost.
 nodes:
   alice: { role: page, config: { servers: [shop], items: 100 } }
   bob: { role: page, config: { servers: [shop], items: 100 } }

@@ -1,4 +1,4 @@
-about: One address, three servers behind it. Kill one, slow one, let one request need all three; then turn on checks, retries and a better choice.
+about: Three servers share one address. Kill one or slow it down, and then try health checks, retries and another way to pick a server.
 title: A load balancer
 nodes:
   c1..c3: { role: client }

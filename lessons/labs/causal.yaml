@@ -1,4 +1,4 @@
-about: Three copies that answer alone. Cut a line, let a reply overtake its post, and switch on that effects wait for their causes.
+about: Three replicas each answer on their own. Cut a link so that a reply shows up before its post, and then prevent that with causal delivery.
 title: Causal memory
 nodes:
   alice: { role: client, at: n1 }

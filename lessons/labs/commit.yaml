@@ -1,4 +1,4 @@
-about: A booking needs a flight and a hotel, or neither. Kill the agency between asking and telling.
+about: A booking needs both a flight and a hotel, or neither. Kill the coordinator after it has asked for votes, and before it announces the result.
 title: Two-phase commit
 nodes:
   alice: { role: traveller, at: agency }

@@ -1,4 +1,4 @@
-about: Three copies that take every write and can always be merged. Cut them apart, let two people change the same thing, and see what the merge makes of it.
+about: Three replicas accept every write and merge later. Partition them, let two people change the same thing, and see what survives the merge.
 title: Data that merges
 nodes:
   alice: { role: client, at: n1 }

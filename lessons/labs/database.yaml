@@ -1,4 +1,4 @@
-about: Two accounts in three databases. Choose how far transactions are kept apart, and find out what each level lets through.
+about: Two accounts in three databases. Choose an isolation level, and find out which anomalies it allows.
 title: Transactions
 nodes:
   n1..n3: { role: database }

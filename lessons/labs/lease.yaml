@@ -1,4 +1,4 @@
-about: A lock service, two who work under its leases, and the store that they share. Stop one, skew its clock, delay its write.
+about: Two workers share a store, and take turns with leases from a lock service. Pause one, skew its clock or delay its write.
 title: Leases
 nodes:
   alice: { role: user, at: n1 }

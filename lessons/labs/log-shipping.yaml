@@ -1,4 +1,4 @@
-about: An app, an archive and a monitor. Have a node that is up leave things out, and see which instrument notices.
+about: An app ships its logs to an archive, and a monitor watches. Make a running node drop some of them, and see which check notices.
 title: Log shipping
 nodes:
   alice: { role: sender }

@@ -1,4 +1,4 @@
-about: Four replicas, of which one may lie. Silence, twins and flipped bits; try to break safety, then break a rule and try again.
+about: Four replicas agree even if one of them lies. Try to make them disagree, and then switch off a rule of the protocol and try again.
 title: PBFT
 nodes:
   n1..n4: { role: store }

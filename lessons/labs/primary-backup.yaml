@@ -1,4 +1,4 @@
-about: A primary and two backups. Choose what an OK waits for and who replaces the primary, then take it away at the worst moment.
+about: A primary and two backups. Choose when a write is acknowledged and how failover works, and then kill the primary at the worst moment.
 title: Primary and backups
 nodes:
   n1..n3: { role: store }

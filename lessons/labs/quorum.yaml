@@ -1,4 +1,4 @@
-about: Five nodes without a leader. Turn N, R and W, cut, heal, and see which reads are old and which writes survive.
+about: Five nodes without a leader. Set N, R and W, partition the network, and see which reads are stale and which writes survive.
 title: Quorums
 nodes:
   n1..n5: { role: store }

@@ -1,4 +1,4 @@
-about: Five Raft servers. Depose leaders, cut and lose; try to break safety, then break a rule of the protocol and try again.
+about: Five Raft servers. Try to lose a committed write by killing leaders and cutting links. Then switch off a rule of the protocol and try again.
 title: Raft
 nodes:
   n1..n5: { role: store }

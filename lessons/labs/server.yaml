@@ -1,4 +1,4 @@
-about: Two clients, one server, and the wire between. Lose, copy and overtake messages; switch on what helps.
+about: The simplest sandbox has two clients and one server. Lose a reply, and see what retries and idempotency keys do about it.
 title: Request and reply
 nodes:
   alice: { role: client }

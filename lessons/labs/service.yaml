@@ -1,4 +1,4 @@
-about: A gateway, a service and a store. Slow the store, and see retries of three layers multiply; then switch on the remedies.
+about: A gateway, a service and a store. Slow down the store, and watch the retries multiply from layer to layer. Then switch on the remedies.
 title: Three layers
 nodes:
   c1..c6: { role: client }

@@ -178,7 +178,7 @@ const PROTOCOLS: readonly RegisteredProtocol[] = [
   entry(secureClient, 'client', 'A client that can encrypt, sign, and check who answers.', secureClientOptions),
   entry(secureServer, 'server', 'A service with a lock against each attack.', secureServerOptions),
   entry(interceptor, 'client', 'An attacker between a client and a service.', interceptorOptions),
-  entry(apiServer, 'server', 'An API whose answers have sizes and take processor time.', apiServerOptions),
+  entry(apiServer, 'server', 'An API whose responses cost bandwidth and CPU time.', apiServerOptions),
   entry(apiClient, 'client', 'Fetches a page of many items, in many calls or few.', apiClientOptions),
   entry(edgeCache, 'server', 'A cache between clients and an API.', edgeCacheOptions),
   entry(bulkTransfer, 'client', 'A bulk transfer over a window, with a rate limit.', bulkTransferOptions),

@@ -201,7 +201,12 @@ const openStartScreen = (home: AppModel, start: AppStartOptions): AppUpdateResul
 }
 
 const sandboxLabSummariesOf = ({ sandboxLabs }: Course): readonly SandboxMenuLab[] =>
-  sandboxLabs.map(({ name, about, lab }) => ({ name, title: lab.title, about }))
+  sandboxLabs.map(({ name, about, lab }) => ({
+    name,
+    title: lab.title,
+    about,
+    experimentIds: (lab.goals ?? []).map(({ id }) => id),
+  }))
 
 const createCourseHandlers = (initialCourse: Course, exerciseContext: ExerciseEffectContext) => {
   let course = initialCourse

@@ -102,7 +102,7 @@ it('the journal of eeb9ce3 reopens in the middle of a lesson', async () => {
     journal.slice(0, journal.indexOf('\n', journal.indexOf('take-it-back'))),
   )
   const terminal = open('')
-  await terminal.runUntil('Continue One click')
+  await terminal.runUntil('Continue: One click')
   terminal.send('\r')
   await terminal.runUntil(titleOf('start/one-click', 'take-it-back'))
 })

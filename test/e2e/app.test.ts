@@ -9,7 +9,15 @@ describe('the tutor', () => {
     await terminal.runUntil('Alice pays')
     expect(terminal.alternate).toBe(true)
     terminal.send('\x1b')
-    await terminal.runUntil('Continue One click')
+    await terminal.runUntil('Continue: One click')
+  })
+
+  it("goes from a route's introduction to its first page without showing home", async () => {
+    const terminal = launch({ args: ['learn', 'essentials'] })
+    await terminal.runUntil('chosen pages')
+    terminal.send('\r')
+    await terminal.runUntil(/ 1\/\d+/)
+    expect(terminal.raw).not.toContain('by breaking them')
   })
 
   it('opens one lesson by name', async () => {
@@ -218,7 +226,7 @@ it('home shows what was done when one comes back', async () => {
   terminal.send('q')
   await terminal.exited
   const again = launch({ home, args: TRIAL })
-  await again.runUntil('Continue Letters on trial')
+  await again.runUntil('Continue: Letters on trial')
   again.send('\r')
   await again.runUntil('2/10')
 })

@@ -27,7 +27,7 @@ it('what the screen has acknowledged survives kill -9', async () => {
   await terminal.exited
   expect(readFileSync(progressFile(home), 'utf8')).toContain('"predicted"')
   const again = launch({ home, args: TRIAL })
-  await again.runUntil('Continue Letters on trial')
+  await again.runUntil('Continue: Letters on trial')
 })
 
 describe('where nothing can be saved the tutor works on and says so once', () => {
@@ -76,7 +76,7 @@ it('a damaged journal is named in one sentence, and the rest of it is used', asy
   writeFileSync(progressFile(home), whole.slice(0, whole.length - 40))
   const again = launch({ home, args: TRIAL })
   await again.runUntil(/has\s+one\s+damaged\s+line/)
-  expect(again.screen()).toContain('Continue Letters on trial')
+  expect(again.screen()).toContain('Continue: Letters on trial')
   again.send('\r')
   await again.runUntil(/[23]\/10/)
   expect(again.screen()).not.toContain('damaged')

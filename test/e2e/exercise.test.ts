@@ -52,7 +52,7 @@ it('a learner watches the starter fail, slips, repairs it in an editor, and star
   terminal.send('q')
   expect((await terminal.exited).exitCode).toBe(0)
   expect(readFileSync(join(config, 'progress.jsonl'), 'utf8').match(/"rule":[^,}]+/g)).toEqual(['"rule":null'])
-  await open([], { NETSPLIT_CONFIG_DIR: config }).terminal.runUntil(/Exercises: 1 of \d+ passed/)
+  await open([], { NETSPLIT_CONFIG_DIR: config }).terminal.runUntil(/Exercises +1 of \d+/)
 })
 
 it('the last page of a lesson leads to its exercise, and back', async () => {

@@ -33,7 +33,7 @@ it("the README's npx line builds a tutor that opens old progress at its page, or
   expect(readFileSync('README.md', 'utf8')).toContain('`npx --allow-git=all git+URL`')
   const args = ['--yes', '--allow-git=all', `git+${pathToFileURL(clone)}`]
   const terminal = launch({ command: 'npx', args, cwd, env })
-  await terminal.runUntil('Continue One click')
+  await terminal.runUntil('Continue: One click')
   terminal.send('\r')
   await terminal.runUntil('Lose the request')
   terminal.send('q')

@@ -36,7 +36,7 @@ export const openLesson = async (settings: TerminalSettings = {}): Promise<Runni
 export const openHome = async (settings: TerminalSettings = {}): Promise<RunningTerminal> => {
   const terminal = await openLesson(settings)
   terminal.send('\x1b')
-  await terminal.runUntil('Continue Letters on trial')
+  await terminal.runUntil('Continue: Letters on trial')
   return terminal
 }
 

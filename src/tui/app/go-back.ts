@@ -1,19 +1,11 @@
 import { pauseStageRun } from '../../player/stage-run.ts'
 import { isLastPage } from '../lesson/lesson-state.ts'
-import { menuValueOf } from '../screen/menu-value.ts'
 import { type AppModel, currentScreen, popScreen, replaceCurrentScreen } from './model.ts'
 
 /** A closed incident or sandbox can be resumed later, and so can a lesson that has pages left. */
 export const goBack = (model: AppModel): AppModel => {
   const screen = currentScreen(model)
-  if (screen.kind === 'home')
-    return screen.expandedTrack === null
-      ? model
-      : replaceCurrentScreen(model, {
-          ...screen,
-          expandedTrack: null,
-          highlighted: menuValueOf('track', screen.expandedTrack),
-        })
+  if (screen.kind === 'home') return model
   if (screen.kind === 'help' && screen.openText !== null)
     return replaceCurrentScreen(model, { ...screen, openText: null })
   const left = popScreen(model)

@@ -86,7 +86,7 @@ export const advanceAfterLesson = (model: AppModel, lesson: string, finishedExer
 const withResetHomeScreen = (model: AppModel): AppModel => ({
   ...model,
   lastLesson: null,
-  screens: [HOME_SCREEN, ...model.screens.slice(1)],
+  screens: [HOME_SCREEN, ...model.screens.slice(1).filter(({ kind }) => kind !== 'tracks' && kind !== 'track')],
 })
 
 /** `number` counts from 1. A page that a workshop or a route skips gives way to the next one, or else the last. */

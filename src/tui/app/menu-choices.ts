@@ -7,11 +7,11 @@ import { simulateComparison } from '../atlas/atlas-state.ts'
 import { pageTeaching } from '../glossary/glossary-rows.ts'
 import { initiallyHighlightedExerciseId } from '../home/exercises.ts'
 import { furtherReadingScrollOffsetAfterKey } from '../home/further-reading-screen.tsx'
-import { OVERFLOW_GROUP_ID } from '../home/home-entries.ts'
 import { labKeysOf, type MenuState, menuViewOf } from '../home/menus.ts'
 import { lessonToContinue } from '../home/next-lesson.ts'
 import { SKIP_OPTIONAL_PAGES_MENU_VALUE } from '../home/optional-pages.ts'
 import { puzzleMenuEntries } from '../home/puzzles.ts'
+import { suggestedSandbox } from '../home/sandboxes.ts'
 import { createSearchIndex, menuValueOfSearchItem } from '../home/search.ts'
 import type { PressedKey } from '../keymap.ts'
 import { pressLessonLabKey } from '../lesson/lesson-keys.ts'
@@ -33,7 +33,7 @@ import {
   pushScreen,
   replaceCurrentScreen,
 } from './model.ts'
-import { openAtlasSystem, openGlossary, openGoToScreen, openIncident, openQuiz } from './open.ts'
+import { openAtlasSystem, openGlossary, openGoToScreen, openIncident, openQuiz, openTrack, openTracks } from './open.ts'
 import { onRouteEndChoice, openRoute } from './route-transitions.ts'
 
 export const onMenuHighlighted = (model: AppModel, value: string): AppModel => {
@@ -64,7 +64,11 @@ export const onMenuChosen = (model: AppModel, value: string): AppUpdateResult =>
   const screen = currentScreen(model)
   switch (screen.kind) {
     case 'home':
-      return onHomeChoice(model, screen, value)
+    case 'tracks':
+    case 'track':
+    case 'routes':
+    case 'more':
+      return onHomeChoice(model, value)
     case 'exercises':
       return [model, [{ type: 'open-exercise', id: value }]]
     case 'labs':
@@ -138,23 +142,31 @@ const onSearchChoice = (model: AppModel, value: string): AppUpdateResult => {
   }
 }
 
-const onHomeChoice = (model: AppModel, screen: AppScreenOf<'home'>, value: string): AppUpdateResult => {
+const onHomeChoice = (model: AppModel, value: string): AppUpdateResult => {
   switch (value) {
     case 'continue': {
       const route = routeToContinue(model.course, model.progress)
       if (route !== undefined) return openRoute(model, route.id)
       const lesson = lessonToContinue(model.course, model.progress)
-      return lesson === undefined ? [model, []] : resumeOrOpenLesson(model, lesson.id)
+      return lesson === undefined ? [openTracks(model), []] : resumeOrOpenLesson(model, lesson.id)
     }
+    case 'tracks':
+      return [openTracks(model), []]
+    case 'routes':
+      if (model.course.routes.length === 0) return [{ ...model, notice: 'There is no route to open.' }, []]
+      return [pushScreen(model, { kind: 'routes', highlighted: '' }), []]
+    case 'more':
+      return [pushScreen(model, { kind: 'more', highlighted: '' }), []]
     case 'review':
       return [model, [{ type: 'schedule-review', progress: model.progress, startsReview: true }]]
     case 'today':
       return [openIncident(model, localDateOf(model.nowMs)), []]
     case 'sandbox':
-      return [pushScreen(model, { kind: 'labs', highlighted: model.labs[0]?.name ?? '' }), []]
+      return [pushScreen(model, { kind: 'labs', highlighted: suggestedSandbox(model)?.name ?? '' }), []]
     case 'puzzles':
       return [pushScreen(model, { kind: 'puzzles', highlighted: puzzleMenuEntries(model)[0]?.value ?? '' }), []]
     case 'exercises':
+      if (model.course.exercises.length === 0) return [{ ...model, notice: 'There is no exercise to open.' }, []]
       return [pushScreen(model, { kind: 'exercises', highlighted: initiallyHighlightedExerciseId(model) }), []]
     case 'gallery':
       return [pushScreen(model, { kind: 'gallery', highlighted: model.course.gallery[0]?.id ?? '' }), []]
@@ -165,17 +177,14 @@ const onHomeChoice = (model: AppModel, screen: AppScreenOf<'home'>, value: strin
     case 'glossary':
       return openGlossary(model)
     default:
-      return onCourseContentChoice(model, screen, value)
+      return onCourseContentChoice(model, value)
   }
 }
 
-const onCourseContentChoice = (model: AppModel, screen: AppScreenOf<'home'>, value: string): AppUpdateResult => {
+const onCourseContentChoice = (model: AppModel, value: string): AppUpdateResult => {
   const { course, progress } = model
-  const group = findByMenuValue(value, 'track', [...course.tracks, { id: OVERFLOW_GROUP_ID }])
-  if (group !== undefined) {
-    const expandedTrack = screen.expandedTrack === group.id ? null : group.id
-    return [replaceCurrentScreen(model, { ...screen, highlighted: value, expandedTrack }), []]
-  }
+  const opened = findByMenuValue(value, 'track', course.tracks)
+  if (opened !== undefined) return [openTrack(model, opened), []]
   const track = findByMenuValue(value, 'track-recap', course.tracks)
   if (track !== undefined) return [model, [{ type: 'load-track-recap', track, progress, next: null }]]
   const route = findByMenuValue(value, 'route', course.routes)

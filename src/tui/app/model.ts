@@ -66,7 +66,7 @@ export interface AppModel extends ScreenContext {
 
 export type AppScreenOf<Kind extends AppScreen['kind']> = Extract<AppScreen, { readonly kind: Kind }>
 
-export const HOME_SCREEN: AppScreen = { kind: 'home', highlighted: 'continue', expandedTrack: null }
+export const HOME_SCREEN: AppScreen = { kind: 'home', highlighted: 'continue' }
 
 const MAX_PAGE_COLUMNS = 130
 const MAX_LESSON_ROWS = 34

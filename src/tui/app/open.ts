@@ -1,6 +1,9 @@
+import type { Track } from '../../course/catalogue/course.ts'
 import type { QuestionRef, QuizTopic } from '../../course/quiz/quiz-topic.ts'
 import { describeReviewStatus, pickReviewQuestions } from '../../course/review/due.ts'
 import { runExperimentsOnPreset } from '../atlas/atlas-state.ts'
+import { lessonToContinue } from '../home/next-lesson.ts'
+import { statusInCourse } from '../home/progress-marks.ts'
 import { initialIncidentState, isIncidentSolved } from '../incident/incident-state.ts'
 import {
   effectsToLoadQuestion,
@@ -11,6 +14,7 @@ import {
 } from '../quiz/topic-quiz.ts'
 import { SPACED_REVIEW_TOPIC } from '../review/review.ts'
 import type { AppEffect } from '../screen/effect.ts'
+import { menuValueOf } from '../screen/menu-value.ts'
 import type { AppUpdateResult } from './app-message.ts'
 import type { AppModel } from './model.ts'
 import { pushScreen, withWorkshopChanges } from './model.ts'
@@ -24,6 +28,17 @@ export const openGlossary = (model: AppModel): AppUpdateResult => [
   pushScreen(model, { kind: 'glossary', highlighted: '' }),
   effectsToLoadGlossary(model),
 ]
+
+export const openTracks = (model: AppModel): AppModel =>
+  pushScreen(model, {
+    kind: 'tracks',
+    highlighted: menuValueOf('track', lessonToContinue(model.course, model.progress)?.track ?? ''),
+  })
+
+export const openTrack = (model: AppModel, { id, lessons }: Track): AppModel => {
+  const next = lessons.find(lesson => statusInCourse(lesson, model.progress) !== 'finished')
+  return pushScreen(model, { kind: 'track', track: id, highlighted: next?.id ?? '' })
+}
 
 export const openIncident = (model: AppModel, id: string): AppModel => {
   const saved = model.suspendedIncidents[id]

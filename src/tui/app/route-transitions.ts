@@ -15,7 +15,7 @@ import type { AppEffect } from '../screen/effect.ts'
 import { findByMenuValue } from '../screen/menu-value.ts'
 import type { AppUpdateResult } from './app-message.ts'
 import { type AppModel, HOME_SCREEN, popScreen, pushScreen, replaceCurrentScreen } from './model.ts'
-import { openQuiz } from './open.ts'
+import { openQuiz, openTrack } from './open.ts'
 
 export const effectToOpenRoutePage = (
   { id }: Route,
@@ -105,8 +105,7 @@ export const onRouteEndChoice = (model: AppModel, routeId: string, value: string
   const nextRoute = findByMenuValue(value, 'route', routes)
   if (nextRoute !== undefined) return openRoute(home, nextRoute.id)
   const track = findByMenuValue(value, 'track', tracks)
-  if (track !== undefined)
-    return [{ ...model, screens: [{ kind: 'home', highlighted: value, expandedTrack: track.id }] }, []]
+  if (track !== undefined) return [openTrack(home, track), []]
   const lesson = findByMenuValue(value, 'lesson', allLessons(model.course))
   if (lesson !== undefined) return [home, [{ type: 'open-lesson', id: lesson.id }]]
   const exercise = findByMenuValue(value, 'exercise', exercises)

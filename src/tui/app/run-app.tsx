@@ -63,6 +63,7 @@ const FRAMES_PER_S = 15
 const opensScreen = (effect: AppEffect): boolean =>
   effect.type === 'open-exercise' ||
   effect.type === 'open-lab' ||
+  effect.type === 'load-track-recap' ||
   (effect.type === 'schedule-review' && effect.startsReview) ||
   (effect.type === 'open-lesson' && effect.shouldShow !== false)
 
@@ -92,12 +93,15 @@ export const runApp = (
   let lastTickMs = 0
   let runningWork: { job?: BackgroundWork['job'] | undefined; stop: AbortController } = { stop: new AbortController() }
   let effectQueue = Promise.resolve()
+  /** Set while one screen has closed and this effect has yet to open the next. The screen below must not flash up. */
+  let pendingOpening: AppEffect | undefined
   const typeAheadGuard = new TypeAheadGuard()
   const crash = (error: unknown): void => terminal.crash(error)
 
   // Wait one more turn of the event loop after drawing, so that the frame reaches the terminal before slow work begins.
   const waitForFirstFrameOnScreen = (): Promise<void> => typeAheadGuard.firstFrameDrawn.then(() => nextTurn())
   const perform = async (effect: AppEffect): Promise<void> => {
+    if (effect === pendingOpening) pendingOpening = undefined
     if (effect.type === 'quit') return terminal.close()
     if (effect.type === 'copy') {
       const sentence = noticeAfterCopy(await ports.copy(effect.text))
@@ -138,7 +142,8 @@ export const runApp = (
     // The tick that ends a run is drawn, even if a search follows.
     const isSlice =
       message.type === 'tick' && isScreenComputing(next) && isScreenPlaying(next) === isScreenPlaying(model)
-    const changed = next !== model && !isSlice
+    if (next.screens.length < model.screens.length) pendingOpening ??= effects.find(opensScreen)
+    const changed = next !== model && !isSlice && pendingOpening === undefined
     const isNewPage = currentPageId(next) !== currentPageId(model)
     model = next
     const isAboutTerminal = message.type === 'resize' || message.type === 'background'
@@ -211,7 +216,8 @@ export const runApp = (
   enqueue(initialEffects)
   return {
     key: key => {
-      if (!typeAheadGuard.allows(keyActionOf(key.id, ['everywhere']))) return
+      const action = keyActionOf(key.id, ['everywhere'])
+      if (!typeAheadGuard.allows(action) || (pendingOpening !== undefined && action !== 'quit')) return
       if (isMenuVisible(model) && InkInput.handles(key.id)) renderer.pressMenuKey(key.id)
       else dispatch({ type: 'key', ...key })
     },

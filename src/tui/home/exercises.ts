@@ -22,12 +22,16 @@ export const exerciseMenuEntries = ({ course, progress, theme }: ScreenContext):
 export const initiallyHighlightedExerciseId = ({ course: { exercises }, progress }: ScreenContext): string =>
   (exercises.find(({ id }) => !progress.exercises.get(id)?.passed) ?? exercises[0])?.id ?? ''
 
-export const homeEntriesForExercises = ({ course: { exercises }, progress }: ScreenContext): DescribedMenuEntries => {
+export const homeEntryForExercises = ({
+  course: { exercises },
+  progress,
+}: ScreenContext): DescribedMenuEntries[number] => {
+  const entry = { value: 'exercises', label: 'Exercises' }
+  if (exercises.length === 0) return { ...entry, suffix: 'none', about: 'This course has no exercises.' }
   const passed = exercises.filter(({ id }) => progress.exercises.get(id)?.passed).length
-  const label = passed === 0 ? 'Exercises' : `Exercises: ${passed} of ${exercises.length} passed`
   const about =
     'Repair a few lines of TypeScript in your own editor. netsplit puts them through hundreds of bad days, and plays the smallest one that breaks them.'
-  return exercises.length === 0 ? [] : [{ value: 'exercises', label, about }]
+  return { ...entry, suffix: `${passed} of ${exercises.length}`, about }
 }
 
 /** A project is a series of exercises on one file. */

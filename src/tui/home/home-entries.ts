@@ -1,162 +1,123 @@
-import type { LessonSummary, Track } from '../../course/catalogue/course.ts'
+import { allLessons } from '../../course/catalogue/course.ts'
 import { localDateOf } from '../../course/incidents/incident.ts'
-import { lessonProgress } from '../../course/learner/progress.ts'
-import { routeToContinue } from '../../course/route/route-progress.ts'
+import { routeToContinue, statusOfRoute } from '../../course/route/route-progress.ts'
 import { formatCount } from '../../kernel/plural.ts'
-import { sum } from '../../kernel/sum.ts'
 import { savedIncidentShareText } from '../incident/incident-state.ts'
-import { homeEntriesForReview } from '../review/review.ts'
-import { homeEntriesForTrackRecap } from '../review/track-recap.ts'
-import { describeRoute, menuEntriesOfRoutes } from '../route/route-entries.ts'
+import { homeEntryForReview } from '../review/review.ts'
+import { describePlaceOnRoute } from '../route/route-entries.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import { layoutOf, paneLayoutOf } from '../screen/layout.ts'
-import { type DescribedMenuEntries, heightOfMenu } from '../screen/menu.tsx'
-import { menuValueOf } from '../screen/menu-value.ts'
-import { padEndToWidth, stringWidth } from '../width.ts'
-import { homeEntriesForCodingProjects, homeEntriesForExercises } from './exercises.ts'
+import { layoutOf } from '../screen/layout.ts'
+import { type DescribedMenuEntries, withAlignedSuffixes } from '../screen/menu.tsx'
+import { stringWidth } from '../width.ts'
+import { homeEntriesForCodingProjects, homeEntryForExercises } from './exercises.ts'
 import { lessonToContinue } from './next-lesson.ts'
-import { lessonProgressGlyph, progressLegend, roundUpToFiveMinutes } from './progress-marks.ts'
-import { homeEntriesForPuzzles } from './puzzles.ts'
+import { countFinishedLessons, formatStudyTime, statusInCourse } from './progress-marks.ts'
 
-const describeLesson = ({ about, minutes }: LessonSummary): string =>
-  `${about} About ${formatCount(minutes, 'minute')}.`
+type Entry = DescribedMenuEntries[number]
 
-const lessonEntry = (lesson: LessonSummary, { progress, theme }: ScreenContext): DescribedMenuEntries[number] => ({
-  value: lesson.id,
-  label: `${lessonProgressGlyph(lesson, progress, theme)} ${lesson.title}`,
-  about: describeLesson(lesson),
-})
-
-const labelIfFits = (label: string, fallback: string, { size }: ScreenContext): string =>
-  stringWidth(label) <= layoutOf(size).proseColumns - 2 ? label : fallback
-
-const continueEntries = (context: ScreenContext): DescribedMenuEntries => {
-  const { course, progress, theme } = context
-  const route = routeToContinue(course, progress)
-  if (route !== undefined) {
-    const label = labelIfFits(`Continue ${sanitizeLine(route.title)}`, 'Continue your route', context)
-    return [{ value: 'continue', label, about: describeRoute(route, context) }]
+const continueEntry = ({ course, progress, size }: ScreenContext): Entry => {
+  const entry = (verb: string, title: string, fallback: string, about: string): Entry => {
+    const label = `${verb}: ${sanitizeLine(title).replace(/[:,] .*/, '')}`
+    return {
+      value: 'continue',
+      label: stringWidth(label) < layoutOf(size).proseColumns ? label : fallback,
+      title,
+      about,
+    }
   }
+  const route = routeToContinue(course, progress)
+  if (route !== undefined)
+    return entry('Continue', route.title, 'Continue your route', describePlaceOnRoute(route, progress))
   const lesson = lessonToContinue(course, progress)
-  if (lesson === undefined) return []
-  const isNew = lessonProgress(progress, lesson.id).status === 'new'
-  const label = labelIfFits(
-    `${isNew ? 'Next:' : 'Continue'} ${lesson.title.replace(/: .*/, '')}`,
-    `${lessonProgressGlyph(lesson, progress, theme)} ${lesson.title}`,
-    context,
-  )
-  return [{ value: 'continue', label, about: describeLesson(lesson) }]
+  if (lesson === undefined)
+    return {
+      value: 'continue',
+      label: 'No lesson is left',
+      about: 'Go back to any of them, or to a puzzle that you skipped.',
+    }
+  return statusInCourse(lesson, progress) === 'new'
+    ? entry('Next', lesson.title, 'Next lesson', `${lesson.about} About ${formatCount(lesson.minutes, 'minute')}.`)
+    : entry('Continue', lesson.title, 'Continue your lesson', lesson.about)
 }
 
-const QUIZ_ENTRY: DescribedMenuEntries[number] = {
-  value: 'quiz',
-  label: 'Quiz',
-  about: 'Ten questions that show where you stand, or endless questions about fresh runs.',
+const lessonsEntry = ({ course, progress }: ScreenContext): Entry => {
+  const lessons = allLessons(course)
+  return {
+    value: 'tracks',
+    label: 'Lessons',
+    suffix: `${countFinishedLessons(lessons, progress)} of ${lessons.length}`,
+    about: `The whole course, by subject. It takes about ${formatStudyTime(lessons)}, and you can open any lesson.`,
+  }
 }
 
-const SANDBOX_ENTRY: DescribedMenuEntries[number] = {
-  value: 'sandbox',
-  label: 'Sandbox',
-  about: 'A cluster of your choice, with experiments to try and every kind of fault.',
+const routesEntry = ({ course: { routes }, progress }: ScreenContext): Entry => {
+  const entry = { value: 'routes', label: 'Short routes' }
+  if (routes.length === 0) return { ...entry, suffix: 'none', about: 'This course has no short routes.' }
+  const finished = routes.filter(route => statusOfRoute(route, progress) === 'finished')
+  return {
+    ...entry,
+    suffix: `${finished.length} of ${routes.length}`,
+    about: 'Short of time? A route takes you through chosen pages of the course, and ends with a quiz.',
+  }
 }
 
-const REFERENCE_ENTRIES: DescribedMenuEntries = [
-  {
-    value: 'systems',
-    label: 'Real systems',
-    about:
-      'What MongoDB, PostgreSQL, etcd, Cassandra and others do when the network breaks. Run one, or compare two under the same cut.',
-  },
-  { value: 'gallery', label: 'Gallery', about: 'Runs worth seeing. They play by themselves, and you can step in.' },
+const todayEntry = ({ progress, nowMs }: ScreenContext): Entry => {
+  const entry = { value: 'today', label: 'Incident of the day' }
+  return savedIncidentShareText(progress, localDateOf(nowMs)) === undefined
+    ? {
+        ...entry,
+        about:
+          'A shop is in trouble, and you are on call. Find the cause in its logs, metrics and traces. Everybody gets the same incident today. About 5 minutes.',
+      }
+    : { ...entry, suffix: 'solved', about: 'You have solved it. There is a new one tomorrow.' }
+}
+
+export const moreMenuEntries = (context: ScreenContext): DescribedMenuEntries => [
   { value: 'glossary', label: 'Glossary', about: 'The terms of the field, each in a sentence or two.' },
+  ...(context.course.gallery.length === 0
+    ? []
+    : [
+        {
+          value: 'gallery',
+          label: 'Gallery',
+          about: 'Runs worth seeing. They play by themselves, and you can step in.',
+        },
+      ]),
+  ...homeEntriesForCodingProjects(context),
 ]
 
-const DURATION_COLUMNS = '120 min'.length
-
-const trackEntry = ({ course, progress, theme, size }: ScreenContext, track: Track): DescribedMenuEntries[number] => {
-  const { id, title, about, lessons } = track
-  const label = padEndToWidth(title, Math.max(...course.tracks.map(candidate => stringWidth(candidate.title))))
-  const minutes = roundUpToFiveMinutes(sum(lessons.map(lesson => lesson.minutes)))
-  const duration = `${minutes} min`.padStart(DURATION_COLUMNS)
-  const marks = lessons.map(lesson => lessonProgressGlyph(lesson, progress, theme)).join('')
-  const maxLessons = Math.max(...course.tracks.map(candidate => candidate.lessons.length))
-  const hasRoom = stringWidth(`> ${label} ${duration} `) + maxLessons <= layoutOf(size).proseColumns
-  const isStarted = lessons.some(lesson => lessonProgress(progress, lesson.id).status !== 'new')
-  return {
-    value: menuValueOf('track', id),
-    label,
-    suffix: hasRoom ? `${duration} ${marks}` : isStarted ? marks : duration,
-    about: [
-      ...(about ? [sanitizeLine(about), ''] : []),
-      `About ${formatCount(minutes, 'minute')} in all:`,
-      ...lessons.map(
-        lesson => `${lessonProgressGlyph(lesson, progress, theme)} ${lesson.title} (${lesson.minutes} min)`,
-      ),
-      ...(isStarted ? ['', progressLegend(theme)] : []),
-    ].join('\n'),
-  }
-}
-
-const todayEntry = ({ progress, nowMs, theme }: ScreenContext): DescribedMenuEntries[number] => {
-  const isSolved = savedIncidentShareText(progress, localDateOf(nowMs)) !== undefined
-  return {
-    value: 'today',
-    label: `Today's incident${isSolved ? ` ${theme.glyph.ok}` : ''}`,
-    about: isSolved
-      ? 'You have solved it. There is a new one tomorrow.'
-      : 'A shop is in trouble, and you are on call. Find the cause in its logs, metrics and traces. Everybody gets the same incident today. About 5 minutes.',
-  }
-}
-
-const headed = (heading: string, entries: DescribedMenuEntries): DescribedMenuEntries =>
-  entries.map((entry, index) => (index === 0 ? { ...entry, heading } : entry))
-
-/** The "More" entry expands like a track, so it needs an id that no real track can have. */
-export const OVERFLOW_GROUP_ID = '+'
-
-/** Activities that do not fit go under "More". `expandedId` is a track's id, or `OVERFLOW_GROUP_ID`. */
-export const homeEntries = (context: ScreenContext, expandedId: string | null): DescribedMenuEntries => {
-  const { tracks, gallery } = context.course
-  const { rows, isSideBySide } = paneLayoutOf(context.size)
-  const expanded = tracks.find(({ id }) => id === expandedId)
-  if (expanded !== undefined)
-    return [
-      trackEntry(context, expanded),
-      ...expanded.lessons.map(lesson => lessonEntry(lesson, context)),
-      ...homeEntriesForTrackRecap(context, expanded),
-    ]
-  const activities = [
-    QUIZ_ENTRY,
-    ...homeEntriesForExercises(context),
-    SANDBOX_ENTRY,
-    ...homeEntriesForPuzzles(context),
-    ...homeEntriesForCodingProjects(context),
+/** Always the same ten rows, so that the learner's fingers can find them. A row with nothing to offer says so. */
+export const homeEntries = (context: ScreenContext): DescribedMenuEntries => [
+  { ...continueEntry(context), endsGroup: true },
+  ...withAlignedSuffixes([
+    lessonsEntry(context),
+    { ...routesEntry(context), endsGroup: true },
+    {
+      value: 'quiz',
+      label: 'Quiz',
+      about: 'Ten questions that show where you stand, or endless questions about fresh runs.',
+    },
+    homeEntryForReview(context),
+    { ...homeEntryForExercises(context), endsGroup: true },
+    {
+      value: 'sandbox',
+      label: 'Sandbox',
+      about: 'A cluster of your choice, with experiments to try and every kind of fault.',
+    },
     todayEntry(context),
-    ...REFERENCE_ENTRIES,
-  ].filter(({ value }) => value !== 'gallery' || gallery.length > 0)
-  const next = [...continueEntries(context), ...homeEntriesForReview(context)]
-  const above = [
-    ...next.map((entry, index) => ({ ...entry, endsGroup: index === next.length - 1 })),
-    ...headed('Short on time', menuEntriesOfRoutes(context)),
-    ...headed(
-      'The course',
-      tracks.map(track => trackEntry(context, track)),
-    ),
-  ]
-  // A small screen has no room for headings. Elsewhere one more row goes to the heading of the activities.
-  const freeRows = rows - (isSideBySide ? heightOfMenu(above) + 1 : above.length)
-  const shownCount = activities.length <= freeRows ? activities.length : Math.max(0, freeRows - 1)
-  const overflow = activities.slice(shownCount)
-  const more = {
-    value: menuValueOf('track', OVERFLOW_GROUP_ID),
-    label: 'More',
-    about: overflow.map(({ label }) => label).join('\n'),
-  }
-  if (expandedId === OVERFLOW_GROUP_ID && overflow.length > 0) return [more, ...overflow]
-  // Lessons refer the learner to entries "on the home screen", so the label suggests what is hidden.
-  const hidesSandbox = overflow.includes(SANDBOX_ENTRY)
-  const label = labelIfFits(`${overflow.at(hidesSandbox ? 0 : -1)?.label} and more`, more.label, context)
-  const shown = [...activities.slice(0, shownCount), ...(overflow.length > 0 ? [{ ...more, label }] : [])]
-  return [...above, ...headed('On your own', shown)]
-}
+    {
+      value: 'systems',
+      label: 'Real systems',
+      about:
+        'What MongoDB, PostgreSQL, etcd, Cassandra and others do when the network breaks. Run one, or compare two under the same cut.',
+    },
+    {
+      value: 'more',
+      label: 'Glossary and more',
+      about: moreMenuEntries(context)
+        .map(({ label }) => label)
+        .join(', '),
+    },
+  ]),
+]

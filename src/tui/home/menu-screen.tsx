@@ -1,23 +1,17 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
-import { findRoute } from '../../course/route/route.ts'
-import { displayedPageCount, displayedPageNumber } from '../../course/workshop/counted-pages.ts'
-import { selfStudyMinutes } from '../../course/workshop/page-times.ts'
-import { formatCount } from '../../kernel/plural.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
-import { currentPageOf } from '../lesson/lesson-state.ts'
-import { drawPageRun } from '../lesson/page-run.ts'
 import { blankLine, type Line, line } from '../line.ts'
+import { Lines } from '../prose/lines.tsx'
 import { StyledText } from '../prose/styled-text.tsx'
-import { formatRoutePosition } from '../route/route-entries.ts'
 import { sanitizeLine } from '../sanitize.ts'
-import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
+import type { ScreenComponentProps } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
 import type { MenuMessage } from '../screen/menu.tsx'
 import { Menu } from '../screen/menu.tsx'
 import { Screen } from '../screen/screen.tsx'
-import { stringWidth } from '../width.ts'
 import { wrapText } from '../wrap-text.ts'
+import { drawHomePane } from './home-pane.ts'
 import type { MenuOrigin, MenuState } from './menus.ts'
 import { keyHelpRows, type MenuView, menuViewOf } from './menus.ts'
 
@@ -27,18 +21,11 @@ interface MenuScreenProps extends ScreenComponentProps<MenuState> {
   readonly send: (message: MenuMessage) => void
 }
 
-const describePosition = (lastLesson: LessonState, { course }: ScreenContext): string => {
-  const { id } = lastLesson.lesson
-  const route = findRoute(course, lastLesson.lesson.route)
-  if (route !== undefined) return formatRoutePosition(route, { lesson: id, page: currentPageOf(lastLesson).id })
-  const position = displayedPageNumber(lastLesson.lesson, currentPageOf(lastLesson))
-  if (position === 1) return `about ${formatCount(selfStudyMinutes(lastLesson.lesson), 'minute')}`
-  return currentPageOf(lastLesson).optional
-    ? 'going deeper'
-    : `page ${position} of ${displayedPageCount(lastLesson.lesson)}`
-}
-
-const drawMenuPreview = ({ context, state, origin, lastLesson }: MenuScreenProps, menu: MenuView): readonly Line[] => {
+const drawMenuPreview = (
+  { context, state, origin, lastLesson }: MenuScreenProps,
+  menu: MenuView,
+  rows: number,
+): readonly Line[] => {
   const { size, theme } = context
   const layout = layoutOf(size)
   const entry =
@@ -46,28 +33,6 @@ const drawMenuPreview = ({ context, state, origin, lastLesson }: MenuScreenProps
     (state.kind === 'help' ? undefined : menu.entries[0])
   // A screen reader cannot see the highlight, so the preview starts by naming the highlighted entry.
   const cursor = theme.screenReader && entry !== undefined ? [line(`${theme.glyph.pointer} ${entry.label.trim()}`)] : []
-  if (state.kind === 'home' && state.highlighted === 'continue' && lastLesson !== null) {
-    const position = describePosition(lastLesson, context)
-    const previewLayout = { ...layout, rows: layout.rows - 2 }
-    const title: Line = [
-      { text: currentPageOf(lastLesson).title, style: 'title' },
-      {
-        text: position.padStart(Math.max(1, layout.stageColumns - stringWidth(currentPageOf(lastLesson).title))),
-        style: 'dim',
-      },
-    ]
-    return [
-      ...cursor,
-      title,
-      blankLine,
-      ...drawPageRun(
-        { ...lastLesson, stageMode: 'default' },
-        previewLayout,
-        theme,
-        lastLesson.page === 0 && !lastLesson.lesson.route ? 'how it begins' : 'where you left off',
-      ),
-    ]
-  }
   if (state.kind === 'help') {
     const about = entry === undefined ? [] : [...wrapText(entry.about, layout.stageColumns), blankLine]
     const keys = layout.isSideBySide ? keyHelpRows(origin.scopes) : []
@@ -78,12 +43,13 @@ const drawMenuPreview = ({ context, state, origin, lastLesson }: MenuScreenProps
     ]
   }
   if (entry === undefined) return []
+  if (state.kind === 'home') return drawHomePane(context, entry, lastLesson, rows)
   const title = theme.screenReader
     ? cursor
     : wrapText(line(sanitizeLine(entry.title ?? entry.label.trim()), 'title'), layout.stageColumns)
   return [...title, blankLine, ...entry.about.split('\n').flatMap(text => wrapText(text, layout.stageColumns))].slice(
     0,
-    layout.rows + 1,
+    theme.screenReader ? undefined : rows,
   )
 }
 
@@ -91,6 +57,14 @@ export const MenuScreen = (props: MenuScreenProps): ReactNode => {
   const { context, state, origin, send } = props
   const menu = menuViewOf(context, state, origin)
   const isSearch = state.kind === 'search'
+  const { proseColumns, isSideBySide } = layoutOf(context.size)
+  const remark = menu.entries.length === 0 ? 'Nothing found.' : menu.remark
+  const header = [
+    ...(isSearch ? [line(`/${state.query}_`, 'accent')] : []),
+    ...(remark ? [line(remark, 'dim')] : []),
+  ].flatMap(text => wrapText(text, proseColumns))
+  const hasHiddenPane = !isSideBySide && !context.theme.screenReader && state.kind !== 'help' && menu.entries.length > 0
+  const hiddenPane = context.focus === 'stage' ? 'list' : state.kind === 'home' ? 'progress' : 'details'
   return (
     <Screen
       context={context}
@@ -100,22 +74,23 @@ export const MenuScreen = (props: MenuScreenProps): ReactNode => {
       }
       prose={rows => (
         <Box flexDirection="column">
-          {isSearch ? <StyledText style="accent">{`/${state.query}_`}</StyledText> : null}
-          {menu.entries.length === 0 ? <StyledText style="dim">Nothing found.</StyledText> : null}
+          {header.length === 0 ? null : <Lines lines={header} />}
           <Menu
             entries={menu.entries}
             highlightedValue={state.highlighted}
             jumps={state.jumps}
-            rows={Math.max(1, rows - (isSearch ? 1 : 0))}
+            rows={Math.max(1, rows - header.length)}
             send={send}
           />
         </Box>
       )}
-      stage={drawMenuPreview(props, menu)}
+      stage={rows => drawMenuPreview(props, menu, rows)}
+      screenReaderGetsFullStage
       commonKeyHints={[
+        ...(hasHiddenPane ? [{ key: 'tab', label: hiddenPane }] : []),
         { key: '↑ ↓', label: 'choose' },
         { key: 'enter', label: state.kind === 'home' && state.highlighted === 'continue' ? 'go on' : 'open' },
-        ...(state.kind === 'home' && state.expandedTrack === null ? [] : [{ key: 'esc', label: 'back' }]),
+        ...(state.kind === 'home' ? [] : [{ key: 'esc', label: 'back' }]),
         ...(isSearch
           ? []
           : [

@@ -8,30 +8,34 @@ import { formatKeyboardKey, type KeyScope, keymap } from '../keymap.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { currentPageOf } from '../lesson/lesson-state.ts'
 import { fitToWidth, line, plainText } from '../line.ts'
-import { menuEntriesAtRouteEnd, wayOnEntries } from '../route/route-entries.ts'
+import { menuEntriesAtRouteEnd, menuEntriesOfRoutes, wayOnEntries } from '../route/route-entries.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
 import type { DescribedMenuEntries } from '../screen/menu.tsx'
 import { menuValueOf } from '../screen/menu-value.ts'
 import { exerciseMenuEntries } from './exercises.ts'
-import { homeEntries } from './home-entries.ts'
+import { homeEntries, moreMenuEntries } from './home-entries.ts'
 import { optionalPageMenuEntries } from './optional-pages.ts'
 import { puzzleMenuEntries } from './puzzles.ts'
+import { sandboxMenuEntries } from './sandboxes.ts'
 import {
   type CourseSearchItem,
+  correctTypos,
   createSearchIndex,
   findSearchHits,
   menuValueOfSearchItem,
   SEARCH_KIND_LABELS,
 } from './search.ts'
+import { lessonMenuEntries, trackMenuEntries } from './tracks.ts'
 
 /** `highlighted` is the `value` of the entry under the cursor. */
 export type MenuState = {
   /** How often a key such as page down has moved the cursor, which the list itself does not do. */
   readonly jumps?: number
 } & (
-  | { readonly kind: 'home'; readonly highlighted: string; readonly expandedTrack: string | null }
+  | { readonly kind: 'home' | 'tracks' | 'routes' | 'more'; readonly highlighted: string }
+  | { readonly kind: 'track'; readonly track: string; readonly highlighted: string }
   /** On the screen, `labs` is called "Sandbox", `topics` "Quiz", and `systems` "Real systems". */
   | {
       readonly kind: 'exercises' | 'labs' | 'puzzles' | 'gallery' | 'topics' | 'glossary' | 'systems' | 'way-on'
@@ -60,16 +64,17 @@ export interface MenuOrigin {
 export interface MenuView {
   readonly title: string
   readonly entries: DescribedMenuEntries
+  /** Shown above the entries. */
+  readonly remark?: string
 }
 
-const searchResultsOf = (
-  context: ScreenContext,
-  query: string,
-  { lesson }: MenuOrigin,
-): readonly CourseSearchItem[] => {
+const searchMenu = (context: ScreenContext, query: string, { lesson }: MenuOrigin): MenuView => {
   const blocks = lesson === null ? [] : textWithStops(currentPageOf(lesson))
   const linkedIds = [...proseLinkTargetsOf(blocks), ...proseLinkTargetsOf(blocks, 'system')]
-  return findSearchHits(createSearchIndex(context), query, linkedIds)
+  const index = createSearchIndex(context)
+  const corrected = correctTypos(index, query)
+  const entries = findSearchHits(index, corrected, linkedIds).map(hit => entryOfHit(hit, context))
+  return { title: 'Search', entries, ...(corrected !== query && { remark: `Results for "${corrected.trim()}"` }) }
 }
 
 const entryOfHit = (hit: CourseSearchItem, { size, theme }: ScreenContext): DescribedMenuEntries[number] => {
@@ -159,12 +164,20 @@ export const keyHelpRows = (
 export const menuViewOf = (context: ScreenContext, screen: MenuState, origin: MenuOrigin): MenuView => {
   switch (screen.kind) {
     case 'home':
-      return { title: 'netsplit', entries: homeEntries(context, screen.expandedTrack) }
+      return { title: 'netsplit', entries: homeEntries(context) }
+    case 'tracks':
+      return { title: 'Lessons', entries: trackMenuEntries(context) }
+    case 'track': {
+      // An author may remove the track while its list is open.
+      const track = context.course.tracks.find(({ id }) => id === screen.track)
+      return { title: sanitizeLine(track?.title ?? 'Lessons'), entries: track ? lessonMenuEntries(context, track) : [] }
+    }
+    case 'routes':
+      return { title: 'Short routes', entries: menuEntriesOfRoutes(context) }
+    case 'more':
+      return { title: 'Glossary and more', entries: moreMenuEntries(context) }
     case 'labs':
-      return {
-        title: 'Sandbox',
-        entries: context.labs.map(({ name, title, about }) => ({ value: name, label: title, about })),
-      }
+      return { title: 'Sandbox', entries: sandboxMenuEntries(context) }
     case 'exercises':
       return { title: 'Exercises', entries: exerciseMenuEntries(context) }
     case 'puzzles':
@@ -203,10 +216,7 @@ export const menuViewOf = (context: ScreenContext, screen: MenuState, origin: Me
         })),
       }
     case 'search':
-      return {
-        title: 'Search',
-        entries: searchResultsOf(context, screen.query, origin).map(hit => entryOfHit(hit, context)),
-      }
+      return searchMenu(context, screen.query, origin)
     case 'help':
       return helpMenu(context, origin)
   }

@@ -31,7 +31,7 @@ export const activityAfterLesson = (
 export const optionalPageMenuEntries = (context: ScreenContext, lesson: string): DescribedMenuEntries => {
   const { pagesRead } = lessonProgress(context.progress, lesson)
   const { event: filledCircle, open: emptyCircle } = context.theme.glyph
-  const next = activityAfterLesson(context, lesson)?.label ?? 'all lessons'
+  const next = activityAfterLesson(context, lesson)?.label ?? 'the home screen'
   return [
     {
       value: SKIP_OPTIONAL_PAGES_MENU_VALUE,

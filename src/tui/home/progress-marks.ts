@@ -1,5 +1,7 @@
-import type { LessonSummary } from '../../course/catalogue/course.ts'
+import type { LessonSummary, Track } from '../../course/catalogue/course.ts'
 import { type LessonStatus, lessonProgress, type Progress } from '../../course/learner/progress.ts'
+import { formatCount } from '../../kernel/plural.ts'
+import { sum } from '../../kernel/sum.ts'
 import type { Theme } from '../theme.ts'
 
 /** `solved` and `solvedAfterWatching` are for a finished lesson whose puzzle is solved. */
@@ -20,11 +22,43 @@ export const progressGlyphsOf = ({ glyph, unicode }: Theme): ProgressGlyphs => {
   }
 }
 
-export const lessonProgressGlyph = (lesson: LessonSummary, progress: Progress, theme: Theme): string => {
+const isSeenOnlyOnRoute = (id: string, progress: Progress): boolean => {
+  const { status, page, excerptPage } = lessonProgress(progress, id)
+  return status === 'started' && page === null && excerptPage === null && progress.routes.size > 0
+}
+
+/** A route borrows pages from many lessons, and should not leave them all looking half done. */
+export const statusInCourse = ({ id }: Pick<LessonSummary, 'id'>, progress: Progress): LessonStatus =>
+  isSeenOnlyOnRoute(id, progress) ? 'new' : lessonProgress(progress, id).status
+
+const markOf = (lesson: LessonSummary, progress: Progress): keyof ProgressGlyphs => {
   const { status, puzzleMoves, solvedUnaided } = lessonProgress(progress, lesson.id)
-  return progressGlyphsOf(theme)[
-    status === 'finished' && puzzleMoves !== null ? (solvedUnaided ? 'solved' : 'solvedAfterWatching') : status
-  ]
+  if (status !== 'finished' || puzzleMoves === null) return statusInCourse(lesson, progress)
+  return solvedUnaided ? 'solved' : 'solvedAfterWatching'
+}
+
+export const lessonProgressGlyph = (lesson: LessonSummary, progress: Progress, theme: Theme): string =>
+  progressGlyphsOf(theme)[markOf(lesson, progress)]
+
+const MARKS_IN_WORDS: ProgressGlyphs = {
+  new: 'not begun',
+  started: 'begun',
+  finished: 'done',
+  solved: 'done, puzzle solved',
+  solvedAfterWatching: 'done, puzzle solved after watching the solution',
+}
+
+export const describeLessonProgress = (lesson: LessonSummary, progress: Progress): string =>
+  isSeenOnlyOnRoute(lesson.id, progress) ? 'seen in part on a route' : MARKS_IN_WORDS[markOf(lesson, progress)]
+
+export const countFinishedLessons = (lessons: readonly LessonSummary[], progress: Progress): number =>
+  lessons.filter(lesson => statusInCourse(lesson, progress) === 'finished').length
+
+/** A track that is not begun gives its length instead. */
+export const describeTrackProgress = ({ lessons }: Track, progress: Progress): string => {
+  const finished = countFinishedLessons(lessons, progress)
+  if (finished > 0) return `${finished} of ${lessons.length}`
+  return lessons.some(lesson => statusInCourse(lesson, progress) === 'started') ? 'begun' : formatStudyTime(lessons)
 }
 
 export const progressLegend = (theme: Theme): string => {
@@ -33,4 +67,10 @@ export const progressLegend = (theme: Theme): string => {
 }
 
 /** Rounds up because a duration is an estimate and readers tend to need longer. */
-export const roundUpToFiveMinutes = (minutes: number): number => Math.ceil(minutes / 5) * 5
+const roundUpToFiveMinutes = (minutes: number): number => Math.ceil(minutes / 5) * 5
+
+/** Beyond three hours, minutes would claim more precision than an estimate has. */
+export const formatStudyTime = (parts: readonly { readonly minutes: number }[]): string => {
+  const minutes = roundUpToFiveMinutes(sum(parts.map(part => part.minutes)))
+  return minutes > 180 || minutes % 60 === 0 ? formatCount(Math.round(minutes / 60), 'hour') : `${minutes} min`
+}

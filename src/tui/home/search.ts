@@ -1,5 +1,6 @@
 import { allLessons } from '../../course/catalogue/course.ts'
 import type { PageLink } from '../../course/catalogue/page-links.ts'
+import { isLikelyTypo, sortBySimilarity } from '../../kernel/suggestion.ts'
 import { describeTerm, glossaryRows } from '../glossary/glossary-rows.ts'
 import { formatKeyboardKey, keymap } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
@@ -96,6 +97,27 @@ const rankOf = (item: CourseSearchItem, words: readonly string[]): number => {
   if (!words.every(word => text.includes(word))) return Number.POSITIVE_INFINITY
   if (title.startsWith(words.join(' '))) return 0
   return words.every(word => title.includes(word)) ? 1 : 2
+}
+
+/** One edit turns a shorter word into too many others. */
+const MIN_CORRECTED_LENGTH = 4
+
+/** Replaces each word that occurs nowhere with the most similar one that does. Among equals, a title's word wins. */
+export const correctTypos = (searchIndex: readonly CourseSearchItem[], query: string): string => {
+  const text = [...searchIndex.map(({ title }) => title), ...searchIndex.map(({ keywords }) => keywords)]
+    .join(' ')
+    .toLowerCase()
+  return query.replace(/\p{L}+/gu, word => {
+    if (word.length < MIN_CORRECTED_LENGTH || text.includes(word.toLowerCase())) return word
+    const known = [...new Set(text.match(/\p{L}+/gu))]
+    // The beginnings of words count too, because the learner may still be typing.
+    const candidates = new Set([...known, ...known.map(other => other.slice(0, word.length))])
+    const [closest] = sortBySimilarity(
+      word,
+      [...candidates].filter(({ length }) => Math.abs(length - word.length) <= 1),
+    )
+    return closest !== undefined && isLikelyTypo(word, closest) ? closest : word
+  })
 }
 
 /**

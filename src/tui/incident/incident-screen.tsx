@@ -58,7 +58,7 @@ const debriefProse = (
   if (phase.kind === 'debrief-guesses') {
     const wrong = [...new Set(guessedCauses)].filter(guess => guess !== cause).slice(-2)
     const guesses =
-      wrong.length === 0 ? ['✓ You named no wrong cause.'] : wrong.map(guess => `✗ ${explainWrongCause(guess)}`)
+      wrong.length === 0 ? ['✓ Your first diagnosis was right.'] : wrong.map(guess => `✗ ${explainWrongCause(guess)}`)
     const leads = `These were coincidences: ${falseLeads.map(({ description }) => `${description}.`).join(' ')}`
     return { heading: 'Guesses and false leads', paragraphs: [...guesses, leads], keys }
   }

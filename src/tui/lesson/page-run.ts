@@ -7,20 +7,17 @@ import { storyLinesOfScheduledCommands } from '../../lab/story/narrate-run.ts'
 import { workloadEndUsOf } from '../../player/forecast.ts'
 import { currentForecastOf, isAtFinalMoment, isComputing } from '../../player/playback.ts'
 import type { StageRun } from '../../player/stage-run.ts'
-import type { Line } from '../line.ts'
-import type { Layout } from '../screen/layout.ts'
 import { hasLiveContent } from '../stage/requested-sections.ts'
-import { drawStage, storyViewOf } from '../stage/stage.ts'
+import { storyViewOf } from '../stage/stage.ts'
 import type { StoryView } from '../stage/story-rows.ts'
 import { showListForStageMode } from '../stage/tab-cycle.ts'
-import type { Theme } from '../theme.ts'
 import type { Try } from './attempt.ts'
 import { drawControls, drawTimeRow } from './draw-controls.ts'
 import { sampleRunsOf } from './final-runs.ts'
 import { currentPageOf, type LessonState } from './lesson-state.ts'
 import { predictionCommandsAfterSetup } from './opening-run.ts'
 import { currentGoalOf } from './page-game.ts'
-import { type PagePicture, type PageStage, stageOptionsOf } from './page-stage.ts'
+import type { PagePicture, PageStage } from './page-stage.ts'
 import { type PredictionPicture, pictureShowListOf } from './prediction-page.ts'
 import { columnsOf, isSameSetting, type TriesTable } from './tries.ts'
 
@@ -69,14 +66,6 @@ const pagePictureOf = (state: LessonState): PagePicture => {
     ),
     ...(lastTry && { lastTry }),
   }
-}
-
-/** Draws a page's run without its controls, for a preview. `storyTitle` replaces the heading of an ordinary story. */
-export const drawPageRun = (state: LessonState, layout: Layout, theme: Theme, storyTitle: string): readonly Line[] => {
-  if (currentPageOf(state).showList.length === 0) return []
-  const { story, ...options } = stageOptionsOf(pagePictureOf(state), theme)
-  const title = story.title === 'what happened' ? storyTitle : story.title
-  return drawStage(state.run, layout, theme, { ...options, story: { ...story, title } })
 }
 
 export const triesTableOf = (state: LessonState): TriesTable | null => {

@@ -47,7 +47,7 @@ const MAX_TRIES_ROWS = 7
 /** On a large terminal, the picture grows only until the story has this many rows left. */
 const ROOMY_STORY_ROWS = 7
 
-export const stageOptionsOf = (picture: PagePicture, theme: Theme): StageOptions & Pick<StageContext, 'story'> => {
+const stageOptionsOf = (picture: PagePicture, theme: Theme): StageOptions & Pick<StageContext, 'story'> => {
   const { run, showList, story, highlightedNames, lastTry } = picture
   const shownStory = { ...storyForShowList(showList, story, run.session, theme), nowUs: null }
   return { showList, story: shownStory, highlightedNames, ...(lastTry && { lastTry }) }

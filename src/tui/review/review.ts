@@ -10,7 +10,7 @@ import type { DescribedMenuEntries } from '../screen/menu.tsx'
 export const SPACED_REVIEW_TOPIC: QuizTopic = {
   id: 'review',
   title: 'Review',
-  about: `What you got wrong or only guessed comes back here, at most ${QUESTIONS_PER_REVIEW} questions at a time. That takes about two minutes. The surer you are of a right answer, the longer it stays away.`,
+  about: `What you got wrong or only guessed comes back here, at most ${QUESTIONS_PER_REVIEW} questions at a time. That takes about two minutes.`,
   handWrittenSets: [],
   generatedKinds: [],
 }
@@ -21,15 +21,9 @@ const hasAnythingToReview = ({ course, progress }: ScreenContext): boolean =>
 export const effectsToScheduleReview = (context: ScreenContext): readonly AppEffect[] =>
   hasAnythingToReview(context) ? [{ type: 'schedule-review', progress: context.progress, startsReview: false }] : []
 
-export const homeEntriesForReview = (context: ScreenContext): DescribedMenuEntries => {
-  const { schedule, nowMs } = context
-  if (!hasAnythingToReview(context)) return []
+export const homeEntryForReview = ({ schedule, nowMs }: ScreenContext): DescribedMenuEntries[number] => {
   const entry = { value: 'review', label: 'Review', about: SPACED_REVIEW_TOPIC.about }
-  // The schedule is computed only after the first frame. Show the entry already, so that the menu does not shift.
-  if (schedule.length === 0) return [entry]
-  const due = dueQuestions(schedule, nowMs).length
-  const about = `${describeReviewStatus(schedule, nowMs)} ${SPACED_REVIEW_TOPIC.about}`
-  if (due === 0) return [{ ...entry, suffix: '(nothing due)', about }]
-  const count = due > QUESTIONS_PER_REVIEW ? `${QUESTIONS_PER_REVIEW} of ${due}` : due
-  return [{ ...entry, label: `Review ${count} ${due === 1 ? 'question' : 'questions'}`, about }]
+  if (schedule.length === 0) return entry
+  const suffix = `${dueQuestions(schedule, nowMs).length || 'none'} due`
+  return { ...entry, suffix, about: `${describeReviewStatus(schedule, nowMs)} ${entry.about}` }
 }

@@ -73,7 +73,7 @@ export const TrackRecapScreen = ({ context, state }: ScreenComponentProps<TrackR
         : { stage: [], fullWidthLines: mistakeLines })}
       keys={mistakes.length > 1 ? [{ key: '← →', label: 'your other surprises' }] : []}
       commonKeyHints={[
-        { key: 'enter', label: next === null ? 'all lessons' : `next: ${next.title}` },
+        { key: 'enter', label: next === null ? 'close' : `next: ${next.title}` },
         { key: 'esc', label: 'back' },
       ]}
     />

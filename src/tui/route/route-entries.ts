@@ -4,6 +4,7 @@ import { findRoute, positionOnRoute, type Route, type RoutePageRef } from '../..
 import { isQuizDone, routePageToContinue, statusOfRoute } from '../../course/route/route-progress.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { sum } from '../../kernel/sum.ts'
+import { formatStudyTime } from '../home/progress-marks.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { DescribedMenuEntries } from '../screen/menu.tsx'
@@ -16,21 +17,16 @@ export const formatRoutePosition = (route: Route, page: RoutePageRef): string =>
   return `page ${position} of ${count}`
 }
 
-export const describeRoute = (route: Route, { progress }: ScreenContext): string => {
+export const describePlaceOnRoute = (route: Route, progress: Progress): string => {
   const page = routePageToContinue(route, progress)
   const status = statusOfRoute(route, progress)
-  const progressText =
-    page !== null
-      ? `You are on ${formatRoutePosition(route, page)}.`
-      : status === 'finished'
-        ? 'You have finished it.'
-        : 'Only the quiz is left.'
-  return [
-    sanitizeLine(route.about),
-    describeRouteLength(route),
-    status === 'new' ? 'You can stop at any time and continue later.' : progressText,
-  ].join('\n\n')
+  if (status === 'new') return 'You can stop at any time and continue later.'
+  if (page !== null) return `You are on ${formatRoutePosition(route, page)}.`
+  return status === 'finished' ? 'You have finished it.' : 'Only the quiz is left.'
 }
+
+const describeRoute = (route: Route, { progress }: ScreenContext): string =>
+  [sanitizeLine(route.about), describeRouteLength(route), describePlaceOnRoute(route, progress)].join('\n\n')
 
 export const enterKeyLabelAtRouteEnd = (route: Route, { progress }: ScreenContext): string =>
   isQuizDone(route, progress) ? 'where to go' : 'a short quiz'
@@ -72,23 +68,23 @@ export const wayOnEntries = (context: ScreenContext): DescribedMenuEntries => {
     {
       value: 'course',
       label,
-      suffix: formatShortDuration(lessons[0]!.minutes),
-      about: `Finish this lesson. The whole course has ${formatCount(lessons.length, 'lesson')} of about ${Math.round(minutes / lessons.length)} minutes each.\n\nYour place is saved. At any time, esc leads to the home screen, which also has the shorter routes.`,
+      suffix: formatStudyTime(lessons),
+      about: `Finish this lesson, which takes about ${formatCount(lessons[0]!.minutes, 'minute')}. The whole course has ${formatCount(lessons.length, 'lesson')} of about ${Math.round(minutes / lessons.length)} minutes each.\n\nYour place is saved. At any time, esc leads to the home screen, which also has the shorter routes.`,
     },
     {
       value: route.id,
       label: padEndToWidth(sanitizeLine(route.title), label.length),
-      suffix: formatShortDuration(route.minutes),
+      suffix: formatStudyTime([route]),
       about: describeRoute(route, context),
     },
   ]
 }
 
 const KIND_DESCRIPTIONS = {
-  route: 'another route',
-  track: 'a whole track',
-  lesson: 'one lesson',
-  exercise: 'a coding exercise',
+  route: 'A short route: chosen pages, and then a quiz.',
+  track: 'Opens the list of lessons on this subject.',
+  lesson: 'A full lesson of the course.',
+  exercise: 'A coding exercise, which you solve in your own editor.',
 }
 
 export const menuEntriesAtRouteEnd = ({ course, progress }: ScreenContext, id: string): DescribedMenuEntries => {
@@ -103,11 +99,11 @@ export const menuEntriesAtRouteEnd = ({ course, progress }: ScreenContext, id: s
     ...route.next.map(({ kind, id, title, why }, index) => ({
       value: menuValueOf(kind, id),
       label: sanitizeLine(title),
-      about: `${sanitizeLine(why)}\n\nThis is ${KIND_DESCRIPTIONS[kind]}.`,
+      about: `${sanitizeLine(why)}\n\n${KIND_DESCRIPTIONS[kind]}`,
       endsGroup: index === route.next.length - 1,
     })),
     ...(route.questions.length > 0 ? [quiz] : []),
     { value: 'again', label: 'Start the route again', about: 'Read it from the first page. Your answers are kept.' },
-    { value: 'home', label: 'All lessons', about: 'Go to the home screen.' },
+    { value: 'home', label: 'Home', about: 'Go to the home screen.' },
   ]
 }

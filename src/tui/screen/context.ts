@@ -14,6 +14,7 @@ export interface SandboxMenuLab {
   readonly name: string
   readonly title: string
   readonly about: string
+  readonly experimentIds: readonly string[]
 }
 
 /** What every screen may read besides its own state. */

@@ -3,6 +3,7 @@ import SelectInput from 'ink-select-input'
 import type { ReactNode } from 'react'
 import { sum } from '../../kernel/sum.ts'
 import { StyledText, useTheme } from '../prose/styled-text.tsx'
+import { padEndToWidth, stringWidth } from '../width.ts'
 
 export interface MenuEntry {
   readonly value: string
@@ -48,7 +49,12 @@ const Entry = (props: { readonly isSelected?: boolean; readonly label: string })
   )
 }
 
-export const heightOfMenu = (entries: readonly MenuEntry[]): number =>
+export const withAlignedSuffixes = (entries: DescribedMenuEntries): DescribedMenuEntries => {
+  const columns = Math.max(...entries.map(({ label }) => stringWidth(label)))
+  return entries.map(entry => ({ ...entry, label: padEndToWidth(entry.label, columns) }))
+}
+
+const heightOfMenu = (entries: readonly MenuEntry[]): number =>
   sum(entries.map(({ heading, endsGroup }) => 1 + Number(heading !== undefined) + Number(endsGroup === true)))
 
 const fitToRows = (entries: readonly MenuEntry[], rows: number): readonly MenuEntry[] => {

@@ -1,5 +1,7 @@
 import { stripVTControlCharacters } from 'node:util'
 import { describe, expect, test } from 'vitest'
+import { allLessons } from '../../../src/course/catalogue/course.ts'
+import { foldProgress, sandboxPseudoLessonId } from '../../../src/course/learner/progress.ts'
 import { pagesOfRoute } from '../../../src/course/route/route.ts'
 import { openDefaultStartScreen } from '../../../src/tui/app/default-startup.ts'
 import { updateApp } from '../../../src/tui/app/update.ts'
@@ -10,60 +12,167 @@ import { Trial } from './trial.ts'
 
 const course = bundledCourse
 
-test('every lesson of a track can be read on home, in its own row', () => {
-  const trial = new Trial(course).press('escape')
+test('every lesson of a track can be read in its own row', () => {
+  const trial = new Trial(course).choose('tracks')
   for (const { id, lessons } of course.index.tracks) {
     trial.choose(`track ${id}`)
     const rows = trial.rows.map(row => stripVTControlCharacters(row).slice(0, 32).trim())
     const shown = lessons.filter(({ title }) => rows.some(row => row.endsWith(title)))
     expect(shown.map(({ title }) => title)).toEqual(lessons.map(({ title }) => title))
-    expect(trial.press('escape').rows.join()).toContain('Sandbox')
+    expect(trial.press('escape').rows.join()).toContain('Onward')
   }
 })
 
-test('home says what each track is about', () => {
-  const trial = new Trial(course)
+test('the list of tracks says what each is about', () => {
+  const trial = new Trial(course).choose('tracks')
   for (const { id, about } of course.index.tracks)
     expect(trial.send({ type: 'highlighted', value: `track ${id}` }).rows.join()).toContain(about!.slice(0, 30))
 })
 
-test('on a small screen the last places are one step further', () => {
-  const trial = new Trial(course, { columns: 60, rows: 18 })
-  expect(trial.rows.join()).toMatch(/The essentials.*Scaling out.*Onward.*Quiz, +Exercises and more/)
-  expect(trial.choose('track +').rows.join()).toMatch(
-    /Exercises.*Sandbox.*Build your own Raft.*Real systems.*Gallery.*Glossary/,
+const lessons = allLessons(course.index)
+const text = trial => trial.rows.join('\n')
+const withEvents = (trial, events) => {
+  const progress = foldProgress(
+    events.map((event, id) => ({ ...event, id: `${id}`, v: 1, at: '2026-01-01T10:00:00.000Z' })),
   )
-})
+  return trial.send({ type: 'recorded', events, progress, notice: null })
+}
+const finishing = count => lessons.slice(0, count).map(({ id }) => ({ kind: 'lesson-finished', lesson: id }))
+const takingRoute = route => [
+  ...pagesOfRoute(route).map(page => ({ kind: 'position', route: route.id, ...page })),
+  ...route.questions.map(({ ownerId, questionId }, index) => ({
+    kind: 'answered',
+    lesson: ownerId,
+    item: questionId,
+    quiz: route.id,
+    answer: { kind: 'choices', choices: [0] },
+    right: index > 0,
+    certainty: 2,
+    attempt: 1,
+  })),
+]
+const bareCourse = { ...course, index: { ...course.index, routes: [], exercises: [], gallery: [] } }
 
-test.each([
+describe.each([
   [60, 18],
   [80, 24],
   [120, 40],
-])('at %ix%i home gives the length of each route and track, and says what netsplit is', (columns, rows) => {
-  const text = new Trial(course, { columns, rows }).rows.join('\n')
-  expect(text).toMatch(/The essentials +1 h.*A tour of the fallacies +1 h.*System design interview +2 h/s)
-  for (const { title } of course.index.tracks) expect(text).toMatch(new RegExp(`${title} +\\d+ min`))
-  expect(text).toMatch(/netsplit +learn distributed systems by breaking them/)
+])('at %ix%i', (columns, rows) => {
+  const open = (shown = course) => new Trial(shown, { columns, rows }, createTheme({ colour: false, unicode: false }))
+
+  test('home has its ten rows in the same places, whatever the progress and the course', () => {
+    const labels =
+      '(Next|Continue|No lesson),Lessons,Short routes,Quiz,Review,Exercises,Sandbox,Incident of the day,Real systems,Glossary and more'.split(
+        ',',
+      )
+    const trials = [
+      open(),
+      open(bareCourse),
+      withEvents(open(), finishing(lessons.length)),
+      withEvents(open(), course.index.routes.flatMap(takingRoute)),
+    ]
+    for (const trial of trials) {
+      const places = labels.map(label => trial.rows.findIndex(row => new RegExp(`^ [> ] ${label}`).test(row)))
+      expect(places.map(place => place - (rows < 24 ? 1 : 2))).toEqual([0, 2, 3, 5, 6, 7, 9, 10, 11, 12])
+      expect(text(trial)).toMatch(/netsplit +learn distributed systems by breaking them/)
+      expect(text(trial.press('tab'))).toMatch(/^[ -~\n]*$/)
+    }
+  })
+
+  test('home gives the progress in words', () => {
+    const trial = withEvents(open(), [
+      ...finishing(3),
+      { kind: 'position', lesson: 'pacelc/four-quadrants', page: 'a' },
+    ])
+    expect(text(trial)).toMatch(new RegExp(`Lessons +3 of ${lessons.length}`))
+    expect(text(trial.press('tab'))).toMatch(
+      /Start here +#{10} +2 of 2.*CAP +#\.{9} +1 of 6.*PACELC +\.{10} +begun.*BASE +\d+ (min|hour).*Onward/s,
+    )
+  })
+
+  test('the lists give the length of each route and track, and lead to the rest', () => {
+    expect(text(open().choose('routes'))).toMatch(
+      /The essentials +1 h.*A tour of the fallacies +1 h.*System design interview +2 h/s,
+    )
+    const tracks = text(open().choose('tracks'))
+    for (const { title } of course.index.tracks) expect(tracks).toMatch(new RegExp(`${title} +\\d+ (min|hour)`))
+    expect(text(open().choose('more'))).toMatch(/> Glossary.*Gallery.*Build your own Raft/s)
+  })
+
+  test('the sandbox suggests where to start, and then what to try next', () => {
+    expect(text(open().choose('sandbox'))).toContain('> Request and reply (start here)')
+    const done = ['unknown', 'twice', 'once'].map(goal => ({
+      kind: 'goal-reached',
+      lesson: sandboxPseudoLessonId('server'),
+      goal,
+      code: 'x',
+    }))
+    expect(text(withEvents(open(), done).choose('sandbox'))).toMatch(/reply 3 of 3.*> A load balancer \(next\)/s)
+  })
 })
 
-test('a track that is begun shows its marks in the list, and their legend and its length beside it', () => {
-  const trial = new Trial(course).openLesson('pacelc/four-quadrants').press('escape')
-  const text = trial.send({ type: 'highlighted', value: 'track pacelc' }).rows.join('\n')
-  expect(text).toMatch(/PACELC +○◐○/)
-  expect(text).toMatch(/About \d+ minutes in all/)
-  expect(text).toMatch(/○ new, ◐ begun, ● done.*★ puzzle solved, ☆ solution watched/s)
+test('a screen reader gets the progress without bars or circles', () => {
+  const theme = createTheme({ colour: false, unicode: true, screenReader: true })
+  const trial = withEvents(new Trial(course, { columns: 60, rows: 18 }, theme), finishing(3))
+  expect(text(trial)).toMatch(/Start here: 2 of 2.*CAP: 1 of 6/s)
+  expect(text(trial.choose('tracks').choose('track cap'))).toContain(`${lessons[2].title}, done`)
 })
 
-test('home puts its entries in labelled groups', () => {
-  expect(new Trial(course).rows.join()).toMatch(
-    /Short on time.*The essentials.*The course.*Start here.*Onward.*On your own.*Quiz/,
+test.each([
+  ['routes', 'no route'],
+  ['exercises', 'no exercise'],
+  ['review', 'Nothing to review yet'],
+])('the row for %s says so if it has nothing to open', (value, notice) => {
+  const trial = new Trial(bareCourse).choose(value)
+  expect([trial.screen.kind, trial.model.notice]).toEqual(['home', expect.stringContaining(notice)])
+})
+
+test('home names the page to continue with, and "Lessons" opens at its track', () => {
+  const trial = new Trial(course).openLesson('pacelc/four-quadrants')
+  const [{ title }] = trial.lesson.lesson.pages
+  expect(text(trial.press('escape'))).toMatch(new RegExp(`Page 1 of \\d+: ${title}`))
+  expect(text(trial.choose('tracks'))).toMatch(
+    /❯ PACELC +begun.*About \d+ min in all.*○ new, ◐ begun, ● done.*★ puzzle solved, ☆ solution watched/s,
   )
 })
 
 test('home shows how far the learner is on a route', () => {
   const [route] = course.index.routes
   const trial = new Trial(course).openRoute(route, pagesOfRoute(route)[4]).press('escape')
-  expect(trial.rows.join()).toMatch(/The essentials +[2-5]\/\d\d/)
+  expect(text(trial)).toMatch(/The essentials, page [2-5] of \d\d/)
+  expect(text(trial.choose('routes'))).toMatch(/The essentials +[2-5]\/\d\d/)
+})
+
+test('a finished route shows its score, and leaves no lesson half done', () => {
+  const [route] = course.index.routes
+  const trial = withEvents(new Trial(course), takingRoute(route))
+  expect(text(trial)).toContain(`✓ The essentials, quiz ${route.questions.length - 1} of ${route.questions.length}`)
+  expect(text(trial)).toMatch(/Short routes +1 of 3/)
+  expect(text(trial) + text(trial.choose('tracks'))).not.toMatch(/begun|◐/)
+})
+
+describe('the search', () => {
+  const search = query => new Trial(course).press('/').send({ type: 'paste', text: query })
+
+  test.each([
+    ['quorom', 'quorum'],
+    ['Qourum', 'quorum'],
+    ['cahce', 'cache'],
+    ['idempotancy key', 'idempotency key'],
+    ['lineraiz', 'lineariz'],
+  ])('reads "%s" as "%s", and says so', (typo, meant) => {
+    const firstHit = query =>
+      search(query)
+        .rows.find(row => row.includes('❯'))
+        .slice(0, 30)
+    expect(text(search(typo))).toContain(`Results for "${meant}"`)
+    expect(text(search(meant))).not.toContain('Results for')
+    expect(firstHit(typo)).toBe(firstHit(meant))
+  })
+
+  test('finds nothing for a word that is like no other', () => {
+    expect(text(search('xylophone'))).toContain('Nothing found.')
+  })
 })
 
 describe('a first-time user', () => {
@@ -80,7 +189,7 @@ describe('a first-time user', () => {
 
   test('is offered the hour or the whole course after the first page, and only then', () => {
     const trial = started().press('enter enter')
-    expect(trial.rows.join()).toMatch(/Go on with the course.*The essentials +1 h/)
+    expect(trial.rows.join()).toMatch(/Go on with the course \d+ hours.*The essentials +1 hour/)
     expect(trial.choose('course').lesson.page).toBe(1)
     expect(trial.press('backspace enter enter').screen.kind).toBe('lesson')
   })

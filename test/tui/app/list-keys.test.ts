@@ -26,10 +26,10 @@ const atQuestion = kind => {
 
 describe('a menu', () => {
   test.each([
-    ['j j k', 'route essentials'],
-    ['end', 'track +'],
+    ['j j k', 'tracks'],
+    ['end', 'more'],
     ['G g', 'continue'],
-    ['pagedown', 'track challenges'],
+    ['pagedown', 'systems'],
     ['end home', 'continue'],
     ['pagedown pageup', 'continue'],
   ])('moves its cursor with %s', (keys, value) => {

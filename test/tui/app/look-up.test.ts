@@ -34,7 +34,7 @@ describe('the search', () => {
 })
 
 describe('the glossary', () => {
-  const opened = () => new Trial(course, { columns: 80, rows: 24 }).choose('track +').choose('glossary')
+  const opened = () => new Trial(course, { columns: 80, rows: 24 }).choose('more').choose('glossary')
 
   test('is in alphabetical order', () => {
     const terms = opened()

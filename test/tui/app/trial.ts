@@ -56,7 +56,12 @@ export class Trial {
       size,
       theme,
       course: course.index,
-      labs: course.sandboxLabs.map(({ name, about, lab }) => ({ name, title: lab.title, about })),
+      labs: course.sandboxLabs.map(({ name, about, lab }) => ({
+        name,
+        title: lab.title,
+        about,
+        experimentIds: (lab.goals ?? []).map(({ id }) => id),
+      })),
       progress: foldProgress([]),
       settings: DEFAULT_USER_SETTINGS,
       notice: null,

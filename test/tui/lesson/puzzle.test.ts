@@ -96,7 +96,8 @@ it('a lesson finishes without its puzzle, which then waits on the home screen', 
   expect(text(trial.press('escape'))).toContain('Puzzles: 0 of 1 solved')
   solveByKeys(trial.choose('puzzles').choose(SHOP))
   expect(text(trial.press('enter enter'))).toContain('Your best is 3 moves')
-  expect(text(trial.press('escape'))).toMatch(/Puzzles: 1 of 1 solved.*★/s)
+  expect(text(trial.press('escape'))).toContain('Puzzles: 1 of 1 solved')
+  expect(text(trial.choose('tracks'))).toContain('★ One click')
 })
 
 it('counts a single move in the singular', () => {

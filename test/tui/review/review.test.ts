@@ -89,7 +89,7 @@ test('a wrong prediction is counted on home the next day, and is asked again wit
   const { trial } = surprised()
   expect(textOf(trial.choose('review'))).toContain('The next review is tomorrow.')
   trial.model = { ...trial.model, nowMs: trial.model.nowMs + 86_400_000 }
-  expect(textOf(trial)).toContain('Review 1 question')
+  expect(textOf(trial)).toMatch(/Review +1 due/)
   expect(textOf(trial.choose('review'))).toMatch(/question 1 of 1.*what will happen/s)
   expect(textOf(trial.press('1'))).toMatch(/what happened/)
   const stage = () => trial.rows.slice(1, -3).map(row => row.slice(34))
@@ -104,7 +104,7 @@ test('a wrong prediction is counted on home the next day, and is asked again wit
   trial.press('enter')
   expect(stage()).toEqual(end)
   expect(textOf(trial.press('enter enter'))).toContain('Nothing is due now.')
-  expect(textOf(trial.press('enter'))).toContain('Review (nothing due)')
+  expect(textOf(trial.press('enter'))).toMatch(/Review +none due/)
 })
 
 test('a track ends with what the learner first believed, and then the next track begins', () => {

@@ -32,7 +32,7 @@ const restarted = (before: Trial): Trial => {
 
 it('resumes through "Continue", on home and after quitting', () => {
   const trial = begun(3).press('escape')
-  expect(text(trial)).toMatch(/Continue The essentials.*page 3 of \d+/s)
+  expect(text(trial)).toMatch(/Continue: The essentials.*page 3 of \d+/s)
   expect(place(restarted(trial).choose('continue'))).toEqual(pages[3])
   expect(place(restarted(trial).choose('route essentials'))).toEqual(pages[3])
   expect(openDefaultStartScreen(restarted(trial).model)[1]).toMatchObject([
@@ -53,7 +53,7 @@ it('leaves the place in the whole lesson alone, and keeps its own', () => {
   const trial = begun(1).press('escape').choose('start/why-distribute')
   expect(trial.lesson).toMatchObject({ page: 0, lesson: { title: 'Why distribute at all?' } })
   expect(trial.rows[0]).not.toContain(route.title)
-  expect(text(trial.press('escape'))).toContain('❯ ◐ Why distribute')
+  expect(text(trial.press('escape'))).toMatch(/❯ Continue your lesson +Why distribute.*Page 1 of/s)
   expect(place(trial.choose('route essentials'))).toEqual(pages[1])
 })
 
@@ -91,7 +91,7 @@ it('keeps its quiz for later, and then offers choices that open', () => {
   expect(text(trial)).toContain('Finish the quiz')
   expect(restarted(trial).choose('continue').screen).toMatchObject({ kind: 'quiz', state: { questionIndex: 1 } })
   expect(answerQuiz(trial.choose('quiz'))).toBe(route.questions.length - 1)
-  expect(text(restarted(trial))).toMatch(/Next: One click.*The essentials +✓ done/s)
+  expect(text(restarted(trial))).toMatch(/Next: One click.*✓ The essentials, quiz \d of \d/s)
   const end = (value: string): Trial => restarted(trial).choose('route essentials').choose(value)
   expect(end('route interview').press('enter').lesson.lesson.route).toBe('interview')
   expect(text(end('track cap'))).toContain('The CA myth')

@@ -1,0 +1,41 @@
+import { lessonProgress, sandboxPseudoLessonId } from '../../course/learner/progress.ts'
+import { formatCount } from '../../kernel/plural.ts'
+import type { SandboxMenuLab, ScreenContext } from '../screen/context.ts'
+import type { DescribedMenuEntries } from '../screen/menu.tsx'
+
+/** The bundled sandboxes, each after those whose ideas it builds on. */
+const GROUPS = [
+  { heading: 'Services', names: ['server', 'balancer', 'cache', 'queue', 'api', 'service', 'log-shipping'] },
+  { heading: 'Data', names: ['primary-backup', 'quorum', 'router', 'causal', 'crdt', 'database'] },
+  { heading: 'Coordination', names: ['lease', 'commit', 'raft', 'pbft'] },
+]
+
+const ORDER = GROUPS.flatMap(({ names }) => names)
+
+/** A teacher's own labs come first. */
+const orderedLabs = ({ labs }: ScreenContext): readonly SandboxMenuLab[] =>
+  labs.toSorted((a, b) => ORDER.indexOf(a.name) - ORDER.indexOf(b.name))
+
+const countDone = ({ name, experimentIds }: SandboxMenuLab, { progress }: ScreenContext): number =>
+  experimentIds.filter(id => lessonProgress(progress, sandboxPseudoLessonId(name)).goals.has(id)).length
+
+export const suggestedSandbox = (context: ScreenContext): SandboxMenuLab | undefined =>
+  orderedLabs(context).find(lab => countDone(lab, context) < lab.experimentIds.length)
+
+export const sandboxMenuEntries = (context: ScreenContext): DescribedMenuEntries => {
+  const suggested = suggestedSandbox(context)
+  const isNewcomer = context.labs.every(lab => countDone(lab, context) === 0)
+  return orderedLabs(context).map(lab => {
+    const [done, count] = [countDone(lab, context), lab.experimentIds.length]
+    const heading = GROUPS.find(({ names }) => names[0] === lab.name)?.heading
+    const suffix = done > 0 ? `${done} of ${count}` : lab === suggested && (isNewcomer ? '(start here)' : '(next)')
+    const experiments = `It has ${formatCount(count, 'experiment')} to try${done > 0 ? `, and you have done ${done}` : ''}.`
+    return {
+      value: lab.name,
+      label: lab.title,
+      about: count === 0 ? lab.about : `${lab.about}\n\n${experiments}`,
+      ...(heading && { heading }),
+      ...(suffix && { suffix }),
+    }
+  })
+}

@@ -1,0 +1,55 @@
+import type { LessonSummary, Track } from '../../course/catalogue/course.ts'
+import { formatCount } from '../../kernel/plural.ts'
+import { homeEntriesForTrackRecap } from '../review/track-recap.ts'
+import { sanitizeLine } from '../sanitize.ts'
+import type { ScreenContext } from '../screen/context.ts'
+import { type DescribedMenuEntries, withAlignedSuffixes } from '../screen/menu.tsx'
+import { menuValueOf } from '../screen/menu-value.ts'
+import {
+  describeLessonProgress,
+  describeTrackProgress,
+  formatStudyTime,
+  lessonProgressGlyph,
+  progressLegend,
+  statusInCourse,
+} from './progress-marks.ts'
+import { homeEntriesForPuzzles } from './puzzles.ts'
+
+const markedTitleOf = (lesson: LessonSummary, { progress, theme }: ScreenContext): string =>
+  theme.screenReader
+    ? `${lesson.title}, ${describeLessonProgress(lesson, progress)}`
+    : `${lessonProgressGlyph(lesson, progress, theme)} ${lesson.title}`
+
+const describeTrack = ({ about, lessons }: Track, context: ScreenContext): string => {
+  const { progress, theme } = context
+  const needsLegend = !theme.screenReader && lessons.some(lesson => statusInCourse(lesson, progress) !== 'new')
+  return [
+    ...(about ? [sanitizeLine(about), ''] : []),
+    `About ${formatStudyTime(lessons)} in all:`,
+    ...lessons.map(lesson => `${markedTitleOf(lesson, context)} (${lesson.minutes} min)`),
+    ...(needsLegend ? ['', progressLegend(theme)] : []),
+  ].join('\n')
+}
+
+export const trackMenuEntries = (context: ScreenContext): DescribedMenuEntries => [
+  ...withAlignedSuffixes(
+    context.course.tracks.map((track, index, tracks) => ({
+      value: menuValueOf('track', track.id),
+      label: sanitizeLine(track.title),
+      suffix: describeTrackProgress(track, context.progress),
+      about: describeTrack(track, context),
+      endsGroup: index === tracks.length - 1,
+    })),
+  ),
+  ...homeEntriesForPuzzles(context),
+]
+
+export const lessonMenuEntries = (context: ScreenContext, track: Track): DescribedMenuEntries => [
+  ...track.lessons.map(lesson => ({
+    value: lesson.id,
+    label: markedTitleOf(lesson, context),
+    title: lesson.title,
+    about: `${lesson.about} About ${formatCount(lesson.minutes, 'minute')}.\n\nYour progress: ${describeLessonProgress(lesson, context.progress)}.`,
+  })),
+  ...homeEntriesForTrackRecap(context, track),
+]
