@@ -14,8 +14,11 @@ export interface IncidentCause {
   readonly changeLogEntry?: string
   /** The recommended remedy. Others may work too, because the simulation decides whether the shop recovers. */
   readonly remedy: RemedyName
-  /** What else somebody who suspects this cause might try. The learner chooses among these and `remedy`. */
-  readonly otherRemedies: readonly RemedyName[]
+  /**
+   * What else somebody who suspects this cause might try, and why it fails (null if it works too). The learner chooses
+   * among these and `remedy`.
+   */
+  readonly otherRemedies: { readonly [name in RemedyName]?: string | null }
   readonly explanation: string
   /** Completes the sentence "Then …", which is shown to a learner who chose this cause by mistake. */
   readonly expectedEvidence: string
@@ -34,7 +37,12 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     affects: 'carts',
     faultScript: 'crash($db)',
     remedy: 'restart',
-    otherRemedies: ['webRetries', 'patientWeb', 'spareNetwork', 'majorities'],
+    otherRemedies: {
+webRetries: "web first waits for $db to time out, so the second try comes late.",
+patientWeb: "A dead db does not answer, however long web waits.",
+spareNetwork: "A dead db is silent on any switch.",
+majorities: "web still sends requests to the dead db.",
+},
     explanation:
       '$db crashed. web has no health checks, so it kept sending requests there. Nobody heard from $db, and its metrics stopped too.',
     expectedEvidence: 'one db would report no metrics at all',
@@ -55,7 +63,12 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     faultScript: 'cut(bank>pay)',
     intermittentEndScript: 'heal(bank|pay)',
     remedy: 'idempotencyKeys',
-    otherRemedies: ['noRetries', 'patientPay', 'retryBudget', 'moreRetries'],
+    otherRemedies: {
+noRetries: "Without a retry, each lost answer fails a payment.",
+patientPay: "A lost answer never comes, so pay still asks again.",
+retryBudget: "A retry still charges again, and without one the payment fails.",
+moreRetries: "The bank takes each retry for a new payment.",
+},
     explanation:
       "Some of the bank's answers were lost, so pay asked again and the bank charged again. Answers still get lost, but with a key the bank recognises a payment that it has made.",
     expectedEvidence: 'the bank would send more answers than pay receives',
@@ -72,7 +85,12 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     affects: 'carts',
     faultScript: 'cut($db>web)',
     remedy: 'spareNetwork',
-    otherRemedies: ['replaceCard', 'webRetries', 'patientWeb', 'restart'],
+    otherRemedies: {
+replaceCard: "The card works: the other dbs hear from $db.",
+webRetries: "web first waits for $db to time out, so the second try comes late.",
+patientWeb: "The answers are lost, so waiting longer does not bring them.",
+restart: "The fault is on the way to web, and a reboot does not touch that.",
+},
     explanation:
       'Nothing got through from $db to web. To web that looked like a crash. But $db got every request and answered it, so even the writes that timed out were saved.',
     expectedEvidence: 'a db would answer web, and no answer would arrive',
@@ -93,7 +111,12 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     faultScript: DAILY_BACKUP.script,
     changeLogEntry: DAILY_BACKUP.description,
     remedy: 'throttleBackups',
-    otherRemedies: ['moreBandwidth', 'patientWeb', 'spareNetwork', 'webRetries'],
+    otherRemedies: {
+moreBandwidth: "The backup takes the extra bandwidth too.",
+patientWeb: "The requests wait in the same queue, whatever the timeout.",
+spareNetwork: "The spare switch is behind the same full line.",
+webRetries: "Every db is behind the same full line.",
+},
     explanation:
       "The backup ran without a rate limit, on the line that web uses to reach the dbs. Each small request waited behind the backup's data, while the dbs had little to do.",
     expectedEvidence: 'somebody would send close to 1000 kB/s',
@@ -110,7 +133,12 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     affects: 'carts',
     faultScript: 'clock($db stepMs=-3000)',
     remedy: 'setClock',
-    otherRemedies: ['antiEntropy', 'majorities', 'restart', 'replaceHardware'],
+    otherRemedies: {
+antiEntropy: "Syncing compares the same wrong timestamps.",
+majorities: "A majority also keeps the write with the later timestamp.",
+restart: "The clock is just as wrong after the reboot.",
+replaceHardware: "Nobody has set the clock, so it is still wrong.",
+},
     explanation:
       "$db's clock was 3 s behind. The write with the latest timestamp wins, so new writes at $db lost to older ones. Each of them still got an OK, and no machine saw an error.",
     expectedEvidence: 'a trace would jump by seconds between web and one db',
@@ -130,7 +158,12 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     affects: 'payments',
     faultScript: 'pause(bank 2500)',
     remedy: 'retryBudget',
-    otherRemedies: ['longQueue', 'patientPay', 'idempotencyKeys', 'noRetries'],
+    otherRemedies: {
+longQueue: "In a longer queue, the answers come even later.",
+patientPay: "The wait in the full queue is longer than the new timeout too.",
+idempotencyKeys: "Keys stop double charges, but the retries still fill the queue.",
+noRetries: null,
+},
     explanation:
       'The bank froze for 2.5 s, and a queue built up. After that each answer came too late, so pay asked again, which kept the queue full. The retries kept the outage going long after the freeze.',
     expectedEvidence: 'the bank would log a full queue',
@@ -150,7 +183,12 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     affects: 'carts',
     faultScript: 'cut($db|$others)',
     remedy: 'spareNetwork',
-    otherRemedies: ['majorities', 'antiEntropy', 'replaceCard', 'restart'],
+    otherRemedies: {
+majorities: "$db cannot reach a majority, so its requests fail.",
+antiEntropy: "The syncs cannot cross the partition either.",
+replaceCard: "The card works: $db still talks to web.",
+restart: "The fault is between the dbs, and a reboot does not touch that.",
+},
     explanation:
       '$db was cut off from the other dbs, but web reached them all. Both sides kept answering from their own copies, so each side missed the writes of the other.',
     expectedEvidence: 'a db would still answer web, but reach no other db',
@@ -170,7 +208,12 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     affects: 'carts',
     faultScript: 'slow($db 130)',
     remedy: 'replaceHardware',
-    otherRemedies: ['restart', 'patientWeb', 'webRetries', 'moreBandwidth'],
+    otherRemedies: {
+restart: "After a reboot, the same machine is just as slow.",
+patientWeb: "A longer timeout makes no answer faster.",
+webRetries: "$db answers before the timeout, so web tries no other.",
+moreBandwidth: "The time is spent inside $db, and not on the line.",
+},
     explanation:
       "$db's hardware was failing, so everything it did took longer. Requests reached it quickly and then spent their time inside it. A restart leaves it on the same hardware.",
     expectedEvidence: 'one db would need over 100 ms by its own measure',
@@ -187,7 +230,12 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     affects: 'payments',
     faultScript: 'address(bank none)',
     remedy: 'refreshBankAddress',
-    otherRemedies: ['moreRetries', 'patientPay', 'retryBudget', 'idempotencyKeys'],
+    otherRemedies: {
+moreRetries: "Every retry goes to the old address.",
+patientPay: "Nobody answers at the old address, however long pay waits.",
+retryBudget: "pay asks less often, but still at the old address.",
+idempotencyKeys: "A key cannot help a request that never reaches the bank.",
+},
     explanation:
       'The bank moved to another address, and pay kept using the old one. The bank was healthy the whole time, but no request reached it.',
     expectedEvidence: 'no request would reach the bank',
@@ -204,7 +252,12 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     affects: 'carts',
     faultScript: 'omit($db receive 0.7)',
     remedy: 'replaceHardware',
-    otherRemedies: ['spareNetwork', 'webRetries', 'moreBandwidth', 'restart'],
+    otherRemedies: {
+spareNetwork: "$db drops the messages itself, on any switch.",
+webRetries: "web first waits for $db to time out, so the second try comes late.",
+moreBandwidth: "The line is not full. $db drops the messages itself.",
+restart: "The faulty part is still there after a reboot.",
+},
     explanation:
       "$db's network card dropped most of what came in, whoever had sent it. $db answered the rest quickly, so its own metrics looked healthy.",
     expectedEvidence: "one db would get some of web's requests, but not all",
@@ -224,7 +277,12 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     affects: 'carts',
     faultScript: 'link($db|web latencyMs=80)',
     remedy: 'spareNetwork',
-    otherRemedies: ['moreBandwidth', 'replaceCard', 'replaceHardware', 'webRetries'],
+    otherRemedies: {
+moreBandwidth: "More bandwidth does not shorten the way.",
+replaceCard: "The time is spent on the way, and not in the card.",
+replaceHardware: "The new machine is at the end of the same long route.",
+webRetries: "$db answers before the timeout, so web tries no other.",
+},
     explanation:
       'Messages between web and $db took a detour of 80 ms each way. Nothing was lost, and $db worked as fast as ever.',
     expectedEvidence: 'the link to one db would be slow in both directions',

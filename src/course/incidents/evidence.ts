@@ -18,7 +18,7 @@ export interface IncidentEvidence {
   readonly legend: string
 }
 
-const RECENT_LABEL = `last ${METRICS_WINDOW_MS / 1000} s`
+export const RECENT_LABEL = `last ${METRICS_WINDOW_MS / 1000} s`
 const MAX_ROWS = 11
 
 export const formatPaddedSeconds = (ms: number): string => formatSeconds(ms).padStart(7)

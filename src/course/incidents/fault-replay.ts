@@ -1,5 +1,5 @@
 import { traceOf } from './evidence.ts'
-import { INCIDENT_ROUND_MS, type IncidentSimulation } from './incident-simulation.ts'
+import { firstFaultMs, INCIDENT_ROUND_MS, type IncidentSimulation } from './incident-simulation.ts'
 
 export interface FaultReplayStep {
   /** Simulated time since the start of the incident. */
@@ -28,7 +28,7 @@ export const faultReplayOf = ({ incident, requests, telemetry }: IncidentSimulat
     ...falseLeads
       .toSorted((a, b) => a.atMs - b.atMs)
       .map(({ atMs, description }) => step('false-lead', atMs, description)),
-    step('fault', faultStartMs, `${cause.label}${place}`),
+    step('fault', firstFaultMs(incident), `${cause.label}${place}`),
     ...trace,
     step('alert', INCIDENT_ROUND_MS, 'The pager goes off'),
   ]

@@ -40,8 +40,8 @@ export interface IncidentSimulation {
   readonly changeLog: readonly { readonly atMs: number; readonly description: string }[]
   /** Undoes the latest remedy, if that could do harm. */
   readonly rollback: OperatorAction | undefined
-  /** The db that is out of rotation, so that `web` sends it no requests; null if there is none. */
-  readonly drainedDb: string | null
+  /** The first aid that is in force, if it has to end before the incident is over. */
+  readonly stopgap: Mitigation | null
 }
 
 /** `crash(db1)` becomes `crash(db1)@500`. */
@@ -72,6 +72,11 @@ const CART_REQUESTS = [
 
 const INTERMITTENT_FAULT_PERIOD_MS = 2000
 const INTERMITTENT_FAULT_DURATION_MS = 550
+
+export const firstFaultMs = ({ cause, faultStartMs }: Incident): number =>
+  cause.intermittentEndScript === undefined
+    ? faultStartMs
+    : Math.ceil(faultStartMs / INTERMITTENT_FAULT_PERIOD_MS) * INTERMITTENT_FAULT_PERIOD_MS
 
 const recurringCommands = (
   { cartIntervalMs, paymentIntervalMs, cause, faultStartMs, affectedDb, dbs }: Incident,
@@ -117,7 +122,7 @@ export const startIncidentSimulation = (incident: Incident): IncidentSimulation 
     cause.changeLogEntry === undefined ? [] : [{ atMs: faultStartMs, description: cause.changeLogEntry }]
   const changeLog = [...falseLeads, ...causeChanges].sort((a, b) => a.atMs - b.atMs)
   return simulateRound(
-    { incident, run, nowMs: 0, telemetry: [], requests: [], changeLog, rollback: undefined, drainedDb: null },
+    { incident, run, nowMs: 0, telemetry: [], requests: [], changeLog, rollback: undefined, stopgap: null },
     [
       ...falseLeads.map(lead => scheduleAt(lead.script, lead.atMs)),
       // An intermittent fault is injected by `recurringCommands` instead.
@@ -142,51 +147,68 @@ const applyActions = (simulation: IncidentSimulation, applied: readonly Operator
   )
 }
 
-const undrainActions = ({ drainedDb }: IncidentSimulation): readonly OperatorAction[] =>
-  drainedDb === null ? [] : [{ description: `Put ${drainedDb} back into rotation`, script: 'set(drained=none)' }]
+const endStopgap = ({ stopgap }: IncidentSimulation): readonly OperatorAction[] => (stopgap?.undo ? [stopgap.undo] : [])
 
 /**
  * `targetDb` matters only for a remedy such as "Reboot $db".
  *
  * The previous remedy is rolled back in a round of its own, so that a backlog that it caused does not spoil this one. A
- * db that is out of rotation is put back, or the shop could look healthy just because the faulty db gets no requests.
+ * stopgap ends too, or the shop could look healthy just because the faulty db gets no requests.
  */
 export const applyRemedy = (simulation: IncidentSimulation, name: RemedyName, targetDb: string): IncidentSimulation => {
   const { incident, rollback } = simulation
   const before = rollback === undefined ? simulation : applyActions(simulation, [rollback])
   const remedy = fillDbPlaceholdersInAction(REMEDIES[name], targetDb, incident.dbs)
   const clockBehindMs = -(before.run.world.nodes[targetDb as NodeId]?.clock.offsetUs ?? 0) / 1000
-  return applyActions({ ...before, rollback: remedy.undo, drainedDb: null }, [
-    ...undrainActions(simulation),
+  return applyActions({ ...before, rollback: remedy.undo, stopgap: null }, [
+    ...endStopgap(simulation),
     { ...remedy, script: remedy.script.replace('$behind', String(clockBehindMs)) },
   ])
 }
 
-/** A stopgap that may relieve symptoms without a diagnosis. `drains` names the db that it takes out of rotation. */
-type Mitigation = OperatorAction & { readonly drains?: string }
+/** First aid, which needs no diagnosis. With an `undo` it is a stopgap: it can hide a fault, but repairs nothing. */
+export interface Mitigation extends OperatorAction {
+  /** The db that it takes out of rotation. */
+  readonly drains?: string
+  /** What the learner can conclude if it does not help. */
+  readonly conclusion: string
+}
 
-/** The undo actions are decoys, because the colleagues' changes did not cause the incident. */
+/** Payments have no first aid, because there is no second bank to send them to. */
+export const hasFirstAid = ({ cause }: Incident): boolean => cause.affects === 'carts'
+
+/** Undoing a colleague's change is a decoy, because those changes did not cause the incident. */
 export const availableMitigations = ({ incident, changeLog }: IncidentSimulation): readonly Mitigation[] => {
+  if (!hasFirstAid(incident)) return []
   const wasApplied = (action: OperatorAction): boolean =>
     changeLog.some(({ description }) => description === changeLogEntryOf(action))
   return [
     ...incident.dbs.map(db => ({
       description: `Take ${db} out of rotation`,
       script: `set(drained=${db})`,
+      undo: { description: `Put ${db} back into rotation`, script: 'set(drained=none)' },
       drains: db,
+      conclusion: `web no longer asks ${db}, so look elsewhere.`,
     })),
-    ...incident.falseLeads.flatMap(({ undo }) => (undo === undefined || wasApplied(undo) ? [] : undo)),
+    {
+      description: 'Pause all batch jobs',
+      script: 'pause(backup)',
+      undo: { description: 'Resume the batch jobs', script: 'resume(backup)' },
+      conclusion: 'No batch job is running, so look elsewhere.',
+    },
+    ...incident.falseLeads.flatMap(({ undo }) =>
+      undo === undefined || wasApplied(undo)
+        ? []
+        : { ...undo, conclusion: 'The change that you undid was not the cause.' },
+    ),
   ]
 }
 
-/** Only one db can be drained at a time, so draining a second puts the first back. */
-export const applyMitigation = (simulation: IncidentSimulation, mitigation: Mitigation): IncidentSimulation => {
-  const drainedDb = mitigation.drains ?? simulation.drainedDb
-  return applyActions(
-    { ...simulation, drainedDb },
-    drainedDb === simulation.drainedDb ? [mitigation] : [...undrainActions(simulation), mitigation],
-  )
-}
+/** Only one stopgap is in force at a time, so a second one ends the first. */
+export const applyMitigation = (simulation: IncidentSimulation, mitigation: Mitigation): IncidentSimulation =>
+  mitigation.undo === undefined
+    ? applyActions(simulation, [mitigation])
+    : applyActions({ ...simulation, stopgap: mitigation }, [...endStopgap(simulation), mitigation])
 
 export const filterToMetricsWindow = <T extends { readonly atMs: number }>(
   list: readonly T[],

@@ -1,4 +1,5 @@
 import type { IncidentCause } from '../../course/incidents/causes.ts'
+import { explainFailedRemedy } from '../../course/incidents/debrief.ts'
 import { incidentTips, remediesFor } from '../../course/incidents/incident.ts'
 import {
   applyMitigation,
@@ -16,7 +17,7 @@ import type { ScreenContext } from '../screen/context.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 import {
   currentIncidentShareText,
-  EVIDENCE_MENU_CHOICES,
+  evidenceMenuOf,
   type EvidenceSource,
   hasShopFullyRecovered,
   INCIDENTS_PSEUDO_LESSON_ID,
@@ -49,7 +50,7 @@ const showEffectOfAction = (before: IncidentState, simulation: IncidentSimulatio
 
 const tryRemedy = (state: IncidentState, guess: IncidentCause, remedy: RemedyName, db = ''): IncidentTransition =>
   showEffectOfAction(
-    { ...state, guessedCauses: [...state.guessedCauses, guess] },
+    { ...state, guessedCauses: [...state.guessedCauses, guess], failureReason: explainFailedRemedy(state.simulation.incident, guess, remedy, db) },
     applyRemedy(state.simulation, remedy, db),
   )
 
@@ -80,8 +81,10 @@ const choose = (state: IncidentState, index: number): IncidentTransition => {
   const [guess, remedy, db] = [candidateCauses[index], offeredRemediesOf(state)[index], dbs[index]]
   const mitigation = availableMitigations(state.simulation)[index]
   if (phase.kind === 'mitigation' && mitigation !== undefined)
-    return showEffectOfAction(state, applyMitigation(state.simulation, mitigation))
-  const option = EVIDENCE_MENU_CHOICES[index]
+    return mitigation.script === state.simulation.stopgap?.script
+      ? { state, notice: 'That first aid is already in force.' }
+      : showEffectOfAction({ ...state, failureReason: mitigation.conclusion }, applyMitigation(state.simulation, mitigation))
+  const option = evidenceMenuOf(state)[index]
   if (phase.kind === 'evidence' && option !== undefined)
     return option === 'mitigation' ? toPhase(state, { kind: 'mitigation' }) : showEvidence(state, option)
   if (phase.kind === 'cause' && guess !== undefined) return toPhase(state, { kind: 'remedy', guess })
@@ -106,8 +109,8 @@ export const incidentOptionsOf = (state: IncidentState): NumberedOptions | null 
   )
   if (list !== undefined) return { id: phase.kind, digits: digitsUpTo(list.length) }
   // Opening some evidence hides the cursor, so that enter names the cause again.
-  const current = EVIDENCE_MENU_CHOICES.indexOf(shownEvidence) + 1
-  return { id: `${current} ${state.timesEvidenceReopened}`, digits: digitsUpTo(EVIDENCE_MENU_CHOICES.length), current }
+  const current = evidenceMenuOf(state).indexOf(shownEvidence) + 1
+  return { id: `${current} ${state.timesEvidenceReopened}`, digits: digitsUpTo(evidenceMenuOf(state).length), current }
 }
 
 /** How many times faster than real time the dashboard plays back the simulation. */

@@ -1,12 +1,13 @@
 import type { ReactNode } from 'react'
 import { allLessons } from '../../course/catalogue/course.ts'
 import { describeLastingDamage, explainWrongCause, failedButCharged } from '../../course/incidents/debrief.ts'
-import { describeAlert } from '../../course/incidents/evidence.ts'
+import { describeAlert, RECENT_LABEL } from '../../course/incidents/evidence.ts'
 import { isIncidentDate, remediesFor } from '../../course/incidents/incident.ts'
 import {
   areRecentRequestsHealthy,
   availableMitigations,
   filterToMetricsWindow,
+  hasFirstAid,
   INCIDENT_ROUND_MS,
   type IncidentSimulation,
 } from '../../course/incidents/incident-simulation.ts'
@@ -27,10 +28,10 @@ import { panelFromPicture } from '../stage/picture-panel.ts'
 import { rowsPanel } from '../stage/rows-panel.ts'
 import { drawPanelStack } from '../stage/stack.ts'
 import { wrapToWidth, wrapWidthOf } from '../wrap-text.ts'
-import { dashboardShape, drawFaultReplay, drawIncidentEvidence, drawShopArchitecture } from './incident-stage.ts'
+import { dashboardShape, drawFaultReplay, drawIncidentEvidence, drawShopArchitecture, totalsShape } from './incident-stage.ts'
 import {
   currentIncidentShareText,
-  EVIDENCE_MENU_CHOICES,
+  evidenceMenuOf,
   type IncidentState,
   isIncidentSolved,
   savedIncidentShareText,
@@ -80,28 +81,30 @@ const debriefProse = (
   }
 }
 
-const describeSituation = (simulation: IncidentSimulation): Pick<IncidentProse, 'heading' | 'paragraphs'> => {
-  const { nowMs, drainedDb, requests, rollback } = simulation
-  if (nowMs === INCIDENT_ROUND_MS)
-    return {
-      heading: 'The pager goes off',
-      paragraphs: [describeAlert(simulation), 'You are on call. Limit the harm, then find the cause.'],
-    }
+const describeSituation = ({ simulation, failureReason }: IncidentState): Pick<IncidentProse, 'heading' | 'paragraphs'> => {
+  const { incident, nowMs, requests } = simulation
+  if (nowMs === INCIDENT_ROUND_MS) {
+    const task = hasFirstAid(incident)
+      ? 'Limit the harm with first aid, then find the cause.'
+      : 'There is no spare bank to switch to, so go straight for the cause.'
+    return { heading: 'The pager goes off', paragraphs: [describeAlert(simulation), `You are on call. ${task}`] }
+  }
   if (areRecentRequestsHealthy(simulation))
     return {
       heading: 'Customers are fine for now',
       paragraphs: [
-        `Now find the cause. The evidence is from before you took ${drainedDb} out.`,
-        `When you apply a remedy, ${drainedDb} will get requests again.`,
+        'Your first aid only hides the fault, so now find the cause.',
+        'The evidence is from before the first aid worked.',
       ],
     }
   const charged = filterToMetricsWindow(requests, nowMs).filter(failedButCharged).length
-  const news = charged > 0 ? `The bank still charged ${charged} of the failed ones.` : 'There is new evidence.'
-  const changeText = rollback === undefined ? 'Your change stays.' : 'Your next remedy undoes the last.'
-  return {
-    heading: '✗ The shop is still in trouble',
-    paragraphs: [`${describeAlert(simulation)} ${news} ${changeText}`],
-  }
+  const news = charged > 0 ? ` The bank charged ${charged} of the failed ones.` : ''
+  return { heading: '✗ The shop is still in trouble', paragraphs: [describeAlert(simulation) + news, failureReason] }
+}
+
+const describeWhatRemedyUndoes = ({ stopgap, rollback }: IncidentSimulation): readonly string[] => {
+  const undone = [stopgap && 'your first aid', rollback && 'your last remedy'].filter(Boolean)
+  return undone.length === 0 ? [] : [`Whichever you choose replaces ${undone.join(' and ')}.`]
 }
 
 const proseOf = (context: ScreenContext, state: IncidentState): IncidentProse => {
@@ -119,7 +122,7 @@ const proseOf = (context: ScreenContext, state: IncidentState): IncidentProse =>
     case 'mitigation':
       return {
         heading: 'First aid',
-        paragraphs: ['These work without knowing the cause. The shop can spare one db at a time.'],
+        paragraphs: ['You can try these without knowing the cause. The shop can spare either one db or its batch jobs.'],
         options: availableMitigations(simulation).map(({ description }) => description),
         keys,
       }
@@ -129,7 +132,7 @@ const proseOf = (context: ScreenContext, state: IncidentState): IncidentProse =>
       const options = remediesFor(simulation.incident, phase.guess).map(name =>
         fillDbPlaceholders(REMEDIES[name].description, 'a db'),
       )
-      return { heading: 'What do you do?', paragraphs: [`You say: ${phase.guess.label}.`], options, keys }
+      return { heading: 'What do you do?', paragraphs: [`You say: ${phase.guess.label}.`, ...describeWhatRemedyUndoes(simulation)], options, keys }
     }
     case 'db':
       return {
@@ -140,8 +143,8 @@ const proseOf = (context: ScreenContext, state: IncidentState): IncidentProse =>
       }
     default:
       return {
-        ...describeSituation(simulation),
-        options: EVIDENCE_MENU_CHOICES.map(option =>
+        ...describeSituation(state),
+        options: evidenceMenuOf(state).map(option =>
           typeof option === 'string' ? OPTION_LABELS[option] : option.label,
         ),
         keys: [
@@ -156,10 +159,11 @@ const proseOf = (context: ScreenContext, state: IncidentState): IncidentProse =>
 const panelsOf = ({ size, theme, progress }: ScreenContext, state: IncidentState): readonly Panel[] => {
   const { simulation, shownEvidence, timesEvidenceReopened, shownMs } = state
   const layout = layoutOf(size)
-  const dashboard = panelFromPicture({
-    title: 'Dashboard: bad requests, how many and when',
-    shapes: [dashboardShape(simulation, shownMs)],
-  })
+  const dashboard = panelFromPicture(
+    isIncidentSolved(state)
+      ? { title: 'Bad requests of the whole incident', shapes: [totalsShape(simulation, shownMs)] }
+      : { title: `Bad requests, counted over the ${RECENT_LABEL}`, shapes: [dashboardShape(simulation, shownMs)] },
+  )
   if (isIncidentSolved(state) && state.phase.kind === 'debrief-cause')
     return [rowsPanel(drawFaultReplay(state, layout, theme))]
   if (isIncidentSolved(state)) {
@@ -170,7 +174,7 @@ const panelsOf = ({ size, theme, progress }: ScreenContext, state: IncidentState
       rowsPanel([line(title, 'title'), ...result.split('\n', 3).map(row => line(sanitizeLine(row), 'accent'))]),
     ]
   }
-  const overview = [dashboard, rowsPanel(drawShopArchitecture(simulation.incident.dbs))]
+  const overview = [dashboard, rowsPanel(drawShopArchitecture(simulation))]
   if (shownEvidence === 'dashboard') return overview
   const evidence = shownEvidence.build(state.simulationForEvidence, timesEvidenceReopened)
   const extras = layout.isWide && !theme.screenReader ? overview.map(panel => ({ ...panel, isOptional: true })) : []
@@ -184,7 +188,7 @@ export const IncidentScreen = ({ context, state }: ScreenComponentProps<Incident
   const hasBegunNewAttempt = state.guessedCauses.length > 0
   const { proseColumns, stageColumns, rows } = layoutOf(context.size)
   const isViewingEvidence = state.phase.kind === 'evidence' && state.shownEvidence !== 'dashboard'
-  const chosen = isViewingEvidence ? [EVIDENCE_MENU_CHOICES.indexOf(state.shownEvidence)] : []
+  const chosen = isViewingEvidence ? [evidenceMenuOf(state).indexOf(state.shownEvidence)] : []
   const columns = wrapWidthOf(proseColumns, context.theme)
   const prose = joinWithBlankRows([
     wrapToWidth(line(heading, isIncidentSolved(state) ? ['ok', 'title'] : 'title'), columns),

@@ -1,5 +1,5 @@
 import { formatPaddedSeconds, type IncidentEvidence } from '../../course/incidents/evidence.ts'
-import { INCIDENT_ROUND_MS, type IncidentSimulation } from '../../course/incidents/incident-simulation.ts'
+import { INCIDENT_ROUND_MS, METRICS_WINDOW_MS, type IncidentSimulation } from '../../course/incidents/incident-simulation.ts'
 import { CUSTOMER_SYMPTOMS, SLOW_REQUEST_MS_BY_KIND } from '../../course/incidents/telemetry.ts'
 import type { SpanBar, SpanRow, SpansShape } from '../../lab/panels/shapes/spans.ts'
 import { blankLine, type Line, line, lineWidth, truncateLine } from '../line.ts'
@@ -9,6 +9,8 @@ import { drawPanelStack } from '../stage/stack.ts'
 import type { Theme, Tone } from '../theme.ts'
 import { wrapAfterPrefix, wrapText } from '../wrap-text.ts'
 import { type IncidentState, replayOf } from './incident-state.ts'
+
+type Symptoms = readonly (typeof CUSTOMER_SYMPTOMS)[number][]
 
 const LABEL_COLUMNS = Math.max(...CUSTOMER_SYMPTOMS.map(({ length }) => length)) + 1
 
@@ -20,32 +22,46 @@ const symptomsWithTimes = ({ atMs: completedMs, symptoms, appliedTimesMs }: Inci
   const [, secondChargeMs = 0] = appliedTimesMs
   return symptoms.map(symptom => ({
     symptom,
+    completedMs,
     atMs: symptom === 'charged again' ? Math.max(completedMs, secondChargeMs) : completedMs,
   }))
 }
 
-/** The last two rounds, filled in up to `shownMs`. A round follows each change that the learner makes. */
-export const dashboardShape = (
+/** The bars run from `fromMs` to `shownMs`. The numbers count the requests that ended after `countsFromMs`. */
+const symptomChart = (
   { requests, nowMs }: IncidentSimulation,
-  shownMs: number,
-  symptoms: readonly (typeof CUSTOMER_SYMPTOMS)[number][] = CUSTOMER_SYMPTOMS,
+  { fromMs, countsFromMs, shownMs }: { readonly fromMs: number; readonly countsFromMs: number; readonly shownMs: number },
+  symptoms: Symptoms,
 ): SpansShape => {
-  const fromMs = Math.max(0, nowMs - 2 * INCIDENT_ROUND_MS)
-  const shown = requests.flatMap(symptomsWithTimes).filter(({ atMs }) => atMs >= fromMs && atMs < shownMs)
+  const shown = requests.flatMap(symptomsWithTimes).filter(({ atMs }) => atMs > fromMs && atMs <= shownMs)
   const rows = symptoms.map((symptom): SpanRow => {
-    const seconds = shown.filter(event => event.symptom === symptom).map(({ atMs }) => Math.floor(atMs / 1000))
+    const events = shown.filter(event => event.symptom === symptom)
+    const count = events.filter(({ completedMs }) => completedMs > countsFromMs).length
+    const seconds = events.map(({ atMs }) => Math.floor(Math.min(atMs, nowMs - 1) / 1000))
     const bad = [...new Set(seconds)].sort((a, b) => a - b)
     const ends = bad.filter(second => !bad.includes(second + 1))
     const bars = bad
       .filter(second => !bad.includes(second - 1))
       .map((first, at): SpanBar => ({ text: '', tint: 'bad', fromUs: first * 1e6, toUs: (ends[at]! + 1) * 1e6 }))
-    const text = symptom.padEnd(LABEL_COLUMNS) + `${seconds.length}`.padStart(2)
+    const text = symptom.padEnd(LABEL_COLUMNS) + `${count}`.padStart(2)
     return { label: { text, tint: bars.length > 0 ? 'plain' : 'dim' }, bars }
   })
-  const change = { text: 'your change', atUs: (nowMs - INCIDENT_ROUND_MS) * 1000 }
-  const axis = { kind: 'time', fromUs: fromMs * 1000, toUs: nowMs * 1000 } as const
-  return { kind: 'spans', axis, rows, verticalLines: change.atUs > 0 ? [change] : [], isDense: true }
+  return { kind: 'spans', axis: { kind: 'time', fromUs: fromMs * 1000, toUs: nowMs * 1000 }, rows, isDense: true }
 }
+
+/** Draws the last two rounds, and counts the same requests as the alert. A round follows each of the learner's changes. */
+export const dashboardShape = (simulation: IncidentSimulation, shownMs: number): SpansShape => {
+  const changeMs = simulation.nowMs - INCIDENT_ROUND_MS
+  const fromMs = Math.max(0, changeMs - INCIDENT_ROUND_MS)
+  return {
+    ...symptomChart(simulation, { fromMs, countsFromMs: shownMs - METRICS_WINDOW_MS, shownMs }, CUSTOMER_SYMPTOMS),
+    verticalLines: changeMs > 0 ? [{ text: 'your change', atUs: changeMs * 1000 }] : [],
+  }
+}
+
+/** Counts from the start, as the debrief does. */
+export const totalsShape = (simulation: IncidentSimulation, shownMs: number, symptoms: Symptoms = CUSTOMER_SYMPTOMS): SpansShape =>
+  symptomChart(simulation, { fromMs: 0, countsFromMs: 0, shownMs }, symptoms)
 
 const REPLAY_STYLES = { 'false-lead': 'dim', fault: 'bad', trace: 'plain', alert: 'plain' } as const
 
@@ -59,7 +75,7 @@ export const drawFaultReplay = (
   const requests = state.simulation.requests.filter(({ atMs }) => atMs <= INCIDENT_ROUND_MS)
   const symptoms = CUSTOMER_SYMPTOMS.filter(symptom => requests.some(request => request.symptoms.includes(symptom)))
   const start = { ...state.simulation, requests, nowMs: INCIDENT_ROUND_MS }
-  const shape = dashboardShape(start, Math.ceil(steps[shown - 1]!.atMs / 1000) * 1000, symptoms)
+  const shape = totalsShape(start, Math.ceil(steps[shown - 1]!.atMs / 1000) * 1000, symptoms)
   const chart = drawPanelStack([timeSpansPanel(shape)], stageColumns, rows, theme)
   const head = [line('What really happened', 'title'), ...chart, blankLine]
   const story = steps.slice(0, shown).flatMap(({ kind, atMs, text }) => {
@@ -74,8 +90,8 @@ export const drawFaultReplay = (
   return [...head, ...story.flatMap(entry => (hidden.includes(entry) ? [] : [entry.row]))]
 }
 
-export const drawShopArchitecture = (dbs: readonly string[]): readonly Line[] => [
-  [{ text: 'carts'.padEnd(10) }, { text: `web → ${dbs.join(' ')}`, style: 'accent' }],
+export const drawShopArchitecture = ({ incident, stopgap }: IncidentSimulation): readonly Line[] => [
+  [{ text: 'carts'.padEnd(10) }, { text: `web → ${incident.dbs.filter(db => db !== stopgap?.drains).join(' ')}`, style: 'accent' }],
   [{ text: 'payments'.padEnd(10) }, { text: 'pay → bank', style: 'accent' }],
   line('web asks the dbs in turn. Each db answers from', 'dim'),
   line('its own copy and passes writes to the others.', 'dim'),

@@ -4,6 +4,7 @@ import { type FaultReplayStep, faultReplayOf } from '../../course/incidents/faul
 import { incidentOf } from '../../course/incidents/incident.ts'
 import {
   areRecentRequestsHealthy,
+  hasFirstAid,
   type IncidentSimulation,
   startIncidentSimulation,
 } from '../../course/incidents/incident-simulation.ts'
@@ -22,7 +23,8 @@ export type IncidentPhase =
 
 export type EvidenceSource = (typeof EVIDENCE_SOURCES)[number]
 
-export const EVIDENCE_MENU_CHOICES = ['dashboard', ...EVIDENCE_SOURCES, 'mitigation'] as const
+export const evidenceMenuOf = ({ simulation }: IncidentState): readonly (EvidenceSource | 'dashboard' | 'mitigation')[] => [
+  'dashboard', ...EVIDENCE_SOURCES, ...(hasFirstAid(simulation.incident) ? (['mitigation'] as const) : [])]
 
 export interface IncidentState {
   readonly simulation: IncidentSimulation
@@ -40,6 +42,8 @@ export interface IncidentState {
   /** Counts reopenings in a row, so that "traces" can show a different request each time. */
   readonly timesEvidenceReopened: number
   readonly seenEvidence: readonly EvidenceSource[]
+  /** Shown if the learner's latest action has left the shop in trouble. */
+  readonly failureReason: string
   readonly tipsShown: number
   /** In order, one for each remedy that the learner has tried. */
   readonly guessedCauses: readonly IncidentCause[]
@@ -52,9 +56,9 @@ export const INCIDENTS_PSEUDO_LESSON_ID = 'incidents'
 export const savedIncidentShareText = (progress: Progress, id: string): string | undefined =>
   lessonProgress(progress, INCIDENTS_PSEUDO_LESSON_ID).incidents.get(id)
 
-/** Taking a faulty database out of use (`drainedDb`) helps the customers too, but is not a full recovery. */
+/** A stopgap helps the customers too, but is not a full recovery. */
 export const hasShopFullyRecovered = (simulation: IncidentSimulation): boolean =>
-  simulation.drainedDb === null && areRecentRequestsHealthy(simulation)
+  simulation.stopgap === null && areRecentRequestsHealthy(simulation)
 
 /** Waits for the dashboard's animation, so that success is not announced while the graphs still show the outage. */
 export const isIncidentSolved = ({ simulation, shownMs }: IncidentState): boolean =>
@@ -88,6 +92,7 @@ export const initialIncidentState = (id: string): IncidentState => {
     timesEvidenceReopened: 0,
     // The dashboard does not count as evidence that the learner has opened.
     seenEvidence: [],
+    failureReason: '',
     tipsShown: 0,
     guessedCauses: [],
   }

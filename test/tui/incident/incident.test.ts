@@ -57,7 +57,10 @@ it.each(INCIDENT_CAUSES.map(({ label }, index) => [label, `${index + 1}`]))(
     expect(stage()).not.toContain(label)
     trial.play()
     const whole = stage()
-    expect(whole).toContain(`${(incidentOf(id).faultStartMs / 1000).toFixed(1)} s  ${label}`)
+    const { run, incident } = startIncidentSimulation(incidentOf(id))
+    const [verb] = incident.cause.faultScript.split('(')
+    const fault = run.commandLog.find(({ text, atUs }) => text.startsWith(verb) && atUs >= incident.faultStartMs * 1000)
+    expect(whole).toContain(`${(fault.atUs / 1e6).toFixed(1)} s  ${label}`)
     expect(whole).toMatch(/\d+ ms {2}(web|pay) .*The pager goes off/s)
     trial.press('space')
     expect(stage()).not.toContain('The pager goes off')
@@ -66,11 +69,11 @@ it.each(INCIDENT_CAUSES.map(({ label }, index) => [label, `${index + 1}`]))(
   },
 )
 
-it('the dashboard counts the bad requests and says when they came, and marks a change', () => {
+it('the dashboard counts the recent bad requests and says when they came, and marks a change', () => {
   const before = startIncidentSimulation(incidentOf('1'))
   const failed = before.requests.filter(({ symptoms, atMs }) => symptoms.includes('cart failed') && atMs < before.nowMs)
   const [cartFailed, ...others] = dashboardShape(before, before.nowMs).rows
-  expect(cartFailed.label.text).toMatch(new RegExp(`^cart failed +${failed.length}$`))
+  expect(cartFailed.label.text).toMatch(new RegExp(`^cart failed +${failed.filter(({ atMs }) => atMs > before.nowMs - 6000).length}$`))
   for (const { atMs } of failed)
     expect(cartFailed.bars.some(({ fromUs, toUs }) => fromUs <= atMs * 1000 && atMs * 1000 < toUs)).toBe(true)
   expect(others.flatMap(({ bars }) => bars)).toEqual([])
