@@ -45,6 +45,7 @@ const MEDIUM = [
   'test/progress/{file-lock,kill}.test.ts',
   'test/protocols/{facts,ignores-clock,leases/lease-faults,services/server-faults}.test.ts',
   'test/protocols/{naming/naming,security/secure}-properties.test.ts',
+  'test/tui/incident/wrong-moves.test.ts',
   'test/tui/stage/{shapes/gauges,stage-run}.test.ts',
   'test/tui/lesson/{pacing,solving}.test.ts',
   'test/tui/exercise/{debugger,exercise-screen,short-pane}.test.ts',

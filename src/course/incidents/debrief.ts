@@ -1,7 +1,7 @@
 import { formatCount } from '../../kernel/plural.ts'
 import type { IncidentCause } from './causes.ts'
-import type { IncidentSimulation } from './incident-simulation.ts'
 import type { Incident } from './incident.ts'
+import type { IncidentSimulation } from './incident-simulation.ts'
 import { fillDbPlaceholders, isRemedyForOneDb, type RemedyName } from './shop.ts'
 import type { CompletedCustomerRequest } from './telemetry.ts'
 
@@ -15,7 +15,7 @@ export const explainFailedRemedy = (
   remedy: RemedyName,
   db: string,
 ): string => {
-  if (guess !== cause) return explainWrongCause(guess)
+  if (guess !== cause) return `That is not the cause. If it were, ${guess.expectedEvidence}.`
   if (isRemedyForOneDb(remedy) && cause.faultScript.includes('$db') && db !== affectedDb)
     return `The cause is right, but ${db} is the wrong db.`
   const reason = cause.otherRemedies[remedy] ?? 'The backlog has not cleared yet, so try that again.'
@@ -41,7 +41,8 @@ export const describeLastingDamage = ({ requests }: IncidentSimulation): string 
   const saved = failed.filter(({ appliedTimesMs }) => appliedTimesMs.length > 0).length
   const outdated = requests.filter(({ missedWrite }) => missedWrite !== undefined).length
   if (charges.length > 0) return `The bank charged ${charges.join(', and ')}. Refund the money.`
-  if (lost > 0) return `Carts were outdated because the dbs threw away ${formatCount(lost, 'confirmed write')}. Tell the customers.`
+  if (lost > 0)
+    return `Carts were outdated because the dbs threw away ${formatCount(lost, 'confirmed write')}. Tell the customers.`
   if (saved > 0) return `The dbs saved ${saved} of the requests that seemed to fail. Tell the customers.`
   if (failed.length > 0)
     return failed.every(({ operation }) => operation.kind === 'add')

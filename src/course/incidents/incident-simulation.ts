@@ -149,15 +149,20 @@ const applyActions = (simulation: IncidentSimulation, applied: readonly Operator
 
 const endStopgap = ({ stopgap }: IncidentSimulation): readonly OperatorAction[] => (stopgap?.undo ? [stopgap.undo] : [])
 
+/** This takes a round of its own, so that a backlog that the remedy caused does not spoil the next action. */
+const rollBackRemedy = (simulation: IncidentSimulation): IncidentSimulation =>
+  simulation.rollback === undefined
+    ? simulation
+    : applyActions({ ...simulation, rollback: undefined }, [simulation.rollback])
+
 /**
  * `targetDb` matters only for a remedy such as "Reboot $db".
  *
- * The previous remedy is rolled back in a round of its own, so that a backlog that it caused does not spoil this one. A
- * stopgap ends too, or the shop could look healthy just because the faulty db gets no requests.
+ * A stopgap ends, or the shop could look healthy just because the faulty db gets no requests.
  */
 export const applyRemedy = (simulation: IncidentSimulation, name: RemedyName, targetDb: string): IncidentSimulation => {
-  const { incident, rollback } = simulation
-  const before = rollback === undefined ? simulation : applyActions(simulation, [rollback])
+  const { incident } = simulation
+  const before = rollBackRemedy(simulation)
   const remedy = fillDbPlaceholdersInAction(REMEDIES[name], targetDb, incident.dbs)
   const clockBehindMs = -(before.run.world.nodes[targetDb as NodeId]?.clock.offsetUs ?? 0) / 1000
   return applyActions({ ...before, rollback: remedy.undo, stopgap: null }, [
@@ -207,8 +212,8 @@ export const availableMitigations = ({ incident, changeLog }: IncidentSimulation
 /** Only one stopgap is in force at a time, so a second one ends the first. */
 export const applyMitigation = (simulation: IncidentSimulation, mitigation: Mitigation): IncidentSimulation =>
   mitigation.undo === undefined
-    ? applyActions(simulation, [mitigation])
-    : applyActions({ ...simulation, stopgap: mitigation }, [...endStopgap(simulation), mitigation])
+    ? applyActions(rollBackRemedy(simulation), [mitigation])
+    : applyActions({ ...rollBackRemedy(simulation), stopgap: mitigation }, [...endStopgap(simulation), mitigation])
 
 export const filterToMetricsWindow = <T extends { readonly atMs: number }>(
   list: readonly T[],

@@ -102,7 +102,10 @@ export const incidentOf = (id: string): Incident => (isIncidentDate(id) ? dailyI
 
 /** The shuffled menu for a learner who has named `suspect`. It does not depend on the true cause. */
 export const remediesFor = ({ seed }: Incident, suspect: IncidentCause): readonly RemedyName[] =>
-  new SeededRandom(seed, suspect.label).shuffle([suspect.remedy, ...(Object.keys(suspect.otherRemedies) as RemedyName[])])
+  new SeededRandom(seed, suspect.label).shuffle([
+    suspect.remedy,
+    ...(Object.keys(suspect.otherRemedies) as RemedyName[]),
+  ])
 
 export const incidentCommandLine = ({ id }: Incident): string =>
   `netsplit ${isIncidentDate(id) ? 'today' : 'incident'} ${id}`

@@ -6,6 +6,7 @@ import {
   applyRemedy,
   areRecentRequestsHealthy,
   availableMitigations,
+  INCIDENT_ROUND_MS,
   type IncidentSimulation,
 } from '../../course/incidents/incident-simulation.ts'
 import { isRemedyForOneDb, type RemedyName } from '../../course/incidents/shop.ts'
@@ -17,8 +18,8 @@ import type { ScreenContext } from '../screen/context.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 import {
   currentIncidentShareText,
-  evidenceMenuOf,
   type EvidenceSource,
+  evidenceMenuOf,
   hasShopFullyRecovered,
   INCIDENTS_PSEUDO_LESSON_ID,
   type IncidentPhase,
@@ -45,12 +46,24 @@ const showEffectOfAction = (before: IncidentState, simulation: IncidentSimulatio
     incident: simulation.incident.id,
     result: currentIncidentShareText(state),
   } as const
-  return { state, focus: 'stage', events: hasShopFullyRecovered(simulation) ? [solved] : [] }
+  if (!hasShopFullyRecovered(simulation)) return { state, focus: 'stage', events: [] }
+  // A slow remedy can finish its work while it is being rolled back, and the next one must not get the credit.
+  const hadRecovered = hasShopFullyRecovered({
+    ...simulation,
+    stopgap: before.simulation.stopgap,
+    nowMs: simulation.nowMs - INCIDENT_ROUND_MS,
+  })
+  const notice = 'Your previous remedy worked after all, so the shop did not need this one.'
+  return { state, focus: 'stage', events: [solved], ...(hadRecovered && { notice }) }
 }
 
 const tryRemedy = (state: IncidentState, guess: IncidentCause, remedy: RemedyName, db = ''): IncidentTransition =>
   showEffectOfAction(
-    { ...state, guessedCauses: [...state.guessedCauses, guess], failureReason: explainFailedRemedy(state.simulation.incident, guess, remedy, db) },
+    {
+      ...state,
+      guessedCauses: [...state.guessedCauses, guess],
+      failureReason: explainFailedRemedy(state.simulation.incident, guess, remedy, db),
+    },
     applyRemedy(state.simulation, remedy, db),
   )
 
@@ -83,7 +96,10 @@ const choose = (state: IncidentState, index: number): IncidentTransition => {
   if (phase.kind === 'mitigation' && mitigation !== undefined)
     return mitigation.script === state.simulation.stopgap?.script
       ? { state, notice: 'That first aid is already in force.' }
-      : showEffectOfAction({ ...state, failureReason: mitigation.conclusion }, applyMitigation(state.simulation, mitigation))
+      : showEffectOfAction(
+          { ...state, failureReason: mitigation.conclusion },
+          applyMitigation(state.simulation, mitigation),
+        )
   const option = evidenceMenuOf(state)[index]
   if (phase.kind === 'evidence' && option !== undefined)
     return option === 'mitigation' ? toPhase(state, { kind: 'mitigation' }) : showEvidence(state, option)

@@ -28,7 +28,13 @@ import { panelFromPicture } from '../stage/picture-panel.ts'
 import { rowsPanel } from '../stage/rows-panel.ts'
 import { drawPanelStack } from '../stage/stack.ts'
 import { wrapToWidth, wrapWidthOf } from '../wrap-text.ts'
-import { dashboardShape, drawFaultReplay, drawIncidentEvidence, drawShopArchitecture, totalsShape } from './incident-stage.ts'
+import {
+  dashboardShape,
+  drawFaultReplay,
+  drawIncidentEvidence,
+  drawShopArchitecture,
+  totalsShape,
+} from './incident-stage.ts'
 import {
   currentIncidentShareText,
   evidenceMenuOf,
@@ -81,7 +87,10 @@ const debriefProse = (
   }
 }
 
-const describeSituation = ({ simulation, failureReason }: IncidentState): Pick<IncidentProse, 'heading' | 'paragraphs'> => {
+const describeSituation = ({
+  simulation,
+  failureReason,
+}: IncidentState): Pick<IncidentProse, 'heading' | 'paragraphs'> => {
   const { incident, nowMs, requests } = simulation
   if (nowMs === INCIDENT_ROUND_MS) {
     const task = hasFirstAid(incident)
@@ -102,7 +111,10 @@ const describeSituation = ({ simulation, failureReason }: IncidentState): Pick<I
   return { heading: '✗ The shop is still in trouble', paragraphs: [describeAlert(simulation) + news, failureReason] }
 }
 
-const describeWhatRemedyUndoes = ({ stopgap, rollback }: IncidentSimulation): readonly string[] => {
+const describeWhatIsUndone = ({
+  stopgap,
+  rollback,
+}: Pick<IncidentSimulation, 'stopgap' | 'rollback'>): readonly string[] => {
   const undone = [stopgap && 'your first aid', rollback && 'your last remedy'].filter(Boolean)
   return undone.length === 0 ? [] : [`Whichever you choose replaces ${undone.join(' and ')}.`]
 }
@@ -122,7 +134,10 @@ const proseOf = (context: ScreenContext, state: IncidentState): IncidentProse =>
     case 'mitigation':
       return {
         heading: 'First aid',
-        paragraphs: ['You can try these without knowing the cause. The shop can spare either one db or its batch jobs.'],
+        paragraphs: [
+          'You can try these without knowing the cause. The shop can spare either one db or its batch jobs.',
+          ...describeWhatIsUndone({ ...simulation, stopgap: null }),
+        ],
         options: availableMitigations(simulation).map(({ description }) => description),
         keys,
       }
@@ -132,7 +147,12 @@ const proseOf = (context: ScreenContext, state: IncidentState): IncidentProse =>
       const options = remediesFor(simulation.incident, phase.guess).map(name =>
         fillDbPlaceholders(REMEDIES[name].description, 'a db'),
       )
-      return { heading: 'What do you do?', paragraphs: [`You say: ${phase.guess.label}.`, ...describeWhatRemedyUndoes(simulation)], options, keys }
+      return {
+        heading: 'What do you do?',
+        paragraphs: [`You say: ${phase.guess.label}.`, ...describeWhatIsUndone(simulation)],
+        options,
+        keys,
+      }
     }
     case 'db':
       return {

@@ -1,5 +1,9 @@
 import { formatPaddedSeconds, type IncidentEvidence } from '../../course/incidents/evidence.ts'
-import { INCIDENT_ROUND_MS, METRICS_WINDOW_MS, type IncidentSimulation } from '../../course/incidents/incident-simulation.ts'
+import {
+  INCIDENT_ROUND_MS,
+  type IncidentSimulation,
+  METRICS_WINDOW_MS,
+} from '../../course/incidents/incident-simulation.ts'
 import { CUSTOMER_SYMPTOMS, SLOW_REQUEST_MS_BY_KIND } from '../../course/incidents/telemetry.ts'
 import type { SpanBar, SpanRow, SpansShape } from '../../lab/panels/shapes/spans.ts'
 import { blankLine, type Line, line, lineWidth, truncateLine } from '../line.ts'
@@ -30,7 +34,11 @@ const symptomsWithTimes = ({ atMs: completedMs, symptoms, appliedTimesMs }: Inci
 /** The bars run from `fromMs` to `shownMs`. The numbers count the requests that ended after `countsFromMs`. */
 const symptomChart = (
   { requests, nowMs }: IncidentSimulation,
-  { fromMs, countsFromMs, shownMs }: { readonly fromMs: number; readonly countsFromMs: number; readonly shownMs: number },
+  {
+    fromMs,
+    countsFromMs,
+    shownMs,
+  }: { readonly fromMs: number; readonly countsFromMs: number; readonly shownMs: number },
   symptoms: Symptoms,
 ): SpansShape => {
   const shown = requests.flatMap(symptomsWithTimes).filter(({ atMs }) => atMs > fromMs && atMs <= shownMs)
@@ -43,13 +51,13 @@ const symptomChart = (
     const bars = bad
       .filter(second => !bad.includes(second - 1))
       .map((first, at): SpanBar => ({ text: '', tint: 'bad', fromUs: first * 1e6, toUs: (ends[at]! + 1) * 1e6 }))
-    const text = symptom.padEnd(LABEL_COLUMNS) + `${count}`.padStart(2)
+    const text = symptom.padEnd(LABEL_COLUMNS) + `${count}`.padStart(3)
     return { label: { text, tint: bars.length > 0 ? 'plain' : 'dim' }, bars }
   })
   return { kind: 'spans', axis: { kind: 'time', fromUs: fromMs * 1000, toUs: nowMs * 1000 }, rows, isDense: true }
 }
 
-/** Draws the last two rounds, and counts the same requests as the alert. A round follows each of the learner's changes. */
+/** Draws the last two rounds, and counts the same requests as the alert. A round follows each change. */
 export const dashboardShape = (simulation: IncidentSimulation, shownMs: number): SpansShape => {
   const changeMs = simulation.nowMs - INCIDENT_ROUND_MS
   const fromMs = Math.max(0, changeMs - INCIDENT_ROUND_MS)
@@ -60,8 +68,11 @@ export const dashboardShape = (simulation: IncidentSimulation, shownMs: number):
 }
 
 /** Counts from the start, as the debrief does. */
-export const totalsShape = (simulation: IncidentSimulation, shownMs: number, symptoms: Symptoms = CUSTOMER_SYMPTOMS): SpansShape =>
-  symptomChart(simulation, { fromMs: 0, countsFromMs: 0, shownMs }, symptoms)
+export const totalsShape = (
+  simulation: IncidentSimulation,
+  shownMs: number,
+  symptoms: Symptoms = CUSTOMER_SYMPTOMS,
+): SpansShape => symptomChart(simulation, { fromMs: 0, countsFromMs: 0, shownMs }, symptoms)
 
 const REPLAY_STYLES = { 'false-lead': 'dim', fault: 'bad', trace: 'plain', alert: 'plain' } as const
 
@@ -91,7 +102,10 @@ export const drawFaultReplay = (
 }
 
 export const drawShopArchitecture = ({ incident, stopgap }: IncidentSimulation): readonly Line[] => [
-  [{ text: 'carts'.padEnd(10) }, { text: `web → ${incident.dbs.filter(db => db !== stopgap?.drains).join(' ')}`, style: 'accent' }],
+  [
+    { text: 'carts'.padEnd(10) },
+    { text: `web → ${incident.dbs.filter(db => db !== stopgap?.drains).join(' ')}`, style: 'accent' },
+  ],
   [{ text: 'payments'.padEnd(10) }, { text: 'pay → bank', style: 'accent' }],
   line('web asks the dbs in turn. Each db answers from', 'dim'),
   line('its own copy and passes writes to the others.', 'dim'),

@@ -23,8 +23,13 @@ export type IncidentPhase =
 
 export type EvidenceSource = (typeof EVIDENCE_SOURCES)[number]
 
-export const evidenceMenuOf = ({ simulation }: IncidentState): readonly (EvidenceSource | 'dashboard' | 'mitigation')[] => [
-  'dashboard', ...EVIDENCE_SOURCES, ...(hasFirstAid(simulation.incident) ? (['mitigation'] as const) : [])]
+export const evidenceMenuOf = ({
+  simulation,
+}: IncidentState): readonly (EvidenceSource | 'dashboard' | 'mitigation')[] => [
+  'dashboard',
+  ...EVIDENCE_SOURCES,
+  ...(hasFirstAid(simulation.incident) ? (['mitigation'] as const) : []),
+]
 
 export interface IncidentState {
   readonly simulation: IncidentSimulation

@@ -73,7 +73,9 @@ it('the dashboard counts the recent bad requests and says when they came, and ma
   const before = startIncidentSimulation(incidentOf('1'))
   const failed = before.requests.filter(({ symptoms, atMs }) => symptoms.includes('cart failed') && atMs < before.nowMs)
   const [cartFailed, ...others] = dashboardShape(before, before.nowMs).rows
-  expect(cartFailed.label.text).toMatch(new RegExp(`^cart failed +${failed.filter(({ atMs }) => atMs > before.nowMs - 6000).length}$`))
+  expect(cartFailed.label.text).toMatch(
+    new RegExp(`^cart failed +${failed.filter(({ atMs }) => atMs > before.nowMs - 6000).length}$`),
+  )
   for (const { atMs } of failed)
     expect(cartFailed.bars.some(({ fromUs, toUs }) => fromUs <= atMs * 1000 && atMs * 1000 < toUs)).toBe(true)
   expect(others.flatMap(({ bars }) => bars)).toEqual([])

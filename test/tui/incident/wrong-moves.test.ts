@@ -1,0 +1,107 @@
+import { describe, expect, it } from 'vitest'
+import { INCIDENT_CAUSES } from '../../../src/course/incidents/causes.ts'
+import { describeLastingDamage } from '../../../src/course/incidents/debrief.ts'
+import { describeAlert } from '../../../src/course/incidents/evidence.ts'
+import { incidentOf, remediesFor } from '../../../src/course/incidents/incident.ts'
+import {
+  applyMitigation,
+  applyRemedy,
+  areRecentRequestsHealthy,
+  availableMitigations,
+  startIncidentSimulation,
+} from '../../../src/course/incidents/incident-simulation.ts'
+import { fillDbPlaceholders, isRemedyForOneDb } from '../../../src/course/incidents/shop.ts'
+import { openIncident } from '../../../src/tui/app/open.ts'
+import { dashboardShape, totalsShape } from '../../../src/tui/incident/incident-stage.ts'
+import { bundledCourse } from '../../support/bundled-course.ts'
+import { Trial } from '../app/trial.ts'
+
+const NUMBERED = INCIDENT_CAUSES.map((_, index) => incidentOf(`${index + 1}`))
+const dayAfter = days => incidentOf(new Date(Date.UTC(2026, 11, 28 + days)).toISOString().slice(0, 10))
+const DAYS = Array.from({ length: 22 }, (_, day) => dayAfter(day))
+
+const open = ({ id }) => {
+  const trial = new Trial(bundledCourse)
+  trial.model = openIncident(trial.model, id)
+  return trial
+}
+const prose = trial =>
+  trial.rows
+    .map(row => row.slice(0, 33))
+    .join(' ')
+    .replace(/\s+/g, ' ')
+const countsOf = ({ rows }) => rows.map(({ label }) => Number(/\d+/.exec(label.text)))
+
+const keysFor = (incident, guess, remedy) =>
+  `enter ${incident.candidateCauses.indexOf(guess) + 1} ${remediesFor(incident, guess).indexOf(remedy) + 1}`
+
+const afterRemedy = (incident, guess, remedy, db = incident.affectedDb) => {
+  const trial = open(incident).press(keysFor(incident, guess, remedy))
+  if (isRemedyForOneDb(remedy)) trial.press(db.slice(2))
+  return prose(trial.press('enter'))
+}
+
+describe.each([...NUMBERED, ...DAYS])('incident $id', incident => {
+  it('has first aid that helps and leaves the remedy to do, or asks for none', () => {
+    const outage = startIncidentSimulation(incident)
+    const mitigations = availableMitigations(outage)
+    const asks = /first aid|limit the harm/i.test(prose(open(incident)))
+    const helped = mitigations.map(aid => applyMitigation(outage, aid)).filter(areRecentRequestsHealthy)
+    expect(mitigations.length > 0).toBe(asks)
+    expect(helped).toHaveLength(asks ? 1 : 0)
+    for (const after of helped) {
+      expect(describeAlert(applyRemedy(after, 'patientWeb', ''))).not.toBe('')
+      expect(describeAlert(applyRemedy(after, incident.cause.remedy, incident.affectedDb))).toBe('')
+    }
+  })
+
+  it('counts the same requests in the words and in the chart', () => {
+    const outage = startIncidentSimulation(incident)
+    const counts = countsOf(dashboardShape(outage, outage.nowMs))
+    const alerted = Number.parseInt(describeAlert(outage), 10)
+    // A request can have two symptoms. With only one symptom in the chart, the two bounds are equal.
+    expect(alerted).toBeGreaterThanOrEqual(Math.max(...counts))
+    expect(alerted).toBeLessThanOrEqual(counts.reduce((a, b) => a + b))
+    const [, chargedAgain = 0] = /(\d+) payments? again/.exec(describeLastingDamage(outage)) ?? []
+    expect(countsOf(totalsShape(outage, outage.nowMs)).at(-1)).toBe(Number(chargedAgain))
+  })
+})
+
+it.each(NUMBERED)('incident $id says why each wrong remedy fails, above the whole menu', incident => {
+  const { cause, affectedDb } = incident
+  for (const [remedy, reason] of Object.entries(cause.otherRemedies).filter(([, reason]) => reason !== null)) {
+    const text = afterRemedy(incident, cause, remedy)
+    expect(text).toContain(fillDbPlaceholders(reason, affectedDb))
+    expect(text).toContain(cause.affects === 'carts' ? 'Give first aid' : 'Recent changes')
+  }
+})
+
+it('a wrong cause, a wrong db and useless first aid each get their own reason', () => {
+  const [crash, , oneWay] = NUMBERED
+  expect(afterRemedy(crash, oneWay.cause, 'spareNetwork')).toContain(`If it were, ${oneWay.cause.expectedEvidence}`)
+  expect(afterRemedy(crash, crash.cause, 'restart', 'db1')).toContain('db1 is the wrong db')
+  expect(prose(open(crash).press('7 1 enter'))).toContain('web no longer asks db1')
+})
+
+const daysWith = label =>
+  Array.from({ length: 66 }, (_, day) => dayAfter(day)).filter(({ cause }) => cause.label === label)
+
+it.each(['majorities', 'antiEntropy'])('first aid still helps a slow db after the harmful remedy %s', remedy => {
+  for (const incident of daysWith('A db works too slowly')) {
+    const harmed = applyRemedy(startIncidentSimulation(incident), remedy, '')
+    const aid = availableMitigations(harmed).find(({ drains }) => drains === incident.affectedDb)
+    expect(describeAlert(applyMitigation(harmed, aid)), incident.id).toBe('')
+  }
+})
+
+it('a useless remedy gets no credit for the late effect of the one before it', () => {
+  const moved = INCIDENT_CAUSES.find(({ remedy }) => remedy === 'refreshBankAddress')
+  const screens = daysWith('Retries overload the bank').map(incident => {
+    const trial = open(incident)
+    for (const remedy of ['patientPay', 'refreshBankAddress']) trial.press(keysFor(incident, moved, remedy)).play()
+    return trial.rows.join('\n')
+  })
+  const recovered = screens.filter(screen => screen.includes('has recovered'))
+  expect(recovered).not.toEqual([])
+  for (const screen of recovered) expect(screen).toContain('Your previous remedy worked after all')
+})
