@@ -101,6 +101,8 @@ export interface TtlEntry {
   readonly ttlUs: number
   /** When the entry expires, on the node's own clock. Null while it has no expiry time. */
   readonly untilUs: number | null
+  /** The timer that removes the entry, if any. Unlike `untilUs`, it is not affected when the clock is stepped. */
+  readonly timer?: string
   /** Whether the entry stays in use after it has expired, until a periodic clean-up removes it. */
   readonly isEvictedLazily?: boolean
 }

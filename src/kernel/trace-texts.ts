@@ -9,6 +9,8 @@ export const NOTE_TEXTS = {
   rolledBack: 'rolled back',
   suspect: 'suspect',
   trust: 'trust',
+  cacheFill: 'filled',
+  cacheHit: 'hit',
   /** The node reached a decision, such as commit or abort. */
   decided: 'decided',
   getsVote: 'gets a vote',

@@ -49,7 +49,7 @@ panels:
     rules: [{ when: "n3,n4,n5 has ticket=Sunday", text: all agree }]
 story:
   asks write: "{client} changes the ticket to {value}"
-  answered write: "{client} gets her OK"
+  answered write: "{client} gets an OK"
   asks read: "{client} opens the cart"
   answered read: "{client} sees {value}"
   applied: "{node} {has|have} {value}"

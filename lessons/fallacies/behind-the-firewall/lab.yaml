@@ -120,7 +120,7 @@ panels:
             - { text: write (0), when: program.write invoked and program.put invoked }
             - { text: $500, when: program.write ok, tint: bad }
           stopped: program.write fail
-called: { orders: orders, payroll: payroll, refunds: refunds }
+called: { program: your program, orders: orders, payroll: payroll, refunds: refunds }
 words:
   {
     nothing: "",

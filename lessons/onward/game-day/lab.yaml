@@ -119,7 +119,7 @@ called: { web: web }
 story:
   asks write: "{client} saves version {value}"
   asks read: "{client} opens her cart"
-  answered read: "{client} reads version {value} // {client} reads version {value}, {times} times in a row"
+  answered read: "{client} reads {value} // {client} reads {value}, {times} times in a row"
   asks another: "No answer, so web asks {to}"
   refused: "{client} gets an error"
   stale-read: Ann's cart is stale

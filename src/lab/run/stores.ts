@@ -88,7 +88,13 @@ export const withoutUnfoundedFindings = (
           !FINDINGS_ABOUT_VALUES.includes(name) || atUs < (reinterpretedUs.get(key ?? '') ?? Infinity),
       )
 
-/** Behind a router, the replicas of one shard are the nodes with one role. */
+/**
+ * The replicas of one shard are the nodes with one role. Without a router, two roles are separate if each is a
+ * replicated group of its own. Lease holders are no such group, because they compete for one lock.
+ */
 export const areSeparateShards = (nodes: SimSpec['nodes'], a: NodeId, b: NodeId): boolean =>
-  nodes.some(({ protocol }) => protocol.name === 'router') &&
+  (nodes.some(({ protocol }) => protocol.name === 'router') ||
+    nodes
+      .filter(({ id }) => id === a || id === b)
+      .every(({ peers, protocol }) => peers.length > 0 && protocol.name !== 'lease-holder')) &&
   !nodes.some(({ id, peers }) => id === a && peers.includes(b))

@@ -57,7 +57,7 @@ export const FINDING_SENTENCE_TEMPLATES: { readonly [name in FindingName]: strin
   converged: 'All machines agree on {key} again',
   'refused-at-live-node': '{node} {is|are} up, but {does|do} not serve {by}',
   'duplicate-applied': '{nodes} {does|do} the same work twice',
-  'out-of-order': '{nodes} {does|do} the second before the first',
+  'out-of-order': '{nodes} {applies|apply} requests out of order',
   'false-suspicion': '{node} wrongly {thinks|think} {others} {is|are} dead',
   // A single node can contradict its own earlier decision after losing its disk.
   disagreement: '{nodes} {changes its decision|decide differently}',

@@ -1,6 +1,7 @@
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { isAmongArrows, type StoryArrow, withNewRelayedReplies, withPreviousHops } from './arrows.ts'
 import { type NewStoryEntry, storyEntriesOfEvent } from './event-entries.ts'
+import { allowsList } from './sentence.ts'
 import {
   appendToStoryList,
   differingPlaceholders,
@@ -34,7 +35,13 @@ const mergeEntries = (last: StoryEntry, entry: NewStoryEntry, event: TraceEvent)
   const next = { ...last, crowd, arrows: [...last.arrows, ...entry.arrows].slice(0, MAX_ARROWS_PER_LINE) }
   if (name === undefined) return { ...next, times: last.times + 1 }
   const mergeable = (last.kind === 'lost' || last.kind === 'machine') && different.length === 1 && last.times === 1
-  if (!mergeable || event.atUs - last.atUs > MAX_LIST_SPAN_US || mayResultFrom(event, last)) return null
+  if (
+    !mergeable ||
+    !allowsList(last.template, name) ||
+    event.atUs - last.atUs > MAX_LIST_SPAN_US ||
+    mayResultFrom(event, last)
+  )
+    return null
   const both = [...new Set([...(last.values[name] ?? []), ...(entry.values[name] ?? [])])]
   return { ...next, values: { ...last.values, [name]: both } }
 }

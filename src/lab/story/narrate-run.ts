@@ -8,6 +8,7 @@ import type { Lab } from '../definition/lab.ts'
 import { type Command, isHealOfAllLinks, type ScheduledCommand } from '../language/command.ts'
 import type { KnobSettings } from '../language/knob-text.ts'
 import type { CommandLogEntry, RunConstants, RunState } from '../run/run-state.ts'
+import { withCacheFills, withTrueCacheAges } from './cache-ages.ts'
 import { DEFAULT_SENTENCE_TEMPLATES } from './default-sentences.ts'
 import { describeCommand } from './describe-command.ts'
 import { requestTemplate } from './event-entries.ts'
@@ -25,11 +26,14 @@ import { storyLinesWithFindings } from './story-lines.ts'
 
 const HEALED = 'The network is repaired'
 
-/** For example `Alice`, `n1` or `the bank`. A server's id with a digit reads as a name, so it gets no "the". */
+/** An id with a digit or in the plural reads as a name: "Payments charges $49", and not "The payments charges $49". */
+const READS_AS_NAME = /\d|..[^aisu]s$/
+
+/** For example `Alice`, `n1` or `the bank`. */
 export const displayNameOf = (lab: Lab, id: NodeId): string => {
   const node = lab.nodes.find(candidate => candidate.id === id)
   if (node === undefined) return id
-  return lab.displayNames[id] ?? (node.kind === 'client' ? formatNodeId(id) : /\d/.test(id) ? id : `the ${id}`)
+  return lab.displayNames[id] ?? (node.kind === 'client' ? formatNodeId(id) : READS_AS_NAME.test(id) ? id : `the ${id}`)
 }
 
 /** A member of a crowd is anonymous, as in `a phone`. */
@@ -135,7 +139,11 @@ const withNewContacts = (story: Story, { effects }: TraceEvent): Story => {
 
 export const storyAfterEvent = (run: RunState, event: TraceEvent): Story => {
   const withFaultSentence = narrateDelayedFault(run, event)
-  const withAllSentences = narrateEvent(withFaultSentence, event, storyContextOf(run.constants, run.world.history))
+  const withAllSentences = narrateEvent(
+    withCacheFills(withFaultSentence, event),
+    withTrueCacheAges(event, run.story, run.world),
+    storyContextOf(run.constants, run.world.history),
+  )
   return withNetworkChange(withNewContacts(withAllSentences, event), event, run.world)
 }
 

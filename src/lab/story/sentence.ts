@@ -55,11 +55,14 @@ export interface CrowdMembers {
 const withCount = (text: string, times: number): string => {
   if (times === 1) return text
   const count = times === 2 ? 'twice' : `${times} times`
+  if (text.endsWith(' twice')) return `${text}, in ${times} cases`
   // A bare count would mislead or stumble here: "The office books a sale twice", "Bob reads 5 3 times".
-  if (/\b(an?|another|one|somebody) |([\d.?!]|twice)$|: \w+$/i.test(text)) return `${text} (${count})`
-  return text.endsWith(' again')
-    ? text.replace(/again$/, times === 2 ? 'twice more' : `${times} more times`)
-    : `${text} ${count}`
+  if (/\b(an?|another|one|somebody) |[\d.?!]$|: \w+$/i.test(text)) return `${text} (${count})`
+  if (text.endsWith(' again')) return text.replace(/again$/, times === 2 ? 'twice more' : `${times} more times`)
+  // Two orders must not read like one duplicate ("The order is taken twice"), nor may the count fall under a negation
+  // ("does not serve Bob twice") or become part of a quotation ("refuses: seen before twice").
+  const isAmbiguous = /\b(is|are|was|has|have|not|no|it|pays|spends|after all)\b|s: /.test(text)
+  return isAmbiguous ? `${text} (${count})` : `${text} ${count}`
 }
 
 /**
@@ -86,6 +89,13 @@ export const formatRepeatedSentence = (
     several.endsWith('s') ? `${several}'` : `${several}'s`,
   )
   return times > crowd.members.length ? `${text}, ${times} times in all` : text
+}
+
+/** False where the words around the placeholder suit only one name: `{client} reads`, `the message from {from}`. */
+export const allowsList = (template: string, name: string): boolean => {
+  const [before = '', after = ''] = template.split(`{${name}}`)
+  const isSubject = /(^|[:,] |\bso )$/.test(before)
+  return !before.endsWith('message from ') && !(isSubject && /^( [a-z]+s\b|'s [^|]*$)/.test(after))
 }
 
 /** A choice such as `{is|are}` is not a placeholder. */

@@ -1,6 +1,6 @@
 import type { Finding } from '../../check/finding.ts'
 import { FINDING_SENTENCE_TEMPLATES } from './default-sentences.ts'
-import { formatRepeatedSentence, toPlaceholderValues } from './sentence.ts'
+import { allowsList, formatRepeatedSentence, toPlaceholderValues } from './sentence.ts'
 import {
   crowdNamedIn,
   differingPlaceholders,
@@ -51,7 +51,7 @@ const mergeFindings = (last: StoryEntry | undefined, entry: StoryEntry): StoryEn
   // A placeholder that already lists several nodes cannot be merged. If n1 and n2 both think they lead, and later n2
   // and n3 do, then `n1, n2 and n3 both think they lead` would be false.
   const isGroup = (entry.values[name]?.length ?? 0) > 1
-  if (more.length > 0 || last.times > 1 || isGroup) return null
+  if (more.length > 0 || last.times > 1 || isGroup || !allowsList(last.template, name)) return null
   const both = [...new Set([...(last.values[name] ?? []), ...(entry.values[name] ?? [])])]
   return { ...last, crowd, values: { ...last.values, [name]: both } }
 }

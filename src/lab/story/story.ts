@@ -52,9 +52,17 @@ export interface Story {
   readonly network: readonly Pick<StoryLine, 'atUs' | 'cuts' | 'statuses'>[]
   /** Who has sent a message to whom, in the order of the first messages. */
   readonly contacts: readonly { readonly from: NodeId; readonly to: NodeId }[]
+  /** When each cache entry was stored, keyed by the node and the key, as in `cache x`. */
+  readonly cacheFillsUs: ReadonlyMap<string, number>
 }
 
-export const EMPTY_STORY: Story = { entries: [], relayedReplies: [], network: [], contacts: [] }
+export const EMPTY_STORY: Story = {
+  entries: [],
+  relayedReplies: [],
+  network: [],
+  contacts: [],
+  cacheFillsUs: new Map(),
+}
 
 export interface StoryContext {
   readonly history: History

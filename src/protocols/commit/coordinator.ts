@@ -140,6 +140,7 @@ const replyToInquiry = ({ disk, memory }: CoordinatorState, from: NodeId, op: Re
   if (memory.undecided[op] !== undefined) return
   if (disk.decisions[op] === undefined) {
     disk.decisions[op] = { commits: false, unacknowledged: [] }
+    out.note('presumes abort', { op })
     requestDiskSync(memory, out)
   }
   sendOrReplyWhenDurable(memory, out, from, { t: 'outcome', op, commits: disk.decisions[op].commits })
@@ -218,5 +219,8 @@ export const twoPhaseCommitCoordinator: Protocol<
   view,
   describe: describeTwoPhaseCommitMessage,
   ignoresClock: () => true,
-  noteSentences: { [NOTE_TEXTS.decided]: '{node} {decides|decide}: {value}' },
+  noteSentences: {
+    [NOTE_TEXTS.decided]: '{node} {decides|decide}: {value}',
+    'presumes abort': '{node} {finds|find} no decision, and {aborts|abort}',
+  },
 }

@@ -10,6 +10,7 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { isSameJson, type JsonObject } from '../../kernel/json.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, numberOption } from '../options.ts'
 import { type Call, clientRequestToCall } from '../shared/call.ts'
@@ -194,5 +195,6 @@ export const twoPhaseCommitParticipant: Protocol<
   noteSentences: {
     promises: '{node} {votes|vote} yes',
     'waits for the decision': '{node} still {waits|wait} for the decision',
+    [NOTE_TEXTS.decided]: '{node} {unlocks|unlock} after the {value}',
   },
 }

@@ -102,7 +102,7 @@ type Out = Outbox<ServiceMessage, CacheTimer>
 
 const MAX_REDIRECTS = 5
 
-const formatSeconds = (us: number): string => `${Number((us / 1e6).toFixed(us < 1e6 ? 3 : 1))} s`
+export const formatCacheAge = (us: number): string => `${Number((us / 1e6).toFixed(us < 1e6 ? 3 : 1))} s`
 
 const keysWrittenBy = (call: Call): readonly string[] => {
   if (isRead(call)) return []
@@ -129,7 +129,7 @@ const fill = (
 ): void => {
   const { ttlMs } = memory.config
   if (ttlMs === 0) return
-  out.note(mayFill ? 'filled' : 'fill refused', { key, value: result.output })
+  out.note(mayFill ? NOTE_TEXTS.cacheFill : 'fill refused', { key, value: result.output })
   if (!mayFill) return
   memory.entries[key] = { result, filledUs: now, ttlUs: ttlMs === null ? null : msToUs(ttlMs) }
   if (ttlMs === null) out.cancelTimer(`expire:${key}`)
@@ -155,8 +155,8 @@ const read = ({ disk, memory }: CacheState, call: Call, caller: Caller, now: num
   if (entry !== undefined) {
     disk.hits += 1
     const ageUs = Math.max(0, now - entry.filledUs)
-    const left = entry.ttlUs === null ? 'unlimited time' : formatSeconds(Math.max(0, entry.ttlUs - ageUs))
-    out.note('hit', { key, value: entry.result.output, age: formatSeconds(ageUs), left })
+    const left = entry.ttlUs === null ? 'unlimited time' : formatCacheAge(Math.max(0, entry.ttlUs - ageUs))
+    out.note(NOTE_TEXTS.cacheHit, { key, value: entry.result.output, age: formatCacheAge(ageUs), left })
     replyToCall(memory.self, out, caller.from, call, entry.result)
     return
   }
@@ -283,6 +283,7 @@ const details = ({ memory }: CacheState): NodeDetails => ({
     value: valueTextOf(entry),
     ttlUs: entry.ttlUs ?? Infinity,
     untilUs: entry.ttlUs === null ? null : entry.filledUs + entry.ttlUs,
+    timer: `expire:${name}`,
   })),
   fillLeases: (memory.config.leases ? Object.values(memory.pending) : [])
     .filter(({ call }) => isRead(call))

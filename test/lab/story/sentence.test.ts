@@ -20,6 +20,9 @@ test.each([
   ['n2 asks for votes', 11, 'n2 asks for votes 11 times'],
   ['Alice asks again', 2, 'Alice asks twice more'],
   ['Alice is charged again', 26, 'Alice is charged 26 more times'],
+  ['n2 does the same work twice', 2, 'n2 does the same work twice, in 2 cases'],
+  ['The order is taken', 2, 'The order is taken (twice)'],
+  ['The bank refuses: seen before', 2, 'The bank refuses: seen before (twice)'],
   ['Bob reads 5', 3, 'Bob reads 5 (3 times)'],
   ['The office books a sale', 2, 'The office books a sale (twice)'],
 ])('"%s", %i times in a row, reads "%s"', (template, times, text) => {

@@ -14,8 +14,12 @@ export interface RememberedTtlEntry extends TtlEntry {
 
 export type TtlEntriesByNode = ReadonlyMap<NodeId, readonly RememberedTtlEntry[]>
 
-export const timeLeftUs = ({ untilUs, ttlUs }: TtlEntry, node: NodeId, run: RunView): number =>
-  untilUs === null ? ttlUs : untilUs - wallClockUs(run.world.nodes[node]!.clock, run.nowUs)
+export const timeLeftUs = ({ untilUs, ttlUs, timer }: TtlEntry, node: NodeId, run: RunView): number => {
+  if (untilUs === null) return ttlUs
+  const { clock, timers } = run.world.nodes[node]!
+  const expiry = timers.find(({ name }) => name === timer)
+  return expiry === undefined ? untilUs - wallClockUs(clock, run.nowUs) : expiry.firesUs - run.nowUs
+}
 
 /** The limit applies to each node separately. */
 const MAX_FORMER_ENTRIES = 20
