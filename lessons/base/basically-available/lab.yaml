@@ -59,7 +59,7 @@ panels:
           - - { text: "[✗ none\nserver dead]", when: ads is down or knob ad-server=flaky, tint: bad }
             - { text: "[ads\nad server]", tint: ok }
           - - { text: "loading\n", when: ann.read open, tint: old }
-            - { text: "[✗ no page\n]", when: ann.read fail, tint: bad }
+            - { text: "[✗ no page\n]", latest: ann.read fail, tint: bad }
             - { text: "[cart only\nin {latency of ann max|ms}]", when: ann.read ok and knob ad-server=flaky, tint: lit }
             - { text: "[cart only\n]", when: ann.read ok after crash and ads is down, tint: lit }
             - { text: "[whole page\n]", when: ann.read ok after crash or (ann.read ok and not did crash), tint: ok }
@@ -72,9 +72,9 @@ panels:
             - { text: "[✗ none\nserver dead]", when: ads is down, tint: bad }
             - { text: "[ads\nad server]", tint: ok }
           - - { text: "loading\n", when: jo.read open, tint: old }
-            - { text: "[✗ no page\n]", when: jo.read fail or jo.read unknown, tint: bad }
-            - { text: "[ink\nhalf a cart]", when: jo.read ok =ink, tint: lit }
-            - { text: "[pen, ink\nwhole cart]", when: jo.read ok and knob sloppy=sloppy, tint: ok }
+            - { text: "[✗ no page\n]", latest: jo.read fail or jo.read unknown, tint: bad }
+            - { text: "[ink\nhalf a cart]", latest: jo.read ok =ink, tint: lit }
+            - { text: "[pen, ink\nwhole cart]", latest: jo.read ok and knob sloppy=sloppy, tint: ok }
             - { text: "[cart only\n]", when: jo.read ok after crash and ads is down, tint: lit }
             - { text: "[whole page\n]", when: jo.read ok after crash or (jo.read ok and not did crash), tint: ok }
             - { text: "?", tint: old }
@@ -99,7 +99,7 @@ panels:
             - { text: "[✗ none\nserver dead]", when: ads is down, tint: bad }
             - { text: "[ads\nad server]", tint: ok }
           - - { text: "loading\n", when: mia.read open, tint: old }
-            - { text: "[✗ no page\n]", when: mia.read fail, tint: bad }
+            - { text: "[✗ no page\n]", latest: mia.read fail, tint: bad }
             - { text: "[cart only\n]", when: 'mia.read ok after crash and shop shows "left out"=ads', tint: lit }
             - { text: "[whole page\n]", when: mia.read ok after crash or (mia.read ok and not did crash), tint: ok }
             - { text: "?", tint: old }

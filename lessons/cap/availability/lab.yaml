@@ -64,10 +64,10 @@ panels:
     above:
       n1:
         - Alice
-        - - { text: ✗ refused, when: alice.write fail, tint: bad }
-          - { text: ✗ no answer, when: alice.write unknown, tint: bad }
+        - - { text: ✗ refused, latest: alice.write fail, tint: bad }
+          - { text: ✗ no answer, latest: alice.write unknown, tint: bad }
           - { text: "✓ OK after {latency of alice max|ms}", when: measure latency of alice max >= 5000, tint: ok }
-          - { text: ✓ OK, when: alice.write ok, tint: ok }
+          - { text: ✓ OK, latest: alice.write ok, tint: ok }
           - { text: waits…, when: alice.write open }
       n2:
         - { text: shoppers, when: knob who=crowd }

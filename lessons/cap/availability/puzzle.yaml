@@ -41,8 +41,8 @@ panels:
           - { text: Alice gave up, when: measure attempts of alice max >= 2 and alice.write unknown, tint: bad }
           - { text: Alice waits, when: measure attempts of alice max >= 2 }
       n3:
-        - - { text: "Bob: for sale", when: see stale-read by bob, tint: bad }
-          - { text: "Bob: sold", when: bob.read ok =sold, tint: ok }
+        - - { text: "Bob: for sale", latest: see stale-read by bob, tint: bad }
+          - { text: "Bob: sold", latest: bob.read ok =sold, tint: ok }
           - Bob, online
     caption: "Alice had her OK after {latency of alice max|ms}."
 story:

@@ -49,7 +49,7 @@ panels:
           - { text: sets gate 2, when: alice.write#2 invoked, tint: cyan }
       n2:
         - [{ text: Bob, when: knob store=all-one }, { text: "gate 2 stored,", when: 'n2 shows "gate?"=2' }]
-        - - { text: "reads {bob.answer}", when: bob.read ok }
+        - - { text: "reads {bob.answer}", latest: bob.read ok }
           - { text: asks…, when: bob.read open }
           - { text: not shown yet, when: 'n2 shows "gate?"=2' }
       n3:
@@ -60,8 +60,8 @@ panels:
               when: carol.read ok and not carol.read ok =2 and see stale-read or see new-then-old,
               tint: bad,
             }
-          - { text: "reads {carol.answer}", when: carol.read ok }
-          - { text: ✗ no answer, when: carol.read unknown, tint: bad }
+          - { text: "reads {carol.answer}", latest: carol.read ok }
+          - { text: ✗ no answer, latest: carol.read unknown, tint: bad }
   told:
     kind: requests
     title: who was told which gate, and when

@@ -36,14 +36,14 @@ panels:
           - { text: Alice gave up, when: alice.write unknown, tint: bad }
           - Alice
         - - { text: "Bob: waits…", when: bob.read open }
-          - { text: "Bob: {bob.answer}", when: bob.read ok }
-          - { text: Bob gave up, when: bob.read unknown, tint: bad }
+          - { text: "Bob: {bob.answer}", latest: bob.read ok }
+          - { text: Bob gave up, latest: bob.read unknown, tint: bad }
           - Bob
       n3:
         - ""
         - - { text: "Carol: waits…", when: carol.read open }
-          - { text: "Carol: {carol.answer}", when: see new-then-old, tint: bad }
-          - { text: "Carol: {carol.answer}", when: carol.read ok }
+          - { text: "Carol: {carol.answer}", latest: see new-then-old, tint: bad }
+          - { text: "Carol: {carol.answer}", latest: carol.read ok }
           - Carol
     requests:
       - { of: alice, kind: write, label: Alice }

@@ -85,8 +85,8 @@ panels:
         - [{ text: Carol is @kit, when: carol2.write ok, tint: blue }, Carol]
         - - { text: ✓ sees both, when: 'carol.read ok =congrats and carol.read ok ="new job!"', tint: ok }
           - { text: sees the reply, when: carol.read ok =congrats, tint: magenta }
-          - { text: sees nothing, when: carol.read ok =null key news }
-          - { text: ✗ no answer, when: carol.read unknown, tint: bad }
+          - { text: sees nothing, latest: carol.read ok =null key news }
+          - { text: ✗ no answer, latest: carol.read unknown, tint: bad }
           - { text: waits, when: carol.read open }
     caption:
       - { text: "One name, two owners.", when: alice2.write ok and carol2.write ok, tint: bad }

@@ -45,16 +45,16 @@ panels:
     above:
       n1:
         - [{ text: Alice sets $20, when: alice.write invoked, tint: cyan }, Alice]
-        - - { text: "✓ OK, sees {alice.answer}", when: alice.write ok and alice.read ok, tint: plain }
-          - { text: ✓ OK, when: alice.write ok, tint: ok }
-          - { text: ✗ refused, when: alice.write fail, tint: bad }
+        - - { text: "✓ OK, sees {alice.answer}", latest: alice.write ok and alice.read ok, tint: plain }
+          - { text: ✓ OK, latest: alice.write ok, tint: ok }
+          - { text: ✗ refused, latest: alice.write fail, tint: bad }
       n3:
         - [{ text: Bob sets $30, when: bob.write invoked, tint: magenta }, Bob]
-        - - { text: "✓ OK, sees {bob.answer}", when: bob.write ok and bob.read ok, tint: plain }
-          - { text: ✓ OK, when: bob.write ok, tint: ok }
-          - { text: ✗ refused, when: bob.write fail, tint: bad }
+        - - { text: "✓ OK, sees {bob.answer}", latest: bob.write ok and bob.read ok, tint: plain }
+          - { text: ✓ OK, latest: bob.write ok, tint: ok }
+          - { text: ✗ refused, latest: bob.write fail, tint: bad }
     caption:
-      - { text: "n1 refuses Alice's write, and her read too.", when: alice.write fail and alice.read fail, tint: lit }
+      - { text: "n1 refuses Alice's write, and her read too.", latest: alice.write fail and alice.read fail, tint: lit }
       - { text: A partition cuts n1 off., when: faulty, tint: bad }
       - { text: The partition has healed., when: did cut }
   timestamps:
@@ -67,14 +67,14 @@ panels:
     above:
       n1:
         - [{ text: Alice sets $20, when: alice.write invoked, tint: cyan }, Alice]
-        - - { text: "✓ OK, sees {alice.answer}", when: alice.write ok and alice.read ok, tint: plain }
-          - { text: ✓ OK, when: alice.write ok, tint: ok }
-          - { text: ✗ refused, when: alice.write fail, tint: bad }
+        - - { text: "✓ OK, sees {alice.answer}", latest: alice.write ok and alice.read ok, tint: plain }
+          - { text: ✓ OK, latest: alice.write ok, tint: ok }
+          - { text: ✗ refused, latest: alice.write fail, tint: bad }
       n3:
         - [{ text: Bob sets $30, when: bob.write invoked, tint: magenta }, Bob]
-        - - { text: "✓ OK, sees {bob.answer}", when: bob.write ok and bob.read ok, tint: plain }
-          - { text: ✓ OK, when: bob.write ok, tint: ok }
-          - { text: ✗ refused, when: bob.write fail, tint: bad }
+        - - { text: "✓ OK, sees {bob.answer}", latest: bob.write ok and bob.read ok, tint: plain }
+          - { text: ✓ OK, latest: bob.write ok, tint: ok }
+          - { text: ✗ refused, latest: bob.write fail, tint: bad }
     caption:
       - { text: A partition cuts n1 off., when: faulty, tint: bad }
       - { text: "$30 was set later, so Alice's $20 is gone.", when: alice.write ok and n1 has price=30, tint: lit }

@@ -27,7 +27,7 @@ panels:
     overwritten: price
     above:
       n1: [[{ text: Alice sets $20, when: alice.write invoked min 2, tint: cyan }, Alice]]
-      n3: [[{ text: "Bob sees {bob.answer}", when: bob.read ok }, Bob]]
+      n3: [[{ text: "Bob sees {bob.answer}", latest: bob.read ok }, Bob]]
     caption:
       - text: Only n1 would have sent $20 again.
         when: n1 is down and n2 has price=20 and n3 has price=10 and bob.read ok

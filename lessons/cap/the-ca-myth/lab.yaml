@@ -46,15 +46,15 @@ panels:
         - - { text: "✓ OK for 8:00", when: alice.write#2 ok, tint: ok }
           - { text: ✗ no answer, when: alice.write#2 unknown, tint: bad }
           - { text: "sets 8:00", when: alice.write#2 invoked }
-        - - { text: "✗ reads {alice.answer}", when: see stale-read by alice, tint: bad }
-          - { text: "✓ reads {alice.answer}", when: alice.read ok, tint: ok }
-          - { text: ✗ cannot read, when: alice.read unknown or alice.read fail, tint: bad }
+        - - { text: "✗ reads {alice.answer}", latest: see stale-read by alice, tint: bad }
+          - { text: "✓ reads {alice.answer}", latest: alice.read ok, tint: ok }
+          - { text: ✗ cannot read, latest: alice.read unknown or alice.read fail, tint: bad }
           - { text: waits to read, when: alice.read open }
       n3:
         - Bob, island
-        - - { text: "✗ reads {bob.answer}", when: see stale-read by bob, tint: bad }
-          - { text: "✓ reads {bob.answer}", when: bob.read ok, tint: ok }
-          - { text: ✗ no answer, when: bob.read unknown, tint: bad }
+        - - { text: "✗ reads {bob.answer}", latest: see stale-read by bob, tint: bad }
+          - { text: "✓ reads {bob.answer}", latest: bob.read ok, tint: ok }
+          - { text: ✗ no answer, latest: bob.read unknown, tint: bad }
           - { text: waits to read, when: bob.read open }
         - { text: before her OK, when: bob.read ok =9 and alice.write#2 ok and not see stale-read by bob }
   single:
@@ -66,7 +66,7 @@ panels:
       - name: Bob
         lines:
           - island
-          - [{ text: ✗ no answer, when: bob.read unknown, tint: bad }, { text: waits, when: bob.read open }]
+          - [{ text: ✗ no answer, latest: bob.read unknown, tint: bad }, { text: waits, when: bob.read open }]
     arrows:
       - [{ from: Alice, to: n1, label: { text: "set 8:00", when: alice.write#2 invoked } }]
       - [{ from: n1, to: Alice, label: { text: OK, when: alice.write#2 ok } }]

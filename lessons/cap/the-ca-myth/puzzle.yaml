@@ -34,9 +34,9 @@ panels:
       n2:
         - Bob, island
         - - { text: waits to read, when: bob.read open }
-          - { text: "✗ reads 9:00", when: see stale-read by bob, tint: bad }
-          - { text: "reads {bob.answer}", when: bob.read ok }
-          - { text: ✗ no answer, when: bob.read unknown, tint: bad }
+          - { text: "✗ reads 9:00", latest: see stale-read by bob, tint: bad }
+          - { text: "reads {bob.answer}", latest: bob.read ok }
+          - { text: ✗ no answer, latest: bob.read unknown, tint: bad }
 story:
   asks write: "{client} sets the ferry to {value}:00"
   asks read: "{client} asks when it leaves"

@@ -25,8 +25,8 @@ panels:
     title: rack A is n1 and n2, rack B n4 and n5
     key: allergy
     caption:
-      - { text: 'Alice heard "saved", but Bob reads nothing', when: see stale-read by bob, tint: bad }
-      - { text: Bob reads nuts, when: bob.read ok ="nuts", tint: ok }
+      - { text: 'Alice heard "saved", but Bob reads nothing', latest: see stale-read by bob, tint: bad }
+      - { text: Bob reads nuts, latest: bob.read ok ="nuts", tint: ok }
       - { text: 'Alice hears "saved"', when: alice.write ok }
 story:
   asks write: "{client} sends the note to {at}"

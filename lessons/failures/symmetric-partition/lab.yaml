@@ -35,14 +35,14 @@ panels:
     above:
       n1:
         - Alice
-        - - { text: confirmed, when: alice.write ok, tint: cyan }
+        - - { text: confirmed, latest: alice.write ok, tint: cyan }
           - { text: waits, when: alice.write open }
-          - { text: no answer, when: alice.write unknown, tint: bad }
+          - { text: no answer, latest: alice.write unknown, tint: bad }
       n3:
         - Bob
-        - - { text: confirmed, when: bob.write ok, tint: magenta }
+        - - { text: confirmed, latest: bob.write ok, tint: magenta }
           - { text: waits, when: bob.write open }
-          - { text: no answer, when: bob.write unknown, tint: bad }
+          - { text: no answer, latest: bob.write unknown, tint: bad }
     notes:
       - - { text: "A was confirmed, and is lost", when: see acked-write-lost by alice, tint: bad }
         - { text: Both leaders have confirmed an order, when: see split-brain and not did heal, tint: bad }

@@ -26,8 +26,8 @@ panels:
     timers: true
     keys: [a]
     notes:
-      - - { text: "Alice's order is confirmed", when: alice.write ok, tint: ok }
-        - { text: Alice gets no answer, when: alice.write unknown, tint: bad }
+      - - { text: "Alice's order is confirmed", latest: alice.write ok, tint: ok }
+        - { text: Alice gets no answer, latest: alice.write unknown, tint: bad }
         - { text: Alice waits, when: alice.write open }
 story:
   asks write: "{client} sends an order"

@@ -75,8 +75,8 @@ panels:
       - name: Alice
         lines:
           - at home
-          - - { text: has it, when: alice.read ok, tint: ok }
-            - { text: timed out, when: alice.read unknown, tint: bad }
+          - - { text: has it, latest: alice.read ok, tint: ok }
+            - { text: timed out, latest: alice.read unknown, tint: bad }
             - { text: waiting, when: alice open }
             - { text: ping OK, when: alice.append ok, tint: ok }
       - name: tunnel
@@ -170,8 +170,8 @@ panels:
       - name: Alice
         lines:
           - [{ text: new app, when: knob scene=skew, tint: cyan }, { text: UTF-8, tint: cyan }]
-          - - { text: sees "error", when: alice.write fail, tint: bad }
-            - { text: sees "OK", when: alice.write ok }
+          - - { text: sees "error", latest: alice.write fail, tint: bad }
+            - { text: sees "OK", latest: alice.write ok }
             - { text: Müller, when: not knob scene=skew }
       - name: server
         lines:
@@ -190,8 +190,8 @@ panels:
             - { text: Latin-1, when: not knob scene=skew, tint: magenta }
           - - { text: wrapped, when: alice.write ok and s1 shows gifts="1", tint: ok }
             - { text: not wrapped, when: alice.write ok, tint: bad }
-            - { text: MÃ¼ller, when: bob.get ok ="MÃ¼ller", tint: bad }
-            - { text: Müller, when: bob.get ok ="Müller", tint: ok }
+            - { text: MÃ¼ller, latest: bob.get ok ="MÃ¼ller", tint: bad }
+            - { text: Müller, latest: bob.get ok ="Müller", tint: ok }
     arrows:
       - - from: Alice
           to: server
@@ -203,8 +203,8 @@ panels:
       - - from: server
           to: Alice
           label:
-            - { text: refused, when: alice.write fail, tint: bad }
-            - { text: OK, when: alice.write ok }
+            - { text: refused, latest: alice.write fail, tint: bad }
+            - { text: OK, latest: alice.write ok }
             - { text: only Latin-1, when: alice.put invoked and measure fact refused of s1 >= 1 }
       - - from: Alice
           to: server
@@ -212,8 +212,8 @@ panels:
         - from: server
           to: Bob
           label:
-            - { text: FC, when: bob.get ok ="Müller", tint: magenta }
-            - { text: C3 BC, when: bob.get ok ="MÃ¼ller", tint: cyan }
+            - { text: FC, latest: bob.get ok ="Müller", tint: magenta }
+            - { text: C3 BC, latest: bob.get ok ="MÃ¼ller", tint: cyan }
     notes: [{ text: "In Latin-1, C3 is Ã, BC is ¼ and FC is ü.", when: alice.put returned, tint: magenta }]
   gifts:
     kind: table

@@ -30,16 +30,16 @@ panels:
       - name: Alice
         lines:
           - { text: UTF-8, tint: cyan }
-          - - { text: reads MÃ¼ller, when: alice.get ok ="MÃ¼ller", tint: bad }
-            - { text: reads Müller, when: alice.get ok ="Müller", tint: ok }
+          - - { text: reads MÃ¼ller, latest: alice.get ok ="MÃ¼ller", tint: bad }
+            - { text: reads Müller, latest: alice.get ok ="Müller", tint: ok }
       - name: server
         lines:
           - [{ text: UTF-8, when: knob encoding=new, tint: cyan }, { text: Latin-1, tint: magenta }]
           - "stores {server.name}"
     arrows:
       - [{ from: Alice, to: server, label: { text: "saves ü as C3 BC", when: alice.put invoked } }]
-      - [{ from: server, to: Alice, label: { text: C3 BC, when: alice.get ok ="Müller" } }]
-      - [{ from: server, to: Alice, label: { text: C3 83 C2 BC, when: alice.get ok ="MÃ¼ller", tint: bad } }]
+      - [{ from: server, to: Alice, label: { text: C3 BC, latest: alice.get ok ="Müller" } }]
+      - [{ from: server, to: Alice, label: { text: C3 83 C2 BC, latest: alice.get ok ="MÃ¼ller", tint: bad } }]
     notes:
       - { text: "UTF-8: ü = C3 BC, Ã = C3 83, ¼ = C2 BC", tint: cyan }
       - { text: "Latin-1: ü = FC, Ã = C3, ¼ = BC", tint: magenta }

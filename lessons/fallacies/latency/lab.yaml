@@ -77,7 +77,7 @@ panels:
         lines: ["{shop.page}", { text: tea $3, when: 'shop has page="$4"', tint: struck }]
     messageRows: 6
     notes:
-      - { text: "Dave's price is stale: nobody asked the shop.", when: see stale-read by dave, tint: bad }
+      - { text: "Dave's price is stale: nobody asked the shop.", latest: see stale-read by dave, tint: bad }
   shared:
     kind: waterfall
     title: loading the picture

@@ -66,8 +66,8 @@ panels:
     names: { alice: browser }
     applied: $30
     user:
-      - { text: "Alice sees: paid", when: alice ok and not alice open, tint: ok }
-      - { text: Alice's browser gave up, when: alice unknown and not alice open, tint: bad }
+      - { text: "Alice sees: paid", latest: alice ok and not alice open, tint: ok }
+      - { text: Alice's browser gave up, latest: alice unknown and not alice open, tint: bad }
       - { text: Alice clicks Pay, when: alice invoked }
       - Alice has not clicked yet
     caption:

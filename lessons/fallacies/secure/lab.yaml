@@ -43,8 +43,8 @@ panels:
         lines:
           - [{ text: pays $20, when: alice.add invoked and not knob certificate=checked }, owes $20]
           - - { text: hangs up, when: alice shows met=you and knob certificate=checked, tint: ok }
-            - { text: sees "paid", when: alice.add ok }
-            - { text: sees "error", when: alice.add fail }
+            - { text: sees "paid", latest: alice.add ok }
+            - { text: sees "error", latest: alice.add fail }
       - name: attacker
         lines:
           - - { text: reads $20, when: not you shows reads="nothing yet", tint: bad }
@@ -102,8 +102,8 @@ panels:
       - name: Alice
         lines:
           - [{ text: signs -$400, when: alice.add invoked key shop }, signs $20]
-          - - { text: sees "error", when: alice.add fail, tint: bad }
-            - { text: sees "paid", when: alice.add ok }
+          - - { text: sees "error", latest: alice.add fail, tint: bad }
+            - { text: sees "paid", latest: alice.add ok }
       - name: attacker
         lines: [in the queue, { text: cannot read, when: you shows reads="a box" }]
       - name: bank

@@ -34,10 +34,12 @@ panels:
       - name: bank
         lines:
           - [{ text: paid $40, when: bank has kiosk=40, tint: bad }, "paid ${bank.kiosk}", paid nothing]
-          - - { text: "nonces: 1, 2", when: bank shows "used alice:1"=yes and bank shows "used alice:2"=yes }
+          - - { text: "refused: {fact refused of bank}", when: alice.add#3 invoked }
+            - { text: "nonces: 1, 2", when: bank shows "used alice:1"=yes and bank shows "used alice:2"=yes }
             - { text: "nonces: 1", when: bank shows "used alice:1"=yes }
             - { text: "nonces: 2", when: bank shows "used alice:2"=yes }
             - "nonces: none"
+    arrowRows: 3
     arrows:
       - - { from: Alice, to: attacker, above: try 1, label: { text: nonce 1, when: alice.add#1 invoked } }
         - from: attacker
@@ -49,6 +51,15 @@ panels:
           to: bank
           label: [{ text: altered, when: alice.add#2 fail }, { text: accepted, when: alice.add#2 ok }]
           stopped: alice.add#2 fail
+      - - from: Alice
+          to: attacker
+          above: "try {operations of alice}"
+          label: { text: "nonce {operations of alice}", when: alice.add#3 invoked }
+        - from: attacker
+          to: bank
+          label:
+            - { text: refused, when: alice.add#3 invoked, latest: alice.add fail }
+            - { text: accepted, when: alice.add#3 invoked, latest: alice.add ok }
       - - from: attacker
           to: bank
           above: replay

@@ -55,8 +55,8 @@ panels:
             - { text: saw it, when: bob.read ok }
             - { text: wants, tint: old }
           - - { text: "{waiting of bob} s", when: bob.read open, tint: bad }
-            - { text: taken, when: bob.read ok =Alice, tint: bad }
-            - { text: free, when: bob.read ok, tint: ok }
+            - { text: taken, latest: bob.read ok =Alice, tint: bad }
+            - { text: free, latest: bob.read ok, tint: ok }
             - { text: the seat, tint: old }
       - name: airline
         node: airline

@@ -62,10 +62,10 @@ panels:
               when: bob.read ok and (measure latency of bob max >= 100 or not bob.write invoked),
             }
           - Bob
-        - - { text: "stale: $200", when: see stale-read by bob and bob.read ok =200, tint: bad }
+        - - { text: "stale: $200", latest: see stale-read by bob and bob.read ok =200, tint: bad }
           - { text: asks, when: bob.read open, tint: lit }
-          - { text: sells at $300, when: bob.read ok =300, tint: ok }
-          - { text: sells at $200, when: bob.read ok =200, tint: plain }
+          - { text: sells at $300, latest: bob.read ok =300, tint: ok }
+          - { text: sells at $200, latest: bob.read ok =200, tint: plain }
         - - { text: "$400: OK", when: bob.write ok, tint: ok }
           - { text: "$400: no OK", when: bob.write unknown or bob.write fail, tint: bad }
           - { text: "$400: waits", when: bob.write open, tint: lit }

@@ -36,14 +36,14 @@ panels:
           - { text: "$300: waits", when: alice.write#2 open, tint: lit }
       n2:
         - ["Carol, {latency of carol max|ms}", Carol]
-        - - { text: "stale: {carol.answer}", when: see stale-read by carol, tint: plain }
-          - { text: "reads {carol.answer}", tint: ok }
-          - { text: no answer, when: carol unknown, tint: bad }
+        - - { text: "stale: {carol.answer}", latest: see stale-read by carol, tint: plain }
+          - { text: "reads {carol.answer}", latest: carol.read ok, tint: ok }
+          - { text: no answer, latest: carol unknown, tint: bad }
       n3:
         - ["Bob, {latency of bob max|ms}", Bob]
-        - - { text: "stale: {bob.answer}", when: see stale-read by bob, tint: bad }
-          - { text: "reads {bob.answer}", tint: ok }
-          - { text: no answer, when: bob unknown, tint: bad }
+        - - { text: "stale: {bob.answer}", latest: see stale-read by bob, tint: bad }
+          - { text: "reads {bob.answer}", latest: bob.read ok, tint: ok }
+          - { text: no answer, latest: bob unknown, tint: bad }
     caption:
       text: $300 got no OK, so $200 is not stale.
       when: (alice.write#2 unknown or alice.write#2 fail) and bob.read ok =200

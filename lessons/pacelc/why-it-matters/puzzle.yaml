@@ -43,15 +43,15 @@ panels:
     above:
       n1:
         - [{ text: Alice sets $9, when: alice.write invoked, tint: cyan }, Alice]
-        - - { text: ✓ OK, when: alice.write ok, tint: ok }
+        - - { text: ✓ OK, latest: alice.write ok, tint: ok }
           - { text: waits, when: alice.write open }
-          - { text: timed out, when: alice.write unknown, tint: lit }
-          - { text: refused, when: alice.write fail, tint: bad }
+          - { text: timed out, latest: alice.write unknown, tint: lit }
+          - { text: refused, latest: alice.write fail, tint: bad }
       n3:
         - Bob
         - - { text: waits, when: bob.read open }
-          - { text: "reads {bob.answer}", when: bob.read ok }
-          - { text: timed out, when: bob.read unknown, tint: lit }
+          - { text: "reads {bob.answer}", latest: bob.read ok }
+          - { text: timed out, latest: bob.read unknown, tint: lit }
     requests:
       - { of: alice, kind: write, label: next write }
       - { of: bob, kind: read, label: next read }

@@ -13,6 +13,7 @@ import type { RunView } from '../run/run-view.ts'
 import type { PanelPageContext } from './data-source.ts'
 import { formatQuantity, QUANTITY_UNITS } from './format-quantity.ts'
 import { struckLabel, type TintedLabel, tintFromLabFile } from './label.ts'
+import { holdsForLatestRequests } from './latest-condition.ts'
 import { formatStoredValue, formatValueOrSiblings } from './value-text.ts'
 import { replaceWildcardWithNode } from './wildcard.ts'
 
@@ -75,19 +76,22 @@ const compileAlternative = (
   path: DefinitionPath,
   wildcardNode: NodeId | undefined,
 ): LiveLabel => {
-  const { text, when, tint }: Exclude<Alternative, string> =
+  const { text, when, latest, tint }: Exclude<Alternative, string> =
     typeof alternative === 'string' ? { text: alternative } : alternative
-  const condition =
-    when === undefined
+  const parse = (field: string, source: string | undefined) =>
+    source === undefined
       ? null
-      : withLabErrorPath([...path, 'when'], () =>
-          parseCondition(replaceWildcardWithNode(when, wildcardNode), lab.names),
+      : withLabErrorPath([...path, field], () =>
+          parseCondition(replaceWildcardWithNode(source, wildcardNode), lab.names),
         )
+  const condition = parse('when', when)
+  const latestCondition = parse('latest', latest)
   const parts = splitPlaceholders(replaceWildcardWithNode(text, wildcardNode)).map((part, index) =>
     index % 2 === 0 ? () => part : compilePlaceholder(part.trim(), lab, path),
   )
   return (run, { colourOf }) => {
     if (condition !== null && !conditionHolds(condition, run)) return undefined
+    if (latestCondition !== null && !holdsForLatestRequests(latestCondition, run)) return undefined
     const texts = parts.map(part => part(run)).filter(text => text !== undefined)
     if (texts.length < parts.length) return undefined
     const fullText = texts.join('')

@@ -7,6 +7,11 @@ const choice = z.union([
   z.strictObject({
     text: z.string().describe('The text, with `{n1.x}`, `{knob reads}` or a measure such as `{latency of bob|ms}`.'),
     when: z.string().min(1).describe('The condition under which it is shown (default: always).').optional(),
+    latest: z
+      .string()
+      .min(1)
+      .describe("Like `when`, but it sees only each client's latest request of a kind and key.")
+      .optional(),
     tint: z
       .enum([...CATEGORICAL_COLOURS, 'plain', 'strong', 'old', 'ok', 'bad', 'lit', 'struck'])
       .describe('Its colour (default: the one that `colours` gives to the text, or to a value in it).')

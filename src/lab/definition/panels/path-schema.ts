@@ -32,6 +32,12 @@ export const pathPanelSchema = z.strictObject({
   lineNames: z.array(z.string()).describe('What each line of the boxes shows, written to their left.').optional(),
   boxes: z.array(box).min(2).max(5).describe('The parties, from left to right.'),
   arrows: z.array(z.array(arrow).min(1)).describe('The arrows, row by row.').optional(),
+  arrowRows: z
+    .int()
+    .min(1)
+    .max(20)
+    .describe('Shows only this many rows of `arrows`, in the order in which the first arrow of each last changed.')
+    .optional(),
   messageRows: z
     .int()
     .min(1)

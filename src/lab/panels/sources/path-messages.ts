@@ -28,7 +28,7 @@ export interface MessageBox {
 
 export type MessageRows = readonly (readonly Message[])[]
 
-const NO_PAGE: PanelPageContext = { setupEndUs: 0, colourOf: () => undefined }
+export const NO_PAGE: PanelPageContext = { setupEndUs: 0, colourOf: () => undefined }
 
 const textOf = (message: MessageRecord, run: RunView, lab: Lab): string => {
   const { word, label, purpose, op } = message.info

@@ -15,7 +15,7 @@ import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts
 import { BLANK, struckLabel } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import type { PathArrow, PathLine, PathShape } from '../shapes/path.ts'
-import { latestRows, type MessageRows, observeMessages, pathRowsOf, slowLinksOf } from './path-messages.ts'
+import { latestRows, type MessageRows, NO_PAGE, observeMessages, pathRowsOf, slowLinksOf } from './path-messages.ts'
 import { type RememberedTtlEntry, timeLeftUs, ttlEntriesAfterEvent } from './ttl-entries.ts'
 
 const entryAfterEvent = (
@@ -68,13 +68,26 @@ const entryLines = (
 
 type Definition = PanelDefinitionOf<'path'>
 
+/** The rows of `arrows` that show something, by index and with their first label. The latest to change comes last. */
+type RowOrder = readonly { readonly row: number; readonly text: string }[]
+
 interface PathState {
+  readonly order: RowOrder
   readonly messages: MessageRows
   /** By box. An entry that is gone stays here, to be struck through. */
   readonly entries: readonly (RememberedTtlEntry | undefined)[]
 }
 
-const NOTHING_YET: PathState = { messages: [], entries: [] }
+const NOTHING_YET: PathState = { order: [], messages: [], entries: [] }
+
+const withChangedRowsLast = (order: RowOrder, rows: readonly ArrowRow[], run: RunView): RowOrder => {
+  const texts = rows.map(({ arrows }) => arrows[0]?.(run, NO_PAGE)?.label.text)
+  const kept = order.filter(({ row, text }) => texts[row] === text)
+  const changed = texts.flatMap((text, row) =>
+    text === undefined || kept.some(old => old.row === row) ? [] : { row, text },
+  )
+  return [...kept, ...changed]
+}
 
 const compileArrow = (
   arrow: NonNullable<Definition['arrows']>[number][number],
@@ -99,8 +112,21 @@ const compileArrow = (
   }
 }
 
+interface ArrowRow {
+  readonly isTall: boolean
+  readonly arrows: readonly ReturnType<typeof compileArrow>[]
+}
+
+/** A `count` of 0 means all rows, in the order of the lab file. */
+const shownRows = (rows: readonly ArrowRow[], order: RowOrder, count: number): readonly ArrowRow[] => {
+  if (count === 0) return rows
+  const latest = order.slice(-count).map(({ row }) => rows[row]!)
+  const empty = { isTall: rows.some(({ isTall }) => isTall), arrows: [] }
+  return Array.from({ length: count }, (_, index) => latest[index] ?? empty)
+}
+
 export const createPathDataSource: PanelDataSourceFactory<Definition, PathState> = (definition, lab, path) => {
-  const { title, lineNames = [], messageRows = 0 } = definition
+  const { title, lineNames = [], messageRows = 0, arrowRows = 0 } = definition
   const names = definition.boxes.map(({ name }) => name)
   const aside = compileLiveLabel(definition.aside, lab, [...path, 'aside'])
   const notes = compileNotes(definition.notes, lab, path)
@@ -130,15 +156,16 @@ export const createPathDataSource: PanelDataSourceFactory<Definition, PathState>
     arrows: arrows.map((arrow, index) => compileArrow(arrow, names, lab, [...path, 'arrows', row, index])),
   }))
   return {
-    ...((messageRows > 0 || boxes.some(({ entry }) => entry !== undefined)) && {
-      observe: ({ messages, entries } = NOTHING_YET, event, run) => ({
+    ...((messageRows > 0 || arrowRows > 0 || boxes.some(({ entry }) => entry !== undefined)) && {
+      observe: ({ order, messages, entries } = NOTHING_YET, event, run) => ({
+        order: arrowRows > 0 ? withChangedRowsLast(order, rows, run) : [],
         messages: messageRows > 0 ? latestRows(observeMessages(messages, event, run, lab, boxes), messageRows) : [],
         entries: boxes.map(({ node, entry }, position) =>
           node && entry ? entryAfterEvent(entries[position], node, entry, event, run) : undefined,
         ),
       }),
     }),
-    picture: (run, pageContext, { messages, entries } = NOTHING_YET) => {
+    picture: (run, pageContext, { order, messages, entries } = NOTHING_YET) => {
       const shape: PathShape = {
         kind: 'path',
         lineNames,
@@ -150,7 +177,7 @@ export const createPathDataSource: PanelDataSourceFactory<Definition, PathState>
           ],
         })),
         rows: [
-          ...rows.map(({ isTall, arrows }) => ({
+          ...shownRows(rows, order, arrowRows).map(({ isTall, arrows }) => ({
             isTall,
             arrows: arrows.flatMap(arrow => arrow(run, pageContext) ?? []),
           })),

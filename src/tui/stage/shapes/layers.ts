@@ -112,7 +112,7 @@ export const layersPanel = (shape: LayersShape): Panel => {
       if (leaves === 0) drawIdleChain(canvas, shape, left, theme)
       write(0, serverY, server.name, 'strong')
       beforeTree(serverY, server.status, 'bad')
-      if (leaves > 0 && leafWidth > 3) beforeTree(serverY + 1, 'sent at', 'dim')
+      if (leafWidth > 3 && labels.some(([, y]) => y === serverY + 1)) beforeTree(serverY + 1, 'sent at', 'dim')
       return canvas.lines()
     },
   }

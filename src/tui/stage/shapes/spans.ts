@@ -59,6 +59,17 @@ const keptRows = (rows: readonly SpanRow[], count: number): readonly SpanRow[] =
   return rows.filter(row => kept.has(row))
 }
 
+/** One row stands for all that do not fit. It takes the place of the first of them, and spans their time. */
+const withRowsFolded = (rows: readonly SpanRow[], count: number): readonly SpanRow[] => {
+  if (rows.length <= count) return rows
+  const kept = keptRows(rows, count - 1)
+  const hidden = rows.filter(row => !kept.includes(row))
+  const times = hidden.flatMap(({ bars }) => bars.flatMap(({ fromUs, toUs }) => [fromUs, toUs]))
+  const bar = { text: '', tint: 'dim', isThin: true, fromUs: Math.min(...times), toUs: Math.max(...times) } as const
+  const label = { text: `${hidden.length} hidden`, tint: 'dim' } as const
+  return kept.toSpliced(rows.indexOf(hidden[0]!), 0, { label, bars: times.length > 0 ? [bar] : [] })
+}
+
 interface Arrangement {
   readonly scale: SpansScale
   readonly subrows: readonly BarSubrow[]
@@ -182,7 +193,9 @@ const drawVerticalLines = (
 const drawSpans = (shape: SpansShape, width: number, height: number, theme: Theme): readonly Line[] => {
   const { axis } = shape
   const room = Math.max(1, height - headerAndAxisRows(shape))
-  const rows = keptRows(shape.rows, room)
+  // A count on a time axis would cover its ticks.
+  const foldsRows = axis.kind === 'time' && room > 1
+  const rows = (foldsRows ? withRowsFolded : keptRows)(shape.rows, room)
   const labelWidth = Math.min(Math.floor(width / 2), maxTextWidth(rows.map(({ label }) => sanitizeLine(label.text))))
   const plotWidth = Math.max(2, Math.min(MAX_PLOT_COLUMNS, width - labelWidth - 1))
   const arranged = arrangeSubrows({ ...shape, rows }, plotWidth, room)
@@ -203,7 +216,10 @@ const drawSpans = (shape: SpansShape, width: number, height: number, theme: Them
   }
   drawVerticalLines(plot, shape, scale, y, theme)
   if (axis.kind === 'order') drawOrderAxis(plot, axis, scale, y, theme)
-  const [earlier, more] = [scale.hiddenBarCount + (shape.omittedCount ?? 0), shape.rows.length - rows.length]
+  const [earlier, more] = [
+    scale.hiddenBarCount + (shape.omittedCount ?? 0),
+    foldsRows ? 0 : shape.rows.length - rows.length,
+  ]
   const counts = [earlier > 0 && `${earlier} earlier`, more > 0 && formatCount(more, 'more row')]
   if (earlier + more > 0) plot.put(0, y, `${counts.filter(Boolean).join(', ')} `, 'dim')
   drawPrecedenceLine(plot, shape, arranged, y, theme)
