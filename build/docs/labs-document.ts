@@ -75,7 +75,7 @@ const valuesOf = ({ const: only, enum: several, items }: Schema): readonly strin
   return (several ?? (only === undefined ? [] : [only])).map(String)
 }
 
-const isLiveLabel = ({ properties = {} }: Schema): boolean => Object.keys(properties).join() === 'text,when,tint'
+const isLiveLabel = ({ properties = {} }: Schema): boolean => Object.keys(properties).join() === 'text,when,latest,tint'
 
 /** Links have a table of their own. `firstPaths` maps each set of fields to the member that lists it in full. */
 const memberList = (

@@ -27,7 +27,7 @@ import { storyLinesWithFindings } from './story-lines.ts'
 const HEALED = 'The network is repaired'
 
 /** An id with a digit or in the plural reads as a name: "Payments charges $49", and not "The payments charges $49". */
-const READS_AS_NAME = /\d|..[^aisu]s$/
+const READS_AS_NAME = /\d|...(?<!a|i|s|u)s$/
 
 /** For example `Alice`, `n1` or `the bank`. */
 export const displayNameOf = (lab: Lab, id: NodeId): string => {
