@@ -193,7 +193,10 @@ export const availableMitigations = ({ incident, changeLog }: IncidentSimulation
       script: `set(drained=${db})`,
       undo: { description: `Put ${db} back into rotation`, script: 'set(drained=none)' },
       drains: db,
-      conclusion: `web no longer asks ${db}, so look elsewhere.`,
+      conclusion:
+        db === incident.affectedDb && incident.cause.faultScript.includes('$db')
+          ? `${db} is the right db, but the requests that it took earlier still do harm.`
+          : `web no longer asks ${db}, so look elsewhere.`,
     })),
     {
       description: 'Pause all batch jobs',
