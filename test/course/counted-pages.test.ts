@@ -44,7 +44,7 @@ it.each([
 })
 
 it.each([PREDICTION, ANSWER])('home shows %s as page 2 of 3', page => {
-  expect(text(new Trial(course).openPage(ID, page).press('escape'))).toContain('page 2 of 3')
+  expect(text(new Trial(course).openPage(ID, page).press('escape'))).toContain('Page 2 of 3')
 })
 
 it.each([
