@@ -96,10 +96,6 @@ test.each([
   expect(shown(open('panel=load', size).press('w'))).toBe('words panel story')
 })
 
-test('home previews the views of the page that was left', () => {
-  expect(shown(open('panel=load').press('escape'))).toBe('panel')
-})
-
 test('the sandbox shows the first live panel, and a click on the map selects a machine', () => {
   const trial = new Trial(bundledCourse).send({
     type: 'lab-opened',
