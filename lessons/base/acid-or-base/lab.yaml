@@ -86,11 +86,8 @@ panels:
       - { label: account, bar: "{city.account}" }
       - { label: "", when: knob isolation=committed, marks: [{ when: see lost-update, text: overwritten, sign: bad }] }
     notes:
-      - - {
-            text: "✗ $120 paid out, but only $60 deducted",
-            when: alice.txn ok and bob.txn ok and city has account=40,
-            tint: bad,
-          }
+      - - { text: "✗ $60 paid out {ok} times, but deducted once", when: measure ok >= 3, tint: bad }
+        - { text: "✗ $120 paid out, but only $60 deducted", when: measure ok = 2, tint: bad }
         - { text: "$60 paid out, and $60 deducted", when: (alice.txn ok or bob.txn ok) and city has account=40 }
       - - { text: "No overlap, so the level makes no difference.", when: knob lag=long and bob.txn fail }
         - { text: "Bob's first try aborted. His retry found $40.", when: knob isolation=serializable and bob.txn fail }
@@ -376,14 +373,16 @@ goals:
       - { say: Alice has $60, when: alice.txn ok }
       - { say: Bob has $60, when: bob.txn ok }
     lost:
-      - {
-          when: alice.txn fail or bob.txn fail,
-          because: "That withdrawal began after the other had written, and found only $40.",
-        }
+      - when: (alice.txn fail or bob.txn fail) and not alice.txn open and not bob.txn open
+        because: That withdrawal began after the other had written, and found only $40.
+      - when: ever (alice.txn ok and not bob.txn invoked)
+        because: Alice wrote $40 before Bob had read the balance, which leaves him too little.
+      - when: ever (bob.txn ok and not alice.txn invoked)
+        because: Bob wrote $40 before Alice had read the balance, which leaves her too little.
     tips:
       - Bob's transaction must read the balance before Alice's writes the new one.
       - Let both ask before time runs.
-      - Press !, then w, then b, then space.
+      - Press w, then b, then space.
     solution: w@500 b@500
     wrong:
       - { do: w@500 b@1500, because: "Bob's transaction reads the $40 that Alice has left, and that is not enough." }
@@ -419,21 +418,15 @@ goals:
     needs: [decides]
     why: One database now checks every withdrawal, so whoever cannot reach it gets no money.
     steps:
-      - {
-          say: overdrafts are ruled out,
-          when: bob.txn invoked and knob decides=city and knob isolation=serializable,
-          column: no overdraft,
-        }
-      - {
-          say: "$100 left, yet no payout",
-          when: city has account=100 and (bob.txn fail or bob.txn unknown),
-          column: not paid,
-        }
+      - { say: overdrafts are ruled out, when: knob decides=city and knob isolation=serializable, column: no overdraft }
+      - say: $100 left, yet no payout
+        when: servers has account=100 and (bob.txn fail or bob.txn unknown)
+        column: not paid
     lost:
-      - {
-          when: alice.txn ok or bob.txn ok,
-          because: "That withdrawal reached the database that commits it, and was paid.",
-        }
+      - when: knob decides=each and (did cut or alice.txn ok or bob.txn ok)
+        because: Each site checks only its own replica, which does not rule out an overdraft.
+      - { when: alice.txn ok, because: "Alice is in the city, so she reached its database and was paid." }
+      - { when: bob.txn ok, because: "Bob's withdrawal reached the database in the city, and was paid." }
     tips:
       - One database has to check every withdrawal. Who might not reach it?
       - Commit in the city, and separate the airport from it.
@@ -509,10 +502,10 @@ goals:
     wrong:
       - knobs: { scene: limits, isolation: serializable, decides: each, city-limit: eighty, airport-limit: twenty }
         do: p@100 d@400 h@2600 read(alice account)@3300
-        because: The account is safe, but Bob is refused twice.
+        because: The account is safe, but the airport's limit covers only one of Bob's requests.
       - knobs: { scene: limits, isolation: serializable, decides: each, city-limit: forty, airport-limit: forty }
         do: p@100 d@400 h@2600 read(alice account)@3300
-        because: Alice is refused twice, although $20 is left in the account.
+        because: The city stops paying Alice at its limit, although $20 is left in the account.
 
 claims:
   - id: escrow

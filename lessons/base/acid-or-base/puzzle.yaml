@@ -87,6 +87,18 @@ puzzle:
   say: Oversell anyway
   steps:
     - { say: the ticket is sold twice, when: (alice.add ok and bob.add ok) or bob.add ok min 2 }
+  lost:
+    - when: rome has hers=0 and not bob.txn ok and not bob.txn open
+      because: Rome has heard that Alice's share is empty, so neither site will take the ticket from it again.
+    - when: oslo has hers=0 and not alice ok and not alice open
+      because: Oslo has heard that Bob took the ticket, so Alice can no longer sell it or give it away.
+    - when: alice.txn ok and ever (lost replicate from oslo) and not ever (rome notes "merges")
+      because: Alice's gift is stuck behind the partition, so neither she nor Bob can sell it.
+  remarks:
+    - when: bob.add fail and not bob.txn ok and rome has his=0
+      text: Bob's share is empty, and Rome knows that without asking Oslo.
+    - when: alice fail and alice ok and not bob.txn ok
+      text: All of Alice's transactions run in Oslo, which lets only one have the ticket.
   why:
     works: Rome checked Bob's move against its stale replica of Alice's share, while Oslo spent the same ticket.
     tempting: Letting Alice give the ticket away looks the same. But her gift and her sale both run in Oslo, so one of them fails.
