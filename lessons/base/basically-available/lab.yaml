@@ -66,7 +66,8 @@ panels:
             - { text: "?", tint: old }
       - label: Jo
         cells:
-          - - { text: "[✗ pen\nn2 is dead]", when: n2 is down, tint: bad }
+          - - { text: "[✗ pen, ink\nn2 is dead]", when: n2 is down and ever (n2 has cartB=ink), tint: bad }
+            - { text: "[✗ pen\nn2 is dead]", when: n2 is down, tint: bad }
             - { text: "[{n2.cartB}\nshard n2]", tint: ok }
           - - { text: "[ads\nrestarted]", when: knob ad-server=flaky and ads is up, tint: ok }
             - { text: "[✗ none\nserver dead]", when: ads is down, tint: bad }
@@ -82,7 +83,7 @@ panels:
         when: knob sloppy=sloppy
         cells:
           - - { text: "[ink, for n2\nstand-in n3]", when: 'n3 shows "hint for n2"="cartB=\"ink\""', tint: magenta }
-            - { text: ink on n3, when: "did restart and jo.write#2 ok", tint: struck }
+            - { text: ink on n3, when: 'ever (n3 shows "hint for n2"="cartB=\"ink\"")', tint: struck }
             - { text: "nothing\nstand-in n3", tint: old }
           - ""
           - ""
@@ -221,11 +222,13 @@ goals:
     say: Close the shop with one failure
     why: "Every cart is safe, yet the least important server has closed the shop. The ads are a hard dependency."
     steps:
-      - { say: one node is dead, when: did crash and (ads is up or n2 is up) }
+      - { say: just one node is dead, when: did crash and (ads is up or n2 is up) }
       - say: nobody sees a cart
         when: ann.read fail and mia.read fail and (jo.read fail or jo.read unknown)
     lost:
-      - when: n2 is down and (jo.read fail or jo.read unknown)
+      - when: n2,ads is down
+        because: That makes two failures. Losing n2 affects only Jo.
+      - when: n2 is down
         because: Only Jo's cart is on n2. Which node does every page need?
     tips:
       - Which node does every page need?
@@ -319,12 +322,12 @@ goals:
     say: Lose Jo's ink
     why: Until the handoff, the only copy was on the stand-in. A sloppy OK does not mean that the shard has the write.
     steps:
-      - { say: Jo gets an OK, when: jo.write#2 ok }
-      - { say: n2 is back, when: jo.write#2 ok and n2 is up }
+      - { say: Jo gets an OK, when: jo.write ok min 2 }
+      - { say: "after that, n2 is up", when: jo.write ok min 2 and n2 is up }
       - say: no node has the ink
-        when: 'jo.write#2 ok and n2,n3 is up and not n2 has cartB=ink and not n3 shows "hint for n2"="cartB=\"ink\""'
+        when: 'jo.write ok min 2 and n2,n3 is up and not n2 has cartB=ink and not n3 shows "hint for n2"="cartB=\"ink\""'
     lost:
-      - { when: n2 has cartB=ink, because: "The ink has reached n2's disk, where it is safe." }
+      - { when: ever (n2 has cartB=ink), because: "The ink has reached n2's disk, where it is safe." }
     tips:
       - When does Jo get an OK for a write that n2 has never seen?
       - Until the handoff, the ink exists only on the stand-in.

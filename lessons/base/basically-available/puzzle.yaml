@@ -82,12 +82,24 @@ puzzle:
     slow: { say: database takes 180 ms, do: s@350 r@400 }
     lossy: { say: database loses one reply, do: d@350 r@400 }
   steps:
-    - { say: Ann gets a page, when: ann.read#2 ok }
-    - { say: within 500 ms, when: ann.read#2 ok and measure latency of ann max <= 500 }
-    - { say: a fresh price, when: ann.read#2 ok and not see stale-read, on: [slow, lossy] }
-  lost:
-    - when: db is up and see stale-read
-      because: The database was up, but the shop gave up on it and served the old price.
+    - say: Ann gets a page
+      when: ann.read#2 ok
+      because:
+        - { when: knob fallback=on, text: Three attempts of 1 s take so long that Ann leaves first. }
+        - { on: [outage], text: "The database never answers, and the shop has no other source for the price." }
+        - { on: [slow], text: "The shop abandons each call after 50 ms, but the database needs 180." }
+        - { on: [lossy], text: "The shop asked the database once, and that one reply was lost." }
+    - say: within 500 ms
+      when: ann.read#2 ok and measure latency of ann max <= 500
+      because:
+        - { on: [outage], text: The shop waits out the timeout of every attempt before it falls back. }
+        - { on: [lossy], text: The shop waits a whole second for a reply that was lost. }
+    - say: a fresh price
+      when: ann.read#2 ok and not see stale-read
+      on: [slow, lossy]
+      because:
+        - { on: [slow], text: "The database needs 180 ms, so every call times out, and the shop falls back." }
+        - { on: [lossy], text: One lost reply made the shop give up on a healthy database. }
   why:
     works: 200 ms outlasts the slow database, a retry makes up for a lost reply, and both attempts fit into 500 ms.
     tempting: One long attempt fits too, but then one lost reply means a stale price.
