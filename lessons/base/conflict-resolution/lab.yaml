@@ -285,7 +285,15 @@ goals:
       - { say: both have an OK, when: alice.write ok min 2 and bob.write ok }
       - { say: the partition has healed, when: did heal }
       - say: only one change is left
-        when: 'alice.write ok min 2 and bob.write ok and see acked-write-lost and (servers has cart=["TV","pan"] or servers has cart=["TV","mug"])'
+        # After the heal, each app still writes from the cart that it last read. The checkers see only an overwrite there.
+        when: >-
+          alice.write ok min 2 and bob.write ok and (see acked-write-lost or alice.write ok after heal or bob.write ok after heal)
+          and (servers has cart=["TV","pan"] or servers has cart=["TV","mug"])
+    remarks:
+      - when: did heal and alice.write ok min 2 and not bob.write invoked
+        text: Only Alice changed the cart, so there was no conflict.
+      - when: did heal and bob.write ok and not alice.write invoked min 2
+        text: Only Bob changed the cart, so there was no conflict.
     tips:
       - Each replica says OK without asking the other one.
       - Let both of them add something before you heal the partition.

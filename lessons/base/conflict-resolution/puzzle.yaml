@@ -39,12 +39,13 @@ panels:
         from: [oslo, rome]
         label:
           - { text: both hold 2, when: servers has tvs=2, tint: bad }
-          - { text: "both hold {oslo.tvs}", when: servers has tvs=0 or servers has tvs=1 or servers has tvs=-1 }
+          - text: "both hold {oslo.tvs}"
+            when: servers has tvs=0 or servers has tvs=1 or servers has tvs=-1 or servers has tvs=3
 story:
   asks read: ""
   answered read: "{client} sees {value}"
   asks write: "{client} sets it to {value}"
-  answered write: ""
+  answered write: "{client}'s change is stored // {client}'s {times} changes are stored"
   diverged: The replicas differ
   converged: The replicas agree again
   acked-write-lost: ""
@@ -61,15 +62,24 @@ puzzle:
   say: Beat the limit
   steps:
     - { say: both replicas hold 2 TVs, when: servers has tvs=2 }
+  remarks:
+    - when: servers has tvs=-1 or servers has tvs=3
+      text: Several requests read the same number, and each added the whole difference.
+    - when: bob.write ok and not ever (bob.read ok and not rome has tvs=1)
+      text: Rome already showed 1, so Bob added 0.
+    - when: alice.write ok min 2 and not ever (oslo has tvs=0)
+      text: Oslo already showed 1, so Alice added 0.
+    - when: calm and servers has tvs=1 and ever (oslo has tvs=0)
+      text: The changes add up to 1 again. Where a replica shows 1, asking for 1 adds 0.
   why:
-    works: Both saw 0, so each stored +1. The counter merged both, as it should, and knows nothing of the limit.
+    works: Neither request saw the other, so each added the difference. The counter merged both, and knows nothing of the limit.
     tempting: Asking for 1 twice seems enough, but adds nothing where the replica already shows 1.
     production: Choose the type by what people mean. "Set it to 1" is a value to replace, not an amount to add.
     at: servers has tvs=2
   tips:
     - When does setting the quantity to 1 store a +1?
     - Both must see 0, and each must act before hearing of the other.
-    - Press d and space. When both replicas show 0, press w, b and space.
+    - Press d, and space until both replicas show 0. Then press w, b and space.
   solution: d@300 w@1300 b@1300
   wrong:
     - { do: w@300 b@300, because: "Both saw 1 already, so each added 0." }
