@@ -244,6 +244,7 @@ goals:
     steps:
       - { say: Bob is not told 7pm, when: bob.read fail, column: not stale }
     lost:
+      - { when: bob.read ok and knob bound=late, because: "Bob asks before the 30 s are over." }
       - { when: bob.read ok, because: "n5 reaches nobody, and no bound kept it from saying 7pm." }
     tips:
       - n5 reaches nobody, so it cannot know the new time. What else could it say?
@@ -264,15 +265,16 @@ goals:
         now: [{ text: 1 stale, when: bob.read#4 ok }, { text: "{fail of bob} refused" }]
         column: Bob's reads
       - say: at most 250 messages
-        when: bob.read#4 returned and measure messages <= 250
+        # The syncs go on after Bob's last read, and those must not count.
+        when: ever (bob.read#4 returned and measure messages <= 250)
         now: "{messages}"
         column: messages
+        because: Every sync costs a message, and the bound does not need this many.
     why: Four syncs at 0.2 s just fit into the 1 s bound. A tighter bound needs more syncs, even when nothing has changed.
     lost:
       - when: bob.read#1 fail or bob.read#2 fail or bob.read#3 fail
         because: Nothing has failed, but syncing with all four peers takes longer than the bound.
       - { when: bob.read#4 ok, because: "No bound had run out after 2.5 s, so n5 still said 7pm." }
-      - { when: measure messages >= 251, because: "Every sync costs a message, and the bound does not need this many." }
     tips:
       - How long does a healthy replica need to sync with all four peers?
       - The bound must be below 2.5 s. Take the slowest pace at which four syncs fit into it.
@@ -284,7 +286,7 @@ goals:
         because: Four syncs take 2 s, which is longer than the bound.
       - knobs: { bound: tight, pace: tenth }
         do: r@3100 r@3700 r@4300 p@4500 w@4600 r@7000
-        because: Half as many syncs would do.
+        because: Every sync costs a message, and half as many would do.
 
 claims:
   - id: few-seconds

@@ -33,8 +33,8 @@ panels:
       - label: Bob
         for: bob
         marks:
-          - { outcome: ok, text: { text: "{bob.answer}", when: not see new-then-old by bob } }
-          - { when: see new-then-old by bob, text: back to 7pm, sign: bad }
+          - { outcome: ok, text: { text: "{bob.answer}", when: not (bob.read ok ="8pm" from n2 and bob.read ok ="7pm" from n3) } }
+          - { when: bob.read ok ="8pm" from n2 and bob.read ok ="7pm" from n3, text: back to 7pm, sign: bad }
 story:
   asks write: "{client} moves it to {value}"
   asks read: "{client} asks {at}"
@@ -56,16 +56,22 @@ puzzle:
   say: Break monotonic reads
   steps:
     - { say: Bob reads 8pm, when: bob.read ok ="8pm" }
-    - { say: then he reads 7pm, when: see new-then-old by bob }
+    # The finding new-then-old would not do, because it stays silent once Alice has written 8pm twice.
+    - { say: then he reads 7pm, when: bob.read ok ="8pm" from n2 and bob.read ok ="7pm" from n3 }
   lost:
+    - when: n3 has begins="8pm" and did cut
+      because: 8pm was on its way to n3 before the partition, and a replica never goes back.
     - { when: n3 has begins="8pm", because: "n3 has 8pm now, and a replica never goes back." }
-    - when: n2 is down and bob.read ok ="7pm" and not bob.read ok ="8pm" and not bob.read open
-      because: n2 died before it had told Bob 8pm. Let time run until he has that answer.
+    - when: n2 is down and not bob.read ok ="8pm" and not bob.read open
+      because: n2 died before it had told Bob 8pm. That leaves him n3, which never goes back.
+  remarks:
+    - when: n2 is up and bob.read ok ="8pm" min 2
+      text: n3 is stale, but Bob sticks to n2 as long as it answers.
   why:
     works: n3 missed the write, and the death of n2 sent Bob there. No replica went back, but Bob did.
     tempting: Killing n2 alone fails, because n3 has caught up by then.
     production: Let the client send the newest version it has seen. A replica that is behind must wait or refuse.
-    at: see new-then-old by bob
+    at: bob.read ok ="8pm" from n2 and bob.read ok ="7pm" from n3
   tips:
     - n2 never goes back. When does Bob ask anybody else?
     - Keep the write from n3. Let Bob read it from n2, then make him switch.
