@@ -308,10 +308,12 @@ goals:
         because: Three lost heartbeats leave four gaps of 5 s, not three.
       - when: did pause and knob dropped=t1
         because: t1 expired before its next heartbeat arrived.
+      - when: did pause and office shows taxi="t1 t2 t3" and knob ttl=thirty-one
+        because: t3's last heartbeat keeps it listed for the whole TTL of 31 s.
       - when: did pause and office shows taxi="t1 t2 t3"
-        because: t3 is still listed after 25 s.
+        because: t3's entry has just expired, but the office only clears out every 4 s.
       - when: did pause and measure messages of t1..t3 >= 31
-        because: The list is right, but it takes too many heartbeats.
+        because: The list is right, but every taxi has to send a message every 2 s.
     tips:
       - Look at t1's row. Which two heartbeats must the TTL bridge?
       - The silence runs from the last heartbeat before the tunnel to the first one after it.
@@ -326,10 +328,10 @@ goals:
         because: Three lost heartbeats leave four gaps of 5 s, not three.
       - knobs: { scene: tunnel, ttl: nineteen, heartbeat: two }
         do: k@22000 i@23000 v@38000 set(dropped=t1)@when(did cut and (office shows taxi=t2 or office shows taxi="t2 t3")) f@47000
-        because: The list is right, but it takes too many heartbeats.
+        because: The list is right, but every taxi has to send a message every 2 s.
       - knobs: { scene: tunnel, ttl: thirty-one, heartbeat: eight }
         do: k@22000 i@23000 v@38000 set(dropped=t1)@when(did cut and (office shows taxi=t2 or office shows taxi="t2 t3")) f@47000
-        because: t3 is still listed after 25 s.
+        because: t3's last heartbeat keeps it listed for the whole TTL of 31 s.
   # A dropped taxi is listed again after the tunnel, so the first step names the TTLs that drop it; see the claim too-short.
   - id: tunnel
     say: Drop only the right taxi
@@ -406,6 +408,11 @@ goals:
     steps:
       - { say: t1 has gone home, when: did crash and t1 is down }
       - { say: no office lists t1, when: did crash and offices shows taxi=t2 }
+    remarks:
+      - when: t1 is down and knob news=mention and ever (t1,office is down)
+        text: The other offices put t1 back on the empty list. Try another setting.
+      - when: t1 is down and knob news=mention
+        text: Gossip mentions t1 every few seconds, and restarts its TTL. Try another setting.
     tips:
       - Gossip comes every 2 s. What can only a live t1 produce?
       - Only t1 can raise its heartbeat number.
