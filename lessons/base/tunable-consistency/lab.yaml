@@ -261,7 +261,7 @@ goals:
     wrong:
       - { knobs: { writes: three }, do: w@1100 r@1100, because: "Alice had to wait 348 ms for n5." }
       - { knobs: { reads: three }, do: w@1100 r@1100, because: "Bob had to wait 120 ms for n3." }
-      - { knobs: { reads: two }, do: w@1100 r@1100, because: "Only n3 has the write, and Bob asks n5 and n4." }
+      - { knobs: { reads: two }, do: w@1100 r@1100, because: "Only n3 had the write when n5 and n4 answered Bob." }
       - {
           knobs: { copies: five, writes: two, reads: two },
           do: w@1100 r@1100,

@@ -57,9 +57,15 @@ puzzle:
     - { say: Alice gets an OK, when: alice.write ok }
     - { say: then Bob sees Friday, when: see stale-read by bob }
   lost:
-    - when: bob.read ok and n3 has ticket=Sunday and did heal
-      because: The partition was over when n1 sent the write, so n3 got it.
-    - { when: bob.read ok and n3 has ticket=Sunday, because: "A write is sent to all replicas, so n3 has it too." }
+    - when: n3 has ticket=Sunday and not bob.read open
+      because: A write is sent to all replicas. This one has reached n3, which is in every quorum of Bob's.
+  remarks:
+    - when: faulty and (bob.read fail after cut or bob.read unknown after cut)
+      text: Bob reads through n3, which cannot reach a second replica during the partition.
+    - when: bob.read ok =Sunday and n2 has ticket=Sunday
+      text: n3 missed the write, but n2 is in both quorums.
+    - when: bob.read ok and not alice.write invoked
+      text: Alice has not written yet, so Friday is the right answer.
   why:
     works: n3 missed the write, and n2 acknowledged it but forgot it. An overlap only helps if the shared replica remembers.
     tempting: Replacing n2 alone fails, because the write also goes to n3.
