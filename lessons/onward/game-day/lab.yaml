@@ -32,7 +32,7 @@ panels:
       - name: db1
         node: db1
         lines:
-          - [{ text: "{db1.cart}", tint: cyan }, { text: no cart, tint: old }]
+          - [{ text: "{db1.cart}", tint: cyan }, { text: "", when: db1 is down }, { text: no cart, tint: old }]
           - - { text: down, when: db1 is down, tint: bad }
             - { text: needs db2, when: knob copies=three and did cut and ann invoked, tint: lit }
       - name: db2
@@ -186,9 +186,18 @@ goals:
     why: A db that had missed the write answered as if all were well. An alarm that counts errors cannot see a wrong answer.
     steps:
       - { say: Ann sees a stale cart, when: see stale-read }
-      - { say: no request fails, when: ann ok and measure unserved of ann = 0 }
+      - { say: no request fails, when: ann ok and measure unserved of ann = 0 and not ever (lost request from web) }
     lost:
-      - { when: measure unserved of ann >= 1, because: "A request failed, so the alarm rang." }
+      - when: ever (lost request from web)
+        because: web asked the dead db1, and a request that times out rings the alarm.
+      # Either db1 is next, or db3 is next and has missed nothing. In longer runs, the rule above takes over.
+      - when: >-
+          ever (db1 is down and not ann open and not see stale-read and
+          (measure operations = 0 or measure operations = 3 or measure operations = 6 or
+          ((measure operations = 2 or measure operations = 5 or measure operations = 8) and not ever (lost replicate from db2 to db3))))
+        because: The dead db1's turn comes before that of any stale db, and will ring the alarm.
+    remarks:
+      - { when: ann.read ok after write, text: "That db had a copy of the latest write, so its answer was right." }
     tips:
       - A dead db makes requests fail. You need one that answers, but has missed a write.
       - web asks db1 first and db2 next. Keep the write away from db2.
