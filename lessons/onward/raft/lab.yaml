@@ -236,7 +236,7 @@ goals:
         because: A message takes 0.02 s, so the second follower times out before it is asked for its vote.
       - knobs: { followers: alike, minimum: medium, spread: wide }
         do: F@3300
-        because: A clash is unlikely, but so is a short wait.
+        because: A clash is unlikely, but the random extra keeps both followers waiting.
       - knobs: { followers: alike, minimum: long, spread: none }
         do: F@3300
         because: Both followers time out together, and each votes for itself, term after term.
@@ -277,13 +277,19 @@ goals:
   - id: erased
     say: Make n1 erase an entry
     steps:
-      - { say: Alice signs up at n1, when: alice.write invoked }
-      - say: n1 erases her entry
-        # The last part rules out a request that n1, a follower already, is only passing on.
-        when: did heal and alice.write invoked and n1 is follower and n1 shows lastCommand=0 and (delivered replicate to n1 or not alice.write invoked after heal)
+      - say: n1 leads when Alice comes
+        when: alice.write invoked and not ever (not n1 is leader and delivered request alice.write#1 to n1)
+      - say: n1 erases her from its log
+        when: n1 shows lastCommand=0 and ever (measure fact lastCommand of n1 >= 1)
     why: Without a majority, n1 could not commit, so Alice got no OK. Then it heard of a newer term, and adopted that leader's log.
     lost:
-      - { when: alice ok, because: "A majority stored her entry, so it is committed and every later leader has it." }
+      - when: ever (not n1 is leader and delivered request alice.write#1 to n1)
+        because: n1 had stepped down when Alice came, and only a leader adds entries.
+      - when: alice ok or (alice unknown and n1 has a=A)
+        because: A majority stored her entry, so it is committed and every later leader has it.
+    remarks:
+      - when: not n1 is leader and n1 shows lastCommand=0
+        text: n1 stepped down before Alice came, and only a leader adds entries. Press u to go back.
     tips:
       - Alice's entry must not reach the other two.
       - Cut n1 off before she signs up. Heal the partition later.
@@ -302,6 +308,13 @@ goals:
       - { say: Alice has an OK, when: alice ok }
       - { say: n1 is dead, when: n1 is down }
       - { say: n3 has committed her entry, when: n3 has a=A }
+    lost:
+      - when: ever (n2 notes "erases")
+        because: n2's log ended in term 1, so it voted for n3, which overwrote Alice's entry.
+      - when: ever (n1 is down and alice open) and not alice ok
+        because: n1 died before n2 had confirmed an entry of term 3, so Alice gets no OK.
+      - when: alice unknown
+        because: n1 could not commit while it was cut off, and Alice has given up.
     tips:
       - Which entry would make n2 refuse to vote for n3?
       - n2 needs n1's no-op from term 3 before it meets n3.

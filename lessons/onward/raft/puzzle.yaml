@@ -45,9 +45,23 @@ puzzle:
     - { say: Alice has an OK, when: alice ok }
     - { say: no log has her entry any more, when: "alice ok and n1,n2,n3 shows lastCommand=0" }
   lost:
-    - when: n3 has a=A and did crash and did heal and measure term >= 2
-      because: A node that had her entry won the election, and copied it to n3.
-    - { when: n3 has a=A and did crash, because: "n1 and n3 both have her entry, so nobody can win without it." }
+    - when: >-
+        measure fact lastCommand of n3 >= 1 and n1 is leader
+        and ever (alice ok and n1 is candidate and n1 reaches n3 and n2 shows lastCommand=0)
+      because: n1's timer ran out before n3's, so n1 won the election and copied her entry to n3.
+    - when: measure fact lastCommand of n3 >= 1 and ever (alice ok and n3 shows lastCommand=0)
+      because: A leader that had her entry has copied it to n3, so nobody can win without it.
+    - when: measure fact lastCommand of n3 >= 1 and alice ok
+      because: n1 and n3 both have her entry, so nobody can win without it.
+  remarks:
+    - when: n2 shows votedFor="-" and n2 shows commitIndex=0 and alice invoked and not alice ok and not n3 reaches n1
+      text: n3 is cut off, and the wiped n2 takes no entries until the next election, so there is no majority.
+    - when: n2 shows votedFor="-" and n2 shows commitIndex=0 and not alice ok
+      text: Here no leader resends what n2 has confirmed, so n2 stays empty until the next election.
+    - when: n3 is leader
+      text: n3 has won an election, and will not call another while it believes that it leads.
+    - when: n1 is leader and n2 shows votedFor=n1 and ever (alice ok and n2 shows lastCommand=0)
+      text: n1 has won a new election, and a new leader refills n2's log.
   why:
     works: n3's higher term made n1 step down. Only n1 and n2 had the entry, but n2 forgot it and voted for n3.
     tempting: Wiping n2 is not enough if n3 has the entry too. No node can then win without it.
