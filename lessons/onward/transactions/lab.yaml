@@ -264,6 +264,16 @@ goals:
     steps:
       - { say: the seat is locked, when: airline shows lock=locked }
       - { say: Bob has waited for 2 s, when: measure waiting of bob >= 2, now: "{waiting of bob} s so far" }
+    lost:
+      - when: agency is down and measure messages of agency = 0
+        because: The agency died before it asked anybody, so nothing is locked.
+      - when: ever (agency is down and alice.write returned and not alice.write open and not airline shows lock=locked)
+        because: The agency sent its decision before it died, and that unlocked the seat.
+    remarks:
+      - when: agency is up and alice.write returned
+        text: The agency's decision has unlocked the seat. Alice can book again.
+      - when: bob.read ok and not alice.write invoked
+        text: Nothing is locked yet, so Bob got his answer at once.
     tips:
       - Only the agency's decision unlocks the seat.
       - Kill the agency before the votes reach it.
@@ -349,8 +359,14 @@ goals:
     why: No compensation brings Bob back. Isolation would hide half-done work from him, but a saga has none.
     knobs: { method: saga }
     steps:
-      - { say: Bob sees the seat taken, when: bob.read ok =Alice }
-      - { say: Alice gets no trip, when: alice.write fail }
+      - { say: Bob first finds it taken, when: bob.read#1 ok =Alice }
+      - { say: Alice gets no trip, when: alice.write fail and not alice.write open }
+    lost:
+      - when: ever (bob.read#1 ok =null and measure applied of airline = 0)
+        because: Bob's first look came before the saga had booked the seat.
+      - { when: bob.read#1 ok =null, because: "Bob's first look came after the saga had freed the seat again." }
+    remarks:
+      - { when: alice.write fail, text: "The seat is free again, and Bob never noticed. Alice can book once more." }
     tips:
       - Watch the seat while the saga runs.
       - Bob has to look before the agency cancels.

@@ -96,6 +96,8 @@ puzzle:
     - { say: Bob is turned down, when: bob.write fail and not bob ok and not bob.write open }
   lost:
     - { when: bob ok, because: "Bob's request reached the airline before Alice held the seat, so he got both." }
+    - when: alice ok and ever (hotel has trip=Bob)
+      because: Bob was turned down, but he freed the room before Alice asked for it.
     - { when: alice ok, because: "The room was free when Alice's request reached the hotel, so she got both." }
   tips:
     - What must each saga hold when the other takes its second step?
