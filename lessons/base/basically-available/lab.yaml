@@ -226,9 +226,9 @@ goals:
       - say: nobody sees a cart
         when: ann.read fail and mia.read fail and (jo.read fail or jo.read unknown)
     lost:
-      - when: n2,ads is down
+      - when: did crash and n2,ads is down
         because: That makes two failures. Losing n2 affects only Jo.
-      - when: n2 is down
+      - when: did crash and n2 is down
         because: Only Jo's cart is on n2. Which node does every page need?
     tips:
       - Which node does every page need?

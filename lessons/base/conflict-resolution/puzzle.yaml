@@ -45,7 +45,7 @@ story:
   asks read: ""
   answered read: "{client} sees {value}"
   asks write: "{client} sets it to {value}"
-  answered write: "{client}'s change is stored // {client}'s {times} changes are stored"
+  answered write: "{client}'s change is stored"
   diverged: The replicas differ
   converged: The replicas agree again
   acked-write-lost: ""

@@ -62,7 +62,7 @@ puzzle:
     - when: n3 has begins="8pm" and did cut
       because: 8pm was on its way to n3 before the partition, and a replica never goes back.
     - { when: n3 has begins="8pm", because: "n3 has 8pm now, and a replica never goes back." }
-    - when: n2 is down and not bob.read ok ="8pm" and not bob.read open
+    - when: did crash and n2 is down and not bob.read ok ="8pm" and not bob.read open
       because: n2 died before it had told Bob 8pm. That leaves him n3, which never goes back.
   remarks:
     - when: n2 is up and bob.read ok ="8pm" min 2

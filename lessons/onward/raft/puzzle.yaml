@@ -58,6 +58,8 @@ puzzle:
       text: n3 is cut off, and the wiped n2 takes no entries until the next election, so there is no majority.
     - when: n2 shows votedFor="-" and n2 shows commitIndex=0 and not alice ok
       text: Here no leader resends what n2 has confirmed, so n2 stays empty until the next election.
+    - when: n3 is leader and alice ok
+      text: n3 believes that it still leads, so it asks for no votes. Press u to go back.
     - when: n3 is leader
       text: n3 has won an election, and will not call another while it believes that it leads.
     - when: n1 is leader and n2 shows votedFor=n1 and ever (alice ok and n2 shows lastCommand=0)

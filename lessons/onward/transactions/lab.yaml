@@ -265,7 +265,7 @@ goals:
       - { say: the seat is locked, when: airline shows lock=locked }
       - { say: Bob has waited for 2 s, when: measure waiting of bob >= 2, now: "{waiting of bob} s so far" }
     lost:
-      - when: agency is down and measure messages of agency = 0
+      - when: did crash and agency is down and measure messages of agency = 0
         because: The agency died before it asked anybody, so nothing is locked.
       - when: ever (agency is down and alice.write returned and not alice.write open and not airline shows lock=locked)
         because: The agency sent its decision before it died, and that unlocked the seat.
