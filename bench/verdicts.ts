@@ -1,4 +1,5 @@
 import { BUNDLED_LAB_NAMES } from '../test/lab/bundled-labs.ts'
+import { tryLosingWrites } from '../test/lab/lost-writes.ts'
 import {
   BROKEN,
   CORRECT,
@@ -10,7 +11,7 @@ import {
   tryCorrect,
 } from '../test/lab/properties.ts'
 
-const DEFAULT_SEEDS = { correct: 100, anything: 20, calm: 20, broken: 1000 }
+const DEFAULT_SEEDS = { correct: 100, anything: 20, calm: 20, broken: 1000, lost: 100 }
 
 const report = (isRight: boolean, line: string): void => {
   console.log(`${isRight ? '  ' : '! '}${line}`)
@@ -66,15 +67,25 @@ const broken = (seeds: number): void => {
   }
 }
 
+const lost = (seeds: number): void => {
+  for (const name of BUNDLED_LAB_NAMES.filter(isChosen)) {
+    const trials = Array.from({ length: seeds }, (_, seed) => tryLosingWrites(name, seed))
+    const failures = trials.flatMap(trial => trial.describeFailures())
+    for (const failure of failures) report(false, failure)
+    const tally = ['kept', 'lost'].map(fate => `${trials.flatMap(trial => trial[fate]).length} ${fate}`)
+    report(failures.length === 0, `${name}: ${seeds} runs; confirmed writes: ${tally.join(', ')}`)
+  }
+}
+
 /**
- * `npm run bench verdicts [correct|anything|calm|broken] [SEEDS]`: the properties of test/lab/properties.ts, by default
- * all four. `ONLY` picks labs and configurations.
+ * `npm run bench verdicts [correct|anything|calm|broken|lost] [SEEDS]`: the properties of test/lab/properties.ts and
+ * lost-writes.ts, by default all five. `ONLY` picks labs and configurations.
  */
 export const main = (args: readonly string[]): void => {
-  const all = Object.entries({ correct, anything, calm, broken })
+  const all = Object.entries({ correct, anything, calm, broken, lost })
   const named = all.filter(([name]) => args.includes(name))
   const counts = args.map(Number).filter(Number.isInteger)
   if (named.length + counts.length < args.length)
-    throw new Error('name correct, anything, calm, broken or a number of seeds')
+    throw new Error('name correct, anything, calm, broken, lost or a number of seeds')
   for (const [name, mode] of named.length > 0 ? named : all) mode(counts[0] ?? DEFAULT_SEEDS[name])
 }

@@ -1,6 +1,6 @@
 import type { NodeId } from '../kernel/ids.ts'
 import type { Json } from '../kernel/json.ts'
-import type { History } from '../kernel/operation.ts'
+import type { History, Operation } from '../kernel/operation.ts'
 import type { NodeStatus } from '../kernel/trace.ts'
 import type { NodeView } from '../kernel/view.ts'
 
@@ -20,6 +20,10 @@ export interface DetectorContext {
   authority?(node: NodeId): NodeView['authority']
   /** Each shard may have a leader of its own. */
   areSeparateShards?(a: NodeId, b: NodeId): boolean
+  /** Whether the node's OK for a write says that it is stored, or is going to be. */
+  speaksForStore?(node: NodeId): boolean
+  /** What the request does at its store, or undefined if it touches no data. By default, it does what it says. */
+  meaningOf?(op: Operation): Operation | undefined
   status(node: NodeId): NodeStatus
   /** In the order of invocation. */
   readonly history: History
@@ -31,6 +35,7 @@ export interface DetectorContext {
    * - a node whose clock was changed.
    */
   readonly faulty: boolean
+  readonly areOnlyClocksFaulty?: boolean
   /** Includes messages that are stopped in mid-flight, but not heartbeats, because they never cease. */
   readonly serverMessagesInFlight: number
   /** Whether the run has reached its end (the lab's `untilMs`), or nothing more can happen. */

@@ -3,7 +3,10 @@
 /** Each text says what happened at the node that wrote the note (`Outbox.note`). */
 export const NOTE_TEXTS = {
   applied: 'applied',
-  /** With `{key, op}`: the write `op` will carry the key's present value to another store. */
+  /**
+   * With `{key, op}`: the write `op` will carry the key's value to a store that lacks it. `source` names the write
+   * behind that value, if it is known, and `empty` says that the value is null.
+   */
   copying: 'copying',
   /** The node undid a write that it had applied. */
   rolledBack: 'rolled back',

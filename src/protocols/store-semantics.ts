@@ -15,6 +15,8 @@ export interface StoreSemantics {
   /** The value of a key that has not been written; null by default. */
   readonly initial?: Json
   readonly preloaded?: JsonObject
+  /** Set for a client whose requests keep their meaning, whichever server answers. */
+  readonly overridesServer?: boolean
   /**
    * The operation of `shared/kv-machine.ts` that has the same effect and answer as `op`. Undefined if `op` neither
    * changes nor shows any stored data.
@@ -115,6 +117,7 @@ const SEMANTICS: { readonly [protocol: string]: (config: JsonObject) => StoreSem
   // Every request to a sender adds one record, and every request to an archive counts the records.
   'log-shipping': ({ to }) => ({
     initial: 0,
+    overridesServer: to !== '',
     meaningOf: op => (to === '' ? as(op, 'read', null) : as(op, 'add', 1)),
   }),
   'api-client': () => ({ meaningOf: op => (isRead(op) || isWrite(op) ? op : as(op, 'write')) }),

@@ -120,6 +120,9 @@ export const isLinkCut = (world: World, from: NodeId, to: NodeId): boolean => wo
 
 /** A held message, a changed link and a changed clock count as faults too. */
 export const hasActiveFault = (spec: SimSpec, world: World): boolean =>
+  hasFaultBesidesClocks(spec, world) || spec.nodes.some(node => hasChangedClock(world, node))
+
+export const hasFaultBesidesClocks = (spec: SimSpec, world: World): boolean =>
   world.held.length > 0 || spec.nodes.some(node => isNodeFaulty(world, node)) || isAnyLinkFaulty(spec, world.links)
 
 const isAnyLinkFaulty = (spec: SimSpec, links: World['links']): boolean => {
@@ -151,8 +154,11 @@ const isNodeFaulty = (world: World, spec: NodeSpec): boolean => {
     node.extraCpuUs > 0 ||
     node.sendOmissionProbability > 0 ||
     node.receiveOmissionProbability > 0 ||
-    node.byzantine !== undefined ||
-    node.clock.ratePpm !== spec.clock.ratePpm ||
-    node.clock.offsetUs !== spec.clock.offsetUs
+    node.byzantine !== undefined
   )
+}
+
+const hasChangedClock = (world: World, spec: NodeSpec): boolean => {
+  const { ratePpm, offsetUs } = world.nodes[spec.id]?.clock ?? spec.clock
+  return ratePpm !== spec.clock.ratePpm || offsetUs !== spec.clock.offsetUs
 }

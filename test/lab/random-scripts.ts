@@ -156,7 +156,7 @@ const commandMakersOf = (lab, settings, choices: Choices, oddness: number) => {
   }
 }
 
-const parses = (lab, command): boolean => {
+export const parses = (lab, command): boolean => {
   try {
     return parseScript(command, lab.names).length > 0
   } catch (error) {

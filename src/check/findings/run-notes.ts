@@ -1,5 +1,5 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
-import type { Json } from '../../kernel/json.ts'
+import type { Json, JsonObject } from '../../kernel/json.ts'
 import type { ClientRequest, History, Operation } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
@@ -32,6 +32,8 @@ interface AppliedNoteData {
   readonly by?: Json
 }
 
+export const hasNotes = ({ effects }: TraceEvent): boolean => effects.some(({ type }) => type === 'note')
+
 export const appliedWritesOf = (event: TraceEvent): readonly AppliedWriteNote[] => {
   const notes: AppliedWriteNote[] = []
   for (const effect of event.effects) {
@@ -58,20 +60,19 @@ export const appliedWritesOf = (event: TraceEvent): readonly AppliedWriteNote[] 
 export const invokedRequestOf = ({ cause }: TraceEvent): ClientRequest | undefined =>
   cause.type === 'invoke' && cause.waited !== true ? cause.request : undefined
 
-type WriteNote = Pick<AppliedWriteNote, 'node' | 'key' | 'op'>
+export type WriteNote = Pick<AppliedWriteNote, 'node' | 'key' | 'op'> & { readonly data: JsonObject }
 
 const writeNotesOf = (event: TraceEvent, text: string): readonly WriteNote[] =>
   event.effects.flatMap(effect => {
     if (effect.type !== 'note' || effect.text !== text) return []
-    const data = effect.data as { readonly key?: Json; readonly op?: Json } | null
+    const data = effect.data as JsonObject | null
     if (typeof data?.key !== 'string' || typeof data.op !== 'string') return []
-    return [{ node: effect.node, key: data.key, op: data.op as RequestId }]
+    return [{ node: effect.node, key: data.key, op: data.op as RequestId, data }]
   })
 
 export const rolledBackWritesOf = (event: TraceEvent): readonly WriteNote[] =>
   writeNotesOf(event, NOTE_TEXTS.rolledBack)
 
-/** The writes with which a router is about to copy keys to another store. */
 export const copiesOf = (event: TraceEvent): readonly WriteNote[] => writeNotesOf(event, NOTE_TEXTS.copying)
 
 export const completedOperationsOf = (event: TraceEvent, context: DetectorContext): History => {

@@ -1,17 +1,19 @@
+import { groupBy } from '../../kernel/group-by.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Operation } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { DetectorContext } from '../detector-context.ts'
 import type { Detector, Finding, FindingName } from '../finding.ts'
 import { attemptedWriteKeys } from './attempted-write-keys.ts'
-import { appliedWritesOf, completedOperationsOf } from './run-notes.ts'
+import { appliedWritesOf, completedOperationsOf, hasNotes, rolledBackWritesOf } from './run-notes.ts'
 import {
-  canCheckWriteForLoss,
+  discardsWrite,
   EMPTY_OVERWRITE_RECORD,
   isQuiescent,
   lossCheckDueUs,
   type OverwriteRecord,
   overwriteRecordAfterEvent,
+  reachesBackTo,
   survivingWritesOf,
   unappliedWritesOf,
 } from './write-survival.ts'
@@ -20,6 +22,8 @@ export interface TrackedWrite {
   readonly key: string
   readonly writeId: RequestId
   readonly writeInvokedUs: number
+  /** If not, a key that nobody has applied a write to is no sign of a loss: the protocol may store nothing. */
+  readonly wasConfirmedByStore?: boolean
   /** The operation to report: the write itself, or a read that saw it. */
   readonly affectedOp: {
     readonly id: RequestId
@@ -69,8 +73,18 @@ export const trackedWritesOf = (op: Operation): readonly TrackedWrite[] =>
     affectedOp: { id: op.id, client: op.client, endedUs: op.returnedUs ?? op.gaveUpUs ?? op.invokedUs },
   }))
 
-/** A rough limit that keeps the state small. Older writes are no longer checked for loss. */
-const MAX_TRACKED_WRITES = 256
+/** Rough limits that keep the state small. */
+const TRACKED_WRITES = { min: 256, max: 2048 }
+
+/** An old write is kept only until its first check, or while it is the latest of its key. */
+const withoutOldWrites = (writes: readonly TrackedWriteState[]): readonly TrackedWriteState[] => {
+  const oldCount = writes.length - TRACKED_WRITES.min
+  if (oldCount <= 0) return writes
+  const newestKey = writes.at(-1)?.key
+  return writes
+    .filter((write, at) => at >= oldCount || write.lastCheckedPeriodStartUs === null || write.key !== newestKey)
+    .slice(-TRACKED_WRITES.max)
+}
 
 const createFinding = (
   options: WriteSurvivalDetectorOptions,
@@ -111,8 +125,9 @@ const checkTrackedWrites = (
   state: WriteSurvivalDetectorState,
   context: DetectorContext,
   atIndex: number,
+  mayHaveChanged: (key: string) => boolean,
 ): WriteSurvivalDetectorState => {
-  const survivorsByKey = new Map<string, ReadonlySet<RequestId>>()
+  const survivorsByKey = new Map<string, ReadonlySet<RequestId | null>>()
   const survives = (write: TrackedWrite): boolean => {
     const known = survivorsByKey.get(write.key) ?? survivingWritesOf(state.replication, write.key, context)
     survivorsByKey.set(write.key, known)
@@ -120,21 +135,35 @@ const checkTrackedWrites = (
   }
   const isDue = ({ affectedOp }: TrackedWrite): boolean =>
     (lossCheckDueUs(state.replication, affectedOp.endedUs, context) ?? Number.POSITIVE_INFINITY) <= context.nowUs
-  const unapplied = unappliedWritesOf(context)
+  let unapplied: ReadonlySet<RequestId> | undefined
+  const isUnapplied = ({ writeId }: TrackedWrite): boolean => {
+    unapplied ??= unappliedWritesOf(context)
+    return unapplied.has(writeId)
+  }
+  const { faultFreeSinceUs, predecessorsByKey } = state.replication
+  const canCheck = ({ key, writeInvokedUs, wasConfirmedByStore = false }: TrackedWrite): boolean =>
+    (wasConfirmedByStore || predecessorsByKey.has(key)) && reachesBackTo(state.replication, key, writeInvokedUs)
+  const isChecked = (write: TrackedWriteState): boolean =>
+    faultFreeSinceUs !== null && write.lastCheckedPeriodStartUs === faultFreeSinceUs
+  const dueKeys = new Set(state.trackedWrites.filter(write => !isChecked(write) && isDue(write)).map(({ key }) => key))
   let { findings } = state
+  const findingsByOp = groupBy(findings, ({ ops }) => ops[0])
   const stillTracked: TrackedWriteState[] = []
   for (const write of state.trackedWrites) {
-    if (isDue(write) && !canCheckWriteForLoss(state.replication, write.key, write.writeInvokedUs)) continue
-    const reported = findings.find(isAbout(write))
+    if (isChecked(write) && !mayHaveChanged(write.key) && !dueKeys.has(write.key)) {
+      stillTracked.push(write)
+      continue
+    }
+    if (isDue(write) && !canCheck(write)) continue
+    const reported = findingsByOp.get(write.affectedOp.id)?.find(isAbout(write))
     // A loss is disproved as soon as the write turns up, even during a fault.
     if (!isDue(write) && (reported === undefined || options.reportIf === 'kept')) {
       stillTracked.push(write)
       continue
     }
     // A write that waits in a log is neither kept nor lost yet, so it stays due.
-    const isWaiting = !survives(write) && unapplied.has(write.writeId)
-    const { faultFreeSinceUs } = state.replication
-    const isNewlyChecked = isDue(write) && !isWaiting && write.lastCheckedPeriodStartUs !== faultFreeSinceUs
+    const isWaiting = !survives(write) && isUnapplied(write)
+    const isNewlyChecked = isDue(write) && !isWaiting && !isChecked(write)
     stillTracked.push(isNewlyChecked ? { ...write, lastCheckedPeriodStartUs: faultFreeSinceUs } : write)
     const isFinding = !isWaiting && survives(write) === (options.reportIf === 'kept')
     // If the run was cut off before it was quiescent, the write may yet be kept or lost, so report nothing new.
@@ -172,6 +201,15 @@ const newlyTrackedWrites = (
     .map(write => ({ ...write, lastCheckedPeriodStartUs: null }))
 }
 
+/** A write that looked lost can reappear, and a write that looked kept can vanish. */
+const keysToCheckAgain = (state: WriteSurvivalDetectorState, event: TraceEvent): readonly string[] => {
+  if (state.trackedWrites.length === 0 || !hasNotes(event)) return []
+  const applied = appliedWritesOf(event).filter(
+    note => discardsWrite(state.replication, note) || state.findings.some(({ key }) => key === note.key),
+  )
+  return [...applied, ...rolledBackWritesOf(event)].map(({ key }) => key)
+}
+
 /** A write is checked only after the replicas have had time to repair themselves (see `lossCheckDueUs`). */
 export const createWriteSurvivalDetector = (
   options: WriteSurvivalDetectorOptions,
@@ -189,20 +227,17 @@ export const createWriteSurvivalDetector = (
     const replication = overwriteRecordAfterEvent(state.replication, event, context)
     const newWrites = newlyTrackedWrites(options, state, event, context)
     let next = state
-    if (newWrites.length > 0)
-      next = { ...next, trackedWrites: [...next.trackedWrites, ...newWrites].slice(-MAX_TRACKED_WRITES) }
+    if (newWrites.length > 0) next = { ...next, trackedWrites: withoutOldWrites([...next.trackedWrites, ...newWrites]) }
     const hasJustEnded = context.ended && !state.hasSeenEndOfRun
     if (replication !== state.replication || hasJustEnded)
       next = { ...next, replication, hasSeenEndOfRun: context.ended }
     const faultsChanged = replication.faultFreeSinceUs !== state.replication.faultFreeSinceUs
     if (newWrites.length > 0 || faultsChanged)
       next = { ...next, nextCheckUs: earliestCheckUs(replication, next.trackedWrites, context) }
-    // Check again whenever the live servers' data may have changed, because a write that looked lost can reappear, and
-    // a write that looked kept can vanish.
-    const copiesMayHaveChanged =
-      next.findings.length > 0 && (appliedWritesOf(event).length > 0 || event.cause.type === 'start' || faultsChanged)
-    if (next.trackedWrites.length > 0 && (context.nowUs >= next.nextCheckUs || hasJustEnded || copiesMayHaveChanged))
-      next = checkTrackedWrites(options, next, context, event.index)
+    const changedKeys = keysToCheckAgain(next, event)
+    const checksAll = hasJustEnded || (next.findings.length > 0 && (event.cause.type === 'start' || faultsChanged))
+    if (next.trackedWrites.length > 0 && (context.nowUs >= next.nextCheckUs || checksAll || changedKeys.length > 0))
+      next = checkTrackedWrites(options, next, context, event.index, key => checksAll || changedKeys.includes(key))
     return hasJustEnded ? { ...next, findings: next.findings.map(finding => ({ ...finding, final: true })) } : next
   },
   eventSkippingDeadlineUs: ({ nextCheckUs }) => nextCheckUs,

@@ -1,9 +1,17 @@
+import { groupBy } from '../../kernel/group-by.ts'
 import { isDeletion, type NodeId, type RequestId } from '../../kernel/ids.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { DetectorContext } from '../detector-context.ts'
 import { memoizeFold } from './memoize-fold.ts'
-import { appliedWritesOf, copiesOf } from './run-notes.ts'
+import {
+  type AppliedWriteNote,
+  appliedWritesOf,
+  copiesOf,
+  hasNotes,
+  rolledBackWritesOf,
+  type WriteNote,
+} from './run-notes.ts'
 
 /** The replica `node` applied the write `op` on top of `predecessor` (null for the initial value). */
 interface PredecessorEdge {
@@ -11,10 +19,13 @@ interface PredecessorEdge {
   readonly predecessor: RequestId | null
   readonly atUs: number
   readonly node: NodeId
-  /** The position of `op` in the log of `node`; null if the protocol keeps no log. */
-  readonly logIndex: number | null
   /** False if the replica discarded `predecessor` to resolve a conflict, in which case that write may count as lost. */
   readonly supersedes: boolean
+  /**
+   * The replicas that took this step and have not undone it. Set only for a write that builds on the old value, such as
+   * an append, because its result differs with the predecessor.
+   */
+  readonly takenBy?: readonly NodeId[]
 }
 
 /** Tells a lost write from one that was simply replaced. */
@@ -36,51 +47,101 @@ export const EMPTY_OVERWRITE_RECORD: OverwriteRecord = {
   hasQueue: false,
 }
 
-const MAX_PREDECESSOR_EDGES_PER_KEY = 96
+/** Each key keeps its latest edges, and more while the writes behind them have yet to be checked. */
+const EDGES_PER_KEY = { min: 96, max: 2048 }
+
+type Edges = readonly PredecessorEdge[]
+
+const undoneAt = (node: NodeId, edges: Edges, isUndone: (edge: PredecessorEdge) => boolean): Edges => {
+  const isAffected = (edge: PredecessorEdge): boolean => isUndone(edge) && edge.takenBy?.includes(node) === true
+  if (!edges.some(isAffected)) return edges
+  return edges.map(edge =>
+    isAffected(edge) ? { ...edge, takenBy: edge.takenBy?.filter(other => other !== node) ?? [] } : edge,
+  )
+}
+
+const withAppliedWrite = (known: Edges, note: AppliedWriteNote, hasQueue: boolean, context: DetectorContext): Edges => {
+  const { op, predecessor, node, index, keepsOldValue } = note
+  // Record each overwrite only once, however many replicas repeat it. Otherwise a replica that catches up late would
+  // seem to be resolving a conflict.
+  const at = known.findLastIndex(edge => edge.op === op && edge.predecessor === predecessor)
+  const same = known[at]
+  if (same !== undefined)
+    return same.takenBy?.includes(node) === false
+      ? known.with(at, { ...same, takenBy: [...same.takenBy, node].sort() })
+      : known
+  const request = context.history.findLast(candidate => candidate.id === op)
+  // Treat a new overwrite that happens after `op` has returned as conflict resolution, as when last-writer-wins picks
+  // a winner after a partition heals. A store that merges writes, or applies them in log order, picks none.
+  const isLate = context.nowUs > (request?.returnedUs ?? Infinity) && (!hasQueue || known.some(edge => edge.op === op))
+  const picksWinner = isLate && !keepsOldValue && typeof index !== 'number' && context.view(node).merges !== 'always'
+  const edge = { op, predecessor, atUs: context.nowUs, node, supersedes: !picksWinner && !isDeletion(op) }
+  if (!keepsOldValue && request?.kind !== 'add' && request?.kind !== 'append') return [...known, edge]
+  // A replica that applies a write again, to a value that lacks it, has forgotten the first time.
+  const hasForgotten =
+    known.some(other => other.op === op) &&
+    !ancestorsOf(
+      [predecessor],
+      known.filter(({ takenBy }) => takenBy?.includes(node) ?? true),
+    ).has(op)
+  return [...(hasForgotten ? undoneAt(node, known, other => other.op === op) : known), { ...edge, takenBy: [node] }]
+}
+
+/** Unless a copy names its source, it derives from the latest write that has not been deleted since. */
+const withCopy = (known: Edges, { key, op, node, data }: WriteNote, context: DetectorContext): Edges => {
+  const copy = { op, atUs: context.nowUs, node, supersedes: true }
+  if (typeof data.source === 'string') return [...known, { ...copy, predecessor: data.source as RequestId }]
+  const source = known.findLast(
+    (edge, at) => !known.slice(at).some(next => next.node === edge.node && isDeletion(next.op)),
+  )
+  if (source === undefined) return known
+  const wasWiped =
+    data.empty && context.status(source.node) !== 'down' && !lookup(context.view(source.node).values, key)
+  return wasWiped ? known : [...known, { ...copy, predecessor: source.op }]
+}
+
+const countEdgesToEvict = (edges: Edges, faultFreeSinceUs: number | null, settlingUs: number): number => {
+  // The checks for the newest edge's event are still to come. The second settling time allows for a slow OK.
+  const checkedUpToUs = (edges.at(-2)?.atUs ?? 0) - 2 * settlingUs
+  const checked = edges.findIndex(({ atUs }) => Math.max(atUs, faultFreeSinceUs ?? Infinity) >= checkedUpToUs)
+  return Math.max(edges.length - EDGES_PER_KEY.max, Math.min(checked, edges.length - EDGES_PER_KEY.min))
+}
+
+/** A wrong clock can lose a write, but it hides no copy, so there is no need to wait until it is set right. */
+const mayHideCopies = (context: DetectorContext): boolean => context.faulty && !context.areOnlyClocksFaulty
 
 export const overwriteRecordAfterEvent = memoizeFold<OverwriteRecord>((state, event, context) => {
   let { predecessorsByKey, evictedUpToUs } = state
-  const hasQueue =
-    state.hasQueue || event.effects.some(effect => effect.type === 'note' && effect.text === NOTE_TEXTS.queued)
-  for (const { key, op, predecessor, node, index, keepsOldValue } of appliedWritesOf(event)) {
+  const { cause, effects, atUs } = event
+  const hasQueue = state.hasQueue || effects.some(effect => effect.type === 'note' && effect.text === NOTE_TEXTS.queued)
+  const faultFreeSinceUs = mayHideCopies(context) ? null : (state.faultFreeSinceUs ?? atUs)
+  const isUneventful = cause.type !== 'start' && !hasNotes(event)
+  if (isUneventful && faultFreeSinceUs === state.faultFreeSinceUs) return state
+  const update = (key: string, change: (known: Edges) => Edges): void => {
     const known = predecessorsByKey.get(key) ?? []
-    const logIndex = typeof index === 'number' ? index : null
-    // A log holds an operation twice if a client's retry was mistaken for a new request.
-    const isDuplicateInLog =
-      logIndex !== null &&
-      known.some(edge => edge.op === op && edge.node === node && edge.logIndex !== null && edge.logIndex < logIndex)
-    // Record each overwrite only once, however many replicas repeat it. Otherwise a replica that catches up late would
-    // seem to be resolving a conflict.
-    const isCatchingUp = !isDuplicateInLog && known.some(edge => edge.op === op && edge.predecessor === predecessor)
-    if (isCatchingUp) continue
-    const responseUs =
-      context.history.findLast(candidate => candidate.id === op)?.returnedUs ?? Number.POSITIVE_INFINITY
-    // Treat a new overwrite that happens after `op` has returned as conflict resolution, as when last-writer-wins picks
-    // a winner after a partition heals. Appends and retries that ran twice are exempt: neither picks a winner.
-    const isLate = event.atUs > responseUs && (!hasQueue || known.some(edge => edge.op === op))
-    const supersedes = (!isLate || keepsOldValue || isDuplicateInLog) && !isDeletion(op)
-    const edges = [...known, { op, predecessor, atUs: event.atUs, node, logIndex, supersedes }]
-    if (edges.length > MAX_PREDECESSOR_EDGES_PER_KEY)
-      evictedUpToUs = new Map(evictedUpToUs).set(key, edges.shift()?.atUs ?? 0)
-    predecessorsByKey = new Map(predecessorsByKey).set(key, edges)
+    const edges = change(known)
+    if (edges === known) return
+    const evicted = countEdgesToEvict(edges, faultFreeSinceUs, context.settlingUs)
+    if (evicted > 0) evictedUpToUs = new Map(evictedUpToUs).set(key, edges[evicted - 1]?.atUs ?? 0)
+    predecessorsByKey = new Map(predecessorsByKey).set(key, evicted > 0 ? edges.slice(evicted) : edges)
   }
-  // A copy on another store derives from the latest write that has not been deleted since.
-  for (const { key, op, node } of copiesOf(event)) {
-    const known = predecessorsByKey.get(key) ?? []
-    const source = known.findLast(
-      (edge, at) => !known.slice(at).some(next => next.node === edge.node && isDeletion(next.op)),
-    )
-    if (source === undefined) continue
-    const edge = { op, predecessor: source.op, atUs: event.atUs, node, logIndex: null, supersedes: true }
-    predecessorsByKey = new Map(predecessorsByKey).set(key, [...known, edge])
-  }
-  const faultFreeSinceUs = context.faulty ? null : (state.faultFreeSinceUs ?? event.atUs)
+  if (cause.type === 'start' && cause.restarted && !cause.diskKept)
+    for (const key of predecessorsByKey.keys()) update(key, known => undoneAt(cause.node, known, () => true))
+  for (const { key, op, node } of rolledBackWritesOf(event))
+    update(key, known => undoneAt(node, known, edge => edge.op === op))
+  for (const note of appliedWritesOf(event)) update(note.key, known => withAppliedWrite(known, note, hasQueue, context))
+  for (const copy of copiesOf(event)) update(copy.key, known => withCopy(known, copy, context))
   return predecessorsByKey === state.predecessorsByKey &&
     faultFreeSinceUs === state.faultFreeSinceUs &&
     hasQueue === state.hasQueue
     ? state
     : { predecessorsByKey, evictedUpToUs, faultFreeSinceUs, hasQueue }
 })
+
+/** Whether the replica gave up the write that it held, rather than building on it. */
+export const discardsWrite = (record: OverwriteRecord, { key, op, predecessor }: AppliedWriteNote): boolean =>
+  record.predecessorsByKey.get(key)?.findLast(edge => edge.op === op && edge.predecessor === predecessor)
+    ?.supersedes === false
 
 /** The earliest time at which a write may be declared lost, or undefined while a fault is active. */
 export const lossCheckDueUs = (
@@ -94,41 +155,49 @@ export const lossCheckDueUs = (
     : Math.max(state.faultFreeSinceUs, opEndedUs) + context.settlingUs
 }
 
+/** Includes `writes` themselves, and null if the edges lead back to the initial value. */
+const ancestorsOf = (writes: readonly (RequestId | null)[], edges: Edges): ReadonlySet<RequestId | null> => {
+  const edgesByOp = groupBy(edges, ({ op }): RequestId | null => op)
+  const ancestors = new Set(writes)
+  for (const op of ancestors)
+    for (const { predecessor, supersedes } of edgesByOp.get(op) ?? []) if (supersedes) ancestors.add(predecessor)
+  return ancestors
+}
+
 /** The writes that live servers hold, and all that those superseded: an ordinary overwrite is not a loss. */
 export const survivingWritesOf = (
   state: OverwriteRecord,
   key: string,
   context: DetectorContext,
-): ReadonlySet<RequestId> => {
-  const surviving = new Set<RequestId>()
-  for (const node of context.servers) {
+): ReadonlySet<RequestId | null> => {
+  const held = context.servers.flatMap(node => {
     const copy = context.status(node) === 'up' ? lookup(context.view(node).values, key) : undefined
-    for (const op of [copy?.op, ...(copy?.siblings ?? []).map(sibling => sibling.op)]) {
-      if (op !== null && op !== undefined) surviving.add(op)
-    }
-  }
-  const supersededByWrite = new Map<RequestId, RequestId[]>()
-  for (const { op, predecessor, supersedes } of state.predecessorsByKey.get(key) ?? []) {
-    if (predecessor === null || !supersedes) continue
-    const known = supersededByWrite.get(op)
-    if (known === undefined) supersededByWrite.set(op, [predecessor])
-    else known.push(predecessor)
-  }
-  for (const op of surviving) for (const older of supersededByWrite.get(op) ?? []) surviving.add(older)
-  return surviving
+    return copy === undefined ? [] : [copy, ...(copy.siblings ?? [])].flatMap(({ op }) => op ?? [])
+  })
+  const edges = state.predecessorsByKey.get(key) ?? []
+  const isUndone = ({ takenBy }: PredecessorEdge): boolean => takenBy?.length === 0
+  if (!edges.some(isUndone)) return ancestorsOf(held, edges)
+  // A step that was undone may live on in a snapshot, which leaves no notes. So it is ignored only if its write was
+  // also applied in another way, and the value's history is complete without it.
+  const redone = new Set(edges.flatMap(edge => (isUndone(edge) ? [] : edge.op)))
+  const standing = edges.filter(edge => !isUndone(edge) || !redone.has(edge.op))
+  return new Set(
+    [...new Set(held)].flatMap(op => {
+      const ancestors = ancestorsOf([op], standing)
+      const isComplete = ancestors.has(null) || ancestors.has(edges[0]?.predecessor ?? null)
+      return [...(isComplete ? ancestors : ancestorsOf([op], edges))]
+    }),
+  )
 }
 
 export const unappliedWritesOf = (context: DetectorContext): ReadonlySet<RequestId> =>
-  new Set(context.servers.flatMap(node => context.view(node).unapplied ?? []))
+  new Set([...context.servers, ...context.clients].flatMap(node => context.view(node).unapplied ?? []))
 
 /** Unless the record reaches back to `invokedUs`, a write that was simply overwritten would look lost. */
-export const canCheckWriteForLoss = (replication: OverwriteRecord, key: string, invokedUs: number): boolean => {
-  const hasRecordedOverwrites = replication.predecessorsByKey.has(key)
-  const doesRecordReachBack = invokedUs > (replication.evictedUpToUs.get(key) ?? -1)
-  return hasRecordedOverwrites && doesRecordReachBack
-}
+export const reachesBackTo = (record: OverwriteRecord, key: string, invokedUs: number): boolean =>
+  invokedUs > (record.evictedUpToUs.get(key) ?? -1)
 
 export const isQuiescent = (context: DetectorContext): boolean =>
   context.serverMessagesInFlight === 0 &&
-  !context.faulty &&
+  !mayHideCopies(context) &&
   context.servers.every(node => context.status(node) === 'up')

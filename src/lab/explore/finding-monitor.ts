@@ -5,6 +5,7 @@ import { type History, isAwaitingReply, type Operation } from '../../kernel/oper
 import type { TraceCause, TraceEffect, TraceEvent } from '../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Lab } from '../definition/lab.ts'
+import { meaningAtStore, speaksForStore } from '../run/stores.ts'
 import { Interner } from './interner.ts'
 import type { LocalTransition } from './local-transition-cache.ts'
 import type { SearchOrigin } from './search-origin.ts'
@@ -124,6 +125,7 @@ const DETECTOR_NOTES: readonly string[] = [
  */
 export class FindingMonitor {
   readonly #detector: Detector
+  readonly #stores: Pick<DetectorContext, 'meaningOf' | 'speaksForStore'>
   readonly #states = new Interner<MonitorState>()
   /** Caches `advance`: `nextStateIds[stateId].get(localTransition.id)`. */
   readonly #nextStateIds: Map<number, number>[] = []
@@ -144,6 +146,10 @@ export class FindingMonitor {
     const detector = allDetectors.find(({ name }) => name === finding)
     if (detector === undefined) throw new Error(`no detector of ${finding}`)
     this.#detector = detector
+    this.#stores = {
+      meaningOf: op => meaningAtStore(run.stores, op),
+      speaksForStore: node => speaksForStore(run.constants.spec.nodes, node),
+    }
     this.readsClusterState = FINDINGS_THAT_READ_CLUSTER.includes(finding)
     this.gracePeriod = GRACE_PERIOD_BY_FINDING[finding]
     const followsLeaders = finding === 'split-brain' || finding === 'two-leaders'
@@ -233,6 +239,7 @@ export class FindingMonitor {
     const event = createEvent(atUs, cause, effects)
     const context: DetectorContext = {
       ...cluster,
+      ...this.#stores,
       nowUs: atUs,
       history,
       ended: false,

@@ -15,7 +15,7 @@ import { type History, isRead, type Operation } from '../../kernel/operation.ts'
 import { sum } from '../../kernel/sum.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { StoreSemantics } from '../../protocols/store-semantics.ts'
-import { type Stores, storeOf } from './stores.ts'
+import { meaningAtStore, type Stores, storeOf } from './stores.ts'
 
 /** A run's history as its stores understood it, and what it is judged by. The export has exactly this. */
 export interface JudgedHistory {
@@ -87,8 +87,7 @@ const startOf = ({ initial, preloaded }: Stores): Pick<Specification, 'initial' 
 
 export const judgedHistoryOf = (recorded: History, stores: Stores): JudgedHistory => {
   const history = recorded.flatMap(op => {
-    const store = storeOf(stores, op)
-    const meaning = store.meaningOf === undefined ? op : store.meaningOf(op)
+    const meaning = meaningAtStore(stores, op)
     return meaning === undefined ? [] : [withWholeInput(meaning)]
   })
   const unmodelled = unmodelledKeysOf(history, stores)

@@ -3,7 +3,7 @@ import type { ConsistencyModelName, ConsistencyVerdict } from '../../check/verdi
 import type { NodeDetails } from '../../kernel/details.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { copyJson } from '../../kernel/json.ts'
-import type { History } from '../../kernel/operation.ts'
+import type { History, Operation } from '../../kernel/operation.ts'
 import { msToUs } from '../../kernel/time.ts'
 import type { NodeStatus, TraceEvent } from '../../kernel/trace.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
@@ -11,6 +11,7 @@ import { compileSpec } from '../../sim/compiled-spec.ts'
 import {
   countUndeliveredMessages,
   hasActiveFault,
+  hasFaultBesidesClocks,
   isLinkCut,
   messagesInFlight,
   nextEventUs,
@@ -45,7 +46,7 @@ import {
 } from './history-check.ts'
 import { evaluateMeasure, HISTORY_ONLY_MEASURES } from './measure.ts'
 import type { CommandLogEntry, GoalCompletion, RunState } from './run-state.ts'
-import { areSeparateShards, withoutUnfoundedFindings } from './stores.ts'
+import { areSeparateShards, meaningAtStore, speaksForStore, withoutUnfoundedFindings } from './stores.ts'
 
 /** The default limit on a consistency checker's search steps, whose number can grow exponentially. A rough choice. */
 const DEFAULT_STEP_BUDGET = 20_000
@@ -200,6 +201,12 @@ export class RunView implements ConditionContext {
   areSeparateShards(a: NodeId, b: NodeId): boolean {
     return areSeparateShards(this.spec.nodes, a, b)
   }
+  speaksForStore(node: NodeId): boolean {
+    return speaksForStore(this.spec.nodes, node)
+  }
+  meaningOf(op: Operation): Operation | undefined {
+    return meaningAtStore(this.run.stores, op)
+  }
   status(node: NodeId): NodeStatus {
     return this.run.world.nodes[node]?.status ?? 'down'
   }
@@ -227,6 +234,9 @@ export class RunView implements ConditionContext {
     if (this.nowUs === 0) return hasActiveFault(this.spec, this.world)
     this.run.cachedHasActiveFault ??= hasActiveFault(this.spec, this.world)
     return this.run.cachedHasActiveFault
+  }
+  get areOnlyClocksFaulty(): boolean {
+    return this.faulty && !hasFaultBesidesClocks(this.spec, this.world)
   }
   /** The messages in flight in order of arrival, followed by those that a `hold` command has stopped. */
   get messagesInFlight(): readonly InFlightMessage[] {

@@ -4,7 +4,7 @@ import { canonicalJson, type JsonObject } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
-import { PARTNERS } from '../../protocols/partners.ts'
+import { PARTNERS, STORES } from '../../protocols/partners.ts'
 import { protocolsByName } from '../../protocols/registry.ts'
 import { type StoreSemantics, semanticsOf } from '../../protocols/store-semantics.ts'
 import type { SimSpec } from '../../sim/spec.ts'
@@ -60,8 +60,19 @@ export const findStores = (spec: SimSpec, world: World, before?: Stores): Stores
   }
 }
 
-export const storeOf = ({ byNode }: Stores, { client, servedBy }: Operation): StoreSemantics =>
-  (servedBy && byNode.get(servedBy)) ?? byNode.get(client) ?? {}
+export const storeOf = ({ byNode }: Stores, { client, servedBy }: Operation): StoreSemantics => {
+  const ofClient = byNode.get(client) ?? {}
+  return ofClient.overridesServer ? ofClient : ((servedBy && byNode.get(servedBy)) ?? ofClient)
+}
+
+export const meaningAtStore = (stores: Stores, op: Operation): Operation | undefined => {
+  const { meaningOf } = storeOf(stores, op)
+  return meaningOf ? meaningOf(op) : op
+}
+
+/** A PBFT client gives its own OK, once enough replicas have answered. */
+export const speaksForStore = (nodes: SimSpec['nodes'], node: NodeId): boolean =>
+  nodes.some(({ id, protocol: { name } }) => id === node && (STORES.includes(name) || name === 'pbft-client'))
 
 export const storesAfterEvent = (stores: Stores, { cause, atUs }: TraceEvent, spec: SimSpec, world: World): Stores => {
   if (cause.type === 'act' && cause.kind === 'configure') return findStores(spec, world, stores)

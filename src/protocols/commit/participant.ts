@@ -164,6 +164,7 @@ const on = (
 const view = ({ disk }: ParticipantState): NodeView => ({
   role: 'storage',
   values: displayedValuesOf(disk.values),
+  unapplied: Object.values(disk.prepared).map(({ work }) => work.op),
   facts: [
     { label: 'promised', value: Object.keys(disk.prepared).join(' ') || '-' },
     { label: 'lock', value: Object.keys(disk.prepared).length > 0 ? 'locked' : 'unlocked' },

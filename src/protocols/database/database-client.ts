@@ -10,7 +10,7 @@
 
 import { assertNever } from '../../kernel/assert-never.ts'
 import { textFact } from '../../kernel/facts.ts'
-import type { NodeId } from '../../kernel/ids.ts'
+import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Json, JsonObject } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { type ClientRequest, isRead, type OperationCompletion } from '../../kernel/operation.ts'
@@ -64,6 +64,7 @@ type OpenTransaction = {
   // The last commit in the snapshot that this attempt reads. Null before its first read.
   snapshotCommit: number | null
   seen: { [key: string]: number }
+  readFrom?: { readonly [key: string]: RequestId }
   // `working` is the pause of `workMs` between reading and committing.
   phase: 'locking' | 'reading' | 'working' | 'committing'
 }
@@ -162,13 +163,21 @@ const sendCommit = (
   writes: { readonly [key: string]: number },
   out: Out,
 ): void => {
-  const { request, attempt, snapshotCommit, steps } = transaction
+  const { request, attempt, snapshotCommit, steps, readFrom } = transaction
   transaction.phase = 'committing'
   out.note('writes', { op: request.id, written: formatKeyValuePairs(writes), left: Object.values(writes) })
   sendRequest(
     transaction,
     memory.config,
-    { t: 'commit', op: request.id, attempt, at: snapshotCommit, reads: readSetOf(steps), writes },
+    {
+      t: 'commit',
+      op: request.id,
+      attempt,
+      at: snapshotCommit,
+      reads: readSetOf(steps),
+      writes,
+      ...(readFrom && { readFrom }),
+    },
     out,
   )
 }
@@ -204,6 +213,7 @@ const startAttempt = (memory: Memory, transaction: OpenTransaction, out: Out): v
   transaction.attempt += 1
   transaction.snapshotCommit = null
   transaction.seen = {}
+  delete transaction.readFrom
   transaction.phase = 'reading'
   advance(memory, transaction, out)
 }
@@ -249,6 +259,7 @@ const receive = (memory: Memory, m: DatabaseMessage, out: Out): void => {
   if (m.t === 'value' && transaction.phase === 'reading' && !Object.hasOwn(transaction.seen, m.key)) {
     transaction.snapshotCommit = m.at
     transaction.seen[m.key] = m.value
+    if (m.writtenBy) transaction.readFrom = { ...transaction.readFrom, [m.key]: m.writtenBy }
     advance(memory, transaction, out)
   } else if (m.t === 'committed') completeWithResult(memory, transaction, out)
   else if (m.t === 'conflict') {

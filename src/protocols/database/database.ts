@@ -133,7 +133,8 @@ const applyTransaction = (
     const before = latestVersion(state, key)
     const [exactlyBefore, exactlyAfter = 0] = lookup(exact, key) ?? []
     const value = before.value === exactlyBefore ? exactlyAfter : before.value + delta
-    const version = freezeJson({ value, op, at: disk.lastCommitNumber })
+    // A compensation has the id of an old withdrawal. Under that id, the value would seem to lack all writes since.
+    const version = freezeJson({ value, op: compensatedId === undefined ? op : before.op, at: disk.lastCommitNumber })
     disk.versions[key] = [...versionsOf(state, key), version].slice(-MAX_VERSIONS_PER_KEY)
     if (compensatedId !== undefined) out.note(NOTE_TEXTS.rolledBack, { key, op })
     else out.note(NOTE_TEXTS.applied, { key, op, over: before.op, index: disk.lastCommitNumber, ...keepsField })
@@ -178,7 +179,8 @@ const read = (state: Node, from: NodeId, { op, attempt, key, at }: MessageOf<'re
   if (version === undefined) sendDurably(state, from, { t: 'conflict', op, attempt }, out)
   else {
     out.note('is read', { op, found: version.value })
-    sendDurably(state, from, { t: 'value', op, attempt, key, value: version.value, at: snapshotCommit }, out)
+    const origin = version.op === null ? {} : { writtenBy: version.op }
+    sendDurably(state, from, { t: 'value', op, attempt, key, value: version.value, at: snapshotCommit, ...origin }, out)
   }
 }
 
@@ -215,6 +217,10 @@ const commit = (state: Node, from: NodeId, m: MessageOf<'commit'>, now: number, 
     return
   }
   if (!isDuplicate) {
+    // The client brings back a value that this replica has lost since it was read.
+    for (const [key, source] of Object.entries(m.readFrom ?? {}))
+      if (Object.hasOwn(m.writes, key) && !versionsOf(state, key).some(version => version.op === source))
+        out.note(NOTE_TEXTS.copying, { key, op, source })
     out.note('is written', { op, left: Object.values(m.writes) })
     commitLocally(state, now, { op, client: from, ...changesOf(state, m.writes) }, out)
   }

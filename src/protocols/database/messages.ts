@@ -61,6 +61,7 @@ export type DatabaseMessage =
       readonly t: 'value'
       readonly key: string
       readonly value: number
+      readonly writtenBy?: RequestId
       readonly at: CommitNumber
     })
   /** `at` is null if the transaction read nothing. */
@@ -68,6 +69,8 @@ export type DatabaseMessage =
       readonly t: 'commit'
       readonly at: CommitNumber | null
       readonly reads: readonly string[]
+      /** The `writtenBy` of the values that were read. Only for the trace. */
+      readonly readFrom?: { readonly [key: string]: RequestId }
       readonly writes: { readonly [key: string]: number }
     })
   | (TransactionRef & { readonly t: 'committed' })

@@ -163,7 +163,8 @@ const view = ({ disk, memory }: LogShippingState): NodeView => {
           ...Object.entries(memory.liveness).map(([label, value]) => ({ label, value })),
           ...(sent === 0 ? [] : countFacts({ sent, kept, short: Math.max(0, sent - kept) })),
         ]
-  return { role, values: {}, facts }
+  const unapplied = memory.config.retransmitMs > 0 ? Object.values(disk.unacknowledged).map(({ op }) => op) : []
+  return { role, values: {}, unapplied, facts }
 }
 
 export const logShipping: Protocol<

@@ -189,7 +189,7 @@ const planCopies = (state: State, reads: readonly Task[], out: Out): Task[] => {
       continue
     }
     copies.push(copy(ownerOf(layout, call.key), call.key, result))
-    out.note(NOTE_TEXTS.copying, { key: call.key, op: taskId(state, 'copy', call.key) })
+    out.note(NOTE_TEXTS.copying, { key: call.key, op: taskId(state, 'copy', call.key), empty: result === null })
     if (!isPreloaded(disk, call.key)) disk.moved += 1
   }
   disk.nextPreloaded = Object.fromEntries([...records].map(([server, keys]) => [server, keys.length]))

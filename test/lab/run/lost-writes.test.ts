@@ -1,0 +1,90 @@
+import { describe, expect, test } from 'vitest'
+import { parseScript } from '../../../src/lab/language/script-text.ts'
+import { runLab } from '../../../src/lab/run/run-lab.ts'
+import { bundledLab } from '../bundled-labs.ts'
+
+const play = (name, settings, script, untilMs = 20_000) => {
+  const lab = { ...bundledLab(name), workloads: [], goals: [] }
+  return runLab(lab, { settings, seed: 1, commands: parseScript(script, lab.names), untilUs: untilMs * 1000 })
+}
+
+const lostIn = run => run.findingsOf('acked-write-lost').map(({ ops }) => ops[0])
+const wipe = (node, atMs) => `crash(${node})@${atMs} restart(${node} disk-lost)@${atMs + 10}`
+const manyWrites = (client, key, fromMs, everyMs) =>
+  Array.from({ length: 300 }, (_, nth) => `write(${client} ${key})@${fromMs + nth * everyMs}`).join(' ')
+
+describe("Alice's confirmed write is reported as lost", () => {
+  test.each([
+    ['if a worker acks it and dies', 'queue', { ack: 'first' }, 'w@200 k@500 K@1000'],
+    ['if it never reaches the archive', 'log-shipping', {}, 'cut(alice|n2)@0 add(alice x 1)@100 heal@900'],
+    [
+      'if the archive acks it and loses its disk',
+      'log-shipping',
+      { acks: 'on' },
+      `add(alice x 1)@100 ${wipe('n2', 900)}`,
+    ],
+    ['if a clock that stays fast lets an older write win', 'quorum', {}, 'clock(n4 stepMs=2000)@100 b@500 w@1000'],
+    [
+      'if its only replica merges a later add and then loses its disk',
+      'crdt',
+      { type: 'counter' },
+      `cut(n1>n2,n3)@0 add(alice x 1)@100 add(bob x 2)@200 ${wipe('n1', 4000)} heal@5000`,
+    ],
+    [
+      'if a router moves its key from a server that has lost its disk',
+      'router',
+      { placement: 'hash', servers: 'four' },
+      `write(alice k5 7)@2700 ${wipe('A', 3000)} set(servers=three)@3800`,
+    ],
+    [
+      'after a partition that lasts for hundreds of writes',
+      'quorum',
+      { quorum: 'n5r1w1' },
+      `p@0 w@100 ${manyWrites('bob', 'x', 200, 40)} h@14000`,
+    ],
+    [
+      'after hundreds of writes to another key',
+      'primary-backup',
+      {},
+      `w@100 ${manyWrites('bob', 'y', 200, 40)} ${wipe('n1..n3', 15_000)}`,
+    ],
+  ])('%s', (_, name, settings, script) => {
+    expect(lostIn(play(name, settings, script)).filter(id => id.startsWith('alice'))).toEqual(['alice#1'])
+  })
+})
+
+describe('no write is reported as lost', () => {
+  test.each([
+    ['if participants apply the next commit after its OK', 'commit', {}, 'w@400 w@1900'],
+    ['if it waits among the dead letters', 'queue', { dead: 'on' }, 'x@200'],
+    ['if the later write has the fast clock', 'quorum', {}, 'z@100 b@500 w@1000'],
+    [
+      'if hundreds of writes overwrite it during a fault',
+      'quorum',
+      {},
+      `w@0 k@100 ${manyWrites('alice', 'x', 200, 40)} K@14000`,
+    ],
+    [
+      'if a database reverses an overdraft',
+      'database',
+      { commits: 'each', oversold: 'apologise' },
+      'p@0 j@100 add(alice x 1)@1000 h@2000',
+    ],
+    [
+      'if a transaction reads it before the disk is lost, and commits afterwards',
+      'database',
+      {},
+      `cut(n1|n2,n3)@0 add(alice x 1)@100 add(alice x 2)@1000 ${wipe('n1', 1150)} heal@2000`,
+    ],
+  ])('%s', (_, name, settings, script) => {
+    const run = play(name, settings, script)
+    expect(run.history[0].outcome).toBe('ok')
+    expect(lostIn(run)).toEqual([])
+  })
+})
+
+test('a record that the archive acks is judged as a write', () => {
+  const run = play('log-shipping', { acks: 'on' }, 'add(alice x 1)@100')
+  expect(run.history).toMatchObject([{ outcome: 'ok', servedBy: 'n2' }])
+  expect(run.verdict('linearizable').answer).toBe('holds')
+})
