@@ -15,6 +15,8 @@ export interface StoreSemantics {
   /** The value of a key that has not been written; null by default. */
   readonly initial?: Json
   readonly preloaded?: JsonObject
+  /** Set if even a confirmed write leaves no value behind. */
+  readonly storesNothing?: true
   /** Set for a client whose requests keep their meaning, whichever server answers. */
   readonly overridesServer?: boolean
   /**
@@ -134,6 +136,7 @@ const SEMANTICS: { readonly [protocol: string]: (config: JsonObject) => StoreSem
   interceptor: () => ({ meaningOf: op => (isRead(op) && ATTACKS.includes(op.key) ? undefined : op) }),
   connection: () => ({ meaningOf: op => (isRead(op) ? undefined : op.kind === 'add' ? op : as(op, 'write')) }),
   bulk: () => ({
+    storesNothing: true,
     meaningOf: op => (op.kind === 'txn' ? as(op, 'write') : op),
     whyUnmodelled: () => 'a bulk transfer stores nothing that a client could read',
   }),

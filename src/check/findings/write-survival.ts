@@ -19,6 +19,8 @@ interface PredecessorEdge {
   readonly predecessor: RequestId | null
   readonly atUs: number
   readonly node: NodeId
+  /** The position of `op` in the log of `node`; null if the protocol keeps no log. */
+  readonly logIndex: number | null
   /** False if the replica discarded `predecessor` to resolve a conflict, in which case that write may count as lost. */
   readonly supersedes: boolean
   /**
@@ -71,12 +73,19 @@ const withAppliedWrite = (known: Edges, note: AppliedWriteNote, hasQueue: boolea
       ? known.with(at, { ...same, takenBy: [...same.takenBy, node].sort() })
       : known
   const request = context.history.findLast(candidate => candidate.id === op)
+  const buildsOnOldValue = keepsOldValue || request?.kind === 'add' || request?.kind === 'append'
+  const logIndex = typeof index === 'number' ? index : null
   // Treat a new overwrite that happens after `op` has returned as conflict resolution, as when last-writer-wins picks
-  // a winner after a partition heals. A store that merges writes, or applies them in log order, picks none.
+  // a winner after a partition heals. A store that merges writes picks no winner. Nor does a log, unless two replicas
+  // have reached the same entry with different values.
   const isLate = context.nowUs > (request?.returnedUs ?? Infinity) && (!hasQueue || known.some(edge => edge.op === op))
-  const picksWinner = isLate && !keepsOldValue && typeof index !== 'number' && context.view(node).merges !== 'always'
-  const edge = { op, predecessor, atUs: context.nowUs, node, supersedes: !picksWinner && !isDeletion(op) }
-  if (!keepsOldValue && request?.kind !== 'add' && request?.kind !== 'append') return [...known, edge]
+  const picksWinner = (): boolean =>
+    logIndex === null
+      ? !keepsOldValue && context.view(node).merges !== 'always'
+      : !buildsOnOldValue && known.some(edge => edge.op === op && edge.logIndex === logIndex)
+  const supersedes = !(isLate && picksWinner()) && !isDeletion(op)
+  const edge = { op, predecessor, atUs: context.nowUs, node, logIndex, supersedes }
+  if (!buildsOnOldValue) return [...known, edge]
   // A replica that applies a write again, to a value that lacks it, has forgotten the first time.
   const hasForgotten =
     known.some(other => other.op === op) &&
@@ -89,7 +98,7 @@ const withAppliedWrite = (known: Edges, note: AppliedWriteNote, hasQueue: boolea
 
 /** Unless a copy names its source, it derives from the latest write that has not been deleted since. */
 const withCopy = (known: Edges, { key, op, node, data }: WriteNote, context: DetectorContext): Edges => {
-  const copy = { op, atUs: context.nowUs, node, supersedes: true }
+  const copy = { op, atUs: context.nowUs, node, logIndex: null, supersedes: true }
   if (typeof data.source === 'string') return [...known, { ...copy, predecessor: data.source as RequestId }]
   const source = known.findLast(
     (edge, at) => !known.slice(at).some(next => next.node === edge.node && isDeletion(next.op)),

@@ -5,7 +5,7 @@ import { type History, isAwaitingReply, type Operation } from '../../kernel/oper
 import type { TraceCause, TraceEffect, TraceEvent } from '../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Lab } from '../definition/lab.ts'
-import { meaningAtStore, speaksForStore } from '../run/stores.ts'
+import { effectOnData, speaksForStore } from '../run/stores.ts'
 import { Interner } from './interner.ts'
 import type { LocalTransition } from './local-transition-cache.ts'
 import type { SearchOrigin } from './search-origin.ts'
@@ -147,7 +147,7 @@ export class FindingMonitor {
     if (detector === undefined) throw new Error(`no detector of ${finding}`)
     this.#detector = detector
     this.#stores = {
-      meaningOf: op => meaningAtStore(run.stores, op),
+      meaningOf: op => effectOnData(run.stores, op),
       speaksForStore: node => speaksForStore(run.constants.spec.nodes, node),
     }
     this.readsClusterState = FINDINGS_THAT_READ_CLUSTER.includes(finding)

@@ -46,7 +46,7 @@ import {
 } from './history-check.ts'
 import { evaluateMeasure, HISTORY_ONLY_MEASURES } from './measure.ts'
 import type { CommandLogEntry, GoalCompletion, RunState } from './run-state.ts'
-import { areSeparateShards, meaningAtStore, speaksForStore, withoutUnfoundedFindings } from './stores.ts'
+import { areSeparateShards, effectOnData, speaksForStore, withoutUnfoundedFindings } from './stores.ts'
 
 /** The default limit on a consistency checker's search steps, whose number can grow exponentially. A rough choice. */
 const DEFAULT_STEP_BUDGET = 20_000
@@ -205,7 +205,7 @@ export class RunView implements ConditionContext {
     return speaksForStore(this.spec.nodes, node)
   }
   meaningOf(op: Operation): Operation | undefined {
-    return meaningAtStore(this.run.stores, op)
+    return effectOnData(this.run.stores, op)
   }
   status(node: NodeId): NodeStatus {
     return this.run.world.nodes[node]?.status ?? 'down'

@@ -70,6 +70,9 @@ export const meaningAtStore = (stores: Stores, op: Operation): Operation | undef
   return meaningOf ? meaningOf(op) : op
 }
 
+export const effectOnData = (stores: Stores, op: Operation): Operation | undefined =>
+  storeOf(stores, op).storesNothing ? undefined : meaningAtStore(stores, op)
+
 /** A PBFT client gives its own OK, once enough replicas have answered. */
 export const speaksForStore = (nodes: SimSpec['nodes'], node: NodeId): boolean =>
   nodes.some(({ id, protocol: { name } }) => id === node && (STORES.includes(name) || name === 'pbft-client'))

@@ -56,6 +56,12 @@ describe("Alice's confirmed write is reported as lost", () => {
 describe('no write is reported as lost', () => {
   test.each([
     ['if participants apply the next commit after its OK', 'commit', {}, 'w@400 w@1900'],
+    [
+      'if it is a bulk transfer, which stores nothing',
+      'fallacies/bandwidth',
+      {},
+      'write(customers x 1)@200 write(backup x 1)@1000',
+    ],
     ['if it waits among the dead letters', 'queue', { dead: 'on' }, 'x@200'],
     ['if the later write has the fast clock', 'quorum', {}, 'z@100 b@500 w@1000'],
     [
