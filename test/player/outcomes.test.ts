@@ -2,7 +2,8 @@ import { expect, it } from 'vitest'
 import { runToCompletion } from '../../src/check/interruptible-computation.ts'
 import { reportOutcomes } from '../../src/player/outcomes/report.ts'
 import { gameOf } from '../../src/tui/lesson/page-game.ts'
-import { CRASH_RULE, openMoves, openSwitches, play } from './toy-game.ts'
+import { openToy } from '../tui/lesson/toy-lesson.ts'
+import { CRASH_RULE, labWith, openMoves, openSwitches, play } from './toy-game.ts'
 
 const reportOn = (game, limit = 1000) => runToCompletion(reportOutcomes(game, { limit, seed: 1 }))
 const reportOf = (trial, limit) => reportOn(gameOf(trial.lesson), limit)
@@ -68,4 +69,10 @@ it('the keys of each outcome give its verdict on the screen', () => {
     trial.model = opened
     expect(play(trial, keys.join(' ')).lesson.verdict?.text ?? '').toBe(verdict.kind === 'waiting' ? '' : verdict.text)
   }
+})
+
+it('a setting under which no moves win needs a reason, and has no dead ends', () => {
+  const lab = labWith('when: alice ok and knob distance=middle, solution: { knobs: { distance: middle }, do: w@0 }')
+  const trial = openToy('## Page\ngoal: goal\nkeys: w d\nmoves: at-once\n', undefined, lab)
+  expect(reportOf(trial).problems).toEqual([{ kind: 'unexplained', keys: ['w', 'd d w'] }])
 })

@@ -89,14 +89,19 @@ class MoveExplorer {
     return this.#search.standingOf(run) === standing
   }
 
+  /** Leaves out the settings that were passed on the way to this one. */
+  #positionsBefore({ steps }: Path): readonly StageRun[] {
+    return steps.flatMap(({ key, from }) => (this.#keys.includes(key) ? from : []))
+  }
+
   #visit(path: Path): void {
-    const { run, steps } = path
+    const { run } = path
     const known = this.#paths.get(run)
     if (known === undefined || byLength(path, known) < 0) this.#paths.set(run, path)
     if (!this.#is('solved', run)) return
-    for (const { from } of steps) this.#winnable.add(from)
-    if (steps.some(({ key, from }) => this.#keys.includes(key) && this.#is('lost', from)))
-      this.#report('win-after-loss', path)
+    const earlier = this.#positionsBefore(path)
+    for (const from of earlier) this.#winnable.add(from)
+    if (earlier.some(from => this.#is('lost', from))) this.#report('win-after-loss', path)
     const { puzzle } = this.#game
     const { lab, initialSettings: settings, commands } = run.session
     if (puzzle && countPuzzleMoves(lab, { settings, commands }) < countPuzzleMoves(lab, puzzle.solution))
@@ -167,7 +172,7 @@ class MoveExplorer {
   *#findDeadEnds(hopeless: Set<StageRun>, maxSlices: number): Sliced<void> {
     let slices = 0
     for (const path of this.#takeTurns('open')) {
-      if (this.#winnable.has(path.run) || path.steps.some(({ from }) => hopeless.has(from))) continue
+      if (this.#winnable.has(path.run) || this.#positionsBefore(path).some(from => hopeless.has(from))) continue
       if (slices >= maxSlices) {
         this.#unsearched++
         continue
