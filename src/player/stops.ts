@@ -28,6 +28,16 @@ export const beatsOf = memoizeWeakly(({ beats, ahead }: Forecast): readonly Beat
   return [...byCount.values()].sort((a, b) => a.count - b.count)
 })
 
+/** Repeats that end within this share of the remaining time are the last effects of a move. */
+const AFTERMATH_SHARE = 0.25
+
+/** Whether a page with moves falls silent soon after this beat, so that the next move should wait for that. */
+const diesDown = ({ direction, beats, ahead }: Forecast, beat: Beat | undefined): boolean =>
+  direction.moves !== null &&
+  !direction.isEndless &&
+  beat !== undefined &&
+  (beats.at(-1) ?? beat).us - beat.us < AFTERMATH_SHARE * (ahead.nowUs - beat.us)
+
 /** The moment after which nothing new happens. Null if nothing happens at all. */
 const restOf = (forecast: Forecast): Moment | null => {
   const { start, ahead } = forecast
@@ -38,7 +48,8 @@ const restOf = (forecast: Forecast): Moment | null => {
   const lastTold = beats.findLast(
     beat => beat === news || (beat.sentence !== null && beat.count <= (lastClientLine?.index ?? 0) + 1),
   )
-  const endsInRepeats = lastTold !== beats.findLast(({ sentence }) => sentence !== null)
+  const endsInRepeats =
+    lastTold !== beats.findLast(({ sentence }) => sentence !== null) && !diesDown(forecast, lastTold)
   const rest = (endsInRepeats ? lastTold : beats.at(-1)) ?? null
   // A finding can be made by time alone, after the last event.
   const isFoundLater = sessionAt(forecast, rest ?? momentOf(start)).findings.length < ahead.findings.length

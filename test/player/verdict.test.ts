@@ -1,4 +1,7 @@
 import { expect, it } from 'vitest'
+import { isAtFinalMoment } from '../../src/player/playback.ts'
+import { bundledCourse } from '../support/bundled-course.ts'
+import { Trial } from '../tui/app/trial.ts'
 import { CRASH_RULE, openMoves, openSwitches, play } from './toy-game.ts'
 
 it('the first move of the solution gets no reproach, even if it is listed as a wrong attempt', () => {
@@ -43,4 +46,10 @@ it.each([
 ])('"ever" remembers a note of the protocol: %s gives %s', (keys, isRemembered) => {
   const trial = openMoves('w r p h', 'remarks: [{ when: ever (n1 notes applied), text: Applied. }]')
   expect(play(trial, keys).lesson.verdict?.text === 'Applied.').toBe(isRemembered)
+})
+
+it('a run is not at rest while repeated writes are still being replicated', () => {
+  const trial = play(new Trial(bundledCourse).openPage('base/conflict-resolution', 'your-turn'), 'd w d d space')
+  while (!isAtFinalMoment(trial.lesson.run)) play(trial, 'space')
+  expect(trial.lesson.run.session.messagesInFlight.filter(({ message }) => message.info.op)).toEqual([])
 })
