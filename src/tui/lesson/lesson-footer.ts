@@ -58,7 +58,7 @@ const enterHint = (state: LessonState, context: ScreenContext, afterLesson: Next
     return { ...hint, label: 'your turn: a puzzle', short: 'next' }
   if (!isLastPage(state) || isAsking || isOpenPuzzle || isMidRun(state)) return hint
   return afterLesson === null
-    ? { ...hint, label: 'all lessons' }
+    ? { ...hint, label: 'home' }
     : { ...hint, label: `next: ${afterLesson.label}`, short: shortLabelOfNextActivity(context, afterLesson) }
 }
 

@@ -83,7 +83,7 @@ const SKIP_WARNINGS = {
   incidents: 'An incident is still open. Press its number, or enter again to skip it.',
   goal: 'The goal is still open. Press enter again to skip it, or t for a tip.',
   questions: 'Give an answer, or press enter again to skip the questions.',
-  puzzle: 'Press enter again to skip the puzzle. It will wait for you on the home screen.',
+  puzzle: 'Press enter again to skip the puzzle. It will wait for you under "Lessons".',
   predict: 'What do you expect? Press its number, or enter again to skip this.',
 } as const
 
