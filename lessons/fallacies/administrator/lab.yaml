@@ -217,11 +217,14 @@ panels:
         bar:
           - { text: refuses purchases, when: cdn shows default="strict", tint: bad }
           - { text: fixed, when: cdn shows default="not for us", tint: ok }
+      # The run outlasts the certificates, whose expiry rings the alarm too. That is not this outage.
       - label: team
         bar:
-          - { text: waits for support, when: team shows ticket="sent", tint: magenta }
-          - { text: "whom to call?", when: team shows alarm="ringing" and team shows ticket="none", tint: cyan }
-          - { text: unaware, when: cdn shows default="strict", tint: old }
+          - text: unaware
+            when: cdn shows default="strict" and (knob probe=inside or team shows alarm="quiet")
+            tint: old
+          - { text: waits for support, when: cdn shows default="strict" and team shows ticket="sent", tint: magenta }
+          - { text: "whom to call?", when: cdn shows default="strict", tint: cyan }
     rules:
       - { text: noon, atMs: 12000 }
       - { text: "5 pm: support leaves", atMs: 17000 }
@@ -445,11 +448,9 @@ goals:
     tradeoff: true
     knobs: { scene: setting }
     steps:
-      - {
-          say: it is fixed within 6 hours,
-          when: measure fact "outage h" of team >= 1 and team shows alarm="quiet" and cdn shows default="not for us" and measure fail of customers <= 6 and measure ok of customers >= 13,
-          column: fixed,
-        }
+      - say: it is fixed within 6 hours
+        when: cdn shows default="not for us" before 18000 and measure ok of customers >= 13
+        column: fixed
       - say: two changes at most
         when: measure ok of customers >= 1 and not (knob probe=outside and knob book=written and knob repair=fast)
         column: two changes
@@ -459,7 +460,7 @@ goals:
       - when: knob probe=inside and measure fail of customers >= 7
         because: Purchases fail at the CDN, but the probe bypasses it, so no alarm rings.
       - when: measure fail of customers >= 7
-        because: Support has gone home, and the team is still finding out whom to call.
+        because: By the time the team knew whom to call, support had gone home.
     tips:
       - It takes time to notice an outage, to reach the owner and to fix it. Which delays can you not afford?
       - The probe must take the customers' path, and the team must know whom to call.
@@ -484,6 +485,11 @@ goals:
         when: measure operations >= 24 and measure fail = 0
         now: "{fail} of {operations}"
         column: failed
+        because:
+          - when: knob plan=stay
+            text: Nobody changes anything, and the old certificates expire on Tuesday.
+          - when: not knob plan=overlap
+            text: Whoever swaps first no longer trusts the neighbours that swap later.
       - { say: old certs gone by Wed, when: owners shows trusts="new", column: by Wed }
     tips:
       - While some have changed and others have not, each must accept what the other shows.

@@ -91,7 +91,15 @@ puzzle:
     late: { say: the bank is 24 h late, knobs: { slip: late } }
     early: { say: CDN drops 24 h early, knobs: { slip: early } }
   steps:
-    - { say: no purchase fails, when: measure ok >= 2 and measure fail <= 0, now: "{fail}" }
+    - say: no purchase fails
+      when: measure ok >= 2 and measure fail <= 0
+      now: "{fail}"
+      because:
+        - when: bank shows trusts="old"
+          text: You show the new cert before the bank trusts it.
+        - when: shop shows shows="old"
+          text: You still show the old cert after the CDN has dropped it.
+        - text: You drop the old cert while the late bank still shows it.
   tips:
     - When does the last neighbour trust the new cert, and when does the first drop the old?
     - Show the new cert between those two moments. Drop the old after the last neighbour shows the new.
