@@ -173,6 +173,7 @@ goals:
         when: measure ok >= 1 and measure messages of phones <= 120
         now: "{messages of phones}"
         column: requests
+        because: The phones time out together and retry at once, so they return in waves.
       - say: all done in 3 s
         when: measure ok >= 32 and measure latency max <= 3000
         now: "{latency max} ms"
@@ -195,7 +196,7 @@ goals:
       - { say: phones served, when: measure ok of phones >= 32, now: "{ok of phones} of 32", column: served }
     lost:
       - when: measure unserved of phones >= 1 and not phones.read open
-        because: The other phones have used up their retries.
+        because: Each wave serves only four, and the rest have run out of retries.
     tips:
       - How many phones does each wave serve?
       - The last four phones are served in the eighth wave.
@@ -206,7 +207,7 @@ goals:
   - id: still-trying
     needs: [backoff]
     say: Outlast the outage
-    why: The waits double, so five retries outlast the outage. But the API has room for only four phones, so the rest wait again.
+    why: The waits double, so five retries outlast the outage. But the API has room for only four phones, and drops the rest.
     steps:
       - say: serve four phones
         when: measure ok of phones >= 4
@@ -247,6 +248,7 @@ goals:
         when: measure ok of phones >= 32 and measure latency max <= 4500
         now: "{latency max} ms"
         column: slowest
+        because: The waits have grown so long that phones sleep while the API is idle.
     tips:
       - A phone fails just before the API returns. How long can it sleep?
       - The API is back after 3 s, which leaves 1.5 s for the last wait.

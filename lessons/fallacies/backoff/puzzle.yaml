@@ -46,13 +46,21 @@ puzzle:
     restart: { say: the API is down for 1 s, do: crash(api)@200 restart(api)@1200, untilMs: 4500 }
     outage: { say: the API stays down, do: crash(api)@1 }
   steps:
-    - { say: news in 0.5 s, when: measure latency max <= 500, now: "{latency max} ms", on: [lossy] }
-    - { say: none gives up, when: measure ok >= 1 and measure unserved = 0, now: "{unserved}", on: [restart] }
-    - {
-        say: at most 50 requests,
-        when: phones invoked and measure messages of phones <= 50,
-        now: "{messages of phones}",
-      }
+    - say: news in 0.5 s
+      when: measure latency max <= 500
+      now: "{latency max} ms"
+      on: [lossy]
+      because: No retry starts before the timeout, so a lost reply costs a whole second.
+    - say: none gives up
+      when: measure ok >= 1 and measure unserved = 0
+      now: "{unserved}"
+      on: [restart]
+      because: A reader's last retry came before the API was back.
+    - say: ≤ 50 requests
+      when: phones invoked and measure lost <= 50
+      now: "{lost}"
+      on: [outage]
+      because: A dead API gets every retry of all ten readers.
   tips:
     - Which switch decides how many requests a dead API gets?
     - Day 1 decides the timeout, day 3 the retries. Make them outlast day 2.
