@@ -86,6 +86,7 @@ panels:
           }
         - { text: "A heartbeat waits behind {backup.on the way}.", when: measure fact "on the way" of backup >= 500 }
         - { text: A heartbeat waits for one small piece at most., when: backup.put open }
+        - { text: "The backup is over, and the queue has drained.", when: backup.put ok }
         - A heartbeat goes straight through.
   beats:
     kind: timeline
@@ -289,7 +290,7 @@ goals:
       - when: backup.put ok and knob speed=high and knob pack=on
         because: That was quick, but 90 % leaves little room for a burst.
       - when: measure term >= 2
-        because: Compressed or not, 4 MB enter the queue at once.
+        because: Compressed or not, 4 MB queue up ahead of the heartbeats.
       - { when: backup.put ok and knob pack=off, because: "16 MB take over a second, even with the whole link." }
       - when: backup.put ok and knob speed=low
         because: 20 % of the link is 2.5 MB a second, so even 4 MB take 1.6 s.

@@ -82,8 +82,22 @@ puzzle:
     fast: { say: "a fast link, 10 MB/s", do: put(upload file all)@1 }
     slow: { say: "a slow link, 2 MB/s", do: s@1 put(upload file all)@1, untilMs: 2500 }
   steps:
-    - { say: calls ≤ 350 ms, when: measure latency of alice max <= 350, now: "{latency of alice max} ms" }
-    - { say: all sent in 1.3 s, when: upload.put ok, now: "{fact received of vault} kB", on: [fast] }
+    - say: calls ≤ 350 ms
+      when: measure latency of alice max <= 350
+      now: "{latency of alice max} ms"
+      because:
+        - when: knob rate=half
+          text: 5 MB/s is more than the slow link carries, so a queue grows ahead of Alice.
+        - text: The whole window enters the queue, and Alice waits behind it.
+    - say: all sent in 1.3 s
+      when: upload.put ok
+      now: "{fact received of vault} kB"
+      on: [fast]
+      because:
+        - when: knob rate=low
+          text: A rate that is safe on the slow link wastes the fast one.
+        - when: knob window=small
+          text: 0.2 MB every 50 ms is only 4 MB/s.
   tips:
     - How much data does the fast link carry in one round trip?
     - The queue never exceeds the window. To fill the link, a window needs bandwidth times round trip.
