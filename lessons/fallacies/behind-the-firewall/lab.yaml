@@ -416,7 +416,11 @@ goals:
     why: Your laptop has no certificate that the shop accepts, so each service refuses it without any help from the firewall.
     steps:
       - { say: the firewall is off, when: did heal }
-      - { say: all three refuse your laptop, when: measure fail of you >= 3, now: "so far: {fail of you}" }
+      - say: all three refuse your laptop
+        when: measure fact refused of orders,payroll,refunds min >= 1 and not you open
+    remarks:
+      - when: you invoked and not did heal
+        text: The firewall dropped your calls, so no service saw them.
     tips:
       - Switch the firewall off first. Then ask from outside.
       - The laptop has no certificate from the shop.

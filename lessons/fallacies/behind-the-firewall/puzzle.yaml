@@ -72,16 +72,21 @@ keys:
 puzzle:
   say: Make a token last longer
   steps:
-    - { say: Alice gets one token, when: measure operations of alice = 1 }
+    - say: Alice gets one token
+      when: measure operations of alice = 1
+      because: A second login gets a new token. The first one lasts no longer.
     - { say: it works 10 minutes later, when: web.get ok }
   lost:
-    - { when: web.get fail, because: "By orders' clock, the token has expired." }
+    - when: web.get fail and measure fact expiry of web <= 0
+      because: login's clock was behind, so it wrote an expiry that had already passed.
+    - when: web.get fail
+      because: The expiry was signed when Alice logged in, and orders checks it by a true clock.
   tips:
     - Whose clock writes the expiry into the token, and whose clock reads it?
     - login adds 5 minutes to its own time when Alice logs in.
     - Press f and b.
   why:
-    works: login added 5 minutes to a clock that was an hour ahead, and signed the result. orders believed that expiry.
+    works: login added 5 minutes to a clock that was ahead, and signed the result. orders believed that expiry.
     tempting: web only carries the token, so its clock changes nothing.
     production: login and orders both need clocks that you can trust. Let them take the time only from servers that prove who they are.
     at: web.get ok
