@@ -423,11 +423,10 @@ goals:
     why: The server now sends packets that fit. With "too big" allowed, it shrinks them only for the paths that need it.
     knobs: { scene: size }
     steps:
-      - {
-          say: it arrives within 1 s,
-          when: alice.read ok key report and measure latency of alice min <= 1000,
-          column: within 1 s,
-        }
+      - say: it arrives within 1 s
+        when: alice.read ok key report and measure latency of alice min <= 1000
+        column: within 1 s
+        because: The server never hears "too big", so it keeps sending packets that do not fit.
     tips:
       - The server does not know that its packets are too big.
       - Somebody has to tell it, or it has to send smaller packets anyway.
@@ -443,6 +442,9 @@ goals:
     steps:
       - { say: s1 took an order, when: measure fact stored of s1 >= 1 }
       - { say: s2 took an order, when: measure fact stored of s2 >= 1 }
+    remarks:
+      - when: measure fact refused of s2 >= 1
+        text: s2 refuses the whole order because of one field that it does not know.
     tips:
       - s2 is still the old version. It refuses an order because of one field that it does not know.
       - Let the servers ignore a field that they do not know.

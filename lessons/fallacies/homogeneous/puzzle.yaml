@@ -56,11 +56,20 @@ knobs:
 puzzle:
   say: Prove the vendor wrong
   steps:
-    - { say: Alice reads Müller, when: alice.get ok ="Müller" }
-    - { say: Alice reads MÃ¼ller, when: alice.get ok ="MÃ¼ller" }
+    - say: she reads Müller today
+      when: ever (knob encoding=old and alice.get ok ="Müller")
+    - say: and MÃ¼ller after the move
+      when: alice.get ok ="MÃ¼ller"
   lost:
     - when: knob encoding=new and measure applied = 0
       because: Both ends now agree, so whatever is saved from here on is right.
+    - when: knob encoding=new and not ever (knob encoding=old and alice.get ok ="Müller")
+      because: Alice did not read her name before the move, so nothing shows that it looked fine.
+    - when: server has name="Müller" and not alice open and not alice.get ok ="MÃ¼ller"
+      because: Saving the name again has replaced the garbled letters with the right ones.
+  remarks:
+    - when: alice.get ok and not alice.put invoked
+      text: The server has no name to send yet.
   tips:
     - What does the server store today, and why does Alice not notice?
     - Today the two mistakes cancel out. After the move, the stored name is still garbled.
