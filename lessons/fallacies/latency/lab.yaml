@@ -259,10 +259,16 @@ goals:
         when: measure latency of alice min <= 300
         now: "{latency of alice min} ms"
         column: page takes
+        because:
+          - when: knob batch=half
+            text: Each call spends 500 ms in the shop, and the second waits for the first.
+          - when: measure calls of shop >= 11
+            text: Small batches need many calls, and each waits for the one before.
       - say: at most 10 calls
         when: alice invoked and measure calls of shop <= 10
         now: "{calls of shop}"
         column: calls
+        because: The calls overlap, but every small batch is still a call to the shop.
     tips:
       - Small batches need more calls. Large ones take longer in the shop.
       - What is the smallest batch size that fits 1,000 prices into ten calls? They have to overlap.
@@ -280,8 +286,10 @@ goals:
     knobs: { what: tea }
     when: see stale-read by dave
     lost:
-      - when: 'alice.read ok ="$4" or dave.read ok ="$4"'
-        because: The cache was empty, so the CDN fetched the new price. That is a miss.
+      - when: alice.read ok ="$4" or dave.read ok ="$4"
+        because: The CDN had no valid copy, so it fetched the new price. That is a miss.
+      - when: shop has page="$4" and bob.write#2 ok and not measure fact kept of cdn >= 1 and not alice,dave.read open
+        because: The cache is empty, so the CDN can only fetch the new price.
     tips:
       - The shop always answers with the current price, so the old one has to come from somewhere else.
       - Fill the cache before the price changes.
@@ -416,12 +424,13 @@ goals:
     why: The second miss waited for the call that was under way. A thousand misses would also have cost the shop one call.
     knobs: { what: cdn }
     steps:
-      - { say: both miss the cache, when: measure fact misses of cdn >= 2 }
+      - say: both miss the cache
+        when: alice invoked and dave invoked and measure fact misses of cdn >= 2 and measure fact hits of cdn = 0
       - { say: both get the picture, when: alice.read ok and dave.read ok }
       - { say: the shop gets one call, when: measure calls of shop = 1 }
     lost:
-      - when: measure fact hits of cdn >= 1 and measure fact misses of cdn <= 1
-        because: The picture was already cached, so the second request was a hit.
+      - when: measure fact hits of cdn >= 1 or (measure ok >= 1 and not (alice invoked and dave invoked))
+        because: The call was over before the other visitor asked, so there was none to share.
     tips:
       - For how long does the cache stay empty after the first request?
       - The second visitor has to ask before the shop has answered.

@@ -41,7 +41,7 @@ panels:
     kind: waterfall
     title: the latest visit
     of: alice,dave.read
-    maxCalls: 8
+    maxCalls: 4
     limit: { ms: 200, text: goal }
     notes:
       - - { text: "The shop has changed its price from $3 to $4.", when: 'shop has page="$4"' }
@@ -78,8 +78,18 @@ puzzle:
     first: { say: the first visitor, do: read(alice page)@20 }
     change: { say: a price changes, do: 'read(alice page)@20 write(bob page "$4")@600 read(dave page)@700' }
   steps:
-    - { say: within 200 ms, when: "measure latency of alice,dave max <= 200", now: "{latency of alice,dave max} ms" }
-    - { say: every price is current, when: measure stale-reads <= 0 }
+    - say: within 200 ms
+      when: "measure latency of alice,dave max <= 200"
+      now: "{latency of alice,dave max} ms"
+      because:
+        - when: knob route=shop and knob batch=on
+          text: Two handshakes cross the ocean before the one call does.
+        - when: knob route=shop
+          text: Two handshakes and five calls cross the ocean, one after the other.
+        - text: The CDN has no copies, so five calls cross the ocean in turn.
+    - say: every price is current
+      when: measure stale-reads <= 0
+      because: Dave gets the price that the CDN cached for Alice.
   tips:
     - Which trips need not cross the ocean? And how old may a cached price be, if it must never be stale?
     - Handshakes go only as far as the server you connect to, even if it caches nothing.
