@@ -263,17 +263,22 @@ goals:
     say: Get her charged twice
     why: A lost answer looks just like a lost call. So orders retried a payment that had already been made.
     steps:
-      - { say: one click, when: measure operations of alice = 1 }
-      - { say: two charges, when: see duplicate-applied and alice ok }
+      - say: one click
+        when: measure operations of alice = 1
+        because: A second click is a new payment, not a retry.
+      - say: a second charge
+        when: see duplicate-applied and not alice open
     lost:
-      - when: alice ok and not see duplicate-applied and did drop
-        because: The lost call never reached the bank, so the retry was the only charge.
-      - when: alice ok and not did drop
-        because: Nothing was lost, so one call was enough. Choose a fault before she pays.
+      - when: measure operations of alice = 1 and alice ok and not see duplicate-applied and did drop
+        because: A lost call never reaches the bank, so only the last attempt was charged.
+      - when: measure operations of alice = 1 and alice ok and not did drop
+        because: Nothing was lost, so one call was enough.
+      - when: measure operations of alice = 1 and alice unknown and not see duplicate-applied
+        because: Orders has used up its attempts, and a lost call charges nothing.
     tips:
       - After which loss has the bank already taken the money?
       - Lose the answer, not the call.
-      - Press d, then w.
+      - Press w, then d.
     solution: { knobs: { retrier: orders }, do: d@0 w@0 }
     wrong:
       - knobs: { retrier: orders }
@@ -289,6 +294,7 @@ goals:
         when: 'alice invoked and measure fact "calls made" of orders <= 3'
         now: '{fact "calls made" of orders}'
         column: calls
+        because: Each attempt of the gateway starts a new round in orders.
       - say: paid within 2 s
         when: alice ok and measure latency of alice max <= 2000
         now: "{latency of alice max} ms"
@@ -315,12 +321,11 @@ goals:
     say: Get the shop going again
     why: Some customers got an error at once. Few calls piled up, so the bank could catch up.
     steps:
-      - {
-          say: 20 customers pay,
-          when: did pause and measure ok of shoppers >= 20,
-          now: "{ok of shoppers}",
-          column: paid,
-        }
+      - say: 20 customers pay
+        when: did pause and measure ok of shoppers >= 20
+        now: "{ok of shoppers}"
+        column: paid
+        because: Queued calls time out and are sent again, so the queue keeps growing.
       - say: at most 10 time out
         when: shoppers invoked and measure unknown of shoppers <= 10
         now: "{unknown of shoppers}"

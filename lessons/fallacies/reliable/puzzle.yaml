@@ -80,16 +80,24 @@ puzzle:
     blip: { say: the bank is down for 0.3 s, do: r@99 }
     outage: { say: the bank stays down, do: k@1 }
   steps:
-    - { say: Alice pays, when: alice ok, on: [wifi] }
-    - { say: paid in 0.5 s, when: measure latency of alice max <= 500, on: [blip] }
-    - {
-        say: at most 6 calls a day,
-        when: 'alice invoked and measure fact "calls made" of orders <= 6',
-        now: '{fact "calls made" of orders}',
-      }
-  lost:
-    - when: did restart and measure latency of alice max >= 501
-      because: Alice paid, but too late. No retry reached the bank soon after its return.
+    - say: Alice pays
+      when: alice ok
+      on: [wifi]
+      because: The shop cannot retry a request that never reached it.
+    - say: paid in 0.5 s
+      when: measure latency of alice max <= 500
+      on: [blip]
+      because:
+        - when: not alice ok
+          text: The last attempt came while the bank was still down.
+        - when: knob gateway-retries=none
+          text: Orders gave up too soon, and the browser retries only after 2.3 s.
+        - text: Orders gave up too soon, and the gateway retries only after 0.7 s.
+    - say: ≤ 6 bank calls
+      when: 'alice invoked and measure fact "calls made" of orders <= 6'
+      now: '{fact "calls made" of orders}'
+      on: [outage]
+      because: Each attempt starts a new round in the next layer, so they multiply.
   tips:
     - Which layer can notice each fault, and how soon?
     - Only the browser can repair day 1, and only orders is quick enough for day 2. Their attempts multiply.
