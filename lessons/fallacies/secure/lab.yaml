@@ -306,6 +306,9 @@ goals:
           when: measure fact changed of you >= 1 and measure applied of bank >= 1 and not alice.add open,
         }
       - { say: Alice's phone says OK, when: alice.add ok }
+    remarks:
+      - when: alice.add ok and not you.write invoked
+        text: You read her payment, but passed it on unchanged.
     tips:
       - Her payment passes through your hands.
       - Decide first what to change. Then let her pay.
@@ -417,6 +420,9 @@ goals:
       - say: nothing is read
         when: alice.add returned and you shows reads="nothing yet"
         column: private
+        because:
+          - when: knob signed=no
+            text: The phone accepts the attacker's key, and the bank believes any name.
       - say: nothing is stolen
         when: you.put invoked and measure fact forged of bank >= 1 and measure applied of bank = 0
         column: no theft
@@ -442,6 +448,9 @@ goals:
       - say: 2 copies refused
         when: measure calls of bank >= 3 and measure fact refused of bank >= 2
         column: no replay
+        because:
+          - when: knob fresh=number
+            text: After 11 minutes the bank has forgotten the nonce, and it ignores timestamps.
     tips:
       - Which check stops the quick copy? How old do her payment and the late copy look?
       - You need both checks, and a window between 3 and 14 minutes.
@@ -465,7 +474,10 @@ goals:
         because: The nonce is forgotten, and 14 minutes are still inside the window.
     lost:
       - { when: alice.add fail, because: "Her clock is slow, so even her new payment looks 3 minutes old." }
-      - { when: measure applied of bank >= 3, because: The bank cannot tell either copy from the original. }
+      - when: measure applied of bank >= 3 and knob fresh=time
+        because: Both copies are inside the window, and the bank ignores nonces.
+      - when: measure applied of bank >= 3
+        because: The bank checks only the signature, which is valid on every copy.
 
 claims:
   - id: negative

@@ -46,6 +46,16 @@ panels:
           to: bank
           label: [{ text: altered, when: alice.add#1 fail }, { text: accepted, when: alice.add#1 ok }]
           stopped: alice.add#1 fail
+      - - from: attacker
+          to: bank
+          above: replay of 1
+          label:
+            - text: accepted
+              when: alice.add#1 fail and bank shows "used alice:1"=yes
+              tint: bad
+            - text: known nonce
+              when: ever (bank notes "refused" and bank shows "used alice:1"=yes and not alice.add#2 invoked)
+          stopped: not alice.add#1 fail
       - - { from: Alice, to: attacker, above: try 2, label: { text: nonce 2, when: alice.add#2 invoked } }
         - from: attacker
           to: bank
@@ -62,18 +72,14 @@ panels:
             - { text: accepted, when: alice.add#3 invoked, latest: alice.add ok }
       - - from: attacker
           to: bank
-          above: replay
+          above: replay of 2
           label:
             - text: accepted
-              when: >-
-                (alice.add#1 fail and bank shows "used alice:1"=yes)
-                or (alice.add#2 fail and bank shows "used alice:2"=yes)
+              when: alice.add#2 fail and bank shows "used alice:2"=yes
               tint: bad
-            - { text: known nonce, when: measure fact repeated of bank >= 1 }
-            - { text: "", when: you.append ok }
-          stopped: >-
-            measure fact repeated of bank >= 1 and not (alice.add#1 fail and bank shows "used alice:1"=yes)
-            and not (alice.add#2 fail and bank shows "used alice:2"=yes)
+            - text: known nonce
+              when: ever (bank notes "refused" and bank shows "used alice:2"=yes and not alice.add#3 invoked)
+          stopped: not alice.add#2 fail
 called: { you: you, bank: the bank }
 story:
   asks add: "{client} pays ${value}"
@@ -99,15 +105,26 @@ puzzle:
   say: Make her pay twice
   steps:
     - { say: the bank pays $40, when: bank has kiosk=40 }
-    - { say: she thinks she paid once, when: measure ok of alice = 1 and alice.add fail }
+    - say: she thinks she paid once
+      when: measure ok of alice = 1 and not alice.add open
   lost:
-    - { when: measure ok of alice >= 2, because: Alice has seen both payments succeed. }
+    - when: measure ok of alice >= 2
+      because: Alice has seen two payments succeed.
+    - when: measure applied of bank >= 2 and not alice.add ok and not alice.add open
+      because: Alice has seen only errors, and a try that succeeds would be a third payment.
+  remarks:
+    - when: you.append fail and not alice invoked and not you.write invoked
+      text: Alice has sent nothing yet, so you have nothing to replay.
+    - when: measure fact repeated of bank >= 1 and not alice.add#2 invoked and not you shows next="becomes 900"
+      text: The bank recorded that nonce when it paid.
+    - when: alice.add#1 fail and alice.add#2 ok and not alice.add#3 invoked and not you shows next="becomes 900"
+      text: Her second try has replaced the message that you kept, and its nonce is used up.
   tips:
     - How could you get a signed payment whose nonce the bank has not recorded?
     - Spoil her first try. The original stays valid, and she will try again.
     - Press x and w. When the payment has failed, press s and w.
   why:
-    works: The bank refused the altered copy, so its nonce stayed unused. Your original was still good, and Alice's retry had a new nonce.
+    works: The bank refused the altered copy, so its nonce stayed unused. Your original was still good, and her other try had its own nonce.
     tempting: Replaying an accepted payment fails, because its nonce is known.
     production: A nonce identifies one message. Give every try of one payment the same idempotency key as well.
     at: bank has kiosk=40 and measure ok of alice = 1
