@@ -301,7 +301,7 @@ goals:
     lost:
       - {
           when: measure applied of test >= 1,
-          because: "The test kitchen says OK, so the shop sees no reason to try another.",
+          because: "The test kitchen says OK, so the shop sees no reason to retry.",
         }
       - { when: measure unserved >= 1, because: The shop sees that it is the wrong kitchen and gives up. }
     tips:
@@ -318,7 +318,7 @@ goals:
       - {
           knobs: { finds: tenant, again: "yes" },
           untilMs: 200000,
-          because: "The test kitchen says OK, so the shop sees no reason to try another.",
+          because: "The test kitchen says OK, so the shop sees no reason to retry.",
         }
   - id: two-deaths
     say: Keep up with the moves
@@ -326,12 +326,13 @@ goals:
     needs: [keeps, again]
     tradeoff: true
     steps:
-      - {
-          say: no order fails,
-          when: measure operations >= 180 and measure unserved <= 0,
-          now: "{unserved}",
-          column: failed,
-        }
+      - say: no order fails
+        when: measure operations >= 180 and measure unserved <= 0
+        now: "{unserved}"
+        column: failed
+        because:
+          - when: knob again=no
+            text: Without a retry, every order that goes to a dead machine fails.
       - say: at most 15 lookups
         when: measure operations >= 180 and measure calls of dns <= 15
         now: "{calls of dns}"
@@ -344,7 +345,7 @@ goals:
     wrong:
       - knobs: { finds: dns, again: "yes" }
         do: k@60000 e@70000 crash(n1)@110000
-        because: Once n1 is dead too, the cached list has no address left to try.
+        because: Once n1 is dead too, the cached list has no live address left.
       - knobs: { finds: dns, keeps: short }
         do: k@60000 e@70000 crash(n1)@110000
         because: However often the shop asks, DNS still lists a dead machine.
@@ -369,6 +370,7 @@ goals:
         when: measure operations >= 180 and measure applied of test <= 0
         now: "{applied of test}"
         column: astray
+        because: The shop never checks who answers at n2, and the test kitchen says OK.
       - {
           say: no order fails,
           when: measure operations >= 180 and measure unserved <= 0,
@@ -386,7 +388,7 @@ goals:
         because: The shop sees that it is the wrong kitchen and gives up.
       - knobs: { finds: reused, again: "yes" }
         do: address(n2 test)@0
-        because: The test kitchen says OK, so the shop sees no reason to try another.
+        because: The test kitchen says OK, so the shop sees no reason to retry.
 
 claims:
   - id: believed

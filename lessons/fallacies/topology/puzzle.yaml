@@ -74,11 +74,11 @@ puzzle:
   say: Move without downtime
   steps:
     - { say: n2 takes 8 orders, when: measure applied of n2 >= 8 }
-    - { say: no order fails, when: knob record=n2 and measure unserved <= 0 }
+    - { say: no order fails, when: measure unserved <= 0 }
   lost:
     - { when: measure unserved >= 1, because: "n1 is gone, but a client still has it in its cache." }
     - when: ended and measure applied of n2 <= 7
-      because: The 360 s are over. Move as soon as it is safe.
+      because: The 360 s are over, and the move did not start in time.
   tips:
     - When does a client learn of a new TTL?
     - Lower the TTL first, and move only after both old answers have expired.
