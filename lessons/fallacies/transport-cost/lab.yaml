@@ -434,7 +434,13 @@ goals:
     tradeoff: true
     knobs: { who: comments }
     steps:
-      - { say: bill below $200, when: measure ok >= 50 and measure cost <= 200, now: "${cost}", column: bill }
+      - say: bill below $200
+        when: measure ok >= 50 and measure cost <= 200
+        now: "${cost}"
+        column: bill
+        because:
+          - when: knob fields=all
+            text: You pay for posts, friends and a bio that the app never shows.
       - { say: the app has pictures, when: measure ok >= 50 and not knob fields=name, column: pictures }
     lost:
       - when: measure ok >= 50 and knob fields=name
@@ -471,9 +477,11 @@ goals:
           - { text: "${cost}" }
         column: bill, CPU
     lost:
+      - when: measure ok of p1..p10 >= 50 and see stale-read and knob copies=both
+        because: The app sends its ETag only after the TTL has run out.
       - when: measure ok of p1..p10 >= 50 and see stale-read
         because: Until the TTL runs out, the app misses the edit.
-      - when: measure ok of p1..p10 >= 50 and knob gzip=each
+      - when: measure ok of p1..p10 >= 50 and knob gzip=each and not knob copies=none
         because: The API compresses the same bytes again for each user.
       - when: measure ok of p1..p10 >= 50 and knob copies=none
         because: Users get a profile that they already have.

@@ -75,9 +75,24 @@ puzzle:
     quiet: { say: no edits, knobs: { match: "off" } }
     busy: { say: 20 edits per poll }
   steps:
-    - { say: bill ≤ $3, when: measure cost <= 3, on: [quiet] }
-    - { say: bill ≤ $6, when: measure cost <= 6, on: [busy] }
-    - { say: no stale score, when: measure stale-reads <= 0, now: "{stale-reads}" }
+    - say: bill ≤ $3
+      when: measure cost <= 3
+      on: [quiet]
+      because:
+        - when: knob cache=none
+          text: The unchanged scoreboard is sent again for every poll.
+        - text: The first scoreboard alone, 4 kB of JSON, breaks the budget.
+    - say: bill ≤ $6
+      when: measure cost <= 6
+      on: [busy]
+      because:
+        - when: knob cache=delta
+          text: A delta of 20 edits is larger than the whole scoreboard.
+        - text: Every poll fetches a whole new scoreboard, and five of this size cost too much.
+    - say: no stale score
+      when: measure stale-reads <= 0
+      now: "{stale-reads}"
+      because: The fans miss every edit until the TTL runs out.
   tips:
     - How large are 20 edits, and how large is the whole scoreboard?
     - Send nothing while it is unchanged, and the smallest whole scoreboard when it has changed.
