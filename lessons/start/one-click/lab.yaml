@@ -162,8 +162,11 @@ goals:
     steps:
       - { say: an answer is lost, when: did drop }
       - { say: the bank charges twice, when: see duplicate-applied }
-    lost:
-      - { when: alice.add ok and not did drop, because: "The answer arrived, so the shop had no reason to ask again." }
+    remarks:
+      - when: alice.add ok min 2 and not did drop
+        text: Each click was charged once, because every answer arrived. Let Alice buy another ticket.
+      - when: alice.add ok and not did drop
+        text: The answer arrived, so the shop had no reason to ask again. Let Alice buy another ticket.
     tips:
       - The bank has to take the money, and the shop must not hear of it.
       - Let Alice pay, and lose the bank's answer.

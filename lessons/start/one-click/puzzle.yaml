@@ -75,15 +75,24 @@ puzzle:
     production: Keep keys far longer than any client retries. After a long outage, look the payment up instead of retrying.
     at: see duplicate-applied
   lost:
-    - { when: measure operations of alice >= 2, because: "A second click is a new payment with a new key." }
-    - { when: alice.add ok, because: "The shop has its answer, so it will not retry." }
+    - when: measure operations of alice >= 2
+      because: A second click is a new payment with a new key.
+    - when: alice.add ok and measure calls of bank >= 2 and ever (bank is down and measure applied of bank >= 1)
+      because: The keys are on disk, so they survive a reboot.
+    - when: alice.add ok and measure calls of bank >= 2
+      because: The retry came within a minute of the charge, so the bank still had the key.
+    - when: alice.add ok
+      because: The shop has its answer, so it will not retry.
+    - when: ever (shop notes "gave up")
+      because: The shop has used up its retries, and the bank still had the key for each of them.
   tips:
     - What does the bank do with a retry whose key it no longer has?
     - Make the shop retry, but more than a minute after the first charge.
-    - Press d and w. Once the answer is lost, press p and space.
+    - Press d and w. Once the answer is lost, press p.
   solution: d@0 w@0 p@1000
   wrong:
     - { do: d@0 w@0, because: "The retry came after 20 s, and the bank still had the key." }
     - { do: d@0 w@0 k@1000, because: "The keys are on disk, so they survive a reboot." }
     - { do: d@0 w@0 p@0, because: "The shop froze before it asked the bank. Let the first charge happen." }
     - { do: p@0 d@0 w@0, because: "The key's minute only starts with the first charge." }
+    - { do: d@0 w@0 d@1000 d@21000, because: "The last retry came after 40 s, and the bank still had the key." }
