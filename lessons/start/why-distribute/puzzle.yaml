@@ -80,8 +80,25 @@ puzzle:
     normal: { say: a normal day }
     crash: { say: n1 dies, do: k@300 }
   steps:
-    - { say: all are served, when: measure unserved <= 0, now: "{unserved} failed" }
-    - { say: pages in 150 ms, when: measure latency max <= 150, now: "{latency max} ms", on: [normal] }
+    - say: all are served
+      when: measure unserved <= 0
+      now: "{unserved} failed"
+      because:
+        - when: knob nodes=one
+          text: The only node is dead, so nothing is left to make pages.
+        - when: knob asks=all
+          text: Every request goes to every node, so each gets 15 a second, more than it can handle.
+        - when: knob retry=off
+          text: front sent a request to the dead n1, and gave up when no answer came.
+        - text: The survivor makes 12 pages a second, but customers want 15.
+    - say: pages in 150 ms
+      when: measure latency max <= 150
+      now: "{latency max} ms"
+      on: [normal]
+      because:
+        - when: knob nodes=four
+          text: A node that makes 6 pages a second takes 167 ms for each.
+        - text: Every request goes to every node, so each gets 15 a second, more than it can handle.
   why:
     works: Two survivors make 16 pages a second, just enough, and each page takes 125 ms. Retries rescue what went to n1.
     tempting: Asking all nodes survives a crash, but gives each the full load. Four nodes are too slow.
