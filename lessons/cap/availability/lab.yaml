@@ -238,6 +238,9 @@ goals:
     steps:
       - { say: n1 is isolated, when: faulty }
       - { say: "n1 runs, but says no", when: see refused-at-live-node by alice }
+    remarks:
+      - when: alice.write ok and calm
+        text: n1 reached a second replica, so that sale counted. Make the next one fail.
     tips:
       - n1 confirms a sale only when another node has it, too.
       - Partition the network first. Then let Alice sell.
@@ -288,6 +291,8 @@ goals:
           - { text: $1100, when: knob balancers=two }
           - { text: $1000 }
     lost:
+      - when: visitors invoked and knob balancers=one and knob servers=one
+        because: The only balancer and the only web server are both single points of failure.
       - when: visitors invoked and knob balancers=one
         because: The only balancer is down for nearly nine hours, however many servers stand behind it.
       - when: visitors invoked and knob servers=one
@@ -315,9 +320,12 @@ goals:
     why: CAP's rule excuses crashed nodes, so this failure does not count against it. The database is still not available, because an isolated n1 would refuse.
     steps:
       - { say: Alice's sale fails, when: measure unserved of alice >= 1 }
-      - { say: CAP's rule is not broken, when: measure unserved of alice >= 1 and not see refused-at-live-node }
+      - { say: without breaking CAP's rule, when: measure unserved of alice >= 1 and not see refused-at-live-node }
     lost:
       - { when: see refused-at-live-node, because: "n1 was running and did not serve Alice, which breaks the rule." }
+    remarks:
+      - when: alice.write ok and calm
+        text: n1 reached a second replica, so that sale counted. Make the next one fail.
     tips:
       - Which nodes does the rule apply to?
       - A node that has crashed does not have to answer.

@@ -79,8 +79,22 @@ puzzle:
     crash: { say: n1 dies, do: k@0 w@0 }
     partition: { say: n1 reaches only Alice, do: p@0 w@0 }
   steps:
-    - { say: an OK within 1 s, when: measure latency of alice max <= 1000, now: "{latency of alice max} ms" }
-    - { say: Bob is not offered a sold bike, when: bob.read ok =sold or measure unserved of alice >= 1 }
+    - say: an OK within 1 s
+      when: measure latency of alice max <= 1000
+      now: "{latency of alice max} ms"
+      because:
+        - when: knob failover=never and n1 is down
+          text: The till only ever asks n1, which is dead.
+        - when: knob failover=never
+          text: n1 cannot reach another replica, and the till asks nobody else.
+        - when: knob needs=three
+          text: The till moved on, but n2 needs all three replicas and cannot reach n1.
+        - when: knob failover=fast
+          text: A sale takes 200 ms, so the till gave up on n2 as well.
+        - text: After 900 ms of waiting, the sale itself still takes 200 ms.
+    - say: Bob is not offered a sold bike
+      when: bob.read ok =sold or measure unserved of alice >= 1
+      because: n1 confirmed alone, so the till never tried n2, and Bob's side never heard.
   why:
     works: n1 cannot confirm alone, so the till moves to n2 after 0.5 s. The sale then takes 0.2 s.
     tempting: If one replica is enough, the isolated n1 says OK, and Bob is offered a sold bike.
