@@ -44,7 +44,9 @@ panels:
     above:
       n1:
         - Alice
-        - - { text: "✓ OK, gate 2", when: alice.write#2 ok, tint: ok }
+        - - { text: moves it again, when: alice.write#3 invoked and alice.write open }
+          - { text: "✓ OK, {n1.gate}", when: alice.write#3 ok, tint: ok }
+          - { text: "✓ OK, gate 2", when: alice.write#2 ok, tint: ok }
           - { text: ✗ no answer, when: alice.write#2 unknown, tint: bad }
           - { text: sets gate 2, when: alice.write#2 invoked, tint: cyan }
       n2:
@@ -199,13 +201,12 @@ goals:
     why: Carol asked after Alice had her OK, but n3 answered before the news reached it.
     steps:
       - { say: Alice has her OK, when: alice.write#2 ok }
-      - { say: then Carol reads gate 1, when: see stale-read by carol }
-    lost:
-      - { when: alice.write#3 invoked, because: "That moves the flight again. Move it only once." }
-      - {
-          when: n3 has gate=2 and not see stale-read and not carol.read open,
-          because: "n3 has heard of gate 2 by now.",
-        }
+      - { say: then Carol reads an old gate, when: see stale-read by carol }
+    remarks:
+      - when: servers has gate=2 or servers has gate=3 or servers has gate=4
+        text: n3 has caught up by now. Move the flight again, and let Carol ask sooner.
+      - when: carol.read ok and not alice.write#2 invoked
+        text: The flight has not moved yet, so gate 1 is right.
     tips:
       - For how long after Alice's OK does n3 still show gate 1?
       - Let Carol ask as soon as Alice has her OK.
@@ -269,18 +270,26 @@ goals:
     why: One read takes effect (▲) before the write, and the other after it. A single copy could have given the same answers.
     steps:
       - {
-          say: they get different gates,
+          say: they get gates 1 and 2,
           when: carol.read ok =1 and bob.read ok =2 or carol.read ok =2 and bob.read ok =1,
         }
       - { say: nobody goes back in time, when: carol.read ok and bob.read ok and not see new-then-old }
     lost:
-      - { when: see new-then-old, because: "Carol read the old gate after Bob had read the new one." }
+      - when: see new-then-old
+        because: Carol read the old gate after Bob had read the new one.
+      - when: ever (alice.write#2 ok and not bob,carol.read open and not bob,carol.read ok =1)
+        because: Every replica replaced gate 1 before anybody had read it.
+      - when: ever (alice.write#3 ok and not bob,carol.read open)
+        because: The flight has moved again, so nobody can read gate 2 any more.
     knobs: { store: all-one }
+    remarks:
+      - when: bob.read ok =1 and carol.read ok =1
+        text: Both asked while their replicas still had gate 1.
     tips:
       - In which order could a single copy give two different answers?
-      - The old gate has to be read first.
-      - Press w and s. When Alice has her OK, press r.
-    solution: { knobs: { store: all-one }, do: w@650 s@650 r@1000 }
+      - The old gate has to be read first, or both reads have to overlap.
+      - Press w and space. Then press r, s and space.
+    solution: { knobs: { store: all-one }, do: w@650 r@700 s@700 }
     wrong:
       - {
           knobs: { store: all-one },

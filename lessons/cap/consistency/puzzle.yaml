@@ -68,7 +68,9 @@ puzzle:
   say: Break linearizability
   steps:
     - { say: Bob reads gate 2, when: bob.read ok =2 }
-    - { say: then Carol reads gate 1, when: see new-then-old by carol }
+    # The finding needs each value to be written only once, and Alice can write gate 2 twice.
+    - say: then Carol reads gate 1
+      when: see new-then-old by carol or bob.read ok =2 and carol.read ok =1 and linearizable violated
   why:
     works: Nobody resent the lost copies, so gate 2 stayed on n1. Bob's pair included n1, and Carol's did not.
     tempting: A write that gets its OK is on two replicas, so every pair includes one of them.
@@ -77,6 +79,11 @@ puzzle:
   lost:
     - when: n2 has gate=2 and not carol.read open
       because: Two replicas have gate 2 now, so every read will ask one of them.
+  remarks:
+    - when: faulty and bob.read unknown after cut
+      text: Bob's read needs two replicas, and n1 is still isolated.
+    - when: bob.read ok =2 and carol.read ok =1
+      text: Carol asked before Bob had read gate 2, so her gate 1 was legal.
   tips:
     - What is left of a write that never gets its OK?
     - Leave gate 2 on n1 alone. Bob's read needs a second replica, and Carol's does not need n1.
