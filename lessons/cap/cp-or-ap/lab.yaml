@@ -264,14 +264,16 @@ goals:
     tradeoff: true
     why: No three running nodes reach each other, and a dead node still counts towards the five.
     steps:
-      - { say: neither guest is served, when: alice.write unknown and bob.write unknown }
-      - { say: at most one node is dead, when: "alice.write invoked and not n1,n3 is down" }
+      - say: neither guest is served
+        when: alice.write unknown and bob.write unknown and not alice,bob.write ok
+      - { say: at most one node is dead, when: "not n1,n3 is down" }
     lost:
-      - {
-          when: alice.write ok or bob.write ok,
-          because: "Three nodes could still reach each other, and that is a majority.",
-        }
-      - { when: "n1,n3 is down", because: "That is two crashes, and you may use only one." }
+      - when: alice.write ok or bob.write ok
+        because: When the guests booked, a majority of the nodes could still reach each other.
+      - when: did crash and n1,n3 is down
+        because: That is two crashes, and you may use only one.
+      - when: did crash and n1 is down
+        because: That was your one crash, and n3, n4 and n5 are a majority even in the partition.
     tips:
       - What does the database need in order to confirm anything?
       - Make sure that no three running nodes can reach each other.

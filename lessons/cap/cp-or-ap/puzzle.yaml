@@ -57,7 +57,8 @@ keys:
 puzzle:
   say: Book the room behind her back
   steps:
-    - { say: her request times out in a partition, when: alice.write unknown after cut and not alice.write ok }
+    - say: her request times out in a partition
+      when: ever (alice.write unknown after cut and not n1 reaches n3) and not alice.write ok
     - { say: her booking counts anyway, when: "n2,n3 has room=Alice" }
   why:
     works: With n5 dead, the other side could not elect a leader. Her booking stayed in the log, and reached a majority after healing.
@@ -65,11 +66,18 @@ puzzle:
     production: A timeout means "unknown". Make sure that a retry cannot book twice.
     at: n2,n3 has room=Alice
   lost:
-    - { when: alice.write ok, because: "Alice got a confirmation, so she knows about her booking." }
-    - when: >-
-        alice.write unknown and did heal and (n3 is leader or n4 is leader or n5 is leader)
-        and not n2 shows "room?"=Alice and not n2 has room=Alice
-      because: The other side elected a leader without her booking, and its log has won.
+    - when: alice.write ok
+      because: Alice got a confirmation, so she knows about her booking.
+    - when: did crash and n1 is down and not ever (n1 is up and alice.write invoked after cut)
+      because: Alice's desk uses n1, so she can no longer get a booking into any log.
+    - when: alice.write unknown and (n3 is leader or n4 is leader) and not n3 shows "room?"=Alice and not n3 has room=Alice
+      because: The other side has elected a leader without her booking, and that leader's log wins.
+    - when: not alice.write invoked and (n3 is leader or n4 is leader)
+      because: The other side has elected a leader, so nothing that n1 accepts in a partition will survive.
+  # Unlike n3 and n4, n5 can be killed, and then n1 may lead again.
+  remarks:
+    - when: alice.write unknown and n5 is leader and n5 is up
+      text: The other side has elected a leader without her booking, and that leader's log wins.
   tips:
     - What could remove Alice's booking from n1's log?
     - A new leader would overwrite it. Keep the other side from electing one until the partition heals.
