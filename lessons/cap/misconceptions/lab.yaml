@@ -54,6 +54,9 @@ story:
   starts an election: ""
   stale-read: ""
   new-then-old: ""
+  # The board and the names each have a leader of their own.
+  two-leaders: ""
+  split-brain: ""
   diverged: ""
   converged: ""
 colours: { "new job!": cyan, congrats: magenta, my cat: blue }
@@ -295,6 +298,9 @@ goals:
     steps:
       - { say: she finds Bob's reply, when: 'bob.read ok ="new job!" and carol.read ok =congrats' }
       - { say: she finds no news, when: causal violated }
+    lost:
+      - when: carol.read ok ="new job!"
+        because: The link to n3 was working when Alice posted, so the news got there before the reply.
     tips:
       - Which link carries the news to Carol?
       - Cut n1 from n3 before Alice posts.
@@ -328,10 +334,17 @@ goals:
     steps:
       - { say: both post and both look, when: alice.write ok and alice.read ok and carol.write ok and carol.read ok }
       - { say: a read is stale, when: linearizable violated }
-      - { say: one order explains it all, when: alice.read ok and carol.read ok and sequential holds }
+      - { say: one order explains it all, when: measure ok >= 1 and sequential holds }
     lost:
       - when: sequential violated
-        because: "Each posted and then missed the other's post, so neither post can come first."
+        because: Each posted and then missed the other's post, so neither post can come first.
+      - when: >-
+          alice.write ok and (not alice.read invoked or ever (alice.write ok and alice.read open)) and carol.write
+          ok and (not carol.read invoked or ever (carol.write ok and carol.read open))
+        because: Once both have looked, each will have posted and then missed the other's post. No order fits that.
+    remarks:
+      - when: alice.read ok and carol.read ok and linearizable holds
+        text: Each looked before the other had posted, so no read is stale.
     tips:
       - Which read would be correct if it had happened a little earlier?
       - A read cannot move before the same person's post. So let one of them look before she posts.
@@ -406,19 +419,19 @@ goals:
     wrong:
       - knobs: { accounts: "on", board: eventual, sign-up: AP }
         do: e@500
-        because: Every request is answered, and both features go wrong.
+        because: n3 waits for nothing, so it shows the reply alone and gives the name away again.
       - knobs: { accounts: "on", board: causal, sign-up: AP }
         do: e@500
         because: Neither sign-up caused the other, so each side gives the name away.
       - knobs: { accounts: "on", board: linearizable, sign-up: AP }
         do: e@500
-        because: The board is closed to Carol, and the name still has two owners.
+        because: n3 needs a majority to show the board, but gives the name away without asking.
       - knobs: { accounts: "on", board: eventual, sign-up: CP }
         do: e@500
-        because: The name has one owner, but Carol sees the reply alone.
+        because: The name has one owner, but n3 shows the reply without waiting for the news.
       - knobs: { accounts: "on", board: linearizable, sign-up: CP }
         do: e@500
-        because: Nothing goes wrong, but Carol cannot even read the board.
+        because: Both features need a majority, so Carol cannot even read the board.
 
 claims:
   - id: per-feature

@@ -43,7 +43,7 @@ panels:
       n2: [[{ text: "Bob, Carol", when: knob phone=n2 }, Bob]]
       n3: [{ text: Carol, when: knob phone=n3 }]
     caption:
-      - { text: Carol saw a reply without its news., when: causal violated, tint: lit }
+      - { text: Carol saw a reply without its news., when: carol.read ok =congrats and causal violated, tint: lit }
       - { text: Carol has seen both posts., when: 'carol.read ok =congrats and carol.read ok ="new job!"' }
       - { text: Carol has seen the reply., when: carol.read ok =congrats }
       - { text: Carol has seen the news., when: 'carol.read ok ="new job!"' }
@@ -69,13 +69,25 @@ puzzle:
   say: Confuse Carol anyway
   steps:
     - { say: she finds Bob's reply, when: carol.read ok =congrats }
-    - { say: then she finds no news, when: carol.read ok =null key news and causal violated }
+    # The causal checker has no verdict once the same post has been written twice.
+    - say: then she finds no news
+      when: >-
+        carol.read ok =null key news from n3 and (causal violated or alice.write#2 ok and ever (sent request from
+        carol to n3 and carol.read ok =congrats))
   lost:
-    - { when: 'n3 has news="new job!"', because: "Every replica has the news now, so Carol will find it anywhere." }
+    - when: n3 has news="new job!"
+      because: Every replica has the news now, so Carol will find it anywhere.
+    - when: knob phone=n3 and not carol.read ok =congrats and not carol.read open
+      because: Carol cannot return to n2, and n3 never shows the reply without the news.
+  remarks:
+    - when: knob phone=n2 and carol.read ok =congrats and carol.read ok ="new job!"
+      text: n2 shows the reply only because it has the news.
+    - when: carol.read ok =null key reply and not carol.read ok =congrats
+      text: Carol looked for the reply before Bob had posted it.
   tips:
     - Each replica knows what it has shown. Who knows what Carol has seen?
     - Let her find the reply on one replica, and look for the news on another that lacks it.
-    - Press p and w. Once Bob has replied, press r. When Carol has the reply, press m and n.
+    - Press p, w and space. Then press r, and when Carol has the reply, m and n.
   why:
     works: Carol saw the reply on n2 and then asked n3, which had no news and did not know what she had seen.
     tempting: Reading both posts from one replica never works, because it shows the reply only after the news.
