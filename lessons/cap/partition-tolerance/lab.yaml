@@ -212,13 +212,16 @@ predictions:
 goals:
   - id: apart
     say: Two prices for one lamp
-    why: Each office confirmed a price on its own, and the messages that should have told the other side were lost.
+    why: Each office confirmed a price on its own, and the later price could not cross the partition.
     steps:
       - { say: n1 is isolated, when: faulty }
-      - {
-          say: "n1 has $20, the rest $30",
-          when: alice.write ok and bob.write ok and n1 has price=20 and n2 has price=30 and n3 has price=30,
-        }
+      - say: then n1 has $20, the rest $30
+        when: alice.write ok and bob.write ok and alice,bob.write ok after cut and n1 has price=20 and n2,n3 has price=30
+    remarks:
+      - when: calm and measure ok >= 1
+        text: The offices can reach each other, so the latest price gets to all three.
+      - when: measure ok >= 1 and not alice,bob.write invoked after cut
+        text: That price was sent before the partition, so it still got through.
     tips:
       - A price set on one side must not reach the other.
       - Cut n1 off first. Then let both set their price.
@@ -300,7 +303,7 @@ goals:
         column: messages
     tips:
       - How many rounds can you afford in three seconds?
-      - Six rounds at most fit the budget, and one must come within a second of healing.
+      - Use as few rounds as you can, but one must come within a second of healing.
       - Choose 0.8 s.
     solution:
       knobs: { notes: "on", interval: double }
@@ -309,13 +312,13 @@ goals:
     wrong:
       - knobs: { notes: "on" }
         do: p@200 w@300 b@400 h@1500 read(alice price)@3000
-        because: Seven rounds cost 21 messages, on top of those for the writes.
+        because: n1 catches up in time, but most rounds cost messages and repair nothing.
       - knobs: { notes: "on", interval: quarter }
         do: p@200 w@300 b@400 h@1500 read(alice price)@3000
-        because: n1 catches up in time, but most of the rounds found no difference.
+        because: n1 catches up in time, but most rounds cost messages and repair nothing.
       - knobs: { notes: "on", interval: half }
         do: p@200 w@300 b@400 h@1500 read(alice price)@3000
-        because: n1 catches up in time, but most of the rounds found no difference.
+        because: n1 catches up in time, but most rounds cost messages and repair nothing.
       - knobs: { notes: "on", interval: fourfold }
         do: p@200 w@300 b@400 h@1500 read(alice price)@3000
         because: The first round ran during the partition, and the second came too late.
@@ -324,8 +327,15 @@ goals:
     why: Last write wins compares timestamps. It does not count how many replicas hold each price.
     knobs: { notes: "on" }
     steps:
-      - { say: both get an OK, when: alice.write ok and bob.write ok }
-      - { say: all offices end up at $20, when: servers has price=20 }
+      - say: both write in the partition
+        when: ever (faulty and alice.write ok and bob.write ok)
+      - say: her $20 wins that conflict
+        when: servers has price=20 and ever (faulty and alice.write ok and bob.write ok) and not ever (n1 has price=30)
+    lost:
+      - when: did heal and not ever (faulty and alice.write ok and bob.write ok)
+        because: The partition healed before both had set a price, so it left no conflict.
+      - when: ever (n1 has price=30)
+        because: Bob had written later than Alice, so his price won the conflict.
     tips:
       - When two prices meet, does it matter how many replicas hold each?
       - The later write wins, so Alice has to write after Bob.
@@ -369,7 +379,7 @@ claims:
     seeds: 5
     expect: knob notes=on and see diverged and (servers has price=20 or servers has price=30)
   - id: writes-and-repair
-    say: Three rounds cost nine messages, and the writes and their repair about seven.
+    say: With a round every 0.8 s, the whole run takes about 16 messages.
     run: { knobs: { notes: "on", interval: double }, do: p@200 w@300 b@400 h@1500, untilMs: 3100 }
     measure: messages of servers
     atLeast: 15

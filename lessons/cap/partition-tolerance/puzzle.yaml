@@ -32,7 +32,7 @@ panels:
       - text: Only n1 would have sent $20 again.
         when: n1 is down and n2 has price=20 and n3 has price=10 and bob.read ok
         tint: lit
-      - { text: n1 keeps retrying., when: n1 is up and n1 has price=20 and not servers has price=20 }
+      - { text: n1 retries until both acknowledge $20., when: n1 is up and n1 has price=20 and not servers has price=20 }
 story:
   asks write: "{client} sets the price to ${value}"
   asks read: ""
@@ -55,19 +55,31 @@ puzzle:
   say: Make them differ for good
   steps:
     - { say: n2 has $20 and n3 has $10, when: n2 has price=20 and n3 has price=10 }
-    - { say: they still differ 1 s after healing, when: knob network=whole and see stale-read by bob and n1 is down }
+    - say: they still differ 1 s after healing
+      when: >-
+        knob network=whole and n1 is down and n2 has price=20 and n3 has price=10
+        and see stale-read by bob and bob.read ok after heal
   why:
     works: Only n1 knew that n3 had missed the price, and n1 died. n2 never passes on what others wrote.
     tempting: A partition is not enough, because n1 retries once it heals.
     production: Retry for speed, and run anti-entropy too. Then any replica can repair any other.
     at: see stale-read by bob
   lost:
-    - { when: n3 has price=20, because: "n1 got its message through to n3." }
-    - { when: n1 is down and bob.read ok and n2 has price=10, because: "n2 never got the price, so n2 and n3 agree." }
+    - when: n3 has price=20 and ever (lost from n1 to n3)
+      because: n1 kept retrying, so n3 caught up once the partition had healed.
+    - when: n3 has price=20
+      because: Nothing was in the way when n1 sent $20 to n3.
+    - when: did crash and not ever (n1 has price=20)
+      because: n1 is Alice's office, so nobody can set a new price any more.
+    - when: did crash and not ever (sent from n1 to n2 and n1 has price=20 and n1 reaches n2)
+      because: The new price died with n1, so n2 and n3 still agree.
+  remarks:
+    - when: n1 has price=20 and n2 has price=10 and not n1 reaches n2
+      text: n2 and n3 both missed the price, and healing lets n1 reach both. Press u to try another way.
   tips:
     - Who knows that n3 has missed a price?
     - Only the sender retries. Let it reach one office, and give it no chance to reach the other.
-    - Press i and w. When n2 has $20, press k and h.
+    - Press i, w, k and h.
   solution: i@200 w@200 k@600 h@600
   wrong:
     - { do: i@200 w@200 h@600, because: "n1 retried after the partition, and n3 caught up." }
