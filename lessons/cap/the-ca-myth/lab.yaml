@@ -336,7 +336,6 @@ goals:
     lost:
       - when: n2 is primary and n2 has ferry=9
         because: n2 took over during the partition, so it never got the 8:00 that n1 had confirmed.
-      - { when: measure waiting of bob >= 0.2, because: "n2 is still waiting for the dead n1, so nobody answers Bob." }
     tips:
       - n2 cannot tell a partition from a crash. How long does each last?
       - n2 must wait longer than the partition lasts, but take over before Bob asks.
@@ -353,7 +352,7 @@ goals:
         because: The partition lasted longer than n2 waited.
       - knobs: { store: primary, patience: longest }
         do: p@500 write(alice ferry 8)@600 h@1900 k@2300 read(bob ferry)@4300
-        because: Bob asked before n2 had taken over.
+        because: When Bob asked, n2 was still waiting for the dead n1.
   - id: mended
     say: Nobody is let down
     why: The partition ended before Alice gave up. A database can sit out a short partition, but the next one may last longer.

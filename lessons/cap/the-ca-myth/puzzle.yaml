@@ -69,8 +69,13 @@ puzzle:
     at: see stale-read by bob
   lost:
     - { when: n2 has ferry=8, because: "n2 has the new time, so even a failover will not lose it." }
-    - when: n1 is down and alice.write unknown and not alice.write ok min 2
+    - when: did crash and not alice.write open and not alice.write ok min 2
       because: n1 died before it confirmed 8:00, so 9:00 is still a correct answer.
+  remarks:
+    - when: n1 is up and bob.read unknown after read
+      text: Bob's read cannot reach n1. That breaks availability, but it is not stale.
+    - when: bob.read ok after read and not alice.write#2 invoked
+      text: Alice has not changed the time yet, so 9:00 is right.
   tips:
     - When does n1 confirm a write that n2 does not have?
     - Let n1 give up on n2 and confirm alone. Then make n2 the one who answers.
