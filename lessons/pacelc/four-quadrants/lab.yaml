@@ -50,10 +50,14 @@ panels:
       n1:
         - Alice
         - - { text: "$300: lost", when: alice.write ok =300 and did heal and n1 has price=400, tint: bad }
+          - text: "$300: ✓ and ✗"
+            when: alice.write ok =300 and (alice.write unknown =300 or alice.write fail =300)
           - { text: "$300: OK", when: alice.write ok =300, tint: ok }
           - { text: "$300: no OK", when: alice.write unknown =300 or alice.write fail =300, tint: bad }
           - { text: "$300: waits", when: alice.write open =300, tint: lit }
-        - - { text: "$350: OK", when: alice.write ok =350, tint: ok }
+        - - text: "$350: ✓ and ✗"
+            when: alice.write ok =350 and (alice.write unknown =350 or alice.write fail =350)
+          - { text: "$350: OK", when: alice.write ok =350, tint: ok }
           - { text: "$350: no OK", when: alice.write unknown =350 or alice.write fail =350, tint: bad }
           - { text: "$350: waits", when: alice.write open =350, tint: lit }
       n3:
@@ -251,6 +255,9 @@ goals:
       - say: no stale sale, no conflict
         when: bob.read ok =300 and (bob.write ok or bob.write unknown) and not (bob.write ok and alice.write#3 ok) and not alice.write open
         column: consistent
+        because:
+          - when: see stale-read by bob and bob.write ok and alice.write#3 ok
+            text: Bob's replica hears of a price too late, and then two leaders confirm different prices.
       - say: Bob sells and writes
         when: bob.read ok and bob.write ok
         now: "{ok of bob} of 2"
@@ -269,7 +276,7 @@ goals:
         because: This is PC/EC, but the only leader is on Alice's side.
       - knobs: { store: leader, failover: "off", reads: nearest }
         do: s@1600 p@2600 a@3700 b@4200
-        because: Nothing conflicts, but the sale is stale and Bob cannot write.
+        because: Bob's replica hears of a price too late, and the only leader is on Alice's side.
       - knobs: { store: leader, failover: vote, reads: nearest }
         do: s@1600 p@2600 a@3700 b@4200
         because: Nothing conflicts, but Bob's replica hears of a price too late.
@@ -307,6 +314,9 @@ goals:
     lost:
       - when: n2 has price=300
         because: The new price has reached Sydney, so no leader can miss it now.
+    remarks:
+      - when: bob.read ok and not alice.write#2 invoked
+        text: Alice has not changed the price yet, so $200 is right.
     tips:
       - Bob always asks a leader. Can a leader have missed a write?
       - Sydney 1 takes over with the last price that reached it.
@@ -330,6 +340,13 @@ goals:
     steps:
       - { say: confirms a write (PA), when: alice.write ok after cut }
       - { say: fails another (PC), when: alice.write fail after cut or alice.write unknown after cut }
+    remarks:
+      - when: calm and alice.write#2 ok
+        text: Without a partition, a write succeeds at either level. QUORUM only takes longer.
+      - when: knob level=one and alice.write ok after cut min 2
+        text: At level ONE, Frankfurt needs nobody else, so it confirms every write.
+      - when: knob level=quorum and measure unserved of alice >= 2
+        text: At level QUORUM, every write needs a replica in Sydney.
     tips:
       - How many replicas can Alice reach in a partition?
       - She reaches only Frankfurt. That is enough for ONE, but not for QUORUM.

@@ -100,7 +100,20 @@ puzzle:
     - say: Bob and Carol read in 5 ms
       when: measure ok of bob,carol = 2 and measure latency of bob,carol max <= 5
       now: "up to {latency of bob,carol max} ms"
-    - { say: Bob's read is never stale, when: not see stale-read by bob }
+      because:
+        - when: bob unknown or carol unknown
+          text: A read had to go to the leader, which is on the other side of the partition.
+        - when: measure latency of carol max >= 6
+          text: Carol's read travels to the leader in another city, and back.
+        - text: Bob's read travels to the leader in another city, and back.
+    - say: Bob's read is never stale
+      when: not see stale-read by bob
+      because:
+        - when: calm
+          text: Bob's replica is fast, but hears of the price only after Alice has her OK.
+        - when: knob failover=on
+          text: Each side has a leader, and the one in Sydney never heard of Alice's price.
+        - text: The leader confirmed a price that cannot reach Sydney, and Sydney still answers Bob.
   why:
     works: Bob's nearest replica is the only leader, so it has every confirmed write. Alice pays, by waiting or going without an OK.
     tempting: With failover, a second leader confirms prices that Sydney never sees.
