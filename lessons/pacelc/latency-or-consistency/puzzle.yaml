@@ -79,9 +79,26 @@ puzzle:
     normal: { say: a normal day, do: s@200 }
     congested: { say: Berlin–Chicago is slow, do: j@150 s@200 }
   steps:
-    - { say: write within 100 ms, when: measure latency of alice max <= 100, now: "{latency of alice max} ms" }
-    - { say: read within 50 ms, when: measure latency of carol max <= 50, now: "{latency of carol max} ms" }
-    - { say: no stale read, when: carol.read ok and not see stale-read }
+    - say: write within 100 ms
+      when: measure latency of alice max <= 100
+      now: "{latency of alice max} ms"
+      because:
+        - when: knob write=three
+          text: The write waits for all three replicas, so it has to go to Chicago and back.
+        - text: The write waits for a second replica, and the nearest one, Toronto, is 110 ms away.
+    - say: read within 50 ms
+      when: measure latency of carol max <= 50
+      now: "{latency of carol max} ms"
+      because:
+        - when: knob read=three
+          text: The read waits for all three replicas, so it has to go to Berlin and back.
+        - text: The read waits for a second replica, and the nearest one, Lisbon, is 100 ms away.
+    - say: no stale read
+      when: carol.read ok and not see stale-read
+      because:
+        - when: knob write=one
+          text: Alice had her OK when only Berlin knew, and Carol's read did not wait for Berlin.
+        - text: Carol read only Chicago, and the write had not waited for Chicago.
   why:
     works: The write and the read both wait for Boston, so they meet there, and neither goes the whole way.
     tempting: R = 1 is faster, but fresh only if the write happens to reach Chicago first.
