@@ -52,6 +52,7 @@ panels:
         - - { text: waits, when: bob.read open }
           - { text: "reads {bob.answer}", latest: bob.read ok }
           - { text: timed out, latest: bob.read unknown, tint: lit }
+          - { text: refused, latest: bob.read fail, tint: bad }
     requests:
       - { of: alice, kind: write, label: next write }
       - { of: bob, kind: read, label: next read }
@@ -78,14 +79,20 @@ puzzle:
   say: Prove her wrong
   steps:
     - { say: her write times out, when: alice.write unknown and not alice.write ok }
-    - { say: Bob reads $9 anyway, when: bob.read ok =9 }
+    - say: then Bob reads $9 anyway
+      when: ever (delivered reply to bob and alice.write unknown and bob.read ok =9 after read)
   why:
-    works: Her write timed out, but Berlin kept it. With Lisbon dead, Bob's read had to include Berlin, and $9 was newer.
+    works: Her write timed out, but nothing rolled it back. Bob's read had to include a replica that had kept $9, and $9 was newer.
     tempting: Healing alone fails, because Chicago and Lisbon answer first.
     production: A timeout does not undo a write. Write the right value, and retry until it is confirmed.
     at: bob.read ok =9
   lost:
     - { when: alice.write ok, because: "Two replicas acknowledged her write, so it succeeded." }
+  remarks:
+    - when: n2 is down and not n1 reaches n3 and (bob.read unknown after read or bob.read fail after read)
+      text: Bob's read needs two replicas, and Chicago reaches no other.
+    - when: alice.write unknown and n2 is up and bob.read ok =90 after write
+      text: Chicago and Lisbon answered Bob, and only Berlin holds $9.
   tips:
     - After the timeout, which replica holds $9? Which two answer Bob first?
     - Nothing rolls back Berlin. Make Bob's read depend on it.
