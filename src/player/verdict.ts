@@ -53,7 +53,7 @@ export const explainWin = (goal: Goal, { session, showsResult }: StageRun): stri
 
 const wayBackOf = ({ switches, moves }: PageControls, cause: string): string => {
   if (moves.length > 0) return switches.length > 0 ? 'Turn a switch, or press u to go back.' : 'Press u to go back.'
-  return switches.length === 0 || /\btry\b/i.test(cause) ? '' : 'Try another setting.'
+  return switches.length === 0 || /\bTry\b|, (so )?try\b/.test(cause) ? '' : 'Try another setting.'
 }
 
 const verdictOnLoss = (goal: Goal, controls: PageControls, { session }: StageRun): Verdict => {
