@@ -21,7 +21,7 @@ export const fingerprintOf = (game: Game, run: StageRun): string => {
     })),
     [world.links, world.addresses],
     messagesInFlight.map(({ message, arrivesUs }) => [message.to, message.info, roundedToMs(arrivesUs)]),
-    history.map(({ id, input, outcome, output }) => [id, input, outcome, output]),
+    history.map(({ id, kind, key, input, outcome, output }) => [id, kind, key, input, outcome, output]),
     commandLog.flatMap(({ state, command }) => (state === 'waiting' ? command.do : [])),
     Object.entries(session.lastExecutedUs)
       .map(([verb, us]) => `${verb} ${history.filter(({ invokedUs }) => invokedUs >= us).length}`)
