@@ -127,7 +127,9 @@ export function* attemptGoalInSlices(
     if (stepRun(run, untilUs) === 'nothing-due') letTimePassUntil(run, untilUs)
     const view = new RunView(run)
     const isReached = run.goals[goal.id] !== undefined
-    if (isReached || run.ended || whyGoalIsUnreachable(goal, view) !== null) return { isReached, run: view }
+    // A node that has yet to start looks as if it were down.
+    const isLost = (): boolean => view.eventCount >= view.spec.nodes.length && whyGoalIsUnreachable(goal, view) !== null
+    if (isReached || run.ended || isLost()) return { isReached, run: view }
     if (steps % STEPS_PER_SLICE === 0) yield
   }
 }
