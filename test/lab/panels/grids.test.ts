@@ -41,7 +41,7 @@ describe('logs', () => {
 
   it('tells an erased entry from a lost commit', () => {
     expect(read(run(raft, FIGURE_8, 3000), 'logs')).toContain('on 2 of 3, but from an earlier term')
-    expect(read(run(raft, FIGURE_8, 4300), 'logs')).toContain('n1 must erase "Alice": never committed')
+    expect(read(run(raft, FIGURE_8, 4300), 'logs')).toContain(`n1's "Alice" conflicts with a commit`)
     expect(read(run(raft, FIGURE_8, 4300, { rule: 'careless' }), 'logs')).toContain('"Alice" was committed, but')
   })
 

@@ -157,7 +157,7 @@ const conflictCaption = ({ logs, commits, entryText }: RaftLogsPanelData): LogCa
     for (const log of logs) {
       const localEntry = entryAt(log, index)
       if (localEntry && localEntry.term !== entry.term)
-        return { index, text: `${log.node} must erase "${entryText(localEntry)}": never committed` }
+        return { index, text: `${log.node}'s "${entryText(localEntry)}" conflicts with a commit` }
     }
   return undefined
 }
