@@ -53,3 +53,9 @@ it('a run is not at rest while repeated writes are still being replicated', () =
   while (!isAtFinalMoment(trial.lesson.run)) play(trial, 'space')
   expect(trial.lesson.run.session.messagesInFlight.filter(({ message }) => message.info.op)).toEqual([])
 })
+
+it('a stop does not ask for a move that has been made already', () => {
+  const wordsAfter = keys => play(new Trial(bundledCourse).openLesson('start/one-click'), keys).words
+  expect(wordsAfter('w')).toContain('Press d')
+  expect(wordsAfter('d w')).toContain('has no answer yet. Press space to go on.')
+})

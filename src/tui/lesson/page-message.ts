@@ -6,7 +6,7 @@ import { currentForecastOf, goesOnByItself } from '../../player/playback.ts'
 import { latestPageStop } from '../../player/stops.ts'
 import { describeWhatIsUnderWay } from '../../player/under-way.ts'
 import { standingOf } from '../../player/verdict.ts'
-import { type Line, line } from '../line.ts'
+import { type Line, line, plainText } from '../line.ts'
 import { inlinesToSpans, withNoBreakSpaces } from '../prose/prose-lines.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Theme } from '../theme.ts'
@@ -45,7 +45,11 @@ const stopSentence = (state: LessonState): Line | null => {
   const stop = (pages === null ? page.stops : stopsOfPrediction(pages))?.[
     latestPageStop(forecast, momentOf(run.session))
   ]
-  return stop === undefined ? null : inlinesToSpans(stop.blocks.flatMap(inlinesOfBlock).flat())
+  if (stop === undefined) return null
+  const sentence = inlinesToSpans(stop.blocks.flatMap(inlinesOfBlock).flat())
+  // A run that is going to win has had the move that the sentence asks for.
+  const [, key = ''] = /\bpress\s(\w)\b/i.exec(plainText(sentence)) ?? []
+  return forecast.end === 'reached' && state.controls.moves.includes(key) ? null : sentence
 }
 
 export const waitingLine = (state: LessonState): Line | null => {
