@@ -292,12 +292,15 @@ goals:
     say: Bring the shop down despite the breaker
     why: At 2 s no call times out, so the breaker never opens. Yet six readers a second would keep 12 workers busy.
     steps:
-      - {
-          say: 10+ buyers give up,
-          when: measure unserved of buyers >= 10,
-          now: "{unserved of buyers}",
-          column: gave up,
-        }
+      - say: 10+ buyers give up
+        when: measure unserved of buyers >= 10
+        now: "{unserved of buyers}"
+        column: gave up
+        because:
+          - when: knob speed=fast
+            text: At 0.1 s, a worker is free again before the next reader comes.
+          - when: knob speed=stuck or knob speed=four
+            text: The calls time out, so the breaker opens.
     tips:
       - The breaker only counts calls that time out.
       - Which setting holds a worker longest without reaching 2.5 s?
@@ -352,7 +355,7 @@ goals:
     lost:
       - { when: alice ok and bob ok and ledger has sold=1, because: "n1 woke up and overwrote n2's sale." }
       - when: alice ok and bob ok and ledger has sold=2 and measure latency of bob mean >= 1001
-        because: Both sales count, but Bob waited too long for the lock.
+        because: Both sales count, but Bob had to wait while the frozen n1 held the lease.
     tips:
       - Bob waits until n1's lease is over. What makes it safe to end a lease early?
       - With fencing, an expired holder cannot overwrite the next one. So the lease can be short.

@@ -81,14 +81,29 @@ puzzle:
     slow: { say: fares takes 1.9 s, knobs: { speed: slow } }
     stuck: { say: fares hangs, knobs: { speed: stuck } }
   steps:
-    - {
-        say: at most 1 search fails,
-        when: measure unserved of searches <= 1,
-        now: "{unserved of searches}",
-        on: [blip],
-      }
-    - { say: kiosks wait under 0.1 s, when: measure latency of kiosks max <= 100, now: "{latency of kiosks max} ms" }
-    - { say: at most 8 calls to fares, when: measure calls of fares <= 8, now: "{calls of fares}", on: [stuck] }
+    - say: at most 1 search fails
+      when: measure unserved of searches <= 1
+      now: "{unserved of searches}"
+      on: [blip]
+      because:
+        - when: app shows "circuit fares"=open
+          text: One lost reply opened the breaker on a healthy service.
+        - when: knob bulkhead=two
+          text: Even healthy searches overlap too much for two workers, so the bulkhead refused some.
+        - text: One worker waited for the lost reply, and the other two could not keep up.
+    - say: kiosks wait under 0.1 s
+      when: measure latency of kiosks max <= 100
+      now: "{latency of kiosks max} ms"
+      because:
+        - on: [slow]
+          text: At 1.9 s nothing times out, so searches held every worker.
+        - on: [stuck]
+          text: Searches held every worker until the first timeout, so a kiosk had to queue.
+    - say: at most 8 calls to fares
+      when: measure calls of fares <= 8
+      now: "{calls of fares}"
+      on: [stuck]
+      because: The breaker was still closed, so each timeout made room for another call.
   tips:
     - How many workers do searches need on a good day? And while one waits for a lost reply?
     - 4 searches a second at 0.6 s need 3 workers, plus 1 spare. One timeout must not open the breaker.
