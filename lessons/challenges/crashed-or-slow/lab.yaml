@@ -288,14 +288,23 @@ goals:
       - { knobs: { line: wifi, timeout: long }, do: x@600, because: The alarm comes only after 4 s of silence. }
   - id: fool
     say: Fool it with one lost heartbeat
-    why: On the cable every gap was 1 s, so m1 thought a gap of 2 s was almost impossible. It can only learn from the past.
+    why: The recent gaps were so alike that m1 thought this one was almost impossible. It can only learn from the past.
     needs: [line]
     steps:
-      - { say: exactly one is lost, when: measure lost = 1, now: "{lost}", column: lost }
-      - { say: m1 raises a false alarm, when: see false-suspicion, column: false alarm }
+      - say: exactly one is lost
+        when: measure lost = 1
+        now: "{lost}"
+        column: lost
+        because: You have lost more than one heartbeat. On the right network, one is enough.
+      - say: the gap causes an alarm
+        when: see false-suspicion and not ever (delivered heartbeat to m1 and measure lost = 1 and not see false-suspicion)
+        column: false alarm
     lost:
-      - when: measure lost = 1 and measure fact heard of m1 >= 13 and knob line=wifi and not see false-suspicion
+      - when: ever (delivered heartbeat to m1 and measure lost = 1 and not see false-suspicion)
         because: On Wi-Fi m1 is used to long gaps.
+    remarks:
+      - when: knob line=wifi and measure fact heard of m1 >= 13 and not see false-suspicion
+        text: On Wi-Fi m1 is used to long gaps.
     tips:
       - A lost heartbeat makes a gap of 2 s. How long does m1 wait on this network?
       - On a steady network m1 learns to be impatient. It remembers the last ten gaps.

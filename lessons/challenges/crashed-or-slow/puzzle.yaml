@@ -86,8 +86,21 @@ puzzle:
       when: proxy,standby shows seems=dead and measure fact silence of proxy <= 1.5 and measure fact silence of standby <= 6
       now: "{fact silence of proxy} s, {fact silence of standby} s"
       on: [crash]
-    - { say: no alarm as delays vary, when: not see false-suspicion, on: [uneven] }
-    - { say: no failover in a pause, when: measure fact mistakes of standby = 0, on: [pause] }
+      because:
+        - when: knob proxy=two
+          text: A crash is only silence, so the proxy had to wait out its whole timeout of 2 s.
+        - text: A crash is only silence, so the standby had to wait out its whole timeout of 8 s.
+    - say: no alarm as delays vary
+      when: not see false-suspicion
+      on: [uneven]
+      because: A slow heartbeat followed a quick one, and the gap outlasted the proxy's timeout.
+    - say: no failover in a pause
+      when: measure fact mistakes of standby = 0
+      on: [pause]
+      because:
+        - when: knob standby=adaptive
+          text: Steady heartbeats taught the standby a short timeout, and gave no warning of the pause.
+        - text: The pause made a gap of 3.9 s, so the standby took db for dead.
   tips:
     - Which problem can a monitor predict from past gaps, and which comes without warning?
     - The proxy needs a timeout for each network. The standby must wait out the pause plus one usual gap.
