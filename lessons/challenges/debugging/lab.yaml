@@ -65,11 +65,13 @@ panels:
       - { label: "105", cells: [291 ms, 243 ms, { text: "✓ 8", tint: ok }] }
       - label: { text: 104 again, tint: lit }
         cells:
-          - [{ text: "{latency of east max|ms}", when: east ok }, "?"]
-          - [{ text: "{latency of west max|ms}", when: west ok }, "?"]
-          - - { text: "✗ {db.tickets}", when: see lost-update, tint: bad }
-            - { text: "{db.tickets}", when: east ok and west ok }
+          - [{ text: "{latency of east max|ms}", when: east ok and measure operations <= 2 }, "?"]
+          - [{ text: "{latency of west max|ms}", when: west ok and measure operations <= 2 }, "?"]
+          - - { text: "✗ {db.tickets}", when: see lost-update and measure operations <= 2, tint: bad }
+            - { text: "{db.tickets}", when: east ok and west ok and measure operations <= 2 }
             - "?"
+    notes:
+      - { text: "Extra sales make it a new run. Press ! first.", when: measure operations >= 3 }
   tickets:
     kind: gauges
     title: "metrics: no errors, but a wrong sum"
@@ -242,6 +244,9 @@ goals:
     why: Both read before either write arrived. The logging only changed the timing that makes two sales collide.
     knobs: { logging: debug }
     when: see lost-update
+    remarks:
+      - when: measure ok >= 2
+        text: Each sale was saved before the next one read, so none was lost.
     tips:
       - Both have to read before either write arrives.
       - West is the slow one now. Give it a head start.
@@ -261,9 +266,11 @@ goals:
           ((knob duplicates=on and knob east-lag=off and knob west-lag=off) or
           (knob duplicates=off and knob east-lag=on and knob west-lag=off) or
           (knob duplicates=off and knob east-lag=off and knob west-lag=on))
+        because: A sale is lost, but with several faults on, you cannot tell which one made the sales overlap.
       - { say: the test still fails, when: see lost-update and measure operations = 2, column: test fails }
     lost:
-      - { when: measure ok = 2 and db has tickets=8, because: "The test passes, so the bug needs a fault that is off." }
+      - when: measure ok = 2 and db has tickets=8
+        because: East had written before West read, so the bug needs a fault that is off.
     tips:
       - Switch one fault off. If the test still fails, leave it off.
       - East starts first. What keeps it busy until West has read?

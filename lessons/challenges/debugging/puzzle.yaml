@@ -62,7 +62,18 @@ puzzle:
     - { say: all three run once, when: east ok and west ok and refund ok and measure operations = 3 }
     - { say: DB says 12 left, when: db has tickets=12 }
   lost:
-    - { when: measure ok >= 3, because: "All three are done, and the count is not 12. Which update has to be lost?" }
+    - when: east invoked min 2 or west invoked min 2 or refund invoked min 2
+      because: One of them has started twice. Last night, each ran only once.
+    - when: east ok and not refund invoked
+      because: East's sale is saved before the refund reads, so the count cannot end at 12.
+    - when: west ok after pause and refund is paused
+      because: The refund will overwrite West's sale of 2, which leaves 13 or 14 tickets.
+    - when: >-
+        refund ok and ((not east invoked and (not west invoked or db has tickets=12))
+        or (measure ok = 3 and db has tickets=11))
+      because: No sale came between the refund's read and its write, so the three add up to the correct 11.
+    - when: measure ok = 3 and not db has tickets=12
+      because: All three are done, and the count is not 12. Which update has to be lost?
   tips:
     - What should the count be? Whose update explains the difference?
     - Only East's sale is missing, so only that sale came between the refund's read and its write.
