@@ -158,7 +158,13 @@ goals:
     knobs: { clock: lamport }
     steps:
       - { say: Carol knows of pizza when she picks tacos, when: measure fact knew-alice of carol >= 2 }
-      - { say: Alice keeps tacos, when: alice shows keeps=tacos }
+      - say: Alice keeps that pick
+        when: alice shows keeps=tacos and ever (alice notes "receives" and measure fact knew-alice of carol >= 2)
+    remarks:
+      - when: alice shows keeps=tacos and carol shows knew-alice=0
+        text: Tacos won only because Carol's counter happened to be high enough. She picked without knowing of pizza.
+      - when: carol shows knew-carol=1 and ever (alice notes "receives" and carol shows keeps=tacos)
+        text: Carol had heard nothing, so tacos got stamp 1 and lost to pizza.
     tips:
       - Carol's counter has to catch up with Alice's before she picks.
       - Pass pizza on through Bob.
@@ -177,6 +183,11 @@ goals:
     steps:
       - { say: Bob keeps both dishes, when: bob shows keeps="pizza sushi" }
       - { say: Carol keeps both, when: carol shows keeps="pizza sushi" }
+    remarks:
+      - when: bob shows keeps=sushi and alice shows knew-alice=1 and measure messages of alice >= 2
+        text: Alice only sent her old pick again. It is still pizza [1,0,0], which Bob knew of when he picked sushi.
+      - when: bob shows keeps=sushi and measure messages >= 2
+        text: When Bob picked sushi, he knew of every pizza that has reached him, so he sees no conflict.
     tips:
       - Alice and Bob must each pick without knowing of the other's pick.
       - Bob only knows of Alice's first pick. She can pick pizza again.

@@ -31,9 +31,14 @@ puzzle:
     - { say: all three keep only Fri, when: "alice,bob,carol shows keeps=Fri" }
     - { say: at most 4 messages, when: measure messages >= 1 and measure messages <= 4, now: "{messages} so far" }
   lost:
-    - { when: measure messages >= 5, because: That was the fifth message. One message can carry several days. }
-    - when: measure messages = 4 and (bob shows knew-alice=0 or bob shows knew-carol=0)
-      because: Bob has made no pick after hearing of both Mon and Wed, and no messages are left.
+    - when: bob shows keeps="Mon Tue" or bob shows keeps="Fri Mon"
+      because: Alice had not heard of Wed, so she would have to tell Bob again. That is one message too many.
+    - when: ever (carol notes "receives" and bob shows knew-carol=0)
+      because: Bob's pick is concurrent with Wed, so Carol keeps Wed. Telling her again is one message too many.
+    - when: >-
+        measure messages of alice >= 2 or measure messages of bob >= 2 or measure messages of carol >= 3
+        or (measure messages of carol = 2 and not carol shows keeps=Fri)
+      because: That message repeats an earlier one, and leaves too few to get Fri to everybody.
   tips:
     - Which vector does Fri need in order to replace all three days?
     - Bob must hear of Mon and Wed before he picks. One message can carry both.
