@@ -83,7 +83,7 @@ panels:
         marks: [{ when: sent reply like committed to bob, text: { text: "{n1.points}", tint: magenta } }]
       - { label: card, bar: { text: "{n1.points}", tint: blue } }
     notes:
-      - "coffees: {applied}; card: was 100, now {n1.points}"
+      - "writes: {applied}; card: was 100, now {n1.points}"
       - { text: "✗ one purchase overwrote another", when: see lost-update, tint: bad }
   orders:
     kind: table
@@ -338,6 +338,7 @@ goals:
         when: measure ok = 2 and n1 has points=101
         now: [{ text: "102", when: n1 has points=102 }, { text: "101", when: n1 has points=101 }, { text: "100" }]
         column: card
+        because: Alice's write reached n1 before Bob's read, so he added his point to hers.
     tips:
       - What would Bob have to read, so that he writes 101?
       - Bob's read has to reach n1 before Alice's write.
@@ -408,12 +409,24 @@ goals:
     steps:
       - { say: three purchases are done, when: measure ok >= 3, now: "{ok} so far" }
       - { say: the card says 101, when: n1 has points=101 }
+    lost:
+      - when: >-
+          ever (knob setup=threads and measure applied >= 1 and (measure operations = 1
+          or (measure operations = 2 and measure applied = 2) or (not alice open and not bob open)))
+          or (ever (knob setup=threads and bob ok and not bob open)
+          and not ever (knob setup=threads and sent reply like "points=100" to alice))
+        because: No thread still holds the old 100, so any further purchase leaves the card above 101.
+    remarks:
+      - when: alice is paused and not measure messages of alice >= 1
+        text: Alice froze before she asked for the points, so she has no old number to write back.
     tips:
       - A frozen thread wakes up with the number that it read earlier.
       - Let Alice ask for the points, and freeze her before she writes.
       - Press a and z. Then b and space, twice. Then o and space.
     solution: a@100 z@100 b@200 b@400 o@600
-    wrong: [{ do: a@100 b@200 b@400, because: "Each thread was done before the next one read." }]
+    wrong:
+      - do: a@100 b@200 b@400
+        because: No thread still holds the old 100, so any further purchase leaves the card above 101.
   - id: guard
     say: Find the right guard
     needs: [guard]

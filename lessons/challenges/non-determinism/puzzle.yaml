@@ -21,13 +21,17 @@ panels:
     dense: true
     rows:
       - label: Alice sells 1
-        marks: [{ when: sent reply to alice and measure attempts of alice max <= 1, text: "{db.mugs} left" }]
+        marks:
+          - when: sent reply to alice and measure attempts of alice max <= 1
+            text: [{ text: "{db.mugs} left", when: db notes "applied" }, refused]
       - label: Bob restocks 3
         marks: [{ when: 'delivered request like "add mugs=3" from bob', text: "{db.mugs} left" }]
       - label: Bob sells 2
         marks: [{ when: 'delivered request like "add mugs=-2" from bob', text: "{db.mugs} left" }]
       - label: Alice's retry
-        marks: [{ when: sent reply to alice and measure attempts of alice max >= 2, text: "{db.mugs} left" }]
+        marks:
+          - when: sent reply to alice and measure attempts of alice max >= 2
+            text: [{ text: "{db.mugs} left", when: db notes "applied" }, refused]
     notes:
       - - { text: "The retry found 5 again, and sold again.", when: see duplicate-applied by alice, tint: lit }
         - "The stock began at 5, and is now {db.mugs}."
@@ -55,12 +59,20 @@ keys:
 puzzle:
   say: Prove the colleague wrong
   steps:
-    - { say: Alice sells one mug, when: measure operations of alice = 1 }
+    - say: Alice sells one mug
+      when: measure operations of alice = 1 and ever (sent reply to alice and db notes "applied")
+      because: That is a second sale, not a retry. The till resends the first one by itself.
     - { say: db counts it twice, when: see duplicate-applied by alice }
   lost:
-    - when: alice returned and measure attempts of alice max >= 2
+    - when: ever (sent reply to alice) and not ever (sent reply to alice and db notes "applied")
+      because: The stock was not 5, so db refused the sale, and there is nothing to count twice.
+    - when: (alice returned or alice unknown) and measure attempts of alice max >= 2
       because: The retry came when the stock was not 5, so db refused it.
-    - { when: alice returned, because: "Alice has her reply, so no retry will follow." }
+    - when: alice returned
+      because: Alice has her reply, so no retry will follow.
+  remarks:
+    - when: not alice invoked and not db has mugs=5
+      text: Until the stock is back at 5, db would refuse Alice's sale.
   tips:
     - Does db check that nothing has happened, or only that the number is 5?
     - Bring the stock back to 5 before the retry.
