@@ -192,9 +192,15 @@ goals:
     why: Each clock is off by less than 200 ms, but they are 300 ms apart. Equally wrong clocks would keep the order.
     steps:
       - { say: Bob has his OK, when: bob.write ok }
-      - { say: the tap stays open, when: n1 shows dropped=shut, column: flood }
-    lost:
-      - { when: 'n1,n2 has tap="shut"', because: "Bob's timestamp is still the higher one." }
+      - say: the tap stays open
+        when: n1 shows dropped=shut
+        column: flood
+        because:
+          - when: (knob first=behind and not knob second=behind) or (knob first=right and knob second=ahead)
+            text: n2's clock is ahead of n1's, which only adds to Bob's lead.
+          - when: (knob first=ahead and knob second=right) or (knob first=right and knob second=behind)
+            text: Bob came 200 ms later, so 150 ms is not enough.
+          - text: The clocks agree, so Bob's later write gets the higher timestamp.
     tips:
       - Alice's stamp has to be higher than Bob's.
       - n1's clock has to be more than 200 ms ahead of n2's.
@@ -218,7 +224,7 @@ goals:
         now: "{latency of alice max} ms"
         column: her wait
       - say: at most 2 syncs
-        when: bob.write ok and measure fact asked of n1 <= 2
+        when: ever (bob.write ok and measure fact asked of n1 <= 2)
         now: "{fact asked of n1}"
     lost:
       - { when: n1 shows dropped=shut, because: "n1 has gained more than 20 ms since its last sync." }
@@ -272,6 +278,13 @@ goals:
         when: alice.write ok and measure latency of alice max <= 99
         now: "{latency of alice max} ms"
         column: Alice waits
+        because:
+          - when: knob line=uneven
+            text: n1 cannot tell how the 640 ms were split, so it must allow for 320 ms either way.
+          - when: knob line=even
+            text: Both directions take equally long, but n1 cannot know that.
+          - when: knob asks=once or knob asks=seldom
+            text: The last sync was 29 s ago, so n1 had to allow for 290 ms of drift.
     tips:
       - n1's wait depends on how wrong its clock could be, not on how wrong it is.
       - It needs a short round trip and a recent answer.

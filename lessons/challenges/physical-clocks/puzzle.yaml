@@ -56,13 +56,23 @@ puzzle:
     - { say: each of them writes once, when: measure operations = 2 and bob.write ok }
     - { say: the door stays open, when: n1 shows dropped=lock }
   lost:
-    - { when: 'bob.write ok and n2 has door="lock"', because: "Bob's timestamp was higher, so the door is locked." }
+    - when: bob.write ok and n2 has door="lock" and not did clock and measure fact correction of n1 >= 100
+      because: n1's clock was ahead, but within its uncertainty. It just waited longer.
+    - when: bob.write ok and n2 has door="lock" and measure fact correction min >= 450
+      because: Both clocks followed gps, and an error that they share keeps the order.
+    - when: bob.write ok and n2 has door="lock"
+      because: n1 waited until its timestamp was past, so Bob's was higher.
+    - when: >-
+        not n1 reaches gps and not (measure fact correction of n1 >= 450 and measure fact correction of n2 <= 449)
+        and not (measure fact correction of n1 >= 950 and measure fact correction of n2 <= 949)
+        and not (measure fact correction of n1 >= 1450 and not n2 reaches gps)
+      because: Nothing can change n1's clock now, and its wait already allows for drift. Bob's timestamp will be higher.
   tips:
     - Which error does a replica's uncertainty not allow for?
     - Both trust gps. Let only one of them hear the wrong time. Whose clock has to be ahead?
     - Press b, g and w.
   why:
-    works: Only n1 followed the faulty server. Its clock was 500 ms ahead, far outside its uncertainty, so it did not wait long enough.
+    works: n1 followed a jump of gps that n2 missed. It was ahead by more than its uncertainty, so it did not wait long enough.
     tempting: A slow link skews the clock too, but n1 allows for that.
     production: Compare several time servers, and stop a machine whose clock disagrees with the rest.
     at: n1 shows dropped=lock
@@ -70,4 +80,3 @@ puzzle:
   wrong:
     - { do: g@1000 w@1000, because: "Both clocks followed gps. Clocks that are equally wrong keep the order." }
     - { do: s@1000 w@1000, because: "n1's clock was ahead, but within its uncertainty. It just waited longer." }
-    - { do: a@1000 g@3000 w@5000, because: "Only n2 followed gps, which made Bob's timestamp even higher." }
