@@ -283,7 +283,7 @@ goals:
     why: Half of 8 is 4 calls a second, and recs can serve 5. Everybody has the security fix, and nothing was redeployed.
     steps:
       - say: over a third use recs
-        when: measure calls of recs >= 15 and measure ok >= 40 and not knob flag=quarter
+        when: measure calls of recs >= 15 and (measure ok >= 40 or users fail) and not knob flag=quarter
         column: use recs
         now:
           - { text: 0%, when: knob flag=none }
@@ -295,9 +295,9 @@ goals:
     lost:
       - {
           when: measure fail >= 1,
-          because: "recs got more than 5 calls a second, so its queue grew until a request failed.",
+          because: "recs got more than 5 calls a second, so its queue grew until requests failed.",
         }
-      - when: measure ok >= 40 and measure calls of recs <= 14
+      - when: measure ok >= 40 and (knob flag=none or knob flag=quarter)
         because: Nothing failed, but recs has room for more.
     tips:
       - What share of 8 requests a second stays below 5?
@@ -316,6 +316,10 @@ goals:
         when: measure operations >= 64 and measure fail <= 12
         now: "{fail}"
         column: failed
+        because:
+          - when: knob verdict=passed
+            text: The canary passed before the tenth call, so the fault hit everybody.
+          - text: The canary found the fault, but three servers failed until the rollback.
       - say: watch for at most 3 s
         when: users invoked and not knob watch=five
         column: watched
@@ -324,6 +328,7 @@ goals:
           - { text: 2 s, when: knob watch=two }
           - { text: 3 s, when: knob watch=three }
           - { text: 5 s }
+        because: That is safe, but every good release waits 5 s too.
     tips:
       - Each v2 server calls recs twice a second. When does the tenth call come?
       - One server needs 5 s for ten calls, and two need half that.

@@ -129,9 +129,28 @@ puzzle:
     late: { say: recs dies after 2 s, do: crash(recs)@2000 b@when(users fail), untilMs: 6000 }
     good: { say: all is well, untilMs: 10000 }
   steps:
-    - { say: at most 12 fail, when: measure ok >= 1 and measure fail <= 12, now: "{fail}", on: [load] }
-    - { say: at most 6 fail, when: measure ok >= 1 and measure fail <= 6, now: "{fail}", on: [late] }
-    - { say: all on v2 in 10 s, when: knob deployed=all, on: [good] }
+    - say: at most 12 fail
+      when: measure ok >= 1 and measure fail <= 12
+      now: "{fail}"
+      on: [load]
+      because:
+        - when: knob canary=three
+          text: Three canaries overload recs at once, and all of them fail until the rollback is over.
+        - when: knob canary=one and knob next=rest
+          text: One server cannot overload recs, so the canary passed and everybody got v2.
+        - text: The queue at recs takes time to cause errors, and by then more servers had v2.
+    - say: at most 6 fail
+      when: measure ok >= 1 and measure fail <= 6
+      now: "{fail}"
+      on: [late]
+      because:
+        - when: knob watch=brief or knob watch=short
+          text: The watch was over before recs died, so v2 had spread beyond the canaries.
+        - text: Every canary failed until the rollback, and together they had at least half of the traffic.
+    - say: all on v2 in 10 s
+      when: knob deployed=all
+      on: [good]
+      because: Every step is watched for 5 s, which holds back a good release too.
   tips:
     - Each v2 server fails 4 requests during a rollback. So how many servers may have v2 when recs dies on day 2?
     - Watch long enough that only one server has v2 when recs dies. The overload needs two, so the next step must be small.
