@@ -200,6 +200,13 @@ goals:
     steps:
       - { say: the order is wrong, when: see out-of-order by alice }
       - { say: a song is there twice, when: see duplicate-applied by alice }
+    remarks:
+      - when: see out-of-order
+        text: The retry came late, but it was the only copy of that song to arrive.
+      - when: see duplicate-applied
+        text: A song came twice, but none was overtaken.
+      - when: alice ok and measure lost = 0
+        text: Nothing was lost, so each song arrived once and in order.
     tips:
       - Which loss makes a song late, and which makes the phone resend one that has arrived?
       - Lose one song and one ack.
@@ -311,14 +318,18 @@ goals:
           because: "The queue is right, but the speaker drops the repeated song without an ack.",
         }
   - id: report
-    say: Make the queue read BCAB
-    when: speaker has songs=BCAB
+    say: Send ABC once, and get BCAB
+    when: speaker has songs=BCAB and measure operations = 3
     why: A's first attempt was lost, so B and C overtook it. B's ack was lost, so its retry was queued as well.
     lost:
-      - {
-          when: measure ok >= 3 and not speaker has songs=BCAB,
-          because: "All songs are acked, and the queue is not BCAB.",
-        }
+      - when: measure operations >= 4
+        because: That sends the songs a second time, but the customer sent them only once.
+      - when: measure ok = 3 and ever (speaker has songs=A)
+        because: A reached the speaker first, so B and C did not overtake it.
+      - when: measure ok = 3 and speaker has songs=BCA
+        because: A is in the right place, but the phone had no reason to retry B.
+      - when: measure ok = 3 and not speaker has songs=BCAB
+        because: A is late, as in the report, but B is not the one song that came again after it.
     tips:
       - A is there once, but late. B is there twice.
       - If A never arrives, whose ack is the first to be sent?

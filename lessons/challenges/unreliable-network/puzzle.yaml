@@ -73,13 +73,22 @@ puzzle:
       when: measure ok >= 2 and measure latency max <= 1000
       now: "{latency max} ms"
       on: [gone]
-    - { say: the TV shows ABC, when: tv has captions=ABC, now: "{applied of tv} of 3", on: [once] }
-    - {
-        say: no retries,
-        when: measure ok >= 3 and measure messages of studio <= 3,
-        now: "{messages of studio} sent",
-        on: [calm],
-      }
+      because:
+        - when: knob gap=never
+          text: The TV never stops waiting for A, so it neither shows nor acks B and C.
+        - when: knob gap=long
+          text: The TV held B and C back for 1.2 s, waiting for an A that never came.
+        - text: The studio used up its retries, and gave up before the acks could arrive.
+    - say: the TV shows ABC
+      when: tv has captions=ABC
+      now: "{applied of tv} of 3"
+      on: [once]
+      because: The TV had skipped A by the time the retry came.
+    - say: no retries
+      when: measure ok >= 3 and measure messages of studio <= 3
+      now: "{messages of studio} sent"
+      on: [calm]
+      because: The timeout is shorter than a round trip, so it runs out before any ack can arrive.
   tips:
     - How long may B wait for A, and what has to happen within that time?
     - Wait longer than one round trip, but retry before the TV skips the caption.
@@ -95,4 +104,3 @@ puzzle:
     - { knobs: { timeout: short }, because: "Faster retries do not help if A never arrives. B and C wait for ever." }
     - { knobs: { gap: medium }, because: "The TV had skipped A by the time the retry came." }
     - { knobs: { timeout: short, gap: short }, because: "The TV skipped A after 0.2 s, just before its retry arrived." }
-    - { knobs: { timeout: shortest, gap: short }, because: "The timeout is shorter than a round trip." }
