@@ -81,8 +81,16 @@ puzzle:
     production: Fill from the primary, or delete again once the replica has the write. And always set a TTL.
     at: replica has price="$12" and cache shows price="$10"
   lost:
+    - when: >-
+        bob.read ok ="$10" and ever (cache notes "fill refused") and not ever (cache shows price="$10") and
+        replica has price="$12" and alice.write ok and not cache shows price="$10" and not bob.read open
+      because: The delete revoked Bob's lease, so the cache refused his $10.
+    - when: >-
+        ever (cache shows price="$10") and
+        replica has price="$12" and alice.write ok and not cache shows price="$10" and not bob.read open
+      because: Alice's write deleted the $10 that Bob had fetched, and now the replica has $12 too.
     - when: replica has price="$12" and alice.write ok and not cache shows price="$10" and not bob.read open
-      because: Nobody has $10 any more.
+      because: The replica got $12 before any miss had fetched $10 from it.
   tips:
     - A lease only catches a miss that came before the delete. Where can a later miss still find $10?
     - Let Bob read after Alice's OK, but before the replica has her write.
