@@ -77,7 +77,16 @@ puzzle:
     - say: good ones printed in 16 s
       when: printer has a=1 and printer has c=3 and printer has d=4 and (knob day=poison or printer has b=2)
       column: all out
-    - { say: none printed twice, when: not see duplicate-applied, column: only once }
+      because:
+        - when: knob tries=one
+          text: A label that failed during the outage was good, but it got no second try.
+        - when: knob tries=none
+          text: Label 2 comes back for ever, and the others must wait for it.
+        - text: Each try of label 2 blocks the queue for a whole timeout.
+    - say: none printed twice
+      when: not see duplicate-applied
+      column: only once
+      because: The work takes 2 s, so the timeout repeats labels that are fine.
   tips:
     - How long does a poison message block the queue? And how many tries does a good one need during the outage?
     - The timeout must be longer than the 2 s of work. The tries must outlast the outage, and no more.
