@@ -67,10 +67,14 @@ puzzle:
     production: Hold a key's writes while it moves. Give each value a version too, so that a late copy cannot overwrite a newer write.
     at: see stale-read
   lost:
-    - {
-        when: router shows moves=1 and not bob.write#2 invoked,
-        because: "D has taken over, and no write was left behind.",
-      }
+    - when: bob.write#2 ok and not did set
+      because: Bob wrote before the copy, so it will include his new address.
+    - when: router shows moves=1 and not bob.write#2 invoked and alice.write#2 ok
+      because: Alice's key stays on A, so the move left no write behind.
+    - when: router shows moves=1 and not bob.write#2 invoked
+      because: Nobody wrote during the copy, so no write was left behind.
+    - when: D has k22=Kyiv
+      because: D has Bob's new address, so there is no old one left to read.
   tips:
     - Which server takes Bob's writes during the copy? Which one answers him afterwards?
     - Change his address after it has been copied. Read it only once D has taken over.
