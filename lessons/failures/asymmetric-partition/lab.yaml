@@ -259,7 +259,7 @@ goals:
       - when: bob.write unknown and knob resign=never
         because: Everybody hears n1, so no timer ever runs out.
       - when: bob.write unknown
-        because: n1 waited one timeout and the others another. Bob's last try came after 1.6 s.
+        because: n1 waited one timeout and the others another. By then Bob had stopped asking.
     tips:
       - n1 waits for one timeout before it steps down. How long do the others wait then?
       - The timeout must be longer than 0.4 s, and two of them must fit into 1.6 s.
@@ -274,7 +274,7 @@ goals:
       - { knobs: { resign: unheard, quiet: "yes" }, do: z@400, because: "The hiccup lasts longer than the timeout." }
       - knobs: { resign: unheard, quiet: "yes", patience: second }
         do: z@400
-        because: n1 waited one timeout and the others another. Bob's last try came after 1.6 s.
+        because: n1 waited one timeout and the others another. By then Bob had stopped asking.
   - id: calm
     needs: [ask]
     say: Keep n1 in office

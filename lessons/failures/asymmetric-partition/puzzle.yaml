@@ -69,6 +69,8 @@ puzzle:
     - { when: knob n2-n3=broken, because: "The alarm rings, because nobody can hear n2." }
     - { when: knob n1-n2=broken and knob n1-n3=broken, because: "The alarm rings, because nobody can hear n1." }
     - { when: knob n1-n2=broken and knob n3-n2=broken, because: "The alarm rings, because n2 can hear nobody." }
+    - when: knob n1-n2=broken
+      because: n1 and n3 are still a majority, and any cut between them would now ring the alarm.
   tips:
     - What does a machine need from one other machine in order to lead?
     - Leave no pair that can talk both ways. A ring still lets each hear one other.
@@ -81,4 +83,4 @@ puzzle:
   solution: b@400 e@1500
   wrong:
     - { do: b@400, because: "n2 and n3 still talk both ways, and two of three can elect a leader." }
-    - { do: e@400, because: "n1 and n3 still talk both ways, so n1 keeps its majority." }
+    - { do: d@400, because: "The alarm rings, because n1 can hear nobody." }
