@@ -67,7 +67,11 @@ panels:
           when: did set and see disagreement before 1200
           tint: bad
         - { text: "✓ Battle 1, n3 lied: the others all attacked", when: did set, tint: ok }
-        - { text: The honest generals have split, when: see disagreement, tint: bad }
+        - text: The honest generals have split
+          when: >-
+            (n3 shows n1=attack and n2 has order="retreat")
+            or (see disagreement and n2 has order="attack" and n3 has order="retreat")
+          tint: bad
       - - text: "✓ Battle 2, n1 lies: the others all attack"
           when: did set and n2,n3 has order="attack" and (knob army=three or n4 has order="attack")
           tint: ok
@@ -342,13 +346,13 @@ goals:
     steps:
       - { say: somebody lies, when: did lie }
       - { say: the honest ones disagree, when: 'n3 shows n1=attack and n2 has order="retreat"' }
-    lost:
+    remarks:
       - when: n3 shows n1=retreat and n2,n3 has order="retreat"
-        because: n2 and n3 both heard one attack and one retreat, so both retreat.
+        text: n2 and n3 both heard one attack and one retreat, so both retreat.
     tips:
       - An honest n1 always attacks. Who could make n2 retreat?
       - If n1 lies, n2 and n3 are both in doubt, and both retreat. Try the other one.
-      - Press z, then space.
+      - Press z.
     solution: { knobs: { generals: three }, do: z@0 }
     wrong:
       - {
@@ -418,13 +422,15 @@ goals:
     lost:
       - { when: alice.read ok =36, because: "The first reply came from the faulty replica, and Alice believed it." }
       - {
-          when: knob replies=four and delivered reply from s4 to alice,
+          when: knob replies=four and ever (delivered reply from s4 to alice),
           because: "s1 will never match the others, so Alice would wait for ever.",
         }
       - {
           when: measure latency of alice max >= 501,
           because: "The price is right, but the third matching reply had to come from s4.",
         }
+    remarks:
+      - { when: not alice.read invoked, text: No replica replies until Alice reads. }
     tips:
       - How many replies can be wrong? How many right ones arrive early?
       - She needs more matching replies than there are liars, and cannot wait for s4.
@@ -445,10 +451,13 @@ goals:
     say: Split four generals
     why: Two of the three reports that n2 holds are lies, so n1 attacks alone. Two liars call for seven generals and a second round of reports.
     steps:
-      - { say: two honest ones disagree, when: see disagreement }
-    lost:
+      # The checker ignores a general that has ever lied, so this step looks at the current battle itself.
+      - { say: two honest ones disagree, when: 'n3 shows n1=attack and n2 has order="retreat"' }
+    remarks:
       - when: n3 shows n1=retreat and n2,n3 has order="retreat"
-        because: The honest generals are n2 and n3, and they both retreat.
+        text: Despite the lies, n2 and n3 agree, because both heard "retreat" twice.
+      - when: did lie and n2 has order="attack"
+        text: n2 heard "attack" at least twice, which outvotes a single lie.
     tips:
       - An honest n1 always attacks. What would make n2 retreat?
       - Two of the three reports that n2 hears must be false, and n1 must stay honest.

@@ -84,6 +84,11 @@ puzzle:
   lost:
     - when: n2 has order="retreat" and (n4 has order="attack" or n4 has order="retreat")
       because: n2 retreats too. It needs to hear "attack" from both n1 and n4.
+  remarks:
+    - when: did link and n4 shows n1=attack and n4 shows n2=attack
+      text: n4 still heard "attack" twice, which is a majority.
+    - when: did link and n3 shows n2=attack and n3 shows n4=attack
+      text: n3 still heard "attack" twice, which is a majority.
   tips:
     - Each general has three reports. Which must go missing to change the majority?
     - Take one "attack" from n3 and one from n4, without changing what n4 passes on to n2.
