@@ -268,7 +268,7 @@ goals:
     why: To n2, dead and cut off look alike. When a friend falls silent on the phone, is her battery flat, or is she in a tunnel?
     steps:
       - { say: "n1, which is dead", when: 'n1 is down and (n2 shows suspects=n1 or n2 shows suspects="n1 n3")' }
-      - { say: "n3, which is running", when: see false-suspicion at n3 }
+      - { say: "n3, which is running", when: 'n2 shows suspects=n3 or n2 shows suspects="n1 n3"' }
     tips:
       - A machine is suspected when nobody hears it for 0.3 s.
       - Silence both machines, and then let time run.
@@ -283,16 +283,13 @@ goals:
       - say: n2 has a new disk
         when: did restart and n2 is up and not (n2 shows "copies first"="0 of 2" or n2 shows "copies first"="1 of 2")
       - { say: n1 is down, when: n1 is down }
-      - { say: Bob reads nuts, when: 'bob.read ok ="nuts" from n2 after restart and n2 has allergy="nuts"' }
+      - say: then Bob reads nuts
+        when: did restart and n2 has allergy="nuts" and ever (n1 is down and bob.read ok ="nuts" after crash)
     lost:
-      - {
-          when: did restart and not alice.write invoked,
-          because: "The note has to be saved before the disk is replaced.",
-        }
       - when: n1 is down and not did restart
         because: Too early. After the swap, n2 will need n1's copy of the note.
       - when: did restart and n1 is down and not n2 has allergy="nuts" and not n3 has allergy="nuts"
-        because: n1 is down, and n2 has not copied the note from it.
+        because: With n1 down, n2 has nowhere to copy the note from.
     tips:
       - Who still has the note once n2's disk is empty?
       - n2 can only copy the note while n1 is still up.
@@ -308,7 +305,7 @@ goals:
       - {
           knobs: { rejoin: copies },
           do: w@400 k@1200 r@1500,
-          because: "n2 still had its old disk, and the note on it.",
+          because: "Bob read n2's old disk. A new one would need n1's copy.",
         }
   - id: spare
     needs: [size]
@@ -316,10 +313,12 @@ goals:
     say: Survive two crashes cheaply
     why: With four, two would be left, and half is not more than half. So f crashes need f + 1 survivors, or 2f + 1 replicas.
     steps:
-      - { say: n1 and n3 are down, when: "n1,n3 is down" }
-      - { say: Bob reads nuts, when: 'bob.read ok ="nuts" after crash', column: Bob reads }
+      - say: n1 and n3 are down
+        when: n1,n3 is down
+        because: This cluster has no n3, so the test did not run. Two crashes would leave no replica at all.
+      - { say: then Bob reads nuts, when: 'bob.read ok ="nuts" after crash', column: Bob reads }
       - say: no replica is wasted
-        when: did crash and not (knob size=six or knob size=seven)
+        when: bob.read invoked and not (knob size=six or knob size=seven)
         column: no waste
     lost:
       - when: n1,n3 is down and bob.read unknown and (knob size=two or knob size=three or knob size=four)

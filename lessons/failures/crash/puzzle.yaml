@@ -53,8 +53,15 @@ puzzle:
     - { say: the note is saved, when: alice.write ok }
     - { say: then Bob reads nothing, when: see stale-read by bob }
   lost:
-    - when: n1 has allergy="nuts" and n4 has allergy="nuts"
+    - when: alice.write ok and ever (n1 has allergy="nuts") and ever (n4 has allergy="nuts")
       because: Both racks have the note, so any three replicas include one that remembers it.
+  remarks:
+    - when: bob.read ok and not alice.write invoked
+      text: Bob read nothing, but there was no note to miss yet.
+    - when: bob.read ok ="nuts" after restart and n3 has allergy="nuts"
+      text: n3 is in both quorums, and it still has the note.
+    - when: bob.read ok ="nuts" after restart
+      text: n3 has forgotten the note, but the rack that is on remembers it.
   tips:
     - How few replicas can the write and the read have in common?
     - Write with one rack and read with the other. Then only n3 is in both quorums.
