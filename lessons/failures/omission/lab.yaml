@@ -303,8 +303,8 @@ goals:
     lost:
       - when: knob again=off and measure lost >= 3
         because: Sales are being dropped, and nobody sends them again.
-      - when: knob acks=off and measure messages of tills >= 111
-        because: Without acks the tills never learn what has arrived, so they retry for ever.
+      - when: see duplicate-applied and (knob again=frantic or knob again=hasty)
+        because: The tills retry before an ack can be back, and the office books every copy.
       - when: see duplicate-applied
         because: To a till, a lost ack looks like a lost sale. Its retry is booked too.
       - when: measure messages of tills >= 111
@@ -337,10 +337,14 @@ goals:
     why: To the till, a lost ack looks like a lost sale. So at-least-once delivery sometimes delivers twice.
     steps:
       - { say: the office has a duplicate, when: see duplicate-applied }
+    remarks:
+      - when: till ok and measure lost >= 1
+        text: A lost attempt never arrives, so its retry is not a duplicate.
+      - { when: till ok, text: "The ack arrived, so the till had no reason to retry." }
     tips:
       - When does the till retry a sale that the office already has?
       - To the till, a lost ack looks just like a lost sale.
-      - Press a and w, and then space.
+      - Press a, then w.
     solution: { knobs: { acks: "on", again: "on" }, do: a@300 w@400 }
     wrong:
       - {

@@ -57,6 +57,11 @@ puzzle:
   steps:
     - { say: the till gets an ack, when: till ok }
     - { say: that sale is not booked, when: see acked-write-lost }
+  remarks:
+    - when: till ok and measure lost >= 1 and not till shows sent=0
+      text: The lost sale got no ack, so the till retried.
+    - when: ever (till ok and office is down) and not till shows sent=0
+      text: The office stores each sale before it acks, so the reboot lost nothing.
   tips:
     - When does the office acknowledge a sale without keeping it?
     - Make a new sale look like a duplicate. Where does its number come from?
