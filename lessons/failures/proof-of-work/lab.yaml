@@ -181,12 +181,15 @@ goals:
       - { say: the shop has delivered, when: mallory.write ok }
       - { say: the hotel has delivered, when: eve.write ok }
     lost:
+      - when: (mallory.write ok and m2 has coin="shop") or (eve.write ok and m1 has coin="hotel")
+        because: Both miners have the first payment in their chain, so neither will accept another.
+    remarks:
       - when: mallory.write fail or eve.write fail
-        because: The miner had already seen the first payment, so it refused the second.
+        text: That miner had already seen the coin spent. The other one has not.
     tips:
       - While there is a partition, neither side sees what the other one writes.
       - Partition the network first. Then pay on both sides.
-      - Press p, w and b, and then space.
+      - Press p, w and b.
     solution: p@500 w@1000 b@2500
     wrong:
       - { because: "Everybody sees the first payment, so the coin is spent.", do: w@1000 b@2500 }
@@ -257,15 +260,20 @@ goals:
           mallory.write ok and shop has coin="shop" and measure fact secret of m1 >= 8
           and not (knob power=most or knob power=dominant)
         column: coin kept
+        because:
+          - when: knob power=dominant and not mallory.write ok
+            text: The shop is still waiting, but her secret branch is already far ahead.
       - say: delivers in 30 s
         when: mallory.write ok and measure latency of mallory max <= 30000
         now: "{latency of mallory max} ms"
         column: delivery
-      - { say: her power is 30 %, when: knob power=third }
+      - say: her power is 30 %
+        when: knob power=third
+        because: [{ when: knob power=tenth, text: "With 10 % she falls behind, but a shop cannot choose its attacker." }]
     lost:
       - when: mallory.write ok and shop has coin="m1" and (knob power=most or knob power=dominant)
         because: With more than half, she overtakes in the end, however long the shop waits.
-      - { when: mallory.write ok and shop has coin="m1", because: "She got ahead after the shop had delivered." }
+      - { when: mallory.write ok and shop has coin="m1", because: "The shop delivered, and then she published a longer branch." }
       - { when: measure latency of mallory max >= 30001, because: "Honest customers would not wait that long." }
     tips:
       - On average she falls behind. What does she need, and for how long?
@@ -273,13 +281,12 @@ goals:
       - Give her 30 %, and wait for 12 confirmations.
     solution: { knobs: { stage: secret, caution: twelve }, do: W@14000 }
     wrong:
-      - { knobs: { stage: secret }, do: W@14000, because: "She got ahead after the shop had delivered." }
+      - { knobs: { stage: secret }, do: W@14000, because: "The shop delivered, and then she published a longer branch." }
       - {
           knobs: { stage: secret, caution: twenty },
           do: W@14000,
           because: "Honest customers would not wait that long.",
         }
-      - { knobs: { stage: secret, power: tenth }, do: W@14000, because: "With 10 % she falls behind." }
 claims:
   - id: one-payment
     say: A payment lies three blocks deep after a while, and the shop delivers.

@@ -46,9 +46,19 @@ puzzle:
     - { say: the shop has delivered, when: mallory.write ok }
     - { say: its chain pays Eve instead, when: shop has coin="Eve" }
   lost:
-    - { when: m3 has coin="shop", because: "The payment to the shop has reached the chain that everybody follows." }
+    - when: shop,m3 has coin="shop" and ever (shop notes "rolled back")
+      because: The coin was unspent on the winning chain, so the payment was mined again.
+    - when: shop,m3 has coin="shop"
+      because: The payment to the shop has reached the chain that everybody follows.
     - when: shop has coin="Eve" and not mallory.write ok
       because: The shop has seen that the coin is spent, so it will not deliver.
+  remarks:
+    - when: not shop reaches m1 and not shop reaches m2 and not mallory.write ok
+      text: The two cuts leave the shop without a miner, so it gets no confirmations. Press u to go back.
+    - when: >-
+        not mallory.write ok
+        and ever (delivered request to shop and not shop reaches m1 and not shop reaches m2)
+      text: Mallory paid while the shop was cut off, so no miner got her payment.
   tips:
     - Who could mine confirmations for the shop on a chain that is going to lose?
     - Leave the shop with a weak miner, and spend the coin on the other side too.
