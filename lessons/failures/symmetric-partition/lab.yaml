@@ -44,7 +44,10 @@ panels:
           - { text: waits, when: bob.write open }
           - { text: no answer, latest: bob.write unknown, tint: bad }
     notes:
-      - - { text: "A was confirmed, and is lost", when: see acked-write-lost by alice, tint: bad }
+      - - text: A later order was confirmed, and is lost
+          when: see acked-write-lost by alice and n3 has a="A"
+          tint: bad
+        - { text: "A was confirmed, and is lost", when: see acked-write-lost by alice, tint: bad }
         - { text: Both leaders have confirmed an order, when: see split-brain and not did heal, tint: bad }
         - { text: "A? is stored, but not confirmed", when: 'n1 shows "a?"=A' }
 story:
@@ -181,7 +184,12 @@ goals:
     steps:
       - { say: there is a partition, when: not n1 reaches n3 }
       - { say: n1 and n3 both lead (★), when: n1 is primary and n3 is primary }
-      - { say: both confirm an order, when: alice.write ok after cut and bob.write ok after cut }
+      - { say: then both confirm orders, when: ever (alice.write ok after cut) and ever (bob.write ok after cut) }
+    remarks:
+      - when: measure ok >= 1 and not did cut
+        text: Without a partition everybody hears n1, and nobody takes over.
+      - when: alice.write ok and bob.write ok and did cut
+        text: Orders from before the partition do not count, because n1 still led both cities.
     tips:
       - n3 takes over when its timer runs out. What keeps refilling it?
       - Partition the network, and let time run until n3 has a star. Then let both order.
@@ -197,6 +205,13 @@ goals:
       - { say: n1 was frozen, when: did pause and not did cut }
       - { say: Alice's order is confirmed, when: alice.write ok }
       - { say: her order is lost, when: see acked-write-lost by alice }
+    remarks:
+      - when: did pause and n1 is backup and ever (alice.write ok and not did pause)
+        text: n1 had sent its copies before it froze, and now it no longer leads. Press u to go back.
+      - when: did pause and n1 is backup
+        text: n1 knows that it was replaced, so it now passes orders on. Press u to go back.
+      - when: alice.write ok and not did pause
+        text: n1 has copied this order to the others, so a failover cannot lose it.
     tips:
       - What does n1 read first when it wakes, the order or the news of the failover?
       - Freeze n1 first, and let Alice order before you let time run.
