@@ -284,7 +284,7 @@ goals:
         because: n2's own lease expired before its work was done. It starts over, and will never finish.
       - when: bob.add ok and measure latency of bob max >= 1501
         because: n2 had to sit out the dead door's lease before it could start its 0.6 s of work.
-      - when: knob term=endless and measure waiting of bob >= 1.5
+      - when: knob term=endless and (measure waiting of bob >= 1.5 or bob.add unknown)
         because: n1 is dead, and will never give the lease back.
     tips:
       - n2 first waits for one lease to end. What must then fit into its own?
@@ -312,6 +312,8 @@ goals:
         because: The database checks nothing, so both doors write 1.
       - when: alice.add ok and bob.add ok and store has visitors=1
         because: n2 had only read, so the database did not know its token yet.
+      - when: knob term=endless and measure latency of bob max >= 2001
+        because: A lease with no end makes n2 wait for n1, however long that takes.
       - when: bob.add ok and measure latency of bob max >= 2001
         because: This lease outlasts this delay, but n2 has to wait, and the next delay may be longer.
     tips:

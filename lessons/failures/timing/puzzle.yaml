@@ -132,13 +132,17 @@ puzzle:
     crash: { say: n1 crashes at work, do: w@50 k@250 }
     pause: { say: n1 pauses for 2 s, do: w@50 z@250 }
   steps:
-    - { say: the count ends at 2, when: db has visitors=2, on: [slow, pause] }
-    - {
-        say: n2 is done within 2 s,
-        when: measure latency of bob max <= 2000,
-        now: "{latency of bob max} ms",
-        on: [crash],
-      }
+    - say: the count ends at 2
+      when: db has visitors=2
+      on: [slow, pause]
+      because:
+        - { when: knob fence=off, on: [slow], text: "n1's lease expired in mid-job, so both doors read 0." }
+        - { on: [pause], text: "n1's lease expired during the pause, and its late write was accepted." }
+    - say: n2 is done within 2 s
+      when: measure latency of bob max <= 2000
+      now: "{latency of bob max} ms"
+      on: [crash]
+      because: n2 has to wait until the dead door's lease expires.
   tips:
     - A crash calls for a short lease. How can a long job finish with one?
     - A busy door can renew its lease. A paused door cannot, and still writes when it wakes.
