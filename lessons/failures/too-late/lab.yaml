@@ -217,6 +217,9 @@ goals:
         when: measure ok >= 1 and measure calls of trains <= 105
         now: "{calls of trains}"
         column: requests
+        because:
+          - when: knob adapt=on
+            text: The timeout starts too short, so the app retries needlessly until it has adapted.
     lost:
       - when: measure unserved of crowd >= 1 and knob adapt=off and (knob wait=half or knob wait=one)
         because: A normal answer takes longer than the timeout, so every request is retried.
@@ -231,7 +234,7 @@ goals:
     solution: { knobs: { who: crowd, speed: slow, wait: one-and-a-half }, do: d@400, untilMs: 16500 }
     wrong:
       - {
-          because: The app asks twice for everybody.,
+          because: Every answer outlasts the timeout. The retries then overload the server.,
           knobs: { who: crowd, speed: slow, wait: one },
           do: d@400,
           untilMs: 16500,
@@ -242,7 +245,7 @@ goals:
           do: d@400,
           untilMs: 16500,
         }
-      - because: It recovers, but only after a few needless retries.
+      - because: The timeout adapts, but only after a few needless retries.
         knobs: { who: crowd, speed: slow, wait: one, adapt: "on" }
         do: d@400
         untilMs: 16500
@@ -252,7 +255,13 @@ goals:
     say: Serve more by rejecting some
     why: The server is no faster, but a queue of 12 takes only a second, so no answer is wasted.
     steps:
-      - { say: at least 115 served, when: measure ok of crowds >= 115, now: "{ok of crowds}", column: served }
+      - say: at least 115 served
+        when: measure ok of crowds >= 115
+        now: "{ok of crowds}"
+        column: served
+        because:
+          - when: measure unknown >= 1
+            text: The queue grows so long that people leave before their answer is ready.
       - { say: nobody gives up, when: measure ok >= 1 and measure unknown <= 0, now: "{unknown}", column: gave up }
     tips:
       - The server answers 12 requests a second. How long does a full queue take?

@@ -60,8 +60,22 @@ puzzle:
     burst: { say: "8 at once, 1 request lost", do: d@1, untilMs: 3300 }
     rush: { say: 10 a second for 8 s, knobs: { who: crowd } }
   steps:
-    - { say: serve all 8, when: measure ok >= 8, now: "{ok}", on: [burst] }
-    - { say: serve 40, when: measure ok >= 40, now: "{ok}", on: [rush] }
+    - say: serve all 8
+      when: measure ok >= 8
+      now: "{ok}"
+      on: [burst]
+      because:
+        - { when: knob queue=two, text: The server sheds a burst that it could have served in time. }
+        - { when: knob timeout=half, text: The app gives up on requests that are only waiting in the queue. }
+        - { text: The caller leaves before the lost request is retried. }
+    - say: serve 40
+      when: measure ok >= 40
+      now: "{ok}"
+      on: [rush]
+      because:
+        - when: knob timeout=half
+          text: Requests time out while the server still has them, and retries add to its load.
+        - { text: "The queue grows so long that the server works for people who have left." }
   tips:
     - How long does the last request in a full queue wait?
     - The queue must hold the burst and drain before the timeout. The retry must come within 3 s.
