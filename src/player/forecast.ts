@@ -70,7 +70,8 @@ const conditionsToWatch = ({ stops, goals, moves, at }: Direction): readonly Con
   ...(at === null ? [] : [at]),
 ]
 
-const keysIn = (commands: readonly ScheduledCommand[]): string => `${timedKeyPressesIn(commands).map(({ key }) => key)}`
+export const keysIn = (commands: readonly ScheduledCommand[]): string =>
+  `${timedKeyPressesIn(commands).map(({ key }) => key)}`
 
 /**
  * A run stops where its goal is lost. If the author has an explanation of these moves, which may tell of later events,

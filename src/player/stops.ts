@@ -1,12 +1,11 @@
 import { memoizeLast, memoizeWeakly } from '../kernel/memoize-last.ts'
 import { msToUs } from '../kernel/time.ts'
 import { deadlinesIn } from '../lab/definition/resolve-deadlines.ts'
-import type { ScheduledCommand } from '../lab/language/command.ts'
 import type { LabSession } from '../lab/session/session.ts'
 import { goalPartStates } from '../lab/tasks/goal-parts.ts'
 import { timedKeyPressesIn } from '../lab/tasks/puzzle.ts'
 import { openGoalsOf } from './direction.ts'
-import { type Forecast, momentOf, newsIn, workloadEndUsOf } from './forecast.ts'
+import { type Forecast, keysIn, momentOf, newsIn, workloadEndUsOf } from './forecast.ts'
 import { type Beat, isBefore, type Moment } from './schedule.ts'
 
 export const sessionAt = memoizeLast(
@@ -142,20 +141,13 @@ const pageStopsOf = ({ direction, firstMet, start, end }: Forecast): readonly (M
     .map(stop => (stop && stop.us >= lastMoveUs ? stop : null))
 }
 
-/** Whether the run is going to reach its goal, or has all the moves of the solution and only has to show its end. */
+/** Whether the run is going to reach its goal, or has exactly the solution's moves and only has to show its end. */
 const needsNoFurtherMove = ({ end, direction, start, firstMet }: Forecast): boolean => {
   // A sandbox's only stop is where its experiment succeeds.
   if (direction.isEndless) return direction.stops.some(stop => firstMet.get(stop))
-  const keysIn = (commands: readonly ScheduledCommand[]): readonly string[] =>
-    timedKeyPressesIn(commands).map(({ key }) => key)
-  const made = keysIn(start.commands)
   const [goal] = openGoalsOf(direction, start)
   const wanted = keysIn(goal?.solution.commands ?? [])
-  const count = (keys: readonly string[], key: string): number => keys.filter(other => other === key).length
-  return (
-    end === 'reached' ||
-    (start.canUndo && wanted.length > 0 && wanted.every(key => count(made, key) >= count(wanted, key)))
-  )
+  return end === 'reached' || (start.canUndo && wanted !== '' && keysIn(start.commands) === wanted)
 }
 
 /** In a sandbox, a key or a run code can bring a whole script, which plays without a break. */

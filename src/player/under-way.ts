@@ -44,7 +44,7 @@ const describeMessages = ({ session, showsBackgroundTraffic }: StageRun): string
 const describeNextEvent = (run: StageRun): string => {
   const { nowUs, eventCount } = run.session
   const next = currentForecastOf(run)?.beats.find(({ count }) => count > eventCount)
-  if (next === undefined) return 'Only time has to pass.'
+  if (next === undefined) return 'The run is not over yet.'
   const ms = Math.round((next.us - nowUs) / 1000)
   return `The next event is due ${ms === 0 ? 'now' : `in ${formatQuantity(ms, 'ms')}`}.`
 }

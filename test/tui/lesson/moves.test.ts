@@ -79,14 +79,14 @@ describe('a goal that is out of reach', () => {
     expect(trial.rows.join()).toContain('That took back 2 moves.')
   })
 
-  it('says that two requests overlapped if that is all that is wrong', () => {
+  it('says so if only the timing is wrong', () => {
     const lesson = id => ({ ...bundledCourse.lesson(id), moves: 'lined-up' })
     const trial = new Trial({ ...bundledCourse, lesson })
       .openPage('cap/misconceptions', 'your-turn')
       .press('p w space enter')
     while (!trial.lesson.run.story.some(({ text }) => /^Bob .*congrats/.test(text))) trial.press('space enter')
     trial.press('space enter r m n space').play()
-    expect(trial.lesson.verdict.text).toContain('the two reads overlapped')
+    expect(trial.lesson.verdict.text).toContain('The same moves can win if they come at other moments')
   })
 })
 
