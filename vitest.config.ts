@@ -39,6 +39,7 @@ const MEDIUM = [
   'test/course/{atlas/experiment,incidents,migrations/first-format,no-quiz,prerequisites,story-sentences,workshop-plan}.test.ts',
   'test/course/takeaways/{non-determinism,omission,one-click,queues,timing,unreliable-network}.test.ts',
   'test/exercise/{long-days,our-solutions,raft/story,replay,search-on,slips,stages,supplied,typings}.test.ts',
+  'test/exercise/python/{commands,exercises,process}.test.ts',
   'test/lab/explore/{findings,like-the-simulator,state-space}.test.ts',
   'test/lab/{any-lab,inherited-names,properties}.test.ts',
   'test/lab/staleness/{simulator,tradeoff,wars}.test.ts',

@@ -1,8 +1,10 @@
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join, relative } from 'node:path'
+import { extname, join, relative } from 'node:path'
 import type { Exercise } from '../src/course/exercises/exercise.ts'
+import { exerciseIn } from '../src/course/exercises/exercise-in-language.ts'
+import { LANGUAGE_IDS, type Language } from '../src/course/exercises/language.ts'
 import { readExercise, readExercises, readJudgeTestSolutions } from '../src/course/exercises/read-exercise.ts'
 import { Realm } from '../src/exercise/code/realm.ts'
 import { findExerciseProblems } from '../src/exercise/exercise-problems.ts'
@@ -43,18 +45,18 @@ const megabytesOf = (pids: readonly number[]): number =>
 type Save = (text: string, words: string) => Promise<number>
 
 const inTutor = async (
-  { id }: Exercise,
+  { id, files }: Exercise,
   use: (save: Save, terminal: RunningTerminal) => Promise<void>,
 ): Promise<void> => {
   const home = mkdtempSync(join(tmpdir(), 'netsplit-bench-'))
-  const file = join(home, 'mine.ts')
+  const file = join(home, `mine${extname(files.starter.file)}`)
   const terminal = startTerminal({ args: ['exercise', id, '--file', file], home })
   const save: Save = (text, words) => {
     writeFileSync(file, text)
     return timeOf(() => terminal.runUntil(words))
   }
   try {
-    await save('const = 1', 'Syntax error')
+    await save('= 1', 'Syntax error')
     await use(save, terminal)
   } finally {
     await terminal.dispose()
@@ -77,6 +79,28 @@ const times = async (exercises: readonly Exercise[]): Promise<void> => {
   report('shrunk failure, median', median(failures), 30)
   report('pass, median', median(passes), 70)
   report('pass, slowest', Math.max(...passes), 200)
+}
+
+/** The languages take turns, so that a change in the machine's load affects both. */
+const python = async (exercises: readonly Exercise[]): Promise<void> => {
+  const rows: { language: Language; failure: number; pass: number }[] = []
+  for (const original of exercises.filter(({ files }) => files.pythonSolution))
+    for (const language of LANGUAGE_IDS) {
+      const exercise = exerciseIn(language, original)
+      await inTutor(exercise, async save => {
+        const failure = await save(exercise.files.starter.text, FAILED)
+        const pass = await save(exercise.files.solution.text, PASSED)
+        rows.push({ language, failure, pass })
+        console.log(
+          `  ${exercise.id.padEnd(16)} ${language.padEnd(10)} failure ${failure.toFixed(0)} ms, pass ${pass.toFixed(0)} ms`,
+        )
+      })
+    }
+  for (const kind of ['failure', 'pass'] as const) {
+    const medianIn = (language: Language): number =>
+      median(rows.flatMap(row => (row.language === language ? row[kind] : [])))
+    report(`median ${kind} in Python, in % of TypeScript`, (100 * medianIn('python')) / medianIn('typescript'), 300)
+  }
 }
 
 const memory = ([exercise]: readonly Exercise[]): Promise<void> =>
@@ -167,16 +191,17 @@ const rates = async (exercises: readonly Exercise[]): Promise<void> => {
 }
 
 /**
- * `npm run bench exercise [times|memory|raft|verdicts|rates] [ID ...]`: by default the first three, which need a quiet
- * machine.
+ * `npm run bench exercise [times|python|memory|raft|verdicts|rates] [ID ...]`: by default the first four, which need
+ * a quiet machine.
  */
 export const main = async (args: readonly string[]): Promise<void> => {
   const all = readExercises('lessons')
   const named = all.filter(({ id }) => args.includes(id))
-  const modes = Object.entries({ times, memory, raft, verdicts, rates }).flatMap(([name, mode]) =>
+  const modes = Object.entries({ times, python, memory, raft, verdicts, rates }).flatMap(([name, mode]) =>
     args.includes(name) ? mode : [],
   )
   if (named.length + modes.length < args.length)
-    throw new Error('name times, memory, raft, verdicts, rates or ids of exercises')
-  for (const mode of modes.length > 0 ? modes : [times, memory, raft]) await mode(named.length > 0 ? named : all)
+    throw new Error('name times, python, memory, raft, verdicts, rates or ids of exercises')
+  for (const mode of modes.length > 0 ? modes : [times, python, memory, raft])
+    await mode(named.length > 0 ? named : all)
 }

@@ -1,6 +1,6 @@
 // `npm run build`: src/ becomes one bundle and lessons/ become JSON, both in dist/. What is up to date is left alone.
 import { createHash } from 'node:crypto'
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { bundle } from './bundle.mjs'
@@ -35,6 +35,7 @@ if (!isMadeFrom('dist', sources)) {
     bundled.push(...Object.keys(metafile.inputs))
     stamp(outfile)
   }
+  cpSync('src/exercise/python', 'dist/python', { recursive: true, filter: path => !/(\.ts|__pycache__)$/.test(path) })
   writeFileSync(join('dist', 'THIRD-PARTY-NOTICES.txt'), noticesFor(bundled))
   if (await compileContent(join('dist', 'content'))) markMadeFrom('dist', sources)
 }

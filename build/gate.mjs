@@ -6,7 +6,7 @@
 import { spawn } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { changedFiles } from './changed.mjs'
 
@@ -52,6 +52,13 @@ const PLANS = {
   changed: () => [[build, types, lint], [changed()]],
 }
 
+/** `skipWithout` says in a test's `meta` what it lacks. */
+const skipsIn = ({ name, assertionResults }) => {
+  const lacks = assertionResults.flatMap(({ meta }) => meta?.lacks ?? [])
+  const needs = [...new Set(lacks)].join(' or ')
+  return lacks.length === 0 ? [] : `skip ${lacks.length} in ${relative('.', name)}, for lack of ${needs}\n`
+}
+
 const countTests = report => {
   try {
     const { numPassedTests, numFailedTests, testResults } = JSON.parse(readFileSync(report, 'utf8'))
@@ -59,7 +66,7 @@ const countTests = report => {
     const unloaded = testResults.filter(
       ({ status, assertionResults }) => status === 'failed' && !assertionResults.some(test => test.status === 'failed'),
     )
-    return { passed: numPassedTests, failed: numFailedTests + unloaded.length }
+    return { passed: numPassedTests, failed: numFailedTests + unloaded.length, skips: testResults.flatMap(skipsIn) }
   } catch {
     return { passed: 0, failed: 1 }
   }
@@ -85,6 +92,7 @@ const run = async step => {
   const seconds = ((performance.now() - began) / 1000).toFixed(1)
   if (failed > 0) process.stdout.write(output)
   process.stdout.write(`${failed > 0 ? 'FAIL' : 'ok  '} ${step.name} (${seconds} s)\n`)
+  for (const skip of counts.skips ?? []) process.stdout.write(skip)
   return { name: step.name, passed: counts.passed, failed }
 }
 

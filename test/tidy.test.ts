@@ -251,7 +251,7 @@ describe('tests', () => {
     const isExercise = (file: string) =>
       /^test\/exercise\/(long-days|machine|replay|slips|supplied|typings)\.test\.ts$/.test(file) ||
       file === 'test/tui/exercise/debugger.test.ts' ||
-      /^test\/(exercise\/raft|released\/.*\/(exercises|solutions))\//.test(file)
+      /^test\/(exercise\/(raft|python)|released\/.*\/(exercises|solutions))\//.test(file)
     const rest = tests.filter(file => !timed.includes(file) && !isExercise(file))
     expect(offences(rest, matches(/\bsetTimeout\(|\bsleep\(|waitForTimeout/g))).toEqual([])
   })

@@ -1,3 +1,5 @@
+import { exerciseIn } from '../course/exercises/exercise-in-language.ts'
+import type { Language } from '../course/exercises/language.ts'
 import { readExercise, readJudgeTestSolutions } from '../course/exercises/read-exercise.ts'
 import { ContentError, catchContentError } from '../course/loading/content-error.ts'
 import { formatCodeError } from './code/code-error.ts'
@@ -9,10 +11,17 @@ export const findExerciseProblems = async (
   folder: string,
   seed = DEFAULT_JUDGE_SEED,
   minFailingRuns = 1,
+  language: Language = 'typescript',
 ): Promise<readonly string[]> => {
   const read = catchContentError(() => {
-    const exercise = readExercise(folder)
-    return { exercise, samples: readJudgeTestSolutions(folder, exercise) }
+    const original = readExercise(folder)
+    const exercise = exerciseIn(language, original)
+    // The empty starter that stands in for a missing starter.py is not the author's.
+    const { starter } = (original.files.pythonStarter ? exercise : original).files
+    return {
+      exercise: { ...exercise, files: { ...exercise.files, starter } },
+      samples: readJudgeTestSolutions(folder, exercise),
+    }
   })
   if (read instanceof ContentError) return [read.message]
   const { codeError, problems = [] } = await runJudgeJob({ kind: 'check-judge', ...read, seed, minFailingRuns })

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
-import { type Exercise, exerciseFileStem } from '../course/exercises/exercise.ts'
+import { type Exercise, exerciseFileStem, languageOf } from '../course/exercises/exercise.ts'
 import { makeInlineCodeUnbreakable, restoreInlineCodeSpaces } from '../course/exercises/inline-code.ts'
+import { LANGUAGES } from '../course/exercises/language.ts'
 import type { TextFile } from '../course/loading/read-content-file.ts'
 import { LEGACY_STARTER_VERSIONS } from '../course/migrations/starter-versions.ts'
 
@@ -8,13 +9,13 @@ import { LEGACY_STARTER_VERSIONS } from '../course/migrations/starter-versions.t
 // ends with a mark such as `(version ad6544.b3ca13)`, which holds a hash of each part as netsplit wrote it. If a part
 // still matches its hash, the learner has not edited that part.
 
-const VERSION_MARK = /^\/\/ .*\(version (\w{6}\.\w{6})\)/
+const VERSION_MARK = /^(?:\/\/|#) .*\(version (\w{6}\.\w{6})\)/
 
 /** Never breaks a line inside a code span. */
-const wrapAsComment = (paragraph: string): string =>
+const wrapAsComment = (paragraph: string, comment: string): string =>
   (makeInlineCodeUnbreakable(paragraph).match(/\S.{0,74}(?=\s|$)|\S+/g) ?? [''])
     .map((line, index) =>
-      `// ${index > 0 && paragraph.startsWith('- ') ? '  ' : ''}${restoreInlineCodeSpaces(line)}`.trimEnd(),
+      `${comment} ${index > 0 && paragraph.startsWith('- ') ? '  ' : ''}${restoreInlineCodeSpaces(line)}`.trimEnd(),
     )
     .join('\n')
 
@@ -60,7 +61,7 @@ const hashesOf = (header: string, code: string): string => `${headerHashOf(heade
 
 /** The header excludes the title line. */
 const splitHeaderAndCode = (text: string): readonly [header: string, code: string] => {
-  const [titleAndHeader = '', header = ''] = /^\/\/.*\n((?:\/\/.*\n)*)/.exec(text) ?? []
+  const [titleAndHeader = '', header = ''] = /^(?:\/\/|#).*\n((?:(?:\/\/|#).*\n)*)/.exec(text) ?? []
   return [header, text.slice(titleAndHeader.length)]
 }
 
@@ -71,7 +72,8 @@ const originalHashesOf = ({ id }: Exercise, text: string): string | undefined =>
 export const withTaskComment = (exercise: Exercise, code: string): string => {
   const lines = commentLines(exercise)
   const title = `${exercise.title} (version ${hashesOf(lines.join('\n'), code)})`
-  return `${[title, '', ...lines].map(wrapAsComment).join('\n')}\n\n${code}`
+  const { comment } = LANGUAGES[languageOf(exercise)]
+  return `${[title, '', ...lines].map(line => wrapAsComment(line, comment)).join('\n')}\n\n${code}`
 }
 
 /** Rewrapping the header comment does not count as an edit. */

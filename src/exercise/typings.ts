@@ -2,8 +2,10 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { type Exercise, exerciseFileStem } from '../course/exercises/exercise.ts'
+import { languageOfFile } from '../course/exercises/language.ts'
 import type { TextFile } from '../course/loading/read-content-file.ts'
 import { decodeTextOrThrow, readUserFile } from '../files/read-file.ts'
+import { pythonMessageTypes } from './python/message-types.ts'
 
 /**
  * The name starts with a dot, so that the wildcards of a TypeScript project around the learner's folder skip it. These
@@ -57,6 +59,17 @@ export const sharedTypings = (): TextFile[] => [
   { file: GLOBALS_FILE, text: readShippedTypings('netsplit-globals.d.ts') },
 ]
 
+/** A Python module's name has no hyphens, and does not begin with a digit. */
+const messagesModuleOf = (exerciseStem: string): string => `${exerciseStem.replace(/-|^(?=\d)/g, '_')}_messages`
+
+export const pythonTypings = (exercise: Exercise): TextFile[] => [
+  { file: 'netsplit.py', text: readFileSync(new URL('python/netsplit.py', import.meta.url), 'utf8') },
+  {
+    file: `${messagesModuleOf(exerciseFileStem(exercise))}.py`,
+    text: pythonMessageTypes(exercise.files.messages.text),
+  },
+]
+
 /**
  * Rewrites one of an exercise's source files so that it compiles in the learner's folder. All exercises share that
  * folder, so an import of `./messages` becomes `./pay-once.messages` if `exerciseStem` is `pay-once`.
@@ -64,11 +77,13 @@ export const sharedTypings = (): TextFile[] => [
  * The folder may lie inside the learner's own TypeScript project, with a strict `nodenext` tsconfig. To compile there,
  * imports get a `.js` extension and caught errors get `: any`.
  */
-export const adaptSourceForLearnerFolder = (exerciseStem: string, { text }: TextFile): string =>
-  text
-    .replace(/(?<=['"]\.\/)messages\b/g, `${exerciseStem}.messages`)
-    .replace(/(?<=(?:from |import\()['"]\.\/(?:netsplit|[\w-]+\.messages))(?=['"])/g, '.js')
-    .replace(/(?<=\} catch \(\w+)(?=\) \{)/g, ': any')
+export const adaptSourceForLearnerFolder = (exerciseStem: string, { file, text }: TextFile): string =>
+  languageOfFile(file) === 'python'
+    ? text.replace(/(?<=^from )messages\b/gm, messagesModuleOf(exerciseStem))
+    : text
+        .replace(/(?<=['"]\.\/)messages\b/g, `${exerciseStem}.messages`)
+        .replace(/(?<=(?:from |import\()['"]\.\/(?:netsplit|[\w-]+\.messages))(?=['"])/g, '.js')
+        .replace(/(?<=\} catch \(\w+)(?=\) \{)/g, ': any')
 
 /** Type checking is off, in case the learner's folder lies inside a TypeScript project with stricter settings. */
 export const machinesFileText = (exercise: Exercise): string =>

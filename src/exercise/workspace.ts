@@ -1,13 +1,20 @@
 import { constants, copyFileSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { basename, join, parse } from 'node:path'
-import { type Exercise, exerciseFileStem } from '../course/exercises/exercise.ts'
+import { type Exercise, exerciseFileStem, languageOf } from '../course/exercises/exercise.ts'
+import { LANGUAGES, languageOfFile } from '../course/exercises/language.ts'
 import { ContentError } from '../course/loading/content-error.ts'
 import type { TextFile } from '../course/loading/read-content-file.ts'
 import { decodeText } from '../files/decode-text.ts'
 import { decodeTextOrThrow, readUserFile, systemErrorCode, UnreadableFileError } from '../files/read-file.ts'
 import { UnusableCodeError } from './code/code-error.ts'
 import { instructionsFileOf, withTaskComment } from './task-comment.ts'
-import { adaptSourceForLearnerFolder, machinesFileText, sharedTypings, writeTsconfig } from './typings.ts'
+import {
+  adaptSourceForLearnerFolder,
+  machinesFileText,
+  pythonTypings,
+  sharedTypings,
+  writeTsconfig,
+} from './typings.ts'
 
 const MAX_FILE_BYTES = 2 ** 20
 
@@ -19,8 +26,8 @@ export const starterText = (exercise: Exercise): string =>
 /** The file need not exist yet. */
 export const learnerSolutionPath = (exercise: Exercise, folder: string): string => {
   const base = join(folder, exerciseFileStem(exercise))
-  const defaultFile = `${base}.ts`
-  return [defaultFile, `${base}.js`].find(existsSync) ?? defaultFile
+  const { extensions } = LANGUAGES[languageOf(exercise)]
+  return extensions.map(extension => base + extension).find(existsSync) ?? base + extensions[0]
 }
 
 const jsSiblingOf = (file: string): string | null => {
@@ -52,8 +59,20 @@ const SIGNATURES: readonly (readonly [RegExp, string])[] = [
 const detectNonPlainTextFormat = (bytes: Buffer): string | undefined =>
   SIGNATURES.find(([signature]) => signature.test(bytes.toString('latin1', 0, 100)))?.[1]
 
+// cspell:ignore ipynb
+const OTHER_LANGUAGE =
+  /\.(c|cc|clj|cpp|cs|dart|erl|exs?|fs|go|hs|ipynb|java|jl|kt|lua|ml|php|pl|r|rb|rs|scala|sh|swift|zig)$/i
+
+/** Null unless the file's name says that it is in a language that the judge cannot run. */
+export const findLanguageProblem = (file: string): string | null =>
+  OTHER_LANGUAGE.test(file)
+    ? `The judge cannot run a ${parse(file).ext} file; write the solution in TypeScript (.ts), JavaScript (.js) or Python (.py).`
+    : null
+
 /** Throws UnusableCodeError if the file is missing, too large or not plain text. */
 export const readLearnerSolution = (file: string): TextFile => {
+  const problem = findLanguageProblem(file)
+  if (problem !== null) throw new UnusableCodeError({ file, line: null, text: problem })
   try {
     const bytes = readUserFile(file, MAX_FILE_BYTES)
     if (bytes === null) throw new UnreadableFileError(whyMissing(file))
@@ -83,7 +102,8 @@ const createIfMissing = (file: string, text: string): void => {
 /** An existing file without `GENERATED_NOTICE` is left alone, because netsplit has not written it. */
 const updateGeneratedFile = (file: string, text: string): void => {
   const bytes = readUserFile(file, MAX_FILE_BYTES)
-  const mark = file.endsWith('.md') ? `<!-- ${GENERATED_NOTICE} -->\n` : `// ${GENERATED_NOTICE}\n`
+  const { comment } = LANGUAGES[languageOfFile(file)]
+  const mark = file.endsWith('.md') ? `<!-- ${GENERATED_NOTICE} -->\n` : `${comment} ${GENERATED_NOTICE}\n`
   const oldText = bytes === null ? null : decodeText(bytes).text
   const newText = mark + text
   const mayWrite = oldText === null || oldText.startsWith(mark)
@@ -110,10 +130,12 @@ export const prepareWorkspace = (exercise: Exercise, folder: string): string => 
   return explainingWriteErrors(folder, () => {
     mkdirSync(folder, { recursive: true })
     createIfMissing(file, starterText(exercise))
-    writeTsconfig(folder)
-    for (const { file, text } of [...sharedTypings(), instructionsFileOf(exercise) ?? []].flat())
+    const isPython = languageOf(exercise) === 'python'
+    if (!isPython) writeTsconfig(folder)
+    const messages = { file: `${name}.messages.d.ts`, text: adaptSourceForLearnerFolder(name, files.messages) }
+    const typings = isPython ? pythonTypings(exercise) : [...sharedTypings(), messages]
+    for (const { file, text } of [...typings, instructionsFileOf(exercise) ?? []].flat())
       updateGeneratedFile(join(folder, file), text)
-    updateGeneratedFile(join(folder, `${name}.messages.d.ts`), adaptSourceForLearnerFolder(name, files.messages))
     updateGeneratedFile(join(folder, `${name}.machines.ts`), machinesFileText(exercise))
     return file
   })

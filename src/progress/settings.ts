@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import type Conf from 'conf'
+import { LANGUAGE_IDS, type Language } from '../course/exercises/language.ts'
 import { hasJsonComments, parseJsonWithComments } from '../files/json-with-comments.ts'
 import { decodeTextOrThrow, readUserFile, systemErrorCode, UnreadableFileError } from '../files/read-file.ts'
 
@@ -8,6 +9,8 @@ import { decodeTextOrThrow, readUserFile, systemErrorCode, UnreadableFileError }
 export interface UserSettings {
   /** A multiple of the speed at which a lab plays by default. */
   readonly speed: number
+  /** The language of new exercise files (default TypeScript). Only `saveExerciseLanguage` writes it. */
+  readonly language?: Language
   readonly theme: {
     /** Set a flag to false to turn that feature off even if the terminal supports it. */
     readonly colour: boolean
@@ -48,9 +51,9 @@ interface SettingsSaveFailure {
  * Callers should first check that `directory` is writable. Otherwise the screen may freeze, because the `conf` package
  * writes synchronously and retries a denied write for a whole second.
  */
-export const saveUserSettings = async (
+const editSettings = async (
   directory: string,
-  settings: UserSettings,
+  edit: (conf: Conf<UncheckedObject>) => void,
 ): Promise<SettingsSaveFailure | null> => {
   const path = pathOf(directory)
   const failure = (problem: string, isRetryable: boolean): SettingsSaveFailure => ({
@@ -62,7 +65,16 @@ export const saveUserSettings = async (
     // Parse only to throw on invalid JSON. That error is more urgent than the warning about comments below.
     parseJsonObject(text)
     if (hasJsonComments(text)) return failure('would lose its comments; change it there', false)
-    const conf = await openConf(directory, DEFAULT_USER_SETTINGS)
+    edit(await openConf(directory, DEFAULT_USER_SETTINGS))
+    return null
+  } catch (error) {
+    if (error instanceof UnreadableFileError) return failure(error.message, false)
+    return failure(`cannot be written (${systemErrorCode(error) || String(error)})`, true)
+  }
+}
+
+export const saveUserSettings = (directory: string, settings: UserSettings): Promise<SettingsSaveFailure | null> =>
+  editSettings(directory, conf => {
     conf.set('speed', settings.speed)
     // An invalid theme in the file is read as the default theme. Write the theme only if it has changed, so that saving
     // the speed does not overwrite what the user typed.
@@ -70,12 +82,10 @@ export const saveUserSettings = async (
       const theme = conf.get('theme')
       conf.set('theme', { ...(isRecord(theme) ? theme : {}), ...settings.theme })
     }
-    return null
-  } catch (error) {
-    if (error instanceof UnreadableFileError) return failure(error.message, false)
-    return failure(`cannot be written (${systemErrorCode(error) || String(error)})`, true)
-  }
-}
+  })
+
+export const saveExerciseLanguage = (directory: string, language: Language): Promise<SettingsSaveFailure | null> =>
+  editSettings(directory, conf => conf.set('language', language))
 
 type UncheckedObject = { readonly [name: string]: unknown }
 
@@ -130,8 +140,13 @@ const parseSettings = (
     )
   const flags = { colour: flag('colour'), unicode: flag('unicode') }
   const background = get('theme.background', 'auto', isBackground, '"background" must be "light", "dark" or "auto"')
-  return { settings: { speed, theme: background === 'auto' ? flags : { ...flags, background } }, mistakes }
+  const theme = background === 'auto' ? flags : { ...flags, background }
+  const language = get('language', undefined, isLanguageOrAbsent, '"language" must be "typescript" or "python"')
+  return { settings: { speed, theme, ...(language && { language }) }, mistakes }
 }
+
+const isLanguageOrAbsent = (value: unknown): value is Language | undefined =>
+  value === undefined || LANGUAGE_IDS.some(id => id === value)
 
 const isBackground = (value: unknown): value is 'light' | 'dark' | 'auto' =>
   value === 'light' || value === 'dark' || value === 'auto'

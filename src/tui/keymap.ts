@@ -33,6 +33,7 @@ export type KeyAction =
   | 'previous-experiment'
   | 'edit'
   | 'show-task'
+  | 'switch-language'
   | 'next-failing-run'
   | 'inspect-step'
   | 'next-exercise-or-activity'
@@ -90,6 +91,7 @@ export const keymap: readonly KeyBinding[] = [
   bind('exercise', 'e', 'edit', 'open your file in $EDITOR'),
   bind('exercise', 'r', 'show-task', 'read the task, or our solution'),
   bind('exercise', 's', 'show-solution', 'read the task, or our solution'),
+  bind('exercise', 'y', 'switch-language', 'Python or TypeScript'),
   bind('exercise', 't', 'tip', 'the next tip'),
   bind('exercise', 'n', 'next-failing-run', 'another failing run'),
   bind('exercise', '*', 'toggle-search', 'after a pass: search on, or stop'),

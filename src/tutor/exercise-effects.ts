@@ -1,9 +1,13 @@
 import { existsSync } from 'node:fs'
+import { dirname } from 'node:path'
 import type { Exercise } from '../course/exercises/exercise.ts'
+import { exerciseIn } from '../course/exercises/exercise-in-language.ts'
+import { type Language, languageOfFile, otherLanguage } from '../course/exercises/language.ts'
 import type { Course } from '../course/loading/load.ts'
 import { canonicalFolderPath } from '../exercise/find-edited-solution.ts'
 import { DEFAULT_JUDGE_SEED } from '../exercise/judge/verdict.ts'
 import { runJudgeJob } from '../exercise/process/run-job.ts'
+import { findPythonProblem } from '../exercise/python/find-python.ts'
 import { hasOutdatedInstructions, isUntouchedStarter } from '../exercise/task-comment.ts'
 import {
   ignoredJsFileNotice,
@@ -13,17 +17,20 @@ import {
   tryReadSolutionText,
 } from '../exercise/workspace.ts'
 import { recordRecentExerciseFolders } from '../progress/exercise-folders.ts'
+import { saveExerciseLanguage } from '../progress/settings.ts'
 import type { AppMessage } from '../tui/app/app-message.ts'
 import { sanitizeLine } from '../tui/sanitize.ts'
 import type { ExerciseEffect } from '../tui/screen/effect.ts'
 import type { Terminal } from '../tui/terminal/open-terminal.ts'
 import { openEditor } from './editor/open-editor.ts'
 import type { ExerciseLaunchOptions } from './exercise-launch-options.ts'
-import { resolveExerciseLocation } from './exercise-location.ts'
+import { languageToContinueIn, rememberedLanguage, resolveExerciseLocation } from './exercise-location.ts'
 
 export interface ExerciseEffectContext {
   readonly terminal: Terminal
   readonly options: ExerciseLaunchOptions
+  /** From `--language` or the learner's key. Until the tutor ends, every exercise opens in it. */
+  chosenLanguage?: Language | undefined
   /** Null if nothing should be saved. */
   readonly configDir: string | null
   /** For messages after the effect has returned, for example when an editor fails later. */
@@ -41,13 +48,33 @@ const changedTaskNotice = (exercise: Exercise, file: string): string | null => {
   return `The task has changed since your file was written. ${remedy}`
 }
 
+/** `--file` applies to its exercise and to the later stages of that project. */
+const explicitFileFor = (exercise: Exercise, { id, file }: ExerciseLaunchOptions): string | undefined =>
+  [exercise, ...exercise.earlierExercisesInProject].some(stage => stage.id === id) ? file || undefined : undefined
+
+/** Resolves with a notice if the choice cannot be saved. */
+const rememberLanguage = async ({ chosenLanguage, configDir }: ExerciseEffectContext): Promise<string | null> => {
+  if (chosenLanguage === undefined || configDir === null) return null
+  if (chosenLanguage === (await rememberedLanguage(configDir))) return null
+  return (await saveExerciseLanguage(configDir, chosenLanguage))?.message ?? null
+}
+
 const openExercise = async (
-  exercise: Exercise,
-  pickedFolder: string | undefined,
+  original: Exercise,
+  picked: { readonly folder?: string; readonly existingPath?: string },
   context: ExerciseEffectContext,
 ): Promise<AppMessage> => {
-  const { id, title } = exercise
-  const { options, configDir } = context
+  const { id, title } = original
+  context.chosenLanguage ??= context.options.language
+  const { options, configDir, chosenLanguage } = context
+  const where = { chosen: picked.folder ?? options.folder, configDir, interactive: true }
+  const explicitFile = explicitFileFor(original, options)
+  const knownFile = explicitFile ?? picked.existingPath
+  const preferred = chosenLanguage ?? (await rememberedLanguage(configDir))
+  const language = knownFile
+    ? languageOfFile(knownFile)
+    : (chosenLanguage ?? languageToContinueIn(original, preferred, where))
+  const exercise = exerciseIn(language, original)
   const { seed = DEFAULT_JUDGE_SEED, runs = exercise.runs } = options
   const openedMessage = (file: string, ...notices: readonly (string | null)[]): AppMessage => ({
     type: 'exercise-opened',
@@ -55,25 +82,35 @@ const openExercise = async (
     hasExplicitPath: options.id === id && file === options.file,
     notice: sanitizeLine([changedTaskNotice(exercise, file), ...notices].filter(Boolean).join(' ')),
   })
-  if (
-    options.file &&
-    [exercise, ...exercise.earlierExercisesInProject].some(projectStage => projectStage.id === options.id)
-  )
-    return openedMessage(options.file)
-  const chosen = pickedFolder ?? options.folder
-  const {
-    folder,
-    newerFileElsewhere: existingPath,
-    needsChoice,
-  } = resolveExerciseLocation(exercise, { chosen, configDir, interactive: true })
+  if (explicitFile) return openedMessage(explicitFile)
+  const { folder, newerFileElsewhere: existingPath, needsChoice } = resolveExerciseLocation(exercise, where)
   if (needsChoice && existingPath !== null)
     return {
       type: 'existing-solution-found',
-      state: { id, title, existingPath, freshPath: learnerSolutionPath(exercise, folder) },
+      state: { id, title, existingPath, freshPath: learnerSolutionPath(exerciseIn(preferred, original), folder) },
     }
   const file = prepareWorkspace(exercise, folder)
   if (configDir !== null) await recordRecentExerciseFolders(configDir, [canonicalFolderPath(folder)])
-  return openedMessage(file, ignoredJsFileNotice(file), existingPath && `You last worked on this in ${existingPath}.`)
+  return openedMessage(
+    file,
+    ignoredJsFileNotice(file),
+    existingPath && `You last worked on this in ${existingPath}.`,
+    await rememberLanguage(context),
+  )
+}
+
+const switchLanguage = async (
+  original: Exercise,
+  file: string,
+  context: ExerciseEffectContext,
+): Promise<AppMessage> => {
+  if (explicitFileFor(original, context.options))
+    return notice('To change the language, open the exercise without --file.')
+  const language = otherLanguage(languageOfFile(file))
+  const problem = language === 'python' ? findPythonProblem() : null
+  if (problem !== null) return notice(problem)
+  context.chosenLanguage = language
+  return openExercise(original, { folder: dirname(file) }, context)
 }
 
 /** The text of any error thrown here is meant for the learner. */
@@ -82,14 +119,15 @@ export const performExerciseEffect = async (
   course: Course,
   context: ExerciseEffectContext,
 ): Promise<AppMessage> => {
-  if (effect.type === 'open-exercise') {
+  if (effect.type === 'open-exercise' || effect.type === 'switch-exercise-language') {
     const exercise = course.exercises().find(({ id }) => id === effect.id)
     if (exercise === undefined) throw new Error(`The course has no exercise "${effect.id}".`)
+    if (effect.type === 'switch-exercise-language') return switchLanguage(exercise, effect.file, context)
     if (effect.existingPath !== undefined && !existsSync(effect.existingPath))
       return notice(
         `Your file ${effect.existingPath} is no longer there. Put it back, or open the exercise to start again.`,
       )
-    return openExercise(exercise, effect.folder, context)
+    return openExercise(exercise, effect, context)
   }
   const { exercise, file } = effect.judgingSetup
   if (effect.type === 'edit-exercise')

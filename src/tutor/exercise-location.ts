@@ -1,6 +1,8 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, isAbsolute, relative, resolve } from 'node:path'
 import type { Exercise } from '../course/exercises/exercise.ts'
+import { exerciseIn } from '../course/exercises/exercise-in-language.ts'
+import { type Language, otherLanguage } from '../course/exercises/language.ts'
 import {
   canonicalFolderPath,
   findEditedSolution,
@@ -9,6 +11,7 @@ import {
 import { DEFAULT_WORKSPACE_NAME } from '../exercise/judging-setup.ts'
 import { learnerSolutionPath } from '../exercise/workspace.ts'
 import { readRecentExerciseFolders } from '../progress/exercise-folders.ts'
+import { readUserSettings } from '../progress/settings.ts'
 
 export interface ExerciseLocation {
   readonly folder: string
@@ -61,3 +64,15 @@ export const resolveExerciseLocation = (
   const needsChoice = interactive && !isAlreadyWorkingHere && findEditedSolution(exercise, folder) === null
   return { folder, newerFileElsewhere: shortPath(newerFileElsewhere), needsChoice }
 }
+
+export const rememberedLanguage = async (configDir: string | null): Promise<Language> =>
+  (configDir === null ? undefined : (await readUserSettings(configDir)).language) ?? 'typescript'
+
+/** `preferred`, unless the learner has begun this exercise only in the other language. */
+export const languageToContinueIn = (exercise: Exercise, preferred: Language, options: LocationOptions): Language =>
+  [preferred, otherLanguage(preferred)].find(language => {
+    const translated = exerciseIn(language, exercise)
+    const { folder, newerFileElsewhere } = resolveExerciseLocation(translated, options)
+    if (language === preferred && existsSync(learnerSolutionPath(translated, folder))) return true
+    return newerFileElsewhere !== null || findEditedSolution(translated, folder) !== null
+  }) ?? preferred

@@ -2,7 +2,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
 /** Variables without which no program can be started. */
-const NEEDED = ['PATH', 'PATHEXT', 'SystemRoot', 'ComSpec']
+const NEEDED = ['PATH', 'PATHEXT', 'SystemRoot', 'ComSpec', 'NETSPLIT_PYTHON']
 
 /**
  * The whole environment of a program that a test starts. Everything it may write lies in `home`, and of the caller's

@@ -2,10 +2,15 @@ import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { sep } from 'node:path'
 import { TestRunner } from 'vitest'
+import { findPythonProblem } from '../../src/exercise/python/find-python.ts'
 
 const isPosix = () => process.platform !== 'win32'
 
+let hasPython: boolean | undefined
+
 const FEATURES = {
+  // Whoever names a Python, as .ci/run does, wants its tests to fail rather than be skipped.
+  Python: () => (hasPython ??= Boolean(process.env.NETSPLIT_PYTHON) || findPythonProblem() === null),
   // ConPTY redraws the screen itself, so the escape sequences that the tests wait for do not arrive as they were
   // written.
   'a POSIX terminal': isPosix,
@@ -29,7 +34,10 @@ export type Feature = keyof typeof FEATURES
 /** Skips the running test, with the reason, where the platform lacks one of these features. */
 export const skipWithout = (...features: readonly Feature[]): void => {
   const missing = features.find(feature => !FEATURES[feature]())
-  if (missing) TestRunner.getCurrentTest()?.context.skip(`needs ${missing}, which this platform lacks`)
+  const test = TestRunner.getCurrentTest()
+  if (!missing || !test) return
+  Object.assign(test.meta, { lacks: missing })
+  test.context.skip(`needs ${missing}, which this platform lacks`)
 }
 
 /** Writes the paths in a message as on Linux, so that one expectation fits every platform. */

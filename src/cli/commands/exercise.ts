@@ -1,10 +1,12 @@
 import { existsSync } from 'node:fs'
+import { withWarmUpsFirst } from '../../course/exercises/exercise.ts'
+import { LANGUAGE_IDS, LANGUAGES, languageOfFile, SOLUTION_EXTENSIONS } from '../../course/exercises/language.ts'
 import { exerciseStatus } from '../../course/learner/exercise-progress.ts'
 import { foldProgress } from '../../course/learner/progress.ts'
 import type { Course } from '../../course/loading/load.ts'
 import { DEFAULT_WORKSPACE_NAME } from '../../exercise/judging-setup.ts'
 import { isGlobPattern } from '../../files/expand-folder-or-glob.ts'
-import { isFolder } from '../../files/list-files.ts'
+import { hasExtension, isFolder } from '../../files/list-files.ts'
 import { configDirectory } from '../../progress/config-directory.ts'
 import { loadJournal } from '../../progress/load-journal.ts'
 import { sanitizeLine } from '../../tui/sanitize.ts'
@@ -13,7 +15,15 @@ import { type CommandContext, requireTerminal } from '../context.ts'
 import { formatJson } from '../format-json.ts'
 import { formatTable } from '../format-table.ts'
 import { requireKnownName } from '../names.ts'
-import { flagOption, optionalPositional, parseRunCount, parseSeed, repeatableOption, stringOption } from '../options.ts'
+import {
+  choiceOption,
+  flagOption,
+  optionalPositional,
+  parseRunCount,
+  parseSeed,
+  repeatableOption,
+  stringOption,
+} from '../options.ts'
 import { quotedPath, UsageError } from '../usage-error.ts'
 
 const JUDGE_MANY_REMEDY = 'to judge several, use "netsplit class grade FOLDER"'
@@ -28,7 +38,7 @@ const printExerciseList = ({ index }: Course, json: boolean, context: CommandCon
     after: summary.after ?? null,
     status: exerciseStatus(exercises.get(summary.id)),
   }))
-  const cells = rows.map(({ id, title, minutes, status }) => [
+  const cells = withWarmUpsFirst(rows).map(({ id, title, minutes, status }) => [
     id,
     sanitizeLine(title),
     `${minutes} min`,
@@ -66,6 +76,7 @@ export const exerciseCommand = defineCommand({
   positionals: { id: optionalPositional('An exercise; omit it to choose from a list') },
   options: {
     dir: stringOption(`The folder for your files (default ${DEFAULT_WORKSPACE_NAME})`),
+    language: choiceOption('The language of your file; the screen remembers it', LANGUAGE_IDS),
     file: stringOption('Open the exercise with this file instead'),
     // Only the last file is judged. All are collected, to warn that the others were not.
     check: repeatableOption(
@@ -78,17 +89,24 @@ export const exerciseCommand = defineCommand({
   },
   examples: [
     ['$0 exercise pay-once', 'Work on an exercise; your file is judged each time you save'],
+    ['$0 exercise warm-up --language python', 'Learn the API in three minutes, in Python'],
     ['$0 exercise pay-once --check mine.ts', 'Judge a file from a script'],
   ],
   complete: exerciseIdsOf,
   explainExtraArguments: argv => (argv.some(word => /^--check(=|$)/.test(word)) ? ONE_FILE_MESSAGE : undefined),
-  handler: async ({ id, dir, file, check, json = false, ...args }, context) => {
+  handler: async ({ id, dir, file, check, language, json = false, ...args }, context) => {
     const course = await context.course()
     const folder = dir || undefined
     const seed = parseSeed(args.seed)
     const runs = parseRunCount(args.runs)
     // The shell expands `exercise --check *.ts` to `--check a.ts b.ts`, so the second file is parsed as the id.
-    if (check !== undefined && id !== undefined && /\.[jt]s$/i.test(id) && existsSync(id) && check.every(existsSync))
+    if (
+      check !== undefined &&
+      id !== undefined &&
+      hasExtension(id, SOLUTION_EXTENSIONS) &&
+      existsSync(id) &&
+      check.every(existsSync)
+    )
       throw new UsageError(ONE_FILE_MESSAGE)
     if (id !== undefined) requireKnownName('exercise', id, exerciseIdsOf(course), 'netsplit exercise --list')
     if ([args.list || undefined, check, file].filter(option => option !== undefined).length > 1)
@@ -97,18 +115,24 @@ export const exerciseCommand = defineCommand({
       throw new UsageError('name the exercise that the file solves, as in: netsplit exercise pay-once --check mine.ts')
     if (args.list || (id === undefined && (json || !context.interactive)))
       return printExerciseList(course, json, context)
+    const namedFile = check?.at(-1) ?? file
+    if (language && namedFile && language !== languageOfFile(namedFile))
+      throw new UsageError(
+        `--language ${language} needs a ${LANGUAGES[language].extensions[0]} file; rename ${quotedPath(namedFile)}, or leave out --language`,
+      )
     const exercise = course.exercises().find(candidate => candidate.id === id)
     if (exercise !== undefined && check !== undefined) {
       const { checkSolution } = await import('./exercise/check-solution.ts')
       return judgeLastFile(check, json, context, last => checkSolution(exercise, last, { seed, runs, json }, context))
     }
     if (json) throw new UsageError('--json needs --list or --check FILE; add one of them')
+    const { requireUsableLanguage, setUpExerciseFiles } = await import('./exercise/set-up-exercise-files.ts')
+    requireUsableLanguage(language, file)
     if (exercise !== undefined && file === undefined) {
-      const { setUpExerciseFiles } = await import('./exercise/set-up-exercise-files.ts')
-      await setUpExerciseFiles(exercise, folder, context)
+      await setUpExerciseFiles(exercise, folder, language, context)
       if (!context.interactive) return
     }
     requireTerminal('exercise', context)
-    await context.showTutor({ kind: 'exercise', id, folder, file, seed, runs })
+    await context.showTutor({ kind: 'exercise', id, folder, file, language, seed, runs })
   },
 })

@@ -142,6 +142,12 @@ const checkFolder = async (folder: string, outcomes: OutcomeOptions | null, cont
     )
     // Both checks report an unreadable exercise.yaml.
     const problems = [...new Set([...orderProblems, ...(await findExerciseProblems(path))])]
+    if (problems.length === 0 && findFile(path, 'solution.py')) {
+      const { findPythonProblem } = await import('../../exercise/python/find-python.ts')
+      const missing = findPythonProblem()
+      if (missing === null) problems.push(...(await findExerciseProblems(path, undefined, undefined, 'python')))
+      else context.warn(`the .py files of ${name} are not checked: ${missing}`)
+    }
     show('')
     for (const sentence of problems.length === 0 ? [`ok  ${name}`] : problems) print(sentence)
     problemCount += problems.length

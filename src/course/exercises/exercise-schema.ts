@@ -36,6 +36,10 @@ export const exerciseSchema = z.strictObject({
   about: text.describe('One sentence for lists'),
   order: z.number().default(1000).describe('Its position in the list'),
   after: text.optional().describe('The id of the lesson after which the exercise is offered'),
+  warmUp: z
+    .boolean()
+    .optional()
+    .describe('Offered before all others, whatever its number, and planned only if a workshop names it'),
   continues: name
     .optional()
     .describe('The id of the previous exercise in its project, from which it inherits the keys that it omits'),

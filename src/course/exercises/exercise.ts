@@ -3,6 +3,7 @@ import { lookup } from '../../kernel/lookup.ts'
 import type { MapPositions } from '../../lab/definition/lab.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
 import type { exerciseSchema } from './exercise-schema.ts'
+import { type Language, languageOfFile } from './language.ts'
 
 /** An exercise as data. Its code is held as text, so reading or listing an exercise never executes it. */
 export interface Exercise extends z.infer<typeof exerciseSchema> {
@@ -18,6 +19,8 @@ export interface Exercise extends z.infer<typeof exerciseSchema> {
    * `nemesisModules` holds the files that the nemesis may import, by specifier.
    */
   readonly files: Readonly<Record<'starter' | 'solution' | 'machines' | 'judge' | 'messages', TextFile>> & {
+    readonly pythonStarter?: TextFile | undefined
+    readonly pythonSolution?: TextFile | undefined
     readonly nemesis?: TextFile
     readonly nemesisModules?: Readonly<Record<string, TextFile>>
   }
@@ -26,13 +29,25 @@ export interface Exercise extends z.infer<typeof exerciseSchema> {
 /** What menus need without loading an exercise's code. `netsplit exercise --list --json` prints these fields. */
 export type ExerciseSummary = Pick<
   Exercise,
-  'id' | 'title' | 'about' | 'after' | 'minutes' | 'rules' | 'continues' | 'project'
+  'id' | 'title' | 'about' | 'after' | 'minutes' | 'rules' | 'continues' | 'project' | 'warmUp'
 >
 
 export const exerciseSummaryOf = (exercise: Exercise): ExerciseSummary => {
-  const { id, title, about, after, minutes, rules, continues, project } = exercise
-  return { id, title, about, after, minutes, rules, continues, project }
+  const { id, title, about, after, minutes, rules, continues, project, warmUp } = exercise
+  return { id, title, about, after, minutes, rules, continues, project, warmUp }
 }
+
+/** The order of menus. An exercise's number is its position in the course's own order, which printed plans rely on. */
+export const withWarmUpsFirst = <Entry extends Pick<Exercise, 'warmUp'>>(
+  exercises: readonly Entry[],
+): readonly Entry[] => [...exercises.filter(({ warmUp }) => warmUp), ...exercises.filter(({ warmUp }) => !warmUp)]
+
+/** TypeScript, unless the exercise comes from `exerciseIn`. */
+export const languageOf = ({ files }: Exercise): Language => languageOfFile(files.starter.file)
+
+export const startsFromPreviousSolution = (exercise: Exercise): boolean =>
+  exercise.continues !== undefined &&
+  (languageOf(exercise) === 'typescript' || exercise.files.pythonStarter !== undefined)
 
 /** The screen calls each exercise of a project a stage. */
 export const nextExerciseInProject = (exercises: readonly ExerciseSummary[], id: string): ExerciseSummary | undefined =>
@@ -41,7 +56,7 @@ export const nextExerciseInProject = (exercises: readonly ExerciseSummary[], id:
 export const exerciseTipsFor = ({ tips, ruleTips }: Exercise, brokenRuleId: string | null): readonly string[] =>
   lookup(ruleTips, brokenRuleId ?? '') ?? tips
 
-/** The name of the learner's file without `.ts`. All exercises of a project use the same file. */
+/** The name of the learner's file without its extension. All exercises of a project use the same file. */
 export const exerciseFileStem = ({ file, id }: Pick<Exercise, 'file' | 'id'>): string => file ?? id
 
 /** A sample solution, correct or deliberately faulty, with which an author checks that the exercise's judge works. */

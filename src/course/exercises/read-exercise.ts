@@ -15,8 +15,10 @@ import {
   exerciseFileStem,
   type JudgeTestSolution,
   LEARNER_CODE_KEYWORD,
+  languageOf,
 } from './exercise.ts'
 import { exerciseSchema } from './exercise-schema.ts'
+import { LANGUAGES } from './language.ts'
 
 type ExerciseDefinition = z.infer<typeof exerciseSchema>
 
@@ -126,10 +128,13 @@ const readWithEarlierExercises = (folder: string, visitedIds: readonly string[])
   validateNames(definition, yaml)
   const read = (name: string, inherited?: TextFile): TextFile =>
     inherited && !findFile(folder, name) ? inherited : readContentFile(folder, name)
+  const readIfPresent = (name: string): TextFile | undefined => (findFile(folder, name) ? read(name) : undefined)
   const files = {
     ...previous?.files,
     starter: read('starter.ts', previous?.files.solution),
     solution: read('solution.ts', previous?.files.solution),
+    pythonStarter: readIfPresent('starter.py') ?? previous?.files.pythonSolution,
+    pythonSolution: readIfPresent('solution.py'),
     machines: read('machines.ts', previous?.files.machines),
     judge: read('judge.ts'),
     messages: read('messages.d.ts', previous?.files.messages),
@@ -166,15 +171,21 @@ export const readExercises = (courseFolder: string): readonly Exercise[] =>
     .map(readExercise)
     .sort((a, b) => a.order - b.order)
 
-/** The judge must pass the solutions in `right/`, and fail those in `wrong/`. Throws ContentError. */
-export const readJudgeTestSolutions = (folder: string, { rules }: Exercise): readonly JudgeTestSolution[] => {
+/** Those in the exercise's language. The judge must pass `right/` and fail `wrong/`. Throws ContentError. */
+export const readJudgeTestSolutions = (folder: string, exercise: Exercise): readonly JudgeTestSolution[] => {
   const filesOf = (kind: string) =>
-    fileNamesIn(join(folder, kind), ['.ts', '.js']).map(name => readContentFile(join(folder, kind), name))
-  const known = [...Object.keys(rules), CODE_ERROR_PSEUDO_RULE]
+    fileNamesIn(join(folder, kind), LANGUAGES[languageOf(exercise)].extensions).map(name =>
+      readContentFile(join(folder, kind), name),
+    )
+  const known = [...Object.keys(exercise.rules), CODE_ERROR_PSEUDO_RULE]
   const wrong = filesOf('wrong').map(source => {
-    const breaks = /^\/\/ breaks: (\S+)/.exec(source.text)?.[1] ?? ''
+    const breaks = /^(?:\/\/|#) breaks: (\S+)/.exec(source.text)?.[1] ?? ''
     if (known.includes(breaks)) return { ...source, breaks }
-    throw new ContentError({ file: source.file, line: 1 }, `begin with "// breaks: " and one of ${known.join(', ')}`)
+    const { comment } = LANGUAGES[languageOf(exercise)]
+    throw new ContentError(
+      { file: source.file, line: 1 },
+      `begin with "${comment} breaks: " and one of ${known.join(', ')}`,
+    )
   })
   return [...filesOf('right').map(source => ({ ...source, breaks: null })), ...wrong]
 }

@@ -9,7 +9,7 @@ const DEBOUNCE_MS = 100
 /** Matches Markdown files, YAML files and folders, but not editors' backup and lock files, such as `lab.yaml~`. */
 const CONTENT_FILE_NAME = /^[^.#~]+(\.md|\.ya?ml)?$/i
 /** Matches `a.ts` and `a.d.ts`, but not editors' backup and lock files, such as `a.ts~` and `.#a.ts`. */
-const TYPESCRIPT_FILE_NAME = /^[^.#~]+(\.d)?\.ts$/i
+const SOURCE_FILE_NAME = /^[^.#~]+(\.d)?\.(ts|py)$/i
 
 /** Watches until the process ends. After each change, `listener` gets the reloaded course or the loading error. */
 export type CourseWatcher = (listener: (result: Course | Error) => void) => void
@@ -31,9 +31,9 @@ export const createCourseFolderWatcher =
       for (const watcher of before) watcher.close()
     }
     const onEvent = (watchedFolder: string, name: string | null): void => {
-      // A TypeScript file outside `exercises/ID/` may be the solution of a learner who works in the course folder.
+      // A source file outside `exercises/ID/` may be the solution of a learner who works in the course folder.
       const isExerciseFolder = dirname(watchedFolder) === join(folder, 'exercises')
-      const isExerciseCode = isExerciseFolder && TYPESCRIPT_FILE_NAME.test(name ?? '')
+      const isExerciseCode = isExerciseFolder && SOURCE_FILE_NAME.test(name ?? '')
       if (name !== null && !CONTENT_FILE_NAME.test(name) && !isExerciseCode) return
       clearTimeout(debounceTimer)
       debounceTimer = setTimeout(reload, DEBOUNCE_MS).unref()

@@ -36,9 +36,9 @@ export type WorkshopActivity =
 export const totalMinutes = (parts: readonly { readonly minutes: number }[]): number =>
   sum(parts.map(({ minutes }) => minutes))
 
-/** A project takes hours, which is too long to add to a workshop unasked. */
-const nonProjectExercises = ({ index }: ChosenCourse): readonly ExerciseSummary[] =>
-  index.exercises.filter(({ project }) => project === undefined)
+/** A project takes hours, which is too long to add to a workshop unasked. A warm-up would displace an exercise. */
+const ordinaryExercises = ({ index }: ChosenCourse): readonly ExerciseSummary[] =>
+  index.exercises.filter(({ project, warmUp }) => project === undefined && !warmUp)
 
 const exerciseActivitiesOfLesson = (
   afterLessonId: string,
@@ -59,7 +59,7 @@ export const candidateActivitiesOf = (
   course: ChosenCourse,
   pastWorkshop: PastWorkshopEvents,
 ): readonly WorkshopActivity[] => {
-  const exercises = course.listedExercises ?? nonProjectExercises(course)
+  const exercises = course.listedExercises ?? ordinaryExercises(course)
   const lessons = allLessons(course.index).flatMap(({ id }, at) => {
     const lesson = course.lesson(id)
     const timed = pagesWithDurationsOf(lesson, pastWorkshop)
@@ -83,7 +83,7 @@ export const exerciseActivitiesUpToLesson = (
 ): readonly WorkshopActivity[] => {
   const ids = allLessons(fullIndex).map(({ id }) => id)
   const coveredIds = ids.slice(0, ids.indexOf(lesson) + 1).reverse()
-  return coveredIds.flatMap(id => exerciseActivitiesOfLesson(id, nonProjectExercises(course), course))
+  return coveredIds.flatMap(id => exerciseActivitiesOfLesson(id, ordinaryExercises(course), course))
 }
 
 export const incidentNumbersOnPagesOf = (activity: WorkshopActivity): readonly number[] =>

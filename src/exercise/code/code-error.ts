@@ -25,6 +25,9 @@ export class UnusableCodeError extends Error {
   }
 }
 
+/** The solution has hung or run out of memory, and has taken its process with it. It fails without a replay. */
+export class RunawayCodeError extends UnusableCodeError {}
+
 /** Makes text from untrusted code safe to show on one line. */
 export const sanitizeAndTruncate = (text: string, maxLength = 200): string =>
   replaceUnprintable(truncateText(text, maxLength).replace(/\s*\n\s*/g, ' '))

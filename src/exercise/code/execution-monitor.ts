@@ -87,6 +87,13 @@ export class ExecutionMonitor {
     if (this.#caughtInEvent.size > 0) this.#caughtInEvent.clear()
   }
 
+  /** For code that runs in another process, which counts its own steps and limits those of one event. */
+  addSteps(steps: number, file: string): void {
+    this.steps += steps
+    if (this.steps > this.#stepLimit)
+      this.report({ file, line: null }, 'The code takes too many steps in one run; look for work that keeps growing.')
+  }
+
   heartbeat(): void {
     Atomics.add(this.#watchdogMemory, WATCHDOG_MEMORY_INDEXES.beat, 1)
   }

@@ -7,6 +7,9 @@ const INVISIBLE = /[\p{Cf}\p{Cc}\p{Z}\p{Default_Ignorable_Code_Point}\u2800\ufff
 const CURLY_QUOTE = /[\u2018-\u201f\u00ab\u00bb\u00b4\u2032\u2033]/
 const FENCE = /^\s*(```|~~~)/
 
+const CURLY_QUOTE_REASON = 'this line has curly quotes; replace them with straight ones'
+const FENCE_MESSAGE = 'A Markdown code fence is not code; remove it, and any prose around the code.'
+
 /** The ASCII originals of characters that word processors and web pages substitute. */
 const ASCII_ORIGINALS: Readonly<Record<string, string>> = {
   '\u2013': '-',
@@ -50,8 +53,7 @@ const explainInvalidCharacter = (text: string): PasteError | null => {
   const [character = ''] = rest
   const syntaxError = (reason: string): PasteError => ({ line: before.length, text: `Syntax error: ${reason}.` })
   // If a string begins with a straight quote and ends with a curly one, the tokenizer points at the straight one.
-  if (CURLY_QUOTE.test(/['"]/.test(character) ? rest : character))
-    return syntaxError('this line has curly quotes; replace them with straight ones')
+  if (CURLY_QUOTE.test(/['"]/.test(character) ? rest : character)) return syntaxError(CURLY_QUOTE_REASON)
   const where = `(${formatCodePoint(character || ' ')}) in column ${before.at(-1)!.length + 1}`
   if (/^[ -~]?$/.test(character)) return null
   if (INVISIBLE.test(character))
@@ -66,6 +68,19 @@ const explainInvalidCharacter = (text: string): PasteError | null => {
 export const findPasteError = (text: string): PasteError | null => {
   const withoutComments = text.replace(/\/\*[\s\S]*?\*\//g, comment => comment.replace(/./g, ''))
   const fence = withoutComments.split('\n').findIndex(line => FENCE.test(line))
-  if (fence < 0) return explainInvalidCharacter(text)
-  return { line: fence + 1, text: 'A Markdown code fence is not code; remove it, and any prose around the code.' }
+  if (fence >= 0) return { line: fence + 1, text: FENCE_MESSAGE }
+  if (/^(async )?def main\(/m.test(text)) return { line: null, text: 'This looks like Python; end its name with .py.' }
+  return explainInvalidCharacter(text)
+}
+
+/** Like `findPasteError`, given the line and the message of Python's own error. */
+export const findPythonPasteError = (text: string, line: number | null, message: string): PasteError | null => {
+  if (!message.startsWith('Syntax error')) return null
+  const fence = text.split('\n').findIndex(row => FENCE.test(row))
+  if (fence >= 0) return { line: fence + 1, text: FENCE_MESSAGE }
+  if (/^export default /m.test(text)) return { line: null, text: 'This looks like TypeScript; end its name with .ts.' }
+  if (CURLY_QUOTE.test(message)) return { line, text: `Syntax error: ${CURLY_QUOTE_REASON}.` }
+  const [, invisible] = /non-printable character (U\+\w+)/.exec(message) ?? []
+  if (invisible === undefined) return null
+  return { line, text: `Syntax error: there is an invisible character (${invisible}); type the line again.` }
 }

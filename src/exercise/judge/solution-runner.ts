@@ -2,11 +2,14 @@ import { readFileSync } from 'node:fs'
 import { setImmediate } from 'node:timers/promises'
 import type { Breach, Day, Random, Rules } from '../../../lessons/exercises/netsplit-judge.d.ts'
 import { CODE_ERROR_PSEUDO_RULE, type Exercise } from '../../course/exercises/exercise.ts'
+import { withPythonAdvice } from '../../course/exercises/exercise-in-language.ts'
+import { languageOfFile } from '../../course/exercises/language.ts'
 import { SeededRandom } from '../../course/generated/seeded-random.ts'
 import type { TextFile } from '../../course/loading/read-content-file.ts'
 import { type CodeErrorInfo, sanitizeAndTruncate, UnusableCodeError } from '../code/code-error.ts'
 import { findJsonProblem } from '../code/json-problem.ts'
 import { type CompiledModule, describeThrown, type Realm } from '../code/realm.ts'
+import { PythonSolution } from '../python/python-solution.ts'
 import { MACHINE_INSPECT_PROBLEMS, VariableInspector } from '../replay/variable-inspector.ts'
 import { ExerciseCluster } from '../run/cluster.ts'
 import type { CompiledExercise, InvariantWatcherFactory } from '../run/compiled-exercise.ts'
@@ -82,7 +85,7 @@ export class SolutionRunner {
   readonly #origins = new WeakMap<ExerciseScenario, { readonly seed: number; readonly index: number }>()
 
   constructor(realm: Realm, exercise: Exercise, source: TextFile) {
-    const solution = realm.loadSolution(source)
+    const solution = languageOfFile(source.file) === 'python' ? new PythonSolution(source) : realm.loadSolution(source)
     const machines = realm.loadExerciseFile(exercise.files.machines)
     this.exercise = exercise
     this.#compiled = { exercise, realm, solution, machines, solutionText: source.text }
@@ -188,8 +191,7 @@ export class SolutionRunner {
     const cluster = new ExerciseCluster(this.#compiled, replay.scenario, true)
     const recorder = cluster.recorder!
     recorder.inspector = new VariableInspector()
-    await collectRejections(() => cluster.run())
-    this.#compiled.realm.restoreBuiltIns()
+    await this.#execute(cluster)
     const { text, atUs, line } = replay.steps.at(-1)!
     const recording = recorder.finish(
       text,
@@ -210,11 +212,25 @@ export class SolutionRunner {
     throw new UnusableCodeError({ file: this.#compiled.solution.file, line: null, text })
   }
 
-  async #outcomeOf(cluster: ExerciseCluster): Promise<ScenarioResult> {
+  /** Resolves with the run's unhandled rejections. */
+  async #execute(cluster: ExerciseCluster): Promise<readonly unknown[]> {
     const { realm, solution } = this.#compiled
     const rejections = await collectRejections(() => cluster.run())
     realm.restoreBuiltIns()
-    const swallowedError = cluster.recorder && realm.swallowedError
+    if (solution instanceof PythonSolution) {
+      if (solution.process.failure !== null) throw solution.process.failure
+      const { codeError } = realm.monitor
+      if (codeError?.file === solution.file)
+        realm.monitor.codeError = { ...codeError, text: withPythonAdvice(codeError.text) }
+    }
+    return rejections
+  }
+
+  async #outcomeOf(cluster: ExerciseCluster): Promise<ScenarioResult> {
+    const { realm, solution } = this.#compiled
+    const rejections = await this.#execute(cluster)
+    const swallowedError =
+      cluster.recorder && (solution instanceof PythonSolution ? solution.suspicion : realm.swallowedError)
     const costInEvents = estimateCostInEvents(cluster, realm.monitor.steps)
     this.totalCostInEvents += costInEvents
     const startTimesMs = new Map(cluster.requests.started.map(({ id, atMs }) => [id, atMs]))

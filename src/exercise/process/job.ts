@@ -41,8 +41,3 @@ export const fileLabelForJudgeCrash = (job: JudgeJob): string =>
 
 /** A rough choice, and a low one, because each core takes a process of over 100 MB. */
 export const MAX_JUDGE_CORES = 3
-
-/** The watchdog kills a judge process whose resident memory exceeds this. */
-export const MAX_JUDGE_MEMORY_MB = 256
-
-export const OUT_OF_MEMORY_MESSAGE = `The code needs more than ${MAX_JUDGE_MEMORY_MB} MB of memory; look for something that keeps growing.`

@@ -4,13 +4,8 @@ import { fileURLToPath } from 'node:url'
 import { deserialize } from 'node:v8'
 import { sanitizeAndTruncate } from '../code/code-error.ts'
 import { PENDING_VERDICT } from '../judge/verdict.ts'
-import {
-  fileLabelForJudgeCrash,
-  type JudgeJob,
-  type JudgeJobReport,
-  MAX_JUDGE_MEMORY_MB,
-  OUT_OF_MEMORY_MESSAGE,
-} from './job.ts'
+import { fileLabelForJudgeCrash, type JudgeJob, type JudgeJobReport } from './job.ts'
+import { MAX_JUDGE_MEMORY_MB, OUT_OF_MEMORY_MESSAGE } from './limits.ts'
 
 const HEAP_FLAGS = [
   // V8's own limit is well above the watchdog's, so that the watchdog, which can cite a line, usually acts first.

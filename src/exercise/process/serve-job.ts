@@ -3,12 +3,13 @@ import { writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { json } from 'node:stream/consumers'
 import { serialize, setFlagsFromString } from 'node:v8'
-import { UnusableCodeError } from '../code/code-error.ts'
+import { RunawayCodeError, UnusableCodeError } from '../code/code-error.ts'
 import { Realm } from '../code/realm.ts'
 import { checkJudge } from '../judge/check-judge.ts'
 import { judgeSolution } from '../judge/judge.ts'
 import { SolutionRunner } from '../judge/solution-runner.ts'
 import type { JudgedRecording } from '../judge/verdict.ts'
+import { stopPython } from '../python/python-solution.ts'
 import { MACHINE_INSPECT_PROBLEMS } from '../replay/variable-inspector.ts'
 import { fileLabelForJudgeCrash, type JudgeJob, type JudgeJobReport, MAX_JUDGE_CORES } from './job.ts'
 import { type JudgeWorkerMessage, JudgeWorkerPool, type JudgeWorkerTask } from './judge-worker-pool.ts'
@@ -85,6 +86,13 @@ export const serveJudgeJob = async (): Promise<void> => {
     await perform(job, new Realm(startWatchdog(fileLabelForJudgeCrash(job))))
   } catch (error) {
     if (!(error instanceof UnusableCodeError)) throw error
-    report({ status: 'unusable', codeError: error.codeError, broken: {}, replays: [] })
+    const { codeError } = error
+    // In the watchdog's form, so that the job is retried if `machine.inspect` may be to blame.
+    if (error instanceof RunawayCodeError) writeFileSync(1, `${JSON.stringify({ status: 'failed', codeError })}\n`)
+    else report({ status: 'unusable', codeError, broken: {}, replays: [] })
+  } finally {
+    stopPython()
+    // The judge would otherwise wait for ever for a worker that has given up.
+    process.disconnect?.()
   }
 }

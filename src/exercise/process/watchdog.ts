@@ -1,10 +1,12 @@
 import { Worker } from 'node:worker_threads'
 import { WATCHDOG_MEMORY_INDEXES } from '../code/execution-monitor.ts'
-import { type JudgeJobReport, MAX_JUDGE_MEMORY_MB, OUT_OF_MEMORY_MESSAGE } from './job.ts'
+import type { JudgeJobReport } from './job.ts'
+import { HANG_MESSAGE, MAX_JUDGE_MEMORY_MB, OUT_OF_MEMORY_MESSAGE } from './limits.ts'
 
 const LIMITS = {
   indexes: WATCHDOG_MEMORY_INDEXES,
   bytes: MAX_JUDGE_MEMORY_MB * 2 ** 20,
+  hang: HANG_MESSAGE,
   outOfMemory: OUT_OF_MEMORY_MESSAGE,
   /**
    * The CPU time allowed between two heartbeats. Wall time would fail a solution when the computer is busy or asleep.
@@ -32,7 +34,7 @@ const watch = (fs: typeof import('node:fs'), sharedMemory: Int32Array, file: str
     // The parent has changed, so the process that wanted this job has died.
     if (process.ppid !== parent) process.kill(process.pid, 'SIGKILL')
     if (process.memoryUsage.rss() > limits.bytes) stop(limits.outOfMemory)
-    if (user + system > limits.cpuUs) stop('The code hangs; look for an endless loop or a very slow operation.')
+    if (user + system > limits.cpuUs) stop(limits.hang)
   }, 20)
 }
 

@@ -34,11 +34,11 @@ export class CallerLineFinder {
   /**
    * `typeOrKey` is the call's message type or disk key. `activityId` identifies the machine and its current request.
    */
-  find(typeOrKey: string | undefined, activityId: string): number | null {
+  find(typeOrKey: string | undefined, activityId: string, knownStack?: readonly number[]): number | null {
     // Without this cache, recording a long run with many messages would spend a third of its time on stack traces.
     const cached = this.#cachedLines.get(`${activityId} ${typeOrKey}`)
     if (cached !== undefined) return cached
-    const lines = linesOnStack()
+    const lines = knownStack ?? linesOnStack()
     const [innermost = null] = lines
     if (typeOrKey === undefined || innermost === null) return innermost
     const caller = lines.find(line => this.#mentions(line, typeOrKey))

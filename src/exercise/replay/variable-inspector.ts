@@ -21,6 +21,9 @@ export const MACHINE_INSPECT_PROBLEMS = {
   skipped: `${CALLBACK} may hang or use too much memory, so the run was made without it.`,
 } as const
 
+/** Thrown by a callback that already has the whole sentence for the learner. */
+export class InspectProblem extends Error {}
+
 type InspectResult = { readonly variables: InspectedVariables } | { readonly problem: string }
 
 /** A `machine.inspect` callback that throws or runs too long does not fail the solution, but sets `problem`. */
@@ -78,6 +81,7 @@ export class VariableInspector {
       if (types.isPromise(state)) return { problem: MACHINE_INSPECT_PROBLEMS.returnsPromise }
       return { variables: this.#snapshots.variablesOf(state, before) }
     } catch (error) {
+      if (error instanceof InspectProblem) return { problem: error.message }
       if (!types.isNativeError(error)) return { problem: `${CALLBACK} throws.` }
       const { line } = realm.locationOf(error, module.file)
       const what = sanitizeAndTruncate(`${error.name}: ${error.message}`, 80).replace(/\.$/, '')

@@ -1,6 +1,7 @@
 import type { Breach, Watcher } from '../../../lessons/exercises/netsplit-judge.d.ts'
 import { sanitizeAndTruncate } from '../code/code-error.ts'
 import type { ChangeLines } from '../replay/variable-change-tracker.ts'
+import { InspectProblem } from '../replay/variable-inspector.ts'
 import type { CompiledExercise, InvariantWatcherFactory } from './compiled-exercise.ts'
 import type { MachineProcess } from './machine/machine-process.ts'
 import type { NoteHandler } from './note-handler.ts'
@@ -62,7 +63,9 @@ export class InvariantMonitor {
       this.states[id] = state
       this.#watcherOf(id).observe(id, state)
     } catch (error) {
-      machineProcess.fail(error)
+      const { realm, module } = machineProcess
+      if (error instanceof InspectProblem) realm.monitor.report({ file: module.file, line: null }, error.message)
+      else machineProcess.fail(error)
     }
   }
 

@@ -62,6 +62,7 @@ const FRAMES_PER_S = 15
 
 const opensScreen = (effect: AppEffect): boolean =>
   effect.type === 'open-exercise' ||
+  effect.type === 'switch-exercise-language' ||
   effect.type === 'open-lab' ||
   effect.type === 'load-track-recap' ||
   (effect.type === 'schedule-review' && effect.startsReview) ||

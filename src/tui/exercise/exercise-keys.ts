@@ -1,5 +1,5 @@
 import { dirname } from 'node:path'
-import { nextExerciseInProject } from '../../course/exercises/exercise.ts'
+import { nextExerciseInProject, startsFromPreviousSolution } from '../../course/exercises/exercise.ts'
 import { withLearnerInjectedFault } from '../../exercise/run/scenario.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import type { PressedKey } from '../keymap.ts'
@@ -44,7 +44,7 @@ const openNextExerciseOfProject = (state: ExerciseState, { course }: ScreenConte
 }
 
 const resetNotice = ({ judgingSetup }: ExerciseState): string =>
-  judgingSetup.exercise.continues === undefined
+  !startsFromPreviousSolution(judgingSetup.exercise)
     ? 'Press ! again to go back to the starter. A copy of your file is kept.'
     : 'Press ! again to take our solution to the previous stage. Your file is kept.'
 
@@ -125,6 +125,11 @@ export const onExerciseKey = (before: ExerciseState, key: PressedKey, context: S
   switch (key.action) {
     case 'edit':
       return { state, effects: [{ type: 'edit-exercise', judgingSetup }] }
+    case 'switch-language':
+      return {
+        state,
+        effects: [{ type: 'switch-exercise-language', id: judgingSetup.exercise.id, file: judgingSetup.file }],
+      }
     case 'show-task':
       return switchMode(state, mode === 'task' ? 'run' : 'task')
     case 'help':

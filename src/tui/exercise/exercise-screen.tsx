@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { nextExerciseInProject } from '../../course/exercises/exercise.ts'
+import { LANGUAGES, languageOfFile, otherLanguage } from '../../course/exercises/language.ts'
 import { activityAfterLesson } from '../home/optional-pages.ts'
 import { Lines } from '../prose/lines.tsx'
 import { StyledText } from '../prose/styled-text.tsx'
@@ -29,7 +30,7 @@ const nextInPlanLabel = (context: ScreenContext, exercise: string): string | nul
 
 export const ExerciseScreen = ({ context, state }: ScreenComponentProps<ExerciseState>): ReactNode => {
   const { judgingSetup, attempt, playback, mode, scrolledRows, undoStack } = state
-  const { id, title, keys } = judgingSetup.exercise
+  const { id, title, keys, warmUp } = judgingSetup.exercise
   const { exercises } = context.course
   const layout = layoutOf(context.size)
   const rows = fullWidthTextRows(context)
@@ -40,7 +41,11 @@ export const ExerciseScreen = ({ context, state }: ScreenComponentProps<Exercise
     context,
     title: sanitizeLine(mode === 'solution' ? `${title}: our solution` : title),
     indicator: (
-      <StyledText style="dim">{`exercise ${exercises.findIndex(exercise => exercise.id === id) + 1} of ${exercises.length}`}</StyledText>
+      <StyledText style="dim">
+        {warmUp
+          ? 'warm-up'
+          : `exercise ${exercises.findIndex(exercise => exercise.id === id) + 1} of ${exercises.length}`}
+      </StyledText>
     ),
   }
   const continuesProject = nextExerciseInProject(exercises, id) !== undefined
@@ -50,6 +55,7 @@ export const ExerciseScreen = ({ context, state }: ScreenComponentProps<Exercise
   const advanceHints = hint('>', nextLabel ?? '', canAdvance).map(withPriority)
   if (showsFullWidthText(state)) {
     const lines = fullWidthTextLines(state, context)
+    const other = LANGUAGES[otherLanguage(languageOfFile(judgingSetup.file))]
     const next =
       scrolledRows + rows < lines.length
         ? 'read on'
@@ -63,7 +69,12 @@ export const ExerciseScreen = ({ context, state }: ScreenComponentProps<Exercise
         {...common}
         fullWidthLines={lines.slice(scrolledRows, scrolledRows + rows)}
         {...footer(
-          [...hint('enter', next), ...hint('e', 'edit'), ...advanceHints],
+          [
+            ...hint('enter', next),
+            ...hint('e', 'edit'),
+            ...hint('y', `use ${other.name}`, mode === 'task'),
+            ...advanceHints,
+          ],
           [...hint('← →', 'step', mode === 'step'), ...hint('↑ ↓', 'scroll', lines.length > rows), ...LAST_KEYS],
         )}
       />

@@ -1,9 +1,16 @@
-import { type Exercise, type ExerciseSummary, nextExerciseInProject } from '../../course/exercises/exercise.ts'
+import {
+  type Exercise,
+  type ExerciseSummary,
+  languageOf,
+  nextExerciseInProject,
+  startsFromPreviousSolution,
+} from '../../course/exercises/exercise.ts'
 import {
   makeInlineCodeUnbreakable,
   restoreInlineCodeSpaces,
   splitInlineCode,
 } from '../../course/exercises/inline-code.ts'
+import { languageOfFile } from '../../course/exercises/language.ts'
 import { keyHelpRows } from '../home/menus.ts'
 import { blankLine, joinColumns, type Line, line, lineWidth } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
@@ -35,22 +42,30 @@ const proseLines = (text: string, columns: number): Line[] =>
 
 const codeLines = (code: string, columns: number): Line[] =>
   code
-    .replace(/^import type .*\n/gm, '')
+    .replace(/^(import type|from messages import) .*\n/gm, '')
+    .replace(/\n{3,}/g, '\n\n')
     .trim()
     .split('\n')
     .flatMap(sourceLine => {
       const indent = ' '.repeat(Math.min(20, sourceLine.length - sourceLine.trimStart().length))
-      const style = /^\s*(\/\/|\/?\*)/.test(sourceLine) ? 'dim' : 'accent'
+      const style = /^\s*(\/\/|\/?\*|# )/.test(sourceLine) ? 'dim' : 'accent'
       const hangingIndent = indent.length + (sourceLine.length > columns ? 4 : 0)
       return wrapWithIndent(indent, line(sanitizeLine(sourceLine.trim()), style), columns, hangingIndent)
     })
 
-const adviceIfStuck = ({ id, continues }: Exercise, exercises: readonly ExerciseSummary[]): string =>
+const hasSolutionInItsLanguage = (exercise: Exercise): boolean =>
+  languageOfFile(exercise.files.solution.file) === languageOf(exercise)
+
+const adviceIfStuck = (exercise: Exercise, exercises: readonly ExerciseSummary[]): string =>
   [
-    continues && ' To start from our solution to the previous stage, press ! twice; a copy of your file is kept.',
-    nextExerciseInProject(exercises, id) &&
+    startsFromPreviousSolution(exercise) &&
+      ' To start from our solution to the previous stage, press ! twice; a copy of your file is kept.',
+    nextExerciseInProject(exercises, exercise.id) &&
+      hasSolutionInItsLanguage(exercise) &&
       ' If you are stuck here, press > for the next stage, which can start from our solution to this one.',
-  ].join('')
+  ]
+    .filter(Boolean)
+    .join('')
 
 const keyLines = ({ keys: faults }: Exercise, columns: number, theme: Theme): Line[] => {
   const rows = [
@@ -83,5 +98,6 @@ export const fullWidthTextLines = (
       columns,
     )
   const { reasons: solutionExplanation, files } = exercise
-  return [...proseLines(solutionExplanation, columns), blankLine, ...codeLines(files.solution.text, columns)]
+  const note = hasSolutionInItsLanguage(exercise) ? '' : '\n\nWe have this solution only in TypeScript.'
+  return [...proseLines(solutionExplanation + note, columns), blankLine, ...codeLines(files.solution.text, columns)]
 }

@@ -1,5 +1,5 @@
 import { allLessons } from '../../course/catalogue/course.ts'
-import type { ExerciseSummary } from '../../course/exercises/exercise.ts'
+import { type ExerciseSummary, withWarmUpsFirst } from '../../course/exercises/exercise.ts'
 import { exerciseStatus } from '../../course/learner/exercise-progress.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { sanitizeLine } from '../sanitize.ts'
@@ -10,7 +10,7 @@ import { menuValueOf } from '../screen/menu-value.ts'
 const STATUS_GLYPHS = { passed: 'event', started: 'half', new: 'open' } as const
 
 export const exerciseMenuEntries = ({ course, progress, theme }: ScreenContext): DescribedMenuEntries =>
-  course.exercises.map(({ id, title, about, after, minutes }) => {
+  withWarmUpsFirst(course.exercises).map(({ id, title, about, after, minutes }) => {
     const lesson = allLessons(course).find(candidate => candidate.id === after)
     return {
       value: id,
@@ -19,8 +19,12 @@ export const exerciseMenuEntries = ({ course, progress, theme }: ScreenContext):
     }
   })
 
-export const initiallyHighlightedExerciseId = ({ course: { exercises }, progress }: ScreenContext): string =>
-  (exercises.find(({ id }) => !progress.exercises.get(id)?.passed) ?? exercises[0])?.id ?? ''
+/** Somebody who has tried another exercise needs no warm-up. */
+export const initiallyHighlightedExerciseId = ({ course: { exercises }, progress }: ScreenContext): string => {
+  const isNewcomer = exercises.every(({ id, warmUp }) => warmUp || !progress.exercises.has(id))
+  const candidates = isNewcomer ? withWarmUpsFirst(exercises) : exercises
+  return (candidates.find(({ id }) => !progress.exercises.get(id)?.passed) ?? candidates[0])?.id ?? ''
+}
 
 export const homeEntryForExercises = ({
   course: { exercises },
@@ -30,7 +34,7 @@ export const homeEntryForExercises = ({
   if (exercises.length === 0) return { ...entry, suffix: 'none', about: 'This course has no exercises.' }
   const passed = exercises.filter(({ id }) => progress.exercises.get(id)?.passed).length
   const about =
-    'Repair a few lines of TypeScript in your own editor. netsplit puts them through hundreds of bad days, and plays the smallest one that breaks them.'
+    'Repair a few lines of TypeScript or Python in your own editor. netsplit puts them through hundreds of bad days, and plays the smallest one that breaks them.'
   return { ...entry, suffix: `${passed} of ${exercises.length}`, about }
 }
 

@@ -14,7 +14,7 @@ export const exerciseOffersOf = (
 ): readonly ExerciseOffer[] => {
   const { lesson, task } = state
   if (!isLastPage(state) || (task.kind === 'questions' && task.quiz !== null)) return []
-  const ofLesson = course.exercises.filter(({ after }) => after === lesson.id)
+  const ofLesson = course.exercises.filter(({ after, warmUp }) => after === lesson.id && !warmUp)
   const firstUnsolvedOrFirst = (exercises: readonly ExerciseSummary[]): ExerciseSummary | undefined =>
     exercises.find(({ id }) => !progress.exercises.get(id)?.passed) ?? exercises[0]
   const keyFor = (letter: string): string =>

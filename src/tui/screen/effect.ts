@@ -62,6 +62,8 @@ export type ExerciseEffect =
        */
       readonly existingPath?: string
     }
+  /** Opens the exercise in the language that `file` is not in, and leaves that file as it is. */
+  | { readonly type: 'switch-exercise-language'; readonly id: string; readonly file: string }
   | { readonly type: 'edit-exercise'; readonly judgingSetup: JudgingSetup }
   /** Replaces the learner's file with the starter, and keeps a copy of their version. */
   | { readonly type: 'reset-exercise'; readonly judgingSetup: JudgingSetup }

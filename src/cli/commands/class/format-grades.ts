@@ -19,7 +19,7 @@ const MIN_REMARK_COLUMNS = 40
 
 const describeGrade = ({ status, runs, rules, error }: ExerciseGrade, exercise: Exercise, folder: string): string => {
   if (error !== null) return formatCodeError({ ...error, file: relative(folder, error.file) })
-  if (status === 'missing') return `There is no ${exerciseFileStem(exercise)}.ts or .js.`
+  if (status === 'missing') return `There is no ${exerciseFileStem(exercise)}.ts, .js or .py.`
   if (status === 'untouched') return 'The file is still the starter.'
   if (rules === null) return 'Grading was stopped before a verdict.'
   const violations = rules.flatMap(({ id, broken }) => (broken === 0 ? [] : `"${id}" in ${broken}`))

@@ -2,11 +2,13 @@ import { existsSync } from 'node:fs'
 import { availableParallelism, totalmem } from 'node:os'
 import { allLessons } from '../../../course/catalogue/course.ts'
 import type { Exercise } from '../../../course/exercises/exercise.ts'
+import { languageOfFile } from '../../../course/exercises/language.ts'
 import type { Course } from '../../../course/loading/load.ts'
 import { resolveChosenCourse } from '../../../course/workshop/chosen-course.ts'
 import { DEFAULT_JUDGE_SEED } from '../../../exercise/judge/verdict.ts'
-import { MAX_JUDGE_MEMORY_MB } from '../../../exercise/process/job.ts'
+import { MAX_JUDGE_MEMORY_MB } from '../../../exercise/process/limits.ts'
 import { runJudgeJob } from '../../../exercise/process/run-job.ts'
+import { findPythonProblem } from '../../../exercise/python/find-python.ts'
 import { filesBelow, isFolder, UNREADABLE_FOLDER_MESSAGE, unreadableFolders } from '../../../files/list-files.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
@@ -51,7 +53,9 @@ const selectExercises = (name: string, course: Course): readonly Exercise[] => {
   }
   const chosen = resolveChosenCourse(name, course)
   const lessons = allLessons(chosen.index).map(({ id }) => id)
-  const offered = chosen.listedExercises ?? chosen.index.exercises.filter(({ after = '' }) => lessons.includes(after))
+  const offered =
+    chosen.listedExercises ??
+    chosen.index.exercises.filter(({ after = '', warmUp }) => lessons.includes(after) && !warmUp)
   if (offered.length === 0)
     throw new UsageError(`${quoted(name)} has no exercise; give --about an id from "netsplit exercise --list"`)
   return offered.flatMap(({ id }) => exercisesOf(chosen).filter(exercise => exercise.id === id))
@@ -72,6 +76,10 @@ const judgeAll = async (
   const queue = tasks.flatMap(task => (task.codeToJudge === undefined ? [] : { task, source: task.codeToJudge }))
   const total = queue.length
   if (total === 0) return tasks.map(({ initialGrade }) => initialGrade)
+  const pythonFile = queue.find(({ source }) => languageOfFile(source.file) === 'python')?.source.file
+  // A Python that the instructor lacks must not cost the students their grades.
+  const problem = pythonFile && findPythonProblem()
+  if (problem) throw new UsageError(`${quotedPath(pythonFile)} cannot be judged: ${problem}`)
   const files = formatCount(new Set(queue.map(({ source }) => source.file)).size, 'file')
   context.warn(`running the students' code in ${files}, without a sandbox`)
   const show = createStatusLine(context.stderr)
@@ -134,7 +142,7 @@ export const gradeFolder = async (folder: string, options: GradeOptions, context
   if (students.length === 0 || exercises.length === 0) throw noSolutionsError(folder)
   for (const sentence of unreadable) context.warn(sentence)
   for (const file of unrecognisedFiles)
-    context.warn(`skipped: ${quotedPath(file)} is not a .ts or .js file named after an exercise`)
+    context.warn(`skipped: ${quotedPath(file)} is not a .ts, .js or .py file named after an exercise`)
   const tasks = students.flatMap(student => exercises.map(exercise => prepareForGrading(student, exercise)))
   const grades = await judgeAll(tasks, seed, runs, context)
   const formatters = {

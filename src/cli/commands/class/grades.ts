@@ -1,5 +1,7 @@
 import { extname, sep } from 'node:path'
 import type { Exercise } from '../../../course/exercises/exercise.ts'
+import { exerciseIn } from '../../../course/exercises/exercise-in-language.ts'
+import { languageOfFile } from '../../../course/exercises/language.ts'
 import type { TextFile } from '../../../course/loading/read-content-file.ts'
 import { type CodeErrorInfo, UnusableCodeError } from '../../../exercise/code/code-error.ts'
 import type { ExerciseVerdict } from '../../../exercise/judge/verdict.ts'
@@ -49,21 +51,25 @@ export interface GradingTask {
   readonly codeToJudge?: TextFile
 }
 
-const isStarter = (exercise: Exercise, text: string): boolean =>
-  isUntouchedStarter(exercise, text) || text.trim() === exercise.files.starter.text.trim()
+const isStarter = (exercise: Exercise, { file, text }: TextFile): boolean =>
+  isUntouchedStarter(exercise, text) ||
+  text.trim() === exerciseIn(languageOfFile(file), exercise).files.starter.text.trim()
 
 /** The likeliest solution comes first. */
 const rankCandidates = (exercise: Exercise, files: readonly SubmittedFile[]): readonly string[] => {
   // The most important key comes first, and the lower number wins.
   const sortKeysOf = ({ file, restOfName, exercises, upload }: SubmittedFile): readonly number[] => {
     const text = tryReadSolutionText(file)
-    const isUnedited = text !== null && (text.trim() === '' || isStarter(exercise, text))
+    const isUnedited = text !== null && (text.trim() === '' || isStarter(exercise, { file, text }))
     // pay-once.ts beats pay-once-v2.ts, and a file named after one exercise beats one named after its whole project.
     const hasMoreInName = restOfName !== ''
     const matchingExerciseCount = exercises.length
     const depth = file.split(sep).length
     const isJavaScript = extname(file).toLowerCase() === '.js'
-    return [isUnedited, hasMoreInName, matchingExerciseCount, depth, isJavaScript, -upload, file.length].map(Number)
+    const isPython = languageOfFile(file) === 'python'
+    return [isUnedited, hasMoreInName, matchingExerciseCount, depth, isJavaScript, -upload, isPython, file.length].map(
+      Number,
+    )
   }
   return files
     .map(submitted => ({ file: submitted.file, keys: sortKeysOf(submitted) }))
@@ -101,7 +107,7 @@ export const prepareForGrading = (
   }
   try {
     const codeToJudge = readLearnerSolution(file)
-    return isStarter(exercise, codeToJudge.text) ? taskWith('untouched') : { ...taskWith('unjudged'), codeToJudge }
+    return isStarter(exercise, codeToJudge) ? taskWith('untouched') : { ...taskWith('unjudged'), codeToJudge }
   } catch (error) {
     if (error instanceof UnusableCodeError) return taskWith('unusable', error.codeError)
     throw error

@@ -1,5 +1,6 @@
-import { parse } from 'node:path'
+import { basename, parse } from 'node:path'
 import { type Exercise, exerciseFileStem } from '../../../course/exercises/exercise.ts'
+import { SOLUTION_EXTENSIONS } from '../../../course/exercises/language.ts'
 import { hasExtension } from '../../../files/list-files.ts'
 
 export interface ParsedSolutionFileName {
@@ -17,6 +18,9 @@ export const exerciseNamesOf = (exercise: Exercise): readonly string[] => [exerc
  */
 const COMPANION_FILE_SUFFIX = /\.(?:machines|messages|old-\d+|test|spec)(?![a-z])|\.d$/i
 
+/** The same for Python, in a name with its extension. A download may have put something around the original name. */
+const PYTHON_COMPANION = /(?:^netsplit|_messages[-\d ()]*|^test_.*|_test)\.py$|\.pyc$/i
+
 /** What browsers and file managers add to a second file of the same name. */
 const COPY_SUFFIX = /\s*\(\d+\)$|[ -]+copy(?: \d+)?$/i
 
@@ -31,7 +35,7 @@ const restOf = (before: string, after: string): string => {
 const patternOf = (exerciseName: string): RegExp =>
   new RegExp(`(?<![\\p{L}\\p{N}])${exerciseName.replaceAll('-', '[-_ ]?')}(?![\\p{L}\\p{N}])`, 'iu')
 
-/** The parser returns null unless the file is a .ts or .js solution to a `known` exercise. */
+/** The parser returns null unless the file is a solution to a `known` exercise. */
 export const createSolutionFileNameParser = (
   known: readonly Exercise[],
 ): ((file: string) => ParsedSolutionFileName | null) => {
@@ -43,7 +47,7 @@ export const createSolutionFileNameParser = (
       exercises: known.filter(exercise => exerciseNamesOf(exercise).includes(name)),
     }))
   return file => {
-    if (!hasExtension(file, ['.ts', '.js'])) return null
+    if (!hasExtension(file, SOLUTION_EXTENSIONS) || PYTHON_COMPANION.test(basename(file))) return null
     const { name } = parse(file)
     for (const { pattern, exercises } of patterns) {
       const match = pattern.exec(name)
@@ -60,4 +64,5 @@ export const createSolutionFileNameParser = (
 /** For example ada.ts, which names no exercise, or ada-pay-once.docx. */
 export const mayBeMisnamedSolution = (file: string): boolean =>
   !hasExtension(file, ['.json', '.jsonl', '.md', '.yaml', '.yml', '.csv']) &&
+  !PYTHON_COMPANION.test(basename(file)) &&
   !COMPANION_FILE_SUFFIX.test(parse(file).name)

@@ -151,7 +151,7 @@ export const findSubmissions = (folder: string, knownExercises: readonly Exercis
   const withMisnamed = (owner: StudentSolutions): StudentSubmission => {
     const all = [...owner.looseFiles, ...owner.folders.flatMap(path => filesBelow(path))]
     const others = all.filter(file => !owner.files.some(solution => solution.file === file))
-    // The parser accepts only .ts and .js files. Appending .ts lets it find the exercise in pay-once.txt too.
+    // The parser accepts only source files. Appending .ts lets it find the exercise in pay-once.txt too.
     const misnamed = others.filter(mayBeMisnamedSolution).flatMap(file => toSubmittedFile(file, '.ts'))
     return { ...owner, misnamed, foundFiles: filesWorthNaming(all) }
   }

@@ -1,13 +1,22 @@
 import { dirname } from 'node:path'
 import type { Exercise } from '../../../course/exercises/exercise.ts'
+import { exerciseIn } from '../../../course/exercises/exercise-in-language.ts'
+import { type Language, languageOfFile } from '../../../course/exercises/language.ts'
 import { canonicalFolderPath } from '../../../exercise/find-edited-solution.ts'
+import { findPythonProblem } from '../../../exercise/python/find-python.ts'
 import { hasOutdatedInstructions } from '../../../exercise/task-comment.ts'
-import { ignoredJsFileNotice, prepareWorkspace, tryReadSolutionText } from '../../../exercise/workspace.ts'
+import {
+  findLanguageProblem,
+  ignoredJsFileNotice,
+  prepareWorkspace,
+  tryReadSolutionText,
+} from '../../../exercise/workspace.ts'
 import { configDirectory } from '../../../progress/config-directory.ts'
 import { recordRecentExerciseFolders } from '../../../progress/exercise-folders.ts'
-import { resolveExerciseLocation } from '../../../tutor/exercise-location.ts'
+import { languageToContinueIn, rememberedLanguage, resolveExerciseLocation } from '../../../tutor/exercise-location.ts'
 import { lessonsOption, pathArgument } from '../../command-lines.ts'
 import type { CommandContext } from '../../context.ts'
+import { UsageError } from '../../usage-error.ts'
 
 const printFileLocation = (
   exercise: Exercise,
@@ -30,22 +39,31 @@ const printFileLocation = (
   if (twin !== null) context.warn(twin)
 }
 
+/** Throws UsageError if the judge could not run a solution in the language of `--language` or `--file`. */
+export const requireUsableLanguage = (language: Language | undefined, file = ''): void => {
+  const problem = (language ?? languageOfFile(file)) === 'python' ? findPythonProblem() : findLanguageProblem(file)
+  if (problem !== null) throw new UsageError(problem)
+}
+
 /**
  * Call this before opening the app, so that an unwritable folder ends the command with a ContentError. Without a
  * terminal the app does not open, so this also records the folder and says where the files are.
  */
 export const setUpExerciseFiles = async (
-  exercise: Exercise,
+  original: Exercise,
   chosenFolder: string | undefined,
+  chosenLanguage: Language | undefined,
   context: CommandContext,
 ): Promise<void> => {
   const { interactive } = context
   const configDir = configDirectory(context.env)
-  const { folder, newerFileElsewhere, needsChoice } = resolveExerciseLocation(exercise, {
-    chosen: chosenFolder,
-    configDir,
-    interactive,
-  })
+  const where = { chosen: chosenFolder, configDir, interactive }
+  // The files that a script gets must not depend on what somebody has chosen on the screen.
+  const language =
+    chosenLanguage ??
+    (interactive ? languageToContinueIn(original, await rememberedLanguage(configDir), where) : 'typescript')
+  const exercise = exerciseIn(language, original)
+  const { folder, newerFileElsewhere, needsChoice } = resolveExerciseLocation(exercise, where)
   // The app must first ask the learner whether to continue newer work in another folder.
   if (needsChoice) return
   const file = prepareWorkspace(exercise, folder)

@@ -42,6 +42,30 @@ const howToInstall = ({ handedOutFiles }: WorkshopContext): readonly string[] =>
   ),
 ]
 
+const API_EXAMPLES = `  // TypeScript
+  machine.on('ask', async (body, sender) => {
+    const row = await machine.call('db', 'get', body, { timeoutMs: 500 })
+    return { value: row.value }
+  })
+
+  # Python
+  @machine.on("ask")
+  async def ask(body, sender):
+      row = await machine.call("db", "get", body, timeout=0.5)
+      return {"value": row["value"]}`
+
+const howToWriteCode = (workshop: WorkshopContext): readonly string[] => [
+  underlinedHeading('Writing code'),
+  wrapParagraph(
+    'Solve the exercises in TypeScript, JavaScript or Python (3.11 or later). In an exercise, y switches the language. machine.on handles a message and returns the answer. machine.call sends a request to another machine and waits for its answer:',
+  ),
+  API_EXAMPLES,
+  wrapParagraph(
+    "If no answer comes in time, the call throws an error with the code 'timeout', or in Python a TimeoutError. machine.send expects no answer, and machine.disk has get, set and sync. For a warm-up of three minutes, paste this line:",
+  ),
+  pasteableCommand({ ...workshop, lessonsArgument: null }, 'exercise warm-up'),
+]
+
 const checkbox = (text: string): string => wrapParagraph(text, '  [ ] ')
 
 const INCIDENT_TASK = 'Find the cause in the evidence, and get the shop working again.'
@@ -149,6 +173,7 @@ export const renderHandout = (workshop: WorkshopContext): readonly string[] => {
     wrapParagraph(
       `If you are late or lost, press @ and type where the group is: ${example.destination} and enter takes you to ${example.meaning}. If you have quit, paste the line again first. Your votes are saved.`,
     ),
+    ...(plan.schedule.some(({ kind }) => kind === 'exercise') ? howToWriteCode(workshop) : []),
     ...plan.schedule.flatMap(activity => {
       const destination = formatGoToDestination(activity)
       return activity.kind === 'break'

@@ -8,14 +8,22 @@ import { type InstructorNote, instructorNotesForTips, instructorNotesUnderLabel 
 export const instructorNotesForExercise = (exercise: Exercise): readonly InstructorNote[] => {
   const { reasons: whySolutionWorks } = exercise
   const brokenRule = exercise.rules[exercise.starter.breaks ?? '']
+  const { pythonSolution } = exercise.files
   const stem = exerciseFileStem(exercise)
   return [
     ['Say', exercise.about],
+    ['Language', 'TypeScript or Python; y switches between them. The handout has the API.'],
     ...instructorNotesUnderLabel('Starter', brokenRule ? [`It breaks the rule "${brokenRule}".`] : []),
     ...instructorNotesForTips(exercise.tips),
     ...instructorNotesUnderLabel('Solution', whySolutionWorks.split('\n').filter(Boolean)),
     ['Show', `Put this into ${DEFAULT_WORKSPACE_NAME}/${stem}.ts, in place of what is there:`],
     ['', adaptSourceForLearnerFolder(stem, exercise.files.solution).trim().split('\n')],
+    ...(pythonSolution
+      ? ([
+          ['', `Or this into ${stem}.py:`],
+          ['', adaptSourceForLearnerFolder(stem, pythonSolution).trim().split('\n')],
+        ] as const)
+      : []),
   ]
 }
 

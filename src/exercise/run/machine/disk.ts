@@ -43,6 +43,11 @@ export class MachineDisk {
     return json === undefined ? undefined : this.#process.realm.intrinsics.parse(json)
   }
 
+  jsonByKey(): Record<string, string> {
+    const prefixLength = prefixedDiskKey('').length
+    return Object.fromEntries(Object.entries(this.#contents).map(([key, json]) => [key.slice(prefixLength), json]))
+  }
+
   set(key: string, value: unknown): void {
     const machineProcess = this.#process
     const property = prefixedDiskKey(key)

@@ -1,6 +1,8 @@
 import { SeededRandom } from '../../../course/generated/seeded-random.ts'
 import type { NodeEvent, Outbox } from '../../../kernel/protocol.ts'
 import type { MachineRuntime } from '../../code/supplied/realm-host.ts'
+import { bootPythonMachine } from '../../python/python-machine.ts'
+import { PythonSolution } from '../../python/python-solution.ts'
 import type { CallerLineFinder } from '../../replay/caller-line-finder.ts'
 import type { CompiledExercise } from '../compiled-exercise.ts'
 import type { DiskContents } from '../disk-contents.ts'
@@ -90,6 +92,10 @@ export class MachineIncarnation implements MachineEventHandler {
     const { compiled, scenario, simulation, network, notes, recorder } = this.#environment
     const machineProcess: MachineProcess = this.#process
     simulation.originId = machineProcess.id
+    if (machineProcess.module instanceof PythonSolution) {
+      this.#startPython(machineProcess.module)
+      return
+    }
     const name = machineProcess.isSolution ? 'default' : compiled.exercise.machines[machineProcess.id]!.runs
     const exported = machineProcess.module.evaluate()
     const main = exported?.[name] ?? exported
@@ -105,6 +111,23 @@ export class MachineIncarnation implements MachineEventHandler {
       machineProcess.isStarting = false
     }
     machineProcess.realm.intrinsics.runAsync(() => main(machine, world), onStarted, machineProcess.fail)
+  }
+
+  #startPython(solution: PythonSolution): void {
+    const { simulation, invariantMonitor, recorder } = this.#environment
+    const parts = {
+      machineProcess: this.#process,
+      messaging: this.#messaging,
+      timers: this.#timers,
+      disk: this.#disk,
+      runtime: this.#runtime,
+      recorder,
+    }
+    bootPythonMachine(solution, parts, {
+      run: simulation,
+      peers: this.#peers,
+      isStateJudged: invariantMonitor !== null,
+    })
   }
 
   #handleCommand({ originId, type, body = {}, done }: ScenarioCommand): void {

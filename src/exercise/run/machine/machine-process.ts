@@ -2,12 +2,21 @@ import { LEARNER_CODE_KEYWORD } from '../../../course/exercises/exercise.ts'
 import type { Outbox } from '../../../kernel/protocol.ts'
 import { type CodeLocation, sanitizeAndTruncate } from '../../code/code-error.ts'
 import { findJsonProblem } from '../../code/json-problem.ts'
-import type { CompiledModule, Realm } from '../../code/realm.ts'
+import type { Realm } from '../../code/realm.ts'
 import type { CallerLineFinder } from '../../replay/caller-line-finder.ts'
 import type { CompiledExercise } from '../compiled-exercise.ts'
 import type { ExerciseSimulation } from '../simulation.ts'
 import { uncaughtErrorOf } from './call-error.ts'
 import type { QuotaResource, SolutionResourceQuota } from './quota.ts'
+
+/** A value that Python has checked and serialised. Parsing it here would reorder keys that look like integers. */
+export class SerializedJson {
+  readonly text: string
+
+  constructor(text: string) {
+    this.text = text
+  }
+}
 
 /** What a machine's timers, disk and messaging share, from a start to the next crash. */
 export class MachineProcess {
@@ -15,7 +24,7 @@ export class MachineProcess {
   readonly realm: Realm
   /** Whether the machine runs the code that is being judged, rather than code that the exercise provides. */
   readonly isSolution: boolean
-  readonly module: CompiledModule
+  readonly module: CompiledExercise['solution']
   outbox!: Outbox<number, string>
   /** The machine's wall clock at the start of the current event, including any jumps that faults have caused. */
   wallClockUs = 0
@@ -23,6 +32,8 @@ export class MachineProcess {
   isStarting = true
   /** The latest callback given to `machine.inspect`. */
   inspectCallback: (() => unknown) | null = null
+  /** For a solution in Python, its lines on the stack when it caused the current effect, innermost first. */
+  pythonLines: readonly number[] | undefined
   readonly #simulation: ExerciseSimulation
   readonly #quota: SolutionResourceQuota
   readonly #lineFinder: CallerLineFinder | null
@@ -66,7 +77,7 @@ export class MachineProcess {
   line(searchText?: string): number | null {
     return this.#lineFinder === null
       ? null
-      : this.#lineFinder.find(searchText, `${this.id} ${this.#simulation.originId}`)
+      : this.#lineFinder.find(searchText, `${this.id} ${this.#simulation.originId}`, this.pythonLines)
   }
 
   /** Halts the code if the quota is exceeded. Code that the exercise provides is not charged. */
@@ -85,18 +96,19 @@ export class MachineProcess {
    * Charges the quota, and halts the code if the value is not JSON. The error begins with `errorPrefix` and `label`.
    */
   serialize(value: unknown, errorPrefix: string, label: string, fallbackLine: number | null = null): string {
-    const problem = findJsonProblem(value)
+    const problem = value instanceof SerializedJson ? null : findJsonProblem(value)
     if (problem !== null)
       this.halt(
         `${errorPrefix} "${sanitizeAndTruncate(label, 40)}" contains ${problem}${problem.endsWith('?') ? '' : '.'}`,
         fallbackLine,
       )
-    const json = JSON.stringify(value)
+    const json = value instanceof SerializedJson ? value.text : JSON.stringify(value)
     this.spendQuota('characters', json.length, fallbackLine)
     return json
   }
 
   #currentLocation(): CodeLocation {
+    if (this.pythonLines) return { file: this.module.file, line: this.pythonLines[0] ?? null }
     return this.realm.locationOf(new Error(), this.module.file)
   }
 }

@@ -11,10 +11,11 @@ import { callErrorReportOf, createCallError, uncaughtErrorOf } from './call-erro
 import type { MachineProcess } from './machine-process.ts'
 import type { MachineTimers } from './timers.ts'
 
-interface Handler {
-  readonly handle: (body: unknown, from: string) => unknown
-  readonly line: number | null
-}
+/** The result of `handle` is the answer, whereas `receive` has to call `reply` itself. */
+type Handler = { readonly line: number | null } & (
+  | { readonly handle: (body: unknown, from: string) => unknown }
+  | { readonly receive: (packet: ExercisePacket) => void }
+)
 
 export class MachineMessaging {
   readonly handlers = new Map<string, Handler>()
@@ -72,23 +73,34 @@ export class MachineMessaging {
   call(to: unknown, type: unknown, body: unknown, timeoutMs: unknown): Promise<unknown> {
     const { realm } = this.#process
     const request = this.send('call', to, type, body)
-    const call = new ExerciseCall(request)
-    this.#network.calls.push(call)
     return new realm.intrinsics.Promise((resolve, reject) => {
-      const end = (reply: ExercisePacket | null): void => {
-        this.#pendingCalls.delete(request)
-        this.#timers.stop(timer)
-        call.end(this.#simulation.nowMs, reply)
-        if (reply === null) this.#recorder?.recordTimeout(request)
+      this.awaitReply(request, timeoutMs, reply => {
         const answer = reply === null ? { code: 'timeout' } : realm.intrinsics.parse(reply.json)
         const ending = reply === null ? 'times out' : `is refused with "${answer?.code}"`
         if (reply?.kind === 'answer') resolve(answer)
         else
           reject(this.createError(answer.code, answer.details, `The call "${type}" to ${to} ${ending}`, request.line))
-      }
-      const timer = this.#timers.start(timeoutMs, () => end(null), false)
-      this.#pendingCalls.set(request, end)
+      })
     })
+  }
+
+  /** `onEnd` gets null after a timeout. */
+  awaitReply(request: ExercisePacket, timeoutMs: unknown, onEnd: (reply: ExercisePacket | null) => void): void {
+    const call = new ExerciseCall(request)
+    this.#network.calls.push(call)
+    const end = (reply: ExercisePacket | null): void => {
+      this.#pendingCalls.delete(request)
+      this.#timers.stop(timer)
+      call.end(this.#simulation.nowMs, reply)
+      if (reply === null) this.#recorder?.recordTimeout(request)
+      onEnd(reply)
+    }
+    const timer = this.#timers.start(timeoutMs, () => end(null), false)
+    this.#pendingCalls.set(request, end)
+  }
+
+  leaveUnanswered(type: string, line: number | null): void {
+    this.#recorder?.recordSentence(this.#process.id, `leaves ${type} unanswered`, line)
   }
 
   createError(code: string, details: unknown, text: string, line: number | null): CallError {
@@ -116,16 +128,12 @@ export class MachineMessaging {
   #handle(packet: ExercisePacket): void {
     const { realm, isStarting } = this.#process
     const handler = this.handlers.get(packet.type)
-    if (handler !== undefined)
+    if (handler !== undefined && 'receive' in handler) handler.receive(packet)
+    else if (handler !== undefined)
       realm.intrinsics.runAsync(
         () => handler.handle(realm.intrinsics.parse(packet.json), packet.from),
         (answer = {}) =>
-          this.#reply(
-            packet,
-            'answer',
-            answer,
-            realm.monitor.returnLineByObject?.get(answer as object) ?? handler.line,
-          ),
+          this.reply(packet, 'answer', answer, realm.monitor.returnLineByObject?.get(answer as object) ?? handler.line),
         error => this.#handleFailure(packet, error),
       )
     else if (isStarting) this.#earlyMessages.push(packet)
@@ -133,14 +141,13 @@ export class MachineMessaging {
   }
 
   #handleFailure(packet: ExercisePacket, error: unknown): void {
-    const { id } = this.#process
     const report = callErrorReportOf(error)
     const { code = 'timeout', details } = report === undefined ? {} : (error as Partial<CallError>)
     if (report === undefined) this.#reportThrown(error)
     // The handler has made a call that timed out, and has not caught the error. That call may still have taken effect,
     // so send no reply: an error reply would claim that nothing had happened.
-    else if (code === 'timeout') this.#recorder?.recordSentence(id, `leaves ${packet.type} unanswered`, report.line)
-    else this.#reply(packet, 'refusal', { code, details }, report.line)
+    else if (code === 'timeout') this.leaveUnanswered(packet.type, report.line)
+    else this.reply(packet, 'refusal', { code, details }, report.line)
   }
 
   /** A TypeError at the same instant as a call may come from an unawaited promise. */
@@ -174,7 +181,7 @@ export class MachineMessaging {
     realm.monitor.report({ file, line }, `${id} has no handler for the message "${name}"${remedy}`)
   }
 
-  #reply(call: ExercisePacket, kind: 'answer' | 'refusal', body: unknown, line: number | null): void {
+  reply(call: ExercisePacket, kind: 'answer' | 'refusal', body: unknown, line: number | null): void {
     if (call.kind !== 'call') return
     const json = this.#process.serialize(body, 'The answer to', call.type, line)
     this.#transmit(kind, call.from, call.type, json, this.#process.isSolution ? line : null, call)

@@ -1,0 +1,18 @@
+# breaks: polite
+import asyncio
+
+from messages import InviteAnswer, InviteBody, Machine
+from netsplit import Refused
+
+
+def main(machine: Machine) -> None:
+    @machine.on("invite")
+    async def invite(body: InviteBody, sender: str) -> InviteAnswer:
+        async with asyncio.Lock():
+            while True:
+                try:
+                    return await machine.call("mailer", "email", body)
+                except Refused as error:
+                    if error.code != "slow-down":
+                        raise
+                    await asyncio.sleep(error.details["retryAfterMs"] / 1000)

@@ -1,0 +1,7 @@
+from messages import Machine, WeatherAnswer, WeatherBody
+
+
+def main(machine: Machine) -> None:
+    @machine.on("weather")
+    async def weather(body: WeatherBody, sender: str) -> WeatherAnswer:
+        return await machine.call("station", "measure", body, timeout=5)

@@ -1,0 +1,127 @@
+import { sanitizeAndTruncate } from '../code/code-error.ts'
+import type { MachineRuntime } from '../code/supplied/realm-host.ts'
+import type { MachineDisk } from '../run/machine/disk.ts'
+import { type MachineProcess, SerializedJson } from '../run/machine/machine-process.ts'
+import type { MachineMessaging } from '../run/machine/messaging.ts'
+import type { MachineTimers } from '../run/machine/timers.ts'
+import type { ExercisePacket } from '../run/packet.ts'
+import type { ExerciseRecorder } from '../run/recorder.ts'
+import type { PythonSolution } from './python-solution.ts'
+import { type PublishedState, PythonState } from './python-state.ts'
+
+/** `done` ends a timer, a sync or a call, and `tick` is a turn of `machine.every`. Python chooses their ids. */
+type PythonEvent =
+  | readonly [kind: 'boot', options: object]
+  | readonly [kind: 'message', callId: number | null, type: string, json: string, from: string]
+  | readonly [kind: 'done' | 'tick', id: number]
+  | readonly [kind: 'done', id: number, outcome: string, json: string | null]
+
+/** `lines` are the solution's lines on Python's stack, innermost first. Most are sent only in recorded runs. */
+type Effect = readonly [kind: string, lines: readonly number[], ...values: never[]]
+
+interface MachineParts {
+  readonly machineProcess: MachineProcess
+  readonly messaging: MachineMessaging
+  readonly timers: MachineTimers
+  readonly disk: MachineDisk
+  readonly runtime: MachineRuntime
+  readonly recorder: ExerciseRecorder | null
+}
+
+interface BootOptions {
+  readonly run: object
+  readonly peers: readonly string[]
+  readonly isStateJudged: boolean
+}
+
+type Deliver = (...event: PythonEvent) => void
+type EffectHandlers = Readonly<Record<string, (...values: never[]) => unknown>>
+
+const createEffectHandlers = (solution: PythonSolution, parts: MachineParts, deliver: Deliver): EffectHandlers => {
+  const { machineProcess, messaging, timers, disk, runtime, recorder } = parts
+  const { id: machine, realm } = machineProcess
+  const { file } = solution
+  const state = new PythonState()
+  const timerIds = new Map<number, number>()
+  const receivedCalls: ExercisePacket[] = []
+  const line = (): number | null => machineProcess.pythonLines?.[0] ?? null
+
+  const receive = (packet: ExercisePacket): void => {
+    const callId = packet.kind === 'call' ? receivedCalls.push(packet) - 1 : null
+    deliver('message', callId, packet.type, packet.json, packet.from)
+  }
+
+  return {
+    started: () => (machineProcess.isStarting = false),
+    on: (type: string) => messaging.handlers.set(type, { receive, line: line() }),
+    send: (to: string, type: string, json: string) => messaging.send('send', to, type, new SerializedJson(json)),
+    call: (id: number, to: string, type: string, json: string, timeoutMs: number) =>
+      messaging.awaitReply(messaging.send('call', to, type, new SerializedJson(json)), timeoutMs, reply =>
+        deliver('done', id, reply?.kind ?? 'timeout', reply?.json ?? null),
+      ),
+    answer: (id: number, json: string) =>
+      messaging.reply(receivedCalls[id]!, 'answer', new SerializedJson(json), line()),
+    refusal: (id: number, json: string) =>
+      messaging.reply(receivedCalls[id]!, 'refusal', new SerializedJson(json), line()),
+    unanswered: (type: string) => messaging.leaveUnanswered(type, line()),
+    timer: (id: number, ms: number) =>
+      timerIds.set(
+        id,
+        timers.start(ms, () => deliver('done', id), false),
+      ),
+    every: (id: number, ms: number) => timers.start(ms, () => deliver('tick', id), true),
+    cancel: (id: number) => timers.stop(timerIds.get(id)!),
+    set: (key: string, json: string | null) => disk.set(key, json === null ? undefined : new SerializedJson(json)),
+    sync: (id: number) =>
+      realm.intrinsics.runAsync(
+        () => disk.sync(),
+        () => deliver('done', id),
+        machineProcess.fail,
+      ),
+    print: (text: string) => runtime.log([text]),
+    show: (text: string) => recorder?.recordCard(machine, text),
+    inspect: () => (machineProcess.inspectCallback = state.read),
+    state: (published: PublishedState) => {
+      state.published = published
+      if (line() !== null) realm.monitor.onStatement?.(line()!)
+    },
+    suspect: (text: string) => (solution.suspicion ??= { file, line: line(), text: sanitizeAndTruncate(text, 400) }),
+    error: (text: string) => realm.monitor.report({ file, line: line() }, sanitizeAndTruncate(text, 400)),
+  }
+}
+
+/**
+ * Hands each of a machine's events to Python, and applies the effects that come back to the same parts that the
+ * TypeScript API uses. Faults, quotas and stories therefore know nothing of the language.
+ */
+export const bootPythonMachine = (solution: PythonSolution, parts: MachineParts, options: BootOptions): void => {
+  const { machineProcess, disk, runtime, recorder } = parts
+  const { id: machine, realm } = machineProcess
+  const { file } = solution
+  const deliver: Deliver = (kind, ...values) => {
+    if (realm.monitor.codeError !== null) return
+    const request = [kind, machine, runtime.uptimeMs(), runtime.dateMs(), ...values]
+    try {
+      const [steps, caused] = solution.process.ask(request, file) as readonly [number, readonly Effect[]]
+      for (const [effect, lines, ...args] of caused) {
+        machineProcess.pythonLines = lines
+        effects[effect]!(...args)
+      }
+      machineProcess.pythonLines = []
+      realm.monitor.addSteps(steps, file)
+    } catch (error) {
+      machineProcess.fail(error)
+    }
+  }
+  const effects = createEffectHandlers(solution, parts, deliver)
+  deliver('boot', {
+    solution: solution.id,
+    startsRun: solution.join(options.run),
+    peers: options.peers,
+    disk: disk.jsonByKey(),
+    seed: runtime.random(),
+    isRecorded: recorder !== null,
+    isStateJudged: options.isStateJudged,
+    isStateShown: Boolean(recorder?.inspector),
+  })
+}

@@ -1,0 +1,44 @@
+import type { TextFile } from '../../course/loading/read-content-file.ts'
+import { type CodeErrorInfo, sanitizeAndTruncate, UnusableCodeError } from '../code/code-error.ts'
+import { findPythonPasteError } from '../code/paste-error.ts'
+import { PythonProcess } from './python-process.ts'
+
+/** A job's solutions share a process, because starting one takes as long as dozens of runs. */
+let shared: PythonProcess | null = null
+
+export const stopPython = (): void => {
+  shared?.stop()
+  shared = null
+}
+
+type LoadResult = readonly [id: number] | readonly [id: null, line: number | null, text: string]
+
+/** A file that Python has compiled. The constructor throws UnusableCodeError if it cannot. */
+export class PythonSolution {
+  readonly file: string
+  readonly id: number
+  readonly process: PythonProcess
+  /** The first possible bug in the current run, such as a swallowed NameError. Only recorded runs have one. */
+  suspicion: CodeErrorInfo | null = null
+  #run: object | null = null
+
+  constructor({ file, text }: TextFile) {
+    if (shared === null || shared.failure !== null) shared = new PythonProcess(file)
+    this.file = file
+    this.process = shared
+    const [id, line, message] = shared.ask(['load', text], file) as LoadResult
+    if (id === null) {
+      const error = findPythonPasteError(text, line, message) ?? { line, text: sanitizeAndTruncate(message) }
+      throw new UnusableCodeError({ file, ...error })
+    }
+    this.id = id
+  }
+
+  /** Returns whether this is the first machine to boot in `run`. */
+  join(run: object): boolean {
+    if (run === this.#run) return false
+    this.#run = run
+    this.suspicion = null
+    return true
+  }
+}

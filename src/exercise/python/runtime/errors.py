@@ -1,0 +1,94 @@
+"""Explains the solution's exceptions and forgotten awaits."""
+
+import re
+import sys
+from traceback import walk_tb
+from types import CoroutineType
+
+from netsplit import Refused
+
+from . import wire
+from .monitor import SOLUTION_FILE, Halt, Lines, monitor
+
+LIKELY_BUGS = (NameError, TypeError, AttributeError, LookupError, ArithmeticError, RecursionError)
+
+_REMEDIES = {
+    r"coroutine (object|was)|'coroutine'|not coroutine|'(Future|Task)' object": 'Is an "await" missing?',
+    r"^UnboundLocalError": 'To assign to a variable of an outer function, declare it "nonlocal".',
+    r"'dict' object has no attribute '(\w+)'": r'To read a field, write ["\1"].',
+    r"'Machine' object has no attribute 'sleep'": 'Write "await asyncio.sleep(seconds)".',
+    r"'Machine' object has no attribute 'refuse'": 'Import Refused from netsplit, and write "raise Refused(code)".',
+    r"argument 'timeout_?[mM]s'": 'Write "timeout=0.5", in seconds.',
+    r"Machine\.on\(\)": 'Write @machine.on("type") above the handler.',
+    r"from a running event loop": 'netsplit calls "main" itself, which may be async.',
+}
+
+
+def lines_of(error: BaseException) -> Lines:
+    frames = walk_tb(error.__traceback__)
+    return [line for frame, line in frames if frame.f_code.co_filename == SOLUTION_FILE and line][::-1]
+
+
+def without_addresses(text: str) -> str:
+    """The address in a default `repr` differs from run to run."""
+    return re.sub(r" at 0x[0-9a-fA-F]+(?=>)", "", text)
+
+
+def describe(error: BaseException) -> str:
+    try:
+        message = without_addresses(str(error)[:200])
+    except (Exception, Halt):
+        message = ""
+    text = f"{type(error).__name__}: {message}".rstrip(":. ")
+    remedies = (match.expand(remedy) for pattern, remedy in _REMEDIES.items() if (match := re.search(pattern, text)))
+    return f"{text}{'' if text.endswith('?') else '.'} {next(remedies, '')}".rstrip()
+
+
+def main_cause(error: BaseException) -> BaseException:
+    """Of a group, prefers a bug to a timeout, and a timeout to a refusal, which would claim that nothing happened."""
+    if not isinstance(error, BaseExceptionGroup):
+        return error
+    causes = map(main_cause, error.exceptions)
+    return min(causes, key=lambda cause: (isinstance(cause, Refused), isinstance(cause, TimeoutError)))
+
+
+def _stop_if_out_of_memory(error: BaseException) -> None:
+    if isinstance(error, MemoryError):
+        wire.give_up("memory", next(iter(lines_of(error)), None))
+
+
+def report_uncaught(error: BaseException, fallback: Lines = ()) -> None:
+    error = main_cause(error)
+    _stop_if_out_of_memory(error)
+    remedy = ' Is an "except" missing?' if isinstance(error, TimeoutError | Refused) else ""
+    monitor.report(f"The code raises {describe(error)}{remedy}", lines_of(error) or fallback)
+
+
+def note_swallowed(error: BaseException) -> None:
+    _stop_if_out_of_memory(error)
+    if monitor.is_recorded and isinstance(error, LIKELY_BUGS):
+        monitor.suspect(f"The code swallows {describe(error)}", lines_of(error))
+
+
+def enter_catch_all() -> None:
+    if monitor.is_halted:
+        raise Halt
+    # An exception takes far longer than a step, so a loop that keeps raising one would run out of CPU time first.
+    monitor.steps_left -= 20
+    if error := sys.exception():
+        note_swallowed(error)
+
+
+def reject_coroutine(value: object) -> object:
+    """For a result that is thrown away or used as a condition."""
+    if isinstance(value, CoroutineType):
+        remedy = 'put "await" before it, or start it with asyncio.create_task'
+        monitor.halt(f"{value.__name__}(...) is never awaited, so it does not run; {remedy}.")
+    return value
+
+
+def note_warning(message: Warning | str, *_: object, **__: object) -> None:
+    """Not an error, because right code drops a coroutine too, if it cancels a task that has not started."""
+    if match := re.match(r"coroutine '.*?(\w+)' was never awaited", str(message)):
+        lines = [int(line) for line in re.findall(rf'"{SOLUTION_FILE}", line (\d+)', str(message))]
+        monitor.suspect(f'{match[1]}(...) never runs; is an "await" missing?', lines[::-1])

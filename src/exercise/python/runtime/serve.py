@@ -1,0 +1,127 @@
+"""Answers each event from the judge with its effects."""
+
+import asyncio
+import gc
+import os
+import signal
+import sys
+import warnings
+from typing import Any, NoReturn
+
+from . import wire
+from .errors import describe, note_warning, report_uncaught
+from .identity import restart_serials
+from .inspection import Inspector
+from .loop import SimulatedLoop
+from .machine import Machine
+from .monitor import MAX_STEPS_PER_EVENT, monitor
+from .solution import Solution, UnusableError
+from .standard_library import output, reset_log_levels, simulate_standard_library
+from .watchdog import Watchdog
+
+OBJECTS_PER_COLLECTION = 20_000
+
+
+class Incarnation:
+    """One machine, from a start to the next crash."""
+
+    def __init__(self, solution: Solution, id: str, options: dict[str, Any]) -> None:
+        self.loop = SimulatedLoop(options["seed"])
+        self._solution = solution
+        self._inspector = Inspector()
+        self._machine = Machine(id, options["peers"], options["disk"], self.loop, self._inspector)
+        self._is_state_judged = options["isStateJudged"]
+        self._is_state_shown = options["isStateShown"]
+
+    def handle(self, kind: str, args: list[Any]) -> object:
+        monitor.start_event()
+        monitor.before_effect = self._inspector.publish_shown if self._is_state_shown else None
+        asyncio._set_running_loop(self.loop)
+        try:
+            self._dispatch(kind, args)
+            self.loop.run_until_idle()
+            if self._is_state_judged and not monitor.is_halted:
+                self._inspector.publish_judged()
+            elif self._is_state_shown:
+                self._inspector.publish_shown()
+            output.flush()
+        except BaseException as error:
+            report_uncaught(error)
+            output.flush()
+        monitor.is_halted = True
+        asyncio._set_running_loop(None)
+        return MAX_STEPS_PER_EVENT - monitor.steps_left, monitor.effects
+
+    def _dispatch(self, kind: str, args: list[Any]) -> None:
+        match kind:
+            case "message":
+                self._machine._receive(*args)
+            case "done":
+                self.loop.expected.pop(args[0])(*args[1:])
+            case "tick":
+                self.loop.expected[args[0]]()
+            case "boot":
+                self._machine._start(self._solution.evaluate(self._after_statement))
+
+    def _after_statement(self, line: int) -> None:
+        if self._is_state_judged and monitor.before_effect:
+            self._inspector.publish_shown(line)
+
+
+class Server:
+    def __init__(self) -> None:
+        self._solutions: list[Solution] = []
+        self._machines: dict[str, Incarnation] = {}
+
+    def answer(self, request: list[Any]) -> object:
+        if request[0] == "load":
+            return self._load(request[1])
+        kind, id, uptime_ms, date_ms, *args = request
+        if kind == "boot":
+            self._boot(id, args[0])
+        machine = self._machines[id]
+        machine.loop.uptime_ms, machine.loop.date_ms = uptime_ms, date_ms
+        return machine.handle(kind, args)
+
+    def _load(self, text: str) -> object:
+        try:
+            self._solutions.append(Solution(text))
+        except UnusableError as error:
+            return None, *error.args
+        return [len(self._solutions) - 1]
+
+    def _boot(self, id: str, options: dict[str, Any]) -> None:
+        for other in list(self._machines):
+            if other == id or options["startsRun"]:
+                self._machines.pop(other).loop.close()
+        if options["startsRun"]:
+            restart_serials()
+            reset_log_levels()
+            monitor.is_recorded = options["isRecorded"]
+            sys.set_coroutine_origin_tracking_depth(2 if monitor.is_recorded else 0)
+        self._machines[id] = Incarnation(self._solutions[options["solution"]], id, options)
+
+
+def serve(max_memory_mb: int) -> NoReturn:
+    # Ctrl+c is for the tutor, which decides whether the judge goes on.
+    signal.signal(signal.SIGINT, signal.SIG_IGN)
+    watchdog = Watchdog(max_memory_mb * 2**20)
+    try:
+        wire.detach_standard_streams()
+        simulate_standard_library()
+        sys.unraisablehook = lambda _: None
+        warnings.simplefilter("always")
+        warnings.showwarning = note_warning
+        # Garbage is collected only between events, when its finalizers cannot affect a run.
+        gc.disable()
+        gc.freeze()
+        server = Server()
+        for request in wire.requests():
+            watchdog.request = request
+            wire.reply(server.answer(request))
+            if gc.get_count()[0] > OBJECTS_PER_COLLECTION:
+                gc.collect()
+            watchdog.request = None
+    except BaseException as error:
+        wire.give_up("memory" if isinstance(error, MemoryError) else describe(error), None)
+    os._exit(0)

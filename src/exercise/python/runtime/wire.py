@@ -1,0 +1,34 @@
+"""Lines of JSON to and from the judge, on descriptors that the solution's input and output cannot reach."""
+
+import json
+import os
+from collections.abc import Iterator
+from typing import Any, NoReturn
+
+_incoming = os.fdopen(os.dup(0), "rb")
+outgoing = os.fdopen(os.dup(1), "wb")
+_encode = json.JSONEncoder(separators=(",", ":"), check_circular=False).encode
+_decode = json.JSONDecoder().raw_decode
+
+
+def detach_standard_streams() -> None:
+    nowhere = os.open(os.devnull, os.O_RDWR)
+    for descriptor in range(3):
+        os.dup2(nowhere, descriptor)
+
+
+def requests() -> Iterator[list[Any]]:
+    for line in _incoming:
+        yield _decode(line.decode())[0]
+
+
+def reply(value: object) -> None:
+    outgoing.write(f"{_encode(value)}\n".encode())
+    outgoing.flush()
+
+
+def give_up(reason: str, line: int | None) -> NoReturn:
+    try:
+        reply({"reason": reason, "line": line})
+    finally:
+        os._exit(1)

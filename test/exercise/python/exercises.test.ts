@@ -1,0 +1,58 @@
+import { readFileSync } from 'node:fs'
+import { expect, it } from 'vitest'
+import { exerciseIn } from '../../../src/course/exercises/exercise-in-language.ts'
+import { readExercise, readExercises, readJudgeTestSolutions } from '../../../src/course/exercises/read-exercise.ts'
+import { findExerciseProblems } from '../../../src/exercise/exercise-problems.ts'
+import { runJudgeJob } from '../../../src/exercise/process/run-job.ts'
+import { skipWithout } from '../../support/platform.ts'
+
+const exercises = readExercises('lessons').map(exercise => exerciseIn('python', exercise))
+
+it.each(exercises.filter(({ project }) => !project))(
+  'in Python, $id passes our solution, and fails its starter and a wrong one by the expected rule',
+  async exercise => {
+    skipWithout('Python')
+    const folder = `lessons/exercises/${exercise.id}`
+    expect(exercise.files.pythonStarter && exercise.files.pythonSolution).toBeDefined()
+    expect(readJudgeTestSolutions(folder, exercise).filter(({ breaks }) => breaks)).not.toEqual([])
+    expect(await findExerciseProblems(folder, 1, 5, 'python')).toEqual([])
+  },
+)
+
+it('no task, tip or explanation has any JavaScript left in Python', () => {
+  const texts = exercises.flatMap(({ task, tips, ruleTips, reasons }) => [task, tips, Object.values(ruleTips), reasons])
+  const javascript =
+    /.{0,30}(=>|\b(null|undefined|throw machine|Math|Date|Promise|Map|crypto|timeoutMs|setTimeout)\b|: (true|false)|\.slice).{0,30}/g
+  expect(texts.flat(2).join('\n').match(javascript)).toBeNull()
+})
+
+const raft = readFileSync('test/exercise/python/raft.py', 'utf8')
+
+const judge = (folder, text, runs) => {
+  skipWithout('Python')
+  return runJudgeJob({ kind: 'judge', exercise: readExercise(folder), source: { file: 'a.py', text }, seed: 1, runs })
+}
+
+it('a Raft in Python passes the stage of the database', async () => {
+  expect(await judge('lessons/exercises/raft-kv', raft, 15)).toMatchObject({ status: 'passed', codeError: null })
+})
+
+it('a Raft in Python that votes twice is shown with the line that makes the second leader', async () => {
+  const { replays } = await judge(
+    'lessons/exercises/raft-election',
+    raft.replace('self.voted_for in (None, sender)', 'True'),
+    30,
+  )
+  const { line } = replays[0].steps.at(-1)
+  expect(raft.split('\n')[line - 1].trim()).toBe('self.role = Role.LEADER')
+})
+
+it('a Raft stage asks for the inspected state in Python', async () => {
+  const { codeError } = await judge('lessons/exercises/raft-election', 'def main(m): pass', 1)
+  expect(codeError.text).toContain('machine.inspect(lambda: {"role": role, "term": term, "commitIndex": commit_index,')
+})
+
+it("a teacher's released exercise judges Python without supplying any", async () => {
+  const text = readFileSync('lessons/exercises/n-plus-one/solution.py', 'utf8')
+  expect((await judge('test/released/fb10aa24/course/exercises/prices', text, 20)).status).toBe('passed')
+})

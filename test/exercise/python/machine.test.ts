@@ -1,0 +1,112 @@
+import { expect, it } from 'vitest'
+import { record } from './record.ts'
+
+const printed = async (code, options) => {
+  const { steps, codeError } = await record(code, options)
+  expect(codeError).toBeNull()
+  return steps.flatMap(({ text }) => /^n1 prints: (.*)/.exec(text)?.[1] ?? [])
+}
+
+const crash = { kind: 'crash', machine: 'n1', forMs: 10 }
+
+it('time, datetime and logging follow the simulated machine', async () => {
+  const code = `await asyncio.sleep(0.25)
+print(time.monotonic(), time.time() % 1, datetime.datetime.now(), datetime.date.today(), time.strftime("%Y"))
+logging.basicConfig(level=logging.INFO); logging.getLogger("x").info("%d left", 3)`
+  expect(await printed(code)).toEqual(['0.25 0.25 2030-01-01 00:00:00.250000 2030-01-01 2030', '3 left'])
+})
+
+it("asyncio's timeouts, task groups, queues and timers work in simulated time", async () => {
+  const code = `try: await asyncio.wait_for(asyncio.Future(), 0.1)
+except TimeoutError: print(time.monotonic())
+try:
+  async with asyncio.timeout(0.005): await m.call("n2", "ping")
+except TimeoutError: print(time.monotonic())
+async with asyncio.TaskGroup() as group: tasks = [group.create_task(m.call(to, "ping")) for to in m.peers]
+print([task.result() for task in tasks])
+queue, loop = asyncio.Queue(), asyncio.get_event_loop()
+loop.call_later(0.1, queue.put_nowait, "cancelled").cancel(); loop.call_later(0.2, queue.put_nowait, "kept")
+while queue.empty(): await asyncio.sleep(0)
+print(await queue.get())`
+  const everywhere = 'm.on("ping")(lambda body, sender: m.id)'
+  expect(await printed(code, { everywhere })).toEqual(['0.1', '0.105', "['n2', 'n3']", 'kept'])
+})
+
+it('random values depend on the seed, and do not repeat after a crash', async () => {
+  const code = 'import secrets; print(uuid.uuid4(), random.random(), random.Random().random(), secrets.token_hex(8))'
+  const draw = async seed => (await printed(code, { seed, faults: [{ ...crash, atMs: 5 }] })).join(' ').split(' ')
+  expect(await draw(1)).toEqual(await draw(1))
+  expect(new Set([...(await draw(1)), ...(await draw(2))]).size).toBe(16)
+})
+
+it('sets of objects and tasks have the same order in every run, and a frozen dataclass still hashes by value', async () => {
+  const code = `from dataclasses import dataclass
+@dataclass(eq=False)
+class Thing: n: int
+@dataclass(frozen=True)
+class Value: n: int
+print(len({Value(1), Value(1)}), [thing.n for thing in {Thing(n) for n in range(20)}], object())
+async def same(n): return n
+done, _ = await asyncio.wait([asyncio.create_task(same(n)) for n in range(20)])
+print([task.result() for task in done], [await each for each in asyncio.as_completed(map(same, range(20)))])`
+  const first = await printed(code)
+  expect(first[0]).toMatch(/^1 \[/)
+  expect(await printed(code)).toEqual(first)
+})
+
+it.each([
+  ['write', 'None None 1'],
+  ['sync', '1 None 1'],
+])('a crash after a %s leaves only what was synced, and nothing on a module', async (after, left) => {
+  const everywhere = 'time.starts = getattr(time, "starts", 0) + 1'
+  const code = `print(m.disk.get("a"), m.disk.get("b"), time.starts)
+m.disk.set("a", 1); await m.disk.sync(); m.disk.set("b", 2)`
+  expect(await printed(code, { everywhere, faults: [{ ...crash, after }] })).toEqual(['None None 1', left])
+})
+
+it('the finally block of a crashed machine has no effect', async () => {
+  const code = 'try: print("up"); await asyncio.Future()\nfinally: print("down"); m.send("n2", "unknown")'
+  expect(await printed(code, { faults: [{ ...crash, atMs: 5 }] })).toEqual(['up', 'up'])
+})
+
+it('a handler passes on a refusal, but never turns a timeout into one', async () => {
+  const everywhere = `@m.on("no")
+def no(body, sender): raise Refused("busy", 7)
+m.on("slow")(lambda body, sender: asyncio.sleep(0.5))
+@m.on("relay")
+async def relay(kind, sender):
+  async with asyncio.TaskGroup() as group: group.create_task(m.call("n3", kind, timeout=0.05))`
+  const code = `try: await m.call("n2", "relay", "no")
+except Refused as error: print(error.code, error.details)
+try: await m.call("n2", "relay", "slow")
+except TimeoutError: print(time.monotonic())`
+  expect(await printed(code, { everywhere })).toEqual(['busy 7', '1.04'])
+})
+
+it('a message waits for a starting machine, and keeps the order of its keys, its floats and None', async () => {
+  const everywhere = 'if m.id == "n2": await asyncio.sleep(0.1)\nm.on("first")(lambda body, sender: body[0])'
+  const code = 'for value in {"2": 1.0, "1": "é"}, None: print(await m.call("n2", "first", [value]))'
+  expect(await printed(code, { everywhere })).toEqual(["{'2': 1.0, '1': 'é'}", 'None'])
+})
+
+it('the story cites the line of a gathered call and of the return, and shows variables and the disk', async () => {
+  const everywhere = '@m.on("ping")\ndef ping(body, sender):\n  return True'
+  const code = `votes = set(); m.inspect(lambda: {"votes": votes})
+await asyncio.gather(m.call("n2", "ping"))
+votes.add("n2")
+m.disk.set("won", True)`
+  const story = (await record(code, { everywhere })).steps.map(({ text, line }) => `${text} @${line}`).join('\n')
+  expect(story).toMatch(
+    /n1 calls ping.* @8\n[\s\S]*n2 answers.* @5\n[\s\S]*votes gains n2[\s\S]*sets "won" on its disk @10/,
+  )
+})
+
+it.each([
+  ['lambda: 1 / 0', '(line 5) raises ZeroDivisionError'],
+  ['lambda: items.pop()', 'has a side effect'],
+  ['lambda: [0 for _ in iter(int, 1)]', 'takes too many steps'],
+  ['items', 'takes a function; write machine.inspect(lambda'],
+])('machine.inspect(%s) is reported, and does not fail the run', async (callback, problem) => {
+  const { rule, inspectProblem } = await record(`items = [1, 2, 3]; m.inspect(${callback})`)
+  expect([rule, inspectProblem]).toEqual([null, expect.stringContaining(problem)])
+})
