@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { environmentIn } from '../support/environment.ts'
-import { skipWithout } from '../support/platform.ts'
+import { platformHas, skipWithout } from '../support/platform.ts'
 import { launch, temporary } from './tutor.ts'
 
 it('the tarball runs where nothing else is installed', async () => {
@@ -18,7 +18,7 @@ it('the tarball runs where nothing else is installed', async () => {
   // No code cache, which would fit one version of Node on one platform, and nothing that only a build needs.
   const unexpected = packed.files.filter(
     ({ path }: { readonly path: string }) =>
-      !/^(bin\/[\w-]+\.js(on)?|dist\/(cache\.cjs|judge\.cjs|netsplit\.cjs|THIRD-PARTY-NOTICES\.txt|content\/.*\.json)|lessons\/(template|exercises)\/.*|docs\/\w+\.md|\w+\.md|LICENSE|package\.json)$/.test(
+      !/^(bin\/[\w-]+\.js(on)?|dist\/(cache\.cjs|judge\.cjs|netsplit\.cjs|THIRD-PARTY-NOTICES\.txt|python\/.*\.py|content\/.*\.json)|lessons\/(template|exercises)\/.*|docs\/\w+\.md|\w+\.md|LICENSE|package\.json)$/.test(
         path,
       ),
   )
@@ -43,6 +43,12 @@ it('the tarball runs where nothing else is installed', async () => {
   expect(netsplit('exercise', 'pay-once', '--check', 'netsplit-exercises/pay-once.ts', '--runs', '5')).toContain(
     'Passed',
   )
+  if (platformHas('Python')) {
+    netsplit('exercise', 'pay-once', '--language', 'python')
+    expect(netsplit('exercise', 'pay-once', '--check', 'netsplit-exercises/pay-once.py', '--runs', '5')).toContain(
+      'Passed',
+    )
+  }
   netsplit('lesson', 'new', 'first-steps')
   expect(netsplit('lesson', 'check')).toMatch(/^ok {2}my-lessons\/first-steps: /)
 

@@ -31,9 +31,11 @@ const FEATURES = {
 
 export type Feature = keyof typeof FEATURES
 
+export const platformHas = (feature: Feature): boolean => FEATURES[feature]()
+
 /** Skips the running test, with the reason, where the platform lacks one of these features. */
 export const skipWithout = (...features: readonly Feature[]): void => {
-  const missing = features.find(feature => !FEATURES[feature]())
+  const missing = features.find(feature => !platformHas(feature))
   const test = TestRunner.getCurrentTest()
   if (!missing || !test) return
   Object.assign(test.meta, { lacks: missing })

@@ -97,7 +97,7 @@ votes.add("n2")
 m.disk.set("won", True)`
   const story = (await record(code, { everywhere })).steps.map(({ text, line }) => `${text} @${line}`).join('\n')
   expect(story).toMatch(
-    /n1 calls ping.* @8\n[\s\S]*n2 answers.* @5\n[\s\S]*votes gains n2[\s\S]*sets "won" on its disk @10/,
+    /n1 calls n2: ping @8\n[\s\S]*n2 answers.* @5\n[\s\S]*votes gains n2[\s\S]*sets "won" on its disk @10/,
   )
 })
 

@@ -14,6 +14,8 @@ LIKELY_BUGS = (NameError, TypeError, AttributeError, LookupError, ArithmeticErro
 
 _REMEDIES = {
     r"coroutine (object|was)|'coroutine'|not coroutine|'(Future|Task)' object": 'Is an "await" missing?',
+    r"name '(Refused|Machine)' is not": r'Add "from netsplit import \1".',
+    r"name '(asyncio|random|time|uuid)' is not": r'Add "import \1".',
     r"^UnboundLocalError": 'To assign to a variable of an outer function, declare it "nonlocal".',
     r"'dict' object has no attribute '(\w+)'": r'To read a field, write ["\1"].',
     r"'Machine' object has no attribute 'sleep'": 'Write "await asyncio.sleep(seconds)".',

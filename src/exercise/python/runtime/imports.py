@@ -30,7 +30,7 @@ class _Messages(ModuleType):
     __all__ = ("Machine",)
 
     def __getattr__(self, name: str) -> type:
-        if name.startswith("_"):
+        if "Body" not in name and "Answer" not in name:
             raise AttributeError(name)
         return dict
 
