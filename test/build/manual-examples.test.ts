@@ -5,6 +5,7 @@ import { netsplit, type Outcome } from '../cli/session.ts'
 import { SHARED_CACHE } from '../e2e/program.ts'
 import { temporary } from '../e2e/tutor.ts'
 import { environmentIn } from '../support/environment.ts'
+import { skipWithout } from '../support/platform.ts'
 
 // A command line that does not exit with 0 says so in a comment: `netsplit check bad.edn   # exit code 1`.
 
@@ -89,7 +90,8 @@ test('the main documents have examples', () => {
   )
 })
 
-test.each(documents)('the examples of $name end with the exit codes that it states', async ({ examples }) => {
+test.each(documents)('the examples of $name end with the exit codes that it states', async ({ name, examples }) => {
+  if (name === 'docs/python.md') skipWithout('Python')
   await follow(examples, enterFolder())
 })
 

@@ -86,7 +86,7 @@ describe('a missing solution', () => {
     ['bob_LATE_2_text.html', 'bob_2', 'Found bob_LATE_2_text.html.'],
   ])('among %s gives %s the note "%s"', async (paths, student, note) => {
     expect(await notesOf(`ada_1_77_pay-once.ts | ${paths}`)).toContain(
-      `${student} missing There is no pay-once.ts or .js. ${note}`,
+      `${student} missing There is no pay-once.ts, .js or .py. ${note}`,
     )
   })
 

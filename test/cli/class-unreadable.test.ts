@@ -45,6 +45,6 @@ it('class grade names a file that only has the wrong extension', async () => {
   const folder = folderWith({ 'ada/pay-once.ts': STARTER, 'ivy/pay-once.ts.txt': STARTER, 'ivy/notes.txt': '' })
   const { out } = await netsplit(['class', 'grade', folder])
   expect(out.replace(/\s+/g, ' ')).toContain(
-    `ivy missing There is no pay-once.ts or .js. Rename ${join('ivy', 'pay-once.ts.txt')} if it is the solution.`,
+    `ivy missing There is no pay-once.ts, .js or .py. Rename ${join('ivy', 'pay-once.ts.txt')} if it is the solution.`,
   )
 })

@@ -6,3 +6,8 @@ test('the handout names the tarball as npm pack does', async () => {
   const { out } = await netsplit(['teach', 'cap', '--only', 'handout'])
   expect(out).toContain(`npm install -g ./${manifest.name}-${manifest.version}.tgz\n`)
 })
+
+test('a handout with an exercise names the languages, shows a call in both, and points to the warm-up', async () => {
+  const { out } = await netsplit(['teach', 'cap', '--only', 'handout'])
+  expect(out).toMatch(/TypeScript, JavaScript or Python.*timeoutMs: 500.*timeout=0\.5.*netsplit exercise warm-up/s)
+})

@@ -87,7 +87,7 @@ it.each(bundledCourse.index.exercises.map(({ id }) => id))(
     process.chdir(temporary())
     writeFileSync('day.yaml', `title: Day\nlessons: [{ exercise: ${id} }]`)
     const { out } = await netsplit(['teach', 'day.yaml', '--minutes', '600', '--only', 'notes'])
-    const [, file, code] = /Put this into\s+(\S+),.*?:\n\n(.*?)\n\n\d+:\d\d {2}/s.exec(out)
+    const [, file, code] = /Put this into\s+(\S+),.*?:\n\n(.*?)\n\n(?:\d+:\d\d {2}| +Or this into)/s.exec(out)
     mkdirSync('config')
     await netsplit(['exercise', id], { env: { NETSPLIT_CONFIG_DIR: resolve('config') } })
     expect(existsSync(file)).toBe(true)

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { environmentIn } from '../support/environment.ts'
+import { platformHas } from '../support/platform.ts'
 import { launch, temporary } from './tutor.ts'
 
 const node = (cwd: string, ...args: readonly string[]) =>
@@ -24,6 +25,10 @@ it('the folder for a USB stick runs in another place, with Node alone', async ()
   expect(node(stick, 'netsplit', 'exercise', 'pay-once', '--check', 'netsplit-exercises/pay-once.ts').stdout).toContain(
     'order-17 is charged twice',
   )
+  if (platformHas('Python')) {
+    const check = ['netsplit', 'exercise', 'warm-up', '--check', 'lessons/exercises/warm-up/solution.py', '--runs', '5']
+    expect(spawnSync(process.execPath, check, { cwd: stick, env: environmentIn(temporary()) }).status).toBe(0)
+  }
   await launch({ command: process.execPath, cwd: stick, args: ['netsplit'], env: { PATH: '' } }).runUntil('Alice pays')
 })
 

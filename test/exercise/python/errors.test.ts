@@ -27,6 +27,7 @@ it.each([
 })
 
 it.each([
+  ['m.disk.sync()', 'Nothing waits for this sync'],
   ['try: typo\nexcept Exception: pass', 'The code swallows NameError'],
   ['[m.call(to, "ping") for to in m.peers]', 'call(...) never runs; is an "await" missing?'],
   ['m.call("n2", "ping", timeout=500).close()', 'did you mean timeout=0.5?'],

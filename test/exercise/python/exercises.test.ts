@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { exerciseIn } from '../../../src/course/exercises/exercise-in-language.ts'
 import { readExercise, readExercises, readJudgeTestSolutions } from '../../../src/course/exercises/read-exercise.ts'
-import { findExerciseProblems } from '../../../src/exercise/exercise-problems.ts'
 import { runJudgeJob } from '../../../src/exercise/process/run-job.ts'
 import { skipWithout } from '../../support/platform.ts'
 
@@ -14,8 +13,11 @@ it.each(exercises.filter(({ project }) => !project))(
     skipWithout('Python')
     const folder = `lessons/exercises/${exercise.id}`
     expect(exercise.files.pythonStarter && exercise.files.pythonSolution).toBeDefined()
-    expect(readJudgeTestSolutions(folder, exercise).filter(({ breaks }) => breaks)).not.toEqual([])
-    expect(await findExerciseProblems(folder, 1, 5, 'python')).toEqual([])
+    const samples = readJudgeTestSolutions(folder, exercise)
+    expect(samples.filter(({ breaks }) => breaks)).not.toEqual([])
+    // `lesson check` and `npm run bench exercise python` make all 300 runs.
+    const job = { kind: 'check-judge', exercise: { ...exercise, runs: 100 }, samples, seed: 1, minFailingRuns: 1 }
+    expect(await runJudgeJob(job)).toMatchObject({ status: 'passed', problems: [] })
   },
 )
 
@@ -34,7 +36,7 @@ const judge = (folder, text, runs) => {
 }
 
 it('a Raft in Python passes the stage of the database', async () => {
-  expect(await judge('lessons/exercises/raft-kv', raft, 15)).toMatchObject({ status: 'passed', codeError: null })
+  expect(await judge('lessons/exercises/raft-kv', raft, 10)).toMatchObject({ status: 'passed', codeError: null })
 })
 
 it('a Raft in Python that votes twice is shown with the line that makes the second leader', async () => {

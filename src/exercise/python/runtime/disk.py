@@ -7,7 +7,7 @@ from typing import Any
 import netsplit
 
 from .json_values import serialize
-from .loop import SimulatedLoop
+from .loop import Future, SimulatedLoop
 from .monitor import monitor
 
 
@@ -15,6 +15,10 @@ def _checked(key: object) -> str:
     if not isinstance(key, str):
         monitor.halt(f"A key of the disk must be a string, but this one is {key!r:.40}; use str(key).")
     return key
+
+
+class SyncFuture(Future):
+    """A class of its own, so that a sync whose result is thrown away can be pointed out."""
 
 
 class Disk(netsplit.Disk):
@@ -34,6 +38,6 @@ class Disk(netsplit.Disk):
         monitor.emit("set", monitor.lines(), key, None)
 
     def sync(self) -> asyncio.Future[None]:
-        synced = self._loop.create_future()
+        synced = SyncFuture(loop=self._loop)
         monitor.emit("sync", monitor.lines(), self._loop.expect(lambda: synced.done() or synced.set_result(None)))
         return synced

@@ -1,9 +1,8 @@
-"""Explains the solution's exceptions and forgotten awaits."""
+"""Explains the solution's exceptions."""
 
 import re
 import sys
 from traceback import walk_tb
-from types import CoroutineType
 
 from netsplit import Refused
 
@@ -79,18 +78,3 @@ def enter_catch_all() -> None:
     monitor.steps_left -= 20
     if error := sys.exception():
         note_swallowed(error)
-
-
-def reject_coroutine(value: object) -> object:
-    """For a result that is thrown away or used as a condition."""
-    if isinstance(value, CoroutineType):
-        remedy = 'put "await" before it, or start it with asyncio.create_task'
-        monitor.halt(f"{value.__name__}(...) is never awaited, so it does not run; {remedy}.")
-    return value
-
-
-def note_warning(message: Warning | str, *_: object, **__: object) -> None:
-    """Not an error, because right code drops a coroutine too, if it cancels a task that has not started."""
-    if match := re.match(r"coroutine '.*?(\w+)' was never awaited", str(message)):
-        lines = [int(line) for line in re.findall(rf'"{SOLUTION_FILE}", line (\d+)', str(message))]
-        monitor.suspect(f'{match[1]}(...) never runs; is an "await" missing?', lines[::-1])

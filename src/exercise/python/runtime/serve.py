@@ -9,11 +9,12 @@ import warnings
 from typing import Any, NoReturn
 
 from . import wire
-from .errors import describe, note_warning, report_uncaught
+from .errors import describe, report_uncaught
 from .identity import restart_serials
 from .inspection import Inspector
 from .loop import SimulatedLoop
 from .machine import Machine
+from .missing_await import note_warning
 from .monitor import MAX_STEPS_PER_EVENT, monitor
 from .solution import Solution, UnusableError
 from .standard_library import output, reset_log_levels, simulate_standard_library

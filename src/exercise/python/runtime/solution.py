@@ -6,10 +6,11 @@ import sys
 from collections.abc import Callable
 from types import ModuleType
 
-from .errors import enter_catch_all, reject_coroutine
+from .errors import enter_catch_all
 from .identity import hash_by_serial, serial_of
 from .imports import Importer, find_import_problem
 from .instrument import compile_solution
+from .missing_await import reject_coroutine
 from .monitor import SOLUTION_FILE, monitor
 from .snapshot import SOLUTION_MODULE
 from .standard_library import unavailable
