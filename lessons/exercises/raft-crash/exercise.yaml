@@ -41,8 +41,8 @@ keys:
 
 tips:
   - Find every line that changes the term, the vote or the log. Save after each of them.
-  - Write one function that writes all three to disk and starts a sync, and keep its promise in a variable.
-  - Await that promise before every reply to a peer, before you ask for votes, and before the leader counts itself.
+  - Write one function that writes all three to disk and starts a sync, and keep its `Promise` in a variable.
+  - Await that `Promise` before every reply to a peer, before you ask for votes, and before the leader counts itself.
 
 ruleTips:
   one-leader:

@@ -83,7 +83,7 @@ panel:
 
 tips:
   - First make one put work without faults. The leader appends it, sends it with the next heartbeat, and commits it when one follower has accepted.
-  - The handler of `put` has to wait for the commit. Keep a map from an index to a function that resolves its promise, and call those as `commitIndex` passes them.
+  - The handler of `put` has to wait for the commit. Keep a map from an index to a function that resolves its `Promise`, and call those as `commitIndex` passes them.
   - Write a helper for the term at an index, with 0 for index 0. Entry 1 is `log[0]`, so `log.slice(index)` is everything after the entry at `index`.
 
 ruleTips:

@@ -13,7 +13,7 @@ export function user(machine: Machine<Messages>, world: World) {
   world.on('ask', async ({ city }) => {
     machine.show('waits')
     const answer = await machine.call('app', 'weather', { city }).catch(() => undefined)
-    if (answer === undefined) return machine.show('gives up')
+    if (answer === undefined) return machine.show('gave up')
     world.expect(answer, { degrees: 'number|null' })
     machine.show(answer.degrees === null ? 'no data' : `${answer.degrees} C`)
   })

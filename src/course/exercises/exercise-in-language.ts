@@ -33,6 +33,7 @@ const CODE: readonly Rewrite[] = [
   [/\btrue\b/g, () => 'True'],
   [/\bfalse\b/g, () => 'False'],
   [/^Map$/g, () => 'dict'],
+  [/^Promise$/g, () => 'asyncio.Future'],
   [/^catch$/g, () => 'except'],
   [/Math\.(?=max|min)/g, () => ''],
   [/Math\.random/g, () => 'random.random'],
@@ -55,7 +56,7 @@ const proseInPython = (text: string): string =>
     .join('')
 
 const PYTHON_NOTE =
-  'In Python, `{ a, b? }` is a dict with the key "a" and perhaps "b". Timeouts and sleeps are in seconds.'
+  'In Python, `{ a, b? }` is a dict with the key "a" and perhaps "b". Timeouts and sleeps are in seconds, and a call that times out raises `TimeoutError`.'
 
 const EMPTY_STARTER = `from messages import Machine
 

@@ -43,7 +43,7 @@ export const ExerciseScreen = ({ context, state }: ScreenComponentProps<Exercise
     indicator: (
       <StyledText style="dim">
         {warmUp
-          ? 'warm-up'
+          ? 'before exercise 1'
           : `exercise ${exercises.findIndex(exercise => exercise.id === id) + 1} of ${exercises.length}`}
       </StyledText>
     ),

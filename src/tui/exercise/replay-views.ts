@@ -31,7 +31,9 @@ const connects = ({ from, to }: DirectedCutLink, a: string, b: string): boolean 
   (from === a && to === b) || (from === b && to === a)
 
 const usedLinksOf = memoizeLast(
-  ({ machines, links, latencyMs }: Exercise, { packetFlights }: JudgedRecording): MapView['uncutLinks'] => {
+  ({ machines, links, latencyMs }: Exercise, { packetFlights, steps }: JudgedRecording): MapView['uncutLinks'] => {
+    // A lost message has an arrow, but no flight.
+    const messages = [...packetFlights, ...steps.flatMap(({ arrow }) => arrow ?? [])]
     // Clients come first, because the map expects a client to be the `from` end of its link.
     const ids = Object.keys(machines).sort((a, b) => Number(machines[b]?.client) - Number(machines[a]?.client))
     return ids.flatMap((from, index) =>
@@ -39,7 +41,7 @@ const usedLinksOf = memoizeLast(
         const [min, max] =
           links.find(({ between }) => between.includes(from) && between.includes(to))?.latencyMs ?? latencyMs
         const delay = machines[from]?.client ? undefined : formatLinkDelay([{ uniform: { min, max } }])
-        return packetFlights.some(message => connects(message, from, to)) ? { from, to, delay } : []
+        return messages.some(message => connects(message, from, to)) ? { from, to, delay } : []
       }),
     )
   },
