@@ -38,7 +38,7 @@ it('the handout says plain netsplit, and how to start it from a tarball or the o
 it('--launch begins every command line, and replaces the advice on installing', () => {
   const text = teach(['start/one-click', '--launch', 'npx ./tutor.tgz'])
   const commands = text.match(/(?<=^ {2}npx \.\/tutor\.tgz )\w+/gm)
-  expect(new Set(commands)).toEqual(new Set(['learn', 'atlas', 'incident', 'class', 'progress', 'review']))
+  expect(new Set(commands)).toEqual(new Set(['learn', 'exercise', 'atlas', 'incident', 'class', 'progress', 'review']))
   expect(text).not.toMatch(/netsplit (learn|atlas|incident|class|progress|review)|npm install/)
 })
 

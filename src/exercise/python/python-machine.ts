@@ -98,7 +98,7 @@ export const bootPythonMachine = (solution: PythonSolution, parts: MachineParts,
   const { machineProcess, disk, runtime, recorder } = parts
   const { id: machine, realm } = machineProcess
   const { file } = solution
-  const deliver: Deliver = (kind, ...values) => {
+  const deliver: Deliver = (...[kind, ...values]) => {
     if (realm.monitor.codeError !== null) return
     const request = [kind, machine, runtime.uptimeMs(), runtime.dateMs(), ...values]
     try {

@@ -61,7 +61,7 @@ const howToWriteCode = (workshop: WorkshopContext): readonly string[] => [
   ),
   API_EXAMPLES,
   wrapParagraph(
-    "If no answer comes in time, the call throws an error with the code 'timeout', or in Python a TimeoutError. machine.send expects no answer, and machine.disk has get, set and sync. For a warm-up of three minutes, paste this line:",
+    "If no answer comes in time, the call throws an error with the code 'timeout', or in Python a TimeoutError. machine.send expects no answer, and machine.disk has get, set and sync. For a warm-up of three minutes, paste this line into another terminal:",
   ),
   pasteableCommand({ ...workshop, lessonsArgument: null }, 'exercise warm-up'),
 ]
