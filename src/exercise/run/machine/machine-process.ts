@@ -1,6 +1,6 @@
 import { LEARNER_CODE_KEYWORD } from '../../../course/exercises/exercise.ts'
 import type { Outbox } from '../../../kernel/protocol.ts'
-import { type CodeLocation, sanitizeAndTruncate } from '../../code/code-error.ts'
+import { sanitizeAndTruncate } from '../../code/code-error.ts'
 import { findJsonProblem } from '../../code/json-problem.ts'
 import type { Realm } from '../../code/realm.ts'
 import type { CallerLineFinder } from '../../replay/caller-line-finder.ts'
@@ -67,7 +67,10 @@ export class MachineProcess {
   }
 
   halt(text: string, fallbackLine: number | null = null): never {
-    return this.realm.monitor.halt({ file: this.module.file, line: this.#currentLocation().line ?? fallbackLine }, text)
+    const { file } = this.module
+    // A helper would add a stack frame, which could push the learner's line out of the short stack trace.
+    const line = this.pythonLines ? this.pythonLines[0] : this.realm.locationOf(new Error(), file).line
+    return this.realm.monitor.halt({ file, line: line ?? fallbackLine }, text)
   }
 
   /**
@@ -105,10 +108,5 @@ export class MachineProcess {
     const json = value instanceof SerializedJson ? value.text : JSON.stringify(value)
     this.spendQuota('characters', json.length, fallbackLine)
     return json
-  }
-
-  #currentLocation(): CodeLocation {
-    if (this.pythonLines) return { file: this.module.file, line: this.pythonLines[0] ?? null }
-    return this.realm.locationOf(new Error(), this.module.file)
   }
 }
