@@ -82,3 +82,16 @@ it('the warm-up is offered first, y switches it to Python, the pass counts, and 
   expect(netsplit(cwd, 'exercise --list', env).stdout).toMatch(/^warm-up.*passed/)
   expect(netsplit(cwd, 'exercise cart', env).stdout).toContain('cart.ts')
 })
+
+it('without Python, class grade still grades the TypeScript files', () => {
+  const cwd = temporary()
+  cpSync(SOLUTION, join(cwd, 'ada-pay-once.py'))
+  cpSync(SOLUTION.replace(/py$/, 'ts'), join(cwd, 'bob-pay-once.ts'))
+  const { status, stdout, stderr } = netsplit(cwd, 'class grade . --runs 20 --format csv', {
+    PATH: '',
+    NETSPLIT_PYTHON: undefined,
+  })
+  expect(stdout).toMatch(/ada.*unusable.*\r?\n.*bob.*passed/)
+  expect(stderr).toContain('1 Python file cannot be judged')
+  expect(status).toBe(1)
+})

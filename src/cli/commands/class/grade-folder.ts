@@ -76,10 +76,14 @@ const judgeAll = async (
   const queue = tasks.flatMap(task => (task.codeToJudge === undefined ? [] : { task, source: task.codeToJudge }))
   const total = queue.length
   if (total === 0) return tasks.map(({ initialGrade }) => initialGrade)
-  const pythonFile = queue.find(({ source }) => languageOfFile(source.file) === 'python')?.source.file
-  // A Python that the instructor lacks must not cost the students their grades.
-  const problem = pythonFile && findPythonProblem()
-  if (problem) throw new UsageError(`${quotedPath(pythonFile)} cannot be judged: ${problem}`)
+  const inPython = queue.map(({ source }) => source.file).filter(file => languageOfFile(file) === 'python')
+  const problem = inPython.length > 0 && findPythonProblem()
+  if (problem) {
+    const sentence = `${formatCount(new Set(inPython).size, 'Python file')} cannot be judged: ${problem}`
+    // Scripts that grade the other files have to keep working on a machine without Python.
+    if (inPython.length === total) throw new UsageError(sentence)
+    context.warn(sentence)
+  }
   const files = formatCount(new Set(queue.map(({ source }) => source.file)).size, 'file')
   context.warn(`running the students' code in ${files}, without a sandbox`)
   const show = createStatusLine(context.stderr)
