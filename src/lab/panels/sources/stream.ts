@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../kernel/ids.ts'
+import type { MessageId, NodeId } from '../../../kernel/ids.ts'
 import type { LossReason, MessageRecord, TraceEvent } from '../../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
@@ -49,6 +49,12 @@ const operationOf = (op: unknown, run: RunView): RunView['history'][number] | un
 /** A call has its number in its session. A TCP segment and a log record begin their label with it. */
 const sequenceNumberOf = (message: MessageRecord, run: RunView): number | string | undefined =>
   contentOf(message, run).session?.seq ?? /^(?:record )?(\d+)/.exec(message.info.label)?.[1]
+
+/** A copy that the network makes is drawn as a second arrival of its original, whose id it extends. */
+const originalOf = (message: MessageRecord): MessageRecord => ({
+  ...message,
+  id: message.id.replace(/(\+\d+)+$/, '') as MessageId,
+})
 
 const withArrival = (rows: readonly Row[], message: MessageRecord): readonly Row[] => {
   const index = rows.findLastIndex(row => row.message?.id === message.id)
@@ -149,7 +155,7 @@ const resultOf = (rows: readonly Row[], { effects }: TraceEvent, run: RunView, e
 
 const observe = (state: StreamState, event: TraceEvent, run: RunView, ends: Ends): StreamState => {
   const { cause, effects } = event
-  const delivered = cause.type === 'deliver' ? cause.message : undefined
+  const delivered = cause.type === 'deliver' ? originalOf(cause.message) : undefined
   let rows = delivered ? withArrival(state.rows, delivered) : state.rows
   const result = resultOf(rows, event, run, ends)
   if (result) {
@@ -159,7 +165,7 @@ const observe = (state: StreamState, event: TraceEvent, run: RunView, ends: Ends
   for (const effect of effects) {
     // A message that is lost as it leaves has no `sent` effect.
     if (effect.type === 'sent' || (effect.type === 'lost' && effect.message.sentAt === event.index))
-      rows = withSent(rows, effect.message, event, run, ends)
+      rows = withSent(rows, originalOf(effect.message), event, run, ends)
     if (effect.type === 'lost') rows = withLoss(rows, effect.message, effect.reason)
   }
   const excess = Math.max(0, rows.length - MAX_ROWS)
