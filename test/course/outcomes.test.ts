@@ -5,9 +5,26 @@ import { allLessons } from '../../src/course/catalogue/course.ts'
 import { resolveLabWithBuiltIns } from '../../src/course/loading/lab-evaluator.ts'
 import { reportOutcomes } from '../../src/player/outcomes/report.ts'
 import { gamesOfLesson } from '../../src/tui/lesson/lesson-games.ts'
+import { play } from '../player/toy-game.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
+import { Trial } from '../tui/app/trial.ts'
 
 const SAMPLE = { limit: 600, seed: 1 }
+
+/** Positions of puzzles that look like dead ends, because the way on is longer than the search. */
+const LONG_WAYS = [
+  ['base/conflict-resolution', 'b p space', 'h space d space space w b space'],
+  ['cap/partition-tolerance', 'p w p', 'h left left i k h'],
+  ['challenges/non-determinism', 'r', 'r b b b d w r b'],
+  ['challenges/non-determinism', 'b', 'r r b b d w r b'],
+  ['onward/raft', 'd', 'o k w d h'],
+]
+
+it.each(LONG_WAYS)('%s, after %s: the puzzle has a remark, and can still be solved', (id, detour, rest) => {
+  const trial = play(new Trial(bundledCourse).openPage(id, 'your-turn'), detour)
+  expect(trial.lesson.verdict.kind).toBe('open')
+  expect(play(trial, rest).lesson.verdict.kind).toBe('solved')
+})
 
 it.each(allLessons(bundledCourse.index).map(({ id }) => id))('%s explains every setting and a sample of moves', id => {
   const lesson = bundledCourse.lesson(id)
@@ -17,7 +34,11 @@ it.each(allLessons(bundledCourse.index).map(({ id }) => id))('%s explains every 
     expect(report.groups[0][0].verdict.kind, page.id).toBe('solved')
     // A sample of moves need not meet every rule.
     const unusedTexts = report.coverage === null ? report.unusedTexts : []
-    return describeProblems({ ...report, unusedTexts }, state).map(problem => `${page.id} has ${problem}`)
+    const hasLongWay = keys => game.puzzle && LONG_WAYS.some(([lessonId, detour]) => lessonId === id && detour === keys)
+    const real = report.problems.filter(({ kind, keys }) => kind !== 'dead-end' || !keys.every(hasLongWay))
+    return describeProblems({ ...report, problems: real, unusedTexts }, state).map(
+      problem => `${page.id} has ${problem}`,
+    )
   })
   expect(problems).toEqual([])
 })
