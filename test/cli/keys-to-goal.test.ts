@@ -49,11 +49,12 @@ it.each(PAGES)("$id, $page: the leader's notes and the projector name the keys t
     const text = describeKeysToGoal(lesson, task.lab ?? lab, lesson.pages[index], goal)
     expect(text).not.toBeNull()
     for (const step of /^Press (.*?)\.( Let the run stop before each space\.)?$/.exec(text)[1].split(', then ')) {
-      if (goal === task.goals?.[0] && !isReached(trial, goal))
+      if (goal === task.goals?.[0] && !isReached(trial, goal)) {
         runToCompletion(searchForInstructor(trial.lesson, 'stage').wait())
-      expect(instructorNotice(trial.lesson, 'stage').replace(/ to run, and watch| to let time pass/, '')).toBe(
-        `Next: Press ${step}.`,
-      )
+        expect(instructorNotice(trial.lesson, 'stage').replace(/ to run, and watch| to let time pass/, '')).toBe(
+          `Next: Press ${step}.`,
+        )
+      }
       follow(trial, step)
     }
     expect(isReached(trial, goal), text).toBe(true)

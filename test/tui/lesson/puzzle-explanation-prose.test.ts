@@ -46,7 +46,7 @@ it.each([
   ['r o space enter t t t t', '★', /1 +solved on your own/],
 ])('after %s in an earlier visit, solving earns %s', (keys, star, summary) => {
   const trial = open(hold).press(`${keys} escape`).openLesson(ID, 3).press('r o space enter escape')
-  expect(text(trial)).toContain(star)
+  expect(text(trial.choose('tracks'))).toContain(star)
   const recommendations = { next: null, weakTopics: [] }
   expect(
     formatProgress({
