@@ -3,7 +3,7 @@ import type { KnobSettings } from '../lab/language/knob-text.ts'
 import { timedKeyPressesIn } from '../lab/tasks/puzzle.ts'
 import { pressesBetween } from './controls.ts'
 import { arrive, type Game, NEXT_EVENT, startStep, WAIT } from './game.ts'
-import { currentForecastOf, isAtFinalMoment } from './playback.ts'
+import { currentForecastOf, isAtFinalMoment, isSteady } from './playback.ts'
 import type { Sliced } from './sliced.ts'
 import type { StageRun } from './stage-run.ts'
 import { type Standing, standingOf } from './verdict.ts'
@@ -48,6 +48,15 @@ const movesLeftIn = ({ session }: StageRun, moves: Moves): Moves =>
     const index = left.findIndex(({ key }) => key === made.key)
     return left.filter((_, other) => other !== index)
   }, moves)
+
+const MAX_STEADY_WAITS = 4
+
+/** A sandbox's forecast does not look for the goal, and ends at the next stop. */
+const mayWinByWaiting = (run: StageRun, waits: number): boolean => {
+  const end = currentForecastOf(run)?.end
+  if (!run.direction.isEndless) return !end || end === 'reached'
+  return run.session.commands.length > 0 && (isSteady(run) ? waits < MAX_STEADY_WAITS : !isAtFinalMoment(run))
+}
 
 /** Walks through a game, and simulates each step only once. */
 export class Search {
@@ -108,8 +117,7 @@ export class Search {
     let path: Path | null = from
     for (let waits = 0; path !== null && waits <= MAX_WAITS; waits++) {
       if (this.standingOf(path.run) === 'solved') return path
-      const end = currentForecastOf(path.run)?.end
-      if (this.#isDecided(path) || (end && end !== 'reached')) break
+      if (this.#isDecided(path) || !mayWinByWaiting(path.run, waits)) break
       path = yield* this.step(path, WAIT)
     }
     return null

@@ -2,6 +2,7 @@ import type { Goal } from '../lab/definition/tasks.ts'
 import { goalHoldsNow } from '../lab/run/condition-holds.ts'
 import type { LabSession } from '../lab/session/session.ts'
 import { isGoalReached } from '../lab/tasks/goal-parts.ts'
+import { whyGoalIsUnreachable } from '../lab/tasks/unreachable-goal.ts'
 import type { PageControls } from './controls.ts'
 import { pressesBetween } from './controls.ts'
 import { isOutOfReach } from './direction.ts'
@@ -32,10 +33,11 @@ export interface Verdict {
 }
 
 /** Needs no search, so it is known at once and is the same on every machine. */
-export const standingOf = ({ goal }: Game, run: StageRun): Standing => {
+export const standingOf = ({ goal }: Pick<Game, 'goal'>, run: StageRun): Standing => {
   const { session, direction } = run
   if (goal !== undefined) {
     if (isGoalReached(goal, session)) return 'solved'
+    if (direction.isEndless && whyGoalIsUnreachable(goal, session) !== null) return 'lost'
     if (direction.moves === null ? isAtFinalMoment(run) : session.ended) return 'lost'
     if (!direction.showsWholeRun && isOutOfReach(direction, session)) return 'lost'
   }
@@ -83,9 +85,35 @@ const verdictAtRest = (goal: Goal, controls: PageControls, { session }: StageRun
   return { kind: 'open', text: reasons[0]?.text ?? compareWithSolution(goal, controls, session), reasons }
 }
 
+const describeWrongKnob = ({ requiredSettings }: Goal, { lab, settings }: LabSession): string | undefined => {
+  const knob = lab.knobs.find(
+    ({ name, key }) =>
+      key !== null && Object.hasOwn(requiredSettings, name) && settings[name] !== requiredSettings[name],
+  )
+  const value = knob?.values.find(({ name }) => name === requiredSettings[knob.name])
+  return knob && value && `For this experiment, press ${knob.key} until it says "${value.label}".`
+}
+
+/** A sandbox only comments, and plays on. Many never come to rest, so a remark does not wait for that. */
+export const verdictOnExperiment = (goal: Goal, run: StageRun): Verdict => {
+  const { session } = run
+  const kind = standingOf({ goal }, run)
+  if (kind === 'solved') return { kind, text: explainWin(goal, run) }
+  if (kind === 'lost') {
+    const reasons = reasonsForLoss(goal, session, session.ended)
+    const wayBack = session.canUndo ? 'Press u to undo, or ! to start again.' : 'Press ! to start again.'
+    return { kind, text: `${reasons[0]?.text ?? describeMiss(goal, session)} ${wayBack}`, reasons }
+  }
+  const wrongKnob = describeWrongKnob(goal, session)
+  const isAboutToWin = Boolean(currentForecastOf(run)?.firstMet.get(goal.when))
+  const reasons = wrongKnob || isAboutToWin ? [] : remarksOn(goal, session)
+  return { kind, text: wrongKnob ?? reasons[0]?.text ?? '', reasons }
+}
+
 /** What the page says at a stop. A puzzle with days is judged by `verdictOnDays`. */
 export const verdictOf = (game: Game, run: StageRun): Verdict => {
   const { goal, controls } = game
+  if (goal !== undefined && run.direction.isEndless) return verdictOnExperiment(goal, run)
   const kind = standingOf(game, run)
   if (kind === 'waiting') return { kind, text: describeWhatIsUnderWay(run) }
   if (goal === undefined) return { kind, text: '' }

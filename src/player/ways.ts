@@ -69,7 +69,7 @@ function* findWayBack(game: Game, run: StageRun): Sliced<StageRun> {
   return beforeLastMove && !hasSolutionSettings(game, run) ? beforeLastMove : restartGame(game, run)
 }
 
-const forEachPosition = <Result>(find: (game: Game, run: StageRun) => Sliced<Result>) => {
+export const forEachPosition = <Result>(find: (game: Game, run: StageRun) => Sliced<Result>) => {
   const workOf = memoizeWeakly((game: Game) => memoizeWeakly((run: StageRun) => new SharedWork(find(game, run))))
   return (game: Game, run: StageRun): SharedWork<Result> => workOf(game)(run)
 }
@@ -109,7 +109,14 @@ function* winByMoves(game: Game, run: StageRun): Sliced<Path | null> {
 }
 
 /** A learner who follows a tip stays on its way, because a new search at each step could lead in a circle. */
-const knownWaysOf = memoizeWeakly((_: Game) => new Map<string, readonly string[]>())
+export const knownWaysOf = memoizeWeakly((_: Game) => new Map<string, readonly string[]>())
+
+export const rememberWay = (game: Game, path: Path | null): readonly string[] | null => {
+  if (path === null) return null
+  const keys = keysOf(path)
+  for (const [index, { from }] of path.steps.entries()) knownWaysOf(game).set(positionKeyOf(from), keys.slice(index))
+  return keys
+}
 
 function* findWayOn(game: Game, run: StageRun): Sliced<readonly string[] | null> {
   const { controls, goal, puzzle } = game
@@ -119,15 +126,10 @@ function* findWayOn(game: Game, run: StageRun): Sliced<readonly string[] | null>
     const presses = pressesBetween(controls.switches, run.session.initialSettings, goal!.solution.settings)
     return puzzle !== null || presses.length === 0 ? [...presses, WAIT] : presses
   }
-  const knownWays = knownWaysOf(game)
-  const known = knownWays.get(positionKeyOf(run))
+  const known = knownWaysOf(game).get(positionKeyOf(run))
   if (known !== undefined) return known
   // At the opening, the projector has to name the keys that the leader's notes print.
-  const path = yield* run === game.opening ? solutionOf(game).wait() : winByMoves(game, run)
-  if (path === null) return null
-  const keys = keysOf(path)
-  for (const [index, { from }] of path.steps.entries()) knownWays.set(positionKeyOf(from), keys.slice(index))
-  return keys
+  return rememberWay(game, yield* run === game.opening ? solutionOf(game).wait() : winByMoves(game, run))
 }
 
 /** The keys of a win from this position, which may begin by going back. Null if none is found. */

@@ -1,3 +1,4 @@
+import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { tinyLesson } from '../course/tiny-lesson.ts'
 import { labWith, READ_GOAL } from '../player/toy-game.ts'
@@ -29,6 +30,19 @@ it('--keys prints only the screen after those keys', async () => {
   const { out } = await check(['--outcomes', '--page', '1', '--keys', 'w t t t'])
   expect(out).toContain('Tip: Press r.')
   expect(out).not.toContain('positions')
+})
+
+it('--outcomes plays the experiments of a sandbox, named by its course, its folder or its file', async () => {
+  const folder = folderWith({
+    'course.yaml': 'tracks: [{ id: trial, title: Trial, lessons: [tiny] }]',
+    'trial/tiny/lesson.md': tinyLesson.lesson.replace(/^## .*/ms, '## Read it\ngoal: goal\nkeys: w r\n\nTry.\n'),
+    'trial/tiny/lab.yaml': labWith(READ_GOAL),
+    'labs/toy.yaml': `about: A toy.\n${labWith(READ_GOAL)}`,
+  })
+  for (const path of ['.', 'labs', 'labs/toy.yaml']) {
+    const { out } = await netsplit(['lesson', 'check', join(folder, path), '--outcomes', '--page=goal', '--limit=100'])
+    expect(out).toMatch(/sandbox toy, experiment goal.*won, .*That is why\..*Played 1 experiment/s)
+  }
 })
 
 it.each([

@@ -5,6 +5,7 @@ import { allLessons } from '../../src/course/catalogue/course.ts'
 import { resolveLabWithBuiltIns } from '../../src/course/loading/lab-evaluator.ts'
 import { reportOutcomes } from '../../src/player/outcomes/report.ts'
 import { gamesOfLesson } from '../../src/tui/lesson/lesson-games.ts'
+import { hasRoomForVerdict } from '../../src/tui/lesson/page-problems.ts'
 import { play } from '../player/toy-game.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 import { Trial } from '../tui/app/trial.ts'
@@ -36,7 +37,7 @@ it.each(allLessons(bundledCourse.index).map(({ id }) => id))('%s explains every 
     const unusedTexts = report.coverage === null ? report.unusedTexts : []
     const hasLongWay = keys => game.puzzle && LONG_WAYS.some(([lessonId, detour]) => lessonId === id && detour === keys)
     const real = report.problems.filter(({ kind, keys }) => kind !== 'dead-end' || !keys.every(hasLongWay))
-    return describeProblems({ ...report, problems: real, unusedTexts }, state).map(
+    return describeProblems({ ...report, problems: real, unusedTexts }, text => hasRoomForVerdict(state, text)).map(
       problem => `${page.id} has ${problem}`,
     )
   })

@@ -102,6 +102,11 @@ const resolveCheckTarget = (target: string, courseFolder: string): string => {
 }
 
 const checkFolder = async (folder: string, outcomes: OutcomeOptions | null, context: CommandContext): Promise<void> => {
+  if (outcomes !== null) {
+    const { labFilesAt, showOutcomes } = await import('./lesson/show-outcomes.ts')
+    const files = labFilesAt(folder)
+    if (files.length > 0) return showOutcomes([{ labFiles: () => files }], outcomes, context)
+  }
   const isExercise = findFile(folder, 'exercise.yaml') !== null
   const { exerciseDefinitionFolders } = await import('../../course/exercises/read-exercise.ts')
   const exercises = isExercise ? [folder] : exerciseDefinitionFolders(folder)

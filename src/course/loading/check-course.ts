@@ -35,6 +35,8 @@ export interface CoursePart {
   check(): PartCheckResult
   /** Only a lesson has this. It skips the checks, and throws ContentError if the files are invalid. */
   load?(): { readonly lesson: Lesson; readonly file: string }
+  /** Only the folder of sandbox labs has this. */
+  labFiles?(): readonly string[]
 }
 
 interface PartCheckResult extends LessonCheckResult {
@@ -112,6 +114,7 @@ const reportingRunErrors =
 
 const labsPart = (folder: string): CoursePart => ({
   name: 'labs',
+  labFiles: () => sandboxLabFiles(folder).map(name => join(folder, name)),
   check: reportingRunErrors(() => {
     const labEvaluator = createLabEvaluator()
     const labs = catchContentError(() => loadSandboxLabs(folder, labEvaluator))

@@ -2,6 +2,7 @@ import { groupBy } from '../../kernel/group-by.ts'
 import { countPuzzleMoves } from '../../lab/tasks/puzzle.ts'
 import { randomSubstreamIdOf, sampleUniform } from '../../sim/random.ts'
 import { everySettingOf } from '../controls.ts'
+import { experimentSolutionOf, turnLiveKnobs } from '../experiment-ways.ts'
 import { type Game, WAIT } from '../game.ts'
 import { MAX_WAITS, type Path, pathAt, Search } from '../search.ts'
 import { SharedWork, type Sliced } from '../sliced.ts'
@@ -21,6 +22,8 @@ export interface ExplorationOptions {
 const SHARES = { breadthFirst: 0.3, sample: 0.2, losses: 0.1, deadEnds: 0.4, withoutGoal: 0.2 } as const
 const STEPS_WITHOUT_GOAL = 3
 const MAX_STEPS_FOR_WIN = 250
+/** A step in a sandbox simulates much more than one on a page. */
+const MAX_STEPS_FOR_EXPERIMENT = 80
 
 /** Ends the work after this many slices. */
 function* limited(maxSlices: number, work: Sliced<void>): Sliced<void> {
@@ -168,19 +171,28 @@ class MoveExplorer {
       for (const index of this.#solution.keys()) yield* this.#playToRest(path, this.#solution.slice(index))
   }
 
+  *#findWin(from: Path): Sliced<Path | null> {
+    const search = this.#search
+    if (!from.run.direction.isEndless)
+      return yield* search.within(MAX_STEPS_FOR_WIN, search.findWin(from, [this.#solution]))
+    const { moves } = yield* experimentSolutionOf(this.#game).wait()
+    const ready = yield* turnLiveKnobs(this.#game, search, from)
+    return yield* search.within(MAX_STEPS_FOR_EXPERIMENT, search.findWin(ready, [moves]))
+  }
+
   /** A doomed position that is still waiting is not reported, because space leads on to one that is lost or open. */
   *#findDeadEnds(hopeless: Set<StageRun>, maxSlices: number): Sliced<void> {
     let slices = 0
     for (const path of this.#takeTurns('open')) {
       if (this.#winnable.has(path.run) || this.#positionsBefore(path).some(from => hopeless.has(from))) continue
+      // In a sandbox, a remark may lead on by a key that is not offered, and which the search would not press.
+      if (path.run.direction.isEndless && verdictOf(this.#game, path.run).text !== '') continue
       if (slices >= maxSlices) {
         this.#unsearched++
         continue
       }
       // A search that has begun is finished, because it is the longest ones that find dead ends.
-      const search = new SharedWork(
-        this.#search.within(MAX_STEPS_FOR_WIN, this.#search.findWin(path, [this.#solution])),
-      )
+      const search = new SharedWork(this.#findWin(path))
       for (; search.advance(); slices++) yield
       if (search.result) this.#visit(search.result)
       else {
@@ -193,5 +205,8 @@ class MoveExplorer {
 
 /** Tries every sequence of steps up to the solution's length plus one, under every setting, within the limit. */
 export function* exploreMoves(game: Game, options: ExplorationOptions): Sliced<Exploration> {
-  return yield* new MoveExplorer(game, yield* solutionStepsOf(game)).explore(options)
+  if (!game.opening.direction.isEndless)
+    return yield* new MoveExplorer(game, yield* solutionStepsOf(game)).explore(options)
+  const { turns, moves } = yield* experimentSolutionOf(game).wait()
+  return yield* new MoveExplorer(game, [...turns, ...moves]).explore(options)
 }

@@ -22,7 +22,7 @@ import {
   type StateByScreen,
 } from './model.ts'
 
-const updateScreen = <Kind extends keyof StateByScreen>(
+export const updateScreen = <Kind extends keyof StateByScreen>(
   model: AppModel,
   kind: Kind,
   updateState: (state: StateByScreen[Kind]) => StateByScreen[Kind],

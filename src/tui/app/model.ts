@@ -15,6 +15,7 @@ import { searchForTip } from '../lesson/tips.ts'
 import type { TopicQuizState } from '../quiz/topic-quiz.ts'
 import type { TrackRecapState } from '../review/track-recap.ts'
 import type { RouteOverviewState } from '../route/route-overview.ts'
+import { searchForExperimentTip } from '../sandbox/experiment-tips.ts'
 import type { FindingSearchJob } from '../sandbox/finding-search.ts'
 import type { SandboxState } from '../sandbox/sandbox-state.ts'
 import type { ScreenContext } from '../screen/context.ts'
@@ -221,12 +222,17 @@ export const isScreenPlaying = (model: AppModel): boolean => {
 const runOnStage = (screen: AppScreen): StageRun | undefined =>
   screen.kind === 'quiz' ? screen.state.predictionRun?.run : stageRunOfScreen(screen)
 
-/** The unfinished search whose result the screen is going to show. */
-export const pendingSearchOf = (model: AppModel): SharedWork<unknown> | null => {
+const searchOf = (model: AppModel): SharedWork<unknown> | null => {
   const screen = currentScreen(model)
+  if (screen.kind === 'sandbox') return searchForExperimentTip(screen.state)
   if (screen.kind !== 'lesson') return null
   const isInstructor = model.workshop.role === 'instructor'
-  const search = searchForTip(screen.state) ?? (isInstructor ? searchForInstructor(screen.state, model.focus) : null)
+  return searchForTip(screen.state) ?? (isInstructor ? searchForInstructor(screen.state, model.focus) : null)
+}
+
+/** The unfinished search whose result the screen is going to show. */
+export const pendingSearchOf = (model: AppModel): SharedWork<unknown> | null => {
+  const search = searchOf(model)
   return search?.result === undefined ? search : null
 }
 

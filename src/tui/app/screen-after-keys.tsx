@@ -1,11 +1,15 @@
 import { stripVTControlCharacters } from 'node:util'
 import { renderToString } from 'ink'
+import { runToCompletion } from '../../check/interruptible-computation.ts'
 import type { CourseIndex } from '../../course/catalogue/course.ts'
 import { foldProgress } from '../../course/learner/progress.ts'
+import { arrive } from '../../player/game.ts'
 import { DEFAULT_USER_SETTINGS } from '../../progress/settings.ts'
+import { withExperimentJudged } from '../sandbox/sandbox-state.ts'
 import { PAGE_TERMINAL_SIZE } from '../screen/layout.ts'
 import type { Theme } from '../theme.ts'
 import { App } from './app.tsx'
+import { updateScreen } from './background-messages.ts'
 import {
   type AppModel,
   type AppScreen,
@@ -20,7 +24,10 @@ import { updateApp } from './update.ts'
 const TO_THE_STOP_MS = 60_000
 
 const playToStop = (from: AppModel): AppModel => {
-  let model = from
+  // Background clients would keep a sandbox playing to the end of their workload.
+  let model = updateScreen(from, 'sandbox', state =>
+    withExperimentJudged({ ...state, run: runToCompletion(arrive(state.run)) }),
+  )
   while (isScreenPlaying(model) || isScreenComputing(model))
     [model] = updateApp(model, { type: 'tick', elapsedMs: TO_THE_STOP_MS })
   return model

@@ -30,11 +30,13 @@ const hasUsedKeyFromTip = (tip: string, goal: Goal, { lab, settings, moves }: La
 
 const REPEAT_PHRASES = ['', '', ' twice', ' three times', ' four times']
 
+export const describeRepeats = (count: number): string => REPEAT_PHRASES[count] ?? ` ${count} times`
+
 /** The first step of a way, such as "Press p twice." */
 export const describeNextStep = (keys: readonly string[], { controls, run }: LessonState): string => {
   const [key] = keys
   const count = [...keys, null].findIndex(other => other !== key)
-  const times = REPEAT_PHRASES[count] ?? ` ${count} times`
+  const times = describeRepeats(count)
   if (key === WAIT) return keys.length === count ? 'Press space to run, and watch.' : 'Press space to let time pass.'
   if (key === UNDO) return `Press u${times} to go back to a point from which you can win.`
   if (key === RESTART) return 'It is easier from the beginning. Press ! to start again.'

@@ -1,17 +1,21 @@
 import type { Goal } from '../../lab/definition/tasks.ts'
 import type { LabSession } from '../../lab/session/session.ts'
 import { goalPartStates, isGoalReached } from '../../lab/tasks/goal-parts.ts'
+import { isSteady } from '../../player/playback.ts'
+import { verdictOnExperiment } from '../../player/verdict.ts'
 import { conditionMark, stepLines } from '../lesson/checklist.ts'
 import { type Line, line } from '../line.ts'
 import { joinWithBlankRows, type LineBlock } from '../prose/line-blocks.ts'
 import type { ListItem } from '../prose/list.ts'
 import { withNoBreakSpaces } from '../prose/prose-lines.ts'
 import { sanitizeLine } from '../sanitize.ts'
-import type { Size } from '../screen/layout.ts'
+import { PAGE_TERMINAL_SIZE, paneLayoutOf, type Size } from '../screen/layout.ts'
 import type { Theme } from '../theme.ts'
 import { wrapAfterPrefix, wrapToWidth } from '../wrap-text.ts'
-import { currentExperimentOf, type Experiments, offeredLettersOf } from './experiments.ts'
+import { experimentTipOf } from './experiment-tips.ts'
+import { currentExperimentOf, offeredLettersOf } from './experiments.ts'
 import { labItemsOf } from './menus.ts'
+import type { SandboxState } from './sandbox-state.ts'
 
 const keyLines = (items: readonly ListItem[], columns: number): LineBlock =>
   items.flatMap(({ key, label }) => wrapAfterPrefix(line(`${key} `, 'key'), line(label), columns))
@@ -29,18 +33,22 @@ const shownItemsOf = (session: LabSession, goal: Goal | undefined): readonly Lis
 const checklistOf = (goal: Goal, session: LabSession, columns: number, theme: Theme): LineBlock =>
   goalPartStates(goal, session).flatMap(({ description, holds, progressText }, index) => {
     const step = { description, progressText, progressTemplate: goal.parts[index]!.progressTemplate }
-    const mark = conditionMark(holds || isGoalReached(goal, session) || undefined, theme)
+    const mark = conditionMark(holds || undefined, theme)
     return stepLines(mark, step, { columns, isTight: true })
   })
 
-/** Where rows are short, a tip or the explanation takes the place of the question. */
-export const experimentLines = (
-  experiments: Experiments,
-  session: LabSession,
-  { columns, rows }: Size,
-  theme: Theme,
-): LineBlock => {
-  const { goals, index, doneIds, tipsShown } = experiments
+/** Whether a verdict fits between the heading and the keys at 80x24. */
+export const hasRoomInExperiment = (goal: Goal, session: LabSession, verdict: string): boolean => {
+  const { proseColumns, rows } = paneLayoutOf(PAGE_TERMINAL_SIZE)
+  const keys = keyLines(shownItemsOf(session, goal), proseColumns)
+  return 1 + wrapToWidth(line(verdict), proseColumns).length + keys.length <= rows
+}
+
+/** Where rows are short, a tip or the verdict takes the place of the question. */
+export const experimentLines = (state: SandboxState, { columns, rows }: Size, theme: Theme): LineBlock => {
+  const { experiments, run, counterfactual } = state
+  const { session } = run
+  const { goals, index, doneIds } = experiments
   const goal = currentExperimentOf(experiments)
   const keys = keyLines(shownItemsOf(session, goal), columns)
   if (goal === undefined) return keys
@@ -54,13 +62,19 @@ export const experimentLines = (
   ]
   const question = paragraph(goal.description)
   const steps = checklistOf(goal, session, columns, theme)
-  const tip = goal.tips[tipsShown - 1]
-  const remark = paragraph(isReached ? goal.successExplanation : tip && `Tip: ${tip}`)
+  const hasVerdict = isReached || (!counterfactual && (!run.playing || isSteady(run)))
+  const verdict = paragraph(hasVerdict ? verdictOnExperiment(goal, run).text : null)
+  const tipText = isReached ? undefined : experimentTipOf(state, goal)
+  const tip = paragraph(tipText && `Tip: ${tipText}`)
+  const remark = [...verdict, ...tip]
+  const text = remark.length > 0 ? remark : question
   const versions = [
-    joinWithBlankRows([[heading], question, steps, keys, remark]),
+    joinWithBlankRows([[heading], question, steps, keys, verdict, tip]),
     ...(isReached ? [joinWithBlankRows([[heading, ...question], keys, remark])] : []),
-    joinWithBlankRows([[heading], remark.length > 0 ? remark : question, steps, keys]),
+    ...(verdict.length > 0 ? [joinWithBlankRows([[heading, ...question, ...steps], keys, remark])] : []),
+    joinWithBlankRows([[heading], text, steps, keys]),
+    [heading, ...text, ...steps, ...keys],
   ]
-  const tight = [heading, ...(remark.length > 0 ? remark : question), ...steps, ...keys]
-  return versions.find(({ length }) => theme.screenReader || length <= rows) ?? tight
+  const tightest = [heading, ...text, ...(verdict.length > 0 ? [] : steps), ...keys]
+  return versions.find(({ length }) => theme.screenReader || length <= rows) ?? tightest
 }

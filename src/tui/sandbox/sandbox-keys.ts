@@ -205,7 +205,9 @@ const showNextTip = (state: SandboxState): SandboxTransition => {
   const { experiments } = state
   const count = currentExperimentOf(experiments)?.tips.length ?? 0
   if (count === 0) return { state, notice: 'There is no tip here.' }
-  const tipped = editState(state, draft => {
+  // The last tip is worked out for one moment, which background clients would carry away.
+  const pauses = experiments.tipsShown + 1 === count && isSteady(state.run)
+  const tipped = editState({ ...state, run: pauses ? pauseStageRun(state.run) : state.run }, draft => {
     draft.experiments.tipsShown = (experiments.tipsShown + 1) % (count + 1)
   })
   return { state: tipped, notice: null, focus: 'prose' }

@@ -28,7 +28,7 @@ const menuHeadingOf = ({ mode, selection, run: { session } }: SandboxState): Lin
 }
 
 export const sandboxProseLines = (state: SandboxState, layout: Layout, theme: Theme): LineBlock => {
-  const { mode, cursor, demo, run, experiments } = state
+  const { mode, cursor, demo, run } = state
   const { rows } = layout
   const columns = wrapWidthOf(layout.proseColumns, theme)
   const paragraphs = (...texts: readonly Line[]): LineBlock =>
@@ -46,5 +46,5 @@ export const sandboxProseLines = (state: SandboxState, layout: Layout, theme: Th
     )
   if (demo !== undefined && !run.session.canUndo)
     return paragraphs(line(demo.title, 'title'), line(demo.about), line(demo.hint))
-  return experimentLines(experiments, run.session, { columns, rows }, theme)
+  return experimentLines(state, { columns, rows }, theme)
 }

@@ -60,7 +60,7 @@ export interface SandboxState {
   readonly demo?: SandboxDemo
 }
 
-/** The run stops where the experiment succeeds. It never counts as lost, because the learner may have other plans. */
+/** The run stops where the experiment succeeds. It never stops as lost, because the learner may have other plans. */
 export const sandboxDirectionOf = (experiments: Experiments): Direction => {
   const goal = currentExperimentOf(experiments)
   return { ...PLAIN_DIRECTION, moves: 'at-once', isEndless: true, stops: goal ? [goal.when] : [] }

@@ -4,8 +4,6 @@ import { WAIT } from '../../../player/game.ts'
 import { type Outcome, PROBLEM_DESCRIPTIONS } from '../../../player/outcomes/outcome.ts'
 import type { OutcomeReport } from '../../../player/outcomes/report.ts'
 import type { Standing } from '../../../player/verdict.ts'
-import type { LessonState } from '../../../tui/lesson/lesson-state.ts'
-import { hasRoomForVerdict } from '../../../tui/lesson/page-problems.ts'
 
 const MAX_EXAMPLES = 8
 
@@ -59,7 +57,7 @@ export const formatGroup = (
 
 export const describeProblems = (
   { groups, problems, unusedTexts }: OutcomeReport,
-  state: LessonState,
+  hasRoomFor: (verdict: string) => boolean,
 ): readonly string[] => [
   ...problems.map(({ kind, keys }) => {
     const more = keys.length > MAX_EXAMPLES ? `, and ${keys.length - MAX_EXAMPLES} more` : ''
@@ -69,10 +67,7 @@ export const describeProblems = (
       .join(', ')}${more}`
   }),
   ...groups
-    .flatMap(
-      group =>
-        [...new Set(group.map(({ verdict }) => verdict.text))].find(text => !hasRoomForVerdict(state, text)) ?? [],
-    )
+    .flatMap(group => [...new Set(group.map(({ verdict }) => verdict.text))].find(text => !hasRoomFor(text)) ?? [])
     .map(text => `a verdict that is too long for 80x24: "${text}"`),
   ...unusedTexts.map(text => `a rule or reason that applied in no position that was tried: "${text}"`),
 ]

@@ -1,27 +1,28 @@
+import { existsSync } from 'node:fs'
+import { basename, dirname, join, resolve } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
-import type { Page } from '../../../course/lesson/page.ts'
-import type { CoursePart } from '../../../course/loading/check-course.ts'
 import { compiledCourseFolder } from '../../../course/loading/compiled-course-folder.ts'
 import { ContentError } from '../../../course/loading/content-error.ts'
-import { resolveLabWithBuiltIns } from '../../../course/loading/lab-evaluator.ts'
 import { openCompiledCourse } from '../../../course/loading/load.ts'
-import { joinWithOr } from '../../../kernel/join-words.ts'
+import { sandboxLabFiles } from '../../../course/loading/load-course-folder.ts'
+import { findFile } from '../../../files/list-files.ts'
+import { joinWithAnd, joinWithOr } from '../../../kernel/join-words.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import { DEFAULT_EXPLORATION, reportOutcomes } from '../../../player/outcomes/report.ts'
 import type { Sliced } from '../../../player/sliced.ts'
 import { screenAfterKeys } from '../../../tui/app/screen-after-keys.tsx'
-import { gamesOfLesson, type PageGame } from '../../../tui/lesson/lesson-games.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
 import { createTheme } from '../../../tui/theme.ts'
 import type { CommandContext } from '../../context.ts'
 import { createStatusLine } from '../../status-line.ts'
 import { quoted, UsageError } from '../../usage-error.ts'
 import { describeCoverage, describeProblems, formatGroup, formatScreen } from './format-outcomes.ts'
+import { type OutcomeSubject, type PlayablePart, subjectsOf } from './outcome-subjects.ts'
 
 export interface OutcomeOptions {
   readonly limit: number | undefined
   readonly seed: number | undefined
-  /** A page's id or number. */
+  /** The id or number of a page or an experiment. */
   readonly page: string | undefined
   /** If there are any, only the screens after these sequences are shown. */
   readonly keys: readonly string[]
@@ -49,19 +50,28 @@ const withProgress = async <Result>(
   }
 }
 
-const parseKeys = (text: string, { page }: PageGame): readonly string[] => {
-  const known = [...page.offeredKeys, 'space', 'left', 'right', 'up', 'down', 't', 'u', '!']
+const parseKeys = (text: string, { kind, id, letters }: OutcomeSubject): readonly string[] => {
+  const known = [...letters, 'space', 'left', 'right', 'up', 'down', 't', 'u', '!']
   const keys = text.split(/[\s,]+/).filter(key => key !== '')
   const unknown = keys.find(key => !known.includes(key) && !/^[1-9]$/.test(key))
   if (unknown === undefined) return keys
   throw new UsageError(
-    `--keys has ${quoted(unknown)}, which the page ${page.id} does not offer; use ${joinWithOr(known)}`,
+    `--keys has ${quoted(unknown)}, which the ${kind} ${id} does not offer; use ${joinWithOr(known)}`,
   )
+}
+
+/** The sandbox labs that a path names: a course's folder `labs`, or one file in it. */
+export const labFilesAt = (path: string): readonly string[] => {
+  const isLabFile = /\.ya?ml$/i.test(path)
+  if (!existsSync(path) || basename(resolve(isLabFile ? dirname(path) : path)) !== 'labs') return []
+  if (isLabFile) return [path]
+  const isCourseOrLesson = ['course.yaml', 'lesson.md'].some(name => findFile(path, name))
+  return isCourseOrLesson ? [] : sandboxLabFiles(path).map(name => join(path, name))
 }
 
 /** Prints what a learner can reach on each page. What it finds are warnings, because only a reader can judge them. */
 export const showOutcomes = async (
-  parts: readonly CoursePart[],
+  parts: readonly PlayablePart[],
   options: OutcomeOptions,
   context: CommandContext,
 ): Promise<void> => {
@@ -69,36 +79,33 @@ export const showOutcomes = async (
   const print = (rows: readonly string[]): void => context.stdout.write(`${rows.map(sanitizeLine).join('\n')}\n`)
   const { index } = openCompiledCourse(compiledCourseFolder)
   const theme = createTheme({ colour: false, unicode: context.unicode })
-  const isChosen = ({ id, number }: Page): boolean => [undefined, id, `${number}`].includes(options.page)
-  const loaders = parts.flatMap(({ load }) => load ?? [])
-  let [pageCount, warningCount] = [0, 0]
-  for (const [position, load] of loaders.entries()) {
-    const { lesson, file } = load()
-    for (const pageGame of gamesOfLesson(lesson, resolveLabWithBuiltIns(lesson.lab), lesson.pages.filter(isChosen))) {
-      const { page, state, game } = pageGame
-      const screenAfter = (keys: readonly string[]): readonly string[] =>
-        screenAfterKeys({ kind: 'lesson', state }, keys, index, theme)
-      const sequences = options.keys.map(text => parseKeys(text, pageGame))
-      pageCount++
-      print([`== ${lesson.id}, page ${page.id}${page.task.kind === 'goal' ? `, goal ${game.goal?.id}` : ''}`])
-      for (const keys of sequences) print([keys.join(' '), ...formatScreen(screenAfter(keys)), ''])
-      if (sequences.length > 0) continue
-      const name = `page ${page.number} of lesson ${position + 1} of ${loaders.length}`
-      const report = await withProgress(reportOutcomes(game, { limit, seed }), name, context)
-      print([describeCoverage(report)])
-      for (const group of report.groups)
-        print(formatGroup(group, screenAfter(group[0].keys), game.controls.moves.length > 0))
-      print([''])
-      const problems = describeProblems(report, state)
-      for (const problem of problems)
-        context.warn(new ContentError({ file, line: page.line }, `warning: the page ${page.id} has ${problem}`).message)
-      warningCount += problems.length
-    }
+  const played = { page: 0, experiment: 0 }
+  let warningCount = 0
+  for (const subject of subjectsOf(parts, options.page)) {
+    const { kind, id, heading, location, screen, game } = subject
+    const screenAfter = (keys: readonly string[]): readonly string[] => screenAfterKeys(screen, keys, index, theme)
+    const sequences = options.keys.map(text => parseKeys(text, subject))
+    played[kind]++
+    print([`== ${heading}`])
+    for (const keys of sequences) print([keys.join(' '), ...formatScreen(screenAfter(keys)), ''])
+    if (sequences.length > 0) continue
+    const report = await withProgress(reportOutcomes(game, { limit, seed }), `the ${kind} ${id}`, context)
+    print([describeCoverage(report)])
+    for (const group of report.groups)
+      print(formatGroup(group, screenAfter(group[0].keys), game.controls.moves.length > 0))
+    print([''])
+    const problems = describeProblems(report, subject.hasRoomFor)
+    for (const problem of problems)
+      context.warn(new ContentError(location, `warning: the ${kind} ${id} has ${problem}`).message)
+    warningCount += problems.length
   }
-  if (pageCount === 0 && options.page !== undefined)
+  const counts = Object.entries(played).flatMap(([kind, count]) => (count > 0 ? formatCount(count, kind) : []))
+  if (counts.length === 0 && options.page !== undefined)
     throw new UsageError(
       `there is no page ${quoted(options.page)} with keys or a goal; leave out --page to see all that there are`,
     )
   if (options.keys.length === 0)
-    print([`Played ${formatCount(pageCount, 'page')}, with ${formatCount(warningCount, 'warning')}.`])
+    print([
+      `Played ${counts.length > 0 ? joinWithAnd(counts) : '0 pages'}, with ${formatCount(warningCount, 'warning')}.`,
+    ])
 }

@@ -1,0 +1,66 @@
+import { parse } from 'node:path'
+import type { CoursePart } from '../../../course/loading/check-course.ts'
+import type { ContentError } from '../../../course/loading/content-error.ts'
+import { createLabEvaluator, resolveLabWithBuiltIns } from '../../../course/loading/lab-evaluator.ts'
+import { loadLabDefinition, parseAndMigrateLabYaml } from '../../../course/loading/load-lab.ts'
+import { readContentFile } from '../../../course/loading/read-content-file.ts'
+import type { Game } from '../../../player/game.ts'
+import type { AppScreen } from '../../../tui/app/model.ts'
+import { gamesOfLesson } from '../../../tui/lesson/lesson-games.ts'
+import { hasRoomForVerdict } from '../../../tui/lesson/page-problems.ts'
+import { gameOfExperiment, openExperiment } from '../../../tui/sandbox/experiment-game.ts'
+import { hasRoomInExperiment } from '../../../tui/sandbox/experiment-lines.ts'
+
+export type PlayablePart = Pick<CoursePart, 'load' | 'labFiles'>
+
+/** A page of a lesson, or an experiment of a sandbox. */
+export interface OutcomeSubject {
+  readonly kind: 'page' | 'experiment'
+  readonly id: string
+  readonly heading: string
+  readonly location: ConstructorParameters<typeof ContentError>[0]
+  readonly letters: readonly string[]
+  readonly screen: AppScreen
+  readonly game: Game
+  readonly hasRoomFor: (verdict: string) => boolean
+}
+
+/** `chosen` is an id or a number. Lazy, because opening a subject may simulate. */
+export function* subjectsOf(parts: readonly PlayablePart[], chosen: string | undefined): Generator<OutcomeSubject> {
+  const isChosen = (id: string, number: number): boolean => [undefined, id, `${number}`].includes(chosen)
+  for (const load of parts.flatMap(part => part.load ?? [])) {
+    const { lesson, file } = load()
+    const pages = lesson.pages.filter(({ id, number }) => isChosen(id, number))
+    for (const { page, state, game } of gamesOfLesson(lesson, resolveLabWithBuiltIns(lesson.lab), pages))
+      yield {
+        kind: 'page',
+        id: page.id,
+        heading: `${lesson.id}, page ${page.id}${page.task.kind === 'goal' ? `, goal ${game.goal?.id}` : ''}`,
+        location: { file, line: page.line },
+        letters: page.offeredKeys,
+        screen: { kind: 'lesson', state },
+        game,
+        hasRoomFor: text => hasRoomForVerdict(state, text),
+      }
+  }
+  for (const file of parts.flatMap(part => part.labFiles?.() ?? [])) {
+    const { dir, base, name } = parse(file)
+    const text = readContentFile(dir, base)
+    const lab = resolveLabWithBuiltIns(loadLabDefinition(text, { id: name, title: name }, createLabEvaluator()))
+    const { yaml } = parseAndMigrateLabYaml(text)
+    for (const [index, goal] of lab.goals.entries()) {
+      if (!isChosen(goal.id, index + 1)) continue
+      const state = openExperiment(lab, goal)
+      yield {
+        kind: 'experiment',
+        id: goal.id,
+        heading: `sandbox ${name}, experiment ${goal.id}`,
+        location: yaml.locate(['goals', index]),
+        letters: [...lab.keys.map(({ letter }) => letter), ...lab.knobs.flatMap(({ key }) => key ?? [])],
+        screen: { kind: 'sandbox', state },
+        game: gameOfExperiment(lab, goal),
+        hasRoomFor: verdict => hasRoomInExperiment(goal, state.run.session, verdict),
+      }
+    }
+  }
+}

@@ -1,0 +1,65 @@
+import { memoizeWeakly } from '../kernel/memoize-last.ts'
+import { restartsRunWhenPressed } from '../lab/definition/restarts-run.ts'
+import { pressesBetween } from './controls.ts'
+import { type Game, positionKeyOf } from './game.ts'
+import { undo } from './lab-keys.ts'
+import { extendPath, keysOf, type Path, pathAt, Search } from './search.ts'
+import { SharedWork, type Sliced } from './sliced.ts'
+import { restartStageRun, type StageRun } from './stage-run.ts'
+import { forEachPosition, knownWaysOf, RESTART, rememberWay, UNDO } from './ways.ts'
+
+// How an experiment is won. Unlike on a lesson's page, most knobs turn in the middle of the run, a restart keeps them,
+// and undo always takes back one move.
+
+const MAX_STEPS_FOR_SOLUTION = 60
+const MAX_STEPS_FOR_TIP = 30
+
+/** Gives the knobs the solution's values, except for those that would restart the run. */
+export function* turnLiveKnobs({ goal }: Game, search: Search, from: Path): Sliced<Path> {
+  const { lab, settings } = from.run.session
+  const knobs = lab.knobs.filter(knob => knob.key !== null && !restartsRunWhenPressed(knob))
+  let path = from
+  for (const key of pressesBetween(knobs, settings, goal!.solution.settings))
+    path = (yield* search.step(path, key)) ?? path
+  return path
+}
+
+function* turnAllKnobs(game: Game, search: Search, from: Path): Sliced<Path> {
+  return yield* turnLiveKnobs(game, search, yield* search.setSwitches(from, game.goal!.solution.settings))
+}
+
+function* solve(game: Game): Sliced<{ readonly turns: readonly string[]; readonly moves: readonly string[] }> {
+  const search = new Search(game)
+  const ready = yield* turnAllKnobs(game, search, pathAt(game.opening))
+  const win = yield* search.playSolution(pathAt(ready.run), MAX_STEPS_FOR_SOLUTION)
+  return { turns: keysOf(ready).filter(key => game.controls.moves.includes(key)), moves: win ? keysOf(win) : [] }
+}
+
+/** The author's solution as keys: the turns of live knobs, and then the moves and waits. */
+export const experimentSolutionOf = memoizeWeakly((game: Game) => new SharedWork(solve(game)))
+
+function* findWin(offered: Game, run: StageRun): Sliced<Path | null> {
+  const { moves } = yield* experimentSolutionOf(offered).wait()
+  const { lab, settings, canUndo } = run.session
+  // The learner may have turned a switch that the experiment does not offer.
+  const switches = lab.knobs.filter(knob => knob.key !== null && restartsRunWhenPressed(knob))
+  const game = { ...offered, controls: { ...offered.controls, switches } }
+  const search = new Search(game)
+  const here = pathAt(run)
+  const byWaiting = yield* search.winByWaiting(here)
+  if (byWaiting !== null) return byWaiting
+  for (const start of canUndo ? [here, extendPath(here, UNDO, undo(run).run)] : [here]) {
+    const ready = yield* turnAllKnobs(game, search, start)
+    const win = yield* search.within(MAX_STEPS_FOR_TIP, search.finishSolution(ready, [moves]))
+    if (win !== null) return win
+  }
+  const restarted = extendPath(here, RESTART, restartStageRun(run, settings))
+  return yield* search.playSolution(yield* turnAllKnobs(game, search, restarted), MAX_STEPS_FOR_SOLUTION)
+}
+
+/** The keys of a win from this position, which may begin by going back. Null if none is found. */
+export const experimentWayOf = forEachPosition(function* (game, run): Sliced<readonly string[] | null> {
+  const known = knownWaysOf(game).get(positionKeyOf(run))
+  if (known !== undefined) return known
+  return rememberWay(game, yield* findWin(game, run))
+})
