@@ -50,7 +50,7 @@ const MEDIUM = [
   'test/tui/stage/{shapes/gauges,stage-run}.test.ts',
   'test/tui/lesson/{pacing,solving}.test.ts',
   'test/tui/exercise/{debugger,exercise-screen,short-pane}.test.ts',
-  'test/tui/{sandbox/experiments,workshop/projected-goal}.test.ts',
+  'test/tui/{sandbox/experiments,sandbox/off-path,workshop/projected-goal}.test.ts',
   'test/tui/{quiz/fit,quiz/no-giveaway,route/bundled-routes,share/share-run,stage/map,stage/map-holds-still}.test.ts',
   'test/tutor/{find-run-with-finding,parallel-sweep}.test.ts',
 ]

@@ -101,11 +101,15 @@ goals:
   - id: round-trips
     say: Alice's page has 100 items, and fetches them one by one. Load it in under half a second.
     steps:
-      - {
-          say: under 500 ms,
-          when: alice.read ok and measure latency of alice min <= 500,
-          now: "{latency of alice min} ms",
-        }
+      - say: under 500 ms
+        when: alice.read ok and measure latency of alice min <= 500 and not alice.write ok
+        because: The stopwatch takes Alice's quickest request, and her write would count as a page.
+        now:
+          - when: not alice.write ok
+            text: "{latency of alice min} ms"
+    remarks:
+      - when: alice.read ok and knob batch=one and knob flight=one and not clients open
+        text: With one item per call, the page waits for 100 round trips in a row.
     why: Each call costs a round trip. Fewer calls, or calls that overlap, spend less time waiting.
     tips:
       - Load the page first. Where does the time go?
@@ -116,11 +120,15 @@ goals:
     say: One call now fetches all 100 items, with their photos. Get below 0.1 s.
     knobs: { batch: all }
     steps:
-      - {
-          say: under 100 ms,
-          when: alice.read ok and measure latency of alice min <= 100,
-          now: "{latency of alice min} ms",
-        }
+      - say: under 100 ms
+        when: alice.read ok and measure latency of alice min <= 100 and knob fields=name and not alice.write ok
+        because: The stopwatch takes Alice's quickest request, and her write would count as a page.
+        now:
+          - when: not alice.write ok
+            text: "{latency of alice min} ms"
+    remarks:
+      - when: alice.read ok and knob fields=all and not clients open
+        text: A full page still has to carry 100 photos over the link.
     why: The photos took most of the time on the link. The page only shows names, so it need not fetch them.
     tips:
       - What is in an item, and what does the page show?
@@ -131,8 +139,11 @@ goals:
     say: The edge caches pages, and by default keeps its copy after a write. Let Alice read an old page.
     knobs: { batch: all, by: edge }
     steps:
-      - { say: Bob gets an OK, when: bob.write ok }
-      - { say: Alice reads an old value, when: see stale-read by alice }
+      - { say: a write gets an OK, when: clients.write ok }
+      - { say: Alice reads an old value, when: see stale-read by alice and measure fact hits of edge >= 1 }
+    remarks:
+      - when: edge is down
+        text: Every request goes through the edge, which is dead. Press K to restart it.
     why: The edge served its copy, which lasts for 2 s. To prevent that, a write has to invalidate it.
     tips:
       - When does the edge get its copy?

@@ -97,7 +97,11 @@ goals:
     say: Kill a server. Do the other two take over?
     steps:
       - { say: n1 is dead, when: n1 is down }
-      - { say: 5 requests fail, when: "measure unserved >= 5", now: "{unserved}" }
+      - say: 5 requests fail
+        when: clients fail after crash min 5
+        now:
+          - when: not (did pause or did cut or did slow or did restart)
+            text: "{unserved}"
     why: Nobody told the balancer, so n1 kept its turn. Spare servers help only if requests avoid the dead one.
     tips:
       - How does the balancer choose a server?
@@ -108,11 +112,15 @@ goals:
     say: Kill n1 again, but let no request fail.
     steps:
       - { say: n1 is dead, when: n1 is down }
-      - {
-          say: 50 more are served,
-          when: c1 ok after crash min 17 and c2 ok after crash min 17 and c3 ok after crash min 16,
-        }
-      - { say: none fails, when: measure unserved = 0, now: "{unserved} failed" }
+      - say: 50 more are served
+        when: c1 ok after crash min 17 and c2 ok after crash min 17 and c3 ok after crash min 16
+      - say: none fails
+        when: measure unserved = 0
+        because:
+          - when: did crash and not (did pause or did cut or did slow)
+            text: A request went to n1 while it was dead, and no other server made up for it.
+          - text: A request waited in vain for a server that was slow or out of reach.
+        now: "{unserved} failed"
     why: A request that n1 did not answer went to another server. Health checks alone notice a crash only after a while.
     tips:
       - What could the balancer do when a server does not answer?
@@ -123,8 +131,12 @@ goals:
     say: Make one dead server fail nearly every request.
     steps:
       - { say: n1 is dead, when: n1 is down }
-      - { say: 20 requests fail, when: "measure unserved >= 20", now: "{unserved}" }
       - { say: a request needs all three, when: knob needs=all }
+      - say: then 20 requests fail
+        when: knob needs=all and clients fail after crash min 20 and (not did set or clients fail after set min 20)
+    remarks:
+      - when: n1 is down and not knob needs=all and clients ok after crash min 10
+        text: The other two servers can still answer requests without n1.
     why: When a request needs every server, each further server is one more way to fail.
     tips:
       - How many servers does a request need?

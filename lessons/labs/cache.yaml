@@ -93,8 +93,9 @@ goals:
   - id: hit
     say: Get Bob an answer that does not come from the database.
     steps:
-      - { say: the cache has a hit, when: measure fact hits of cache >= 1 and bob.read ok min 2 }
-    why: The first read missed and filled the entry. Until the TTL runs out, the cache answers by itself.
+      - say: his read is a hit
+        when: ever (cache notes "hit" and sent reply to bob) and bob.read ok and not bob.read open
+    why: An earlier read missed and filled the entry. Until the TTL runs out, the cache answers by itself.
     tips:
       - When does the cache get its copy?
       - Read twice.
@@ -105,21 +106,30 @@ goals:
     knobs: { invalidate: after }
     steps:
       - { say: a reply is delayed, when: did hold }
-      - { say: Bob reads a stale value, when: see stale-read by bob }
-    why: The write overtook the reply to Bob's miss. That reply filled the entry after the delete, which is called a stale set.
+      - say: Bob reads a stale value
+        when: see stale-read by bob and not admin.write#2 invoked
+        because: The admin's write bypasses the cache, so it has no delete for a reply to miss.
+    remarks:
+      - when: did release and not alice.write invoked and not clients open
+        text: The reply was late, but Alice wrote nothing meanwhile.
+    why: The write overtook the reply to a miss. That reply filled the entry after the delete, which is called a stale set.
     tips:
       - What if a reply from the database arrives after the delete?
       - Delay the reply to a read, and let Alice write meanwhile.
       - Press s, then b, then space for Bob's answer, then r.
     solution: { do: s@200 b@200 r@2500, untilMs: 3500 }
   - id: leases
-    say: Turn leases on, and let a write overtake a read again.
+    say: Leases are on. Let a write overtake a read again.
     knobs: { invalidate: after, leases: "on" }
     steps:
       - { say: a reply is delayed, when: did hold }
-      - { say: Bob gets the old value, when: bob.read ok =1 and alice.write ok }
-      - { say: and then the new one, when: bob.read ok =2 }
-    why: The delete revoked the lease of Bob's miss, so the cache passed the late reply on without keeping it.
+      - { say: the cache does not keep it, when: ever (cache notes "fill refused" and did release) }
+      - say: Bob reads the new value
+        when: ever (cache notes "fill refused" and did release) and bob.read ok after release
+    remarks:
+      - when: did release and not ever (cache notes "fill refused" and did release) and not clients open
+        text: No write overtook a miss, so the cache had nothing to refuse.
+    why: The delete revoked the lease of the miss, so the cache passed the late reply on without keeping it.
     tips:
       - Which reply may fill the entry?
       - Repeat the race of the stale set.
@@ -128,10 +138,18 @@ goals:
   - id: coalesce
     say: Six customers miss at once. Serve them with one database read.
     steps:
-      - { say: six are served, when: measure ok of c1..c6 >= 6, now: "{ok of c1..c6}" }
+      - say: six are served
+        when: measure ok of c1..c6 >= 6
+        now: "{ok of c1..c6}"
       - { say: all six missed, when: measure fact misses of cache >= 6 }
-      - { say: one database read, when: measure fact fetches of cache = 1, now: "{fact fetches of cache}" }
-    why: The first miss asked the database, and the other five waited for its answer.
+      - say: one database read
+        when: measure fact fetches of cache = 1 and not ever (measure fact fetches of cache >= 2)
+        because: More than one miss has asked the database for itself.
+        now: "{fact fetches of cache}"
+    remarks:
+      - when: measure fact fetches of cache = 1 and bob.read ok and not clients open
+        text: Bob's miss has used up the one database read. Press ! to start again.
+    why: The first miss asked the database, and the others waited for its answer.
     tips:
       - Do six misses need six answers from the database?
       - Turn coalescing on before they read.

@@ -66,7 +66,10 @@ goals:
     say: Each replica answers by itself. Let Bob miss a post that Alice has had confirmed.
     steps:
       - { say: Alice has posted, when: alice.write ok }
-      - { say: Bob reads no post, when: see stale-read by bob }
+      - { say: Bob misses the post, when: see stale-read by bob }
+    remarks:
+      - when: bob.read ok =1 and not alice.write#2 invoked
+        text: The post had reached n2 by the time Bob read it. Let Alice post again.
     why: n1 said OK at once, and told the others afterwards. Causal consistency allows a replica to be late.
     tips:
       - When does n2 hear of the post?
@@ -77,8 +80,15 @@ goals:
     say: Here replicas show updates as they arrive. Let Carol see Bob's reply without the post that he read.
     knobs: { causes: ignore }
     steps:
-      - { say: Bob has read the post, when: bob.read ok =1 }
-      - { say: n3 shows only the reply, when: n3 has reply=2 and not n3 has post=1 }
+      - say: Bob has read the post
+        when: bob.read ok =1 and not ever (bob.write invoked and not bob.read ok =1)
+        because: Bob replied without having read the first post, so it is not a cause of his reply.
+      - say: n3 shows only the reply
+        when: n3 has reply=2 and not ever (n3 has post=1) and not clients.write invoked key post min 2
+        because:
+          - when: ever (n3 has post=1)
+            text: The post has reached n3, so no reply can get there before it.
+          - text: A second post has replaced the one that Bob was to answer.
     why: The reply overtook its cause. With delivery in causal order, n3 would hold it back until the post arrives.
     tips:
       - Which link does the post take to Carol, and which the reply?

@@ -77,7 +77,11 @@ goals:
     say: Book a flight and a hotel in one transaction.
     steps:
       - { say: Alice gets an OK, when: alice.write ok }
-      - { say: both have the booking, when: 'flight,hotel has trip="A"' }
+      - say: both have the booking
+        when: alice.write ok and flight,hotel shows lock=unlocked
+    remarks:
+      - when: agency is down
+        text: Nobody else can decide on a booking while the agency is dead. Press K to restart it.
     why: The agency first asked both to promise, and only then told them to commit. Those are the two phases.
     tips:
       - How many rounds of messages does it take?
@@ -87,11 +91,13 @@ goals:
   - id: neither
     say: Make the booking fail at the hotel. Is Alice left with a flight?
     steps:
-      - { say: Alice gets a no, when: alice.write fail }
-      - {
-          say: the seat is free again,
-          when: 'alice.write fail and flight shows lock=unlocked and not flight has trip="A"',
-        }
+      - { say: the hotel says no, when: alice.write fail and knob hotel=full }
+      - say: the seat is free again
+        when: alice.write fail and flight shows lock=unlocked and not flight has trip="A" and not alice.write ok
+        because: The hotel had a room and voted yes, so the whole trip is booked.
+    remarks:
+      - when: agency is down
+        text: Nobody else can decide on a booking while the agency is dead. Press K to restart it.
     why: One no is enough to abort. The airline had only promised the seat, so it could still let it go.
     tips:
       - What makes a participant vote no?
@@ -102,7 +108,10 @@ goals:
     say: Leave the hotel waiting with its lock, so that Bob cannot even look.
     steps:
       - { say: the agency is dead, when: agency is down }
-      - { say: Bob gets no answer, when: bob.read unknown }
+      - { say: Bob gets no answer, when: bob.read unknown and hotel shows lock=locked }
+    remarks:
+      - when: agency is down and hotel shows lock=unlocked
+        text: The hotel holds no lock, so it has no decision to wait for. Press K to restart the agency.
     why: The hotel has promised, so it may neither commit nor abort by itself. Two-phase commit blocks until the agency is back.
     tips:
       - When has the hotel given up its right to say no?

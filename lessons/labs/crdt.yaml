@@ -54,9 +54,22 @@ panels:
 goals:
   - id: merge
     say: Let Alice and Bob change the set during a partition. Whose change survives?
+    knobs: { type: set }
     steps:
-      - { say: both get an OK, when: alice.add ok after cut and bob.add ok after cut }
-      - { say: all three have 1 and 2, when: "servers has x=[1,2]" }
+      - say: both add while cut off
+        when: >-
+          ever (n1 has x=[1] and n2 has x=[2] and not n1 reaches n2 and alice.add invoked after cut and bob.add
+          invoked after cut)
+      - say: all three have 1 and 2
+        when: >-
+          (n1 has x=[1,2] or n1 has x=[2,1]) and (n2 has x=[1,2] or n2 has x=[2,1]) and (n3 has x=[1,2] or n3 has
+          x=[2,1])
+    lost:
+      - when: >-
+          not ever (n1 has x=[1] and n2 has x=[2] and not n1 reaches n2 and alice.add invoked after cut and bob.add
+          invoked after cut) and (n1 has x=[2] or n2 has x=[1] or n1 has x=[1,2] or n1 has x=[2,1] or n2 has x=[1,2]
+          or n2 has x=[2,1])
+        because: One change reached the other side before both had added during a partition.
     why: The replicas exchanged their changes, and a set is the same in whatever order they come. Nothing was lost.
     tips:
       - What do replicas do when they meet again?
@@ -67,8 +80,19 @@ goals:
     say: Now x is a counter. Alice adds 1 and Bob adds 2 while they are cut off. What is the total?
     knobs: { type: counter }
     steps:
-      - { say: both get an OK, when: alice.add ok after cut and bob.add ok after cut }
-      - { say: all three have 3, when: servers has x=3 }
+      - say: both add while cut off
+        when: >-
+          ever (n1 has x=1 and n2 has x=2 and not n1 reaches n2 and alice.add invoked after cut and bob.add invoked
+          after cut)
+      - say: all three have 3
+        when: servers has x=3 and not clients.add#2 invoked
+        because: A counter counts every addition, so a second one takes the total past 3.
+    lost:
+      - when: >-
+          not ever (n1 has x=1 and n2 has x=2 and not n1 reaches n2 and alice.add invoked after cut and bob.add
+          invoked after cut) and (n1 has x=2 or n2 has x=1 or n1 has x=3 or n2 has x=3) and not clients.add#2
+          invoked
+        because: One change reached the other side before both had added during a partition.
     why: Each replica keeps the changes, not the total. Last write wins would have left you with 1 or 2.
     tips:
       - Does a replica send its total, or its change?
@@ -77,12 +101,18 @@ goals:
     solution: { do: p@0 w@10 b@20 h@500, untilMs: 6000 }
   - id: stale-read
     say: This set keeps every addition when it merges. Can it still return an old value?
+    knobs: { type: set }
     steps:
       - { say: Alice gets an OK, when: alice.add ok }
-      - {
-          say: Bob then reads nothing,
-          when: "alice.add ok and bob.read ok and not n2 has x=[1] and not linearizable holds",
-        }
+      - say: Bob's read misses her 1
+        when: >-
+          ever (sent reply to bob and bob.read open and alice.add ok and not (n2 has x=[1] or n2 has x=[1,2] or n2
+          has x=[2,1])) and bob.read ok and not bob.read open
+    lost:
+      - when: >-
+          (n2 has x=[1] or n2 has x=[1,2] or n2 has x=[2,1]) and not ever (sent reply to bob and bob.read open and
+          alice.add ok and not (n2 has x=[1] or n2 has x=[1,2] or n2 has x=[2,1]))
+        because: Alice's 1 has reached n2, so Bob will find it from now on.
     why: A CRDT only promises that replicas agree once they have the same changes. Until then, reads can be stale.
     tips:
       - When does n2 hear of the change?

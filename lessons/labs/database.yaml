@@ -106,7 +106,10 @@ goals:
     say: Account x holds 100. Get 120 out of it.
     steps:
       - { say: both get an OK, when: alice ok and bob ok }
-      - { say: one withdrawal is lost, when: see lost-update }
+      - { say: one withdrawal is lost, when: see lost-update and n1 has x=40 }
+    remarks:
+      - when: n1,n3 is up and not n3 has x=100 and not clients open
+        text: A withdrawal has reached both sides, so nobody will read 100 again. Press ! to start again.
     why: Both read 100 and wrote 40. Read committed allows such a lost update.
     tips:
       - What does each of them read before they write?
@@ -116,8 +119,22 @@ goals:
   - id: snapshot
     say: Let both take 60 at once again, but stop the lost update.
     steps:
-      - { say: both have asked, when: alice invoked and bob invoked }
-      - { say: "one is refused, and n1 has 40", when: measure ok = 1 and measure fail = 1 and n1 has x=40 }
+      - { say: both try to write, when: ever (alice notes "writes") and ever (bob notes "writes") }
+      - say: one is refused, and n1 has 40
+        when: measure operations = 2 and measure ok = 1 and measure fail = 1 and n1 has x=40
+        because:
+          - when: see lost-update
+            text: Both wrote what they had worked out from the same balance, and the database let them.
+          - when: measure operations >= 3
+            text: This takes exactly two transactions, which compete for the same 100.
+          - text: The database found no conflict between these two transactions.
+    remarks:
+      - when: measure operations = 2 and not clients open
+        text: These were not two withdrawals of 60 from the same balance. Press ! to start again.
+      - when: measure operations = 1 and not n3 has x=100 and not clients open
+        text: That transaction ran alone, so it had nothing to conflict with. Press ! to start again.
+      - when: measure operations = 1 and n1 has x=100 and clients ok
+        text: That transaction took nothing from x. Press ! to start again.
     why: The database saw that x had changed since the second transaction read it, and did not let that one commit.
     tips:
       - What does the isolation level change?
@@ -130,6 +147,9 @@ goals:
     steps:
       - { say: both get an OK, when: alice ok and bob ok }
       - { say: x + y is below zero, when: see invariant-broken }
+    remarks:
+      - when: n1,n3 is up and not (n3 has x=100 and n3 has y=100) and not clients open
+        text: Every later transaction sees that withdrawal when it checks the total. Press ! to start again.
     why: Each checked both accounts, but changed a different one, so nothing conflicted. Only serializable prevents this write skew.
     tips:
       - When does snapshot isolation see a conflict?
@@ -140,9 +160,17 @@ goals:
     say: Transactions are serializable, but Alice's node n1 and Bob's n3 each commit by themselves. Get 120 out of x again.
     knobs: { isolation: serializable, commits: each }
     steps:
-      - { say: Alice gets her 60, when: alice ok }
-      - { say: "Bob gets his, from the old 100", when: bob ok and n3 has x=40 and n1 has x=40 and alice ok }
-    why: Isolation holds within one node. n3 had not heard of Alice's withdrawal yet.
+      - { say: Alice gets her 60, when: alice ok and ever (alice notes "writes") and n1 has x=40 and n1 has y=100 }
+      - say: Bob gets his, from the old 100
+        when: bob ok and ever (bob notes "writes") and n3 has x=40 and n3 has y=100
+    remarks:
+      - when: n1,n3 is up and not n1 has x=100 and not n3 has x=100 and not clients open
+        text: Neither node has the old 100 any more. Press ! to start again.
+      - when: n3 has x=-50
+        text: That took 150 from x, but both have to take 60. Press ! to start again.
+      - when: n1 is up and not n1 has y=100
+        text: That changed y, but both have to take 60 from x. Press ! to start again.
+    why: Isolation holds within one node. Neither node had heard of the other's withdrawal yet.
     tips:
       - What does n3 know when Bob asks?
       - Let Bob ask before the change has reached n3.

@@ -138,8 +138,17 @@ goals:
   - id: take-turns
     say: n1 and n2 add one to x, each under a lease. Let both ask at the same moment.
     steps:
+      - { say: both ask at once, when: ever (alice.add open and bob.add open) }
       - { say: both get an OK, when: alice.add ok and bob.add ok }
-      - { say: x is 2, when: store has x=2 }
+      - say: x is 2
+        when: store has x=2 and not clients.add#2 invoked
+        because: Each of them was to add only once.
+    lost:
+      - when: clients.add ok and not ever (alice.add open and bob.add open)
+        because: That addition was over before the other began, so nobody had to wait for the lease.
+    remarks:
+      - when: alice.add ok and bob.add ok and store has x=1
+        text: A lease ran out in the middle of the work, so both nodes read 0. Press ! to start again.
     why: Only one node held the lease at a time, so the second read what the first had written.
     tips:
       - What does a node do while the other has the lease?
@@ -151,6 +160,9 @@ goals:
     steps:
       - { say: both get an OK, when: alice.add ok and bob.add ok }
       - { say: x is only 1, when: alice.add ok and bob.add ok and store has x=1 }
+    remarks:
+      - when: clients.add ok and not clients open
+        text: Both nodes have to read 0 before either writes, and x is past that now. Press ! to start again.
     why: n1's lease ran out while it was frozen. It woke up and wrote anyway. Both nodes had read 0, so both wrote 1.
     tips:
       - Does a frozen node notice that time passes?
@@ -162,6 +174,9 @@ goals:
     steps:
       - { say: Bob gets an OK, when: bob.add ok }
       - { say: n1 is refused, when: "measure fact refused of store >= 1" }
+    remarks:
+      - when: did pause and alice.add ok and bob.add ok and knob fence=off and not clients open
+        text: The store checks no tokens, so it accepts a write even after its lease has run out.
     why: Each lease has a higher fencing token. The store had seen n2's, so it refused the older one.
     tips:
       - Who sees both writes?
@@ -172,8 +187,11 @@ goals:
     say: A lock that never expires cannot have two holders. Find out what it costs.
     knobs: { term: endless }
     steps:
-      - { say: n1 is dead, when: n1 is down }
+      - { say: n1 dies with the lock, when: n1 is down and locks shows holder=n1 }
       - { say: Bob gets no answer, when: bob.add unknown }
+    remarks:
+      - when: n1 is down and not locks shows holder=n1
+        text: n1 died without the lock, so it is in nobody's way. Press K to restart it.
     why: n1 died with the lock, and nobody can take it back. That is why leases expire.
     tips:
       - Who releases the lock?

@@ -96,7 +96,7 @@ goals:
     say: Lose a record, so that nobody notices.
     steps:
       - { say: Alice gets an OK, when: alice.add ok }
-      - { say: her record is lost, when: "measure lost >= 1 and not n2 has log=1" }
+      - { say: her record is lost, when: ever (lost replicate from alice) }
       - { say: the monitor is content, when: n3 shows n2=up }
     why: A heartbeat only shows that n2 is running. It says nothing about the records that n2 should have got.
     tips:
@@ -108,7 +108,10 @@ goals:
     say: Lose a record again, and make the archive notice.
     steps:
       - { say: n2 knows of a gap, when: "measure fact missing of n2 >= 1" }
-    why: The second record had the number 2, so n2 knew that 1 was missing. It cannot see the loss of the last record.
+    remarks:
+      - when: measure lost >= 1 and knob numbers=off
+        text: n2 ignores the numbers of the records, so it cannot tell that one is missing.
+    why: A later record arrived, and its number showed n2 that one was missing. It cannot see the loss of the last record.
     tips:
       - How could n2 tell that there was another record?
       - Number the records. A gap only shows when a later one arrives.
@@ -117,8 +120,16 @@ goals:
   - id: retry
     say: Lose a record, and get it into the archive anyway.
     steps:
-      - { say: a message is lost, when: "measure lost >= 1" }
-      - { say: n2 has the record, when: "measure lost >= 1 and n2 has log=1" }
+      - { say: a record is lost, when: ever (lost replicate from alice) }
+      - say: n2 confirms its retry
+        when: >-
+          ever (lost replicate from alice and knob again=on) and ever (alice notes "resends") and knob acks=on and
+          alice shows unconfirmed=0
+    remarks:
+      - when: ever (alice notes "resends") and knob acks=off
+        text: n2 confirms nothing, so the sender cannot tell when to stop trying.
+      - when: ever (lost replicate from alice) and not ever (lost replicate from alice and knob again=on)
+        text: Retries were off when that record was lost. Lose another with them on.
     why: No acknowledgement came, so the sender tried again. That gives at-least-once delivery.
     tips:
       - How does the sender learn of a loss?

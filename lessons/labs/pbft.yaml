@@ -53,9 +53,16 @@ panels:
 goals:
   - id: one-liar
     say: Make n2 lie. Does Bob still read what Alice wrote?
+    knobs: { believes: two }
     steps:
-      - { say: n2 lies, when: did lie }
-      - { say: Bob reads her value, when: bob.read ok =1 after lie }
+      - { say: a replica lies, when: did lie }
+      - say: Bob reads her value
+        when: >-
+          (alice.write ok =1 and bob.read ok =1 after lie) or (alice.write ok =2 and bob.read ok =2 after lie) or
+          (alice.write ok =3 and bob.read ok =3 after lie)
+    remarks:
+      - when: clients.write invoked min 4
+        text: This experiment follows only the first three writes. Press ! to start again.
     why: Bob waited for two matching replies. With only one liar, one of the two has to be honest.
     tips:
       - How many replies does a client compare?
@@ -65,7 +72,7 @@ goals:
   - id: view-change
     say: The primary puts the requests in order. Silence it, and get an OK anyway.
     steps:
-      - { say: the primary is silent, when: did lie }
+      - { say: the primary is replaced, when: did lie and measure fact view of n2..n4 max >= 1 }
       - { say: Alice gets an OK, when: alice.write ok after lie }
     why: The others waited in vain, and agreed on a new primary. That is a view change.
     tips:

@@ -87,7 +87,10 @@ goals:
     steps:
       - { say: Alice gets an OK, when: alice.write ok }
       - { say: Bob reads an old value, when: see stale-read by bob }
-    why: The primary said OK before its backups had the write. That is asynchronous replication.
+    remarks:
+      - when: bob ok from n1 and n1 is primary
+        text: Bob was sent on to the primary, which is never behind, and he keeps asking there. Press ! to start again.
+    why: The primary said OK before the replica that Bob asked had the write. That is asynchronous replication.
     tips:
       - When does n3 learn of the write?
       - Let any replica answer reads, and read before the copy arrives.
@@ -98,7 +101,8 @@ goals:
     knobs: { failover: automatic }
     steps:
       - { say: two think they are primary, when: see two-leaders }
-      - { say: both confirm a write, when: see split-brain }
+      - say: both confirm a write
+        when: see split-brain and clients.write ok from n2,n3 and (not did cut or clients.write ok from n1 after cut)
     why: The backups could not tell a partition from a crash, and nobody told n1. That is split brain.
     tips:
       - Is a silent primary always dead?
@@ -120,8 +124,12 @@ goals:
   - id: synchronous
     say: Make writes so safe that one unreachable backup stops them.
     steps:
-      - { say: the primary is alive, when: n1 is up and n1 reaches n2 }
-      - { say: Alice gets no OK, when: alice.write unknown or alice.write fail }
+      - say: the primary reaches n2
+        when: n1,n2 is up and n1 reaches n2
+      - { say: Alice gets no OK, when: knob mode=synchronous and (alice.write unknown or alice.write fail) }
+    remarks:
+      - when: alice.write ok after cut and not n1 reaches n3 and not knob mode=synchronous
+        text: With this setting, an OK does not wait for n3.
     why: If an OK waits for all backups, each one that you add is another way to fail.
     tips:
       - What should an OK wait for?

@@ -91,7 +91,11 @@ goals:
     say: Kill a worker. Is its message lost?
     steps:
       - { say: worker 1 is dead, when: w1 is down }
-      - { say: its message comes back, when: measure fact redelivered of queue >= 1 and queue shows unacked=0 }
+      - say: its message comes back
+        when: >-
+          ever (w1 is down and queue notes "no ack") and measure fact redelivered of queue >= 1 and queue shows
+          unacked=0 and not alice.write invoked ="P"
+        because: A poison message comes back even if no worker dies, which hides what the crash does.
     why: No ack came for 3 s, so the queue gave the message to the other worker.
     tips:
       - When does the queue delete a message?
@@ -101,8 +105,13 @@ goals:
   - id: twice
     say: Have a message written twice, with no crash.
     steps:
-      - { say: nobody crashes, when: not did crash }
+      - say: nobody crashes
+        when: not did crash
+        because: There has been a crash. Both workers have to stay alive, and finish the same message.
       - { say: it is written twice, when: see duplicate-applied }
+    remarks:
+      - when: alice.write invoked ="P"
+        text: The work on a poison message always fails, so that one is never written. Press ! to start again.
     why: To the queue, a slow worker looks like a dead one. Both workers finished the message.
     tips:
       - What does the queue do if an ack is merely late?
@@ -112,8 +121,14 @@ goals:
   - id: once
     say: Freeze it again, but write only once.
     steps:
-      - { say: it is delivered twice, when: measure calls of store >= 2 and measure fact redelivered of queue >= 1 }
-      - { say: and written once, when: measure applied of store >= 1 and not see duplicate-applied }
+      - say: it reaches the store twice
+        when: ever (store notes "duplicate recognised") or see duplicate-applied
+      - say: and is written once
+        when: measure applied of store >= 1 and not see duplicate-applied
+        because: Both workers finished the message, and the store could not tell the repeat from a new one.
+    remarks:
+      - when: w1 is down
+        text: A dead worker finishes nothing, so the store gets its message only once. Press K to restart it.
     why: The queue still delivered it twice, but the store recognised its idempotency key.
     tips:
       - How could the store tell a repeat from a new message?
@@ -124,8 +139,18 @@ goals:
     say: Get a message past a poison message.
     knobs: { order: key }
     steps:
-      - { say: the poison is set aside, when: 'measure fact "dead letters" of queue >= 1' }
-      - { say: a message is written, when: measure applied of store >= 1 }
+      - { say: the poison is set aside, when: alice.write ok ="P" and measure fact "dead letters" of queue >= 1 }
+      - say: one behind it is written
+        when: >-
+          ever (queue notes "dead letter" and (measure fact queue of queue >= 1 or measure fact unacked of queue >=
+          1)) and ever (store notes "applied" and measure fact "dead letters" of queue >= 1)
+    remarks:
+      - when: alice.write ok ="P" and measure fact redelivered of queue >= 2 and knob dead=off
+        text: The queue never gives up on the poison, so nothing behind it gets a turn.
+      - when: >-
+          measure fact "dead letters" of queue >= 1 and not ever (queue notes "dead letter" and (measure fact queue
+          of queue >= 1 or measure fact unacked of queue >= 1))
+        text: No message was waiting behind the one that was set aside.
     why: The poison blocked its key until it moved to the dead-letter queue.
     tips:
       - The queue keeps the order. When does it give up on a message?
@@ -136,7 +161,12 @@ goals:
     say: Make Alice slow down, and refuse nothing.
     steps:
       - { say: an OK takes over 1 s, when: measure latency of alice max >= 1000 }
-      - { say: nothing is refused, when: measure fail = 0 }
+      - say: nothing is refused
+        when: measure fail = 0
+        because: The full queue turned a message away instead of making Alice wait.
+    remarks:
+      - when: alice.write ok min 6 and knob limit=off
+        text: A queue without a limit confirms every message at once, however many are waiting.
     why: The full queue withheld its OK until a worker had made room. That is backpressure.
     tips:
       - What can a full queue do instead of refusing?

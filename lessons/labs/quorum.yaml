@@ -91,7 +91,17 @@ goals:
     say: Three of five nodes hold x. Bob's n4 does not, so it asks them. Writes and reads wait for two. Let Bob read Alice's write.
     steps:
       - { say: Alice gets an OK, when: alice.write ok }
-      - { say: Bob reads her value, when: bob.read ok =1 }
+      - say: Bob reads her value
+        when: >-
+          knob quorum=n3r2w2 and ((alice.write ok =1 and bob.read ok =1) or (alice.write ok =2 and bob.read ok =2)
+          or (alice.write ok =3 and bob.read ok =3))
+    remarks:
+      - when: not knob quorum=n3r2w2
+        text: For this experiment, press m until it says "N=3 R=2 W=2".
+      - when: not n1 reaches n4
+        text: Bob cannot reach two of the three replicas. Press h to heal the network.
+      - when: clients.write invoked min 4
+        text: This experiment follows only the first three writes. Press ! to start again.
     why: Two groups of two out of three always share a replica. So the read found the confirmed write.
     tips:
       - Which replica takes part in both requests?
@@ -102,7 +112,15 @@ goals:
     say: Wait for fewer replicas, so that Bob misses a confirmed write.
     steps:
       - { say: Alice gets an OK, when: alice.write ok }
-      - { say: Bob reads an old value, when: see stale-read by bob }
+      - say: Bob reads an old value
+        when: >-
+          see stale-read by bob and ((knob quorum=n3r1w1 or knob quorum=n5r1w1) or not (did clock or knob
+          sloppy=sloppy))
+    remarks:
+      - when: >-
+          alice.write ok and bob.read invoked and not (knob quorum=n3r1w1 or knob quorum=n5r1w1) and not clients
+          open
+        text: With R + W > N, every read quorum shares a replica with every write quorum.
     why: With R + W ≤ N the two quorums need not share a replica. Bob asked one that the write had not reached.
     tips:
       - When can a read and a write miss each other?
@@ -111,9 +129,13 @@ goals:
     solution: { knobs: { quorum: n3r1w1 }, do: p@0 w@100 s@600, untilMs: 3000 }
   - id: sloppy
     say: With W = 2, only one side of a partition can write. Get an OK on both sides anyway.
+    knobs: { quorum: n3r2w2 }
     steps:
-      - { say: Alice gets an OK, when: alice.write ok after cut and faulty }
-      - { say: so does Bob, when: bob.write ok after cut and faulty }
+      - { say: Alice gets an OK, when: alice.write ok after cut and not n1 reaches n4 }
+      - { say: so does Bob, when: bob.write ok after cut and not n1 reaches n4 and knob sloppy=sloppy }
+    remarks:
+      - when: bob.write unknown after cut and knob sloppy=strict
+        text: A strict quorum counts only the usual replicas, and Bob could not reach two of them.
     why: Other nodes stood in for the replicas that Bob could not reach. Both writes count, so they will conflict.
     tips:
       - Must the two nodes be the usual replicas?
@@ -122,10 +144,14 @@ goals:
     solution: { knobs: { sloppy: sloppy }, do: p@0 w@100 b@1000, untilMs: 3000 }
   - id: fast-clock
     say: The write with the later timestamp wins. Make an earlier write beat a later one.
+    knobs: { quorum: n3r2w2 }
     steps:
       - { say: both get an OK, when: alice.write ok and bob.write ok }
-      - { say: Bob reads the earlier value, when: see stale-read by bob }
-    why: n1 stamped Alice's write two seconds into the future, so the replicas took Bob's newer write for an old one.
+      - { say: Bob reads the earlier value, when: see stale-read by bob and alice.write ok after clock }
+    remarks:
+      - when: alice.write ok and bob.write ok and not did clock
+        text: The clocks agree, so the later write also has the later timestamp.
+    why: n1 stamped Alice's write with a time in the future, so the replicas took Bob's newer write for an old one.
     tips:
       - Whose clock stamps Alice's write?
       - Set n1's clock ahead before she writes.

@@ -87,9 +87,12 @@ goals:
   - id: new-leader
     say: Kill the leader. Can Alice still write?
     steps:
-      - { say: the leader is dead, when: did crash }
-      - { say: Alice writes afterwards, when: alice.write ok after crash }
-    why: The followers missed their heartbeats and elected a new leader. Four of five are still a majority.
+      - { say: the leader is killed, when: did crash }
+      - { say: Alice writes afterwards, when: alice.write ok after crash and measure term >= 2 }
+    remarks:
+      - when: did crash and alice.write unknown after crash and faulty
+        text: Alice found no leader with a majority in time. Press K to restart the dead nodes.
+    why: The followers missed their heartbeats and elected a new leader. The live nodes are still a majority.
     tips:
       - Who takes over, and how do the others know when to?
       - A follower calls an election when its timer runs out.
@@ -111,7 +114,13 @@ goals:
     steps:
       - { say: two nodes think they lead, when: see two-leaders }
       - { say: Alice gets an OK, when: alice.write ok after cut }
-      - { say: Bob reads her value, when: bob.read ok =1 after heal }
+      - say: after healing, Bob reads it
+        when: >-
+          (alice.write ok =1 and bob.read ok =1 after heal) or (alice.write ok =2 and bob.read ok =2 after heal) or
+          (alice.write ok =3 and bob.read ok =3 after heal)
+    remarks:
+      - when: clients.write invoked min 4
+        text: This experiment follows only the first three writes. Press ! to start again.
     why: The old leader reached no majority, so it confirmed nothing. It stepped down when it heard of the newer term.
     tips:
       - Who would tell a leader that it has been replaced?
@@ -122,7 +131,10 @@ goals:
     say: Raft reads through a majority. Find a faster way to read, and make it return an old value.
     steps:
       - { say: Bob gets an OK, when: bob.write ok }
-      - { say: Alice reads an old value, when: see stale-read by alice }
+      - { say: Alice reads an old value, when: see stale-read by alice and knob reads=local }
+    remarks:
+      - when: alice.read unknown after cut and not knob reads=local
+        text: With this setting, a node that is cut off gives no answer rather than an old one.
     why: n1 answered from its own log, which had missed the write. Raft only rules out stale reads if reads ask a majority too, or use a lease.
     tips:
       - Which setting lets a follower answer?

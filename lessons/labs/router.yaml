@@ -77,8 +77,19 @@ goals:
     say: Move Alice's key to D. Does her value follow?
     steps:
       - { say: Alice has written, when: alice.write ok }
-      - { say: D has her value, when: D has k28=1 }
-      - { say: she reads it after the move, when: router shows moves=1 and alice.read ok after set }
+      - say: her value is copied to D
+        when: >-
+          ever (router notes "starts copying" and alice.write ok and knob servers=four) and measure applied of D >=
+          1
+      - say: she reads it after the move
+        when: knob servers=four and measure fact moves of router >= 1 and alice.read ok after set
+    remarks:
+      - when: A is down
+        text: A move needs every server. Press K to restart A.
+      - when: >-
+          measure fact moves of router >= 1 and not ever (router notes "starts copying" and alice.write ok and knob
+          servers=four)
+        text: Her key moved before it had a value, so there was nothing to copy. Press ! to start again.
     why: The router read her key from its old server, wrote it to D, and only then sent her requests there.
     tips:
       - Which keys move when a server joins?
@@ -101,7 +112,12 @@ goals:
     say: Make one new server move most of the keys.
     steps:
       - { say: D has joined, when: router shows moves=1 }
-      - { say: over 70 % move, when: measure fact moved of router >= 71, now: "{fact moved of router} %" }
+      - { say: over 70 % move, when: measure fact moved of router >= 71 and knob placement=hash, now: "{fact moved of router} %" }
+    remarks:
+      - when: measure fact moves of router >= 1 and knob placement=ring
+        text: On a ring, only the keys that D takes over have to move.
+      - when: measure fact moves of router >= 1 and knob placement=range
+        text: With ranges, a key moves only if a boundary passes it.
     why: Hash mod 3 and hash mod 4 agree for only one key in four.
     tips:
       - Which placement depends on the number of servers?
@@ -113,6 +129,13 @@ goals:
     steps:
       - { say: Alice gets her OK, when: alice.write ok }
       - { say: a later read misses it, when: see stale-read }
+    remarks:
+      - when: measure fact moves of router >= 1 and knob hold=wait
+        text: The router holds back calls during a move, so no write can slip in behind the copy.
+      - when: >-
+          measure fact moves of router >= 1 and (not alice.write invoked after set or alice.read ok after set) and
+          not clients open
+        text: The move is over, and no read has missed a write. Press ! to start again.
     why: The old server accepted the write after the key had been copied, and its copy was then deleted.
     tips:
       - What keeps a write safe while its key is copied?

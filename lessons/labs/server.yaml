@@ -92,8 +92,14 @@ goals:
   - id: unknown
     say: Leave Alice without an answer, although the server did what she asked.
     steps:
-      - { say: x is 1, when: n1 has x=1 }
-      - { say: Alice gets no answer, when: alice.add unknown }
+      - { say: n1 adds one, when: measure applied of n1 >= 1 }
+      - say: Alice gets no answer to it
+        when: >-
+          alice.add unknown and not clients open and (ever (lost reply to alice and alice.add open) or not
+          clients.add ok)
+    remarks:
+      - when: alice.add unknown and measure applied of n1 = 0
+        text: Alice has no answer, but n1 has not done the work either.
     why: Alice saw only silence. She cannot tell a lost reply from a lost request.
     tips:
       - Which of the two messages comes after the work?
@@ -103,9 +109,19 @@ goals:
   - id: twice
     say: Let Alice add one, just once, so that x becomes 2.
     steps:
-      - { say: one request, when: measure operations = 1 }
-      - { say: x is 2, when: n1 has x=2 }
-    why: The reply was lost, so Alice retried, and the server took the retry for a new request.
+      - say: one request
+        when: measure operations = 1
+        because: That was a second request. The first has to count twice by itself.
+      - { say: x is 2 after her retry, when: n1 has x=2 and measure attempts of alice max >= 2 }
+    lost:
+      - when: bob invoked or alice.read invoked
+        because: The only request has to be Alice's addition.
+      - when: alice.add ok and measure attempts of alice max = 1 and measure operations = 1
+        because: The reply arrived, so Alice had no reason to retry.
+    remarks:
+      - when: alice.add unknown and measure attempts of alice max = 1
+        text: Retries were off, so Alice gave up after one try. Press ! to start again.
+    why: No reply came in time, so Alice retried, and the server took the retry for a new request.
     tips:
       - What does a client do about silence?
       - Turn retries on, and lose the reply.
@@ -115,9 +131,18 @@ goals:
     say: Retries are on. Lose the reply again, but keep x at 1.
     knobs: { again: at-once }
     steps:
-      - { say: Alice retries, when: "measure attempts of alice max >= 2" }
-      - { say: she gets an OK, when: alice.add ok }
-      - { say: x is 1, when: n1 has x=1 }
+      - say: n1 recognises a retry
+        when: measure attempts of alice max >= 2 and ever (n1 notes "duplicate recognised")
+      - { say: Alice gets an OK, when: alice.add ok }
+      - say: x is 1
+        when: n1 has x=1 and measure applied of n1 <= 1
+        because:
+          - when: see duplicate-applied
+            text: The server could not tell the repeat from a new request, and added again.
+          - text: Those were separate additions, and each of them counts.
+    remarks:
+      - when: clients.add ok and not clients open
+        text: That addition is over, and n1 never had to recognise a repeat of it. Press ! to start again.
     why: The retry had the same idempotency key, so the server only repeated its answer.
     tips:
       - How could the server recognise a retry?

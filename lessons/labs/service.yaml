@@ -128,7 +128,12 @@ goals:
   - id: outage
     say: Requests pass a gateway and a service on their way to a store. Pause the store.
     steps:
-      - { say: 20 requests fail, when: "measure unserved >= 20", now: "{unserved}" }
+      - say: you only pause it
+        when: did pause and not (did crash or did cut)
+        because: Requests fail anyway if the store is dead or cut off. Is a pause enough?
+      - say: 20 requests fail
+        when: measure unserved >= 20
+        now: "{unserved}"
     why: Each layer waited for the next, so the store's pause reached every client.
     tips:
       - What does a service do while it waits?
@@ -139,7 +144,12 @@ goals:
     say: Turn on retries, and make the store count a request twice.
     steps:
       - { say: a request is applied twice, when: see duplicate-applied }
-    why: A call that timed out was still in the store's queue. When the store woke up, it handled the retries as well.
+    remarks:
+      - when: db is down
+        text: A dead store applies nothing, not even once. Press K to restart it.
+      - when: measure unserved >= 5 and knob retries=none
+        text: Nobody retries, so a call that times out is never sent again.
+    why: A call timed out, but the store still carried it out. It took the retry for a new request, and handled that as well.
     tips:
       - What happens to a call after its caller has given up?
       - Retry in each layer, and pause the store.
@@ -150,6 +160,9 @@ goals:
     steps:
       - { say: the store is dead, when: db is down }
       - { say: the breaker is open, when: app shows circuit=open }
+    remarks:
+      - when: db is down and measure unserved >= 10 and knob breaker=off
+        text: The service learns nothing from its failures, so it keeps calling the dead store.
     why: After five failures the circuit breaker opened. Calls now fail at once, and hold no worker.
     tips:
       - What can a caller learn from five failures in a row?

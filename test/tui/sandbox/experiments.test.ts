@@ -4,17 +4,10 @@ import { openDefaultStartScreen } from '../../../src/tui/app/default-startup.ts'
 import { offeredLettersOf } from '../../../src/tui/sandbox/experiments.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
+import { keysIn } from './keys-in-tip.ts'
 
 const open = name => new Trial(course).choose('sandbox').choose(name)
 const doneIn = trial => trial.sandbox.experiments.doneIds
-
-const REPEATS = { '': 1, ' twice': 2, ' three times': 3 }
-
-/** The keys that a tip such as "Press m twice, then k, then space." spells out. */
-const keysIn = tip =>
-  [...tip.matchAll(/(?:Press|then) (space|[A-Za-z])\b( twice| three times|)/g)].flatMap(([, key, repeats]) =>
-    new Array(REPEATS[repeats]).fill(key),
-  )
 
 /** Lets each move play to its stop. Background clients never stop, so they get two seconds. */
 const playKeys = (trial, keys) => {

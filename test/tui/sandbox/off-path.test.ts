@@ -1,0 +1,106 @@
+import { expect, test } from 'vitest'
+import { runToCompletion } from '../../../src/check/interruptible-computation.ts'
+import { loadLabByName } from '../../../src/course/labs/labs.ts'
+import { parseScript } from '../../../src/lab/language/script-text.ts'
+import { runLab } from '../../../src/lab/run/run-lab.ts'
+import { reportOutcomes } from '../../../src/player/outcomes/report.ts'
+import { isSteady } from '../../../src/player/playback.ts'
+import { gameOfExperiment } from '../../../src/tui/sandbox/experiment-game.ts'
+import { hasRoomInExperiment } from '../../../src/tui/sandbox/experiment-lines.ts'
+import { bundledCourse as course } from '../../support/bundled-course.ts'
+import { Trial } from '../app/trial.ts'
+import { keysIn } from './keys-in-tip.ts'
+
+const press = (trial, keys) => {
+  for (const key of keys) {
+    let ticks = 0
+    trial.press(key).play(() => isSteady(trial.sandbox.run) && ++ticks > 30)
+  }
+  return trial
+}
+
+const play = (name, id, keys) => {
+  const trial = new Trial(course).choose('sandbox').choose(name)
+  const turns = trial.sandbox.experiments.goals.findIndex(goal => goal.id === id)
+  return press(trial, [...'>'.repeat(turns), ...keys.split(' ')])
+}
+
+test.each(course.sandboxLabs.map(({ name }) => name))(
+  'the sandbox %s explains every loss in a sample of keys',
+  name => {
+    const lab = loadLabByName(course, name)
+    for (const goal of lab.goals) {
+      const game = gameOfExperiment(lab, goal)
+      const { groups, problems } = runToCompletion(reportOutcomes(game, { limit: 40, seed: 1 }))
+      expect(groups[0][0].verdict.kind, goal.id).toBe('solved')
+      expect(problems, goal.id).toEqual([])
+      for (const [{ verdict }] of groups)
+        expect(hasRoomInExperiment(goal, game.opening.session, verdict.text), verdict.text).toBe(true)
+    }
+  },
+)
+
+test.each([
+  ['queue', 'once', 'w@200 w@300 z@400', {}],
+  ['cache', 'leases', 'r@200 w@1000 s@2000 r@2000', { leases: 'on' }],
+])('%s does not reach %s by "%s", in which the remedy plays no part', (name, id, script, settings) => {
+  const lab = loadLabByName(course, name)
+  expect(runLab(lab, { settings, commands: parseScript(script, lab.names) }).goals).not.toHaveProperty(id)
+})
+
+test.each([
+  ['api', 'round-trips', 'w r'],
+  ['causal', 'reply-first', 'w space r b w'],
+  ['crdt', 'merge', 'p w h b'],
+  ['database', 'snapshot', 'j w'],
+  ['database', 'any-node', 'b a'],
+  ['lease', 'take-turns', 'b w'],
+  ['primary-backup', 'split-brain', 'p b r'],
+  ['queue', 'poison', 'w d x'],
+  ['server', 'once', 'x w space'],
+])('%s does not tick %s for "%s", which its explanation does not describe', (name, id, keys) => {
+  expect(play(name, id, keys).sandbox.experiments.doneIds).toEqual([])
+})
+
+test('a lost experiment gives the cause and the way back, and still takes moves', () => {
+  const trial = play('server', 'twice', 'w')
+  expect(trial.words).toContain('Alice had no reason to retry. Press u to undo, or ! to start again.')
+  expect(press(trial, ['b']).sandbox.run.session.history.map(({ outcome }) => outcome)).toEqual(['ok', 'ok'])
+  expect(press(trial, ['u', 'u']).words).not.toContain('to undo')
+})
+
+test('the sets merge whoever adds first', () => {
+  expect(play('crdt', 'merge', 'p b w h space').sandbox.experiments.doneIds).toEqual(['merge'])
+})
+
+test('a miss gets its remark', () => {
+  expect(play('commit', 'both', 'k').words).toContain('Press K to restart it.')
+})
+
+test('an experiment asks for a setting of its own that has been changed', () => {
+  expect(play('database', 'write-skew', 'i').words).toContain('press i until it says "snapshot"')
+})
+
+test('a move after the win takes away the explanation, and the ticks that no longer hold', () => {
+  const { words } = play('server', 'once', 'i d w b')
+  expect(words).toContain('You reached the goal earlier')
+  expect(words).toMatch(/[^✓] x is 1/)
+  expect(words).not.toContain('only repeated its answer')
+})
+
+test.each([
+  ['server', 'twice', 'm'],
+  ['server', 'twice', 'w b'],
+  ['server', 'once', 'j'],
+  ['queue', 'once', 'w z'],
+  ['queue', 'backpressure', 'm b'],
+  ['database', 'write-skew', 'i w'],
+  ['router', 'most-keys', 'a'],
+  ['raft', 'new-leader', 'k k k'],
+  ['balancer', 'no-failure', 'k'],
+  ['service', 'breaker', 'k'],
+])('in %s, the last tip wins %s after "%s"', (name, id, keys) => {
+  const trial = play(name, id, `${keys} t t t`)
+  const [tip] = trial.words.match(/Tip: Press .*?\./)
+  expect(press(trial, keysIn(tip)).play().sandbox.experiments.doneIds, tip).toEqual([id])
+})
