@@ -22,8 +22,6 @@ export interface ExplorationOptions {
 const SHARES = { breadthFirst: 0.3, sample: 0.2, losses: 0.1, deadEnds: 0.4, withoutGoal: 0.2 } as const
 const STEPS_WITHOUT_GOAL = 3
 const MAX_STEPS_FOR_WIN = 250
-/** A step in a sandbox simulates much more than one on a page. */
-const MAX_STEPS_FOR_EXPERIMENT = 80
 
 /** Ends the work after this many slices. */
 function* limited(maxSlices: number, work: Sliced<void>): Sliced<void> {
@@ -177,7 +175,7 @@ class MoveExplorer {
       return yield* search.within(MAX_STEPS_FOR_WIN, search.findWin(from, [this.#solution]))
     const { moves } = yield* experimentSolutionOf(this.#game).wait()
     const ready = yield* turnLiveKnobs(this.#game, search, from)
-    return yield* search.within(MAX_STEPS_FOR_EXPERIMENT, search.findWin(ready, [moves]))
+    return yield* search.within(MAX_STEPS_FOR_WIN, search.findWin(ready, [moves]))
   }
 
   /** A doomed position that is still waiting is not reported, because space leads on to one that is lost or open. */
