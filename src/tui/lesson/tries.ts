@@ -117,12 +117,15 @@ export const drawTries = (table: TriesTable, { columns, rows }: Size, theme: The
         })
         .join(', '),
     )
-  // The widths depend on no try, so that the columns stay where they are.
+  // The columns stay where they are, unless a cell would run into the next.
   const widthsWithin = (max: number): number[] =>
     headings.map(heading => GAP + Math.max(MIN_CELL_COLUMNS - 1, Math.min(max, stringWidth(heading))))
   const detail = DETAILS.find(one => longest(one) + sum(widthsWithin(MIN_CELL_COLUMNS)) <= columns) ?? 'terse'
   const room = Math.floor((columns - Math.max(longest(detail), 12)) / headings.length) - GAP
-  const widths = widthsWithin(Math.min(MAX_CELL_COLUMNS, room))
+  const widths = widthsWithin(Math.min(MAX_CELL_COLUMNS, room)).map((width, index) => {
+    const widest = 2 + Math.max(0, ...tries.map(({ cells }) => stringWidth(cells[index]?.text ?? '')))
+    return index < headings.length - 1 && widest >= width ? GAP + Math.min(widest, MAX_CELL_COLUMNS) : width
+  })
   const first = Math.min(columns - sum(widths), Math.max(longest(detail), 12))
   const row = (label: Line, cells: readonly Line[]): Line => {
     const parts = [...(theme.screenReader ? label : fitToWidth(label, first, theme))]

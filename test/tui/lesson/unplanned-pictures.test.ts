@@ -46,3 +46,7 @@ test('a copy that the network has made is not drawn as a retry', () => {
   expect(stage.match(/▶│ queues A/g)).toHaveLength(2)
   expect(stage).not.toContain('A retry')
 })
+
+test('a wide result keeps the columns of the tries apart', () => {
+  expect(stageAfter('onward/raft', 'm m', 'how-long-to-wait')).toMatch(/0.5 s, no extra +✗ 3 or more {2}✗ no answer/)
+})
