@@ -19,6 +19,7 @@ import {
   remarksOn,
 } from './reasons.ts'
 import type { StageRun } from './stage-run.ts'
+import { beatsOf } from './stops.ts'
 import { describeWhatIsUnderWay } from './under-way.ts'
 
 /** `waiting` means that something is under way, and `open` that the run is at rest and the learner can carry on. */
@@ -110,11 +111,23 @@ export const verdictOnExperiment = (goal: Goal, run: StageRun): Verdict => {
   return { kind, text: wrongKnob ?? reasons[0]?.text ?? '', reasons }
 }
 
+/** A remark need not wait for the last acknowledgements, if they add nothing to the story and leave it true. */
+const earlyRemarkOn = (goal: Goal, run: StageRun): Reason | undefined => {
+  const { session, linedUp } = run
+  const forecast = currentForecastOf(run)
+  if (linedUp > 0 || forecast?.end !== 'horizon' || hasBegunSolution(goal, session)) return undefined
+  if (beatsOf(forecast).some(({ count, sentence }) => count > session.eventCount && sentence !== null)) return undefined
+  const [remark] = remarksOn(goal, session)
+  return remark?.text === remarksOn(goal, forecast.ahead)[0]?.text ? remark : undefined
+}
+
 /** What the page says at a stop. A puzzle with days is judged by `verdictOnDays`. */
 export const verdictOf = (game: Game, run: StageRun): Verdict => {
   const { goal, controls } = game
   if (goal !== undefined && run.direction.isEndless) return verdictOnExperiment(goal, run)
   const kind = standingOf(game, run)
+  const early = goal && kind === 'waiting' ? earlyRemarkOn(goal, run) : undefined
+  if (early !== undefined) return { kind: 'open', text: early.text, reasons: [early] }
   if (kind === 'waiting') return { kind, text: describeWhatIsUnderWay(run) }
   if (goal === undefined) return { kind, text: '' }
   if (kind === 'solved') return { kind, text: explainWin(goal, run) }

@@ -59,3 +59,14 @@ it('a stop does not ask for a move that has been made already', () => {
   expect(wordsAfter('w')).toContain('Press d')
   expect(wordsAfter('d w')).toContain('has no answer yet. Press space to go on.')
 })
+
+it('a miss is explained at its answer, without waiting for the last acknowledgement', () => {
+  const trial = play(new Trial(bundledCourse).openPage('cap/availability', 'the-shop-is-open'), 'w')
+  expect(isAtFinalMoment(trial.lesson.run)).toBe(false)
+  expect(trial.words).toContain('that sale counted')
+})
+
+it("a puzzle's crossed step names only the days on which it failed", () => {
+  const trial = play(new Trial(bundledCourse).openPage('failures/timing', 'your-turn'), 'o o r space')
+  expect(trial.words).toContain('✗ the count ends at 2 (day 3)')
+})

@@ -82,19 +82,23 @@ const conditionLines = (
     scenarioResults.length > 0 && scenarioNumbers.includes(scenarioIndex + 1)
       ? goalPartStates({ ...puzzle, parts: [part] }, session)
       : []
-  const days = scenarioNumbers.length < puzzle.scenarios.length ? ` (day ${scenarioNumbers.join(', ')})` : ''
-  const linesWith = (mark: Line, progressText = conditionState?.progressText ?? null): readonly Line[] =>
-    stepLines(mark, { ...part, description: part.description + days, progressText }, room)
-  if (!task.isJudged) return linesWith(conditionMark(undefined, theme))
-  const failedDays = scenarioNumbers.filter(number => scenarioResults[number - 1]?.failed.has(part))
-  if (failedDays.length > 0) {
-    // The number beside a cross has to be the one that failed, which another day or a later moment may have.
-    const isShown = failedDays.includes(scenarioIndex + 1)
-    if (isShown && !conditionState?.holds) return linesWith(conditionMark(false, theme))
-    const number = scenarioResults[failedDays[0]! - 1]!.failed.get(part)
-    const elsewhere = number && scenarioNumbers.length > 1 ? `${number} on day ${failedDays[0]}` : (number ?? null)
-    return linesWith(conditionMark(false, theme), isShown ? null : elsewhere)
+  const isForAllDays = scenarioNumbers.length === puzzle.scenarios.length
+  const linesWith = (
+    mark: Line,
+    days = isForAllDays ? [] : scenarioNumbers,
+    progressText = conditionState?.progressText ?? null,
+  ): readonly Line[] => {
+    const description = days.length === 0 ? part.description : `${part.description} (day ${days.join(', ')})`
+    return stepLines(mark, { ...part, description, progressText }, room)
   }
+  if (!task.isJudged) return linesWith(conditionMark(undefined, theme))
+  // Beside a cross stand the day and the number that failed, which need not be those in the picture.
+  const cross = conditionMark(false, theme)
+  const failedDays = scenarioNumbers.filter(number => scenarioResults[number - 1]?.failed.has(part))
+  if (failedDays.includes(scenarioIndex + 1))
+    return linesWith(cross, isForAllDays ? [] : failedDays, conditionState?.holds ? null : conditionState?.progressText)
+  const [otherDay] = failedDays
+  if (otherDay !== undefined) return linesWith(cross, [otherDay], scenarioResults[otherDay - 1]!.failed.get(part))
   // A day stops as soon as one step fails, which leaves the others undecided.
   const isMet = scenarioNumbers.every(number => scenarioResults[number - 1]?.isComplete)
   return linesWith(conditionMark(isMet || undefined, theme))
