@@ -141,7 +141,7 @@ export class Search {
   }
 
   /** Makes the moves in their order, with as few waits between them as possible. */
-  *#retime(from: Path, moves: Moves): Sliced<Path | null> {
+  *#tryTimings(from: Path, moves: Moves): Sliced<Path | null> {
     const queue = [{ before: from, made: 0, waits: 0 }]
     for (const { before, made, waits } of queue) {
       let path = waits === 0 ? before : yield* this.step(before, WAIT)
@@ -159,7 +159,7 @@ export class Search {
     const all = solutionMovesOf(this.#game)
     const left = movesLeftIn(from.run, all)
     const attempts = [
-      ...[left, all].flatMap(moves => [this.#imitate(from, moves, WAIT), this.#retime(from, moves)]),
+      ...[left, all].flatMap(moves => [this.#imitate(from, moves, WAIT), this.#tryTimings(from, moves)]),
       this.#imitate(from, left, NEXT_EVENT),
       this.findWin(from, []),
     ]

@@ -16,7 +16,7 @@ export const RESTART = '!'
 
 const MAX_STEPS_FOR_SOLUTION = 600
 const MAX_STEPS_FOR_TIP = 100
-const MAX_UNDOS = 4
+const MAX_STEPS_BACK = 4
 
 /** Turns the switches as the solution does, and plays that setting. */
 function* winBySwitches(game: Game): Sliced<Path | null> {
@@ -99,7 +99,7 @@ function* winByMoves(game: Game, run: StageRun): Sliced<Path | null> {
   }
   let win = yield* search.within(MAX_STEPS_FOR_TIP, search.findWin(path, solutions))
   const restarted = extendPath(path, RESTART, restartGame(game, path.run))
-  for (let undos = 0; win === null && undos < MAX_UNDOS; undos++) {
+  for (let stepsBack = 0; win === null && stepsBack < MAX_STEPS_BACK; stepsBack++) {
     const back = yield* goBack(game, path.run)
     if (back.run === path.run) break
     path = extendPath(path, UNDO, back.run)
