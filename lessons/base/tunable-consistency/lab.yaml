@@ -251,7 +251,7 @@ goals:
           when: alice.write ok and knob writes=three and knob copies=three,
           because: "Alice had to wait 348 ms for n5.",
         }
-      - { when: bob.read ok and knob reads=three and knob copies=three, because: "Bob had to wait 120 ms for n3." }
+      - { when: bob.read ok and knob reads=three and knob copies=three, because: "Bob had to wait 121 ms for n3." }
       - { when: bob.read ok =Friday, because: "None of the replicas that answered Bob had the write yet." }
     tips:
       - When must the read meet a replica that has acknowledged the write?
@@ -260,7 +260,7 @@ goals:
     solution: { knobs: { writes: two, reads: two }, do: w@1100 r@1100, untilMs: 2000 }
     wrong:
       - { knobs: { writes: three }, do: w@1100 r@1100, because: "Alice had to wait 348 ms for n5." }
-      - { knobs: { reads: three }, do: w@1100 r@1100, because: "Bob had to wait 120 ms for n3." }
+      - { knobs: { reads: three }, do: w@1100 r@1100, because: "Bob had to wait 121 ms for n3." }
       - { knobs: { reads: two }, do: w@1100 r@1100, because: "Only n3 had the write when n5 and n4 answered Bob." }
       - {
           knobs: { copies: five, writes: two, reads: two },
@@ -277,7 +277,7 @@ goals:
       - { say: "then Bob sees Sunday, too", when: carol.read ok =Sunday and bob.read ok =Sunday, column: Bob sees it }
     lost:
       - when: bob.read ok =Friday and knob repair=after
-        because: Carol got her answer first, and her repair reached n4 after Bob had asked.
+        because: Carol did not wait for any repair, so n4 and n5 still held Friday when Bob asked.
       - when: bob.read ok =Friday and knob repair=before
         because: The repair waits for W replicas, and with W = 1, n3 alone is enough.
       - when: bob.read ok =Friday and knob repair=never and knob writes=three
@@ -298,7 +298,7 @@ goals:
       - {
           knobs: { who: three, writes: two, reads: two, repair: after },
           do: "w@1015 read(carol ticket)@1027 read(bob ticket)@when(carol.read ok)+1",
-          because: "Carol got her answer first, and her repair reached n4 after Bob had asked.",
+          because: "Carol did not wait for any repair, so n4 and n5 still held Friday when Bob asked.",
         }
       - knobs: { who: three, writes: three, reads: two }
         do: w@1015 read(carol ticket)@1027 read(bob ticket)@when(carol.read ok)+1

@@ -238,7 +238,10 @@ goals:
       - { say: f1 is on Wi-Fi, when: knob line=wifi }
       - say: no false alarm
         when: f1 is down and not see false-suspicion
-        now: "{fact mistakes of m1}"
+        # m1's own count includes an alarm that it raises after f1's death and withdraws for a late heartbeat.
+        now:
+          - { text: "1", when: see false-suspicion and not see false-suspicion min 2 }
+          - { text: "{fact mistakes of m1}" }
         column: false alarms
       - say: real alarm in 3 s
         when: f1 is down and m1 shows seems=dead and measure fact silence of m1 <= 3
@@ -257,7 +260,7 @@ goals:
       - Press n, and j until the timeout is 2 s.
     solution: { knobs: { line: wifi, timeout: usual }, do: x@600, untilMs: 16000 }
     wrong:
-      - { knobs: { line: wifi, timeout: tight }, do: x@600, because: A few gaps are longer than this timeout. }
+      - { knobs: { line: wifi, timeout: tight }, do: x@600, because: A gap can still outlast this timeout. }
       - knobs: { line: wifi, timeout: long }
         do: x@600
         because: A longer timeout makes the false negative last longer.
@@ -282,7 +285,7 @@ goals:
       - Press j until the timeout is 2 s, then space.
     solution: { knobs: { line: wifi, timeout: usual }, do: x@600, untilMs: 16000 }
     wrong:
-      - { knobs: { line: wifi, timeout: tight }, do: x@600, because: A few gaps are longer than this timeout. }
+      - { knobs: { line: wifi, timeout: tight }, do: x@600, because: A gap can still outlast this timeout. }
       - { knobs: { line: wifi, timeout: short }, do: x@600, because: Some gaps are longer than this timeout. }
       - { knobs: { line: wifi, timeout: shortest }, do: x@600, because: Many gaps are longer than this timeout. }
       - { knobs: { line: wifi, timeout: long }, do: x@600, because: The alarm comes only after 4 s of silence. }

@@ -161,6 +161,7 @@ panels:
         - { text: All aim to swap at the same moment., when: knob plan=utc }
         - { text: Each swaps in its own maintenance window., when: knob plan=windows }
         - { text: The old certificates expire on Tuesday., when: knob scene=rotation }
+      - - { text: Only side by side uses the planned gap., when: knob delay=day and not knob plan=overlap }
   rollout:
     kind: still
     title: moving to a partner's new API

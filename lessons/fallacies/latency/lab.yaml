@@ -67,7 +67,8 @@ panels:
         node: cdn
         # The CDN does not show its copy, but Alice and Dave get their answers from it.
         lines:
-          - - { text: tea $4, when: 'alice.read ok ="$4" or dave.read ok ="$4"' }
+          - - { text: expired, when: measure fact kept of cdn >= 1 and measure ttl of cdn count = 0, tint: old }
+            - { text: tea $4, when: 'alice.read ok ="$4" or dave.read ok ="$4"' }
             - { text: tea $3, when: 'alice.read ok ="$3" or dave.read ok ="$3"' }
             - { text: a copy, when: measure fact kept of cdn >= 1 }
             - { text: empty, tint: old }
@@ -290,6 +291,9 @@ goals:
         because: The CDN had no valid copy, so it fetched the new price. That is a miss.
       - when: shop has page="$4" and bob.write#2 ok and not measure fact kept of cdn >= 1 and not alice,dave.read open
         because: The cache is empty, so the CDN can only fetch the new price.
+      - when: >-
+          shop has page="$4" and measure fact kept of cdn >= 1 and measure ttl of cdn count = 0 and not alice,dave.read open
+        because: The TTL has run out, so the CDN can only fetch the new price.
     tips:
       - The shop always answers with the current price, so the old one has to come from somewhere else.
       - Fill the cache before the price changes.

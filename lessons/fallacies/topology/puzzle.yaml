@@ -51,7 +51,7 @@ panels:
       - {
           at: "shop,kiosk",
           entry: kitchen,
-          label: ["* uses {*.knows}", "*"],
+          label: [{ text: "* uses {*.knows}", when: measure ttl of * count >= 1 }, "*"],
           note: "When the bar is empty, it asks DNS again.",
         }
 keys:

@@ -53,6 +53,7 @@ export const MEASURES = {
     'how long ago the value that a read returned had been overwritten, in ms',
   ),
   'stale-reads': defineMeasure('stale-reads of bob', 'sum', 'reads that returned an overwritten value'),
+  ttl: defineMeasure('ttl of n1', 'max', 'time left for each cached or registered entry that has yet to expire, in s'),
   fact: defineMeasure(
     'fact commitIndex of n1',
     'mean',

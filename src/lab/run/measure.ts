@@ -12,6 +12,8 @@ import type { CountsByNode, RunCounters } from './counters.ts'
 export interface MeasureContext extends NodeSetContext {
   /** Calculated from the links' configured loss rates, not measured in the run. */
   yearlyDowntimeMs(client: NodeId): number
+  /** The time left for each of the node's entries that has yet to expire. */
+  remainingTtlsUs(node: NodeId): readonly number[]
   readonly nowUs: number
   readonly prices?: readonly ResourcePrice[]
 }
@@ -154,6 +156,11 @@ export const samplesOfMeasure = (
       return attemptsOf(counters, isIncluded)
     case 'fact':
       return factsOf(expression.fact, context, isIncluded)
+    case 'ttl':
+      return [...context.servers, ...context.clients]
+        .filter(isIncluded)
+        .flatMap(node => context.remainingTtlsUs(node))
+        .map(us => us / 1e6)
     case 'cost':
       return (context.prices ?? [])
         .filter(({ id }) => expression.price === undefined || id === expression.price)

@@ -1,12 +1,13 @@
 import type { Finding, FindingName } from '../../check/finding.ts'
 import type { ConsistencyModelName, ConsistencyVerdict } from '../../check/verdict.ts'
-import type { NodeDetails } from '../../kernel/details.ts'
+import type { NodeDetails, TtlEntry } from '../../kernel/details.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { copyJson } from '../../kernel/json.ts'
 import type { History, Operation } from '../../kernel/operation.ts'
 import { msToUs } from '../../kernel/time.ts'
 import type { NodeStatus, TraceEvent } from '../../kernel/trace.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
+import { wallClockUs } from '../../sim/clock.ts'
 import { compileSpec } from '../../sim/compiled-spec.ts'
 import {
   countUndeliveredMessages,
@@ -172,6 +173,16 @@ export class RunView implements ConditionContext {
   details(node: NodeId): NodeDetails {
     const state = this.world.nodes[node]?.state
     return (state && this.#explaining(() => compileSpec(this.spec).nodes.get(node)?.protocol.details?.(state))) ?? {}
+  }
+  timeLeftUs({ untilUs, ttlUs, timer }: TtlEntry, node: NodeId): number {
+    if (untilUs === null) return ttlUs
+    const { clock, timers } = this.world.nodes[node]!
+    const expiry = timers.find(({ name }) => name === timer)
+    return expiry === undefined ? untilUs - wallClockUs(clock, this.nowUs) : expiry.firesUs - this.nowUs
+  }
+  remainingTtlsUs(node: NodeId): readonly number[] {
+    const { ttlEntries = [] } = this.details(node)
+    return ttlEntries.map(entry => this.timeLeftUs(entry, node)).filter(us => us > 0 && Number.isFinite(us))
   }
   #explaining<T>(readState: () => T): T {
     try {

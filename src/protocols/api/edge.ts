@@ -13,6 +13,7 @@
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
+import type { NodeDetails } from '../../kernel/details.ts'
 import { numberFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
@@ -182,6 +183,12 @@ const view = ({ memory }: EdgeState): NodeView => ({
   ],
 })
 
+const details = ({ memory: { config, cache } }: EdgeState): NodeDetails => {
+  const ttlUs = config.ttlMs * 1000
+  const valid = Object.values(cache).filter(({ isInvalid }) => !isInvalid)
+  return { ttlEntries: valid.map(({ reply, atUs }) => ({ name: reply.key, ttlUs, untilUs: atUs + ttlUs })) }
+}
+
 export const edgeCache: Protocol<null, EdgeMemory, ApiMessage, never, EdgeConfig> = {
   name: 'edge',
   revision: 3,
@@ -198,5 +205,6 @@ export const edgeCache: Protocol<null, EdgeMemory, ApiMessage, never, EdgeConfig
   }),
   on,
   view,
+  details,
   describe: describeApiMessage,
 }

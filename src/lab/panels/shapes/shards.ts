@@ -4,6 +4,8 @@ export interface Strip {
   readonly name: string
   /** The index of the server that owns a place, from 0 up to 1. It is -1 for a server that is not shown. */
   readonly ownerAt: (place: number) => number
+  /** The places of a ring's points. Other placements have none. */
+  readonly points: readonly number[]
 }
 
 /** A key space as a strip in its servers' colours, above a row for each server. */

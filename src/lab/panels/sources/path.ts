@@ -16,7 +16,7 @@ import { BLANK, struckLabel } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import type { PathArrow, PathLine, PathShape } from '../shapes/path.ts'
 import { latestRows, type MessageRows, NO_PAGE, observeMessages, pathRowsOf, slowLinksOf } from './path-messages.ts'
-import { type RememberedTtlEntry, timeLeftUs, ttlEntriesAfterEvent } from './ttl-entries.ts'
+import { type RememberedTtlEntry, ttlEntriesAfterEvent } from './ttl-entries.ts'
 
 const entryAfterEvent = (
   before: RememberedTtlEntry | undefined,
@@ -62,7 +62,7 @@ const entryLines = (
   if (entry.status === 'removed') return [struckLabel(text), { text: entry.untilUs === null ? 'deleted' : 'expired' }]
   const value: PathLine = { text, tint: colourOf(text) }
   if (entry.untilUs === null) return [value, { text: 'no TTL' }]
-  const leftUs = Math.max(0, timeLeftUs(entry, node, run))
+  const leftUs = Math.max(0, run.timeLeftUs(entry, node))
   return [value, { text: `${Math.ceil(leftUs / 1e6)} s left`, share: Math.min(1, leftUs / entry.ttlUs) }]
 }
 

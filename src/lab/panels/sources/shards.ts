@@ -57,6 +57,7 @@ export const createShardsDataSource: PanelDataSourceFactory<PanelDefinitionOf<'s
     const isHash = layout.placement === 'hash'
     return {
       name: isHash ? `mod ${layout.servers.length}` : name,
+      points: layout.placement === 'ring' ? layout.table.map(({ end }) => end / POSITIONS) : [],
       ownerAt: place => servers.indexOf(ownerAt(layout, Math.floor(place * (isHash ? HASHES : POSITIONS)))),
     }
   }

@@ -2,7 +2,6 @@ import { compareStrings } from '../../../kernel/compare-strings.ts'
 import type { TtlEntry } from '../../../kernel/details.ts'
 import type { NodeId } from '../../../kernel/ids.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
-import { wallClockUs } from '../../../sim/clock.ts'
 import type { RunView } from '../../run/run-view.ts'
 
 /** Entries that are gone are remembered too, so that a panel can show what became of them. */
@@ -13,13 +12,6 @@ export interface RememberedTtlEntry extends TtlEntry {
 }
 
 export type TtlEntriesByNode = ReadonlyMap<NodeId, readonly RememberedTtlEntry[]>
-
-export const timeLeftUs = ({ untilUs, ttlUs, timer }: TtlEntry, node: NodeId, run: RunView): number => {
-  if (untilUs === null) return ttlUs
-  const { clock, timers } = run.world.nodes[node]!
-  const expiry = timers.find(({ name }) => name === timer)
-  return expiry === undefined ? untilUs - wallClockUs(clock, run.nowUs) : expiry.firesUs - run.nowUs
-}
 
 /** The limit applies to each node separately. */
 const MAX_FORMER_ENTRIES = 20
@@ -41,7 +33,7 @@ export const ttlEntriesAfterEvent = (
     .filter(entry => cause.type !== 'start' || entry.status !== 'removed')
     .map((entry): RememberedTtlEntry => {
       if (entry.status !== 'present') return entry
-      const isDeleted = cause.type !== 'timer' && timeLeftUs(entry, node, run) > 0
+      const isDeleted = cause.type !== 'timer' && run.timeLeftUs(entry, node) > 0
       return { ...entry, status, untilUs: isDeleted ? null : entry.untilUs }
     })
   return [...present, ...former.slice(-MAX_FORMER_ENTRIES)].sort((a, b) => compareStrings(a.name, b.name))

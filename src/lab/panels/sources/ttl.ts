@@ -12,7 +12,7 @@ import { formatDurationUs } from '../format-quantity.ts'
 import type { TintedLabel } from '../label.ts'
 import { compileLiveLabel, type LiveLabel } from '../live-label.ts'
 import type { Gauge } from '../shapes/gauges.ts'
-import { type RememberedTtlEntry, type TtlEntriesByNode, timeLeftUs, ttlEntriesAfterEvent } from './ttl-entries.ts'
+import { type RememberedTtlEntry, type TtlEntriesByNode, ttlEntriesAfterEvent } from './ttl-entries.ts'
 
 type Definition = PanelDefinitionOf<'ttl'>
 
@@ -55,7 +55,7 @@ const gaugeReading = (
   if (run.status(node) === 'down')
     return empty({ text: 'unavailable', tint: 'bad' }, `${displayName(run, node)} is down`)
   if (entry.status === 'lost') return empty({ text: 'lost', tint: 'bad' }, 'gone with the crash')
-  const leftUs = timeLeftUs(entry, node, run)
+  const leftUs = run.timeLeftUs(entry, node)
   // With lazy eviction, an expired entry stays in use until the next periodic clean-up.
   if (leftUs <= 0 && entry.status === 'present' && entry.isEvictedLazily)
     return empty({ text: '0 s left', tint: 'bad' }, 'listed until the next clean-up')

@@ -41,15 +41,36 @@ const marksByColumn = (marks: readonly Mark[], columns: number, theme: Theme): R
   return placed
 }
 
+/** Gives each point a column of its own, in order, and leaves the last for the arrow. Empty if there are too many. */
+const columnsOfPoints = ({ before, now }: ShardsShape, columns: number): readonly { place: number; x: number }[] => {
+  const places = [...new Set([...(before?.points ?? []), ...now.points])]
+  if (places.length >= columns) return []
+  let x = -1
+  return places
+    .sort((a, b) => a - b)
+    .map((place, index) => {
+      x = Math.min(Math.max(x + 1, Math.floor(place * columns)), columns - 1 - places.length + index)
+      return { place, x }
+    })
+}
+
 /**
  * Each stretch has its server's name, or the name's last character if it is too short for more. On a ring the name
  * stands at the end, where the server's point is, and an arrow says that the last stretch goes on at the left.
  */
-const drawStrip = (canvas: Canvas, y: number, owners: readonly number[], shape: ShardsShape, theme: Theme): void => {
+const drawStrip = (
+  canvas: Canvas,
+  y: number,
+  owners: readonly number[],
+  pointColumns: readonly number[],
+  shape: ShardsShape,
+  theme: Theme,
+): void => {
   const fill = theme.colour ? ' ' : theme.glyph.dot
   for (let x = 0, end = 0; x < owners.length; x = end) {
     const owner = owners[x] ?? -1
-    while (owners[end] === owner) end++
+    end++
+    while (owners[end] === owner && !pointColumns.includes(end - 1)) end++
     const wraps = shape.isRing && x > 0 && end === owners.length && owner === owners[0]
     const name = wraps ? theme.glyph.right : (shape.servers[owner]?.name ?? '?')
     const text = name.length > end - x ? name.slice(-1) : name
@@ -75,11 +96,16 @@ const drawKeySpace = (canvas: Canvas, shape: ShardsShape, room: number, theme: T
     if (x + 1 + stringWidth(text) <= room) canvas.text(LEFT + x, 0, glyph.below + text, label.tint)
     else canvas.text(LEFT + x - stringWidth(text), 0, text + glyph.below, label.tint)
   }
-  // A column shows the owner of the marked key in it, or else of its centre.
-  const draw = (y: number, { name, ownerAt }: Strip): readonly number[] => {
-    const owners = Array.from({ length: columns }, (_, x) => ownerAt(marks.get(x)?.place ?? (x + 0.5) / columns))
+  // Spreading the points out could put one on the wrong side of a marked key.
+  const spread = marks.size === 0 ? columnsOfPoints(shape, columns) : []
+  // A column shows the owner of the marked key in it, or else of the next point, or else of its centre.
+  const placeAt = (x: number): number =>
+    (marks.get(x) ?? spread.find(point => point.x >= x) ?? spread[0])?.place ?? (x + 0.5) / columns
+  const draw = (y: number, { name, ownerAt, points }: Strip): readonly number[] => {
+    const owners = Array.from({ length: columns }, (_, x) => ownerAt(placeAt(x)))
+    const pointColumns = spread.filter(({ place }) => points.includes(place)).map(({ x }) => x)
     canvas.text(0, y, name, 'dim')
-    drawStrip(canvas, y, owners, shape, theme)
+    drawStrip(canvas, y, owners, pointColumns, shape, theme)
     return owners
   }
   const former = draw(1, before ?? now)

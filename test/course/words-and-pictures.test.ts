@@ -1,0 +1,60 @@
+import { describe, expect, it } from 'vitest'
+import { play } from '../player/toy-game.ts'
+import { bundledCourse } from '../support/bundled-course.ts'
+import { Trial } from '../tui/app/trial.ts'
+
+const played = (lesson, page, keys) => play(new Trial(bundledCourse).openPage(lesson, page).play(), keys)
+const screenOf = trial => trial.rows.join('\n')
+
+describe('words agree with the picture', () => {
+  it.each(['n', 'n j', 'n j j'])('counts the false alarms that are drawn, after %s', keys => {
+    const screen = screenOf(played('challenges/crashed-or-slow', 'how-long-to-wait', keys))
+    const marks = screen.match(/false positive +(█.*)/)[1].match(/█+/g)
+    expect(screen).toContain(`no false alarm (now ${marks.length})`)
+  })
+
+  it.each(['W R R', 'W W R R'])("quotes Bob's measured wait, after %s", keys => {
+    const trial = played('base/tunable-consistency', 'turn-the-numbers', keys)
+    const [, wait] = screenOf(trial).match(/Bob gets Sunday \((\d+ ms)\)/)
+    expect(trial.words).toContain(`Bob had to wait ${wait}`)
+  })
+
+  it.each(['e', 'W e', 'W W e'])('names the replicas that gave Bob Friday, after %s', keys => {
+    const trial = played('base/tunable-consistency', 'repair-what-you-meet', keys)
+    expect(trial.words).toContain('n4 and n5 still held Friday when Bob asked')
+    expect(screenOf(trial)).toMatch(/n4 .{18}\[Friday\].*\n.*n5 .{18}\[Friday\]/)
+  })
+
+  it('draws every point of a small ring, and moves none when a server joins', () => {
+    const screen = screenOf(played('scaling/sharding', 'add-a-server', 'p n'))
+    const [before, now] = [/before {3}(\S+)/, /after {4}(\S+)/].map(row => screen.match(row)[1])
+    expect(now.match(/[A-D]/g).sort().join('')).toMatch(/^A{4}B{4}C{4}D{4}$/)
+    expect(now.replaceAll('D', '·')).toBe(before)
+  })
+
+  it('names no address beside an expired DNS answer', () => {
+    expect(screenOf(played('fallacies/topology', 'your-turn', 'f'))).toMatch(/shop +░+ expired.*kiosk +░+ expired/s)
+  })
+
+  it.each([
+    ['base/eventual-consistency', 'a-tighter-bound', 'l l', 'Without a bound'],
+    ['base/eventual-consistency', 'a-tighter-bound', 'l l l', 'The bound had not run out'],
+    ['fallacies/administrator', 'change-without-a-gap', 'g', 'Only side by side uses the planned gap.'],
+    ['scaling/sharding', 'add-a-server', 'p n n', 'too many to draw'],
+    ['start/why-distribute', 'nobody-notices', 'j', '✗ counts attempts'],
+  ])('%s, page %s, after %s, says "%s"', (lesson, page, keys, text) => {
+    expect(screenOf(played(lesson, page, keys))).toContain(text)
+  })
+})
+
+describe("the CDN's copy of the old price", () => {
+  it('is shown as expired once its TTL has run out, which loses the goal', () => {
+    const trial = played('fallacies/latency', 'an-old-price', 'r w space')
+    expect(screenOf(trial)).toContain('expired')
+    expect(trial.words).toContain('The TTL has run out')
+  })
+
+  it.each(['r space w v', 'r space space r w v'])('reaches Dave while it is valid, after %s', keys => {
+    expect(played('fallacies/latency', 'an-old-price', keys).lesson.verdict.kind).toBe('solved')
+  })
+})
