@@ -1,8 +1,6 @@
 import type { Knob, Lab } from '../lab/definition/lab.ts'
 import { restartsRunWhenPressed } from '../lab/definition/restarts-run.ts'
 import type { Command } from '../lab/language/command.ts'
-import { NO_MESSAGE } from '../lab/run/resolve-command.ts'
-import { isLabKeyUsable } from '../lab/session/key-usable.ts'
 import { repeatMoves } from '../lab/session/repeat-moves.ts'
 import type { LabSession } from '../lab/session/session.ts'
 import { nextKnobValue } from '../lab/tasks/knob-settings.ts'
@@ -19,6 +17,7 @@ import {
   showResult,
   tickStageRun,
 } from './playback.ts'
+import { describeSkippedMove, whyMoveIsRefused } from './refusals.ts'
 import { pauseStageRun, restartStageRun, type StageRun, stageRunWithSession, stepToVisibleEvent } from './stage-run.ts'
 
 export interface RunAfterKeyPress {
@@ -134,8 +133,7 @@ export const issueMove = (run: StageRun, move: Command): RunAfterKeyPress => {
   const issuedCommand = nextSession.commands.at(-1)
   const logEntry = nextSession.commandLog.find(({ command }) => command === issuedCommand)
   if (logEntry?.state !== 'skipped' || logEntry.why === null) return { run: afterMove(run, nextSession) }
-  const why = logEntry.why.startsWith(NO_MESSAGE) ? 'no such message is on its way right now' : logEntry.why
-  return { run, notice: `Nothing happened: ${why.replace(/\.$/, '')}.` }
+  return { run, notice: describeSkippedMove(logEntry.why, session.lab) }
 }
 
 /** Makes a move at the run's next stop, so that the run is the same however quickly the key was pressed. */
@@ -143,9 +141,8 @@ export const makeMove = (playing: StageRun, letter: string): RunAfterKeyPress =>
   const run = jumpToStop(playing)
   const { session } = run
   const binding = session.lab.keys.find(candidate => candidate.letter === letter)
-  if (binding !== undefined && !isLabKeyUsable(binding, session.lab, [...session.servers, ...session.clients]))
-    return { run, notice: `"${binding.label}" only works with other switch settings.` }
-  return issueMove(run, { verb: 'key', key: letter })
+  const notice = binding && whyMoveIsRefused(binding, session)
+  return notice === undefined ? issueMove(run, { verb: 'key', key: letter }) : { run, notice }
 }
 
 /** A knob that cannot change during a run is a switch, and any other letter of the lab is a move. */

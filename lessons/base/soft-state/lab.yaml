@@ -193,6 +193,9 @@ knobs:
   # t1 is listed again after the tunnel, so the page's script records for the goal that it was dropped.
   dropped:
     values: { nobody: {}, t1: {} }
+refusals:
+  k: { when: t3 is down, because: t3 has already gone home. }
+  x: { when: t1 is down, because: t1 has already gone home. }
 keys:
   f: { do: "pause(office,t1,t2)", label: finish, tells: t3 has been gone for 25 s }
   i: { do: cut(office|t1), label: t1 enters tunnel, tells: t1 drives into a tunnel }

@@ -69,6 +69,8 @@ story:
   refused-at-live-node: ""
   diverged: ""
   converged: ""
+refusals:
+  x: { when: t1 is down, because: t1 has already gone home. }
 keys:
   r: { do: add(alice rides 1), label: Alice calls a taxi }
   p: { do: "cut(office|t1,t2)", label: lose heartbeats, tells: Heartbeats stop getting through }

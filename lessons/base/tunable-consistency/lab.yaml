@@ -60,6 +60,8 @@ story:
   false-suspicion: ""
   diverged: ""
   converged: ""
+refusals:
+  w: { when: alice.write ok =Sunday or alice.write open =Sunday, because: Alice has already chosen Sunday. }
 keys:
   w: { do: write(alice ticket Sunday), label: Alice takes Sunday, tells: Alice prefers Sunday }
   # Bob looks once Alice has her OK, whichever key is pressed first.

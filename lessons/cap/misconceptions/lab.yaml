@@ -129,6 +129,9 @@ panels:
       - "├ Causal ──────┤ no reply without its news"
       - "├ Eventual ────┤ no lasting difference"
     alt: From strong to weak, linearizable acts like a single copy, sequential shows everybody one order of events, causal forbids a reply without its news, and eventual a lasting difference. The first two must wait in a partition, and the last two can be AP.
+refusals:
+  w: { when: alice.write ok key news or alice.write open key news, because: Alice has already posted her news. }
+  a: { when: alice.write ok key news or alice.write open key news, because: Alice has already posted her news. }
 keys:
   w:
     do: write(alice news "new job!") read(bob news)@150 write(bob reply congrats)@200 read(carol reply)@400 read(carol news)@450

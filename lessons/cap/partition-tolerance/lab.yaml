@@ -114,6 +114,8 @@ story:
   false-suspicion: ""
   diverged: ""
   converged: All offices have the same price
+refusals:
+  h: { when: calm, because: There is no partition to heal. }
 keys:
   w: { do: write(alice price 20), label: "Alice: $20" }
   b: { do: write(bob price 30), label: "Bob: $30" }

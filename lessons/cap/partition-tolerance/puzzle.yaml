@@ -44,6 +44,8 @@ story:
 knobs:
   network:
     values: { whole: {}, split: {} }
+refusals:
+  h: { when: knob network=whole, because: There is no partition to heal. }
 keys:
   w: { do: write(alice price 20), label: Alice sets $20 }
   p: { do: cut(n1) set(network=split), label: isolate n1, tells: A partition isolates n1 }

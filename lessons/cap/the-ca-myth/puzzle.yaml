@@ -51,6 +51,8 @@ knobs:
     values:
       n1: {}
       n2: { set: { store.primary: n2 } }
+refusals:
+  k: { when: n1 is down, because: n1 is already dead. }
 keys:
   w: { do: write(alice ferry 8), label: Alice sets 8:00 }
   r: { do: read(bob ferry), label: Bob reads }

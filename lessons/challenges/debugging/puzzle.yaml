@@ -47,6 +47,8 @@ story:
   answered txn: "{client} reports OK"
   lost-update: An update is lost
   acked-write-lost: ""
+refusals:
+  o: { when: not refund is paused, because: No refund is waiting for the bank. }
 keys:
   a: { do: 'txn(east [{"f":"add","key":"tickets","value":-1}])', label: East sells 1 }
   b: { do: 'txn(west [{"f":"add","key":"tickets","value":-2}])', label: West sells 2 }

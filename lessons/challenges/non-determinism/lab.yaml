@@ -208,6 +208,9 @@ story:
   invariant-broken: "{nodes} {is|are} below zero"
   acked-write-lost: ""
   out-of-order: ""
+refusals:
+  z: { when: alice is paused, because: Alice is already frozen. }
+  o: { when: alice is up, because: Alice is already awake. }
 keys:
   a: { do: 'txn(alice [{"f":"add","key":"points","value":1}])', label: Alice buys }
   b: { do: 'txn(bob [{"f":"add","key":"points","value":1}])', label: Bob buys }

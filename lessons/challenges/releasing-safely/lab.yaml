@@ -137,6 +137,8 @@ knobs:
     label: way back
     restarts: true
     values: { redeploy: {}, standby: { label: blue-green }, flag: {} }
+refusals:
+  d: { when: knob deployed=all, because: v2 is already live on all four servers. }
 keys:
   a: { do: set(deployed=all), label: v2 on all, tells: v2 goes live on all four servers }
   m: { do: set(deployed=three), label: v2 on three, tells: "v2 goes live on n1, n2 and n3" }

@@ -199,14 +199,14 @@ goals:
     why: "The others overtook the lost song: reordering. After the lost ack, the retry was a duplicate."
     steps:
       - { say: the order is wrong, when: see out-of-order by alice }
-      - { say: a song is there twice, when: see duplicate-applied by alice }
+      - { say: a retry repeats a song, when: see duplicate-applied by alice }
     remarks:
       - when: see out-of-order
         text: The retry came late, but it was the only copy of that song to arrive.
       - when: see duplicate-applied
         text: A song came twice, but none was overtaken.
       - when: alice ok and measure lost = 0
-        text: Nothing was lost, so each song arrived once and in order.
+        text: Nothing was lost, so every message arrived once and in order.
     tips:
       - Which loss makes a song late, and which makes the phone resend one that has arrived?
       - Lose one song and one ack.

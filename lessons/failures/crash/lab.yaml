@@ -45,10 +45,14 @@ panels:
         when: knob disks=slow and knob plug=early and did restart and measure attempts of alice max >= 2
       - text: "Power cut after 0.6 s: the note was on disk"
         when: knob disks=slow and knob plug=late and did restart and n1,n2 has allergy="nuts"
-      - { text: 'Alice heard "saved", but Bob reads nothing', latest: see stale-read by bob, tint: bad }
-      - { text: Bob reads nuts, latest: bob.read ok ="nuts", tint: ok }
+      - text: Alice heard "saved", but Bob reads nothing
+        latest: see stale-read by bob and bob.read ok after write
+        tint: bad
+      - { text: Bob reads nuts, latest: bob.read ok ="nuts" after write, tint: ok }
       - { text: Bob is waiting for a quorum, when: bob.read open }
-      - { text: Bob gets no answer, latest: bob.read unknown or bob.read fail, tint: bad }
+      - text: Bob gets no answer
+        latest: (bob.read unknown or bob.read fail) and (bob.read invoked after write or not did write)
+        tint: bad
       - { text: 'Alice hears "saved"', latest: alice.write ok }
       - { text: Alice is waiting for a quorum, when: alice.write open }
       - { text: Alice gets no answer, latest: alice.write unknown, tint: bad }

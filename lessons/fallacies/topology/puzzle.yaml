@@ -54,6 +54,8 @@ panels:
           label: [{ text: "* uses {*.knows}", when: measure ttl of * count >= 1 }, "*"],
           note: "When the bar is empty, it asks DNS again.",
         }
+refusals:
+  m: { when: knob record=n2, because: The move has already begun. }
 keys:
   m:
     do: restart(n2) set(record=n2) crash(n1)@10000

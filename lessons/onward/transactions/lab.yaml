@@ -145,6 +145,8 @@ story:
   refused-at-live-node: ""
   diverged: ""
   converged: ""
+refusals:
+  r: { when: knob method=saga and bob.read invoked, because: Bob looks only once. Press u to go back. }
 keys:
   w: { do: write(alice trip Alice), label: Alice books }
   r: { do: read(bob trip), label: Bob looks }

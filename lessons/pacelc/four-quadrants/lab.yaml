@@ -105,6 +105,8 @@ story:
   diverged: ""
   converged: ""
   refused-at-live-node: ""
+refusals:
+  s: { when: alice.write ok =300 or alice.write open =300, because: Alice has already raised the price. }
 keys:
   s:
     {

@@ -81,6 +81,8 @@ story:
   new-then-old: The new payout, then the old one
   diverged: ""
   converged: ""
+refusals:
+  w: { when: alice.write ok =2 or alice.write open =2, because: The home team has already scored. }
 keys:
   w:
     do: write(alice odds 2) read(bob odds)@when(alice.write#2 ok)+15 read(carol odds)@when(alice.write#2 ok)+15

@@ -4,7 +4,7 @@ import type { OperationKind } from '../../kernel/operation.ts'
 import type { ProtocolWithOptions } from '../../protocols/options.ts'
 import type { ClockSpec, DurationDistributionMs, LinkSpec } from '../../sim/spec.ts'
 import type { ScheduledCommand } from '../language/command.ts'
-import type { Deadlines } from '../language/condition.ts'
+import type { Condition, Deadlines } from '../language/condition.ts'
 import type { LabNames } from '../language/lab-names.ts'
 import type { MeasureExpression } from '../language/measure-expression.ts'
 import type { labDefaults } from './defaults.ts'
@@ -95,6 +95,8 @@ export interface LabKeyBinding {
   readonly label: string
   /** Replaces the story's sentence, which is otherwise built from `label`. An empty text leaves the press out. */
   readonly storyTextOverride: string | null
+  /** Applies only to the learner's presses, so it cannot alter the trace of a script. */
+  readonly refusal: { readonly when: Condition; readonly because: string } | null
   /** The commands' times are relative to the key press. */
   readonly commands: readonly ScheduledCommand[]
 }

@@ -1,5 +1,6 @@
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import { msToUs } from '../../kernel/time.ts'
+import { parseCondition } from '../language/condition-text.ts'
 import type { LabNames, NodeNames } from '../language/lab-names.ts'
 import { findPathToPrototypeKey, reservedNameMessage } from '../language/reserved-name.ts'
 import { parseScript } from '../language/script-text.ts'
@@ -68,6 +69,12 @@ const rejectReservedNames = (definition: LabDefinition): void => {
   for (const [index, { id }] of (definition.goals ?? []).entries()) rejectReservedName(id, ['goals', index, 'id'])
 }
 
+const resolveRefusal = ({ refusals }: LabDefinition, letter: string, names: LabNames): LabKeyBinding['refusal'] => {
+  const refusal = refusals?.[letter]
+  if (refusal === undefined) return null
+  return { ...refusal, when: withLabErrorPath(['refusals', letter, 'when'], () => parseCondition(refusal.when, names)) }
+}
+
 const resolveKeys = (definition: LabDefinition, names: LabNames): readonly LabKeyBinding[] =>
   Object.entries(definition.keys ?? {}).map(([letter, key]) => {
     const { do: text, label, tells = null } = typeof key === 'string' ? { do: key, label: key } : key
@@ -77,11 +84,14 @@ const resolveKeys = (definition: LabDefinition, names: LabNames): readonly LabKe
       throw new LabError(path, `the key ${letter} does nothing; write commands like crash(n1).`)
     if (commands.some(command => command.do.verb === 'key'))
       throw new LabError(path, 'a key cannot press another key; write out what it does.')
-    return { letter, label, storyTextOverride: tells, commands }
+    return { letter, label, storyTextOverride: tells, refusal: resolveRefusal(definition, letter, names), commands }
   })
 
 const boundLettersOf = (definition: LabDefinition, knobs: readonly Knob[]): readonly string[] => {
   const letters = Object.keys(definition.keys ?? {})
+  for (const letter of Object.keys(definition.refusals ?? {}))
+    if (!letters.includes(letter))
+      throw new LabError(['refusals', letter], `there is no move ${letter}; use a letter from "keys".`)
   for (const { name, key } of knobs) {
     if (key === null) continue
     if (letters.includes(key))

@@ -18,6 +18,7 @@ import type { RunView } from './run-view.ts'
 
 /** Begins the reason for skipping a command whose selector matches nothing in flight. */
 export const NO_MESSAGE = 'no message'
+export const ALREADY_CUT = 'it is already cut'
 
 /**
  * `missing` means that the command's target, such as a leader or a message, may still appear. A refusal means that
@@ -66,8 +67,7 @@ const resolveCut = (command: CommandOf<'cut'>, run: RunView): Resolution => {
   const sides = sidesOf(command.sides, run)
   if ('missing' in sides) return sides
   const links = linksBetween(sides.found, command.oneWay)
-  if (links.length > 0 && links.every(([from, to]) => run.isCut(from, to)))
-    return { refusalReason: 'it is already cut' }
+  if (links.length > 0 && links.every(([from, to]) => run.isCut(from, to))) return { refusalReason: ALREADY_CUT }
   const actions: SimAction[] = []
   for (const [i, from] of sides.found.entries()) {
     for (const to of sides.found.slice(i + 1)) actions.push({ act: 'cut', from, to, oneWay: command.oneWay })

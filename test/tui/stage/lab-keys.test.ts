@@ -58,7 +58,7 @@ it.each(['restart(store)', 'restart(store) crash(store)@500'])('says why the key
     resolveLab({ ...quietLab.definition, id: 'test/refused', keys: { x: commands } }, registry),
   )
   const started = { ...run, session: run.session.advanceTo(100_000) }
-  expect(onLabKey(started, 'x').notice).toMatch(/^Nothing happened: store /)
+  expect(onLabKey(started, 'x').notice).toBe('Nothing happened: the store is already running.')
 })
 
 it('says that no such message is on its way, without quoting the selector of the key', () => {

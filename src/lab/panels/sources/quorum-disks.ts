@@ -29,6 +29,8 @@ interface DisksState {
   readonly lastHeld: ReadonlyMap<NodeId, Contents>
   /** When the `listener` last got a message from each node. */
   readonly heardUs: ReadonlyMap<NodeId, number>
+  /** When each node last crashed. */
+  readonly crashedUs: ReadonlyMap<NodeId, number>
   readonly restarts: ReadonlyMap<NodeId, Status>
 }
 
@@ -38,7 +40,7 @@ interface Remark {
   of(node: NodeId): TintedLabel | undefined
 }
 
-const INITIAL_STATE: DisksState = { lastHeld: new Map(), heardUs: new Map(), restarts: new Map() }
+const INITIAL_STATE: DisksState = { lastHeld: new Map(), heardUs: new Map(), crashedUs: new Map(), restarts: new Map() }
 const REBOOTED: Status = { status: { text: 'rebooted', tint: 'plain' }, shortStatus: 'back' }
 const NEW_DISK: Status = { status: { text: 'new disk', tint: 'plain' }, shortStatus: 'wiped' }
 
@@ -57,8 +59,11 @@ const observe = (
 ): DisksState | undefined => {
   const { cause, effects, atUs } = event
   const state = before ?? INITIAL_STATE
-  let { lastHeld, heardUs, restarts } = state
-  if (cause.type === 'start' && cause.restarted)
+  let { lastHeld, heardUs, crashedUs, restarts } = state
+  if (cause.type === 'act' && cause.kind === 'crash')
+    for (const node of cause.nodes) crashedUs = new Map(crashedUs).set(node, atUs)
+  // A node that restarts at the instant of its crash was never seen to be down, so it is not "back".
+  if (cause.type === 'start' && cause.restarted && !(cause.diskKept && crashedUs.get(cause.node) === atUs))
     restarts = new Map(restarts).set(cause.node, cause.diskKept ? REBOOTED : NEW_DISK)
   if (cause.type === 'deliver' && cause.node === listener) heardUs = new Map(heardUs).set(cause.message.from, atUs)
   if (cause.type === 'synced' || (cause.type === 'deliver' && effects.some(({ type }) => type === 'note'))) {
@@ -74,8 +79,9 @@ const observe = (
     operations === state.operations &&
     lastHeld === state.lastHeld &&
     heardUs === state.heardUs &&
+    crashedUs === state.crashedUs &&
     restarts === state.restarts
-  return isUnchanged ? before : { operations, lastHeld, heardUs, restarts }
+  return isUnchanged ? before : { operations, lastHeld, heardUs, crashedUs, restarts }
 }
 
 const valueLabel = (value: Json, { lab }: RunView, { colourOf }: PanelPageContext): TintedLabel => {

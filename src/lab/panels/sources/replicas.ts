@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../kernel/ids.ts'
-import type { Json } from '../../../kernel/json.ts'
+import { isSameJson, type Json } from '../../../kernel/json.ts'
 import { lookup } from '../../../kernel/lookup.ts'
 import type { MessageRecord, TraceEvent } from '../../../kernel/trace.ts'
 import { compileSpec } from '../../../sim/compiled-spec.ts'
@@ -67,7 +67,8 @@ const stateAfterEvent = (
     const previous = versions[node]?.current
     if (stored !== undefined && stored.op !== previous?.op) {
       const current = { op: stored.op, value: stored.value, timestampUs: run.details(node).quorum?.timestampUs(key) }
-      versions = { ...versions, [node]: { current, previous } }
+      const isRewrite = previous !== undefined && isSameJson(previous.value, current.value)
+      versions = { ...versions, [node]: { current, previous: isRewrite ? versions[node]?.previous : previous } }
       lost = lost.filter(({ from, to }) => versions[from]?.current.op !== versions[to]?.current.op)
     }
   }

@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest'
+import { bundledCourse } from '../support/bundled-course.ts'
+import { Trial } from '../tui/app/trial.ts'
+
+const after = (lesson, page, keys) =>
+  keys.reduce((trial, key) => trial.press(key).play(), new Trial(bundledCourse).openPage(lesson, page).play())
+
+test.each([
+  ['cap/partition-tolerance', 'your-turn', 'h', 'There is no partition to heal.'],
+  ['cap/partition-tolerance', 'your-turn', 'p p', '"isolate n1" is already in effect.'],
+  ['failures/crash', 'your-turn', 'a a', 'Rack A is already off.'],
+  ['failures/crash', 'nuts', 'k k', 'Nothing happened: n1 is already down.'],
+  ['failures/byzantine', 'one-liar', 'x x', '"n1 lies" is already in effect.'],
+  ['failures/byzantine', 'your-turn', 'a a', '"delay n1 to n4" is already in effect.'],
+  ['failures/proof-of-work', 'your-turn', 'h', 'Nothing happened: no link is cut.'],
+  ['start/one-click', 'alice-pays', 'd d', '"lose the next answer" is already in effect.'],
+  ['scaling/sharding', 'your-turn', 'a a', '"add server D" is already in effect.'],
+  ['challenges/releasing-safely', 'it-passed-every-test', 'd d', 'v2 is already live on all four servers.'],
+  ['challenges/debugging', 'your-turn', 'o', 'No refund is waiting for the bank.'],
+  ['base/soft-state', 'a-list-of-free-taxis', 'k k', 't3 has already gone home.'],
+  ['base/tunable-consistency', 'the-wrong-day', 'r w w', 'Alice has already chosen Sunday.'],
+  ['cap/misconceptions', 'congratulations-for-what', 'p w w', 'Alice has already posted her news.'],
+  ['onward/transactions', 'a-trip-that-never-was', 'r w r', 'Bob looks only once.'],
+  ['pacelc/four-quadrants', 'one-bike-two-cities', 'g s s', 'Alice has already raised the price.'],
+])('%s, %s: the last move of "%s" is refused and does not count', (lesson, page, text, notice) => {
+  const keys = text.split(' ')
+  const trial = after(lesson, page, keys.slice(0, -1))
+  const { moves } = trial.lesson.run.session
+  expect(trial.press(keys.at(-1)).words).toContain(notice)
+  expect(trial.lesson.run.session.moves).toEqual(moves)
+})
+
+test.each([
+  ['start/one-click', 'alice-pays', 'w d d', 3],
+  ['cap/partition-tolerance', 'your-turn', 'p h p', 3],
+  ['base/tunable-consistency', 'the-wrong-day', 'w u w', 1],
+])('%s, %s: "%s" repeats a move that is no longer in effect', (lesson, page, keys, count) => {
+  expect(after(lesson, page, keys.split(' ')).lesson.run.session.moves).toHaveLength(count)
+})
+
+const screenAfter = (lesson, page, keys) => after(lesson, page, keys.split(' ')).rows.join('\n')
+
+test('a node is back only if it has been down', () => {
+  expect(screenAfter('failures/crash', 'your-turn', 'a')).not.toContain('╰ back ╯')
+  expect(screenAfter('failures/crash', 'your-turn', 'a b')).toContain('╰ back ╯')
+})
+
+test('a value that is written twice is not struck out below itself', () => {
+  const screen = screenAfter('pacelc/four-quadrants', 'one-store-two-answers', 'w w')
+  expect(screen).toContain('―$200―')
+  expect(screen).not.toContain('―$300―')
+})
+
+test('the caption moves on from a read to the write after it', () => {
+  expect(screenAfter('failures/crash', 'nuts', 'w r')).toContain('Bob reads nuts')
+  expect(screenAfter('failures/crash', 'nuts', 'w r k w')).not.toContain('Bob reads nuts')
+})
