@@ -280,7 +280,7 @@ goals:
       - say: n1 leads when Alice comes
         when: alice.write invoked and not ever (not n1 is leader and delivered request alice.write#1 to n1)
       - say: n1 erases her from its log
-        when: n1 shows lastCommand=0 and ever (measure fact lastCommand of n1 >= 1)
+        when: ever (n1 shows lastCommand=0 and ever (measure fact lastCommand of n1 >= 1))
     why: Without a majority, n1 could not commit, so Alice got no OK. Then it heard of a newer term, and adopted that leader's log.
     lost:
       - when: ever (not n1 is leader and delivered request alice.write#1 to n1)

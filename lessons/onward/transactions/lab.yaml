@@ -146,7 +146,8 @@ story:
   diverged: ""
   converged: ""
 refusals:
-  r: { when: knob method=saga and bob.read invoked, because: Bob looks only once. Press u to go back. }
+  w: { when: knob method=saga and alice.write open, because: Alice is still waiting for her answer. }
+  r: { when: knob method=saga and bob.read invoked, because: Bob looks only once. }
 keys:
   w: { do: write(alice trip Alice), label: Alice books }
   r: { do: read(bob trip), label: Bob looks }

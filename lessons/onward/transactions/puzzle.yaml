@@ -83,6 +83,9 @@ story:
   refused-at-live-node: ""
   diverged: ""
   converged: ""
+refusals:
+  a: { when: airline is paused, because: The airline is already frozen. }
+  h: { when: hotel is paused, because: The hotel is already frozen. }
 keys:
   w: { do: write(alice trip Alice), label: Alice books }
   b: { do: write(bob trip Bob), label: Bob books }
