@@ -262,7 +262,13 @@ export const labSchema = z.strictObject({
       'What the story calls one and several members of a crowd: `{phones: [a phone, phones]}`. See [the story](#the-story).',
     ),
   refusals: z
-    .record(z.string(), z.strictObject({ when: z.string(), because: text }))
+    .record(
+      z.string(),
+      z.strictObject({
+        when: z.string().describe('The move is refused while this condition holds.'),
+        because: text.describe('What the learner is told.'),
+      }),
+    )
     .exactOptional()
     .describe(
       'When the learner cannot make a move, by its key: `{k: {when: t3 is down, because: t3 has already gone home.}}`. Scripts and run codes can still press it.',
