@@ -20,9 +20,11 @@ const changesNothing = (action: SimAction, run: RunView): boolean => {
 }
 
 const isInEffect = ({ do: command, when }: ScheduledCommand, run: RunView): boolean => {
-  // Two drops that wait for the same message lose only that one.
-  if (when.type === 'when' && command.verb === 'message' && command.do === 'drop')
-    return run.commandLog.some(entry => entry.state === 'waiting' && entry.command.do === command)
+  if (when.type === 'when' && command.verb === 'message' && command.do === 'drop') {
+    // Two drops that wait for the same message lose only that one, unless the network duplicates it.
+    const waiting = run.commandLog.filter(({ state }) => state === 'waiting').map(entry => entry.command.do)
+    return waiting.includes(command) && !waiting.some(other => other.verb === 'message' && other.do === 'duplicate')
+  }
   if (when.type !== 'soon') return false
   if (command.verb === 'set') return run.settings[command.knob] === command.value
   const result = resolveCommand(command, run)

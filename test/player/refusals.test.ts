@@ -34,7 +34,8 @@ test.each([
   ['start/one-click', 'alice-pays', 'w d d', 3],
   ['cap/partition-tolerance', 'your-turn', 'p h p', 3],
   ['base/tunable-consistency', 'the-wrong-day', 'w u w', 1],
-])('%s, %s: "%s" repeats a move that is no longer in effect', (lesson, page, keys, count) => {
+  ['challenges/unreliable-network', 'a-bug-report', 'c x x', 3],
+])('%s, %s: "%s" repeats a move that can still change something', (lesson, page, keys, count) => {
   expect(after(lesson, page, keys.split(' ')).lesson.run.session.moves).toHaveLength(count)
 })
 
