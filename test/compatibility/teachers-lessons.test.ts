@@ -171,7 +171,7 @@ it('the goal back of eeb9ce3 is reached by stepping with the arrow, as its tip s
 it('a move that comes too early is not blamed on two others that may come together', () => {
   const trial = openGoal('eeb9ce3', 'challenges/non-determinism', 'overdraw')
   play(trial, 'p s space h space')
-  expect(trial.words).toContain('one came at the wrong moment')
+  expect(trial.words).toContain('can win if they come at other moments')
 })
 
 // These need the menu of a message, which lesson pages have lacked since eeb9ce3, so only their solution reaches them.
