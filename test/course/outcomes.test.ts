@@ -15,7 +15,8 @@ const SAMPLE = { limit: 600, seed: 1 }
 /** Positions of puzzles that look like dead ends, because the way on is longer than the search. */
 const LONG_WAYS = [
   ['base/conflict-resolution', 'b p space', 'h space d space space w b space'],
-  ['cap/partition-tolerance', 'p w p', 'h left left i k h'],
+  ['cap/partition-tolerance', 'p w i', 'h left left i k h'],
+  ['cap/partition-tolerance', 'p w space', 'h left left i k h'],
   ['challenges/non-determinism', 'r', 'r b b b d w r b'],
   ['challenges/non-determinism', 'b', 'r r b b d w r b'],
   ['onward/raft', 'd', 'o k w d h'],
