@@ -52,7 +52,7 @@ const targetsOf = (names: readonly string[]): readonly Target[] => {
 }
 
 const measureMs = async ({ lesson, page, keys, stop, tip }: Target, home: string): Promise<number> => {
-  const args = ['learn', lesson, '--page', `${page}`, '--fresh']
+  const args = ['learn', lesson, '--page', `${page}`, '--fresh', '--no-color']
   const terminal = startTerminal({ cols: SIZE.columns, rows: SIZE.rows, home, args })
   try {
     await terminal.runUntil('? more')
@@ -96,7 +96,7 @@ export const main = async (names: readonly string[]): Promise<void> => {
     `tip, 90th percentile  ${p90.toFixed(2)} x node  ${p90 <= P90_LIMIT ? 'within' : 'OVER'} ${P90_LIMIT}`,
     ...times
       .toSorted((a, b) => b.ms - a.ms)
-      .slice(0, 25)
+      .slice(0, 12)
       .map(
         ({ lesson, page, keys, ms, tip }) =>
           `  ${`${lesson}:${page} ${keys.join('')}`.padEnd(48)}${ms.toFixed(0)} ms  ${tip}`,
