@@ -112,7 +112,11 @@ goals:
     say: Make one new server move most of the keys.
     steps:
       - { say: D has joined, when: router shows moves=1 }
-      - { say: over 70 % move, when: measure fact moved of router >= 71 and knob placement=hash, now: "{fact moved of router} %" }
+      - {
+          say: over 70 % move,
+          when: measure fact moved of router >= 71 and knob placement=hash,
+          now: "{fact moved of router} %",
+        }
     remarks:
       - when: measure fact moves of router >= 1 and knob placement=ring
         text: On a ring, only the keys that D takes over have to move.

@@ -274,7 +274,10 @@ goals:
     lost:
       - when: bob.read#1 fail or bob.read#2 fail or bob.read#3 fail
         because: Nothing has failed, but syncing with all four peers takes longer than the bound.
-      - { when: bob.read#4 ok and knob bound=never, because: "Without a bound, n5 never refuses, so it still said 7pm." }
+      - {
+          when: bob.read#4 ok and knob bound=never,
+          because: "Without a bound, n5 never refuses, so it still said 7pm.",
+        }
       - { when: bob.read#4 ok, because: "The bound had not run out after 2.5 s, so n5 still said 7pm." }
     tips:
       - How long does a healthy replica need to sync with all four peers?

@@ -33,7 +33,10 @@ panels:
       - label: Bob
         for: bob
         marks:
-          - { outcome: ok, text: { text: "{bob.answer}", when: not (bob.read ok ="8pm" from n2 and bob.read ok ="7pm" from n3) } }
+          - {
+              outcome: ok,
+              text: { text: "{bob.answer}", when: not (bob.read ok ="8pm" from n2 and bob.read ok ="7pm" from n3) },
+            }
           - { when: bob.read ok ="8pm" from n2 and bob.read ok ="7pm" from n3, text: back to 7pm, sign: bad }
 story:
   asks write: "{client} moves it to {value}"

@@ -32,7 +32,10 @@ panels:
       - text: Only n1 would have sent $20 again.
         when: n1 is down and n2 has price=20 and n3 has price=10 and bob.read ok
         tint: lit
-      - { text: n1 retries until both acknowledge $20., when: n1 is up and n1 has price=20 and not servers has price=20 }
+      - {
+          text: n1 retries until both acknowledge $20.,
+          when: n1 is up and n1 has price=20 and not servers has price=20,
+        }
 story:
   asks write: "{client} sets the price to ${value}"
   asks read: ""

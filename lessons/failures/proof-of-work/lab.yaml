@@ -269,11 +269,15 @@ goals:
         column: delivery
       - say: her power is 30 %
         when: knob power=third
-        because: [{ when: knob power=tenth, text: "With 10 % she falls behind, but a shop cannot choose its attacker." }]
+        because:
+          [{ when: knob power=tenth, text: "With 10 % she falls behind, but a shop cannot choose its attacker." }]
     lost:
       - when: mallory.write ok and shop has coin="m1" and (knob power=most or knob power=dominant)
         because: With more than half, she overtakes in the end, however long the shop waits.
-      - { when: mallory.write ok and shop has coin="m1", because: "The shop delivered, and then she published a longer branch." }
+      - {
+          when: mallory.write ok and shop has coin="m1",
+          because: "The shop delivered, and then she published a longer branch.",
+        }
       - { when: measure latency of mallory max >= 30001, because: "Honest customers would not wait that long." }
     tips:
       - On average she falls behind. What does she need, and for how long?
@@ -281,7 +285,11 @@ goals:
       - Give her 30 %, and wait for 12 confirmations.
     solution: { knobs: { stage: secret, caution: twelve }, do: W@14000 }
     wrong:
-      - { knobs: { stage: secret }, do: W@14000, because: "The shop delivered, and then she published a longer branch." }
+      - {
+          knobs: { stage: secret },
+          do: W@14000,
+          because: "The shop delivered, and then she published a longer branch.",
+        }
       - {
           knobs: { stage: secret, caution: twenty },
           do: W@14000,

@@ -60,7 +60,10 @@ panels:
         when: knob rule=shown and (knob write=three or knob read=three or knob write=two and knob read=two)
       - { text: "{knob write} + {knob read} is not over 3, so a fresh read is luck.", when: knob rule=shown, tint: lit }
       - { text: Each ● is a replica that Alice waits for., when: not knob write=one }
-      - { text: $2 reached Lisbon and Chicago after the bets., when: bob.read ok =5 and n3 has odds=2 and not bob.read#2 ok }
+      - {
+          text: $2 reached Lisbon and Chicago after the bets.,
+          when: bob.read ok =5 and n3 has odds=2 and not bob.read#2 ok,
+        }
   pacelc:
     kind: tree
     title: the two choices of PACELC

@@ -294,8 +294,14 @@ goals:
     solution: { knobs: { traffic: likes, likes: one-one } }
     wrong:
       - { knobs: { traffic: likes }, because: "Waiting for two replicas means waiting for another city." }
-      - { knobs: { traffic: likes, likes: all-one }, because: "A like waits for Chicago, so nobody can like anything in the partition." }
-      - { knobs: { traffic: likes, likes: one-all }, because: "A read waits for all three cities, so nobody sees the likes in the partition." }
+      - {
+          knobs: { traffic: likes, likes: all-one },
+          because: "A like waits for Chicago, so nobody can like anything in the partition.",
+        }
+      - {
+          knobs: { traffic: likes, likes: one-all },
+          because: "A read waits for all three cities, so nobody sees the likes in the partition.",
+        }
   - id: carts-and-billing
     say: Decide who waits
     tradeoff: true
