@@ -51,7 +51,7 @@ const frameMs = async (build: string): Promise<number> => {
 export const main = async (): Promise<void> => {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-bench-'))
   try {
-    execFileSync(process.execPath, ['build/without-patches.mjs', folder], { stdio: 'inherit' })
+    execFileSync(process.execPath, ['build/benchmarks/without-patches.mjs', folder], { stdio: 'inherit' })
     const builds = readdirSync(folder).map(name => ({ name, path: join(folder, name), starts: [] as number[] }))
     // conf is loaded only if there are settings to read.
     for (const { path } of builds) {

@@ -3,10 +3,10 @@ import { createHash } from 'node:crypto'
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { bundle } from './bundle.mjs'
-import { compileContent } from './content.mjs'
-import { isMadeFrom, markMadeFrom, sourcesOfDist } from './made-from.mjs'
-import { noticesFor } from './notices.mjs'
+import { bundle } from './bundling/bundle.mjs'
+import { compileContent } from './bundling/content.mjs'
+import { isMadeFrom, markMadeFrom, sourcesOfDist } from './bundling/made-from.mjs'
+import { noticesFor } from './bundling/notices.mjs'
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)))
 

@@ -13,7 +13,7 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { bundle } from '../../build/bundle.mjs'
+import { bundle } from '../../build/bundling/bundle.mjs'
 import { environmentIn } from '../support/environment.ts'
 import { skipWithout } from '../support/platform.ts'
 

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Plugin } from 'esbuild'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import { bundle } from '../../build/bundle.mjs'
-import { patching } from '../../build/patch.mjs'
-import { bundlingPatches, patches } from '../../build/patches.mjs'
+import { bundle } from '../../build/bundling/bundle.mjs'
+import { patching } from '../../build/bundling/patch.mjs'
+import { bundlingPatches, patches } from '../../build/bundling/patches.mjs'
 import { painted } from '../support/painted.ts'
 
 type RenderSeed = (seed: number) => string

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Plugin } from 'esbuild'
 import { expect, onTestFinished, test } from 'vitest'
-import { bundle } from '../../build/bundle.mjs'
-import { patching } from '../../build/patch.mjs'
-import { patches } from '../../build/patches.mjs'
+import { bundle } from '../../build/bundling/bundle.mjs'
+import { patching } from '../../build/bundling/patch.mjs'
+import { patches } from '../../build/bundling/patches.mjs'
 
 const throwingRegistry: Plugin = {
   name: 'throwing-registry',

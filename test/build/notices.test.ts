@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { noticesFor } from '../../build/notices.mjs'
+import { noticesFor } from '../../build/bundling/notices.mjs'
 
 /** Writes a package that is nested in another one, and returns a file of it as esbuild names it. */
 const bundled = (name: string, version: string, files: Record<string, string>) => {
@@ -31,6 +31,8 @@ it('each version of a package is listed once, with its licence and its NOTICE fi
 it.each<Record<string, string>>([{}, { LICENSE: '\n' }, { NOTICE: 'Credits' }])(
   'a package with only %j stops the build',
   files => {
-    expect(() => noticesFor([bundled('bare', '1.0.0', files)])).toThrow('put its licence in build/licences/bare.txt')
+    expect(() => noticesFor([bundled('bare', '1.0.0', files)])).toThrow(
+      'put its licence in build/bundling/licences/bare.txt',
+    )
   },
 )

@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { bundle } from '../../build/bundle.mjs'
-import { patching } from '../../build/patch.mjs'
-import { patches } from '../../build/patches.mjs'
+import { bundle } from '../../build/bundling/bundle.mjs'
+import { patching } from '../../build/bundling/patch.mjs'
+import { patches } from '../../build/bundling/patches.mjs'
 
 const directory = mkdtempSync(join(tmpdir(), 'netsplit-patches-'))
 afterAll(() => rmSync(directory, { recursive: true, force: true }))

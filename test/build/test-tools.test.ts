@@ -38,6 +38,6 @@ it('the lint checks the sources, and ignores what the program writes into a clon
 })
 
 it('outside a git clone, the changed files are unknown rather than an error', () => {
-  const script = `import('${pathToFileURL('build/changed.mjs')}').then(m => console.log(String(m.changedFiles())))`
+  const script = `import('${pathToFileURL('build/testing/changed.mjs')}').then(m => console.log(String(m.changedFiles())))`
   expect(execFileSync(process.execPath, ['-e', script], { cwd: temporary(), encoding: 'utf8' })).toBe('null\n')
 })

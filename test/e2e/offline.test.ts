@@ -11,7 +11,7 @@ const node = (cwd: string, ...args: readonly string[]) =>
 
 it('the folder for a USB stick runs in another place, with Node alone', async () => {
   const [made, stick] = [join(temporary(), 'made'), join(temporary(), 'USB stick')]
-  expect(node('.', 'build/offline.mjs', made).status).toBe(0)
+  expect(node('.', 'build/release/offline.mjs', made).status).toBe(0)
   renameSync(made, stick)
   const unfit = readdirSync(stick, { recursive: true, withFileTypes: true }).filter(
     entry => entry.isSymbolicLink() || /[^\w.-]|\.node$/.test(entry.name),
@@ -35,6 +35,6 @@ it('the folder for a USB stick runs in another place, with Node alone', async ()
 it('a folder with other files in it is left alone', () => {
   const folder = temporary()
   writeFileSync(join(folder, 'README.md'), 'mine')
-  expect(node('.', 'build/offline.mjs', folder).status).toBe(2)
+  expect(node('.', 'build/release/offline.mjs', folder).status).toBe(2)
   expect(readdirSync(folder)).toEqual(['README.md'])
 })

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process'
 import { resolve } from 'node:path'
-import { isMadeFrom, sourcesOfDist } from '../../build/made-from.mjs'
+import { isMadeFrom, sourcesOfDist } from '../../build/bundling/made-from.mjs'
 import { environmentIn } from '../support/environment.ts'
 
 if (!isMadeFrom('dist', sourcesOfDist()))

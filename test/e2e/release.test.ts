@@ -21,7 +21,11 @@ const awkwardHome = (): string => {
 }
 
 const release = (cwd: string) =>
-  spawnSync(process.execPath, ['build/release.mjs'], { cwd, encoding: 'utf8', env: environmentIn(awkwardHome()) })
+  spawnSync(process.execPath, ['build/release/release.mjs'], {
+    cwd,
+    encoding: 'utf8',
+    env: environmentIn(awkwardHome()),
+  })
 
 /** The contents of a package's files by path, without its manifest. */
 const contentsOf = (folder: string) =>

@@ -3,7 +3,7 @@ import { join, resolve, sep } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { build } from 'esbuild'
 import type { Plugin } from 'vitest/config'
-import { bundle } from '../../build/bundle.mjs'
+import { bundle } from '../../build/bundling/bundle.mjs'
 
 // By itself vitest loads each file of src/ apart, and turns every use of an import into a function call. That makes the
 // simulator several times slower, and stock Ink does the same to the screen. So the tests get src/ in one bundle, built

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { TestProject } from 'vitest/node'
-import { fingerprint } from '../../build/made-from.mjs'
+import { fingerprint } from '../../build/bundling/made-from.mjs'
 import { bundleSources, removeBundle } from './bundled-sources.ts'
 import { environmentIn } from './environment.ts'
 import { takeOverdueTests } from './hanging-tests.ts'
@@ -20,8 +20,8 @@ declare module 'vitest' {
 const COURSE_READER = [
   ...['kernel', 'sim', 'protocols', 'check', 'lab', 'player', 'files', 'course'].map(layer => `src/${layer}`),
   'test/support/read-course.ts',
-  'build/bundle.mjs',
-  'build/patches.mjs',
+  'build/bundling/bundle.mjs',
+  'build/bundling/patches.mjs',
   'package-lock.json',
 ]
 

@@ -1,5 +1,5 @@
 import sliceAnsi from 'slice-ansi'
-import { stringWidth } from '../../src/tui/width.ts'
+import { stringWidth } from '../../../src/tui/width.ts'
 
 /** Ends a style that a text has left open. */
 const PLAIN = '\x1b[m'

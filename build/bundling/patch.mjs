@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 
-const ADVICE = 'Adapt or drop it in build/patches.mjs.'
+const ADVICE = 'Adapt or drop it in build/bundling/patches.mjs.'
 
 const applyEdit = (source, { name, package: target, file, replace = [] }, installed) => {
   const fail = problem => {

@@ -127,7 +127,7 @@ const fastStringWidth = {
     to: importer => {
       const lazy = pathOf('ink/lazy-string-width.mjs')
       if (importer === lazy) return undefined
-      return importer === pathOf('../src/tui/width.ts') ? lazy : pathOf('ink/string-width.mjs')
+      return importer === pathOf('../../src/tui/width.ts') ? lazy : pathOf('ink/string-width.mjs')
     },
   },
 }

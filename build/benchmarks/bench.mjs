@@ -2,11 +2,11 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { runTypeScript } from './run-typescript.mjs'
+import { runTypeScript } from '../bundling/run-typescript.mjs'
 
 // Paths in the arguments are relative to the caller's folder, which npm passes on in this variable.
 process.env.INIT_CWD ??= process.cwd()
-process.chdir(fileURLToPath(new URL('..', import.meta.url)))
+process.chdir(fileURLToPath(new URL('../..', import.meta.url)))
 
 const [name, ...args] = process.argv.slice(2)
 const known = readdirSync('bench').filter(file => file.endsWith('.ts'))

@@ -6,7 +6,7 @@ import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { checkRepository, commitPackage, ReleaseError } from './release-branch.mjs'
 
-process.chdir(fileURLToPath(new URL('..', import.meta.url)))
+process.chdir(fileURLToPath(new URL('../..', import.meta.url)))
 
 const FOLDER = 'release'
 const SHOW_ERRORS_ONLY = { stdio: ['ignore', 'ignore', 'inherit'] }
@@ -30,14 +30,14 @@ const release = () => {
   const unpacked = join(FOLDER, 'package')
 
   // `npm pack` would build too, but not for somebody who has set ignore-scripts.
-  step('the build', () => node('build/prepare.mjs'))
+  step('the build', () => node('build/release/prepare.mjs'))
   for (const old of [offline, unpacked]) rmSync(old, { recursive: true, force: true })
   mkdirSync(FOLDER, { recursive: true })
   // On Windows npm is a .cmd file, which needs a shell.
   step('"npm pack"', () =>
     execSync(`npm pack --ignore-scripts --loglevel=error --pack-destination ${FOLDER}`, SHOW_ERRORS_ONLY),
   )
-  step('"npm run offline"', () => node('build/offline.mjs', resolve(offline)))
+  step('"npm run offline"', () => node('build/release/offline.mjs', resolve(offline)))
   try {
     // The name is relative because GNU tar takes the drive letter of a Windows path for a host.
     step('"tar"', () => execFileSync('tar', ['-xzf', tarball], { ...SHOW_ERRORS_ONLY, cwd: FOLDER }))

@@ -42,6 +42,8 @@ const testsThatRan = vitest.state
 for (const { file, title } of CHECKS) {
   if (testsThatRan.some(({ module, fullName }) => module.moduleId.endsWith(file) && fullName.includes(title))) continue
   const remedy = title === lessonId ? 'Name the lesson in lessons/course.yaml, or correct' : 'Correct'
-  process.stderr.write(`No test of ${file} ran with "${title}" in its title. ${remedy} build/test-lesson.mjs.\n`)
+  process.stderr.write(
+    `No test of ${file} ran with "${title}" in its title. ${remedy} build/testing/test-lesson.mjs.\n`,
+  )
   process.exitCode = 1
 }

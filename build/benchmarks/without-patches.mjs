@@ -2,9 +2,9 @@
 // FOLDER/PATCH. FOLDER/none has every patch.
 import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { bundle } from './bundle.mjs'
-import { patching } from './patch.mjs'
-import { bundlingPatches, patches } from './patches.mjs'
+import { bundle } from '../bundling/bundle.mjs'
+import { patching } from '../bundling/patch.mjs'
+import { bundlingPatches, patches } from '../bundling/patches.mjs'
 
 const [folder] = process.argv.slice(2)
 const optional = patches.filter(patch => !bundlingPatches.includes(patch)).map(patch => patch.name)

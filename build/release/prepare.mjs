@@ -9,7 +9,7 @@ const hasBuildTools = () => {
 }
 
 if (hasBuildTools()) {
-  await import('./build.mjs')
+  await import('../build.mjs')
 } else {
   process.stderr.write(
     'netsplit cannot be built, because npm has not installed its development dependencies.\n' +

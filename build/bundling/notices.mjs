@@ -23,7 +23,9 @@ const noticeOf = folder => {
   const own = textsOf(filesIn(folder, /^(licen[cs]e|copying)\b/i))
   const licences = own.length > 0 ? own : textsOf([join(SUPPLIED, `${name}.txt`)].filter(existsSync))
   if (licences.length === 0)
-    throw new Error(`${name} is bundled but has no licence file; put its licence in build/licences/${name}.txt`)
+    throw new Error(
+      `${name} is bundled but has no licence file; put its licence in build/bundling/licences/${name}.txt`,
+    )
   return [`${name} ${version}`, ...licences, ...textsOf(filesIn(folder, /^notice\b/i))].join('\n\n')
 }
 
