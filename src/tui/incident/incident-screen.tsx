@@ -59,7 +59,7 @@ const debriefProse = (
 ): IncidentProse => {
   const { cause, affectedDb, falseLeads } = simulation.incident
   const keys = [
-    { key: 'enter', label: phase.kind === 'debrief-follow-up' ? 'done' : 'next' },
+    { key: 'enter', label: phase.kind === 'debrief-follow-up' ? 'done' : 'next page' },
     { key: 'y', label: 'copy the result' },
   ]
   if (phase.kind === 'debrief-guesses') {

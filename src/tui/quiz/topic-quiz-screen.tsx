@@ -59,8 +59,13 @@ const resultKeyHints = (state: TopicQuizState, context: ScreenContext): readonly
   ]
 }
 
+const enterLabelAfterAnswer = ({ predictionRun, questionIndex, questionRefs }: TopicQuizState): string => {
+  if (predictionRun) return predictionRun.run.playing ? 'skip ahead' : 'explain the answer'
+  return questionIndex + 1 === questionRefs.length ? 'your score' : 'next question'
+}
+
 const commonKeyHintsOf = (state: TopicQuizState, { optionCursor }: ScreenContext): readonly KeyHint[] => {
-  const { currentQuestionState: quiz, currentRef, predictionRun } = state
+  const { currentQuestionState: quiz, currentRef } = state
   const round = canStartQuizRound(state) ? [{ key: QUIZ_ROUND_KEY, label: roundLabel(state) }] : []
   const leave = [
     ...(optionCursor ? [{ key: 'enter', label: 'read the page' }] : []),
@@ -71,7 +76,7 @@ const commonKeyHintsOf = (state: TopicQuizState, { optionCursor }: ScreenContext
   if (quiz === null) return [stop]
   return quiz.feedback === null
     ? [...keyHintsForSubmitting(quiz), ...round, stop]
-    : [{ key: 'enter', label: predictionRun?.run.playing === false ? 'explain' : 'next' }, stop]
+    : [{ key: 'enter', label: enterLabelAfterAnswer(state) }, stop]
 }
 
 const roundLabel = (state: TopicQuizState): string => {

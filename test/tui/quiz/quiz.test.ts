@@ -133,11 +133,12 @@ test('a prediction plays past the stops of its page, and gets its marks only whe
   trial.choose('review').press('1')
   trial.play(() => {
     expect(marks()).toBe(0)
-    expect(trial.rows.at(-1)).toContain('enter next')
+    expect(trial.rows.at(-1)).toContain('enter skip ahead')
     return false
   })
   expect(marks()).toBeGreaterThan(0)
-  expect(trial.rows.at(-1)).toContain('enter explain')
+  expect(trial.rows.at(-1)).toContain('enter explain the answer')
+  expect(trial.press('enter').rows.at(-1)).toContain('enter your score')
 })
 
 test.each([3, 9])('the footer of page %i offers backspace, and escape leaves', page => {
