@@ -67,6 +67,15 @@ const breakPuzzleLines = (task: Task<'puzzle'>, state: LessonState, room: TaskRo
   return [...goalLines(puzzle, fewestMoves !== null, state, room, theme), ...(showsBest ? best : [score])]
 }
 
+const dayNumbersOf = (part: GoalPart, { puzzle }: PuzzleTaskState): readonly number[] =>
+  puzzle.scenarios.flatMap(({ goal }, index) => (goal.parts.includes(part) ? index + 1 : []))
+
+/** A day stops as soon as one step fails, which leaves the others undecided. */
+const isUndecided = (part: GoalPart, task: PuzzleTaskState): boolean => {
+  const days = dayNumbersOf(part, task).map(number => task.scenarioResults[number - 1])
+  return !days.some(day => day?.failed.has(part)) && !days.every(day => day?.isComplete)
+}
+
 const conditionLines = (
   part: GoalPart,
   task: PuzzleTaskState,
@@ -76,7 +85,7 @@ const conditionLines = (
 ): readonly Line[] => {
   const { puzzle, scenarioResults, scenarioIndex } = task
   const { session } = run
-  const scenarioNumbers = puzzle.scenarios.flatMap(({ goal }, index) => (goal.parts.includes(part) ? index + 1 : []))
+  const scenarioNumbers = dayNumbersOf(part, task)
   const [conditionState] =
     scenarioResults.length > 0 && scenarioNumbers.includes(scenarioIndex + 1)
       ? goalPartStates({ ...puzzle, parts: [part] }, session)
@@ -98,9 +107,7 @@ const conditionLines = (
     return linesWith(cross, isForAllDays ? [] : failedDays, conditionState?.holds ? null : conditionState?.progressText)
   const [otherDay] = failedDays
   if (otherDay !== undefined) return linesWith(cross, [otherDay], scenarioResults[otherDay - 1]!.failed.get(part))
-  // A day stops as soon as one step fails, which leaves the others undecided.
-  const isMet = scenarioNumbers.every(number => scenarioResults[number - 1]?.isComplete)
-  return linesWith(conditionMark(isMet || undefined, theme))
+  return linesWith(conditionMark(isUndecided(part, task) ? undefined : true, theme))
 }
 
 /** The screen calls a test scenario a "day". */
@@ -108,11 +115,12 @@ const holdPuzzleLines = (task: PuzzleTaskState, run: StageRun, room: TaskRoom, t
   const { puzzle, scenarioResults, scenarioIndex, fewestMoves } = task
   const { columns } = room
   const hasFailed = task.isJudged && scenarioResults.some(({ isPassed }) => !isPassed)
+  const hasUndecidedStep = task.isJudged && puzzle.parts.some(part => isUndecided(part, task))
   const mark = conditionMark(fewestMoves === null || hasFailed ? undefined : true, theme)
   return [
     ...wrapAfterPrefix(mark, line(puzzle.description, 'strong'), columns),
     ...puzzle.parts.flatMap(part => conditionLines(part, task, run, room, theme)),
-    line('one test run for each day:', 'dim'),
+    line(hasUndecidedStep ? `${theme.glyph.open} undecided: a day ended early` : 'one test run for each day:', 'dim'),
     ...puzzle.scenarios.flatMap(({ description }, index) =>
       wrapAfterPrefix(
         [

@@ -64,6 +64,13 @@ describe('make it hold', () => {
     expect(trial.events.filter(({ kind }) => kind === 'puzzle-solved')).toHaveLength(1)
   })
 
+  it('says why a step is neither ticked nor crossed after a failed day', () => {
+    const trial = days().press('r space').play()
+    expect(text(trial)).toMatch(/^ {3}○ .*○ undecided: a day ended early/ms)
+    expect(text(trial.press('o'))).not.toContain('undecided')
+    expect(text(trial.press('space').play())).not.toContain('undecided')
+  })
+
   it('starts on space, shows no result early, and lists each attempt with the scenario that failed', () => {
     const trial = days().press('right')
     expect(trial.lesson.run.playing).toBe(false)
