@@ -59,7 +59,7 @@ const wayBackOf = ({ switches, moves }: PageControls, cause: string): string => 
   return switches.length === 0 || /\bTry\b|, (so )?try\b/.test(cause) ? '' : 'Try another setting.'
 }
 
-const verdictOnLoss = (goal: Goal, controls: PageControls, { session }: StageRun): Verdict => {
+const verdictOnLoss = (goal: Goal, controls: PageControls, { session }: StageRun, wayBack?: string): Verdict => {
   const { lab, initialSettings: settings, commands, ended } = session
   const hasMoves = controls.moves.length > 0
   const reasons = [
@@ -67,7 +67,7 @@ const verdictOnLoss = (goal: Goal, controls: PageControls, { session }: StageRun
     ...reasonsForLoss(goal, session, ended || !hasMoves),
   ]
   const cause = reasons[0]?.text ?? (hasMoves && ended ? 'Time is up.' : describeMiss(goal, session))
-  return { kind: 'lost', text: `${cause} ${wayBackOf(controls, cause)}`.trim(), reasons }
+  return { kind: 'lost', text: `${cause} ${wayBack ?? wayBackOf(controls, cause)}`.trim(), reasons }
 }
 
 /** `lesson check` has run the solution, so a run with exactly its moves can differ only in its switches or timing. */
@@ -121,8 +121,8 @@ const earlyRemarkOn = (goal: Goal, run: StageRun): Reason | undefined => {
   return remark?.text === remarksOn(goal, forecast.ahead)[0]?.text ? remark : undefined
 }
 
-/** What the page says at a stop. A puzzle with days is judged by `verdictOnDays`. */
-export const verdictOf = (game: Game, run: StageRun): Verdict => {
+/** What the page says at a stop. A puzzle with days is judged by `verdictOnDays`. `wayBack` replaces a loss's advice. */
+export const verdictOf = (game: Game, run: StageRun, wayBack?: string): Verdict => {
   const { goal, controls } = game
   if (goal !== undefined && run.direction.isEndless) return verdictOnExperiment(goal, run)
   const kind = standingOf(game, run)
@@ -131,6 +131,6 @@ export const verdictOf = (game: Game, run: StageRun): Verdict => {
   if (kind === 'waiting') return { kind, text: describeWhatIsUnderWay(run) }
   if (goal === undefined) return { kind, text: '' }
   if (kind === 'solved') return { kind, text: explainWin(goal, run) }
-  if (kind === 'lost') return verdictOnLoss(goal, controls, run)
+  if (kind === 'lost') return verdictOnLoss(goal, controls, run, wayBack)
   return isAtFinalMoment(run) ? verdictAtRest(goal, controls, run) : { kind, text: '' }
 }

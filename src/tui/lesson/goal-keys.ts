@@ -9,9 +9,15 @@ import type { ScreenTransition } from '../screen/transition.ts'
 import { type LessonState, withTaskChanges } from './lesson-state.ts'
 import { currentGoalOf, firstOpenGoal, gameOf, verdictToShow } from './page-game.ts'
 import { nextTipNumberOf } from './tips.ts'
-import { isSameSetting, tryOfGoal, withTry } from './tries.ts'
+import { describeEarlierWin, isSameSetting, tryOfGoal, withTry } from './tries.ts'
 
-const verdictOnGoals = (state: LessonState, run: StageRun): Verdict | null => {
+/** Only where the switches alone decide, and no goal is left. */
+const earlierWinOf = (state: LessonState): string | null =>
+  state.controls.moves.length === 0 && firstOpenGoal(state) === undefined
+    ? describeEarlierWin(state.tries, state.controls.switches)
+    : null
+
+const verdictOnGoals = (state: LessonState, run: StageRun, earlierWin: string | null): Verdict | null => {
   const { controls, openingRun, tries } = state
   const { session, direction } = run
   if (run.playing) return null
@@ -23,7 +29,7 @@ const verdictOnGoals = (state: LessonState, run: StageRun): Verdict | null => {
     tries.length === 0 &&
     run.showsResult &&
     isSameSetting(controls.switches, openingRun.session.settings, session.settings)
-  return isOpening ? null : verdictToShow(gameOf(state), run)
+  return isOpening ? null : verdictToShow(gameOf(state), run, earlierWin ? `You won with "${earlierWin}".` : undefined)
 }
 
 export const onGoalRunChanged = (before: LessonState, run: StageRun): ScreenTransition<LessonState> => {
@@ -32,12 +38,8 @@ export const onGoalRunChanged = (before: LessonState, run: StageRun): ScreenTran
   if (task.kind !== 'goal' || goal === undefined) return { state: { ...before, run } }
   const { session } = run
   const isTry = controls.switches.length > 0 && isAtFinalMoment(run) && (controls.moves.length === 0 || session.canUndo)
-  const state = {
-    ...before,
-    run,
-    verdict: verdictOnGoals(before, run),
-    tries: isTry ? withTry(before.tries, controls.switches, tryOfGoal(goal, session)) : before.tries,
-  }
+  const tries = isTry ? withTry(before.tries, controls.switches, tryOfGoal(goal, session)) : before.tries
+  const state = { ...before, run, tries, verdict: verdictOnGoals(before, run, earlierWinOf({ ...before, tries })) }
   const reached = task.goals.filter(({ id }) => !task.reached.includes(id)).filter(one => isGoalReached(one, session))
   if (reached.length === 0) return { state }
   return {
@@ -53,6 +55,9 @@ export const showNextTip = (state: LessonState): ScreenTransition<LessonState> =
   const { task, lesson, lab, run } = state
   if (task.kind !== 'goal') return { state, notice: 'This page has no goal, so there is no tip.' }
   const goal = firstOpenGoal(state)
+  const earlierWin = earlierWinOf(state)
+  if (earlierWin !== null)
+    return { state, notice: `Set "${earlierWin}" again to see why it wins, or press enter to go on.` }
   if (goal === undefined) return { state, notice: 'The goal is reached. Press enter to go on.' }
   const level = nextTipNumberOf(state)
   const events: NewProgressEvent[] = [

@@ -27,7 +27,7 @@ export const gameOf = (state: LessonState, goalOfPage = currentGoalOf(state)): G
 }
 
 /** Null while the run plays or waits, and if there is nothing to say. */
-export const verdictToShow = (game: Game, run: StageRun): Verdict | null => {
-  const verdict = run.playing ? null : verdictOf(game, run)
+export const verdictToShow = (game: Game, run: StageRun, wayBack?: string): Verdict | null => {
+  const verdict = run.playing ? null : verdictOf(game, run, wayBack)
   return verdict?.kind === 'waiting' || (verdict?.kind === 'open' && verdict.text === '') ? null : verdict
 }

@@ -88,6 +88,12 @@ const describeSetting = (switches: readonly Knob[], settings: KnobSettings, deta
     })
     .join(', ')
 
+/** The setting that last reached the goal, if the switches have been turned since, perhaps in passing. */
+export const describeEarlierWin = (tries: readonly Try[], switches: readonly Knob[]): string | null => {
+  const win = tries.at(-1)?.isReached ? undefined : tries.findLast(({ isReached }) => isReached)
+  return win === undefined ? null : describeSetting(switches, win.settings, 'full')
+}
+
 export interface TriesTable {
   readonly headings: readonly string[]
   readonly switches: readonly Knob[]

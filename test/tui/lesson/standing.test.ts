@@ -43,6 +43,14 @@ it('a failing setting after a win shows "done before", and enter still turns the
   expect(trial.press('enter').lesson.page).toBe(1)
 })
 
+it('a setting that won in passing is named, so that the learner can go back and read why', () => {
+  const trial = new Trial(bundledCourse).openPage('fallacies/backoff', 'jitter').press('b')
+  expect(trial.words).not.toContain('You won')
+  expect(trial.press('j j').words).toContain('so they return in waves. You won with "backoff, jitter".')
+  expect(text(trial.press('t'))).toContain('Set "backoff, jitter" again to see why it wins')
+  expect(trial.press('j').words).not.toContain('You won with')
+})
+
 it('a scene that has not been played is not done', () => {
   const trial = openToy('## Watch\nstart: r@100\n\nWatch.\n')
   expect(saysDone(trial)).toBe(false)
@@ -66,7 +74,7 @@ it('a try that fails at a step without a column names that step', () => {
 })
 
 it('the table of tries grows to show all six settings that were tried', () => {
-  expect(text(openToy(PLAY).press('d d o d d')).match(/(far|middle|near), /g)).toHaveLength(6)
+  expect(text(openToy(PLAY).press('d d o d d')).match(/(far|middle|near), [^"\n]*[✓✗]/g)).toHaveLength(6)
 })
 
 it.each([
