@@ -278,10 +278,10 @@ goals:
           when: bob.read#4 ok and knob bound=never,
           because: "Without a bound, n5 never refuses, so it still said 7pm.",
         }
-      - { when: bob.read#4 ok, because: "The bound had not run out after 2.5 s, so n5 still said 7pm." }
+      - { when: bob.read#4 ok, because: "At 7 s the bound had not run out, so n5 still said 7pm." }
     tips:
       - How long does a healthy replica need to sync with all four peers?
-      - The bound must be below 2.5 s. Take the slowest pace at which four syncs fit into it.
+      - The bound must run out before Bob's last read. Take the slowest pace at which four syncs fit into it.
       - Choose a bound of 1 s, and a sync every 0.2 s.
     solution: { knobs: { bound: tight, pace: fifth }, do: r@3100 r@3700 r@4300 p@4500 w@4600 r@7000, untilMs: 7200 }
     wrong:
@@ -314,7 +314,7 @@ claims:
     expect: bob.read fail
   - id: n4-runs-out-first
     say: n5 begins to refuse between 7.0 and 7.3 s, when n4 has been silent for 6 s.
-    run: { knobs: { bound: soon }, do: "p@5000 w@5100 r@7000 r@7300", untilMs: 7500 }
+    run: { knobs: { bound: soon }, do: "p@4500 w@4600 r@7000 r@7300", untilMs: 7500 }
     expect: bob.read#1 ok and bob.read#2 fail
   - id: slow-link
     say: The bound measures silence, so on a slow link a read can be staler than the bound.

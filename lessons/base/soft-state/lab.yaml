@@ -219,14 +219,16 @@ predictions:
     ask: An office's computer holds Bob's booking, and a list of the taxis that send it a heartbeat every 5 s. It dies, with no backup. What is on the new computer 10 s later?
     run: { knobs: { scene: diary }, do: k@200 b@19000 n@23600, untilMs: 33600 }
     options:
-      - say: Nothing
+      - id: nothing
+        say: Neither taxis nor booking
         why: Everything was lost, but the heartbeats keep coming.
         truth: office shows list=empty
         misconceptions: [lost-state-needs-a-backup]
       - say: The taxis, but no booking
         why: The taxis repeat themselves. Bob has his OK, so he sends nothing more.
         truth: did restart and office shows taxi="t1 t2" and not diary has booking="6:00"
-      - say: Both, as before
+      - id: both-as-before
+        say: The taxis and the booking
         why: Bob has his OK, so he has no reason to send the booking again.
         truth: did restart and office shows taxi="t1 t2" and diary has booking="6:00"
   - id: new-computer

@@ -75,7 +75,7 @@ items:
       - say: The database has a bug
         why: The two quorums share a replica only once the write is confirmed. Until then, a read can miss it.
         misconception: overlap-is-enough
-      - say: The old price was written back
+      - say: A stale replica wrote the old price back
         why: There was only one write, and a replica never replaces a newer value with an older one.
   - id: wait-a-second
     page: if-he-waits-a-little
