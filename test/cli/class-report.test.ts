@@ -106,3 +106,14 @@ it.each([
   const answer = { question: { ...question, misconceptions: ['general'] }, right: false, choices: [0] }
   expect([...misconceptionStatusesOf([answer]).keys()]).toEqual(held)
 })
+
+it.each([
+  ['fallacies:3c.e11', ['warm-up', 'n-plus-one']],
+  ['fallacies', ['n-plus-one', 'warm-up']],
+  ['fallacies:3c', []],
+])('reports the warm-up for %s only if that has an exercise', async (plan, ids) => {
+  const passed = ['warm-up', 'n-plus-one'].map(exercise => ({ kind: 'exercise-judged', exercise, rule: null }))
+  const opened = { kind: 'position', lesson: 'fallacies/latency', page: 'a-thousand-prices' }
+  const { exercises } = await reportOn({ ada: [...passed, opened] }, '--about', plan)
+  expect(exercises).toMatchObject(ids.map(id => ({ id, passed: only('ada') })))
+})

@@ -31,7 +31,7 @@ const printClassReport = async (
   const { scope, format, names } = options
   const fullCourse = await context.course()
   if (scope !== undefined) requireLearnTarget('track or lesson', scope, fullCourse)
-  const { resolveChosenCourse } = await import('../../course/workshop/chosen-course.ts')
+  const { resolveChosenCourse, withWarmUpsOf } = await import('../../course/workshop/chosen-course.ts')
   const { readGroupProgress } = await import('../workshop/group.ts')
   const { buildClassReport } = await import('./class/class-report.ts')
   const { formatClassReportHtml, formatClassReportText } = await import('./class/format-class-report.ts')
@@ -41,7 +41,7 @@ const printClassReport = async (
     scope === undefined
       ? fullCourse
       : resolveChosenCourse(nameOfEditionTaken(fullCourse.index, scope, events), fullCourse)
-  const report = buildClassReport(course, group, names)
+  const report = buildClassReport(withWarmUpsOf(fullCourse, course), group, names)
   if (report.lessons.length + report.exercises.length + report.incidents.length === 0)
     throw new UsageError(
       'nobody in these exports has started any of these lessons; name the lessons they took with --about',

@@ -284,6 +284,14 @@ const namedCourse = (name: string, course: Course): ChosenCourse => {
   )
 }
 
+/** No plan lists a warm-up, but the handout of every plan with an exercise asks for one beforehand. */
+export const withWarmUpsOf = (fullCourse: Course, chosen: ChosenCourse): ChosenCourse => {
+  const { exercises } = chosen.index
+  if (exercises.length === 0) return chosen
+  const missing = fullCourse.index.exercises.filter(({ id, warmUp }) => warmUp && !exercises.some(own => own.id === id))
+  return { ...chosen, index: { ...chosen.index, exercises: [...missing, ...exercises] } }
+}
+
 export const titleOfChosenCourse = ({ title, index }: ChosenCourse): string =>
   title ?? index.tracks.map(track => track.title).join(', ')
 
