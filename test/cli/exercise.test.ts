@@ -14,7 +14,7 @@ it('lists the exercises for scripts', async () => {
   expect(JSON.parse(out)[0]).toMatchObject({ id: 'pay-once', status: 'new' })
 })
 
-it('prints the smallest failing run', async () => {
+it('prints a shrunk failing run, under the rule that it breaks', async () => {
   const { exit, out } = await check('starter.ts')
   expect(exit).toBe(1)
   await expect(out).toMatchFileSnapshot('golden/exercise-check.txt')
@@ -88,4 +88,9 @@ it.each([
   change('exercise.yaml', 'order: 1', 'runs: 20')
   change(name, right, wrong)
   expect(await netsplit(['lesson', 'check', folder])).toMatchObject({ exit: 1, out: expect.stringMatching(sentence) })
+})
+
+it('prefers the shortest list among failing runs of one size', async () => {
+  const { out } = await netsplit(['exercise', 'n-plus-one', '--check', 'lessons/exercises/n-plus-one/starter.ts'])
+  expect(out).toContain('Alice opens a list of 10\n')
 })

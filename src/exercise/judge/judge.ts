@@ -70,6 +70,13 @@ const shrinkAndRecord = async (runner: SolutionRunner, failure: Failure, rule: s
 
 const MAX_FAILURES_TO_SHRINK = 8
 
+/** Shrinking cannot shorten a list inside a request, so among equally small runs the judge prefers short lists. */
+const listEntriesIn = ({ requests }: ExerciseScenario): number =>
+  requests.flatMap(({ body }) => Object.values(body ?? {}).filter(Array.isArray)).flat().length
+
+const bySize = (a: ExerciseScenario, b: ExerciseScenario): number => scenarioSizeOf(a) - scenarioSizeOf(b)
+const byLists = (a: ExerciseScenario, b: ExerciseScenario): number => listEntriesIn(a) - listEntriesIn(b)
+
 const smallestReplays = async (
   runner: SolutionRunner,
   failures: readonly Failure[],
@@ -78,12 +85,12 @@ const smallestReplays = async (
   const limit = runner.totalCostInEvents + SHRINKING_CUTOFF_EVENTS
   const candidates = failures
     .filter(({ breaches }) => breaches.has(rule))
-    .sort((a, b) => scenarioSizeOf(a.scenario) - scenarioSizeOf(b.scenario))
+    .sort((a, b) => bySize(a.scenario, b.scenario))
   const replays: JudgedRecording[] = []
   for (const failure of candidates.slice(0, MAX_FAILURES_TO_SHRINK))
     if (runner.totalCostInEvents < limit) replays.push(await shrinkAndRecord(runner, failure, rule))
   return replays.sort(
-    (a, b) => scenarioSizeOf(a.scenario) - scenarioSizeOf(b.scenario) || a.steps.length - b.steps.length,
+    (a, b) => bySize(a.scenario, b.scenario) || a.steps.length - b.steps.length || byLists(a.scenario, b.scenario),
   )
 }
 
@@ -107,7 +114,7 @@ const findScenarioToShowOnPass = async (
   const scenarios: ExerciseScenario[] = []
   for (let index = FAULT_FREE_RUN_COUNT; index < FAULT_FREE_RUN_COUNT + FAULTY_SCENARIOS_TO_COMPARE; index++)
     scenarios.push(played[index] ?? (await runner.run(runner.generateScenario(seed, index))).scenario)
-  scenarios.sort((a, b) => scenarioSizeOf(a) - scenarioSizeOf(b))
+  scenarios.sort(bySize)
   return atDefaultTimeOfDay(scenarios.find(({ faults }) => faults.length > 0) ?? scenarios[0]!)
 }
 

@@ -133,7 +133,7 @@ const titleOf = ({ undoStack, replayIndex }: ExerciseState, { replay }: ReplayCu
   if (undoStack.length > 0) return 'the run with your faults'
   if (replay.rule === null)
     return replay.scenario.faults.length > 0 ? 'a bad day that it survives' : 'a run that it passes'
-  return replayIndex === 0 ? 'the smallest run that breaks it' : 'another run that breaks it'
+  return replayIndex === 0 ? 'a run that breaks it' : 'another run that breaks it'
 }
 
 export const storyPanelOfReplay = (

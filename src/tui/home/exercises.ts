@@ -34,7 +34,7 @@ export const homeEntryForExercises = ({
   if (exercises.length === 0) return { ...entry, suffix: 'none', about: 'This course has no exercises.' }
   const passed = exercises.filter(({ id }) => progress.exercises.get(id)?.passed).length
   const about =
-    'Repair a few lines of TypeScript or Python in your own editor. netsplit puts them through hundreds of bad days, and plays the smallest one that breaks them.'
+    'Repair a few lines of TypeScript or Python in your own editor. netsplit puts them through hundreds of bad days, and plays a simple one that breaks them.'
   return { ...entry, suffix: `${passed} of ${exercises.length}`, about }
 }
 

@@ -96,7 +96,9 @@ const resultLines = (result: ReturnType<typeof resultOf>, steps: readonly string
   if (failure.swallowed !== null) head.push('', formatCodeError(failure.swallowed))
   if (error !== null && steps.length === 1) return head
   const story = abridge(steps, error === null ? 30 : 5)
-  return [...head, '', 'The smallest run that breaks it:', ...story, '', 'To watch it:', `  ${failure.command}`]
+  const rule = rules.find(({ id }) => id === failure.rule)
+  const heading = rule === undefined ? 'The run in which it happens:' : `A run that breaks "${rule.text}":`
+  return [...head, '', heading, ...story, '', 'To watch it:', `  ${failure.command}`]
 }
 
 /** `problem` is a full sentence, whereas a warning starts in lower case and has no full stop. */
