@@ -20,3 +20,16 @@ test.each([
   const { out } = await netsplit(['teach', 'fallacies:3c.e11', '--only', part])
   expect(out.replace(/\s+/g, ' ')).toMatch(advice)
 })
+
+test('the notes say what to cut when the room runs late, and name only what the plan has', async () => {
+  const adviceFor = async (plan, minutes) => {
+    const { out } = await netsplit(['teach', plan, '--minutes', minutes, '--only', 'notes'])
+    return / Late (.*?) in any case/.exec(out.replace(/\s+/g, ' '))?.[1]
+  }
+  expect(await adviceFor('fallacies:1c.3-5cq.7-10cq.e11', '90')).toMatch(
+    /minutes to spare.*each goal.*vote once.*exercise.*end: "The network is homogeneous".*then "Transport cost.*closing at 1:25/,
+  )
+  const short = await adviceFor('fallacies:1cq', '25')
+  expect(short).toMatch(/closing at 0:20/)
+  expect(short).not.toMatch(/goal|vote|exercise|questions|Drop/)
+})

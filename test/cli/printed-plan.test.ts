@@ -167,7 +167,18 @@ it('a quick vote has one round on the screen, in the plan, in the notes and in t
   expect(trial.text).toContain('A quick vote')
   expect(trial.press('space').lesson.task.hasRunStarted).toBe(false)
   expect(trial.press('1 2 space').lesson.task).toMatchObject({ hasRunStarted: true, lastVoteRound: 1 })
-  expect(await teach('fallacies:1cq')).toMatch(/1 quick vote.*Take one vote.*\(quick __\)/s)
+  expect(await teach('fallacies:1cq')).toMatch(/quick, 1 vote.*Take one vote.*\(quick __\)/s)
+})
+
+it('a goal of a quick lesson is solved together', async () => {
+  expect(await teach('fallacies:4cq')).toMatch(/In a quick lesson.*\(goal, 2 min\).*Quick +Solve it together/s)
+  expect(await teach('fallacies:4c')).not.toMatch(/In a quick lesson|Solve it together/)
+})
+
+it('a printed name that no longer fits its minutes says how many it needs', async () => {
+  const cut = (await teach(NINETY, '--minutes', '90', '--only', 'plan')).replace(/\s+/g, ' ')
+  const [, needed] = /With all of it, you need (\d+) minutes/.exec(cut)
+  expect(await teach(NINETY, '--minutes', needed, '--only', 'plan')).not.toMatch(/no time for|tight/)
 })
 
 it('the notes name the languages and explain machine.call', async () => {

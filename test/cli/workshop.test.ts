@@ -31,7 +31,7 @@ describe('a workshop file', () => {
   it('from the manual is planned in its order, with its own time for the exercise', async () => {
     const [, text] = /```yaml monday\.yaml(.*?)```/s.exec(readFileSync('docs/workshop.md', 'utf8'))
     expect(await printed('teach', file('monday.yaml', text), '--only', 'plan')).toMatch(
-      /code \d{3}.*Puzzle: .* 25 min e1 Exercise: .* min 2\.1 /,
+      /code \d{3}.*Puzzle: .* 27 min e1 Exercise: .* min 2\.1 /,
     )
   })
 

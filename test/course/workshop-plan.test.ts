@@ -16,7 +16,8 @@ const plan = (name, minutes) => planWorkshop(resolveChosenCourse(name, bundledCo
 const LENGTHS = [30, 45, 60, 90, 120, 240, ...Array.from({ length: 36 }, (_, at) => 22 + 13 * at)]
 const ofKind = (activities, kind) => activities.filter(one => one.kind === kind)
 const idsOf = ({ pages }) => pages.map(({ page }) => page.id)
-const coreTimes = lesson => pagesWithDurationsOf(applyLessonSelection(lesson, { number: 1, withCorePages: true }), [])
+const coreTimes = (lesson, isQuick = false) =>
+  pagesWithDurationsOf(applyLessonSelection(lesson, { number: 1, withCorePages: true, isQuick }), [])
 
 describe.each(index.tracks)('plans for $id', ({ id, lessons }) => {
   const main = lessons.map(one => bundledCourse.lesson(one.id)).filter(({ supplementary }) => !supplementary)
@@ -64,7 +65,7 @@ describe.each(index.tracks)('plans for $id', ({ id, lessons }) => {
         continue
       }
       expect(schedule.filter(({ kind }) => kind !== 'break').map(({ pages }) => pages)).toEqual(
-        main.slice(0, taken.length).map(coreTimes),
+        taken.map(({ lesson }, at) => coreTimes(main[at], taken.length === 1 && lesson.isQuick)),
       )
       expect(plan(id, workshopMinutesToCoverCorePages).workshopMinutesToCoverCorePages).toBeUndefined()
       expect(plan(id, workshopMinutesToCoverCorePages - 1).workshopMinutesToCoverCorePages).toBe(
@@ -109,18 +110,39 @@ it('only exercises for which a core has been written follow a shortened lesson',
   )
 })
 
-it('every lesson has a core of six to nine minutes, in which the group does or predicts something', () => {
+it('every lesson has a core of six to nine minutes before walkthroughs, in which the group does or predicts something', () => {
   for (const { id } of allLessons(index)) {
     const lesson = bundledCourse.lesson(id)
     const pages = coreTimes(lesson)
     expect(lesson.core, `the core of ${id}`).toBeDefined()
-    expect([6, 7, 8, 9], id).toContain(totalMinutes(pages))
+    const walkthroughs = pages.filter(({ page }) => ['goal', 'questions'].includes(page.task.kind)).length
+    expect([6, 7, 8, 9], id).toContain(totalMinutes(pages) - walkthroughs)
     expect(pages[0].displayedNumber, id).toBe(1)
     expect(
       pages.some(({ page }) => ['goal', 'predict'].includes(page.task.kind)),
       id,
     ).toBe(true)
   }
+})
+
+it('a quick lesson saves the discussion of each vote and the walkthrough of each goal', () => {
+  const pagesOf = name => plan(name, 90).schedule[0].pages
+  const [full, quick] = [pagesOf('fallacies:1c'), pagesOf('fallacies:1cq')]
+  expect(full.map(({ page, minutes }, at) => `${page.task.kind} ${minutes - quick[at].minutes}`)).toEqual([
+    'goal 1',
+    'predict 2',
+    'answer 0',
+    'read 0',
+    'goal 1',
+  ])
+})
+
+it('no more lessons are quick than have to be, and one vote is always discussed', () => {
+  const paces = minutes => ofKind(plan('fallacies', minutes).schedule, 'lesson').map(({ lesson }) => !!lesson.isQuick)
+  expect(paces(90)[0]).toBe(false)
+  expect(paces(105)).toEqual(paces(105).toSorted())
+  expect(paces(105).filter(Boolean).length).toBeLessThan(paces(90).filter(Boolean).length)
+  expect(paces(120)).toEqual(Array(8).fill(false))
 })
 
 it('a lesson without a list has a core up to its first task, and its takeaway', () => {

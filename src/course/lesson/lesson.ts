@@ -21,8 +21,8 @@ export interface Lesson extends FrontMatter {
   readonly isLookUp?: boolean
   /** Whether skipped pages are left out when the screen numbers the pages. Otherwise the numbers may have gaps. */
   readonly isRenumbered?: boolean
-  /** Whether a workshop votes only once on each prediction, without a discussion. */
-  readonly hasQuickVotes?: boolean
+  /** Whether a workshop votes only once on each prediction, and solves each goal together with the leader. */
+  readonly isQuick?: boolean
   /** The id of the route that selected this lesson's pages, if any. */
   readonly route?: string
 }

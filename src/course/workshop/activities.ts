@@ -51,7 +51,8 @@ const exerciseActivitiesOfLesson = (
       const exercise = course.exercises().find(candidate => candidate.id === id)
       if (exercise === undefined) return []
       const number = course.index.exercises.findIndex(summary => summary.id === id) + 1
-      return { kind: 'exercise', exercise, number, afterLessonId, minutes: minutes + WORKSHOP_PLANNING_MINUTES.debrief }
+      const { briefing, debrief } = WORKSHOP_PLANNING_MINUTES
+      return { kind: 'exercise', exercise, number, afterLessonId, minutes: briefing + minutes + debrief }
     })
 
 /** Everything that a workshop could do if time were unlimited. Times measured in `pastWorkshop` replace estimates. */

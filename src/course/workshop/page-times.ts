@@ -57,8 +57,7 @@ export const pagesWithDurationsOf = (lesson: Lesson, pastWorkshop: PastWorkshopE
   return mainPath(lesson.pages).flatMap((page): PageWithDuration | [] => {
     if (page.skipped) return []
     const { task } = page
-    const discussionMinutes =
-      task.kind === 'predict' && !lesson.hasQuickVotes ? WORKSHOP_PLANNING_MINUTES.discussion : 0
+    const discussionMinutes = task.kind === 'predict' && !lesson.isQuick ? WORKSHOP_PLANNING_MINUTES.discussion : 0
     const measured = median(
       people.flatMap(({ spent, discussed }) => {
         const minutes = spent.get(page.id)
@@ -68,7 +67,11 @@ export const pagesWithDurationsOf = (lesson: Lesson, pastWorkshop: PastWorkshopE
       }),
     )
     const minimumMinutes = task.kind === 'goal' ? minimumForGoal : task.kind === 'puzzle' ? minimumForPuzzle : 1
-    const estimate = Math.max(minimumMinutes, selfStudyMinutesOfPages(lesson, [page])) + discussionMinutes
+    const hasWalkthrough = (task.kind === 'goal' && !lesson.isQuick) || task.kind === 'questions'
+    const estimate =
+      Math.max(minimumMinutes, selfStudyMinutesOfPages(lesson, [page])) +
+      discussionMinutes +
+      (hasWalkthrough ? WORKSHOP_PLANNING_MINUTES.walkthrough : 0)
     return {
       page,
       displayedNumber: displayedPageNumber(lesson, page),

@@ -209,8 +209,7 @@ const planWithinBudget = (
       : candidateActivitiesOf(narrowCourseToSelection(course, selectionText), pastWorkshop)
   const leftOut = without(candidates, selectedActivities)
   const dropsOnlyExercises =
-    pageCount(selectedActivities) === pageCount(candidates) &&
-    !selection.lessons.some(({ hasQuickVotes }) => hasQuickVotes)
+    pageCount(selectedActivities) === pageCount(candidates) && !selection.lessons.some(({ isQuick }) => isQuick)
   if (dropsOnlyExercises) {
     // No pages are dropped, so participants will open the whole course. Take the activities from `candidates`, which
     // numbers the exercises as the whole course does.

@@ -26,13 +26,50 @@ const mainLessonsOf = (lessons: readonly NumberedLesson[]): readonly NumberedLes
 const minutesFor = (lesson: Lesson, selection: SelectedLesson, pastWorkshop: PastWorkshopEvents): number =>
   totalMinutes(pagesWithDurationsOf(applyLessonSelection(lesson, selection), pastWorkshop))
 
-/** Does not count `supplementary` lessons. */
-export const minutesForCorePages = (course: Course, pastWorkshop: PastWorkshopEvents): number =>
+const hasVoteInCore = ({ lesson, number }: NumberedLesson): boolean =>
+  applyLessonSelection(lesson, { number, withCorePages: true }).pages.some(
+    ({ task, skipped }) => task.kind === 'predict' && !skipped,
+  )
+
+/** The last lesson comes first. One of several keeps its full pace, so that the group discusses a vote. */
+const lessonsThatMayBeQuick = (lessons: readonly NumberedLesson[]): readonly NumberedLesson[] => {
+  if (lessons.length === 1) return lessons
+  const atFullPace = lessons.find(hasVoteInCore) ?? lessons[0]
+  return lessons.filter(entry => entry !== atFullPace).reverse()
+}
+
+const minutesForCores = (
+  lessons: readonly NumberedLesson[],
+  quickLessons: readonly NumberedLesson[],
+  pastWorkshop: PastWorkshopEvents,
+): number =>
   sum(
-    mainLessonsOf(numberedLessons(course)).map(({ lesson, number }) =>
-      minutesFor(lesson, { number, withCorePages: true }, pastWorkshop),
+    lessons.map(entry =>
+      minutesFor(
+        entry.lesson,
+        { number: entry.number, withCorePages: true, isQuick: quickLessons.includes(entry) },
+        pastWorkshop,
+      ),
     ),
   )
+
+/** At the quickest pace. Does not count `supplementary` lessons. */
+export const minutesForCorePages = (course: Course, pastWorkshop: PastWorkshopEvents): number => {
+  const lessons = mainLessonsOf(numberedLessons(course))
+  return minutesForCores(lessons, lessonsThatMayBeQuick(lessons), pastWorkshop)
+}
+
+/** As few lessons as have to be quick for all the cores to fit. Undefined if they never do. */
+const quickLessonsToFit = (
+  lessons: readonly NumberedLesson[],
+  budgetMinutes: number,
+  pastWorkshop: PastWorkshopEvents,
+): readonly NumberedLesson[] | undefined => {
+  const candidates = lessonsThatMayBeQuick(lessons)
+  return Array.from({ length: candidates.length + 1 }, (_, count) => candidates.slice(0, count)).find(
+    quickLessons => minutesForCores(lessons, quickLessons, pastWorkshop) <= budgetMinutes,
+  )
+}
 
 class WorkshopSelectionBuilder {
   readonly #budgetMinutes: number
@@ -66,8 +103,8 @@ class WorkshopSelectionBuilder {
     return fits
   }
 
-  trySelectCorePages(entry: NumberedLesson): boolean {
-    return this.#trySelect(entry, { withCorePages: true })
+  trySelectCorePages(entry: NumberedLesson, { isQuick = false } = {}): boolean {
+    return this.#trySelect(entry, { withCorePages: true, isQuick })
   }
 
   trySelectWhole(entry: NumberedLesson): boolean {
@@ -102,22 +139,6 @@ class WorkshopSelectionBuilder {
     if (exercise.minutes <= this.minutesLeft) this.#exercises.add(exercise)
   }
 
-  /**
-   * Gives the last of `cores` quick votes, as many as it takes to have `minutes` left. The first lesson with a vote
-   * keeps its discussion. Changes nothing if that is not enough.
-   */
-  makeRoomWithQuickVotes(cores: readonly NumberedLesson[], minutes: number): void {
-    const before = [...this.#lessons]
-    const withVotes = cores.filter(({ lesson, number }) =>
-      applyLessonSelection(lesson, { number, withCorePages: true }).pages.some(
-        ({ task, skipped }) => task.kind === 'predict' && !skipped,
-      ),
-    )
-    for (const entry of withVotes.slice(1).reverse())
-      if (this.minutesLeft < minutes) this.#trySelect(entry, { withCorePages: true, hasQuickVotes: true }, -Infinity)
-    if (this.minutesLeft < minutes) for (const [number, selected] of before) this.#lessons.set(number, selected)
-  }
-
   get selection(): WorkshopSelection {
     return {
       lessons: [...this.#lessons.values()].map(({ selection }) => selection).sort((a, b) => a.number - b.number),
@@ -130,11 +151,11 @@ class WorkshopSelectionBuilder {
  * Chooses what to keep of a workshop's `candidates` if they exceed the time budget. It prefers a little of every
  * lesson to all of a few. In order of priority:
  * 1. the core pages (the author's short version) of each lesson that is not marked `supplementary`;
- * 2. the shortest exercise of those lessons, if need be in place of the discussion of some votes;
+ * 2. the shortest exercise of those lessons;
  * 3. the core pages of the `supplementary` lessons;
  * 4. full lessons, with their puzzles and exercises.
  *
- * Page times measured in `pastWorkshop` replace the estimates.
+ * The last lessons become quick if that makes room for 1 or 2. Page times measured in `pastWorkshop` replace the estimates.
  */
 export const selectActivitiesWithinBudget = (
   course: Course,
@@ -150,21 +171,23 @@ export const selectActivitiesWithinBudget = (
       activity.kind === 'exercise' && activity.afterLessonId === lesson.id ? activity : [],
     )
 
+  const [shortest] = mainLessons.flatMap(exercisesOf).sort((a, b) => a.minutes - b.minutes)
+  // In a single-lesson course, finishing the lesson takes priority over an exercise.
+  const exercise = lessons.length > 1 ? shortest : undefined
+  const quickLessons =
+    quickLessonsToFit(mainLessons, budgetMinutes - (exercise?.minutes ?? 0), pastWorkshop) ??
+    quickLessonsToFit(mainLessons, budgetMinutes, pastWorkshop) ??
+    []
+
   for (const entry of mainLessons) {
-    if (builder.trySelectCorePages(entry)) continue
-    // If not even the first lesson's core pages fit, take only its first pages instead, so that the plan is not empty.
-    if (entry === mainLessons[0]) builder.trySelectFirstPages(entry, { withCorePages: false })
+    if (builder.trySelectCorePages(entry, { isQuick: quickLessons.includes(entry) })) continue
+    // If not even the first core fits, make it quick or take only its first pages, so that the plan is not empty.
+    if (entry === mainLessons[0] && !builder.trySelectCorePages(entry, { isQuick: true }))
+      builder.trySelectFirstPages(entry, { withCorePages: false })
     // Select nothing more, because later lessons build on the lesson that did not fit.
     return builder.selection
   }
-  // Reserve time for the shortest exercise before the remaining pages use up the budget.
-  const [shortest] = mainLessons.flatMap(exercisesOf).sort((a, b) => a.minutes - b.minutes)
-  // In a single-lesson course, finishing the lesson takes priority over an exercise.
-  const isSingleLessonCourse = lessons.length <= 1
-  if (shortest !== undefined && !isSingleLessonCourse) {
-    builder.makeRoomWithQuickVotes(mainLessons, shortest.minutes)
-    builder.selectExerciseIfItFits(shortest)
-  }
+  if (exercise !== undefined) builder.selectExerciseIfItFits(exercise)
 
   const included: NumberedLesson[] = []
   for (const entry of lessons)

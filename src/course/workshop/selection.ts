@@ -19,7 +19,7 @@ export interface SelectedLesson {
   readonly withCorePages?: boolean
   /** A `Page.number`, inclusive. */
   readonly upToPage?: number | undefined
-  readonly hasQuickVotes?: boolean
+  readonly isQuick?: boolean
 }
 
 /** Participants pass the selection on the command line, as in `netsplit learn fallacies:1-3.e2`. */
@@ -29,14 +29,14 @@ export interface WorkshopSelection {
   readonly exercises: readonly number[]
 }
 
-const pageSuffixOf = ({ withCorePages, upToPage, hasQuickVotes }: SelectedLesson): string =>
-  `${withCorePages ? 'c' : ''}${upToPage === undefined ? '' : `p${upToPage}`}${hasQuickVotes ? 'q' : ''}`
+const pageSuffixOf = ({ withCorePages, upToPage, isQuick }: SelectedLesson): string =>
+  `${withCorePages ? 'c' : ''}${upToPage === undefined ? '' : `p${upToPage}`}${isQuick ? 'q' : ''}`
 
 /**
  * Formats a workshop's choice of lessons and exercises for the command line, without any character that a shell
  * interprets. Dots separate the parts, so `1.2cq.3-5cp4.e3` means:
  * - `1`: all of the course's first lesson;
- * - `2cq`: the core pages (the short version) of lesson 2, with quick votes (`q`);
+ * - `2cq`: the core pages (the short version) of lesson 2, at a quick pace (`q`);
  * - `3-5cp4`: from each of lessons 3 to 5, the core pages (`c`) and all pages up to page 4 (`p4`);
  * - `e3`: exercise 3.
  */
@@ -54,11 +54,8 @@ export const formatWorkshopSelection = ({ lessons, exercises }: WorkshopSelectio
 }
 
 /** A shortened lesson has no puzzle, and its pages are renumbered from 1. */
-export const applyLessonSelection = (
-  whole: Lesson,
-  { withCorePages, upToPage, hasQuickVotes }: SelectedLesson,
-): Lesson => {
-  const lesson = hasQuickVotes ? { ...whole, hasQuickVotes } : whole
+export const applyLessonSelection = (whole: Lesson, { withCorePages, upToPage, isQuick }: SelectedLesson): Lesson => {
+  const lesson = isQuick ? { ...whole, isQuick } : whole
   if (!withCorePages && upToPage === undefined) return lesson
   const pagesBeforePuzzle = mainPathWithoutPuzzle(lesson.pages)
   const firstPages = pagesBeforePuzzle.slice(0, pagesBeforePuzzle.findIndex(({ number }) => number === upToPage) + 1)
@@ -124,7 +121,7 @@ export const resolveWorkshopSelection = (
           number: from + at,
           withCorePages: core !== undefined,
           upToPage,
-          hasQuickVotes: quick !== undefined,
+          isQuick: quick !== undefined,
         }),
       )
     }

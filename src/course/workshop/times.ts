@@ -10,6 +10,10 @@ export const WORKSHOP_PLANNING_MINUTES = {
   minGoalPage: 2,
   /** The lowest estimate for a page with a puzzle. */
   minPuzzle: 6,
+  /** Added to a goal or to questions, which the leader goes through once everybody has tried. */
+  walkthrough: 1,
+  /** Added to each exercise, for watching the starter fail and opening an editor. */
+  briefing: 2,
   /** Added to each exercise, for discussing it afterwards. */
   debrief: 5,
   /** The shortest part of a lesson that is worth including when the whole lesson does not fit. */

@@ -41,7 +41,7 @@ export const onVoteKey = (
 ): LessonScreenTransition | null => {
   const rounds = roundsVoted(state.task, role)
   if (rounds === null) return null
-  const lastRound = state.lesson.hasQuickVotes ? 1 : 2
+  const lastRound = state.lesson.isQuick ? 1 : 2
   if (/^[1-9]$/.test(id))
     return role === 'instructor' ? { state } : answerPrediction(state, Number(id), Math.min(lastRound, rounds + 1))
   if (action !== 'toggle-playback' && action !== 'next') return null
@@ -62,7 +62,7 @@ export const footerDuringVote = ({ task, lesson }: LessonState, role: WorkshopRo
   const digits = task.order.map((_, index) => index + 1).join(' ')
   const holdUpHint = { key: 'V', label: 'hold it up' }
   const votedDigit = task.order.indexOf(task.chosenIndex ?? -1) + 1
-  if (lesson.hasQuickVotes) {
+  if (lesson.isQuick) {
     const instruction = 'A quick vote: decide on your own. There is no second round.'
     if (role === 'instructor') return { instruction, keys: [{ key: 'space', label: 'play, after the vote' }] }
     if (rounds === 0) return { instruction, keys: [{ key: digits, label: 'vote' }] }

@@ -88,7 +88,7 @@ const lessonTasks = ({ lesson, number, pages }: LessonOrPuzzleActivity): readonl
   pages.flatMap(({ page: { task, title }, displayedNumber }) => {
     const destination = `${number}.${displayedNumber}`
     if (task.kind === 'predict')
-      return checkbox(`${destination} Vote: ${title} (${lesson.hasQuickVotes ? 'quick __' : 'first __, second __'})`)
+      return checkbox(`${destination} Vote: ${title} (${lesson.isQuick ? 'quick __' : 'first __, second __'})`)
     if (task.kind !== 'goal') return []
     return resolveLabWithBuiltIns(lesson.lab).goals.flatMap(({ id, description }) =>
       task.goals.includes(id) ? checkbox(`${destination} ${description}`) : [],

@@ -1,8 +1,10 @@
+import type { Page } from '../../../course/lesson/page.ts'
 import { resolveLabWithBuiltIns } from '../../../course/loading/lab-evaluator.ts'
 import { type LessonOrPuzzleActivity, totalMinutes } from '../../../course/workshop/activities.ts'
 import { hasOwnNumber } from '../../../course/workshop/counted-pages.ts'
-import type { ScheduledActivity } from '../../../course/workshop/plan.ts'
+import type { ScheduledActivity, WorkshopPlan } from '../../../course/workshop/plan.ts'
 import { WORKSHOP_PLANNING_MINUTES } from '../../../course/workshop/times.ts'
+import { formatCount } from '../../../kernel/plural.ts'
 import { underlinedHeading, wrapParagraph } from '../../plain-text.ts'
 import type { InstructorNote } from './instructor-note.ts'
 import { instructorNotesForPage } from './page-notes.ts'
@@ -26,7 +28,7 @@ const GUIDANCE_BY_ACTIVITY = {
   vote: 'Read the question out. Press tab to show its picture, which may hold facts that people need. Everybody presses a number, then V, and holds up the screen. Do not reveal the answer. Say: "Talk to your neighbour, and try to convince them." After a minute or two they press a number again and hold it up with V. Then everybody presses space, and so do you. The run stops at the decisive moment, and the answer appears under the picture. Step back with the arrow keys, and ask which step decided it.',
   puzzle:
     'Pairs agree on a plan before they press a key. Give the first tip at half time. Then let one pair explain their solution, and another an attempt that failed.',
-  exercise: `Pairs share an editor. Play the run that breaks the starter on the projector, and ask what went wrong. Then walk around; there are no DONE and HELP signs here. Keep the last ${WORKSHOP_PLANNING_MINUTES.debrief} minutes to compare solutions. On the projector, s shows ours.`,
+  exercise: `Pairs share an editor. In the first ${WORKSHOP_PLANNING_MINUTES.briefing} minutes, play the run that breaks the starter on the projector, and ask what went wrong. Then walk around; there are no DONE and HELP signs here. Keep the last ${WORKSHOP_PLANNING_MINUTES.debrief} minutes to compare solutions. On the projector, s shows ours.`,
   incident:
     'Pairs read the evidence and choose a remedy. t gives tips, and the third is the answer. Afterwards, ask which clue gave the cause away.',
   questions:
@@ -46,6 +48,38 @@ const contingencyAdvice = ({
     'For questions from the room, ? has more about the page, and / searches the glossary. For real products such as MongoDB or PostgreSQL, run this in a second terminal:',
 })
 
+const MAX_ACTIVITIES_TO_DROP = 3
+
+/** `kinds` has an entry for each page and each other activity. */
+const adviceOnRunningLate = ({ schedule, spareMinutes, minutes }: WorkshopPlan, kinds: readonly string[]): string => {
+  const { walkthrough, discussion, debrief, closing } = WORKSHOP_PLANNING_MINUTES
+  const activities = schedule.filter(({ kind }) => kind !== 'break')
+  const extras = activities.filter(({ isOptional }) => isOptional)
+  const tasksAtFullPace = activities.flatMap(activity =>
+    'pages' in activity && !activity.lesson.isQuick ? activity.pages.map(({ page }) => page.task.kind) : [],
+  )
+  const last = activities
+    .filter(({ isOptional }) => !isOptional)
+    .slice(1)
+    .slice(-MAX_ACTIVITIES_TO_DROP)
+    .reverse()
+    .map(activity => `"${activityTitle(activity)}" (${activity.minutes} min)`)
+  const cuts = [
+    extras.length > 0 && `Drop the extras (${totalMinutes(extras)} min).`,
+    tasksAtFullPace.includes('goal') &&
+      `Solve each goal together, instead of letting people try first (${walkthrough} min each).`,
+    kinds.includes('questions') && 'Skip the questions.',
+    tasksAtFullPace.includes('predict') && `Take each vote once, without a discussion (${discussion} min each).`,
+    kinds.includes('exercise') && `End an exercise without comparing solutions (${debrief} min).`,
+    last.length > 0 && `Drop activities from the end: ${last.join(', then ')}.`,
+  ].filter(Boolean)
+  return [
+    `Compare the clock with the times below. The plan has ${formatCount(spareMinutes, 'minute')} to spare.`,
+    ...(cuts.length > 0 ? ['If you are further behind, cut in this order.', ...cuts] : []),
+    `Begin the closing at ${formatWorkshopTime(minutes - closing)} in any case.`,
+  ].join(' ')
+}
+
 const ACTIVITY_BY_TASK = {
   read: 'read',
   answer: 'read',
@@ -57,6 +91,13 @@ const ACTIVITY_BY_TASK = {
 } as const
 
 const formatNote = ([label, text]: InstructorNote): string => formatPassage(text, `  ${label.padEnd(10)}`)
+
+const notesOnQuickPace = ({ task }: Page): readonly InstructorNote[] => {
+  if (task.kind === 'predict') return [['Quick', 'Take one vote, without a discussion, and then play the run.']]
+  if (task.kind === 'goal')
+    return [['Quick', 'Solve it together. Ask the room for each move, and have everybody make it with you.']]
+  return []
+}
 
 const notesOnPages = (
   { lesson, number, pages, at }: LessonOrPuzzleActivity & ScheduledActivity,
@@ -76,9 +117,7 @@ const notesOnPages = (
             ]),
           ]
         : []),
-      ...(page.task.kind === 'predict' && lesson.hasQuickVotes
-        ? [formatNote(['Quick', 'Take one vote, without a discussion, and then play the run.'])]
-        : []),
+      ...(lesson.isQuick ? notesOnQuickPace(page) : []).map(formatNote),
       ...instructorNotesForPage(lesson, resolveLabWithBuiltIns(lesson.lab), page, misconceptions).map(formatNote),
     ]),
   )
@@ -148,6 +187,7 @@ export const renderInstructorNotes = (workshop: WorkshopContext): readonly strin
       .filter(([kind]) => kinds.includes(kind))
       .map(formatNote),
     underlinedHeading('When something comes up'),
+    formatNote(['Late', adviceOnRunningLate(plan, kinds)]),
     ...Object.entries(contingencyAdvice(sampleInputForGoToScreen(plan))).map(formatNote),
     pasteableCommand({ ...workshop, lessonsArgument: null }, 'atlas'),
     ...(kinds.includes('exercise') ? notesOnWarmUp() : []),

@@ -24,7 +24,8 @@ const remarksOn = (activity: ScheduledActivity): readonly string[] => {
   const measured = pages.filter(({ isMeasured }) => isMeasured).length
   return [
     ...(activity.lesson.isExcerpt ? ['shortened'] : []),
-    ...(votes > 0 ? [formatCount(votes, activity.lesson.hasQuickVotes ? 'quick vote' : 'vote')] : []),
+    ...(activity.lesson.isQuick ? ['quick'] : []),
+    ...(votes > 0 ? [formatCount(votes, 'vote')] : []),
     ...(measured > 0 ? [measured === pages.length ? 'measured' : 'partly measured'] : []),
     ...new Set(pages.flatMap(({ page }) => (page.unlockCode ? `code ${page.unlockCode}` : []))),
   ]
@@ -62,7 +63,7 @@ const describeSelection = ({ schedule, leftOut, workshopMinutesToCoverCorePages 
 }
 
 const describeLeftOut = (plan: WorkshopPlan): readonly string[] => {
-  const { leftOut, selection } = plan
+  const { minutes, schedule, leftOut, selection } = plan
   if (selection !== undefined) return describeSelection(plan)
   if (leftOut.length === 0) return []
   // Once a lesson is left out, so is everything that builds on it, which is only counted, not named.
@@ -74,7 +75,11 @@ const describeLeftOut = (plan: WorkshopPlan): readonly string[] => {
     return length === 0 ? [] : formatCount(length, kind)
   })
   const rest = later.length > 0 ? ` What follows is left out too: ${later.join(', ')}.` : ''
-  return [wrapParagraph(`There is no time for: ${tooLong.join('; ')}.${rest}`)]
+  const wanted = [...schedule.filter(({ kind, isOptional }) => kind !== 'break' && !isOptional), ...leftOut]
+  const needed = shortestWorkshopFor(totalMinutes(wanted), minutes)
+  return [
+    wrapParagraph(`There is no time for: ${tooLong.join('; ')}.${rest} With all of it, you need ${needed} minutes.`),
+  ]
 }
 
 const describeOptionalPages = ({ schedule }: WorkshopPlan): readonly string[] => {
@@ -88,10 +93,20 @@ const describeOptionalPages = ({ schedule }: WorkshopPlan): readonly string[] =>
     : [wrapParagraph(`Anybody who is ahead can go deeper: optional pages begin at ${places.join(', ')}.`)]
 }
 
-const describeMissingReserve = ({ minutes, spareMinutes, schedule }: WorkshopPlan): readonly string[] => {
+const describeQuickLessons = ({ schedule }: WorkshopPlan): readonly string[] =>
+  schedule.some(activity => 'pages' in activity && activity.lesson.isQuick)
+    ? [
+        wrapParagraph(
+          'In a quick lesson, a vote has no discussion, and the room solves each goal together with you. Give more --minutes if people should try on their own first.',
+        ),
+      ]
+    : []
+
+const describeMissingReserve = ({ minutes, spareMinutes, schedule, leftOut }: WorkshopPlan): readonly string[] => {
   if (spareMinutes >= reserveMinutesOf(minutes)) return []
   const needed = shortestWorkshopFor(totalMinutes(schedule.filter(({ kind }) => kind !== 'break')), minutes)
-  return [wrapParagraph(`This plan is tight. With a tenth of the time to spare, it takes ${needed} minutes.`)]
+  const scope = leftOut.length > 0 ? 'the activities above take' : 'it takes'
+  return [wrapParagraph(`This plan is tight. With a tenth of the time to spare, ${scope} ${needed} minutes.`)]
 }
 
 const row = (startMinute: number, minutes: number, title: string, destination = ''): string =>
@@ -128,8 +143,9 @@ export const renderWorkshopPlan = (workshop: WorkshopContext): readonly string[]
     `${preparation}On the projector:\n${projectorCommand(workshop)}`,
     rows.join('\n'),
     wrapParagraph(
-      `To open an activity, everybody presses @, types its entry in the @ column and presses enter.${incidents}${extras} If you fall behind, show the goals yourself and skip the questions. Keep the votes and the problems.`,
+      `To open an activity, everybody presses @, types its entry in the @ column and presses enter.${incidents}${extras} If you fall behind, your notes say what to cut.`,
     ),
+    ...describeQuickLessons(plan),
     ...describeOptionalPages(plan),
     ...describeLeftOut(plan),
     ...describeMissingReserve(plan),
