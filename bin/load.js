@@ -11,7 +11,7 @@ if (!['netsplit.cjs', 'cache.cjs'].every(name => fs.existsSync(path.join(dist, n
   // A package manager that skips install scripts leaves a copy that cannot be built where it is.
   process.stderr.write(
     'netsplit is not built yet. In a clone of its repository, run "npm ci" and then "npm start".\n' +
-      'With pnpm, bunx or ignore-scripts, install a built package: add #release to the git URL, or use the tarball.\n',
+      'With pnpm, bunx or ignore-scripts, install the tarball that "npm ci && npm run build && npm pack" makes there.\n',
   )
   process.exit(2)
 }

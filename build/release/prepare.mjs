@@ -1,5 +1,6 @@
 // npm runs this after `npm ci`, before it packs, and when it installs from git or from a folder.
-// With --global it does so without installing the development dependencies, so there may be nothing to build with.
+// With --global, npm 10 and 11 do so without installing the development dependencies. Fetching them here is no cure:
+// the install then ends as a link to npm's deleted clone, and with --install-links, npm 10 cannot install a second time.
 const hasBuildTools = () => {
   try {
     return Boolean(import.meta.resolve('esbuild'))
@@ -14,8 +15,8 @@ if (hasBuildTools()) {
   process.stderr.write(
     'netsplit cannot be built, because npm has not installed its development dependencies.\n' +
       'In a clone, run "npm ci" first.\n' +
-      'To install globally from git, add #release to the URL. If the repository has no such branch,\n' +
-      'run "npm pack --allow-git=all GIT-URL", then "npm install -g" with the .tgz file that it writes.\n',
+      'To install globally from git, run "npm pack --allow-git=all git+URL",\n' +
+      'then "npm install -g" with the .tgz file that it writes.\n',
   )
   process.exitCode = 2
 }

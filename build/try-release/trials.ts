@@ -1,6 +1,7 @@
 import { cpSync, existsSync, readdirSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { readmeInstalls } from './readme-installs.ts'
 import { createSandbox, expectExit, mustRun, run, type Sandbox } from './sandbox.ts'
 import { type Netsplit, smokeTest } from './smoke-test.ts'
 import { fetchPackage, nodeForNpm } from './tools.ts'
@@ -16,7 +17,7 @@ export interface Trial {
 
 const NPM_MAJORS = [10, 11, 12]
 
-/** As in the README: npm 12 refuses git URLs without this flag. */
+/** npm 12 refuses git URLs without this flag. */
 const ALLOW_GIT = '--allow-git=all'
 
 const released = (name: string): string => {
@@ -24,11 +25,10 @@ const released = (name: string): string => {
   return resolve('release', name)
 }
 
-/** What a user names to install netsplit. Only `git` has to be built on the user's machine. */
+/** What a user names to install the built package. */
 const SOURCES = {
   tarball: (version: string) => released(`netsplit-${version}.tgz`),
   branch: () => `git+${pathToFileURL('.')}#release`,
-  git: () => `git+${pathToFileURL('.')}`,
 }
 type Source = keyof typeof SOURCES
 const BUILT_SOURCES: readonly Source[] = ['tarball', 'branch']
@@ -41,34 +41,50 @@ const launcher =
 const versionsOf = (sandbox: Sandbox, ...programs: readonly string[]): string =>
   programs.map(program => `${program} ${mustRun(sandbox, [program, '--version']).replace(/^v/, '')}`).join(', ')
 
-/** Each returns the path of the command that it installed. */
+/** Each `install` returns the path of the command that it installed. */
 const NPM_INSTALLERS = {
-  // For a tarball or a git URL, npx installs anew at every start. So only the first start goes through npx.
-  npx: (sandbox: Sandbox, args: readonly string[], version: string): string => {
-    const printed = mustRun(sandbox, ['npx', ...args, '--version'])
-    if (!printed.endsWith(version)) throw new Error(`npx did not start netsplit ${version}\n${printed}`)
-    const installs = join(`${sandbox.env.npm_config_cache}`, '_npx')
-    return join(installs, readdirSync(installs)[0] ?? '', 'node_modules', '.bin', 'netsplit')
+  npx: {
+    command: ['npx'],
+    // For a tarball or a git URL, npx installs anew at every start. So only the first start goes through npx.
+    install: (sandbox: Sandbox, command: readonly string[], version: string): string => {
+      const printed = mustRun(sandbox, [...command, '--version'])
+      if (!printed.endsWith(version)) throw new Error(`npx did not start netsplit ${version}\n${printed}`)
+      const installs = join(`${sandbox.env.npm_config_cache}`, '_npx')
+      return join(installs, readdirSync(installs)[0] ?? '', 'node_modules', '.bin', 'netsplit')
+    },
   },
-  global: (sandbox: Sandbox, args: readonly string[]): string => {
-    mustRun(sandbox, ['npm', 'install', '--global', ...args])
-    return join(`${sandbox.env.npm_config_prefix}`, 'bin', 'netsplit')
+  global: {
+    command: ['npm', 'install', '--global'],
+    install: (sandbox: Sandbox, command: readonly string[]): string => {
+      mustRun(sandbox, command)
+      return join(`${sandbox.env.npm_config_prefix}`, 'bin', 'netsplit')
+    },
   },
 }
+type Installer = keyof typeof NPM_INSTALLERS
 
-const npmTrial = (major: number, installer: keyof typeof NPM_INSTALLERS, source: Source): Trial => ({
+const installCommand = (installer: Installer, source: Source | 'readme', version: string): readonly string[] => {
+  if (source === 'readme')
+    return ['env', `URL=${pathToFileURL('.')}`, 'sh', '-c', `${readmeInstalls()[installer]} "$@"`, 'sh']
+  const spec = SOURCES[source](version)
+  // npx would take the bare path of a tarball for a command.
+  return [...NPM_INSTALLERS[installer].command, ...(source === 'tarball' ? [`file:${spec}`] : [ALLOW_GIT, spec])]
+}
+
+const npmTrial = (major: number, installer: Installer, source: Source | 'readme'): Trial => ({
   name: `npm${major} ${installer} ${source}`,
   run: (scratch, version) => {
-    const spec = SOURCES[source](version)
+    const command = installCommand(installer, source, version)
     const node = nodeForNpm(scratch, major)
     const sandbox = createSandbox(scratch, [fetchPackage(scratch, 'npm', `${major}`), node])
-    // npx would take the bare path of a tarball for a command.
-    const args = source === 'tarball' ? [`file:${spec}`] : [ALLOW_GIT, spec]
-    const command = NPM_INSTALLERS[installer](sandbox, args, version)
-    smokeTest(launcher(sandbox, [command]), sandbox.cwd, version)
+    const netsplit = NPM_INSTALLERS[installer].install(sandbox, command, version)
+    smokeTest(launcher(sandbox, [netsplit]), sandbox.cwd, version)
     return versionsOf(sandbox, 'npm', 'node')
   },
 })
+
+const npmTrials = (source: Source | 'readme'): Trial[] =>
+  NPM_MAJORS.flatMap(major => [npmTrial(major, 'npx', source), npmTrial(major, 'global', source)])
 
 /** A trial of another package manager's counterpart of npx. */
 const runnerTrial = (tool: string, command: readonly string[], source: Source): Trial => ({
@@ -106,14 +122,14 @@ const wineTrial: Trial = {
   },
 }
 
-/** The plain git URL comes last, because each of its trials builds netsplit. */
+/** The README's lines come last, because each of them builds netsplit. */
 export const TRIALS: readonly Trial[] = [
   offlineTrial,
   ...BUILT_SOURCES.flatMap(source => [
-    ...NPM_MAJORS.flatMap(major => [npmTrial(major, 'npx', source), npmTrial(major, 'global', source)]),
+    ...npmTrials(source),
     runnerTrial('pnpm', ['pnpm', 'dlx'], source),
     runnerTrial('bun', ['bunx'], source),
   ]),
   wineTrial,
-  ...NPM_MAJORS.map(major => npmTrial(major, 'npx', 'git')),
+  ...npmTrials('readme'),
 ]

@@ -39,11 +39,11 @@ const run = (env: { readonly [name: string]: string } = {}, args: readonly strin
   return `${stdout.trim()}${stderr} code ${status}`
 }
 
-it('without a build, netsplit says how to make one and where to get one', () => {
+it('without a build, netsplit says how to make one', () => {
   rmSync(join(root, 'dist'), { recursive: true })
   expect(run()).toBe(
     'netsplit is not built yet. In a clone of its repository, run "npm ci" and then "npm start".\n' +
-      'With pnpm, bunx or ignore-scripts, install a built package: add #release to the git URL, or use the tarball.\n' +
+      'With pnpm, bunx or ignore-scripts, install the tarball that "npm ci && npm run build && npm pack" makes there.\n' +
       ' code 2',
   )
 })

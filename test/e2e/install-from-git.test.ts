@@ -1,8 +1,9 @@
 import { spawnSync } from 'node:child_process'
-import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, lstatSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
+import { readmeInstalls } from '../../build/try-release/readme-installs.ts'
 import manifest from '../../package.json' with { type: 'json' }
 import { environmentIn } from '../support/environment.ts'
 import { skipWithout } from '../support/platform.ts'
@@ -29,10 +30,13 @@ const OLD_PROGRESS = `
 it("the README's npx line builds a tutor that opens old progress at its page, or else the first lesson", async () => {
   const [cwd, config] = [temporary(), temporary()]
   writeFileSync(join(config, 'progress.jsonl'), OLD_PROGRESS)
-  const env = { ...npmEnvironment(), NETSPLIT_CONFIG_DIR: config }
-  expect(readFileSync('README.md', 'utf8')).toContain('`npx --allow-git=all git+URL`')
-  const args = ['--yes', '--allow-git=all', `git+${pathToFileURL(clone)}`]
-  const terminal = launch({ command: 'npx', args, cwd, env })
+  const env = {
+    ...npmEnvironment(),
+    npm_config_yes: 'true',
+    URL: `${pathToFileURL(clone)}`,
+    NETSPLIT_CONFIG_DIR: config,
+  }
+  const terminal = launch({ command: 'sh', args: ['-c', readmeInstalls().npx], cwd, env })
   await terminal.runUntil('Continue: One click')
   terminal.send('\r')
   await terminal.runUntil('Lose the request')
@@ -45,6 +49,18 @@ it("the README's npx line builds a tutor that opens old progress at its page, or
   const packages = join(installs, readdirSync(installs)[0]!, 'node_modules')
   expect(readdirSync(packages).filter(name => !name.startsWith('.'))).toEqual(['netsplit'])
   await launch({ command: join(packages, '.bin', 'netsplit'), cwd }).runUntil('Alice pays')
+})
+
+it("the README's other line puts a copy of netsplit on the PATH, which runs without the tarball", async () => {
+  const [cwd, prefix] = [temporary(), temporary()]
+  const env = { ...npmEnvironment(), npm_config_prefix: prefix, URL: `${pathToFileURL(clone)}` }
+  const options = { cwd, encoding: 'utf8', env: environmentIn(temporary(), env) } as const
+  const { status, stderr } = spawnSync('sh', ['-c', readmeInstalls().global], options)
+  expect(status, stderr).toBe(0)
+  expect(lstatSync(join(prefix, 'lib', 'node_modules', 'netsplit')).isDirectory()).toBe(true)
+
+  rmSync(join(cwd, `netsplit-${manifest.version}.tgz`))
+  await launch({ command: join(prefix, 'bin', 'netsplit'), cwd }).runUntil('Alice pays')
 })
 
 it('npm ci && npm start works with NODE_ENV=production and ignore-scripts, and passes on arguments', async () => {
@@ -79,5 +95,5 @@ it('where npm leaves out the build tools, as it does with --global, the install 
   // npm 12 runs the scripts of a linked folder only when told to.
   const { status, stderr } = spawnSync('npm', [...args, `--allow-scripts=${cwd}`], { cwd, encoding: 'utf8' })
   expect(status).toBe(2)
-  expect(stderr).toMatch(/npm ci.*#release.*npm pack --allow-git=all GIT-URL/s)
+  expect(stderr).toMatch(/npm ci.*npm pack --allow-git=all git\+URL/s)
 })
