@@ -158,7 +158,7 @@ failures/timing:
   Fencing tokens: [fencing token]
 failures/too-late:
   Which platform?: [real-time system]
-  The average hides it: [percentile]
+  The slow end: [percentile]
   Choose a timeout: [adaptive timeout]
   Choose a timeout (More): [flapping]
   Load shedding: [load shedding]

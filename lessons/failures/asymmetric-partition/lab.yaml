@@ -53,7 +53,10 @@ panels:
   leaders:
     kind: timeline
     title: who has led
-    aside: { text: "● n3 calls an election", when: knob top=n3 }
+    aside:
+      - { text: "● n3 calls an election", when: knob top=n3 }
+      - { text: Bob has a ticket, when: knob top=n2 and bob.write ok }
+      - { text: Bob gets no ticket, when: knob top=n2 and bob.write unknown }
     axisMs: 3000
     dense: true
     rows:
@@ -79,6 +82,14 @@ panels:
         label: n3 calls
         when: knob top=n3
         marks: [{ note: starts an election, text: "" }]
+      - label: elections
+        when: knob top=n2
+        # Several candidates may stand in one term, so each term gets one mark.
+        marks:
+          - { when: measure term >= 2, text: "" }
+          - { when: measure term >= 3, text: "" }
+          - { when: measure term >= 4, text: "" }
+          - { when: measure term >= 5, text: "" }
       - label: Bob asks
         when: knob top=n1
         marks:
@@ -262,7 +273,7 @@ goals:
         because: n1 waited one timeout and the others another. By then Bob had stopped asking.
     tips:
       - n1 waits for one timeout before it steps down. How long do the others wait then?
-      - The timeout must be longer than 0.4 s, and two of them must fit into 1.6 s.
+      - The timeout must be longer than 0.4 s, and two of them must fit into the 1.6 s before Bob's last try.
       - Turn CheckQuorum on, and choose 0.6 s.
     solution: { knobs: { resign: unheard, quiet: "yes", patience: longer }, do: z@400 }
     wrong:
@@ -313,11 +324,11 @@ goals:
         when: measure term = 2
         now:
           - { text: "0, no ticket", when: measure term = 1 and bob.write unknown }
-          - { text: "0", when: measure term = 1 }
-          - { text: "1", when: measure term = 2 }
-          - { text: "2", when: measure term = 3 }
-          - { text: "3", when: measure term = 4 }
-          - { text: "4", when: measure term = 5 }
+          - { text: 0 held, when: measure term = 1 }
+          - { text: 1 held, when: measure term = 2 }
+          - { text: 2 held, when: measure term = 3 }
+          - { text: 3 held, when: measure term = 4 }
+          - { text: 4 held, when: measure term = 5 }
           - { text: 5 or more }
         column: elections
     lost:

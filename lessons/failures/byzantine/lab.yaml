@@ -118,7 +118,7 @@ panels:
     aside: [{ text: needs 3 votes of 4, when: knob store=votes }, needs 2 votes of 3]
     corner: write
     cellWidth: 4
-    columns: [{ text: s1 liar, tint: bad }, s2, s3, { text: s4, when: knob store=votes }]
+    columns: [[{ text: s1 liar, when: knob leader=liar, tint: bad }, s1], s2, s3, { text: s4, when: knob store=votes }]
     rows:
       - label: { text: "Alice's", tint: cyan }
         cells:
@@ -159,7 +159,8 @@ panels:
             tint: cyan,
           }
         - { text: "one winner: nobody disagrees", when: knob store=votes and measure ok >= 1, tint: ok }
-        - s1 will propose a different write to each side
+        - { text: "one winner: nobody disagrees", when: knob leader=honest and measure ok >= 1, tint: ok }
+        - { text: s1 will propose a different write to each side, when: knob leader=liar }
 story:
   n1 decided: n1 gives the order
   asks write: "{client} sets the price to {value}"
@@ -228,6 +229,8 @@ knobs:
     values:
       majority: { label: the majority }
       commander: { label: only n1, set: { general.m: 0 } }
+  # Only chooses what the table of votes says about s1.
+  leader: { values: { liar: {}, honest: {} } }
   battles:
     values:
       many: {}

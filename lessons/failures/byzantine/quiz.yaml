@@ -1,6 +1,6 @@
 items:
   - id: why-three-f
-    page: sign-everything
+    page: how-many-replicas
     kind: single
     stem: Machines vote. Messages are signed, but may be late. Why does it take four of them to outvote one liar?
     misconceptions: [only-hackers-cause-wrong-data, three-outvote-a-liar]

@@ -152,11 +152,11 @@ knobs:
   # The key P cuts the power according to this switch.
   plug:
     key: c
-    label: power cut
+    label: power cut at
     restarts: true
     values:
-      early: { label: soon }
-      late: { label: late }
+      early: { label: 0.1 s }
+      late: { label: 0.6 s }
   copies:
     key: m
     label: wait for
@@ -229,21 +229,18 @@ goals:
     say: Survive the power cut
     needs: [saved]
     tradeoff: true
-    why: Alice heard nothing, so she asked again. Waiting for the disk slows every write, but makes "saved" true.
+    why: Alice heard nothing, so she retried after 0.9 s. The disk adds 0.2 s to every write, but makes "saved" true.
     steps:
-      - { say: the power cut comes soon, when: knob plug=early and did restart }
+      - { say: the power fails at 0.1 s, when: knob plug=early and did restart }
       - { say: Bob reads nuts, when: bob.read ok ="nuts", column: kept }
-      - say: not slowed by n3
-        # n3's fsync takes 500 ms, and a second attempt starts after 900 ms.
-        when: >-
-          alice.write ok and (measure latency of alice max <= 500
-          or (measure attempts of alice max >= 2 and measure latency of alice max <= 1400))
+      - say: saved in 1.2 s
+        when: alice.write ok and measure latency of alice max <= 1200
         now: "{latency of alice max} ms"
         column: saved in
     tips:
       - What do the replicas still have when the power is back?
       - More copies in memory do not help, because the power fails in all of them.
-      - Cut the power soon, and wait for 2 copies on disk.
+      - Cut the power at 0.1 s, and wait for 2 copies on disk.
     solution: { knobs: { disks: slow, saved: disk }, do: P@500 }
     wrong:
       - knobs: { disks: slow }
@@ -254,7 +251,7 @@ goals:
         because: One power cut wipes three memories as easily as two.
       - knobs: { disks: slow, saved: disk, copies: three }
         do: P@500
-        because: The note is safe, but Alice has to wait for the slowest disk, which is n3's.
+        because: The note is safe, but Alice's retry has to wait 0.5 s for n3's disk.
       - knobs: { disks: slow, plug: late }
         do: P@500
         because: That was luck. The disks had finished before the power failed.

@@ -111,7 +111,7 @@ items:
     stem: A server has not answered a heartbeat for a minute. What do you know for certain?
     misconceptions: [crashes-are-noticed]
     options:
-      - say: It has crashed, or else it is frozen.
+      - say: It has crashed, or it is frozen or overloaded.
         why: It may be running behind a partition, which sounds just the same.
       - say: It takes no more writes from clients.
         why: Clients on its side of a partition may still reach it.

@@ -69,6 +69,14 @@ panels:
     caption:
       - { text: 'till: "I sent {till.sent}." office: "#{office.gap} is missing."', when: knob counts=on, tint: lit }
       - { text: 'office: "no gaps"', when: office shows missing=0 and measure fact kept of office >= 1 }
+  count:
+    kind: path
+    title: two counts
+    boxes:
+      - { name: till, node: till, lines: ["{till.sent} sold"] }
+      - { name: office, node: office, lines: ["{office.kept} booked"] }
+    messageRows: 8
+    notes: [{ text: 'office: "#{office.gap} is missing."', tint: lit }]
 map:
   - "till tills        office "
   - "                  monitor"

@@ -8,13 +8,13 @@ items:
       - say: The machines lost contact.
         why: Losing contact is a partition. With a quorum there can be a partition without split brain.
         misconception: partition-means-split-brain
-      - say: Two machines thought they led.
+      - say: Two machines both thought that they led.
         why: Two leaders lose no write as long as only one can confirm. The old leader may still serve stale reads.
         misconception: both-sides-have-a-leader
       - say: Two machines both confirmed writes.
         right: true
         why: Each said yes to customers without knowing of the other, so their data has forked.
-      - say: The replicas differed.
+      - say: The replicas held different data.
         why: Replicas differ whenever a write is on its way. That is normal.
   - id: heals
     page: it-heals-again

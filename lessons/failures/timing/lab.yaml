@@ -35,6 +35,7 @@ panels:
     rows:
       - label: lease
         bar:
+          - { text: "n1, token {locks.token}", when: locks shows holder=n1 and not knob fence=off, tint: cyan }
           - { text: n1, when: locks shows holder=n1, tint: cyan }
           - { text: n2, when: locks shows holder=n2, tint: magenta }
       - label: n1
@@ -61,6 +62,7 @@ panels:
             text: ["reads {store.visitors}", reads 0]
           - { when: sent acknowledge like "stored" to n2, text: "writes {store.visitors}" }
           - { when: sent acknowledge like "refused" to n2, text: refused, sign: bad }
+      - { label: db saw, when: not knob fence=off, bar: { text: "token {store.fence}", tint: blue } }
       - label: ""
         bar: { text: two holders, when: measure fact token of n1 >= 1 and measure fact token of n2 >= 1, tint: lit }
     notes:

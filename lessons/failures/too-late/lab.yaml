@@ -45,7 +45,8 @@ panels:
     title: how long each person waits
     server: trains
     notes:
-      - - { text: "average {latency mean|ms}, p99 {latency p99|ms}", when: knob speed=fast, tint: lit }
+      - - { text: "average {latency mean|ms}", when: knob figures=average, tint: lit }
+        - { text: "average {latency mean|ms}, p99 {latency p99|ms}", when: knob speed=fast, tint: lit }
         - { text: "the timeout has adapted to {fact timeout of app|ms}", when: knob adapt=on, tint: lit }
         - { text: "the server has received {calls of trains} requests", when: knob who=crowd }
   work:
@@ -95,6 +96,8 @@ knobs:
         set: { trains.workers: 0, trains.processingMs: 0, trains.processingMaxMs: 0 }
       crowd: { label: 100 people, without: [alice, bob, crowds] }
       crowds: { label: 200 people, without: [alice, bob, crowd] }
+  # Keeps p99 out of the picture until it has been explained.
+  figures: { values: { all: {}, average: {} } }
   speed:
     values:
       fast: { label: the server answers at once }
@@ -157,7 +160,7 @@ keys:
 predictions:
   - id: average
     ask: 100 people ask for their platform, 8 a second. An answer takes 0.2 s. Once, the server freezes for 4 s. How long do the answers take on average?
-    run: { knobs: { who: crowd }, do: z@4000, untilMs: 15000 }
+    run: { knobs: { who: crowd, figures: average }, do: z@4000, untilMs: 15000 }
     options:
       - say: about 0.6 s
         why: Most answers were quick, and whoever got no answer is not in the average.

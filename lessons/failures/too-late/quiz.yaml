@@ -81,7 +81,7 @@ items:
     stem: A busy server misses one health check and is removed. Idle, it passes and is put back. This repeats all day. What reduces the flapping?
     misconceptions: [the-right-timeout-is-never-wrong]
     options:
-      - say: A shorter timeout for the check
+      - say: A shorter timeout for the health check
         why: With a shorter timeout it is removed even sooner.
       - say: Putting it back sooner
         why: An earlier return only speeds up the cycle.
@@ -91,7 +91,7 @@ items:
       - say: Retrying its slow requests
         why: Retries add to the load that makes it slow.
   - id: p99-improves
-    page: how-bad-was-it
+    page: the-slow-end
     kind: single
     stem: A dashboard shows the p99 latency of successful requests. You halve the timeout, and p99 drops. What should you suspect?
     misconceptions: [late-is-harmless]

@@ -50,7 +50,7 @@ story:
   starts an election: "{node} {asks|ask} for votes in term {term}"
   becomes leader: "{node} leads in term {term}"
   steps down: "{node} hears of term {term} and steps down"
-  completes the majority: "{by} has {client}'s entry: two of three"
+  completes the majority: "With {by}, a majority has {client}'s entry"
   gets a vote: "{by} {votes|vote} for {node}"
   is denied a vote: "{by} {refuses|refuse} to vote for {node}"
   erases: "{node} {erases|erase} conflicting entries"

@@ -21,7 +21,7 @@ panels:
   nodes: { kind: logs, entries: client, detail: elections }
 story:
   asks write: "{client} signs up at {at}"
-  completes the majority: "{by} has {client}'s entry: two of three"
+  completes the majority: "With {by}, a majority has {client}'s entry"
   becomes leader: "{node} leads in term {term}"
   gets a vote: "{by} {votes|vote} for {node}"
   is denied a vote: "{by} {refuses|refuse} to vote for {node}"
