@@ -159,11 +159,11 @@ knobs:
       late: { label: 0.6 s }
   copies:
     key: m
-    label: wait for
+    label: copies needed
     restarts: true
     values:
-      two: { label: 2 copies }
-      three: { label: 3 copies, set: { store.w: 3 } }
+      two: { label: "2" }
+      three: { label: "3", set: { store.w: 3 } }
   saved:
     key: s
     label: stored in
@@ -175,7 +175,7 @@ knobs:
 predictions:
   - id: amnesia
     ask: Alice's note is on n1 and n2. Then n2 gets a new, empty disk. When it is back, n1 crashes. n2 and n3 are running. What does Bob read?
-    run: { do: "w@400 e@1000 k@2200 r@2400", untilMs: 3000 }
+    run: { do: "w@0 e@1000 k@2200 r@2400", untilMs: 3000 }
     options:
       - id: nuts-two-of-three-had-saved-the-note
         say: Nuts
@@ -193,7 +193,7 @@ predictions:
         truth: bob.read unknown or bob.read fail
   - id: two
     ask: There are two machines, and both have the note. n1 crashes, and Bob asks n2. What does he get?
-    run: { knobs: { size: two }, do: "write(alice allergy nuts)@400 k@800 r@1500", untilMs: 3800 }
+    run: { knobs: { size: two }, do: "write(alice allergy nuts)@0 k@800 r@1500", untilMs: 3800 }
     options:
       - id: nuts-n2-has-the-note
         say: Nuts
@@ -211,7 +211,7 @@ predictions:
         truth: bob.read fail
   - id: reboot
     ask: Alice's note is on the disks of n1 and n2. n2 crashes and reboots. Then n1 crashes for good. Bob reads from n2 and n3. What does he get?
-    run: { do: "w@400 o@1000 k@2200 r@2400", untilMs: 3000 }
+    run: { do: "w@0 o@1000 k@2200 r@2400", untilMs: 3000 }
     options:
       - say: Nuts
         why: n2 lost its memory, but the note was on its disk.
@@ -233,7 +233,7 @@ goals:
     steps:
       - { say: the power fails at 0.1 s, when: knob plug=early and did restart }
       - { say: Bob reads nuts, when: bob.read ok ="nuts", column: kept }
-      - say: saved in 1.2 s
+      - say: saved within 1.2 s
         when: alice.write ok and measure latency of alice max <= 1200
         now: "{latency of alice max} ms"
         column: saved in

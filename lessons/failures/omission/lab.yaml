@@ -73,9 +73,18 @@ panels:
     kind: path
     title: two counts
     boxes:
-      - { name: till, node: till, lines: ["{till.sent} sold"] }
-      - { name: office, node: office, lines: ["{office.kept} booked"] }
-    messageRows: 8
+      - { name: till, lines: ["{till.sent} sold"] }
+      - { name: office, lines: ["{office.kept} booked"] }
+    arrows:
+      - [{ from: till, to: office, label: { text: sale 1, when: measure fact kept of office >= 1 } }]
+      - [{ from: till, to: office, label: { text: sale 2, when: measure fact kept of office >= 2 } }]
+      - [{ from: till, to: office, label: { text: sale 3, when: measure fact kept of office >= 3 } }]
+      - [{ from: till, to: office, label: { text: sale 4, when: measure fact kept of office >= 4 } }]
+      - - from: till
+          to: office
+          label: { text: sale 5, when: lost replicate to office }
+          stopped: lost replicate to office
+      - [{ from: till, to: office, label: { text: "I have sent {till.sent}", when: office shows missing=1 } }]
     notes: [{ text: 'office: "#{office.gap} is missing."', tint: lit }]
 map:
   - "till tills        office "

@@ -62,8 +62,11 @@ panels:
             text: ["reads {store.visitors}", reads 0]
           - { when: sent acknowledge like "stored" to n2, text: "writes {store.visitors}" }
           - { when: sent acknowledge like "refused" to n2, text: refused, sign: bad }
-      - { label: db saw, when: not knob fence=off, bar: { text: "token {store.fence}", tint: blue } }
+      - label: db saw
+        when: not knob fence=off
+        bar: { text: "token {store.fence}", when: measure fact fence of store >= 1, tint: blue }
       - label: ""
+        when: knob fence=off
         bar: { text: two holders, when: measure fact token of n1 >= 1 and measure fact token of n2 >= 1, tint: lit }
     notes:
       - - text: Both wrote 1. The count should be 2.
