@@ -82,8 +82,8 @@ panels:
       - [{ from: till, to: office, label: { text: sale 4, when: measure fact kept of office >= 4 } }]
       - - from: till
           to: office
-          label: { text: sale 5, when: lost replicate to office }
-          stopped: lost replicate to office
+          label: { text: sale 5, when: measure fact sent of till >= 5 }
+          stopped: measure fact kept of office <= 4
       - [{ from: till, to: office, label: { text: "I have sent {till.sent}", when: office shows missing=1 } }]
     notes: [{ text: 'office: "#{office.gap} is missing."', tint: lit }]
 map:
