@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve, sep } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { build } from 'esbuild'
@@ -48,6 +48,8 @@ export const bundledSources = (): Plugin => ({
       "import { createRequire } from 'node:module'",
       `const __source = createRequire(${bundlePath})(${bundlePath})[${path}]()`,
       ...names.map(name => `export ${name === 'default' ? name : `const ${name} =`} __source.${name}`),
+      // The names behind `export *` are not among the file's own.
+      ...(readFileSync(id, 'utf8').match(/^export \* from .*/gm) ?? []),
     ].join('\n')
   },
 })
