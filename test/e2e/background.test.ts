@@ -5,7 +5,8 @@ import { BACKGROUND_QUERY } from '../../src/tui/terminal/background.ts'
 import { PROGRAM } from './terminal.ts'
 import { launch, openLesson, TRIAL, temporary } from './tutor.ts'
 
-const WHITE = '\x1b]11;rgb:ffff/ffff/ffff\x1b\\\x1b[?62c'
+const [COLOUR, ATTRIBUTES] = ['\x1b]11;rgb:ffff/ffff/ffff\x1b\\', '\x1b[?62c']
+const WHITE = COLOUR + ATTRIBUTES
 const LIGHT_KEY = '\x1b[38;5;24m'
 const DARK_KEY = '\x1b[38;5;44m'
 
@@ -49,16 +50,20 @@ it('quits although the terminal never replies', async () => {
   expect((await terminal.exited).exitCode).toBe(0)
 })
 
-it('leaves the shell no reply that comes after the key to quit', async () => {
+it.each([
+  ['in order', {}, WHITE],
+  ['in reverse order, as in GNU screen', { STY: '1.pts-0.host' }, ATTRIBUTES + COLOUR],
+])('leaves the shell no replies that come after the key to quit, %s', async (_, env, replies) => {
   const script = '"$@"; echo ended; read line; echo "got <$line>"'
   const terminal = launch({
     command: 'sh',
     args: ['-c', script, 'sh', process.execPath, PROGRAM, ...TRIAL],
+    env,
     isMute: true,
   })
   await terminal.runUntil(() => terminal.raw.includes(BACKGROUND_QUERY))
   // A terminal hands over at most 4 KiB at once, so the replies are still unread when it handles the key.
-  terminal.send(`q${'\0'.repeat(5000)}${WHITE}`)
+  terminal.send(`q${'\0'.repeat(5000)}${replies}`)
   await terminal.runUntil('ended')
   terminal.send('mine\r')
   await terminal.runUntil('got <')

@@ -43,6 +43,19 @@ describe('the screen', () => {
     expect(terminal.line(12)).toBe('last row')
   })
 
+  it('is erased on quitting if the terminal has no alternate screen', async () => {
+    skipWithout('a POSIX terminal')
+    const terminal = startTerminal({ command: process.execPath, args: [fixture], home: directory })
+    running.push(terminal)
+    for (const final of 'hl') terminal.term.parser.registerCsiHandler({ prefix: '?', final }, ([mode]) => mode === 1049)
+    await terminal.runUntil('last row')
+    expect(terminal.alternate).toBe(false)
+    terminal.kill('SIGTERM')
+    await terminal.exited
+    expect(terminal.screen().trim()).toBe('')
+    expect(terminal.term.buffer.active).toMatchObject({ cursorX: 0, cursorY: 0 })
+  })
+
   it('is lent to an editor with standard input paused, and takes keys again afterwards', async () => {
     const terminal = await open()
     terminal.send('L')

@@ -2,7 +2,7 @@ import type { Background } from '../palette.ts'
 
 /**
  * Asks for the background colour (OSC 11), and then for the device attributes. Nearly every terminal answers the second
- * query, and replies keep their order, so its reply means that no colour is still to come.
+ * query, and replies keep their order, so its reply means that no colour is still to come, except in GNU screen.
  */
 export const BACKGROUND_QUERY = '\x1b]11;?\x07\x1b[c'
 

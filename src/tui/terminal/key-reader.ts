@@ -1,6 +1,6 @@
 import type { Background } from '../palette.ts'
 import { blockingInput } from './blocking-input.ts'
-import { ESCAPE_WITHDRAWN, type TerminalInput } from './key.ts'
+import { ESCAPE_WITHDRAWN, type TerminalInput, type TerminalReply } from './key.ts'
 import { KeyParser, type ParsedInput } from './key-parser.ts'
 
 /**
@@ -13,12 +13,21 @@ export const PASTE_TIMEOUT_MS = 1000
 /** How long after a query its reply is expected. A later one still counts, but nothing waits for it. */
 const REPLY_TIMEOUT_MS = 1000
 
-/** The keys for which the first piece of an arrow key is mistaken, with their bytes and the pattern of the rest. */
+/**
+ * The keys for which the first piece of an arrow key or of a late reply is mistaken, with their bytes and the pattern of
+ * the rest.
+ */
 const FIRST_PIECES = [
-  { id: 'escape', bytes: '\x1b', rest: /^(\[[\d;]*[A-DFH~]|O[A-DFH])/ },
-  { id: 'alt+[', bytes: '\x1b[', rest: /^[\d;]*[A-DFH~]/ },
+  { id: 'escape', bytes: '\x1b', rest: /^(\[[\d;]*[A-DFH~]|O[A-DFH]|\]11;|\[\?\d)/ },
+  { id: 'alt+[', bytes: '\x1b[', rest: /^([\d;]*[A-DFH~]|\?\d)/ },
+  { id: 'alt+]', bytes: '\x1b]', rest: /^11;/ },
   { id: 'alt+O', bytes: '\x1bO', rest: /^[A-DFH]/ },
 ] as const
+
+interface Host {
+  readonly platform: string
+  readonly env: { readonly [name: string]: string | undefined }
+}
 
 /** Returns a function that cancels the timer. */
 export type TimerStarter = (onExpiry: () => void, delayMs: number) => () => void
@@ -35,10 +44,13 @@ export class KeyReader {
   #onBackground: ((background: Background) => void) | undefined
   /** Set from the query until its reply is complete. */
   #replyDeadlineMs: number | undefined
+  #awaitedReplies = new Set<TerminalReply['kind']>()
   #cancelReplyTimer: (() => void) | undefined
   /** Whether a sequence has timed out, but is kept because it may begin the expected reply. */
   #isHolding = false
   #timedOut: (typeof FIRST_PIECES)[number] | undefined
+  #postponesInput = false
+  readonly #postponed: TerminalInput[] = []
   readonly #deliver: (input: TerminalInput) => void
   readonly #timer: TimerStarter
 
@@ -47,12 +59,19 @@ export class KeyReader {
     this.#timer = timer
   }
 
-  /** Call this after sending `BACKGROUND_QUERY`. Until the reply is complete, a pause in it does not make it keys. */
-  expectReply(onBackground: (background: Background) => void): void {
+  /**
+   * Call this after sending `BACKGROUND_QUERY`. Until the reply is complete, a pause in it does not make it keys. On
+   * Windows `drainReply` cannot read, so there a key that might quit or open an editor has to wait for the reply.
+   */
+  expectReply(onBackground: (background: Background) => void, { platform, env }: Host = process): void {
+    // GNU screen sends its own device attributes at once, and passes the other query on to the terminal that shows it.
+    this.#awaitedReplies = new Set(env.STY ? ['device-attributes', 'background'] : ['device-attributes'])
+    this.#postponesInput = platform === 'win32'
     this.#onBackground = onBackground
     this.#replyDeadlineMs = performance.now() + REPLY_TIMEOUT_MS
     this.#cancelReplyTimer = this.#timer(() => {
       this.#cancelReplyTimer = undefined
+      this.#deliverOrPostpone([])
       if (this.#isHolding) this.#expire()
     }, REPLY_TIMEOUT_MS)
   }
@@ -82,13 +101,19 @@ export class KeyReader {
       const delayMs = waitingFor === 'paste' ? PASTE_TIMEOUT_MS : ESCAPE_SEQUENCE_TIMEOUT_MS
       this.#cancelTimer = this.#timer(() => this.#expire(), delayMs)
     }
-    for (const input of inputs) this.#deliver(input)
+    this.#deliverOrPostpone(inputs)
   }
 
   /** The parser keeps the partial input, and the next `read` continues it. */
   cancelTimeout(): void {
     this.#cancelTimer?.()
     this.#cancelTimer = undefined
+  }
+
+  #deliverOrPostpone(inputs: readonly TerminalInput[]): void {
+    this.#postponed.push(...inputs)
+    if (this.#postponesInput && this.#cancelReplyTimer !== undefined) return
+    for (const input of this.#postponed.splice(0)) this.#deliver(input)
   }
 
   #expire(): void {
@@ -101,7 +126,7 @@ export class KeyReader {
     }
   }
 
-  /** Puts a key together again whose second piece has come after the timeout. */
+  /** Puts a key or a reply together again whose second piece has come after the timeout. */
   #rejoin(bytes: Uint8Array): void {
     const first = this.#timedOut
     this.#timedOut = undefined
@@ -114,11 +139,16 @@ export class KeyReader {
   #takeReplies(inputs: readonly ParsedInput[]): TerminalInput[] {
     const rest: TerminalInput[] = []
     for (const input of inputs) {
-      if (input.kind === 'background') this.#onBackground?.(input.background)
-      else if (input.kind === 'device-attributes') this.#endQuery()
+      if (input.kind === 'background' || input.kind === 'device-attributes') this.#onReply(input)
       else rest.push(input)
     }
     return rest
+  }
+
+  #onReply(reply: TerminalReply): void {
+    if (reply.kind === 'background') this.#onBackground?.(reply.background)
+    this.#awaitedReplies.delete(reply.kind)
+    if (this.#awaitedReplies.size === 0) this.#endQuery()
   }
 
   #endQuery(): void {

@@ -5,8 +5,11 @@ import { writeSync } from 'node:fs'
  * screen.
  */
 const ENTER_SEQUENCE = '\x1b[?1049h\x1b[?2004h\x1b[?7l\x1b[?25l\x1b[H\x1b[2J'
-/** Ends any unfinished synchronized update, and restores the modes that `ENTER_SEQUENCE` changed. */
-const LEAVE_SEQUENCE = '\x1b[?2026l\x1b[?2004l\x1b[m\x1b[?7h\x1b[?25h\x1b[?1049l'
+/**
+ * Ends any unfinished synchronized update, and restores the modes that `ENTER_SEQUENCE` changed. It erases the frame
+ * first, because some terminals have no alternate screen, such as GNU screen with its defaults.
+ */
+const LEAVE_SEQUENCE = '\x1b[?2026l\x1b[?2004l\x1b[m\x1b[H\x1b[J\x1b[?7h\x1b[?25h\x1b[?1049l'
 
 /** Turns on the reporting of mouse buttons, with decimal coordinates (SGR mode). */
 const MOUSE_ON = '\x1b[?1000h\x1b[?1006h'

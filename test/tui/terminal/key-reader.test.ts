@@ -87,12 +87,31 @@ describe('a key reader', () => {
 })
 
 describe('the reply to the query for the background', () => {
-  const readerAfterQuery = () => {
+  const readerAfterQuery = (platform = 'linux') => {
     const tools = readerWithHandTimer()
     const backgrounds: string[] = []
-    tools.reader.expectReply(background => backgrounds.push(background))
+    tools.reader.expectReply(background => backgrounds.push(background), { platform, env: {} })
     return { ...tools, backgrounds }
   }
+
+  it('postpones earlier keys on Windows, where nothing can wait for it after a key has quit', () => {
+    const { type, ids, backgrounds } = readerAfterQuery('win32')
+    type('aq')
+    type('\x1b]11;rgb:ffff/ffff/ffff\x07')
+    expect([ids(), backgrounds]).toEqual([[], ['light']])
+    type('\x1b[?61cb')
+    expect(ids()).toEqual(['a', 'q', 'b'])
+  })
+
+  it('postpones keys on Windows only until the timeout if it never arrives, and elsewhere not at all', () => {
+    const [windows, linux] = [readerAfterQuery('win32'), readerAfterQuery()]
+    for (const { type } of [windows, linux]) type('a')
+    expect([windows.ids(), linux.ids()]).toEqual([[], ['a']])
+    windows.ring()
+    expect(windows.ids()).toEqual(['a'])
+    windows.type('b')
+    expect(windows.ids()).toEqual(['a', 'b'])
+  })
 
   it.each([
     ['rgb:ffff/ffff/ffff\x07', ['light']],
@@ -131,6 +150,19 @@ describe('the reply to the query for the background', () => {
       ring()
     }
     expect([ids(), backgrounds]).toEqual([[], ['light']])
+  })
+
+  it('types no character when it is no longer expected, wherever a pause splits it', () => {
+    for (let at = 1; at < REPLIES.length; at++) {
+      const { type, ids, ring, backgrounds } = readerAfterQuery()
+      ring()
+      for (const part of [REPLIES.slice(0, at), REPLIES.slice(at)]) {
+        type(part)
+        ring()
+      }
+      expect(ids().join(' '), `split at ${at}`).toMatch(/^(|escape escape-withdrawn|alt\+[[\]])$/)
+      expect(backgrounds, `split at ${at}`).toEqual(['light'])
+    }
   })
 
   it('does not swallow keys if it breaks off', () => {
