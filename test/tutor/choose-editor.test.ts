@@ -2,6 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { chooseEditor } from '../../src/tutor/editor/choose-editor.ts'
+import { describeEditorFailure } from '../../src/tutor/editor/open-editor.ts'
 import { temporary } from '../e2e/tutor.ts'
 import { skipWithout } from '../support/platform.ts'
 
@@ -68,4 +69,16 @@ it('finds only what can be run', () => {
   writeFileSync(join(PATH, 'nano'), '', { mode: 0o644 })
   mkdirSync(join(PATH, 'vim'))
   expect(chooseEditor({ PATH }, 'linux')).toBeNull()
+})
+
+it('on Windows, exit code 1 means that the editor could not be started only if its program is missing', () => {
+  const PATH = folderWith('code.cmd')
+  const failureOf = (EDITOR, status) => {
+    const env = { EDITOR, PATH, PATHEXT: '.exe;.cmd' }
+    return describeEditorFailure(chooseEditor(env, 'win32'), status, env, 'win32')
+  }
+  for (const missing of ['vim', `"${join(PATH, 'vim')}" -n`])
+    for (const status of [1, 9009]) expect(failureOf(missing, status)).toContain('"vim" could not be started')
+  for (const present of ['code --wait', `"${join(PATH, 'code')}"`, '%TOOLS%\\code'])
+    expect(failureOf(present, 1)).toContain('"code" failed with exit code 1')
 })

@@ -59,10 +59,13 @@ const isProgram = (path: string): boolean => {
   }
 }
 
-const isInstalled = (name: string, { PATH = '', PATHEXT = '' }: EnvironmentVariables): boolean =>
-  PATH.split(delimiter)
-    .filter(folder => isAbsolute(folder))
-    .some(folder => ['', ...PATHEXT.split(';')].some(extension => isProgram(join(folder, name + extension))))
+const isProgramWithAnyExtension = (path: string, { PATHEXT = '' }: EnvironmentVariables): boolean =>
+  ['', ...PATHEXT.split(';')].some(extension => isProgram(path + extension))
+
+const isInstalled = (name: string, env: EnvironmentVariables): boolean =>
+  (env.PATH ?? '')
+    .split(delimiter)
+    .some(folder => isAbsolute(folder) && isProgramWithAnyExtension(join(folder, name), env))
 
 const hasDisplay = (env: EnvironmentVariables, platform: NodeJS.Platform): boolean =>
   platform === 'darwin' || platform === 'win32' ? !env.SSH_CONNECTION : Boolean(env.DISPLAY || env.WAYLAND_DISPLAY)
@@ -93,6 +96,12 @@ const editorOf = (setting: string, variable: Editor['variable']): Editor => {
   const command = withQuotedPath(setting)
   const name = programNameOf(splitShellWords(command).find(word => !COMMAND_PREFIX.test(word)) ?? command)
   return { command, name, isGraphical: GRAPHICAL_EDITORS.has(name.toLowerCase()), variable }
+}
+
+/** Looks where cmd.exe does. False if the program's path contains a variable, which only cmd.exe expands. */
+export const isMissingOnWindows = ({ command }: Editor, env: EnvironmentVariables): boolean => {
+  const [program = ''] = splitShellWords(command)
+  return !program.includes('%') && !isProgramWithAnyExtension(program, env) && !isInstalled(program, env)
 }
 
 export const chooseEditor = (
