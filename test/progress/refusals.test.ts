@@ -1,5 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { MAX_JOURNAL_BYTES } from '../../src/progress/journal.ts'
 import { loadJournal } from '../../src/progress/load-journal.ts'
@@ -57,7 +58,7 @@ describe('a failing disk', () => {
     expect(loadJournal(directory).notice).toBeNull()
   })
 
-  test('that hangs makes saves time out, and gets all pending events when it recovers', async () => {
+  test('that hangs is waited for only once, and gets all pending events when it recovers', async () => {
     const directory = await usedHome('before')
     let answer = (): void => {}
     const answers = new Promise<void>(resolve => {
@@ -68,7 +69,12 @@ describe('a failing disk', () => {
     expect(await store.append([happened('one')])).toEqual(
       unsaved(/^Nothing is saved yet: the disk of .* does not answer/),
     )
-    expect(await store.append([happened('two')])).toEqual(unsaved(/does not answer/))
+    // With the timers stopped, a second wait would never end.
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'setTimeout', 'clearTimeout'] })
+    onTestFinished(() => void vi.useRealTimers())
+    const second = store.append([happened('two')])
+    expect(await Promise.race([second, nextTurn('still waiting')])).toEqual(unsaved(/does not answer/))
+    vi.useRealTimers()
     expect(store.events).toHaveLength(3)
     answer()
     await expect.poll(() => marksOnDisk(directory)).toEqual(['before', 'one', 'two'])

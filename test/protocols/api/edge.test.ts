@@ -60,10 +60,11 @@ describe('an edge', () => {
     expect([lab.result(early), lab.result(late)]).toEqual(['ok', 'ok "new"'])
   })
 
-  test('answers a conditional request for its cached version without asking the origin', () => {
+  test('answers a conditional request for its cached version with 304, without asking the origin', () => {
     const lab = withEdge({}, { conditional: true })
     load(lab)
     load(lab)
+    expect(lab.sent('edge', 'app').map(({ info }) => info.label)).toEqual(['200 5.0 kB', '304 not modified'])
     expect(replies(lab)).toHaveLength(1)
     expect(bytesTo(lab, 'app')).toBe(5000)
   })

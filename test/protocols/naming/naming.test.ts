@@ -19,10 +19,14 @@ describe('fixed addresses', () => {
     expect(served(run, 'n1')).toBe(10)
   })
 
-  test('with one retry, every call succeeds while one of two instances is down', () => {
+  test('with one retry, every call succeeds at the other instance, at the cost of a timeout each', () => {
     const run = town({ app: { retries: 1 } })
     run.crash('n2')
     expect(calls(run, 10)).toEqual(Array(10).fill('ok'))
+    // The retry advances the round robin, so the next call begins at the crashed instance again.
+    const timeouts = run.history.map(({ invokedUs, returnedUs }) => Math.floor((returnedUs - invokedUs) / 100_000))
+    expect(timeouts).toEqual(Array(10).fill(1))
+    expect(served(run, 'n1')).toBe(10)
   })
 
   test('an address that failed is avoided for a while', () => {

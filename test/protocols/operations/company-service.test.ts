@@ -6,12 +6,9 @@ describe('certificates (RFC 8446, 4.4.2 and 6.2)', () => {
   test('each side checks the other, and whoever refuses names itself', () => {
     const refusesServer = path({ special: { pay: { plan: 'moment', momentH: 1 } } }).run(1100)
     expect(buy(refusesServer)).toBe('fail shop refuses pay: unknown_ca')
-    const refusesClient = path({
-      special: { pay: { plan: 'dates', presentH: 99 }, shop: { plan: 'moment', momentH: 2 } },
-    })
-    // The shop shows the new certificate and trusts the new root alone; the vendor shows the old one: the shop refuses
-    // first.
-    expect(buy(refusesClient.run(2100))).toBe('fail cdn refuses shop: unknown_ca')
+    // The CDN trusts both roots, so it accepts the shop. It shows the new certificate, which the shop does not trust.
+    const refusesClient = path({ special: { cdn: { plan: 'dates', expandH: 1, presentH: 13, retireH: 99 } } })
+    expect(buy(refusesClient.run(13_100))).toBe('fail shop refuses cdn: unknown_ca')
   })
 
   test('a server that does not accept the caller sends an alert, and carries nothing out', () => {

@@ -142,6 +142,19 @@ describe('view changes (section 4.4)', () => {
     expect(run.history[0]?.outcome).toBe('ok')
   })
 
+  test('the timeout doubles with each view change that makes no progress (section 4.5.2)', () => {
+    const run = start({ timeoutMs: 100 }, { servers: 10 })
+    // The replicas become primary in the order of their names.
+    for (const primary of ['n1', 'n10', 'n2']) run.crash(primary)
+    expect(write(run, 1, 3000)).toBe('ok')
+    const leftAtMs = run.trace
+      .filter(({ effects }) => effects.some(({ node, text }) => node === 'n9' && text === 'leaves the view'))
+      .map(({ atUs }) => atUs / 1000)
+    // Each wait begins when the others' view changes arrive, which takes 5 ms.
+    const waitsMs = leftAtMs.slice(1).map((ms, at) => ms - leftAtMs[at] - 5)
+    expect(waitsMs).toEqual([200, 400])
+  })
+
   test('f + 1 replicas that leave a view take the others along (section 4.5.2)', () => {
     const run = start({ timeoutMs: 200 })
     run.cut(['n1'], ['n2', 'n3', 'n4', 'alice', 'bob'])

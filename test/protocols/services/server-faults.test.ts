@@ -93,12 +93,19 @@ describe('with in-order execution', () => {
   })
 })
 
-test('with load shedding, an operation that is reported as failed is never applied', () => {
+test('with load shedding, the value holds exactly the applied operations, and none that was reported as failed', () => {
+  let failures = 0
   expect(
     failing(150, seed => {
       const run = play(seed, { workers: 1, processingMs: 20, queueLimit: 2, loadShedding: true })
-      const refused = run.history.find(({ id, outcome }) => outcome === 'fail' && run.applied('n1').includes(id))
+      const applied = run.applied('n1')
+      const expected = applied.map(id => run.operation(id).input).join('')
+      if (run.value('n1', 'log') !== expected) return `the value is "${run.value('n1', 'log')}", not "${expected}"`
+      const failed = run.history.filter(({ outcome }) => outcome === 'fail')
+      failures += failed.length
+      const refused = failed.find(({ id }) => applied.includes(id))
       return refused === undefined ? null : `${refused.id} failed and was carried out`
     }),
   ).toEqual([])
+  expect(failures).toBeGreaterThan(0)
 })

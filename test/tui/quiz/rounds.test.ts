@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { findTopic } from '../../../src/course/quiz/quiz-topic.ts'
+import { reviewScheduleOf } from '../../../src/course/review/schedule.ts'
 import { openFullQuiz } from '../../../src/tui/app/open.ts'
 import { currentPageOf } from '../../../src/tui/lesson/lesson-state.ts'
 import { currentQuizQuestion } from '../../../src/tui/question/quiz-state.ts'
@@ -45,6 +46,13 @@ test('the full set resumes with or without --all, and r swaps it for a round', (
 test('a quiz with only right answers leaves the home screen unchanged', () => {
   const trial = answer(begin('fallacies'), right)
   expect(restarted(trial).rows).toEqual(new Trial(course).rows)
+})
+
+test('mistakes in a quiz change nothing on the home screen but the review', () => {
+  const trial = restarted(answer(begin('fallacies'), wrong))
+  trial.model = { ...trial.model, schedule: reviewScheduleOf(course.index, trial.model.progress) }
+  const before = new Trial(course).rows
+  expect(trial.rows.filter((row, at) => row !== before[at])).toEqual([expect.stringMatching(/Review +none due/)])
 })
 
 describe('the result', () => {
@@ -97,9 +105,12 @@ describe('the result', () => {
   })
 
   test('retries the generated questions that were missed, without generating new ones', () => {
-    const trial = answer(begin('runs/concurrent'), wrong, 1).press('escape')
+    const trial = begin('runs/concurrent')
+    const missed = currentQuizQuestion(quizOf(trial)!)
+    answer(trial, wrong, 1).press('escape')
     expect(textOf(trial)).toContain('Lamport and vector clocks')
-    expect(textOf(answer(trial.press('!'), right, 2))).toContain('asked again: 1 of 1')
+    expect(currentQuizQuestion(quizOf(trial.press('!'))!)).toEqual(missed)
+    expect(textOf(answer(trial, right, 2))).toContain('asked again: 1 of 1')
   })
 
   test('is cautious about skipping until three answers were right at the first attempt', () => {
