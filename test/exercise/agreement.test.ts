@@ -21,7 +21,7 @@ const runnerOf = (exercise, text, realm = new Realm(new Int32Array(2))) =>
 /** Judges as the screen does, and checks that the run on its stage bears out the verdict. */
 const judged = async (runner, options) => {
   let verdict = PENDING_VERDICT
-  let state = initialExerciseState({ exercise: runner.exercise, file: 'mine.ts', seed: 1, runs: options.runs })
+  let state = initialExerciseState({ exercise: runner.exercise, file: 'mine.ts', seed: 1, runs: options.runs }, false)
   for await (const change of judgeSolution(runner, { seed: 1, ...options })) {
     verdict = { ...verdict, ...change }
     state = onExerciseAttemptUpdated(state, { version: 1, text: '', isStarter: false, verdict })

@@ -52,6 +52,10 @@ const swept = (trial: Trial, from: number): Trial => {
   const runs = {
     count: 1000,
     findings: Object.fromEntries(findings),
+    promise: [],
+    anomalies: [],
+    verdicts: {},
+    causalVerdicts: {},
     skippedCommands: {},
     readMs: requests,
     writeMs: requests,

@@ -129,7 +129,8 @@ test.each([
   const trial = surprised().trial.send({ type: 'resize', size })
   for (const track of [null, ...course.index.tracks]) {
     if (track !== null) trial.choose(`track ${track.id}`)
-    for (const { label } of menuViewOf(trial.model, trial.screen)?.entries ?? [])
-      expect(textOf(trial)).toContain(label.trim())
+    const { entries } = menuViewOf(trial.model, trial.screen, { lesson: null, lab: undefined, scopes: [] })
+    expect(entries.length).toBeGreaterThan(1)
+    for (const { label } of entries) expect(textOf(trial)).toContain(label.trim())
   }
 })

@@ -86,7 +86,7 @@ it('saving never replaces a file, and says when it fails', async () => {
   const copied: string[] = []
   const save = (place: string) =>
     exportRunToFile(
-      { type: 'export-run', lab, code: formatRunCode(lab, run), format: 'summary' },
+      { type: 'export-run', lab, code: formatRunCode(lab, run), format: 'summary', showList: [] },
       async text => copied.push(text) > 0,
       place,
     )
