@@ -118,14 +118,14 @@ describe('input that is not a history', () => {
       'no model has all of these operations: get, add',
     ],
     [
-      'a counter of texts',
+      'a string that is added to a counter',
       edn(':process 0 :type :invoke :f :add :value "a"'),
       { model: 'counter' },
       1,
       'a counter counts numbers',
     ],
     [
-      'a counter that starts with a text',
+      'a counter whose initial value is a string',
       edn(':process 0 :type :invoke :f :add :value 1'),
       { initial: 'five' },
       undefined,

@@ -60,7 +60,7 @@ describe('pitfalls', () => {
     expect(answer(op('a', 'write', 3, [0, 10]), missed)).toBe('holds')
   })
 
-  test('a cas that was refused for a reason tells nothing', () => {
+  test('a cas that failed with an error says nothing about the value', () => {
     const refused = op('b', 'cas', { from: 1, to: 2 }, [20, 21], { outcome: 'fail', reason: 'no leader' })
     expect(answer(op('a', 'write', 1, [0, 10]), refused)).toBe('holds')
   })

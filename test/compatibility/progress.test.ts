@@ -125,7 +125,7 @@ describe('an event of f186573', () => {
     expect(schedule).toMatchObject([{ ownerId: 'fallacies/behind-the-firewall', questionId: 'words' }])
   })
 
-  it('names no option of a question whose options have changed', () => {
+  it('keeps its mark but drops the chosen option if the options of its question have changed', () => {
     const answerIn = event => lessonProgress(foldProgress([event]), event.lesson).answers.get(event.item)
     const { by, ...recent } = answered('cap/consistency', 'stale-line')
     expect(answerIn({ ...recent, by })).toMatchObject({ right: false, answer: { choices: [] } })

@@ -73,7 +73,7 @@ describe.each(INCIDENT_CAUSES.map((_, index) => incidentOf(String(index + 1))))(
     expect(rows.filter(row => row.length > 46)).toEqual([])
   })
 
-  it('counts the damage that is left', () => {
+  it('describes the damage that outlasts the outage', () => {
     expect(describeLastingDamage(outage)).toMatch(DAMAGE[cause.label] ?? /try again|Nothing|seemed to fail/)
   })
 

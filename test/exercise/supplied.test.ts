@@ -107,9 +107,12 @@ const CASES = [
   ['', "log(new Intl.DateTimeFormat('en', { year: 'numeric', timeZone: 'UTC' }).format().slice(0, 3))", '"203"'],
 ]
 
-it.each(CASES)('case %# runs as in Node, in simulated time', async (imports, code, expected) => {
-  expect(await printed(imports, code)).toBe(expected)
-})
+it.each(CASES)(
+  'code that uses a built-in of Node gives the same result as in Node, in simulated time (case %#)',
+  async (imports, code, expected) => {
+    expect(await printed(imports, code)).toBe(expected)
+  },
+)
 
 it('the editor accepts all of those cases', () => {
   const folder = temporary()

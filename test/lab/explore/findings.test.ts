@@ -113,7 +113,7 @@ test('the heartbeats of plain Raft lead to no new states, so a search of it can 
 })
 
 test.each([{ preVote: true }, { checkQuorum: true }, { reads: 'lease' }, { compactAfter: 5 }])(
-  'the clock of Raft runs in a search with %j',
+  'a search may not ignore the clock of Raft with %j',
   config => {
     expect(protocolsByName.get('raft')?.protocol.ignoresClock?.(config)).toBe(false)
   },

@@ -11,7 +11,7 @@ test.each([
   [4, ['n1', 'n2', 'n1,n2', 'n3', 'n1,n3', 'n4', 'n1,n4']],
   [6, serverNames(6)],
   [33, serverNames(16)],
-])('the sides that a search cuts off from %i servers', (count, sides) => {
+])('a search of %i servers tries cutting off these groups: %j', (count, sides) => {
   const nodes = Object.fromEntries(serverNames(count).map(name => [name, { role: 'store' }]))
   const roles = { store: { protocol: 'server' } }
   const lab = resolveLab({ id: 'servers', title: 'Servers', nodes, roles, untilMs: 1000 }, protocolsByName)

@@ -185,10 +185,14 @@ describe('a claim', () => {
   })
 
   it.each([
-    ['a name that starts a later one', 'crash($who) crash($whom)', { who: ['bob'], whom: ['store'] }],
-    ['a name that starts an earlier one', 'crash($who) crash($whom)', { whom: ['store'], who: ['bob'] }],
-    ['a name that letters follow', 'crash(bob) crash($startore)', { start: ['st'] }],
-    ['a name inside an earlier value', 'crash(bob) $fault', { fault: ['crash($who)'], who: ['store'] }],
+    ['a variable whose name is a prefix of a later one', 'crash($who) crash($whom)', { who: ['bob'], whom: ['store'] }],
+    [
+      'a variable whose name is a prefix of an earlier one',
+      'crash($who) crash($whom)',
+      { whom: ['store'], who: ['bob'] },
+    ],
+    ['a variable that is followed by letters', 'crash(bob) crash($startore)', { start: ['st'] }],
+    ['a variable in the value of an earlier one', 'crash(bob) $fault', { fault: ['crash($who)'], who: ['store'] }],
   ])('substitutes %s', (_, script, over) => {
     const lab = resolveLab({ ...quiet, claims: [{ id: 'c', run: { do: script, over }, expect: 'alice ok' }] }, registry)
     expect(first(first(lab.claims).variants).text).toBe('crash(bob) crash(store)')

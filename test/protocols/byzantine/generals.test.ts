@@ -79,7 +79,7 @@ const theorem = (algorithm: 'oral' | 'signed', n: number, m: number, numRuns: nu
     { seed: 7, numRuns },
   )
 
-describe('OM(m), by word of mouth', () => {
+describe('OM(m), with oral messages', () => {
   test('among loyal generals everybody does what the commander ordered', () => {
     for (const given of ['attack', 'retreat'] as const)
       expect(ordersOf(fight({ n: 4, config: { order: given } }), 4)).toEqual([given, given, given, given])

@@ -103,7 +103,7 @@ describe('checksums', () => {
     expect(fact(garbled(false), 'n2', 'ends')).toBe('0')
   })
 
-  test('say nothing of a record that did not come', () => {
+  test('do not detect a lost record', () => {
     const run = shipping({ checksums: true })
     write(run)
     run.act({ act: 'message', message: onItsWay(run), do: 'drop' }).run(20)

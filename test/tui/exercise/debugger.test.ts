@@ -84,7 +84,7 @@ it('. unfolds the story, and o shows the whole message', async () => {
   expect(textOf(trial.press('.'))).not.toContain('beat')
 })
 
-it('says what is wrong with the callback', async () => {
+it('shows the error and its line when the callback of machine.inspect throws', async () => {
   const trial = await opened({ text: CODE.replace('({ last })', '({ x: last.a.b })') })
   expect(textOf(trial)).toMatch(/machine.inspect throws[\s\S]*TypeError[\s\S]*\(line 3\)/)
 })

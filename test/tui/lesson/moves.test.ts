@@ -19,7 +19,7 @@ describe('at once', () => {
     expect(read.invokedUs).toBe(write.returnedUs + 1)
   })
 
-  it.each(['space', 'enter'])('%s only jumps to the stop', key => {
+  it.each(['space', 'enter'])('%s skips to the end of the move that is playing, and stays on the page', key => {
     expect(page('moves: at-once').press(`w ${key}`).lesson).toMatchObject({
       page: 0,
       run: { playing: false, session: { nowUs: 200_001 } },
