@@ -14,8 +14,8 @@ export const PASTE_TIMEOUT_MS = 1000
 const REPLY_TIMEOUT_MS = 1000
 
 /**
- * The keys for which the first piece of an arrow key or of a late reply is mistaken, with their bytes and the pattern of
- * the rest.
+ * The keys for which the first piece of an arrow key or of a late reply is mistaken, with their bytes and the pattern
+ * of the rest.
  */
 const FIRST_PIECES = [
   { id: 'escape', bytes: '\x1b', rest: /^(\[[\d;]*[A-DFH~]|O[A-DFH]|\]11;|\[\?\d)/ },
