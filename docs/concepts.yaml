@@ -213,8 +213,7 @@ fallacies/behind-the-firewall:
   Access tokens (More): [OAuth]
   Inside a token: [JWT]
   Network segmentation: [network segmentation]
-  Defence in depth: [intrusion detection, penetration test]
-  Defence in depth (More): [security audit]
+  Defence in depth (More): [intrusion detection, security audit, penetration test]
 fallacies/topology:
   Hard-coded addresses: ["fallacy 5: topology does not change"]
   Ask for the name: [DNS]
@@ -224,8 +223,8 @@ fallacies/topology:
 fallacies/administrator:
   Four owners: [administrative domain]
   Whose 2 am?: ["fallacy 6: there is one administrator"]
-  Change without a gap: [maintenance window]
   Expand and contract: [expand and contract]
+  Allow for a late owner: [maintenance window]
   The remedies:
     [
       independent deployment,

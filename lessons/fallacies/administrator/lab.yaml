@@ -491,7 +491,7 @@ goals:
             text: Nobody changes anything, and the old certificates expire on Tuesday.
           - when: not knob plan=overlap
             text: Whoever swaps first no longer trusts the neighbours that swap later.
-      - { say: old certs gone by Wed, when: owners shows trusts="new", column: by Wed }
+      - { say: all done by Tuesday night, when: owners shows trusts="new", column: in time }
     tips:
       - While some have changed and others have not, each must accept what the other shows.
       - Go side by side, and leave more time between the steps than the bank is late.
@@ -505,7 +505,7 @@ goals:
       - knobs: { scene: rotation, delay: day, plan: overlap, gap: short }
         because: The depot takes its next step before the bank has caught up.
       - knobs: { scene: rotation, delay: day, plan: overlap, gap: long }
-        because: Nothing fails, but on Wednesday everybody still trusts the old certificates.
+        because: Nothing fails, but on Tuesday night everybody still trusts the old certificates.
 
 claims:
   - id: local

@@ -108,7 +108,7 @@ items:
       - say: A faster repair
         why: This SLA promises a refund, but no deadline for the repair.
         misconception: contracts-repair-faults
-      - say: A tenth of the fee comes back
+      - say: A tenth of the fee
         right: true
         why: The money comes afterwards. What helps on that day is a phone number where somebody answers.
       - say: A free day of service

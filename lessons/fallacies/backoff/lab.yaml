@@ -87,13 +87,16 @@ predictions:
     ask: 32 phones call an API at the same instant. It takes 4 requests at a time and drops the rest. With immediate retries they send 144 requests. How many with exponential backoff, without jitter?
     run: { knobs: { who: phones, retries: twenty, backoff: "on" } }
     options:
-      - say: About 40
+      - id: about-40
+        say: A quarter as many
         why: That would need the retries to arrive one by one, but all phones wait equally long.
         truth: measure calls of api <= 50
-      - say: About 70
+      - id: about-70
+        say: Half as many
         why: Longer waits move the waves apart, but make none of them smaller.
         truth: measure calls of api >= 51 and measure calls of api <= 100
-      - say: About 140
+      - id: about-140
+        say: Just as many
         why: The phones fail together and return together, so each wave still serves only four.
         truth: measure calls of api = 144
   - id: comeback
@@ -207,13 +210,13 @@ goals:
   - id: still-trying
     needs: [backoff]
     say: Outlast the outage
-    why: The waits double, so five retries outlast the outage. But the API has room for only four phones, and drops the rest.
+    why: The waits double, so only five waves hit the dead API. The sixth finds it back, with room for four phones.
     steps:
       - say: serve four phones
         when: measure ok of phones >= 4
         now: "{ok of phones}"
         column: served
-      - say: at most 200 requests
+      - say: within 200 requests
         when: phones invoked and measure messages of phones <= 200
         now: "{messages of phones}"
         column: requests

@@ -85,6 +85,10 @@ panels:
             tint: bad,
           }
         - {
+            text: A heartbeat waits 80 ms behind 1 MB of backup.,
+            when: knob window=fitting and ever (measure fact "on the way" of backup >= 500),
+          }
+        - {
             text: "A heartbeat waits behind {knob window} of backup.",
             when: ever (measure fact "on the way" of backup >= 500),
           }
@@ -373,7 +377,7 @@ goals:
         untilMs: 12000
   - id: right-window
     say: A busy link, a short queue
-    why: 1 MB is more than the link carries in a round trip, so it never idles. A larger window only lengthens the queue.
+    why: 1 MB keeps the link busy while a reply travels back. 4 MB is no faster, and only lengthens the queue.
     needs: [window]
     tradeoff: true
     steps:
@@ -381,14 +385,14 @@ goals:
         when: backup.put ok and n1 is leader and measure term <= 1
         column: n1 leads
         because: Nearly the whole window queues up ahead of the heartbeats.
-      - say: done within 1.5 s
+      - say: takes ≤ 1.5 s
         when: measure latency of backup max <= 1500
         now: "{latency of backup max} ms"
         column: takes
         because: After every 64 kB, the link idles while the backup waits for a reply.
     tips:
       - How long does a heartbeat wait behind one window?
-      - The link sends 1 MB in 0.08 s, and n2 waits about 0.2 s for a heartbeat.
+      - The link sends 1 MB in 80 ms, and n2 waits about 0.2 s for a heartbeat.
       - Choose 1 MB with w.
     solution: { knobs: { scene: quiet, window: fitting }, do: n@500, untilMs: 2500 }
     wrong:

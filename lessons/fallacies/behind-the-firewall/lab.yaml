@@ -36,10 +36,6 @@ cards:
   container: [website]
   login: [users]
   service: ["{orders}{payroll}{refunds}"]
-cardSets:
-  locks:
-    container: [has key]
-    service: [mTLS]
 panels:
   calls:
     kind: path
@@ -120,6 +116,25 @@ panels:
             - { text: write (0), when: program.write invoked and program.put invoked }
             - { text: $500, when: program.write ok, tint: bad }
           stopped: program.write fail
+  segments:
+    kind: path
+    title: two segments inside the shop
+    boxes:
+      - { name: orders, lines: [{ text: segment 1, tint: cyan }] }
+      - { name: web, lines: [{ text: segment 1, tint: cyan }, intruder, web's key] }
+      - { name: firewall, lines: [between, the two] }
+      - { name: others, lines: [{ text: segment 2, tint: magenta }, payroll, refunds] }
+    arrows:
+      - [{ from: web, to: orders, label: { text: read, when: program.read invoked key orders } }]
+      - [{ from: orders, to: web, label: { text: stolen, when: program.read ok key orders, tint: bad } }]
+      - - from: web
+          to: firewall
+          label: { text: salaries, when: program.read invoked key payroll }
+          stopped: ever (lost control to payroll or lost request to payroll)
+      - - from: web
+          to: firewall
+          label: { text: $500, when: program.write invoked }
+          stopped: ever (lost control to refunds or lost request to refunds)
 called: { program: your program, orders: orders, payroll: payroll, refunds: refunds }
 words:
   {
@@ -303,7 +318,7 @@ predictions:
         truth: measure ok of program = 1
         misconceptions: [encrypted-means-safe]
       - id: all-three-as-before
-        say: All three, as before
+        say: All three
         why: They know now that web is asking. Nobody has told them to refuse web.
         truth: measure ok of program = 3
   - id: whose

@@ -152,7 +152,7 @@ items:
         why: An old server would accept the order and silently skip the wrapping.
       - say: Keep to what all versions share.
         why: Then no shop would offer wrapping, not even those that can do it.
-      - say: Let the app ask each server what it can do.
+      - say: Let the app ask each server.
         right: true
         why: The app learns what each server supports, and hides the option where it is missing. That is capability detection.
   - id: assumed-encoding

@@ -47,7 +47,7 @@ story:
   asks read: "{client} opens her bill"
   answered read: "{client} sees ${value}"
   answered from memory: "{node} falls back on its last answer"
-  applied: "{node} takes ${value} // {node} makes {times} charges of ${value}"
+  applied: "{node} makes a charge // {node} makes {times} charges"
   duplicate recognised: The bank recognises the key
   duplicate-applied: "{by} {is|are} charged again"
   after resume: "{node} wakes up"
@@ -98,7 +98,13 @@ panels:
       - label: not paid
         marks: [{ outcome: unknown, text: "", sign: bad }, { outcome: fail, text: "", sign: bad }]
     notes:
-      - "{operations of shoppers} customers, {orders.calls made} calls to the bank"
+      - - text: "{operations of shoppers} customers, {orders.calls made} calls to the bank"
+          when: knob budget=on or knob breaker=on
+        # The claims calls-at-4-s and calls-at-9-s check this rate.
+        - { text: "Each second: 5 customers × 3 = 15 calls", when: measure unserved of shoppers >= 1, tint: bad }
+        - { text: "Each second: 5 customers, and their retries", when: measure waiting of shoppers >= 0.7 }
+        - "Each second: 5 customers, 5 calls"
+      - The bank handles 10 calls a second.
   bill:
     kind: timeline
     title: Alice reloads her bill
@@ -146,7 +152,7 @@ knobs:
     restarts: true
     values:
       three: { label: "3" }
-      paused: { label: 3 + pauses, set: { buyer.backoff: exponential, layer.backoff: exponential } }
+      paused: { label: 3 with pauses, set: { buyer.backoff: exponential, layer.backoff: exponential } }
       six: { label: "6", set: { buyer.retries: 5, layer.retries: 5 } }
   again:
     key: m
@@ -438,13 +444,13 @@ goals:
     steps:
       - say: paid within 1 s
         when: alice ok and measure latency of alice max <= 1000
-        now: "{latency of alice max} ms"
+        now: [{ text: never, when: alice unknown }, { text: "{latency of alice max} ms" }]
         column: paid after
         because:
           - { when: knob retrier=browser, text: The browser notices the silence only after 2.3 s. }
           - { when: knob retrier=gateway, text: The gateway notices the silence only after 1.2 s. }
           - text: Orders uses up its attempts in 0.6 s, before the bank wakes.
-      - say: at most 3 calls
+      - say: at most 3 bank calls
         when: 'alice invoked and measure fact "calls made" of orders <= 3'
         now: '{fact "calls made" of orders}'
         column: calls
@@ -468,6 +474,17 @@ claims:
     run: { knobs: { rush: "on", retrier: gateway, numbers: "on" }, do: z@1000, untilMs: 10000 }
     seeds: 2
     expect: measure fact queue of bank >= 45 and measure ok of shoppers <= 12
+  - id: calls-at-4-s
+    say: From then on, the bank gets 15 calls a second, or 75 between this claim and the next.
+    run: { knobs: { rush: "on", retrier: gateway, numbers: "on" }, do: z@1000, untilMs: 4050 }
+    measure: fact "calls made" of orders
+    atLeast: 41
+    atMost: 41
+  - id: calls-at-9-s
+    run: { knobs: { rush: "on", retrier: gateway, numbers: "on" }, do: z@1000, untilMs: 9050 }
+    measure: fact "calls made" of orders
+    atLeast: 116
+    atMost: 116
   - id: same-key
     say: With a key, the 27 calls cause one charge.
     run: { knobs: { numbers: "on" }, do: x@100 w@200 }

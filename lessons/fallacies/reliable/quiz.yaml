@@ -155,7 +155,7 @@ items:
       - say: That is rare enough.
         why: Answers go missing for many reasons. Restarts, pauses and slow services are the usual ones.
         misconception: rare-faults-do-not-matter
-      - say: A restart has the same effect.
+      - say: Restarts do that too.
         right: true
         why: The caller cannot see the reason. It only sees that no answer came.
       - say: Buy a better network.

@@ -101,47 +101,57 @@ panels:
     boxes:
       - name: Alice
         lines:
-          - [{ text: signs -$400, when: alice.add invoked key shop }, signs $20]
-          - - { text: sees "error", latest: alice.add fail, tint: bad }
+          - - { text: signs -$400, when: alice.add invoked key shop }
+            - { text: "$20, nonce 1", when: knob memory=long }
+            - signs $20
+          - - { text: stamp 11:57, when: knob memory=long }
+            - { text: sees "error", latest: alice.add fail, tint: bad }
             - { text: sees "paid", latest: alice.add ok }
-      - name: attacker
-        lines: [in the queue, { text: cannot read, when: you shows reads="a box" }]
+      - name: queue
+        lines:
+          - { text: attacker, when: not alice.add invoked key shop, tint: magenta }
+          - - { text: makes copies, when: you.append invoked, tint: magenta }
+            - { text: cannot read, when: you shows reads="a box" and not alice.add invoked key shop, tint: magenta }
       - name: bank
         lines:
           - - { text: paid -$400, when: bank has shop=-400, tint: bad }
             - { text: "paid ${bank.kiosk}", when: measure applied of bank >= 2, tint: bad }
             - "paid ${bank.kiosk}"
             - paid nothing
-          - { text: "refused {bank.refused}", when: measure fact refused of bank >= 1 }
+          - - { text: "±{knob window} OK", when: knob memory=long and (knob fresh=time or knob fresh=both) }
+            - { text: any time OK, when: knob memory=long }
     arrows:
       - - from: Alice
-          to: attacker
-          above: { text: encrypted, tint: cyan }
-          label: [{ text: -$400, when: alice.add invoked key shop }, { text: signed $20, when: alice.add invoked }]
-        - from: attacker
+          to: queue
+          above: { text: TLS, tint: cyan }
+          label: [{ text: -$400, when: alice.add invoked key shop }, { text: signed $20, when: alice.add invoked }, ""]
+        - from: queue
           to: bank
-          above: her payment
+          above: [{ text: "hers, 12:00", when: knob memory=long }, no TLS]
           label:
             - { text: 3 min old, when: measure fact old of bank >= 1 and measure applied of bank = 0, tint: bad }
             - { text: accepted, when: measure applied of bank >= 1 }
-            - { text: "", when: you shows reads="a box" }
+            - ""
           stopped: measure fact old of bank >= 1 and measure applied of bank = 0
-      - - from: attacker
+      - - from: queue
           to: bank
-          above: [{ text: copy at once, when: knob memory=long }, 3 copies]
+          above: [{ text: "copy, 12:00", when: knob memory=long }, 3 copies]
           label:
             - { text: known nonce, when: measure fact repeated of bank >= 1, tint: ok }
             - { text: 3 min old, when: measure fact old of bank >= 2, tint: ok }
             - { text: accepted, when: measure applied of bank >= 2, tint: bad }
             - { text: "", when: you.append invoked }
           stopped: measure fact repeated of bank >= 1 or measure fact old of bank >= 2
-      - - from: attacker
+      - - from: queue
           to: bank
-          above: 11 min later
+          above: copy, 12:11
           label:
             - text: 14 min old
               when: measure fact old of bank >= 3 or (alice.add ok and measure fact old of bank >= 1)
               tint: ok
+            - text: forgot nonce
+              when: measure calls of bank >= 3 and knob memory=long and (knob fresh=number or knob fresh=both)
+              tint: bad
             - { text: accepted, when: knob memory=long and measure calls of bank >= 3, tint: bad }
             - { text: "", when: knob memory=long and you.append#2 invoked }
           stopped: measure fact old of bank >= 3 or (alice.add ok and measure fact old of bank >= 1)

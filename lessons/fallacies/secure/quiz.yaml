@@ -43,7 +43,7 @@ items:
       - say: read, but not change them
         why: The attacker has a connection to each side, and can change what passes between them.
         misconception: encrypted-means-safe
-      - say: read them, and change them too
+      - say: read and change them
         right: true
         why: The sensor encrypts for whoever answers, here for the attacker.
       - say: learn nothing about them

@@ -99,8 +99,11 @@ panels:
           - { text: n1 n2, when: knob finds=dns and knob record=before, tint: cyan }
           - { text: n1 n3, when: shop shows knows="n1 n3" or measure applied of n3 >= 1, tint: magenta }
           - { text: stale, when: knob finds=dns, tint: bad }
-      - label: [{ text: "", when: knob finds=registry }, lookups]
-        marks: [{ when: delivered request to dns or delivered control to dns, text: "" }]
+      - label: [{ text: n2's heartbeat, when: knob finds=registry }, lookups]
+        marks:
+          - { when: delivered request to dns or delivered control to dns, text: "" }
+          - { when: delivered heartbeat from n2 to registry, text: "" }
+          - { note: expired, text: missed three, sign: note }
       - for: n1..n3
         label: [{ text: "*, dead", when: "* is down and measure lost >= 1", tint: bad }, "*"]
         marks:

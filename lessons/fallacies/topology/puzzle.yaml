@@ -52,7 +52,7 @@ panels:
           at: "shop,kiosk",
           entry: kitchen,
           label: [{ text: "* uses {*.knows}", when: measure ttl of * count >= 1 }, "*"],
-          note: "When the bar is empty, it asks DNS again.",
+          note: "Once empty, its next order asks DNS.",
         }
 refusals:
   m: { when: knob record=n2, because: The move has already begun. }
@@ -84,7 +84,7 @@ puzzle:
   tips:
     - When does a client learn of a new TTL?
     - Lower the TTL first, and move only after both old answers have expired.
-    - Press f and space. Once both bars drain within 5 s, press m.
+    - Press f and space. When both 60 s answers have expired, press m and space.
   why:
     works: You waited until both 60 s answers had expired. No cache could then outlast n1's final 10 s.
     tempting: A lower TTL does not shorten an answer that is already cached.

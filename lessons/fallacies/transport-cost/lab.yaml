@@ -51,7 +51,7 @@ panels:
     kind: path
     title: an app and its API
     aside:
-      - { text: bill scaled to a month, when: knob who=popular }
+      - { text: a sample of the month, when: knob who=popular }
       - { text: 25 million views a month, when: not knob who=alice }
     boxes:
       - name: app
@@ -131,16 +131,19 @@ panels:
         max: 500
         tint: bad
       - label: { text: 1st view, when: knob who=alice }
+        value: { text: not yet, when: not alice.read#1 ok, tint: old }
         amount: { bytes: 'delivered reply like "200" to alice' }
         unit: bytes
         max: 353000
         tint: magenta
       - label: { text: 2nd view, when: knob who=alice }
+        value: { text: not yet, when: not alice.read#2 ok, tint: old }
         amount: { bytes: 'delivered reply like "304" to alice' }
         unit: bytes
         max: 353000
         tint: cyan
       - label: { text: 3rd view, when: knob who=alice }
+        value: { text: not yet, when: not alice.read#3 ok, tint: old }
         amount: { bytes: 'delivered reply like "226" to alice' }
         unit: bytes
         max: 353000
@@ -470,12 +473,14 @@ goals:
         when: measure ok of p1..p10 >= 50 and measure stale-reads = 0
         now: "{stale-reads}"
         column: stale
-      - say: at most $150, and a CPU time of 40 ms
-        when: measure ok of p1..p10 >= 50 and measure cost <= 150 and measure fact cpu of api <= 40
-        now:
-          - { text: "{fact cpu of api|ms}", when: measure cost <= 150 and measure fact cpu of api >= 40.001 }
-          - { text: "${cost}" }
-        column: bill, CPU
+      - say: bill ≤ $150
+        when: measure ok of p1..p10 >= 50 and measure cost <= 150
+        now: "${cost}"
+        column: bill
+      - say: CPU time ≤ 40 ms
+        when: measure ok of p1..p10 >= 50 and measure fact cpu of api <= 40
+        now: "{fact cpu of api|ms}"
+        column: CPU time
     lost:
       - when: measure ok of p1..p10 >= 50 and see stale-read and knob copies=both
         because: The app sends its ETag only after the TTL has run out.
