@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { mainPath } from '../../src/course/lesson/main-path.ts'
 import { menuValueOf } from '../../src/tui/screen/menu-value.ts'
+import { createTheme } from '../../src/tui/theme.ts'
 import { bundledCourse as course } from '../support/bundled-course.ts'
 import { Trial } from '../tui/app/trial.ts'
 
@@ -40,6 +41,14 @@ describe.each(EIGHT)('the lesson $id', ({ id, title, number, pages, remedies }) 
       .rows.map(row => row.map(cell => cell.map(({ text }) => text).join('')))
     for (const remedy of remedies)
       expect(rows.find(([name]) => new RegExp(remedy, 'i').test(name))?.[1], remedy).toMatch(/\w+ .+\.$/)
+  })
+
+  test('marks each remedy as seen or new, also in ASCII', () => {
+    const ascii = createTheme({ colour: false, unicode: false })
+    const { rows } = new Trial(course, undefined, ascii).openPage(id, 'remedies')
+    const header = rows.findIndex(row => row.includes('Remedy (+ seen, o new)'))
+    const names = rows.slice(header + 2, rows.indexOf('', header)).filter(row => /^ \S/.test(row))
+    expect(names.map(row => row.slice(1, 3)).join('')).toMatch(/^(\+ )+(o )+$/)
   })
 })
 
@@ -89,4 +98,10 @@ test.each([
   ['a-calm-night', 'i g g', 'one small piece'],
 ])('the page %s still shows the queue when the backup is over, after %s', (page, keys, queue) => {
   expect(new Trial(course).openPage('fallacies/bandwidth', page).press(keys).rows.join('\n')).toContain(queue)
+})
+
+test('the move to a new kitchen waits for the learner after each key', () => {
+  const trial = new Trial(course).openPage('fallacies/topology', 'your-turn').play().press('f').play()
+  expect(trial.rows.join('\n')).toContain('41.00 s  1 move lined up')
+  expect(trial.press('space').play().press('m space').play().lesson.verdict.kind).toBe('solved')
 })

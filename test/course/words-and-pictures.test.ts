@@ -33,7 +33,8 @@ describe('words agree with the picture', () => {
   })
 
   it('names no address beside an expired DNS answer', () => {
-    expect(screenOf(played('fallacies/topology', 'your-turn', 'f'))).toMatch(/shop +░+ expired.*kiosk +░+ expired/s)
+    const screen = screenOf(played('fallacies/topology', 'your-turn', 'f space'))
+    expect(screen).toMatch(/shop +░+ expired.*kiosk +░+ expired/s)
   })
 
   it.each([

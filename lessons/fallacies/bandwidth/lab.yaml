@@ -85,7 +85,7 @@ panels:
             tint: bad,
           }
         - {
-            text: A heartbeat waits 80 ms behind 1 MB of backup.,
+            text: A heartbeat waits up to 80 ms behind 1 MB.,
             when: knob window=fitting and ever (measure fact "on the way" of backup >= 500),
           }
         - {

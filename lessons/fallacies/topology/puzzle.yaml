@@ -52,7 +52,7 @@ panels:
           at: "shop,kiosk",
           entry: kitchen,
           label: [{ text: "* uses {*.knows}", when: measure ttl of * count >= 1 }, "*"],
-          note: "Once empty, its next order asks DNS.",
+          note: "After that, its next order asks DNS.",
         }
 refusals:
   m: { when: knob record=n2, because: The move has already begun. }
