@@ -77,6 +77,10 @@ puzzle:
   lost:
     - when: measure operations of alice >= 2
       because: A second click is a new payment with a new key.
+    - when: alice.add ok and did pause and did drop
+      because: Freezing the shop is the right idea, but do it between the first charge and the retry.
+    - when: alice.add ok and did pause
+      because: Freezing the shop is the right idea, but it retries only if the bank's answer is lost.
     - when: alice.add ok and measure calls of bank >= 2 and ever (bank is down and measure applied of bank >= 1)
       because: The keys are on disk, so they survive a reboot.
     - when: alice.add ok and measure calls of bank >= 2
@@ -88,11 +92,11 @@ puzzle:
   tips:
     - What does the bank do with a retry whose key it no longer has?
     - Make the shop retry, but more than a minute after the first charge.
-    - Press d and w. Once the answer is lost, press p.
-  solution: d@0 w@0 p@1000
+    - Press w, then d. Once the answer is lost, press p.
+  solution: w@0 d@5 p@1000
   wrong:
     - { do: d@0 w@0, because: "The retry came after 20 s, and the bank still had the key." }
     - { do: d@0 w@0 k@1000, because: "The keys are on disk, so they survive a reboot." }
-    - { do: d@0 w@0 p@0, because: "The shop froze before it asked the bank. Let the first charge happen." }
-    - { do: p@0 d@0 w@0, because: "The key's minute only starts with the first charge." }
+    - do: p@0 d@0 w@0
+      because: Freezing the shop is the right idea, but do it between the first charge and the retry.
     - { do: d@0 w@0 d@1000 d@21000, because: "The last retry came after 40 s, and the bank still had the key." }

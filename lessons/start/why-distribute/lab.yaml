@@ -73,6 +73,7 @@ panels:
           tint: lit,
         }
       - { text: "A page takes {latency median|ms}.", when: knob place=far, tint: lit }
+      - { text: "A whole page takes {latency median|ms}, travel included.", when: knob needs=all and measure ok >= 1 }
       - { text: A page needs all three parts., when: knob needs=all }
       - {
           text: "Until front drops n1, its requests fail.",
@@ -408,6 +409,12 @@ claims:
     measure: ok
     atLeast: 46
     atMost: 56
+  - id: chain-shown
+    say: The run of the prediction serves about half too.
+    run: { knobs: { flaky: fifth, needs: all, machines: three }, untilMs: 5500 }
+    measure: ok
+    atLeast: 40
+    atMost: 62
   - id: all-busy
     say: Where each page needs all three, three nodes serve no more than one does.
     run: { knobs: { crowd: busy, needs: all, machines: three } }
