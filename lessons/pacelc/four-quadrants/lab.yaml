@@ -81,9 +81,10 @@ panels:
     rows:
       - { label: "", cells: ["Else:\nLow latency", "Else:\nConsistent"] }
       - label: "Partition:\nAvailable"
-        cells: ["[PA/EL\nnearest reads,\nfailover]", "[PA/EC\nleader reads,\nfailover]"]
+        cells:
+          ["[PA/EL\nboth sides can write, and reads are fast]", "[PA/EC\nboth sides can write, and reads are fresh]"]
       - label: "Partition:\nConsistent"
-        cells: ["[PC/EL\nnearest reads,\none leader]", "[PC/EC\n?\n ]"]
+        cells: ["[PC/EL\none side can write, and reads are fast]", "[PC/EC\none side can write, and reads are fresh]"]
 story:
   asks write: "{client} sets the price to ${value}"
   answered write: "{client} gets an OK"

@@ -71,7 +71,7 @@ items:
       - say: Nothing at all
         why: Every request waited for other replicas, on every day of the year.
         misconception: consistency-costs-nothing-without-a-cut
-      - say: Time, on every single request
+      - say: Time, on each request
         right: true
         why: Every request waited for a second replica. That is the choice after the E in PACELC.
       - say: A few refused requests

@@ -59,7 +59,9 @@ panels:
       - text: "{knob write} + {knob read} > 3, so every read meets the write."
         when: knob rule=shown and (knob write=three or knob read=three or knob write=two and knob read=two)
       - { text: "{knob write} + {knob read} is not over 3, so a fresh read is luck.", when: knob rule=shown, tint: lit }
-      - { text: Each ● is a replica that Alice waits for., when: not knob write=one }
+      - text: "Round trips vary. This one took {latency of alice max|ms}."
+        when: not knob write=one and alice.write#2 ok
+      - { text: Alice waits for Berlin and for each ●., when: not knob write=one }
       - {
           text: $2 reached Lisbon and Chicago after the bets.,
           when: bob.read ok =5 and n3 has odds=2 and not bob.read#2 ok,

@@ -100,6 +100,12 @@ panels:
           - { text: stale, when: see stale-read by *, tint: lit }
           - { text: "waits {latency of * max|ms}", when: measure latency of * max >= 11 }
           - { text: instant, when: "* ok", tint: ok }
+    caption:
+      - { text: "", when: not knob traffic=carts-and-billing }
+      - { text: "Carts: 1 + 1 < 3, so a read can miss a write.", when: knob carts=one-one }
+      - { text: "Adding waits for 2 replicas, checkout for 2.", when: knob carts=two-two }
+      - { text: "Adding waits for 3 replicas, checkout for 1.", when: knob carts=all-one }
+      - "Carts: only checkout waits, and it may fail."
   likes:
     kind: replicas
     title: who waits for whom
@@ -131,8 +137,6 @@ panels:
       - { text: cut off, when: "faulty and not * reaches n2", tint: bad }
       - { text: replica, tint: old }
     requests:
-      - { of: eu1, kind: write, label: like }
-      - { of: us1, kind: read, label: see likes }
       - { of: eu2, kind: write, label: log in }
       - { of: us2, kind: read, label: check login }
     columns:
@@ -143,6 +147,7 @@ panels:
           - { text: stale, when: see stale-read by *, tint: lit }
           - { text: "waits {latency of * max|ms}", when: measure latency of * max >= 11 }
           - { text: instant, when: "* ok", tint: ok }
+    caption: "W3 is Berlin and each ●. R1 is Chicago alone."
   billing:
     kind: replicas
     title: who waits for whom
