@@ -35,8 +35,8 @@ cap/misconceptions:
   "Myth: AP guarantees nothing": ["CAP myth: a binary choice"]
   Causal consistency: [causal consistency]
   Causal consistency (More): [session guarantees]
-  A ladder of promises:
-    [consistency models, sequential consistency, "CAP: too simple", "CAP: a narrow definition of consistency"]
+  Causal, but stale: ["CAP: a narrow definition of consistency"]
+  A ladder of promises: [consistency models, sequential consistency, "CAP: too simple"]
   "Myth: AP means always up": ["CAP myth: availability means uptime"]
   "Myth: it is always C or A": ["CAP myth: always C or A", "CAP: ignores latency"]
   "Myth: CAP says what to build": ["CAP myth: it says what to build"]

@@ -64,6 +64,14 @@ panels:
             }
           - { text: "reads {carol.answer}", latest: carol.read ok }
           - { text: ✗ no answer, latest: carol.read unknown, tint: bad }
+    caption:
+      - { text: "", when: did cut or not knob store=log }
+      - { text: n3 is checking before it answers., when: carol.read open and knob reads=confirmed, tint: lit }
+      - { text: "", when: not carol.read ok }
+      - { text: "n3 answered alone, in {latency of carol max|ms}.", when: knob reads=local }
+      - { text: "n3 asked n1, and n1 asked n2: {latency of carol max|ms}.", when: knob leader=n1 }
+      - { text: "n3 asked n2, and n2 asked n1: {latency of carol max|ms}.", when: knob leader=n2 }
+      - "n3 asked n2: {latency of carol max|ms}."
   told:
     kind: requests
     title: who was told which gate, and when

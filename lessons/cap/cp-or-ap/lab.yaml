@@ -77,6 +77,25 @@ panels:
             when: 'n1 shows "room?"=Alice or n2 shows "room?"=Alice',
           }
         - { text: The majority has elected a new leader., when: see two-leaders and not did crash, tint: lit }
+  conditional:
+    kind: cluster
+    title: book it, if it is still free
+    aside: "{knob policy}"
+    nodes: n1..n5
+    lines:
+      - ["{*.room}", { text: free, tint: old }]
+    quorum: a majority
+    above:
+      n1:
+        - Alice
+        - - { text: ✓ booked, when: alice.cas ok and n1 has room=Alice, tint: ok }
+          - { text: waits, when: alice.cas open }
+      n4:
+        - Bob
+        - - { text: refused, when: bob.cas ok and n1 has room=Alice, tint: lit }
+          - { text: waits, when: bob.cas open }
+    notes:
+      - { text: "Bob came second, and found the room taken.", when: bob.cas ok and n1 has room=Alice }
   costs:
     kind: table
     title: which costs less?
@@ -93,6 +112,8 @@ panels:
 story:
   asks write: "{client} asks {at} for the room"
   answered write: "{client} has the room"
+  asks cas: "{client} asks for the room, if it is free"
+  answered cas: "{client} has the room"
   converged: The replicas agree again
   diverged: ""
   false-suspicion: ""
@@ -328,6 +349,14 @@ goals:
         because: No side has a majority, so both desks are closed.
 
 claims:
+  - id: only-if-free
+    say: When both guests reach the majority, a compare-and-set keeps the first booking.
+    run:
+      knobs: { split: four }
+      do: 'd@500 cas(alice room {"from":null,"to":"Alice"})@520 cas(bob room {"from":null,"to":"Bob"})@540'
+      untilMs: 1000
+    seeds: 10
+    expect: alice.cas ok and bob.cas ok and n1..n4 has room=Alice
   - id: majority-goes-on
     say: The side of three serves Bob while Alice is left with a ?, in every seed.
     run: { do: "p@500 w@1000 b@1020", untilMs: 3300 }

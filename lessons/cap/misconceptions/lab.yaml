@@ -76,29 +76,28 @@ panels:
         - "{*.reply}"
         - { text: no reply, tint: old }
     overwritten: news
+    roundTrips: true
     above:
       n1:
-        - [{ text: Alice is @kit, when: alice2.write ok, tint: blue }, Alice]
+        - Alice
         - - { text: "posts in {latency of alice max|ms}", when: alice.write ok, tint: plain }
           - { text: waits, when: alice open }
       n2:
         - Bob
         - [{ text: replies, when: bob.write invoked }, { text: sees the news, when: 'bob.read ok ="new job!"' }]
       n3:
-        - [{ text: Carol is @kit, when: carol2.write ok, tint: blue }, Carol]
+        - Carol
         - - { text: ✓ sees both, when: 'carol.read ok =congrats and carol.read ok ="new job!"', tint: ok }
           - { text: sees the reply, when: carol.read ok =congrats, tint: magenta }
           - { text: sees nothing, latest: carol.read ok =null key news }
           - { text: ✗ no answer, latest: carol.read unknown, tint: bad }
           - { text: waits, when: carol.read open }
     caption:
-      - { text: "One name, two owners.", when: alice2.write ok and carol2.write ok, tint: bad }
       - {
           text: Carol sees a reply without its news.,
           when: carol.read ok =congrats and carol.read ok =null key news and not did heal,
           tint: bad,
         }
-      - { text: Carol's sign-up gets no answer., when: carol2.write unknown }
       - { text: n3 hides the reply until it has the news., when: 'n3 shows reply="held: congrats"', tint: lit }
       - {
           text: n3 showed the reply only after the news.,
@@ -106,6 +105,31 @@ panels:
           tint: ok,
         }
       - { text: n1 cannot reach n3., when: not n1 reaches n3 }
+  features:
+    kind: replicas
+    title: the board, and signing up
+    nodes: n1..n3
+    holds: ["{*.news}", { text: no news, tint: old }]
+    lines:
+      - - { text: holds reply, when: '* shows reply="held: congrats"', tint: lit }
+        - "{*.reply}"
+        - { text: no reply, tint: old }
+    overwritten: news
+    roundTrips: true
+    above:
+      n1:
+        - Alice
+        - [{ text: is @kit, when: alice2.write ok, tint: blue }, { text: wants @kit, when: alice2.write invoked }]
+      n2: [Bob]
+      n3:
+        - Carol
+        - [{ text: is @kit too, when: carol2.write ok, tint: bad }, { text: wants @kit, when: carol2.write invoked }]
+    notes:
+      - - { text: "Board: Carol sees a reply without its news.", when: carol.read ok =congrats, tint: bad }
+        - { text: "Board: Carol sees neither post yet.", when: carol.read ok, tint: ok }
+        - { text: "Board: Carol gets no answer.", when: carol.read unknown, tint: lit }
+      - - { text: "Sign-up: both sides give @kit away.", when: alice2.write ok and carol2.write ok, tint: bad }
+        - { text: "Sign-up: Carol gets no answer.", when: carol2.write unknown, tint: lit }
   orders:
     kind: requests
     title: by the clock

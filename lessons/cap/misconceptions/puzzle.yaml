@@ -75,15 +75,17 @@ puzzle:
         carol.read ok =null key news from n3 and (causal violated or alice.write#2 ok and ever (sent request from
         carol to n3 and carol.read ok =congrats))
   lost:
+    - when: n3 has news="new job!" and did cut
+      because: Cutting that link is the right idea, but the news was already on its way. Cut it before Alice posts.
     - when: n3 has news="new job!"
-      because: Every replica has the news now, so Carol will find it anywhere.
+      because: Nothing kept the news from n3, so Carol will find it anywhere.
     - when: knob phone=n3 and not carol.read ok =congrats and not carol.read open
-      because: Carol cannot return to n2, and n3 never shows the reply without the news.
+      because: Moving Carol is the right idea, but n3 never shows the reply alone. Let her find it on n2 first.
   remarks:
     - when: knob phone=n2 and carol.read ok =congrats and carol.read ok ="new job!"
       text: n2 shows the reply only because it has the news.
     - when: carol.read ok =null key reply and not carol.read ok =congrats
-      text: Carol looked for the reply before Bob had posted it.
+      text: Carol looked for the reply too early. Let her look again once n2 shows it.
   tips:
     - Each replica knows what it has shown. Who knows what Carol has seen?
     - Let her find the reply on one replica, and look for the news on another that lacks it.
@@ -95,5 +97,8 @@ puzzle:
     at: causal violated
   solution: p@0 w@0 r@500 m@1000 n@1000
   wrong:
-    - { do: p@0 m@0 w@0 r@500 n@1000, because: "n3 holds the reply back, so Carol finds neither post." }
+    - {
+        do: p@0 m@0 w@0 r@500 n@1000,
+        because: "Moving Carol is the right idea, but let her find the reply on n2 first.",
+      }
     - { do: p@0 w@0 r@500 n@1000, because: "n2 shows the reply only because it has the news." }

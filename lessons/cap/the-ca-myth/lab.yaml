@@ -57,6 +57,12 @@ panels:
           - { text: ✗ no answer, latest: bob.read unknown, tint: bad }
           - { text: waits to read, when: bob.read open }
         - { text: before her OK, when: bob.read ok =9 and alice.write#2 ok and not see stale-read by bob }
+    caption:
+      - { text: "", when: not (knob outage=brief and did heal) }
+      - { text: Both had to wait for the partition to heal., when: measure latency of bob max >= 301 }
+      - text: Only Alice waited for the partition to heal.
+        when: knob store=log and alice.write#2 ok
+      - The partition healed after 2 s.
   single:
     kind: path
     title: the timetable, on one node
@@ -246,11 +252,12 @@ goals:
     needs: [store, outage]
     why: The island's majority answered Bob. But Alice had to wait for the partition to heal, and the next one may last longer.
     steps:
-      - say: Alice is served
+      - say: Alice writes and reads
         when: alice.write#2 ok and alice.read ok
         column: Alice waits
         now:
-          - { text: no answer, when: alice unknown }
+          - { text: no OK, when: alice.write#2 unknown }
+          - { text: no read, when: alice.read unknown }
           - { text: "{latency of alice max|ms}", when: alice.write#2 ok }
       - say: Bob gets the right time within 0.3 s
         when: bob.read ok and not see stale-read and measure latency of bob max <= 300

@@ -30,7 +30,7 @@ items:
       - say: "No: it can lose writes that it confirmed"
         right: true
         why: The others may not have heard of these writes, and go on without them.
-      - say: "No: it is AP"
+      - say: "No: it is AP, because it confirms at once"
         why: Once the replica has taken over, the old primary answers nobody. In an AP database it would keep answering.
       - say: "No: it is CA until it steps down"
         why: The writes that get lost are exactly the ones that it confirmed in that time.
