@@ -24,9 +24,10 @@ import type { SyntaxExamples } from '../../src/lab/language/scanner.ts'
 import { runLab } from '../../src/lab/run/run-lab.ts'
 import { DEFAULT_SENTENCE_TEMPLATES, FINDING_SENTENCE_TEMPLATES } from '../../src/lab/story/default-sentences.ts'
 import type { OptionDeclaration } from '../../src/protocols/options.ts'
-import { CHECKED_STORES, PARTNERS, STORES } from '../../src/protocols/partners.ts'
-import { describePrerequisites, prerequisitesOf } from '../../src/protocols/prerequisites.ts'
-import { protocolsByName, type RegisteredProtocol } from '../../src/protocols/registry.ts'
+import { CHECKED_STORES, partnersByOption, STORES } from '../../src/protocols/partners.ts'
+import { describePrerequisites } from '../../src/protocols/prerequisites.ts'
+import type { RegisteredProtocol } from '../../src/protocols/registration.ts'
+import { protocolsByName } from '../../src/protocols/registry.ts'
 import { genericByzantineStrategies } from '../../src/sim/strategies.ts'
 import { keysThatLabsCannotBind } from '../../src/tui/keymap.ts'
 
@@ -46,7 +47,7 @@ const exampleList = (examples: readonly SyntaxExamples[]): string =>
     .join('\n')
 
 const prerequisiteSentence = (protocol: string, option: string): string => {
-  const prerequisites = prerequisitesOf(protocol, option)
+  const prerequisites = protocolsByName.get(protocol)?.prerequisites[option] ?? []
   return prerequisites.length === 0 ? '' : ` It does nothing without ${describePrerequisites(prerequisites, code)}.`
 }
 
@@ -209,12 +210,10 @@ const PARTS: { readonly [name: string]: (document: string) => string } = {
     [
       table(
         ['protocol', 'option', 'can name nodes that run'],
-        Object.entries(PARTNERS).flatMap(([protocol, options]) =>
-          [...groupBy(Object.entries(options), ([, partners]) => partnerList(partners))].map(([partners, same]) => [
-            code(protocol),
-            same.map(([option]) => code(option)).join(', '),
-            partners,
-          ]),
+        [...protocolsByName.keys()].flatMap(protocol =>
+          [...groupBy([...partnersByOption(protocol)], ([, partners]) => partnerList(partners))].map(
+            ([partners, same]) => [code(protocol), same.map(([option]) => code(option)).join(', '), partners],
+          ),
         ),
       ),
       `A store is ${either(STORES)}. A balancer with health checks (${code('checkMs')}) needs ${either(CHECKED_STORES)}.`,

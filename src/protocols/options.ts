@@ -23,6 +23,8 @@ export interface OptionDeclaration<Value extends Json> {
   readonly mapLinks?: 'each' | 'path' | 'none'
 }
 
+export type NamesNodes = Required<Pick<OptionDeclaration<Json>, 'extractNodeName'>>
+
 type OptionTable = { readonly [name: string]: OptionDeclaration<Json> }
 
 /** The config that a protocol works with, in which every option has a value: `ConfigOf<typeof raftOptions>`. */
@@ -189,7 +191,7 @@ export const nodeOption = <Name extends string = NodeId | ''>(spec: {
   readonly default: NoInfer<Name>
   readonly doc: string
   readonly mapLinks?: 'none'
-}): OptionDeclaration<NoInfer<Name>> => ({
+}): OptionDeclaration<NoInfer<Name>> & NamesNodes => ({
   ...textOption<Name>(spec),
   extractNodeName: name => name,
   mapLinks: spec.mapLinks ?? 'each',
@@ -199,14 +201,16 @@ export const nodeOption = <Name extends string = NodeId | ''>(spec: {
 export const nodeListOption = <Name extends string = NodeId>(spec: {
   readonly doc: string
   readonly mapLinks?: 'path' | 'none'
-}): OptionDeclaration<readonly NoInfer<Name>[]> => ({
+}): OptionDeclaration<readonly NoInfer<Name>[]> & NamesNodes => ({
   ...textListOption<Name>(spec),
   extractNodeName: name => name,
   mapLinks: spec.mapLinks ?? 'each',
 })
 
 /** Maps names to nodes or addresses, as a list of strings such as `pay=n1`. */
-export const nodeMappingOption = (spec: { readonly doc: string }): OptionDeclaration<readonly string[]> => ({
+export const nodeMappingOption = (spec: {
+  readonly doc: string
+}): OptionDeclaration<readonly string[]> & NamesNodes => ({
   ...textListOption(spec),
   extractNodeName: text => text.split('=')[1] ?? '',
 })

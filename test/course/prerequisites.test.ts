@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest'
 import { resolveLabWithBuiltIns } from '../../src/course/loading/lab-evaluator.ts'
 import { unmetPrerequisiteWarnings } from '../../src/course/warnings/unmet-prerequisites.ts'
-import { PREREQUISITES } from '../../src/protocols/prerequisites.ts'
 import { protocolsByName } from '../../src/protocols/registry.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 import { courseLabs } from '../support/course-labs.ts'
@@ -34,7 +33,11 @@ it('a prerequisite may be left to a switch', () => {
   expect(optionsWarnedOf({}, { deduplicate: true }, { 'alice.idempotencyKeys': true })).toEqual([])
 })
 
-it.each(Object.entries(PREREQUISITES))('the prerequisites of %s name real options, and no default', (name, table) => {
+const tables = [...protocolsByName]
+  .map(([name, { prerequisites }]) => [name, prerequisites])
+  .filter(([, table]) => Object.keys(table).length > 0)
+
+it.each(tables)('the prerequisites of %s name real options, and no default', (name, table) => {
   expect(Object.keys(protocolsByName.get(name).options.declared)).toEqual(expect.arrayContaining(Object.keys(table)))
   for (const { protocol = name, option, values = [] } of Object.values(table).flat()) {
     const { declared } = protocolsByName.get(protocol).options

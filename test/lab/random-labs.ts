@@ -8,7 +8,7 @@ import { OPERATION_KINDS } from '../../src/kernel/operation.ts'
 import { stringsIn } from '../../src/lab/definition/strings-in.ts'
 import { MEASURES, parseMeasureExpression } from '../../src/lab/language/measure-expression.ts'
 import { LabSession } from '../../src/lab/session/session.ts'
-import { PARTNERS, partnersOf } from '../../src/protocols/partners.ts'
+import { partnersByOption, partnersOf } from '../../src/protocols/partners.ts'
 import { protocolsByName } from '../../src/protocols/registry.ts'
 import { genericByzantineStrategies } from '../../src/sim/strategies.ts'
 import { cardLinesOf } from '../../src/tui/stage/map/map-card-text.ts'
@@ -55,7 +55,7 @@ const randomLab = (pick, chance) => {
   const optionsOf = protocol => Object.entries(protocolsByName.get(protocol).options.declared)
   const roleOf = (protocol, behind) => {
     const wiring = optionsOf(protocol).flatMap(([name, option]) =>
-      PARTNERS[protocol]?.[name]?.includes(behind.protocol) && chance(0.9)
+      partnersByOption(protocol).get(name)?.includes(behind.protocol) && chance(0.9)
         ? [[name, Array.isArray(option.default) ? behind.nodes : behind.nodes[0]]]
         : [],
     )

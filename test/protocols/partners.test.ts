@@ -2,34 +2,14 @@ import { expect, test } from 'vitest'
 import { resolveLabWithBuiltIns } from '../../src/course/loading/lab-evaluator.ts'
 import { parseScript } from '../../src/lab/language/script-text.ts'
 import { runLab } from '../../src/lab/run/run-lab.ts'
-import { CHECKED_STORES, PARTNERS, STORES } from '../../src/protocols/partners.ts'
+import { CHECKED_STORES, partnersOf, STORES } from '../../src/protocols/partners.ts'
 import { protocolsByName } from '../../src/protocols/registry.ts'
 
-/** Options that name nodes only to say whom to trust, watch or stand for. */
-const NOT_SENT_TO = [
-  'failure-detector.watches',
-  'instance.address',
-  'interceptor.victim',
-  'locator.trust',
-  'middlebox.narrowTo',
-  'primary-backup.primary',
-  'secure-server.members',
-  'secure-server.tokensFrom',
-]
-
-test('the table has every option that names nodes to send to, and only protocols that exist', () => {
-  const declared = [...protocolsByName].flatMap(([name, { options }]) =>
-    Object.entries(options.declared).flatMap(([option, { extractNodeName }]) =>
-      extractNodeName ? `${name}.${option}` : [],
-    ),
-  )
-  const listed = Object.entries(PARTNERS).flatMap(([name, options]) =>
-    Object.keys(options).map(option => `${name}.${option}`),
-  )
-  expect([...listed, ...NOT_SENT_TO].sort(), 'list the option in PARTNERS or NOT_SENT_TO').toEqual(declared.sort())
-  expect([...protocolsByName.keys()]).toEqual(
-    expect.arrayContaining(Object.values(PARTNERS).flatMap(Object.values).flat()),
-  )
+test.each([...protocolsByName])('%s has existing partners for exactly its options that name nodes', (name, entry) => {
+  const { declared } = entry.options
+  const naming = Object.keys(declared).filter(option => declared[option].extractNodeName)
+  expect(Object.keys(entry.partners).sort()).toEqual(naming.sort())
+  expect(partnersOf(name).filter(partner => !protocolsByName.has(partner))).toEqual([])
 })
 
 const protocolsThatReply = (caller, config, script, purpose) =>

@@ -4,7 +4,7 @@ import type { Lab } from '../../lab/definition/lab.ts'
 import { LabError } from '../../lab/definition/lab-error.ts'
 import { protocolsOfLabRole } from '../../lab/definition/resolve-roles.ts'
 import type { ProtocolWithOptions } from '../../protocols/options.ts'
-import { describePrerequisites, type Prerequisite, prerequisitesOf } from '../../protocols/prerequisites.ts'
+import { describePrerequisites, type Prerequisite } from '../../protocols/prerequisites.ts'
 import { protocolsByName } from '../../protocols/registry.ts'
 import { type OptionSetting, optionSettingsOf } from './option-settings.ts'
 
@@ -32,7 +32,9 @@ export const unmetPrerequisiteWarnings = (lab: Lab): readonly LabError[] => {
     )
   }
   return settings.flatMap(setting => {
-    const needs = protocolsChangedBy(setting).map(protocol => prerequisitesOf(protocol, setting.option))
+    const needs = protocolsChangedBy(setting).map(
+      protocol => protocolsByName.get(protocol)?.prerequisites[setting.option] ?? [],
+    )
     const hasEffect = needs.some(list => list.length === 0 || list.some(one => isMet(one, setting.roles)))
     if (hasEffect || needs[0] === undefined) return []
     const missing = describePrerequisites(needs[0], text => `"${text}"`)

@@ -3,7 +3,7 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { joinWithOr } from '../../kernel/join-words.ts'
 import { lookup } from '../../kernel/lookup.ts'
-import { CHECKED_STORES, callersOf, PARTNERS, partnersOf } from '../../protocols/partners.ts'
+import { CHECKED_STORES, callersOf, partnersByOption, partnersOf } from '../../protocols/partners.ts'
 import { protocolsByName } from '../../protocols/registry.ts'
 import type { NodeSpec, SimSpec } from '../../sim/spec.ts'
 import type { World } from '../../sim/world.ts'
@@ -41,7 +41,7 @@ const mismatch = (from: NodeSpec, to: NodeSpec, fitting: readonly string[]): Mis
 const mismatchesInOptions = (from: NodeSpec, { spec, world }: Cluster): readonly Mismatch[] => {
   const { options } = protocolsByName.get(from.protocol.name) ?? {}
   const config = options?.withDefaults((world.nodes[from.id]?.config ?? from.config) as object)
-  return Object.entries(lookup(PARTNERS, from.protocol.name) ?? {}).flatMap(([option, fitting]) => {
+  return [...partnersByOption(from.protocol.name)].flatMap(([option, fitting]) => {
     const names = [config[option]].flat().map(text => options?.declared[option]?.extractNodeName?.(text) ?? '')
     const named: readonly (NodeId | string)[] = names.map(name => lookup(world.addresses, name) ?? name)
     const checksHealth = from.protocol.name === 'balancer' && config.checkMs > 0

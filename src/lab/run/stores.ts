@@ -1,12 +1,11 @@
 import type { Finding, FindingName } from '../../check/finding.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { canonicalJson, type JsonObject } from '../../kernel/json.ts'
-import { lookup } from '../../kernel/lookup.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
-import { PARTNERS, STORES } from '../../protocols/partners.ts'
+import { partnersByOption, STORES } from '../../protocols/partners.ts'
 import { protocolsByName } from '../../protocols/registry.ts'
-import { type StoreSemantics, semanticsOf } from '../../protocols/store-semantics.ts'
+import type { StoreSemantics } from '../../protocols/store-semantics.ts'
 import type { SimSpec } from '../../sim/spec.ts'
 import type { World } from '../../sim/world.ts'
 
@@ -33,12 +32,13 @@ export const findStores = (spec: SimSpec, world: World, before?: Stores): Stores
     if (node === undefined || visited.has(id)) return undefined
     visited.add(id)
     const { name } = node.protocol
+    const registered = protocolsByName.get(name)
     const config = {
-      ...protocolsByName.get(name)?.options.defaults,
+      ...registered?.options.defaults,
       ...((world.nodes[id]?.config ?? node.config) as JsonObject),
     }
-    const targets = Object.keys(lookup(PARTNERS, name) ?? {}).flatMap(option => config[option] as string | string[])
-    return targets.reduce((found, target) => found ?? find(target, visited), semanticsOf(name, config))
+    const targets = [...partnersByOption(name).keys()].flatMap(option => config[option] as string | string[])
+    return targets.reduce((found, target) => found ?? find(target, visited), registered?.semantics?.(config))
   }
   const byNode = new Map(
     spec.nodes.flatMap(({ id }) => {

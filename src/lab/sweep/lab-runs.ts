@@ -2,6 +2,7 @@ import type { FindingName } from '../../check/finding.ts'
 import { allDetectors } from '../../check/findings/detectors.ts'
 import type { ConsistencyVerdict } from '../../check/verdict.ts'
 import { isRead } from '../../kernel/operation.ts'
+import type { Guarantee } from '../../protocols/guarantees.ts'
 import type { Lab } from '../definition/lab.ts'
 import { checkJudgedHistory } from '../run/history-check.ts'
 import { runLab } from '../run/run-lab.ts'
@@ -15,7 +16,7 @@ import {
   type LatencyHistogram,
   mergeHistograms,
 } from '../staleness/histogram.ts'
-import { type Guarantee, promiseOf } from './promise.ts'
+import { promiseOf } from './promise.ts'
 import { isAnomaly, isRuledOutByStrongConsistency } from './strong-consistency.ts'
 
 /** The runs have consecutive seeds. */
@@ -177,7 +178,7 @@ export const proportionsOfFindings = ({
   anomalies,
 }: LabSweepResults): readonly ProportionOfRunsWithFinding[] =>
   allDetectors.map(({ name }) => {
-    const isPromised = promise.includes(name)
+    const isPromised = promise.some(guarantee => guarantee === name)
     const anomaly = findings[name] ? anomalies.includes(name) : isPromised || isRuledOutByStrongConsistency(name)
     return { finding: name, ...proportionOf(findings[name], count), breaksPromise: anomaly && isPromised, anomaly }
   })

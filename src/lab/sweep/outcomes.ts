@@ -1,4 +1,5 @@
 import { joinWithAnd } from '../../kernel/join-words.ts'
+import type { Guarantee } from '../../protocols/guarantees.ts'
 import { FINDING_PHRASES } from '../story/default-sentences.ts'
 import {
   type LabSweepResults,
@@ -8,7 +9,6 @@ import {
   type ViolationProportion,
   violationProportion,
 } from './lab-runs.ts'
-import type { Guarantee } from './promise.ts'
 
 /** The fields are part of the JSON output of `netsplit sweep`. */
 export interface SweepCounts {

@@ -1,0 +1,78 @@
+import { blockchain } from '../blockchain/blockchain.ts'
+import { blockchainOptions } from '../blockchain/blockchain-state.ts'
+import { AGREED, ALL, DURABLE, FRESH, ONCE, unlessRepeated, when } from '../guarantees.ts'
+import { pbftClient, pbftClientOptions } from '../pbft/client.ts'
+import { pbftOptions } from '../pbft/config.ts'
+import { pbft } from '../pbft/pbft.ts'
+import { raftOptions } from '../raft/config.ts'
+import { raft } from '../raft/raft.ts'
+import { type RegisteredProtocol, type Registration, register } from '../registration.ts'
+import { READS_AND_WRITES } from '../store-semantics.ts'
+import { withRelay } from '../transport/relay.ts'
+
+const RAFT: Registration<typeof raftOptions> = {
+  protocol: raft,
+  options: raftOptions,
+  kind: 'server',
+  summary: 'A replicated log by an elected leader.',
+  isFullMesh: true,
+  answers: 'calls',
+  partners: {},
+  prerequisites: {},
+  semantics: null,
+  promise: ({ reads, writes }, { clocksAgree, repeats, hasKeys }) =>
+    unlessRepeated(
+      [
+        ...when(
+          writes === 'committed' && (reads === 'read-index' || (reads === 'lease' && clocksAgree)),
+          FRESH,
+          AGREED,
+        ),
+        ...when(writes === 'committed', 'acked-write-lost', ONCE, 'disagreement'),
+        ...when(!['uncommitted', 'nearest', 'read-only'].includes(reads), 'dirty-read'),
+      ],
+      repeats && !hasKeys,
+    ),
+}
+
+export const CONSENSUS: readonly RegisteredProtocol[] = [
+  register({
+    protocol: blockchain,
+    options: blockchainOptions,
+    kind: 'server',
+    summary: 'Miners of a chain whose payments are never quite final.',
+    isFullMesh: true,
+    answers: 'calls',
+    partners: {},
+    prerequisites: {},
+    semantics: () => READS_AND_WRITES,
+    promise: null,
+  }),
+  register({
+    protocol: pbft,
+    options: pbftOptions,
+    kind: 'server',
+    summary: 'A replicated log that works although some replicas lie.',
+    isFullMesh: true,
+    answers: 'no calls',
+    partners: {},
+    prerequisites: {},
+    semantics: null,
+    promise: (_, { traitors }, peers) => when(3 * traitors <= peers.length, FRESH, DURABLE, ONCE, 'disagreement'),
+    toleratesTraitors: true,
+  }),
+  register({
+    protocol: pbftClient,
+    options: pbftClientOptions,
+    kind: 'client',
+    summary: 'Asks a PBFT store and believes what f+1 replicas say.',
+    answers: 'no calls',
+    partners: { servers: ['pbft'] },
+    prerequisites: {},
+    semantics: null,
+    promise: () => ALL,
+    toleratesTraitors: true,
+  }),
+  register(RAFT),
+  register({ ...RAFT, protocol: withRelay(raft), summary: 'Raft on an overlay that goes around broken links.' }),
+]

@@ -1,0 +1,145 @@
+import { isSameJson } from '../../kernel/json.ts'
+import { causalReplica, causalReplicaOptions } from '../causal/causal.ts'
+import { logicalClockPeer, logicalClockPeerOptions } from '../clocks/logical-clocks.ts'
+import { crdt, crdtOptions } from '../crdt/crdt.ts'
+import { crdtSemantics } from '../crdt/semantics.ts'
+import { database, databaseOptions } from '../database/database.ts'
+import { databaseClient, databaseClientOptions } from '../database/database-client.ts'
+import { databaseSemantics } from '../database/semantics.ts'
+import { ALL, DURABLE, FRESH, ONCE, unlessRepeated, when } from '../guarantees.ts'
+import { own } from '../prerequisites.ts'
+import { primaryBackupOptions } from '../primary-backup/config.ts'
+import { primaryBackup } from '../primary-backup/primary-backup.ts'
+import { quorumOptions } from '../quorum/config.ts'
+import { quorumStore } from '../quorum/quorum.ts'
+import { type RegisteredProtocol, register } from '../registration.ts'
+import { READS_AND_WRITES, type StoreSemantics } from '../store-semantics.ts'
+
+const WITH_SIBLINGS: StoreSemantics = {
+  ...READS_AND_WRITES,
+  whyUnmodelled: operations =>
+    operations.some(({ output }) => Array.isArray(output) && !operations.some(({ input }) => isSameJson(input, output)))
+      ? 'a read returned concurrent versions together, which no model with one order of the writes describes'
+      : undefined,
+}
+
+export const REPLICATION: readonly RegisteredProtocol[] = [
+  register({
+    protocol: quorumStore,
+    options: quorumOptions,
+    kind: 'server',
+    summary: 'Replicas without a leader; N, R and W.',
+    isFullMesh: true,
+    answers: 'calls',
+    partners: {},
+    prerequisites: { distinctStandIns: own('sloppy', true), suspectMs: own('heartbeatMs') },
+    semantics: ({ conflict }) => (conflict === 'lww' ? READS_AND_WRITES : WITH_SIBLINGS),
+    promise: ({ n, r, w, sloppy, conflict, readRepair }, { configsOf, clocksAgree, repeats }) => {
+      const smallest = (option: string, size: number): number =>
+        Math.min(...configsOf('client').map(client => Number(client[option] || size)))
+      const overlap = !sloppy && smallest('r', r) + smallest('w', w) > n
+      const readsNewest = overlap && conflict === 'lww' && clocksAgree && !repeats
+      return [
+        ...when(readsNewest, readRepair === 'before-return' ? FRESH : 'stale-read'),
+        ...when(conflict !== 'lww', 'acked-write-lost'),
+      ]
+    },
+  }),
+  register({
+    protocol: causalReplica,
+    options: causalReplicaOptions,
+    kind: 'server',
+    summary: 'Copies that answer alone and show no effect before its cause.',
+    isFullMesh: true,
+    answers: 'calls',
+    partners: {},
+    prerequisites: {},
+    semantics: () => READS_AND_WRITES,
+    promise: (_, { configsOf, repeats }) => when(!repeats && configsOf('client').every(({ stick }) => stick), 'causal'),
+  }),
+  register({
+    protocol: logicalClockPeer,
+    options: logicalClockPeerOptions,
+    kind: 'client',
+    summary: 'Peers that stamp one shared value. `write(alice to bob)` passes it on.',
+    isFullMesh: true,
+    answers: 'no calls',
+    partners: {},
+    prerequisites: {},
+    semantics: null,
+    promise: null,
+  }),
+  register({
+    protocol: crdt,
+    options: crdtOptions,
+    kind: 'server',
+    summary: 'Copies that take every write and can always be merged.',
+    isFullMesh: true,
+    answers: 'calls',
+    partners: {},
+    prerequisites: {},
+    semantics: ({ type }) => crdtSemantics(type),
+    promise: ({ type }) => when(type !== 'register', 'acked-write-lost'),
+  }),
+  register({
+    protocol: primaryBackup,
+    options: primaryBackupOptions,
+    kind: 'server',
+    summary: 'A primary that sends its changes to backups.',
+    isFullMesh: true,
+    answers: 'calls',
+    partners: { primary: 'not sent to' },
+    prerequisites: { fallbackMs: own('mode', 'semi-synchronous'), electMs: own('failover', 'automatic') },
+    semantics: null,
+    promise: ({ failover, mode, fencing, reads }, { changesPrimary, repeats, hasKeys }) => {
+      const hasOnePrimary = failover === 'manual' && !changesPrimary
+      return unlessRepeated(
+        [
+          ...when(hasOnePrimary, DURABLE, ONCE, 'split-brain'),
+          ...when(hasOnePrimary && reads === 'primary', FRESH),
+          ...when(mode === 'synchronous' && fencing, 'acked-write-lost'),
+        ],
+        repeats && !hasKeys,
+      )
+    },
+  }),
+  register({
+    protocol: database,
+    options: databaseOptions,
+    kind: 'server',
+    summary: 'Transactions at an isolation level, and copies that follow later.',
+    isFullMesh: true,
+    answers: 'no calls',
+    partners: {},
+    prerequisites: {},
+    semantics: ({ start }) => databaseSemantics(start),
+    promise: ({ isolation, apologise }, { configsOf, updatesInTwoRequests, crashes }, peers) => {
+      const clients = configsOf('database-client')
+      const sendsNearby = (...requests: readonly string[]): boolean =>
+        peers.length > 0 && clients.some(({ beside }) => requests.includes(String(beside)))
+      // A database that crashes forgets its locks, while their holders carry on.
+      const isSerial = isolation === 'serializable' || (clients.every(({ locks }) => locks) && !crashes)
+      const seesWhatItOverwrites = isolation !== 'read-committed' || (isSerial && !sendsNearby('everything'))
+      return [
+        ...when(!apologise, 'dirty-read', ONCE),
+        ...when(!apologise && seesWhatItOverwrites, 'acked-write-lost'),
+        ...when(
+          (isSerial || isolation === 'snapshot') && !sendsNearby('everything') && !updatesInTwoRequests,
+          'lost-update',
+        ),
+        ...when(isSerial && !sendsNearby('reads', 'everything'), FRESH),
+      ]
+    },
+  }),
+  register({
+    protocol: databaseClient,
+    options: databaseClientOptions,
+    kind: 'client',
+    summary: 'Reads, computes and writes in transactions.',
+    answers: 'no calls',
+    partners: { servers: ['database'], at: ['database'] },
+    prerequisites: {},
+    semantics: null,
+    promise: () => ALL,
+  }),
+]

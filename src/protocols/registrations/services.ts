@@ -1,0 +1,138 @@
+import { canonicalJson } from '../../kernel/json.ts'
+import { storeClientOptions, storeClientProtocol } from '../clients/client.ts'
+import { ALL, allBut, DURABLE, FRESH, ONCE, unlessRepeated, when } from '../guarantees.ts'
+import { anyNodeOf, on, own } from '../prerequisites.ts'
+import { broker, brokerOptions } from '../queues/broker.ts'
+import { worker, workerOptions } from '../queues/worker.ts'
+import { type RegisteredProtocol, register } from '../registration.ts'
+import { loadBalancer, loadBalancerOptions } from '../services/balancer.ts'
+import { cache, cacheOptions } from '../services/cache.ts'
+import { singleServer, singleServerOptions } from '../services/server.ts'
+import { middleTierService } from '../services/service.ts'
+import { serviceOptions } from '../services/service-options.ts'
+import { router, routerOptions } from '../sharding/router.ts'
+
+const IDEMPOTENCY_KEYS = [...on('client', 'idempotencyKeys', true), ...anyNodeOf('saga')]
+
+const RETRY_POLICY = {
+  backoff: own('retries'),
+  retryBudget: own('retries'),
+  maxBackoffMs: own('backoff', 'exponential'),
+  jitter: own('backoff', 'exponential'),
+  breakerOpenMs: own('breakerFailures'),
+}
+
+const WORK_QUEUE = { queueLimit: own('workers'), expireMs: own('workers'), loadShedding: own('queueLimit') }
+
+export const SERVICES: readonly RegisteredProtocol[] = [
+  register({
+    protocol: storeClientProtocol,
+    options: storeClientOptions,
+    kind: 'client',
+    summary: 'Asks a store and waits, retries, gives up.',
+    answers: 'no calls',
+    partners: { servers: 'stores', at: 'stores' },
+    prerequisites: {
+      ...RETRY_POLICY,
+      idempotencyKeys: [
+        ...on('server', 'deduplicate', true),
+        ...on('server', 'inOrder', true),
+        ...anyNodeOf('raft', 'relayed-raft', 'primary-backup', 'crdt'),
+      ],
+      r: anyNodeOf('quorum'),
+      w: anyNodeOf('quorum'),
+    },
+    semantics: null,
+    promise: () => ALL,
+  }),
+  register({
+    protocol: singleServer,
+    options: singleServerOptions,
+    kind: 'server',
+    summary: 'One server with one copy.',
+    answers: 'calls and health checks',
+    partners: {},
+    prerequisites: {
+      ...WORK_QUEUE,
+      deduplicate: IDEMPOTENCY_KEYS,
+      inOrder: IDEMPOTENCY_KEYS,
+      keyTtlMs: own('deduplicate', true),
+      gapMs: own('inOrder', true),
+    },
+    semantics: null,
+    promise: ({ deduplicate, inOrder, keyTtlMs }, { servers, repeats, hasKeys }) =>
+      unlessRepeated(
+        [...when(servers === 1, FRESH, DURABLE), ...ONCE],
+        repeats && !(hasKeys && ((deduplicate && keyTtlMs === 0) || inOrder)),
+      ),
+  }),
+  register({
+    protocol: middleTierService,
+    options: serviceOptions,
+    kind: 'server',
+    summary: 'A layer between clients and a store.',
+    answers: 'calls and health checks',
+    partners: { downstream: 'stores', extras: 'stores' },
+    prerequisites: { ...RETRY_POLICY, ...WORK_QUEUE, partialAnswers: own('extras') },
+    semantics: null,
+    promise: ({ cacheMs, fallback, extras }) =>
+      allBut(when(cacheMs !== 0 || fallback || extras.length > 0, FRESH, 'causal', 'dirty-read')),
+  }),
+  register({
+    protocol: cache,
+    options: cacheOptions,
+    kind: 'server',
+    summary: 'Answers reads from entries with a TTL, and passes the rest to a store.',
+    answers: 'calls and health checks',
+    partners: { downstream: 'stores', readFrom: 'stores' },
+    prerequisites: {},
+    semantics: null,
+    promise: () => allBut([...FRESH, 'causal', 'dirty-read']),
+  }),
+  register({
+    protocol: loadBalancer,
+    options: loadBalancerOptions,
+    kind: 'server',
+    summary: 'Passes calls to several servers behind it.',
+    answers: 'calls and health checks',
+    partners: { backends: 'stores' },
+    prerequisites: { ejectMs: own('ejectAfter') },
+    semantics: null,
+    promise: ({ fanOut }) => allBut(when(fanOut !== 'one', FRESH, 'causal', ONCE)),
+  }),
+  register({
+    protocol: router,
+    options: routerOptions,
+    kind: 'server',
+    summary: 'Divides the keys among several stores, and moves them when one joins.',
+    answers: 'calls',
+    partners: { servers: 'stores' },
+    prerequisites: {},
+    semantics: null,
+    promise: (_, { configsOf, changesAddresses }) =>
+      when(!changesAddresses && new Set(configsOf('router').map(canonicalJson)).size === 1, ALL),
+  }),
+  register({
+    protocol: broker,
+    options: brokerOptions,
+    kind: 'server',
+    summary: 'Queues writes until a worker acknowledges them.',
+    answers: 'calls',
+    partners: { downstream: 'stores' },
+    prerequisites: { whenFull: own('queueLimit') },
+    semantics: null,
+    promise: ({ downstream }, { configsOf }) =>
+      when(String(downstream) !== '' && configsOf('worker').every(({ ack }) => ack === 'last'), 'acked-write-lost'),
+  }),
+  register({
+    protocol: worker,
+    options: workerOptions,
+    kind: 'server',
+    summary: "Takes a broker's messages, and writes them to a store.",
+    answers: 'no calls',
+    partners: { broker: ['broker'], downstream: 'stores' },
+    prerequisites: {},
+    semantics: null,
+    promise: () => DURABLE,
+  }),
+]
