@@ -206,6 +206,24 @@ describe('the pure folders', () => {
   })
 })
 
+describe('the panels and the stage', () => {
+  const files = sources.filter(file => /^src\/(lab\/panels|tui\/stage)\//.test(file))
+
+  it("never read a message's label", () => {
+    const label = /\binfo\??\.label\b|\{[^{}]*\blabel\b[^{}]*\}(?: = [\w.]*\binfo\b|: MessageInfo)|\bREPLY_PREFIXES\b/g
+    expect(offences(files, matches(label))).toEqual([])
+  })
+
+  it('parse no number out of a text with parseInt or parseFloat', () => {
+    expect(offences(files, matches(/\bparse(?:Int|Float)\b/g))).toEqual([])
+  })
+
+  it('recognise notes, words, reasons and facts by the constants of trace-texts.ts, not by literals', () => {
+    const literal = /(?<!typeof )\b(?:text|word|reason) [!=]== '[^']+'|\.fact\(\w+, '[^']+'/g
+    expect(offences(files, file => read(file).match(literal) ?? [])).toEqual([])
+  })
+})
+
 it('comments wrap at 120 columns', () => {
   const longComments = (file: string) => read(file).match(/^(?=.{121}) *(?:\/\/(?! biome-ignore)|\/?\*).*/gm) ?? []
   expect(offences([...sources, ...tools], longComments)).toEqual([])

@@ -30,6 +30,10 @@ export interface QuorumDetails {
     /** The timestamp that the node gave a write. */
     readonly timestampUs: number | undefined
   }[]
+  /** The peers that the node believes to be down. */
+  readonly suspects: readonly NodeId[]
+  /** Whether the node has lost its disk, and is copying from its peers before it serves again. */
+  readonly isRecovering: boolean
   replicasOf(key: string): readonly NodeId[]
   /** Null if the node holds no value. A value kept for another replica (hinted handoff) counts too. */
   storedValue(key: string): Json
@@ -52,9 +56,19 @@ export interface NodeDetails {
   readonly queue?: QueueDetails
   readonly quorum?: QuorumDetails
   readonly shards?: ShardDetails
+  readonly timestamps?: TimestampDetails
   readonly ttlEntries?: readonly TtlEntry[]
   /** Concurrent versions, formatted for display: a value and, if there is one, its vector clock. */
   readonly siblings?: readonly string[]
+}
+
+/** A replica that orders writes by the timestamps of its own clock. */
+export interface TimestampDetails {
+  /** The timestamp that the node gave most recently. */
+  readonly latestUs: number | undefined
+  /** The lower bound on the true time at the node's last event. */
+  readonly earliestUs: number
+  readonly storedUsByKey: ReadonlyMap<string, number>
 }
 
 /** How a router divides the keys among its servers. `points` and `keys` are the router's options. */

@@ -42,10 +42,28 @@ export const NOTE_TEXTS = {
   /** A worker sent the ack for a message. */
   acks: 'acks message',
   fails: 'fails on message',
+  /** A node put off a request or a write until those before it have arrived. */
+  heldBack: 'held back',
+  /** A server that executes requests in order dropped a second copy of one. */
+  duplicateDropped: 'duplicate dropped',
+  /** A replica gave a write its timestamp, which `NodeDetails.timestamps` has as a number. */
+  stamps: 'stamps',
+  stampsAndWaits: 'stamps and waits',
+  /** With `{value}`: a replica ignored a write, because it holds one with a higher timestamp. */
+  dropsWrite: 'drops',
 } as const
 
 /** The fact labels that code outside the protocols looks for. */
-export const FACT_LABELS = { cpu: 'cpu', queue: 'queue', lastKey: 'last key' } as const
+export const FACT_LABELS = { cpu: 'cpu', queue: 'queue', lastKey: 'last key', uncertainty: 'uncertainty' } as const
+
+/** The label of the fact that has a key's uncommitted value. */
+export const uncommittedFactLabel = (key: string): string => `${key}?`
+
+/** The `MessageInfo.word` of a request for a vote, and of its replies. */
+export const VOTE_WORDS = { request: 'vote?', granted: 'yes', refused: 'no' } as const
+
+/** The reason of a write that a broker had no room for. */
+export const QUEUE_FULL_REASON = 'queue full'
 
 /** The prefixes of a reply's label, as in `ok 5`, or `no: ` followed by the reason for the failure. */
 export const REPLY_PREFIXES = { ok: 'ok ', fail: 'no: ' } as const

@@ -18,6 +18,8 @@ export interface Fact {
   readonly value: string
   /** The number that `value` starts with, in the unit shown: 25 for `25%`. */
   readonly amount?: number
+  /** What `amount` cannot exceed, if `value` shows it: 5 for `3/5`. */
+  readonly limit?: number
 }
 
 /**

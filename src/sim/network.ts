@@ -59,7 +59,22 @@ export const transmit = (
   }
   const departsUs = world.nowUs + departureDelayUs
   const lossReason = to === null ? 'no-such-address' : enterLink(step, link, message, content, departsUs)
-  if (lossReason !== undefined) step.effects.push({ type: 'lost', message, reason: lossReason })
+  if (lossReason === undefined) return
+  step.effects.push({ type: 'lost', message, reason: lossReason })
+  lostContents.set(message, content)
+}
+
+/** A message that is lost as it leaves is never in the world, and the trace has no contents. */
+const lostContents = new WeakMap<MessageRecord, Json>()
+
+/** `message` has to be the very object in the `lost` effect. */
+export const contentLostAtSender = (message: MessageRecord): Json | undefined => lostContents.get(message)
+
+/** Includes held messages. */
+export const contentInFlight = ({ queue, held }: World, id: MessageId): Json | undefined => {
+  for (const { event } of queue)
+    if (event.type === 'deliver' && event.envelope.record.id === id) return event.envelope.content
+  return held.find(({ envelope }) => envelope.record.id === id)?.envelope.content
 }
 
 /** A message from a node to itself bypasses the link, so it has no latency and the link cannot lose it. */

@@ -26,7 +26,7 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { copyJson, type Json, textOf } from '../../kernel/json.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
-import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS, uncommittedFactLabel } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView, ReplicaValue } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, numberOption } from '../options.ts'
 import { type Call, type CallReply, clientRequestToCall } from '../shared/call.ts'
@@ -204,7 +204,7 @@ const receiveWrites = (state: CausalState, writes: readonly Write[], out: Out): 
   if (newWrites.length === 0) return
   disk.heldBack.push(...copyJson(newWrites))
   applyDeliverable(state, out)
-  if (disk.heldBack.length > 0) out.note('held back', { ops: disk.heldBack.map(({ op }) => op) })
+  if (disk.heldBack.length > 0) out.note(NOTE_TEXTS.heldBack, { ops: disk.heldBack.map(({ op }) => op) })
   out.sync()
 }
 
@@ -294,7 +294,7 @@ const view = ({ disk }: CausalState): NodeView => {
   // Let the node's card show `held: 5` for a key that has no value yet, while a write of 5 to that key is held back.
   const heldBackValueFacts = disk.heldBack.map(({ key, value }) => textFact(key, `held: ${textOf(value)}`))
   // Labs of earlier releases ask for the same value as `{x?}`.
-  heldBackValueFacts.push(...disk.heldBack.map(({ key, value }) => textFact(`${key}?`, textOf(value))))
+  heldBackValueFacts.push(...disk.heldBack.map(({ key, value }) => textFact(uncommittedFactLabel(key), textOf(value))))
   return {
     role: 'replica',
     values,

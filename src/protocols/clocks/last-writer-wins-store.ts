@@ -16,7 +16,7 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
-import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
+import { FACT_LABELS, NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, nodeOption, numberOption } from '../options.ts'
 import { type Call, type CallReply, clientRequestToCall } from '../shared/call.ts'
@@ -129,7 +129,11 @@ const applyIfNewer = ({ disk, memory }: Store, write: Write, out: Out): void => 
     out.note(NOTE_TEXTS.applied, { key, op, over: current?.op ?? null })
   } else if (current.op !== op) {
     memory.lastDroppedText = scalarTextOrEmpty(value)
-    out.note('drops', { value, stamp: formatUsAsSeconds(write.stampUs), held: formatUsAsSeconds(current.stampUs) })
+    out.note(NOTE_TEXTS.dropsWrite, {
+      value,
+      stamp: formatUsAsSeconds(write.stampUs),
+      held: formatUsAsSeconds(current.stampUs),
+    })
   }
 }
 
@@ -164,7 +168,7 @@ const serve = ({ disk, memory }: Store, from: NodeId, call: Call, now: number, o
     ]
     const stamp = formatUsAsSeconds(latest)
     if (commitWait) out.note('is unsure', { earliest: formatUsAsSeconds(earliest), latest: stamp })
-    out.note(commitWait ? 'stamps and waits' : 'stamps', { value: call.input, stamp })
+    out.note(commitWait ? NOTE_TEXTS.stampsAndWaits : NOTE_TEXTS.stamps, { value: call.input, stamp })
   }
 }
 
@@ -176,7 +180,7 @@ const view = ({ disk: { writes }, memory }: Store): NodeView => {
     values: Object.fromEntries(writes.map(({ key, value, op }) => [key, { value, op }])),
     facts: [
       ...writes.slice(-1).map(({ stampUs }) => decimalFact('stamp', stampUs / 1e6, 2)),
-      ...(memory.uncertaintyUs > 0 ? [numberFact('uncertainty', toRoundedMs(memory.uncertaintyUs))] : []),
+      ...(memory.uncertaintyUs > 0 ? [numberFact(FACT_LABELS.uncertainty, toRoundedMs(memory.uncertaintyUs))] : []),
       numberFact('correction', toRoundedMs(correctionUs)),
       textFact('dropped', memory.lastDroppedText),
       numberFact('asked', memory.timeRequests),
@@ -221,6 +225,13 @@ export const lastWriterWinsStore: Protocol<Disk, Memory, Message, Timer, Config>
     commitDue(state, now, out)
   },
   view,
+  details: ({ disk, memory }) => ({
+    timestamps: {
+      latestUs: memory.recentStamps.at(-1)?.stampUs,
+      earliestUs: memory.earliestUs,
+      storedUsByKey: new Map(disk.writes.map(({ key, stampUs }) => [key, stampUs])),
+    },
+  }),
   describe(message) {
     if (message.t === 'call' || message.t === 'answer') return describeCallOrReply(message)
     if (message.t !== 'copy') return describeTimeMessage(message)

@@ -40,7 +40,7 @@ import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { textOf } from '../../kernel/json.ts'
 import type { Protocol } from '../../kernel/protocol.ts'
-import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS, uncommittedFactLabel } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView, ReplicaValue } from '../../kernel/view.ts'
 import { clientRequestToCall } from '../shared/call.ts'
 import { handleSyncCompleted, syncIfDirty } from '../shared/disk-sync.ts'
@@ -219,7 +219,7 @@ const view = (state: PrimaryBackupState): NodeView => {
   }
   if (memory.pendingWrites.length > 0) facts.push(numberFact('waiting clients', memory.pendingWrites.length))
   if (memory.forwarded.length > 0) facts.push(numberFact('waiting calls', memory.forwarded.length))
-  facts.push(...uncommitted.map(([key, { value }]) => textFact(`${key}?`, textOf(value))))
+  facts.push(...uncommitted.map(([key, { value }]) => textFact(uncommittedFactLabel(key), textOf(value))))
   const common: NodeView = { role: isPrimary ? 'primary' : 'backup', term: disk.epoch.n, values, facts }
   return isPrimary ? { ...common, authority: { over: '*', term: disk.epoch.n } } : common
 }

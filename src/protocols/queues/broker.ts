@@ -15,7 +15,7 @@ import { decimalFact, numberFact } from '../../kernel/facts.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { OperationKind } from '../../kernel/operation.ts'
 import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
-import { FACT_LABELS, NOTE_TEXTS } from '../../kernel/trace-texts.ts'
+import { FACT_LABELS, NOTE_TEXTS, QUEUE_FULL_REASON } from '../../kernel/trace-texts.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, enumOption, nodeListOption, numberOption } from '../options.ts'
 import {
@@ -140,7 +140,7 @@ const publish = (state: State, publication: Publication, out: Out): void => {
   else if (!wasRefused && memory.config.whenFull === 'block') memory.blocked.push(publication)
   else {
     disk.admissions = withRefusedAttempt(disk.admissions, call)
-    replyWhenDurable(state, publication, { outcome: 'fail', reason: 'queue full' }, out)
+    replyWhenDurable(state, publication, { outcome: 'fail', reason: QUEUE_FULL_REASON }, out)
   }
 }
 

@@ -231,6 +231,8 @@ const quorumDetails = ({ disk, memory }: QuorumState): QuorumDetails => {
       awaitsOwnDisk: replicas.some(({ contactedNode, replied }) => contactedNode === memory.self && !replied),
       timestampUs: kind === 'write' && config.conflict === 'lww' ? item?.versions.at(-1)?.atUs : undefined,
     })),
+    suspects: [...memory.suspects],
+    isRecovering: disk.recoveredFromNodes !== undefined,
     replicasOf: key => replicasOfKey({ nodes, config }, key),
     storedValue: key => visibleValue(items.get(key) ?? null, config.conflict),
     timestampUs: key => (config.conflict === 'lww' ? items.get(key)?.versions.at(-1)?.atUs : undefined),

@@ -1,6 +1,7 @@
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
+import { VOTE_WORDS } from '../../kernel/trace-texts.ts'
 import type { Call, CallReply } from '../shared/call.ts'
 import { createMessageInfo, describeCallOrReply, simulatedJsonBytes } from '../shared/call-message.ts'
 import type { KvCommand, KvMachineState } from '../shared/kv-machine.ts'
@@ -131,12 +132,12 @@ export const describeRaftMessage = (m: RaftMessage): MessageInfo => {
       })
     case 'request-vote': {
       const label = `${m.pre ? 'PreVote' : 'RequestVote'} t${m.term}`
-      return createMessageInfo(label, 'election', { word: 'vote?' })
+      return createMessageInfo(label, 'election', { word: VOTE_WORDS.request })
     }
     case 'request-vote-reply': {
       const vote = `${m.pre ? 'pre-vote' : 'vote'} t${m.forTerm}`
       const label = m.voteGranted ? vote : `no ${vote}`
-      return createMessageInfo(label, 'election', { word: m.voteGranted ? 'yes' : 'no' })
+      return createMessageInfo(label, 'election', { word: m.voteGranted ? VOTE_WORDS.granted : VOTE_WORDS.refused })
     }
     case 'install-snapshot':
       return createMessageInfo(`InstallSnapshot t${m.term} i${m.lastIncludedIndex}`, 'repair', {

@@ -40,7 +40,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import { textOf } from '../../kernel/json.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { Protocol } from '../../kernel/protocol.ts'
-import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS, uncommittedFactLabel } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import { clientRequestToCall } from '../shared/call.ts'
 import { handleSyncCompleted, syncIfDirty } from '../shared/disk-sync.ts'
@@ -175,7 +175,7 @@ const uncommittedFacts = ({ disk, memory }: RaftState): readonly Fact[] => {
     if (command && !isRead(command) && !latestByKey.has(command.key))
       latestByKey.set(command.key, textOf(command.input))
   }
-  return [...latestByKey].map(([key, value]) => textFact(`${key}?`, value))
+  return [...latestByKey].map(([key, value]) => textFact(uncommittedFactLabel(key), value))
 }
 
 /**

@@ -162,7 +162,7 @@ const executeInOrder = (
   const expected = expectedSeqOf(state, session.client)
   const { op } = job.call
   if (session.seq < expected) {
-    out.note('duplicate dropped', { op })
+    out.note(NOTE_TEXTS.duplicateDropped, { op })
     return
   }
   if (session.seq === expected) {
@@ -170,7 +170,7 @@ const executeInOrder = (
     executeHeldBack(state, session.client, out)
     return
   }
-  out.note('held back', { op, waitsFor: expected })
+  out.note(NOTE_TEXTS.heldBack, { op, waitsFor: expected })
   const { heldBack, config } = state.memory
   // Keep only the latest attempt of an operation, because that is the one the client is waiting for.
   heldBack[session.client] = [...(heldBack[session.client] ?? []).filter(({ call }) => call.op !== op), job]

@@ -143,9 +143,7 @@ export const processingTimeRange = ({ processingMs, processingMaxMs }: QueueConf
 export const workQueueFacts = (queue: WorkQueue<unknown>, config: QueueConfig): readonly Fact[] => {
   if (config.workers === 0 && config.processingMs === 0) return []
   const busy = Object.keys(queue.working).length
-  const outOf = (limit: number): string => (limit > 0 ? `/${limit}` : '')
-  return [
-    numberFact(FACT_LABELS.queue, queue.waiting.length, outOf(config.queueLimit)),
-    numberFact('busy', busy, outOf(config.workers)),
-  ]
+  const outOf = (label: string, amount: number, limit: number): Fact =>
+    limit > 0 ? { ...numberFact(label, amount, `/${limit}`), limit } : numberFact(label, amount)
+  return [outOf(FACT_LABELS.queue, queue.waiting.length, config.queueLimit), outOf('busy', busy, config.workers)]
 }

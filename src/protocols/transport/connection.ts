@@ -52,7 +52,7 @@ type AppMessage = { readonly op: RequestId; readonly key: string; readonly body:
  * `c` numbers a sender's connections, and `seq` the segments within a connection, both from 1. `again` marks a
  * retransmission.
  */
-type ConnectionMessage =
+export type ConnectionMessage =
   | { readonly t: 'open' | 'opened' | 'reset'; readonly c: number }
   | {
       readonly t: 'segment'

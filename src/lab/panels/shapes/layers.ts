@@ -3,6 +3,8 @@ import type { Tint, TintedLabel } from '../label.ts'
 /** Several ways to write one thing, the longest first. The renderer takes the first that fits. */
 export interface ShrinkingLabel {
   readonly texts: readonly string[]
+  /** For a screen reader, without a sign. Absent if there is nothing to say. */
+  readonly words?: string
   readonly tint: Tint
 }
 
@@ -10,7 +12,7 @@ export interface LayerCall {
   readonly state: ShrinkingLabel
   readonly causes: readonly LayerCall[]
   /** Only in the last layer: what the server did with the call, and when the call was sent. */
-  readonly atServer?: { readonly result: ShrinkingLabel; readonly sent: string }
+  readonly atServer?: { readonly result: ShrinkingLabel; readonly sent: ShrinkingLabel }
 }
 
 /** A tree of calls that grows downwards, with a row for each layer and one for the server. */

@@ -1,14 +1,13 @@
 import type { NodeId } from '../../../kernel/ids.ts'
 import type { MessageRecord, TraceEvent } from '../../../kernel/trace.ts'
-import { FACT_LABELS, NOTE_TEXTS, REPLY_PREFIXES } from '../../../kernel/trace-texts.ts'
-import type { Call } from '../../../protocols/shared/call.ts'
-import { envelopesInFlight } from '../../../sim/simulator.ts'
+import { FACT_LABELS, NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { requireNode } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
 import type { TintedLabel } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
+import { attemptOf, isRefusal } from '../message-content.ts'
 import type { ExchangeMessage, ExchangeRow } from '../shapes/exchange.ts'
 
 const MAX_ATTEMPTS = 6
@@ -16,6 +15,10 @@ const MAX_ATTEMPTS = 6
 interface Leg {
   readonly message: MessageRecord
   readonly fate?: 'arrived' | 'lost'
+}
+
+interface Reply extends Leg {
+  readonly isRefusal: boolean
 }
 
 interface Attempt {
@@ -31,7 +34,7 @@ interface Attempt {
   readonly isKeyForgotten?: boolean
   /** Whether this was the last attempt that the server answered before it forgot the key. */
   readonly isLastWithKey?: boolean
-  readonly reply?: Leg
+  readonly reply?: Reply
 }
 
 interface AttemptsState {
@@ -43,15 +46,11 @@ const EMPTY: AttemptsState = { attempts: [], earlier: 0 }
 
 const opOf = ({ request }: Attempt): string | undefined => request.message.info.op
 
-/** The trace has no payloads, so this works only while the message is in flight. */
-export const contentOf = ({ id }: MessageRecord, run: RunView): Partial<Pick<Call, 'session' | 'attempt'>> =>
-  Object(envelopesInFlight(run.world).find(({ envelope }) => envelope.record.id === id)?.envelope.content)
-
 export const hasNote = ({ effects }: TraceEvent, text: string): boolean =>
   effects.some(effect => effect.type === 'note' && effect.text === text)
 
 const newAttempt = (message: MessageRecord, before: readonly Attempt[], event: TraceEvent, run: RunView): Attempt => {
-  const { session, attempt } = contentOf(message, run)
+  const { session, attempt } = attemptOf(message, run)
   const timer = event.effects
     .filter(effect => effect.type === 'timer-set')
     .find(set => set.timer.startsWith('timeout:'))
@@ -70,7 +69,7 @@ const withReply = (
   event: TraceEvent,
   run: RunView,
 ): readonly Attempt[] => {
-  const { attempt: number } = contentOf(message, run)
+  const { attempt: number } = attemptOf(message, run)
   const ofOperation = attempts.filter(attempt => opOf(attempt) === message.info.op)
   const answered = ofOperation.find(
     attempt =>
@@ -83,7 +82,7 @@ const withReply = (
   const isKeyKept = isApplied && run.view(message.from).facts.some(({ label }) => label === FACT_LABELS.lastKey)
   return attempts.with(attempts.indexOf(answered), {
     ...answered,
-    reply: { message },
+    reply: { message, isRefusal: isRefusal(message, run) },
     isKeyKept,
     ...(result && { result }),
   })
@@ -140,7 +139,7 @@ export const fateOf = ({ message, fate }: Leg, run: RunView): ExchangeMessage['f
   return flight.arrivesUs === null ? 0.5 : (run.nowUs - message.sentUs) / Math.max(1, flight.arrivesUs - message.sentUs)
 }
 
-const answerText = ({ message }: Leg): string => (message.info.label.startsWith(REPLY_PREFIXES.fail) ? 'no' : 'OK')
+const answerText = (reply: Reply): string => (reply.isRefusal ? 'no' : 'OK')
 
 const callerCell = ({ request, reply, timeout, timedOut }: Attempt, run: RunView): ExchangeRow['left'] => {
   if (reply?.fate === 'arrived') return timedOut ? { text: 'late answer' } : { text: 'has answer', tint: 'ok' }

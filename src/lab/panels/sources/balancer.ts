@@ -2,7 +2,7 @@ import type { NodeId } from '../../../kernel/ids.ts'
 import { isAwaitingReply } from '../../../kernel/operation.ts'
 import { sum } from '../../../kernel/sum.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
-import { FACT_LABELS, NOTE_TEXTS, REPLY_PREFIXES } from '../../../kernel/trace-texts.ts'
+import { FACT_LABELS, NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
 import { compileSpec } from '../../../sim/compiled-spec.ts'
 import { distributionQuantileMs } from '../../../sim/distribution.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
@@ -13,6 +13,7 @@ import type { PanelDataSourceFactory } from '../data-source.ts'
 import { formatDurationUs } from '../format-quantity.ts'
 import { BLANK, struckLabel, type TintedLabel } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
+import { isRefusal } from '../message-content.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
 import type { GaugesShape } from '../shapes/gauges.ts'
 import type { ServerBox } from '../shapes/servers.ts'
@@ -29,7 +30,7 @@ const factOf = (run: RunView, server: NodeId, name: string | undefined): string 
   name === undefined ? undefined : run.fact(server, name)?.value
 
 const queueOf = (run: RunView, server: NodeId): number =>
-  run.status(server) === 'down' ? 0 : Number.parseInt(factOf(run, server, FACT_LABELS.queue) ?? '0', 10)
+  run.status(server) === 'down' ? 0 : (run.fact(server, FACT_LABELS.queue)?.amount ?? 0)
 
 type NodeLists = { readonly backends?: readonly NodeId[]; readonly extras?: readonly NodeId[] }
 
@@ -51,11 +52,7 @@ const observe = (
   }
   for (const effect of effects) {
     if (effect.type === 'sent' && effect.message.info.purpose === 'reply')
-      raise(
-        effect.message.from,
-        effect.message.info.label.startsWith(REPLY_PREFIXES.fail) ? 'lost' : 'served',
-        count => count + 1,
-      )
+      raise(effect.message.from, isRefusal(effect.message, run) ? 'lost' : 'served', count => count + 1)
     else if (effect.type === 'lost' && effect.message.info.purpose === 'request')
       raise(effect.message.to, 'lost', count => count + 1)
     else if (effect.type === 'note' && effect.text === NOTE_TEXTS.queueFull)

@@ -1,8 +1,8 @@
-import type { NodeId } from '../../../kernel/ids.ts'
-import { textOf } from '../../../kernel/json.ts'
+import type { NodeId, RequestId } from '../../../kernel/ids.ts'
+import { type JsonObject, textOf } from '../../../kernel/json.ts'
 import { formatUsAsSeconds } from '../../../kernel/time.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
-import { NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
+import { FACT_LABELS, NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
 import { wallClockUs } from '../../../sim/clock.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { parseStaticNodeSet } from '../../definition/resolve-nodes.ts'
@@ -16,6 +16,7 @@ import type { RulerClock, RulerShape } from '../shapes/ruler.ts'
 
 interface Write {
   readonly node: NodeId
+  readonly op: RequestId | undefined
   readonly value: string
   readonly atUs: number
   readonly stampUs: number
@@ -24,34 +25,53 @@ interface Write {
   readonly isDropped: boolean
 }
 
-const observe = (before: readonly Write[], { atUs, effects }: TraceEvent): readonly Write[] => {
+/** Rounds as the story does, so that the ruler draws the numbers that the learner reads. */
+const asShownUs = (us: number): number => Number((us / 1e6).toFixed(2)) * 1e6
+
+/** The operations that an event starts, completes or has a message about. */
+const operationsIn = ({ cause, effects }: TraceEvent): readonly RequestId[] =>
+  [cause, ...effects].flatMap(part => {
+    if (part.type === 'invoke') return part.request.id
+    if (part.type === 'completed') return part.op
+    return 'message' in part ? (part.message.info.op ?? []) : []
+  })
+
+const observe = (before: readonly Write[], event: TraceEvent, run: RunView): readonly Write[] => {
+  const { atUs, effects } = event
   const notes = effects.filter(effect => effect.type === 'note')
   let writes = before
   for (const { node, text, data } of notes) {
-    const { value, stamp } = Object(data)
-    const stampUs = Number(stamp) * 1e6
-    if (text === 'stamps' || text === 'stamps and waits') {
-      const earliestUs = Number(Object(notes.find(note => note.text === 'is unsure')?.data).earliest ?? stamp) * 1e6
+    const isStamp = text === NOTE_TEXTS.stamps || text === NOTE_TEXTS.stampsAndWaits
+    const timestamps = isStamp || text === NOTE_TEXTS.dropsWrite ? run.details(node).timestamps : undefined
+    if (timestamps === undefined) continue
+    const { latestUs = 0, earliestUs, storedUsByKey } = timestamps
+    const value = textOf((data as JsonObject).value ?? null)
+    const ops = operationsIn(event)
+    if (isStamp) {
       const write = {
         node,
-        value: textOf(value ?? null),
+        op: ops[0],
+        value,
         atUs,
-        stampUs,
-        earliestUs,
+        stampUs: asShownUs(latestUs),
+        earliestUs: asShownUs(earliestUs),
         committedUs: undefined,
         isDropped: false,
       }
       writes = [...writes.slice(-1), write]
+    } else {
+      // A call that arrives twice is stamped twice, and the second timestamp may still win.
+      const hasLost = ({ op, stampUs }: Write): boolean => {
+        const operation = run.history.findLast(({ id }) => id === op && ops.includes(id))
+        return operation !== undefined && stampUs <= asShownUs(storedUsByKey.get(operation.key) ?? 0)
+      }
+      writes = writes.map(write => (write.value === value && hasLost(write) ? { ...write, isDropped: true } : write))
     }
-    if (text === 'drops')
-      writes = writes.map(write =>
-        write.value === textOf(value ?? null) && write.stampUs === stampUs ? { ...write, isDropped: true } : write,
-      )
   }
   const answering = effects.flatMap(effect =>
     effect.type === 'sent' && effect.message.info.purpose === 'reply' ? [effect.message.from] : [],
   )
-  const stored = notes.some(({ text }) => text === NOTE_TEXTS.applied || text === 'drops')
+  const stored = notes.some(({ text }) => text === NOTE_TEXTS.applied || text === NOTE_TEXTS.dropsWrite)
   const due = writes.find(({ node, committedUs }) => committedUs === undefined && answering.includes(node))
   return stored && due ? writes.with(writes.indexOf(due), { ...due, committedUs: atUs }) : writes
 }
@@ -61,7 +81,7 @@ const readingUs = (node: NodeId, run: RunView): number => {
   return clock ? wallClockUs(clock, run.nowUs) + (run.view(node).clockCorrectionUs ?? 0) : run.nowUs
 }
 
-const uncertaintyMs = (node: NodeId, run: RunView): number => run.fact(node, 'uncertainty')?.amount ?? 0
+const uncertaintyMs = (node: NodeId, run: RunView): number => run.fact(node, FACT_LABELS.uncertainty)?.amount ?? 0
 
 const clockOf = (node: NodeId, run: RunView, state: TintedLabel | undefined): RulerClock => {
   const errorMs = Math.round((readingUs(node, run) - run.nowUs) / 1000)
@@ -93,7 +113,7 @@ export const createClocksDataSource: PanelDataSourceFactory<PanelDefinitionOf<'c
   }))
   const caption = compileCaption(definition.caption, lab, path)
   return {
-    observe: (writes = [], event) => observe(writes, event),
+    observe: (writes = [], event, run) => observe(writes, event, run),
     picture: (run, page, writes = []) => {
       const latest = writes.at(-1)
       const isWaiting = latest !== undefined && latest.earliestUs < latest.stampUs
@@ -106,7 +126,7 @@ export const createClocksDataSource: PanelDataSourceFactory<PanelDefinitionOf<'c
             clocks: boxes
               .filter(({ node }) => node in run.world.nodes)
               .map(({ node, state }) => clockOf(node, run, state(run, page))),
-            writes: writes.map(({ value, committedUs, ...write }) => ({
+            writes: writes.map(({ op, value, committedUs, ...write }) => ({
               ...write,
               value: { text: value, tint: page.colourOf(value) },
               untilUs: committedUs ?? run.nowUs,

@@ -1,5 +1,6 @@
 import type { NodeId } from '../../../kernel/ids.ts'
 import { lookup } from '../../../kernel/lookup.ts'
+import { uncommittedFactLabel } from '../../../kernel/trace-texts.ts'
 import type { Lab } from '../../definition/lab.ts'
 import { type DefinitionPath, LabError } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
@@ -28,7 +29,7 @@ const INITIAL_STATE: ClusterState = { lastValues: new Map(), earlierValues: new 
 
 const storedValue = (run: RunView, node: NodeId, key: string): { text: string; isCommitted: boolean } | undefined => {
   const { values, facts } = run.view(node)
-  const pending = facts.find(({ label }) => label === `${key}?`)
+  const pending = facts.find(({ label }) => label === uncommittedFactLabel(key))
   if (pending) return { text: pending.value, isCommitted: false }
   const copy = lookup(values, key)
   return copy && { text: formatStoredValue(copy.value), isCommitted: !copy.tentative }

@@ -4,12 +4,13 @@ import { formatCount } from '../../../kernel/plural.ts'
 import { sum } from '../../../kernel/sum.ts'
 import { formatUsAsSeconds, msToUs } from '../../../kernel/time.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
-import { NOTE_TEXTS, REPLY_PREFIXES } from '../../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
 import type { Workload } from '../../definition/lab.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { requireNode } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
+import { isRefusal } from '../message-content.ts'
 import { type Arrivals, type LoadSeries, type LoadShape, sizeOf } from '../shapes/load.ts'
 import type { Mark, MarksShape } from '../shapes/marks.ts'
 
@@ -39,14 +40,19 @@ interface HerdState {
 
 const EMPTY: HerdState = { arrivals: new Map(), total: NONE, outages: [], timers: new Map() }
 
-const arrivalOf = ({ cause, effects }: TraceEvent, client: NodeId, server: NodeId): keyof Arrivals | undefined => {
+const arrivalOf = (
+  { cause, effects }: TraceEvent,
+  run: RunView,
+  client: NodeId,
+  server: NodeId,
+): keyof Arrivals | undefined => {
   if (cause.type !== 'deliver' && cause.type !== 'arrive') return undefined
   if (cause.node !== server || cause.message.from !== client) return undefined
   if (cause.type === 'arrive') return effects.some(({ type }) => type === 'lost') ? 'dropped' : undefined
   const isTurnedAway = effects.some(
     effect =>
       (effect.type === 'note' && effect.text === NOTE_TEXTS.queueFull) ||
-      (effect.type === 'sent' && effect.message.info.label.startsWith(REPLY_PREFIXES.fail)),
+      (effect.type === 'sent' && isRefusal(effect.message, run)),
   )
   return isTurnedAway ? 'dropped' : 'accepted'
 }
@@ -59,9 +65,9 @@ const withArrival = (state: HerdState, fate: keyof Arrivals, atUs: number): Herd
   return { ...state, arrivals, total: counted(state.total) }
 }
 
-const observe = (before: HerdState, event: TraceEvent, client: NodeId, server: NodeId): HerdState => {
+const observe = (before: HerdState, event: TraceEvent, run: RunView, client: NodeId, server: NodeId): HerdState => {
   const { atUs } = event
-  const fate = arrivalOf(event, client, server)
+  const fate = arrivalOf(event, run, client, server)
   let state = fate ? withArrival(before, fate, atUs) : before
   for (const effect of event.effects) {
     if (effect.type === 'timer-set' && effect.node === client) {
@@ -126,7 +132,7 @@ export const createHerdDataSource: PanelDataSourceFactory<PanelDefinitionOf<'her
   const expectedAtOnce = sum(workloads.map(firstWaveOf))
   const minAxisUs = msToUs(definition.axisMs ?? DEFAULT_AXIS_MS)
   return {
-    observe: (state = EMPTY, event) => observe(state, event, client, server),
+    observe: (state = EMPTY, event, run) => observe(state, event, run, client, server),
     picture: (run, _, state = EMPTY, lastTry = undefined) => {
       const operations = run.history.filter(operation => operation.client === client).slice(-MAX_MARKS)
       const marks = Array.from({ length: Math.max(expected, operations.length) }, (_, index) =>

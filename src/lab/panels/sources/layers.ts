@@ -1,14 +1,15 @@
 import type { NodeId, RequestId } from '../../../kernel/ids.ts'
 import { lookup } from '../../../kernel/lookup.ts'
 import type { MessageRecord, TraceEvent } from '../../../kernel/trace.ts'
-import { NOTE_TEXTS, REPLY_PREFIXES } from '../../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { requireNode } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
 import { compileLiveLabel } from '../live-label.ts'
+import { attemptOf, isRefusal } from '../message-content.ts'
 import type { LayerCall, ShrinkingLabel } from '../shapes/layers.ts'
-import { contentOf, hasNote } from './attempts.ts'
+import { hasNote } from './attempts.ts'
 
 const MAX_CALLS = 200
 
@@ -16,6 +17,7 @@ interface Attempt {
   readonly request: MessageRecord
   readonly number: number
   readonly reply?: MessageRecord
+  readonly isRefused?: boolean
   readonly answeredUs?: number
   readonly lost?: 'request' | 'reply'
   readonly result?: 'applied' | 'applied again' | 'recognised'
@@ -38,7 +40,7 @@ const withMessage = (
   run: RunView,
 ): readonly Attempt[] => {
   if (attempts.some(({ request, reply }) => request.id === message.id || reply?.id === message.id)) return attempts
-  const { attempt: number } = contentOf(message, run)
+  const { attempt: number } = attemptOf(message, run)
   if (message.info.purpose === 'request') {
     const previous = attempts.findLast(({ request }) => request.from === message.from)?.number ?? 0
     return attempts.length < MAX_CALLS ? [...attempts, { request: message, number: number ?? previous + 1 }] : attempts
@@ -51,7 +53,12 @@ const withMessage = (
   const result = hasNote(event, NOTE_TEXTS.duplicateRecognised)
     ? 'recognised'
     : hasNote(event, NOTE_TEXTS.applied) && applied
-  return attempts.with(index, { ...attempts[index]!, reply: message, ...(result && { result }) })
+  return attempts.with(index, {
+    ...attempts[index]!,
+    reply: message,
+    isRefused: isRefusal(message, run),
+    ...(result && { result }),
+  })
 }
 
 const observe = (before: LayersState, event: TraceEvent, run: RunView, client: NodeId): LayersState => {
@@ -74,34 +81,42 @@ const observe = (before: LayersState, event: TraceEvent, run: RunView, client: N
   return attempts === state.attempts ? state : { ...state, attempts }
 }
 
+const signed = (sign: string, words: string, tint: ShrinkingLabel['tint'], ...shorter: string[]): ShrinkingLabel => ({
+  texts: [`${sign} ${words}`, ...shorter, sign],
+  words,
+  tint,
+})
+
 const stateOf = (
-  { request, reply, answeredUs, lost, number }: Attempt,
+  { request, isRefused, answeredUs, lost, number }: Attempt,
   siblings: readonly Attempt[],
   run: RunView,
 ): ShrinkingLabel => {
   const { timeoutMs, retries = 0 } = policyOf(run, request.from)
   const deadlineUs = request.sentUs + 1000 * (timeoutMs || Infinity)
   if (answeredUs !== undefined && answeredUs < deadlineUs)
-    return reply?.info.label.startsWith(REPLY_PREFIXES.fail)
-      ? { texts: ['✗ refused', '✗'], tint: 'bad' }
-      : { texts: ['✓ OK', '✓'], tint: 'ok' }
-  if (lost === 'reply') return { texts: ['✗ answer lost', '✗ lost', '✗'], tint: 'bad' }
-  if (lost === 'request') return { texts: ['✗ call lost', '✗ lost', '✗'], tint: 'bad' }
-  if (run.nowUs < deadlineUs) return { texts: ['○ waits', '○'], tint: 'cyan' }
+    return isRefused ? signed('✗', 'refused', 'bad') : signed('✓', 'OK', 'ok')
+  if (lost === 'reply') return signed('✗', 'answer lost', 'bad', '✗ lost')
+  if (lost === 'request') return signed('✗', 'call lost', 'bad', '✗ lost')
+  if (run.nowUs < deadlineUs) return signed('○', 'waits', 'cyan')
   const isLast = number % (retries + 1) === 0
   const hasLateAnswer = siblings.some(sibling => (sibling.answeredUs ?? Infinity) < deadlineUs)
   return isLast && !hasLateAnswer
-    ? { texts: ['✗ gave up', 'gave up', '✗'], tint: 'bad' }
-    : { texts: ['✗ timeout', 'timeout', '✗'], tint: 'highlight' }
+    ? signed('✗', 'gave up', 'bad', 'gave up')
+    : signed('✗', 'timeout', 'highlight', 'timeout')
 }
 
 const resultOf = ({ result, lost, reply }: Attempt, applied: string): ShrinkingLabel => {
-  if (result === 'recognised') return { texts: ['same key', '='], tint: 'ok' }
-  if (result) return { texts: [applied, [...applied][0]!], tint: result === 'applied' ? 'strong' : 'bad' }
+  if (result === 'recognised') return { texts: ['same key', '='], words: 'same key', tint: 'ok' }
+  if (result)
+    return { texts: [applied, [...applied][0]!], words: applied, tint: result === 'applied' ? 'strong' : 'bad' }
   return { texts: lost || reply ? [''] : ['·'], tint: 'plain' }
 }
 
-const seconds = (us: number): string => `${Number((us / 1e6).toFixed(1))} s`
+const sentLabel = (us: number): ShrinkingLabel => {
+  const seconds = Number((us / 1e6).toFixed(1))
+  return { texts: [`${seconds} s`, `${seconds}`], tint: 'plain' }
+}
 
 export const createLayersDataSource: PanelDataSourceFactory<PanelDefinitionOf<'layers'>, LayersState> = (
   definition,
@@ -128,7 +143,7 @@ export const createLayersDataSource: PanelDataSourceFactory<PanelDefinitionOf<'l
         ...(attempt.request.to === server && {
           atServer: {
             result: resultOf(attempt, definition.applied),
-            sent: seconds(attempt.request.sentUs - attempts[0]!.request.sentUs),
+            sent: sentLabel(attempt.request.sentUs - attempts[0]!.request.sentUs),
           },
         }),
       }))

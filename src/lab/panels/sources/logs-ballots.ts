@@ -1,5 +1,6 @@
 import type { NodeId } from '../../../kernel/ids.ts'
 import type { MessageRecord, TraceEvent } from '../../../kernel/trace.ts'
+import { VOTE_WORDS } from '../../../kernel/trace-texts.ts'
 import type { GridRow } from '../shapes/grid.ts'
 
 interface Leg {
@@ -17,7 +18,7 @@ const isVote = ({ info }: MessageRecord): boolean => info.purpose === 'election'
 
 const withLeg = (ballots: readonly Ballot[], leg: Leg): readonly Ballot[] => {
   const { id, from, to, info, sentAt } = leg.message
-  if (info.word !== 'vote?')
+  if (info.word !== VOTE_WORDS.request)
     return ballots.map(ballot => {
       const { request, reply } = ballot
       const isAnswered = request.status === 'arrived' && request.message.from === to && request.message.to === from
@@ -67,6 +68,6 @@ export const ballotBelow = (
   const answer = reply?.message.info.word
   return [
     arrowOf(request, `vote for ${candidate}?`, 'plain'),
-    ...(reply ? [arrowOf(reply, `${voter}: ${answer}`, answer === 'yes' ? 'ok' : 'bad')] : []),
+    ...(reply ? [arrowOf(reply, `${voter}: ${answer}`, answer === VOTE_WORDS.granted ? 'ok' : 'bad')] : []),
   ]
 }

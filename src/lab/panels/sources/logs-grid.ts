@@ -231,14 +231,16 @@ const termLabelOf = ({ logs, detail }: RaftLogsPanelData, log: RaftLogView): Tin
 }
 
 /** Rival leaders get a star each, as on the map. */
-const roleLabelOf = (logs: readonly RaftLogView[], { role, term }: RaftLogView): string => {
-  const leaders = logs.filter(peer => peer.role === 'leader')
-  if (role !== 'leader' || leaders.length === 1) return role
-  return leaders.some(peer => peer.term > term) ? 'old leader ★' : 'leader ★'
+const starOf = (logs: readonly RaftLogView[], { role }: RaftLogView): string =>
+  role === 'leader' && logs.filter(peer => peer.role === 'leader').length > 1 ? ' ★' : ''
+
+const nameAndRoleOf = (logs: readonly RaftLogView[], { node, role, term }: RaftLogView): string => {
+  const isDeposed = role === 'leader' && logs.some(peer => peer.role === 'leader' && peer.term > term)
+  return `${node} ${isDeposed ? 'old leader' : role}`
 }
 
 const headOf = ({ logs }: RaftLogsPanelData, log: RaftLogView): GridCell => ({
-  text: `${log.node} ${roleLabelOf(logs, log)}`,
+  text: nameAndRoleOf(logs, log) + starOf(logs, log),
   tint: log.role === 'down' ? 'bad' : (log.tint ?? (log.role === 'leader' ? 'strong' : 'plain')),
 })
 
@@ -310,7 +312,7 @@ export const compactLogsGrid = (grid: GridShape, { logs }: RaftLogsPanelData): G
   rows: grid.rows.map(({ head, cells, ...row }, index) => ({
     ...row,
     head: {
-      text: `${head.text.replace(' ★', '').padEnd(ROLE_WIDTH, NO_BREAK_SPACE)} term ${logs[index]?.term}`,
+      text: `${nameAndRoleOf(logs, logs[index]!).padEnd(ROLE_WIDTH, NO_BREAK_SPACE)} term ${logs[index]?.term}`,
       tint: head.tint,
     },
     cells: cells.map(cell => cell && { ...cell, detail: undefined }),

@@ -9,9 +9,9 @@ import type { RunView } from '../../run/run-view.ts'
 import type { PanelPageContext } from '../data-source.ts'
 import type { Tint, TintedLabel } from '../label.ts'
 import type { LiveLabel } from '../live-label.ts'
+import { attemptOf, resultOfReply } from '../message-content.ts'
 import type { PathArrow, PathLink, PathRow } from '../shapes/path.ts'
 import { formatStoredValue } from '../value-text.ts'
-import { contentOf } from './attempts.ts'
 
 interface Message extends PathLink, Pick<PathArrow, 'mark' | 'slow'> {
   /** Absent in a row that has only a mark. */
@@ -31,11 +31,12 @@ export type MessageRows = readonly (readonly Message[])[]
 export const NO_PAGE: PanelPageContext = { setupEndUs: 0, colourOf: () => undefined }
 
 const textOf = (message: MessageRecord, run: RunView, lab: Lab): string => {
-  const { word, label, purpose, op } = message.info
+  const { word, purpose, op } = message.info
   const operation = run.history.findLast(({ id }) => id === op)
-  const name = label === 'ok' && operation && isRead(operation) ? formatStoredValue(null) : (word ?? purpose)
+  const result = operation && isRead(operation) ? resultOfReply(message, run) : undefined
+  const name = result?.outcome === 'ok' && result.output === null ? formatStoredValue(null) : (word ?? purpose)
   const verb = purpose === 'request' && word && operation?.kind === 'write' && lookup(lab.valueLabels, 'write')
-  const key = contentOf(message, run).session?.seq
+  const key = attemptOf(message, run).session?.seq
   return [verb, lookup(lab.valueLabels, name) ?? name, key !== undefined && `#${key}`].filter(Boolean).join(' ')
 }
 

@@ -5,6 +5,7 @@ import { lookup } from '../../../kernel/lookup.ts'
 import { isRead } from '../../../kernel/operation.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import { formatSeconds, msToUs } from '../../../kernel/time.ts'
+import { QUEUE_FULL_REASON } from '../../../kernel/trace-texts.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { parseStaticNodeSet, requireNode } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
@@ -50,7 +51,7 @@ const STEP_CHIPS: { readonly [kind in Step['kind']]?: Chip } = {
 /** How far a time axis stretches before it scrolls. */
 const MAX_STRETCH = 1.25
 
-const isRefused = ({ reason }: { readonly reason?: string }): boolean => reason === 'queue full'
+const isRefused = ({ reason }: { readonly reason?: string }): boolean => reason === QUEUE_FULL_REASON
 
 const FAILURE: Partial<SpanBar> = { tint: 'bad', note: { text: '✗', tint: 'bad' } }
 

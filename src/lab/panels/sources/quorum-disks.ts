@@ -93,7 +93,7 @@ const statusOf = (run: RunView, node: NodeId, { restarts }: DisksState): Status 
   if (run.status(node) !== 'up') return { status: { text: run.status(node), tint: 'bad' } }
   if (run.servers.length > 1 && run.servers.every(peer => peer === node || run.isCut(node, peer)))
     return { status: { text: 'cut off', tint: 'highlight' } }
-  if (run.fact(node, 'copies first') !== undefined) return { status: { text: 'copying', tint: 'highlight' } }
+  if (run.details(node).quorum?.isRecovering) return { status: { text: 'copying', tint: 'highlight' } }
   return restarts.get(node)
 }
 
@@ -110,7 +110,7 @@ const partsOf = (
   })
 
 const silenceRemarks = (run: RunView, listener: NodeId, { heardUs }: DisksState): readonly Remark[] => {
-  const suspects = run.fact(listener, 'suspects')?.value.split(' ') ?? []
+  const suspects = run.details(listener).quorum?.suspects ?? []
   const ofOthers =
     (labelOf: (node: NodeId) => TintedLabel): Remark['of'] =>
     node =>

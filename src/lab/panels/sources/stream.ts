@@ -8,9 +8,10 @@ import { compileCaption } from '../caption.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
 import type { TintedLabel } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
+import { sequenceNumberOf } from '../message-content.ts'
 import type { ExchangeRow } from '../shapes/exchange.ts'
 import { formatStoredValue } from '../value-text.ts'
-import { contentOf, fateOf } from './attempts.ts'
+import { fateOf } from './attempts.ts'
 
 const MAX_ROWS = 24
 const VISIBLE_ROWS = { min: 7, max: 10 }
@@ -45,10 +46,6 @@ const EMPTY: StreamState = { rows: [], earlier: 0 }
 
 const operationOf = (op: unknown, run: RunView): RunView['history'][number] | undefined =>
   run.history.findLast(({ id }) => id === op)
-
-/** A call has its number in its session. A TCP segment and a log record begin their label with it. */
-const sequenceNumberOf = (message: MessageRecord, run: RunView): number | string | undefined =>
-  contentOf(message, run).session?.seq ?? /^(?:record )?(\d+)/.exec(message.info.label)?.[1]
 
 /** A copy that the network makes is drawn as a second arrival of its original, whose id it extends. */
 const originalOf = (message: MessageRecord): MessageRecord => ({
@@ -110,11 +107,12 @@ const nameOf = (op: unknown, run: RunView, ends: Ends): string =>
 
 const withSent = (
   rows: readonly Row[],
-  message: MessageRecord,
+  sent: MessageRecord,
   { cause, effects }: TraceEvent,
   run: RunView,
   ends: Ends,
 ): readonly Row[] => {
+  const message = originalOf(sent)
   const { from, to, info } = message
   if (rows.some(row => row.message?.id === message.id)) return rows
   if (from === ends.receiver && to === ends.sender && (info.purpose === 'reply' || info.purpose === 'acknowledge')) {
@@ -122,7 +120,7 @@ const withSent = (
     return [...rows, { kind: 'ack', message, text: ends.label ? 'ack' : `ack ${nameOf(op, run, ends)}` }]
   }
   if (from !== ends.sender || to !== ends.receiver || info.op === undefined) return rows
-  const number = sequenceNumberOf(message, run)
+  const number = sequenceNumberOf(sent, run)
   return [
     ...rows,
     {
@@ -148,8 +146,8 @@ const resultOf = (rows: readonly Row[], { effects }: TraceEvent, run: RunView, e
   const isDuplicate = rows.some(({ op, result }) => ops.includes(op) && result?.tint === 'strong')
   return (
     label(ends.applied, ops, isDuplicate ? 'bad' : 'strong') ??
-    label('ignores', opsOf(NOTE_TEXTS.duplicateRecognised, 'duplicate dropped'), 'cyan') ??
-    label('holds', opsOf('held back'), 'highlight')
+    label('ignores', opsOf(NOTE_TEXTS.duplicateRecognised, NOTE_TEXTS.duplicateDropped), 'cyan') ??
+    label('holds', opsOf(NOTE_TEXTS.heldBack), 'highlight')
   )
 }
 
@@ -165,7 +163,7 @@ const observe = (state: StreamState, event: TraceEvent, run: RunView, ends: Ends
   for (const effect of effects) {
     // A message that is lost as it leaves has no `sent` effect.
     if (effect.type === 'sent' || (effect.type === 'lost' && effect.message.sentAt === event.index))
-      rows = withSent(rows, originalOf(effect.message), event, run, ends)
+      rows = withSent(rows, effect.message, event, run, ends)
     if (effect.type === 'lost') rows = withLoss(rows, effect.message, effect.reason)
   }
   const excess = Math.max(0, rows.length - MAX_ROWS)

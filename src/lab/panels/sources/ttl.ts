@@ -35,8 +35,9 @@ const formatEntryTime = (us: number, entry: RememberedTtlEntry, round: (seconds:
 const describeLastRefresh = (entry: RememberedTtlEntry | undefined, run: RunView): string => {
   if (entry?.refresh === undefined) return ''
   const { from, atUs } = entry.refresh
-  const age = formatEntryTime(run.nowUs - atUs, entry, Math.floor)
-  const when = age === '0 s' ? 'just now' : `${age} ago`
+  const ageUs = run.nowUs - atUs
+  const isNew = isShownInWholeSeconds(entry) && ageUs < 1e6
+  const when = isNew ? 'just now' : `${formatEntryTime(ageUs, entry, Math.floor)} ago`
   if (entry.value !== undefined) return `${entry.value}, fetched ${when}`
   return `refreshed by ${from === entry.name ? 'a heartbeat' : displayName(run, from)} ${when}`
 }

@@ -1,5 +1,6 @@
 import type { NodeId } from '../../../kernel/ids.ts'
 import { lookup } from '../../../kernel/lookup.ts'
+import { uncommittedFactLabel } from '../../../kernel/trace-texts.ts'
 import type { NodeView } from '../../../kernel/view.ts'
 import type { Lab } from '../../../lab/definition/lab.ts'
 import { formatValueOrSiblings } from '../../../lab/panels/value-text.ts'
@@ -26,7 +27,7 @@ export const fillCardTemplate = (template: string, view: NodeView, reword: (text
   template.replace(/\{([^{}|]+)(?:\|(times|wrap))?\}/g, (_, name: string, form?: string) => {
     const stored = lookup(view.values, name)
     const fact = view.facts.find(({ label }) => label === name)
-    const uncommitted = view.facts.find(({ label }) => label === `${name}?`)
+    const uncommitted = view.facts.find(({ label }) => label === uncommittedFactLabel(name))
     if (uncommitted !== undefined) return `${reword(uncommitted.value)}?`
     const value = stored
       ? reword(formatValueOrSiblings(stored))

@@ -70,11 +70,9 @@ const withClockOffset = (session: LabSession, id: NodeId): NodeView => {
 const withInboxAddedToQueue = (view: NodeView, session: LabSession, id: NodeId): NodeView => {
   if (session.status(id) !== 'paused') return view
   const inboxLength = session.world.nodes[id]?.inbox.filter(({ type }) => type === 'message').length ?? 0
-  // An unbounded queue's `value` is a plain number such as `3`, and a bounded queue's `value` looks like `3/5`.
-  const isUnbounded = ({ value, amount }: Fact): boolean => value === `${amount}`
   // Leave a bounded queue unchanged. Otherwise the card could show an impossible length, such as `8/5`.
   const addInbox = (fact: Fact): Fact =>
-    fact.label === FACT_LABELS.queue && fact.amount !== undefined && isUnbounded(fact)
+    fact.label === FACT_LABELS.queue && fact.amount !== undefined && fact.limit === undefined
       ? numberFact(fact.label, fact.amount + inboxLength)
       : fact
   return { ...view, facts: view.facts.map(addInbox) }

@@ -24,7 +24,7 @@ const callsAtDepth = (calls: readonly LayerCall[], depth: number): readonly Laye
       )
 
 const tally = (labels: readonly ShrinkingLabel[]): string => {
-  const words = labels.map(({ texts: [text = ''] }) => sanitizeLine(text).replace(/^\W( |$)/, '')).filter(Boolean)
+  const words = labels.map(label => sanitizeLine(label.words ?? '')).filter(Boolean)
   return [...new Set(words)].map(word => `${word} (${words.filter(other => other === word).length})`).join(', ')
 }
 
@@ -90,8 +90,7 @@ export const layersPanel = (shape: LayersShape): Panel => {
           if (call.atServer) {
             const { result, sent } = call.atServer
             labels.push([x, serverY, result, columns])
-            const texts = leafWidth > 3 ? [sent, sent.replace(' s', '')] : []
-            labels.push([x, serverY + 1, { texts, tint: 'plain' }, columns])
+            labels.push([x, serverY + 1, leafWidth > 3 ? sent : { ...sent, texts: [] }, columns])
           }
           x += columns + gap
         }
