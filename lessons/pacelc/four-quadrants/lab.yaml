@@ -85,6 +85,7 @@ panels:
           ["[PA/EL\nboth sides can write, and reads are fast]", "[PA/EC\nboth sides can write, and reads are fresh]"]
       - label: "Partition:\nConsistent"
         cells: ["[PC/EL\none side can write, and reads are fast]", "[PC/EC\none side can write, and reads are fresh]"]
+    notes: [{ text: '"Fast" and "fresh" describe a normal day.', tint: old }]
 story:
   asks write: "{client} sets the price to ${value}"
   answered write: "{client} gets an OK"
