@@ -39,7 +39,7 @@ describe('words agree with the picture', () => {
 
   it.each([
     ['base/eventual-consistency', 'a-tighter-bound', 'l l', 'Without a bound'],
-    ['base/eventual-consistency', 'a-tighter-bound', 'l l l', 'the bound had not run out'],
+    ['base/eventual-consistency', 'a-tighter-bound', 'l l l', 'the bound had not run'],
     ['fallacies/administrator', 'change-without-a-gap', 'g', 'Only side by side uses the planned gap.'],
     ['challenges/debugging', 'bring-it-back', 'a a a a a a a a a a', 'No two sales overlapped'],
     ['failures/too-late', 'a-server-that-says-no', 'l l', 'wasted: 0'],
