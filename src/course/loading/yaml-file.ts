@@ -167,7 +167,21 @@ export const parseYamlWithSchema = <T>(yaml: YamlFile, schema: z.ZodType<T>): T 
   if (result.success) return result.data
   if (yaml.value === null) throw new ContentError(yaml.locate([]), 'the YAML here is empty; add its keys and values')
   const issue = mostSpecificIssue(result.error.issues)
-  throw new ContentError(yaml.locate(issuePath(issue)), describeIssue(issue))
+  const others = otherMissingKeys(issue, result.error.issues)
+  const rest = others.length === 0 ? '' : `, along with ${others.map(key => `"${key}"`).join(', ')}`
+  throw new ContentError(yaml.locate(issuePath(issue)), describeIssue(issue) + rest)
+}
+
+const isMissingKey = (issue: z.core.$ZodIssue): boolean =>
+  issue.code === 'invalid_type' && issue.message.includes('received undefined')
+
+const otherMissingKeys = (issue: z.core.$ZodIssue, issues: readonly z.core.$ZodIssue[]): readonly string[] => {
+  const parentOf = ({ path }: z.core.$ZodIssue): string => path.slice(0, -1).map(String).join('.')
+  return issues
+    .filter(
+      other => other !== issue && isMissingKey(issue) && isMissingKey(other) && parentOf(other) === parentOf(issue),
+    )
+    .map(({ path }) => String(path.at(-1)))
 }
 
 /**
@@ -215,7 +229,7 @@ const describeIssue = (issue: z.core.$ZodIssue): string => {
         return `${name} has no value; give it a string, and put quotes around text that begins with #`
       if (issue.path.length > 0 && issue.message.includes('received null'))
         return `${name} has no value; give it ${withArticle(issue.expected)}`
-      return `${name} must be ${withArticle(issue.expected)}; ${issue.message.includes('undefined') ? 'add it' : 'change it'}`
+      return `${name} must be ${withArticle(issue.expected)}; ${isMissingKey(issue) ? 'add it' : 'change it'}`
     case 'invalid_value':
       return `${name} must be one of ${issue.values.map(value => String(value)).join(', ')}`
     case 'invalid_key':

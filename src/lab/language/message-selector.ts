@@ -49,6 +49,8 @@ export const scanMessageSelector = (scanner: Scanner): MessageSelector => {
   const id = scanId(scanner)
   if (id !== null) return { id }
   const start = scanner.at
+  const [link, from, to] = /^([A-Za-z0-9-]+)>([A-Za-z0-9-]+)/.exec(scanner.text.slice(start)) ?? []
+  if (link) scanner.fail(`"${link}" is a link, not a message; write "from ${from} to ${to}" or "${link}#1".`, start)
   const which = scanner.eatOneOf(['oldest', 'newest', 'all'])
   const purpose = scanner.eatOneOf(MESSAGE_PURPOSES)
   const next = scanner.peekWord()

@@ -18,7 +18,7 @@ export interface Outcome {
 export const PROBLEM_DESCRIPTIONS = {
   unexplained: 'a failure without a reason',
   'dead-end': 'a likely dead end without a "lost" rule',
-  'win-after-loss': 'a win after the page has said that the goal is lost',
+  'win-after-loss': 'a win after the page has said that the goal is lost, so check its "lost" rules',
   'shorter-win': 'a win in fewer moves than the best known',
 } as const
 

@@ -217,6 +217,12 @@ describe('lab.yaml', () => {
     ['a bare comma', 'do: w@100 }', 'do: cut(n1,alice) }', /^lab\.yaml:9:\d+: "alice\)" is a key without .* quotes/],
     ['a missing key', 'untilMs: 2000\n', '', /^lab\.yaml:1:1: untilMs must be a number; add it$/],
     [
+      'several missing keys',
+      'untilMs: 2000\n',
+      'untilMs: 2000\npanels: { tries: { kind: attempts } }\n',
+      /: panels\.tries\.title must be a string; add it, along with "caller", "server"$/,
+    ],
+    [
       'a wrong number of tips',
       'tips: [a, b, c]',
       'tips: [a, b]',

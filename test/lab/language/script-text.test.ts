@@ -227,6 +227,7 @@ describe('the text of commands', () => {
     ['w@when(see stale-reed)', 12, '"stale-reed" is not a finding; did you mean "stale-read"?'],
     ['w@when(alice)', 13, 'alice must be followed by one of'],
     ['drop()', 6, 'a message is missing'],
+    ['drop(n1>alice)', 6, '"n1>alice" is a link, not a message; write "from n1 to alice" or "n1>alice#1".'],
     ['cas(alice x)', 12, 'cas needs its input'],
     ['read(bob x 5)', 11, 'a read takes no value'],
     ['write(alice x [1)', 15, 'a bracket that is never closed'],
