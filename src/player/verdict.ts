@@ -121,7 +121,10 @@ const earlyRemarkOn = (goal: Goal, run: StageRun): Reason | undefined => {
   return remark?.text === remarksOn(goal, forecast.ahead)[0]?.text ? remark : undefined
 }
 
-/** What the page says at a stop. A puzzle with days is judged by `verdictOnDays`. `wayBack` replaces a loss's advice. */
+/**
+ * What the page says at a stop. A puzzle with days is judged by `verdictOnDays`. `wayBack` replaces the advice that
+ * follows a loss.
+ */
 export const verdictOf = (game: Game, run: StageRun, wayBack?: string): Verdict => {
   const { goal, controls } = game
   if (goal !== undefined && run.direction.isEndless) return verdictOnExperiment(goal, run)

@@ -95,7 +95,7 @@ const runHints = (state: LessonState): readonly KeyHint[] => {
   const { task, run, controls } = state
   if (!isPageLive(state)) return []
   const { switches, moves } = controls
-  const hasTips = task.kind === 'puzzle' ? task.phase === 'open' : firstOpenGoal(state) !== undefined
+  const goal = task.kind === 'puzzle' && task.phase === 'open' ? task.puzzle : firstOpenGoal(state)
   // A goal's first try is the setting with which its page opens.
   const hasFailedTry = state.tries.length > (task.kind === 'puzzle' ? 0 : 1)
   return [
@@ -108,7 +108,9 @@ const runHints = (state: LessonState): readonly KeyHint[] => {
       priority: run.direction.showsWholeRun ? 4.8 : 7,
     },
     ...(moves.length > 0 ? [{ key: 'u', label: 'undo', priority: 4 }] : []),
-    ...(hasTips ? [{ key: 't', label: 'tip', priority: hasFailedTry ? 5.5 : 4.5 }] : []),
+    ...(goal
+      ? [{ key: 't', label: goal.tips.length > 0 ? 'tip' : 'solution', priority: hasFailedTry ? 5.5 : 4.5 }]
+      : []),
   ]
 }
 

@@ -132,3 +132,8 @@ it('a move in a lost puzzle says why it does nothing', () => {
   const trial = new Trial(bundledCourse).openPage('start/one-click', 'your-turn').press('w').play()
   expect(trial.press('d').words).toContain('This attempt is over.')
 })
+
+it('the footer calls t the solution where a goal has no tips', () => {
+  expect(footerOf(openToy(PLAY).press('o'))).toContain('t solution')
+  expect(footerOf(openToy('## Both\ngoal: both\nkeys: w r\n\nWrite and read.\n'))).toContain('t tip')
+})
