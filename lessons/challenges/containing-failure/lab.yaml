@@ -49,7 +49,7 @@ panels:
         - { text: "shop ──●───●── reviews: {reviews.takes}, breaker closed", when: knob breaker=on }
         - "shop ───────── reviews: {reviews.takes} a call"
       - - {
-            text: "buyers: {ok of buyers} served, {unserved of buyers} gave up",
+            text: "of 20 buyers: {ok of buyers} served, {unserved of buyers} gave up",
             when: measure unserved of buyers >= 1,
             tint: bad,
           }
@@ -254,7 +254,8 @@ predictions:
       - say: Most of them
         why: The queue keeps growing, so only the first buyers get through.
         truth: measure ok of buyers >= 10 and measure ok of buyers <= 19
-      - say: Only the first few
+      - id: only-the-first-few
+        say: Few of them
         why: Buyers stand in the same queue as readers.
         truth: measure ok of buyers <= 5
   - id: healthy

@@ -36,7 +36,7 @@ panels:
         bar:
           - { text: read, when: 'east shows "east#1"="attempt 1, reading"', tint: cyan }
           - { text: write, when: 'east shows "east#1"="attempt 1, committing"', tint: cyan }
-      - label: ""
+      - label: " at DB"
         marks:
           - { when: 'sent reply like "tickets=" to east', text: { text: "gets {db.tickets}", tint: lit } }
           - { when: sent reply like committed to east, text: "saves {db.tickets}" }
@@ -48,7 +48,7 @@ panels:
         bar:
           - { text: read, when: 'west shows "west#1"="attempt 1, reading"', tint: magenta }
           - { text: write, when: 'west shows "west#1"="attempt 1, committing"', tint: magenta }
-      - label: ""
+      - label: " at DB"
         marks:
           - { when: 'sent reply like "tickets=" to west', text: { text: "gets {db.tickets}", tint: lit } }
           - { when: sent reply like committed to west, text: "saves {db.tickets}" }

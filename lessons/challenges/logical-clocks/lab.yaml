@@ -17,12 +17,12 @@ panels:
     kind: table
     title: the two picks, count by count
     columns: [Alice, Bob, Carol]
-    cellWidth: 8
+    cellWidth: 10
     rows:
       - label: pizza
-        cells: [{ text: "{alice.knew-alice} ahead", tint: lit }, "{alice.knew-bob}", "{alice.knew-carol}"]
+        cells: [{ text: "{alice.knew-alice} (higher)", tint: lit }, "{alice.knew-bob}", "{alice.knew-carol}"]
       - label: sushi
-        cells: ["{bob.knew-alice}", { text: "{bob.knew-bob} ahead", tint: lit }, "{bob.knew-carol}"]
+        cells: ["{bob.knew-alice}", { text: "{bob.knew-bob} (higher)", tint: lit }, "{bob.knew-carol}"]
 cards:
   phone: ["{keeps}"]
 story:
@@ -256,5 +256,5 @@ claims:
     expect: bob shows keeps=pizza
   - id: hybrid-counts
     say: Bob's hybrid clock takes Alice's time and counts on from there.
-    run: { knobs: { clock: hybrid }, do: a@1000 A@2000 b@4000 }
-    expect: bob shows stamp="(62s,2)"
+    run: { knobs: { clock: hybrid }, do: a@9000 A@10100 b@12000 }
+    expect: alice shows stamp="(70s,0)" and bob shows stamp="(70s,2)"

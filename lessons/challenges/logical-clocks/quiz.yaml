@@ -39,7 +39,7 @@ items:
       - { line: 7, why: "The message has to carry the sender's stamp, and it does." }
       - { line: 10, right: true, why: "The receiver has to catch up first: max(self.clock, stamp) + 1." }
   - id: vectors
-    page: one-counter-each
+    page: compare-the-counts
     kind: multiple
     stem: The event "pizza" has the vector clock [2,1,0]. Which of these are concurrent with it?
     misconceptions: [earlier-means-known]

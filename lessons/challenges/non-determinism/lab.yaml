@@ -162,13 +162,17 @@ panels:
           to: n2
           label:
             - { text: Alice -70, when: knob setup=three and n2 has points=-40, tint: cyan }
-            - { text: the order, when: n1 is leader and measure fact commitIndex of n2 >= 3 }
+            - { text: Alice 1st?, when: n1 is leader and measure fact lastCommand of n2 >= 3 }
       - - from: n1
           to: n3
           label:
             - { text: Alice -70, when: knob setup=three and not n3 has points=100, tint: cyan }
-            - { text: the order, when: n1 is leader and measure fact commitIndex of n3 >= 3 }
-      - - { from: n2, to: n1, label: { text: Bob -70, when: n1 has points=-40, tint: magenta } }
+            - { text: Alice 1st?, when: n1 is leader and measure fact lastCommand of n3 >= 3 }
+      - - from: n2
+          to: n1
+          label:
+            - { text: Bob -70, when: n1 has points=-40, tint: magenta }
+            - { text: agreed, when: n1 is leader and measure fact commitIndex of n1 >= 3, tint: ok }
         - { from: n2, to: n3, label: { text: Bob -70, when: n3 has points=-40, tint: magenta } }
     notes:
       - - { text: Alice at n1 gets a cake., when: alice ok, tint: cyan }

@@ -27,7 +27,7 @@ panels:
       - { text: '"open" has the higher timestamp: a flood!', when: n1 shows dropped=shut, tint: bad }
       - { text: '"shut" has the higher timestamp, and wins.', when: 'n1,n2 has tap="shut"', tint: ok }
       - { text: "n1's stamp is past, so its wait is over.", when: 'knob wait=on and n1 has tap="open"' }
-      - text: n1 waits. The true time is in the shaded band.
+      - text: n1 waits, and the band moves with its clock.
         when: knob wait=on and measure fact stamp-open of n1 >= 0
   trip:
     kind: gauges

@@ -200,18 +200,18 @@ keys:
 predictions:
   - id: full-load
     ask: Four servers share 8 requests a second. v2 needs an answer from recs within 300 ms for each request. recs serves 5 a second and queues the rest. A canary on one server shows no errors. How many requests fail with v2 on all four?
-    run: { knobs: { deployed: one }, do: a@2000, untilMs: 7000 }
+    run: { knobs: { deployed: one }, do: a@1000, untilMs: 11000 }
     options:
       - say: None
         why: The canary sent recs only a quarter of the full load.
         truth: measure fail = 0
       - say: Three in eight
         why: That would be right if recs refused the 3 extra calls. It queues them, and they delay all the others.
-        truth: measure fail >= 1 and measure fail <= 25
+        truth: measure fail >= 1 and measure fail <= 40
       - id: nearly-all
-        say: Nearly all of them
+        say: Nearly all
         why: The queue at recs keeps growing, so its answers come too late.
-        truth: measure fail >= 33
+        truth: measure fail >= 70
   - id: switch-back
     ask: Blue runs v1 and green runs v2, and recs has enough capacity for v2. You switch from green to blue while green is busy with some requests. The load balancer only changes where new requests go. Which requests fail?
     run: { knobs: { deployed: green, live: green }, do: l@470, untilMs: 1000 }

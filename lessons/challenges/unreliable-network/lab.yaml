@@ -35,6 +35,22 @@ panels:
       - { text: queue ABC, when: speaker has songs=ABC, tint: ok }
       - { text: "queue {speaker.songs}", tint: strong }
       - queue empty
+  connections:
+    kind: table
+    title: TCP's sequence numbers
+    columns: [A, B, C]
+    cellWidth: 4
+    rows:
+      - label: connection 1
+        cells:
+          - { text: "#1", when: alice.append#1 invoked }
+          - { text: "#2", when: alice.append#2 invoked }
+          - { text: "#3", when: alice.append#3 invoked }
+        note: { text: broken, when: did cut, tint: bad }
+      - label: connection 2
+        when: did heal
+        cells: ["", "", { text: "#1", when: see duplicate-applied, tint: lit }]
+        note: { text: new, tint: lit }
   retries:
     kind: still
     title: three phones retry (●)

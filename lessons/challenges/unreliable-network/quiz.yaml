@@ -8,7 +8,7 @@ items:
       - say: Send a new number to that server.
         why: A new number looks like a new payment. If only the answer was lost, the customer pays twice.
         misconception: no-answer-means-not-done
-      - say: Send the same number elsewhere.
+      - say: Send the same number to another server.
         why: The first server may have done it already, and the second one does not know that.
         misconception: retry-is-harmless
       - say: Send the same number to that server.

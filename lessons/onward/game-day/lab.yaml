@@ -51,6 +51,9 @@ panels:
             when: see stale-read and measure unserved of ann = 0,
             tint: bad,
           }
+        - text: "db2 never replies, so {unserved of ann} of {operations of ann} requests failed."
+          when: knob copies=three and did cut and measure unserved of ann >= 2
+          tint: bad
         - { text: "web timed out, so a request failed.", when: measure unserved of ann >= 1, tint: bad }
         - text: "Ann waited {latency of ann max|ms}, of which 600 for db2."
           when: knob silence=next and not db2 reaches db1 and measure latency of ann max >= 600 and not ann.read open

@@ -45,9 +45,9 @@ items:
     stem: You have applied a remedy. What tells you that the incident is over?
     misconceptions: [healthy-means-working]
     options:
-      - say: Every machine is up.
+      - say: Every machine is up and running again.
         why: Every machine can be up while a backup saturates the link.
-      - say: The logs show no errors.
+      - say: The logs have stopped showing errors.
         why: Clock skew can lose writes without a single error.
       - say: Customers get quick, correct answers.
         right: true

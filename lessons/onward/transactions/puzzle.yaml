@@ -39,6 +39,7 @@ panels:
             - { text: undo seat, when: far shows saga="cancel 1", tint: lit }
             - { text: no trip, when: far shows saga=cancelled, tint: lit }
             - seat 1st
+          - 100 ms
       - name: airline
         node: airline
         lines:
@@ -50,6 +51,12 @@ panels:
           - - { text: Alice's, when: airline has trip=Alice, tint: cyan }
             - { text: Bob's, when: airline has trip=Bob, tint: magenta }
             - free
+          - - text: 2 waiting
+              when: airline is paused and far shows saga="step 1" and near shows saga="step 2"
+              tint: lit
+            - text: 1 waiting
+              when: airline is paused and (far shows saga="step 1" or near shows saga="step 2")
+              tint: lit
       - name: hotel
         node: hotel
         lines:
@@ -61,6 +68,12 @@ panels:
           - - { text: Alice's, when: hotel has trip=Alice, tint: cyan }
             - { text: Bob's, when: hotel has trip=Bob, tint: magenta }
             - free
+          - - text: 2 waiting
+              when: hotel is paused and far shows saga="step 2" and near shows saga="step 1"
+              tint: lit
+            - text: 1 waiting
+              when: hotel is paused and (far shows saga="step 2" or near shows saga="step 1")
+              tint: lit
       - name: Bob's
         node: near
         lines:
@@ -71,6 +84,7 @@ panels:
             - { text: undo room, when: near shows saga="cancel 1", tint: lit }
             - { text: no trip, when: near shows saga=cancelled, tint: lit }
             - room 1st
+          - 10 ms
 called: { far: Alice's agency, near: Bob's agency, airline: the airline, hotel: the hotel }
 story:
   asks write: "{client} {asks|ask} to book"

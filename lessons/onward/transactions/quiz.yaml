@@ -4,13 +4,13 @@ items:
     kind: single
     stem: The agency has gone silent during two-phase commit. When may the hotel abort by itself?
     options:
-      - say: After a long enough timeout
+      - say: If it has waited long enough
         why: Once the hotel has voted yes, the others may have committed, however long the silence lasts.
         misconception: timeouts-end-a-promise
-      - say: At any time before it has voted yes
+      - say: If it has not yet voted yes
         right: true
         why: The agency cannot commit without the hotel's yes, so nobody else can have committed.
-      - say: Once it knows the agency is dead
+      - say: If it knows the agency is dead
         why: The agency may have told the airline to commit before it died.
         misconception: timeouts-end-a-promise
   - id: spent

@@ -4,7 +4,7 @@ items:
     kind: single
     stem: Resizing a video takes 60 s. The queue waits 30 s for an ack, which workers send last. Nothing crashes. What happens?
     options:
-      - say: The queue waits, as the worker is still alive.
+      - say: The queue waits for the worker.
         why: The queue sees only that no ack has come. A slow worker looks the same as a dead one.
         misconception: queues-deliver-once
       - say: A second worker starts on it.

@@ -119,7 +119,7 @@ it.each([
 })
 
 it('a page whose scene is over when it opens does not offer to play it', () => {
-  expect(saysDone(new Trial(bundledCourse).openPage('challenges/logical-clocks', 'time-and-a-counter'))).toBe(true)
+  expect(saysDone(new Trial(bundledCourse).openPage('challenges/logical-clocks', 'compare-the-counts'))).toBe(true)
 })
 
 it('the key that drops a reply says so if the reply is already in flight, and announces no loss', () => {

@@ -20,9 +20,8 @@ it('the lanes show that both got 104 before a write arrived, and that both wrote
 })
 
 it('a compare-and-set that finds another value is a no, on the map and in the story', () => {
-  expect(open('agree-on-one-order').press('tab').rows.join('\n')).toMatch(
-    /OK ✓.*no ✗.*Alice gets a cake.*Bob gets no cake/s,
-  )
+  const trial = open('agree-on-one-order').play().press('space').play().press('space').play().press('space').play()
+  expect(trial.press('tab').rows.join('\n')).toMatch(/OK ✓.*no ✗.*Alice gets a cake.*Bob gets no cake/s)
 })
 
 it('the puzzle shows every value that the stock goes through', () => {
