@@ -53,7 +53,7 @@ describe('the clocks panel', () => {
                                   |
       timestamp ----------........*......-----------
                               open 1.62
-      n1 waits. The true time is in the shaded band."
+      n1 waits, and the band moves with its clock."
     `)
   })
 
