@@ -130,7 +130,19 @@ it('the key that drops a reply says so if the reply is already in flight, and an
 
 it('a move in a lost puzzle says why it does nothing', () => {
   const trial = new Trial(bundledCourse).openPage('start/one-click', 'your-turn').press('w').play()
-  expect(trial.press('d').words).toContain('This attempt is over.')
+  expect(trial.press('space').play().press('d').words).toContain('This attempt is over.')
+})
+
+it.each([
+  ['start/one-click', 'w d p', 'Solved in 3 moves'],
+  ['start/one-click', 'd w p space', 'Solved in 3 moves'],
+  ['start/one-click', 'w p space', 'Freezing the shop is the right idea'],
+  ['cap/misconceptions', 'w p', 'Cutting that link is the right idea'],
+  ['cap/misconceptions', 'm', 'Moving Carol is the right idea'],
+])('in the puzzle of %s, the right idea as "%s" wins or is told its moment', (lesson, keys, words) => {
+  const trial = new Trial(bundledCourse).openPage(lesson, 'your-turn')
+  for (const key of keys.split(' ')) trial.press(key).play()
+  expect(trial.words).toContain(words)
 })
 
 it('the footer calls t the solution where a goal has no tips', () => {
