@@ -16,6 +16,37 @@ logging.basicConfig(level=logging.INFO); logging.getLogger("x").info("%d left", 
   expect(await printed(code)).toEqual(['0.25 0.25 2030-01-01 00:00:00.250000 2030-01-01 2030', '3 left'])
 })
 
+it('dates and times have the types and the repr that they have in any other program', async () => {
+  const code = `from datetime import date, datetime, timedelta, UTC
+now, day = datetime.now(), timedelta(days=1)
+print({type(each) is date for each in (now.date(), date.today(), date.today() + day, date.min)})
+print({type(each) is datetime for each in (now, now - day, datetime.max, datetime.today(), datetime.utcnow())})
+print(isinstance(now, date), issubclass(datetime, date), isinstance(now.date(), datetime))
+print([date.today(), datetime.today(), datetime.utcnow(), datetime.now(tz=UTC).year])
+class Stamp(datetime): pass
+print(type(Stamp.now()) is Stamp, Stamp.now() == now, isinstance(now, Stamp))`
+  expect(await printed(code)).toEqual([
+    '{True}',
+    '{True}',
+    'True True False',
+    '[datetime.date(2030, 1, 1), datetime.datetime(2030, 1, 1, 0, 0), datetime.datetime(2030, 1, 1, 0, 0), 2030]',
+    'True True False',
+  ])
+})
+
+it('a task is a future, but not an instance of a subclass of Future', async () => {
+  const code = `class Mine(asyncio.Future): pass
+task = asyncio.current_task()
+print(isinstance(task, asyncio.Future), issubclass(asyncio.Task, asyncio.Future), isinstance(task, Mine))`
+  expect(await printed(code)).toEqual(['True True False'])
+})
+
+it('a key that is deleted from the disk stays deleted after a crash, unlike one that is set to None', async () => {
+  const code = `print(m.disk.get("a", "gone"), m.disk.get("b", "gone"))
+m.disk.set("a", 1); m.disk.delete("a"); m.disk.set("b", None); await m.disk.sync()`
+  expect(await printed(code, { faults: [{ ...crash, after: 'sync' }] })).toEqual(['gone gone', 'gone None'])
+})
+
 it("asyncio's timeouts, task groups, queues and timers work in simulated time", async () => {
   const code = `try: await asyncio.wait_for(asyncio.Future(), 0.1)
 except TimeoutError: print(time.monotonic())

@@ -31,8 +31,11 @@ def hash_by_serial(cls: Any) -> Any:
 
 
 class StandIn(type):
-    """The metaclass of a class that replaces its base, whose instances `isinstance` must still accept."""
+    """The metaclass of a class that replaces its base, and so has to accept the base's instances and subclasses."""
 
     def __instancecheck__(cls, value: object) -> bool:
+        return issubclass(type(value), cls)
+
+    def __subclasscheck__(cls, other: type) -> bool:
         base = cls.__mro__[1]
-        return super().__instancecheck__(value) if isinstance(base, StandIn) else isinstance(value, base)
+        return super().__subclasscheck__(other) if isinstance(base, StandIn) else issubclass(other, base)

@@ -2,6 +2,7 @@
 
 import asyncio
 import datetime
+import gc
 import io
 import logging
 import os
@@ -9,10 +10,10 @@ import random
 import sys
 import time
 from collections.abc import Callable, Iterable
-from typing import Any, NoReturn, Self
+from typing import Any, NoReturn
 
 from .errors import without_addresses
-from .identity import StandIn, hash_by_serial
+from .identity import hash_by_serial
 from .loop import Future, running_loop
 from .monitor import monitor
 
@@ -42,20 +43,10 @@ class Output(io.TextIOBase):
 output = Output()
 
 
-class Date(datetime.date, metaclass=StandIn):
-    @classmethod
-    def today(cls) -> Self:
-        return cls.fromtimestamp(time.time())
-
-
-class Datetime(datetime.datetime, metaclass=StandIn):
-    @classmethod
-    def now(cls, tz: datetime.tzinfo | None = None) -> Self:
-        return cls.fromtimestamp(time.time(), tz)
-
-    @classmethod
-    def utcnow(cls) -> Self:
-        return cls.now(datetime.UTC).replace(tzinfo=None)
+def _set_class_methods(cls: type, **methods: Callable[..., object]) -> None:
+    """Changes a built-in class, which `setattr` refuses to do. Python caches lookups, so call it before the first."""
+    [attributes] = gc.get_referents(vars(cls))
+    attributes.update({name: classmethod(method) for name, method in methods.items()})
 
 
 def _simulate_time() -> None:
@@ -78,7 +69,13 @@ def _simulate_time() -> None:
     for name in ("monotonic", "perf_counter", "process_time", "thread_time"):
         setattr(time, name, lambda: running_loop().time())
         setattr(time, f"{name}_ns", lambda: round(running_loop().uptime_ms * 1e6))
-    datetime.__dict__.update(date=Date, datetime=Datetime)
+    # Subclasses would not do: `date()`, `min` and others yield the built-in classes, and `repr` shows a class's name.
+    _set_class_methods(datetime.date, today=lambda cls: cls.fromtimestamp(time.time()))
+    _set_class_methods(
+        datetime.datetime,
+        now=lambda cls, tz=None: cls.fromtimestamp(time.time(), tz),
+        utcnow=lambda cls: cls.now(datetime.UTC).replace(tzinfo=None),
+    )
 
 
 def _simulate_randomness() -> None:
