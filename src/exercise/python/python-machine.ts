@@ -7,17 +7,8 @@ import type { MachineTimers } from '../run/machine/timers.ts'
 import type { ExercisePacket } from '../run/packet.ts'
 import type { ExerciseRecorder } from '../run/recorder.ts'
 import type { PythonSolution } from './python-solution.ts'
-import { type PublishedState, PythonState } from './python-state.ts'
-
-/** `done` ends a timer, a sync or a call, and `tick` is a turn of `machine.every`. Python chooses their ids. */
-type PythonEvent =
-  | readonly [kind: 'boot', options: object]
-  | readonly [kind: 'message', callId: number | null, type: string, json: string, from: string]
-  | readonly [kind: 'done' | 'tick', id: number]
-  | readonly [kind: 'done', id: number, outcome: string, json: string | null]
-
-/** `lines` are the solution's lines on Python's stack, innermost first. Most are sent only in recorded runs. */
-type Effect = readonly [kind: string, lines: readonly number[], ...values: never[]]
+import { PythonState } from './python-state.ts'
+import type { EffectKind, EffectValues, EventRequest, PythonEvent } from './wire-format.ts'
 
 interface MachineParts {
   readonly machineProcess: MachineProcess
@@ -35,7 +26,10 @@ interface BootOptions {
 }
 
 type Deliver = (...event: PythonEvent) => void
-type EffectHandlers = Readonly<Record<string, (...values: never[]) => unknown>>
+type EffectHandlers = { readonly [Kind in EffectKind]: (...values: EffectValues[Kind]) => unknown }
+
+const applyEffect = <Kind extends EffectKind>(handlers: EffectHandlers, kind: Kind, values: EffectValues[Kind]): void =>
+  void handlers[kind](...values)
 
 const createEffectHandlers = (solution: PythonSolution, parts: MachineParts, deliver: Deliver): EffectHandlers => {
   const { machineProcess, messaging, timers, disk, runtime, recorder } = parts
@@ -53,40 +47,38 @@ const createEffectHandlers = (solution: PythonSolution, parts: MachineParts, del
 
   return {
     started: () => (machineProcess.isStarting = false),
-    on: (type: string) => messaging.handlers.set(type, { receive, line: line() }),
-    send: (to: string, type: string, json: string) => messaging.send('send', to, type, new SerializedJson(json)),
-    call: (id: number, to: string, type: string, json: string, timeoutMs: number) =>
+    on: type => messaging.handlers.set(type, { receive, line: line() }),
+    send: (to, type, json) => messaging.send('send', to, type, new SerializedJson(json)),
+    call: (id, to, type, json, timeoutMs) =>
       messaging.awaitReply(messaging.send('call', to, type, new SerializedJson(json)), timeoutMs, reply =>
         deliver('done', id, reply?.kind ?? 'timeout', reply?.json ?? null),
       ),
-    answer: (id: number, json: string) =>
-      messaging.reply(receivedCalls[id]!, 'answer', new SerializedJson(json), line()),
-    refusal: (id: number, json: string) =>
-      messaging.reply(receivedCalls[id]!, 'refusal', new SerializedJson(json), line()),
-    unanswered: (type: string, cause: string) => messaging.leaveUnanswered(type, cause, line()),
-    timer: (id: number, ms: number) =>
+    answer: (id, json) => messaging.reply(receivedCalls[id]!, 'answer', new SerializedJson(json), line()),
+    refusal: (id, json) => messaging.reply(receivedCalls[id]!, 'refusal', new SerializedJson(json), line()),
+    unanswered: (type, cause) => messaging.leaveUnanswered(type, cause, line()),
+    timer: (id, ms) =>
       timerIds.set(
         id,
         timers.start(ms, () => deliver('done', id), false),
       ),
-    every: (id: number, ms: number) => timers.start(ms, () => deliver('tick', id), true),
-    cancel: (id: number) => timers.stop(timerIds.get(id)!),
-    set: (key: string, json: string | null) => disk.set(key, json === null ? undefined : new SerializedJson(json)),
-    sync: (id: number) =>
+    every: (id, ms) => timers.start(ms, () => deliver('tick', id), true),
+    cancel: id => timers.stop(timerIds.get(id)!),
+    set: (key, json) => disk.set(key, json === null ? undefined : new SerializedJson(json)),
+    sync: id =>
       realm.intrinsics.runAsync(
         () => disk.sync(),
         () => deliver('done', id),
         machineProcess.fail,
       ),
-    print: (text: string) => runtime.log([text]),
-    show: (text: string) => recorder?.recordCard(machine, text),
+    print: text => runtime.log([text]),
+    show: text => recorder?.recordCard(machine, text),
     inspect: () => (machineProcess.inspectCallback = state.read),
-    state: (published: PublishedState) => {
+    state: published => {
       state.published = published
       if (line() !== null) realm.monitor.onStatement?.(line()!)
     },
-    suspect: (text: string) => (solution.suspicion ??= { file, line: line(), text: sanitizeAndTruncate(text, 400) }),
-    error: (text: string) => realm.monitor.report({ file, line: line() }, sanitizeAndTruncate(text, 400)),
+    suspect: text => (solution.suspicion ??= { file, line: line(), text: sanitizeAndTruncate(text, 400) }),
+    error: text => realm.monitor.report({ file, line: line() }, sanitizeAndTruncate(text, 400)),
   }
 }
 
@@ -100,12 +92,12 @@ export const bootPythonMachine = (solution: PythonSolution, parts: MachineParts,
   const { file } = solution
   const deliver: Deliver = (...[kind, ...values]) => {
     if (realm.monitor.codeError !== null) return
-    const request = [kind, machine, runtime.uptimeMs(), runtime.dateMs(), ...values]
+    const request: EventRequest = [kind, machine, runtime.uptimeMs(), runtime.dateMs(), ...values]
     try {
-      const [steps, caused] = solution.process.ask(request, file) as readonly [number, readonly Effect[]]
+      const [steps, caused] = solution.process.ask(request, file)
       for (const [effect, lines, ...args] of caused) {
         machineProcess.pythonLines = lines
-        effects[effect]!(...args)
+        applyEffect(effects, effect, args)
       }
       machineProcess.pythonLines = []
       realm.monitor.addSteps(steps, file)

@@ -4,6 +4,7 @@ import { RunawayCodeError, sanitizeAndTruncate, UnusableCodeError } from '../cod
 import { HANG_MESSAGE, MAX_JUDGE_MEMORY_MB, OUT_OF_MEMORY_MESSAGE } from '../process/limits.ts'
 import { type BlockingChild, SilentChildError, spawnBlockingChild } from './blocking-child.ts'
 import { findPython } from './find-python.ts'
+import type { EventReply, EventRequest, LoadReply, LoadRequest } from './wire-format.ts'
 
 /** No installed packages (-S), no modules of the current folder (-P), and no cache files (-B). */
 const FLAGS = ['-S', '-P', '-B', '-X', 'utf8']
@@ -24,7 +25,7 @@ const parseLastWords = (output: string): { readonly reason: string; readonly lin
   return { reason: output.trim().split('\n').at(-1) || 'it gave no reason', line }
 }
 
-/** The installed Python, running `runtime/`. It answers each line of JSON with one line. */
+/** The installed Python, running `runtime/`. */
 export class PythonProcess {
   /** Why the process has ended, unless it was stopped. */
   failure: UnusableCodeError | null = null
@@ -44,13 +45,16 @@ export class PythonProcess {
   }
 
   /** Throws `failure`, citing `file`, if the process ends instead of answering. */
-  ask(request: readonly unknown[], file: string): unknown {
+  ask(request: LoadRequest, file: string): LoadReply
+  ask(request: EventRequest, file: string): EventReply
+  ask(request: LoadRequest | EventRequest, file: string): LoadReply | EventReply {
     if (this.failure !== null) throw this.failure
     this.#child.write(`${JSON.stringify(request)}\n`)
     let output = ''
     try {
       for (let chunk = this.#child.read(); chunk !== ''; chunk = this.#child.read()) {
         output += chunk
+        // Every reply is an array. Anything else is Python's last words, which are read until it exits.
         if (chunk.endsWith(']\n') && output.startsWith('[')) return JSON.parse(output)
       }
     } catch (error) {

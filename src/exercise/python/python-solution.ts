@@ -11,8 +11,6 @@ export const stopPython = (): void => {
   shared = null
 }
 
-type LoadResult = readonly [id: number] | readonly [id: null, line: number | null, text: string]
-
 /** A file that Python has compiled. The constructor throws UnusableCodeError if it cannot. */
 export class PythonSolution {
   readonly file: string
@@ -26,7 +24,7 @@ export class PythonSolution {
     if (shared === null || shared.failure !== null) shared = new PythonProcess(file)
     this.file = file
     this.process = shared
-    const [id, line, message] = shared.ask(['load', text], file) as LoadResult
+    const [id, line, message] = shared.ask(['load', text], file)
     if (id === null) {
       const error = findPythonPasteError(text, line, message) ?? { line, text: sanitizeAndTruncate(message) }
       throw new UnusableCodeError({ file, ...error })

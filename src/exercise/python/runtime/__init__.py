@@ -1,1 +1,1 @@
-"""Runs a solution in lockstep with the judge. python-machine.ts describes the events and the effects."""
+"""Runs a solution in lockstep with the judge. wire-format.ts describes the events and the effects."""

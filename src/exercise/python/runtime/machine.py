@@ -4,7 +4,7 @@ import asyncio
 import json
 from collections.abc import Callable, Coroutine
 from types import CoroutineType
-from typing import Any
+from typing import Any, Literal
 
 import netsplit
 from netsplit import Handler, Refused
@@ -142,7 +142,7 @@ class Machine(netsplit.Machine):
     def _receive(self, call_id: int | None, type: str, body: str, sender: str) -> None:
         handler, handler_lines = self._handlers[type]
 
-        def reply(kind: str, value: object, lines: Lines) -> None:
+        def reply(kind: Literal["answer", "refusal"], value: object, lines: Lines) -> None:
             if call_id is not None:
                 monitor.emit(kind, lines, call_id, serialize(value, "The answer to", type, lines))
 

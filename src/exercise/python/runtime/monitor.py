@@ -3,7 +3,7 @@
 import sys
 from collections.abc import Callable, Sequence
 from types import FrameType
-from typing import NoReturn
+from typing import Literal, NoReturn
 
 SOLUTION_FILE = "<solution>"
 MAX_STEPS_PER_EVENT = 1_000_000
@@ -13,6 +13,30 @@ ENDLESS_LOOP = 'This looks like an endless loop; end it, or let time pass in it 
 
 Lines = Sequence[int]
 """Lines of the solution on a stack, innermost first."""
+
+EffectKind = Literal[
+    "started",
+    "on",
+    "send",
+    "call",
+    "answer",
+    "refusal",
+    "unanswered",
+    "timer",
+    "every",
+    "cancel",
+    "set",
+    "sync",
+    "print",
+    "show",
+    "inspect",
+    "state",
+    "suspect",
+    "error",
+]
+"""`EffectValues` of wire-format.ts gives the values of each kind."""
+
+Effect = tuple[EffectKind, Lines, *tuple[object, ...]]
 
 
 class Halt(BaseException):
@@ -38,7 +62,7 @@ class Monitor:
         self.is_halted = True
 
     def start_event(self, max_steps: int = MAX_STEPS_PER_EVENT) -> None:
-        self.effects: list[tuple[object, ...]] = []
+        self.effects: list[Effect] = []
         self.return_lines: dict[int, int] = {}
         self.steps_left = max_steps
         self.is_halted = False
@@ -48,7 +72,7 @@ class Monitor:
         """Empty unless the run is recorded, because walking the stack is slow."""
         return lines_on_stack() if self.is_recorded else ()
 
-    def emit(self, kind: str, lines: Lines, *values: object) -> None:
+    def emit(self, kind: EffectKind, lines: Lines, *values: object) -> None:
         if self.is_halted:
             raise Halt
         if len(self.effects) > MAX_EFFECTS_PER_EVENT:

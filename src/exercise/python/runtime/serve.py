@@ -34,7 +34,7 @@ class Incarnation:
         self._is_state_judged = options["isStateJudged"]
         self._is_state_shown = options["isStateShown"]
 
-    def handle(self, kind: str, args: list[Any]) -> object:
+    def handle(self, kind: str, args: list[Any]) -> wire.Reply:
         monitor.start_event()
         monitor.before_effect = self._inspector.publish_shown if self._is_state_shown else None
         asyncio._set_running_loop(self.loop)
@@ -74,7 +74,7 @@ class Server:
         self._solutions: list[Solution] = []
         self._machines: dict[str, Incarnation] = {}
 
-    def answer(self, request: list[Any]) -> object:
+    def answer(self, request: list[Any]) -> wire.Reply:
         if request[0] == "load":
             return self._load(request[1])
         kind, id, uptime_ms, date_ms, *args = request
@@ -84,12 +84,12 @@ class Server:
         machine.loop.uptime_ms, machine.loop.date_ms = uptime_ms, date_ms
         return machine.handle(kind, args)
 
-    def _load(self, text: str) -> object:
+    def _load(self, text: str) -> wire.Reply:
         try:
             self._solutions.append(Solution(text))
         except UnusableError as error:
             return None, *error.args
-        return [len(self._solutions) - 1]
+        return (len(self._solutions) - 1,)
 
     def _boot(self, id: str, options: dict[str, Any]) -> None:
         for other in list(self._machines):

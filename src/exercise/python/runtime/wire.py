@@ -10,6 +10,9 @@ outgoing = os.fdopen(os.dup(1), "wb")
 _encode = json.JSONEncoder(separators=(",", ":"), check_circular=False).encode
 _decode = json.JSONDecoder().raw_decode
 
+Reply = tuple[object, ...]
+"""Always an array, even for one value, because that is how the judge tells a reply from the line of `give_up`."""
+
 
 def detach_standard_streams() -> None:
     nowhere = os.open(os.devnull, os.O_RDWR)
@@ -22,13 +25,17 @@ def requests() -> Iterator[list[Any]]:
         yield _decode(line.decode())[0]
 
 
-def reply(value: object) -> None:
+def _write_line(value: object) -> None:
     outgoing.write(f"{_encode(value)}\n".encode())
     outgoing.flush()
 
 
+def reply(values: Reply) -> None:
+    _write_line(values)
+
+
 def give_up(reason: str, line: int | None) -> NoReturn:
     try:
-        reply({"reason": reason, "line": line})
+        _write_line({"reason": reason, "line": line})
     finally:
         os._exit(1)
