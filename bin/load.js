@@ -7,7 +7,8 @@ const path = require('node:path')
 const vm = require('node:vm')
 
 const dist = path.join(__dirname, '..', 'dist')
-if (!['netsplit.cjs', 'cache.cjs'].every(name => fs.existsSync(path.join(dist, name)))) {
+// A first build that fails on a lesson leaves the bundles without the course.
+if (!['netsplit.cjs', 'cache.cjs', 'content'].every(name => fs.existsSync(path.join(dist, name)))) {
   // A package manager that skips install scripts leaves a copy that cannot be built where it is.
   process.stderr.write(
     'netsplit is not built yet. In a clone of its repository, run "npm ci" and then "npm start".\n' +

@@ -27,6 +27,7 @@ beforeEach(async () => {
   cpSync('bin', join(root, 'bin'), { recursive: true })
   await bundle('src/files/cache.ts', join(root, 'dist', 'cache.cjs'))
   writeFileSync(join(root, 'dist', 'netsplit.cjs'), PROGRAM)
+  mkdirSync(join(root, 'dist', 'content'))
 })
 afterEach(() => rmSync(root, { recursive: true, force: true }))
 
@@ -39,8 +40,11 @@ const run = (env: { readonly [name: string]: string } = {}, args: readonly strin
   return `${stdout.trim()}${stderr} code ${status}`
 }
 
-it('without a build, netsplit says how to make one', () => {
-  rmSync(join(root, 'dist'), { recursive: true })
+it.each([
+  ['without a build', 'dist'],
+  ['after a first build that failed on a lesson', 'dist/content'],
+])('%s, netsplit says how to build it', (_, missing) => {
+  rmSync(join(root, missing), { recursive: true })
   expect(run()).toBe(
     'netsplit is not built yet. In a clone of its repository, run "npm ci" and then "npm start".\n' +
       'With pnpm, bunx or ignore-scripts, install the tarball that "npm ci && npm run build && npm pack" makes there.\n' +
