@@ -7,7 +7,7 @@ import { builtCourse } from './built-course.ts'
 import { expectSameControls } from './lab-proof.ts'
 import { samplesOf } from './samples.ts'
 
-const idsOf = items => items?.map(({ id }) => id)
+const idsOf = (items = []) => items.map(({ id }) => id)
 const atLeast = items => expect.arrayContaining(items)
 
 describe.each(samplesOf('lessons'))('the lesson %s of %s', (id, _release, before) => {
