@@ -17,6 +17,7 @@ export const NOTE_TEXTS = {
   /** The node reached a decision, such as commit or abort. */
   decided: 'decided',
   getsVote: 'gets a vote',
+  refused: 'refused',
   refusesVote: 'refuses a vote',
   becomesLeader: 'becomes leader',
   /** A merchant on a blockchain handed over the goods for a confirmed payment. */

@@ -1,20 +1,35 @@
 // The trace has no payloads, so a panel reads them in `observe`, during the event that sends the message.
 
-import type { MessageRecord } from '../../kernel/trace.ts'
+import type { MessageRecord, TraceEvent } from '../../kernel/trace.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
+import type { DatabaseMessage } from '../../protocols/database/messages.ts'
 import type { LogShippingMessage } from '../../protocols/log-shipping/messages.ts'
 import type { DiscoveryMessage } from '../../protocols/naming/messages.ts'
 import type { PbftMessage } from '../../protocols/pbft/messages.ts'
 import { isEncrypted, type SecurityMessage } from '../../protocols/security/messages.ts'
 import type { Call, CallReply } from '../../protocols/shared/call.ts'
 import type { ConnectionMessage } from '../../protocols/transport/connection.ts'
+import type { Relayed } from '../../protocols/transport/relay.ts'
+import type { IpPacket } from '../../protocols/web/packet.ts'
 import { contentInFlight, contentLostAtSender } from '../../sim/network.ts'
 import type { RunView } from '../run/run-view.ts'
 
 type Content =
-  Call | CallReply | ConnectionMessage | DiscoveryMessage | LogShippingMessage | PbftMessage | SecurityMessage
+  | Call
+  | CallReply
+  | ConnectionMessage
+  | DatabaseMessage
+  | DiscoveryMessage
+  | IpPacket
+  | LogShippingMessage
+  | PbftMessage
+  | SecurityMessage
 
-const contentOf = (message: MessageRecord, run: RunView): Content | undefined =>
-  (contentLostAtSender(message) ?? contentInFlight(run.world, message.id)) as Content | undefined
+const contentOf = (message: MessageRecord, run: RunView): Content | undefined => {
+  const json = contentLostAtSender(message) ?? contentInFlight(run.world, message.id)
+  const content = json as Content | Relayed<Content> | undefined
+  return content?.t === 'relayed' ? content.message : content
+}
 
 /** What a call or its reply says about the attempt. Empty unless the message is in flight. */
 export const attemptOf = ({ id }: MessageRecord, run: RunView): Partial<Pick<Call, 'session' | 'attempt'>> =>
@@ -38,5 +53,39 @@ export const resultOfReply = (message: MessageRecord, run: RunView): CallReply['
   return 'body' in content && !isEncrypted(content.body) ? content.body.result : undefined
 }
 
-export const isRefusal = (message: MessageRecord, run: RunView): boolean =>
-  resultOfReply(message, run)?.outcome === 'fail'
+/** A redirect counts as `refused`. `unknown` means that the sender itself cannot tell whether the call took effect. */
+export type ReplyOutcome = 'ok' | 'refused' | 'unknown'
+
+/** Only the server that encrypted a reply knows what it says. A node that passes it on does not. */
+const outcomeOfEncrypted = ({ cause, effects }: TraceEvent): ReplyOutcome => {
+  if (cause.type === 'deliver' && cause.message.info.purpose === 'reply') return 'unknown'
+  return effects.some(effect => effect.type === 'note' && effect.text === NOTE_TEXTS.refused) ? 'refused' : 'ok'
+}
+
+const outcomeOfResult = ({ outcome }: { readonly outcome: ReplyOutcome | 'fail' | 'redirect' }): ReplyOutcome =>
+  outcome === 'fail' || outcome === 'redirect' ? 'refused' : outcome
+
+/** `event` is the one that sends the reply. */
+export const outcomeOfReply = (message: MessageRecord, event: TraceEvent, run: RunView): ReplyOutcome => {
+  const content = contentOf(message, run)
+  switch (content?.t) {
+    case 'answer':
+    case 'used':
+      return outcomeOfResult(content.result)
+    case 'reset':
+    case 'conflict':
+    case 'sorry':
+      return 'refused'
+    case 'packet': {
+      const { segment } = content
+      return segment.k === 'data' && segment.message.is === 'response' && segment.message.status >= 400
+        ? 'refused'
+        : 'ok'
+    }
+    case 'reply':
+      if (!('body' in content)) return 'ok'
+      return isEncrypted(content.body) ? outcomeOfEncrypted(event) : outcomeOfResult(content.body.result)
+    default:
+      return 'ok'
+  }
+}

@@ -25,6 +25,7 @@ import type { Json } from '../../kernel/json.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { Signed } from '../../kernel/signature.ts'
 import { sum } from '../../kernel/sum.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import {
   booleanOption,
@@ -206,7 +207,7 @@ const refusalOf = ({ disk, memory }: Server, { request }: RequestBody, now: numb
 
 const refuse = (memory: Memory, from: NodeId, { kind, reason }: Refusal, out: Out): PlainResult => {
   memory.refusals[kind] = (memory.refusals[kind] ?? 0) + 1
-  out.note('refused', { from, reason })
+  out.note(NOTE_TEXTS.refused, { from, reason })
   return { outcome: 'fail', reason }
 }
 

@@ -41,7 +41,7 @@ type LinkStateHello = {
   /** Who hears whom, as far as the sender knows: the latest announcement that it has from each node. */
   readonly hearings: AnnouncementsByNode
 }
-type Relayed<Message> = {
+export type Relayed<Message> = {
   readonly t: 'relayed'
   readonly origin: NodeId
   readonly target: NodeId

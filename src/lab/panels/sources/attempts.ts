@@ -7,7 +7,7 @@ import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
 import type { TintedLabel } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
-import { attemptOf, isRefusal } from '../message-content.ts'
+import { attemptOf, outcomeOfReply, type ReplyOutcome } from '../message-content.ts'
 import type { ExchangeMessage, ExchangeRow } from '../shapes/exchange.ts'
 
 const MAX_ATTEMPTS = 6
@@ -18,7 +18,7 @@ interface Leg {
 }
 
 interface Reply extends Leg {
-  readonly isRefusal: boolean
+  readonly outcome: ReplyOutcome
 }
 
 interface Attempt {
@@ -82,7 +82,7 @@ const withReply = (
   const isKeyKept = isApplied && run.view(message.from).facts.some(({ label }) => label === FACT_LABELS.lastKey)
   return attempts.with(attempts.indexOf(answered), {
     ...answered,
-    reply: { message, isRefusal: isRefusal(message, run) },
+    reply: { message, outcome: outcomeOfReply(message, event, run) },
     isKeyKept,
     ...(result && { result }),
   })
@@ -139,7 +139,7 @@ export const fateOf = ({ message, fate }: Leg, run: RunView): ExchangeMessage['f
   return flight.arrivesUs === null ? 0.5 : (run.nowUs - message.sentUs) / Math.max(1, flight.arrivesUs - message.sentUs)
 }
 
-const answerText = (reply: Reply): string => (reply.isRefusal ? 'no' : 'OK')
+const ANSWER_TEXTS: Readonly<Record<ReplyOutcome, string>> = { ok: 'OK', refused: 'no', unknown: 'unknown' }
 
 const callerCell = ({ request, reply, timeout, timedOut }: Attempt, run: RunView): ExchangeRow['left'] => {
   if (reply?.fate === 'arrived') return timedOut ? { text: 'late answer' } : { text: 'has answer', tint: 'ok' }
@@ -159,7 +159,7 @@ const serverCell = (
   if (key === undefined) return undefined
   const text = `key ${key.seq}`
   if (isLastWithKey) return { text: `forgot ${text}`, tint: 'highlight' }
-  if (reply && result === 'recognised') return { text: `resends ${answerText(reply)}` }
+  if (reply && result === 'recognised') return { text: `resends ${ANSWER_TEXTS[reply.outcome]}` }
   if (!isKeyKept) return undefined
   const expiry = run.world.nodes[server]?.timers.find(({ name }) => name === `forget:${key.name}`)
   // Earlier rows are the past, where the time that is left now would mislead.
@@ -200,7 +200,7 @@ export const createAttemptsDataSource: PanelDataSourceFactory<PanelDefinitionOf<
       {
         left: callerCell(attempt, run),
         message: reply && {
-          text: answerText(reply),
+          text: ANSWER_TEXTS[reply.outcome],
           direction: 'left',
           fate: fateOf(reply, run),
         },

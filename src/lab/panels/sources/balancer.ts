@@ -13,7 +13,7 @@ import type { PanelDataSourceFactory } from '../data-source.ts'
 import { formatDurationUs } from '../format-quantity.ts'
 import { BLANK, struckLabel, type TintedLabel } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
-import { isRefusal } from '../message-content.ts'
+import { outcomeOfReply } from '../message-content.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
 import type { GaugesShape } from '../shapes/gauges.ts'
 import type { ServerBox } from '../shapes/servers.ts'
@@ -38,11 +38,12 @@ const currentOptions = (run: RunView, node: NodeId): NodeLists => run.config(nod
 
 const observe = (
   before: Tallies,
-  { cause, effects }: TraceEvent,
+  event: TraceEvent,
   run: RunView,
   servers: readonly NodeId[],
   overwritten: string | undefined,
 ): Tallies => {
+  const { cause, effects } = event
   let tallies = before
   const raise = (server: NodeId, field: keyof Counts, raised: (count: number) => number): void => {
     if (!servers.includes(server)) return
@@ -51,9 +52,10 @@ const observe = (
     if (count > tally[field]) tallies = { ...tallies, [server]: { ...tally, [field]: count } }
   }
   for (const effect of effects) {
-    if (effect.type === 'sent' && effect.message.info.purpose === 'reply')
-      raise(effect.message.from, isRefusal(effect.message, run) ? 'lost' : 'served', count => count + 1)
-    else if (effect.type === 'lost' && effect.message.info.purpose === 'request')
+    if (effect.type === 'sent' && effect.message.info.purpose === 'reply') {
+      const outcome = outcomeOfReply(effect.message, event, run)
+      if (outcome !== 'unknown') raise(effect.message.from, outcome === 'ok' ? 'served' : 'lost', count => count + 1)
+    } else if (effect.type === 'lost' && effect.message.info.purpose === 'request')
       raise(effect.message.to, 'lost', count => count + 1)
     else if (effect.type === 'note' && effect.text === NOTE_TEXTS.queueFull)
       raise(effect.node, 'lost', count => count + 1)

@@ -10,7 +10,7 @@ import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { requireNode } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
-import { isRefusal } from '../message-content.ts'
+import { outcomeOfReply } from '../message-content.ts'
 import { type Arrivals, type LoadSeries, type LoadShape, sizeOf } from '../shapes/load.ts'
 import type { Mark, MarksShape } from '../shapes/marks.ts'
 
@@ -40,19 +40,17 @@ interface HerdState {
 
 const EMPTY: HerdState = { arrivals: new Map(), total: NONE, outages: [], timers: new Map() }
 
-const arrivalOf = (
-  { cause, effects }: TraceEvent,
-  run: RunView,
-  client: NodeId,
-  server: NodeId,
-): keyof Arrivals | undefined => {
+const arrivalOf = (event: TraceEvent, run: RunView, client: NodeId, server: NodeId): keyof Arrivals | undefined => {
+  const { cause, effects } = event
   if (cause.type !== 'deliver' && cause.type !== 'arrive') return undefined
   if (cause.node !== server || cause.message.from !== client) return undefined
   if (cause.type === 'arrive') return effects.some(({ type }) => type === 'lost') ? 'dropped' : undefined
   const isTurnedAway = effects.some(
     effect =>
       (effect.type === 'note' && effect.text === NOTE_TEXTS.queueFull) ||
-      (effect.type === 'sent' && isRefusal(effect.message, run)),
+      (effect.type === 'sent' &&
+        effect.message.info.purpose === 'reply' &&
+        outcomeOfReply(effect.message, event, run) === 'refused'),
   )
   return isTurnedAway ? 'dropped' : 'accepted'
 }

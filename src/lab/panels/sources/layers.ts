@@ -7,7 +7,7 @@ import { requireNode } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
 import { compileLiveLabel } from '../live-label.ts'
-import { attemptOf, isRefusal } from '../message-content.ts'
+import { attemptOf, outcomeOfReply, type ReplyOutcome } from '../message-content.ts'
 import type { LayerCall, ShrinkingLabel } from '../shapes/layers.ts'
 import { hasNote } from './attempts.ts'
 
@@ -17,7 +17,7 @@ interface Attempt {
   readonly request: MessageRecord
   readonly number: number
   readonly reply?: MessageRecord
-  readonly isRefused?: boolean
+  readonly outcome?: ReplyOutcome
   readonly answeredUs?: number
   readonly lost?: 'request' | 'reply'
   readonly result?: 'applied' | 'applied again' | 'recognised'
@@ -56,7 +56,7 @@ const withMessage = (
   return attempts.with(index, {
     ...attempts[index]!,
     reply: message,
-    isRefused: isRefusal(message, run),
+    outcome: outcomeOfReply(message, event, run),
     ...(result && { result }),
   })
 }
@@ -88,14 +88,16 @@ const signed = (sign: string, words: string, tint: ShrinkingLabel['tint'], ...sh
 })
 
 const stateOf = (
-  { request, isRefused, answeredUs, lost, number }: Attempt,
+  { request, outcome, answeredUs, lost, number }: Attempt,
   siblings: readonly Attempt[],
   run: RunView,
 ): ShrinkingLabel => {
   const { timeoutMs, retries = 0 } = policyOf(run, request.from)
   const deadlineUs = request.sentUs + 1000 * (timeoutMs || Infinity)
-  if (answeredUs !== undefined && answeredUs < deadlineUs)
-    return isRefused ? signed('✗', 'refused', 'bad') : signed('✓', 'OK', 'ok')
+  if (answeredUs !== undefined && answeredUs < deadlineUs) {
+    if (outcome === 'unknown') return signed('?', 'unknown', 'highlight')
+    return outcome === 'refused' ? signed('✗', 'refused', 'bad') : signed('✓', 'OK', 'ok')
+  }
   if (lost === 'reply') return signed('✗', 'answer lost', 'bad', '✗ lost')
   if (lost === 'request') return signed('✗', 'call lost', 'bad', '✗ lost')
   if (run.nowUs < deadlineUs) return signed('○', 'waits', 'cyan')
