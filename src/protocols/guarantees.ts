@@ -1,9 +1,8 @@
 import type { JsonObject } from '../kernel/json.ts'
 
-/** A consistency model that every run satisfies, or a finding that no run shows. */
-export type Guarantee =
-  | 'linearizable'
-  | 'causal'
+export type PromisedModel = 'linearizable' | 'causal'
+
+type RuledOutFinding =
   | 'stale-read'
   | 'new-then-old'
   | 'acked-write-lost'
@@ -12,6 +11,13 @@ export type Guarantee =
   | 'lost-update'
   | 'split-brain'
   | 'disagreement'
+
+export interface Guarantees {
+  /** The consistency models that every run satisfies. */
+  readonly satisfies: readonly PromisedModel[]
+  /** The findings that no run shows. */
+  readonly rulesOut: readonly RuledOutFinding[]
+}
 
 /** What a protocol's guarantees depend on, besides its own options. */
 export interface Circumstances {
@@ -37,19 +43,45 @@ export interface Circumstances {
   readonly traitors: number
 }
 
-export const FRESH: readonly Guarantee[] = ['linearizable', 'stale-read', 'new-then-old']
-export const DURABLE: readonly Guarantee[] = ['acked-write-lost', 'dirty-read']
-export const ONCE: readonly Guarantee[] = ['duplicate-applied']
-export const AGREED: readonly Guarantee[] = ['split-brain', 'disagreement']
-export const ALL: readonly Guarantee[] = [...FRESH, 'causal', ...DURABLE, ...ONCE, 'lost-update', ...AGREED]
+export const rulesOut = (...findings: readonly RuledOutFinding[]): Guarantees => ({ satisfies: [], rulesOut: findings })
 
-export const when = (
-  condition: unknown,
-  ...groups: readonly (Guarantee | readonly Guarantee[])[]
-): readonly Guarantee[] => (condition ? groups.flat() : [])
+export const allOf = (...groups: readonly Guarantees[]): Guarantees => ({
+  satisfies: groups.flatMap(group => group.satisfies),
+  rulesOut: groups.flatMap(group => group.rulesOut),
+})
 
-export const allBut = (lost: readonly Guarantee[]): readonly Guarantee[] => ALL.filter(name => !lost.includes(name))
+export const NOTHING = allOf()
+export const FRESH: Guarantees = { satisfies: ['linearizable'], rulesOut: ['stale-read', 'new-then-old'] }
+export const CAUSAL: Guarantees = { satisfies: ['causal'], rulesOut: [] }
+export const DURABLE = rulesOut('acked-write-lost', 'dirty-read')
+export const ONCE = rulesOut('duplicate-applied')
+export const AGREED = rulesOut('split-brain', 'disagreement')
+export const ALL = allOf(FRESH, CAUSAL, DURABLE, ONCE, rulesOut('lost-update'), AGREED)
+
+export const when = (condition: unknown, ...groups: readonly Guarantees[]): Guarantees =>
+  condition ? allOf(...groups) : NOTHING
+
+export const allBut = (...groups: readonly Guarantees[]): Guarantees => {
+  const lost = allOf(...groups)
+  return {
+    satisfies: ALL.satisfies.filter(model => !lost.satisfies.includes(model)),
+    rulesOut: ALL.rulesOut.filter(finding => !lost.rulesOut.includes(finding)),
+  }
+}
+
+/** What every one of the groups guarantees, in the order of `ALL`. */
+export const commonTo = (groups: readonly Guarantees[]): Guarantees => ({
+  satisfies: ALL.satisfies.filter(model => groups.every(group => group.satisfies.includes(model))),
+  rulesOut: ALL.rulesOut.filter(finding => groups.every(group => group.rulesOut.includes(finding))),
+})
 
 /** A write that is carried out a second time can undo a later one, so reads suffer too. */
-export const unlessRepeated = (guarantees: readonly Guarantee[], isRepeated: boolean): readonly Guarantee[] =>
-  isRepeated ? guarantees.filter(name => DURABLE.includes(name) || AGREED.includes(name)) : guarantees
+export const unlessRepeated = (guarantees: Guarantees, isRepeated: boolean): Guarantees =>
+  isRepeated ? commonTo([guarantees, allOf(DURABLE, AGREED)]) : guarantees
+
+const namesIn = (group: Guarantees): readonly string[] => [...group.satisfies, ...group.rulesOut]
+const JSON_ORDER = [FRESH, CAUSAL, allBut(FRESH, CAUSAL)].flatMap(namesIn)
+
+/** Models and findings in one list, as `netsplit sweep --format json` prints them. */
+export const guaranteeNames = (guarantees: Guarantees): readonly string[] =>
+  JSON_ORDER.filter(name => namesIn(guarantees).includes(name))

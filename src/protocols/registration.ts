@@ -1,6 +1,6 @@
 import type { NodeId } from '../kernel/ids.ts'
 import type { Protocol } from '../kernel/protocol.ts'
-import type { Circumstances, Guarantee } from './guarantees.ts'
+import type { Circumstances, Guarantees } from './guarantees.ts'
 import { type ConfigOf, type NamesNodes, type ProtocolWithOptions, withOptionDefaults } from './options.ts'
 import type { Prerequisite } from './prerequisites.ts'
 import type { StoreSemantics } from './store-semantics.ts'
@@ -40,7 +40,7 @@ export interface Registration<Options extends AnyOptions> {
    * With null, a lab that has this protocol promises nothing.
    */
   readonly promise:
-    | ((config: ConfigOf<Options>, circumstances: Circumstances, peers: readonly NodeId[]) => readonly Guarantee[])
+    | ((config: ConfigOf<Options>, circumstances: Circumstances, peers: readonly NodeId[]) => Guarantees)
     | null
   /** Without this, the promise is void once a node lies, has its state corrupted or loses its disk. */
   readonly toleratesTraitors?: true

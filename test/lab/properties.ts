@@ -8,6 +8,7 @@ import type { Lab } from '../../src/lab/definition/lab.ts'
 import { parseScript } from '../../src/lab/language/script-text.ts'
 import { runLab } from '../../src/lab/run/run-lab.ts'
 import { promiseOf } from '../../src/lab/sweep/promise.ts'
+import { guaranteeNames } from '../../src/protocols/guarantees.ts'
 import { cardLinesOf } from '../../src/tui/stage/map/map-card-text.ts'
 import { Choices } from '../support/choices.ts'
 import { bundledLab } from './bundled-labs.ts'
@@ -117,7 +118,8 @@ export const BROKEN = [
 
 const labOf = ({ load, isQuiet }) => (isQuiet ? { ...load(), workloads: [] } : load())
 
-const promiseFor = (lab, settings, script) => promiseOf(lab, { settings, commands: parseScript(script, lab.names) })
+const promiseFor = (lab, settings, script) =>
+  guaranteeNames(promiseOf(lab, { settings, commands: parseScript(script, lab.names) }))
 
 const brokenPromisesOf = (run, promise) => [
   ...['linearizable', 'causal'].filter(
@@ -146,7 +148,7 @@ const play = (lab, settings, seed, { script, untilUs }) => {
     const commands = parseScript(script, lab.names)
     const run = runLab(lab, { settings, seed, commands, untilUs }, { collectsDisplayData: true })
     for (const { id } of run.spec.nodes) cardLinesOf(lab, id, run.view(id), lab.cards)
-    const broken = brokenPromisesOf(run, promiseOf(lab, { settings, commands }))
+    const broken = brokenPromisesOf(run, guaranteeNames(promiseOf(lab, { settings, commands })))
     return { run, lines: run.story.length, broken, errors: differencesFromExport(run) }
   } catch (error) {
     return { broken: [], errors: error.name === 'RunError' ? [] : [error.stack], refusal: error.message }

@@ -2,7 +2,7 @@ import type { FindingName } from '../../check/finding.ts'
 import { allDetectors } from '../../check/findings/detectors.ts'
 import type { ConsistencyVerdict } from '../../check/verdict.ts'
 import { isRead } from '../../kernel/operation.ts'
-import type { Guarantee } from '../../protocols/guarantees.ts'
+import type { Guarantees, PromisedModel } from '../../protocols/guarantees.ts'
 import type { Lab } from '../definition/lab.ts'
 import { checkJudgedHistory } from '../run/history-check.ts'
 import { runLab } from '../run/run-lab.ts'
@@ -52,7 +52,7 @@ type Verdicts = Readonly<OccurrencesByName<ConsistencyVerdict['answer']>>
 
 export interface LabSweepResults {
   readonly count: number
-  readonly promise: readonly Guarantee[]
+  readonly promise: Guarantees
   readonly findings: Readonly<OccurrencesByName<FindingName>>
   /** Those of the findings that a strongly consistent database would not have shown. */
   readonly anomalies: readonly FindingName[]
@@ -82,7 +82,7 @@ const countSkipped = (
 /** A history that needs more steps remains undecided. */
 const CHECKER_STEPS_PER_RUN = 20_000
 
-const answerOf = (model: 'linearizable' | 'causal', run: RunView): ConsistencyVerdict['answer'] =>
+const answerOf = (model: PromisedModel, run: RunView): ConsistencyVerdict['answer'] =>
   checkJudgedHistory(model, run.judgedHistory, { budget: CHECKER_STEPS_PER_RUN, findsCounterexample: false }).answer
 
 /** Run k uses the seed `inputs.seed + k`. */
@@ -108,7 +108,7 @@ export const runSeedBatch = (
     for (const name of new Set(runFindings.map(finding => finding.name))) addOccurrences(findings, name, thisRun)
     for (const finding of runFindings) if (isAnomaly(finding, history)) anomalies.add(finding.name)
     if (lab.verdicts.includes('linearizable')) addOccurrences(verdicts, answerOf('linearizable', run), thisRun)
-    if (promise.includes('causal')) addOccurrences(causalVerdicts, answerOf('causal', run), thisRun)
+    if (promise.satisfies.includes('causal')) addOccurrences(causalVerdicts, answerOf('causal', run), thisRun)
     const skipReasons = new Map(commandLog.flatMap(({ text, why }) => (why === null ? [] : [[text, why] as const])))
     for (const [text, why] of skipReasons) countSkipped(skippedCommands, text, { runs: 1, why })
     for (const op of history)
@@ -178,7 +178,7 @@ export const proportionsOfFindings = ({
   anomalies,
 }: LabSweepResults): readonly ProportionOfRunsWithFinding[] =>
   allDetectors.map(({ name }) => {
-    const isPromised = promise.some(guarantee => guarantee === name)
+    const isPromised = promise.rulesOut.some(finding => finding === name)
     const anomaly = findings[name] ? anomalies.includes(name) : isPromised || isRuledOutByStrongConsistency(name)
     return { finding: name, ...proportionOf(findings[name], count), breaksPromise: anomaly && isPromised, anomaly }
   })

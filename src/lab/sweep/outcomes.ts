@@ -1,5 +1,5 @@
 import { joinWithAnd } from '../../kernel/join-words.ts'
-import type { Guarantee } from '../../protocols/guarantees.ts'
+import type { Guarantees, PromisedModel } from '../../protocols/guarantees.ts'
 import { FINDING_PHRASES } from '../story/default-sentences.ts'
 import {
   type LabSweepResults,
@@ -10,14 +10,14 @@ import {
   violationProportion,
 } from './lab-runs.ts'
 
-/** The fields are part of the JSON output of `netsplit sweep`. */
+/** The fields are part of the JSON output of `netsplit sweep`, where `promise` is a list of names. */
 export interface SweepCounts {
   readonly findings: readonly ProportionOfRunsWithFinding[]
   /** Null if the lab does not check linearizability. */
   readonly notLinearizable: ViolationProportion | null
   /** Null unless the lab promises causal consistency. */
   readonly notCausal: ViolationProportion | null
-  readonly promise: readonly Guarantee[]
+  readonly promise: Guarantees
 }
 
 export const countsOf = (results: LabSweepResults): SweepCounts => ({
@@ -41,9 +41,9 @@ interface Outcome {
 
 /** The violations and findings that occurred. Violations come first, and then the most frequent findings. */
 export const outcomesOf = ({ findings, notLinearizable, notCausal, promise }: SweepCounts): readonly Outcome[] => {
-  const violation = (model: Guarantee, share: ProportionOfRuns | null, phrase: string): readonly Outcome[] => {
+  const violation = (model: PromisedModel, share: ProportionOfRuns | null, phrase: string): readonly Outcome[] => {
     const name = `not ${model}`
-    const standing = promise.includes(model) ? 'broken' : 'not promised'
+    const standing = promise.satisfies.includes(model) ? 'broken' : 'not promised'
     return share === null ? [] : [{ name, phrase, label: name, share, standing }]
   }
   return [
@@ -59,10 +59,10 @@ export const outcomesOf = ({ findings, notLinearizable, notCausal, promise }: Sw
   ].filter(({ share }) => share.runs > 0)
 }
 
-export const describePromise = (promise: readonly Guarantee[]): string => {
+export const describePromise = ({ satisfies, rulesOut }: Guarantees): string => {
   const opening = 'With these switches and faults, the lab'
-  if (promise.includes('linearizable')) return `${opening} promises linearizability.`
-  if (promise.includes('causal')) return `${opening} promises causal consistency.`
-  if (promise.length === 0) return `${opening} promises nothing that a sweep can check.`
-  return `${opening} rules out ${joinWithAnd(promise)}.`
+  if (satisfies.includes('linearizable')) return `${opening} promises linearizability.`
+  if (satisfies.includes('causal')) return `${opening} promises causal consistency.`
+  if (rulesOut.length === 0) return `${opening} promises nothing that a sweep can check.`
+  return `${opening} rules out ${joinWithAnd(rulesOut)}.`
 }

@@ -1,6 +1,6 @@
 import { lookup } from '../../kernel/lookup.ts'
 import { isRead } from '../../kernel/operation.ts'
-import { ALL, type Circumstances, type Guarantee } from '../../protocols/guarantees.ts'
+import { type Circumstances, commonTo, type Guarantees, NOTHING } from '../../protocols/guarantees.ts'
 import { protocolsByName } from '../../protocols/registry.ts'
 import type { LinkSpec, NodeSpec, SimSpec } from '../../sim/spec.ts'
 import { expandKeyPress } from '../definition/key-press.ts'
@@ -89,21 +89,20 @@ const circumstancesOf = (lab: Lab, specs: readonly SimSpec[], commands: readonly
  * not designed for, such as a liar in Raft. An option that breaks a rule of the protocol (`breakRule`, `waitForCauses`,
  * `replies`) leaves the promise as it is, so that runs can break it.
  */
-export const promiseOf = (lab: Lab, inputs: Pick<RunInputs, 'settings' | 'commands'>): readonly Guarantee[] => {
+export const promiseOf = (lab: Lab, inputs: Pick<RunInputs, 'settings' | 'commands'>): Guarantees => {
   const commands = [...lab.script, ...(inputs.commands ?? [])]
     .flatMap(command => expandKeyPress(lab, command.do))
     .map(command => command.do)
-  if (commands.some(command => command.verb === 'message' && command.do === 'garble')) return []
+  if (commands.some(command => command.verb === 'message' && command.do === 'garble')) return NOTHING
   const specs = settingsDuring(lab, inputs.settings ?? {}, commands).map(settings => buildSimSpec(lab, settings, 0))
   const circumstances = circumstancesOf(lab, specs, commands)
-  const guaranteesOf = (node: NodeSpec): readonly Guarantee[] => {
+  const guaranteesOf = (node: NodeSpec): Guarantees => {
     const registered = protocolsByName.get(node.protocol.name)
     const config = configOf(node)
-    if (circumstances.traitors > 0 && !registered?.toleratesTraitors) return []
+    if (circumstances.traitors > 0 && !registered?.toleratesTraitors) return NOTHING
     const awaitsSync = node.protocol.alwaysAwaitsSync || config.awaitSync || config.acknowledge === 'after-sync'
-    if (node.kind === 'server' && node.syncMs !== 0 && !awaitsSync && circumstances.crashes) return []
-    return registered?.promise?.(config, circumstances, node.peers) ?? []
+    if (node.kind === 'server' && node.syncMs !== 0 && !awaitsSync && circumstances.crashes) return NOTHING
+    return registered?.promise?.(config, circumstances, node.peers) ?? NOTHING
   }
-  const byNode = specs.flatMap(spec => spec.nodes).map(guaranteesOf)
-  return ALL.filter(name => byNode.every(guarantees => guarantees.includes(name)))
+  return commonTo(specs.flatMap(spec => spec.nodes).map(guaranteesOf))
 }

@@ -1,6 +1,6 @@
 import { blockchain } from '../blockchain/blockchain.ts'
 import { blockchainOptions } from '../blockchain/blockchain-state.ts'
-import { AGREED, ALL, DURABLE, FRESH, ONCE, unlessRepeated, when } from '../guarantees.ts'
+import { AGREED, ALL, allOf, DURABLE, FRESH, ONCE, rulesOut, unlessRepeated, when } from '../guarantees.ts'
 import { pbftClient, pbftClientOptions } from '../pbft/client.ts'
 import { pbftOptions } from '../pbft/config.ts'
 import { pbft } from '../pbft/pbft.ts'
@@ -22,15 +22,11 @@ const RAFT: Registration<typeof raftOptions> = {
   semantics: null,
   promise: ({ reads, writes }, { clocksAgree, repeats, hasKeys }) =>
     unlessRepeated(
-      [
-        ...when(
-          writes === 'committed' && (reads === 'read-index' || (reads === 'lease' && clocksAgree)),
-          FRESH,
-          AGREED,
-        ),
-        ...when(writes === 'committed', 'acked-write-lost', ONCE, 'disagreement'),
-        ...when(!['uncommitted', 'nearest', 'read-only'].includes(reads), 'dirty-read'),
-      ],
+      allOf(
+        when(writes === 'committed' && (reads === 'read-index' || (reads === 'lease' && clocksAgree)), FRESH, AGREED),
+        when(writes === 'committed', rulesOut('acked-write-lost'), ONCE, rulesOut('disagreement')),
+        when(!['uncommitted', 'nearest', 'read-only'].includes(reads), rulesOut('dirty-read')),
+      ),
       repeats && !hasKeys,
     ),
 }
@@ -58,7 +54,8 @@ export const CONSENSUS: readonly RegisteredProtocol[] = [
     partners: {},
     prerequisites: {},
     semantics: null,
-    promise: (_, { traitors }, peers) => when(3 * traitors <= peers.length, FRESH, DURABLE, ONCE, 'disagreement'),
+    promise: (_, { traitors }, peers) =>
+      when(3 * traitors <= peers.length, FRESH, DURABLE, ONCE, rulesOut('disagreement')),
     toleratesTraitors: true,
   }),
   register({

@@ -5,7 +5,7 @@ import { lastWriterWinsStore, lastWriterWinsStoreOptions } from '../clocks/last-
 import { twoPhaseCommitCoordinator, twoPhaseCommitCoordinatorOptions } from '../commit/coordinator.ts'
 import { twoPhaseCommitParticipant, twoPhaseCommitParticipantOptions } from '../commit/participant.ts'
 import { sagaCoordinator, sagaCoordinatorOptions } from '../commit/saga.ts'
-import { ALL, FRESH, when } from '../guarantees.ts'
+import { ALL, FRESH, rulesOut, when } from '../guarantees.ts'
 import { fencedStore, fencedStoreOptions } from '../leases/fenced-store.ts'
 import { leaseHolder, leaseHolderOptions } from '../leases/lease-holder.ts'
 import { lockService, lockServiceOptions } from '../leases/lock-service.ts'
@@ -99,7 +99,7 @@ export const COORDINATION: readonly RegisteredProtocol[] = [
     partners: { participants: ['commit-participant'] },
     prerequisites: {},
     semantics: () => ({ meaningOf: coordinatorMeaningOf }),
-    promise: () => ['disagreement'],
+    promise: () => rulesOut('disagreement'),
   }),
   register({
     protocol: twoPhaseCommitParticipant,
@@ -110,7 +110,7 @@ export const COORDINATION: readonly RegisteredProtocol[] = [
     partners: {},
     prerequisites: {},
     semantics: null,
-    promise: () => ['disagreement'],
+    promise: () => rulesOut('disagreement'),
   }),
   register({
     protocol: sagaCoordinator,

@@ -6,7 +6,7 @@ import { crdtSemantics } from '../crdt/semantics.ts'
 import { database, databaseOptions } from '../database/database.ts'
 import { databaseClient, databaseClientOptions } from '../database/database-client.ts'
 import { databaseSemantics } from '../database/semantics.ts'
-import { ALL, DURABLE, FRESH, ONCE, unlessRepeated, when } from '../guarantees.ts'
+import { ALL, allOf, CAUSAL, DURABLE, FRESH, ONCE, rulesOut, unlessRepeated, when } from '../guarantees.ts'
 import { own } from '../prerequisites.ts'
 import { primaryBackupOptions } from '../primary-backup/config.ts'
 import { primaryBackup } from '../primary-backup/primary-backup.ts'
@@ -39,10 +39,10 @@ export const REPLICATION: readonly RegisteredProtocol[] = [
         Math.min(...configsOf('client').map(client => Number(client[option] || size)))
       const overlap = !sloppy && smallest('r', r) + smallest('w', w) > n
       const readsNewest = overlap && conflict === 'lww' && clocksAgree && !repeats
-      return [
-        ...when(readsNewest, readRepair === 'before-return' ? FRESH : 'stale-read'),
-        ...when(conflict !== 'lww', 'acked-write-lost'),
-      ]
+      return allOf(
+        when(readsNewest, readRepair === 'before-return' ? FRESH : rulesOut('stale-read')),
+        when(conflict !== 'lww', rulesOut('acked-write-lost')),
+      )
     },
   }),
   register({
@@ -55,7 +55,7 @@ export const REPLICATION: readonly RegisteredProtocol[] = [
     partners: {},
     prerequisites: {},
     semantics: () => READS_AND_WRITES,
-    promise: (_, { configsOf, repeats }) => when(!repeats && configsOf('client').every(({ stick }) => stick), 'causal'),
+    promise: (_, { configsOf, repeats }) => when(!repeats && configsOf('client').every(({ stick }) => stick), CAUSAL),
   }),
   register({
     protocol: logicalClockPeer,
@@ -79,7 +79,7 @@ export const REPLICATION: readonly RegisteredProtocol[] = [
     partners: {},
     prerequisites: {},
     semantics: ({ type }) => crdtSemantics(type),
-    promise: ({ type }) => when(type !== 'register', 'acked-write-lost'),
+    promise: ({ type }) => when(type !== 'register', rulesOut('acked-write-lost')),
   }),
   register({
     protocol: primaryBackup,
@@ -94,11 +94,11 @@ export const REPLICATION: readonly RegisteredProtocol[] = [
     promise: ({ failover, mode, fencing, reads }, { changesPrimary, repeats, hasKeys }) => {
       const hasOnePrimary = failover === 'manual' && !changesPrimary
       return unlessRepeated(
-        [
-          ...when(hasOnePrimary, DURABLE, ONCE, 'split-brain'),
-          ...when(hasOnePrimary && reads === 'primary', FRESH),
-          ...when(mode === 'synchronous' && fencing, 'acked-write-lost'),
-        ],
+        allOf(
+          when(hasOnePrimary, DURABLE, ONCE, rulesOut('split-brain')),
+          when(hasOnePrimary && reads === 'primary', FRESH),
+          when(mode === 'synchronous' && fencing, rulesOut('acked-write-lost')),
+        ),
         repeats && !hasKeys,
       )
     },
@@ -120,15 +120,15 @@ export const REPLICATION: readonly RegisteredProtocol[] = [
       // A database that crashes forgets its locks, while their holders carry on.
       const isSerial = isolation === 'serializable' || (clients.every(({ locks }) => locks) && !crashes)
       const seesWhatItOverwrites = isolation !== 'read-committed' || (isSerial && !sendsNearby('everything'))
-      return [
-        ...when(!apologise, 'dirty-read', ONCE),
-        ...when(!apologise && seesWhatItOverwrites, 'acked-write-lost'),
-        ...when(
+      return allOf(
+        when(!apologise, rulesOut('dirty-read'), ONCE),
+        when(!apologise && seesWhatItOverwrites, rulesOut('acked-write-lost')),
+        when(
           (isSerial || isolation === 'snapshot') && !sendsNearby('everything') && !updatesInTwoRequests,
-          'lost-update',
+          rulesOut('lost-update'),
         ),
-        ...when(isSerial && !sendsNearby('reads', 'everything'), FRESH),
-      ]
+        when(isSerial && !sendsNearby('reads', 'everything'), FRESH),
+      )
     },
   }),
   register({

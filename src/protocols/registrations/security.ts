@@ -1,6 +1,6 @@
 import { isRead } from '../../kernel/operation.ts'
 import { byzantineGenerals, byzantineGeneralsOptions } from '../byzantine/generals.ts'
-import { when } from '../guarantees.ts'
+import { rulesOut, when } from '../guarantees.ts'
 import { on, own } from '../prerequisites.ts'
 import { type RegisteredProtocol, register } from '../registration.ts'
 import { interceptor, interceptorOptions } from '../security/interceptor.ts'
@@ -25,7 +25,7 @@ export const SECURITY: readonly RegisteredProtocol[] = [
     promise: ({ algorithm, m, roundMs }, { traitors, onlyLies, maxDelayMs }, peers) =>
       when(
         onlyLies && maxDelayMs < roundMs && traitors <= m && (algorithm === 'signed' || peers.length >= 3 * m),
-        'disagreement',
+        rulesOut('disagreement'),
       ),
     toleratesTraitors: true,
   }),

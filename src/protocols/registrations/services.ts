@@ -1,6 +1,6 @@
 import { canonicalJson } from '../../kernel/json.ts'
 import { storeClientOptions, storeClientProtocol } from '../clients/client.ts'
-import { ALL, allBut, DURABLE, FRESH, ONCE, unlessRepeated, when } from '../guarantees.ts'
+import { ALL, allBut, allOf, CAUSAL, DURABLE, FRESH, ONCE, rulesOut, unlessRepeated, when } from '../guarantees.ts'
 import { anyNodeOf, on, own } from '../prerequisites.ts'
 import { broker, brokerOptions } from '../queues/broker.ts'
 import { worker, workerOptions } from '../queues/worker.ts'
@@ -62,7 +62,7 @@ export const SERVICES: readonly RegisteredProtocol[] = [
     semantics: null,
     promise: ({ deduplicate, inOrder, keyTtlMs }, { servers, repeats, hasKeys }) =>
       unlessRepeated(
-        [...when(servers === 1, FRESH, DURABLE), ...ONCE],
+        allOf(when(servers === 1, FRESH, DURABLE), ONCE),
         repeats && !(hasKeys && ((deduplicate && keyTtlMs === 0) || inOrder)),
       ),
   }),
@@ -76,7 +76,7 @@ export const SERVICES: readonly RegisteredProtocol[] = [
     prerequisites: { ...RETRY_POLICY, ...WORK_QUEUE, partialAnswers: own('extras') },
     semantics: null,
     promise: ({ cacheMs, fallback, extras }) =>
-      allBut(when(cacheMs !== 0 || fallback || extras.length > 0, FRESH, 'causal', 'dirty-read')),
+      allBut(when(cacheMs !== 0 || fallback || extras.length > 0, FRESH, CAUSAL, rulesOut('dirty-read'))),
   }),
   register({
     protocol: cache,
@@ -87,7 +87,7 @@ export const SERVICES: readonly RegisteredProtocol[] = [
     partners: { downstream: 'stores', readFrom: 'stores' },
     prerequisites: {},
     semantics: null,
-    promise: () => allBut([...FRESH, 'causal', 'dirty-read']),
+    promise: () => allBut(FRESH, CAUSAL, rulesOut('dirty-read')),
   }),
   register({
     protocol: loadBalancer,
@@ -98,7 +98,7 @@ export const SERVICES: readonly RegisteredProtocol[] = [
     partners: { backends: 'stores' },
     prerequisites: { ejectMs: own('ejectAfter') },
     semantics: null,
-    promise: ({ fanOut }) => allBut(when(fanOut !== 'one', FRESH, 'causal', ONCE)),
+    promise: ({ fanOut }) => allBut(when(fanOut !== 'one', FRESH, CAUSAL, ONCE)),
   }),
   register({
     protocol: router,
@@ -122,7 +122,10 @@ export const SERVICES: readonly RegisteredProtocol[] = [
     prerequisites: { whenFull: own('queueLimit') },
     semantics: null,
     promise: ({ downstream }, { configsOf }) =>
-      when(String(downstream) !== '' && configsOf('worker').every(({ ack }) => ack === 'last'), 'acked-write-lost'),
+      when(
+        String(downstream) !== '' && configsOf('worker').every(({ ack }) => ack === 'last'),
+        rulesOut('acked-write-lost'),
+      ),
   }),
   register({
     protocol: worker,

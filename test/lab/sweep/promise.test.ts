@@ -4,12 +4,13 @@ import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { runSeedBatch } from '../../../src/lab/sweep/lab-runs.ts'
 import { countsOf, outcomesOf } from '../../../src/lab/sweep/outcomes.ts'
 import { promiseOf } from '../../../src/lab/sweep/promise.ts'
+import { ALL, guaranteeNames } from '../../../src/protocols/guarantees.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 
 const labs = new Map(bundledCourse.sandboxLabs.map(({ name, lab }) => [name, resolveLabWithBuiltIns(lab)]))
 
 const promise = (name, settings, script) =>
-  promiseOf(labs.get(name), { settings, commands: parseScript(script, labs.get(name).names) })
+  guaranteeNames(promiseOf(labs.get(name), { settings, commands: parseScript(script, labs.get(name).names) }))
 
 test.each([
   ['raft', {}, 'i k K x z clock(n1 stepMs=900)', 'linearizable'],
@@ -53,6 +54,12 @@ test.each([
   ['balancer', {}, '', 'stale-read'],
 ])('%s with %j and "%s" gives up the guarantee %s', (name, settings, script, guarantee) => {
   expect(promise(name, settings, script)).not.toContain(guarantee)
+})
+
+test('the names of the guarantees keep the order that the JSON of a sweep was released with', () => {
+  expect(guaranteeNames(ALL).join(' ')).toBe(
+    'linearizable stale-read new-then-old causal acked-write-lost dirty-read duplicate-applied lost-update split-brain disagreement',
+  )
 })
 
 test("of the sandbox's experiments, only those that break a rule of their protocol break a promise", () => {

@@ -167,8 +167,8 @@ describe('the checkers', () => {
   test('find the promise to lose no write kept, under crashes and a lossy network', () => {
     const setup = { lab: { network: { latencyMs: 5, loss: 0.15, duplicate: 0.1 }, untilMs: 15_000 } }
     const script = `${appends('abcdef')} crash(w1)@150 crash(queue)@300 restart(w1,queue)@900`
-    expect(promiseOf(labOf(setup), {})).toEqual(['acked-write-lost'])
-    expect(promiseOf(labOf({ worker: { ack: 'first' } }), {})).toEqual([])
+    expect(promiseOf(labOf(setup), {})).toEqual({ satisfies: [], rulesOut: ['acked-write-lost'] })
+    expect(promiseOf(labOf({ worker: { ack: 'first' } }), {})).toEqual({ satisfies: [], rulesOut: [] })
     for (let seed = 1; seed <= 10; seed++) {
       const run = play(script, setup, seed)
       const confirmed = run.history.filter(({ outcome }) => outcome === 'ok').map(({ input }) => input)

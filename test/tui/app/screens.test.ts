@@ -52,7 +52,7 @@ const swept = (trial: Trial, from: number): Trial => {
   const runs = {
     count: 1000,
     findings: Object.fromEntries(findings),
-    promise: [],
+    promise: { satisfies: [], rulesOut: [] },
     anomalies: [],
     verdicts: {},
     causalVerdicts: {},

@@ -4,6 +4,7 @@ import type { LatencyProfileName } from '../../../lab/staleness/latency-profiles
 import type { StalenessReport } from '../../../lab/staleness/trials.ts'
 import type { LatencyPercentiles, ViolationProportion } from '../../../lab/sweep/lab-runs.ts'
 import { describePromise, outcomesOf, type Standing, type SweepCounts } from '../../../lab/sweep/outcomes.ts'
+import { guaranteeNames } from '../../../protocols/guarantees.ts'
 import { ASCII_GLYPHS, UNICODE_GLYPHS } from '../../../tui/glyphs.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
 import { barText } from '../../../tui/stage/shapes/gauge-bar.ts'
@@ -163,3 +164,6 @@ export const formatLabSweepCsv = ({ trials, findings }: LabSweepReport): string 
 /** `p` is the share of reads that see a write after `tMs`, and `lo` to `hi` is its 95 % confidence interval. */
 export const formatStalenessCsv = ({ trials, pConsistent }: StalenessReport): string =>
   formatCsv([['tMs', 'trials', 'p', 'lo', 'hi'], ...pConsistent.map(({ tMs, p, lo, hi }) => [tMs, trials, p, lo, hi])])
+
+export const formatLabSweepJson = (report: LabSweepReport): string =>
+  `${JSON.stringify({ ...report, promise: guaranteeNames(report.promise) })}\n`

@@ -16,6 +16,7 @@ import { UsageError } from '../../usage-error.ts'
 import {
   formatLabSweep,
   formatLabSweepCsv,
+  formatLabSweepJson,
   formatProgressBarLine,
   formatStalenessCsv,
   formatStalenessReport,
@@ -122,7 +123,7 @@ export const runLabSweep = async (
   }
   return {
     text: formatLabSweep(report, context.unicode),
-    json: `${JSON.stringify(report)}\n`,
+    json: formatLabSweepJson(report),
     csv: formatLabSweepCsv(report),
   }
 }
