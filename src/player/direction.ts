@@ -25,8 +25,8 @@ export interface Direction {
   readonly truths: readonly Condition[]
   /** Whether the whole run is played even if its outcome is certain earlier, because its final numbers are shown. */
   readonly showsWholeRun: boolean
-  /** Whether background clients keep the run playing until the learner pauses it. */
-  readonly isEndless: boolean
+  /** A sandbox has no end. Its experiment is judged without stopping the game. */
+  readonly isSandbox: boolean
   readonly followsMessages: boolean
   /** Sentences that the previous page has shown. */
   readonly seen: readonly string[]
@@ -40,7 +40,7 @@ export const PLAIN_DIRECTION: Direction = {
   at: null,
   truths: [],
   showsWholeRun: false,
-  isEndless: false,
+  isSandbox: false,
   followsMessages: true,
   seen: [],
 }

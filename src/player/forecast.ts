@@ -1,17 +1,10 @@
-import { onlySendsAndSetsTimers } from '../check/findings/event-skipping.ts'
-import { isAwaitingReply } from '../kernel/operation.ts'
-import { EVENTS_PER_SLICE } from '../kernel/sliced.ts'
-import type { TraceEvent } from '../kernel/trace.ts'
 import type { ScheduledCommand } from '../lab/language/command.ts'
 import type { Condition } from '../lab/language/condition.ts'
 import { conditionHolds } from '../lab/run/condition-holds.ts'
 import type { RunView } from '../lab/run/run-view.ts'
 import type { LabSession } from '../lab/session/session.ts'
-import { isBackgroundTraffic, isEventVisibleOnMap } from '../lab/story/background-traffic.ts'
-import { isGoalReached } from '../lab/tasks/goal-parts.ts'
 import { timedKeyPressesIn } from '../lab/tasks/puzzle.ts'
-import { isSettledTrue } from '../lab/tasks/unreachable-goal.ts'
-import { type Direction, isMomentOf, isOutOfReach, openGoalsOf } from './direction.ts'
+import { type Direction, isOutOfReach, openGoalsOf } from './direction.ts'
 import type { Beat, Moment } from './schedule.ts'
 
 /** What will happen in a run if the learner makes no further move. It is simulated in slices, to keep keys quick. */
@@ -37,15 +30,6 @@ export interface Forecast {
   readonly end: 'reached' | 'lost' | 'decisive' | 'horizon' | null
 }
 
-/** A sandbox's forecast ends with the slice that passes its stop, so this decides how much it shows after an answer. */
-const EVENTS_PER_SANDBOX_SLICE = 64
-const MAX_EVENTS = 200_000
-/** Time alone can meet a condition, so conditions are also tested this many times on the way to the horizon. */
-const PROBES = 16
-/** How far the horizon can recede while requests are open or commands are due. */
-const MAX_HORIZONS = 4
-/** A sandbox looks no further ahead than this many events without news, which is some twenty rounds of heartbeats. */
-const QUIET_EVENTS = 256
 /** A sentence that has come this often is no news, like the elections of a node that is cut off. */
 const MAX_REPEATS = 2
 
@@ -64,22 +48,24 @@ export const newsIn = (beats: readonly Beat[]): readonly Beat[] => {
   })
 }
 
-const conditionsToWatch = ({ stops, goals, moves, at }: Direction): readonly Condition[] => [
+export const conditionsToWatch = ({ stops, goals, moves, at }: Direction): readonly Condition[] => [
   ...stops,
   ...(moves === null ? [] : goals.flatMap(({ parts }) => parts.map(({ when }) => when))),
   ...(at === null ? [] : [at]),
 ]
 
-export const keysIn = (commands: readonly ScheduledCommand[]): string =>
+export const keySequenceOf = (commands: readonly ScheduledCommand[]): string =>
   `${timedKeyPressesIn(commands).map(({ key }) => key)}`
 
 /**
  * A run stops where its goal is lost. If the author has an explanation of these moves, which may tell of later events,
  * it goes on to a dead end that the author has named.
  */
-const lossTestOf = (direction: Direction, { commands }: LabSession): ((run: RunView) => boolean) => {
+export const lossTestOf = (direction: Direction, { commands }: LabSession): ((run: RunView) => boolean) => {
   const isForeseen = direction.goals.some(({ wrongAttempts }) =>
-    wrongAttempts.some(attempt => keysIn(attempt.commands) !== '' && keysIn(attempt.commands) === keysIn(commands)),
+    wrongAttempts.some(
+      attempt => keySequenceOf(attempt.commands) !== '' && keySequenceOf(attempt.commands) === keySequenceOf(commands),
+    ),
   )
   const isAtDeadEnd = (run: RunView): boolean =>
     openGoalsOf(direction, run).every(({ deadEnds }) => deadEnds.some(({ when }) => conditionHolds(when, run)))
@@ -112,92 +98,4 @@ export const startForecast = (
     truth: null,
     end: isReached ? 'reached' : !direction.showsWholeRun && isLost(start) && !isLost(before) ? 'lost' : null,
   }
-}
-
-const isUnfinished = (session: LabSession): boolean =>
-  workloadEndUsOf(session) <= session.nowUs &&
-  (session.history.some(isAwaitingReply) ||
-    session.commandLog.some(({ state, command }) => state === 'waiting' && command.when.type === 'at'))
-
-/** A sandbox has to be simulated only to its next stop: the answer to the last command, or the last news. */
-const hasPassedSandboxStop = ({ start, ahead, beats, minUs = 0 }: Forecast): boolean => {
-  if (ahead.nowUs < Math.max(minUs, workloadEndUsOf(ahead)) || isUnfinished(ahead)) return false
-  const lastCommandUs = Math.max(start.nowUs, ...ahead.commandLog.map(({ atUs }) => atUs ?? 0))
-  return (
-    ahead.history.some(({ returnedUs }) => (returnedUs ?? 0) > lastCommandUs) ||
-    ahead.eventCount - (newsIn(beats).at(-1)?.count ?? start.eventCount) >= QUIET_EVENTS
-  )
-}
-
-const sentUsOf = ({ cause, atUs }: TraceEvent, showsBackgroundTraffic: boolean): number =>
-  cause.type === 'deliver' && (showsBackgroundTraffic || !isBackgroundTraffic(cause.message.info))
-    ? cause.message.sentUs
-    : atUs
-
-export const extendForecast = (forecast: Forecast): Forecast => {
-  const { direction, showsBackgroundTraffic, start, horizonUs } = forecast
-  const { at, truths, showsWholeRun } = direction
-  const beats = [...forecast.beats]
-  const firstMet = new Map(forecast.firstMet)
-  const watched = conditionsToWatch(direction)
-  const openGoals = openGoalsOf(direction, start)
-  const isLost = lossTestOf(direction, start)
-  const canBeLost = !forecast.playsPastLoss && !isLost(start)
-  let { ahead, truth, end } = forecast
-  let entries = ahead.storyEntries
-
-  const watch = (run: RunView): void => {
-    for (const condition of watched)
-      if (!firstMet.has(condition) && isMomentOf(condition, run)) firstMet.set(condition, momentOf(run))
-  }
-  const judge = (run: RunView): Forecast['end'] => {
-    if (truth === null || !conditionHolds(truth.condition, run)) {
-      const condition = truths.find(candidate => conditionHolds(candidate, run))
-      truth = condition === undefined ? null : { condition, since: momentOf(run) }
-    }
-    if (openGoalsOf(direction, run).length < openGoals.length) return 'reached'
-    if (canBeLost && isLost(run)) return 'lost'
-    if (truths.length === 0) return at !== null && firstMet.get(at) ? 'decisive' : null
-    return at === null && !showsWholeRun && truth !== null && isSettledTrue(truth.condition, run) ? 'decisive' : null
-  }
-  const onEvent = (event: TraceEvent, run: RunView): boolean => {
-    const sentence = run.storyEntries === entries ? null : (run.storyEntries.at(-1)?.template ?? null)
-    const isVisible = sentence !== null || isEventVisibleOnMap(event, showsBackgroundTraffic)
-    entries = run.storyEntries
-    if (isVisible && beats.at(-1)?.count !== run.eventCount)
-      beats.push({ ...momentOf(run), sentence, sentUs: sentUsOf(event, showsBackgroundTraffic) })
-    watch(run)
-    const isRoutine = !isVisible && onlySendsAndSetsTimers(event) && !openGoals.some(({ id }) => id in run.goals)
-    if (!isRoutine) end = judge(run)
-    return end !== null
-  }
-
-  const lengthUs = horizonUs - start.nowUs
-  const probeUs = Math.max(1, Math.ceil(lengthUs / PROBES))
-  const lastUs = start.untilUs ?? start.nowUs + MAX_HORIZONS * lengthUs
-  const lastCount = ahead.eventCount + (direction.isEndless ? EVENTS_PER_SANDBOX_SLICE : EVENTS_PER_SLICE)
-  let probe = 0
-  while (end === null && ahead.eventCount < lastCount) {
-    probe = Math.max(probe + 1, Math.ceil((ahead.nowUs - start.nowUs) / probeUs))
-    const targetUs = Math.min(lastUs, start.nowUs + probe * probeUs)
-    ahead = ahead.advanceTo(targetUs, { isAt: (event, run) => onEvent(event, run) || run.eventCount >= lastCount })
-    if (end !== null || (ahead.eventCount >= lastCount && ahead.nowUs <= targetUs && !ahead.ended)) break
-    watch(ahead)
-    const isOver = ahead.ended || ahead.nowUs >= lastUs || (ahead.nowUs >= horizonUs && !isUnfinished(ahead))
-    end = judge(ahead) ?? (isOver ? 'horizon' : null)
-  }
-  // A goal that is met only after one of its dead ends does not count, so such a run has to stop at the dead end.
-  const hasPassedDeadEnd = (): boolean =>
-    openGoals.some(
-      goal =>
-        isGoalReached(goal, ahead) &&
-        goal.deadEnds.some(({ when }) => conditionHolds(when, ahead) && !conditionHolds(when, start)),
-    )
-  if (end === 'reached' && forecast.playsPastLoss && hasPassedDeadEnd())
-    return { ...startForecast(start, direction, showsBackgroundTraffic), playsPastLoss: false }
-  const beforeLastBeat = beats.length > forecast.beats.length ? forecast.ahead : forecast.beforeLastBeat
-  const next = { ...forecast, ahead, beforeLastBeat, beats, firstMet, truth }
-  const isFarEnough =
-    ahead.eventCount - start.eventCount >= MAX_EVENTS || (direction.isEndless && hasPassedSandboxStop(next))
-  return { ...next, end: end ?? (isFarEnough ? 'horizon' : null) }
 }

@@ -58,7 +58,7 @@ export const replaysOnSpace = (run: StageRun): boolean => {
 export const onSpace = (run: StageRun): StageRun => {
   if (run.playing) return canPause(run) ? pauseStageRun(run) : jumpToStop(run)
   // An experiment opens on a cluster at rest, where nothing new may happen.
-  if (run.direction.isEndless && run.forecast === null && run.session.commands.length === 0 && run.setupEndUs > 0)
+  if (run.direction.isSandbox && run.forecast === null && run.session.commands.length === 0 && run.setupEndUs > 0)
     return letTimePass(run)
   if (replaysOnSpace(run)) return replayStageRun(run)
   return (isAtEnd(run) ? letTimePass : playStageRun)(withCheckpoint(run))

@@ -1,5 +1,6 @@
 import { areShallowEqual } from '../kernel/memoize-last.ts'
-import { extendForecast, type Forecast, momentOf, startForecast, workloadEndUsOf } from './forecast.ts'
+import { extendForecast } from './extend-forecast.ts'
+import { type Forecast, momentOf, startForecast, workloadEndUsOf } from './forecast.ts'
 import { frameAt, isBefore, lastKeyframeOf, type Moment, type Schedule, scheduleOf } from './schedule.ts'
 import { pauseStageRun, type StageRun, stageRunWithSession } from './stage-run.ts'
 import { beatsOf, finalMomentOf, nextStopAfter, sessionAt } from './stops.ts'
@@ -29,7 +30,7 @@ export const isComputing = (run: StageRun): boolean => run.playing && run.schedu
 
 /** In a sandbox, background clients keep the run going, so it has no stops. */
 export const isSteady = ({ direction, session }: StageRun): boolean =>
-  direction.isEndless && workloadEndUsOf(session) > session.nowUs
+  direction.isSandbox && workloadEndUsOf(session) > session.nowUs
 
 const scheduleTo = ({ session }: StageRun, forecast: Forecast, stop: Moment): Schedule => {
   const { followsMessages, seen } = forecast.direction

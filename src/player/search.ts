@@ -54,7 +54,7 @@ const MAX_STEADY_WAITS = 4
 /** A sandbox's forecast does not look for the goal, and ends at the next stop. */
 const mayWinByWaiting = (run: StageRun, waits: number): boolean => {
   const end = currentForecastOf(run)?.end
-  if (!run.direction.isEndless) return !end || end === 'reached'
+  if (!run.direction.isSandbox) return !end || end === 'reached'
   return run.session.commands.length > 0 && (isSteady(run) ? waits < MAX_STEADY_WAITS : !isAtFinalMoment(run))
 }
 
@@ -170,17 +170,20 @@ export class Search {
     return null
   }
 
-  /** Tries every rest of the known solutions, the shortest first, and then the author's remaining moves. */
+  /** Tries every suffix of the known solutions, the shortest first, and then the author's remaining moves. */
   *finishSolution(from: Path, solutions: readonly (readonly string[])[]): Sliced<Path | null> {
-    const rests = solutions.flatMap(keys => keys.map((_, index) => keys.slice(index)))
-    for (const rest of [[], ...rests].sort((a, b) => a.length - b.length)) {
-      const win = yield* this.winByWaiting(yield* this.#press(from, rest))
+    const suffixes = solutions.flatMap(keys => keys.map((_, index) => keys.slice(index)))
+    for (const suffix of [[], ...suffixes].sort((a, b) => a.length - b.length)) {
+      const win = yield* this.winByWaiting(yield* this.#press(from, suffix))
       if (win !== null) return win
     }
     return yield* this.#imitate(from, movesLeftIn(from.run, solutionMovesOf(this.#game)), WAIT)
   }
 
-  /** Goes breadth first through the moves, and tries to finish a solution from each position. Needs `within`. */
+  /**
+   * Goes breadth first through the moves, and tries to finish a solution from each position. Moves can go on for ever,
+   * so call this through `within`. Equal positions are visited once only if `merge` makes them identical.
+   */
   *findWin(from: Path, solutions: readonly (readonly string[])[]): Sliced<Path | null> {
     const queue = new Map([[from.run, from]])
     for (const path of queue.values()) {

@@ -5,7 +5,7 @@ import type { LabSession } from '../lab/session/session.ts'
 import { goalPartStates } from '../lab/tasks/goal-parts.ts'
 import { timedKeyPressesIn } from '../lab/tasks/puzzle.ts'
 import { openGoalsOf } from './direction.ts'
-import { type Forecast, keysIn, momentOf, newsIn, workloadEndUsOf } from './forecast.ts'
+import { type Forecast, keySequenceOf, momentOf, newsIn, workloadEndUsOf } from './forecast.ts'
 import { type Beat, isBefore, type Moment } from './schedule.ts'
 
 export const sessionAt = memoizeLast(
@@ -33,7 +33,7 @@ const AFTERMATH_SHARE = 0.25
 /** Whether a page with moves falls silent soon after this beat, so that the next move should wait for that. */
 const diesDown = ({ direction, beats, ahead }: Forecast, beat: Beat | undefined): boolean =>
   direction.moves !== null &&
-  !direction.isEndless &&
+  !direction.isSandbox &&
   beat !== undefined &&
   (beats.at(-1) ?? beat).us - beat.us < AFTERMATH_SHARE * (ahead.nowUs - beat.us)
 
@@ -70,10 +70,10 @@ export const finalMomentOf = memoizeWeakly((forecast: Forecast): Moment | null =
   if (moments.length === 0) return minUs === undefined ? null : momentOf(ahead.seek({ us: minUs }))
   const last = moments.reduce((latest, moment) => (isBefore(latest, moment) ? moment : latest))
   // A try is judged here, so a step of its goal must not be met later by something that does not show.
-  const ticksAt = (session: LabSession): string =>
+  const metStepsAt = (session: LabSession): string =>
     `${direction.goals.flatMap(goal => goalPartStates(goal, session)).map(({ holds }) => holds)}`
   const isJudged = direction.moves === null && direction.goals.length > 0
-  return isJudged && ticksAt(sessionAt(forecast, last)) !== ticksAt(ahead) ? momentOf(ahead) : last
+  return isJudged && metStepsAt(sessionAt(forecast, last)) !== metStepsAt(ahead) ? momentOf(ahead) : last
 })
 
 /** Background clients never come to rest, so time also stops after these shares of the lab's length. */
@@ -97,7 +97,7 @@ const stopsBeforeDeadlines = ({ start, ahead, direction }: Forecast, lastMoveUs:
 }
 
 /**
- * The moments at which a move might be worth making: an answer, a finding, a tick of the goal, a message that is lost
+ * The moments at which a move might be worth making: an answer, a finding, a step of the goal, a message that is lost
  * without a partition, or the approach of a deadline.
  */
 const decisionsOf = (forecast: Forecast): readonly Moment[] => {
@@ -144,17 +144,17 @@ const pageStopsOf = ({ direction, firstMet, start, end }: Forecast): readonly (M
 /** Whether the run is going to reach its goal, or has exactly the solution's moves and only has to show its end. */
 const needsNoFurtherMove = ({ end, direction, start, firstMet }: Forecast): boolean => {
   // A sandbox's only stop is where its experiment succeeds.
-  if (direction.isEndless) return direction.stops.some(stop => firstMet.get(stop))
+  if (direction.isSandbox) return direction.stops.some(stop => firstMet.get(stop))
   if (direction.playsToResult) return start.canUndo
   const [goal] = openGoalsOf(direction, start)
-  const wanted = keysIn(goal?.solution.commands ?? [])
-  return end === 'reached' || (start.canUndo && wanted !== '' && keysIn(start.commands) === wanted)
+  const wanted = keySequenceOf(goal?.solution.commands ?? [])
+  return end === 'reached' || (start.canUndo && wanted !== '' && keySequenceOf(start.commands) === wanted)
 }
 
 /** In a sandbox, a key or a run code can bring a whole script, which plays without a break. */
 const scriptEndUsOf = ({ direction, ahead: { commandLog, commands } }: Forecast): number => {
   const ofKeys = commandLog.flatMap(({ command, isScheduledByKeyPress }) => (isScheduledByKeyPress ? command : []))
-  const script = direction.isEndless ? [...commands, ...ofKeys] : []
+  const script = direction.isSandbox ? [...commands, ...ofKeys] : []
   return Math.max(0, ...script.map(({ when }) => (when.type === 'at' ? when.atUs : 0)))
 }
 

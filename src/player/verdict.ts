@@ -38,7 +38,7 @@ export const standingOf = ({ goal }: Pick<Game, 'goal'>, run: StageRun): Standin
   const { session, direction } = run
   if (goal !== undefined) {
     if (isGoalReached(goal, session)) return 'solved'
-    if (direction.isEndless && whyGoalIsUnreachable(goal, session) !== null) return 'lost'
+    if (direction.isSandbox && whyGoalIsUnreachable(goal, session) !== null) return 'lost'
     if (direction.moves === null ? isAtFinalMoment(run) : session.ended) return 'lost'
     if (!direction.showsWholeRun && isOutOfReach(direction, session)) return 'lost'
   }
@@ -54,7 +54,8 @@ export const explainWin = (goal: Goal, { session, showsResult }: StageRun): stri
     : (goal.successExplanation ?? '')
 }
 
-const wayBackOf = ({ switches, moves }: PageControls, cause: string): string => {
+/** Adds nothing to a cause that already says what to try. */
+const describeWayBack = ({ switches, moves }: PageControls, cause: string): string => {
   if (moves.length > 0) return switches.length > 0 ? 'Turn a switch, or press u to go back.' : 'Press u to go back.'
   return switches.length === 0 || /\bTry\b|, (so )?try\b/.test(cause) ? '' : 'Try another setting.'
 }
@@ -67,7 +68,7 @@ const verdictOnLoss = (goal: Goal, controls: PageControls, { session }: StageRun
     ...reasonsForLoss(goal, session, ended || !hasMoves),
   ]
   const cause = reasons[0]?.text ?? (hasMoves && ended ? 'Time is up.' : describeMiss(goal, session))
-  return { kind: 'lost', text: `${cause} ${wayBack ?? wayBackOf(controls, cause)}`.trim(), reasons }
+  return { kind: 'lost', text: `${cause} ${wayBack ?? describeWayBack(controls, cause)}`.trim(), reasons }
 }
 
 /** `lesson check` has run the solution, so a run with exactly its moves can differ only in its switches or timing. */
@@ -127,7 +128,7 @@ const earlyRemarkOn = (goal: Goal, run: StageRun): Reason | undefined => {
  */
 export const verdictOf = (game: Game, run: StageRun, wayBack?: string): Verdict => {
   const { goal, controls } = game
-  if (goal !== undefined && run.direction.isEndless) return verdictOnExperiment(goal, run)
+  if (goal !== undefined && run.direction.isSandbox) return verdictOnExperiment(goal, run)
   const kind = standingOf(game, run)
   const early = goal && kind === 'waiting' ? earlyRemarkOn(goal, run) : undefined
   if (early !== undefined) return { kind: 'open', text: early.text, reasons: [early] }

@@ -155,7 +155,8 @@ class WorkshopSelectionBuilder {
  * 3. the core pages of the `supplementary` lessons;
  * 4. full lessons, with their puzzles and exercises.
  *
- * The last lessons become quick if that makes room for 1 or 2. Page times measured in `pastWorkshop` replace the estimates.
+ * The last lessons become quick if that makes room for 1 or 2. Page times measured in `pastWorkshop` replace the
+ * estimates.
  */
 export const selectActivitiesWithinBudget = (
   course: Course,

@@ -2,7 +2,6 @@ import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
 import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import { RETRY_QUIZ_ID } from '../../course/quiz/scores.ts'
 import type { Knob } from '../../lab/definition/lab.ts'
-import { nextKnobValue } from '../../lab/tasks/knob-settings.ts'
 import { pressSwitch } from '../../player/game.ts'
 import { makeMove, onLabKey, type RunAfterKeyPress } from '../../player/lab-keys.ts'
 import {
@@ -35,7 +34,7 @@ import {
   onDigitInPuzzle,
   onMoveInPuzzle,
   onPuzzleKeyAction,
-  restartAttempt,
+  onSwitchInPuzzle,
   tickPuzzle,
 } from './puzzle-keys.ts'
 import { onPageOpened, type PageTurnResult, turnPage } from './turn-page.ts'
@@ -178,13 +177,10 @@ const restartWithSwitch = (
   progress: Progress,
 ): LessonScreenTransition => {
   const { task, run } = state
-  if (task.kind !== 'puzzle') {
-    const next = pressSwitch(gameOf(state), run, knob, direction)
-    return onRunChanged({ ...state, replacedRun: shownRunOf(state) }, { run: next }, progress)
-  }
-  const value = nextKnobValue(knob, run.session.initialSettings[knob.name], direction) ?? knob.initial
-  // In a puzzle one has to think first, so a switch shows no result until space is pressed.
-  return { state: restartAttempt({ ...state, task }, { [knob.name]: value }) }
+  const turned = pressSwitch(gameOf(state), run, knob, direction)
+  return task.kind === 'puzzle'
+    ? { state: onSwitchInPuzzle({ ...state, task }, knob, turned) }
+    : onRunChanged({ ...state, replacedRun: shownRunOf(state) }, { run: turned }, progress)
 }
 
 /** On a page with switches, the arrows choose a row and change it. Null if the action is not theirs, or is for time. */

@@ -1,6 +1,7 @@
 import { runToCompletion } from '../../check/interruptible-computation.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { SharedWork } from '../../kernel/sliced.ts'
+import type { Knob } from '../../lab/definition/lab.ts'
 import type { KnobSettings } from '../../lab/language/knob-text.ts'
 import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
 import {
@@ -16,7 +17,13 @@ import { failedIndexesOf, tryDays, verdictOnDays } from '../../player/days.ts'
 import { takesMoves } from '../../player/game.ts'
 import { makeMove, type RunAfterKeyPress } from '../../player/lab-keys.ts'
 import { isAtFinalMoment, jumpToStop, playStageRun, tickStageRun } from '../../player/playback.ts'
-import { createStageRun, pauseStageRun, stageRunWithSession, withDirection } from '../../player/stage-run.ts'
+import {
+  createStageRun,
+  pauseStageRun,
+  type StageRun,
+  stageRunWithSession,
+  withDirection,
+} from '../../player/stage-run.ts'
 import { editState } from '../edit-state.ts'
 import type { KeyAction } from '../keymap.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
@@ -128,11 +135,17 @@ const playDay = (state: PuzzleLessonState, requestedIndex: number | null): Puzzl
 }
 
 /** Keeps the knob settings, unless they come from the solution that was shown. */
-export const restartAttempt = (state: PuzzleLessonState, changes: KnobSettings = {}): PuzzleLessonState => {
+const restartAttempt = (state: PuzzleLessonState, changes: KnobSettings = {}): PuzzleLessonState => {
   const task = { ...state.task, ...NEW_ATTEMPT_FIELDS }
   const settings = { ...(state.task.isShowingSolution ? {} : learnerSettingsOf(state)), ...changes }
   return { ...state, task, verdict: null, run: runToCompletion(createPuzzleRun(task, settings, state.run)) }
 }
+
+/** `turned` is the run after the switch. It is replaced if it belongs to the solution, or to a day after the first. */
+export const onSwitchInPuzzle = (state: PuzzleLessonState, { name }: Knob, turned: StageRun): PuzzleLessonState =>
+  state.task.isShowingSolution || state.task.puzzle.kind === 'hold'
+    ? restartAttempt(state, { [name]: turned.session.initialSettings[name]! })
+    : { ...state, task: { ...state.task, ...NEW_ATTEMPT_FIELDS }, verdict: null, run: turned }
 
 const showSolution = (before: PuzzleLessonState): PuzzleLessonState => {
   const { lab, puzzle } = before.task

@@ -58,7 +58,7 @@ const validSelection = (selection: SelectableMapItem | null, run: StageRun): Sel
 
 /** A move takes over from a demo that is still playing, at the moment that is on the screen. */
 const takeOver = ({ run, experiments }: SandboxState): StageRun =>
-  run.direction.isEndless ? run : withDirection(run, sandboxDirectionOf(experiments))
+  run.direction.isSandbox ? run : withDirection(run, sandboxDirectionOf(experiments))
 
 const MOVED_AT_STOP = 'That move came at the next stop. To act earlier, first step back with ←.'
 

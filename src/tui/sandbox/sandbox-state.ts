@@ -63,7 +63,7 @@ export interface SandboxState {
 /** The run stops where the experiment succeeds. It never stops as lost, because the learner may have other plans. */
 export const sandboxDirectionOf = (experiments: Experiments): Direction => {
   const goal = currentExperimentOf(experiments)
-  return { ...PLAIN_DIRECTION, moves: 'at-once', isEndless: true, stops: goal ? [goal.when] : [] }
+  return { ...PLAIN_DIRECTION, moves: 'at-once', isSandbox: true, stops: goal ? [goal.when] : [] }
 }
 
 const advanceToTime = (run: StageRun, atUs: number | null): StageRun =>
@@ -155,7 +155,7 @@ export const initialSandboxStateForGallery = (demo: GalleryDemo, lab: Lab, input
 
 export const tickSandbox = (state: SandboxState, elapsedMs: number): SandboxState => {
   const run = tickStageRun(state.run, elapsedMs)
-  const isDemoOver = !run.playing && !run.direction.isEndless && isAtFinalMoment(run)
+  const isDemoOver = !run.playing && !run.direction.isSandbox && isAtFinalMoment(run)
   return withExperimentJudged({
     ...state,
     run: isDemoOver ? withDirection(run, sandboxDirectionOf(state.experiments)) : run,
