@@ -1,10 +1,11 @@
 import { formatWithCommas } from '../../kernel/format-number.ts'
+import { sum } from '../../kernel/sum.ts'
 import { barChartShape, type ChartBar } from '../../lab/panels/charts.ts'
 import { formatQuantity } from '../../lab/panels/format-quantity.ts'
 import type { LabSession } from '../../lab/session/session.ts'
 import { type LabSweepRequest, type LabSweepResults, latencyPercentilesOf } from '../../lab/sweep/lab-runs.ts'
 import { countsOf, describePromise, outcomesOf, type Standing } from '../../lab/sweep/outcomes.ts'
-import { type Line, line } from '../line.ts'
+import { type Line, line, truncateLine } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Layout } from '../screen/layout.ts'
 import { panelFromPicture } from '../stage/picture-panel.ts'
@@ -90,17 +91,18 @@ const warningOf = (runs: LabSweepResults | null): string | null => {
 
 const ROWS_PER_BAR = 2
 
-/** A chart that is left without bars is dropped, unless it is the first. */
-const fitCharts = (charts: readonly Chart[], rows: number): readonly Chart[] => {
-  let rowsLeft = rows
-  return charts.flatMap((chart, index) => {
-    const bars = chart.bars.slice(0, Math.max(0, Math.floor((rowsLeft - 1) / ROWS_PER_BAR)))
-    if (bars.length === 0 && index > 0) return []
-    // The two extra rows are the chart's title and a blank row below it.
-    rowsLeft -= bars.length * ROWS_PER_BAR + 2
-    return { ...chart, bars }
-  })
-}
+/** The two extra rows are the chart's title and a blank row below it. */
+const rowsOfCharts = (charts: readonly Chart[]): number => sum(charts.map(({ bars }) => bars.length * ROWS_PER_BAR + 2))
+
+/** The figures of charts that have no room for their bars. */
+const listCharts = (charts: readonly Chart[]): readonly Line[] =>
+  charts.flatMap(({ title, bars }) => [
+    line(title, 'dim'),
+    ...bars.map(({ label, valueText }) => [...line(`  ${label}  `), ...line(valueText, 'strong')]),
+  ])
+
+const cutToRows = (lines: readonly Line[], rows: number): readonly Line[] =>
+  lines.length <= rows ? lines : [...lines.slice(0, rows - 1), line('A taller window shows the rest.', 'dim')]
 
 /** Each finding's frequency is shown as a confidence interval. */
 export const drawSweep = (
@@ -120,8 +122,18 @@ export const drawSweep = (
   }
   const room = Math.max(0, rows - warning.length)
   const progress = `${formatWithCommas(done)} of ${formatWithCommas(sweep.count)} runs`
-  const panels = fitCharts(charts, room).map(({ title, bars, max }, index) =>
-    panelFromPicture({ title, aside: index === 0 ? progress : undefined, shapes: [barChartShape(bars, max)] }),
-  )
-  return [...drawPanelStack(panels, stageColumns, room, theme), ...warning]
+  const shown = charts.filter(({ bars }, index) => index === 0 || bars.length > 0)
+  const drawnCount =
+    1 +
+    shown.findLastIndex(
+      (_, last) => rowsOfCharts(shown.slice(0, last + 1)) + listCharts(shown.slice(last + 1)).length <= room,
+    )
+  const list = cutToRows(listCharts(shown.slice(drawnCount)), room).map(row => truncateLine(row, stageColumns, theme))
+  const panels = shown
+    .slice(0, drawnCount)
+    .map(({ title, bars, max }, index) =>
+      panelFromPicture({ title, aside: index === 0 ? progress : undefined, shapes: [barChartShape(bars, max)] }),
+    )
+  const drawn = panels.length === 0 ? [] : drawPanelStack(panels, stageColumns, room - list.length, theme)
+  return [...drawn, ...list, ...warning]
 }
