@@ -223,8 +223,7 @@ fallacies/topology:
 fallacies/administrator:
   Four owners: [administrative domain]
   Whose 2 am?: ["fallacy 6: there is one administrator"]
-  Expand and contract: [expand and contract]
-  Allow for a late owner: [maintenance window]
+  Expand and contract: [maintenance window, expand and contract]
   The remedies:
     [
       independent deployment,

@@ -118,7 +118,7 @@ panels:
             - { text: "paid ${bank.kiosk}", when: measure applied of bank >= 2, tint: bad }
             - "paid ${bank.kiosk}"
             - paid nothing
-          - - { text: "±{knob window} OK", when: knob memory=long and (knob fresh=time or knob fresh=both) }
+          - - { text: "+/-{knob window} OK", when: knob memory=long and (knob fresh=time or knob fresh=both) }
             - { text: any time OK, when: knob memory=long }
     arrows:
       - - from: Alice
