@@ -60,8 +60,8 @@ test('a majority is told vote by vote', () => {
 
 test('consecutive events of one kind are merged into one sentence', () => {
   const story = told('fallacies/reliable', 'x@100 w@200')
-  expect(story.filter(line => line.includes('$30'))).toEqual([
-    expect.stringMatching(/The bank makes 27 charges of \$30$/),
+  expect(story.filter(line => line.includes('bank makes'))).toEqual([
+    expect.stringMatching(/The bank makes 27 charges$/),
   ])
 })
 
