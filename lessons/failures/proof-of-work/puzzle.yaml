@@ -15,7 +15,7 @@ deadlineMs: 200000
 map:
   - "mallory  shop      m1     "
   - "          m2       m3  eve"
-colours: { m1: cyan, m2: magenta, m3: blue }
+colours: { m1: magenta, m2: cyan, m3: blue }
 panels:
   chain: { kind: chain, network: true }
 cards:
@@ -65,7 +65,7 @@ puzzle:
     - Press p, w and b. Once Mallory's payment is confirmed, press h.
   why:
     works: The shop counted confirmations on a branch that lost. The winning branch had spent the coin, so the payment could not be mined again.
-    tempting: m1 has 60 % of the power, so its branch usually wins, and the shop keeps the coin.
+    tempting: Isolating the shop with m1 usually fails. m1 has 60 % of the power, so its branch wins.
     production: Connect to many independent peers, and stop delivering if blocks suddenly slow down.
     at: shop has coin="Eve"
   solution: p@0 w@0 b@0 h@20000

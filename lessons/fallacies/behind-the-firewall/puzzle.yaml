@@ -87,7 +87,7 @@ puzzle:
     - Press f and b.
   why:
     works: login added 5 minutes to a clock that was ahead, and signed the result. orders believed that expiry.
-    tempting: web only carries the token, so its clock changes nothing.
+    tempting: Changing web's clock does nothing, because web only carries the token.
     production: login and orders both need clocks that you can trust. Let them take the time only from servers that prove who they are.
     at: web.get ok
   solution: f@0 b@0
