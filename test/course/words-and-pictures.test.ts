@@ -44,6 +44,8 @@ describe('words agree with the picture', () => {
     ['challenges/debugging', 'bring-it-back', 'a a a a a a a a a a', 'No two sales overlapped'],
     ['failures/too-late', 'a-server-that-says-no', 'l l', 'wasted: 0'],
     ['failures/too-late', 'a-server-that-says-no', 'l l l', 'wasted: 87'],
+    ['onward/raft', 'electing-a-leader', 'enter', 'n3 needs 2 of 3 votes to lead'],
+    ['onward/raft', 'two-of-three-have-it', '1', 'n2 erased "Alice", which was not committed'],
     ['scaling/sharding', 'add-a-server', 'p n n', 'too many to draw'],
     ['start/why-distribute', 'nobody-notices', 'j', '✗ counts attempts'],
   ])('%s, page %s, after %s, says "%s"', (lesson, page, keys, text) => {

@@ -23,6 +23,7 @@ story:
   asks write: "{client} signs up at {at}"
   completes the majority: "With {by}, a majority has {client}'s entry"
   becomes leader: "{node} leads in term {term}"
+  steps down: "{node} hears of term {term} and steps down"
   gets a vote: "{by} {votes|vote} for {node}"
   is denied a vote: "{by} {refuses|refuse} to vote for {node}"
   erases: "{node} {erases|erase} conflicting entries"
@@ -65,7 +66,7 @@ puzzle:
     - when: n1 is leader and n2 shows votedFor=n1 and ever (alice ok and n2 shows lastCommand=0)
       text: n1 has won a new election, and a new leader refills n2's log.
   why:
-    works: Only n1 and n2 had the entry. n2 forgot it, and so it voted for n3, whose log then replaced n1's.
+    works: Only n1 and n2 had the entry. n2 forgot it and voted for n3, whose log replaced n1's. No reboot is needed, because a higher term from n3 makes n1 step down.
     tempting: Wiping n2 is not enough if n3 has the entry too. No node can then win without it.
     production: A node that has lost its disk must not vote. Remove it, and add it as a new member.
     at: alice ok and n1,n2,n3 shows lastCommand=0

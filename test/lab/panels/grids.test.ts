@@ -41,8 +41,30 @@ describe('logs', () => {
 
   it('tells an erased entry from a lost commit', () => {
     expect(read(run(raft, FIGURE_8, 3000), 'logs')).toContain('on 2 of 3, but from an earlier term')
-    expect(read(run(raft, FIGURE_8, 4300), 'logs')).toContain(`n1's "Alice" conflicts with a commit`)
+    expect(read(run(raft, FIGURE_8, 4300), 'logs')).toContain('n1 must erase "Alice" to follow n3')
     expect(read(run(raft, FIGURE_8, 4300, { rule: 'careless' }), 'logs')).toContain('"Alice" was committed, but')
+  })
+
+  it('names no leader to follow while there is none', () => {
+    expect(read(run(raft, `${FIGURE_8} crash(n3)@4300`, 4310), 'logs')).toContain(
+      `n1's "Alice" is not the committed entry 2`,
+    )
+  })
+
+  it('speaks of the entry that was overwritten, and calls it uncommitted only if it was', () => {
+    const whenErased = (settings: KnobSettings) =>
+      run(raft, FIGURE_8, 3010, settings).advanceTo(5e6, {
+        isAt: (_, view) => view.details('n2').log?.entries[1]?.term === 2,
+      })
+    expect(read(whenErased({}), 'logs')).toContain('n2 erased "Alice", which was not committed')
+    expect(read(whenErased({ rule: 'careless' }), 'logs')).toContain('"Alice" was committed, but')
+  })
+
+  it('promises a commit by a majority only while the entry is from the term of the latest leader', () => {
+    for (const ms of [1900, 2400, 2750])
+      expect(read(run(raft, FIGURE_8, ms), 'logs')).toContain('"Alice" is on 1 of 3, from an earlier term')
+    expect(read(run(raft, 'o@1500 w@3000', 3010), 'logs')).toContain('on 1 of 3: needs 2 to commit')
+    expect(read(run(raft, 'o@1500 w@3000', 3030), 'logs')).toContain('on 2 of 3: not acknowledged yet')
   })
 
   it('keeps an entry that was never committed off the committed side', () => {
@@ -150,6 +172,17 @@ describe('elections', () => {
 
   it('shows a refused vote in the logs panel', () => {
     expect(read(run(raft, 'o@1500 w@2000 k@3010 h@3020', 3700), 'nodes')).toContain('vote for n3?\nn2: no.')
+  })
+
+  it('draws no old request for a vote when a partition heals', () => {
+    expect(read(run(raft, 'p@1300 O@1843 a@2100', 2110), 'nodes')).not.toContain('vote for')
+  })
+
+  it('puts a refusal in the past once the voter is in a later term', () => {
+    const session = run(raft, 'o@1500 w@2000 k@3010 h@3020', 3700)
+    expect(read(session, 'nodes')).toContain('n3 lacks "Alice", so n2 voted no')
+    const elected = session.advanceTo(5e6, { isAt: (_, view) => view.view('n2').role === 'leader' })
+    expect(read(elected, 'nodes')).toContain('earlier, n2 refused n3, which lacked "Alice"')
   })
 
   it('shows a refused and a granted vote with the logs of that time', () => {

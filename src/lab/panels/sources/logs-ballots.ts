@@ -32,6 +32,9 @@ const withLeg = (ballots: readonly Ballot[], leg: Leg): readonly Ballot[] => {
 
 /** Keeps each candidate's latest request to each voter, the most recently active last. */
 export const ballotsAfterEvent = (before: readonly Ballot[], { cause, effects }: TraceEvent): readonly Ballot[] => {
+  // A partition is drawn in place of the arrows, so old ones would look new when it heals.
+  if (cause.type === 'act' && cause.kind === 'heal')
+    return before.filter(({ request, reply = request }) => reply.status === 'travelling')
   const legs = effects.flatMap((effect): Leg[] =>
     effect.type === 'sent' || effect.type === 'lost'
       ? [{ message: effect.message, status: effect.type === 'sent' ? 'travelling' : 'lost' }]

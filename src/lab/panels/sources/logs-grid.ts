@@ -31,13 +31,21 @@ interface TermColour {
   readonly tint: Tint
 }
 
+/** A vote that was refused because the candidate's log was behind. */
+export interface RefusedVote {
+  readonly voter: NodeId
+  readonly candidate: NodeId
+  readonly term: number
+  /** An entry that the voter had at that time, and the candidate did not. */
+  readonly missing: IndexedEntry
+}
+
 export interface RaftLogsPanelData {
   readonly logs: readonly RaftLogView[]
   /** Commits cannot be derived from `logs`, because a crash resets a node's commit index. */
   readonly commits: readonly CommittedEntry[]
   readonly termColours: readonly TermColour[]
-  /** The latest vote that was refused because the candidate's log was behind. */
-  readonly refusedVote?: { readonly voter: string; readonly candidate: string } | undefined
+  readonly refusedVote?: RefusedVote | undefined
   /** The latest clients' entries that each node has ever had, so that an erased one can be shown struck out. */
   readonly held: ReadonlyMap<NodeId, readonly IndexedEntry[]>
   readonly detail: 'entries' | 'terms' | 'elections'
@@ -64,6 +72,8 @@ const lastCommitted = (commits: readonly CommittedEntry[]): number => commits.at
 /** An index inside the log's snapshot counts as present, because its term is no longer known. */
 const lacksEntry = (log: ReplicatedLogDetails, index: number, { term }: LogEntryDetails): boolean =>
   index >= log.firstIndex && entryAt(log, index)?.term !== term
+const erasedEntryAt = (held: RaftLogsPanelData['held'], log: RaftLogView, index: number): LogEntryDetails | undefined =>
+  held.get(log.node)?.findLast(old => old.index === index && lacksEntry(log, index, old.entry))?.entry
 
 /** Returns the same array if nothing is new. */
 export const withNewlyCommittedEntries = (
@@ -101,6 +111,17 @@ export const withHeldEntries = (held: readonly IndexedEntry[], log: ReplicatedLo
   return added.length === 0 ? held : [...held, ...added].slice(-2 * MAX_COLUMNS)
 }
 
+/** Prefers a client's entry to a no-op, because that is the one that the learner follows. */
+export const entryMissingFrom = (
+  candidate: ReplicatedLogDetails,
+  voter: ReplicatedLogDetails,
+): IndexedEntry | undefined => {
+  const missing = voter.entries
+    .map((entry, offset) => ({ index: voter.firstIndex + offset, entry }))
+    .filter(({ index, entry }) => lacksEntry(candidate, index, entry))
+  return missing.find(({ entry }) => entry.command) ?? missing[0]
+}
+
 /**
  * A leader of a later term must have a committed entry (Leader Completeness), and so must any node whose commit index
  * has reached it (State Machine Safety).
@@ -122,17 +143,16 @@ const lostCommitCaption = ({ logs, commits, entryText }: RaftLogsPanelData): Log
 }
 
 const refusedVoteCaption = ({ logs, refusedVote, entryText }: RaftLogsPanelData): LogCaption | undefined => {
-  const [voter, candidate] = [refusedVote?.voter, refusedVote?.candidate].map(name =>
-    logs.find(({ node }) => node === name),
-  )
-  if (voter === undefined || candidate === undefined) return undefined
-  const firstMissing = voter.entries.findIndex((entry, offset) =>
-    lacksEntry(candidate, voter.firstIndex + offset, entry),
-  )
-  if (firstMissing < 0) return undefined
+  if (refusedVote === undefined) return undefined
+  const { voter, candidate, term, missing } = refusedVote
+  const { index, entry } = missing
+  if (logs.some(log => log.node === candidate && !lacksEntry(log, index, entry))) return undefined
+  const isCurrent = logs.some(log => log.node === voter && log.term === term)
   return {
-    index: voter.firstIndex + firstMissing,
-    text: `${candidate.node} lacks "${entryText(voter.entries[firstMissing]!)}", so ${voter.node} voted no`,
+    index,
+    text: isCurrent
+      ? `${candidate} lacks "${entryText(entry)}", so ${voter} voted no`
+      : `earlier, ${voter} refused ${candidate}, which lacked "${entryText(entry)}"`,
   }
 }
 
@@ -152,14 +172,41 @@ const electionCaption = ({ logs, detail }: RaftLogsPanelData): LogCaption | unde
   return { index, text: `${candidate.node} needs ${majority} of ${logs.length} votes to lead` }
 }
 
+/** Does not foretell which log gives way: after a lost disk or a broken rule, it can be the committed one. */
 const conflictCaption = ({ logs, commits, entryText }: RaftLogsPanelData): LogCaption | undefined => {
   for (const { index, entry } of commits)
     for (const log of logs) {
       const localEntry = entryAt(log, index)
-      if (localEntry && localEntry.term !== entry.term)
-        return { index, text: `${log.node}'s "${entryText(localEntry)}" conflicts with a commit` }
+      if (localEntry === undefined || localEntry.term === entry.term) continue
+      const leader = logs.find(
+        peer => peer.role === 'leader' && peer.term >= log.term && !lacksEntry(peer, index, entry),
+      )
+      return {
+        index,
+        text: leader
+          ? `${log.node} must erase "${entryText(localEntry)}" to follow ${leader.node}`
+          : `${log.node}'s "${entryText(localEntry)}" is not the committed entry ${index}`,
+      }
     }
   return undefined
+}
+
+/** Lasts until some entry is committed at that index. */
+const overwrittenCaption = ({ logs, commits, held, entryText }: RaftLogsPanelData): LogCaption | undefined => {
+  const index = lastCommitted(commits) + 1
+  for (const log of logs) {
+    const erased = erasedEntryAt(held, log, index)
+    if (erased && entryAt(log, index))
+      return { index, text: `${log.node} erased "${entryText(erased)}", which was not committed` }
+  }
+  return undefined
+}
+
+/** A candidate's higher term does not make an entry old, as long as the entry's own leader can still commit it. */
+const isFromEarlierTerm = (logs: readonly RaftLogView[], entry: LogEntryDetails): boolean => {
+  const leaders = logs.filter(({ role }) => role === 'leader')
+  const hasOwnLeader = leaders.some(({ term }) => term === entry.term)
+  return (hasOwnLeader ? leaders : logs).some(({ term }) => term > entry.term)
 }
 
 const replicationCaption = ({ logs, commits, entryText }: RaftLogsPanelData): LogCaption | undefined => {
@@ -171,13 +218,11 @@ const replicationCaption = ({ logs, commits, entryText }: RaftLogsPanelData): Lo
   const [next] = logs.flatMap(log => entryAt(log, index) ?? []).sort((a, b) => holders(index, b) - holders(index, a))
   const majority = majorityOf(logs)
   if (next !== undefined) {
-    if (holders(index, next) < majority)
-      return { index, text: `${describeSpread(index, next)}: needs ${majority} to commit` }
-    const isOld = logs.some(({ term }) => term > next.term)
-    return {
-      index,
-      text: describeSpread(index, next) + (isOld ? ', but from an earlier term' : ': not acknowledged yet'),
-    }
+    const spread = describeSpread(index, next)
+    const hasMajority = holders(index, next) >= majority
+    if (isFromEarlierTerm(logs, next))
+      return { index, text: `${spread}, ${hasMajority ? 'but ' : ''}from an earlier term` }
+    return { index, text: `${spread}: ${hasMajority ? 'not acknowledged yet' : `needs ${majority} to commit`}` }
   }
   const last = commits.at(-1)
   if (last === undefined) return undefined
@@ -204,8 +249,8 @@ const cellOf = (
 ): GridCell | undefined => {
   if (index < log.firstIndex) return { text: 'snapshot', tint: 'dim' }
   const entry = entryAt(log, index)
-  const erased = held.get(log.node)?.findLast(old => old.index === index && lacksEntry(log, index, old.entry))
-  const struck = erased && struckLabel(entryText(erased.entry))
+  const erased = erasedEntryAt(held, log, index)
+  const struck = erased && struckLabel(entryText(erased))
   if (entry === undefined)
     return struck ?? (index <= lastCommitted(commits) ? { text: 'missing', tint: 'dim' } : undefined)
   const conflicts = conflictsWithCommit(commits, log, index)
@@ -263,7 +308,12 @@ export const createLogsGrid = (data: RaftLogsPanelData): GridShape => {
   const { logs, commits } = data
   const lostCommit = lostCommitCaption(data)
   const caption =
-    lostCommit ?? refusedVoteCaption(data) ?? electionCaption(data) ?? conflictCaption(data) ?? replicationCaption(data)
+    lostCommit ??
+    refusedVoteCaption(data) ??
+    electionCaption(data) ??
+    conflictCaption(data) ??
+    overwrittenCaption(data) ??
+    replicationCaption(data)
   const highestIndex = Math.max(1, ...logs.map(lastIndex))
   const focusIndex = Math.min(highestIndex, caption?.index ?? highestIndex)
   const firstShownIndex = Math.max(1, Math.min(focusIndex - 1, highestIndex - MAX_COLUMNS + 1))

@@ -16,8 +16,10 @@ import { type Countdowns, countdownsAfterEvent, longestCountdownUs } from './log
 import {
   compactLogsGrid,
   createLogsGrid,
+  entryMissingFrom,
   type RaftLogsPanelData,
   type RaftLogView,
+  type RefusedVote,
   withHeldEntries,
   withNewlyCommittedEntries,
   withNewTermColour,
@@ -38,8 +40,17 @@ const INITIAL_STATE: LogsPanelState = {
   ballots: NO_BALLOTS,
 }
 
+const refusedVoteOf = ({ cause, effects }: TraceEvent, run: RunView): RefusedVote | undefined => {
+  const isRefusal = effects.some(effect => effect.type === 'note' && effect.text === NOTE_TEXTS.refusesVote)
+  if (cause.type !== 'deliver' || !isRefusal) return undefined
+  const [voter, candidate] = [cause.node, cause.message.from]
+  const [voterLog, candidateLog] = [voter, candidate].map(node => run.details(node).log)
+  const missing = voterLog && candidateLog && entryMissingFrom(candidateLog, voterLog)
+  return missing && { voter, candidate, term: voterLog.term, missing }
+}
+
 const observe = (state: LogsPanelState, event: TraceEvent, run: RunView, hasTimers: boolean): LogsPanelState => {
-  const { cause, effects } = event
+  const { cause } = event
   const countdowns = hasTimers ? countdownsAfterEvent(state.countdowns, event) : undefined
   const ballots = hasTimers ? ballotsAfterEvent(state.ballots, event) : state.ballots
   const log = cause.type === 'act' ? undefined : run.details(cause.node).log
@@ -48,7 +59,6 @@ const observe = (state: LogsPanelState, event: TraceEvent, run: RunView, hasTime
   const commits = withNewlyCommittedEntries(state.commits, log)
   const heldBefore = state.held.get(cause.node) ?? []
   const held = withHeldEntries(heldBefore, log)
-  const isRefusal = effects.some(effect => effect.type === 'note' && effect.text === NOTE_TEXTS.refusesVote)
   // A refused vote is forgotten when a new entry is committed, so that the caption stops describing an old election.
   const earlierRefusal = commits === state.commits ? state.refusedVote : undefined
   const next: LogsPanelState = {
@@ -58,8 +68,7 @@ const observe = (state: LogsPanelState, event: TraceEvent, run: RunView, hasTime
     ballots: commits === state.commits ? ballots : NO_BALLOTS,
     termColours: withNewTermColour(state.termColours, log),
     held: held === heldBefore ? state.held : new Map(state.held).set(cause.node, held),
-    refusedVote:
-      cause.type === 'deliver' && isRefusal ? { voter: cause.node, candidate: cause.message.from } : earlierRefusal,
+    refusedVote: refusedVoteOf(event, run) ?? earlierRefusal,
   }
   return Object.entries(next).every(([name, part]) => part === state[name as keyof LogsPanelState]) ? state : next
 }
