@@ -205,6 +205,14 @@ describe('the puzzle of Raft', () => {
     const commands = parseScript(`o@1000 w@1000 ${moves}`, lab.names)
     expect(attemptGoal(lab, lab.puzzle!, { commands }).isReached).toBe(true)
   })
+
+  it('does not explain the election after a reboot by a refusal from before it', () => {
+    const session = run(lab, 'o@1000 w@1000 d@1040 k@1640', 3640).advanceTo(6e6, {
+      isAt: (_, view) => view.view('n1').role === 'leader',
+    })
+    expect(read(session, 'nodes')).toContain('n2: yes')
+    expect(read(session, 'nodes')).toContain('earlier, n1 refused n2, which lacked "Alice"')
+  })
 })
 
 describe('quorum', () => {
