@@ -64,3 +64,40 @@ describe("the CDN's copy of the old price", () => {
     expect(played('fallacies/latency', 'an-old-price', keys).lesson.verdict.kind).toBe('solved')
   })
 })
+
+describe("the till's sales", () => {
+  const omission = (page, keys) => screenOf(played('failures/omission', page, keys))
+
+  it('draws the lost sale and the count that reveals it, after one press', () => {
+    const screen = omission('count-at-both-ends', 'space')
+    expect(screen).toMatch(/sale #5 ✗.*\n.*reports .* 5 sent ─▶.*#5 is missing.* done/s)
+    expect(screen.match(/5 sent/g)).toHaveLength(1)
+  })
+
+  it.each([
+    ['ack-and-retry', 'space'],
+    ['one-too-many', 'a w'],
+  ])('ends page %s with the retry, and then its ack', (page, keys) => {
+    expect(omission(page, keys)).toMatch(/│ retries .*sale #1.*\n.*│ acked +│◀─ ack/)
+  })
+
+  it('tells tries with and without duplicates apart', () => {
+    expect(omission('keep-every-sale', 'e')).toMatch(/200, booked +✗ 61.*\n.*200, ignored +✓ 40/)
+  })
+
+  it('shows that the till was replaced between two sales with one number', () => {
+    expect(omission('your-turn', 'w e w')).toMatch(/books it.*is replaced.*ignores it.*2 different sales/s)
+  })
+})
+
+describe("Alice's payment", () => {
+  it('plays to its end once a fault is chosen', () => {
+    expect(played('fallacies/reliable', 'one-click-three-machines', 'd w').words).toContain('✓ Get her charged twice')
+  })
+
+  it('is not expected to succeed on the day on which the bank stays down', () => {
+    const screen = screenOf(played('fallacies/reliable', 'your-turn', 'b o o space'))
+    expect(screen).toMatch(/No answer, as expected.*Calls sent to it: 6/s)
+    expect(screen).not.toMatch(/^ +6 /m)
+  })
+})

@@ -67,25 +67,8 @@ panels:
       - { text: "has {office.ends}", when: knob numbers=watch and measure fact kept of office >= 1, tint: strong }
       - { text: "{office.kept} booked", tint: strong }
     caption:
-      - { text: 'till: "I sent {till.sent}." office: "#{office.gap} is missing."', when: knob counts=on, tint: lit }
+      - { text: 'office: "#{office.gap} is missing."', when: knob counts=on, tint: lit }
       - { text: 'office: "no gaps"', when: office shows missing=0 and measure fact kept of office >= 1 }
-  count:
-    kind: path
-    title: two counts
-    boxes:
-      - { name: till, lines: ["{till.sent} sold"] }
-      - { name: office, lines: ["{office.kept} booked"] }
-    arrows:
-      - [{ from: till, to: office, label: { text: sale 1, when: measure fact kept of office >= 1 } }]
-      - [{ from: till, to: office, label: { text: sale 2, when: measure fact kept of office >= 2 } }]
-      - [{ from: till, to: office, label: { text: sale 3, when: measure fact kept of office >= 3 } }]
-      - [{ from: till, to: office, label: { text: sale 4, when: measure fact kept of office >= 4 } }]
-      - - from: till
-          to: office
-          label: { text: sale 5, when: measure fact sent of till >= 5 }
-          stopped: measure fact kept of office <= 4
-      - [{ from: till, to: office, label: { text: "I have sent {till.sent}", when: office shows missing=1 } }]
-    notes: [{ text: 'office: "#{office.gap} is missing."', tint: lit }]
 map:
   - "till tills        office "
   - "                  monitor"
@@ -305,8 +288,10 @@ goals:
     knobs: { stage: stream }
     why: Retries bring every sale in, and deduplication ignores the extras. A good timer is a bit longer than a round trip.
     steps:
-      - say: 40 booked, none twice
+      - say: exactly 40 booked
         when: measure fact kept of office = 40 and not see duplicate-applied
+        now: "{fact kept of office}"
+        column: booked
       - say: acks within 1 s
         when: knob acks=on and measure ok of tills = 40 and measure latency of tills max <= 1000
         now: [{ text: never, when: knob again=off }, { text: "{latency of tills max} ms" }]
@@ -353,7 +338,7 @@ goals:
     say: Book one sale twice
     why: To the till, a lost ack looks like a lost sale. So at-least-once delivery sometimes delivers twice.
     steps:
-      - { say: the office has a duplicate, when: see duplicate-applied }
+      - { say: the office has a duplicate, when: see duplicate-applied and not till open }
     remarks:
       - when: till ok and measure lost >= 1
         text: A lost attempt never arrives, so its retry is not a duplicate.

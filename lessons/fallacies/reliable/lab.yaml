@@ -95,7 +95,7 @@ panels:
         bar: [{ text: frozen, when: bank is paused, tint: bad }, { text: awake, tint: ok }]
       - label: paid
         marks: [{ outcome: ok, text: "", sign: ok }]
-      - label: not paid
+      - label: [{ text: not paid, when: knob breaker=on }, gave up]
         marks: [{ outcome: unknown, text: "", sign: bad }, { outcome: fail, text: "", sign: bad }]
     notes:
       - - text: "{operations of shoppers} customers, {orders.calls made} calls to the bank"
@@ -105,6 +105,9 @@ panels:
         - { text: "Each second: 5 customers, and their retries", when: measure waiting of shoppers >= 0.7 }
         - "Each second: 5 customers, 5 calls"
       - The bank handles 10 calls a second.
+      - - text: It still charges those who gave up.
+          when: knob budget=off and knob breaker=off and measure unknown of shoppers >= 1 and not bank is paused
+          tint: bad
   bill:
     kind: timeline
     title: Alice reloads her bill
@@ -294,7 +297,7 @@ goals:
     tips:
       - After which loss has the bank already taken the money?
       - Lose the answer, not the call.
-      - Press w, then d.
+      - Press d, then w.
     solution: { knobs: { retrier: orders }, do: d@0 w@0 }
     wrong:
       - knobs: { retrier: orders }

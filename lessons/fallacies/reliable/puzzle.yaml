@@ -28,9 +28,11 @@ panels:
     applied: $30
     user:
       - { text: "Alice sees: paid", when: alice ok and not alice open, tint: ok }
+      - { text: "No answer, as expected", when: alice unknown and not alice open and bank is down }
       - { text: Alice gets no answer, when: alice unknown and not alice open, tint: bad }
       - { text: Alice clicks Pay, when: alice invoked }
       - Alice has not clicked yet
+    caption: { text: "The bank stays down. Calls sent to it: {orders.calls made}", when: alice unknown and bank is down }
 called: { orders: orders }
 words: { nothing: "0", answered: paid ✓, unanswered: no answer }
 story:
@@ -95,7 +97,6 @@ puzzle:
         - text: Orders gave up too soon, and the gateway retries only after 0.7 s.
     - say: ≤ 6 bank calls
       when: 'alice invoked and measure fact "calls made" of orders <= 6'
-      now: '{fact "calls made" of orders}'
       on: [outage]
       because: Each attempt starts a new round in the next layer, so they multiply.
   tips:

@@ -42,6 +42,12 @@ export const sequenceNumberOf = (message: MessageRecord, run: RunView): number |
   return content?.t === 'record' ? content.record.seq : attemptOf(message, run).session?.seq
 }
 
+/** How many records a log's sender says it has sent. Undefined for any other message. */
+export const reportedCountOf = (message: MessageRecord, run: RunView): number | undefined => {
+  const content = contentOf(message, run)
+  return content?.t === 'sent' ? content.count : undefined
+}
+
 /** Undefined if the message is no reply, or if it is encrypted. */
 export const resultOfReply = (message: MessageRecord, run: RunView): CallReply['result'] | undefined => {
   const content = message.info.purpose === 'reply' ? contentOf(message, run) : undefined

@@ -8,7 +8,7 @@ import { compileCaption } from '../caption.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
 import type { TintedLabel } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
-import { sequenceNumberOf } from '../message-content.ts'
+import { reportedCountOf, sequenceNumberOf } from '../message-content.ts'
 import type { ExchangeRow } from '../shapes/exchange.ts'
 import { formatStoredValue } from '../value-text.ts'
 import { fateOf } from './attempts.ts'
@@ -18,7 +18,7 @@ const VISIBLE_ROWS = { min: 7, max: 10 }
 
 interface Row {
   /** An overtaken message has two rows: `late` where it left, and `arrival` where it came in. */
-  readonly kind: 'message' | 'late' | 'arrival' | 'ack' | 'local'
+  readonly kind: 'message' | 'late' | 'arrival' | 'ack' | 'count' | 'local' | 'new sender'
   readonly message?: MessageRecord
   readonly op?: string | undefined
   readonly text?: string
@@ -43,6 +43,7 @@ interface Ends {
 }
 
 const EMPTY: StreamState = { rows: [], earlier: 0 }
+const ACKED: TintedLabel = { text: 'acked', tint: 'ok' }
 
 const operationOf = (op: unknown, run: RunView): RunView['history'][number] | undefined =>
   run.history.findLast(({ id }) => id === op)
@@ -75,28 +76,36 @@ const withLoss = (rows: readonly Row[], message: MessageRecord, fate: LossReason
     : rows.map(row => (row.message?.id === message.id ? { ...row, fate } : row))
 }
 
-const senderCell = (row: Row, rows: readonly Row[], run: RunView): ExchangeRow['left'] => {
-  const { op, message, timerFiresUs, fate } = row
+const senderCell = (row: Row, rows: readonly Row[], run: RunView, ends: Ends): ExchangeRow['left'] => {
+  const { kind, op, message, isRetry, timerFiresUs, fate } = row
   if (fate === 'send-omission') return { text: 'drops it', tint: 'bad' }
+  if (kind === 'count') return { text: 'reports', tint: 'highlight' }
   if (timerFiresUs === undefined || message === undefined) return { text: 'sends' }
   const isRetried = rows
     .slice(rows.indexOf(row) + 1)
     .some(later => later.op === op && later.kind !== 'arrival' && later.isRetry)
-  if (!isRetried && operationOf(op, run)?.outcome === 'ok') return { text: 'acked', tint: 'ok' }
+  if (!isRetried && operationOf(op, run)?.outcome === 'ok')
+    return ends.label ? { text: isRetry ? 'retries' : 'sends' } : ACKED
   if (isRetried || run.nowUs >= timerFiresUs) return { text: 'timeout', tint: 'highlight' }
   return (run.nowUs - message.sentUs) / (timerFiresUs - message.sentUs)
 }
 
-const exchangeRowOf = (row: Row, rows: readonly Row[], run: RunView): ExchangeRow => {
+const exchangeRowOf = (row: Row, rows: readonly Row[], run: RunView, ends: Ends): ExchangeRow => {
   const { kind, message, text = '', isRetry, times, result } = row
+  if (kind === 'new sender') return { left: { text: 'is replaced', tint: 'highlight' } }
   if (message === undefined) return { right: result }
   const isDroppedInside = row.fate === 'receive-omission'
   const fate = row.fate && (row.fate === 'arrived' || isDroppedInside ? 'arrived' : 'lost')
   const progress = kind === 'late' ? 0 : fateOf({ message, ...(fate && { fate }) }, run)
-  if (kind === 'ack') return { message: { text, direction: 'left', fate: progress }, isMinor: fate !== 'lost' }
+  if (kind === 'ack')
+    return {
+      left: ends.label && row.fate === 'arrived' ? ACKED : undefined,
+      message: { text, direction: 'left', fate: progress },
+      isMinor: fate !== 'lost',
+    }
   const remark = kind === 'late' ? 'late' : times ? `×${times}` : isRetry && text.length < 6 ? 'retry' : ''
   return {
-    left: kind === 'arrival' ? undefined : senderCell(row, rows, run),
+    left: kind === 'arrival' ? undefined : senderCell(row, rows, run, ends),
     message: { text: `${text} ${remark}`.trim(), direction: 'right', fate: progress, isContinued: kind === 'arrival' },
     right: isDroppedInside ? { text: 'drops it', tint: 'bad' } : result,
   }
@@ -104,6 +113,13 @@ const exchangeRowOf = (row: Row, rows: readonly Row[], run: RunView): ExchangeRo
 
 const nameOf = (op: unknown, run: RunView, ends: Ends): string =>
   ends.label ?? formatStoredValue(operationOf(op, run)?.input ?? null)
+
+/** A count is repeated for ever, so it gets a row only if it has news for the receiver. */
+const withCount = (rows: readonly Row[], message: MessageRecord, count = 0): readonly Row[] => {
+  const text = `${count} sent`
+  const isKnown = rows.some(row => row.text === text && (row.fate ?? 'arrived') === 'arrived')
+  return count === 0 || isKnown ? rows : [...rows, { kind: 'count', message, text }]
+}
 
 const withSent = (
   rows: readonly Row[],
@@ -119,7 +135,8 @@ const withSent = (
     const op = info.op ?? (cause.type === 'deliver' ? cause.message.info.op : undefined)
     return [...rows, { kind: 'ack', message, text: ends.label ? 'ack' : `ack ${nameOf(op, run, ends)}` }]
   }
-  if (from !== ends.sender || to !== ends.receiver || info.op === undefined) return rows
+  if (from !== ends.sender || to !== ends.receiver) return rows
+  if (info.op === undefined) return withCount(rows, message, reportedCountOf(sent, run))
   const number = sequenceNumberOf(sent, run)
   return [
     ...rows,
@@ -155,6 +172,8 @@ const observe = (state: StreamState, event: TraceEvent, run: RunView, ends: Ends
   const { cause, effects } = event
   const delivered = cause.type === 'deliver' ? originalOf(cause.message) : undefined
   let rows = delivered ? withArrival(state.rows, delivered) : state.rows
+  if (cause.type === 'start' && cause.node === ends.sender && cause.restarted && !cause.diskKept)
+    rows = [...rows, { kind: 'new sender' }]
   const result = resultOf(rows, event, run, ends)
   if (result) {
     const row = delivered && rows.findLast(({ message }) => message?.id === delivered.id)
@@ -195,7 +214,7 @@ export const createStreamDataSource: PanelDataSourceFactory<PanelDefinitionOf<'s
           kind: 'exchange',
           left: { name: boxName(sender), state: senderState(run, page) },
           right: { name: boxName(receiver), state: receiverState(run, page) },
-          attempts: rows.map(row => [exchangeRowOf(row, rows, run)]),
+          attempts: rows.map(row => [exchangeRowOf(row, rows, run, ends)]),
           earlier,
           rowRange: VISIBLE_ROWS,
         },
