@@ -1,5 +1,5 @@
 import { lookup } from '../../kernel/lookup.ts'
-import type { CourseIndex } from '../catalogue/course.ts'
+import { allLessons, type CourseIndex } from '../catalogue/course.ts'
 import { type LessonStatus, lessonProgress, type Progress } from '../learner/progress.ts'
 import { findRoute, hasStopAt, pageIndexInRoute, pagesOfRoute, type Route, type RoutePageRef } from './route.ts'
 
@@ -31,6 +31,19 @@ const pageAfterDroppedStop = (route: Route, dropped: string): RoutePageRef | und
   const next = lessons.slice(lessons.indexOf(dropped)).find(lesson => hasStopAt(route, lesson))
   const pages = pagesOfRoute(route)
   return pages.find(({ lesson }) => lesson === next) ?? pages.at(-1)
+}
+
+/** Every new learner starts in the course's first lesson, so a route that begins there need not repeat it. */
+export const pageAfterFinishedFirstLesson = (
+  route: Route,
+  course: CourseIndex,
+  progress: Progress,
+): RoutePageRef | undefined => {
+  const first = allLessons(course)[0]?.id
+  const repeatsIt = first !== undefined && route.stops[0]?.lesson === first
+  return repeatsIt && !course.isWorkshopSelection && lessonProgress(progress, first).status === 'finished'
+    ? pagesOfRoute(route).find(({ lesson }) => lesson !== first)
+    : undefined
 }
 
 /** A learner who has just read the route's first page in its lesson, as on the first screen, goes on from there. */

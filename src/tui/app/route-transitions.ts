@@ -1,7 +1,13 @@
 import { allLessons } from '../../course/catalogue/course.ts'
 import { quizTopicOfRoute } from '../../course/quiz/quiz-topic.ts'
 import { findRoute, pageIndexInRoute, pagesOfRoute, type Route, type RoutePageRef } from '../../course/route/route.ts'
-import { isQuizDone, routePageToBegin, routePageToContinue, statusOfRoute } from '../../course/route/route-progress.ts'
+import {
+  isQuizDone,
+  pageAfterFinishedFirstLesson,
+  routePageToBegin,
+  routePageToContinue,
+  statusOfRoute,
+} from '../../course/route/route-progress.ts'
 import type { PressedKey } from '../keymap.ts'
 import { currentPageOf, type LessonState } from '../lesson/lesson-state.ts'
 import { menuEntriesAtRouteEnd } from '../route/route-entries.ts'
@@ -71,11 +77,18 @@ export const openAdjacentRoutePage = (
   return direction === -1 ? [model, []] : openAfterLastStop(model, route)
 }
 
+const beginRoute = (model: AppModel, route: Route): AppUpdateResult => {
+  const later = pageAfterFinishedFirstLesson(route, model.course, model.progress)
+  if (later === undefined) return openRoute(model, route.id, routePageToBegin(route, model.progress))
+  const notice = 'You have finished the first lesson, so the route goes on after it.'
+  return openRoute({ ...model, notice }, route.id, later)
+}
+
 const openAfterOverview = (model: AppModel, state: RouteOverviewState): AppUpdateResult => {
   const { route } = state
   if (state.part === 'summary') return openRouteEnd(model, route)
   if (state.part === 'question') return openOverview(popScreen(model), route, { part: 'answer', stop: state.stop })
-  if (!('stop' in state)) return openRoute(popScreen(model), route.id, routePageToBegin(route, model.progress))
+  if (!('stop' in state)) return beginRoute(popScreen(model), route)
   const nextStop = route.stops[route.stops.indexOf(state.stop) + 1]
   const page = pagesOfRoute(route).find(({ lesson }) => lesson === nextStop?.lesson)
   return page === undefined ? openAfterLastStop(model, route) : openRoute(popScreen(model), route.id, page)

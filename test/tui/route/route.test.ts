@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { resolveLearnTarget } from '../../../src/cli/commands/learn.ts'
 import { recommendationsOf } from '../../../src/cli/commands/progress/recommendations.ts'
-import { lessonProgress } from '../../../src/course/learner/progress.ts'
+import { foldProgress, lessonProgress } from '../../../src/course/learner/progress.ts'
 import { pagesOfRoute } from '../../../src/course/route/route.ts'
 import { resolveChosenCourse } from '../../../src/course/workshop/chosen-course.ts'
 import { openDefaultStartScreen } from '../../../src/tui/app/default-startup.ts'
@@ -40,6 +40,16 @@ it('resumes through "Continue", on home and after quitting', () => {
   ])
   expect(recommendationsOf(course.index, trial.model.progress).next?.id).toBe('essentials')
   expect(place(trial.choose('continue'))).toEqual(pages[3])
+})
+
+it('a route does not repeat the first lesson for somebody who has finished it, unless they go back', () => {
+  const trial = new Trial(course)
+  const finished = { id: 'a', v: 1, at: '2026-01-01T00:00:00.000Z', kind: 'lesson-finished', lesson: pages[0].lesson }
+  trial.model = { ...trial.model, progress: foldProgress([finished]) }
+  trial.choose('route essentials').press('enter')
+  expect(place(trial)).toEqual({ lesson: route.stops[1].lesson, page: route.stops[1].shownPages[0].pageId })
+  expect(text(trial)).toContain('You have finished the first lesson')
+  expect(place(trial.press('backspace')).lesson).toBe(pages[0].lesson)
 })
 
 it('backspace crosses into the previous lesson of a route, and stops at the first page of the route', () => {
