@@ -78,7 +78,7 @@ stops:
       - the-cable-is-repaired
       - let-them-vote
       - page: two-leaders-one-majority
-        closing: Nodes that lie, a Byzantine failure, call for larger quorums.
+        closing: A majority is not enough if nodes can lie, which is called a Byzantine failure.
       - page: buy-one-or-sell-one
         scene: What if the shop has only four machines?
   - lesson: fallacies/reliable
