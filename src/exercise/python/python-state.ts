@@ -1,8 +1,6 @@
 import { sanitizeAndTruncate } from '../code/code-error.ts'
 import { InspectProblem } from '../replay/variable-inspector.ts'
-
-/** The JSON of each inspected variable, or the reason why there is none. */
-export type PublishedState = Readonly<Record<string, string>> | string
+import type { PublishedState } from './wire-format.ts'
 
 /** Undoes the tags of runtime/snapshot.py. A replay shows an object with a string tag as that text. */
 const revive = (_: string, value: unknown): unknown => {

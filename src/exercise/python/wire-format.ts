@@ -2,7 +2,9 @@
 // a line that is anything else means that Python has given up.
 
 import type { ExercisePacket } from '../run/packet.ts'
-import type { PublishedState } from './python-state.ts'
+
+/** The JSON of each inspected variable, or the reason why there is none. */
+export type PublishedState = Readonly<Record<string, string>> | string
 
 /** `json` is the body of a message or a reply. Python chooses the `id` of each timer, sync and call. */
 export type PythonEvent =
