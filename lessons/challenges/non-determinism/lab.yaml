@@ -32,13 +32,13 @@ panels:
     rows:
       - for: alice
         label: { text: Alice reads, tint: cyan }
+        thin: true
+        bar: { text: has lock, when: alice is paused and (knob guard=lock or knob guard=both), tint: cyan }
         marks: [{ when: 'sent reply like "points=" to alice', text: { text: "{n1.points}", tint: cyan } }]
       - for: alice
         label: { text: Alice writes, tint: cyan }
         thin: true
-        bar:
-          - { text: has lock, when: alice is paused and (knob guard=lock or knob guard=both), tint: cyan }
-          - { text: frozen, when: alice is paused, tint: cyan }
+        bar: { text: frozen, when: alice is paused, tint: cyan }
         marks:
           - { when: sent reply like conflict to alice, text: "", sign: bad }
           - { when: sent reply like committed to alice, text: { text: "{n1.points}", tint: cyan } }
@@ -52,21 +52,32 @@ panels:
       - for: bob
         label: { text: Bob writes, tint: magenta }
         marks: [{ when: sent reply like committed to bob, text: { text: "{n1.points}", tint: magenta } }]
-      - for: c1
-        label: writes saved
-        marks: [{ when: sent reply like committed, text: "", sign: ok }]
-      - for: c1
-        label: or refused
-        marks: [{ when: sent reply like conflict, text: "", sign: bad }]
-      - { label: card on n1, bar: { text: "{n1.points}", tint: blue } }
+      - { label: card on n1, when: not did pause and not knob setup=office, bar: { text: "{n1.points}", tint: blue } }
+      # In these longer runs, the last bars would be too short for their values.
+      - label: card on n1
+        when: did pause or knob setup=office
+        marks:
+          - { when: n1 has points=100, text: { text: "100", tint: blue } }
+          - { when: n1 has points=101 and not knob setup=office, text: { text: "101", tint: blue } }
+          - { when: n1 has points=102 and not knob setup=office, text: { text: "102", tint: blue } }
+          - { when: n1 has points=110, text: { text: "110", tint: blue } }
+          - { when: n1 has points=120, text: { text: "120", tint: blue } }
+    gauges:
+      - { label: { text: writes saved, when: knob setup=office }, amount: applied, tint: ok }
+      - label: { text: writes refused, when: knob setup=office }
+        amount: { events: 'c1..c20 notes "begins again"' }
+        tint: bad
     notes:
+      # No tick or cross, because the first goal is to lose a point.
       - - {
             text: "{applied} points took {calls of n1} reads and writes.",
             when: knob setup=office and measure applied >= 2,
           }
-        - { text: "✗ {applied} coffees, but the card says {n1.points}", when: see lost-update, tint: bad }
-        - { text: "✓ 2 coffees, and the card says 102", when: n1 has points=102 and measure applied = 2, tint: ok }
+        - { text: "{applied} coffees, but the card says {n1.points}.", when: see lost-update, tint: lit }
+        - { text: "2 coffees, and the card says 102.", when: n1 has points=102 and measure applied = 2 }
         - "The card says {n1.points}."
+      - text: Alice locks first, and reads after the freeze.
+        when: did pause and (knob guard=lock or knob guard=both)
   threads:
     kind: timeline
     title: two threads, one card
@@ -341,9 +352,12 @@ goals:
     needs: [alice-wifi, bob-wifi]
     why: The code and the input were the same. Only the delays changed, so Bob read before Alice had written.
     steps:
-      - say: the card falls short
+      - say: the card must end at 101
         when: measure ok = 2 and n1 has points=101
-        now: [{ text: "102", when: n1 has points=102 }, { text: "101", when: n1 has points=101 }, { text: "100" }]
+        now:
+          - { text: it says 102, when: n1 has points=102 }
+          - { text: it says 101, when: n1 has points=101 }
+          - { text: it says 100 }
         column: card
         because: Alice's write reached n1 before Bob's read, so he added his point to hers.
     tips:

@@ -56,7 +56,7 @@ keys:
   d:
     {
       do: drop(reply to alice)@when(sent reply to alice),
-      label: lose her reply,
+      label: lose her next reply,
       tells: Alice's next reply will be lost,
     }
 

@@ -75,7 +75,7 @@ panels:
   shop:
     kind: replicas
     title: who waits for whom
-    aside: { text: Chicago is cut off, when: faulty }
+    aside: [{ text: Chicago is cut off, when: faulty }, { text: Chicago was cut off, when: did heal }]
     nodes: n1..n3
     holds:
       - { text: 1 like, when: knob traffic=likes and * has likes=1 }
@@ -96,20 +96,25 @@ panels:
       - heading: ""
         text:
           - { text: fails, when: faulty and measure unserved of * >= 1, tint: bad }
-          - { text: "{unserved of *} failed", when: did heal and measure unserved of * >= 1, tint: bad }
+          - { text: some failed, when: did heal and measure unserved of * >= 1, tint: bad }
           - { text: stale, when: see stale-read by *, tint: lit }
           - { text: "waits {latency of * max|ms}", when: measure latency of * max >= 11 }
           - { text: instant, when: "* ok", tint: ok }
-    caption:
-      - { text: "", when: not knob traffic=carts-and-billing }
-      - { text: "Carts: 1 + 1 < 3, so a read can miss a write.", when: knob carts=one-one }
-      - { text: "Adding waits for 2 replicas, checkout for 2.", when: knob carts=two-two }
-      - { text: "Adding waits for 3 replicas, checkout for 1.", when: knob carts=all-one }
-      - "Carts: only checkout waits, and it may fail."
+    notes:
+      - - { text: "", when: not knob traffic=carts-and-billing }
+        - { text: "Carts: 1 + 1 < 3, so a read can miss a write.", when: knob carts=one-one }
+        - { text: "Carts: adding waits for Lisbon.", when: knob carts=two-two }
+        - { text: "Carts: adding fails in the partition.", when: knob carts=all-one }
+        - "Carts: checkout may fail in the partition."
+      - - { text: "", when: not knob traffic=carts-and-billing }
+        - { text: "Billing: 1 + 1 < 3, so a bill can be stale.", when: knob balances=one-one }
+        - { text: "Billing: Berlin and Lisbon are enough.", when: knob balances=two-two }
+        - { text: "Billing: editing fails in the partition.", when: knob balances=all-one }
+        - "Billing: sending fails in the partition."
   likes:
     kind: replicas
     title: who waits for whom
-    aside: { text: Chicago is cut off, when: faulty }
+    aside: [{ text: Chicago is cut off, when: faulty }, { text: Chicago was cut off, when: did heal }]
     nodes: n1..n3
     holds: [{ text: 1 like, when: "* has likes=1" }, "{*.likes} likes", 0 likes]
     requests:
@@ -119,7 +124,7 @@ panels:
       - heading: ""
         text:
           - { text: fails, when: faulty and measure unserved of * >= 1, tint: bad }
-          - { text: "{unserved of *} failed", when: did heal and measure unserved of * >= 1, tint: bad }
+          - { text: some failed, when: did heal and measure unserved of * >= 1, tint: bad }
           - { text: stale, when: see stale-read by *, tint: lit }
           - { text: "waits {latency of * max|ms}", when: measure latency of * max >= 11 }
           - { text: instant, when: "* ok", tint: ok }
@@ -131,7 +136,7 @@ panels:
   logins:
     kind: replicas
     title: who waits for whom
-    aside: { text: Chicago is cut off, when: faulty }
+    aside: [{ text: Chicago is cut off, when: faulty }, { text: Chicago was cut off, when: did heal }]
     nodes: n1..n3
     holds:
       - { text: cut off, when: "faulty and not * reaches n2", tint: bad }
@@ -143,15 +148,15 @@ panels:
       - heading: ""
         text:
           - { text: fails, when: faulty and measure unserved of * >= 1, tint: bad }
-          - { text: "{unserved of *} failed", when: did heal and measure unserved of * >= 1, tint: bad }
+          - { text: some failed, when: did heal and measure unserved of * >= 1, tint: bad }
           - { text: stale, when: see stale-read by *, tint: lit }
           - { text: "waits {latency of * max|ms}", when: measure latency of * max >= 11 }
           - { text: instant, when: "* ok", tint: ok }
-    caption: "W3 is Berlin and each ●. R1 is Chicago alone."
+    caption: A login waits for Berlin, Lisbon and Chicago.
   billing:
     kind: replicas
     title: who waits for whom
-    aside: { text: Chicago is cut off, when: faulty }
+    aside: [{ text: Chicago is cut off, when: faulty }, { text: Chicago was cut off, when: did heal }]
     nodes: n1..n3
     holds:
       - { text: cut off, when: "faulty and not * reaches n2", tint: bad }
@@ -165,7 +170,7 @@ panels:
       - heading: ""
         text:
           - { text: fails, when: faulty and measure unserved of * >= 1, tint: bad }
-          - { text: "{unserved of *} failed", when: did heal and measure unserved of * >= 1, tint: bad }
+          - { text: some failed, when: did heal and measure unserved of * >= 1, tint: bad }
           - { text: stale, when: see stale-read by *, tint: lit }
           - { text: "waits {latency of * max|ms}", when: measure latency of * max >= 11 }
           - { text: instant, when: "* ok", tint: ok }

@@ -82,7 +82,7 @@ puzzle:
     - say: then Bob reads $9 anyway
       when: ever (delivered reply to bob and alice.write unknown and bob.read ok =9 after read)
   why:
-    works: Her write timed out, but nothing rolled it back. Bob's read had to include a replica that had kept $9, and $9 was newer.
+    works: Her write timed out, but Berlin kept $9. One replica with the newer price is enough, and without Lisbon, Bob's read has to include Berlin.
     tempting: Healing alone fails, because Chicago and Lisbon answer first.
     production: A timeout does not undo a write. Write the right value, and retry until it is confirmed.
     at: bob.read ok =9

@@ -29,5 +29,13 @@ it('the puzzle shows every value that the stock goes through', () => {
 })
 
 it('the office counts every read and write: 20 attempts, then 19, and so on', () => {
-  expect(open('the-whole-office').press('1').play().rows.join('\n')).toContain('20 points took 420 reads and writes')
+  const shown = open('the-whole-office').press('1').play().rows.join('\n')
+  expect(shown).toContain('20 points took 420 reads and writes')
+  expect(shown).toMatch(/card on n1[^\n]*120.*writes saved\D+20\b.*writes refused\D+190\b/s)
+})
+
+it('with the lock, the picture keeps the freeze and ends at the value of the card', () => {
+  const shown = open('two-guards').press('g').play().rows.join('\n')
+  expect(shown).toMatch(/has lock.*─ frozen ─/s)
+  expect(shown).toMatch(/card on n1.*101.*102/)
 })
