@@ -31,7 +31,11 @@ panels:
     senderState: "counter {till.sent}"
     receiverState: [{ text: "seen: none", when: office shows kept=0 }, { text: "seen: {office.ends}", tint: strong }]
     caption:
-      - { text: "{operations of till} different sales, but only {office.kept} booked", when: see acked-write-lost, tint: bad }
+      - {
+          text: "{operations of till} different sales, but only {office.kept} booked",
+          when: see acked-write-lost,
+          tint: bad,
+        }
       - "{ok of till} acked, {office.kept} booked"
 called: { till: the till, office: the office }
 story:

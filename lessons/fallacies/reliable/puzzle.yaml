@@ -32,7 +32,8 @@ panels:
       - { text: Alice gets no answer, when: alice unknown and not alice open, tint: bad }
       - { text: Alice clicks Pay, when: alice invoked }
       - Alice has not clicked yet
-    caption: { text: "The bank stays down. Calls sent to it: {orders.calls made}", when: alice unknown and bank is down }
+    caption:
+      { text: "The bank stays down. Calls sent to it: {orders.calls made}", when: alice unknown and bank is down }
 called: { orders: orders }
 words: { nothing: "0", answered: paid ✓, unanswered: no answer }
 story:
