@@ -23,7 +23,7 @@ const LONG = [
   'test/course/{generated,lessons,outcomes,sandbox-labs}.test.ts',
   'test/e2e/{install-from-git,offline,package,release}.test.ts',
   'test/e2e/{app,background,clipboard,command-line,completion,disk,earlier-file,editor,exercise,handout,life-cycle}.test.ts',
-  'test/e2e/{own-lessons,raft-project,random-keys,settings,walk}.test.ts',
+  'test/e2e/{own-lessons,raft-project,random-keys,settings}.test.ts',
   'test/exercise/{agreement,exercises,raft/nemesis,raft/raft}.test.ts',
   'test/tui/{app/screens,lesson/pages,lesson/tips}.test.ts',
 ]
