@@ -138,7 +138,10 @@ it('--check and the screen name a swallowed typo beside its run', async () => {
   writeFileSync(file, shopWith('try { await typo() } catch {}'))
   const options = [file, '--runs', '20']
   const { exit, out } = await netsplit(['exercise', 'breaker', '--check', ...options])
-  expect([exit, out]).toEqual([1, expect.stringContaining(`mine.ts:2: ${FIALS.text}\n\nA run that breaks`)])
+  expect([exit, out]).toEqual([
+    1,
+    expect.stringContaining(`mine.ts:2: ${FIALS.text}\n\nThe smallest run found that breaks`),
+  ])
   const json = await netsplit(['exercise', 'breaker', '--json', '--check', ...options])
   expect(JSON.parse(json.out)).toMatchObject({ error: null, failure: { swallowed: { ...FIALS, file } } })
   const terminal = launch({ args: ['exercise', 'breaker', '--file', ...options] })

@@ -97,7 +97,8 @@ const resultLines = (result: ReturnType<typeof resultOf>, steps: readonly string
   if (error !== null && steps.length === 1) return head
   const story = abridge(steps, error === null ? 30 : 5)
   const rule = rules.find(({ id }) => id === failure.rule)
-  const heading = rule === undefined ? 'The run in which it happens:' : `A run that breaks "${rule.text}":`
+  const heading =
+    rule === undefined ? 'The run in which it happens:' : `The smallest run found that breaks "${rule.text}":`
   return [...head, '', heading, ...story, '', 'To watch it:', `  ${failure.command}`]
 }
 
