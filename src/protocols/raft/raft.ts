@@ -37,10 +37,8 @@
 import { assertNever } from '../../kernel/assert-never.ts'
 import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
-import { textOf } from '../../kernel/json.ts'
-import { isRead } from '../../kernel/operation.ts'
 import type { Protocol } from '../../kernel/protocol.ts'
-import { NOTE_TEXTS, uncommittedFactLabel } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import { clientRequestToCall } from '../shared/call.ts'
 import { handleSyncCompleted, syncIfDirty } from '../shared/disk-sync.ts'
@@ -60,7 +58,7 @@ import {
 import { receiveAppendEntries, receiveSnapshot } from './follower.ts'
 import { formatRaftLogTail } from './format-log.ts'
 import { advanceCommit, hasLostQuorum, receiveFollowerReply, sendHeartbeats } from './leader.ts'
-import { entryAt, lastLogIndex } from './log.ts'
+import { lastLogIndex } from './log.ts'
 import { describeRaftMessage, type RaftMessage } from './messages.ts'
 import {
   bootRaftNode,
@@ -71,6 +69,7 @@ import {
   type RaftState,
   type RaftTimer,
 } from './state.ts'
+import { uncommittedFacts } from './uncommitted-facts.ts'
 
 /**
  * Figure 2, all servers: "if RPC request or response contains term T > currentTerm: set currentTerm = T, convert to
@@ -158,24 +157,6 @@ const handle = (state: RaftState, event: RaftEvent, out: RaftOutbox): void => {
     default:
       assertNever(event)
   }
-}
-
-/**
- * How many entries at the end of the log are searched for uncommitted writes to show. The number is a rough choice. It
- * keeps the view cheap, at the price of missing older writes.
- */
-const MAX_ENTRIES_SCANNED = 8
-
-/** The latest uncommitted write to each key, shown as `x? 2` because another leader may still overwrite it. */
-const uncommittedFacts = ({ disk, memory }: RaftState): readonly Fact[] => {
-  const last = lastLogIndex(disk)
-  const latestByKey = new Map<string, string>()
-  for (let index = last; index > Math.max(memory.commitIndex, last - MAX_ENTRIES_SCANNED); index -= 1) {
-    const command = entryAt(disk, index)?.command
-    if (command && !isRead(command) && !latestByKey.has(command.key))
-      latestByKey.set(command.key, textOf(command.input))
-  }
-  return [...latestByKey].map(([key, value]) => textFact(uncommittedFactLabel(key), value))
 }
 
 /**
