@@ -168,11 +168,9 @@ export const drawTries = (table: TriesTable, { columns, rows }: Size, theme: The
   const shown = drawn.filter((_, index) => sum(drawn.slice(index).map(({ lines }) => lines.length)) < rows)
   const body = shown.toSorted((a, b) => a.order - b.order).flatMap(({ lines }) => lines)
   const title = shown.length === tries.length ? 'your tries' : `${tries.length} tries`
-  return [
-    row(
-      line(title, 'dim'),
-      headings.map((heading, index) => line(shorten(heading, widths[index]! - GAP), 'dim')),
-    ),
-    ...body,
-  ]
+  const head = row(
+    line(title, 'dim'),
+    headings.map((heading, index) => line(shorten(heading, widths[index]! - GAP), 'dim')),
+  )
+  return [head, ...body].map(spans => (theme.screenReader ? spans : truncateLine(spans, columns, theme)))
 }
