@@ -1,11 +1,15 @@
 import { expect, it } from 'vitest'
 import { isAwaitingReply } from '../../../src/kernel/operation.ts'
-import { prepareTurn } from '../../../src/player/lab-keys.ts'
+import { prepareTurn, turnSwitch } from '../../../src/player/lab-keys.ts'
+import { isComputing } from '../../../src/player/playback.ts'
 import { isScreenComputing } from '../../../src/tui/app/model.ts'
 import { updateApp } from '../../../src/tui/app/update.ts'
 import { onEnterKeyInLesson } from '../../../src/tui/lesson/lesson-keys.ts'
 import { initialLessonStateAt } from '../../../src/tui/lesson/lesson-state.ts'
 import { drawTries } from '../../../src/tui/lesson/tries.ts'
+import { workAhead } from '../../../src/tui/lesson/work-ahead.ts'
+import { plainText } from '../../../src/tui/line.ts'
+import { inShownOrder } from '../../../src/tui/stage/value-order.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { screenText } from '../app/screen-text.ts'
@@ -147,4 +151,23 @@ it.each([
   const theme = createTheme({ colour: false, unicode: true, screenReader: false })
   const lines = drawTries({ headings: ['goal'], switches, tries, settings }, { columns: 50, rows: 3 }, theme)
   expect(lines[1].map(span => span.text).join('')).toContain(expected)
+})
+
+it('a row of tries that is wider than its pane ends in an ellipsis', () => {
+  const switches = [{ name: 'k', label: 'k', values: [{ name: 'a', label: 'a' }] }]
+  const cells = ['1', 'no answer for a very long time'].map(text => ({ holds: false, text }))
+  const tries = [{ settings: { k: 'a' }, cells, isReached: false, order: 0, session: null }]
+  const theme = createTheme({ colour: false, unicode: true, screenReader: false })
+  const table = { headings: ['served', 'wait'], switches, tries, settings: { k: 'a' } }
+  const row = plainText(drawTries(table, { columns: 46, rows: 3 }, theme)[1])
+  expect(row).toMatch(/✗ no answer for.*…$/)
+  expect(row).toHaveLength(46)
+})
+
+it('the result that is computed ahead is that of the right arrow, even where a switch is drawn in another order', () => {
+  const trial = new Trial(bundledCourse).openPage('fallacies/bandwidth', 'a-calm-night')
+  const [knob] = trial.lesson.controls.switches
+  expect(inShownOrder(knob)).not.toBe(knob)
+  while (workAhead(trial.lesson));
+  expect(isComputing(turnSwitch(trial.lesson.run, inShownOrder(knob), 1))).toBe(false)
 })
