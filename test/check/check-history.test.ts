@@ -33,7 +33,7 @@ describe("Jepsen's log", () => {
     expect(check(`${text}\r\nINFO  jepsen.util - 5\t:ok\t:read\t3`)).toMatchObject({ exit: 1, operations: 3 })
   })
 
-  test('independent keys', () => {
+  test('is checked key by key with --independent, and refused without it if its values have keys', () => {
     const text = log(
       '0 :invoke :cas [1 [nil 4]]',
       '1 :invoke :read [2 nil]',
@@ -70,7 +70,7 @@ describe("netsplit's own files", () => {
   })
 })
 
-describe('input that is not a history', () => {
+describe('input that is not a history is refused in one line, with exit code 2', () => {
   const complaints: readonly (readonly [string, string, Partial<HistoryCheckInput>, number | undefined, string])[] = [
     ['an empty file', '', {}, undefined, 'the file is empty'],
     ['white space', ' \n\n', {}, undefined, 'the file is empty'],

@@ -81,8 +81,8 @@ describe('pitfalls', () => {
   })
 })
 
-describe('the verdict does not depend on luck', () => {
-  test('thirty clients that append at once and one read that fixes the order', () => {
+describe('histories with very many possible orders', () => {
+  test('are decided when thirty clients append at once and one read fixes the order', () => {
     const many = Array.from({ length: 30 }, (_, at) => op(`c${at}`, 'append', `<${at}>`, [at, 100 + at]))
     const order = Array.from({ length: 30 }, (_, at) => `<${(at * 7) % 30}>`).join('')
     const check = (text: string) => checkLinearizable([...many, op('r', 'get', text, [200, 201])], objectModels.kv)
@@ -90,21 +90,21 @@ describe('the verdict does not depend on luck', () => {
     expect(check(order.replace('<5>', '<77>')).answer).toBe('violated')
   })
 
-  test('forty writes that were never answered and a value that nobody wrote', () => {
+  test('are decided when forty writes were never answered', () => {
     const lost = Array.from({ length: 40 }, (_, at) => op(`c${at}`, 'write', at, [at]))
     const reads = Array.from({ length: 40 }, (_, at) => op('r', 'read', (at * 7) % 40, [100 + 2 * at, 101 + 2 * at]))
     expect(answer(...lost, ...reads)).toBe('holds')
     expect(answer(...lost, ...reads, op('r', 'read', 3, [300, 301]))).toBe('violated')
   })
 
-  test('twenty-five clients write one register at once, and one reads a value that was overwritten', () => {
+  test('are decided when twenty-five clients write at once and a later read is stale', () => {
     const round = (from: number) =>
       Array.from({ length: 25 }, (_, at) => op(`c${at}`, 'write', from + at, [from + at, from + 50 + at]))
     const history = [...round(0), ...round(1000), op('r', 'read', 5, [2000, 2001])]
     expect(answer(...history)).toBe('violated')
   })
 
-  test('a set with sixty adds under way and reads that see parts of them', () => {
+  test('are decided when reads of a set see parts of sixty concurrent adds', () => {
     const adds = Array.from({ length: 60 }, (_, at) => op(`c${at}`, 'add', at, [at, 1000 + at]))
     const upTo = (count: number) => Array.from({ length: count }, (_, at) => at)
     const reads = [10, 20, 30].map((count, at) => op('r', 'read', upTo(count), [100 + 10 * at, 105 + 10 * at]))

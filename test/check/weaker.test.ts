@@ -106,25 +106,25 @@ describe('sequential consistency', () => {
 
 // The five histories of figure 3 of Bouajjani et al. (POPL 2017), which tell the three variants apart.
 describe('causal consistency', () => {
-  test('(a) CM but not CCv', () => {
+  test('history (a) satisfies causal memory (CM), but not causal convergence (CCv)', () => {
     expect(causal('a: w x 1, r x 2\nb: w x 2, r x 1')).toBe('CC CM')
   })
 
-  test('(b) CCv but not CM', () => {
+  test('history (b) satisfies causal convergence (CCv), but not causal memory (CM)', () => {
     expect(causal('a: w z 1, w x 1, w y 1\nb: w x 2, r z nil, r y 1, r x 2')).toBe('CC CCv')
   })
 
-  test('(c) CC but neither CM nor CCv', () => {
+  test('history (c) is causally consistent (CC), but satisfies neither causal memory nor causal convergence', () => {
     expect(causal('a: w x 1\nb: w x 2, r x 1, r x 2')).toBe('CC')
   })
 
-  test('(d) all three, though not sequentially consistent', () => {
+  test('history (d) satisfies all three variants, but is not sequentially consistent', () => {
     const text = 'a: w x 1, r y nil, w y 1, r x 1\nb: w x 2, r y nil, w y 2, r x 2'
     expect(causal(text)).toBe('CC CCv CM')
     expect(checkSequential(programs(text), register).answer).toBe('violated')
   })
 
-  test('(e) not even CC', () => {
+  test('history (e) satisfies none of the three variants', () => {
     expect(causal('a: w x 1, w y 1\nb: r y 1, w x 2\nc: r x 2, r x 1')).toBe('')
   })
 

@@ -10,7 +10,7 @@ import { nodeId } from '../../../src/kernel/ids.ts'
 import { Play } from './play.ts'
 
 describe('two-leaders', () => {
-  test('two nodes in charge of the same thing at once', () => {
+  test('is reported when two nodes are in charge of the same thing at once', () => {
     const play = new Play(twoLeadersDetector).leads(10, 'n1', 1).leads(20, 'n2', 2)
     expect(play.found).toMatchObject([{ nodes: ['n1', 'n2'], atUs: 20_000 }])
     expect(play.found[0]?.evidence).toBe('n1 (term 1) and n2 (term 2) both believed they were in charge at 0.02 s.')
@@ -23,7 +23,7 @@ describe('two-leaders', () => {
     expect(new Play(twoLeadersDetector).leads(1, 'n1', 1).status(2, 'n1', 'down').leads(3, 'n2', 2).found).toEqual([])
   })
 
-  test('not one after the other, nor in charge of different things', () => {
+  test('is not reported for successive leaders, or for leaders of different things', () => {
     const play = new Play(twoLeadersDetector)
       .leads(1, 'n1', 1)
       .leads(2, 'n1', null)
@@ -42,7 +42,7 @@ describe('two-leaders', () => {
 })
 
 describe('split-brain', () => {
-  test('both leaders complete operations', () => {
+  test('is reported when both leaders complete operations', () => {
     const play = new Play(splitBrainDetector).leads(1, 'n1', 1).leads(2, 'n2', 2)
     const a = play.done(10, 20, 'alice', 'write', 1, { servedBy: 'n1' })
     expect(play.found).toEqual([])
@@ -60,7 +60,7 @@ describe('split-brain', () => {
     expect(play.found).toEqual([])
   })
 
-  test('not when the first had stepped down before the second acted', () => {
+  test('is not reported when the first leader stepped down before the second acted', () => {
     const play = new Play(splitBrainDetector).leads(1, 'n1', 1).leads(2, 'n2', 2)
     play.done(10, 20, 'alice', 'write', 1, { servedBy: 'n1' })
     play.leads(21, 'n1', null)
@@ -70,7 +70,7 @@ describe('split-brain', () => {
 })
 
 describe('split-brain through nodes that pass calls on, and late answers', () => {
-  test('it is the leader that acted, not the node that passed its answer on', () => {
+  test('names the leader that acted, not the node that passed its answer on', () => {
     const play = new Play(splitBrainDetector).leads(1, 'n1', 1).leads(2, 'n2', 2)
     const a = play.done(10, 20, 'alice', 'write', 1, { servedBy: 'n1' })
     const b = play.invoke(30, 'bob', 'write', 2)
@@ -79,7 +79,7 @@ describe('split-brain through nodes that pass calls on, and late answers', () =>
     expect(play.found).toMatchObject([{ nodes: ['n1', 'n2'], ops: [a, b] }])
   })
 
-  test('a node has acted though it steps down before the client has the answer', () => {
+  test('counts a leader that steps down before its answer reaches the client', () => {
     const play = new Play(splitBrainDetector).leads(1, 'n1', 1).leads(2, 'n2', 2)
     const b = play.done(20, 30, 'bob', 'write', 2, { servedBy: 'n2' })
     const a = play.invoke(40, 'alice', 'write', 1)
@@ -159,7 +159,7 @@ describe('diverged and converged', () => {
 })
 
 describe('refused-at-live-node', () => {
-  test('no answer until the client gives up', () => {
+  test('is reported when a request gets no answer before the client gives up', () => {
     const play = new Play(refusedAtLiveNodeDetector)
     const a = play.invoke(10, 'alice', 'write', 1)
     play.message(11, 'alice', 'n1', a, 'arrives').complete(1000, a, 'unknown')
@@ -179,7 +179,7 @@ describe('refused-at-live-node', () => {
     expect(play.found[0]?.evidence).toContain('was refused at 0.012 s (no leader). n2 was up the whole time.')
   })
 
-  test('no answer by the end of the run', () => {
+  test('is reported when a request has no answer by the end of the run', () => {
     const play = new Play(refusedAtLiveNodeDetector)
     const a = play.invoke(10, 'alice', 'write', 1)
     play.message(11, 'alice', 'n1', a, 'arrives').end(500)
@@ -187,7 +187,7 @@ describe('refused-at-live-node', () => {
     expect(play.end(501).found).toHaveLength(1)
   })
 
-  test('not when the node was down or paused meanwhile', () => {
+  test('is not reported when the node was paused meanwhile', () => {
     const play = new Play(refusedAtLiveNodeDetector)
     const a = play.invoke(10, 'alice', 'write', 1)
     play
@@ -198,7 +198,7 @@ describe('refused-at-live-node', () => {
     expect(play.found).toEqual([])
   })
 
-  test('not when the request never arrived, nor when only the reply was lost', () => {
+  test('is not reported when the request never arrived, or when only the reply was lost', () => {
     const play = new Play(refusedAtLiveNodeDetector)
     const a = play.invoke(10, 'alice', 'write', 1)
     play.message(11, 'alice', 'n1', a, 'is lost').complete(1000, a, 'unknown')
@@ -224,7 +224,7 @@ describe('refused-at-live-node', () => {
 })
 
 describe('false-suspicion', () => {
-  test('of a node that is up, but not of one that is down', () => {
+  test('is reported when the suspected node is up, but not when it is down', () => {
     const play = new Play(falseSuspicionDetector).note(5, 'n1', 'suspect', { node: 'n2' })
     expect(play.found).toMatchObject([{ nodes: ['n1', 'n2'] }])
     play.status(6, 'n3', 'down').note(7, 'n1', 'suspect', { node: 'n3' }).note(8, 'n1', 'trust', { node: 'n2' })
@@ -245,7 +245,7 @@ describe('disagreement', () => {
   const turns = (play: Play, atMs: number, node: string, kind: string): Play =>
     play.event(atMs, { type: 'act', kind, label: '', nodes: [nodeId(node)], links: [], messages: [] })
 
-  test('two nodes that keep to their protocol decide differently about one thing', () => {
+  test('is reported when two nodes that follow their protocol decide one question differently', () => {
     const play = decides(decides(new Play(disagreementDetector), 1, 'n1', 'attack'), 2, 'n2', 'retreat')
     expect(play.found).toMatchObject([{ nodes: ['n1', 'n2'], atUs: 2000, final: true }])
     expect(play.found[0]?.evidence).toBe(
@@ -253,17 +253,20 @@ describe('disagreement', () => {
     )
   })
 
-  test('not when they agree, nor about different things', () => {
+  test('is not reported when the nodes agree, or decide different questions', () => {
     const play = decides(decides(new Play(disagreementDetector), 1, 'n1', 'attack'), 2, 'n2', 'attack')
     expect(decides(play, 3, 'n3', 'retreat', 'battle 2').found).toEqual([])
   })
 
-  test.each(['byzantine', 'corrupt'])('what a node that was made %s decides does not count, first or last', kind => {
-    const play = turns(new Play(disagreementDetector), 0, 'n1', kind)
-    decides(decides(decides(play, 1, 'n1', 'attack'), 2, 'n2', 'retreat'), 3, 'n1', 'attack')
-    expect(play.found).toEqual([])
-    expect(decides(play, 4, 'n3', 'attack').found).toHaveLength(1)
-  })
+  test.each(['byzantine', 'corrupt'])(
+    'ignores the decisions of a node that was made %s, whether they come first or last',
+    kind => {
+      const play = turns(new Play(disagreementDetector), 0, 'n1', kind)
+      decides(decides(decides(play, 1, 'n1', 'attack'), 2, 'n2', 'retreat'), 3, 'n1', 'attack')
+      expect(play.found).toEqual([])
+      expect(decides(play, 4, 'n3', 'attack').found).toHaveLength(1)
+    },
+  )
 
   test('remembers a bounded number of decisions', () => {
     const play = new Play(disagreementDetector)

@@ -5,7 +5,7 @@ import { staleReadDetector } from '../../../src/check/findings/stale-read.ts'
 import { Play } from './play.ts'
 
 describe('stale-read', () => {
-  test('a value whose overwriting write was over before the read began', () => {
+  test('is reported for a value that was overwritten before the read began', () => {
     const play = new Play(staleReadDetector)
     play.done(0, 900, 'alice', 'write', 1)
     play.done(1000, 1100, 'alice', 'write', 2)
@@ -18,14 +18,14 @@ describe('stale-read', () => {
     )
   })
 
-  test('the start value, long after a write', () => {
+  test('is reported for a read of the initial value after a write has finished', () => {
     const play = new Play(staleReadDetector)
     play.done(0, 10, 'alice', 'write', 1)
     play.done(20, 30, 'bob', 'read', null)
     expect(play.found).toHaveLength(1)
   })
 
-  test('the start value that the lab gives, after a transaction', () => {
+  test("is reported for a read of the lab's initial value after a transaction has replaced it", () => {
     const play = new Play(staleReadDetector)
     play.initial = 100
     const id = play.invoke(0, 'alice', 'txn', [{ f: 'w', key: 'x', value: 40 }], '*')
@@ -33,7 +33,7 @@ describe('stale-read', () => {
     expect(play.found).toHaveLength(1)
   })
 
-  test('not while the overwriting write is still open, or ends with the call of the read', () => {
+  test('is not reported while the overwriting write is open, or if it ends just as the read begins', () => {
     const play = new Play(staleReadDetector)
     play.done(0, 10, 'alice', 'write', 1)
     const open = play.invoke(20, 'alice', 'write', 2)
@@ -44,7 +44,7 @@ describe('stale-read', () => {
     expect(play.found).toEqual([])
   })
 
-  test('not when the two writes were concurrent: either may have come first', () => {
+  test('is not reported when the two writes were concurrent, since either may have come first', () => {
     const play = new Play(staleReadDetector)
     const one = play.invoke(0, 'alice', 'write', 1)
     play.done(5, 10, 'carol', 'write', 2)
@@ -53,7 +53,7 @@ describe('stale-read', () => {
     expect(play.found).toEqual([])
   })
 
-  test('not when the value may come from a write that was never answered', () => {
+  test('is not reported when the value may come from a write that was never answered', () => {
     const play = new Play(staleReadDetector)
     play.complete(100, play.invoke(0, 'alice', 'write', 1), 'unknown')
     play.done(200, 300, 'carol', 'write', 2)
@@ -61,7 +61,7 @@ describe('stale-read', () => {
     expect(play.found).toEqual([])
   })
 
-  test('not when the value was written once more', () => {
+  test('is not reported when the old value is being written again', () => {
     const play = new Play(staleReadDetector)
     play.done(0, 10, 'alice', 'write', 1)
     play.done(20, 30, 'alice', 'write', 2)
@@ -93,7 +93,7 @@ describe('new-then-old', () => {
     return { play, open }
   }
 
-  test('a read after one that saw the new value sees the old one', () => {
+  test('is reported when a read returns the old value after an earlier read returned the new one', () => {
     const { play } = upToNew()
     play.done(50, 60, 'carol', 'read', 1, { servedBy: 'n3' })
     expect(play.found).toMatchObject([{ by: 'carol', nodes: ['n1', 'n3'], ops: ['bob#1', 'carol#1'], final: true }])
@@ -102,7 +102,7 @@ describe('new-then-old', () => {
     )
   })
 
-  test('not when the two reads overlap', () => {
+  test('is not reported when the two reads overlap', () => {
     const play = new Play(newThenOldDetector)
     play.done(0, 10, 'alice', 'write', 1)
     play.invoke(20, 'alice', 'write', 2)
@@ -123,7 +123,7 @@ describe('new-then-old', () => {
     expect(play.found).toEqual([])
   })
 
-  test('a copy that put one write on top of the other settles their order', () => {
+  test('orders two concurrent writes as the replica that applied both did', () => {
     const play = new Play(newThenOldDetector)
     const one = play.invoke(0, 'alice', 'write', 1)
     const two = play.invoke(1, 'carol', 'write', 2)
@@ -143,7 +143,7 @@ describe('new-then-old', () => {
     expect(play.found).toHaveLength(1)
   })
 
-  test('new, old, new again: only the second read is old', () => {
+  test('is reported only for the second of three reads that return new, old, new', () => {
     const { play } = upToNew()
     play.done(50, 60, 'carol', 'read', 1)
     play.done(70, 80, 'carol', 'read', 2)
@@ -162,14 +162,14 @@ describe('new-then-old', () => {
     expect(play.found.map(({ ops }) => ops[1])).toEqual(oldReads)
   })
 
-  test('the start value that the lab gives is older than any write', () => {
+  test("treats the lab's initial value as older than any write", () => {
     const { play } = upToNew()
     play.initial = 100
     play.done(50, 60, 'carol', 'read', 100)
     expect(play.found).toHaveLength(1)
   })
 
-  test('not when a write restores the start value', () => {
+  test('is not reported when a write restores the initial value', () => {
     const play = new Play(newThenOldDetector)
     play.initial = 100
     play.done(0, 5, 'bob', 'read', 100)
@@ -180,13 +180,13 @@ describe('new-then-old', () => {
     expect(play.found).toEqual([])
   })
 
-  test('the start value after a written one', () => {
+  test('is reported for a read of the initial value after a read of a written one', () => {
     const { play } = upToNew()
     play.done(50, 60, 'carol', 'read', null)
     expect(play.found).toHaveLength(1)
   })
 
-  test('not the newer value after the older', () => {
+  test('is not reported when the newer value is read after the older', () => {
     const play = new Play(newThenOldDetector)
     play.done(0, 10, 'alice', 'write', 1)
     play.done(11, 12, 'bob', 'read', 1)
@@ -201,7 +201,7 @@ describe.each([staleReadDetector, newThenOldDetector])('$name, when 2 is read an
     ['writes 1', { value: 1 }, 0],
     ['subtracts 1', { f: 'add', value: -1 }, 0],
     ['adds 1', { f: 'add', value: 1 }, 1],
-  ])('and in between a transaction %s', (_, access, findings) => {
+  ])('is reported only if a transaction in between cannot explain the 1: it %s', (_, access, findings) => {
     const play = new Play(detector)
     play.done(0, 5, 'alice', 'write', 1)
     play.done(10, 15, 'alice', 'write', 2)
@@ -224,7 +224,7 @@ describe('dirty-read', () => {
     return { play, one, two }
   }
 
-  test('the value is gone when its only copy comes back empty', () => {
+  test('is reported when the only replica with the value that was read restarts empty', () => {
     const { play } = readThenCrash()
     play.status(30, 'n1', 'up').tick(900)
     expect(play.found).toEqual([])
@@ -234,14 +234,14 @@ describe('dirty-read', () => {
     expect(play.found[0]?.evidence).toContain('Bob read x=2 at 0.013 s.')
   })
 
-  test('not when the copy comes back with it', () => {
+  test('is not reported when the replica restarts with the value', () => {
     const { play, two } = readThenCrash()
     play.holds('n1', { x: { value: 2, op: two } })
     play.status(30, 'n1', 'up').tick(2000)
     expect(play.found).toEqual([])
   })
 
-  test('not while the node that holds it is down', () => {
+  test('is not reported while the node that holds the value is down', () => {
     const { play } = readThenCrash()
     play.tick(5000).end(6000)
     expect(play.found).toEqual([])

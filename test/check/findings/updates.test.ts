@@ -16,7 +16,7 @@ describe('lost-update', () => {
     return id
   }
 
-  test('two transactions that changed the same start value', () => {
+  test('is reported when two transactions change the same initial value', () => {
     const play = new Play(lostUpdateDetector)
     play.initial = 100
     const a = transaction(play, 0, 'alice', 100, -60)
@@ -24,7 +24,7 @@ describe('lost-update', () => {
     expect(play.found).toMatchObject([{ by: 'alice', key: 'x', ops: [a, b] }])
   })
 
-  test('not when another transaction brought the start value back', () => {
+  test('is not reported when another transaction restored the initial value in between', () => {
     const play = new Play(lostUpdateDetector)
     play.initial = 100
     transaction(play, 0, 'alice', 100, -60)
@@ -33,7 +33,7 @@ describe('lost-update', () => {
     expect(play.found).toEqual([])
   })
 
-  test('two clients read the same value and both write it back changed', () => {
+  test('is reported when two clients read the same value and both write it back changed', () => {
     const play = new Play(lostUpdateDetector)
     play.done(0, 1, 'alice', 'write', 100)
     play.done(2, 3, 'alice', 'read', 100)
@@ -44,7 +44,7 @@ describe('lost-update', () => {
     expect(play.found[0]?.evidence).toContain('both built on x=100')
   })
 
-  test('two swaps of one value that was there once', () => {
+  test('is reported when two cas operations succeed from a value that was written only once', () => {
     const play = new Play(lostUpdateDetector)
     play.done(0, 1, 'alice', 'write', 1)
     play.done(2, 3, 'alice', 'cas', { from: 1, to: 2 })
@@ -52,7 +52,7 @@ describe('lost-update', () => {
     expect(play.found).toHaveLength(1)
   })
 
-  test('not when the second client read again, wrote blindly, or the value was written twice', () => {
+  test('is not reported when the second client read again, wrote blindly, or the value was written twice', () => {
     const play = new Play(lostUpdateDetector)
     play.done(0, 1, 'alice', 'write', 100)
     play.done(2, 3, 'alice', 'read', 100)

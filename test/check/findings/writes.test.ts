@@ -29,7 +29,7 @@ describe('acked-write-lost', () => {
     )
   })
 
-  test('not one that was overwritten by a write accepted on top of it', () => {
+  test('is not reported for a write that a later write replaced at the same replica', () => {
     const play = new Play(ackedWriteLostDetector)
     const a = play.invoke(10, 'alice', 'write', 1)
     play.applied(11, 'n1', a, null, 1).complete(12, a, 'ok')
@@ -80,7 +80,7 @@ describe('acked-write-lost', () => {
     expect(play.found).toEqual([])
   })
 
-  test('siblings count as held', () => {
+  test('is not reported for a write that survives as a sibling', () => {
     const { play, a, b } = splitThenLastWriteWins()
     const both = {
       value: 'B',
@@ -95,7 +95,7 @@ describe('acked-write-lost', () => {
     expect(play.found).toEqual([])
   })
 
-  test('not while a fault is in force, even at the end of the run', () => {
+  test('is not reported while a fault is in force, even at the end of the run', () => {
     const { play, a, b } = splitThenLastWriteWins()
     play.applied(30, 'n1', b, a, 'B').tick(9000).end(9001)
     expect(play.found).toEqual([])
@@ -115,13 +115,16 @@ describe('acked-write-lost', () => {
     expect(play.found).toEqual([])
   })
 
-  test.each([false, true])('taken back when the write turns up in a cluster that was at rest (faulty: %s)', faulty => {
-    const { play, a, b } = splitThenLastWriteWins()
-    play.faulty(100, false).applied(110, 'n1', b, a, 'B').tick(1200)
-    expect(play.found).toHaveLength(1)
-    play.faulty(1250, faulty).applied(1300, 'n1', a, b, 'A')
-    expect(play.end(1400).found).toEqual([])
-  })
+  test.each([false, true])(
+    'is retracted when the write reappears in a cluster that had settled (during a fault: %s)',
+    faulty => {
+      const { play, a, b } = splitThenLastWriteWins()
+      play.faulty(100, false).applied(110, 'n1', b, a, 'B').tick(1200)
+      expect(play.found).toHaveLength(1)
+      play.faulty(1250, faulty).applied(1300, 'n1', a, b, 'A')
+      expect(play.end(1400).found).toEqual([])
+    },
+  )
 
   test('a log that replays its writes loses none of them', () => {
     const play = new Play(ackedWriteLostDetector)
@@ -139,7 +142,7 @@ describe('acked-write-lost', () => {
 })
 
 describe('unacked-but-kept', () => {
-  test('a write that was never answered and is there in the end', () => {
+  test('is reported for a write that was never answered, but is stored in the end', () => {
     const play = new Play(unackedButKeptDetector)
     const a = play.invoke(10, 'alice', 'write', 1)
     play.applied(11, 'n1', a, null, 1).complete(500, a, 'unknown').tick(1499)
@@ -158,14 +161,14 @@ describe('unacked-but-kept', () => {
     expect(play.found[0]?.evidence).toContain('was refused at 0.02 s')
   })
 
-  test('one still open at the end of the run counts', () => {
+  test('is reported for an applied write that is still open at the end of the run', () => {
     const play = new Play(unackedButKeptDetector)
     const a = play.invoke(10, 'alice', 'write', 1)
     play.applied(11, 'n1', a, null, 1).end(30)
     expect(play.found).toHaveLength(1)
   })
 
-  test('not one that no copy holds, nor one that was answered', () => {
+  test('is not reported for a write that no replica holds, or for one that was answered', () => {
     const play = new Play(unackedButKeptDetector)
     const a = play.invoke(10, 'alice', 'write', 1)
     const b = play.invoke(11, 'bob', 'write', 2)
@@ -175,7 +178,7 @@ describe('unacked-but-kept', () => {
 })
 
 describe('duplicate-applied', () => {
-  test('a retry that was carried out again', () => {
+  test('is reported when a replica applies a retry a second time', () => {
     const play = new Play(duplicateAppliedDetector)
     const a = play.invoke(0, 'alice', 'add', 1)
     play.applied(1, 'n1', a, null, 1).applied(2, 'n1', a, a, 2)
@@ -183,7 +186,7 @@ describe('duplicate-applied', () => {
     expect(play.found[0]?.evidence).toBe('n1 carried out alice#1 on x a second time at 0.002 s.')
   })
 
-  test('not on another copy, nor when a log is replayed after a restart', () => {
+  test('is not reported when another replica applies the write, or a log is replayed after a restart', () => {
     const play = new Play(duplicateAppliedDetector)
     const a = play.invoke(0, 'alice', 'add', 1)
     play.applied(1, 'n1', a, null, 1, { index: 1 }).applied(2, 'n2', a, null, 1, { index: 1 })
@@ -192,7 +195,7 @@ describe('duplicate-applied', () => {
     expect(play.found).toEqual([])
   })
 
-  test('not where the first time was rolled back', () => {
+  test('is not reported when the first application was rolled back', () => {
     const play = new Play(duplicateAppliedDetector)
     const a = play.invoke(0, 'alice', 'add', 1)
     play.applied(1, 'n1', a, null, 1, { index: 1 })
@@ -217,14 +220,14 @@ describe('duplicate-applied', () => {
 })
 
 describe('out-of-order', () => {
-  test('a request that overtook an earlier one of the same client', () => {
+  test('is reported when a request overtakes an earlier one of the same client', () => {
     const play = new Play(outOfOrderDetector)
     const [one, two] = [play.invoke(0, 'alice', 'write', 1), play.invoke(1, 'alice', 'write', 2)]
     play.applied(5, 'n1', two, null, 2).applied(6, 'n1', one, two, 1)
     expect(play.found).toMatchObject([{ by: 'alice', nodes: ['n1'], ops: [two, one] }])
   })
 
-  test('not a repeated one, not one of another client, not on another server', () => {
+  test('is not reported for a repeated request, or across clients or servers', () => {
     const play = new Play(outOfOrderDetector)
     const [one, two] = [play.invoke(0, 'alice', 'write', 1), play.invoke(1, 'alice', 'write', 2)]
     const other = play.invoke(2, 'bob', 'write', 3)

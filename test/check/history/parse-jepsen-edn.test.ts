@@ -13,7 +13,7 @@ describe('Jepsen operation maps', () => {
   ]
   const bad = [...good.slice(0, 3), ':process 1, :type :ok, :f :read, :value 2']
 
-  test('one after another, in a vector, in a list, with or without commas, all on one line', () => {
+  test('are read one after another, in a vector, in a list, without commas, or all on one line', () => {
     for (const [ops, exit] of [
       [good, 0],
       [bad, 1],
@@ -49,7 +49,7 @@ describe('Jepsen operation maps', () => {
     expect(check(text).exit).toBe(0)
   })
 
-  test('independent keys, by option or by tag', () => {
+  test('are split into independent keys by --independent or by the Tuple tag', () => {
     const ops = (pair: (key: number, value: string) => string) =>
       edn(
         `:process 0 :type :invoke :f :write :value ${pair(1, '5')}`,
@@ -71,7 +71,7 @@ describe('Jepsen operation maps', () => {
     })
   })
 
-  test('sets, counters and transactions', () => {
+  test('may hold the operations of sets, counters and transactions', () => {
     const set = edn(
       ':process 0 :type :invoke :f :add :value "a"',
       ':process 0 :type :ok :f :add :value "a"',
@@ -166,7 +166,7 @@ describe('a mutex', () => {
     expect(judge(['0 invoke release', '0 ok release'], { initial: 'held' })).toBe(0)
   })
 
-  test('what failed tells nothing, and what has no answer may happen at any later time', () => {
+  test('ignores a failed acquire, and lets an unanswered release take effect later', () => {
     expect(judge([...held, '1 invoke acquire', '1 fail acquire'])).toBe(0)
     expect(judge([...held, '0 invoke release', '0 info release', '1 invoke acquire', '1 ok acquire'])).toBe(0)
   })
