@@ -24,7 +24,7 @@ test.each([
 })
 
 test.each(['', 'write(n1 x)@0.1'])(
-  'a vector that has moved into the stamps of the last write is found after "%s"',
+  'the former path memory/knew still reaches the vector of the last write, after the script "%s"',
   script => {
     const { memory } = stateAfter('logical-clocks', `${script} corrupt(n1 memory/knew/1 9)@0.5`)
     expect(memory.lastWriteStamps.vector[1]).toBe(9)

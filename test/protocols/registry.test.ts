@@ -121,7 +121,7 @@ describe('a config with a mistake', () => {
       { pauseMs: [2, 1] },
       'pauseMs must be a list of two numbers of at least 0, the smaller one first; the default is [1,2]',
     ],
-  ])('%j', (config, message) => {
+  ])('%j is reported with the option and what it accepts', (config, message) => {
     expect(own.validate(config)?.message).toBe(message)
     expect(own.validate(config)?.path).toEqual(Object.keys(config))
   })

@@ -47,7 +47,11 @@ describe('a lab file that does not match the schema', () => {
 
   it.each<[string, object, string]>([
     ['a probability of 2', { network: { loss: 2 } }, 'network.loss: write a number from 0 to 1'],
-    ['a time that is none', { network: { local: { latencyMs: { normal: { mean: 5 } } } } }, '{normal: {mean, sd}}'],
+    [
+      'an incomplete latency distribution',
+      { network: { local: { latencyMs: { normal: { mean: 5 } } } } },
+      '{normal: {mean, sd}}',
+    ],
     ['a key of two letters', { keys: { part: 'heal' } }, 'a key is one letter or digit'],
     [
       'a workload without a rate',
@@ -65,11 +69,11 @@ describe('a lab file that does not match the schema', () => {
       'as in bank.signatures',
     ],
     ['a claim that says nothing', { claims: [{ id: 'c', run: {} }] }, 'claims.0: a claim needs expect or measure'],
-    ['no end', { untilMs: 0 }, 'untilMs'],
+    ['a run length of 0', { untilMs: 0 }, 'untilMs'],
     ['a bar with nothing to show', { charts: [{ title: 't', bars: [{ say: 'b' }] }] }, 'a measure, a claim or a value'],
-    ['a consistency that is none', { verdicts: ['strong'] }, 'verdicts.0 must be one of linearizable, '],
+    ['an unknown consistency model', { verdicts: ['strong'] }, 'verdicts.0 must be one of linearizable, '],
     [
-      'a condition that is no text',
+      'a condition that is not a string',
       { claims: [{ id: 'c', run: {}, expect: { see: 'stale-read' } }] },
       'claims.0.expect must be a string',
     ],

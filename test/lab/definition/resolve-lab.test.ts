@@ -97,7 +97,12 @@ describe('a lab', () => {
 describe('a definition that cannot be run', () => {
   it.each<[string, Partial<LabDefinition>, (string | number)[], string]>([
     ['a role that is not there', { nodes: { n1: { role: 'stor' } } }, ['nodes', 'n1', 'role'], 'did you mean "store"?'],
-    ['a range that is none', { nodes: { 'n5..n1': { role: 'store' } } }, ['nodes', 'n5..n1'], 'write it like n1..n5'],
+    [
+      'a node range that runs backwards',
+      { nodes: { 'n5..n1': { role: 'store' } } },
+      ['nodes', 'n5..n1'],
+      'write it like n1..n5',
+    ],
     ['a node twice', { nodes: { ...store, n2: { role: 'store' } } }, ['nodes', 'n2'], 'n2 appears twice'],
     [
       'a node named like a word of the commands',
@@ -106,7 +111,7 @@ describe('a definition that cannot be run', () => {
       'another name',
     ],
     [
-      'a client at nobody',
+      'a client at an unknown node',
       { nodes: { ...store, bob: { role: 'client', at: 'n9' } } },
       ['nodes', 'bob', 'at'],
       'no node "n9"',
@@ -130,14 +135,14 @@ describe('a definition that cannot be run', () => {
       'stick must be true or false',
     ],
     [
-      'a link to nobody',
+      'a link to an unknown node',
       { network: { links: { 'n1|n8': { loss: 1 } } } },
       ['network', 'links', 'n1|n8'],
       'no node "n8"',
     ],
-    ['a command that is none', { keys: { p: 'cuut(n1)' } }, ['keys', 'p'], 'did you mean "cut"?'],
+    ['an unknown command', { keys: { p: 'cuut(n1)' } }, ['keys', 'p'], 'did you mean "cut"?'],
     [
-      'a node in a command',
+      'an unknown node in a command',
       { keys: { p: { do: 'crash(n7)', label: 'x' } } },
       ['keys', 'p', 'do'],
       'there is no node "n7"',
@@ -151,7 +156,7 @@ describe('a definition that cannot be run', () => {
       'no value "c"',
     ],
     [
-      'a knob for nobody',
+      'a knob that sets an option of an unknown node',
       { knobs: { k: { values: { a: { set: { 'shop.reads': 1 } }, b: {} } } } },
       ['knobs', 'k', 'values', 'a', 'set', 'shop.reads'],
       'there is no node "shop"',
@@ -163,7 +168,7 @@ describe('a definition that cannot be run', () => {
       'n1 is a server',
     ],
     [
-      'a condition on nobody',
+      'a goal that names an unknown node',
       { goals: [{ id: 'g', say: 's', when: 'see stale-read by carol', solution: '' }] },
       ['goals', 0, 'when'],
       'there is no node "carol"',
@@ -186,27 +191,32 @@ describe('a definition that cannot be run', () => {
       'the id "c" appears twice',
     ],
     [
-      'a measure that is none',
+      'an unknown measure',
       { claims: [{ id: 'c', run: {}, measure: 'speed' }] },
       ['claims', 0, 'measure'],
       '"speed" is not a measure',
     ],
     [
-      'a knob in a run',
+      'an unknown knob value in a run',
       { claims: [{ id: 'c', run: { knobs: { reads: 'x' } }, expect: 'ended' }] },
       ['claims', 0, 'run', 'knobs', 'reads'],
       '"x" is not a value of the knob reads',
     ],
     [
-      'a chart with a measure that is none',
+      'a chart with an unknown measure',
       { charts: [{ title: 't', bars: [{ say: 'b', measure: 'speed' }] }] },
       ['charts', 0, 'bars', 0, 'measure'],
       '"speed" is not a measure',
     ],
-    ['a card of a role that is none', { cards: { stores: ['{x}'] } }, ['cards', 'stores'], 'did you mean "store"?'],
-    ['a name for nobody', { called: { bank: 'the bank' } }, ['called', 'bank'], 'there is no node "bank"'],
+    ['a card of an unknown role', { cards: { stores: ['{x}'] } }, ['cards', 'stores'], 'did you mean "store"?'],
     [
-      'a condition on a client that is none',
+      'a display name for an unknown node',
+      { called: { bank: 'the bank' } },
+      ['called', 'bank'],
+      'there is no node "bank"',
+    ],
+    [
+      'a claim that names an unknown client',
       { claims: [{ id: 'c', run: {}, expect: 'see stale-read by mallory' }] },
       ['claims', 0, 'expect'],
       'mallory',

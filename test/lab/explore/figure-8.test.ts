@@ -55,7 +55,7 @@ const search = (lab: Lab, states: number) => {
   return { steps: null, states: found.visited.size }
 }
 
-test('without the rule of section 5.4.2 Raft loses a committed write, and with it not (Figure 8)', {
+test('Raft loses a committed write without the rule of section 5.4.2, but not with it (Figure 8)', {
   timeout: 300_000,
 }, () => {
   const broken = raft('commit-old-term')

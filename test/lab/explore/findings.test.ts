@@ -65,7 +65,13 @@ const server = cluster(1, 'server', {}, { openAtMs: 0 })
 describe('a search does not suspect what the cluster repairs by itself', () => {
   test.each<[string, Lab, string, FindingName, ModelCheckerFaultKind[]]>([
     ['a Raft leader that restarts with an empty state machine', raft(), WRITE, 'acked-write-lost', ['crash']],
-    ['the same after a read', cluster(1, 'raft'), `${WRITE} read(alice x)`, 'dirty-read', ['crash']],
+    [
+      'a Raft leader that restarts after its write was read',
+      cluster(1, 'raft'),
+      `${WRITE} read(alice x)`,
+      'dirty-read',
+      ['crash'],
+    ],
     ['an OK that is still on its way', server, WRITE, 'unacked-but-kept', []],
     ['a request that is about to be answered', server, WRITE, 'refused-at-live-node', []],
     ['a copy that anti-entropy brings up to date', quorum(200), WRITE, 'diverged', ['drop']],

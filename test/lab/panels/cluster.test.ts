@@ -76,7 +76,7 @@ describe('machines side by side', () => {
     expect(read(run(hotel, 'p@500 w@600', 601), 'hotel')).toContain('connected: 3 of 5, a majority.')
   })
 
-  it.each(['n1', 'n1..n5,alice,bob'])('rejects the machines %s', nodes => {
+  it.each(['n1', 'n1..n5,alice,bob'])('rejects "nodes: %s", which is not two to six machines', nodes => {
     const panels = { cities: { kind: 'cluster', title: 'shop', nodes } }
     expect(() => draw(run({ ...shop, panels }, '', 0), 'cities')).toThrow('name two to six machines')
   })

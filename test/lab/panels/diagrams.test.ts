@@ -132,6 +132,6 @@ it.each<[PanelDefinition, string]>([
     { kind: 'states', title: 't', rows: [[{ name: 'a' }]], transitions: [{ from: 'a', to: 'b' }] },
     'there is no state "b"',
   ],
-])('refuses %j', (panel, message) => {
+])('the invalid panel %j is refused with the reason', (panel, message) => {
   expect(() => shopWith(panel)).toThrow(message)
 })

@@ -131,7 +131,7 @@ describe('logs', () => {
     expect(cut).toHaveLength(whole.length)
   })
 
-  it('needs Raft', () => {
+  it('is refused in a lab where no role runs Raft', () => {
     expect(() => cartWith({ kind: 'logs' })).toThrow('a role that runs raft')
   })
 })
@@ -201,10 +201,13 @@ describe('elections', () => {
 describe('the puzzle of Raft', () => {
   const lab = resolveLabWithBuiltIns(bundledCourse.lesson('onward/raft').puzzle!)
 
-  it.each(['d@2000 h@2000', 'd@2000 h@4000', 'k@2000 d@2000 h@2000'])('accepts %s after the OK', moves => {
-    const commands = parseScript(`o@1000 w@1000 ${moves}`, lab.names)
-    expect(attemptGoal(lab, lab.puzzle!, { commands }).isReached).toBe(true)
-  })
+  it.each(['d@2000 h@2000', 'd@2000 h@4000', 'k@2000 d@2000 h@2000'])(
+    'is solved by the moves %s after the confirmed write',
+    moves => {
+      const commands = parseScript(`o@1000 w@1000 ${moves}`, lab.names)
+      expect(attemptGoal(lab, lab.puzzle!, { commands }).isReached).toBe(true)
+    },
+  )
 
   it('does not explain the election after a reboot by a refusal from before it', () => {
     const session = run(lab, 'o@1000 w@1000 d@1040 k@1640', 3640).advanceTo(6e6, {
@@ -219,7 +222,7 @@ describe('quorum', () => {
   const NUMBERS = ['one', 'two', 'three']
 
   it.each([1, 2, 3].flatMap(w => [1, 2, 3].map(r => ({ w, r }))))(
-    'counts $w and $r replies, and no late one',
+    'shows $w replies to the write and $r to the read, and no late one',
     ({ w, r }) => {
       const text = read(
         run(cart, 'w@1100 r@1100', 3000, { writes: NUMBERS[w - 1]!, reads: NUMBERS[r - 1]! }),
@@ -338,7 +341,7 @@ describe('tables of live labels', () => {
     expect(textOf([{ when: 'knob reads=two', text: 'two' }, '{n1.ticket}', '{carol.role}', 'none'])).toBe('none')
   })
 
-  it.each(['{n9.x}', '{knob raeds}', '{ok|miles}'])('rejects %s', label => {
+  it.each(['{n9.x}', '{knob raeds}', '{ok|miles}'])('rejects the label %s, which names something unknown', label => {
     expect(() => textOf(label)).toThrow('there is no')
   })
 

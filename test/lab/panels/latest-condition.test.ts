@@ -10,7 +10,7 @@ test.each([
   ['read(alice x)@2000', true],
   ['read(bob y)@2000', true],
   ['heal@1500 read(bob x)@4000', false],
-])('a stale read followed by "%s" is still the latest: %s', (later, expected) => {
+])('a stale read followed by "%s" is still Bob’s latest read of that key: %s', (later, expected) => {
   const lab = bundledLab('causal')
   const commands = parseScript(`cut(n1|n2,n3)@0 write(alice x 1)@100 read(bob x)@1000 ${later}`, lab.names)
   const run = runLab(lab, { commands })

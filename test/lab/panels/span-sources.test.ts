@@ -211,6 +211,6 @@ test.each([
   [{ kind: 'requests', labels: { read: '{who}' } }, 'use {key} or {value}'],
   [{ kind: 'waterfall', of: 'alice.peek' }, 'not a kind of operation'],
   [{ kind: 'timeline', rows: [{ label: 'x', for: 'nobody' }] }, 'nobody'],
-])('%j is refused', (panel, message) => {
+])('the invalid panel %j is refused with the reason', (panel, message) => {
   expect(() => run(panel)).toThrow(message)
 })

@@ -10,7 +10,7 @@ it.each([
   ['w@100 pause(store 50)@500 r@700', true],
   ['w@100 r@300 pause(store 50)@500', false],
   ['w@100 r@300', false],
-])('an operation counts "after pause" if it was asked for later: %s', (script, holds) => {
+])('"bob.read ok after pause" holds only if the read was invoked after the pause: %s', (script, holds) => {
   const run = runLab(quietLab, { seed: 1, commands: parseScript(script) })
   expect(conditionHolds(parseCondition('bob.read ok after pause'), run)).toBe(holds)
 })

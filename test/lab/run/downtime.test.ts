@@ -40,7 +40,7 @@ test('redundant components are unavailable only when all are down', () => {
   expect(upShare(2, 0.99, 'any')).toBeCloseTo(0.9999, 12)
 })
 
-test('a majority of three: 3 a^2 (1-a) + a^3', () => {
+test('a majority of three has availability 3 a^2 (1-a) + a^3', () => {
   expect(upShare(3, 0.99, 'majority')).toBeCloseTo(0.999702, 12)
 })
 

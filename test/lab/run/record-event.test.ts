@@ -10,7 +10,7 @@ test.each([
   'crash(n5)@0 w@500 restart(n5)@700 r@900',
   'w@400 m@450 cut(leader)@600 w@610 b@1100 r@1300 h@1500',
   'w@500 pause(leader 400)@515 b@600 k@1000',
-])('the shortcuts for routine events change nothing in %s', script => {
+])('skipping routine events gives the detectors the same states as observing every event, in %s', script => {
   const run = createRun(
     raftLab,
     { commands: parseScript(script, raftLab.names) },

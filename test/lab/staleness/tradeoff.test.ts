@@ -79,7 +79,7 @@ describe('the latency versus staleness chart', () => {
     }
   })
 
-  it.each(['all', 'as-asked'])('follows the other knobs: %s', read => {
+  it.each(['all', 'as-asked'])('shows no stale reads when another knob is set to read=%s', read => {
     expect(estimateTradeoffChartPoints(lab, { read }).map(({ staleFraction }) => staleFraction)).toEqual([0, 0, 0])
   })
 

@@ -10,6 +10,6 @@ test.each([
   ['flip(n1 disk/currentTerm 3)', 'corrupt the disk of n1'],
   ['corrupt(n1 memory/commitIndex 9)', 'corrupt the memory of n1'],
   ['link(n1|n2 loss=0.33)', 'lose 33 % of the messages on n1 | n2'],
-])('%s', (script, words) => {
+])('the command %s is described in plain words', (script, words) => {
   expect(parseScript(script).map(one => describeCommand(one.do))).toEqual([words])
 })

@@ -12,7 +12,7 @@ test.each([
     { by: ['n2'], node: ['n1'], missing: ['1'] },
     'n2 agrees. n1 needs one more.',
   ],
-])('%s', (template, values, text) => {
+])('the template "%s" is filled with %j', (template, values, text) => {
   expect(formatSentence(template, values)).toBe(text)
 })
 

@@ -62,7 +62,7 @@ test.each([
   ["{who}'s answer is lost", false],
   ['{who} {reads|read} 14', true],
   ['n1 cannot reach {who}', true],
-])('"%s" can name several: %s', (template, expected) => {
+])('{who} in the template "%s" may stand for a list of names: %s', (template, expected) => {
   expect(allowsList(template, 'who')).toBe(expected)
 })
 

@@ -28,9 +28,12 @@ test.each([
   ['lease', { fence: 'all' }, 'z', 'linearizable'],
   ['crdt', {}, 'p', 'acked-write-lost'],
   ['commit', {}, 'x', 'disagreement'],
-])('%s with %j and "%s" keeps the guarantee %s', (name, settings, script, guarantee) => {
-  expect(promise(name, settings, script)).toContain(guarantee)
-})
+])(
+  '%s with the settings %j and the script "%s" still promises to pass the check "%s"',
+  (name, settings, script, guarantee) => {
+    expect(promise(name, settings, script)).toContain(guarantee)
+  },
+)
 
 test.each([
   ['raft', { reads: 'local' }, '', 'linearizable'],
@@ -52,9 +55,12 @@ test.each([
   ['primary-backup', {}, 'o@500', 'acked-write-lost'],
   ['lease', {}, '', 'linearizable'],
   ['balancer', {}, '', 'stale-read'],
-])('%s with %j and "%s" gives up the guarantee %s', (name, settings, script, guarantee) => {
-  expect(promise(name, settings, script)).not.toContain(guarantee)
-})
+])(
+  '%s with the settings %j and the script "%s" no longer promises to pass the check "%s"',
+  (name, settings, script, guarantee) => {
+    expect(promise(name, settings, script)).not.toContain(guarantee)
+  },
+)
 
 test('the names of the guarantees keep the order that the JSON of a sweep was released with', () => {
   expect(guaranteeNames(ALL).join(' ')).toBe(

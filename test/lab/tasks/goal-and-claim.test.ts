@@ -83,7 +83,7 @@ describe('a goal', () => {
     ['faulty', 'pause(store 100)@100', true],
     ['not alice reaches store and store reaches alice', 'cut(alice>store)@100', true],
     ['not store reaches alice', 'cut(alice>store)@100', false],
-  ])('%j is judged after %s', (when, script, reached) => {
+  ])('with the condition %j is judged correctly after the script %s', (when, script, reached) => {
     const lab = withGoal(quiet, when)
     expect(attempt(lab, script)).toEqual(reached ? null : expect.stringMatching(/./))
   })

@@ -33,7 +33,7 @@ it.each([
   ['on the day "replies are slow"', days, { solution: { knobs: { retries: 'two' } } }],
   ['a single switch', days, asking('alice ok')],
   ['turning everything on', days, asking('alice ok')],
-])('reports: %s', (sentence, lab, change) => {
+])('a flawed puzzle is reported with the words "%s"', (sentence, lab, change) => {
   expect(troubles(lab, change)).toContain(sentence)
 })
 

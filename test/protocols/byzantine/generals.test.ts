@@ -224,7 +224,7 @@ test.each([
   ['signed', 'n1', 'twins'],
   ['signed', 'n2', 'corrupt-values'],
 ] as const)(
-  '%s, %s lies by %s: copying the world between events does not change the run',
+  'with %s messages and the traitor %s (%s), copying the world between events does not change the run',
   (algorithm, traitor, strategy) => {
     const run = new Laboratory({
       protocol: byzantineGenerals,

@@ -23,20 +23,23 @@ const bookings = (lab: Laboratory) => steps.map(step => lab.value(step, 'trip'))
 test.each([
   { isFull: false, result: 'ok', order: steps, left: ['Alice', 'Alice', 'Alice'] },
   { isFull: true, result: 'no: taken', order: ['flight', 'car', 'car', 'flight'], left: [null, null, 'Carol'] },
-])('despite losses, duplicates and a crash, a saga writes at $order', ({ isFull, result, order, left }) => {
-  for (let seed = 1; seed <= 30; seed++) {
-    const lab = trip({ seed, network: { loss: 0.2, duplicate: 0.3, reorder: 0.3 } })
-    if (isFull) lab.ask('hotel', 'write', 'trip', 'Carol')
-    const before = lab.notes('applied').length
-    lab.ask('alice', 'write', 'trip', 'Alice')
-    lab.run(5 * seed).crash('agency')
-    lab.run(100).restart('agency').run(6000)
-    const writes = lab.notes('applied').slice(before)
-    expect(writes.map(({ node }) => node)).toEqual(order)
-    expect(new Set(lab.sent('agency', 'alice').map(({ info }) => info.label))).toEqual(new Set([result]))
-    expect(bookings(lab)).toEqual(left)
-  }
-})
+])(
+  'despite losses, duplicates and a crash, a saga writes to its partners in the order $order',
+  ({ isFull, result, order, left }) => {
+    for (let seed = 1; seed <= 30; seed++) {
+      const lab = trip({ seed, network: { loss: 0.2, duplicate: 0.3, reorder: 0.3 } })
+      if (isFull) lab.ask('hotel', 'write', 'trip', 'Carol')
+      const before = lab.notes('applied').length
+      lab.ask('alice', 'write', 'trip', 'Alice')
+      lab.run(5 * seed).crash('agency')
+      lab.run(100).restart('agency').run(6000)
+      const writes = lab.notes('applied').slice(before)
+      expect(writes.map(({ node }) => node)).toEqual(order)
+      expect(new Set(lab.sent('agency', 'alice').map(({ info }) => info.label))).toEqual(new Set([result]))
+      expect(bookings(lab)).toEqual(left)
+    }
+  },
+)
 
 test('a saga has no isolation: Bob is refused a seat that Alice then gives back', () => {
   const lab = trip()

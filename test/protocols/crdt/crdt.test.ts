@@ -34,7 +34,7 @@ const apart = (type: string, start: Json, alice: Json, bob: Json): Laboratory =>
 }
 
 describe('two concurrent updates to one value', () => {
-  test('keep the later of two values in a register', () => {
+  test('leave the later value in a register', () => {
     const run = apart('register', 'A', 'B', 'C')
     expect(values(run)).toEqual(everywhere('C'))
     // Those that had C never took B.
@@ -45,13 +45,13 @@ describe('two concurrent updates to one value', () => {
     expect(values(apart('counter', 5, 1, 2))).toEqual(everywhere(-2))
   })
 
-  test('remove and add in a set, and what was removed does not come back', () => {
+  test('both take effect in a set, and the removed element does not come back', () => {
     expect(values(apart('set', ['tea', 'milk'], ['tea'], ['tea', 'milk', 'bread']))).toEqual(
       everywhere(['tea', 'bread']),
     )
   })
 
-  test('edit a text at two places', () => {
+  test('both take effect in a text that they edit at different places', () => {
     expect(values(apart('text', 'Meet at 5', 'Meet Ann at 5', 'Meet at 6'))).toEqual(everywhere('Meet Ann at 6'))
   })
 })

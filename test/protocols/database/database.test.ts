@@ -282,7 +282,7 @@ describe('locks', () => {
       ['unlock', 'lock'],
       ['lock', 'unlock', 'restart', 'lock'],
     ].map(steps => ({ steps })),
-  )('the keys are free after $steps of one transaction', ({ steps }) => {
+  )('the keys are free after one transaction goes through $steps', ({ steps }) => {
     const [alice, bob] = [nodeId('alice'), nodeId('bob')]
     const node = bench(database, nodeId('n1'), [], {})
     for (const step of steps) {

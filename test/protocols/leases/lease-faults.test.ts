@@ -98,9 +98,9 @@ test('a lock that never expires is safe without fencing under pauses, clock faul
 
 test.each([
   ['without a fence', { fence: 'off' }],
-  ['with a look at the clock before each write instead', { fence: 'off', holder: { check: 'before-write' } }],
+  ['with a lease check before each write instead of a fence', { fence: 'off', holder: { check: 'before-write' } }],
   ['with a fence on writes alone', { fence: 'writes' }],
-] as const)('%s additions are lost', (_name, setup) => {
+] as const)('%s, some run loses an addition', (_name, setup) => {
   const wrong = Array.from({ length: 60 }, (_, seed) => seed).filter(
     seed => !isRight(play({ termMs: 300, ...setup }, ['pause', 'late'], seed)),
   )

@@ -24,13 +24,16 @@ test.each([
   ['pre-prepare', 1],
   ['prepare', 0],
   ['commit', 0],
-])('a backup that gets a new view whose proposal is signed as a %s is then in view %i', (is, view) => {
-  const sign = <P extends Json>(payload: P): Signed<P> => signPayload(SEED, nodeId('n2'), payload)
-  const honest = honestNewView()
-  const proposals = honest.proposals.map(({ payload }) => sign({ ...payload, is }))
-  expect(proposals).toHaveLength(1)
-  const backup = bootPbftNode(nodeId('n3'), ['n1', 'n2', 'n4'].map(nodeId), undefined, { checkpointEvery: 3 })
-  const out = { verify: (signed: Signed<Json>) => verifySignature(SEED, signed), cancelTimer() {}, note() {} }
-  receiveNewView(backup, sign({ ...honest, proposals }) as Signed<PbftNewView>, out as unknown as PbftOutbox)
-  expect(backup.disk.view).toBe(view)
-})
+])(
+  'a backup accepts a new view only if its proposal is signed as a pre-prepare: a %s leaves it in view %i',
+  (is, view) => {
+    const sign = <P extends Json>(payload: P): Signed<P> => signPayload(SEED, nodeId('n2'), payload)
+    const honest = honestNewView()
+    const proposals = honest.proposals.map(({ payload }) => sign({ ...payload, is }))
+    expect(proposals).toHaveLength(1)
+    const backup = bootPbftNode(nodeId('n3'), ['n1', 'n2', 'n4'].map(nodeId), undefined, { checkpointEvery: 3 })
+    const out = { verify: (signed: Signed<Json>) => verifySignature(SEED, signed), cancelTimer() {}, note() {} }
+    receiveNewView(backup, sign({ ...honest, proposals }) as Signed<PbftNewView>, out as unknown as PbftOutbox)
+    expect(backup.disk.view).toBe(view)
+  },
+)

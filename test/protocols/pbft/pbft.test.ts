@@ -97,7 +97,7 @@ describe('the normal case (section 4.2)', () => {
 
 describe('view changes (section 4.4)', () => {
   test.each(genericByzantineStrategies.map(({ name }) => name))(
-    'a primary that lies by %s does not stop the others',
+    'a primary with the Byzantine strategy %s does not stop the others',
     strategy => {
       const run = lie(start(), 'n1', strategy)
       const a = run.ask('alice', 'write', 'x', 1)
@@ -231,7 +231,7 @@ test.each([
   [2, 'delay-replay'],
   [3, 'equivocate'],
 ] as const)(
-  'seed %i: copying the world between events does not change the run while n1 lies by %s',
+  'seed %i: copying the world between events does not change the run while n1 is Byzantine (%s)',
   (seed, strategy) => {
     const run = lie(
       start({ checkpointEvery: 2, statusMs: 90 }, { network: lossy, seed, bothModes: true }),

@@ -9,11 +9,11 @@ const failing = (from: number, count: number, run: Omit<PbftRun, 'seed'> = {}): 
   failingSeeds(from, count, seed => troubles(playPbft({ ...run, seed })))
 
 describe('with f liars among 3f + 1, of any generic strategy', () => {
-  test('four replicas', () => {
+  test('safety holds for four replicas', () => {
     expect(failing(0, 40)).toEqual([])
   })
 
-  test('seven replicas, two liars', () => {
+  test('safety holds for seven replicas with two liars', () => {
     expect(failing(1000, 4, { replicas: 7, operations: 6 })).toEqual([])
   })
 

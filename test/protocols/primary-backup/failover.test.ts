@@ -23,7 +23,7 @@ describe('failover', () => {
     expect(values(run)).toEqual([2, 2, 2])
   })
 
-  test('a planned switch of all nodes at once', () => {
+  test('by configuring all nodes at once moves the primary, and writes go on', () => {
     const run = lab({})
     run.ask('alice', 'write', 'x', 1)
     run.run(100)
@@ -36,7 +36,7 @@ describe('failover', () => {
     expect(values(run)).toEqual([2, 2, 2])
   })
 
-  test('another knob turned later does not switch back', () => {
+  test('is not undone when another option changes later', () => {
     const run = lab({})
     for (const node of ['n1', 'n2', 'n3']) run.configure(node, { primary: 'n2' })
     run.run(200)

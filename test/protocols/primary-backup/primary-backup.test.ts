@@ -12,7 +12,7 @@ describe('when a client hears that its write is done', () => {
     { mode: 'asynchronous', ms: 10 },
     { mode: 'semi-synchronous', ms: 20 },
     { mode: 'synchronous', ms: 110 },
-  ])('$mode: $ms ms', ({ mode, ms }) => {
+  ])('in $mode mode, after $ms ms', ({ mode, ms }) => {
     const run = slowLinks(lab({ mode }))
     const write = run.ask('alice', 'write', 'x', 1)
     expect(whenDone(run.run(300), write)).toBe(ms)

@@ -54,7 +54,7 @@ describe('acknowledgements', () => {
     ['first', 'after', 'a'],
     ['last', 'before', 'a'],
     ['last', 'after', 'aa'],
-  ])('with the ack %s and a crash %s the write, the store holds "%s"', (ack, crash, value) => {
+  ])('when a worker acks %s and crashes %s its write, the store holds "%s"', (ack, crash, value) => {
     expect(stored(play(`${appends('a')} ${CRASHES[crash]}`, { worker: { ack } }))).toBe(value)
   })
 

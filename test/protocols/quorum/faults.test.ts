@@ -77,7 +77,7 @@ describe('after the faults', () => {
   })
 })
 
-describe('linearizable', () => {
+describe('linearizability', () => {
   // Much at the same time, on one key.
   const busy: Partial<StoreRun> = {
     everyMs: 6,
@@ -86,7 +86,7 @@ describe('linearizable', () => {
       choices.chance(0.3) ? { kind: 'write', key: 'x', input: ordinal } : { kind: 'read', key: 'x', input: null },
   }
 
-  test('a strict quorum where reads write back, while clocks agree', () => {
+  test('holds with a strict quorum whose reads write back, while clocks agree', () => {
     const wrong = failing(200, seed => notLinearizable(play(seed, { w: 2, r: 2, readRepair: 'before-return' }, busy)))
     expect(wrong).toEqual([])
   })
@@ -96,11 +96,11 @@ describe('linearizable', () => {
     { name: 'W=3 R=1', config: { w: 3, r: 1, readRepair: 'off' } },
     { name: 'R + W = N', config: { w: 2, r: 1, readRepair: 'off' } },
     { name: 'a sloppy quorum', config: { w: 2, r: 2, sloppy: true, readRepair: 'before-return' } },
-  ])('not with $name (negative control)', ({ config }) => {
+  ])('is violated with $name (negative control)', ({ config }) => {
     expect(failing(120, seed => notLinearizable(play(seed, config, busy))).length).toBeGreaterThan(0)
   })
 
-  test('not with clock skew (negative control)', () => {
+  test('is violated with clock skew (negative control)', () => {
     const wrong = failing(60, seed =>
       notLinearizable(play(seed, { w: 2, r: 2, readRepair: 'before-return' }, { faults: ['clock'] })),
     )

@@ -88,7 +88,7 @@ describe('quorums (section 4.5)', () => {
   })
 })
 
-describe('new, then old (a quorum alone is not linearizable)', () => {
+describe('a read of the old value after a read of the new one', () => {
   const newThenOld = (config: object): readonly string[] => {
     const run = lab({ n: 3, ...config })
     const write = run.ask('alice', 'write', 'x', 'new')
@@ -107,21 +107,21 @@ describe('new, then old (a quorum alone is not linearizable)', () => {
     return [run.result(first), run.result(second)]
   }
 
-  test('N=3 W=3 R=1', () => {
+  test('happens with N=3 W=3 R=1', () => {
     expect(newThenOld({ w: 3, r: 1 })).toEqual(['ok "new"', 'ok'])
   })
 
-  test('N=3 W=2 R=2 too', () => {
+  test('happens with N=3 W=2 R=2, so a quorum alone is not linearizable', () => {
     expect(newThenOld({ w: 2, r: 2 })).toEqual(['ok "new"', 'ok'])
   })
 
-  test('not where a read writes back before it returns (Attiya, Bar-Noy and Dolev)', () => {
+  test('does not happen if a read writes back before it returns (Attiya, Bar-Noy and Dolev)', () => {
     expect(newThenOld({ w: 2, r: 2, readRepair: 'before-return' })).toEqual(['ok "new"', 'ok "new"'])
   })
 })
 
 describe('last write wins', () => {
-  test('the larger time stamp, not the later write: a slow clock loses an acknowledged write', () => {
+  test('keeps the larger timestamp, not the later write, so a slow clock loses an acknowledged write', () => {
     const run = lab({ r: 2, w: 2 }, { clocks: { n2: { offsetUs: -2_000_000 } } })
     run.run(5000)
     run.ask('alice', 'write', 'x', 'old')
@@ -132,7 +132,7 @@ describe('last write wins', () => {
     expect(values(run)).toEqual(['old', 'old', 'old'])
   })
 
-  test('equal time stamps: the larger node name', () => {
+  test('breaks a tie between timestamps in favour of the larger node name', () => {
     const run = lab({ r: 1, w: 1 })
     run.ask('alice', 'write', 'x', 'of n1')
     run.ask('carol', 'write', 'x', 'of n3')

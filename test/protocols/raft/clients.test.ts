@@ -30,14 +30,14 @@ const leader = (config = {}): { node: Server; ask: (c: Call) => unknown[] } => {
   return { node, ask }
 }
 
-test('6.3: without a session a command that is asked twice executes twice', () => {
+test('dissertation, section 6.3: without a session a command that is asked twice executes twice', () => {
   const { node, ask } = leader()
   ask(call(1, 'add', 'x', 5))
   ask(call(1, 'add', 'x', 5, { attempt: 2 }))
   expect(node.state.memory.machine.values.x?.value).toBe(10)
 })
 
-test('6.3: with a session, a retry gets the cached response and adds no log entry', () => {
+test('dissertation, section 6.3: with a session, a retry gets the cached response and adds no log entry', () => {
   const { node, ask } = leader()
   ask(call(1, 'write', 'x', 1, session(1)))
   expect(ask(call(2, 'cas', 'x', { from: 1, to: 2 }, session(2)))).toEqual([{ outcome: 'ok', output: true }])
@@ -47,7 +47,7 @@ test('6.3: with a session, a retry gets the cached response and adds no log entr
   expect(node.state.disk.log).toHaveLength(3)
 })
 
-test('6.3: both attempts may reach the log; the second is answered from the table when it is applied', () => {
+test('dissertation, section 6.3: both attempts may reach the log; the second is answered from the table when it is applied', () => {
   const { node } = leader()
   node.receive(alice, call(1, 'add', 'x', 5, session(1)))
   const second = node.receive(alice, call(1, 'add', 'x', 5, { attempt: 2, ...session(1) }))
@@ -59,14 +59,14 @@ test('6.3: both attempts may reach the log; the second is answered from the tabl
   expect(node.state.memory.machine.values.x?.value).toBe(5)
 })
 
-test('6.3: a command so late that its answer is forgotten is neither executed nor answered', () => {
+test('dissertation, section 6.3: a command so late that its answer is forgotten is neither executed nor answered', () => {
   const { node, ask } = leader()
   for (let seq = 1; seq <= 17; seq += 1) ask(call(seq, 'add', 'x', 1, session(seq)))
   expect(ask(call(1, 'add', 'x', 1, { attempt: 2, ...session(1) }))).toEqual([])
   expect(node.state.memory.machine.values.x?.value).toBe(17)
 })
 
-test('8: a server that does not lead names the leader that it knows', () => {
+test('section 8: a server that does not lead names the leader that it knows', () => {
   const node = server()
   expect(sent(node.receive(alice, call(1, 'write', 'x', 1)), 'answer')).toMatchObject([
     { result: { outcome: 'redirect', to: null } },

@@ -61,7 +61,7 @@ test.each([
   expect(sent(asked, 'request-vote-reply')).toMatchObject([{ voteGranted: granted }])
 })
 
-test('5.3: a refusal of an index that is known to match is an old one, and is ignored', () => {
+test('section 5.3: a refusal of an index that is known to match is an old one, and is ignored', () => {
   const leader = server({ currentTerm: 1, log: [1, 1] })
   const [first] = sentTo(elect(leader), n2)
   leader.receive(n2, accepts(first!))
@@ -70,13 +70,13 @@ test('5.3: a refusal of an index that is known to match is an old one, and is ig
   expect(leader.state.memory.progress[n2]).toMatchObject({ matchIndex: 3, nextIndex: 4 })
 })
 
-test('5.3: success never claims more than the message carried', () => {
+test('section 5.3: success never claims more than the message carried', () => {
   const follower = server({ currentTerm: 1, log: [1, 1, 1] })
   const asked = follower.receive(n2, appendEntries({ prevLogIndex: 1, prevLogTerm: 1, entries: [1] }))
   expect(sent(asked, 'append-entries-reply')).toMatchObject([{ success: true, index: 2 }])
 })
 
-test('5.3: a lost message is noticed in the next heartbeat and sent again', () => {
+test('section 5.3: a lost message is noticed in the next heartbeat and sent again', () => {
   const leader = server()
   acceptAll(leader, elect(leader), [n2, n3, n4, n5])
   leader.receive('alice' as never, call(1, 'write', 'x', 1))
@@ -86,7 +86,7 @@ test('5.3: a lost message is noticed in the next heartbeat and sent again', () =
   expect(again).toMatchObject({ prevLogIndex: 1, entries: [{ term: 1, command: { op: 'alice#1' } }] })
 })
 
-test('5.3: one message carries at most maxBatch entries, the next follows the answer', () => {
+test('section 5.3: one message carries at most maxBatch entries, the next follows the answer', () => {
   const leader = server({ currentTerm: 1, log: [1, 1, 1, 1, 1], config: { maxBatch: 2 } })
   const [first] = sentTo(elect(leader), n2)
   const second = append(sentTo(leader.receive(n2, refuses(first!, 1)), n2))
@@ -95,7 +95,7 @@ test('5.3: one message carries at most maxBatch entries, the next follows the an
   expect([third.prevLogIndex, third.entries.length]).toEqual([2, 2])
 })
 
-test('5.4.2: an entry of an earlier term is not committed by counting, only along with one of the own term', () => {
+test('section 5.4.2: an entry of an earlier term is not committed by counting, only along with one of the own term', () => {
   const leader = server({ currentTerm: 2, log: [1, 2], config: { maxBatch: 1 } })
   const first = elect(leader)
   for (const peer of [n2, n3]) {
@@ -112,7 +112,7 @@ test('5.4.2: an entry of an earlier term is not committed by counting, only alon
   expect(leader.state.memory.commitIndex).toBe(3)
 })
 
-test('5.2: a cluster of one elects itself and commits alone', () => {
+test('section 5.2: a cluster of one elects itself and commits alone', () => {
   const alone = server({ peers: [] })
   alone.fire('election')
   expect(alone.state.memory).toMatchObject({ role: 'leader', commitIndex: 1 })

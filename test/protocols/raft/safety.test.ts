@@ -43,7 +43,7 @@ describe('no two leaders in a term, no committed entry lost or changed, no viola
     expect(violationsOf(6000, 100, figure8)).toEqual([])
   })
 
-  test('the runs do elect, commit and answer', () => {
+  test('the random runs elect leaders, commit and answer, so the check is not vacuous', () => {
     const runs = seeds(0, 50).map(seed => play({ seed }))
     const mean = (count: (run: (typeof runs)[number]) => number) =>
       runs.reduce((sum, run) => sum + count(run), 0) / runs.length
@@ -77,7 +77,7 @@ describe('a broken rule is found', () => {
     { breakRule: 'skip-read-round', finds: 'not linearizable' },
     { breakRule: 'skip-no-op', finds: 'not linearizable' },
     { breakRule: 'forget-sessions', finds: 'State Machine Safety' },
-  ])('$breakRule: $finds', ({ breakRule, finds, from = 0, run = {} }) => {
+  ])('breaking the rule $breakRule is caught as $finds', ({ breakRule, finds, from = 0, run = {} }) => {
     expect(searchFor(finds, from, 600, { ...run, config: { ...run.config, breakRule } })).toBeDefined()
   })
 })

@@ -34,14 +34,14 @@ const install = (m: Partial<InstallSnapshot> = {}): InstallSnapshot => ({
   ...m,
 })
 
-test('receiver 1: reply immediately if term < currentTerm', () => {
+test('InstallSnapshot, receiver 1: reply immediately if term < currentTerm', () => {
   const node = server({ currentTerm: 3 })
   const asked = node.receive(n2, install())
   expect(sent(asked, 'install-snapshot-reply')).toMatchObject([{ term: 3, round: 0 }])
   expect(node.state.memory.lastApplied).toBe(0)
 })
 
-test('receiver 5: save the snapshot; one older than what is committed brings nothing', () => {
+test('InstallSnapshot, receiver 5: save the snapshot; one older than what is committed brings nothing', () => {
   const node = server({ currentTerm: 2, log: [1, 1, 1, 2] })
   node.receive(n2, appendEntries({ term: 2, prevLogIndex: 4, prevLogTerm: 2, leaderCommit: 4 }))
   node.receive(n2, install())
@@ -49,7 +49,7 @@ test('receiver 5: save the snapshot; one older than what is committed brings not
   expect(node.state.memory).toMatchObject({ commitIndex: 4, lastApplied: 4 })
 })
 
-test('receiver 6: an entry with the same index and term: the entries after it are kept', () => {
+test('InstallSnapshot, receiver 6: an entry with the same index and term: the entries after it are kept', () => {
   const node = server({ currentTerm: 2, log: [1, 1, 1, 2, 2] })
   node.receive(n2, install())
   expect(node.state.disk).toMatchObject({ lastDiscardedIndex: 3, lastDiscardedTerm: 1 })
@@ -59,14 +59,14 @@ test('receiver 6: an entry with the same index and term: the entries after it ar
 test.each([
   { log: [1, 1], why: 'it is behind' },
   { log: [1, 1, 2, 2], why: 'it conflicts' },
-])('receiver 7: discard the entire log where $why', ({ log }) => {
+])('InstallSnapshot, receiver 7: discard the entire log where $why', ({ log }) => {
   const node = server({ currentTerm: 2, log })
   node.receive(n2, install())
   expect(termsOf(node)).toEqual([])
   expect(node.state.disk).toMatchObject({ lastDiscardedIndex: 3, lastDiscardedTerm: 1 })
 })
 
-test('receiver 8: reset the state machine, sessions included, and reply', () => {
+test('InstallSnapshot, receiver 8: reset the state machine, sessions included, and reply', () => {
   const node = server({ currentTerm: 2 })
   const asked = node.receive(n2, install())
   expect(node.state.memory.machine).toMatchObject({ values: { x: { value: 'snapshot' } }, sessions: { alice: {} } })
@@ -74,7 +74,7 @@ test('receiver 8: reset the state machine, sessions included, and reply', () => 
   expect(sent(asked, 'install-snapshot-reply')).toMatchObject([{ lastIncludedIndex: 3, round: 4, sentUs: 9 }])
 })
 
-test('7: the log goes on after the snapshot, and the entry before it is still checked', () => {
+test('section 7: the log goes on after the snapshot, and the entry before it is still checked', () => {
   const node = server({ currentTerm: 2 })
   node.receive(n2, install())
   const refused = node.receive(n2, appendEntries({ term: 2, prevLogIndex: 3, prevLogTerm: 2, entries: [2] }))
@@ -83,7 +83,7 @@ test('7: the log goes on after the snapshot, and the entry before it is still ch
   expect(sent(taken, 'append-entries-reply')).toMatchObject([{ success: true, index: 4 }])
 })
 
-test('7: a message that begins before the snapshot is taken from where the snapshot ends', () => {
+test('section 7: a message that begins before the snapshot is taken from where the snapshot ends', () => {
   const node = server({ currentTerm: 2 })
   node.receive(n2, install())
   const asked = node.receive(n2, appendEntries({ term: 2, prevLogIndex: 1, prevLogTerm: 1, entries: [1, 1, 2] }))
@@ -91,7 +91,7 @@ test('7: a message that begins before the snapshot is taken from where the snaps
   expect(termsOf(node)).toEqual([2])
 })
 
-test('7: a server takes a snapshot after compactAfter entries, and comes back from it', () => {
+test('section 7: a server takes a snapshot after compactAfter entries, and comes back from it', () => {
   const node = server({ config: { compactAfter: 4, compactKeep: 1 } })
   acceptAll(node, elect(node), [n2, n3])
   for (let n = 1; n <= 4; n += 1) acceptAll(node, node.receive(alice, call(n, 'write', 'x', n)), [n2, n3])
@@ -104,7 +104,7 @@ test('7: a server takes a snapshot after compactAfter entries, and comes back fr
   expect(termsOf(node)).toEqual([1, 1])
 })
 
-test('7: the snapshot goes to a follower that needs discarded entries, once in a while, and heartbeats meanwhile', () => {
+test('section 7: the snapshot goes to a follower that needs discarded entries, once in a while, and heartbeats meanwhile', () => {
   const node = server({ config: { compactAfter: 3, compactKeep: 0 } })
   acceptAll(node, elect(node), [n2, n3])
   for (let n = 1; n <= 4; n += 1) acceptAll(node, node.receive(alice, call(n, 'write', 'x', n)), [n2, n3])
@@ -119,7 +119,7 @@ test('7: the snapshot goes to a follower that needs discarded entries, once in a
   expect(node.state.memory.progress[n4]).toMatchObject({ matchIndex: 5, nextIndex: 6 })
 })
 
-test('7: a snapshot that was lost is sent again to a follower that lives, not to one that is silent', () => {
+test('section 7: a snapshot that was lost is sent again to a follower that lives, not to one that is silent', () => {
   const node = server({ config: { compactAfter: 3, compactKeep: 0 } })
   acceptAll(node, elect(node), [n2, n3])
   for (let n = 1; n <= 4; n += 1) acceptAll(node, node.receive(alice, call(n, 'write', 'x', n)), [n2, n3])

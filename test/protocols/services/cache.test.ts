@@ -52,7 +52,7 @@ describe('an entry', () => {
   test.each([
     [0, 2],
     [null, 1],
-  ])('with a TTL of %s makes a much later read return %s', (ttlMs, value) => {
+  ])('with the TTL %s, a read long after the value changed from 1 to 2 returns %s', (ttlMs, value) => {
     const run = play(labWith({ ttlMs, invalidate: 'never' }), `${WARM} write(alice x 2)@200 read(bob x)@4000`)
     expect(readsOf(run)).toEqual([1, value])
   })
@@ -90,7 +90,7 @@ describe('a reply that a write has overtaken', () => {
   test.each([
     [false, 1],
     [true, 2],
-  ])('with coalescing and leases %s, leaves a read after the write with %s', (leases, value) => {
+  ])('with coalescing on and leases: %s, a read after the write of 2 returns %s', (leases, value) => {
     expect(readsOf(play(labWith({ leases, coalesce: true }), `${RACE} read(bob x)@400`))).toEqual([1, value])
   })
 

@@ -47,7 +47,7 @@ test.each([
   },
 )
 
-test('the breaker of an extra opens although the store answers, sends one probe, and closes when one is answered', () => {
+test('the breaker of an optional service opens although the store answers, sends one probe, and closes when one is answered', () => {
   const run = shop({ breakerFailures: 2 }).crash('reviews')
   expect(reads(run, 2)).toEqual(['waits', 'waits'])
   expect(reads(run.run(500), 2)).toEqual(['ok', 'ok'])
@@ -66,7 +66,7 @@ test('a probe whose read is refused for another reason does not leave the breake
   expect(run.notes('circuit open')).toHaveLength(2)
 })
 
-test("a read that fails for lack of an extra does not leave the store's breaker half-open", () => {
+test("a read that fails for lack of an optional service does not leave the store's breaker half-open", () => {
   const run = shop({ breakerFailures: 1, partialAnswers: false }).crash('store')
   run.ask('alice', 'write', 'x', 1)
   // This read is the probe, and its wait for the reviews times out just before its wait for the store.
@@ -74,14 +74,14 @@ test("a read that fails for lack of an extra does not leave the store's breaker 
   expect(reads(run.run(500).restart('store').restart('reviews').run(2500), 1)).toEqual(['ok'])
 })
 
-test('a service shows how many workers wait for an extra', () => {
+test('a service shows how many workers wait for an optional service', () => {
   const run = shop({ bulkhead: 2 }).crash('reviews')
   reads(run, 3)
   expect(run.view('shop').facts).toContainEqual({ label: 'waits for reviews', value: '2', amount: 2 })
   expect(run.run(1000).view('shop').facts).toContainEqual({ label: 'waits for reviews', value: '0', amount: 0 })
 })
 
-test('an answer lacks both the extra that was skipped and the one that was late', () => {
+test('a partial answer names both the optional service that was skipped and the one that was late', () => {
   const run = new Laboratory({
     protocol: singleServer,
     servers: ['shop', 'store', 'reviews', 'ads'],

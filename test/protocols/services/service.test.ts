@@ -117,7 +117,7 @@ describe('an answer of several parts', () => {
     expect(run.run(2000).result(read)).toBe('unknown')
   })
 
-  test('is not needed for a write', () => {
+  test('is for reads only: a write succeeds while a part is down', () => {
     const run = page()
     run.crash('tips')
     const write = run.ask('alice', 'write', 'x', 1)

@@ -17,28 +17,34 @@ const sharesOf = ({ servers, table }) => {
   return servers.map(name => sum(widths.filter((_, at) => table[at].server === name)) / POSITIONS)
 }
 
-test.each([1, 2, 3, 4, 9])('hash mod N moves N / (N + 1) of the keys when a server joins %i', n => {
+test.each([1, 2, 3, 4, 9])('hash mod N moves N / (N + 1) of the keys when a server is added to N = %i', n => {
   const moved = movedKeys(layoutOf('hash', namesOf(n)), layoutOf('hash', namesOf(n + 1)))
   expect(Math.abs(moved.length / KEYS.length - n / (n + 1))).toBeLessThan(0.015)
 })
 
-test.each([3, 9])('a ring moves 1 / (N + 1) of the keys on average when a server joins %i, all to that server', n => {
-  const keys = KEYS.slice(0, 1000)
-  const shares = overRings(100, prefix => {
-    const after = layoutOf('ring', namesOf(n + 1, prefix), 16)
-    const moved = movedKeys(layoutOf('ring', namesOf(n, prefix), 16), after, keys)
-    expect(new Set(moved.map(key => ownerOf(after, key)))).toEqual(new Set([`${prefix}${n}`]))
-    return moved.length / keys.length
-  })
-  expect(Math.abs(mean(shares) * (n + 1) - 1)).toBeLessThan(0.07)
-})
+test.each([3, 9])(
+  'a ring moves 1 / (N + 1) of the keys on average, all to the new server, when one is added to N = %i',
+  n => {
+    const keys = KEYS.slice(0, 1000)
+    const shares = overRings(100, prefix => {
+      const after = layoutOf('ring', namesOf(n + 1, prefix), 16)
+      const moved = movedKeys(layoutOf('ring', namesOf(n, prefix), 16), after, keys)
+      expect(new Set(moved.map(key => ownerOf(after, key)))).toEqual(new Set([`${prefix}${n}`]))
+      return moved.length / keys.length
+    })
+    expect(Math.abs(mean(shares) * (n + 1) - 1)).toBeLessThan(0.07)
+  },
+)
 
 // A share is the sum of v of the 4v gaps between random points, so it has the distribution Beta(v, 3v).
-test.each([1, 4, 16, 64, 256])('with %i points each, the spread of four shares is √(3/16 / (4v + 1))', points => {
-  const shares = overRings(150, prefix => sharesOf(layoutOf('ring', namesOf(4, prefix), points))).flat()
-  const spread = Math.sqrt(mean(shares.map(share => (share - 0.25) ** 2)))
-  expect(Math.abs(spread / Math.sqrt(3 / 16 / (4 * points + 1)) - 1)).toBeLessThan(0.1)
-})
+test.each([1, 4, 16, 64, 256])(
+  "with v = %i points a server, the standard deviation of four servers' shares is √(3/16 / (4v + 1))",
+  points => {
+    const shares = overRings(150, prefix => sharesOf(layoutOf('ring', namesOf(4, prefix), points))).flat()
+    const spread = Math.sqrt(mean(shares.map(share => (share - 0.25) ** 2)))
+    expect(Math.abs(spread / Math.sqrt(3 / 16 / (4 * points + 1)) - 1)).toBeLessThan(0.1)
+  },
+)
 
 test('most rings with 100 points each give no server over 30 %, and few with 1 or 4 points do', () => {
   const evenShare = points =>

@@ -59,7 +59,7 @@ test('a lost acknowledgement alone does no harm: the segment comes again and is 
   expect(inbox(run)).toEqual([1, 2, 3])
 })
 
-test('broken after "3 sent, acknowledgement lost", reopened, sent again: 1, 2, 3, 3', () => {
+test('a message whose ack was lost is delivered twice after a reconnect, unless the ends deduplicate', () => {
   const broken = (deduplicate: boolean) => {
     const run = pair({ deduplicate, giveUpMs: 500 })
     say(run, 1)
