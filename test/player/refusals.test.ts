@@ -57,6 +57,6 @@ test('the caption moves on from a read to the write after it', () => {
   expect(screenAfter('failures/crash', 'nuts', 'w r k w')).not.toContain('Bob reads nuts')
 })
 
-test('an erased entry keeps its tick when Alice signs up again', () => {
+test('the step "n1 erases her" of onward/raft stays ticked when Alice signs up again', () => {
   expect(screenAfter('onward/raft', 'written-in-pencil', 'p w h w')).toContain('✓ n1 erases her')
 })

@@ -43,7 +43,7 @@ it('a failed setting gets the first cause that applies, whatever the other switc
 it.each([
   ['p w h', false],
   ['w p h', true],
-])('"ever" remembers a note of the protocol: %s gives %s', (keys, isRemembered) => {
+])('"ever" holds only if the protocol made the note at some time: after the keys %s it is %s', (keys, isRemembered) => {
   const trial = openMoves('w r p h', 'remarks: [{ when: ever (n1 notes applied), text: Applied. }]')
   expect(play(trial, keys).lesson.verdict?.text === 'Applied.').toBe(isRemembered)
 })

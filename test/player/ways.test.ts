@@ -9,7 +9,7 @@ it.each([
   ['w t t t', 'Press r.'],
   ['p t t t', 'Press h.'],
   ['w k r t t t', 'Press u twice to go back'],
-])('after %s the last tip is "%s"', (keys, tip) => {
+])('after the keys %s, the last tip is "%s"', (keys, tip) => {
   expect(play(openMoves('w r k p h'), keys).words).toContain(`Tip: ${tip}`)
 })
 

@@ -67,12 +67,15 @@ it.each([
   ['dark', 256, '282c34', 4.5],
   ['light', 16, 'ffffff', 4],
   ['dark', 16, '000000', 4.4],
-])('every %s style in %i colours has, on #%s, a contrast of %d', async (background, colours, paper, min) => {
-  const styles = await contrasts(background, colours === 256, paper)
-  expect(styles.filter(({ contrast }) => !(contrast >= min))).toEqual([])
-})
+])(
+  'on a %s background with %i colours, every style has a contrast against #%s of at least %d',
+  async (background, colours, paper, min) => {
+    const styles = await contrasts(background, colours === 256, paper)
+    expect(styles.filter(({ contrast }) => !(contrast >= min))).toEqual([])
+  },
+)
 
-it('chips can be read when the background is unknown', async () => {
+it("text on a coloured fill has enough contrast when the terminal's background is unknown", async () => {
   const chips = (await contrasts(undefined, true, 'ffffff')).filter(({ isChip }) => isChip)
   expect(chips.length).toBeGreaterThan(0)
   expect(chips.filter(({ contrast }) => contrast < 4.5)).toEqual([])

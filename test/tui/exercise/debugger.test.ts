@@ -73,7 +73,7 @@ it('shows only the machine that matters if three have no room', async () => {
   )
 })
 
-it('. unfolds the story, and o shows the whole message', async () => {
+it('the key "." unfolds the story, and o shows the whole message', async () => {
   const trial = (await opened()).press('left')
   expect(textOf(trial)).not.toContain('beat')
   expect(textOf(trial.press('o'))).toMatch(

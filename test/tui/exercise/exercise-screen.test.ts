@@ -68,13 +68,13 @@ it('lists every rule beside a long error, as long as there is room', () => {
 it.each([
   ['instructor', ': our solution'],
   ['participant', 'opens once yours passes'],
-])('before a pass, s shows the %s "%s"', (role, text) => {
+])('before a pass, the key s shows the role %s the text "%s"', (role, text) => {
   const trial = new Trial(course)
   trial.model = withWorkshopRole(trial.model, role)
   expect(textOf(judged(trial).press('s'))).toContain(text)
 })
 
-it.each(['s', '*'])('a pass takes the refusal of %s off the screen', key => {
+it.each(['s', '*'])('the notice that the key %s needs a pass disappears once the solution passes', key => {
   const trial = judged(new Trial(course)).press(key)
   expect(judged(trial).model.notice).toContain('passes')
   expect(judged(trial, { verdict: { ...failed, status: 'passed' } }).model.notice).toBeNull()

@@ -100,7 +100,7 @@ describe.each([
     expect(trial.press('/ q').quit).toBe(true)
   })
 
-  it("a workshop's @ and the question about an earlier file fit", () => {
+  it('the "Go to" prompt of a workshop and the question about an earlier file fit', () => {
     const trial = judged(failed)
     trial.model = withWorkshopRole(trial.model, 'participant')
     expect(textOf(trial.press('@ e 2'))).toContain('Go to: e2')

@@ -157,6 +157,6 @@ it.each([
   ['## Page\npuzzle:\n', {}, 'no puzzle to show'],
   ['## Page\npuzzle:\n\n## Later\n', { puzzle }, 'make this page the last one'],
   ['## Page\npuzzle:\nkeys: d\n', { puzzle }, 'cannot offer the key d'],
-])('a puzzle and its page belong together: %j', (pages, more, sentence) => {
+])('a puzzle that does not match the pages %j is refused', (pages, more, sentence) => {
   expect(() => lessonWith(pages, more)).toThrow(sentence)
 })

@@ -78,7 +78,7 @@ it.each([
   ['start: i=on w@100', 'optional:', 'cannot share a run'],
   ['goal: done', 'questions:\noptional:', 'belongs on the main path'],
   ['goal: done', 'optional: no', 'takes no value'],
-])('refuses %j changed to %j', (from, to, message) => {
+])('a misplaced "optional:" is refused, when %j is changed to %j', (from, to, message) => {
   expect(refusal(() => parseTiny({ lesson: tinyLesson.lesson.replace(from, to) }))).toContain(message)
 })
 

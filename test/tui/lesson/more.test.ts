@@ -70,7 +70,7 @@ it.each(['### More', '### More: '])('the bare heading "%s" is offered as "More a
   expect(trial.press('>').words).toContain('Everybody.')
 })
 
-it('> replies on a page without a "More"', () => {
+it('the key > says that there is no more to read on a page without a "More"', () => {
   expect(openWith('').press('>').words).toContain('There is no more to read here.')
 })
 

@@ -6,7 +6,7 @@ import { openToy } from './toy-lesson.ts'
 const page = (settings: string) => openToy(`## Moves\ngoal: both\nkeys: w r k l\n${settings}\n`)
 const timeBar = trial => trial.rows.find(row => row.includes(' time '))
 
-describe('at once', () => {
+describe('on a page whose moves play at once', () => {
   it('a move starts the run, and time stops at the answer for as long as the learner likes', () => {
     const trial = page('moves: at-once').press('w')
     expect(timeBar(trial)).toContain('playing')
@@ -47,7 +47,7 @@ describe('at once', () => {
   })
 })
 
-describe('lined up', () => {
+describe('on a page whose moves wait for space', () => {
   it('the page says before the first move that moves wait for space', () => {
     expect(page('').words).toContain('Here your moves wait until you press space.')
   })

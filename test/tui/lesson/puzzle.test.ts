@@ -16,7 +16,7 @@ const days = () => new Trial(trialCourse).openLesson('trial/again', 3)
 const text = trial => trial.rows.join('\n')
 const saved = trial => trial.model.progress.lessons.get(trial.lesson.lesson.id)
 
-describe('break it', () => {
+describe('a puzzle about breaking the system', () => {
   it('counts moves against the best known solution, and keeps the fewest', () => {
     const trial = shop().press('k space').play()
     expect(solveByKeys(trial).lesson.verdict.text).toMatch(/^Solved in 4 moves. It can be done in 3/)
@@ -50,7 +50,7 @@ describe('break it', () => {
   })
 })
 
-describe('make it hold', () => {
+describe('a puzzle about finding settings that survive every scenario', () => {
   it('plays the scenario in which the settings fail, and clears the results when a switch changes', () => {
     const trial = days().press('r space').play()
     expect(text(trial)).toMatch(/✗ no needless retry.*1 ✓ a reply is lost.*2 ✗ replies are slow/s)

@@ -43,7 +43,7 @@ it('a failing setting after a win shows "done before", and enter still turns the
   expect(trial.press('enter').lesson.page).toBe(1)
 })
 
-it('a setting that won in passing is named, so that the learner can go back and read why', () => {
+it('a setting that won before the learner turned the switch further is named, so that they can go back to it', () => {
   const trial = new Trial(bundledCourse).openPage('fallacies/backoff', 'jitter').press('b')
   expect(trial.words).not.toContain('You won')
   expect(trial.press('j j').words).toContain('so they return in waves. You won with "backoff, jitter".')
@@ -63,7 +63,7 @@ it('the hint to turn a switch is not repeated on the next page', () => {
   expect(trial.words).not.toContain('Turn a switch')
 })
 
-it('a try that fails at a step without a column names that step', () => {
+it('a failed try names the step that it missed, if the table of tries has no column for that step', () => {
   const trial = new Trial(bundledCourse).openPage('base/soft-state', 'how-long-a-ttl').press('o h')
   expect(
     trial.rows
@@ -81,7 +81,7 @@ it.each([
   ['x', '"x" does nothing here. Press ? for the keys.'],
   ['5', 'To change "timeout", press o.'],
   ['up ! left left left left left', 'There is no earlier step.'],
-])('%s changes nothing, and gets a reply', (keys, reply) => {
+])('pressing "%s" shows why it has no effect', (keys, reply) => {
   expect(text(openToy(PLAY).press(keys))).toContain(reply)
 })
 
@@ -113,7 +113,7 @@ it.each([
   ['none|1 s|5 s|500 ms', 'none|500 ms|1 s|5 s'],
   ['5 min|1 min|30 s', '5 min|1 min|30 s'],
   ['2 days|1 week|3 weeks', '2 days|1 week|3 weeks'],
-])('a switch with %s is shown as %s', (written, shown) => {
+])('a switch whose values are written as %s shows them as %s', (written, shown) => {
   const { values } = inShownOrder({ values: written.split('|').map(label => ({ label })) })
   expect(values.map(({ label }) => label).join('|')).toBe(shown)
 })
@@ -139,11 +139,14 @@ it.each([
   ['start/one-click', 'w p space', 'Freezing the shop is the right idea'],
   ['cap/misconceptions', 'w p', 'Cutting that link is the right idea'],
   ['cap/misconceptions', 'm', 'Moving Carol is the right idea'],
-])('in the puzzle of %s, the right idea as "%s" wins or is told its moment', (lesson, keys, words) => {
-  const trial = new Trial(bundledCourse).openPage(lesson, 'your-turn')
-  for (const key of keys.split(' ')) trial.press(key).play()
-  expect(trial.words).toContain(words)
-})
+])(
+  'in the puzzle of %s, the keys "%s" either win or are called the right idea at the wrong time',
+  (lesson, keys, words) => {
+    const trial = new Trial(bundledCourse).openPage(lesson, 'your-turn')
+    for (const key of keys.split(' ')) trial.press(key).play()
+    expect(trial.words).toContain(words)
+  },
+)
 
 it('the footer calls t the solution where a goal has no tips', () => {
   expect(footerOf(openToy(PLAY).press('o'))).toContain('t solution')

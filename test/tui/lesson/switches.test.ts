@@ -71,7 +71,7 @@ it('the key shows before the run is simulated, beside the picture of the last se
   expect(screenText(model).join('\n')).toMatch(/waited █+ 200 ms.*\[middle\].*● 0\.20 s/s)
 })
 
-it.each([1, 2, 99])('a result that was computed ahead for %i slices is the same result', slices => {
+it.each([1, 2, 99])('turning a switch shows the same screen after %i steps of precomputing as after none', slices => {
   const trial = openToy(PLAY)
   const { run, controls } = trial.lesson
   for (let slice = 0; slice < slices; slice++) prepareTurn(run, controls.switches[0])

@@ -100,7 +100,7 @@ const follow = (trial, tip) => {
 }
 
 describe('after random keys, following the last tip wins', () => {
-  it.each(allLessons(course.index).map(({ id }) => id))('of %s', id => {
+  it.each(allLessons(course.index).map(({ id }) => id))('in %s', id => {
     const failed = []
     for (const page of course.lesson(id).pages.filter(({ task }) => task.kind === 'goal' || task.kind === 'puzzle')) {
       const trial = new Trial(course).openPage(id, page.id).press('t t t')

@@ -78,7 +78,7 @@ test.each([
   ['alone', 1],
   ['participant', 0],
   ['instructor', 0],
-] as const)("a retry keeps the order of the leader's notes only in a workshop: %s", (role, repeats) => {
+] as const)('a retry reshuffles the options, except in a workshop (role: %s)', (role, repeats) => {
   const trial = new Trial(course)
   trial.model = withWorkshopRole(trial.model, role)
   const quiz = quizOf(answer(trial.openLesson(LESSON, 9)).press('!'))!

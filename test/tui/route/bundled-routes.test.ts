@@ -157,7 +157,7 @@ it.each([
   expect(words.filter(word => !textOf(id).includes(word))).toEqual([])
 })
 
-it('the course ends as the essentials do', () => {
+it('the course ends on the same two pages as the essentials route', () => {
   const last = course.index.tracks.at(-1)?.lessons.at(-1)
   const closing = course.lesson(last?.id ?? '').pages.filter(({ optional }) => !optional)
   const ids = ['seven-things-to-take-away', 'further-reading']

@@ -79,7 +79,7 @@ it('marks the end of a chapter once its last page is done, and fills its dot', (
   expect(trial.rows[0]).toContain(`●●●${'○'.repeat(route.stops.length - 3)}`)
 })
 
-it('marks the end of a core in a plan, but not of a whole lesson', () => {
+it('marks the end of a lesson that a plan has shortened, but not of a whole lesson', () => {
   const lastPageOf = chosen => {
     const { pages } = chosen.lesson('start/one-click')
     const page = pages.findLast(({ skipped, optional }) => !skipped && !optional)

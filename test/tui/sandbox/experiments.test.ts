@@ -59,7 +59,7 @@ test('another experiment opens on a fresh cluster with its own switches, and u b
   expect(trial.press('u').sandbox.run.session.commands).toEqual(commands)
 })
 
-test('a tick stays when the run starts again', () => {
+test('an experiment stays completed when the run starts again', () => {
   expect(doneIn(playKeys(open('raft'), ['k', 'w']).press('!'))).toEqual(['new-leader'])
 })
 
@@ -100,7 +100,7 @@ test('turning a switch shows all of its values', () => {
   expect(open('raft').press('m').model.notice).toBe('reads: via a majority · [leader lease] · from any server')
 })
 
-describe('ticks', () => {
+describe('the ticks of completed experiments', () => {
   const reopen = (trial, name) => {
     const later = new Trial(course)
     later.model = { ...later.model, progress: trial.model.progress }

@@ -43,10 +43,13 @@ test.each(course.sandboxLabs.map(({ name }) => name))(
 test.each([
   ['queue', 'once', 'w@200 w@300 z@400', {}],
   ['cache', 'leases', 'r@200 w@1000 s@2000 r@2000', { leases: 'on' }],
-])('%s does not reach %s by "%s", in which the remedy plays no part', (name, id, script, settings) => {
-  const lab = loadLabByName(course, name)
-  expect(runLab(lab, { settings, commands: parseScript(script, lab.names) }).goals).not.toHaveProperty(id)
-})
+])(
+  'in %s, the experiment %s is not completed by "%s", in which the remedy plays no part',
+  (name, id, script, settings) => {
+    const lab = loadLabByName(course, name)
+    expect(runLab(lab, { settings, commands: parseScript(script, lab.names) }).goals).not.toHaveProperty(id)
+  },
+)
 
 test.each([
   ['api', 'round-trips', 'w r'],
@@ -62,7 +65,7 @@ test.each([
   ['server', 'once', 'x w space'],
   ['server', 'once', 'w d i r'],
   ['log-shipping', 'silent-loss', 'g m d w'],
-])('%s does not tick %s for "%s", which its explanation does not describe', (name, id, keys) => {
+])('in %s, the experiment %s is not completed by "%s", which its explanation does not describe', (name, id, keys) => {
   expect(play(name, id, keys).sandbox.experiments.doneIds).toEqual([])
 })
 
@@ -73,11 +76,11 @@ test('a lost experiment gives the cause and the way back, and still takes moves'
   expect(press(trial, ['u', 'u']).words).not.toContain('to undo')
 })
 
-test('the sets merge whoever adds first', () => {
+test('the experiment merge of crdt is also completed when Bob adds first', () => {
   expect(play('crdt', 'merge', 'p b w h space').sandbox.experiments.doneIds).toEqual(['merge'])
 })
 
-test('a miss gets its remark', () => {
+test('a move that misses the goal of an experiment shows the remark that its author wrote', () => {
   expect(play('commit', 'both', 'k').words).toContain('Press K to restart it.')
 })
 
@@ -103,7 +106,7 @@ test.each([
   ['raft', 'new-leader', 'k k k'],
   ['balancer', 'no-failure', 'k'],
   ['service', 'breaker', 'k'],
-])('in %s, the last tip wins %s after "%s"', (name, id, keys) => {
+])('in %s, following the last tip completes the experiment %s after the keys "%s"', (name, id, keys) => {
   const trial = play(name, id, `${keys} t t t`)
   const [tip] = trial.words.match(/Tip: Press .*?\./)
   expect(press(trial, keysIn(tip)).play().sandbox.experiments.doneIds, tip).toEqual([id])

@@ -9,7 +9,7 @@ it.each([
   ['a chip', '\x1b[38;5;16m\x1b[48;5;44m', /<rect [^>]*fill="#00d7d7"\/><text [^>]*fill="#000000">n1</],
   ['inverse', '\x1b[7m', /<rect [^>]*fill="#d0d3d9"\/><text [^>]*fill="#16181d">n1</],
   ['amber', '\x1b[38;5;136m', /^<text [^>]*fill="#af8700">n1</],
-])('%s reaches the picture, directly and through a terminal', async (_, opener, expected) => {
+])('the style "%s" reaches the SVG, directly and through a terminal', async (_, opener, expected) => {
   const row = `${opener}n1\x1b[0m up`
   expect(stringWidth(row)).toBe(5)
   expect(rowsToSvg([row])[0]).toMatch(expected)

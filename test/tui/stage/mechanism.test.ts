@@ -142,7 +142,7 @@ describe('cards', () => {
     [' ', 'up'],
     ['has now taken 1456', '1456'],
     ['waits for everybody', 'waits'],
-  ])('do not go blank on "%s"', (text, shown) => {
+  ])('show something readable for the line "%s"', (text, shown) => {
     expect(picture(runOf({ cards: { store: [text] } }))).toContain(shown)
   })
 
@@ -216,7 +216,7 @@ describe('the story', () => {
     ['An order fails // {times} orders fail', 58, '58 orders fail'],
     ['An order fails', 58, 'An order fails (58 times)'],
     ['n1 asks // aloud', 2, 'n1 asks // aloud twice'],
-  ])('folds "%s", told %i times', (template, times, text) => {
+  ])('merges the repeats of "%s" into one sentence (repeats: %i)', (template, times, text) => {
     expect(formatRepeatedSentence(template, {}, times)).toBe(text)
   })
 })

@@ -19,7 +19,7 @@ it('the lanes show that both got 104 before a write arrived, and that both wrote
   )
 })
 
-it('a compare-and-set that finds another value is a no, on the map and in the story', () => {
+it('a failed compare-and-set is shown as "no" on the map, and as a failure in the story', () => {
   const trial = open('agree-on-one-order').play().press('space').play().press('space').play().press('space').play()
   expect(trial.press('tab').rows.join('\n')).toMatch(/OK ✓.*no ✗.*Alice gets a cake.*Bob gets no cake/s)
 })
@@ -28,7 +28,7 @@ it('the puzzle shows every value that the stock goes through', () => {
   expect(open('your-turn').press('d w r b space').play().rows.join('\n')).toMatch(/4 left.*7 left.*5 left.*4 left/s)
 })
 
-it('the office counts every read and write: 20 attempts, then 19, and so on', () => {
+it('the page the-whole-office counts 420 reads and writes for 20 points, with 190 writes refused', () => {
   const shown = open('the-whole-office').press('1').play().rows.join('\n')
   expect(shown).toContain('20 points took 420 reads and writes')
   expect(shown).toMatch(/card on n1[^\n]*120.*writes saved\D+20\b.*writes refused\D+190\b/s)

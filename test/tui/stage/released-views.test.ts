@@ -46,6 +46,6 @@ test.each([
   [['map panel=a', 'cards=b'], 'map panel=a cards=b'],
   [['map panel=a', 'panel=b'], 'panel=b'],
   [['nothing', ''], ''],
-])('pages that show %j end with "%s"', (shows, expected) => {
+])('after pages with the "show:" settings %j, the last page shows "%s"', (shows, expected) => {
   expect(viewsOf(...shows).join(' ')).toBe(expected)
 })

@@ -25,7 +25,7 @@ describe('colour', () => {
     ['FORCE_COLOR=0', { TERM: 'xterm', FORCE_COLOR: '0' }, false],
     ['a dumb terminal', { TERM: 'dumb' }, false],
     ['a screen reader', { TERM: 'xterm', INK_SCREEN_READER: 'true' }, false],
-  ])('%s', (_, env, colour) => {
+  ])('is detected correctly for %s, in the environment %j: %s', (_, env, colour) => {
     expect(detect(env).colour).toBe(colour)
   })
 
@@ -60,7 +60,7 @@ it.each([
 describe('Unicode', () => {
   it.each([
     ['a UTF-8 locale', { LANG: 'en_US.UTF-8' }, true],
-    ['spelt otherwise', { LANG: 'de_DE.utf8' }, true],
+    ['a locale that spells it utf8', { LANG: 'de_DE.utf8' }, true],
     ['LC_ALL over LANG', { LC_ALL: 'C', LANG: 'en_US.UTF-8' }, false],
     ['LC_CTYPE over LANG', { LC_CTYPE: 'C.UTF-8', LANG: 'C' }, true],
     ['an empty LC_ALL, which says nothing', { LC_ALL: '', LANG: 'C.UTF-8' }, true],
@@ -68,7 +68,7 @@ describe('Unicode', () => {
     ['no locale', {}, false],
     ['the console of Linux, which has no braille', { LANG: 'C.UTF-8', TERM: 'linux' }, false],
     ['NETSPLIT_ASCII', { LANG: 'C.UTF-8', NETSPLIT_ASCII: '1' }, false],
-  ])('%s', (_, env, unicode) => {
+  ])('is detected correctly for %s, in the environment %j: %s', (_, env, unicode) => {
     expect(detect(env).unicode).toBe(unicode)
   })
 
@@ -86,7 +86,7 @@ describe('Unicode', () => {
     ['Windows Terminal with another locale', { WT_SESSION: '1', LANG: 'C' }, true, false],
     ['VS Code', { TERM_PROGRAM: 'vscode' }, true, true],
     ['Git Bash', { TERM_PROGRAM: 'mintty', TERM: 'xterm', LANG: 'en_GB.UTF-8' }, true, true],
-  ])('on Windows: %s', (_, env, isTTY, unicode) => {
+  ])('is detected correctly on Windows for %s', (_, env, isTTY, unicode) => {
     const standIns = { platform: 'win32', env, stdin: { isTTY: true }, stdout: { isTTY } }
     const originals = Object.keys(standIns).map(name => [name, Object.getOwnPropertyDescriptor(process, name)])
     for (const [name, value] of Object.entries(standIns)) Object.defineProperty(process, name, { value })

@@ -18,7 +18,7 @@ const idsOf = (inputs: readonly TerminalInput[]): string[] =>
     return input.kind === 'key' ? input.key.id : `paste:${input.text}`
   })
 
-describe('keys', () => {
+describe('bytes are parsed into keys', () => {
   it.each([
     ['three letters in one read', 'jjj', ['j', 'j', 'j']],
     ['a click, on the cell counted from 0', '\x1b[<0;10;5M', ['click:9,4']],
@@ -82,8 +82,8 @@ describe('escape', () => {
   })
 
   it.each([
-    ['twice', '\x1b\x1b', ['escape', 'escape']],
-    ['before an arrow', '\x1b\x1b[A', ['escape', 'up']],
+    ['twice is two presses of escape', '\x1b\x1b', ['escape', 'escape']],
+    ['before an arrow is escape, and then the arrow', '\x1b\x1b[A', ['escape', 'up']],
     ['with a bracket is alt+[', '\x1b[', ['alt+[']],
     ['with an O is alt+O', '\x1bO', ['alt+O']],
     ['with a closing bracket is alt+]', '\x1b]', ['alt+]']],
@@ -115,7 +115,7 @@ describe('sequences that are not keys are discarded', () => {
     expect(parse(input)).toEqual([])
   })
 
-  it('and the keys around it stay', () => {
+  it('without losing the keys around them', () => {
     expect(idsOf(parse('a\x1b[I\x1b[29;5~b\x1b[<1;1;1Mc'))).toEqual(['a', 'b', 'c'])
     expect(idsOf(parse('\x1b[12\x1b[A'))).toEqual(['up'])
     expect(idsOf(parse('\x1b[12\rx'))).toEqual(['enter', 'x'])
