@@ -19,6 +19,6 @@ it.each([
   ['start/two-clicks: { Alice pays: [retry] }', 'there is no lesson start/two-clicks'],
   ['start/one-click: { Bob pays: [retry] }', 'has no page "Bob pays"'],
   ['start/one-click: { Questions (More): [retry] }', 'has no page "Questions (More)"'],
-])('the index refuses %s', (text, message) => {
+])('the index of concepts refuses an entry for a missing lesson or page: %s', (text, message) => {
   expect(() => indexOf(text)).toThrow(message)
 })

@@ -50,6 +50,6 @@ it.each([
   ['has 4 pictures (map, lanes, logs, tradeoff)', `${playable}\n## Wide\nshow: lanes logs tradeoff\n\nText.\n`],
   ['has no goal page that offers two or three switches', playable.replace('w i o', 'w i')],
   ['"What did she hear?" has 41 words', playable.replace('Watch.', 'word '.repeat(41))],
-])('objects that a lesson %s', (problem, lesson) => {
+])("the check of a lesson's size reports the problem: %s", (problem, lesson) => {
   expect(shortFormProblems(parseTiny({ lab, lesson }))).toEqual([expect.stringContaining(problem)])
 })

@@ -84,7 +84,7 @@ describe('what people are called', () => {
     ['mon/ada.jsonl mon/bob.jsonl tue/cy.jsonl', '.', 'ada bob cy'],
     ['mon/ada.jsonl mon/bob.jsonl tue/ada.jsonl', '.', 'mon/ada mon/bob tue/ada'],
     ['mon/ada/progress.jsonl mon/bob/progress.jsonl tue/cy/progress.jsonl', '.', 'ada bob cy'],
-  ])('%s, named as %s: %s', async (paths, path, names) => {
+  ])('the exports %s, passed as %s, belong to %s', async (paths, path, names) => {
     const files = Object.fromEntries(paths.split(' ').map(file => [file, exported(file)]))
     expect(await report(files, path)).toMatchObject({ names: names.split(' '), err: '' })
   })

@@ -102,7 +102,7 @@ it.each([
   ['an option that names none', { options: [{ say: 'Yes' }, { say: 'No', misconception: 'other' }] }, []],
   ['an option that names one', { options: [{ say: '0', misconception: 'own' }] }, ['own']],
   ['a question whose options name none', { options: [{ say: 'Yes' }] }, ['general']],
-])('the misconceptions behind a wrong answer: %s', (_, question, held) => {
+])('a wrong answer reveals only the misconceptions that apply to it, given %s', (_, question, held) => {
   const answer = { question: { ...question, misconceptions: ['general'] }, right: false, choices: [0] }
   expect([...misconceptionStatusesOf([answer]).keys()]).toEqual(held)
 })

@@ -27,6 +27,6 @@ test.each([
   ['w@500+100&when(calm)', true],
   ['w@when(calm)+100', false],
   ['w@99000+100', false],
-])('"%s" gets a warning: %s', async (script, isWarned) => {
+])('the script "%s" is warned about its +N: %s', async (script, isWarned) => {
   expect((await runWith(script)).err.includes('counts events')).toBe(isWarned)
 })

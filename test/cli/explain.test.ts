@@ -113,7 +113,7 @@ test.each([
   ['constructor', 'did you mean'],
   ['???', 'did you mean'],
   ['\x1b[2J'.repeat(5000), 'did you mean'],
-])('unknown term %#: exit code 2 and a suggestion', async (query, advice) => {
+])('an unknown term gets exit code 2 and a one-line suggestion (case %#)', async (query, advice) => {
   const { exit, out, err } = await netsplit(['explain', query])
   expect({ exit, out }).toEqual({ exit: 2, out: '' })
   expect(err).toContain(advice)

@@ -24,7 +24,7 @@ test.each([
     report: { ...nothing, complete: false },
     exit: 3,
   },
-])('explore, $what: exit $exit', async ({ args, report, exit }) => {
+])('explore exits with $exit when its result is $what', async ({ args, report, exit }) => {
   const told = await explore(...args, '--format', 'json')
   expect(told.exit).toBe(exit)
   expect(JSON.parse(told.out)).toEqual({ states: expect.any(Number), depth: expect.any(Number), ...report })
@@ -184,7 +184,7 @@ test.each([
   { timeoutMs: 2_400_000, faults: 'disk', exit: 1 },
   { timeoutMs: 2_400_000, faults: 'drop', exit: 2 },
 ])(
-  'a run of 50 minutes with a timeout of $timeoutMs ms and $faults: exit $exit',
+  'exploring a 50-minute run with a timeout of $timeoutMs ms and --faults $faults exits with $exit',
   async ({ timeoutMs, faults, exit }) => {
     const told = await exploreLongRun(timeoutMs, '--faults', faults)
     expect(told.exit, told.out + told.err).toBe(exit)

@@ -36,14 +36,17 @@ describe('the exports of a group', () => {
     expect(await groupOf(folderWith(two), path)).toEqual({ names: ['a', 'b'], told: [] })
   })
 
-  test.each(['', '\r\n', utf16('\ufeff')])('may include an empty one, which is mentioned (%#)', async empty => {
-    expect(await groupOf(folderWith({ ...two, 'c.jsonl': empty }), 'c.jsonl', 'a.jsonl')).toEqual({
-      names: ['a'],
-      told: [
-        expect.stringMatching(/skipped: .*c\.jsonl" is empty; export it again after some progress has been made\n$/),
-      ],
-    })
-  })
+  test.each(['', '\r\n', utf16('\ufeff')])(
+    'may include an empty file, which is skipped with a warning (case %#)',
+    async empty => {
+      expect(await groupOf(folderWith({ ...two, 'c.jsonl': empty }), 'c.jsonl', 'a.jsonl')).toEqual({
+        names: ['a'],
+        told: [
+          expect.stringMatching(/skipped: .*c\.jsonl" is empty; export it again after some progress has been made\n$/),
+        ],
+      })
+    },
+  )
 
   test('may include stray files that the person did not name', async () => {
     expect(await groupOf(folderWith(two), '*', '._a.jsonl')).toEqual({

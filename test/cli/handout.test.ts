@@ -16,7 +16,7 @@ test.each([
   ['plan', /Beforehand.*warm-up/],
   ['notes', /warm-up before they come.*Demonstrate it with \w \(.*not finished press >/],
   ['handout', /Before the workshop.*Quit the warm-up with q.*press >/],
-])('the %s of a named plan says what to do around an exercise', async (part, advice) => {
+])('teach fallacies:3c.e11 --only %s says what to do before and after the exercise', async (part, advice) => {
   const { out } = await netsplit(['teach', 'fallacies:3c.e11', '--only', part])
   expect(out.replace(/\s+/g, ' ')).toMatch(advice)
 })

@@ -5,15 +5,18 @@ import { skipWithout } from '../support/platform.ts'
 import { netsplit } from './session.ts'
 
 describe('help, version, completion', () => {
-  test('--version', async () => {
+  test('--version prints the version', async () => {
     expect(await netsplit(['--version'])).toMatchObject({ exit: 0, out: '1.2.3\n', err: '' })
   })
 
-  test.each([[[]], [['run']], [['check']], [['progress']], [['lesson']]])('%j --help', async (command: string[]) => {
-    const { exit, out, err } = await netsplit([...command, '--help'])
-    expect({ exit, err }).toEqual({ exit: 0, err: '' })
-    await expect(out).toMatchFileSnapshot(`golden/help${command.map(word => `-${word}`).join('')}.txt`)
-  })
+  test.each([[[]], [['run']], [['check']], [['progress']], [['lesson']]])(
+    '--help after the words %j matches its golden file',
+    async (command: string[]) => {
+      const { exit, out, err } = await netsplit([...command, '--help'])
+      expect({ exit, err }).toEqual({ exit: 0, err: '' })
+      await expect(out).toMatchFileSnapshot(`golden/help${command.map(word => `-${word}`).join('')}.txt`)
+    },
+  )
 
   test('help is the same as --help', async () => {
     expect((await netsplit(['help', 'run'])).out).toBe((await netsplit(['run', '--help'])).out)

@@ -104,7 +104,7 @@ test.each([
   expect(await run(lab)).toMatchObject({ exit: 2, err: expect.stringMatching(sentence) })
 })
 
-test('a balancer that is its own backend is down all year', async () => {
+test('a balancer that is its own backend has a downtime of a whole year', async () => {
   const goals = 'goals: [{ id: g, say: Down, when: measure downtime >= 31000000000, solution: r@0 }]'
   const { out } = await run(labOf('client', 'balancer', 'backends: [cache]', goals), 'run --format json')
   expect(JSON.parse(out).goals).toMatchObject([{ reached: true }])

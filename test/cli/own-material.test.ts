@@ -29,11 +29,14 @@ const workshopIn = (folder, entries) => {
 }
 
 describe("one's own exercise", () => {
-  it.each([null, 'cap/cp-or-ap'])('with the after %s ends the plan of the course, a track or a lesson', async after => {
-    const folder = teachersFolder({ after, withLesson: true })
-    for (const argv of [[folder], ['my-lessons', '--lessons', folder], [LESSON, '--lessons', folder]])
-      expect(await printed('teach', ...argv, '--only', 'plan')).toMatch(/ 1\.1 .* e1 Exercise: Queue tickets/)
-  })
+  it.each([null, 'cap/cp-or-ap'])(
+    'with "after: %s" comes last in the plan of the course, a track or a lesson',
+    async after => {
+      const folder = teachersFolder({ after, withLesson: true })
+      for (const argv of [[folder], ['my-lessons', '--lessons', folder], [LESSON, '--lessons', folder]])
+        expect(await printed('teach', ...argv, '--only', 'plan')).toMatch(/ 1\.1 .* e1 Exercise: Queue tickets/)
+    },
+  )
 
   it('is named when there is no time for it', async () => {
     const plan = await printed('teach', teachersFolder({ withLesson: true }), '--minutes', '20', '--only', 'plan')

@@ -211,7 +211,7 @@ it.each(['participant', 'instructor', 'alone'])(
   },
 )
 
-it('> moves on from an exercise that is not solved', () => {
+it('the key > moves on from an exercise that is not solved', () => {
   const trial = ninety().press('@ e 1 enter')
   expect(trial.text).toContain('> next lesson')
   expect(trial.press('>').place).toBe('fallacies/bandwidth')
@@ -280,10 +280,13 @@ it('the 90-minute plan marks no lesson finished, and the report counts those who
   expect((await report()).map(({ underWay }) => underWay.count)).toEqual(Array(8).fill(1))
 })
 
-it.each(['0', '7', '2.1', '1.1', '3-2', '1x', '1p99', '1.e99', '1.e1.e1', '1..2'])('cap:%s is refused', async text => {
-  const err = expect.stringContaining('compare the command with the handout')
-  expect(await netsplit(['learn', `cap:${text}`], { terminal: true })).toMatchObject({ exit: 2, err })
-})
+it.each(['0', '7', '2.1', '1.1', '3-2', '1x', '1p99', '1.e99', '1.e1.e1', '1..2'])(
+  'learn refuses the invalid plan cap:%s, and points to the handout',
+  async text => {
+    const err = expect.stringContaining('compare the command with the handout')
+    expect(await netsplit(['learn', `cap:${text}`], { terminal: true })).toMatchObject({ exit: 2, err })
+  },
+)
 
 it('list --json has the ids that --page takes', async () => {
   const { pages } = JSON.parse((await netsplit(['list', '--json'])).out).find(({ id }) => id === 'start/one-click')

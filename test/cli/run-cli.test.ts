@@ -54,7 +54,7 @@ describe('commands that open the screen', () => {
     [['quiz', 'cap', '--all'], { kind: 'quiz', topic: 'cap', all: true }],
     [['quiz', 'cap'], { kind: 'quiz', topic: 'cap' }],
   ]
-  test.each(starts)('%j', async (argv, start) => {
+  test.each(starts)('%j opens what it names', async (argv, start) => {
     expect(await netsplit(argv, { terminal: true })).toMatchObject({ exit: 0, err: '', opened: [start] })
   })
 
@@ -129,14 +129,14 @@ describe('list and lab --list', () => {
 })
 
 describe('run', () => {
-  test('a lab, with its commands and seed', async () => {
+  test('plays a lab with the given commands and seed', async () => {
     const { exit, out, err } = await netsplit(['run', 'raft', '--seed', '7', '--do', 'p@500 w@1000'])
     expect(exit).toBe(0)
     expect(out).toContain(':raft:7::p@500,w@1000:')
     expect(err).toBe('')
   })
 
-  test('a run code', async () => {
+  test('repeats a run from its run code', async () => {
     expect(await runOf(seven.code)).toEqual(seven)
   })
 

@@ -192,7 +192,7 @@ it('the goal silence of f186573 needs a removed feature, and remains as text', (
 it.each([
   ['d w space p space', 1],
   ['d w p space', 0],
-])('the puzzle of fb10aa24, played with "%s", is solved %i times', (keys, times) => {
+])('the puzzle of fb10aa24, played with "%s", saves %i puzzle-solved events', (keys, times) => {
   const course = resolveChosenCourse(released('fb10aa24/course'), builtCourse)
   const trial = new Trial(course).openPage('my-track/first-steps', 'your-turn')
   play(trial, keys)

@@ -20,7 +20,7 @@ const mentions = (text: string, name: string) => {
   return words.some((_, at) => isLooseTextMatch(words.slice(at, at + length).join(' '), name))
 }
 
-it('every entry leads to a page that uses one of its names, unless it lies beside the course', () => {
+it('every glossary entry leads to a page that uses one of its names, unless the course does not teach it', () => {
   const pages = allPagesOf(bundledCourse)
   const misleading = glossary.flatMap(entry => {
     const found = findTeachingPage(entry, pages)

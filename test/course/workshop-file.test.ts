@@ -20,6 +20,6 @@ it('a lesson of a workshop file is finished after its last chosen page', () => {
   expect(statusAfterFirstPage(file)).toBe('finished')
 })
 
-it('a selection of the same page does not finish the lesson', () => {
+it('a plan that selects only the first page of a lesson does not finish the lesson', () => {
   expect(statusAfterFirstPage(`${LESSON}:1p1`)).toBe('started')
 })

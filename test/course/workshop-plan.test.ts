@@ -54,7 +54,7 @@ describe.each(index.tracks)('plans for $id', ({ id, lessons }) => {
     }
   })
 
-  it('have every core before anything else, or say how long that takes', () => {
+  it('include the core pages of every lesson before anything else, or say how long that would take', () => {
     for (const { schedule, workshopMinutesToCoverCorePages } of plans) {
       const taken = ofKind(schedule, 'lesson')
       if (workshopMinutesToCoverCorePages === undefined) {
@@ -145,7 +145,7 @@ it('no more lessons are quick than have to be, and one vote is always discussed'
   expect(paces(120)).toEqual(Array(8).fill(false))
 })
 
-it('a lesson without a list has a core up to its first task, and its takeaway', () => {
+it('a lesson without a "core" list has its pages up to the first task, and its takeaway, as its core', () => {
   const lesson = { ...bundledCourse.lesson('fallacies/reliable'), core: undefined }
   expect(corePagesOf(lesson).map(({ pageId }) => pageId)).toEqual(['one-click-three-machines', 'to-remember'])
 })

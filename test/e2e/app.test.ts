@@ -178,12 +178,12 @@ it('a paused lesson writes nothing to the terminal while another instance plays 
 })
 
 describe('what the terminal can do', () => {
-  it('without colour: NO_COLOR', async () => {
+  it('NO_COLOR turns colours off', async () => {
     const terminal = await openLesson({ env: { NO_COLOR: '1' } })
     expect(terminal.raw).not.toMatch(new RegExp(`${'\x1b'}\\[(3[0-7]|9[0-7])m`))
   })
 
-  it('nothing but ASCII: --ascii', async () => {
+  it('--ascii writes only ASCII characters', async () => {
     const terminal = await openLesson({ args: ['--ascii'] })
     terminal.send('w ')
     await terminal.runUntil('Alice asks n1 to write 1')
@@ -191,7 +191,7 @@ describe('what the terminal can do', () => {
     expect([...text].filter(character => character > '~')).toEqual([])
   })
 
-  it('nothing but text: TERM=dumb', async () => {
+  it('TERM=dumb prints how to start, without escape sequences', async () => {
     // The shell keeps the terminal open, because a pty that closes can lose all but the first 4 KB of unread output.
     const args = ['-c', '"$@"; echo "exit code $?."; read', 'bash', process.execPath, PROGRAM]
     const terminal = launch({ command: 'bash', args, env: { TERM: 'dumb' } })
@@ -209,7 +209,7 @@ describe('what the terminal can do', () => {
     await terminal.runUntil('1/10')
   })
 
-  it('too small from the start', async () => {
+  it('a terminal that is too small at the start gets a notice, and the lesson once it is larger', async () => {
     const terminal = launch({ args: [], cols: 40, rows: 10 })
     await terminal.runUntil('netsplit needs 60 columns')
     expect(terminal.raw).not.toContain('Alice')

@@ -125,7 +125,7 @@ describe('without a terminal', () => {
   })
 })
 
-describe('what is not there is refused with what is', () => {
+describe('an unknown or malformed argument is refused with an explanation', () => {
   it.each([
     [['learn', 'trial/leters'], /did you mean "trial\/letters"\?/],
     [['learn', 'nonsense'], /no lesson "nonsense"/],
@@ -162,9 +162,9 @@ const courseWith = (file: string, from: string, to: string): string => {
 
 describe('lessons with something wrong are refused with file and line', () => {
   it.each([
-    ['YAML that is none', 'trial/letters/lab.yaml', 'untilMs: 6000', 'untilMs: [6000', /lab\.yaml:\d+:\d+: /],
+    ['invalid YAML', 'trial/letters/lab.yaml', 'untilMs: 6000', 'untilMs: [6000', /lab\.yaml:\d+:\d+: /],
     ['an unknown member', 'trial/letters/lab.yaml', 'settlingMs: ', 'setlingMs: ', /lab\.yaml:\d+.*setlingMs/],
-    ['front matter that is none', 'trial/letters/lesson.md', 'minutes: 7', 'minutes: "', /lesson\.md:\d+/],
+    ['invalid front matter', 'trial/letters/lesson.md', 'minutes: 7', 'minutes: "', /lesson\.md:\d+/],
     ['a page with an unknown setting', 'trial/letters/lesson.md', 'goal: first', 'gaol: first', /lesson\.md:\d+.*gaol/],
     [
       'a claim that does not hold',

@@ -90,7 +90,7 @@ it('the place that the handout gives for an exercise opens it', async () => {
 it.each([
   ['--fresh', true],
   ['--projector', false],
-])('learn %s speaks of --fresh: %s', async (flag, speaks) => {
+])('the last page of a lesson opened with %s mentions --fresh: %s', async (flag, speaks) => {
   const terminal = launch({ args: ['learn', 'start/one-click', '--page', 'to-remember', flag] })
   await terminal.runUntil('To remember')
   expect(terminal.raw.includes('--fresh')).toBe(speaks)

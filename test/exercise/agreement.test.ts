@@ -108,7 +108,7 @@ it.each([
   'works = RegExp.$1 === "seen"; /(seen)/.test("seen")',
   'console.log("%s", { toString() { works = true } })',
   'm.show({ get [Symbol.toStringTag]() { works = true } })',
-])('neither an earlier run nor the recording changes a run of: %s', async statement => {
+])('state from an earlier run or from the recording does not leak into a run of: %s', async statement => {
   const { broken } = await judged(runnerOf(breaker, shopWith(statement)), { runs: 5 })
   expect(broken).toEqual({ stars: 5 })
 })

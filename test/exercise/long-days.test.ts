@@ -69,7 +69,7 @@ it('a request at five minutes is sent in an extended scenario, but not under the
 const chatty = ms =>
   `m.on('ask', () => 1); m.on('hi', () => {}); m.every(${ms}, () => m.peers.forEach(peer => m.send(peer, 'hi')))`
 
-it('the limits grow with the length of a day', async () => {
+it('the limit on messages grows with the length of the scenario', async () => {
   expect(await observed(chatty(50), LATE_ASK, 'run.messages.length')).toBeGreaterThan(36_000)
 })
 
@@ -123,7 +123,7 @@ it('faults in a row begin when the previous one ends', () => {
   ])
 })
 
-it('a blackout consists of cuts within their limit, and loses what is sent between them', () => {
+it('a long blackout is built from cuts of at most the given length, and loses messages in the gaps', () => {
   expect(blackout('n1', 'n2', 10_000, 8000)).toEqual([
     { kind: 'cut', machines: ['n1'], from: ['n2'], atMs: 0, forMs: 8000 },
     { kind: 'cut', machines: ['n1'], from: ['n2'], atMs: 8100, forMs: 8000 },

@@ -64,7 +64,7 @@ it.each([
   [[cut(150), cut(50)], ['210']],
   [[{ kind: 'pause', machine: 'n1', atMs: 50, forMs: 100 }], ['150', '210']],
   [[{ kind: 'clock', machine: 'n1', atMs: 150, byMs: -200 }], ['110', '10']],
-])('under %j two messages arrive at %j', async (faults, times) => {
+])('under the faults %j, messages sent at 100 and 200 ms arrive at %j', async (faults, times) => {
   const everywhere = "if (m.id === 'n2') for (const ms of [100, 200]) setTimeout(() => m.send('n1', 'hi'), ms)"
   expect(await printed("m.on('hi', () => log(Date.now() % 1000))", { everywhere, faults })).toEqual(times)
 })

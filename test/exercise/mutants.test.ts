@@ -22,7 +22,7 @@ it('each statement, operand and await is dropped, and each condition is altered'
   ])
 })
 
-it('keys survive added lines and comments', () => {
+it('the keys of mutants stay the same when blank lines and comments are added', () => {
   const keysOf = source => mutantsOf(source).map(({ key }) => key)
   expect(keysOf(`// A comment\n\n${SOURCE.replace('{\n', '{\n\n')}`)).toEqual(keysOf(SOURCE))
 })

@@ -107,7 +107,7 @@ describe('inspecting never changes the run', () => {
     ['() => { queue }', /returns nothing/],
     ['async () => queue.nothing.here', /remove "async"/],
     ['{ queue }', /takes a function/],
-  ])('with %s', async (inspect, problem) => {
+  ])('with machine.inspect(%s)', async (inspect, problem) => {
     const { replay } = await recorded(busy(inspect))
     expect(actionsOf(replay)).toEqual(actionsOf((await recorded(busy('null'))).plain))
     expect(replay.inspectProblem).toEqual(problem && expect.stringMatching(problem))

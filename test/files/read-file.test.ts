@@ -59,7 +59,7 @@ describe('reading a file that a person has named or placed', () => {
     expect(() => readUserFile(path, MB)).toThrow(sentence)
   })
 
-  test('says that it is not allowed to', ({ skip }) => {
+  test('says to change the permissions of an unreadable file', ({ skip }) => {
     skipWithout('POSIX file modes')
     const path = join(folder, 'file')
     writeFileSync(path, 'secret')

@@ -109,7 +109,7 @@ describe('a journal that changes while the tutor runs', () => {
     expect(marksOnDisk(directory)).toEqual(expect.arrayContaining(['one', 'two', 'three']))
   })
 
-  test('its last line has lost its newline in an editor', async () => {
+  test('loses no event if an editor has removed its last newline', async () => {
     const directory = await usedHome('one')
     writeFileSync(journalOf(directory), readFileSync(journalOf(directory), 'utf8').trimEnd())
     await new ProgressStore({ directory }).append([happened('two')])

@@ -22,7 +22,7 @@ describe('a failing disk', () => {
     ['EIO', 'read', /failed \(EIO\)/],
   ]
   test.each(refusals)(
-    '%s at %s: it works on, says so in one sentence, and saves everything later',
+    'that gives %s on %s is reported in one sentence, and gets every event once it recovers',
     async (code, call, sentence) => {
       const directory = await usedHome('before')
       let broken = true
@@ -102,7 +102,7 @@ describe('a long import', () => {
 })
 
 describe('an unusable journal path', () => {
-  test('under a file', async () => {
+  test('under a regular file is reported, and the file is left alone', async () => {
     skipWithout('ENOTDIR')
     const directory = join(freshHome(), 'netsplit')
     writeFileSync(directory, 'something else')
@@ -111,12 +111,15 @@ describe('an unusable journal path', () => {
     expect(readFileSync(directory, 'utf8')).toBe('something else')
   })
 
-  test.runIf(process.platform === 'linux')('under /proc, where Node’s own recursive mkdir never ends', async () => {
-    const store = new ProgressStore({ directory: '/proc/nope/netsplit' })
-    expect(await store.append([happened('one')])).toEqual(unsaved(/cannot be created; set NETSPLIT_CONFIG_DIR/))
-  })
+  test.runIf(process.platform === 'linux')(
+    "under /proc, where Node's recursive mkdir never ends, is reported",
+    async () => {
+      const store = new ProgressStore({ directory: '/proc/nope/netsplit' })
+      expect(await store.append([happened('one')])).toEqual(unsaved(/cannot be created; set NETSPLIT_CONFIG_DIR/))
+    },
+  )
 
-  test('in a read-only home, whose folder for configuration is not there yet', async () => {
+  test('in a read-only home without a .config folder is reported', async () => {
     const home = freshHome()
     const fileSystem = faultyFileSystem((call, path) => {
       if (call === 'mkdir' && path === join(home, '.config')) throw systemError('EROFS')

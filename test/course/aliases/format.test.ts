@@ -5,11 +5,14 @@ import { parseTiny, refusal, tinyLesson } from '../tiny-lesson.ts'
 const withAliases = (aliases: string, rest = '', quiz = tinyLesson.quiz) =>
   parseTiny({ lesson: tinyLesson.lesson.replace('keys: w', `keys: w\naliases: ${aliases}`) + rest, quiz })
 
-it.each(['old=2 older=4', 'old=2, older=4', 'old=2,older=4'])('the pages skip the numbers of "%s"', aliases => {
-  const lesson = withAliases(aliases)
-  expect(lesson.pages.map(({ number }) => number)).toEqual([1, 3, 5, 6])
-  for (const name of ['old', 2, 'older', '4']) expect(findPage(lesson, name)?.id).toBe('two-machines')
-})
+it.each(['old=2 older=4', 'old=2, older=4', 'old=2,older=4'])(
+  'the pages skip the numbers that "aliases: %s" reserves',
+  aliases => {
+    const lesson = withAliases(aliases)
+    expect(lesson.pages.map(({ number }) => number)).toEqual([1, 3, 5, 6])
+    for (const name of ['old', 2, 'older', '4']) expect(findPage(lesson, name)?.id).toBe('two-machines')
+  },
+)
 
 it('a page with only text and aliases keeps the picture of the page before it', () => {
   const { pages } = withAliases('old=9', '\n## Lanes\nshow: lanes\n\nText.\n\n## Text\naliases: older=10\n\nText.\n')
@@ -34,6 +37,6 @@ it.each([
   ['old=9', '\n## Nine\nnumber: 9\n\nText.\n', 'the same number as the page "Nine"'],
   ['old=9 old=10', '', 'the same id as another alias'],
   ['old=9', '\n## Last\naliases: older=9\n\nText.\n', 'the same number as another alias'],
-])('the clash of %s is refused (%#)', (aliases, rest, message) => {
+])('"aliases: %s" is refused when it repeats an id or a number (case %#)', (aliases, rest, message) => {
   expect(refusal(() => withAliases(aliases, rest))).toContain(message)
 })

@@ -92,13 +92,16 @@ test.each([
   ['mongodb', '? ?'],
   ['etcd', '? ?'],
   ['riak', 'OK OK'],
-])('when four machines of %s split two and two, the writes on the two sides get %s', (id, expected) => {
-  const withFour = ({ map: _, nodes, ...lab }: LabDefinition): LabDefinition => ({
-    ...lab,
-    nodes: Object.fromEntries(Object.entries(nodes).map(([name, node]) => [name.replace('n3', 'n4'), node])),
-  })
-  expect(answers(id, 'cut(n1,n3|n2,n4)@0 w@0.1 b@15', withFour)).toBe(expected)
-})
+])(
+  'when four machines of %s split two and two, the writes on the two sides get "%s" (? is no answer)',
+  (id, expected) => {
+    const withFour = ({ map: _, nodes, ...lab }: LabDefinition): LabDefinition => ({
+      ...lab,
+      nodes: Object.fromEntries(Object.entries(nodes).map(([name, node]) => [name.replace('n3', 'n4'), node])),
+    })
+    expect(answers(id, 'cut(n1,n3|n2,n4)@0 w@0.1 b@15', withFour)).toBe(expected)
+  },
+)
 
 test.each([
   ['cassandra', 1],

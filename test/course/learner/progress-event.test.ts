@@ -25,15 +25,15 @@ describe('understanding a stored event', () => {
     ['a later version', { ...stamp, v: 2, kind: 'lesson-finished', lesson: 'a/b' }],
     ['an unknown kind', { ...stamp, kind: 'reviewed', lesson: 'a/b' }],
     ['a kind that is a member of every object', { ...stamp, kind: 'constructor' }],
-    ['a time that is none', { ...stamp, at: 'yesterday', kind: 'lesson-finished', lesson: 'a/b' }],
-    ['a lesson that is no text', { ...stamp, kind: 'lesson-finished', lesson: 7 }],
+    ['an invalid time', { ...stamp, at: 'yesterday', kind: 'lesson-finished', lesson: 'a/b' }],
+    ['a lesson id that is not a string', { ...stamp, kind: 'lesson-finished', lesson: 7 }],
     [
       'a certainty out of range',
       { ...stamp, kind: 'predicted', lesson: 'a/b', prediction: 'p', option: 'o', certainty: 4 },
     ],
     ['nothing but an id', { id: 'e' }],
   ]
-  test.each(kept)('%s is not', (_, event) => {
+  test.each(kept)('%s is not understood', (_, event) => {
     expect(isSupportedProgressEvent(event)).toBe(false)
   })
 })

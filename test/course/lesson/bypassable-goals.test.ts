@@ -37,9 +37,12 @@ it.each([
   ['a real trade-off', FAST, 'keys: r o\nstart: timeout=long retries=two d@1', 'd@1', /^$/],
   ['a win for each key once', FAST, 'keys: r o\nstart: d@1', 'd@1', /each key once/],
   ['a win for the highest settings', 'when: alice ok, tradeoff: true', 'keys: r o\nstart: d@1', 'd@1', /last value/],
-])('recognises %s', (_, goal, page, commands, expected) => {
-  expect(errorsOf(goal, page, commands)).toMatch(expected)
-})
+])(
+  "the check for goals that can be won without their lesson's remedy correctly judges %s",
+  (_, goal, page, commands, expected) => {
+    expect(errorsOf(goal, page, commands)).toMatch(expected)
+  },
+)
 
 it('refuses an unknown switch', () => {
   expect(() => errorsOf('when: alice ok, needs: [retry]', 'keys: r', 'd@1')).toThrow('there is no knob "retry"')

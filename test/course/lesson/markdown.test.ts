@@ -39,7 +39,7 @@ it.each([
   ['7. a\n8. b', ['7. a', '8. b']],
   ['- [x] a\n- [ ] b', ['• [x] a', '• [ ] b']],
   ['- [x] a\n\n- [ ] b', ['• [x] a', '• [ ] b']],
-])('%j is neither shown raw nor lost', (markdown, shown) => {
+])('the Markdown %j is rendered without raw markup or lost text', (markdown, shown) => {
   expect(outline(markdown)).toEqual(shown)
 })
 

@@ -56,18 +56,18 @@ describe('a lesson', () => {
 })
 
 describe('front matter', () => {
-  test('that is missing or never ends', () => {
+  test('is refused if it is missing or never ends', () => {
     expect(refused('lesson', '---\nid', 'id')).toMatch(
       /^lesson\.md:1: the front matter is missing; begin the file with/,
     )
     expect(refused('lesson', "1984' }]\n---", "1984' }]")).toMatch(/front matter is missing/)
   })
 
-  test('that is no YAML, with line and column of the whole file', () => {
+  test('is refused if it is invalid YAML, with the position in the whole file', () => {
     expect(refused('lesson', 'minutes: 5', 'minutes: [5')).toMatch(/^lesson\.md:5:1: this is not valid YAML: /)
   })
 
-  test('with an unknown, a missing, a wrong and a doubled key', () => {
+  test('is refused for an unknown, a missing, a mistyped or a duplicate key', () => {
     expect(refused('lesson', 'minutes: 5', 'minutes: 5\nauthor: me')).toBe(
       'lesson.md:5:1: this file has no key "author"; there are id, title, minutes, about, recap, teaches, core, moves, supplementary, fallacy, sources.',
     )
@@ -83,7 +83,7 @@ describe('front matter', () => {
     )
   })
 
-  test('whose id is not that of the folder', () => {
+  test('is refused if its id differs from the folder', () => {
     expect(refused('lesson', 'id: trial/tiny', 'id: trial/other')).toBe(
       'lesson.md:2:1: the id is "trial/other" but the folder says "trial/tiny"; make them the same',
     )
@@ -165,7 +165,7 @@ describe('pages', () => {
     expect(refused('lesson', from, to)).toMatch(sentence)
   })
 
-  test('there are none', () => {
+  test('a lesson without any is refused', () => {
     const [matter = ''] = tinyLesson.lesson.split('## Two')
     expect(refusal(() => parseTiny({ lesson: matter }))).toMatch(
       /^lesson\.md:10: a lesson begins with the title of its first page/,
@@ -173,17 +173,22 @@ describe('pages', () => {
   })
 })
 
-describe('a number in the prose', () => {
+describe('a placeholder for a measured number', () => {
   test.each([
     [
-      'of a claim that is not there',
+      'that names an unknown claim',
       'lossy.hits',
       'lossless.hits',
       /^lesson\.md:14: the lab has no claim "lossless"; it has lossy$/,
     ],
-    ['of no figure', 'lossy.hits', 'lossy.tries', /^lesson\.md:14: a claim has no figure "tries"; it has value, hits,/],
     [
-      'that was not measured',
+      'that names an unknown figure of a claim',
+      'lossy.hits',
+      'lossy.tries',
+      /^lesson\.md:14: a claim has no figure "tries"; it has value, hits,/,
+    ],
+    [
+      'whose figure was not measured',
       'lossy.hits',
       'lossy.value',
       /^lesson\.md:14: the claim lossy measures no value; give it a measure$/,
@@ -201,7 +206,7 @@ describe('a number in the prose', () => {
 
 describe('lab.yaml', () => {
   test.each([
-    ['no YAML', 'untilMs: 2000', 'untilMs: [2000', /^lab\.yaml:\d+:\d+: this is not valid YAML: /],
+    ['invalid YAML', 'untilMs: 2000', 'untilMs: [2000', /^lab\.yaml:\d+:\d+: this is not valid YAML: /],
     [
       'an unknown key',
       'untilMs: 2000',
@@ -293,17 +298,17 @@ describe('quiz.yaml', () => {
 
 describe('control sequences', () => {
   test.each([
-    ['an escape written out', '"\\e[31mred"'],
-    ['by number', '"\\x9b31mred"'],
-    ['reordering', '"\\u202ered"'],
-  ])('%s in a text of YAML is refused, and not repeated', (_, text) => {
+    ['an escape character written as \\e', '"\\e[31mred"'],
+    ['a control character written by its code', '"\\x9b31mred"'],
+    ['a right-to-left override', '"\\u202ered"'],
+  ])('%s in a YAML string is refused, and not echoed', (_, text) => {
     const sentence = refused('quiz', 'Which?', text)
     expect(sentence).toMatch(/^quiz\.yaml:4:5: this text has a control character in it/)
     // biome-ignore lint/suspicious/noControlCharactersInRegex: looking for them is the point.
     expect(sentence).not.toMatch(/[\u0000-\u001f\u007f-\u009f\u202e]/)
   })
 
-  test('a bomb of aliases is refused', () => {
+  test('a YAML alias, which could expand without bound, is refused', () => {
     expect(refused('quiz', 'items:', 'a: &a [x]\nb: [*a, *a]\nitems:')).toMatch(
       /^quiz\.yaml:2:5: an alias \(\*name\) is not allowed here; write the value out, or put quotes around text that begins with \*$/,
     )

@@ -60,7 +60,7 @@ describe('lessons of a folder', () => {
 
   it.each([
     ['the cache cannot be written', 'XDG_CACHE_HOME', join(process.cwd(), 'package.json', 'none')],
-    ['nobody wants one', 'NETSPLIT_NO_CACHE', '1'],
+    ['NETSPLIT_NO_CACHE is set', 'NETSPLIT_NO_CACHE', '1'],
   ])('are read every time when %s', (_, name, value) => {
     vi.stubEnv(name, value)
     expect([read().told, read().told]).toEqual([ALL, ALL])

@@ -98,15 +98,18 @@ describe('a round', () => {
 })
 
 describe('a round on the fallacies', () => {
-  test.each([1, 2, 3, 99])('touches all eight, and half of it asks which one (every %ith answer wrong)', step => {
-    const learner = new Learner()
-    for (let rounds = 0; rounds < 20; rounds++) {
-      const round = learner.play('fallacies', at => (at + 1) % step !== 0)
-      expect(new Set(round.map(nameOf)).size).toBe(10)
-      expect(round.map(lessonOf)).toEqual(expect.arrayContaining(EIGHT))
-      expect(round.filter(asksWhichFallacy).length).toBeGreaterThanOrEqual(5)
-    }
-  })
+  test.each([1, 2, 3, 99])(
+    'covers all eight, and at least half asks "Which fallacy?" (one answer in %i is wrong)',
+    step => {
+      const learner = new Learner()
+      for (let rounds = 0; rounds < 20; rounds++) {
+        const round = learner.play('fallacies', at => (at + 1) % step !== 0)
+        expect(new Set(round.map(nameOf)).size).toBe(10)
+        expect(round.map(lessonOf)).toEqual(expect.arrayContaining(EIGHT))
+        expect(round.filter(asksWhichFallacy).length).toBeGreaterThanOrEqual(5)
+      }
+    },
+  )
 
   const takeLesson = (learner, ownerId) =>
     learner.answer({ ownerId, questionId: bundledCourse.lesson(ownerId).quiz[0].id }, true)

@@ -11,7 +11,7 @@ test.each([
   ['', '1.0', '2', 'true', 'false'],
   ['%YAML 1.1\n---\n', 'Yes', 'no', 'yes', 'no'],
 ])(
-  'after %j, a question can have the two options %s and %s, with "right: %s" and "right: %s"',
+  'with the YAML header %j, a question can have the options %s and %s, with "right: %s" and "right: %s"',
   (header, a, b, yes, no) => {
     const [{ options }] = parseTiny({
       quiz: header + quizWith(`say: ${a}, right: ${yes}`, `say: ${b}, right: ${no}`),

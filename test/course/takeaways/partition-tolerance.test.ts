@@ -3,7 +3,7 @@ import { takeaway } from './takeaway.ts'
 
 const office = (dollars, timestamp) => ({ price: { dollars, timestamp } })
 
-takeaway('cap/partition-tolerance', 'diverged offices converge through a third', load => {
+takeaway('cap/partition-tolerance', 'makes diverged offices converge through a third', load => {
   const { compare } = load({})
   const [n1, n2, n3] = [office(20, 2), office(30, 1), office(30, 1)]
   compare(n2, n1)
@@ -11,7 +11,7 @@ takeaway('cap/partition-tolerance', 'diverged offices converge through a third',
   expect([n1, n2, n3]).toEqual([office(20, 2), office(20, 2), office(20, 2)])
 })
 
-takeaway('cap/partition-tolerance', 'the later price wins, whichever office begins the comparison', load => {
+takeaway('cap/partition-tolerance', 'keeps the later price, whichever office begins the comparison', load => {
   const { compare } = load({})
   for (const pair of [
     [office(20, 1), office(30, 2)],
@@ -22,7 +22,7 @@ takeaway('cap/partition-tolerance', 'the later price wins, whichever office begi
   }
 })
 
-takeaway('cap/partition-tolerance', 'two offices agree even on equal timestamps', load => {
+takeaway('cap/partition-tolerance', 'makes two offices agree even on equal timestamps', load => {
   const { compare } = load({})
   const [n1, n3] = [office(20, 1), office(30, 1)]
   compare(n1, n3)

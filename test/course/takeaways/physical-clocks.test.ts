@@ -20,7 +20,7 @@ const cluster = load => {
   return { world, replica }
 }
 
-takeaway('challenges/physical-clocks', 'a write after the OK wins against a clock that is ahead', async load => {
+takeaway('challenges/physical-clocks', 'lets a write after the OK win against a clock that is ahead', async load => {
   const { world, replica } = cluster(load)
   await replica(() => 300).commit('open')
   await replica(() => -300).commit('shut')
@@ -30,7 +30,7 @@ takeaway('challenges/physical-clocks', 'a write after the OK wins against a cloc
   ])
 })
 
-takeaway('challenges/physical-clocks', 'concurrent writes appear only once their timestamps are past', async load => {
+takeaway('challenges/physical-clocks', 'shows concurrent writes only once their timestamps are past', async load => {
   const { world, replica } = cluster(load)
   world.publish.mockImplementation((_, timestamp) => expect(world.time).toBeGreaterThan(timestamp))
   await Promise.all([300, 0, -300].map(skew => replica(() => skew).commit('open')))

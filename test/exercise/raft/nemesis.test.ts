@@ -93,7 +93,7 @@ describe('a flood of messages', () => {
     "    leader = machine.id\n    if (term === 1) for (;;) ask('n1', 'none', {})\n",
   ]
 
-  it('gives way to a rule that another run breaks', async () => {
+  it('is not what the verdict reports if another run breaks a rule', async () => {
     const forgetful = BUGS.find(({ name }) => name === 'forgets its log').edits
     const lateFlood = [
       FLOOD[0],

@@ -60,7 +60,7 @@ describe('the inspected state', () => {
     [LINE.replace('commitIndex', 'commitIndex: -1'), '"commitIndex" must count up from 0, but it is -1'],
     [LINE.replace('log', 'log: new Map()'), '"log" must be an array, but it is {}'],
     [LINE.replace('log', 'log: [null, ...log]'), 'Entry 1, which is log[0], has no integer "term"'],
-  ])('%j gets one sentence with the line to write', async (text, flaw) => {
+  ])('is refused, with the line to write instead, if the code has %j', async (text, flaw) => {
     const failure = await firstFailure(runnerOf('raft-kv', inspecting(text)), 1, 1)
     expect(failure).toEqual({ run: 1, rule: 'slip', text: `${flaw}; write ${LINE}.` })
   })
