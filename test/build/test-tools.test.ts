@@ -24,6 +24,13 @@ it('a test that hangs is named once, within two minutes, and one that has ended 
   expect(takeOverdueTests(folder, 100_000)).toEqual([])
 })
 
+it('a process that has ended without running its tests is not said to hang', () => {
+  const folder = temporary()
+  const { pid } = spawnSync(process.execPath, ['-e', '0'])
+  writeFileSync(join(folder, `${pid}`), JSON.stringify({ name: 'only listed', sinceMs: 0 }))
+  expect(takeOverdueTests(folder, 100_000)).toEqual([])
+})
+
 it('the lint checks the sources, and ignores what the program writes into a clone', () => {
   const cwd = temporary()
   cpSync('biome.json', join(cwd, 'biome.json'))

@@ -18,9 +18,10 @@ export const takeOverdueTests = (folder: string, nowMs: number): readonly string
       const { name, sinceMs } = JSON.parse(readFileSync(join(folder, pid), 'utf8'))
       if (nowMs - sinceMs < SUSPICIOUS_MS) return []
       rmSync(join(folder, pid))
+      process.kill(Number(pid), 0)
       return `still running after ${Math.round((nowMs - sinceMs) / 1000)} s, in process ${pid}: ${name}`
     } catch {
-      // The process is rewriting its file, so it does not hang.
+      // The process is rewriting its file, or has ended as after `vitest list`, so it does not hang.
       return []
     }
   })
