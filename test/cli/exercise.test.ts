@@ -90,7 +90,7 @@ it.each([
   expect(await netsplit(['lesson', 'check', folder])).toMatchObject({ exit: 1, out: expect.stringMatching(sentence) })
 })
 
-it('the failing run shown for n-plus-one is the one with the shortest list, of 10 items', async () => {
+it('the failing run shown for n-plus-one has a list of only 10 items', async () => {
   const { out } = await netsplit(['exercise', 'n-plus-one', '--check', 'lessons/exercises/n-plus-one/starter.ts'])
   expect(out).toContain('Alice opens a list of 10\n')
 })

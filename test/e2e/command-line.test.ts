@@ -160,7 +160,7 @@ const courseWith = (file: string, from: string, to: string): string => {
   return folder
 }
 
-describe('lessons with something wrong are refused with file and line', () => {
+describe('a course is refused with the place of its mistake', () => {
   it.each([
     ['invalid YAML', 'trial/letters/lab.yaml', 'untilMs: 6000', 'untilMs: [6000', /lab\.yaml:\d+:\d+: /],
     ['an unknown member', 'trial/letters/lab.yaml', 'settlingMs: ', 'setlingMs: ', /lab\.yaml:\d+.*setlingMs/],

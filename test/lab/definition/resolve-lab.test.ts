@@ -221,7 +221,7 @@ describe('a definition that cannot be run', () => {
       ['claims', 0, 'expect'],
       'mallory',
     ],
-  ])('is refused for %s, with the place and the remedy', (_, change, path, message) => {
+  ])('is refused for %s, with the place and the reason', (_, change, path, message) => {
     const error = refused(change)
     expect(error.message).toContain(message)
     expect(error.path).toEqual(path)

@@ -86,20 +86,26 @@ it('a wrong cause, a wrong db and useless first aid each get their own reason', 
 const daysWith = label =>
   Array.from({ length: 66 }, (_, day) => dayAfter(day)).filter(({ cause }) => cause.label === label)
 
-it.each(['majorities', 'antiEntropy'])(
+it.each([
+  ['majorities', true],
+  ['antiEntropy', false],
+])(
   'after the remedy %s, draining a slow db leaves only the stale reads that its backlog causes',
-  remedy => {
+  (remedy, hasStaleDays) => {
+    let staleDays = 0
     for (const incident of daysWith('A db works too slowly')) {
       const harmed = applyRemedy(startIncidentSimulation(incident), remedy, '')
       const aid = availableMitigations(harmed).find(({ drains }) => drains === incident.affectedDb)
       const after = applyMitigation(harmed, aid)
       if (areRecentRequestsHealthy(after)) continue
+      staleDays++
       // An old write that leaves the backlog gets a new timestamp, and so overwrites later ones.
       const isAppliedLate = ({ atMs, appliedTimesMs: [firstMs] }) => firstMs > Math.max(atMs, after.nowMs - 7000)
       expect(after.requests.some(isAppliedLate), incident.id).toBe(true)
       expect(describeAlert(after)).toMatch(/requests got an old cart\.$/)
       expect(aid.conclusion).toContain('is the right db')
     }
+    expect(staleDays > 0).toBe(hasStaleDays)
   },
 )
 

@@ -70,7 +70,7 @@ it('a failed try names the step that it missed, if the table of tries has no col
       .slice(trial.rows.findIndex(row => /▸ .*s, /.test(row)))
       .slice(0, 2)
       .join(),
-  ).toMatch(/✗ not met: \w+ \w+/)
+  ).toMatch(/✗ not met: at most 30 heartbeats/)
 })
 
 it('the table of tries grows to show all six settings that were tried', () => {
