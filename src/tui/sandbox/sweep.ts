@@ -121,7 +121,7 @@ export const drawSweep = (
     return done < sweep.count ? [] : [...spoken, ...warning]
   }
   const room = Math.max(0, rows - warning.length)
-  const progress = `${formatWithCommas(done)} of ${formatWithCommas(sweep.count)} runs`
+  const progress = `runs checked: ${formatWithCommas(done)}`
   const shown = charts.filter(({ bars }, index) => index === 0 || bars.length > 0)
   const drawnCount =
     1 +

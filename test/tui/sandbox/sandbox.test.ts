@@ -188,12 +188,12 @@ test('% tells anomalies from allowed behaviour, and warns of a command that was 
 test('% shows how many of a thousand runs like this one have each finding, and any key goes back', () => {
   const trial = atRaft().press('p w %')
   const task = backgroundWorkToRun(trial.model)?.job
-  expect(trial.rows.join('\n')).toContain('0 of 1,000 runs')
+  expect(trial.rows.join('\n')).toContain('runs checked: 0')
   expect(task?.inputs.commands).toHaveLength(2)
   if (task === null) return never()
   trial.send({ type: 'sweep-progress', runs: runSeedBatch(task.lab, task.inputs, 0, 3) })
   const shown = stripVTControlCharacters(trial.rows.join('\n'))
-  expect(shown).toMatch(/3 of 1,000 runs[\s\S]*a live machine does not serve +44 to 100 %/)
+  expect(shown).toMatch(/runs checked: 3\b[\s\S]*a live machine does not serve +44 to 100 %/)
   // Reading the help does not stop it.
   expect(backgroundWorkToRun(trial.press('?').model)?.job).toBe(task)
   trial.press('escape b')
