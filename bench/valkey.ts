@@ -39,7 +39,8 @@ const plainShop = (valkey: Valkey, db: Database): Shop => ({
 })
 
 const shopOfLesson = (valkey: Valkey, db: Database): Shop => {
-  const code = /^```ts\n(.*?)^```/ms.exec(readFileSync('lessons/scaling/caching/lesson.md', 'utf8'))?.[1] ?? ''
+  const text = readFileSync('lessons/scaling/caching/lesson.md', 'utf8')
+  const code = [...text.matchAll(/^```ts\n(.*?)^```/gms)].map(([, block]) => block).join('\n')
   const body = `${transformSync(code, { loader: 'ts' }).code}\nreturn { getPrice, setPrice }`
   return new Function('valkey', 'db', 'sleep', body)(valkey, db, sleep)
 }
