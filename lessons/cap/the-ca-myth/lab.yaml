@@ -252,12 +252,13 @@ goals:
     needs: [store, outage]
     why: The island's majority answered Bob. But Alice had to wait for the partition to heal, and the next one may last longer.
     steps:
-      - say: Alice writes and reads
-        when: alice.write#2 ok and alice.read ok
+      - say: Alice reads back 8:00
+        when: alice.write#2 ok and alice.read ok =8
         column: Alice waits
         now:
           - { text: no OK, when: alice.write#2 unknown }
           - { text: no read, when: alice.read unknown }
+          - { text: stale, when: alice.read ok =9 }
           - { text: "{latency of alice max|ms}", when: alice.write#2 ok }
       - say: Bob gets the right time within 0.3 s
         when: bob.read ok and not see stale-read and measure latency of bob max <= 300

@@ -52,6 +52,7 @@ panels:
       - for: bob
         label: { text: Bob writes, tint: magenta }
         marks: [{ when: sent reply like committed to bob, text: { text: "{n1.points}", tint: magenta } }]
+      - { for: c1, label: colleagues, thin: true, bar: { text: add their points, when: measure unknown >= 1 } }
       - { label: card on n1, when: not did pause and not knob setup=office, bar: { text: "{n1.points}", tint: blue } }
       # In these longer runs, the last bars would be too short for their values.
       - label: card on n1

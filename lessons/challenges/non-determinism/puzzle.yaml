@@ -45,20 +45,15 @@ story:
   lost answer: The reply to Alice is lost
   refused: "Alice is refused: it is not 5"
   duplicate-applied: Her sale counts twice
-refusals:
-  d:
-    when: alice open and ever (sent reply to alice) and not did drop
-    because: Her reply is already on its way. Press u, and choose this before she sells.
 keys:
   r: { do: add(bob mugs 3), label: Bob restocks 3, tells: Bob restocks 3 mugs }
   b: { do: add(bob mugs -2), label: Bob sells 2, tells: Bob sells 2 mugs }
   w: { do: 'cas(alice mugs {"from":5,"to":4})', label: Alice sells 1 }
   d:
-    {
-      do: drop(reply to alice)@when(sent reply to alice),
-      label: lose her next reply,
-      tells: Alice's next reply will be lost,
-    }
+    # It also catches her first reply on its way, because the run stops there.
+    do: drop(reply to alice)@when(sent reply to alice or (alice open and ever (sent reply to alice) and measure operations of alice = 1 and not did drop))
+    label: lose her next reply
+    tells: Alice's next reply will be lost
 
 puzzle:
   say: Prove the colleague wrong
@@ -80,13 +75,13 @@ puzzle:
   tips:
     - Does db check that nothing has happened, or only that the number is 5?
     - Bring the stock back to 5 before the retry.
-    - Press d, w, r and b.
+    - Press w, d, r and b.
   why:
     works: "Bob brought the stock back to 5, so the retry passed the check again. A value that changes and changes back is the ABA problem."
     tempting: Losing the reply is not enough. The retry then finds 4, and is refused.
     production: Compare a version number, which never repeats. Give retries an idempotency key.
     at: see duplicate-applied by alice
-  solution: d@100 w@200 r@1000 b@2000
+  solution: w@100 d@115 r@1000 b@2000
   wrong:
     - { do: d@100 w@100, because: "The retry found 4 mugs instead of 5, so db refused it." }
     - { do: d@100 w@100 r@1000, because: "The retry found 7 mugs instead of 5, so db refused it." }

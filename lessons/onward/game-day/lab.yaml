@@ -219,29 +219,29 @@ goals:
         now: "{stale-reads of ann}"
         column: stale
       - say: failed requests
-        when: ann.write ok after cut and ann.read ok after write min 3 and measure unserved of ann = 0
+        when: ann.write ok after cut and ann.read ok after write and measure unserved of ann = 0
         now: "{unserved of ann}"
         column: failed
     tips:
       - db2 must not answer alone, and the other two must not need db2.
       - If requests need a majority, db2 stays silent. What should web do then?
       - Press m twice and a once.
-    solution: { knobs: { copies: two, silence: next }, do: p@0 w@100 r@500 r@1500 r@2500 }
+    solution: { knobs: { copies: two, silence: next }, do: p@0 w@100 r@1500 }
     wrong:
       - knobs: { copies: one }
-        do: p@0 w@100 r@500 r@1500 r@2500
+        do: p@0 w@100 r@1500
         because: db2 has missed the write, and answers by itself.
       - knobs: { silence: next }
-        do: p@0 w@100 r@500 r@1500 r@2500
+        do: p@0 w@100 r@1500
         because: db2 answers from its stale data, so web has no reason to ask another db.
       - knobs: { copies: two }
-        do: p@0 w@100 r@500 r@1500 r@2500
+        do: p@0 w@100 r@1500
         because: db2 finds no majority, and web gives up without asking another db.
       - knobs: { copies: three, silence: next }
-        do: p@0 w@100 r@500 r@1500 r@2500
+        do: p@0 w@100 r@1500
         because: Now every request needs db2, so the partition stops all three dbs.
       - knobs: { copies: three }
-        do: p@0 w@100 r@500 r@1500 r@2500
+        do: p@0 w@100 r@1500
         because: Now every request needs db2, so the partition stops all three dbs.
 
 claims:

@@ -132,7 +132,7 @@ export const RELEASED_HASHES: readonly ReleasedHash[] = [
   { lab: 'challenges/non-determinism', released: 'ygt4y4349y16' },
   { lab: 'challenges/non-determinism', released: 'ygtr133498ae', equals: 'ygt4y4349y16' },
   { lab: 'challenges/non-determinism', released: 'ygtr13349y16', equals: 'ygt4y4349y16' },
-  { lab: 'challenges/non-determinism/puzzle', released: '0y3yzmjfsyyc', equals: '0y3yzmjfs1jp' },
+  { lab: 'challenges/non-determinism/puzzle', released: '0y3yzmjfsyyc', equals: '0y3yzmjfsh6c' },
   { lab: 'challenges/physical-clocks', released: 'pvwt6sr6w5lj', equals: 'pvwt6sr6wr5l' },
   { lab: 'challenges/physical-clocks', released: 'pvwt6sr6wafl', equals: 'pvwt6sr6wr5l' },
   { lab: 'challenges/physical-clocks', released: 'pvwt6sr6wgbb', equals: 'pvwt6sr6wr5l' },
