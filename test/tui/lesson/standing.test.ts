@@ -122,10 +122,10 @@ it('a page whose scene is over when it opens does not offer to play it', () => {
   expect(saysDone(new Trial(bundledCourse).openPage('challenges/logical-clocks', 'compare-the-counts'))).toBe(true)
 })
 
-it('the key that drops a reply says so if the reply is already in flight, and announces no loss', () => {
-  const trial = new Trial(bundledCourse).openPage('challenges/non-determinism', 'your-turn').press('w d').play()
-  expect(trial.words).toContain('Her reply is already on its way.')
-  expect(trial.rows.join()).not.toContain('will be lost')
+it.each(['w d', 'd w'])('the keys "%s" lose the reply to Alice, whether or not it is already in flight', keys => {
+  const trial = new Trial(bundledCourse).openPage('challenges/non-determinism', 'your-turn').press(keys).play()
+  expect(trial.words).toContain('The reply to Alice is lost')
+  expect(trial.press('r').play().press('b').play().lesson.verdict.kind).toBe('solved')
 })
 
 it('a move in a lost puzzle says why it does nothing', () => {
