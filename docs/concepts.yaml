@@ -171,7 +171,8 @@ failures/byzantine:
   To remember (More): ["Byzantine failures: kinds"]
 failures/proof-of-work:
   A bicycle for a coin: [blockchain]
-  Who writes the next block?: [proof of work, proof of stake]
+  Who writes the next block?: [proof of work]
+  Who writes the next block? (More): [proof of stake]
   Two shops, one coin: [double spend]
   Safer, never final: [finality]
 fallacies/reliable:

@@ -158,6 +158,11 @@ panels:
             when: knob store=votes and alice.write ok and s2 shows first=bob,
             tint: cyan,
           }
+        - {
+            text: "Alice's comes first, and Bob's second",
+            when: knob leader=honest and bob.write ok and s2 shows first=alice,
+            tint: ok,
+          }
         - { text: "one winner: nobody disagrees", when: knob store=votes and measure ok >= 1, tint: ok }
         - { text: "one winner: nobody disagrees", when: knob leader=honest and measure ok >= 1, tint: ok }
         - { text: s1 will propose a different write to each side, when: knob leader=liar }

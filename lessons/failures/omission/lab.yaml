@@ -83,7 +83,7 @@ story:
   answered: ""
   unanswered: "A sale is never confirmed // {times} sales are never confirmed"
   applied: The office books a sale // The office books {times} sales
-  resends: "No ack, so {node} {retries|retry} // No ack, so there are {times} retries"
+  resends: "No ack, so {node} {retries|retry} // {times} attempts time out and are retried"
   lost request: "The message to {to} is lost"
   misses: The office notices that a sale is missing
   checksum does not fit: The office drops a damaged sale

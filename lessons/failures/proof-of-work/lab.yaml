@@ -176,7 +176,7 @@ predictions:
 goals:
   - id: two-goods
     say: One coin pays twice
-    why: Each side has its own branch, and on each branch the coin is spent only once. So both payments look valid.
+    why: The chain has forked into two branches. On each, the coin is spent only once, so both payments look valid.
     steps:
       - { say: the shop has delivered, when: mallory.write ok }
       - { say: the hotel has delivered, when: eve.write ok }

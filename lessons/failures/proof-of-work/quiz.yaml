@@ -91,7 +91,7 @@ items:
         misconception: deep-payments-are-final
   - id: steps
     optional: true
-    page: a-secret-chain
+    page: mining-in-secret
     kind: order
     stem: Mallory spends a coin and gets it back. Put the steps in order.
     misconceptions: [deep-payments-are-final]

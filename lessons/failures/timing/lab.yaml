@@ -35,7 +35,10 @@ panels:
     rows:
       - label: lease
         bar:
-          - { text: "n1, token {locks.token}", when: locks shows holder=n1 and not knob fence=off, tint: cyan }
+          # n1's own bar has no room for its first token, and its second lease is too short for this label.
+          - text: n1, token 1
+            when: locks shows holder=n1 and measure fact token of locks = 1 and not knob fence=off
+            tint: cyan
           - { text: n1, when: locks shows holder=n1, tint: cyan }
           - { text: n2, when: locks shows holder=n2, tint: magenta }
       - label: n1
