@@ -65,7 +65,7 @@ puzzle:
     - Press p, w and b. Once Mallory's payment is confirmed, press h.
   why:
     works: The shop counted confirmations on a branch that lost. The winning branch had spent the coin, so the payment could not be mined again.
-    tempting: Isolating the shop with m1 takes luck. m1 has 60 % of the power, so its branch usually wins.
+    tempting: Isolating the shop with m1 takes luck. m1 has most of the power, so its branch usually wins.
     production: Connect to many independent peers, and stop delivering if blocks suddenly slow down.
     at: shop has coin="Eve"
   solution: p@0 w@0 b@0 h@20000
