@@ -7,6 +7,7 @@ import type { PressedKey } from '../keymap.ts'
 import { onFullWidthPageKey } from '../lesson/full-width-page.ts'
 import { withReplyToIdleKey } from '../lesson/idle-key.ts'
 import { isKeyBoundInLesson, onLessonKey, tickLesson } from '../lesson/lesson-keys.ts'
+import { pageMessageOf } from '../lesson/page-message.ts'
 import { isKeyBoundInTopicQuiz, onTopicQuizKey, tickTopicQuiz } from '../quiz/quiz-keys.ts'
 import { onTrackRecapKey } from '../review/track-recap.ts'
 import { isKeyBoundInSandbox, onSandboxKey } from '../sandbox/sandbox-keys.ts'
@@ -39,7 +40,13 @@ const HANDLERS_BY_SCREEN: {
         transition.state.turning && state.task.kind !== 'puzzle' ? { ...model, hasTurnedSwitch: true } : model
       return applyLessonTransition(next, withReplyToIdleKey(state, key, transition))
     },
-    onTick: elapsedMs => applyLessonTransition(model, tickLesson(state, elapsedMs, model.progress)),
+    onTick: elapsedMs => {
+      const transition = tickLesson(state, elapsedMs, model.progress)
+      const hasStopped = state.run.schedule !== null && !transition.state.run.playing
+      // A notice from before the stop would cover what the page says there.
+      const hasNews = hasStopped && pageMessageOf(transition.state, model.theme) !== null
+      return applyLessonTransition(hasNews ? { ...model, notice: null } : model, transition)
+    },
     isKeyBound: id => isKeyBoundInLesson(state, id),
   }),
   sandbox: (model, state) => ({

@@ -73,6 +73,13 @@ it('a failed try names the step that it missed, if the table of tries has no col
   ).toMatch(/✗ not met: at most 30 heartbeats/)
 })
 
+it.each(['space', 'space x'])('the verdict is shown again after a replay, whatever notice "%s" has left', keys => {
+  const trial = new Trial(bundledCourse).openPage('cap/misconceptions', 'your-turn').press('w p').play()
+  expect(trial.words).toContain('the news was already on its way')
+  expect(trial.press(keys).words).not.toContain('the news was already on its way')
+  expect(trial.play().words).toContain('the news was already on its way')
+})
+
 it('the table of tries grows to show all six settings that were tried', () => {
   expect(text(openToy(PLAY).press('d d o d d')).match(/(far|middle|near), [^"\n]*[✓✗]/g)).toHaveLength(6)
 })
