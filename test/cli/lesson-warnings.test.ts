@@ -249,6 +249,13 @@ test.each([
   expect(await editedLesson('questions:', text)).toEqual([expect.stringMatching(message)])
 })
 
+test('"at:" on a prediction is a warning, unless its picture is the logs', async () => {
+  expect(await editedLesson('predict: answer', 'predict: answer\nat: alice.write ok')).toEqual([
+    expect.stringMatching(/lesson\.md:\d+: warning: the picture of a prediction ignores "at:"/),
+  ])
+  expect(await editedLesson('predict: answer', 'predict: answer\nat: alice.write ok\nshow: logs')).toEqual([])
+})
+
 test.each(['quiz.yml', 'quiz.yaml.txt'])('a quiz in %s is a warning', async name => {
   expect(await warningsOf({ [`trial/${name}`]: tinyLesson.quiz })).toEqual([
     `/trial/${name}: warning: netsplit does not read this file; rename it to quiz.yaml`,

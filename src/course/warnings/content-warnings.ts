@@ -93,6 +93,9 @@ const pageWarnings = (page: Page, file: string, glossary: readonly GlossaryEntry
   ...(page.task.kind === 'questions' || isFullWidthPage(page) ? (page.stops ?? []) : []).map(({ line }) =>
     warning({ file, line }, 'this page plays no run, so nobody sees this stop; move it to a page that does'),
   ),
+  ...(page.task.kind === 'predict' && page.jumpToCondition !== null && !page.showList.includes('logs')
+    ? [warning({ file, line: page.line }, 'the picture of a prediction ignores "at:"; move it to the answer page')]
+    : []),
   ...describeBrokenGlossaryLinks(page.more, glossary).map(message => warning({ file, line: page.line }, message)),
 ]
 
