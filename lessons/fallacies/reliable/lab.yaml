@@ -288,12 +288,10 @@ goals:
       - say: a second charge
         when: see duplicate-applied and not alice open
     lost:
-      - when: measure operations of alice = 1 and alice ok and not see duplicate-applied and did drop
-        because: A lost call never reaches the bank, so only the last attempt was charged.
+      - when: measure operations of alice = 1 and (alice ok or alice unknown) and not see duplicate-applied and did drop
+        because: A lost call never reaches the bank, so it charges nothing.
       - when: measure operations of alice = 1 and alice ok and not did drop
         because: Nothing was lost, so one call was enough.
-      - when: measure operations of alice = 1 and alice unknown and not see duplicate-applied
-        because: Orders has used up its attempts, and a lost call charges nothing.
     tips:
       - After which loss has the bank already taken the money?
       - Lose the answer, not the call.
