@@ -44,6 +44,7 @@ story:
   asks read: ""
   asks write: ""
   answered read: "{client} {loads|load} profile data"
+  alice answered read: The app shows the profile
   answered write: A profile is edited // {times} profiles are edited
   stale-read: "{by} {gets|get} stale data"
 panels:
@@ -468,11 +469,8 @@ goals:
     needs: [copies, gzip]
     tradeoff: true
     knobs: { who: popular }
+    # At 80 columns, the table of tries has room for the first two steps.
     steps:
-      - say: no stale views
-        when: measure ok of p1..p10 >= 50 and measure stale-reads = 0
-        now: "{stale-reads}"
-        column: stale
       - say: bill ≤ $150
         when: measure ok of p1..p10 >= 50 and measure cost <= 150
         now: "${cost}"
@@ -481,6 +479,10 @@ goals:
         when: measure ok of p1..p10 >= 50 and measure fact cpu of api <= 40
         now: "{fact cpu of api|ms}"
         column: CPU time
+      - say: no stale views
+        when: measure ok of p1..p10 >= 50 and measure stale-reads = 0
+        now: "{stale-reads}"
+        column: stale
     lost:
       - when: measure ok of p1..p10 >= 50 and see stale-read and knob copies=both
         because: The app sends its ETag only after the TTL has run out.
