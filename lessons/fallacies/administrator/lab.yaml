@@ -136,7 +136,7 @@ panels:
     aside: 1 s = 1 hour
     fromMs: 0
     axisMs: 40000
-    windowMs: 96000
+    windowMs: 192000
     dense: true
     rows:
       - for: owners
@@ -154,12 +154,12 @@ panels:
       - { text: Mon, atMs: 48000 }
       - { text: Tue, atMs: 72000 }
     notes:
-      - - { text: A step may wait up to a day for its window., when: knob plan=overlap and knob delay=day }
+      - - { text: Owners act only at fixed times of day., when: knob plan=overlap and knob delay=day }
         - { text: "trust both, show the new, drop the old", when: knob plan=overlap }
         - { text: "One swap each, at 2 am by its own clock.", when: knob plan=local and knob delay=day }
         - { text: Each swaps on Sunday at its own 2 am., when: knob plan=local }
         - { text: All aim to swap at the same moment., when: knob plan=utc }
-        - { text: Each swaps in its own maintenance window., when: knob plan=windows }
+        - { text: Each swaps at its own fixed time of day., when: knob plan=windows }
         - { text: The old certificates expire on Tuesday., when: knob scene=rotation }
       - - { text: Only side by side uses the planned gap., when: knob delay=day and not knob plan=overlap }
   rollout:
