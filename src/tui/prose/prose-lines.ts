@@ -17,7 +17,7 @@ const STYLES: { readonly [style in NonNullable<InlineText['style']>]: Style } = 
 
 /** Keeps phrases such as "5 ms", "10 %" and "(day 2)" on one line. */
 export const withNoBreakSpaces = (text: string): string =>
-  text.replace(/(?<=\d) (?=%|(?:s|ms|[kMG]B)\b)|(?<=\(day) /g, '\u00a0')
+  text.replace(/(?<=\d) (?=%|(?:s|ms|min|h|[kMG]B)\b)|(?<=\(day) /g, '\u00a0')
 
 /** Converts parsed prose into styled text that is safe to print. */
 export const inlinesToSpans = (inlines: readonly InlineText[]): Line =>
