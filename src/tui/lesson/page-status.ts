@@ -2,7 +2,7 @@ import { isFullWidthPage } from '../../course/lesson/to-remember-page.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { openGoalsOf } from '../../player/direction.ts'
 import { momentOf, workloadEndUsOf } from '../../player/forecast.ts'
-import { currentForecastOf, goesOnByItself, isAtFinalMoment } from '../../player/playback.ts'
+import { currentForecastOf, goesOnByItself, isAtFinalMoment, isComputing } from '../../player/playback.ts'
 import { latestPageStop } from '../../player/stops.ts'
 import { hasLiveContent } from '../stage/requested-sections.ts'
 import { showListForStageMode } from '../stage/tab-cycle.ts'
@@ -79,6 +79,7 @@ export const pageStatusOf = (state: LessonState): string => {
     if (playing) return `playing ${day}`
     return task.phase !== 'open' && isPageDone(state) ? `${day}, done` : day
   }
+  if (state.turning || (showsResult && isComputing(run))) return 'simulating'
   const playback = showsResult ? null : describePlayback(run)
   if (playback !== null) return playback
   if (linedUp > 0) return `${formatCount(linedUp, 'move')} lined up`

@@ -5,7 +5,7 @@ import type { LessonState } from './lesson-state.ts'
 import { gameOf } from './page-game.ts'
 import { tipsShownOf } from './tips.ts'
 
-/** Computes one slice for the likeliest next keys: undo, a further tip, or `→` on the chosen switch. False when done. */
+/** Computes one slice for the likeliest next keys: undo, a further tip, or `→` on a switch. False when done. */
 export const workAhead = (state: LessonState): boolean => {
   const { run, controls, chosenRow, task } = state
   if (state.opening) return false

@@ -65,10 +65,10 @@ it('a change shows its result without any time passing, and space plays that run
   expect(trial.play().lesson.run.session.runCode()).toBe(code)
 })
 
-it('the key shows before the run is simulated, beside the picture of the last setting', () => {
+it('the key shows before the run is simulated, beside the picture of the last setting and the word "simulating"', () => {
   const [model] = updateApp(openToy(PLAY).model, keyMessage('right'))
   expect(isScreenComputing(model)).toBe(true)
-  expect(screenText(model).join('\n')).toMatch(/waited █+ 200 ms.*\[middle\].*● 0\.20 s/s)
+  expect(screenText(model).join('\n')).toMatch(/waited █+ 200 ms.*\[middle\].*● 0\.20 s +simulating/s)
 })
 
 it.each([1, 2, 99])('turning a switch shows the same screen after %i steps of precomputing as after none', slices => {
