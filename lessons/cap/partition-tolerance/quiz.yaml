@@ -42,13 +42,13 @@ items:
     misconceptions: [copies-soon-agree]
     options:
       - say: Nothing that was written
-        why: The offices end up with the same list only because one price was thrown away.
+        why: If two offices changed the same value, they can agree only by dropping one of the writes.
         misconception: copies-soon-agree
       - say: A write that had no OK yet
         why: Each office says OK at once, before it knows of the other price.
       - say: A write that had its OK
         right: true
-        why: Alice had an OK for $20, but Bob's price had a later timestamp and replaced it.
+        why: Both offices said OK, but only the write with the later timestamp survives.
       - say: The write of the smaller side
         why: The price with the earlier timestamp is dropped, whichever side has it.
   - id: which-line

@@ -16,7 +16,7 @@ items:
         why: After a split, one side would not hear the leader. Here all of them hear it.
         misconception: hearing-means-being-heard
       - say: Messages take a detour.
-        why: Nobody passes messages on here. And one broken link leaves the leader two of three.
+        why: These machines do not relay messages for each other, and a detour would only delay the writes.
         misconception: messages-find-a-detour
   - id: safe-or-live
     page: somebody-else-goes-deaf

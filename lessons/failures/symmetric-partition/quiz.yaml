@@ -2,7 +2,7 @@ items:
   - id: what-is-it
     page: alice-s-order-is-gone
     kind: single
-    stem: A monitor reports split brain in a database. What has happened, if that is true?
+    stem: A monitor reports split brain in a database. Which finding would prove that?
     misconceptions: [partition-means-split-brain]
     options:
       - say: The machines lost contact.
@@ -11,7 +11,7 @@ items:
       - say: Two machines both thought that they led.
         why: Two leaders lose no write as long as only one can confirm. The old leader may still serve stale reads.
         misconception: both-sides-have-a-leader
-      - say: Two machines both confirmed writes.
+      - say: Two rival leaders both confirmed writes.
         right: true
         why: Each said yes to customers without knowing of the other, so their data has forked.
       - say: The replicas held different data.

@@ -101,7 +101,7 @@ items:
     misconceptions: [inside-means-trusted, encrypted-means-safe]
     options:
       - say: A firewall around them
-        why: One bad library is enough, and then the attacker is behind the firewall.
+        why: The compromised service is already behind the firewall.
         misconception: inside-means-trusted
       - say: Mutual TLS between them
         why: A compromised service has a certificate. Without rules it gets everything.

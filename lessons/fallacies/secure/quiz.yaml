@@ -88,7 +88,7 @@ items:
         why: A firewall keeps outsiders out, but an insider can still copy orders.
         misconception: inside-means-trusted
       - say: nothing that code could check
-        why: The signature says who wrote the order. It is just as valid on a replay.
+        why: The signature is just as valid on a replay, but code can reject a nonce that it has seen before.
         misconception: signed-means-new
   - id: replay-window
     page: stop-the-copies

@@ -84,7 +84,7 @@ items:
         right: true
         why: The server answers "304 Not Modified", with headers but no body.
       - say: nothing, as it is cached
-        why: The browser had to ask, and the API had to answer. Both have headers.
+        why: The browser has asked whether its copy is current, so the server has to answer.
         misconception: only-the-content-is-sent
   - id: fresh-and-small
     page: the-same-profile-again
