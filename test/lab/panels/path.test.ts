@@ -131,6 +131,26 @@ describe('the path panel', () => {
       ])
     })
 
+    const drawnCache = (script: string, atMs: number, messageRows: number) => {
+      const caching = bundledCourse.lesson('scaling/caching').lab
+      const cache = resolveLabWithBuiltIns({ ...caching, panels: { shop: { ...caching.panels.shop, messageRows } } })
+      const session = LabSession.create(cache, { commands: parseScript(script) }).advanceTo(atMs * 1000)
+      return panelFromPicture(session.picture('shop', { setupEndUs: 0, colourOf: () => undefined }))
+        .draw(45, 5 + messageRows, createTheme({ colour: false, unicode: true }))
+        .map(plainText)
+        .join('\n')
+    }
+
+    it('draws a message up to its receiver only once it has arrived', () => {
+      expect(drawnCache('w@1000', 1350, 4)).toMatch(/│ {2}◀╌* OK ╌+┤/)
+      expect(drawnCache('w@1000', 1450, 4)).toMatch(/│◀─+ OK ─+┤/)
+    })
+
+    it('scrolls a mark away with the message that caused it', () => {
+      expect(drawnCache('r@1000', 2000, 4)).toContain('▶│ miss')
+      expect(drawnCache('r@1000', 2000, 3)).not.toContain('miss')
+    })
+
     it('leaves out heartbeats', () => {
       const shop = resolveLabWithBuiltIns(bundledCourse.lesson('onward/game-day').lab)
       const commands = parseScript('p@0 w@100')

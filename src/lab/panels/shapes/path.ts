@@ -27,7 +27,12 @@ export interface PathArrow extends PathLink {
   /** A slow message bends down in the row where it `leaves`, and gets its head in the row where it `arrives`. */
   readonly slow?: 'leaves' | 'arrives' | undefined
   readonly isStopped: boolean
+  readonly isOnItsWay?: boolean
 }
+
+/** Whether an arrow's mark is drawn in the row above it, beside the message that caused it. */
+export const isMarkBesideCause = ({ from, to }: PathLink, [cause, other]: readonly PathLink[] = []): boolean =>
+  from < to && cause?.to === from && cause.from < from && !other
 
 export interface PathRow {
   /** Reserves a line for the arrows' `above` labels even while there are none, so that the picture holds still. */

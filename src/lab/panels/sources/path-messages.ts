@@ -10,7 +10,7 @@ import type { PanelPageContext } from '../data-source.ts'
 import type { Tint, TintedLabel } from '../label.ts'
 import type { LiveLabel } from '../live-label.ts'
 import { attemptOf, resultOfReply } from '../message-content.ts'
-import type { PathArrow, PathLink, PathRow } from '../shapes/path.ts'
+import { isMarkBesideCause, type PathArrow, type PathLink, type PathRow } from '../shapes/path.ts'
 import { formatStoredValue } from '../value-text.ts'
 
 interface Message extends PathLink, Pick<PathArrow, 'mark' | 'slow'> {
@@ -131,11 +131,20 @@ export const observeMessages = (
 
 const isSlowAndOnItsWay = ({ slow, fate }: Message): boolean => slow !== undefined && fate === undefined
 
-/** The last `count` rows, after as many earlier ones at most whose slow messages have yet to arrive. */
-export const latestRows = (rows: MessageRows, count: number): MessageRows =>
-  rows.length <= count
-    ? rows
-    : rows.filter((row, index) => index >= rows.length - count || row.some(isSlowAndOnItsWay)).slice(-2 * count)
+/**
+ * The last `count` rows, after as many earlier ones at most whose slow messages have yet to arrive. A mark that stands
+ * beside its cause scrolls away with it.
+ */
+export const latestRows = (rows: MessageRows, count: number): MessageRows => {
+  const first = rows.length - count
+  if (first <= 0) return rows
+  const top = rows[first]!.map(message =>
+    isMarkBesideCause(message, rows[first - 1]) ? { ...message, mark: undefined } : message,
+  )
+  return [...rows.slice(0, first).filter(row => row.some(isSlowAndOnItsWay)), top, ...rows.slice(first + 1)].slice(
+    -2 * count,
+  )
+}
 
 export const pathRowsOf = (rows: MessageRows, count: number, { colourOf }: PanelPageContext): readonly PathRow[] => {
   const tintOf = ({ fate, value }: Message): Tint =>
@@ -155,7 +164,16 @@ export const pathRowsOf = (rows: MessageRows, count: number, { colourOf }: Panel
       arrows: (rows[index] ?? []).map(message => {
         const { from, to, text, mark, slow, fate } = message
         const label = { text, tint: tintOf(message) }
-        return { from, to, label, isLabelAtLeft: true, mark, slow, isStopped: fate === 'lost' }
+        return {
+          from,
+          to,
+          label,
+          isLabelAtLeft: true,
+          mark,
+          slow,
+          isStopped: fate === 'lost',
+          isOnItsWay: fate === undefined,
+        }
       }),
       passing: slowMessages
         .filter(({ left, arrives }) => left < index && index < arrives && index <= rows.length)

@@ -1,5 +1,5 @@
 import type { TintedLabel } from '../../../lab/panels/label.ts'
-import type { PathArrow, PathLink, PathRow } from '../../../lab/panels/shapes/path.ts'
+import { isMarkBesideCause, type PathArrow, type PathLink, type PathRow } from '../../../lab/panels/shapes/path.ts'
 import type { Canvas } from '../../canvas.ts'
 import { plainText, truncateLine } from '../../line.ts'
 import type { Theme } from '../../theme.ts'
@@ -22,8 +22,12 @@ const laneOf = ({ from, to }: PathLink, { middleOf }: PathLayout): number => mid
 /** The lane divides a slow arrow into a long part on its left and a hook on its right. */
 const isHook = ({ from, to, slow }: PathArrow): boolean => slow === (from < to ? 'arrives' : 'leaves')
 
+/** A message that is on its way stops short of its receiver, unless its label needs the room. */
+const gapOf = ({ isOnItsWay, slow, label }: PathArrow, { pitch }: PathLayout): number =>
+  isOnItsWay && !slow && stringWidth(label.text) + 6 <= pitch ? 2 : 0
+
 const drawArrow = (arrow: PathArrow, y: number, layout: PathLayout): void => {
-  const { from, to, label, above, slow, isStopped } = arrow
+  const { from, to, label, above, slow, isStopped, isOnItsWay } = arrow
   const { canvas, theme, pitch, middleOf, centre } = layout
   const { glyph } = theme
   const put = (column: number, text: string): void => canvas.text(column, y, text, label.tint)
@@ -31,12 +35,13 @@ const drawArrow = (arrow: PathArrow, y: number, layout: PathLayout): void => {
   const x = middleOf(Math.min(from, to)) + 1
   const room = Math.abs(to - from) * pitch - 1
   const lane = laneOf(arrow, layout)
-  if (slow === undefined) put(x, glyph.horizontal.repeat(room))
+  const gap = gapOf(arrow, layout)
+  if (slow === undefined) put(isRight ? x : x + gap, (isOnItsWay ? glyph.dashed : glyph.horizontal).repeat(room - gap))
   else if (isHook(arrow)) put(lane, (isRight ? glyph.heavyBottomLeft : glyph.heavyTopLeft) + glyph.heavy)
   else put(x, glyph.heavy.repeat(lane - x) + (isRight ? glyph.heavyTopRight : glyph.heavyBottomRight))
   if (slow !== 'arrives') put(middleOf(from), isRight ? glyph.teeLeft : glyph.teeRight)
   const head = isStopped ? glyph.lost : isRight ? glyph.arrowRight : glyph.arrowLeft
-  if (slow !== 'leaves') put(isRight ? x + room - 1 : x, head)
+  if (slow !== 'leaves') put(isRight ? x + room - 1 - gap : x + gap, head)
   if (above !== undefined) centre(x, y - 1, room, above)
 }
 
@@ -46,10 +51,11 @@ const drawLabel = (arrow: PathArrow, y: number, passing: readonly PathLink[], la
   const x = middleOf(Math.min(from, to)) + 1
   const lane = laneOf(arrow, layout)
   const length = stringWidth(label.text)
-  const start = isHook(arrow) ? Math.max(x, lane - length - 1) : from < to ? x : x + 1
+  const gap = gapOf(arrow, layout)
+  const start = isHook(arrow) ? Math.max(x, lane - length - 1) : from < to ? x : x + 1 + gap
   const obstacles = [...(arrow.isLabelAtLeft ? [x + pitch - 1] : []), ...passing.map(other => laneOf(other, layout))]
   const end = Math.min(
-    slow ? lane : start + Math.abs(to - from) * pitch - 2,
+    slow ? lane : start + Math.abs(to - from) * pitch - 2 - gap,
     ...obstacles.filter(column => column >= start + length),
   )
   centre(start, y, end - start, label, !isHook(arrow))
@@ -66,8 +72,7 @@ const drawMark = (
   const { canvas, theme, rowGap, middleOf } = layout
   const span = textSpanOfLabel({ ...mark, tint: mark.tint ?? 'strong' })
   const x = middleOf(from)
-  const [cause, other] = previous?.arrows ?? []
-  const isBesideCause = from < to && cause?.to === from && cause.from < from && !other
+  const isBesideCause = isMarkBesideCause({ from, to }, previous?.arrows)
   const isAtLeft = from < to && !isBesideCause
   const word = plainText(truncateLine([span], Math.max(0, isAtLeft ? x - 1 : canvas.width - x - 2), theme))
   const column = from === to ? x - (stringWidth(word) >> 1) : isAtLeft ? x - 1 - stringWidth(word) : x + 2

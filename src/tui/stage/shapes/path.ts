@@ -78,7 +78,7 @@ const describePath = ({ lineNames, boxes, rows, slowLinks = [] }: PathShape): re
     ...slowLinks.map(({ from, to }) => `The link from ${nameOf(from)} to ${nameOf(to)} is slow.`),
     ...rows
       .flatMap(({ arrows }) => arrows)
-      .map(({ from, to, label, above, mark, slow, isStopped }) =>
+      .map(({ from, to, label, above, mark, slow, isStopped, isOnItsWay }) =>
         from === to
           ? sentence(`At ${nameOf(from)}`, [mark?.text])
           : sentence(`From ${nameOf(from)}${mark ? ` (${mark.text})` : ''} to ${nameOf(to)}`, [
@@ -86,6 +86,7 @@ const describePath = ({ lineNames, boxes, rows, slowLinks = [] }: PathShape): re
               label.text,
               slow && { leaves: 'slow', arrives: 'arrives only now' }[slow],
               isStopped ? 'stopped' : '',
+              isOnItsWay && !slow ? 'on its way' : '',
             ]),
       ),
   ]
