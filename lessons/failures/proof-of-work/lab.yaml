@@ -20,6 +20,7 @@ map:
 colours: { m1: magenta, m2: cyan }
 panels:
   chain: { kind: chain }
+  network: { kind: chain, network: true }
   guesses:
     kind: table
     title: "an example: the hash must begin with 00"
@@ -42,6 +43,7 @@ panels:
       - { label: 10 % of power, cells: [1.7 %, 0.06 %, 0.0001 %] }
       - { label: 30 % of power, cells: [33 %, 16 %, 4 %] }
       - { label: 45 % of power, cells: [81 %, 73 %, 63 %] }
+      - { label: 60 % of power, cells: [100 %, 100 %, 100 %] }
   stake:
     kind: tree
     title: "proof of stake: coins count, names do not"
@@ -56,10 +58,10 @@ words: { no coin: "-", m1: hers, answered: got it ✓ }
 story:
   asks write: "{client} wants to pay the {value}"
   answered write: "{client}'s payment is confirmed"
-  refused: "{client} gets a no: {reason}"
+  refused: "{client} is refused: {reason}"
   rolled back: ""
   cannot reach: ""
-  pays, one block ahead: Mallory is one block ahead, and pays
+  pays, one block ahead: Mallory mines a secret block, then pays
   shop re-org: "Reorg: the shop drops {depth} of its blocks"
   shows its chain: Mallory publishes a longer chain
   acked-write-lost: ""
@@ -122,12 +124,14 @@ keys:
     tells: Mallory starts her attack
   b: { do: write(eve coin "hotel"), label: Eve pays }
   p: { do: "cut(m1,shop|m2,hotel)", label: partition, tells: The network is partitioned }
+  # For a run that opens with the partition. Telling it would leave the preview no room for the heal.
+  P: { do: "cut(m1,shop|m2,hotel)", label: start partitioned, tells: "" }
   h: { do: heal, label: heal, tells: The partition heals }
 
 predictions:
   - id: who-keeps
     ask: After 15 s the partition heals. The shop's side has 30 % of the computing power, the hotel's side 70 %. Mallory paid first. Who will have the coin?
-    run: { do: p@500 w@1000 b@2500 h@15000, untilMs: 23500 }
+    run: { do: P@500 w@1000 b@2500 h@15000, untilMs: 23500 }
     options:
       - id: the-shop-mallory-paid-first
         say: The shop
@@ -253,7 +257,7 @@ goals:
     say: Outlast a 30 % attacker
     tradeoff: true
     needs: [caution]
-    why: Her lucky streak ended before the shop delivered. Every further confirmation is safer, and keeps honest customers waiting.
+    why: Her luck ran out this time. Over many attempts, she beats 6 confirmations 16 % of the time, and 12 only 4 %.
     steps:
       - say: the shop keeps the coin
         when: >-

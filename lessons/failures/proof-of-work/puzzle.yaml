@@ -24,7 +24,7 @@ words: { no coin: "-", answered: done ✓, unanswered: waits, 0%: "" }
 story:
   asks write: "{client} spends the coin"
   answered write: "{client}'s payment is confirmed"
-  refused: "{client} gets a no: {reason}"
+  refused: "{client} is refused: {reason}"
   rolled back: "{node} {drops|drop} {client}'s payment"
   acked-write-lost: ""
   unacked-but-kept: ""
@@ -36,15 +36,15 @@ story:
 keys:
   w: { do: write(mallory coin "shop"), label: pay shop }
   b: { do: write(eve coin "Eve"), label: pay Eve }
-  o: { do: "cut(shop,m1|m2,m3)", label: isolate shop+m1, tells: The shop and m1 are isolated }
-  p: { do: "cut(shop,m2|m1,m3)", label: isolate shop+m2, tells: The shop and m2 are isolated }
+  o: { do: "cut(shop,m1|m2,m3)", label: cut off all but m1, tells: The shop and m1 are cut off together }
+  p: { do: "cut(shop,m2|m1,m3)", label: cut off all but m2, tells: The shop and m2 are cut off together }
   h: { do: heal, label: heal, tells: The partition heals }
 
 puzzle:
   say: Double-spend without mining
   steps:
     - { say: the shop has delivered, when: mallory.write ok }
-    - { say: its chain pays Eve instead, when: shop has coin="Eve" }
+    - { say: the shop's chain pays Eve, when: shop has coin="Eve" }
   lost:
     - when: shop,m3 has coin="shop" and ever (shop notes "rolled back")
       because: The coin was unspent on the winning chain, so the payment was mined again.
@@ -60,12 +60,12 @@ puzzle:
         and ever (delivered request to shop and not shop reaches m1 and not shop reaches m2)
       text: Mallory paid while the shop was cut off, so no miner got her payment.
   tips:
-    - Who could mine confirmations for the shop on a chain that is going to lose?
+    - The shop's branch has to lose. And what keeps Mallory's payment from being mined again on the winning one?
     - Leave the shop with a weak miner, and spend the coin on the other side too.
     - Press p, w and b. Once Mallory's payment is confirmed, press h.
   why:
     works: The shop counted confirmations on a branch that lost. The winning branch had spent the coin, so the payment could not be mined again.
-    tempting: Isolating the shop with m1 takes luck. m1 has most of the power, so its branch usually wins.
+    tempting: Leaving the shop with m1 takes luck. m1 has most of the power, so its branch usually wins.
     production: Connect to many independent peers, and stop delivering if blocks suddenly slow down.
     at: shop has coin="Eve"
   solution: p@0 w@0 b@0 h@20000

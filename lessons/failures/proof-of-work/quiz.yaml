@@ -5,16 +5,16 @@ items:
     stem: A shop has waited for six confirmations of a payment. What does it know?
     misconceptions: [deep-payments-are-final]
     options:
-      - say: It would take the shop's consent to undo it.
+      - say: Only the shop can undo it, by agreeing to a refund.
         why: Nobody is asked. A longer chain without the payment would simply replace this one.
         misconception: deep-payments-are-final
-      - say: It would take a longer chain to undo it.
+      - say: Only a chain with more blocks can undo it.
         right: true
         why: Everybody follows the longest chain, so an attacker has to outmine the others, or cut the shop off from them.
-      - say: It would take a vote of the miners to undo it.
+      - say: Only a majority vote among the miners can undo it.
         why: Miners do not vote, and nobody knows how many there are.
         misconception: deep-payments-are-final
-      - say: It would take 51 % of the power to undo it.
+      - say: Only somebody with 51 % of the power can undo it.
         why: Less can be enough. With 45 % of the power, Mallory succeeds more often than not.
   - id: most-power
     page: safer-never-final

@@ -40,7 +40,9 @@ it('a partition forks the chain, and healing undoes the payment on the shorter b
   const at = watch(coins, 'chain', 'p@500 w@1000 b@2500 h@15000')
   const forked = at(14_900)
   expect(forked).toMatch(/followed by m1, the shop.*pays the shop\..*followed by m2, the hotel/s)
-  expect(at(20_000)).toMatch(/abandoned.*pays the shop: undone.*longest.*the shop delivered, but the coin is gone/s)
+  expect(at(20_000)).toMatch(
+    /shorter: \d blocks dropped.*pays the shop: undone.*longest.*the shop delivered, but the coin is gone/s,
+  )
   expect(at(14_900)).toBe(forked)
 })
 
@@ -60,7 +62,11 @@ it('the chain accepts a lab in which only a knob selects its protocol', () => {
 
 it('a secret branch is still marked once it has won', () => {
   const at = watch(coins, 'race', 'stage=secret power=most deep=twelve w@500')
-  expect(at(60_000)).toMatch(/undone.*the same coin, back to Mallory.*mined in secret/s)
+  expect(at(60_000)).toMatch(/undone.*same coin, back to Mallory.*mined in secret/s)
+})
+
+it('an abandoned branch counts only the blocks after the fork', () => {
+  expect(watch(coins, 'race', 'stage=secret W@14000')(20_000)).toContain('to 22: ✗ shorter: 3 blocks dropped')
 })
 
 it('a weak attacker falls behind in secret', () => {

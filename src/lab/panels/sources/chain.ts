@@ -64,8 +64,6 @@ const visiblePathsOf = (
     .sort((a, b) => rank(a, b) - rank(b, a))
 }
 
-const formatBlockCount = ({ height }: BlockDetails): string => formatCount(height, 'block')
-
 /** Undefined if the branch is abandoned: no peer's chain, public or secret, ends in it. */
 const captionOf = (
   ownBlocks: ChainSegment,
@@ -84,8 +82,8 @@ const captionOf = (
   if (followers.length === 0) return undefined
   if (peers.some(({ secretTip }) => secretTip)) return { text: 'the public chain' }
   if (followers.length < peers.length) return { text: `followed by ${followers.map(({ id }) => name(id)).join(', ')}` }
-  if (isForked) return { text: `★ ${formatBlockCount(leaf)}: longest, so all follow it`, tint: 'strong' }
-  return { text: leaf.height === 0 ? 'no blocks yet' : formatBlockCount(leaf), tint: 'dim' }
+  if (isForked) return { text: '★ longest, so all follow it', tint: 'strong' }
+  return { text: leaf.height === 0 ? 'no blocks yet' : formatCount(leaf.height, 'block'), tint: 'dim' }
 }
 
 const elementOf = (
@@ -97,10 +95,12 @@ const elementOf = (
   const { peers, deliveries, name } = blockchain
   const payees = block.payments.map(({ value: payee }) => formatStoredValue(payee))
   const isTheft = payees.includes(block.miner) && peers.some(({ id, isAttacker }) => isAttacker && id === block.miner)
-  const pays = isTheft ? `the same coin, back to ${name(block.miner)}` : `pays ${payees.map(name).join(', ')}`
+  const pays = isTheft ? `same coin, back to ${name(block.miner)}` : `pays ${payees.map(name).join(', ')}`
   const note: TintedLabel = isFollowed ? { text: pays, tint: 'highlight' } : { text: `${pays}: undone`, tint: 'bad' }
   const merchant = peers.find(({ id }) => lookup(deliveries, id) === block.id)
-  const mark = merchant ? `${name(merchant.id)} delivers` : isTheft ? 'mined in secret from here on' : undefined
+  // Until the branch is published, its caption says that it is secret.
+  const wasSecret = isTheft && !peers.some(({ secretTip }) => secretTip)
+  const mark = merchant ? `${name(merchant.id)} delivers` : wasSecret ? 'mined in secret' : undefined
   return {
     label: block.height === 0 ? { text: 'start' } : { text: String(block.height), tint: colourOf(block.miner) },
     isAbandoned: !isFollowed,
@@ -123,7 +123,7 @@ const branchesOf = (
       parent: alreadyDrawn === 0 ? undefined : shared.indexOf(alreadyDrawn),
       startDepth: path[alreadyDrawn]!.height,
       caption: captionOf(path.slice(Math.max(...shared)), paths.length > 1, blockchain) ?? {
-        text: `✗ only ${formatBlockCount(path.at(-1)!)}: abandoned`,
+        text: `✗ shorter: ${formatCount(path.filter(block => !followed.has(block)).length, 'block')} dropped`,
         tint: 'bad',
       },
       elements: path.slice(alreadyDrawn).map(block => elementOf(block, followed.has(block), blockchain, pageContext)),

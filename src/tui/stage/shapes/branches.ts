@@ -64,7 +64,8 @@ const fitColumns = (branches: readonly BranchRow[], width: number): readonly Tre
   const firstUnfoldable = columns.findIndex(({ isLandmark }) => isLandmark)
   if (firstUnfoldable > MIN_FOLDED_ANCESTORS && isTooWide()) {
     columns.splice(0, MIN_FOLDED_ANCESTORS)
-    while (isTooWide() && !columns[0]!.isLandmark) columns.shift()
+    // Fold all the way to a fork, because the labels of its branches need the room on its right.
+    while ((branches.length > 1 || isTooWide()) && !columns[0]!.isLandmark) columns.shift()
   }
   // Shrink every column, even if fewer would do. With mixed sizes, a branch's length would not show how many tree nodes
   // it has.

@@ -114,6 +114,11 @@ it('keeps the fork, the notes and the tips of long branches, and counts the rest
   `)
 })
 
+it('folds the trunk all the way to a fork, to leave room for the notes', () => {
+  const panel = branchesPanel({ kind: 'branches', branches: [branch(0, 23, 20), branch(20, 2, 20, 0)] })
+  expect(drawn(panel)).toContain('18 earlier─[19]┬[20]─[21]─[22]')
+})
+
 it('draws waiting workers, and the queue in order of arrival', () => {
   const panel = poolPanel({
     kind: 'pool',
