@@ -20,7 +20,6 @@ map:
 colours: { m1: magenta, m2: cyan }
 panels:
   chain: { kind: chain }
-  network: { kind: chain, network: true }
   guesses:
     kind: table
     title: "an example: the hash must begin with 00"

@@ -39,6 +39,7 @@ const watch = (lab: Lab, panel: string, setup: string) => {
 it('a partition forks the chain, and healing undoes the payment on the shorter branch', () => {
   const at = watch(coins, 'chain', 'p@500 w@1000 b@2500 h@15000')
   const forked = at(14_900)
+  expect(forked).toContain('cut: m1+shop | m2+hotel')
   expect(forked).toMatch(/followed by m1, the shop.*pays the shop\..*followed by m2, the hotel/s)
   expect(at(20_000)).toMatch(
     /shorter: \d blocks dropped.*pays the shop: undone.*longest.*the shop delivered, but the coin is gone/s,

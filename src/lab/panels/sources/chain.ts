@@ -154,20 +154,23 @@ const wasPaidForLatestDelivery = ({ id, blocks, fulfilledPayments }: Peer): bool
     payments.some(({ op, value: payee }) => op === fulfilledPayments.at(-1) && payee === id),
   )
 
-const networkLine = (ids: readonly NodeId[], run: RunView, { colourOf }: PanelPageContext): readonly TintedLabel[] => {
-  const sides = ids.map(id => ids.find(peer => peer === id || !run.isCut(id, peer)))
-  const groups = [...new Set(sides)].map(side => ids.filter((_, index) => sides[index] === side))
-  return [
-    { text: 'network: ' },
-    ...groups.flatMap((group, index): readonly TintedLabel[] => [
-      ...(index === 0 ? [] : [{ text: ' ✗ partition ✗ ', tint: 'bad' } as const]),
-      ...group.flatMap((id, position) => [
-        ...(position === 0 ? [] : [{ text: '──' }]),
-        { text: id, tint: colourOf(id) },
-      ]),
-    ]),
-  ]
+type Sides = readonly (readonly NodeId[])[]
+
+const sidesOf = (ids: readonly NodeId[], run: RunView): Sides => {
+  const firstPeers = ids.map(id => ids.find(peer => peer === id || !run.isCut(id, peer)))
+  return [...new Set(firstPeers)].map(peer => ids.filter((_, index) => firstPeers[index] === peer))
 }
+
+const partitionAside = (sides: Sides): string =>
+  sides.length === 2 ? `cut: ${sides.map(side => side.join('+')).join(' | ')}` : 'network partitioned'
+
+const networkLine = (sides: Sides, { colourOf }: PanelPageContext): readonly TintedLabel[] => [
+  { text: 'network: ' },
+  ...sides.flatMap((group, index): readonly TintedLabel[] => [
+    ...(index === 0 ? [] : [{ text: ' ✗ partition ✗ ', tint: 'bad' } as const]),
+    ...group.flatMap((id, position) => [...(position === 0 ? [] : [{ text: '──' }]), { text: id, tint: colourOf(id) }]),
+  ]),
+]
 
 export const createBlockchainDataSource: PanelDataSourceFactory<PanelDefinitionOf<'chain'>, DeliveryBlockByMerchant> = (
   definition,
@@ -215,10 +218,13 @@ export const createBlockchainDataSource: PanelDataSourceFactory<PanelDefinitionO
         .filter(({ hashPowerPercent }) => hashPowerPercent === 0)
         .map(peer => [{ text: `${name(peer.id)} ` }, paymentStatusLabel(peer, blocks)])
       const ids = peers.map(({ id }) => id)
-      const links = definition.network ? [networkLine(ids, run, pageContext)] : []
+      const links = definition.network ? [networkLine(sidesOf(ids, run), pageContext)] : []
       return {
         title: 'the chain of blocks',
-        aside: !definition.network && ids.some(a => ids.some(b => run.isCut(a, b))) ? 'network partitioned' : undefined,
+        aside:
+          !definition.network && ids.some(a => ids.some(b => run.isCut(a, b)))
+            ? partitionAside(sidesOf(ids, run))
+            : undefined,
         shapes: [
           { kind: 'branches', branches: branchesOf(visiblePathsOf(blocks, blockchain), blockchain, pageContext) },
           { kind: 'text', lines: [...links, [{ text: 'mining power:' }, ...shares], ...sales] },
