@@ -26,19 +26,27 @@ panels:
   race:
     kind: timeline
     title: each coffee should add one point
-    axisMs: 700
+    axisMs: 600
     windowMs: 4000
     dense: true
     rows:
       - for: alice
         label: { text: Alice reads, tint: cyan }
         thin: true
-        bar: { text: has lock, when: alice is paused and (knob guard=lock or knob guard=both), tint: cyan }
+        bar:
+          - { text: has lock, when: alice is paused and (knob guard=lock or knob guard=both), tint: cyan }
+          - text: ""
+            when: knob setup=steady and not did pause and alice open and not ever (sent reply like "points=" to alice)
+            tint: cyan
         marks: [{ when: 'sent reply like "points=" to alice', text: { text: "{n1.points}", tint: cyan } }]
       - for: alice
         label: { text: Alice writes, tint: cyan }
         thin: true
-        bar: { text: frozen, when: alice is paused, tint: cyan }
+        bar:
+          - { text: frozen, when: alice is paused, tint: cyan }
+          - text: ""
+            when: knob setup=steady and not did pause and ever (sent reply like "points=" to alice) and not ever (sent reply like committed to alice)
+            tint: cyan
         marks:
           - { when: sent reply like conflict to alice, text: "", sign: bad }
           - { when: sent reply like committed to alice, text: { text: "{n1.points}", tint: cyan } }
@@ -48,9 +56,17 @@ panels:
         bar:
           - { text: sleeps, when: bob is paused and bob open, tint: magenta }
           - { text: waits, when: bob open and alice open and (knob guard=lock or knob guard=both), tint: magenta }
+          - text: ""
+            when: knob setup=steady and not did pause and bob open and not ever (sent reply like "points=" to bob)
+            tint: magenta
         marks: [{ when: 'sent reply like "points=" to bob', text: { text: "{n1.points}", tint: magenta } }]
       - for: bob
         label: { text: Bob writes, tint: magenta }
+        thin: true
+        bar:
+          - text: ""
+            when: knob setup=steady and not did pause and ever (sent reply like "points=" to bob) and not ever (sent reply like committed to bob)
+            tint: magenta
         marks: [{ when: sent reply like committed to bob, text: { text: "{n1.points}", tint: magenta } }]
       - { for: c1, label: colleagues, thin: true, bar: { text: add their points, when: measure unknown >= 1 } }
       - { label: card on n1, when: not did pause and not knob setup=office, bar: { text: "{n1.points}", tint: blue } }
@@ -64,6 +80,18 @@ panels:
           - { when: n1 has points=110, text: { text: "110", tint: blue } }
           - { when: n1 has points=120, text: { text: "120", tint: blue } }
     gauges:
+      # The claim hot-lock checks this time.
+      - label: { text: "lock (n1: 2 ms)", when: knob setup=office and knob guard=cas }
+        amount: 316
+        max: 1000
+        unit: ms
+        tint: blue
+      - label: { text: compare-and-set, when: knob setup=office and knob guard=cas }
+        amount: [latency max, 0]
+        value: ["{latency max|ms}", "?"]
+        max: 1000
+        unit: ms
+        tint: lit
       - { label: { text: writes saved, when: knob setup=office }, amount: applied, tint: ok }
       - label: { text: writes refused, when: knob setup=office }
         amount: { events: 'c1..c20 notes "begins again"' }
@@ -77,8 +105,10 @@ panels:
         - { text: "{applied} coffees, but the card says {n1.points}.", when: see lost-update, tint: lit }
         - { text: "2 coffees, and the card says 102.", when: n1 has points=102 and measure applied = 2 }
         - "The card says {n1.points}."
-      - text: Alice locks first, and reads after the freeze.
-        when: did pause and (knob guard=lock or knob guard=both)
+      - - text: Alice locks first, and reads after the freeze.
+          when: did pause and (knob guard=lock or knob guard=both)
+        - { text: Each line is time spent on the Wi-Fi., when: knob setup=steady and not did pause and knob guard=none }
+        - { text: All twenty start when the clock says 0.15 s., when: knob setup=office }
   threads:
     kind: timeline
     title: two threads, one card
@@ -104,45 +134,46 @@ panels:
     cellWidth: 7
     columns: [1st, 2nd, 3rd, 4th]
     rows:
-      - label: [{ text: "✓ 102", when: see lost-update, tint: ok }, "  ?  "]
+      - label: [{ text: "✓ 102", when: measure calls of n1 >= 1, tint: ok }, "  ?  "]
         cells:
           - { text: "[A read]", tint: cyan }
           - { text: "[A write]", tint: cyan }
           - { text: "[B read]", tint: magenta }
           - { text: "[B write]", tint: magenta }
-      - label: [{ text: "✓ 102", when: see lost-update, tint: ok }, "  ?  "]
+      - label: [{ text: "✓ 102", when: measure calls of n1 >= 1, tint: ok }, "  ?  "]
         cells:
           - { text: "[B read]", tint: magenta }
           - { text: "[B write]", tint: magenta }
           - { text: "[A read]", tint: cyan }
           - { text: "[A write]", tint: cyan }
-      - label: [{ text: "✗ 101", when: see lost-update, tint: bad }, "  ?  "]
+      - label: [{ text: "✗ 101", when: measure calls of n1 >= 1, tint: bad }, "  ?  "]
         cells:
           - { text: "[A read]", tint: cyan }
           - { text: "[B read]", tint: magenta }
           - { text: "[A write]", tint: cyan }
           - { text: "[B write]", tint: magenta }
-      - label: [{ text: "✗ 101", when: see lost-update, tint: bad }, "  ?  "]
+      - label: [{ text: "✗ 101", when: measure calls of n1 >= 1, tint: bad }, "  ?  "]
         cells:
           - { text: "[A read]", tint: cyan }
           - { text: "[B read]", tint: magenta }
           - { text: "[B write]", tint: magenta }
           - { text: "[A write]", tint: cyan }
-      - label: [{ text: "✗ 101", when: see lost-update, tint: bad }, "  ?  "]
+      - label: [{ text: "✗ 101", when: measure calls of n1 >= 1, tint: bad }, "  ?  "]
         cells:
           - { text: "[B read]", tint: magenta }
           - { text: "[A read]", tint: cyan }
           - { text: "[A write]", tint: cyan }
           - { text: "[B write]", tint: magenta }
-      - label: [{ text: "✗ 101", when: see lost-update, tint: bad }, "  ?  "]
+      - label: [{ text: "✗ 101", when: measure calls of n1 >= 1, tint: bad }, "  ?  "]
         cells:
           - { text: "[B read]", tint: magenta }
           - { text: "[A read]", tint: cyan }
           - { text: "[B write]", tint: magenta }
           - { text: "[A write]", tint: cyan }
     notes:
-      - { text: "✓ one is done before the other reads", when: see lost-update, tint: ok }
-      - { text: "✗ both read 100, so both write 101", when: see lost-update, tint: bad }
+      - { text: "✓ one is done before the other reads", when: measure calls of n1 >= 1, tint: ok }
+      - { text: "✗ both read 100, so both write 101", when: measure calls of n1 >= 1, tint: bad }
+      - The run below is one of these six.
   cakes:
     kind: path
     title: two cakes at 70, one card with 100
@@ -186,6 +217,11 @@ panels:
             - { text: Bob -70, when: n1 has points=-40, tint: magenta }
             - { text: agreed, when: n1 is leader and measure fact commitIndex of n1 >= 3, tint: ok }
         - { from: n2, to: n3, label: { text: Bob -70, when: n3 has points=-40, tint: magenta } }
+      - [{ from: n1, to: n2, label: { text: Bob 2nd?, when: n1 is leader and measure fact lastCommand of n2 >= 4 } }]
+      - [{ from: n1, to: n3, label: { text: Bob 2nd?, when: n1 is leader and measure fact lastCommand of n3 >= 4 } }]
+      - - from: n2
+          to: n1
+          label: { text: agreed, when: n1 is leader and measure fact commitIndex of n1 >= 4, tint: ok }
     notes:
       - - { text: Alice at n1 gets a cake., when: alice ok, tint: cyan }
         - { text: Alice orders at n1., when: alice invoked, tint: cyan }
@@ -379,10 +415,10 @@ goals:
     tradeoff: true
     why: Nobody held a lock, so Bob went ahead. Alice's outdated write was refused (✗), so she read again.
     steps:
-      - say: the card is right
+      - say: both points count
         when: measure ok = 2 and n1 has points=102 and did pause
-        now: [{ text: "102", when: n1 has points=102 }, { text: "101", when: n1 has points=101 }, { text: "100" }]
-        column: card
+        now: [{ text: 2 of 2, when: n1 has points=102 }, { text: 1 of 2, when: n1 has points=101 }, { text: 0 of 2 }]
+        column: points
       - say: Bob waits under 0.5 s
         when: bob ok and measure latency of bob max <= 500
         now: "{latency of bob max} ms"
@@ -505,8 +541,8 @@ claims:
     run: { knobs: { setup: office, guard: lock }, do: slow(n1 2) }
     expect: n1 has points=120
     measure: latency max
-    atLeast: 250
-    atMost: 349
+    atLeast: 315.5
+    atMost: 316.5
   - id: cold-cas
     run:
       knobs: { setup: office, guard: cas }

@@ -17,7 +17,7 @@ panels:
   stock:
     kind: timeline
     title: the stock after each change
-    axisMs: 70000
+    axisMs: 100
     dense: true
     rows:
       - label: Alice sells 1
@@ -40,7 +40,7 @@ cards:
   database: ["{mugs} mugs"]
 story:
   asks cas: "Alice sends: if 5, set to 4"
-  asks add: "Bob changes the stock by {value}"
+  asks add: Bob changes the stock
   answered add: ""
   lost answer: The reply to Alice is lost
   refused: "Alice is refused: it is not 5"

@@ -4,13 +4,13 @@ items:
     kind: single
     stem: A test with two clients has passed 100 times. What do you know?
     options:
-      - say: It works for the input that was used.
+      - say: It passes whenever the input is the same.
         why: The same input can run in an order that the test has not hit yet.
         misconception: same-input-same-result
-      - say: It works for the timings that came up.
+      - say: It passes whenever the timing is the same.
         right: true
         why: A test only sees the orders that happen. It may have seen the same one 100 times.
-      - say: It works on a network without faults.
+      - say: It passes whenever the network has no faults.
         why: Two threads can race without any network.
         misconception: races-need-a-network
   - id: line
@@ -67,11 +67,11 @@ items:
     kind: single
     stem: Where is compare-and-set likely to be faster than a lock?
     options:
-      - say: Thousands of users edit their own addresses.
+      - say: Thousands of shoppers save a delivery address.
         right: true
-        why: Each user changes a different record, so nearly every first attempt succeeds.
-      - say: Thousands of fans buy tickets for one concert.
-        why: Every success makes the others start again.
+        why: Each shopper changes a different record, so nearly every first attempt succeeds.
+      - say: Thousands of fans buy tickets for a concert.
+        why: They all lower the same count of tickets, so every success makes the others start again.
         misconception: optimistic-is-faster
       - say: Thousands of players raise a team's score.
         why: They all change the same number, so most attempts fail and keep the server busy.

@@ -67,13 +67,20 @@ panels:
     applied: $30
     user:
       - { text: "Alice sees: paid", latest: alice ok and not alice open, tint: ok }
+      - text: "Alice gets no answer (key #1)"
+        when: knob numbers=on and measure operations of alice = 1 and alice unknown
+        tint: bad
       - { text: Alice's browser gave up, latest: alice unknown and not alice open, tint: bad }
+      - { text: "Alice clicks Pay (key #1)", when: knob numbers=on and measure operations of alice = 1 }
       - { text: Alice clicks Pay, when: alice invoked }
       - Alice has not clicked yet
     caption:
       - { text: "The bank has charged her ${bank.charged}.", when: see duplicate-applied, tint: bad }
-      - text: One charge, but 27 calls and no answer.
+      - text: "$ is the one charge, and = a repeated key."
         when: knob numbers=on and measure calls of bank = 27 and bank has charged=30 and alice unknown
+        tint: lit
+      - text: "Pauses before retries: 0.1 s, then 0.2 s."
+        when: knob attempts=paused and knob numbers=on
         tint: lit
       - {
           text: "One charge. The other calls had the same key.",
@@ -81,24 +88,41 @@ panels:
           tint: ok,
         }
       - "The bank has charged her ${bank.charged}."
-      - The bank has charged her nothing.
+      - She has not been charged.
   queue:
     kind: timeline
     title: calls in the bank's queue
     axisMs: 10000
     dense: true
     rows:
-      - { label: "60", bar: { text: "", when: measure fact queue of bank >= 60, tint: lit } }
-      - { label: "40", bar: { text: "", when: measure fact queue of bank >= 40, tint: lit } }
-      - { label: "20", bar: { text: "", when: measure fact queue of bank >= 20, tint: lit } }
+      # A frozen bank counts nothing. Its queue is all calls but the four that it served first (claim served-first).
+      - label: "40"
+        when: knob breaker=off # makes room for the breaker's row
+        bar:
+          text: ""
+          when: measure fact queue of bank >= 40 or (bank is paused and measure fact "calls made" of orders >= 44)
+          tint: lit
+      - label: "20"
+        bar:
+          text: ""
+          when: measure fact queue of bank >= 20 or (bank is paused and measure fact "calls made" of orders >= 24)
+          tint: lit
+      - label: "3"
+        bar:
+          text: ""
+          when: measure fact queue of bank >= 3 or (bank is paused and measure fact "calls made" of orders >= 7)
+          tint: lit
       - label: bank
         bar: [{ text: frozen, when: bank is paused, tint: bad }, { text: awake, tint: ok }]
+      - label: breaker open
+        when: knob breaker=on
+        bar: { text: "", when: gateway shows circuit=open or orders shows circuit=open, tint: blue }
       - label: paid
         marks: [{ outcome: ok, text: "", sign: ok }]
       - label: [{ text: not paid, when: knob breaker=on }, gave up]
         marks: [{ outcome: unknown, text: "", sign: bad }, { outcome: fail, text: "", sign: bad }]
     notes:
-      - - text: "{operations of shoppers} customers, {orders.calls made} calls to the bank"
+      - - text: "So far: {operations of shoppers} customers, {orders.calls made} calls to the bank"
           when: knob budget=on or knob breaker=on
         # The claims calls-at-4-s and calls-at-9-s check this rate.
         - { text: "Each second: 5 customers × 3 = 15 calls", when: measure unserved of shoppers >= 1, tint: bad }
@@ -142,12 +166,12 @@ knobs:
         set: { bank.workers: 2, bank.processingMs: 40 }
   numbers:
     key: i
-    label: calls carry
+    label: idempotency key
     restarts: true
     values:
-      "off": { label: no key }
+      "off": { label: "off" }
       "on":
-        label: a key
+        label: "on"
         set: { buyer.idempotencyKeys: true, bank.deduplicate: true }
   attempts:
     key: p
@@ -475,6 +499,10 @@ claims:
     run: { knobs: { rush: "on", retrier: gateway, numbers: "on" }, do: z@1000, untilMs: 10000 }
     seeds: 2
     expect: measure fact queue of bank >= 45 and measure ok of shoppers <= 12
+  - id: served-first
+    say: The bank serves four calls before it freezes.
+    run: { knobs: { rush: "on", retrier: gateway, numbers: "on" }, do: z@1000, untilMs: 3900 }
+    expect: measure applied of bank = 4
   - id: calls-at-4-s
     say: From then on, the bank gets 15 calls a second, or 75 between this claim and the next.
     run: { knobs: { rush: "on", retrier: gateway, numbers: "on" }, do: z@1000, untilMs: 4050 }

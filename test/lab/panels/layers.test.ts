@@ -26,7 +26,7 @@ describe('the layers panel', () => {
     expect(draw(run('x@100 w@200', 9000, { numbers: 'on' }))).toMatchInlineSnapshot(`
       "
       the calls behind one click ------------------
-                    * Alice's browser gave up
+                    * Alice gets no answer (key #1)
             timeout +---------+---------+      calls
       browser 2.3 s timeout   timeout   gave up    3
                     +--+--+   +--+--+   +--+--+
@@ -35,7 +35,7 @@ describe('the layers panel', () => {
       orders  0.2 s xxxxxxxxx xxxxxxxxx xxxxxxxxx 27
       bank          $======== ========= =========
 
-      One charge, but 27 calls and no answer.
+      $ is the one charge, and = a repeated key.
       "
     `)
   })

@@ -39,3 +39,20 @@ it('with the lock, the picture keeps the freeze and ends at the value of the car
   expect(shown).toMatch(/has lock.*─ frozen ─/s)
   expect(shown).toMatch(/card on n1.*101.*102/)
 })
+
+it('the puzzle draws each change of the stock later than the one before', () => {
+  const { rows } = open('your-turn').press('d w r b space').play()
+  const columns = rows.map(row => row.search(/● \d left/)).filter(column => column >= 0)
+  expect(new Set(columns).size).toBe(4)
+  expect(columns).toEqual(columns.toSorted((a, b) => a - b))
+})
+
+it("slow Wi-Fi moves Alice's read to the right", () => {
+  const columnOfRead = ({ rows }: Trial): number => rows.find(row => row.includes('Alice reads'))!.indexOf('●')
+  expect(columnOfRead(open('two-coffees').press('A').play())).toBeGreaterThan(columnOfRead(open('two-coffees').play()))
+})
+
+it("Bob's place is agreed before he is refused", () => {
+  const trial = open('agree-on-one-order').play().press('space').play().press('space').play().press('space').play()
+  expect(trial.rows.join('\n')).toMatch(/Alice 1st\?.*agreed.*Bob 2nd\?.*agreed.*Bob at n2 is refused/s)
+})
