@@ -256,6 +256,13 @@ test('"at:" on a prediction is a warning, unless its picture is the logs', async
   expect(await editedLesson('predict: answer', 'predict: answer\nat: alice.write ok\nshow: logs')).toEqual([])
 })
 
+test('an "at:" that never holds in the run of its page is a warning', async () => {
+  expect(await editedLesson('start: i=on w@100', 'start: i=on w@100\nat: ended')).toEqual([
+    expect.stringMatching(/lesson\.md:\d+: warning: "at: ended" never holds in the run of "start:"/),
+  ])
+  expect(await editedLesson('start: i=on w@100', 'start: i=on w@100\nat: alice invoked')).toEqual([])
+})
+
 test.each(['quiz.yml', 'quiz.yaml.txt'])('a quiz in %s is a warning', async name => {
   expect(await warningsOf({ [`trial/${name}`]: tinyLesson.quiz })).toEqual([
     `/trial/${name}: warning: netsplit does not read this file; rename it to quiz.yaml`,

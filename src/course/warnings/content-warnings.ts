@@ -19,6 +19,7 @@ import { parseAndMigrateLabYaml } from '../loading/load-lab.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
 import { emptyTextWarnings } from './empty-texts.ts'
 import { findMismatchByRunning } from './mismatch-warning.ts'
+import { whyMomentIsMissing } from './missing-moment.ts'
 import { conditionNamesIn, factLabelsIn, runtimeNameReferencesIn } from './name-references.ts'
 import { slowDiskWarnings } from './slow-disk-warnings.ts'
 import { ttlPanelWarnings } from './ttl-panel-warnings.ts'
@@ -93,9 +94,6 @@ const pageWarnings = (page: Page, file: string, glossary: readonly GlossaryEntry
   ...(page.task.kind === 'questions' || isFullWidthPage(page) ? (page.stops ?? []) : []).map(({ line }) =>
     warning({ file, line }, 'this page plays no run, so nobody sees this stop; move it to a page that does'),
   ),
-  ...(page.task.kind === 'predict' && page.jumpToCondition !== null && !page.showList.includes('logs')
-    ? [warning({ file, line: page.line }, 'the picture of a prediction ignores "at:"; move it to the answer page')]
-    : []),
   ...describeBrokenGlossaryLinks(page.more, glossary).map(message => warning({ file, line: page.line }, message)),
 ]
 
@@ -139,8 +137,13 @@ export const lessonWarnings = (
 ): readonly ContentError[] => {
   const { file } = files.lesson
   const claimIds = [...(lab.claims ?? []), ...(puzzle?.claims ?? [])].map(({ id }) => id)
+  const resolvedLab = resolveLabWithBuiltIns(lab)
   return [
     ...pages.flatMap(page => pageWarnings(page, file, glossary)),
+    ...pages.flatMap(page => {
+      const reason = whyMomentIsMissing(page, resolvedLab)
+      return reason === undefined ? [] : warning({ file, line: page.line }, reason)
+    }),
     ...labWarnings(lab, files.lab, { pages, markdownPath: file }),
     ...(puzzle && files.puzzle ? labWarnings(puzzle, files.puzzle) : []),
     ...placeholderWarnings(files, claimIds),
