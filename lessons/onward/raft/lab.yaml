@@ -323,7 +323,7 @@ goals:
     wrong:
       - do: cut(n1)@1300 write(alice a A)@1310 cut(n3)@1843 drop(replicate to n2)@1843 write(bob b B)@1860 heal(n1|n2)@2100 cut(n1)@2805 drop(replicate to n2)@2805 k@3100 c@3100
         untilMs: 4500
-        because: n2's log still ends in term 1, so n3 wins and overwrites it.
+        because: n2's log ended in term 1, so n3 won and overwrote Alice's entry.
       - do: cut(n1)@1300 write(alice a A)@1310 cut(n3)@1843 drop(replicate to n2)@1843 write(bob b B)@1860 heal(n1|n2)@2100 cut(n1)@2805 drop(replicate to n2)@2805 a@3001 k@3001 c@3001
         untilMs: 4500
         because: Without entry 3, n2 votes for n3. Let n1 live until Alice has her OK.
