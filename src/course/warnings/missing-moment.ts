@@ -13,7 +13,8 @@ export const whyMomentIsMissing = (page: Page, lab: Lab): string | undefined => 
     return showList.includes('logs')
       ? undefined
       : 'the picture of a prediction ignores "at:"; move it to the answer page'
-  if (task.kind === 'answer' || startScript === null) return undefined
+  // With keys, the moment may come only after a switch or a move.
+  if (task.kind === 'answer' || startScript === null || page.offeredKeys.length > 0) return undefined
   const { session } = createStageRun(lab, parseKnobsAndScript(startScript, lab.names))
   return runToCompletion(seekToCondition(session, jumpToCondition)) === null
     ? `"at: ${jumpToCondition}" never holds in the run of "start:", so the page may open slowly; correct it, or remove it`
