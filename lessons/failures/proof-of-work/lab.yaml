@@ -123,14 +123,12 @@ keys:
     tells: Mallory starts her attack
   b: { do: write(eve coin "hotel"), label: Eve pays }
   p: { do: "cut(m1,shop|m2,hotel)", label: partition, tells: The network is partitioned }
-  # For a run that opens with the partition. Telling it would leave the preview no room for the heal.
-  P: { do: "cut(m1,shop|m2,hotel)", label: start partitioned, tells: "" }
   h: { do: heal, label: heal, tells: The partition heals }
 
 predictions:
   - id: who-keeps
     ask: After 15 s the partition heals. The shop's side has 30 % of the computing power, the hotel's side 70 %. Mallory paid first. Who will have the coin?
-    run: { do: P@500 w@1000 b@2500 h@15000, untilMs: 23500 }
+    run: { do: p@500 w@1000 b@2500 h@15000, untilMs: 23500 }
     options:
       - id: the-shop-mallory-paid-first
         say: The shop

@@ -9,7 +9,7 @@ import { drawPanelStack, resolvedHeightRange } from '../stage/stack.ts'
 import { redrawDependenciesOf, type StageOptions, stageContextOf } from '../stage/stage.ts'
 import { createStagePanels, type PanelWithSection, type StageContext } from '../stage/stage-panels.ts'
 import { MIN_STORY_ROWS, storyPanel } from '../stage/story-panel.ts'
-import { storyRows } from '../stage/story-rows.ts'
+import { countStoryRows, storyRows } from '../stage/story-rows.ts'
 import { createTheme, type Theme } from '../theme.ts'
 import { drawTries, type TriesTable } from './tries.ts'
 
@@ -218,5 +218,9 @@ export const drawPageStage = (
   const minStoryRoom = plan.triesRows > 0 ? MIN_STORY_ROWS : 1
   if (!isLive || storyRoom < minStoryRoom || panels.some(({ section }) => section === 'story')) return above
   const gap = rows - above.length > MIN_STORY_ROWS - plan.gap ? [blankLine] : []
-  return [...above, ...gap, ...drawStoryIn(stage, columns, storyRoom - gap.length, theme)]
+  const room = Math.min(rows, visibleRows)
+  // A preview does not scroll, so it takes the blank rows above it rather than lose its last lines.
+  const wantedRows = stage.story.isPreview ? 1 + countStoryRows(stage.story.lines, columns) : 0
+  const top = [...above, ...gap].slice(0, Math.max(1 + above.findLastIndex(row => row.length > 0), room - wantedRows))
+  return [...top, ...drawStoryIn(stage, columns, room - top.length, theme)]
 }

@@ -2,6 +2,7 @@ import { inlinesOfBlock, type ProseBlock } from '../../../src/course/lesson/pros
 import { isFullWidthPage } from '../../../src/course/lesson/to-remember-page.ts'
 import { optionTexts } from '../../../src/course/quiz/grade.ts'
 import { currentPageOf } from '../../../src/tui/lesson/lesson-state.ts'
+import { pageStageOf } from '../../../src/tui/lesson/page-run.ts'
 import { predictionPagesOf } from '../../../src/tui/lesson/prediction-page.ts'
 import { labKeyHints } from '../../../src/tui/lesson-screen/lesson-footer.ts'
 import { currentQuizQuestion } from '../../../src/tui/question/quiz-state.ts'
@@ -71,6 +72,19 @@ export const saidBy = (trial: Trial): readonly string[] => {
           : []
   const titles = task.kind === 'answer' && predictionPagesOf(lesson.lesson, page)?.sharesPicture ? [] : [page.title]
   return [...titles, ...page.blocks.flatMap(phrasesOf), ...asks]
+}
+
+/** The lines of "what will happen" that the stage leaves out. */
+export const cutFromPreview = (trial: Trial): readonly string[] => {
+  const column = trial.rows.find(row => row.includes('what will happen'))?.indexOf('what will happen')
+  if (column === undefined) return []
+  const stage = leftOf(
+    trial.rows.map(row => row.slice(column)),
+    trial.model.size.columns,
+  )
+  return pageStageOf(trial.lesson)
+    .story.lines.map(({ text }) => text.replace(/\s+/g, ' '))
+    .filter(text => !stage.includes(text))
 }
 
 /** What a machine should say and its card has no room for; keys that are not on the screen. */

@@ -5,7 +5,7 @@ import { currentPageOf } from '../../../src/tui/lesson/lesson-state.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { readCourse } from '../../support/read-course.ts'
 import { Trial } from '../app/trial.ts'
-import { missing, overfull, saidBy } from './on-screen.ts'
+import { cutFromPreview, missing, overfull, saidBy } from './on-screen.ts'
 import { troublesWithWords } from './page-words.ts'
 import { arrive, solveByKeys } from './solve-by-keys.ts'
 import { enterKeepsItsWord, enterLabelOf, misleading, saysDone } from './standing.ts'
@@ -59,7 +59,12 @@ describe.each(LESSONS)('$id', ({ id, course }) => {
       seen.add(page)
       const { offeredKeys, title } = currentPageOf(trial.lesson)
       expect(offeredKeys.length, title).toBeLessThanOrEqual(5)
-      inEverySize(() => [...missing(trial, saidBy(trial)), ...overfull(trial), ...troublesWithWords(trial)])
+      inEverySize(() => [
+        ...missing(trial, saidBy(trial)),
+        ...overfull(trial),
+        ...cutFromPreview(trial),
+        ...troublesWithWords(trial),
+      ])
       if (task.kind === 'goal')
         for (const tip of task.goals[0]?.tips ?? []) {
           trial.press('t')
