@@ -46,7 +46,7 @@ items:
         misconception: same-input-same-result
       - say: Each app saw only its own replica.
         right: true
-        why: Each replica had enough for one cake. Merging adds the changes up and checks nothing.
+        why: Each replica had enough for one purchase. Merging adds the changes up and checks nothing.
       - say: The network delivered a change twice.
         why: 100 - 70 - 70 is -40, so each change was counted once.
         misconception: races-need-a-network

@@ -86,7 +86,7 @@ items:
         right: true
         why: Then three attempts are three calls. Choose the layer next to the fault, and let the others pass the failure on.
       - say: None of them
-        why: TCP resends lost packets, but it does not retry a request whose answer is late or never comes.
+        why: Then one lost message fails the click. Even TCP does not retry a request that gets no answer.
         misconception: good-networks-lose-nothing
   - id: four-layers
     page: the-bank-freezes
@@ -155,7 +155,7 @@ items:
       - say: That is rare enough.
         why: Answers go missing for many reasons. Restarts, pauses and slow services are the usual ones.
         misconception: rare-faults-do-not-matter
-      - say: Restarts do that too.
+      - say: Restarts lose answers.
         right: true
         why: The caller cannot see the reason. It only sees that no answer came.
       - say: Buy a better network.

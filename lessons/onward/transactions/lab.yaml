@@ -45,7 +45,7 @@ panels:
       - { text: crash before any answer, when: knob room=taken and knob dies=midway }
       - { text: crash after the first answer, when: knob room=taken and knob dies=late }
       - { text: she has an OK, when: alice.write ok }
-      - { text: she gets a no, when: alice.write fail and not alice.write open }
+      - { text: she is refused, when: alice.write fail and not alice.write open }
     messageRows: 6
     boxes:
       - name: Bob
