@@ -34,10 +34,13 @@ export const uncommittedFacts = ({ disk, memory }: RaftState): readonly Fact[] =
   }
   if (commands.length === 0) return []
   const canCompute = first === memory.lastApplied + 1 && !commands.every(ignoresOldValue)
-  const values = canCompute
+  const values: (readonly [string, Json])[] = canCompute
     ? [...valuesAfter(memory.machine, commands)]
     : commands
         .filter(command => ignoresOldValue(command) && commands.findLast(({ key }) => key === command.key) === command)
-        .map(({ key, input }): readonly [string, Json] => [key, input])
+        .map(({ key, input }) => [key, input])
+  // Labs of earlier releases can name a transaction's steps as `*?`.
+  const transaction = commands.findLast(({ kind }) => kind === 'txn')
+  if (transaction) values.push([transaction.key, transaction.input])
   return values.toReversed().map(([key, value]) => textFact(uncommittedFactLabel(key), textOf(value)))
 }
