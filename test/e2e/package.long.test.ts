@@ -18,7 +18,7 @@ it('the tarball runs where nothing else is installed', async () => {
   // No code cache, which would fit one version of Node on one platform, and nothing that only a build needs.
   const unexpected = packed.files.filter(
     ({ path }: { readonly path: string }) =>
-      !/^(bin\/[\w-]+\.js(on)?|dist\/(cache\.cjs|judge\.cjs|netsplit\.cjs|THIRD-PARTY-NOTICES\.txt|python\/.*\.py|content\/.*\.json)|lessons\/(template|exercises)\/.*|docs\/[\w-]+\.md|\w+\.md|LICENSE|package\.json)$/.test(
+      !/^(bin\/[\w-]+\.js(on)?|dist\/(cache\.cjs|judge\.cjs|netsplit\.cjs|THIRD-PARTY-NOTICES\.txt|python\/.*\.py|content\/.*\.json)|lessons\/(template|exercises|briefs)\/.*|docs\/[\w-]+\.md|\w+\.md|LICENSE|package\.json)$/.test(
         path,
       ),
   )
@@ -29,6 +29,8 @@ it('the tarball runs where nothing else is installed', async () => {
   )
   const installed = join(folder, 'lib', 'node_modules', 'netsplit')
   expect(readdirSync(installed)).not.toContain('node_modules')
+  // The manual tells authors to start from these.
+  expect(readdirSync(join(installed, 'lessons', 'briefs'))).toEqual(readdirSync('lessons/briefs'))
   const notices = readFileSync(join(installed, 'dist', 'THIRD-PARTY-NOTICES.txt'), 'utf8')
   for (const name of ['ink', 'react', 'yoga-layout', 'yargs', 'yaml', 'conf'])
     expect(notices).toMatch(new RegExp(`=\\n${name} \\d[^=]+Copyright[^=]+Permission`))
