@@ -11,7 +11,7 @@ export const instructorSheetOption = flagOption(
 
 export const incidentCommand = defineCommand({
   command: 'incident <number>',
-  describe: 'Solve one of the game day incidents',
+  describe: 'Be on call for a simulated shop',
   positionals: { number: requiredPositional(`From 1 to ${INCIDENT_COUNT}; those from 12 are hard`) },
   options: { sheet: instructorSheetOption },
   examples: [['$0 incident 3 --sheet', 'Prepare to lead a group through incident 3']],
