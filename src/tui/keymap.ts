@@ -175,3 +175,6 @@ const KEY_LABELS: { readonly [key: string]: string } = {
 }
 
 export const formatKeyboardKey = (key: string): string => KEY_LABELS[key] ?? key
+
+export const describeIdleKey = ({ id }: PressedKey, wayOn = 'Press ? for the keys.'): string =>
+  `"${formatKeyboardKey(id)}" does nothing here. ${wayOn}`

@@ -6,7 +6,7 @@ import { type DayResult, resultTitlesOf } from '../../lab/design/judge-design.ts
 import { onSpace } from '../../player/lab-keys.ts'
 import { jumpToStop } from '../../player/playback.ts'
 import { type StageRun, stepToVisibleEvent } from '../../player/stage-run.ts'
-import { formatKeyboardKey, type PressedKey } from '../keymap.ts'
+import { describeIdleKey, type PressedKey } from '../keymap.ts'
 import type { Line } from '../line.ts'
 import { withViKeys } from '../prose/list.ts'
 import type { ScreenContext } from '../screen/context.ts'
@@ -31,9 +31,6 @@ const NOT_RUN = 'This design has not been run yet. Press space on the board to r
 const show = (state: DesignState, view: DesignView): DesignTransition => ({
   state: { ...(state.pending?.judging ? state : withoutWork(state)), view, scrolledRows: 0 },
 })
-
-export const describeIdleKey = ({ id }: PressedKey): string =>
-  `"${formatKeyboardKey(id)}" does nothing here. Press ? for the keys.`
 
 /** Scrolls a page, or says why the key does not. */
 export const onPageKey = <State extends { readonly scrolledRows: number }>(

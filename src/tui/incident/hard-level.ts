@@ -22,7 +22,7 @@ import {
   simulateUntilAlert,
   takeAction,
 } from '../../course/incidents/hard/simulation.ts'
-import { SLOW_REQUEST_MS } from '../../course/incidents/hard/ticket-shop.ts'
+import { APPS, SLOW_REQUEST_MS } from '../../course/incidents/hard/ticket-shop.ts'
 import { describeHarm, VIEWS, type View } from '../../course/incidents/hard/views.ts'
 import { followWayOut } from '../../course/incidents/hard/way-out.ts'
 import { INCIDENT_ROUND_MS } from '../../course/incidents/round.ts'
@@ -157,12 +157,13 @@ const describeSituation = ({ simulation, wayOut, wouldWaitingDo }: HardState): I
 }
 
 const drawArchitecture = ({ simulation, shownMs }: HardState): readonly Line[] => {
+  const added = appsInService(simulation.taken).length - APPS.length
   const row = (label: string, path: string): Line => [{ text: label.padEnd(9) }, { text: path, style: 'accent' }]
   return [
     line(`${formatCount(countBadRequests(simulation, shownMs), 'bad request')} so far`, 'strong'),
     blankLine,
     line("The ticket shop, by last year's diagram", 'title'),
-    row('all', `lb → ${appsInService(simulation.taken).join(' ')}`),
+    row('all', `lb → ${APPS.join(' ')}${added > 0 ? `, and ${added} of yours` : ''}`),
     row('pages', 'app → cache → catalog'),
     row('orders', 'app → db, bank, queue'),
     row('tickets', `queue → app → ${simulation.incident.courier}`),

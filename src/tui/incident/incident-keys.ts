@@ -1,5 +1,5 @@
 import type { Progress } from '../../course/learner/progress.ts'
-import type { KeyAction, PressedKey } from '../keymap.ts'
+import { describeIdleKey, type KeyAction, type PressedKey } from '../keymap.ts'
 import { digitsUpTo, type NumberedOptions } from '../prose/numbered-options.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { incidentPageOf, showEvidence } from './incident-page.ts'
@@ -108,9 +108,10 @@ export const incidentHandlesEscape = ({ phase }: IncidentState): boolean =>
 
 export const onIncidentKey = (
   state: IncidentState,
-  { id, action }: PressedKey,
+  pressed: PressedKey,
   context: ScreenContext,
 ): IncidentTransition => {
+  const { id, action } = pressed
   const { phase } = state
   if (action === 'list-incidents') return { state, leadsTo: { kind: 'list' } }
   if (isIncidentComputing(state)) return { state }
@@ -129,9 +130,12 @@ export const onIncidentKey = (
   if (action === 'share') return copyResult(state, context.progress)
   if (action === 'prevent') return { state, notice: NO_DESIGN_NOTICES[state.level] }
   if (phase.kind === 'debrief')
-    return goesBack || action === 'next' ? turnDebriefTo(state, phase.index + (goesBack ? -1 : 1), context) : { state }
+    return goesBack || action === 'next'
+      ? turnDebriefTo(state, phase.index + (goesBack ? -1 : 1), context)
+      : { state, notice: describeIdleKey(pressed, 'Press enter to go on.') }
   if (action === 'tip') return showNextTip(state)
   if (action === 'filter') return openFilter(state)
   if (action === 'next' && phase.kind === 'evidence') return choose(state, levelOf(state).nextStep)
-  return goesBack ? toPhase(state, { kind: 'evidence' }) : { state }
+  if (goesBack) return toPhase(state, { kind: 'evidence' })
+  return { state, notice: describeIdleKey(pressed, options && `Press a number from 1 to ${options.length}.`) }
 }

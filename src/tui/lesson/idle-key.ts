@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { isFullWidthPage } from '../../course/lesson/to-remember-page.ts'
 import { currentPageOf } from '../../course/play/page-position.ts'
 import { isPlaying } from '../../player/playback-state.ts'
-import { formatKeyboardKey, type PressedKey } from '../keymap.ts'
+import { describeIdleKey, type PressedKey } from '../keymap.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { LessonScreenTransition } from './lesson-keys.ts'
 import { isMoveKey, type LessonState } from './lesson-state.ts'
@@ -36,8 +36,7 @@ const replyTo = (state: LessonState, key: PressedKey): string => {
   }
   if (isFullWidthPage(currentPageOf(state)) && ['up', 'down', 'pageup', 'pagedown'].includes(id))
     return `This is the ${id.endsWith('up') ? 'top' : 'end'} of the page.`
-  const wayOn = isPageDone(state) ? 'Press enter to go on.' : 'Press ? for the keys.'
-  return describeMeantSwitch(state, id) ?? `"${formatKeyboardKey(id)}" does nothing here. ${wayOn}`
+  return describeMeantSwitch(state, id) ?? describeIdleKey(key, isPageDone(state) ? 'Press enter to go on.' : undefined)
 }
 
 const visiblePartsOf = ({ page, chosenRow, scrolledRows = 0, stageMode, run, task }: LessonState): unknown => {

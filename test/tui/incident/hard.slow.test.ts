@@ -167,3 +167,17 @@ it('a hard incident of the day leads to the list, which marks its numbered twin 
   expect(text(trial)).toMatch(/Incident of the day +solved.*Incident 12 \(hard\) +seen/s)
   expect(trial.screen.highlighted).toBe('1')
 })
+
+it("does not pass off the added servers as part of last year's diagram", () => {
+  const trial = open('17').press('7 3').play()
+  expect(text(trial)).toContain('lb → app1 app2 app3, and 2 of yours')
+})
+
+it('answers a key that does nothing with the way on', () => {
+  expect(open('1').press('z').words).toContain('"z" does nothing here. Press a number from 1 to 7.')
+  const trial = open('12')
+  expect(trial.press('9').words).toContain('"9" does nothing here. Press a number from 1 to 7.')
+  expect(trial.press('7 1 enter').words).toContain('"enter" does nothing here. Press a number from 1 to 4.')
+  nameTheCause(stopTheHarm(trial.press('escape')))
+  expect(trial.press('z').words).toContain('"z" does nothing here. Press enter to go on.')
+})

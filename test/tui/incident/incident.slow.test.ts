@@ -120,7 +120,8 @@ it.each([
     const trial = new Trial(bundledCourse).choose('incidents').choose(id).press('5')
     const evidence = text(trial)
     expect(evidence).toMatch(/← → other traces.*i all incidents/s)
-    expect(text(trial.press('8 9 0 x space'))).toBe(evidence)
+    const notice = ' "space" does nothing here. Press a number from 1 to 7.'
+    expect(trial.press('8 9 0 x space').rows).toEqual(evidence.split('\n').with(-3, notice))
     expect(trial.press('d').words).toContain('design')
     expect(trial.press(keys).press('enter 0').words).toContain(menu)
     expect(text(trial.press('escape'))).toBe(evidence)

@@ -183,6 +183,6 @@ export const logEvidence = (
   return {
     title: `Logs${filter.trim() === '' ? '' : ` with "${filter.trim().slice(0, 20)}"`} (${pageCount - back} of ${pageCount})`,
     rows: rows.length > 0 ? rows : [{ text: 'No line has all of these words.' }],
-    legend: `×3 is the first of three within ${REPEAT_MS / 1000} s. A call is slow after ${SLOW_CALL_MS / 1000} s. init restarts crashed apps.`,
+    legend: `×3 means three times in ${REPEAT_MS / 1000} s. A call is slow after ${SLOW_CALL_MS / 1000} s. init restarts crashed apps.`,
   }
 }
