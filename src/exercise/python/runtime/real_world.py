@@ -39,8 +39,15 @@ def _is_time_zone(path: object) -> bool:
     return isinstance(path, str) and path.startswith(getattr(sys.modules.get("zoneinfo"), "TZPATH", ()))
 
 
+def _is_no_file(path: object) -> bool:
+    """To quote the line of a syntax error, Python tries to open the code's name, such as `<string>`."""
+    return isinstance(path, str) and path.startswith("<") and path.endswith(">")
+
+
 def _audit(event: str, args: tuple[object, ...]) -> None:
-    if event in _REMEDY_BY_AUDIT_EVENT and _is_for_solution(sys._getframe()) and not any(map(_is_time_zone, args)):
+    if event not in _REMEDY_BY_AUDIT_EVENT or not _is_for_solution(sys._getframe()):
+        return
+    if not any(map(_is_time_zone, args)) and not (event == "open" and _is_no_file(args[0]) and args[1] == "rb"):
         unavailable(_NAMES.get(event, event), _REMEDY_BY_AUDIT_EVENT[event])()
 
 

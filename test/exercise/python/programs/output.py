@@ -1,9 +1,11 @@
+import ast
 import asyncio
 import contextlib
 import io
 import logging
 import logging.config
 import sys
+import traceback
 
 
 async def without_configuration_only_warnings_are_logged():
@@ -74,3 +76,22 @@ async def output_can_be_redirected():
     print("c")
     sys.stdout = original
     print(repr(captured.getvalue()))
+
+
+async def a_traceback_can_be_printed():
+    # The frames differ.
+    try:
+        await asyncio.wait_for(asyncio.sleep(1), 0.01)
+    except TimeoutError:
+        with contextlib.redirect_stderr(io.StringIO()) as report:
+            traceback.print_exc()
+            traceback.print_stack()
+        print("TimeoutError" in report.getvalue(), traceback.format_exc().splitlines()[-1])
+
+
+async def a_syntax_error_can_be_caught():
+    for parse in ast.parse, ast.literal_eval, eval:
+        try:
+            parse("1 +")
+        except SyntaxError as error:
+            print(error.msg)
