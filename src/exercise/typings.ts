@@ -1,10 +1,11 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { type Exercise, exerciseFileStem } from '../course/exercises/exercise.ts'
 import { languageOfFile } from '../course/exercises/language.ts'
 import type { TextFile } from '../course/loading/read-content-file.ts'
 import { decodeTextOrThrow, readUserFile } from '../files/read-file.ts'
+import { writeWholeFile } from '../files/write-whole-file.ts'
 import { pythonMessageTypes } from './python/message-types.ts'
 
 /**
@@ -47,8 +48,8 @@ const isLegacyTsconfig = (file: string): boolean => {
 export const writeTsconfig = (folder: string): void => {
   const file = join(folder, 'tsconfig.json')
   const text = `${JSON.stringify(TSCONFIG, null, 2)}\n`
-  if (!existsSync(file)) writeFileSync(file, text, { flag: 'wx' })
-  else if (isLegacyTsconfig(file)) writeFileSync(file, text)
+  if (!existsSync(file)) writeWholeFile(file, text, 'wx')
+  else if (isLegacyTsconfig(file)) writeWholeFile(file, text)
 }
 
 const readShippedTypings = (file: string): string =>

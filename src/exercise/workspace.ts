@@ -1,17 +1,12 @@
-import { constants, copyFileSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
+import { constants, copyFileSync, existsSync, mkdirSync } from 'node:fs'
 import { basename, join, parse } from 'node:path'
 import { type Exercise, exerciseFileStem, languageOf } from '../course/exercises/exercise.ts'
 import { LANGUAGES, languageOfFile } from '../course/exercises/language.ts'
 import { ContentError } from '../course/loading/content-error.ts'
 import type { TextFile } from '../course/loading/read-content-file.ts'
 import { decodeText } from '../files/decode-text.ts'
-import {
-  decodeTextOrThrow,
-  fileTooLargeError,
-  readUserFile,
-  systemErrorCode,
-  UnreadableFileError,
-} from '../files/read-file.ts'
+import { decodeTextOrThrow, readUserFile, systemErrorCode, UnreadableFileError } from '../files/read-file.ts'
+import { writeWholeFile } from '../files/write-whole-file.ts'
 import { UnusableCodeError } from './code/code-error.ts'
 import { codeOfNotebook, isNotebookName, looksLikeNotebook, notebookWith } from './python/notebook.ts'
 import { instructionsFileOf, withTaskComment } from './task-comment.ts'
@@ -83,9 +78,7 @@ export const findLanguageProblem = (file: string): string | null =>
 
 const codeIn = (file: string, text: string): string => {
   if (!isNotebookName(file) && !(languageOfFile(file) === 'python' && looksLikeNotebook(text))) return text
-  const code = codeOfNotebook(text)
-  if (code.length > MAX_FILE_BYTES) throw fileTooLargeError(MAX_FILE_BYTES)
-  return code
+  return codeOfNotebook(text, MAX_FILE_BYTES)
 }
 
 /** Gives only the code of a notebook. Throws UnusableCodeError if the file is missing, too large or not plain text. */
@@ -115,7 +108,7 @@ export const tryReadSolutionText = (file: string): string | null => {
 }
 
 const createIfMissing = (file: string, text: string): void => {
-  if (!existsSync(file)) writeFileSync(file, text, { flag: 'wx' })
+  if (!existsSync(file)) writeWholeFile(file, text, 'wx')
 }
 
 /** An existing file without `GENERATED_NOTICE` is left alone, because netsplit has not written it. */
@@ -126,7 +119,7 @@ const updateGeneratedFile = (file: string, text: string): void => {
   const oldText = bytes === null ? null : decodeText(bytes).text
   const newText = mark + text
   const mayWrite = oldText === null || oldText.startsWith(mark)
-  if (mayWrite && oldText !== newText) writeFileSync(file, newText)
+  if (mayWrite && oldText !== newText) writeWholeFile(file, newText)
 }
 
 const explainingWriteErrors = <Result>(file: string, write: () => Result): Result => {
@@ -172,6 +165,6 @@ export const resetToStarter = (exercise: Exercise, file: string): string | null 
     if (copy !== null) copyFileSync(file, copy, constants.COPYFILE_EXCL)
     mkdirSync(dir || '.', { recursive: true })
     const starter = starterText(exercise)
-    writeFileSync(file, isNotebookName(file) ? notebookWith(starter) : starter)
+    writeWholeFile(file, isNotebookName(file) ? notebookWith(starter) : starter)
     return copy
   })

@@ -1,6 +1,8 @@
 // A Jupyter notebook is judged as one file: its code cells in order, each below a comment with its number.
 
-import { UnreadableFileError } from '../../files/read-file.ts'
+import { fileTooLargeError, UnreadableFileError } from '../../files/read-file.ts'
+import { sum } from '../../kernel/sum.ts'
+import { withoutJupyterCommands } from './jupyter-commands.ts'
 
 interface Cell {
   readonly cell_type?: unknown
@@ -16,16 +18,22 @@ interface Notebook {
 }
 
 const CELL_HEADING = /^# %% notebook cell (\d+)$/
-/** IPython's `%magic` and `!command`. A continued expression would have a space or `=` after the sign. */
-const LINE_COMMAND = /^([ \t]*)(?:%[a-z]|![a-z./~]).*/gm
 const CELL_MAGIC = /^\s*%%.*/
 /** The other cell magics, such as `%%bash`, take text in another language. */
 const PYTHON_CELL_MAGIC = /^\s*%%(?:time|capture|prun|(?:write)?file .*\.py)\b/
+const WRITTEN_FILE = /^\s*%%(?:write)?file .*?(\S+\.py)\b/
+
+export const definesMain = (code: string): boolean => /^(?:(?:async +)?def +main\b|main *[:=])/m.test(code)
 
 export const isNotebookName = (file: string): boolean => /\.ipynb$/i.test(file)
 
 /** Also recognises a notebook that has been renamed to `.py`, or damaged. */
 export const looksLikeNotebook = (text: string): boolean => /^\s*\{\s*"(?:cells|metadata|nbformat\w*)"\s*:/.test(text)
+
+const damagedError = (place: string): UnreadableFileError =>
+  new UnreadableFileError(
+    `is not a notebook that Jupyter can open${place}; save it again, or save its code as a .py file`,
+  )
 
 const parseNotebook = (text: string): Notebook => {
   let place = ''
@@ -37,27 +45,40 @@ const parseNotebook = (text: string): Notebook => {
     if (offset !== undefined)
       place = ` (line ${text.slice(0, Number(offset)).split('\n').length} of its JSON is damaged)`
   }
-  throw new UnreadableFileError(
-    `is not a notebook that Jupyter can open${place}; save it again, or save its code as a .py file`,
-  )
+  throw damagedError(place)
 }
 
-/** Has as many lines as the cell. */
-const codeOf = ({ source }: Cell): string => {
-  const text = [source ?? ''].flat().join('').replace(/\r\n?/g, '\n')
-  if (CELL_MAGIC.test(text) && !PYTHON_CELL_MAGIC.test(text)) return text.replace(/^/gm, '# ')
-  return text.replace(CELL_MAGIC, magic => magic.replace('%%', '# %%')).replace(LINE_COMMAND, '$1pass')
+const sourceOf = ({ source }: Cell, number: number): string => {
+  const parts = [source ?? ''].flat()
+  if (parts.some(part => typeof part !== 'string')) throw damagedError(` (cell ${number} is damaged)`)
+  return parts.join('').replace(/\r\n?/g, '\n')
 }
 
-/** Throws UnreadableFileError unless the text is a notebook in Python. */
-export const codeOfNotebook = (text: string): string => {
+const writtenFileOf = (source: string): string | undefined => WRITTEN_FILE.exec(source)?.[1]
+
+/** Has as many lines as the cell. A cell that writes another file than the one with `main`, such as a test, is left out. */
+const codeOf = (source: string, sourceOfMain: string): string => {
+  const written = writtenFileOf(source)
+  const isOtherFile = written !== undefined && written !== writtenFileOf(sourceOfMain)
+  if (isOtherFile || (CELL_MAGIC.test(source) && !PYTHON_CELL_MAGIC.test(source))) return source.replace(/^/gm, '# ')
+  return withoutJupyterCommands(source.replace(CELL_MAGIC, magic => magic.replace('%%', '# %%')))
+}
+
+/** Throws UnreadableFileError unless the text is a notebook in Python, with at most `maxLength` characters of code. */
+export const codeOfNotebook = (text: string, maxLength: number): string => {
   const { cells, metadata } = parseNotebook(text)
-  const language = metadata?.kernelspec?.language ?? metadata?.language_info?.name ?? 'python'
-  if (!/python/i.test(`${language}`))
+  const language = metadata?.kernelspec?.language ?? metadata?.language_info?.name
+  if (typeof language === 'string' && !/python/i.test(language))
     throw new UnreadableFileError('is a notebook in another language than Python; save its code as a .ts or .js file')
-  return cells
-    .flatMap((cell, index) => (cell?.cell_type === 'code' ? `# %% notebook cell ${index + 1}\n${codeOf(cell)}\n` : []))
-    .join('')
+  const codeCells = cells.flatMap((cell, index) =>
+    cell?.cell_type === 'code'
+      ? { heading: `# %% notebook cell ${index + 1}\n`, source: sourceOf(cell, index + 1) }
+      : [],
+  )
+  if (sum(codeCells.map(({ heading, source }) => heading.length + source.length)) > maxLength)
+    throw fileTooLargeError(maxLength)
+  const main = codeCells.findLast(({ source }) => definesMain(source))
+  return codeCells.map(({ heading, source }) => `${heading}${codeOf(source, main?.source ?? source)}\n`).join('')
 }
 
 export const notebookWith = (code: string): string => {

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { expect, it } from 'vitest'
 import { launch, temporary } from '../../e2e/tutor.ts'
@@ -105,6 +105,7 @@ it.each([
   ['a.ipynb', code => notebookOf('%load_ext autoreload\n!pip install x', code)],
   ['renamed.py', notebookOf],
   ['exported.py', code => `get_ipython().run_line_magic("load_ext", "autoreload")\n${code}`],
+  ['exported-cell.py', code => `get_ipython().run_cell_magic("bash", "", "ls")\n${code}`],
   [
     'own-path.py',
     code => `import pathlib, sys\nsys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))\n${code}`,
@@ -133,8 +134,25 @@ it('class grade judges a notebook, unless the student has also handed in a .py f
   skipWithout('Python')
   const cwd = temporary()
   writeFileSync(join(cwd, 'ada-pay-once.ipynb'), notebookOf(readFileSync(SOLUTION, 'utf8')))
-  writeFileSync(join(cwd, 'bob-pay-once.ipynb'), notebookOf('draft'))
+  writeFileSync(join(cwd, 'bob-pay-once.ipynb'), notebookOf('def main(machine): pass'))
   cpSync(SOLUTION, join(cwd, 'bob-pay-once.py'))
   const { status, stdout } = netsplit(cwd, 'class grade . --runs 10 --format csv')
   expect([status, stdout]).toEqual([0, expect.stringMatching(/ada.*passed.*\r?\n.*bob.*passed.*a notebook comes last/)])
+})
+
+it('a starter that could not be written whole is not kept', () => {
+  skipWithout('Python', 'bash')
+  const cwd = temporary()
+  const line = 'exercise pay-once --language python --dir .'
+  const limited = spawnSync(
+    'bash',
+    ['--norc', '-c', `ulimit -f 1; exec "$0" "$1" ${line}`, process.execPath, resolve('bin/netsplit.js')],
+    {
+      cwd,
+      env: environmentIn(temporary(), {}),
+      encoding: 'utf8',
+    },
+  )
+  expect([limited.status, limited.stderr]).toEqual([2, expect.stringContaining('cannot write here (EFBIG)')])
+  expect(readdirSync(cwd)).toEqual([])
 })

@@ -73,6 +73,13 @@ it.each([
   ['```python\npass\n```', 'mine.py:1: A Markdown code fence is not code'],
   ['export default m => {}', 'This looks like TypeScript; end its name with .ts.'],
   ['%load_ext autoreload', 'mine.py:1: Syntax error: this line is a command for Jupyter'],
+  ['! pip install x', 'this line is a command for Jupyter'],
+  ['files = !ls', 'this line is a command for Jupyter'],
+  ['pip install x', 'this line is a command for Jupyter'],
+  [
+    'get_ipython().run_cell_magic("writefile", "a.py", "def main(m): pass")',
+    'mine.py:1: Jupyter has exported the cell with "main" as a string; use the notebook itself.',
+  ],
   ['import requests', 'mine.py:1: A simulated machine cannot import "requests"; keep the code in one file'],
   ['from threading import Lock', "use asyncio's tasks, locks and queues"],
 ])('%j cannot be judged: %s', (text, message) => {

@@ -36,10 +36,10 @@ def _root_name(node: ast.expr) -> str | None:
 
 
 def _is_notebook_command(node: ast.stmt) -> bool:
-    """Jupyter exports `%magic` and `!command` in this form."""
+    """Jupyter exports `%magic`, `%%magic` and `!command` in this form."""
     match node:
-        case ast.Expr(ast.Call(ast.Attribute(ast.Call(ast.Name("get_ipython")), "run_line_magic" | "system"))):
-            return True
+        case ast.Expr(ast.Call(ast.Attribute(ast.Call(ast.Name("get_ipython")), name))):
+            return name in ("run_line_magic", "run_cell_magic", "system")
     return False
 
 

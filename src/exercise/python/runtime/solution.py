@@ -57,6 +57,15 @@ def _check_imports(tree: ast.Module) -> None:
                 raise UnusableError(node.lineno, problem)
 
 
+def _check_exported_cells(tree: ast.Module) -> None:
+    for node in tree.body:
+        match node:
+            case ast.Expr(ast.Call(ast.Attribute(attr="run_cell_magic"), [_, _, ast.Constant(str(code))])):
+                if "def main(" in code:
+                    text = 'Jupyter has exported the cell with "main" as a string; use the notebook itself.'
+                    raise UnusableError(node.lineno, text)
+
+
 def _lines_that_use_main(tree: ast.Module) -> set[int]:
     """Those of top-level statements such as `main(Machine())` and `asyncio.run(main())`."""
     return {
@@ -77,6 +86,7 @@ class Solution:
         try:
             tree = ast.parse(text, SOLUTION_FILE)
             _check_imports(tree)
+            _check_exported_cells(tree)
             self._lines_that_use_main = _lines_that_use_main(tree)
             self._plain = compile_solution(text, is_recorded=False)
             self._recorded = compile_solution(text, is_recorded=True)

@@ -25,7 +25,7 @@ _NEWER_SYNTAX = [
 def explain_syntax_error(error: SyntaxError) -> str:
     message = f"Syntax error: {error.msg.rstrip('.')}.".replace("?.", "?")
     line = error.text or ""
-    if re.match(r"\s*(%%?|!)[a-z]", line):
+    if re.match(r"\s*((\w+ *= *)?(%%?[a-z]|! ?[a-z{])|(pip3?|conda) install\b)", line):
         return "Syntax error: this line is a command for Jupyter; remove it."
     for minor, feature, pattern in _NEWER_SYNTAX:
         if sys.version_info.minor < minor and re.search(pattern, f"{error.msg}\n{line}"):
