@@ -35,7 +35,7 @@ export const isFolder = (path: string): boolean => existsSync(path) && statSync(
 const IGNORED_FOLDERS = ['node_modules', '__MACOSX', '__pycache__', '__pypackages__', 'site-packages']
 
 /** What a Python virtual environment consists of. `python -m venv .` puts it beside the user's files. */
-const PART_OF_ENVIRONMENT = /^(?:bin|etc|include|lib|lib64|man|scripts|share|pyvenv\.cfg|cachedir\.tag)$/i
+const PART_OF_ENVIRONMENT = /^(?:bin|etc|[Ii]nclude|[Ll]ib|lib64|man|Scripts|share|pyvenv\.cfg|CACHEDIR\.TAG)$/
 
 const isVirtualEnvironment = (folder: string): boolean => existsSync(join(folder, 'pyvenv.cfg'))
 
@@ -46,6 +46,11 @@ const ownNamesIn = (folder: string): readonly string[] => {
 
 const isOnlyEnvironment = (path: string): boolean =>
   existsSync(join(path, 'conda-meta')) || (isVirtualEnvironment(path) && ownNamesIn(path).length === 0)
+
+export const environmentsIn = (folder: string): readonly string[] =>
+  ownNamesIn(folder)
+    .map(name => join(folder, name))
+    .filter(isOnlyEnvironment)
 
 const DEFAULT_SUBFOLDER_DEPTH = 6
 

@@ -3,6 +3,7 @@ import { join, relative } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { exerciseIn } from '../../src/course/exercises/exercise-in-language.ts'
 import { readExercise } from '../../src/course/exercises/read-exercise.ts'
+import { notebookWith } from '../../src/exercise/python/notebook.ts'
 import { prepareWorkspace, starterText } from '../../src/exercise/workspace.ts'
 import { processTree } from '../e2e/processes.ts'
 import { launch } from '../e2e/tutor.ts'
@@ -54,6 +55,7 @@ describe('finding solutions', () => {
     ['ada/pay-once.ts | ada/pyvenv.cfg | ada/bin/register.py | ada/x/site-packages/cart.py', 'ada'],
     ['ada/pay-once.ts | ada/env/conda-meta/history | ada/env/lib/register.py | lib/pay-once.ts', 'ada lib'],
     ['ada/pay-once.ts | venv/pyvenv.cfg | venv/lib/register.py | ada/.ipynb_checkpoints/cart.ipynb', 'ada'],
+    ['ada/pyvenv.cfg | ada/bin/register.py | ada/scripts/pay-once.ts', 'ada'],
     ['ada/pay-once.ts', 'ada'],
     ['netsplit-exercises/pay-once.ts', 'class'],
   ])('%s belong to %s', async (paths, names) => {
@@ -73,6 +75,22 @@ describe('finding solutions', () => {
       { student: 'bob', otherFiles: [] },
     ])
     expect(err).toMatch(/^netsplit: skipped: ".*cy\.ts" [^\n]*\n$/)
+  })
+
+  it('mentions an environment that stands where a student would', async () => {
+    const { err } = await grade(starters('ada/pay-once.ts | bob/pyvenv.cfg | bob/Scripts/pay-once.ts'))
+    expect(err).toMatch(/^netsplit: skipped: ".*bob" is a Python environment; move any solution out of it\n$/)
+  })
+
+  it.each([
+    ['pay_once_messages - Copy.py', 'def main(m): pass'],
+    ['pay_once_tests.py', 'def main(): pass'],
+    ['pay_once_notes.py', 'from pay_once import main'],
+    ['pay-once.py', starterText(exerciseIn('python', exercise)).replaceAll('"', "'")],
+  ])('prefers a notebook to %s', async (name, text) => {
+    const notebook = notebookWith(exerciseIn('python', exercise).files.starter.text.replace('bank', 'nowhere'))
+    const folder = folderWith({ [`ada/${name}`]: text, 'ada/pay-once.ipynb': notebook })
+    expect(await gradesOf(folder, '--runs', '1')).toMatchObject([{ file: expect.stringMatching(/pay-once\.ipynb$/) }])
   })
 
   it('prefers work to a starter, and names the file that it took', async () => {

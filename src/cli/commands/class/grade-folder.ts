@@ -9,7 +9,13 @@ import { DEFAULT_JUDGE_SEED } from '../../../exercise/judge/verdict.ts'
 import { MAX_JUDGE_MEMORY_MB } from '../../../exercise/process/limits.ts'
 import { runJudgeJob } from '../../../exercise/process/run-job.ts'
 import { findPythonProblem } from '../../../exercise/python/find-python.ts'
-import { filesBelow, isFolder, UNREADABLE_FOLDER_MESSAGE, unreadableFolders } from '../../../files/list-files.ts'
+import {
+  environmentsIn,
+  filesBelow,
+  isFolder,
+  UNREADABLE_FOLDER_MESSAGE,
+  unreadableFolders,
+} from '../../../files/list-files.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
 import type { CommandContext } from '../../context.ts'
@@ -151,6 +157,8 @@ export const gradeFolder = async (folder: string, options: GradeOptions, context
   if (unreadable.length > 0 && (students.length === 0 || exercises.length === 0)) throw new UsageError(unreadable[0])
   if (students.length === 0 || exercises.length === 0) throw noSolutionsError(folder)
   for (const sentence of unreadable) context.warn(sentence)
+  for (const path of environmentsIn(folder))
+    context.warn(`skipped: ${quotedPath(path)} is a Python environment; move any solution out of it`)
   for (const file of unrecognisedFiles)
     context.warn(`skipped: ${quotedPath(file)} is not a .ts, .js or .py file named after an exercise`)
   for (const { files } of students) {

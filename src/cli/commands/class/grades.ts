@@ -5,9 +5,9 @@ import { languageOfFile } from '../../../course/exercises/language.ts'
 import type { TextFile } from '../../../course/loading/read-content-file.ts'
 import { type CodeErrorInfo, UnusableCodeError } from '../../../exercise/code/code-error.ts'
 import type { ExerciseVerdict } from '../../../exercise/judge/verdict.ts'
-import { isNotebookName } from '../../../exercise/python/notebook.ts'
+import { definesMain, isNotebookName } from '../../../exercise/python/notebook.ts'
 import { isUntouchedStarter } from '../../../exercise/task-comment.ts'
-import { readLearnerSolution, tryReadSolutionText } from '../../../exercise/workspace.ts'
+import { readLearnerSolution, starterText, tryReadSolutionText } from '../../../exercise/workspace.ts'
 import { UNREADABLE_FOLDER_MESSAGE, unreadableFolders } from '../../../files/list-files.ts'
 import type { StudentSubmission, SubmittedFile } from './submissions.ts'
 
@@ -72,6 +72,18 @@ const isUnedited = (exercise: Exercise, file: string): boolean => {
   return text !== null && (text.trim() === '' || isStarter(exercise, { file, text }))
 }
 
+const withoutFormatting = (text: string): string => text.replace(/[\s,;]/g, '').replaceAll("'", '"')
+
+/** Weaker than `isUnedited`, because in Python a change of indentation can be the repair. */
+const isOnlyReformatted = (exercise: Exercise, file: string): boolean =>
+  withoutFormatting(tryReadSolutionText(file) ?? '') ===
+  withoutFormatting(starterText(exerciseIn(languageOfFile(file), exercise)))
+
+const lacksMain = (file: string): boolean => {
+  const text = languageOfFile(file) === 'python' ? tryReadSolutionText(file) : null
+  return text !== null && !definesMain(text)
+}
+
 interface Preference {
   /** The lower rank wins, and false beats true. */
   readonly rank: (submitted: SubmittedFile, exercise: Exercise) => number | boolean
@@ -84,6 +96,8 @@ const PREFERENCES: readonly Preference[] = [
   { rank: ({ file }, exercise) => isUnedited(exercise, file), reason: 'still the starter, or empty' },
   { rank: ({ attemptMs }) => !attemptMs, reason: 'no readable date' },
   { rank: ({ attemptMs }) => -(attemptMs ?? 0), reason: 'an earlier attempt' },
+  { rank: ({ file }) => lacksMain(file), reason: 'it defines no "main"' },
+  { rank: ({ file }, exercise) => isOnlyReformatted(exercise, file), reason: 'the starter, reformatted' },
   { rank: ({ file }) => isNotebookName(file), reason: 'a notebook comes last' },
   { rank: ({ restOfName }) => restOfName !== '', reason: 'the plain name comes first' },
   { rank: ({ exercises }) => exercises.length, reason: 'named after the whole project' },

@@ -19,7 +19,7 @@ export const exerciseNamesOf = (exercise: Exercise): readonly string[] => [exerc
 const COMPANION_FILE_SUFFIX = /\.(?:machines|messages|old-\d+|test|spec)(?![a-z])|\.d$/i
 
 /** The same for Python, in a name with its extension. A download may have put something around the original name. */
-const PYTHON_COMPANION = /(?:^netsplit|_messages[-\d ()]*|^test_.*|_test)\.py$|\.pyc$/i
+const PYTHON_COMPANION = /(?:^netsplit|_messages|_tests?)(?:[-\d ()]|copy)*\.py$|^test_.*\.py$|\.pyc$/i
 
 /** What browsers and file managers add to a second file of the same name. */
 const COPY_SUFFIX = /\s*\(\d+\)$|[ -]+copy(?: \d+)?$/i
