@@ -82,6 +82,27 @@ function removalsLost(random: Random): Day {
 /** Orders arrive while the relay is at work. It finds a relay that removes more reminders than it has published. */
 const busyRelay = (): Day => ({ requests: burst(4, order, TICK_MS - 40, 25) })
 
+/** All orders arrive while the broker is away. It finds a shop whose few workers both save and publish. */
+const backlog = (random: Random): Day => ({
+  requests: burst(4, order, 0, random.int(0, 500)),
+  faults: [{ kind: 'cut', machines: ['broker'], forMs: MAX_CUT_MS }],
+})
+
+/**
+ * Only some of a backlog is published before the shop removes a reminder and crashes. It finds a relay that takes one
+ * answer of the broker for another.
+ */
+function halfPublished(random: Random): Day {
+  const backMs = random.int(2100, 3000)
+  const untilMs = backMs + 4000
+  const faults: Fault[] = [
+    { kind: 'cut', machines: ['broker'], forMs: backMs },
+    { kind: 'lose', from: ['shop'], to: ['broker'], chance: 0.7, atMs: backMs, untilMs },
+    { ...crashAfterCommit(300), atMs: backMs, untilMs },
+  ]
+  return { requests: burst(4, order), faults }
+}
+
 /** The recovery from a crash meets every other fault in turn. */
 function badRecovery(random: Random): Day {
   const spells = inARow(
@@ -151,6 +172,8 @@ export const day = (random: Random): Day =>
     [0.03, () => oneOrder(crashAfterCommit(longDowntime(random)))],
     [0.1, steeredDay],
     [0.03, quickRestart],
+    [0.03, backlog],
+    [0.04, halfPublished],
   ])
 
 const notesOf = (run: Run, kind: string) => run.notes.filter(({ type }) => type === kind)
