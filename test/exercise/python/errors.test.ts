@@ -19,6 +19,7 @@ it.each([
   ['async def task(): typo\nasyncio.create_task(task())', 5, "name 'typo' is not defined"],
   ['while True:\n  try:\n    for _ in range(9): pass\n  except: pass', 5, 'looks like an endless loop'],
   ['def again(): again()\nagain()', 5, 'RecursionError'],
+  ['with asyncio.Lock(): pass', 5, 'async with'],
   ['time.sleep(1)', 5, 'write "await asyncio.sleep(seconds)"'],
   ['await asyncio.to_thread(print)', 5, 'has no threads'],
   ['exit()', 5, 'SystemExit'],
@@ -46,6 +47,11 @@ it.each([
 })
 
 it.each([
+  ['Refused("stale")', 'This refusal is never raised'],
+  [
+    'async def twice(): await lock.acquire(); await lock.acquire()\nlock = asyncio.Lock()\nasyncio.create_task(twice())\nawait asyncio.sleep(1)',
+    'This task waits for a lock that it already holds',
+  ],
   ['m.disk.sync()', 'Nothing waits for this sync'],
   ['try: typo\nexcept Exception: pass', 'The code swallows NameError'],
   ['[m.call(to, "ping") for to in m.peers]', 'call(...) never runs; is an "await" missing?'],
@@ -64,6 +70,16 @@ it.each([
     line: 5,
     text: expect.stringContaining(text),
   })
+})
+
+it("waiting for another task's lock is not pointed out", async () => {
+  const code = `lock = asyncio.Lock()
+async def use():
+  for _ in range(2):
+    async with lock: await asyncio.sleep(0.1)
+await asyncio.gather(use(), use())
+1 / 0`
+  expect((await record(code)).swallowedError).toBeNull()
 })
 
 it.each([

@@ -75,6 +75,24 @@ it('random values depend on the seed, and do not repeat after a crash', async ()
   expect(new Set([...(await draw(1)), ...(await draw(2))]).size).toBe(16)
 })
 
+it('the hash of a string does not survive a crash, unlike that of a number', async () => {
+  const code = `from dataclasses import make_dataclass
+Order = make_dataclass("Order", ["id"], frozen=True)
+print(hash("a"), hash((1, b"a")), hash(Order("a")), hash((1, 2)), hash(Order(1)))`
+  const run = () => printed(code, { faults: [{ ...crash, atMs: 5 }] })
+  const lines = await run()
+  const [before, after] = lines.map(line => line.split(' '))
+  expect(before.map((hash, index) => hash === after[index])).toEqual([false, false, false, true, true])
+  expect(await run()).toEqual(lines)
+})
+
+it('machine.inspect shows the items of a queue', async () => {
+  const code =
+    'jobs = asyncio.Queue(); m.inspect(lambda: {"jobs": jobs})\nawait asyncio.sleep(1)\njobs.put_nowait("ship")\nm.disk.set("a", 1)'
+  const story = (await record(code)).steps.map(({ text }) => text).join('\n')
+  expect(story).toMatch(/jobs gains "?ship/)
+})
+
 it('sets of objects and tasks have the same order in every run, and a frozen dataclass still hashes by value', async () => {
   const code = `from dataclasses import dataclass
 @dataclass(eq=False)

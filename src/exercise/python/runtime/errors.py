@@ -22,6 +22,9 @@ _REMEDIES = {
     r"'dict' object has no attribute '(\w+)'": r'To read a field, write ["\1"].',
     r"'Machine' object has no attribute 'sleep'": 'Write "await asyncio.sleep(seconds)".',
     r"'Machine' object has no attribute 'refuse'": 'Import Refused from netsplit, and write "raise Refused(code)".',
+    r"'(Lock|\w*Semaphore|Condition|TaskGroup|Timeout)' object does not support the context manager": (
+        'Write "async with".'
+    ),
     r"argument 'timeout_?[mM]s'": 'Write "timeout=0.5", in seconds.',
     r"Machine\.on\(\)": 'Write @machine.on("type") above the handler.',
     r"from a running event loop": 'netsplit calls "main" itself, which may be async.',

@@ -60,6 +60,8 @@ class _Guards(ast.NodeTransformer):
                 node.body.insert(0 if ast.get_docstring(node) is None else 1, _statement("__step__", node))
             case ast.ExceptHandler(type=None | ast.Name(id="Exception" | "BaseException")):
                 node.body.insert(0, _statement("__catch_all__", node))
+            case ast.Expr(ast.Call(ast.Name("Refused") | ast.Attribute(attr="Refused"))):
+                node.value = _call("__unraised__", node, node.value)
             case ast.Expr():
                 node.value = _rejecting_coroutine(node.value)
             case ast.Attribute(ctx=ast.Store() | ast.Del()) if _root_name(node) in self._imported_names:

@@ -30,6 +30,7 @@ class SimulatedLoop(asyncio.BaseEventLoop):
         self.uptime_ms = 0.0
         self.date_ms = 0
         self.task_numbers = count(1)
+        self.hash_salt = hash(seed)
         self._seed = seed
         self._ids = count(1)
         self._expected: dict[int, Callable[..., object] | TimerHandle] = {}

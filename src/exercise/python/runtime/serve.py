@@ -11,6 +11,7 @@ from typing import Any, NoReturn
 
 from . import wire
 from .console import Console, shorten_logged_tracebacks
+from .deadlock import watch_locks
 from .errors import SOLUTION_MODULE, lines_of, report_uncaught
 from .identity import restart_serials
 from .imports import SOLUTION_PATH
@@ -133,6 +134,7 @@ def serve(max_memory_mb: int) -> NoReturn:
         simulate_standard_library()
         shorten_logged_tracebacks()
         guard_real_world()
+        watch_locks()
         sys.argv = [SOLUTION_PATH]
         sys.unraisablehook = lambda _: None
         warnings.simplefilter("always")

@@ -1,5 +1,6 @@
 """Copies inspected values into JSON, with tags for what JSON lacks. python-state.ts reads them."""
 
+import asyncio
 import json
 import math
 from collections import deque
@@ -32,6 +33,8 @@ def _copy(value: Any, parents: tuple[int, ...]) -> object:
     if id(value) in parents or len(parents) > MAX_DEPTH:
         return {"[text]": "circular" if id(value) in parents else "too deep"}
     parents = (*parents, id(value))
+    if isinstance(value, asyncio.Queue):
+        value = vars(value)["_queue"]
     fields = value if isinstance(value, (dict, Mapping)) else _fields_of(value)
     if fields is not None:
         if all(isinstance(key, str) for key in fields):

@@ -13,6 +13,7 @@ from .instrument import compile_solution
 from .missing_await import note_early_return, reject_coroutine
 from .monitor import SOLUTION_FILE, monitor, unavailable
 from .shared_state import before_change, set_attribute
+from .standard_library import salted_hash
 from .syntax_errors import explain_syntax_error
 
 
@@ -21,14 +22,20 @@ def _note_return(line: int, value: object) -> object:
     return value
 
 
+def _note_unraised(_: object) -> None:
+    monitor.suspect('This refusal is never raised; write "raise" before it.', monitor.lines())
+
+
 _BUILTINS = vars(builtins) | {
     "__step__": monitor.step,
     "__catch_all__": enter_catch_all,
     "__reject_coroutine__": reject_coroutine,
     "__hash_by_serial__": hash_by_serial,
     "__return__": _note_return,
+    "__unraised__": _note_unraised,
     "__early_return__": note_early_return,
     "__before_change__": before_change,
+    "hash": salted_hash,
     "id": serial_of,
     "setattr": set_attribute,
     "exit": sys.exit,

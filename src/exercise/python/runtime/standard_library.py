@@ -1,6 +1,7 @@
 """Gives the standard library the running machine's clocks and random numbers."""
 
 import asyncio
+import dataclasses
 import datetime
 import gc
 import os
@@ -74,6 +75,21 @@ def _simulate_randomness() -> None:
     _replace(os, urandom=lambda size: running_loop().entropy.randbytes(size))
     _replace(random, _urandom=os.urandom)
     random.Random.seed = seed_from_machine
+
+
+def _has_text(value: object) -> bool:
+    if dataclasses.is_dataclass(value) and not isinstance(value, type):
+        value = tuple(getattr(value, field.name) for field in dataclasses.fields(value) if field.compare)
+    return any(map(_has_text, value)) if isinstance(value, tuple | frozenset) else isinstance(value, str | bytes)
+
+
+def salted_hash(value: object, /) -> int:
+    """As in a real process, a string's hash differs between machines and after a restart.
+
+    Sets and dicts use the unsalted one, and so a `__hash__` method must too.
+    """
+    is_salted = sys._getframe(1).f_code.co_name != "__hash__" and _has_text(value)
+    return hash((hash(value), running_loop().hash_salt)) if is_salted else hash(value)
 
 
 def _make_asyncio_repeatable() -> None:

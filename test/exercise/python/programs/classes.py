@@ -129,3 +129,14 @@ async def a_clock_that_a_class_stores_is_no_method():
         calendar = time.gmtime
 
     print(Lease().clock() >= 0, Lease().jitter(1, 1), Lease().calendar(0).tm_year)
+
+
+async def an_object_that_equals_a_string_finds_its_entry():
+    class Name:
+        def __eq__(self, other):
+            return other == "a"
+
+        def __hash__(self):
+            return hash("a")
+
+    print({"a": 1}[Name()], hash("a") == hash("a"), hash(1) == hash(1.0))
