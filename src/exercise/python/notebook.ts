@@ -56,7 +56,7 @@ const sourceOf = ({ source }: Cell, number: number): string => {
 
 const writtenFileOf = (source: string): string | undefined => WRITTEN_FILE.exec(source)?.[1]
 
-/** Has as many lines as the cell. A cell that writes another file than the one with `main`, such as a test, is left out. */
+/** Has as many lines as the cell. A cell that writes a second file, such as a test, is commented out. */
 const codeOf = (source: string, sourceOfMain: string): string => {
   const written = writtenFileOf(source)
   const isOtherFile = written !== undefined && written !== writtenFileOf(sourceOfMain)
