@@ -77,8 +77,9 @@ def _simulate_randomness() -> None:
     random.Random.seed = seed_from_machine
 
 
-def _has_text(value: object) -> bool:
-    if dataclasses.is_dataclass(value) and not isinstance(value, type):
+def _has_text(value: Any) -> bool:
+    options = getattr(type(value), "__dataclass_params__", None)
+    if options and options.frozen and options.eq:
         value = tuple(getattr(value, field.name) for field in dataclasses.fields(value) if field.compare)
     return any(map(_has_text, value)) if isinstance(value, tuple | frozenset) else isinstance(value, str | bytes)
 

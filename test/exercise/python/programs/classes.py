@@ -140,3 +140,14 @@ async def an_object_that_equals_a_string_finds_its_entry():
             return hash("a")
 
     print({"a": 1}[Name()], hash("a") == hash("a"), hash(1) == hash(1.0))
+
+
+async def a_dataclass_that_refers_to_itself_has_a_hash():
+    @dataclasses.dataclass(eq=False)
+    class Link:
+        next: object = None
+
+    link = Link()
+    before = hash(link)
+    link.next = link
+    print(hash(link) == before)
