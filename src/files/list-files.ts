@@ -35,7 +35,7 @@ export const isFolder = (path: string): boolean => existsSync(path) && statSync(
 const IGNORED_FOLDERS = ['node_modules', '__MACOSX', '__pycache__', '__pypackages__', 'site-packages']
 
 /** What a Python virtual environment consists of. `python -m venv .` puts it beside the user's files. */
-const PART_OF_ENVIRONMENT = /^(?:bin|etc|[Ii]nclude|[Ll]ib|lib64|man|Scripts|share|pyvenv\.cfg|CACHEDIR\.TAG)$/
+const PART_OF_ENVIRONMENT = /^(?:bin|etc|include|Include|lib|Lib|lib64|man|Scripts|share|pyvenv\.cfg|CACHEDIR\.TAG)$/
 
 const isVirtualEnvironment = (folder: string): boolean => existsSync(join(folder, 'pyvenv.cfg'))
 
