@@ -7,7 +7,7 @@ import { bundledCourse } from '../support/bundled-course.ts'
 import { Trial } from '../tui/app/trial.ts'
 
 // The cheap part of a lesson's proof. Its claims, its puzzle and the fit of its pages take many runs, so they are left
-// to the slow `lessons.long.test.ts` and `pages.long.test.ts`.
+// to the slow `lessons.long.test.ts` and `played.long.test.ts`.
 
 describe.each(allLessons(bundledCourse.index))('$id', ({ id }) => {
   const lesson = bundledCourse.lesson(id)

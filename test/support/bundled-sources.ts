@@ -4,6 +4,8 @@ import { pathToFileURL } from 'node:url'
 import { build } from 'esbuild'
 import type { Plugin } from 'vitest/config'
 import { bundle } from '../../build/bundling/bundle.mjs'
+import { patching } from '../../build/bundling/patch.mjs'
+import { patches } from '../../build/bundling/patches.mjs'
 
 // By itself vitest loads each file of src/ apart, and turns every use of an import into a function call. That makes the
 // simulator several times slower, and stock Ink does the same to the screen. So the tests get src/ in one bundle, built
@@ -12,22 +14,33 @@ import { bundle } from '../../build/bundling/bundle.mjs'
 /** It draws screens, so it needs the same Ink and React as they do. */
 const SCREEN_TEXT = 'test/tui/app/screen-text.ts'
 
+const SHARED_RUNS = 'test/support/shared-runs.ts'
+const BUNDLED_HELPERS = [SCREEN_TEXT, SHARED_RUNS].map(file => resolve(file))
+
+const sharingRuns = {
+  name: 'shared-runs',
+  setup: ({ onResolve }) =>
+    onResolve({ filter: /extend-forecast/ }, ({ importer }) =>
+      importer === resolve('src/player/playback.ts') ? { path: resolve(SHARED_RUNS) } : null,
+    ),
+}
+
 const FOLDER = resolve('node_modules', `.netsplit-tests-${process.pid}`)
 const BUNDLE = join(FOLDER, 'sources.cjs')
 
 const isBundled = (file: string): boolean =>
-  file === resolve(SCREEN_TEXT) || (file.startsWith(resolve('src') + sep) && /\.tsx?$/.test(file))
+  BUNDLED_HELPERS.includes(file) || (file.startsWith(resolve('src') + sep) && /\.tsx?$/.test(file))
 
 /** Each file of the bundle runs when it is first asked for. Watch mode has to call this before every run. */
 export const bundleSources = async (): Promise<void> => {
   const sources = readdirSync('src', { recursive: true, encoding: 'utf8' }).map(name => resolve('src', name))
-  const paths = [...sources, resolve(SCREEN_TEXT)].filter(isBundled).map(file => JSON.stringify(file))
+  const paths = [...sources, ...BUNDLED_HELPERS].filter(isBundled).map(file => JSON.stringify(file))
   const entry = join(FOLDER, 'entry.cjs')
   mkdirSync(FOLDER, { recursive: true })
   writeFileSync(entry, `module.exports = {${paths.map(path => `${path}: () => require(${path})`)}}`)
   // The program finds its files from the place of its bundle.
   const banner = { js: `const bundleUrl=${JSON.stringify(pathToFileURL('dist/netsplit.cjs'))};` }
-  await bundle(entry, BUNDLE, { banner, sourcemap: true })
+  await bundle(entry, BUNDLE, { banner, sourcemap: true, plugins: [sharingRuns, patching(patches)] })
 }
 
 export const removeBundle = (): void => rmSync(FOLDER, { recursive: true, force: true })

@@ -1,3 +1,4 @@
+import { memoizeWeakly } from '../../kernel/memoize-last.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import { resolveLab } from '../../lab/definition/resolve-lab.ts'
@@ -8,7 +9,9 @@ import { protocolsByName } from '../../protocols/registry.ts'
 import { createInMemoryMemoizer } from './memoize.ts'
 
 /** Throws LabError. */
-export const resolveLabWithBuiltIns = (definition: LabDefinition): Lab => resolveLab(definition, protocolsByName)
+export const resolveLabWithBuiltIns = memoizeWeakly(
+  (definition: LabDefinition): Lab => resolveLab(definition, protocolsByName),
+)
 
 /** A claim is a statement about many simulated runs, such as "this setting loses a write in most runs". */
 export interface LabEvaluator {

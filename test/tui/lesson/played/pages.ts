@@ -1,30 +1,23 @@
-import { describe, expect, it } from 'vitest'
-import { allLessons } from '../../../src/course/catalogue/course.ts'
-import { showsRun } from '../../../src/course/lesson/to-remember-page.ts'
-import { currentPageOf } from '../../../src/course/play/page-position.ts'
-import { isMidRun } from '../../../src/tui/lesson/page-status.ts'
-import { bundledCourse } from '../../support/bundled-course.ts'
-import { readCourse } from '../../support/read-course.ts'
-import { Trial } from '../app/trial.ts'
-import { cutFromPreview, missing, overfull, saidBy } from './on-screen.ts'
-import { troublesWithWords } from './page-words.ts'
-import { misplaced } from './places.ts'
-import { miscounted } from './repeats.ts'
-import { arrive, solveByKeys } from './solve-by-keys.ts'
-import { enterKeepsItsWord, enterLabelOf, misleading, saysDone } from './standing.ts'
+import { expect, it } from 'vitest'
+import { showsRun } from '../../../../src/course/lesson/to-remember-page.ts'
+import { currentPageOf } from '../../../../src/course/play/page-position.ts'
+import { isMidRun } from '../../../../src/tui/lesson/page-status.ts'
+import { Trial } from '../../app/trial.ts'
+import { cutFromPreview, missing, overfull, saidBy } from '../on-screen.ts'
+import { troublesWithWords } from '../page-words.ts'
+import { misplaced } from '../places.ts'
+import { miscounted } from '../repeats.ts'
+import { arrive, solveByKeys } from '../solve-by-keys.ts'
+import { enterKeepsItsWord, enterLabelOf, misleading, saysDone } from '../standing.ts'
 
 // Every page fits beside its stage: nothing that the words mention is cut, hidden or scrolled away.
 
-const bundled = bundledCourse
-const LESSONS = [bundled, readCourse('lessons/template', { bundled })].flatMap(course =>
-  allLessons(course.index).map(({ id }) => ({ id, course })),
-)
 const SIZES = [
   { columns: 80, rows: 24 },
   { columns: 120, rows: 40 },
 ]
 
-describe.each(LESSONS)('$id', ({ id, course }) => {
+export const testPages = (id, course) => {
   it('fits on every page, and says where the learner stands, at 80x24 and at 120x40', () => {
     const trial = new Trial(course).openLesson(id)
     const troubles: string[] = []
@@ -108,4 +101,4 @@ describe.each(LESSONS)('$id', ({ id, course }) => {
     expect(seen.size).toBe(course.lesson(id).pages.length)
     expect(troubles).toEqual([])
   })
-})
+}

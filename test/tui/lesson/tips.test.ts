@@ -1,14 +1,9 @@
-import { describe, expect, it } from 'vitest'
-import { allLessons } from '../../../src/course/catalogue/course.ts'
-import { runToCompletion } from '../../../src/kernel/sliced.ts'
-import { wayOnOf } from '../../../src/player/ways.ts'
-import { gameOf } from '../../../src/tui/lesson/lesson-state.ts'
+import { expect, it } from 'vitest'
 import { isMidRun } from '../../../src/tui/lesson/page-status.ts'
-import { describeNextStep, searchForTip, tipOf } from '../../../src/tui/lesson/tips.ts'
+import { tipOf } from '../../../src/tui/lesson/tips.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { shopCourse } from '../../support/shop-course.ts'
 import { Trial } from '../app/trial.ts'
-import { arrive, wanderingKeys } from './solve-by-keys.ts'
 import { openToy } from './toy-lesson.ts'
 
 const course = bundledCourse
@@ -87,37 +82,4 @@ goals:
   expect(playToEnd('h')).toMatch(/^Alice gave up/)
   expect(playToEnd('! p w h space')).not.toMatch(/gave up/)
   expect(trial.press('! p w right h space').play().lesson.task.reached).toEqual(['mended'])
-})
-
-/** Does what a tip says, as it is written. */
-const follow = (trial, tip) => {
-  const [, key, times, label] =
-    /^(?:It is easier.*)?Press (space|\S)(?: (twice|\w+ times)| until it says "(.*)")?/.exec(tip)
-  const knob = trial.lesson.controls.switches.find(one => one.key === key)
-  const says = () => knob.values.find(({ name }) => name === trial.lesson.run.session.initialSettings[knob.name]).label
-  const count = { twice: 2, 'three times': 3, 'four times': 4 }[times] ?? 1
-  for (let presses = 0; label ? says() !== label : presses < count; presses++) arrive(trial.press(key))
-}
-
-describe('after random keys, following the last tip wins', () => {
-  it.each(allLessons(course.index).map(({ id }) => id))('in %s', id => {
-    const failed = []
-    for (const page of course.lesson(id).pages.filter(({ task }) => task.kind === 'goal' || task.kind === 'puzzle')) {
-      const trial = new Trial(course).openPage(id, page.id).press('t t t')
-      const isWon = () => trial.events.some(({ kind }) => kind === 'goal-reached' || kind === 'puzzle-solved')
-      const keys = wanderingKeys(trial.lesson.controls, `${id} ${page.id}`)
-      for (const key of keys) arrive(trial.press(key))
-      const tips = []
-      while (tips.length < 20 && !isWon()) {
-        // Back at the opening the author's own words are shown, which a test cannot follow.
-        const search = wayOnOf(gameOf(trial.lesson), trial.lesson.run)
-        tips.push(
-          searchForTip(trial.lesson) ? hint(trial) : describeNextStep(runToCompletion(search.wait()), trial.lesson),
-        )
-        follow(trial, tips.at(-1))
-      }
-      if (!isWon()) failed.push(`${page.id}, after ${keys.join(' ')}: ${tips.join(' ')}`)
-    }
-    expect(failed).toEqual([])
-  })
 })

@@ -1,20 +1,11 @@
 import { expect, it } from 'vitest'
-import { allLessons } from '../../../src/course/catalogue/course.ts'
-import { isGoalReached } from '../../../src/lab/tasks/goal-parts.ts'
-import { createTheme } from '../../../src/tui/theme.ts'
-import { stringWidth } from '../../../src/tui/width.ts'
-import { bundledCourse } from '../../support/bundled-course.ts'
-import { Trial } from '../app/trial.ts'
-import { arrive, solveByKeys, stepsToGoal, takeStep, wanderingKeys } from './solve-by-keys.ts'
-import { misleading, saysDone } from './standing.ts'
-
-const PAGES = allLessons(bundledCourse.index).flatMap(({ id }) =>
-  bundledCourse
-    .lesson(id)
-    .pages.flatMap(({ task, id: page }, index) =>
-      task.kind === 'goal' || task.kind === 'puzzle' ? { id, page, index } : [],
-    ),
-)
+import { isGoalReached } from '../../../../src/lab/tasks/goal-parts.ts'
+import { createTheme } from '../../../../src/tui/theme.ts'
+import { stringWidth } from '../../../../src/tui/width.ts'
+import { bundledCourse } from '../../../support/bundled-course.ts'
+import { Trial } from '../../app/trial.ts'
+import { arrive, solveByKeys, stepsToGoal, takeStep, wanderingKeys } from '../solve-by-keys.ts'
+import { misleading, saysDone } from '../standing.ts'
 
 const OTHER_SCREENS = [
   [
@@ -74,23 +65,24 @@ const expectSameRunAtAnySpeed = (trial, opened, goal) => {
 }
 
 // One test, because solving a page takes far longer than looking at it.
-it.each(PAGES)(
-  '$id, $page: is solved by the same run at any typing speed, keeps its layout, says where it stands, and fits 60x18 and 200x55',
-  ({ id, index }) => {
-    const trial = new Trial(bundledCourse).openLesson(id, index + 1)
-    const opened = trial.model
-    const { task } = trial.lesson
-    const before = placesOf(trial)
-    // Such a puzzle has no moves, so speed cannot matter.
-    if (task.puzzle?.kind === 'hold') solveByKeys(trial)
-    else trial.model = (task.goals ?? [task.puzzle]).map(goal => expectSameRunAtAnySpeed(trial, opened, goal))[0]
-    expect(placesOf(arrive(trial))).toEqual(before)
-    if (task.goals?.length === 1) expect(saysDone(trial)).toBe(true)
-    expectToSayWhereItStands(trial)
-    expectToFitOtherScreens(trial)
-    trial.model = opened
-    for (const key of wanderingKeys(trial.lesson.controls, id)) arrive(trial.press(key))
-    if (task.kind === 'puzzle') arrive(trial.press('space'))
-    expectToSayWhereItStands(trial)
-  },
-)
+export const testSolving = (id, pages) =>
+  it.each(pages)(
+    '$page is solved by the same run at any typing speed, keeps its layout, says where it stands, and fits 60x18 and 200x55',
+    ({ index }) => {
+      const trial = new Trial(bundledCourse).openLesson(id, index + 1)
+      const opened = trial.model
+      const { task } = trial.lesson
+      const before = placesOf(trial)
+      // Such a puzzle has no moves, so speed cannot matter.
+      if (task.puzzle?.kind === 'hold') solveByKeys(trial)
+      else trial.model = (task.goals ?? [task.puzzle]).map(goal => expectSameRunAtAnySpeed(trial, opened, goal))[0]
+      expect(placesOf(arrive(trial))).toEqual(before)
+      if (task.goals?.length === 1) expect(saysDone(trial)).toBe(true)
+      expectToSayWhereItStands(trial)
+      expectToFitOtherScreens(trial)
+      trial.model = opened
+      for (const key of wanderingKeys(trial.lesson.controls, id)) arrive(trial.press(key))
+      if (task.kind === 'puzzle') arrive(trial.press('space'))
+      expectToSayWhereItStands(trial)
+    },
+  )

@@ -1,0 +1,55 @@
+import { expect, it } from 'vitest'
+import { describeKeysToGoal } from '../../../../src/cli/commands/teach/keys-to-goal.ts'
+import { inheritedRunWithGoalsSolved } from '../../../../src/course/play/expected-run.ts'
+import { runToCompletion } from '../../../../src/kernel/sliced.ts'
+import { initialLessonStateAt } from '../../../../src/tui/lesson/lesson-state.ts'
+import { instructorNotice, searchForInstructor } from '../../../../src/tui/workshop/projector.ts'
+import { bundledCourse } from '../../../support/bundled-course.ts'
+import { Trial } from '../../app/trial.ts'
+import { arrive } from '../solve-by-keys.ts'
+
+/** The page as a group finds it, with the goals before it reached. */
+const open = (id, page) => {
+  const trial = new Trial(bundledCourse).openPage(id, page)
+  const { lesson, lab, page: index } = trial.lesson
+  const inherited = runToCompletion(inheritedRunWithGoalsSolved(lesson, lab, index))
+  if (inherited === null) return trial
+  const state = initialLessonStateAt(lesson, lab, index, trial.model.progress, inherited)
+  trial.model = { ...trial.model, screens: trial.model.screens.with(-1, { ...trial.screen, state }) }
+  return arrive(trial)
+}
+
+const follow = (trial, step) => {
+  const [, key, label] = /^(\w+)(?: until it says "(.*)")?$/.exec(step)
+  const says = () => {
+    const { lab, initialSettings } = trial.lesson.run.session
+    const { name, values } = lab.knobs.find(knob => knob.key === key)
+    return values.find(value => value.name === initialSettings[name]).label
+  }
+  do arrive(trial.press(key))
+  while (label !== undefined && says() !== label)
+}
+
+const isReached = ({ events }, { id }) => events.some(({ kind, goal }) => kind === 'puzzle-solved' || goal === id)
+
+export const testKeysToGoal = (id, pages) =>
+  it.each(pages)("$page: the leader's notes and the projector name the keys that solve it", ({ page }) => {
+    const trial = open(id, page)
+    const { model } = trial
+    const { task, lesson, lab, page: index } = trial.lesson
+    for (const goal of task.goals ?? [task.puzzle]) {
+      trial.model = model
+      const text = describeKeysToGoal(lesson, task.lab ?? lab, lesson.pages[index], goal)
+      expect(text).not.toBeNull()
+      for (const step of /^Press (.*?)\.( Let the run stop before each space\.)?$/.exec(text)[1].split(', then ')) {
+        if (goal === task.goals?.[0] && !isReached(trial, goal)) {
+          runToCompletion(searchForInstructor(trial.lesson, 'stage').wait())
+          expect(instructorNotice(trial.lesson, 'stage').replace(/ to run, and watch| to let time pass/, '')).toBe(
+            `Next: Press ${step}.`,
+          )
+        }
+        follow(trial, step)
+      }
+      expect(isReached(trial, goal), text).toBe(true)
+    }
+  })

@@ -1,0 +1,57 @@
+import { expect, it } from 'vitest'
+import { describeProblems } from '../../../../src/cli/commands/lesson/format-outcomes.ts'
+import { foldProgress } from '../../../../src/course/learner/progress.ts'
+import { resolveLabWithBuiltIns } from '../../../../src/course/loading/lab-evaluator.ts'
+import { gamesOfLesson } from '../../../../src/course/play/lesson-games.ts'
+import { runToCompletion } from '../../../../src/kernel/sliced.ts'
+import { reportOutcomes } from '../../../../src/player/outcomes/report.ts'
+import { lessonStateOf } from '../../../../src/tui/lesson/lesson-state.ts'
+import { hasRoomForVerdict } from '../../../../src/tui/lesson/page-problems.ts'
+import { play } from '../../../player/toy-game.ts'
+import { bundledCourse } from '../../../support/bundled-course.ts'
+import { Trial } from '../../app/trial.ts'
+
+const SAMPLE = { limit: 600, seed: 1 }
+
+/** Positions of puzzles that look like dead ends, because the way on is longer than the search. */
+const LONG_WAYS = [
+  ['base/conflict-resolution', 'b p space', 'h space d space space w b space'],
+  ['cap/partition-tolerance', 'p w i', 'h left left i k h'],
+  ['cap/partition-tolerance', 'p w space', 'h left left i k h'],
+  ['challenges/non-determinism', 'r', 'r b b b d w r b'],
+  ['challenges/non-determinism', 'b', 'r r b b d w r b'],
+  ['failures/proof-of-work', 'o b p', 'h left left o w h'],
+  ['onward/raft', 'd', 'o k w d h'],
+  ['onward/raft', 'k', 'space o h o space w d d h'],
+  ['onward/raft', 'o h d o w', 'd h k'],
+]
+
+export const testOutcomes = id => {
+  it.each(LONG_WAYS.filter(([lessonId]) => lessonId === id).map(([, ...keys]) => keys))(
+    'after %s, the puzzle has a remark, and can still be solved',
+    (detour, rest) => {
+      const trial = play(new Trial(bundledCourse).openPage(id, 'your-turn'), detour)
+      expect(trial.lesson.verdict.kind).toBe('open')
+      expect(play(trial, rest).lesson.verdict.kind).toBe('solved')
+    },
+  )
+
+  it('explains every setting and a sample of moves', () => {
+    const lesson = bundledCourse.lesson(id)
+    const games = [...gamesOfLesson(lesson, resolveLabWithBuiltIns(lesson.lab))].filter(({ game }) => game.goal)
+    const problems = games.flatMap(({ page, opened, game }) => {
+      const state = lessonStateOf(opened, foldProgress([]))
+      const report = runToCompletion(reportOutcomes(game, SAMPLE))
+      expect(report.groups[0][0].verdict.kind, page.id).toBe('solved')
+      // A sample of moves need not meet every rule.
+      const unusedTexts = report.coverage === null ? report.unusedTexts : []
+      const hasLongWay = keys =>
+        game.puzzle && LONG_WAYS.some(([lessonId, detour]) => lessonId === id && detour === keys)
+      const real = report.problems.filter(({ kind, keys }) => kind !== 'dead-end' || !keys.every(hasLongWay))
+      return describeProblems({ ...report, problems: real, unusedTexts }, text => hasRoomForVerdict(state, text)).map(
+        problem => `${page.id} has ${problem}`,
+      )
+    })
+    expect(problems).toEqual([])
+  })
+}

@@ -1,0 +1,40 @@
+import { beforeAll, describe, expect, it } from 'vitest'
+import { allLessons } from '../../../../src/course/catalogue/course.ts'
+import { bundledCourse } from '../../../support/bundled-course.ts'
+import { median } from '../../../support/median.ts'
+import { readCourse } from '../../../support/read-course.ts'
+import { shareRuns } from '../../../support/shared-runs.ts'
+import { testKeysToGoal } from './keys-to-goal.ts'
+import { testOutcomes } from './outcomes.ts'
+import { durationMsOf, testPacing } from './pacing.ts'
+import { testPages } from './pages.ts'
+import { testSolving } from './solving.ts'
+import { testTips } from './tips.ts'
+
+// These tests play the same pages with the same switches, so they run lesson by lesson, and simulate each run once.
+
+const LESSONS = allLessons(bundledCourse.index).map(({ id }) => {
+  const pagesWith = (...kinds) =>
+    bundledCourse
+      .lesson(id)
+      .pages.flatMap(({ task, id: page }, index) => (kinds.includes(task.kind) ? { id, page, index } : []))
+  return [id, pagesWith('goal', 'puzzle'), pagesWith('predict')]
+})
+
+describe.each(LESSONS)('%s', (id, tasks, predictions) => {
+  beforeAll(shareRuns)
+  testOutcomes(id)
+  testPages(id, bundledCourse)
+  testSolving(id, tasks)
+  testTips(id, tasks)
+  testKeysToGoal(id, tasks)
+  testPacing(predictions)
+})
+
+describe('the lesson template', () => {
+  testPages('my-lessons/first-steps', readCourse('lessons/template', { bundled: bundledCourse }))
+})
+
+it('a prediction takes at most 5 s at the median', () => {
+  expect(median(LESSONS.flatMap(([, , predictions]) => predictions.map(durationMsOf)))).toBeLessThanOrEqual(5000)
+})

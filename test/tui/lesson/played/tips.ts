@@ -1,0 +1,42 @@
+import { expect, it } from 'vitest'
+import { runToCompletion } from '../../../../src/kernel/sliced.ts'
+import { wayOnOf } from '../../../../src/player/ways.ts'
+import { gameOf } from '../../../../src/tui/lesson/lesson-state.ts'
+import { describeNextStep, searchForTip, tipOf } from '../../../../src/tui/lesson/tips.ts'
+import { bundledCourse } from '../../../support/bundled-course.ts'
+import { Trial } from '../../app/trial.ts'
+import { arrive, wanderingKeys } from '../solve-by-keys.ts'
+
+/** Does what a tip says, as it is written. */
+const follow = (trial, tip) => {
+  const [, key, times, label] =
+    /^(?:It is easier.*)?Press (space|\S)(?: (twice|\w+ times)| until it says "(.*)")?/.exec(tip)
+  const knob = trial.lesson.controls.switches.find(one => one.key === key)
+  const says = () => knob.values.find(({ name }) => name === trial.lesson.run.session.initialSettings[knob.name]).label
+  const count = { twice: 2, 'three times': 3, 'four times': 4 }[times] ?? 1
+  for (let presses = 0; label ? says() !== label : presses < count; presses++) arrive(trial.press(key))
+}
+
+export const testTips = (id, pages) =>
+  it('after random keys, following the last tip wins', () => {
+    const failed = []
+    for (const { page } of pages) {
+      const trial = new Trial(bundledCourse).openPage(id, page).press('t t t')
+      const isWon = () => trial.events.some(({ kind }) => kind === 'goal-reached' || kind === 'puzzle-solved')
+      const keys = wanderingKeys(trial.lesson.controls, `${id} ${page}`)
+      for (const key of keys) arrive(trial.press(key))
+      const tips = []
+      while (tips.length < 20 && !isWon()) {
+        // Back at the opening the author's own words are shown, which a test cannot follow.
+        const search = wayOnOf(gameOf(trial.lesson), trial.lesson.run)
+        tips.push(
+          searchForTip(trial.lesson)
+            ? tipOf(trial.lesson)
+            : describeNextStep(runToCompletion(search.wait()), trial.lesson),
+        )
+        follow(trial, tips.at(-1))
+      }
+      if (!isWon()) failed.push(`${page}, after ${keys.join(' ')}: ${tips.join(' ')}`)
+    }
+    expect(failed).toEqual([])
+  })
