@@ -9,6 +9,7 @@ import { fileNamesIn } from '../../files/list-files.ts'
 import { type DefinitionPath, LabError } from '../../lab/definition/lab-error.ts'
 import type { BriefSummary } from '../catalogue/course.ts'
 import { ContentError } from '../loading/content-error.ts'
+import { type Memoizer, passThroughMemoizer } from '../loading/memoize.ts'
 import { readContentFile, type TextFile } from '../loading/read-content-file.ts'
 import { parseYamlFile, parseYamlWithSchema } from '../loading/yaml-file.ts'
 import {
@@ -167,9 +168,12 @@ export const parseBrief = ({ file, text }: TextFile): Brief => {
 export const listBriefFiles = (courseFolder: string): readonly string[] =>
   fileNamesIn(join(courseFolder, 'briefs'), ['.yaml', '.yml'])
 
-export const readBriefs = (courseFolder: string): readonly Brief[] =>
+export const readBriefs = (courseFolder: string, memoize: Memoizer = passThroughMemoizer): readonly Brief[] =>
   listBriefFiles(courseFolder)
-    .map(name => parseBrief(readContentFile(join(courseFolder, 'briefs'), name)))
+    .map(name => {
+      const file = readContentFile(join(courseFolder, 'briefs'), name)
+      return memoize(['brief', name, file.text], `Reading the brief ${parse(name).name}`, () => parseBrief(file))
+    })
     .sort((a, b) => (a.position ?? 0) - (b.position ?? 0))
 
 export const briefSummaryOf = ({ id, title, about, minutes, rounds }: Brief): BriefSummary => ({

@@ -172,7 +172,7 @@ export const loadCourseFolder = (
   validateGallery(gallery, lessons, join(folder, 'course.yaml'))
   const exercises = readExercises(folder)
   // A course from before there were briefs may have a track of that name.
-  const briefs = tracks.some(({ id }) => id === 'briefs') ? [] : readBriefs(folder)
+  const briefs = tracks.some(({ id }) => id === 'briefs') ? [] : readBriefs(folder, memoize)
   const lesson = (id: string): Lesson => {
     const found = lessons.get(id)
     if (!found) throw unknownLessonError(id, { tracks })

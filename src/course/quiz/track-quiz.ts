@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { findFile } from '../../files/list-files.ts'
+import { memoizeLast } from '../../kernel/memoize-last.ts'
 import type { Case } from '../cases/case.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import { ContentError } from '../loading/content-error.ts'
@@ -20,14 +21,19 @@ export type TrackQuestion = SelfContainedQuestion | Case
 export const readCaseFile = (trackFolder: string, id: string): TextFile =>
   readContentFile(join(trackFolder, 'cases'), `${id}.yaml`)
 
+/** Each lesson of a track is checked against the same file. */
+const parseQuestions = memoizeLast((file: string, text: string) => {
+  const yaml = parseYamlFile(file, text)
+  return { yaml, questions: questionsIn(yaml) }
+})
+
 /** `lessons` are the names of the track's lessons. Throws ContentError at the first error. */
 export const parseTrackQuiz = (
   file: TextFile,
   lessons: readonly string[],
   misconceptions: Misconceptions,
 ): readonly (SelfContainedQuestion | CaseEntry)[] => {
-  const yaml = parseYamlFile(file.file, file.text)
-  const questions = questionsIn(yaml)
+  const { yaml, questions } = parseQuestions(file.file, file.text)
   validateMisconceptions(file, 'items', questions, misconceptions)
   return questions.map((question, at) => {
     if (questions.findIndex(({ id }) => id === question.id) < at)
@@ -50,8 +56,8 @@ export const parseTrackQuiz = (
 export const validateTrackQuizPages = (lesson: Lesson, trackFolder: string): void => {
   if (!findFile(trackFolder, 'quiz.yaml')) return
   const { file, text } = readContentFile(trackFolder, 'quiz.yaml')
-  const yaml = parseYamlFile(file, text)
-  for (const [at, question] of questionsIn(yaml).entries()) {
+  const { yaml, questions } = parseQuestions(file, text)
+  for (const [at, question] of questions.entries()) {
     const page = pageIdOfTrackQuestion(question, lesson)
     if (page !== undefined) validateQuestionPage(yaml, at, page, lesson.pages)
   }
