@@ -1,3 +1,4 @@
+import { memoizeWeakly } from '../../kernel/memoize-last.ts'
 import type { Page } from './page.ts'
 import { type InlineText, inlinesOfBlock, type ProseBlock } from './prose.ts'
 
@@ -6,17 +7,21 @@ export const textOfStops = ({ stops = [] }: Page): readonly ProseBlock[] => stop
 /** All of a page's text, apart from its "More". */
 export const textWithStops = (page: Page): readonly ProseBlock[] => [...page.blocks, ...textOfStops(page)]
 
+const countWordsOfBlock = memoizeWeakly(
+  (block: ProseBlock): number =>
+    inlinesOfBlock(block)
+      .flatMap(inlines =>
+        inlines
+          .map(({ text }) => text)
+          .join('')
+          .split(/\s+/),
+      )
+      .filter(word => /[\p{L}\p{N}]/u.test(word)).length,
+)
+
 /** Code does not count. */
 export const countWords = (blocks: readonly ProseBlock[]): number =>
-  blocks
-    .flatMap(inlinesOfBlock)
-    .flatMap(inlines =>
-      inlines
-        .map(({ text }) => text)
-        .join('')
-        .split(/\s+/),
-    )
-    .filter(word => /[\p{L}\p{N}]/u.test(word)).length
+  blocks.reduce((count, block) => count + countWordsOfBlock(block), 0)
 
 export const transformPageText = (page: Page, change: (inline: InlineText) => InlineText | InlineText[]): Page => {
   const transform = (block: ProseBlock): ProseBlock => {

@@ -10,6 +10,7 @@ import type { Lesson } from '../lesson/lesson.ts'
 import type { FirstReleaseLab } from '../migrations/first-release-labs.ts'
 import type { TrackQuizzes } from '../quiz/track-quiz.ts'
 import { ContentError } from './content-error.ts'
+import { createInMemoryMemoizer } from './memoize.ts'
 
 /** A lab for playing freely with one protocol, outside any lesson. It is defined in a course's `labs/NAME.yaml`. */
 export interface SandboxLab {
@@ -63,9 +64,10 @@ export const unknownLessonError = (id: string, index: Pick<CourseIndex, 'tracks'
   )
 
 export const openCompiledCourse = (folder: string): Course => {
-  const read = (file: string): unknown => JSON.parse(readFileSync(join(folder, file), 'utf8'))
+  const memoize = createInMemoryMemoizer()
+  const read = (file: string): unknown =>
+    memoize([file], '', () => JSON.parse(readFileSync(join(folder, file), 'utf8')))
   const index = read(COMPILED_COURSE_FILES.index) as CourseIndex
-  let trackQuizzes: TrackQuizzes | undefined
   return {
     index,
     lesson: id => {
@@ -74,10 +76,7 @@ export const openCompiledCourse = (folder: string): Course => {
     },
     exercises: () => read(COMPILED_COURSE_FILES.exercises) as readonly Exercise[],
     glossary: () => read(COMPILED_COURSE_FILES.glossary) as readonly GlossaryEntry[],
-    trackQuizzes: () => {
-      trackQuizzes ??= read(COMPILED_COURSE_FILES.trackQuizzes) as TrackQuizzes
-      return trackQuizzes
-    },
+    trackQuizzes: () => read(COMPILED_COURSE_FILES.trackQuizzes) as TrackQuizzes,
     atlas: () => read(COMPILED_COURSE_FILES.atlas) as readonly AtlasSystem[],
     briefs: () => read(COMPILED_COURSE_FILES.briefs) as readonly Brief[],
     firstReleaseLabs: () => read(COMPILED_COURSE_FILES.firstReleaseLabs) as readonly FirstReleaseLab[],
