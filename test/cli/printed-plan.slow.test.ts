@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, it } from 'vitest'
+import { beforeAll, expect, it } from 'vitest'
 import { allLessons } from '../../src/course/catalogue/course.ts'
 import { exerciseTipsFor } from '../../src/course/exercises/exercise.ts'
 import { mainPath } from '../../src/course/lesson/main-path.ts'
@@ -11,9 +11,12 @@ import { withWorkshopRole } from '../../src/tui/app/model.ts'
 import { updateApp } from '../../src/tui/app/update.ts'
 import { temporary } from '../e2e/tutor.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
+import { shareRuns } from '../support/shared-runs.ts'
 import { Trial } from '../tui/app/trial.ts'
 import { solveByKeys } from '../tui/lesson/solve-by-keys.ts'
 import { netsplit } from './session.ts'
+
+beforeAll(shareRuns)
 
 const NINETY = 'fallacies:1c.3-5c.7-10c.e11'
 

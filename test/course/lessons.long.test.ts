@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { beforeEach, describe, expect, it } from 'vitest'
 import { shortFormProblems, sizeOfMainPath } from '../../build/lesson-size/measure.ts'
 import { loadCoursePartsForLessonCheck } from '../../src/cli/commands/lesson/check-lessons.ts'
 import { allLessons } from '../../src/course/catalogue/course.ts'
@@ -11,6 +11,9 @@ import { isFullWidthPage } from '../../src/course/lesson/to-remember-page.ts'
 import { misconceptionReferences } from '../../src/course/quiz/misconceptions.ts'
 import { lostTextWarnings } from '../../src/course/warnings/lost-text.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
+import { shareRuns } from '../support/shared-runs.ts'
+
+beforeEach(shareRuns)
 
 // Every lesson that course.yaml names is held to the same rules.
 

@@ -1,7 +1,10 @@
-import { describe, expect, it } from 'vitest'
+import { beforeAll, describe, expect, it } from 'vitest'
 import { play } from '../player/toy-game.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
+import { shareRuns } from '../support/shared-runs.ts'
 import { Trial } from '../tui/app/trial.ts'
+
+beforeAll(shareRuns)
 
 const played = (lesson, page, keys) => play(new Trial(bundledCourse).openPage(lesson, page).play(), keys)
 const screenOf = trial => trial.rows.join('\n')

@@ -1,8 +1,11 @@
-import { expect, it } from 'vitest'
+import { beforeAll, expect, it } from 'vitest'
 import { optionTexts } from '../../../src/course/quiz/grade.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
+import { shareRuns } from '../../support/shared-runs.ts'
 import { Trial } from '../app/trial.ts'
 import { solveByKeys } from './solve-by-keys.ts'
+
+beforeAll(shareRuns)
 
 const LESSON = 'cap/consistency'
 const { pages, quiz } = course.lesson(LESSON)

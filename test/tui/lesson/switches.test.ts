@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest'
+import { beforeAll, expect, it } from 'vitest'
 import { isAwaitingReply } from '../../../src/kernel/operation.ts'
 import { isComputing, isPlaying } from '../../../src/player/playback-state.ts'
 import { isScreenComputing } from '../../../src/tui/app/model.ts'
@@ -11,9 +11,12 @@ import { plainText } from '../../../src/tui/line.ts'
 import { inShownOrder } from '../../../src/tui/stage/value-order.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
+import { shareRuns } from '../../support/shared-runs.ts'
 import { screenText } from '../app/screen-text.ts'
 import { keyMessage, Trial } from '../app/trial.ts'
 import { openToy } from './toy-lesson.ts'
+
+beforeAll(shareRuns)
 
 const PLAY = '## Play\ngoal: quick\nkeys: d o\nshow: panel=waits\nstart: w@0\n\nFind a setting.\n'
 const text = trial => trial.rows.join('\n')

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import { caseErrors } from '../../../src/course/cases/check-case.ts'
 import { resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
 import { findTopic } from '../../../src/course/quiz/quiz-topic.ts'
@@ -8,6 +8,7 @@ import { findRightOptionIndex } from '../../../src/lab/tasks/prediction.ts'
 import { openQuiz } from '../../../src/tui/app/open.ts'
 import { loadQuestion } from '../../../src/tutor/load-question.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
+import { shareRuns } from '../../support/shared-runs.ts'
 import { Trial } from '../app/trial.ts'
 import { miscounted } from '../lesson/repeats.ts'
 import { keysFor, quizOf } from './answering.ts'
@@ -31,6 +32,8 @@ test('no variant of failing-fast fails fewer requests than its explanation prove
 })
 
 describe.each(cases)('the case $id', subject => {
+  beforeAll(shareRuns)
+
   const questionRef = { kind: 'hand-written', ownerId: 'fallacies', questionId: subject.id } as const
 
   test('has one right answer with all its numbers, and at least eight wordings', () => {

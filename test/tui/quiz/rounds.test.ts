@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import { currentPageOf } from '../../../src/course/play/page-position.ts'
 import { findTopic } from '../../../src/course/quiz/quiz-topic.ts'
 import { reviewScheduleOf } from '../../../src/course/review/schedule.ts'
@@ -9,8 +9,11 @@ import { answersWithReasons, drawLessonQuizResult } from '../../../src/tui/quest
 import { layoutOf } from '../../../src/tui/screen/layout.ts'
 import { loadQuestion } from '../../../src/tutor/load-question.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
+import { shareRuns } from '../../support/shared-runs.ts'
 import { plainTheme, Trial } from '../app/trial.ts'
 import { answer, quizOf } from './answering.ts'
+
+beforeAll(shareRuns)
 
 const textOf = (trial: Trial) => trial.rows.join('\n')
 const begin = (id: string, trial = new Trial(course)) => trial.choose('quiz').choose(id)

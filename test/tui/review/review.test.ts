@@ -1,5 +1,5 @@
 import { stripVTControlCharacters } from 'node:util'
-import { expect, test } from 'vitest'
+import { beforeAll, expect, test } from 'vitest'
 import { allLessons } from '../../../src/course/catalogue/course.ts'
 import { foldProgress } from '../../../src/course/learner/progress.ts'
 import type { ProgressEvent } from '../../../src/course/learner/progress-event.ts'
@@ -10,8 +10,11 @@ import { reviewScheduleOf } from '../../../src/course/review/schedule.ts'
 import { menuViewOf } from '../../../src/tui/home/menus.ts'
 import { ownerIdOfQuestion } from '../../../src/tui/quiz/topic-quiz.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
+import { shareRuns } from '../../support/shared-runs.ts'
 import { Trial } from '../app/trial.ts'
 import { answer as answerQuestions } from '../quiz/answering.ts'
+
+beforeAll(shareRuns)
 
 const LESSON = 'start/why-distribute'
 const noonOf = (day: number): number => new Date(2027, 0, 1 + day, 12).getTime()

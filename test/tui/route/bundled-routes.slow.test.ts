@@ -1,14 +1,17 @@
-import { describe, expect, it } from 'vitest'
+import { beforeAll, describe, expect, it } from 'vitest'
 import { currentPageOf } from '../../../src/course/play/page-position.ts'
 import { whereQuestionIsTaught } from '../../../src/course/quiz/scores.ts'
 import { pageIndexInRoute, pagesOfRoute } from '../../../src/course/route/route.ts'
 import { statusOfRoute } from '../../../src/course/route/route-progress.ts'
 import { isMidRun } from '../../../src/tui/lesson/page-status.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
+import { shareRuns } from '../../support/shared-runs.ts'
 import { Trial } from '../app/trial.ts'
 import { missing, overfull, saidBy } from '../lesson/on-screen.ts'
 import { solveByKeys } from '../lesson/solve-by-keys.ts'
 import { answer } from '../quiz/answering.ts'
+
+beforeAll(shareRuns)
 
 /** Solves each goal by keys, from the run with which the page has opened. Returns the goals that this does not reach. */
 const reachGoals = (trial: Trial): readonly string[] => {

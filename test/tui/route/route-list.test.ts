@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { beforeAll, describe, expect, it } from 'vitest'
 import { allLessons } from '../../../src/course/catalogue/course.ts'
 import { currentPageOf } from '../../../src/course/play/page-position.ts'
 import { displayedRoutePageCount, findRoute, pagesOfRoute } from '../../../src/course/route/route.ts'
@@ -9,8 +9,11 @@ import { updateApp } from '../../../src/tui/app/update.ts'
 import { isPractice, routeListOf } from '../../../src/tui/route/route-list.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
+import { shareRuns } from '../../support/shared-runs.ts'
 import { keyMessage, Trial } from '../app/trial.ts'
 import { answer } from '../quiz/answering.ts'
+
+beforeAll(shareRuns)
 
 const [essentials, tour, interview] = ['essentials', 'eight-fallacies', 'interview'].map(id =>
   findRoute(course.index, id),

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest'
+import { beforeAll, expect, it } from 'vitest'
 import { resolveLearnTarget } from '../../../src/cli/commands/learn.ts'
 import { recommendationsOf } from '../../../src/cli/commands/progress/recommendations.ts'
 import { foldProgress, lessonProgress } from '../../../src/course/learner/progress.ts'
@@ -8,9 +8,12 @@ import { resolveChosenCourse } from '../../../src/course/workshop/chosen-course.
 import { openDefaultStartScreen } from '../../../src/tui/app/default-startup.ts'
 import { continueRoute } from '../../../src/tui/app/route-list-transitions.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
+import { shareRuns } from '../../support/shared-runs.ts'
 import { Trial } from '../app/trial.ts'
 import { solveByKeys } from '../lesson/solve-by-keys.ts'
 import { answerQuiz } from './answer-quiz.ts'
+
+beforeAll(shareRuns)
 
 const route = course.index.routes[0]!
 const pages = pagesOfRoute(route)

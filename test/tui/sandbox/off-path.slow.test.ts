@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { loadLabByName } from '../../../src/course/labs/labs.ts'
 import { runToCompletion } from '../../../src/kernel/sliced.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
@@ -10,8 +10,11 @@ import { isSteady } from '../../../src/player/playback.ts'
 import { hasRoomInExperiment } from '../../../src/tui/sandbox/experiment-lines.ts'
 import { menuItemsOf } from '../../../src/tui/sandbox/menus.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
+import { shareRuns } from '../../support/shared-runs.ts'
 import { Trial } from '../app/trial.ts'
 import { keysIn } from './keys-in-tip.ts'
+
+beforeEach(shareRuns)
 
 const press = (trial, keys) => {
   for (const key of keys) {

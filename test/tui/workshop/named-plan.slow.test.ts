@@ -1,9 +1,12 @@
-import { expect, it } from 'vitest'
+import { beforeAll, expect, it } from 'vitest'
 import { resolveChosenCourse } from '../../../src/course/workshop/chosen-course.ts'
 import { withWorkshopRole } from '../../../src/tui/app/model.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
+import { shareRuns } from '../../support/shared-runs.ts'
 import { Trial } from '../app/trial.ts'
 import { solveByKeys } from '../lesson/solve-by-keys.ts'
+
+beforeAll(shareRuns)
 
 const plan = resolveChosenCourse('fallacies:1c.3-5c.7-10cq.e11', bundledCourse)
 const { lessons } = plan.index.tracks[0]

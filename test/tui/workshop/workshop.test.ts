@@ -1,7 +1,7 @@
 import { cpSync, mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { describe, expect, it } from 'vitest'
+import { beforeAll, describe, expect, it } from 'vitest'
 import { resolveLearnTarget } from '../../../src/cli/commands/learn.ts'
 import type { Course } from '../../../src/course/loading/load.ts'
 import { resolveChosenCourse } from '../../../src/course/workshop/chosen-course.ts'
@@ -13,9 +13,12 @@ import { instructorNotice, searchForInstructor } from '../../../src/tui/workshop
 import { netsplit } from '../../cli/session.ts'
 import { released } from '../../compatibility/samples.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
+import { shareRuns } from '../../support/shared-runs.ts'
 import { shopCourse } from '../../support/shop-course.ts'
 import { Trial } from '../app/trial.ts'
 import { answer, keysFor, quizOf } from '../quiz/answering.ts'
+
+beforeAll(shareRuns)
 
 const LESSON = 'start/one-click'
 const folder = mkdtempSync(join(tmpdir(), 'workshop-'))
