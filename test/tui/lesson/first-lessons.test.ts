@@ -1,11 +1,7 @@
-import { beforeAll, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { optionTexts } from '../../../src/course/quiz/grade.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
-import { shareRuns } from '../../support/shared-runs.ts'
 import { Trial } from '../app/trial.ts'
-import { solveByKeys } from './solve-by-keys.ts'
-
-beforeAll(shareRuns)
 
 const LESSON = 'cap/consistency'
 const { pages, quiz } = course.lesson(LESSON)
@@ -20,12 +16,6 @@ it('the third lesson names CAP before its third page, and has no election outsid
 
 it('the third lesson has no option that begins with a number, which would look like its key', () => {
   expect(quiz.flatMap(optionTexts).filter(say => /^\d/.test(say))).toEqual([])
-})
-
-it.each([...'wrsph'])('the puzzle of the third lesson can still be solved after the first key %s', key => {
-  const trial = new Trial(course).openPage(LESSON, 'your-turn').press(key).play()
-  expect(trial.lesson.verdict?.kind).not.toBe('lost')
-  expect(solveByKeys(trial).events).toContainEqual(expect.objectContaining({ kind: 'puzzle-solved' }))
 })
 
 it.each(['start/why-distribute', 'base/soft-state'])('the puzzle of %s has its blank rows and its tries', lesson => {

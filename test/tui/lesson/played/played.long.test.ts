@@ -8,7 +8,7 @@ import { testKeysToGoal } from './keys-to-goal.ts'
 import { testOutcomes } from './outcomes.ts'
 import { durationMsOf, testPacing } from './pacing.ts'
 import { testPages } from './pages.ts'
-import { testSolving } from './solving.ts'
+import { testFirstKeys, testSolving } from './solving.ts'
 import { testTips } from './tips.ts'
 
 // These tests play the same pages with the same switches, so they run lesson by lesson, and simulate each run once.
@@ -26,6 +26,7 @@ describe.each(LESSONS)('%s', (id, tasks, predictions) => {
   testOutcomes(id)
   testPages(id, bundledCourse)
   testSolving(id, tasks)
+  testFirstKeys(id)
   testTips(id, tasks)
   testKeysToGoal(id, tasks)
   testPacing(predictions)

@@ -86,3 +86,14 @@ export const testSolving = (id, pages) =>
       expectToSayWhereItStands(trial)
     },
   )
+
+/** A newcomer meets this puzzle early, and may begin it with any key. */
+export const testFirstKeys = id =>
+  it.each(id === 'cap/consistency' ? ['w', 'r', 's', 'p', 'h'] : [])(
+    'the puzzle can still be solved after the first key %s',
+    key => {
+      const trial = new Trial(bundledCourse).openPage(id, 'your-turn').press(key).play()
+      expect(trial.lesson.verdict?.kind).not.toBe('lost')
+      expect(solveByKeys(trial).events).toContainEqual(expect.objectContaining({ kind: 'puzzle-solved' }))
+    },
+  )
