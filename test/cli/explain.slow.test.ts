@@ -6,17 +6,17 @@ import { allDetectors } from '../../src/check/findings/detectors.ts'
 import { explanationOfTerm } from '../../src/cli/commands/explain/explanation.ts'
 import { findGlossaryEntries, glossaryCompletions } from '../../src/course/catalogue/find-entries.ts'
 import { allPagesOf } from '../../src/course/catalogue/teaching-page.ts'
-import { builtCourse } from '../compatibility/built-course.ts'
 import { BESIDE_THE_COURSE } from '../course/terms-beside-the-course.ts'
+import { bundledCourse } from '../support/bundled-course.ts'
 import { netsplit } from './session.ts'
 
-const glossary = builtCourse.glossary()
+const glossary = bundledCourse.glossary()
 const bestFor = (query: string) => findGlossaryEntries(query, glossary)[0]?.id
 const explained = async (...words: string[]) => JSON.parse((await netsplit(['explain', ...words, '--json'])).out)
 
 describe('every entry', () => {
   test('has an example of its own, and a command that opens its page', async () => {
-    const shelves = [{ pages: allPagesOf(builtCourse), folder: null }]
+    const shelves = [{ pages: allPagesOf(bundledCourse), folder: null }]
     const opening = new Map<string, { lesson: string; page: string }>()
     for (const entry of glossary) {
       const { taught } = explanationOfTerm(entry, glossary, shelves)
@@ -28,7 +28,7 @@ describe('every entry', () => {
     }
     for (const [command, { lesson, page }] of opening) {
       const { opened } = await netsplit(command.split(' ').slice(1), { terminal: true })
-      const position = builtCourse.lesson(lesson).pages.findIndex(({ id }) => id === page) + 1
+      const position = bundledCourse.lesson(lesson).pages.findIndex(({ id }) => id === page) + 1
       expect(opened, command).toEqual([{ kind: 'lesson', lesson, page: position }])
     }
   })
@@ -157,7 +157,7 @@ test("an operator's outages are listed, each with a command that opens its page"
     expect(out.split('\n')).toContain(`  ${command}`)
     expect(out.replace(/\s/g, '')).toContain(source.replace(/\s/g, ''))
     const { opened } = await netsplit(command.split(' ').slice(1), { terminal: true })
-    const position = builtCourse.lesson(lesson).pages.findIndex(({ id }) => id === page) + 1
+    const position = bundledCourse.lesson(lesson).pages.findIndex(({ id }) => id === page) + 1
     expect(opened).toEqual([{ kind: 'lesson', lesson, page: position }])
   }
   const term = await explained('quorum')

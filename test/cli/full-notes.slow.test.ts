@@ -10,8 +10,8 @@ import { findPage, type Lesson } from '../../src/course/lesson/lesson.ts'
 import { resolveLabWithBuiltIns } from '../../src/course/loading/lab-evaluator.ts'
 import { isGoalReached } from '../../src/lab/tasks/goal-parts.ts'
 import { createStageRun } from '../../src/player/stage-run.ts'
-import { builtCourse } from '../compatibility/built-course.ts'
 import { temporary } from '../e2e/tutor.ts'
+import { bundledCourse } from '../support/bundled-course.ts'
 import { shopCourse } from '../support/shop-course.ts'
 import { netsplit } from './session.ts'
 
@@ -20,12 +20,12 @@ const picturesIn = (markdown: string): string[] =>
   lexer(markdown).flatMap(token => (token.type === 'code' && token.lang === 'text' ? token.text : []))
 const printed = (text: string) => renderMarkdown([{ kind: 'paragraph', text: [{ text }] }])
 const withPages = (id: string, ...pages: string[]): Lesson => {
-  const lesson = (id === 'start/one-click' ? shopCourse : builtCourse).lesson(id)
+  const lesson = (id === 'start/one-click' ? shopCourse : bundledCourse).lesson(id)
   return { ...lesson, pages: pages.map(page => findPage(lesson, page)!) }
 }
 
 describe.each(['start/one-click', 'challenges/debugging'])('the full notes of %s', id => {
-  const lesson = builtCourse.lesson(id)
+  const lesson = bundledCourse.lesson(id)
   const notes = notesOf(lesson)
 
   test('have every page with its words, its "More" and its mark, and the sources', () => {
@@ -116,7 +116,7 @@ describe("the notes of an author's page", () => {
 })
 
 test('a solution that begins at time 0 reaches its goal', () => {
-  const lesson = builtCourse.lesson('fallacies/latency')
+  const lesson = bundledCourse.lesson('fallacies/latency')
   const lab = resolveLabWithBuiltIns(lesson.lab)
   const goal = lab.goals.find(({ id }) => id === 'one-fetch')!
   const { run, actionPhrases } = playGoalSolution(
@@ -146,7 +146,7 @@ test('pictures can be ASCII', () => {
 
 test("an author's text stays text, in the words and in the pictures", () => {
   const attack = '```\n<img src=x>[a](b)'
-  const lesson = builtCourse.lesson('start/one-click')
+  const lesson = bundledCourse.lesson('start/one-click')
   const fields = new Set(['title', 'about', 'say', 'says', 'cite', 'stem', 'label', 'tells', 'why', 'code'])
   const change = (key: string, value: unknown) => (fields.has(key) && typeof value === 'string' ? attack : value)
   const notes = notesOf(JSON.parse(JSON.stringify(lesson, change)))

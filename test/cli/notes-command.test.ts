@@ -5,15 +5,15 @@ import { renderMarkdown, renderMarkdownHeading } from '../../src/cli/commands/no
 import { allLessons } from '../../src/course/catalogue/course.ts'
 import { headingOf } from '../../src/course/lesson/heading.ts'
 import { parseMarkdown } from '../../src/course/lesson/markdown.ts'
-import { builtCourse } from '../compatibility/built-course.ts'
 import { takeawayCode } from '../course/takeaways/takeaway.ts'
+import { bundledCourse } from '../support/bundled-course.ts'
 import { netsplit } from './session.ts'
 
 const parse = (text: string) => parseMarkdown(text, 'lesson.md', 1)
 
 test.each(['', 'fallacies', 'cap/cp-or-ap'])('notes %s has each chosen lesson, with the tested code', async chosen => {
   const { exit, out } = await netsplit(['notes', chosen].filter(Boolean))
-  const lessons = allLessons(builtCourse.index).filter(({ id }) => id.startsWith(chosen))
+  const lessons = allLessons(bundledCourse.index).filter(({ id }) => id.startsWith(chosen))
   expect(exit).toBe(0)
   expect(out.match(/^## .*/gm)).toEqual(lessons.map(lesson => renderMarkdownHeading(2, headingOf(lesson))))
   for (const { id } of lessons) expect(out.split('\n')).toEqual(expect.arrayContaining(takeawayCode(id).split('\n')))
@@ -28,10 +28,10 @@ test('an unknown track is refused', async () => {
 })
 
 test('a lesson without a takeaway has its recap, and each linked term once', () => {
-  const lesson = builtCourse.lesson('cap/cp-or-ap')
+  const lesson = bundledCourse.lesson('cap/cp-or-ap')
   const pages = [{ ...lesson.pages[0]!, blocks: parse('[a](glossary:ttl) [b](glossary:ttl)'), more: [] }]
   const course = {
-    ...builtCourse,
+    ...bundledCourse,
     lesson: () => ({ ...lesson, title: 'Caches', recap: 'They expire.', pages }),
     glossary: () => ['ttl', 'cdn'].map(id => ({ id, term: id.toUpperCase(), says: 'A <b>.', see: [] })),
   }

@@ -7,7 +7,7 @@ import { formatRunJson, formatRunReport, formatRunStory } from '../../src/cli/co
 import { UsageError } from '../../src/cli/usage-error.ts'
 import { allLessons } from '../../src/course/catalogue/course.ts'
 import { ContentError } from '../../src/course/loading/content-error.ts'
-import { openCompiledCourse } from '../../src/course/loading/load.ts'
+import { bundledCourse } from '../support/bundled-course.ts'
 import { report, tracks } from './samples.ts'
 import { netsplit } from './session.ts'
 
@@ -99,7 +99,7 @@ describe('list and lab --list', () => {
 
   test('list --json is an array with exactly the promised members', async () => {
     const rows = JSON.parse((await netsplit(['list', '--json'])).out)
-    expect(rows).toHaveLength(allLessons(openCompiledCourse('dist/content').index).length)
+    expect(rows).toHaveLength(allLessons(bundledCourse.index).length)
     expect(Object.keys(rows[0])).toEqual([
       'id',
       'track',

@@ -5,7 +5,7 @@ import { loadLabByName } from '../../src/course/labs/labs.ts'
 import { pageIdOfName } from '../../src/course/lesson/lesson.ts'
 import { goalIdsInUse, predictionIdsInUse } from '../../src/course/lesson/tasks-in-use.ts'
 import { loadQuestion } from '../../src/tutor/load-question.ts'
-import { builtCourse } from './built-course.ts'
+import { bundledCourse } from '../support/bundled-course.ts'
 import { expectSameControls } from './lab-proof.ts'
 import { samplesOf } from './samples.ts'
 
@@ -25,28 +25,28 @@ const expectSameQuestions = (quiz, before) => {
 
 describe.each(samplesOf('lessons'))('the lesson %s of %s', (id, _release, before) => {
   it('keeps the id and the number of each page, if only as an alias', () => {
-    const lesson = builtCourse.lesson(id)
+    const lesson = bundledCourse.lesson(id)
     expect(before.pages.map((_, at) => pageIdOfName(lesson, before.numbers?.[at] ?? at + 1))).toEqual(before.pages)
   })
 
   it('keeps the ids of its goals, predictions and options', () => {
-    const { goals, predictions } = loadLabByName(builtCourse, id)
+    const { goals, predictions } = loadLabByName(bundledCourse, id)
     expect(idsOf(goals)).toEqual(atLeast(before.goals))
     for (const [name, options] of Object.entries(before.predictions))
       expect(idsOf(predictions.find(one => one.id === name)?.options), name).toEqual(atLeast(options))
   })
 
   it('keeps its questions, with the right options in the same places', () =>
-    expectSameQuestions(builtCourse.lesson(id).quiz, before.questions))
+    expectSameQuestions(bundledCourse.lesson(id).quiz, before.questions))
 })
 
 it.each(samplesOf('track-questions'))('the track %s of %s keeps its own questions', (id, _release, before) =>
-  expectSameQuestions(builtCourse.trackQuizzes()[id], before),
+  expectSameQuestions(bundledCourse.trackQuizzes()[id], before),
 )
 
 it.each(samplesOf('cases'))('the case %s of %s keeps its right option in the same place', (name, _release, before) => {
   const [ownerId, questionId] = name.split(' ')
-  const solved = loadQuestion(builtCourse, { kind: 'hand-written', ownerId, questionId })
+  const solved = loadQuestion(bundledCourse, { kind: 'hand-written', ownerId, questionId })
   expectSameQuestions([solved], { [questionId]: before })
 })
 
@@ -56,17 +56,22 @@ it.each(samplesOf('generated-questions'))('the kind %s of %s keeps its question 
 })
 
 // `lesson check` cannot tell a retired task from one that its author forgot to put on a page.
-it.each(allLessons(builtCourse.index))('the lesson $id leaves only released goals and predictions unused', ({ id }) => {
-  const lesson = builtCourse.lesson(id)
-  const releases = samplesOf('lessons').flatMap(([name, , before]) => (name === id ? before : []))
-  expect([...goalIdsInUse(lesson), ...releases.flatMap(({ goals }) => goals)]).toEqual(atLeast(idsOf(lesson.lab.goals)))
-  expect([...predictionIdsInUse(lesson), ...releases.flatMap(({ predictions }) => Object.keys(predictions))]).toEqual(
-    atLeast(idsOf(lesson.lab.predictions)),
-  )
-})
+it.each(allLessons(bundledCourse.index))(
+  'the lesson $id leaves only released goals and predictions unused',
+  ({ id }) => {
+    const lesson = bundledCourse.lesson(id)
+    const releases = samplesOf('lessons').flatMap(([name, , before]) => (name === id ? before : []))
+    expect([...goalIdsInUse(lesson), ...releases.flatMap(({ goals }) => goals)]).toEqual(
+      atLeast(idsOf(lesson.lab.goals)),
+    )
+    expect([...predictionIdsInUse(lesson), ...releases.flatMap(({ predictions }) => Object.keys(predictions))]).toEqual(
+      atLeast(idsOf(lesson.lab.predictions)),
+    )
+  },
+)
 
 it.each(samplesOf('labs'))('the lab %s of %s keeps its keys and switches', (id, _release, before) => {
-  const { keys, knobs } = loadLabByName(builtCourse, id)
+  const { keys, knobs } = loadLabByName(bundledCourse, id)
   expect(keys.map(({ letter }) => letter)).toEqual(atLeast(before.keys))
   for (const [name, { key, initial, values }] of Object.entries(before.switches)) {
     const knob = knobs.find(one => one.name === name)
@@ -77,13 +82,13 @@ it.each(samplesOf('labs'))('the lab %s of %s keeps its keys and switches', (id, 
 
 it.each(samplesOf('labs').filter(([, , { defaults }]) => defaults))(
   'the lab %s of %s keeps its defaults, its script and the order of its values',
-  (id, _release, before) => expectSameControls(loadLabByName(builtCourse, id), before),
+  (id, _release, before) => expectSameControls(loadLabByName(bundledCourse, id), before),
 )
 
 it.each(samplesOf('exercises'))('the exercise %s of %s keeps its number', (id, _release, { number }) => {
-  expect(builtCourse.index.exercises[number - 1]?.id).toBe(id)
+  expect(bundledCourse.index.exercises[number - 1]?.id).toBe(id)
 })
 
 it.each(samplesOf('experiments'))('the sandbox %s of %s keeps the ids of its experiments', (id, _release, ids) => {
-  expect(idsOf(loadLabByName(builtCourse, id).goals)).toEqual(atLeast(ids))
+  expect(idsOf(loadLabByName(bundledCourse, id).goals)).toEqual(atLeast(ids))
 })

@@ -10,7 +10,8 @@ import { hasAliases } from '../../src/course/lesson/page-aliases.ts'
 import { routeEditionsByName } from '../../src/course/route/editions.ts'
 import { resolveChosenCourse } from '../../src/course/workshop/chosen-course.ts'
 import { temporary } from '../e2e/tutor.ts'
-import { builtCourse, unlockCodesOf } from './built-course.ts'
+import { bundledCourse } from '../support/bundled-course.ts'
+import { unlockCodesOf } from './built-course.ts'
 import { RELEASES, samplesOf } from './samples.ts'
 
 const idsOf = (items = []) => items.map(({ id }) => id)
@@ -20,11 +21,11 @@ const idsOf = (items = []) => items.map(({ id }) => id)
  * has been rebuilt since 094f188b.
  */
 const isRebuiltSince = (release, id) =>
-  RELEASES.indexOf(release) < RELEASES.indexOf('094f188b') && hasAliases(builtCourse.lesson(id))
+  RELEASES.indexOf(release) < RELEASES.indexOf('094f188b') && hasAliases(bundledCourse.lesson(id))
 
 describe.each(samplesOf('plans'))('the plan %s of %s', (name, release, before) => {
   it('opens the same lessons and exercises, with every page that it had of a lesson that was not rebuilt', () => {
-    const plan = resolveChosenCourse(name, builtCourse)
+    const plan = resolveChosenCourse(name, bundledCourse)
     expect(idsOf(allLessons(plan.index))).toEqual(Object.keys(before.lessons))
     expect(idsOf(plan.listedExercises)).toEqual(before.exercises)
     for (const [id, pages] of Object.entries(before.lessons)) {
@@ -39,8 +40,8 @@ it.each(samplesOf('cores'))(
   'the lesson %s of %s keeps its core, or a place in it resumes in the new one',
   (id, release, pages) => {
     if (!isRebuiltSince(release, id))
-      expect(corePagesOf(builtCourse.lesson(id)).map(({ pageId }) => pageId)).toEqual(pages)
-    const core = resolveChosenCourse(`${id}:1c`, builtCourse).lesson(id)
+      expect(corePagesOf(bundledCourse.lesson(id)).map(({ pageId }) => pageId)).toEqual(pages)
+    const core = resolveChosenCourse(`${id}:1c`, bundledCourse).lesson(id)
     for (const page of pages) expect(nearestShownPage(core, findPage(core, page)).skipped, page).toBe(false)
   },
 )
@@ -48,7 +49,7 @@ it.each(samplesOf('cores'))(
 it.each(samplesOf('routes'))(
   'the route %s of %s keeps the stops and pages that its plans count, and a finished quiz',
   (id, release, before) => {
-    const { stops, questions } = routeEditionsByName(builtCourse.index).get(id)
+    const { stops, questions } = routeEditionsByName(bundledCourse.index).get(id)
     for (const { number, lesson, pages } of before.stops) {
       expect(stops[number - 1]?.lesson).toBe(lesson)
       const { shownPages, nearestPageIds } = stops[number - 1]
@@ -65,6 +66,6 @@ it.each(samplesOf('lock-codes'))('the lesson %s of %s keeps the lock code of eac
   const pages = Object.keys(before)
   const file = join(temporary(), 'locked.yaml')
   writeFileSync(file, JSON.stringify({ title: 'Locked', lessons: [{ lesson: id, locked: pages }] }))
-  const lesson = resolveChosenCourse(file, builtCourse).lesson(id)
+  const lesson = resolveChosenCourse(file, bundledCourse).lesson(id)
   for (const page of pages) expect(unlockCodesOf(findPage(lesson, page)), page).toContain(before[page])
 })

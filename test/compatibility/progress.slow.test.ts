@@ -6,7 +6,8 @@ import { findPage } from '../../src/course/lesson/lesson.ts'
 import { reviewScheduleOf } from '../../src/course/review/schedule.ts'
 import { findRoute } from '../../src/course/route/route.ts'
 import { routePageToContinue, statusOfRoute } from '../../src/course/route/route-progress.ts'
-import { builtCourse, titleOf } from './built-course.ts'
+import { bundledCourse } from '../support/bundled-course.ts'
+import { titleOf } from './built-course.ts'
 import { released, samplesOf } from './samples.ts'
 import { userOf } from './user.ts'
 
@@ -54,7 +55,7 @@ describe.each([
   it('is understood, and its mistakes come back in the review', () => {
     const progress = foldProgress(events)
     expect(progress.unsupportedEventCount).toBe(0)
-    expect(reviewScheduleOf(builtCourse.index, progress).length).toBeGreaterThanOrEqual(inReview)
+    expect(reviewScheduleOf(bundledCourse.index, progress).length).toBeGreaterThanOrEqual(inReview)
   })
 
   it('reopens at the page, and loses no event when more is saved', async () => {
@@ -65,7 +66,7 @@ describe.each([
     await terminal.exited
     const exported = linesOf(run('progress export -').stdout)
     expect(exported).toEqual(expect.arrayContaining(events))
-    const page = findPage(builtCourse.lesson(left[0]), left[1]).id
+    const page = findPage(bundledCourse.lesson(left[0]), left[1]).id
     const known = new Set(events.map(({ id }) => id))
     expect(exported.filter(({ id }) => !known.has(id))).toMatchObject([{ lesson: left[0], page }])
   })
@@ -90,7 +91,7 @@ describe.each(samplesOf('achievements'))('%s of %s', (file, release, before) => 
 
 it.each(['167e87bd', '094f188b'])('the journal of %s keeps its finished route', release => {
   const progress = foldProgress(linesOf(readFileSync(released(release, 'progress.jsonl'), 'utf8')))
-  const route = findRoute(builtCourse.index, 'essentials')
+  const route = findRoute(bundledCourse.index, 'essentials')
   expect(statusOfRoute(route, progress)).toBe('finished')
   expect(routePageToContinue(route, progress)).toBeNull()
 })
@@ -129,7 +130,7 @@ describe('an event of f186573', () => {
   })
 
   it('follows a question into the lesson that was split off', () => {
-    const schedule = reviewScheduleOf(builtCourse.index, foldProgress([answered('fallacies/secure', 'words')]))
+    const schedule = reviewScheduleOf(bundledCourse.index, foldProgress([answered('fallacies/secure', 'words')]))
     expect(schedule).toMatchObject([{ ownerId: 'fallacies/behind-the-firewall', questionId: 'words' }])
   })
 
@@ -145,7 +146,7 @@ describe('an event of f186573', () => {
     const event = first.events.find(({ kind, page }) => kind === 'position' && page.startsWith('predict-second-reader'))
     const { lesson, page } = foldProgress([event]).position
     expect(page).toBe('waiting-for-all-three')
-    const { id, task } = findPage(builtCourse.lesson(lesson), page)
+    const { id, task } = findPage(bundledCourse.lesson(lesson), page)
     if (id === page) expect(task).toEqual({ kind: 'predict', prediction: 'second-reader' })
   })
 })

@@ -8,9 +8,9 @@ import { reviewScheduleOf } from '../../src/course/review/schedule.ts'
 import { resolveChosenCourse } from '../../src/course/workshop/chosen-course.ts'
 import { runToCompletion } from '../../src/kernel/sliced.ts'
 import { loadMistakes, loadQuestion, loadTrackRecap } from '../../src/tutor/load-question.ts'
+import { bundledCourse } from '../support/bundled-course.ts'
 import { Trial } from '../tui/app/trial.ts'
 import { answered, openProgress, progressOf } from '../tui/progress/learner.ts'
-import { builtCourse } from './built-course.ts'
 import { RELEASES, released } from './samples.ts'
 import { userOf } from './user.ts'
 
@@ -25,8 +25,8 @@ describe.each(journals)('%s of %s, whichever of its questions are retired by now
   const progress = foldProgress(events)
 
   it('has each wrong answer in its list of mistakes', () => {
-    const misses = allMissesOf(builtCourse.index, progress)
-    const listed = runToCompletion(loadMistakes(builtCourse, misses)).filter(({ wrongAnswer }) => wrongAnswer)
+    const misses = allMissesOf(bundledCourse.index, progress)
+    const listed = runToCompletion(loadMistakes(bundledCourse, misses)).filter(({ wrongAnswer }) => wrongAnswer)
     const wrong = events.filter(
       ({ kind, right, lesson }) => kind === 'answered' && !right && !lesson.startsWith('runs/'),
     )
@@ -37,23 +37,23 @@ describe.each(journals)('%s of %s, whichever of its questions are retired by now
   })
 
   it('can be reviewed and looked back on', () => {
-    for (const { ownerId, questionId } of reviewScheduleOf(builtCourse.index, progress))
-      expect(loadQuestion(builtCourse, { kind: 'hand-written', ownerId, questionId }).id).toBe(questionId)
-    for (const track of builtCourse.index.tracks)
-      expect(loadTrackRecap(builtCourse, { track, progress, next: null }).type).toBe('track-recap-ready')
+    for (const { ownerId, questionId } of reviewScheduleOf(bundledCourse.index, progress))
+      expect(loadQuestion(bundledCourse, { kind: 'hand-written', ownerId, questionId }).id).toBe(questionId)
+    for (const track of bundledCourse.index.tracks)
+      expect(loadTrackRecap(bundledCourse, { track, progress, next: null }).type).toBe('track-recap-ready')
   })
 })
 
 describe("a teacher's lesson of 094f188b whose first question is retired", () => {
   const LESSON = 'cafe/prices'
-  const [old, kept] = resolveChosenCourse(released('094f188b', 'course'), builtCourse).lesson(LESSON).quiz
+  const [old, kept] = resolveChosenCourse(released('094f188b', 'course'), bundledCourse).lesson(LESSON).quiz
   const folder = mkdtempSync(join(tmpdir(), 'retired-'))
   cpSync(released('094f188b', 'course'), folder, { recursive: true })
   writeFileSync(join(folder, LESSON, 'quiz.yaml'), JSON.stringify({ items: [{ ...old, retired: true }, kept] }))
   cpSync(released('441b327a', 'course', 'routes'), join(folder, 'routes'), { recursive: true })
   const route = join(folder, 'routes', 'visit.yaml')
   writeFileSync(route, `${readFileSync(route, 'utf8')}questions: [{ from: ${LESSON}, id: ${old.id} }]\n`)
-  const course = resolveChosenCourse(folder, builtCourse)
+  const course = resolveChosenCourse(folder, bundledCourse)
 
   const choice = old.options.findIndex(({ right }) => !right)
   const events = [

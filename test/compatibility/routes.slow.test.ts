@@ -4,14 +4,14 @@ import { foldProgress } from '../../src/course/learner/progress.ts'
 import { nameOfEditionTaken } from '../../src/course/route/editions.ts'
 import { findRoute, hasStopAt, pageIndexInRoute, pagesOfRoute } from '../../src/course/route/route.ts'
 import { routePageToContinue } from '../../src/course/route/route-progress.ts'
-import { builtCourse } from './built-course.ts'
+import { bundledCourse } from '../support/bundled-course.ts'
 import { samplesOf } from './samples.ts'
 
 const opening = (route, place) => ({ id: 'a', at: '2026-01-01T00:00:00.000Z', v: 1, kind: 'position', route, ...place })
 
 describe.each(samplesOf('routes'))('the route %s of %s', (name, _release, { stops }) => {
   const [id] = name.split('.')
-  const route = findRoute(builtCourse.index, id)
+  const route = findRoute(bundledCourse.index, id)
   const places = stops.flatMap(({ lesson, pages }) => pages.map(page => ({ lesson, page })))
 
   it.each([
@@ -20,7 +20,10 @@ describe.each(samplesOf('routes'))('the route %s of %s', (name, _release, { stop
   ])('opens the same lesson for each number and page, %s', async (_, isWorkshop) => {
     for (const { number, lesson, pages } of stops)
       for (const pageIdOrNumber of [undefined, ...pages]) {
-        const { start } = await resolveLearnTarget({ name, from: `${number}`, pageIdOrNumber, isWorkshop }, builtCourse)
+        const { start } = await resolveLearnTarget(
+          { name, from: `${number}`, pageIdOrNumber, isWorkshop },
+          bundledCourse,
+        )
         expect(start.lesson ?? start.from.lesson).toBe(lesson)
       }
   })
@@ -36,13 +39,13 @@ describe.each(samplesOf('routes'))('the route %s of %s', (name, _release, { stop
 
   it('is the edition that a class report covers for those who took it', () => {
     const events = places.map(place => opening(id, place))
-    expect(nameOfEditionTaken(builtCourse.index, id, events)).toBe(name)
+    expect(nameOfEditionTaken(bundledCourse.index, id, events)).toBe(name)
   })
 })
 
 it('a class report covers the present edition of the essentials for those who took that', () => {
   const events = [opening('essentials', { lesson: 'start/one-click', page: 'lose-the-request' })]
-  expect(nameOfEditionTaken(builtCourse.index, 'essentials', events)).toBe('essentials.v2')
+  expect(nameOfEditionTaken(bundledCourse.index, 'essentials', events)).toBe('essentials.v2')
 })
 
 it.each([
@@ -52,5 +55,5 @@ it.each([
   [{ from: 'challenges/debugging' }, { kind: 'lesson', lesson: 'challenges/debugging' }],
   [{ name: 'essentials.v1' }, { kind: 'lesson', lesson: 'start/why-distribute' }],
 ])('learn essentials with %j starts in the edition that has the page', async (request, start) => {
-  expect(await resolveLearnTarget({ name: 'essentials', ...request }, builtCourse)).toMatchObject({ start })
+  expect(await resolveLearnTarget({ name: 'essentials', ...request }, bundledCourse)).toMatchObject({ start })
 })

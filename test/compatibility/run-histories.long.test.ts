@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { isProvedEqual, resolveRunCode } from '../../src/course/labs/resolve-run-code.ts'
 import { runLab } from '../../src/lab/run/run-lab.ts'
-import { builtCourse } from './built-course.ts'
+import { bundledCourse } from '../support/bundled-course.ts'
 import { historyDigest } from './history-digest.ts'
 import { releasedLabs } from './lab-proof.ts'
 import { samplesOf } from './samples.ts'
@@ -16,7 +16,7 @@ describe('a released run code gives the same history', () => {
   it.each([...new Set(samplesOf('labs').map(([name]) => name))])('in the lab %s', async name => {
     expect(runsOf(name)).not.toEqual([])
     for (const [code, release, digest] of runsOf(name)) {
-      const { lab, seed, settings, commands, endUs } = await resolveRunCode(builtCourse, code)
+      const { lab, seed, settings, commands, endUs } = await resolveRunCode(bundledCourse, code)
       const recorded = recordedByCode.get(code)
       // lab-hashes.slow.test.ts makes this run in this lab, and expects this history and the same events too.
       if (recorded?.history === digest && isProvedEqual(recorded.code, lab)) continue

@@ -10,7 +10,8 @@ import { panelSchema } from '../../src/lab/definition/panels/panel-schema.ts'
 import { readRecentExerciseFolders } from '../../src/progress/exercise-folders.ts'
 import { readUserSettings } from '../../src/progress/settings.ts'
 import { loadQuestion } from '../../src/tutor/load-question.ts'
-import { builtCourse, unlockCodesOf } from './built-course.ts'
+import { bundledCourse } from '../support/bundled-course.ts'
+import { unlockCodesOf } from './built-course.ts'
 import { readSample, released, samplesOf } from './samples.ts'
 import { userOf } from './user.ts'
 
@@ -27,7 +28,7 @@ describe('of the files of eeb9ce3', () => {
   )
   it.each(lessons)('a copy of the lesson %s opens whole', id => {
     const before = new Map(readSample(folder, 'lessons')).get(id)
-    const { pages, quiz } = resolveChosenCourse(join(folder, 'lessons', id), builtCourse).lesson(id)
+    const { pages, quiz } = resolveChosenCourse(join(folder, 'lessons', id), bundledCourse).lesson(id)
     expect(pages.map(page => page.id)).toEqual(before.pages)
     expect(quiz.map(item => item.id)).toEqual(Object.keys(before.questions))
   })
@@ -35,7 +36,7 @@ describe('of the files of eeb9ce3', () => {
 
 describe.each(['workshop', 'workshop-ranges'])('%s.yaml', name => {
   it.each(samplesOf(`${name}-pages`))('keeps the pages and lock codes of %s (%s)', (id, release, before) => {
-    const lesson = resolveChosenCourse(released(release, `${name}.yaml`), builtCourse).lesson(id)
+    const lesson = resolveChosenCourse(released(release, `${name}.yaml`), bundledCourse).lesson(id)
     if (hasAliases(lesson)) {
       // Merged and moved pages change which others are shown and locked, so only the pages that the file names are fixed.
       const entry = parse(readFileSync(released(release, `${name}.yaml`), 'utf8')).lessons.find(
@@ -57,13 +58,13 @@ describe.each(['workshop', 'workshop-ranges'])('%s.yaml', name => {
 })
 
 it('a workshop of fb10aa24 keeps its exercise', () => {
-  const { listedExercises } = resolveChosenCourse(released('fb10aa24', 'workshop.yaml'), builtCourse)
+  const { listedExercises } = resolveChosenCourse(released('fb10aa24', 'workshop.yaml'), bundledCourse)
   expect(listedExercises).toMatchObject([{ id: 'pay-once', minutes: 20, after: 'cap/misconceptions' }])
 })
 
 describe('of the files of 167e87bd', () => {
   const read = (...path) => readFileSync(released('167e87bd', ...path), 'utf8')
-  const course = resolveChosenCourse(released('167e87bd', 'course'), builtCourse)
+  const course = resolveChosenCourse(released('167e87bd', 'course'), bundledCourse)
 
   it('the list of exercise folders is read whole', () => {
     expect(readRecentExerciseFolders(released('167e87bd'))).toEqual(JSON.parse(read('exercise-folders.json')))
@@ -74,7 +75,7 @@ describe('of the files of 167e87bd', () => {
     ['raft.ts', 'raft-election'],
     ['tickets.ts', 'tickets-count'],
   ])('the starter %s counts as untouched until it is edited', (file, id) => {
-    const exercise = [...builtCourse.exercises(), ...course.exercises()].find(one => one.id === id)
+    const exercise = [...bundledCourse.exercises(), ...course.exercises()].find(one => one.id === id)
     expect(isUntouchedStarter(exercise, read('starters', file))).toBe(true)
     expect(isUntouchedStarter(exercise, `${read('starters', file)}\nlet mine = 1\n`)).toBe(false)
   })
@@ -103,7 +104,7 @@ describe('of the files of 094f188b', () => {
   })
 
   it('the starter stale-price.ts counts as untouched', () => {
-    const exercise = builtCourse.exercises().find(({ id }) => id === 'stale-price')
+    const exercise = bundledCourse.exercises().find(({ id }) => id === 'stale-price')
     expect(isUntouchedStarter(exercise, readFileSync(released('094f188b/starters/stale-price.ts'), 'utf8'))).toBe(true)
   })
 })
@@ -114,14 +115,14 @@ describe('of the files of 441b327a', () => {
   })
 
   it('the starter warm-up.py counts as untouched', () => {
-    const exercise = builtCourse.exercises().find(({ id }) => id === 'warm-up')
+    const exercise = bundledCourse.exercises().find(({ id }) => id === 'warm-up')
     const text = readFileSync(released('441b327a/starters/warm-up.py'), 'utf8')
     expect(isUntouchedStarter(exercise, text)).toBe(true)
   })
 })
 
 describe("of a teacher's course of f0ce26d7", () => {
-  const course = resolveChosenCourse(released('f0ce26d7', 'course'), builtCourse)
+  const course = resolveChosenCourse(released('f0ce26d7', 'course'), bundledCourse)
 
   it.each([
     ['lost-replies', { kind: 'estimate', answer: 60 }],

@@ -4,7 +4,7 @@ import { createRun } from '../../src/lab/run/create-run.ts'
 import { RunView } from '../../src/lab/run/run-view.ts'
 import { advanceRunByOneEvent } from '../../src/lab/run/scheduler.ts'
 import { translateFormerFieldNames } from '../../src/protocols/former-state-names.ts'
-import { builtCourse } from './built-course.ts'
+import { bundledCourse } from '../support/bundled-course.ts'
 import { samplesOf } from './samples.ts'
 
 const MAX_EVENTS = 2000
@@ -22,7 +22,7 @@ const valueAt = (run, node, [part, ...path]) => {
 it.each(samplesOf('state-paths').map(([code, release, paths]) => [release, code, paths]))(
   'the fields and facts that nodes had in %s can still be named in %s',
   async (_, code, { removed = [], ...pathsByProtocol }) => {
-    const { lab, seed, settings, commands, endUs } = await resolveRunCode(builtCourse, code)
+    const { lab, seed, settings, commands, endUs } = await resolveRunCode(bundledCourse, code)
     const untilUs = endUs ?? lab.untilUs
     const run = createRun(
       lab,

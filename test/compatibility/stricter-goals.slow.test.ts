@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest'
 import { parse, stringify } from 'yaml'
 import { resolveChosenCourse } from '../../src/course/workshop/chosen-course.ts'
 import { temporary } from '../e2e/tutor.ts'
+import { bundledCourse } from '../support/bundled-course.ts'
 import { Trial } from '../tui/app/trial.ts'
-import { builtCourse } from './built-course.ts'
 import { released } from './samples.ts'
 import { userOf } from './user.ts'
 
@@ -48,9 +48,9 @@ const playedCourse = () => {
         const [step] = (puzzle ?? goals[0]).steps
         step.when = `(${step.when}) and did crash`
       })
-    return resolveChosenCourse(folder, builtCourse)
+    return resolveChosenCourse(folder, bundledCourse)
   }
-  return { folder, events: playAll(resolveChosenCourse(folder, builtCourse)), tighten }
+  return { folder, events: playAll(resolveChosenCourse(folder, bundledCourse)), tighten }
 }
 
 describe('after a goal, a puzzle and an experiment have been made stricter', () => {

@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import { findPage, pageIdOfName } from '../../src/course/lesson/lesson.ts'
 import { type ChosenCourse, resolveChosenCourse } from '../../src/course/workshop/chosen-course.ts'
+import { bundledCourse } from '../support/bundled-course.ts'
 import { Trial } from '../tui/app/trial.ts'
-import { builtCourse } from './built-course.ts'
 import { released } from './samples.ts'
 
 // These tests know only what a learner does and what gets saved, so that they hold for any player.
@@ -22,7 +22,7 @@ const pressEnterUntil = (trial, isThere) => {
 const turnTo = (trial, page) => pressEnterUntil(trial, () => saved(trial, 'position').at(-1)?.page === page)
 
 describe("a teacher's lesson of 167e87bd", () => {
-  const course = resolveChosenCourse(released('167e87bd', 'course'), builtCourse)
+  const course = resolveChosenCourse(released('167e87bd', 'course'), bundledCourse)
 
   it('can be played from its first page to its end, with its panels', () => {
     const trial = new Trial(course).openLesson('post/one-counter')
@@ -53,7 +53,7 @@ describe("a teacher's lesson of 167e87bd", () => {
 })
 
 describe("a teacher's lesson of 3aeb9ee7", () => {
-  const course = resolveChosenCourse(released('3aeb9ee7', 'course'), builtCourse)
+  const course = resolveChosenCourse(released('3aeb9ee7', 'course'), bundledCourse)
 
   it('plays its moves at once, and waits at its stop', () => {
     const trial = new Trial(course).openLesson('my-lessons/first-steps')
@@ -70,7 +70,7 @@ describe("a teacher's lesson of 3aeb9ee7", () => {
 })
 
 describe("a teacher's lesson of 094f188b", () => {
-  const course = resolveChosenCourse(released('094f188b', 'course'), builtCourse)
+  const course = resolveChosenCourse(released('094f188b', 'course'), bundledCourse)
 
   it('can be played through its stops, both kinds of move and its switches', () => {
     const trial = new Trial(course).openLesson('cafe/prices').play()
@@ -104,7 +104,7 @@ describe("a teacher's lesson of 094f188b", () => {
   })
 
   it('can be finished although its solution could not win on the screen', () => {
-    const unwinnable = resolveChosenCourse(released('094f188b', 'unwinnable'), builtCourse)
+    const unwinnable = resolveChosenCourse(released('094f188b', 'unwinnable'), bundledCourse)
     const trial = new Trial(unwinnable).openLesson('acme/double-charge')
     turnTo(trial, 'friday')
     play(trial, '1')
@@ -117,7 +117,7 @@ describe("a teacher's lesson of 094f188b", () => {
 })
 
 describe("a teacher's lesson of 441b327a", () => {
-  const course = resolveChosenCourse(released('441b327a', 'course'), builtCourse)
+  const course = resolveChosenCourse(released('441b327a', 'course'), bundledCourse)
 
   it('can be finished without a quiz', () => {
     const trial = new Trial(course).openLesson('cafe/prices')
@@ -144,7 +144,7 @@ describe("a teacher's lesson of 441b327a", () => {
 })
 
 it("a teacher's lesson of f0ce26d7 can be finished, and does not ask its retired question", () => {
-  const trial = new Trial(resolveChosenCourse(released('f0ce26d7', 'course'), builtCourse)).openLesson('cafe/prices')
+  const trial = new Trial(resolveChosenCourse(released('f0ce26d7', 'course'), bundledCourse)).openLesson('cafe/prices')
   play(trial, 'p w')
   expect(trial.words).toContain('Which price does the till have?')
   play(trial, 'r')
@@ -188,7 +188,7 @@ describe.each(Object.entries(SOLUTIONS))("the teacher's lesson %s", (folder, sol
   const id = folder.split('/').slice(2).join('/')
   let course: ChosenCourse
   beforeAll(() => {
-    course = resolveChosenCourse(released(folder), builtCourse)
+    course = resolveChosenCourse(released(folder), bundledCourse)
   })
 
   it.each(Object.entries(solutions))('has its goal %s reached by "%s"', (goal, keys) => {
@@ -200,7 +200,7 @@ describe.each(Object.entries(SOLUTIONS))("the teacher's lesson %s", (folder, sol
 })
 
 const openGoal = (release, id, goal) => {
-  const course = resolveChosenCourse(released(release, 'lessons', id), builtCourse)
+  const course = resolveChosenCourse(released(release, 'lessons', id), bundledCourse)
   return new Trial(course).openPage(id, course.lesson(id).pages.find(({ task }) => task.goals?.includes(goal)).id)
 }
 
@@ -227,7 +227,7 @@ it.each(['ghost', 'overtaken', 'harmless'])('the goal %s of f186573 is reached b
 })
 
 it('the goal silence of f186573 needs a removed feature, and remains as text', () => {
-  const course = resolveChosenCourse(released('f186573/lessons/own/two-sites'), builtCourse)
+  const course = resolveChosenCourse(released('f186573/lessons/own/two-sites'), bundledCourse)
   const trial = new Trial(course).openPage('own/two-sites', 'goal-silence-slow-make-it-worse')
   expect(trial.words).toContain('The goal "Leave Bob without an answer" cannot be run')
 })
@@ -236,7 +236,7 @@ it.each([
   ['d w space p space', 1],
   ['d w p space', 0],
 ])('the puzzle of fb10aa24, played with "%s", saves %i puzzle-solved events', (keys, times) => {
-  const course = resolveChosenCourse(released('fb10aa24/course'), builtCourse)
+  const course = resolveChosenCourse(released('fb10aa24/course'), bundledCourse)
   const trial = new Trial(course).openPage('my-track/first-steps', 'your-turn')
   play(trial, keys)
   expect(saved(trial, 'puzzle-solved'), trial.rows.join('\n')).toHaveLength(times)

@@ -13,8 +13,8 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { readExercise } from '../../src/course/exercises/read-exercise.ts'
 import { mainPath } from '../../src/course/lesson/main-path.ts'
-import { openCompiledCourse } from '../../src/course/loading/load.ts'
 import { starterText } from '../../src/exercise/workspace.ts'
+import { bundledCourse } from '../support/bundled-course.ts'
 import { environmentIn } from '../support/environment.ts'
 import { SHARED_CACHE } from './program.ts'
 import { PROGRAM } from './terminal.ts'
@@ -110,7 +110,7 @@ it('neither reads nor changes the list with --fresh', async () => {
   const { second, screen, work, list } = learner()
   work()
   const known = readFileSync(list, 'utf8')
-  const page = mainPath(openCompiledCourse('dist/content').lesson('start/one-click').pages).at(-1).id
+  const page = mainPath(bundledCourse.lesson('start/one-click').pages).at(-1).id
   const terminal = await screen(second, 'Your turn', ['learn', 'start/one-click', '--page', page, '--fresh'])
   terminal.send('e')
   await terminal.runUntil('You run the shop')

@@ -2,7 +2,7 @@ import { readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { mainPath } from '../../src/course/lesson/main-path.ts'
-import { openCompiledCourse } from '../../src/course/loading/load.ts'
+import { bundledCourse } from '../support/bundled-course.ts'
 import { launch, temporary } from './tutor.ts'
 
 const open = (args, env = {}) => {
@@ -56,7 +56,7 @@ it('a learner watches the starter fail, slips, repairs it in an editor, and star
 })
 
 it('the last page of a lesson leads to its exercise, and back', async () => {
-  const { pages } = openCompiledCourse('dist/content').lesson('start/one-click')
+  const { pages } = bundledCourse.lesson('start/one-click')
   const { terminal, press } = open(['learn', 'start/one-click', '--page', `${mainPath(pages).at(-1)?.id}`])
   await terminal.runUntil('e: coding exercise (writes to netsplit-exercises/)')
   await press('e', 'You run the shop')

@@ -2,9 +2,9 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { mainPath } from '../../src/course/lesson/main-path.ts'
-import { openCompiledCourse } from '../../src/course/loading/load.ts'
 import { updateApp } from '../../src/tui/app/update.ts'
 import { BUGS, ours } from '../exercise/raft/variants.ts'
+import { bundledCourse } from '../support/bundled-course.ts'
 import { keyMessage, Trial } from '../tui/app/trial.ts'
 import { launch, temporary } from './tutor.ts'
 
@@ -41,12 +41,11 @@ it('Figure 8 shows three logs, the broken invariant at its line, and the tips fo
 })
 
 it('the Raft lesson and home offer the first stage', () => {
-  const course = openCompiledCourse('dist/content')
-  const last = mainPath(course.lesson('onward/raft').pages).at(-1).id
-  const lesson = new Trial(course, { columns: 80, rows: 24 }).openPage('onward/raft', last)
+  const last = mainPath(bundledCourse.lesson('onward/raft').pages).at(-1).id
+  const lesson = new Trial(bundledCourse, { columns: 80, rows: 24 }).openPage('onward/raft', last)
   expect(lesson.rows.join('\n')).toContain(' · b: Build your own Raft')
   const [, effects] = updateApp(lesson.model, keyMessage('b'))
   expect(effects).toEqual([{ type: 'open-exercise', id: 'raft-election' }])
-  const home = new Trial(course, { columns: 120, rows: 40 }).press('down down down down down')
+  const home = new Trial(bundledCourse, { columns: 120, rows: 40 }).press('down down down down down')
   expect(home.rows.join('\n')).toMatch(/Build your own Raft.*› Exercises|› Exercises.*Build your own Raft/s)
 })

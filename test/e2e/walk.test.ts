@@ -3,9 +3,9 @@ import type { Lesson } from '../../src/course/lesson/lesson.ts'
 import { questionsOnPage } from '../../src/course/lesson/main-path.ts'
 import type { Page } from '../../src/course/lesson/page.ts'
 import { inlinesOfBlock } from '../../src/course/lesson/prose.ts'
-import { openCompiledCourse } from '../../src/course/loading/load.ts'
 import type { QuizQuestion } from '../../src/course/quiz/quiz-question.ts'
 import { displayedPageCount, pagePosition } from '../../src/course/workshop/counted-pages.ts'
+import { bundledCourse } from '../support/bundled-course.ts'
 import { run } from './program.ts'
 import type { RunningTerminal } from './terminal.ts'
 import { launch } from './tutor.ts'
@@ -99,14 +99,12 @@ const turn = async (terminal: RunningTerminal, lesson: Lesson, index: number): P
   await press(terminal, '\r', 'going deeper  ')
 }
 
-const { lesson: read } = openCompiledCourse('dist/content')
-
 it.each([
   ['start/one-click', 80, 24],
   ['cap/cp-or-ap', 80, 24],
   ['fallacies/reliable', 120, 40],
 ])('%s is walked from its first page to its last, at %i columns and %i rows', async (id, cols, rows) => {
-  const lesson = read(id)
+  const lesson = bundledCourse.lesson(id)
   const terminal = launch({ args: ['learn', id], cols, rows })
   await terminal.runUntil(`1/${displayedPageCount(lesson)}`)
   for (const page of lesson.pages.keys()) await turn(terminal, lesson, page)

@@ -6,11 +6,11 @@ import {
   readExercise,
   readJudgeTestSolutions,
 } from '../../src/course/exercises/read-exercise.ts'
-import { openCompiledCourse } from '../../src/course/loading/load.ts'
 import { Realm } from '../../src/exercise/code/realm.ts'
 import { findExerciseProblems } from '../../src/exercise/exercise-problems.ts'
 import { SolutionRunner } from '../../src/exercise/judge/solution-runner.ts'
 import { DEFAULT_JUDGE_SEED } from '../../src/exercise/judge/verdict.ts'
+import { bundledCourse } from '../support/bundled-course.ts'
 
 const folders = exerciseDefinitionFolders('lessons')
 
@@ -25,7 +25,7 @@ it.each(folders.filter(folder => readExercise(folder).project === undefined))(
     expect(wrong.length).toBeGreaterThanOrEqual(4)
     expect(specimens.length).toBeGreaterThan(wrong.length)
     expect(exercise.runs).toBeGreaterThanOrEqual(300)
-    expect(allLessons(openCompiledCourse('dist/content').index).map(({ id }) => id)).toContain(exercise.after)
+    expect(allLessons(bundledCourse.index).map(({ id }) => id)).toContain(exercise.after)
     expect(await findExerciseProblems(folder, DEFAULT_JUDGE_SEED, 5)).toEqual([])
   },
 )

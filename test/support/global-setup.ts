@@ -3,7 +3,6 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { TestProject } from 'vitest/node'
-import { fingerprint } from '../../build/bundling/made-from.mjs'
 import { bundleSources, removeBundle } from './bundled-sources.ts'
 import { environmentIn } from './environment.ts'
 import { takeOverdueTests } from './hanging-tests.ts'
@@ -11,28 +10,17 @@ import { npmSettings } from './npm-settings.ts'
 
 declare module 'vitest' {
   interface ProvidedContext {
-    courseReaderHash: string
     runningTestsFolder: string
   }
 }
 
-/** All code that can affect how a course is read: `src/course` and the layers that it may import. */
-const COURSE_READER = [
-  ...['kernel', 'sim', 'protocols', 'check', 'lab', 'player', 'files', 'course'].map(layer => `src/${layer}`),
-  'test/support/read-course.ts',
-  'build/bundling/bundle.mjs',
-  'build/bundling/patches.mjs',
-  'package-lock.json',
-]
-
 const HANG_CHECK_MS = 5000
 
 /** After a failed build the tests have no bundle, so they cannot pass on the previous one. */
-const buildForTests = async (project: TestProject): Promise<void> => {
+const buildForTests = async (): Promise<void> => {
   removeBundle()
   const { status } = spawnSync(process.execPath, ['build/build.mjs'], { stdio: 'inherit' })
   if (status !== 0) throw new Error('The build failed, so the tests cannot run.')
-  project.provide('courseReaderHash', fingerprint(...COURSE_READER))
   await bundleSources()
 }
 
@@ -43,8 +31,8 @@ const buildForTests = async (project: TestProject): Promise<void> => {
 export default async (project: TestProject): Promise<() => void> => {
   project.provide('npm', npmSettings())
   process.once('exit', removeBundle)
-  await buildForTests(project)
-  project.onTestsRerun(() => buildForTests(project).catch(error => void process.stderr.write(`${error.message}\n`)))
+  await buildForTests()
+  project.onTestsRerun(() => buildForTests().catch(error => void process.stderr.write(`${error.message}\n`)))
   // On macOS the temporary folder lies behind a symbolic link, and a program sees its working directory resolved.
   // On Windows its path may have a short name such as RUNNER~1, which only the native function expands.
   const home = mkdtempSync(join(realpathSync.native(tmpdir()), 'netsplit-tests-'))

@@ -1,9 +1,8 @@
 import { expect, it } from 'vitest'
 import { withWarmUpsFirst } from '../../../src/course/exercises/exercise.ts'
-import { openCompiledCourse } from '../../../src/course/loading/load.ts'
+import { bundledCourse as course } from '../../support/bundled-course.ts'
 import { Trial } from './trial.ts'
 
-const course = openCompiledCourse('dist/content')
 const exercises = withWarmUpsFirst(course.index.exercises)
 const titles = exercises.map(({ title }) => title)
 

@@ -1,9 +1,8 @@
 import { expect, it } from 'vitest'
 import { mainPath } from '../../../src/course/lesson/main-path.ts'
-import { openCompiledCourse } from '../../../src/course/loading/load.ts'
+import { bundledCourse as course } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
 
-const course = openCompiledCourse('dist/content')
 const SIZES = [
   [60, 18],
   [80, 24],

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest'
 import { splitInlineCode } from '../../../src/course/exercises/inline-code.ts'
-import { openCompiledCourse } from '../../../src/course/loading/load.ts'
 import { Realm } from '../../../src/exercise/code/realm.ts'
 import { SolutionRunner } from '../../../src/exercise/judge/solution-runner.ts'
 import { toExerciseScenario } from '../../../src/exercise/run/scenario.ts'
@@ -8,9 +7,9 @@ import { starterText } from '../../../src/exercise/workspace.ts'
 import { drawExerciseStage } from '../../../src/tui/exercise/exercise-stage.ts'
 import { fullWidthTextLines } from '../../../src/tui/exercise/full-width-text.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
+import { bundledCourse as course } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
 
-const course = openCompiledCourse('dist/content')
 const exercise = { ...course.exercises().find(({ id }) => id === 'register'), settleMs: 500, story: {} }
 
 const CODE = `export default async m => {

@@ -1,13 +1,12 @@
 import { expect, it } from 'vitest'
 import { loadLabByName } from '../../../src/course/labs/labs.ts'
-import { openCompiledCourse } from '../../../src/course/loading/load.ts'
 import { runJudgeJob } from '../../../src/exercise/process/run-job.ts'
 import { backgroundWorkToRun, withWorkshopRole } from '../../../src/tui/app/model.ts'
 import { tickExercise, toggleSearch } from '../../../src/tui/exercise/exercise-state.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
+import { bundledCourse as course } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
 
-const course = openCompiledCourse('dist/content')
 const [exercise] = course.exercises()
 const source = exercise.files.starter
 const failed = await runJudgeJob({ kind: 'judge', exercise, source, seed: 1, runs: 40 })
