@@ -15,17 +15,14 @@ import { patches } from '../../build/bundling/patches.mjs'
 const SCREEN_TEXT = 'test/tui/app/screen-text.ts'
 
 const SHARED_RUNS = 'test/support/shared-runs.ts'
-const SHARED_WEEKS = 'test/support/shared-weeks.ts'
-const BUNDLED_HELPERS = [SCREEN_TEXT, SHARED_RUNS, SHARED_WEEKS].map(file => resolve(file))
+const BUNDLED_HELPERS = [SCREEN_TEXT, SHARED_RUNS].map(file => resolve(file))
 
 const sharingRuns = {
   name: 'shared-runs',
-  setup: ({ onResolve }) => {
-    const replace = (filter, source, helper) =>
-      onResolve({ filter }, ({ importer }) => (importer === resolve(source) ? { path: resolve(helper) } : null))
-    replace(/extend-forecast/, 'src/player/playback.ts', SHARED_RUNS)
-    replace(/judge-design/, 'src/tui/design/design-work.ts', SHARED_WEEKS)
-  },
+  setup: ({ onResolve }) =>
+    onResolve({ filter: /extend-forecast/ }, ({ importer }) =>
+      importer === resolve('src/player/playback.ts') ? { path: resolve(SHARED_RUNS) } : null,
+    ),
 }
 
 const FOLDER = resolve('node_modules', `.netsplit-tests-${process.pid}`)
