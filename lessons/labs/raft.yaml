@@ -90,8 +90,12 @@ goals:
       - { say: the leader is killed, when: ever (did crash and not leader is up) }
       - { say: Alice writes afterwards, when: alice.write ok after crash and measure term >= 2 }
     remarks:
-      - when: did crash and alice.write unknown after crash and faulty
+      - when: alice.write unknown after crash and (n1 is down or n2 is down or n3 is down or n4 is down or n5 is down)
         text: Alice found no leader with a majority in time. Press K to restart the dead nodes.
+      - when: alice.write unknown after crash and not n1..n5 reaches n1..n5
+        text: Alice found no leader with a majority in time. Press h to heal the network.
+      - when: alice.write unknown after crash and faulty
+        text: Alice found no leader with a majority in time. End the remaining faults, and write again.
     why: The followers missed their heartbeats and elected a new leader. The live nodes are still a majority.
     tips:
       - Who takes over, and how do the others know when to?

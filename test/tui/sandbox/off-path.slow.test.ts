@@ -105,6 +105,13 @@ test('a move that misses the goal of an experiment shows the remark that its aut
   expect(play('commit', 'both', 'k').words).toContain('Press K to restart it.')
 })
 
+test('the remarks on a Raft without a majority lead through one repair after another', () => {
+  const trial = play('raft', 'new-leader', 'w k p w').play()
+  expect(trial.words).toContain('Press K to restart the dead nodes.')
+  expect(press(trial, ['K', 'w']).play().words).toContain('Press h to heal the network.')
+  expect(press(trial, ['h', 'w']).play().sandbox.experiments.doneIds).toEqual(['new-leader'])
+})
+
 test('an experiment says how to restore a required setting that the learner has changed', () => {
   expect(play('database', 'write-skew', 'i').words).toContain('press i until it says "snapshot"')
 })
