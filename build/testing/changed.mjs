@@ -18,6 +18,9 @@ const testsUnder = folder =>
     .filter(name => /\.test\.tsx?$/.test(name))
     .map(name => `${folder}/${name}`)
 
+/** The code that compiles the course. Tests read its result from dist/, so their imports do not lead to it. */
+const COURSE_COMPILER = /^src\/(kernel|sim|protocols|check|lab|player|files|design|course)\//
+
 /**
  * Vitest knows which tests import a file. Those that read it, as they read lessons and golden files, are found by its
  * folder.
@@ -25,6 +28,7 @@ const testsUnder = folder =>
 const testsThatRead = file => {
   if (file.startsWith('lessons/exercises/')) return testsUnder('test/exercise')
   if (file.startsWith('lessons/')) return ['test/course', 'test/tui/lesson', 'test/tui/quiz'].flatMap(testsUnder)
+  if (COURSE_COMPILER.test(file)) return ['test/support/bundled-course.ts']
   if (file.startsWith('bin/')) return testsUnder('test/bin')
   const isData = file.startsWith('test/') && !/\.tsx?$/.test(file)
   return isData ? testsUnder(file.split('/').slice(0, 2).join('/')) : []

@@ -3,6 +3,7 @@ import { cpSync, mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, it } from 'vitest'
+import { commit, git } from '../e2e/scratch-clone.ts'
 import { temporary } from '../e2e/tutor.ts'
 import { exportsOf } from '../support/bundled-sources.ts'
 import { noteIdle, noteRunning, takeOverdueTests } from '../support/hanging-tests.ts'
@@ -15,6 +16,7 @@ it('tests get every value that a source file exports, in whichever form', async 
 
 it('a test that hangs is named once, within two minutes, and one that has ended is not', () => {
   const folder = temporary()
+  noteRunning(folder, 'finished', 0)
   noteRunning(folder, 'endless', 0)
   expect(takeOverdueTests(folder, 10_000)).toEqual([])
   expect(takeOverdueTests(folder, 100_000)).toEqual([expect.stringMatching(/after 100 s.*: endless$/)])
@@ -44,7 +46,25 @@ it('the lint checks the sources, and ignores what the program writes into a clon
   expect(stderr).not.toContain('theirs')
 })
 
-it('outside a git clone, the changed files are unknown rather than an error', () => {
+const changedFilesIn = cwd => {
   const script = `import('${pathToFileURL('build/testing/changed.mjs')}').then(m => console.log(String(m.changedFiles())))`
-  expect(execFileSync(process.execPath, ['-e', script], { cwd: temporary(), encoding: 'utf8' })).toBe('null\n')
+  return execFileSync(process.execPath, ['-e', script], { cwd, encoding: 'utf8' })
+}
+
+it('outside a git clone, the changed files are unknown rather than an error', () => {
+  expect(changedFilesIn(temporary())).toBe('null\n')
+})
+
+it.each([
+  ['src/course', true],
+  ['src/tui', false],
+])('a change in %s counts as a change of the compiled course: %s', (folder, counts) => {
+  const cwd = temporary()
+  writeFileSync(join(cwd, 'package.json'), '{}')
+  git(cwd, 'init')
+  git(cwd, 'add', '.')
+  commit(cwd, 'Begin')
+  mkdirSync(join(cwd, folder), { recursive: true })
+  writeFileSync(join(cwd, folder, 'new.ts'), '')
+  expect(changedFilesIn(cwd).includes('test/support/bundled-course.ts')).toBe(counts)
 })
