@@ -1,4 +1,8 @@
+import { resolve } from 'node:path'
 import { openCompiledCourse } from '../../src/course/loading/load.ts'
 
-/** The course as it ships. `global-setup.ts` builds it before every run. */
-export const bundledCourse = openCompiledCourse('dist/content')
+/**
+ * The course as it ships, which `global-setup.ts` builds before every run. It is read lazily, perhaps after a test has
+ * changed the working directory.
+ */
+export const bundledCourse = openCompiledCourse(resolve('dist/content'))
