@@ -87,16 +87,20 @@ goals:
   - id: new-leader
     say: Kill the leader. Can Alice still write?
     steps:
-      - { say: the leader is killed, when: ever (did crash and not leader is up) }
+      - { say: a crash leaves no leader, when: ever (did crash and not leader is up) }
       - { say: Alice writes afterwards, when: alice.write ok after crash and measure term >= 2 }
     remarks:
-      - when: alice.write unknown after crash and (n1 is down or n2 is down or n3 is down or n4 is down or n5 is down)
-        text: Alice found no leader with a majority in time. Press K to restart the dead nodes.
+      - when: alice.write ok after crash and not ever (did crash and not leader is up)
+        text: Alice got her OK, but some leader, old or new, was always up. Press k to kill the leader.
       - when: alice.write unknown after crash and not n1..n5 reaches n1..n5
         text: Alice found no leader with a majority in time. Press h to heal the network.
-      - when: alice.write unknown after crash and faulty
-        text: Alice found no leader with a majority in time. End the remaining faults, and write again.
-    why: The followers missed their heartbeats and elected a new leader. The live nodes are still a majority.
+      - when: >-
+          alice.write unknown after crash and not leader is up and
+          (n1 is down or n2 is down or n3 is down or n4 is down or n5 is down)
+        text: Alice found no leader with a majority in time. Press K to restart the dead nodes.
+      - when: alice.write unknown after crash and not alice.write open
+        text: Alice found no leader with a majority in time. Press w to try again.
+    why: The followers missed their heartbeats and elected a new leader. The live nodes are a majority.
     tips:
       - Who takes over, and how do the others know when to?
       - A follower calls an election when its timer runs out.

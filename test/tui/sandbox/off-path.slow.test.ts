@@ -105,11 +105,26 @@ test('a move that misses the goal of an experiment shows the remark that its aut
   expect(play('commit', 'both', 'k').words).toContain('Press K to restart it.')
 })
 
-test('the remarks on a Raft without a majority lead through one repair after another', () => {
-  const trial = play('raft', 'new-leader', 'w k p w').play()
-  expect(trial.words).toContain('Press K to restart the dead nodes.')
-  expect(press(trial, ['K', 'w']).play().words).toContain('Press h to heal the network.')
-  expect(press(trial, ['h', 'w']).play().sandbox.experiments.doneIds).toEqual(['new-leader'])
+test.each([
+  ['k p w w', 'h w'],
+  ['k k o w X w', 'h w'],
+  ['i k i w h', 'w'],
+  ['o k k k z w h', 'w'],
+  ['k k k w space', 'K w'],
+  ['k k k p w space', 'h K w'],
+])('after %s, the advice of the Raft sandbox reaches the goal with %s', (keys, advice) => {
+  const trial = play('raft', 'new-leader', keys).play()
+  for (const key of advice.split(' ')) {
+    expect(trial.words).toContain(`Press ${key} to`)
+    press(trial, [key]).play()
+  }
+  expect(trial.sandbox.experiments.doneIds).toEqual(['new-leader'])
+})
+
+test('the Raft sandbox asks for another kill if an old leader has survived the first', () => {
+  const trial = play('raft', 'new-leader', 'i k w').play()
+  expect(trial.words).toContain('Press k to kill the leader.')
+  expect(press(trial, ['h', 'k', 'w']).play().sandbox.experiments.doneIds).toEqual(['new-leader'])
 })
 
 test('an experiment says how to restore a required setting that the learner has changed', () => {
