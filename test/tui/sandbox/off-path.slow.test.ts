@@ -127,6 +127,12 @@ test('the Raft sandbox asks for another kill if an old leader has survived the f
   expect(press(trial, ['h', 'k', 'w']).play().sandbox.experiments.doneIds).toEqual(['new-leader'])
 })
 
+test('a paused Raft leader shows no election timer, unlike its followers', () => {
+  const screen = play('raft', 'new-leader', 'k z').rows.join('\n')
+  expect(screen).toMatch(/n5 paused +term 2/)
+  expect(screen).toMatch(/follower +[○◔◑◕●] term/)
+})
+
 test('an experiment says how to restore a required setting that the learner has changed', () => {
   expect(play('database', 'write-skew', 'i').words).toContain('press i until it says "snapshot"')
 })

@@ -28,7 +28,7 @@ const gaugesOf = (logs: readonly RaftLogView[], countdowns: Countdowns, { nowUs 
   const max = longestCountdownUs(countdowns)
   return logs.map(log => {
     const { node, role, tint } = log
-    const countdown = role === 'down' || role === 'leader' ? undefined : countdowns.get(node)
+    const countdown = log.hasElectionTimer ? countdowns.get(node) : undefined
     const leftUs = Math.max(0, (countdown?.firesUs ?? 0) - nowUs)
     return {
       label: {

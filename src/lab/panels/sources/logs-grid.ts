@@ -8,6 +8,8 @@ export interface RaftLogView extends ReplicatedLogDetails {
   readonly node: NodeId
   /** The Raft role or, for a node that is not running, its status, such as `down`. */
   readonly role: string
+  /** False for a node that is down, and for a leader, even a paused one. */
+  readonly hasElectionTimer?: boolean
   /** Whether cut links separate the node from a majority of the servers, whether or not those servers are up. */
   readonly isCutOff?: boolean
   /** Names the partition that separates this node and those before it from all that come after. */

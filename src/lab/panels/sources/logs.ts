@@ -76,9 +76,13 @@ const observe = (state: LogsPanelState, event: TraceEvent, run: RunView, hasTime
   return Object.entries(next).every(([name, part]) => part === state[name as keyof LogsPanelState]) ? state : next
 }
 
-const timerOf = ({ node, role }: RaftLogView, countdowns: Countdowns | undefined, nowUs: number): GridRow['timer'] => {
+const timerOf = (
+  { node, role, hasElectionTimer }: RaftLogView,
+  countdowns: Countdowns | undefined,
+  nowUs: number,
+): GridRow['timer'] => {
   const countdown = countdowns?.get(node)
-  if (!countdowns || !countdown || role === 'down' || role === 'leader') return undefined
+  if (!countdowns || !countdown || !hasElectionTimer) return undefined
   // A new candidate restarts its timer at once, which would hide that the timer has run out.
   const hasJustRunOut = role === 'candidate' && countdown.fromUs === nowUs
   const leftUs = hasJustRunOut ? 0 : Math.max(0, countdown.firesUs - nowUs)
@@ -100,6 +104,7 @@ export const raftLogViewsOf = (run: RunView, { colourOf }: PanelPageContext): re
     return {
       ...log,
       role,
+      hasElectionTimer: role !== 'down' && run.view(node).role !== 'leader',
       tint: colourOf(node),
       isCutOff: !isLinkedToMajority,
       wallBelow: endsSide ? 'partition' : undefined,
