@@ -83,7 +83,7 @@ story:
   unanswered: "A sale is never confirmed // {times} sales are never confirmed"
   applied: The office books a sale // The office books {times} sales
   resends: "No ack, so {node} {retries|retry} // {times} attempts time out and are retried"
-  lost request: "The message to {to} is lost"
+  lost request: "The {message|messages} to {to} {is|are} lost"
   misses: The office notices that a sale is missing
   checksum does not fit: The office drops a damaged sale
   suspect: ""

@@ -32,7 +32,7 @@ export const DEFAULT_SENTENCE_TEMPLATES: { readonly [key: string]: string } = {
   'after drop': '',
   'cannot reach': '{from} cannot reach {to}',
   'lost answer': "{from}'s answer is lost",
-  'lost request': 'The message from {from} to {to} is lost',
+  'lost request': 'The {message|messages} from {from} to {to} {is|are} lost',
 }
 
 /**

@@ -27,14 +27,15 @@ export const capitalise = (text: string): string =>
  * - `{name}` inserts the values, joined as in `n3 and n5`.
  * - `{#name}` spells out a number up to ten: 3 becomes `three`.
  * - `{agrees|agree}` becomes `agree` if the preceding placeholder lists several values, and otherwise `agrees`. It
- *   suits a list of names, but not a count, because even `three` is a single value.
+ *   suits a list of names, but not a count, because even `three` is a single value. Before the first placeholder, it
+ *   agrees with any that lists several: `The {message|messages} to {to}`.
  * - The text after ` // ` is the wording for a repeated event. Only `formatRepeatedSentence` uses it.
  *
  * `pluralValue` is a value that takes the plural by itself, such as `4 phones`.
  */
 export const formatSentence = (template: string, values: TemplateValues, pluralValue?: string): string => {
-  let isPlural = false
   const [once = ''] = template.split(REPEATED_FORM_SEPARATOR)
+  let isPlural = placeholdersIn(once).some(name => (lookup(values, name)?.length ?? 0) > 1)
   const text = once.replace(/\{([^{}]*)\}/g, (_, inside: string) => {
     const [singular = '', plural] = inside.split('|')
     if (plural !== undefined) return isPlural ? plural : singular
@@ -95,7 +96,7 @@ export const formatRepeatedSentence = (
 export const allowsList = (template: string, name: string): boolean => {
   const [before = '', after = ''] = template.split(`{${name}}`)
   const isSubject = /(^|[:,] |\bso )$/.test(before)
-  return !before.endsWith('message from ') && !(isSubject && /^( [a-z]+s\b|'s [^|]*$)/.test(after))
+  return !/(message|messages\}) from $/.test(before) && !(isSubject && /^( [a-z]+s\b|'s [^|]*$)/.test(after))
 }
 
 /** A choice such as `{is|are}` is not a placeholder. */

@@ -7,6 +7,8 @@ test.each([
   ['{from} cannot reach {to}', { from: ['n1'], to: ['n3', 'n4', 'n5'] }, 'n1 cannot reach n3, n4 and n5'],
   ['{node} {asks|ask} again', { node: ['n1'] }, 'n1 asks again'],
   ['{node} {asks|ask} again', { node: ['n1', 'n2'] }, 'n1 and n2 ask again'],
+  ['The {message|messages} from {from} to {to}', { from: ['n1'], to: ['n2'] }, 'The message from n1 to n2'],
+  ['The {message|messages} from {from} to {to}', { from: ['n1'], to: ['a', 'b'] }, 'The messages from n1 to a and b'],
   [
     '{by} agrees. {node} needs {#missing} more.',
     { by: ['n2'], node: ['n1'], missing: ['1'] },
