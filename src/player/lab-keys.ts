@@ -16,7 +16,7 @@ import {
   showResult,
 } from './playback.ts'
 import { countLinedUpMoves, isPlaying, linedUp, PAUSED, showsResult } from './playback-state.ts'
-import { describeSkippedMove, whyMoveIsRefused } from './refusals.ts'
+import { describeSkippedMove, linkRepairKeysOf, whyMoveIsRefused } from './refusals.ts'
 import { pauseStageRun, restartStageRun, type StageRun, stageRunWithSession } from './stage-run.ts'
 
 export interface RunAfterKeyPress {
@@ -120,7 +120,11 @@ export const issueMove = (run: StageRun, move: Command): RunAfterKeyPress => {
   const issuedCommand = nextSession.commands.at(-1)
   const logEntry = nextSession.commandLog.find(({ command }) => command === issuedCommand)
   if (!logEntry?.refusal) return { run: afterMove(run, nextSession) }
-  return { run, notice: describeSkippedMove(logEntry.refusal, session.lab) }
+  const reason = describeSkippedMove(move, logEntry.refusal, session)
+  // Only the sandbox offers every key of its lab.
+  const wantsRepair = logEntry.refusal.cause.kind === 'nothing-cut' && run.direction.kind === 'sandbox'
+  const [repair] = wantsRepair ? linkRepairKeysOf(session) : []
+  return { run, notice: repair ? `${reason} For "${repair.label}", press ${repair.letter}.` : reason }
 }
 
 /** Makes a move at the run's next stop, so that the run is the same however quickly the key was pressed. */

@@ -1,5 +1,9 @@
+import type { NodeId } from '../kernel/ids.ts'
+import { joinWithAnd } from '../kernel/join-words.ts'
+import { expandKeyPress } from '../lab/definition/key-press.ts'
 import type { Lab, LabKeyBinding } from '../lab/definition/lab.ts'
-import type { ScheduledCommand } from '../lab/language/command.ts'
+import type { Command, ScheduledCommand } from '../lab/language/command.ts'
+import { resolveNodeSet } from '../lab/language/node-set.ts'
 import { conditionHolds } from '../lab/run/condition-holds.ts'
 import { resolveCommand } from '../lab/run/resolve-command.ts'
 import type { RunView } from '../lab/run/run-view.ts'
@@ -31,6 +35,22 @@ const isInEffect = ({ do: command, when }: ScheduledCommand, run: RunView): bool
   if ('refusalReason' in result) return result.cause.kind === 'already-cut'
   return 'acts' in result && result.acts.length > 0 && result.acts.every(action => changesNothing(action, run))
 }
+
+const restoresLinks = ({ do: command }: ScheduledCommand, run: RunView): boolean => {
+  if (command.verb !== 'link' || command.set !== 'default') return false
+  const result = resolveCommand(command, run)
+  const isImpaired = (action: SimAction): boolean =>
+    action.act === 'link' &&
+    action.links.some(([from, to]) => {
+      const current = { ...action.set, ...run.world.links[from]?.[to]?.overrides }
+      return JSON.stringify(current) !== JSON.stringify(action.set)
+    })
+  return 'acts' in result && result.acts.some(isImpaired)
+}
+
+/** The keys that would end a loss or a delay that some link has now. */
+export const linkRepairKeysOf = (run: RunView): readonly LabKeyBinding[] =>
+  run.lab.keys.filter(({ commands }) => commands.some(command => restoresLinks(command, run)))
 
 /** Undefined if the move is worth trying. The simulator may still skip it. */
 export const whyMoveIsRefused = (binding: LabKeyBinding, run: RunView): string | undefined => {
@@ -70,5 +90,25 @@ const describeRefusal = ({ cause, refusalReason }: ActionRefusal, lab: Lab): str
   }
 }
 
-export const describeSkippedMove = (refusal: ActionRefusal, lab: Lab): string =>
-  `Nothing happened: ${describeRefusal(refusal, lab)}`
+/**
+ * A command for several nodes records only its last refusal, which names an arbitrary node. The simulator also calls a
+ * paused node running.
+ */
+const describeUnchangedNodes = (command: Command, run: RunView): string | undefined => {
+  if (command.verb !== 'crash' && command.verb !== 'restart') return undefined
+  const result = resolveNodeSet(command.nodes, run)
+  const nodes = 'nodes' in result ? result.nodes : []
+  const isDown = (node: NodeId): boolean => run.status(node) === 'down'
+  const names = joinWithAnd(nodes.map(node => displayNameOf(run.lab, node)))
+  if (command.verb === 'crash')
+    return nodes.length > 1 && nodes.every(isDown) ? `${names} are already down.` : undefined
+  if (nodes.length === 0 || nodes.some(isDown)) return undefined
+  if (nodes.length > 1) return run.servers.some(isDown) ? `${names} are not down.` : 'no server is down.'
+  return run.status(nodes[0]!) === 'paused' ? `${names} is paused, not down.` : undefined
+}
+
+export const describeSkippedMove = (move: Command, refusal: ActionRefusal, run: RunView): string => {
+  const command = expandKeyPress(run.lab, move)[0]?.do ?? move
+  const reason = refusal.cause.kind === 'already' ? describeUnchangedNodes(command, run) : undefined
+  return `Nothing happened: ${reason ?? describeRefusal(refusal, run.lab)}`
+}

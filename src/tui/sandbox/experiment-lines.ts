@@ -4,6 +4,7 @@ import { goalPartStates, isGoalReached } from '../../lab/tasks/goal-parts.ts'
 import { offeredLettersOf } from '../../player/experiment-game.ts'
 import { isSteady } from '../../player/playback.ts'
 import { isPlaying } from '../../player/playback-state.ts'
+import { linkRepairKeysOf } from '../../player/refusals.ts'
 import { verdictOnExperiment } from '../../player/verdict.ts'
 import { conditionMark, stepLines } from '../lesson/checklist.ts'
 import { type Line, line } from '../line.ts'
@@ -23,13 +24,16 @@ import type { SandboxState } from './sandbox-state.ts'
 const keyLines = (items: readonly ListItem[], columns: number): LineBlock =>
   items.flatMap(({ key, label }) => wrapAfterPrefix(line(`${key} `, 'key'), line(label), columns))
 
-/** The offered keys, the switches that the experiment sets, and any other that is not at its default. */
+/**
+ * The offered keys, the switches that the experiment sets, and any other that is not at its default. A key that ends a
+ * loss or a delay is listed while that lasts, because most panels do not show it.
+ */
 const shownItemsOf = (session: LabSession, goal: Goal | undefined): readonly ListItem[] => {
   const { lab, settings } = session
   const turned = lab.knobs
     .filter(({ name, initial }) => settings[name] !== initial || goal?.requiredSettings[name])
     .map(({ key }) => key)
-  const letters = [...offeredLettersOf(lab, goal), ...turned]
+  const letters = [...offeredLettersOf(lab, goal), ...turned, ...linkRepairKeysOf(session).map(({ letter }) => letter)]
   return labItemsOf(session).filter(({ key = '' }) => letters.includes(key))
 }
 

@@ -61,6 +61,19 @@ it.each(['restart(store)', 'restart(store) crash(store)@500'])('says why the key
   expect(onLabKey(started, 'x').notice).toBe('Nothing happened: the store is already running.')
 })
 
+it.each([
+  ['', 'restart(n1..n3)', 'no server is down.'],
+  ['crash(n3)', 'restart(n1,n2)', 'n1 and n2 are not down.'],
+  ['crash(n1,n2)', 'crash(n1,n2)', 'n1 and n2 are already down.'],
+  ['pause(n1)', 'restart(n1)', 'n1 is paused, not down.'],
+])('after "%s", refuses %s with a reason that covers its nodes', (script, command, reason) => {
+  const nodes = { 'n1..n3': { role: 'store' } }
+  const definition = { ...quietLab.definition, id: 'test/group', nodes, script, keys: { x: command } }
+  const run = createStageRun(resolveLab(definition, registry))
+  const started = { ...run, session: run.session.advanceTo(100_000) }
+  expect(onLabKey(started, 'x').notice).toBe(`Nothing happened: ${reason}`)
+})
+
 it('says that no such message is on its way, without quoting the selector of the key', () => {
   const keys = { x: 'drop(store>store#9999)' }
   const run = createStageRun(resolveLab({ ...quietLab.definition, id: 'test/no-message', keys }, registry))
