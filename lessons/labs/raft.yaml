@@ -77,6 +77,13 @@ knobs:
     values:
       off: { label: none, without: [c1, c2] }
       on: { label: a writer and a reader }
+story:
+  agrees: >-
+    {by} agrees to {key}={value}. {node} needs {#missing} more.
+    // {by} agrees to {#times} entries of {key}={value}. Each needs {#missing} more.
+  completes the majority: >-
+    {by} agrees to {key}={value}. That is a majority.
+    // {by} agrees to {#times} entries of {key}={value}. Each has a majority.
 map:
   - "n2              n3              n5"
   - "c1                              c2"
@@ -90,6 +97,8 @@ goals:
       - { say: a crash leaves no leader, when: ever (did crash and not leader is up) }
       - { say: Alice writes afterwards, when: alice.write ok after crash and measure term >= 2 }
     remarks:
+      - when: alice.write ok after crash and not ever (did crash and not leader is up) and not n1..n5 reaches n1..n5
+        text: Alice got her OK, but some leader, old or new, was always up. Press h to heal the network before the next kill.
       - when: alice.write ok after crash and not ever (did crash and not leader is up)
         text: Alice got her OK, but some leader, old or new, was always up. Press k to kill the leader.
       - when: alice.write unknown after crash and not n1..n5 reaches n1..n5

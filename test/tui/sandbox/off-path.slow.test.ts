@@ -123,14 +123,35 @@ test.each([
 
 test('the Raft sandbox asks for another kill if an old leader has survived the first', () => {
   const trial = play('raft', 'new-leader', 'i k w').play()
-  expect(trial.words).toContain('Press k to kill the leader.')
-  expect(press(trial, ['h', 'k', 'w']).play().sandbox.experiments.doneIds).toEqual(['new-leader'])
+  expect(trial.words).toContain('Press h to heal the network')
+  expect(press(trial, ['h']).words).toContain('Press k to kill the leader.')
+  expect(press(trial, ['k', 'w']).play().sandbox.experiments.doneIds).toEqual(['new-leader'])
 })
 
 test('a paused Raft leader shows no election timer, unlike its followers', () => {
   const screen = play('raft', 'new-leader', 'k z').rows.join('\n')
   expect(screen).toMatch(/n5 paused +term 2/)
   expect(screen).toMatch(/follower +[○◔◑◕●] term/)
+})
+
+test('the Raft sandbox explains two entries that come from one write', () => {
+  const trial = play('raft', 'new-leader', 'o k k k z w h X')
+  expect(trial.rows.join('\n')).toContain("entry 7 is entry 6's request, sent again")
+  const story = trial.sandbox.run.session.story.map(({ text }) => text)
+  expect(story).toContain('n2 agrees to two entries of x=1. Each has a majority.')
+})
+
+test.each([
+  ['raft', 'x', 'X', 'stop losing messages'],
+  ['quorum', 'x', 'X', 'restore the links'],
+  ['service', 'd', 'D', 'stop losing calls'],
+])('while the links of %s lose messages, the screen names the key that ends it', (name, fault, repair, label) => {
+  const trial = new Trial(course).choose('sandbox').choose(name)
+  expect(trial.words).not.toContain(label)
+  expect(press(trial, [fault]).words).toContain(`${repair} ${label}`)
+  expect(trial.press('h').model.notice).toBe(`Nothing happened: no link is cut. For "${label}", press ${repair}.`)
+  expect(press(trial, [repair]).words).not.toContain(label)
+  expect(trial.press('h').model.notice).toBe('Nothing happened: no link is cut.')
 })
 
 test('an experiment says how to restore a required setting that the learner has changed', () => {

@@ -28,7 +28,7 @@ describe('Raft', () => {
   })
 
   test('tells a cut in one direction from a partition', () => {
-    expect(stageOf(play(open('raft'), 'o'))).toContain('one-way cut')
+    expect(stageOf(play(open('raft'), 'o'))).toMatch(/n5 leader.*blocked upwards.*n4 follower/s)
   })
 })
 

@@ -57,6 +57,13 @@ export const clientLine = (run: RunView, client: NodeId, attempts: Attempts): re
   return [name, { text: ` ${request}, ${verb} ${sent.servers.join(' ')}: ` }, outcomeOf(op)]
 }
 
+const nameOfWall = (run: RunView, above: readonly RaftLogView[], below: readonly RaftLogView[]): string => {
+  const isBlocked = (from: readonly RaftLogView[], to: readonly RaftLogView[]): boolean =>
+    from.every(a => to.every(b => run.isCut(a.node, b.node)))
+  if (isBlocked(above, below)) return isBlocked(below, above) ? 'partition' : 'blocked downwards'
+  return isBlocked(below, above) ? 'blocked upwards' : 'one-way cuts'
+}
+
 /**
  * Groups the servers that can still talk to each other, with a wall between the groups that says where the clients are.
  */
@@ -81,9 +88,8 @@ export const groupedBySide = (
   }
   return sides.flatMap((side, index) => {
     const next = sides[index + 1] ?? []
-    const isOneWay = side.some(a => next.some(b => run.isCut(a.node, b.node) !== run.isCut(b.node, a.node)))
     const people = [...whoIs('above', side, next), ...whoIs('below', next, side)].join(', ')
-    const wall = `${isOneWay ? 'one-way cut' : 'partition'}${people && `: ${people}`}`
+    const wall = `${nameOfWall(run, side, next)}${people && `: ${people}`}`
     return side.map(log => ({ ...log, wallBelow: next.length > 0 && log === side.at(-1) ? wall : undefined }))
   })
 }

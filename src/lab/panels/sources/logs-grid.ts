@@ -130,7 +130,7 @@ export const entryMissingFrom = (
 const nameOfEntry = ({ logs, entryText }: RaftLogsPanelData, index: number, entry: LogEntryDetails): string => {
   const text = entryText(entry)
   const isAmbiguous = logs.some(({ entries, firstIndex }) =>
-    entries.some((other, offset) => other.command && firstIndex + offset !== index && entryText(other) === text),
+    entries.some((other, offset) => firstIndex + offset !== index && entryText(other) === text),
   )
   return isAmbiguous ? `entry ${index}` : `"${text}"`
 }
@@ -245,7 +245,12 @@ const replicationCaption = (data: RaftLogsPanelData): LogCaption | undefined => 
   if (last === undefined) return undefined
   if (!last.entry.command)
     return { index: last.index, text: `"${entryText(last.entry)}": a leader's first, empty entry` }
-  const verdict = holders(last.index, last.entry) < majority ? 'but' : 'a majority:'
+  const { op } = last.entry.command
+  const original = commits.findLast(({ index, entry }) => index < last.index && entry.command?.op === op)
+  const isOnMajority = holders(last.index, last.entry) >= majority
+  if (original && isOnMajority)
+    return { index: last.index, text: `entry ${last.index} is entry ${original.index}'s request, sent again` }
+  const verdict = isOnMajority ? 'a majority:' : 'but'
   return { index: last.index, text: `${describeSpread(last.index, last.entry)}, ${verdict} committed` }
 }
 
