@@ -23,21 +23,10 @@ const changesNothing = (action: SimAction, run: RunView): boolean => {
   })
 }
 
-const isInEffect = ({ do: command, when }: ScheduledCommand, run: RunView): boolean => {
-  if (when.type === 'when' && command.verb === 'message' && command.do === 'drop') {
-    // Two drops that wait for the same message lose only that one, unless the network duplicates it.
-    const waiting = run.commandLog.filter(({ state }) => state === 'waiting').map(entry => entry.command.do)
-    return waiting.includes(command) && !waiting.some(other => other.verb === 'message' && other.do === 'duplicate')
-  }
-  if (when.type !== 'soon') return false
-  if (command.verb === 'set') return run.settings[command.knob] === command.value
-  const result = resolveCommand(command, run)
-  if ('refusalReason' in result) return result.cause.kind === 'already-cut'
-  return 'acts' in result && result.acts.length > 0 && result.acts.every(action => changesNothing(action, run))
-}
+const isLinkReset = (command: Command): boolean => command.verb === 'link' && command.set === 'default'
 
-const restoresLinks = ({ do: command }: ScheduledCommand, run: RunView): boolean => {
-  if (command.verb !== 'link' || command.set !== 'default') return false
+const resetsImpairedLink = (command: Command, run: RunView): boolean => {
+  if (!isLinkReset(command)) return false
   const result = resolveCommand(command, run)
   const isImpaired = (action: SimAction): boolean =>
     action.act === 'link' &&
@@ -48,9 +37,23 @@ const restoresLinks = ({ do: command }: ScheduledCommand, run: RunView): boolean
   return 'acts' in result && result.acts.some(isImpaired)
 }
 
+const isInEffect = ({ do: command, when }: ScheduledCommand, run: RunView): boolean => {
+  if (when.type === 'when' && command.verb === 'message' && command.do === 'drop') {
+    // Two drops that wait for the same message lose only that one, unless the network duplicates it.
+    const waiting = run.commandLog.filter(({ state }) => state === 'waiting').map(entry => entry.command.do)
+    return waiting.includes(command) && !waiting.some(other => other.verb === 'message' && other.do === 'duplicate')
+  }
+  if (when.type !== 'soon') return false
+  if (command.verb === 'set') return run.settings[command.knob] === command.value
+  const result = resolveCommand(command, run)
+  if ('refusalReason' in result) return result.cause.kind === 'already-cut'
+  if (isLinkReset(command)) return !resetsImpairedLink(command, run)
+  return 'acts' in result && result.acts.length > 0 && result.acts.every(action => changesNothing(action, run))
+}
+
 /** The keys that would end a loss or a delay that some link has now. */
 export const linkRepairKeysOf = (run: RunView): readonly LabKeyBinding[] =>
-  run.lab.keys.filter(({ commands }) => commands.some(command => restoresLinks(command, run)))
+  run.lab.keys.filter(({ commands }) => commands[0] !== undefined && resetsImpairedLink(commands[0].do, run))
 
 /** Undefined if the move is worth trying. The simulator may still skip it. */
 export const whyMoveIsRefused = (binding: LabKeyBinding, run: RunView): string | undefined => {
