@@ -40,24 +40,26 @@ knobs:
     values:
       wait: { label: in causal order }
       ignore: { label: on arrival, set: { store.waitForCauses: false } }
+story:
+  asks read: "{client} {asks|ask} {at} for the {key}"
 panels:
   replicas:
     kind: table
     title: what each replica shows
     columns: [post, reply]
     rows:
-      - {
-          label: "n1, Alice",
-          cells: [["[{n1.post}]", { text: nothing, tint: old }], ["[{n1.reply}]", { text: nothing, tint: old }]],
-        }
-      - {
-          label: "n2, Bob",
-          cells: [["[{n2.post}]", { text: nothing, tint: old }], ["[{n2.reply}]", { text: nothing, tint: old }]],
-        }
-      - {
-          label: "n3, Carol",
-          cells: [["[{n3.post}]", { text: nothing, tint: old }], ["[{n3.reply}]", { text: nothing, tint: old }]],
-        }
+      - label: "n1, Alice"
+        cells:
+          - [{ text: dead, when: n1 is down, tint: bad }, "[{n1.post}]", { text: nothing, tint: old }]
+          - [{ text: dead, when: n1 is down, tint: bad }, "[{n1.reply}]", { text: nothing, tint: old }]
+      - label: "n2, Bob"
+        cells:
+          - [{ text: dead, when: n2 is down, tint: bad }, "[{n2.post}]", { text: nothing, tint: old }]
+          - [{ text: dead, when: n2 is down, tint: bad }, "[{n2.reply}]", { text: nothing, tint: old }]
+      - label: "n3, Carol"
+        cells:
+          - [{ text: dead, when: n3 is down, tint: bad }, "[{n3.post}]", { text: nothing, tint: old }]
+          - [{ text: dead, when: n3 is down, tint: bad }, "[{n3.reply}]", { text: nothing, tint: old }]
     notes:
       - - { text: All three are cut off from each other., when: not n1 reaches n2, tint: bad }
         - { text: n1 cannot reach n3., when: not n1 reaches n3, tint: bad }

@@ -46,7 +46,7 @@ panels:
     kind: cluster
     title: four replicas, of which one may lie
     nodes: n1..n4
-    lines: ["{*.role}", ["x = {*.x}", { text: empty, tint: old }]]
+    lines: ["{*.role}", ["x = {*.x}", { text: empty, when: "not * is down", tint: old }]]
     above:
       n1: [Alice, { text: waits, when: alice open }]
       n3: [Bob, { text: waits, when: bob open }]

@@ -77,7 +77,7 @@ panels:
     title: who is the primary, and who has what?
     nodes: n1..n3
     timers: true
-    lines: [["x = {*.x}", { text: empty, tint: old }]]
+    lines: [["x = {*.x}", { text: empty, when: "not * is down", tint: old }]]
     above:
       n1: [Alice, { text: waits, when: alice open }]
       n3: [Bob, { text: waits, when: bob open }]
@@ -90,6 +90,8 @@ goals:
     remarks:
       - when: bob ok from n1 and n1 is primary
         text: Bob was sent on to the primary, which is never behind, and he keeps asking there. Press ! to start again.
+      - when: not primary is up and (n1 is down or n2 is down or n3 is down)
+        text: No primary is up, so nobody can confirm a write. Press K to restart the dead nodes.
     why: The primary said OK before the replica that Bob asked had the write. That is asynchronous replication.
     tips:
       - When does n3 learn of the write?

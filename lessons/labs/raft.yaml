@@ -94,13 +94,13 @@ goals:
   - id: new-leader
     say: Kill the leader. Can Alice still write?
     steps:
-      - { say: a crash leaves no leader, when: ever (did crash and not leader is up) }
+      - { say: nobody leads after a crash, when: ever (did crash and not leader is up) }
       - { say: Alice writes afterwards, when: alice.write ok after crash and measure term >= 2 }
     remarks:
-      - when: alice.write ok after crash and not ever (did crash and not leader is up) and not n1..n5 reaches n1..n5
-        text: Alice got her OK, but some leader, old or new, was always up. Press h to heal the network before the next kill.
-      - when: alice.write ok after crash and not ever (did crash and not leader is up)
-        text: Alice got her OK, but some leader, old or new, was always up. Press k to kill the leader.
+      - when: did crash and not ever (did crash and not leader is up) and not n1..n5 reaches n1..n5
+        text: Despite the crash, some leader, old or new, was always up. Press h to heal the network before the next kill.
+      - when: did crash and not ever (did crash and not leader is up)
+        text: Despite the crash, some leader, old or new, was always up. Press k to kill the leader.
       - when: alice.write unknown after crash and not n1..n5 reaches n1..n5
         text: Alice found no leader with a majority in time. Press h to heal the network.
       - when: >-

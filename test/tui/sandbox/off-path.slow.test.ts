@@ -128,6 +128,27 @@ test('the Raft sandbox asks for another kill if an old leader has survived the f
   expect(press(trial, ['k', 'w']).play().sandbox.experiments.doneIds).toEqual(['new-leader'])
 })
 
+test.each(['i k', 'i x k', 'i w z o k'])(
+  'after %s, the Raft sandbox says at once why the kill does not count',
+  keys => {
+    expect(play('raft', 'new-leader', keys).words).toContain('some leader, old or new, was always up. Press h')
+  },
+)
+
+test.each([
+  ['primary-backup', 'empty'],
+  ['pbft', 'empty'],
+  ['causal', 'n1, Alice +nothing'],
+])('%s does not draw a dead replica as if it had never had the write', (name, claim) => {
+  const trial = new Trial(course).choose('sandbox').choose(name)
+  expect(trial.rows.join('\n')).toMatch(new RegExp(claim))
+  expect(press(trial, ['w', 'k']).rows.join('\n')).not.toMatch(new RegExp(claim))
+})
+
+test('with no primary left, the experiment on lag says how to get one', () => {
+  expect(play('primary-backup', 'lag', 'k b K k').words).toContain('Press K to restart the dead nodes.')
+})
+
 test('a paused Raft leader shows no election timer, unlike its followers', () => {
   const screen = play('raft', 'new-leader', 'k z').rows.join('\n')
   expect(screen).toMatch(/n5 paused +term 2/)
@@ -148,6 +169,7 @@ test.each([
 ])('while the links of %s lose messages, the screen names the key that ends it', (name, fault, repair, label) => {
   const trial = new Trial(course).choose('sandbox').choose(name)
   expect(trial.words).not.toContain(label)
+  expect(trial.press(repair).model.notice).toBe(`Nothing happened: "${label}" is already in effect.`)
   expect(press(trial, [fault]).words).toContain(`${repair} ${label}`)
   expect(trial.press('h').model.notice).toBe(`Nothing happened: no link is cut. For "${label}", press ${repair}.`)
   expect(press(trial, [repair]).words).not.toContain(label)
