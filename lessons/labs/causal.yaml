@@ -61,7 +61,9 @@ panels:
           - [{ text: dead, when: n3 is down, tint: bad }, "[{n3.post}]", { text: nothing, tint: old }]
           - [{ text: dead, when: n3 is down, tint: bad }, "[{n3.reply}]", { text: nothing, tint: old }]
     notes:
-      - - { text: All three are cut off from each other., when: not n1 reaches n2, tint: bad }
+      - - text: All three are cut off from each other.
+          when: not (n1 reaches n2 or n1 reaches n3 or n2 reaches n3)
+          tint: bad
         - { text: n1 cannot reach n3., when: not n1 reaches n3, tint: bad }
 goals:
   - id: stale-read
@@ -72,6 +74,8 @@ goals:
     remarks:
       - when: bob.read ok =1 and not alice.write#2 invoked
         text: The post had reached n2 by the time Bob read it. Let Alice post again.
+      - when: n1 is down and not alice.write ok
+        text: Alice's replica n1 is down, so she cannot post. Press K to restart it.
     why: n1 said OK at once, and told the others afterwards. Causal consistency allows a replica to be late.
     tips:
       - When does n2 hear of the post?
@@ -91,6 +95,9 @@ goals:
           - when: ever (n3 has post=1)
             text: The post has reached n3, so no reply can get there before it.
           - text: A second post has replaced the one that Bob was to answer.
+    remarks:
+      - when: n1 is down and not alice.write ok
+        text: Alice's replica n1 is down, so she cannot post. Press K to restart it.
     why: The reply overtook its cause. With delivery in causal order, n3 would hold it back until the post arrives.
     tips:
       - Which link does the post take to Carol, and which the reply?
@@ -102,6 +109,9 @@ goals:
     steps:
       - { say: Alice gets an OK, when: alice.write ok after cut and not n1 reaches n2 }
       - { say: so does Carol, when: carol.write ok after cut and not n1 reaches n2 }
+    remarks:
+      - when: n1 is down and not alice.write ok
+        text: Alice's replica n1 is down, so she cannot post. Press K to restart it.
     why: No replica has to ask another. Causal consistency stays available in a partition, which linearizability cannot.
     tips:
       - Whom does a replica wait for?

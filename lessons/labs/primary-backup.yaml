@@ -88,7 +88,7 @@ goals:
       - { say: Alice gets an OK, when: alice.write ok }
       - { say: Bob reads an old value, when: see stale-read by bob }
     remarks:
-      - when: bob ok from n1 and n1 is primary
+      - when: bob ok from n1 and (n1 is primary or not primary is up)
         text: Bob was sent on to the primary, which is never behind, and he keeps asking there. Press ! to start again.
       - when: not primary is up and (n1 is down or n2 is down or n3 is down)
         text: No primary is up, so nobody can confirm a write. Press K to restart the dead nodes.

@@ -79,11 +79,11 @@ knobs:
       on: { label: a writer and a reader }
 story:
   agrees: >-
-    {by} agrees to {key}={value}. {node} needs {#missing} more.
-    // {by} agrees to {#times} entries of {key}={value}. Each needs {#missing} more.
+    {by} agrees to {kind} {value}. {node} needs {#missing} more.
+    // {by} agrees to {kind} {value} in {#times} entries. Each needs {#missing} more.
   completes the majority: >-
-    {by} agrees to {key}={value}. That is a majority.
-    // {by} agrees to {#times} entries of {key}={value}. Each has a majority.
+    {by} agrees to {kind} {value}. That is a majority.
+    // {by} agrees to {kind} {value} in {#times} entries. Each has a majority.
 map:
   - "n2              n3              n5"
   - "c1                              c2"

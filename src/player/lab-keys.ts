@@ -16,7 +16,8 @@ import {
   showResult,
 } from './playback.ts'
 import { countLinedUpMoves, isPlaying, linedUp, PAUSED, showsResult } from './playback-state.ts'
-import { describeSkippedMove, linkRepairKeysOf, whyMoveIsRefused } from './refusals.ts'
+import { describeSkippedMove, whyMoveIsRefused } from './refusals.ts'
+import { linkRepairKeysOf } from './repair-keys.ts'
 import { pauseStageRun, restartStageRun, type StageRun, stageRunWithSession } from './stage-run.ts'
 
 export interface RunAfterKeyPress {

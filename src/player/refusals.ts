@@ -11,6 +11,7 @@ import { isLabKeyUsable } from '../lab/session/key-usable.ts'
 import { displayNameOf } from '../lab/story/narrate-run.ts'
 import type { ActionRefusal } from '../sim/refusal.ts'
 import type { SimAction } from '../sim/spec.ts'
+import { isLinkReset, resetsImpairedLink } from './repair-keys.ts'
 
 /** Covers the actions that the simulator accepts even if they change nothing. */
 const changesNothing = (action: SimAction, run: RunView): boolean => {
@@ -21,20 +22,6 @@ const changesNothing = (action: SimAction, run: RunView): boolean => {
     const overrides = run.world.links[from]?.[to]?.overrides
     return JSON.stringify(overrides) === JSON.stringify({ ...overrides, ...action.set })
   })
-}
-
-const isLinkReset = (command: Command): boolean => command.verb === 'link' && command.set === 'default'
-
-const resetsImpairedLink = (command: Command, run: RunView): boolean => {
-  if (!isLinkReset(command)) return false
-  const result = resolveCommand(command, run)
-  const isImpaired = (action: SimAction): boolean =>
-    action.act === 'link' &&
-    action.links.some(([from, to]) => {
-      const current = { ...action.set, ...run.world.links[from]?.[to]?.overrides }
-      return JSON.stringify(current) !== JSON.stringify(action.set)
-    })
-  return 'acts' in result && result.acts.some(isImpaired)
 }
 
 const isInEffect = ({ do: command, when }: ScheduledCommand, run: RunView): boolean => {
@@ -50,10 +37,6 @@ const isInEffect = ({ do: command, when }: ScheduledCommand, run: RunView): bool
   if (isLinkReset(command)) return !resetsImpairedLink(command, run)
   return 'acts' in result && result.acts.length > 0 && result.acts.every(action => changesNothing(action, run))
 }
-
-/** The keys that would end a loss or a delay that some link has now. */
-export const linkRepairKeysOf = (run: RunView): readonly LabKeyBinding[] =>
-  run.lab.keys.filter(({ commands }) => commands[0] !== undefined && resetsImpairedLink(commands[0].do, run))
 
 /** Undefined if the move is worth trying. The simulator may still skip it. */
 export const whyMoveIsRefused = (binding: LabKeyBinding, run: RunView): string | undefined => {

@@ -4,7 +4,7 @@ import { goalPartStates, isGoalReached } from '../../lab/tasks/goal-parts.ts'
 import { offeredLettersOf } from '../../player/experiment-game.ts'
 import { isSteady } from '../../player/playback.ts'
 import { isPlaying } from '../../player/playback-state.ts'
-import { linkRepairKeysOf } from '../../player/refusals.ts'
+import { repairKeysOf } from '../../player/repair-keys.ts'
 import { verdictOnExperiment } from '../../player/verdict.ts'
 import { conditionMark, stepLines } from '../lesson/checklist.ts'
 import { type Line, line } from '../line.ts'
@@ -26,14 +26,14 @@ const keyLines = (items: readonly ListItem[], columns: number): LineBlock =>
 
 /**
  * The offered keys, the switches that the experiment sets, and any other that is not at its default. A key that ends a
- * loss or a delay is listed while that lasts, because most panels do not show it.
+ * crash, a loss or a delay is listed while that lasts.
  */
 const shownItemsOf = (session: LabSession, goal: Goal | undefined): readonly ListItem[] => {
   const { lab, settings } = session
   const turned = lab.knobs
     .filter(({ name, initial }) => settings[name] !== initial || goal?.requiredSettings[name])
     .map(({ key }) => key)
-  const letters = [...offeredLettersOf(lab, goal), ...turned, ...linkRepairKeysOf(session).map(({ letter }) => letter)]
+  const letters = [...offeredLettersOf(lab, goal), ...turned, ...repairKeysOf(session).map(({ letter }) => letter)]
   return labItemsOf(session).filter(({ key = '' }) => letters.includes(key))
 }
 

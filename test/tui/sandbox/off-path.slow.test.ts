@@ -146,7 +146,30 @@ test.each([
 })
 
 test('with no primary left, the experiment on lag says how to get one', () => {
-  expect(play('primary-backup', 'lag', 'k b K k').words).toContain('Press K to restart the dead nodes.')
+  expect(play('primary-backup', 'lag', 'k').words).toContain('Press K to restart the dead nodes.')
+})
+
+test('the advice to start again survives the death of the primary that Bob was sent to', () => {
+  expect(play('primary-backup', 'lag', 'k b K k').words).toContain('Press ! to start again.')
+})
+
+test('the causal sandbox says why Alice cannot post', () => {
+  expect(play('causal', 'stale-read', 'k w x').words).toContain('n1 is down, so she cannot post. Press K')
+})
+
+const labsWithRestart = course.sandboxLabs
+  .map(({ name }) => loadLabByName(course, name))
+  .flatMap(({ id, keys, goals }) => {
+    const restart = keys.find(({ letter }) => letter === 'K')
+    return restart ? goals.map(goal => [id, goal.id, restart.label]) : []
+  })
+
+test.each(labsWithRestart)('in %s, the experiment %s lists the key that restarts a dead machine', (name, id, label) => {
+  const trial = play(name, id, 'k')
+  const { session } = trial.sandbox.run
+  const isAnyDown = Object.values(session.world.nodes).some(({ status }) => status === 'down')
+  expect(isAnyDown).toBe(true)
+  expect(trial.words).toContain(`K ${label}`)
 })
 
 test('a paused Raft leader shows no election timer, unlike its followers', () => {
@@ -159,7 +182,7 @@ test('the Raft sandbox explains two entries that come from one write', () => {
   const trial = play('raft', 'new-leader', 'o k k k z w h X')
   expect(trial.rows.join('\n')).toContain("entry 7 is entry 6's request, sent again")
   const story = trial.sandbox.run.session.story.map(({ text }) => text)
-  expect(story).toContain('n2 agrees to two entries of x=1. Each has a majority.')
+  expect(story).toContain('n2 agrees to write 1 in two entries. Each has a majority.')
 })
 
 test.each([
