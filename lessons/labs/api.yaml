@@ -26,7 +26,7 @@ keys:
   b: { do: write(bob x), label: Bob writes }
   s: { do: read(bob x), label: Bob loads it }
   k: { do: crash(edge), label: kill the edge }
-  K: { do: restart(edge), label: restart it }
+  K: { do: restart(edge), label: restart the edge }
   p: { do: "cut(edge|shop)", label: cut edge from shop }
   h: { do: heal, label: heal the network }
 knobs:

@@ -27,7 +27,7 @@ keys:
   w: { do: add(alice x 1), label: Alice adds one }
   r: { do: read(alice x), label: Alice reads }
   k: { do: crash(n1), label: kill n1 }
-  K: { do: restart(n1), label: restart it }
+  K: { do: restart(n1), label: restart n1 }
   z: { do: pause(n2 1500), label: n2 hangs, tells: "n2 hangs for 1.5 s" }
   x: { do: slow(n3 40), label: slow n3 }
   X: { do: slow(n3 0), label: speed n3 up again, tells: n3 is fast again }

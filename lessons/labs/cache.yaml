@@ -27,7 +27,7 @@ keys:
   a: { do: read(c1..c6 x), label: six customers read, tells: "" }
   d: { do: write(admin x), label: bypass the cache, tells: "" }
   k: { do: crash(cache), label: kill the cache }
-  K: { do: restart(cache), label: restart it }
+  K: { do: restart(cache), label: restart the cache }
   p: { do: "cut(cache|db)", label: cut off the database }
   h: { do: heal, label: heal the network }
 knobs:

@@ -32,7 +32,7 @@ keys:
   k: { do: crash(n1), label: kill n1 }
   K: { do: restart(n1), label: restart n1 }
   x: { do: "link(n1|n2|n3 loss=0.3)", label: lose 30 % of messages, tells: The network loses 30 % of messages }
-  X: { do: "link(n1|n2|n3 default)", label: stop losing messages, tells: "Every message arrives again" }
+  X: { do: "link(n1|n2|n3 default)", label: stop losing messages, tells: The random loss of messages ends }
 knobs:
   causes:
     key: m

@@ -20,7 +20,7 @@ keys:
   w: { do: write(alice trip), label: Alice books }
   r: { do: read(bob trip), label: Bob looks it up }
   k: { do: crash(agency), label: kill the agency, tells: The agency crashes }
-  K: { do: restart(agency), label: restart it, tells: The agency is back }
+  K: { do: restart(agency), label: restart the agency, tells: The agency is back }
   x:
     {
       do: "crash(agency)@when(sent acknowledge from hotel)",

@@ -24,7 +24,7 @@ keys:
   k: { do: crash(n1), label: kill n1 }
   K: { do: restart(n1), label: restart n1 }
   x: { do: "link(n1|n2|n3 loss=0.3)", label: lose 30 % of messages, tells: The network loses 30 % of messages }
-  X: { do: "link(n1|n2|n3 default)", label: stop losing messages, tells: "Every message arrives again" }
+  X: { do: "link(n1|n2|n3 default)", label: stop losing messages, tells: The random loss of messages ends }
 knobs:
   type:
     key: m
@@ -70,6 +70,11 @@ goals:
           invoked after cut) and (n1 has x=[2] or n2 has x=[1] or n1 has x=[1,2] or n1 has x=[2,1] or n2 has x=[1,2]
           or n2 has x=[2,1])
         because: One change reached the other side before both had added during a partition.
+    remarks:
+      - when: clients.add ok and not did cut
+        text: Somebody has added before any cut. Press ! to start again, and cut first.
+      - when: n1 is down
+        text: Alice's replica n1 is down. Press K to restart it.
     why: The replicas exchanged their changes, and a set is the same in whatever order they come. Nothing was lost.
     tips:
       - What do replicas do when they meet again?
@@ -93,6 +98,11 @@ goals:
           invoked after cut) and (n1 has x=2 or n2 has x=1 or n1 has x=3 or n2 has x=3) and not clients.add#2
           invoked
         because: One change reached the other side before both had added during a partition.
+    remarks:
+      - when: clients.add ok and not did cut
+        text: Somebody has added before any cut. Press ! to start again, and cut first.
+      - when: n1 is down
+        text: Alice's replica n1 is down. Press K to restart it.
     why: Each replica keeps the changes, not the total. Last write wins would have left you with 1 or 2.
     tips:
       - Does a replica send its total, or its change?

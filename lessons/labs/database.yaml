@@ -106,7 +106,7 @@ goals:
     say: Account x holds 100. Get 120 out of it.
     steps:
       - { say: both get an OK, when: alice ok and bob ok }
-      - { say: one withdrawal is lost, when: see lost-update and n1 has x=40 }
+      - { say: one withdrawal is lost, when: ever (see lost-update and n1 has x=40) }
     remarks:
       - when: n1,n3 is up and not n3 has x=100 and not clients open
         text: A withdrawal has reached both sides, so nobody will read 100 again. Press ! to start again.

@@ -38,7 +38,7 @@ keys:
   k: { do: crash(n1), label: kill n1 }
   K: { do: restart(n1), label: restart n1 }
   x: { do: crash(locks), label: kill the lock service }
-  X: { do: restart(locks), label: restart it }
+  X: { do: restart(locks), label: restart the lock service }
 knobs:
   fence:
     key: e

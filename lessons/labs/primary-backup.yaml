@@ -88,8 +88,10 @@ goals:
       - { say: Alice gets an OK, when: alice.write ok }
       - { say: Bob reads an old value, when: see stale-read by bob }
     remarks:
-      - when: bob ok from n1 and (n1 is primary or not primary is up)
-        text: Bob was sent on to the primary, which is never behind, and he keeps asking there. Press ! to start again.
+      - when: bob ok from n1 and knob reads=primary
+        text: Bob's reads are sent on to the primary. Press n to let any replica answer them.
+      - when: bob ok from n1 and not bob ok from n2 and (n1 is primary or not primary is up)
+        text: Bob has switched to the primary, which is never behind. Press ! to start again.
       - when: not primary is up and (n1 is down or n2 is down or n3 is down)
         text: No primary is up, so nobody can confirm a write. Press K to restart the dead nodes.
     why: The primary said OK before the replica that Bob asked had the write. That is asynchronous replication.

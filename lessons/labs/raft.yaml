@@ -33,7 +33,7 @@ keys:
   K: { do: "restart(n1..n5)", label: restart dead nodes }
   z: { do: pause(leader 1000), label: pause the leader }
   x: { do: "link(n1|n2|n3|n4|n5 loss=0.3)", label: lose 30 % of messages, tells: The network loses 30 % of messages }
-  X: { do: "link(n1|n2|n3|n4|n5 default)", label: stop losing messages, tells: "Every message arrives again" }
+  X: { do: "link(n1|n2|n3|n4|n5 default)", label: stop losing messages, tells: The random loss of messages ends }
 knobs:
   reads:
     key: m

@@ -27,7 +27,7 @@ keys:
   r: { do: read(alice x), label: Alice reads }
   z: { do: pause(db 1500), label: pause the store }
   k: { do: crash(db), label: kill the store }
-  K: { do: restart(db), label: restart it }
+  K: { do: restart(db), label: restart the store }
   x: { do: slow(db 30), label: slow the store }
   X: { do: slow(db 0), label: speed it up again, tells: The store is fast again }
   d: { do: "link(app|db loss=0.4)", label: lose calls to the store, tells: "40 % of the calls to the store are lost" }

@@ -29,8 +29,19 @@ const restartsDeadNode = (command: Command, run: RunView): boolean => {
   return 'nodes' in result && result.nodes.some(node => run.status(node) === 'down')
 }
 
-/** The keys that would end a crash, a loss or a delay that the run has now. */
-export const repairKeysOf = (run: RunView): readonly LabKeyBinding[] => [
-  ...run.lab.keys.filter(({ commands }) => commands[0] !== undefined && restartsDeadNode(commands[0].do, run)),
-  ...linkRepairKeysOf(run),
-]
+const healsCut = (command: Command, run: RunView): boolean => {
+  if (command.verb !== 'heal') return false
+  const result = resolveCommand(command, run)
+  const nodes = [...run.servers, ...run.clients]
+  const allLinks = nodes.flatMap(from => nodes.map(to => [from, to] as const))
+  const isCut = (action: SimAction): boolean =>
+    action.act === 'heal' && (action.links ?? allLinks).some(([from, to]) => run.isCut(from, to))
+  return 'acts' in result && result.acts.some(isCut)
+}
+
+/** The keys that would end a crash, a cut, a loss or a delay that the run has now. */
+export const repairKeysOf = (run: RunView): readonly LabKeyBinding[] =>
+  run.lab.keys.filter(
+    ({ commands: [first] }) =>
+      first !== undefined && [restartsDeadNode, healsCut, resetsImpairedLink].some(repairs => repairs(first.do, run)),
+  )

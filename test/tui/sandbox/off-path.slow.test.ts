@@ -149,8 +149,30 @@ test('with no primary left, the experiment on lag says how to get one', () => {
   expect(play('primary-backup', 'lag', 'k').words).toContain('Press K to restart the dead nodes.')
 })
 
-test('the advice to start again survives the death of the primary that Bob was sent to', () => {
-  expect(play('primary-backup', 'lag', 'k b K k').words).toContain('Press ! to start again.')
+test.each(['k b K k', 'b s w k b', 'w s'])('after %s, the advice on lag leads to an old value', keys => {
+  const trial = play('primary-backup', 'lag', keys)
+  for (const key of ['n', '!']) {
+    expect(trial.words).toContain(`Press ${key} to`)
+    press(trial, [key])
+  }
+  expect(press(trial, ['w', 's']).sandbox.experiments.doneIds).toEqual(['lag'])
+})
+
+test('a lost withdrawal stays ticked when its replica dies', () => {
+  expect(play('database', 'lost-update', 'j k').words).toContain('✓ one withdrawal is lost')
+})
+
+test.each([
+  ['b', 'added before any cut. Press !'],
+  ['p k w', 'n1 is down. Press K'],
+])('after %s, the experiment on merging says what is in the way', (keys, remark) => {
+  expect(play('crdt', 'merge', keys).words).toContain(remark)
+})
+
+test('the key that heals is listed for as long as a link is cut', () => {
+  const trial = play('raft', 'new-leader', 'p')
+  expect(trial.words).toContain('h heal the network')
+  expect(press(trial, ['h']).words).not.toContain('h heal the network')
 })
 
 test('the causal sandbox says why Alice cannot post', () => {
@@ -187,7 +209,7 @@ test('the Raft sandbox explains two entries that come from one write', () => {
 
 test.each([
   ['raft', 'x', 'X', 'stop losing messages'],
-  ['quorum', 'x', 'X', 'restore the links'],
+  ['quorum', 'x', 'X', 'stop losing messages'],
   ['service', 'd', 'D', 'stop losing calls'],
 ])('while the links of %s lose messages, the screen names the key that ends it', (name, fault, repair, label) => {
   const trial = new Trial(course).choose('sandbox').choose(name)
