@@ -110,6 +110,8 @@ goals:
     remarks:
       - when: n1,n3 is up and not n3 has x=100 and not clients open
         text: A withdrawal has reached both sides, so nobody will read 100 again. Press ! to start again.
+      - when: n1 has x=40 and measure fail >= 1
+        text: x is down to 40 at n1, which does not cover another 60. Press ! to start again.
     why: Both read 100 and wrote 40. Read committed allows such a lost update.
     tips:
       - What does each of them read before they write?

@@ -80,18 +80,18 @@ panels:
     lines: [["x = {*.x}", { text: empty, when: "not * is down", tint: old }]]
     above:
       n1: [Alice, { text: waits, when: alice open }]
-      n3: [Bob, { text: waits, when: bob open }]
+      n3: [[{ text: Bob's home, when: bob ok from n1 or bob ok from n2 }, Bob], { text: waits, when: bob open }]
 goals:
   - id: lag
-    say: Bob is at n3. Let him miss a write that the primary has confirmed.
+    say: Bob starts at n3. Let him miss a write that the primary has confirmed.
     steps:
       - { say: Alice gets an OK, when: alice.write ok }
       - { say: Bob reads an old value, when: see stale-read by bob }
     remarks:
       - when: bob ok from n1 and knob reads=primary
-        text: Bob's reads are sent on to the primary. Press n to let any replica answer them.
+        text: Bob was redirected to the primary. Press n to let any replica answer reads, then ! to start again.
       - when: bob ok from n1 and not bob ok from n2 and (n1 is primary or not primary is up)
-        text: Bob has switched to the primary, which is never behind. Press ! to start again.
+        text: Bob was redirected to n1, and stays while it answers. Press ! to start again.
       - when: not primary is up and (n1 is down or n2 is down or n3 is down)
         text: No primary is up, so nobody can confirm a write. Press K to restart the dead nodes.
     why: The primary said OK before the replica that Bob asked had the write. That is asynchronous replication.

@@ -158,6 +158,20 @@ test.each(['k b K k', 'b s w k b', 'w s'])('after %s, the advice on lag leads to
   expect(press(trial, ['w', 's']).sandbox.experiments.doneIds).toEqual(['lag'])
 })
 
+test('Bob is no longer drawn at n3 once he has been redirected', () => {
+  const trial = play('primary-backup', 'lag', 's')
+  expect(trial.rows.join('\n')).toContain("Bob's home")
+  expect(trial.words).toContain('Bob was redirected to the primary.')
+})
+
+test.each([
+  ['database', 'w k j K', 'does not cover another 60'],
+  ['lease', 'x w', 'The lock service is down'],
+])('%s explains the request that fails after %s', (name, keys, remark) => {
+  const trial = new Trial(course).choose('sandbox').choose(name)
+  expect(press(trial, keys.split(' ')).words).toContain(remark)
+})
+
 test('a lost withdrawal stays ticked when its replica dies', () => {
   expect(play('database', 'lost-update', 'j k').words).toContain('✓ one withdrawal is lost')
 })
