@@ -75,9 +75,12 @@ describe('a lesson without a quiz', () => {
   })
 
   it.each([`notes ${ID} --full`, 'teach my-lessons', 'teach tour'])('is printed by %s', async line => {
-    const { out } = await run(line)
+    const folder = folderWithoutQuiz()
+    const { out } = await netsplit(['--lessons', folder, ...line.split(' ')])
     expect(out).toContain('And without a fault?')
-    expect(out).not.toMatch(/quiz|NaN|undefined/)
+    // The output quotes the folder's path, whose random letters can spell a short word.
+    const lines = out.replaceAll(folder, 'COURSE').split('\n')
+    expect(lines.filter(text => /quiz|NaN|undefined/.test(text))).toEqual([])
   })
 
   it('is left out of the menu of quizzes', () => {
