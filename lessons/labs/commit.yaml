@@ -82,6 +82,10 @@ goals:
     remarks:
       - when: agency is down
         text: Nobody else can decide on a booking while the agency is dead. Press K to restart it.
+      - when: not agency reaches hotel
+        text: The hotel hears nothing from the agency while it is cut off. Press h to heal the network.
+      - when: knob hotel=full
+        text: A full hotel votes no. Press o to give it a room.
     why: The agency first asked both to promise, and only then told them to commit. Those are the two phases.
     tips:
       - How many rounds of messages does it take?

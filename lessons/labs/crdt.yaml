@@ -67,8 +67,8 @@ goals:
     lost:
       - when: >-
           not ever (n1 has x=[1] and n2 has x=[2] and not n1 reaches n2 and alice.add invoked after cut and bob.add
-          invoked after cut) and (n1 has x=[2] or n2 has x=[1] or n1 has x=[1,2] or n1 has x=[2,1] or n2 has x=[1,2]
-          or n2 has x=[2,1])
+          invoked after cut) and ever (n1 has x=[2] or n2 has x=[1] or n1 has x=[1,2] or n1 has x=[2,1] or n2 has
+          x=[1,2] or n2 has x=[2,1])
         because: One change reached the other side before both had added during a partition.
     remarks:
       - when: clients.add ok and not did cut
@@ -95,7 +95,7 @@ goals:
     lost:
       - when: >-
           not ever (n1 has x=1 and n2 has x=2 and not n1 reaches n2 and alice.add invoked after cut and bob.add
-          invoked after cut) and (n1 has x=2 or n2 has x=1 or n1 has x=3 or n2 has x=3) and not clients.add#2
+          invoked after cut) and ever (n1 has x=2 or n2 has x=1 or n1 has x=3 or n2 has x=3) and not clients.add#2
           invoked
         because: One change reached the other side before both had added during a partition.
     remarks:

@@ -82,6 +82,8 @@ goals:
     remarks:
       - when: did lie and clients unknown
         text: Four replicas can tolerate only one that lies or is out of reach. Press ! to start again.
+      - when: n1 is down
+        text: This experiment needs n1 alive but silent. Press ! to start again.
     why: The others waited in vain, and agreed on a new primary. That is a view change.
     tips:
       - Who notices that nothing happens?
@@ -97,6 +99,8 @@ goals:
     remarks:
       - when: did lie and clients ok after lie and not clients open
         text: The liar needs two requests to put under the same number. Press ! to start again.
+      - when: n1 is down and not did lie
+        text: n1 is dead, and a dead replica cannot lie. Press ! to start again.
     why: Two quorums of two can share only the liar. Quorums of three always share an honest replica.
     tips:
       - Who could tell each side something else?

@@ -99,7 +99,7 @@ goals:
       - when: not knob quorum=n3r2w2
         text: For this experiment, press m until it says "N=3 R=2 W=2".
       - when: not n1 reaches n4
-        text: Bob cannot reach two of the three replicas. Press h to heal the network.
+        text: Bob can reach at most one of the three replicas. Press h to heal the network.
       - when: clients.write invoked min 4 or bob.write ok =3
         text: This experiment follows only the first three writes. Press ! to start again.
     why: Two groups of two out of three always share a replica. So the read found the confirmed write.

@@ -20,6 +20,7 @@ import {
 } from './reasons.ts'
 import type { StageRun } from './stage-run.ts'
 import { beatsOf } from './stops.ts'
+import { describeStrayFault } from './stray-fault.ts'
 import { describeWhatIsUnderWay } from './under-way.ts'
 
 /** `waiting` means that something is under way, and `open` that the run is at rest and the learner can carry on. */
@@ -108,8 +109,9 @@ export const verdictOnExperiment = (goal: Goal, run: StageRun): Verdict => {
   }
   const wrongKnob = describeWrongKnob(goal, session)
   const isAboutToWin = Boolean(currentForecastOf(run)?.firstMet.get(goal.when))
-  const reasons = wrongKnob || isAboutToWin ? [] : remarksOn(goal, session)
-  return { kind, text: wrongKnob ?? reasons[0]?.text ?? '', reasons }
+  if (wrongKnob || isAboutToWin) return { kind, text: wrongKnob ?? '', reasons: [] }
+  const reasons = remarksOn(goal, session)
+  return { kind, text: reasons[0]?.text ?? describeStrayFault(goal, session) ?? '', reasons }
 }
 
 /** A remark need not wait for the last acknowledgements, if they add nothing to the story and leave it true. */

@@ -172,6 +172,45 @@ test.each([
   expect(press(trial, keys.split(' ')).words).toContain(remark)
 })
 
+test.each([
+  ['cache', 'hit', 'k r', 'kill the cache'],
+  ['cache', 'hit', 'k p r', 'cut off the database'],
+  ['cache', 'hit', 'k p h r', 'kill the cache'],
+  ['causal', 'stale-read', 'x w r', 'lose 30 % of messages'],
+  ['service', 'outage', 'x z', 'slow the store'],
+  ['primary-backup', 'lost-write', 'z p w h', 'pause the primary'],
+])('in %s, the experiment %s names the stray fault after %s', (name, id, keys, label) => {
+  expect(play(name, id, keys).words).toContain(`This experiment does not need "${label}".`)
+})
+
+test.each([
+  ['the learner has not tried it', 'cache', 'hit', 'k'],
+  ['the fault has ended', 'cache', 'hit', 'k K r'],
+  ['the fault was undone', 'cache', 'hit', 'k u r'],
+  ['the key ends a fault', 'quorum', 'overlap', 'x X s w'],
+  ['the solution has that fault too', 'crdt', 'merge', 'p h p w b'],
+])('an experiment names no stray fault if %s', (_, name, id, keys) => {
+  const { words } = play(name, id, keys)
+  expect(words).toContain('Try this')
+  expect(words).not.toContain('does not need')
+})
+
+test.each([
+  ['commit', 'both', 'p w', 'Press h to heal', 'h w space'],
+  ['commit', 'both', 'o w', 'A full hotel votes no. Press o', 'o w space'],
+  ['pbft', 'view-change', 'k d w', 'needs n1 alive', '! d w'],
+  ['pbft', 'small-quorum', 'k x j', 'a dead replica cannot lie', '! x j'],
+  ['raft', 'two-leaders', 'p i w h s', 'Alice gave up without an OK', '! i w h s'],
+])('in %s, the experiment %s gives advice that works after %s', (name, id, keys, remark, way) => {
+  const trial = play(name, id, keys)
+  expect(trial.words).toContain(remark)
+  expect(press(trial, way.split(' ')).sandbox.experiments.doneIds).toEqual([id])
+})
+
+test.each(['merge', 'counter'])('the CRDT experiment %s stays lost when a replica dies', id => {
+  expect(play('crdt', id, 'b p k').words).toContain('One change reached the other side')
+})
+
 test('a lost withdrawal stays ticked when its replica dies', () => {
   expect(play('database', 'lost-update', 'j k').words).toContain('✓ one withdrawal is lost')
 })

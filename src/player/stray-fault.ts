@@ -1,0 +1,38 @@
+import type { LabKeyBinding } from '../lab/definition/lab.ts'
+import type { Goal } from '../lab/definition/tasks.ts'
+import type { Command } from '../lab/language/command.ts'
+import type { LabSession } from '../lab/session/session.ts'
+import { timedKeyPressesIn } from '../lab/tasks/puzzle.ts'
+import { isLinkReset } from './repair-keys.ts'
+
+type IsRepair = (command: Command) => boolean
+
+const REPAIR_BY_FAULT: Partial<Record<Command['verb'], IsRepair>> = {
+  crash: ({ verb }) => verb === 'restart',
+  cut: ({ verb }) => verb === 'heal',
+  pause: ({ verb }) => verb === 'resume',
+  link: isLinkReset,
+  slow: command => command.verb === 'slow' && command.costMs === 0,
+}
+
+const hasUnrepairedFault = ({ commands: [first] }: LabKeyBinding, laterKeys: readonly LabKeyBinding[]): boolean => {
+  const isRepair = first && REPAIR_BY_FAULT[first.do.verb]
+  if (!isRepair || isRepair(first.do)) return false
+  return !laterKeys.some(({ commands }) => commands.some(command => isRepair(command.do)))
+}
+
+/**
+ * Names the latest fault that the solution does without, once the learner has pressed each of the solution's keys. The
+ * run does not show whether that fault prevents the win, so the sentence does not claim it.
+ */
+export const describeStrayFault = ({ solution }: Goal, { lab, commands, nowUs }: LabSession): string | undefined => {
+  const needed = timedKeyPressesIn(solution.commands).map(({ key }) => key)
+  const pressed = timedKeyPressesIn(commands).flatMap(({ key, atUs }) =>
+    atUs <= nowUs ? lab.keys.filter(({ letter }) => letter === key) : [],
+  )
+  if (!needed.every(key => pressed.some(({ letter }) => letter === key))) return undefined
+  const stray = pressed.findLast(
+    (key, index) => !needed.includes(key.letter) && hasUnrepairedFault(key, pressed.slice(index + 1)),
+  )
+  return stray && `This experiment does not need "${stray.label}". If that is in your way, press ! to start again.`
+}
