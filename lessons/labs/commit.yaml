@@ -39,6 +39,7 @@ knobs:
 cards:
   agency: ["{decided}"]
   partner: ["{trip}"]
+story: { refused-at-live-node: "" }
 words: { no trip: "-" }
 map:
   - "alice  agency  flight"
@@ -61,7 +62,14 @@ panels:
         - {
             from: hotel,
             to: agency,
-            label: { text: votes yes, when: hotel shows lock=locked },
+            label:
+              [
+                { text: votes yes, when: hotel shows lock=locked },
+                {
+                  text: votes no,
+                  when: 'knob hotel=full and agency shows decided=abort and agency reaches hotel and ever (delivered acknowledge like "cannot" from hotel)',
+                },
+              ],
             stopped: agency is down,
           }
       - - { from: agency, to: flight, label: { text: "{agency.decided}", when: alice.write returned } }

@@ -87,9 +87,9 @@ panels:
             from: sender,
             to: n2,
             label: [{ text: "{lost} lost", when: measure lost >= 1, tint: bad }, records],
-            stopped: not alice reaches n2,
+            stopped: not alice reaches n2 or n2 is down,
           }
-        - { from: n2, to: monitor, label: heartbeats }
+        - { from: n2, to: monitor, label: { text: heartbeats, when: n2 is up } }
 goals:
   - id: silent-loss
     say: Lose a record, so that nobody notices.

@@ -77,8 +77,8 @@ goals:
   - id: view-change
     say: The primary puts the requests in order. Silence it, and get an OK anyway.
     steps:
-      - { say: the primary is replaced, when: n1 is lying and measure fact view of n2..n4 max >= 1 }
-      - { say: Alice gets an OK, when: alice.write ok after lie }
+      - { say: the silent one is replaced, when: n1 is lying and measure fact view of n2..n4 max >= 1 }
+      - { say: then Alice gets an OK, when: alice.write ok after lie }
     remarks:
       - when: did lie and clients unknown
         text: Four replicas can tolerate only one that lies or is out of reach. Press ! to start again.

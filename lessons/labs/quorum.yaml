@@ -29,7 +29,7 @@ keys:
   k: { do: crash(n2), label: kill n2 }
   K: { do: restart(n2), label: restart n2 }
   x: { do: "link(n1|n2|n3|n4|n5 loss=0.2)", label: lose 20 % of messages, tells: The network loses 20 % of messages }
-  X: { do: "link(n1|n2|n3|n4|n5 default)", label: stop losing messages, tells: The random loss of messages ends }
+  X: { do: "link(n1|n2|n3|n4|n5 default)", label: reset loss and latency, tells: Loss and latency are normal again }
   z: { do: clock(n1 stepMs=2000), label: n1's clock 2 s ahead, tells: "n1's clock jumps 2 s ahead" }
   d: { do: "link(n4|n1,n2,n3,n5 latencyMs=400)", label: move n4 far away, tells: "n4 is far away now" }
 knobs:

@@ -128,8 +128,8 @@ goals:
     say: Requests pass a gateway and a service on their way to a store. Pause the store.
     steps:
       - say: you only pause it
-        when: ever (db is paused) and not (did crash or did cut)
-        because: Requests fail anyway if the store is dead or cut off. Is a pause enough?
+        when: ever (db is paused) and not (did crash or did cut or did slow or did link)
+        because: Requests can fail anyway if the store is dead, slow or hard to reach. Is a pause enough?
       - say: 20 requests fail
         when: measure unserved >= 20
         now: "{unserved}"

@@ -17,6 +17,7 @@ import { isLinkReset, resetsImpairedLink } from './repair-keys.ts'
 const changesNothing = (action: SimAction, run: RunView): boolean => {
   if (action.act === 'heal') return action.links?.every(([from, to]) => !run.isCut(from, to)) ?? false
   if (action.act === 'byzantine') return action.strategy === (run.world.nodes[action.node]?.byzantine?.strategy ?? null)
+  if (action.act === 'slow') return action.costUs === run.world.nodes[action.node]?.extraCpuUs
   if (action.act !== 'link') return false
   return action.links.every(([from, to]) => {
     const overrides = run.world.links[from]?.[to]?.overrides

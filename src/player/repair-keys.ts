@@ -7,6 +7,8 @@ import type { SimAction } from '../sim/spec.ts'
 
 export const isLinkReset = (command: Command): boolean => command.verb === 'link' && command.set === 'default'
 
+export const isSpeedReset = (command: Command): boolean => command.verb === 'slow' && command.costMs === 0
+
 export const resetsImpairedLink = (command: Command, run: RunView): boolean => {
   if (!isLinkReset(command)) return false
   const result = resolveCommand(command, run)
@@ -39,9 +41,15 @@ const healsCut = (command: Command, run: RunView): boolean => {
   return 'acts' in result && result.acts.some(isCut)
 }
 
-/** The keys that would end a crash, a cut, a loss or a delay that the run has now. */
+const speedsUpSlowNode = (command: Command, run: RunView): boolean => {
+  if (!isSpeedReset(command)) return false
+  const result = resolveCommand(command, run)
+  const isSlow = (action: SimAction): boolean => action.act === 'slow' && run.world.nodes[action.node]?.extraCpuUs !== 0
+  return 'acts' in result && result.acts.some(isSlow)
+}
+
+const REPAIRS = [restartsDeadNode, speedsUpSlowNode, healsCut, resetsImpairedLink]
+
+/** The keys that would end a crash, a slowdown, a cut, a loss or a delay that the run has now. */
 export const repairKeysOf = (run: RunView): readonly LabKeyBinding[] =>
-  run.lab.keys.filter(
-    ({ commands: [first] }) =>
-      first !== undefined && [restartsDeadNode, healsCut, resetsImpairedLink].some(repairs => repairs(first.do, run)),
-  )
+  run.lab.keys.filter(({ commands: [first] }) => first !== undefined && REPAIRS.some(repairs => repairs(first.do, run)))

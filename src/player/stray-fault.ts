@@ -3,7 +3,7 @@ import type { Goal } from '../lab/definition/tasks.ts'
 import type { Command } from '../lab/language/command.ts'
 import type { LabSession } from '../lab/session/session.ts'
 import { timedKeyPressesIn } from '../lab/tasks/puzzle.ts'
-import { isLinkReset } from './repair-keys.ts'
+import { isLinkReset, isSpeedReset } from './repair-keys.ts'
 
 type IsRepair = (command: Command) => boolean
 
@@ -12,7 +12,7 @@ const REPAIR_BY_FAULT: Partial<Record<Command['verb'], IsRepair>> = {
   cut: ({ verb }) => verb === 'heal',
   pause: ({ verb }) => verb === 'resume',
   link: isLinkReset,
-  slow: command => command.verb === 'slow' && command.costMs === 0,
+  slow: isSpeedReset,
 }
 
 const hasUnrepairedFault = ({ commands: [first] }: LabKeyBinding, laterKeys: readonly LabKeyBinding[]): boolean => {

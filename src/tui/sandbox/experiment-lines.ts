@@ -26,7 +26,7 @@ const keyLines = (items: readonly ListItem[], columns: number): LineBlock =>
 
 /**
  * The offered keys, the switches that the experiment sets, and any other that is not at its default. A key that ends a
- * crash, a cut, a loss or a delay is listed while that lasts.
+ * lasting fault is listed while that lasts.
  */
 const shownItemsOf = (session: LabSession, goal: Goal | undefined): readonly ListItem[] => {
   const { lab, settings } = session

@@ -177,7 +177,7 @@ test.each([
   ['cache', 'hit', 'k p r', 'cut off the database'],
   ['cache', 'hit', 'k p h r', 'kill the cache'],
   ['causal', 'stale-read', 'x w r', 'lose 30 % of messages'],
-  ['service', 'outage', 'x z', 'slow the store'],
+  ['service', 'retries', 'x m z', 'slow the store'],
   ['primary-backup', 'lost-write', 'z p w h', 'pause the primary'],
 ])('in %s, the experiment %s names the stray fault after %s', (name, id, keys, label) => {
   expect(play(name, id, keys).words).toContain(`This experiment does not need "${label}".`)
@@ -209,6 +209,35 @@ test.each([
 
 test.each(['merge', 'counter'])('the CRDT experiment %s stays lost when a replica dies', id => {
   expect(play('crdt', id, 'b p k').words).toContain('One change reached the other side')
+})
+
+test.each(['x', 'd'])('the failures that %s causes are not credited to a pause of the store', fault => {
+  const trial = play('service', 'outage', fault)
+  trial.play(() => trial.sandbox.run.session.history.filter(({ gaveUpUs }) => gaveUpUs).length >= 20)
+  press(trial, ['z'])
+  expect(trial.words).toContain('Is a pause enough?')
+  expect(trial.words).not.toContain('✓ you only pause it')
+  expect(trial.sandbox.experiments.doneIds).toEqual([])
+})
+
+test('the key that speeds a machine up is listed while it is slow, and is no move otherwise', () => {
+  const trial = new Trial(course).choose('sandbox').choose('service')
+  expect(trial.press('X').model.notice).toBe('Nothing happened: "speed it up again" is already in effect.')
+  expect(press(trial, ['z']).words).toContain('✓ you only pause it')
+  expect(play('service', 'outage', 'x').words).toContain('X speed it up again')
+  expect(play('service', 'outage', 'x X').words).not.toContain('speed it up again')
+})
+
+test('a dead archive is drawn without heartbeats, and records do not reach it', () => {
+  const picture = keys => play('log-shipping', 'silent-loss', keys).rows.join('\n')
+  expect(picture('k')).not.toMatch(/heartbeats ─*▶|records ─*▶/)
+  expect(picture('k K')).toMatch(/records ─*▶.*heartbeats ─*▶/)
+})
+
+test('an abort is shown with the vote that caused it, and not as a failure of the agency', () => {
+  const trial = play('commit', 'both', 'o w')
+  expect(trial.rows.join('\n')).toMatch(/◀─* votes no/)
+  expect(trial.sandbox.run.session.story.map(({ text }) => text).join()).not.toContain('does not serve')
 })
 
 test('a lost withdrawal stays ticked when its replica dies', () => {
@@ -262,9 +291,10 @@ test('the Raft sandbox explains two entries that come from one write', () => {
 
 test.each([
   ['raft', 'x', 'X', 'stop losing messages'],
-  ['quorum', 'x', 'X', 'stop losing messages'],
+  ['quorum', 'x', 'X', 'reset loss and latency'],
+  ['quorum', 'd', 'X', 'reset loss and latency'],
   ['service', 'd', 'D', 'stop losing calls'],
-])('while the links of %s lose messages, the screen names the key that ends it', (name, fault, repair, label) => {
+])('while the links of %s are impaired by %s, the screen names the key that ends it', (name, fault, repair, label) => {
   const trial = new Trial(course).choose('sandbox').choose(name)
   expect(trial.words).not.toContain(label)
   expect(trial.press(repair).model.notice).toBe(`Nothing happened: "${label}" is already in effect.`)
