@@ -91,6 +91,7 @@ panels:
     node: front
     servers: n1..n3
     lines: [[{ text: cut off, when: not front reaches *, tint: bad }, "queue {*.queue}"]]
+    caption: { text: Unread requests are not in the queue yet., when: did slow or did pause }
 goals:
   - id: dead-server
     say: Kill a server. Do the other two take over?

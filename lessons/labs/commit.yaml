@@ -39,7 +39,7 @@ knobs:
 cards:
   agency: ["{decided}"]
   partner: ["{trip}"]
-story: { refused-at-live-node: "" }
+story: { asks write: "{client} asks {at} to book trip {value}", refused-at-live-node: "" }
 words: { no trip: "-" }
 map:
   - "alice  agency  flight"

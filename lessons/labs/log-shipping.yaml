@@ -90,6 +90,7 @@ panels:
             stopped: not alice reaches n2 or n2 is down,
           }
         - { from: n2, to: monitor, label: { text: heartbeats, when: n2 is up } }
+    notes: [{ text: Each lost retry counts as another loss., when: knob again=on and measure lost >= 2 }]
 goals:
   - id: silent-loss
     say: Lose a record, so that nobody notices.
@@ -103,6 +104,9 @@ goals:
             text: n2 noticed the gap in the sequence numbers.
           - text: The sender got no acknowledgement, so it sent the record again.
       - { say: the monitor is content, when: n3 shows n2=up }
+    remarks:
+      - when: n2 is down
+        text: A dead n2 sends no heartbeats, so the monitor will not be content. Press K to restart it.
     why: A heartbeat only shows that n2 is running. It says nothing about the records that n2 should have got.
     tips:
       - What does the monitor check?
@@ -116,6 +120,8 @@ goals:
     remarks:
       - when: measure lost >= 1 and knob numbers=off
         text: n2 ignores the numbers of the records, so it cannot tell that one is missing.
+      - when: n2 is down
+        text: n2 is dead, so no record reaches it. Press K to restart it.
     why: A later record arrived, and its number showed n2 that one was missing. It cannot see the loss of the last record.
     tips:
       - How could n2 tell that there was another record?
@@ -135,6 +141,8 @@ goals:
         text: n2 confirms nothing, so the sender cannot tell when to stop trying.
       - when: ever (lost replicate from alice) and not ever (lost replicate from alice and knob again=on)
         text: Retries were off when that record was lost. Lose another with them on.
+      - when: n2 is down
+        text: n2 is dead, so no record reaches it. Press K to restart it.
     why: No acknowledgement came, so the sender tried again. That gives at-least-once delivery.
     tips:
       - How does the sender learn of a loss?

@@ -147,10 +147,14 @@ goals:
     knobs: { quorum: n3r2w2 }
     steps:
       - { say: both get an OK, when: alice.write ok and bob.write ok }
-      - { say: Bob reads the earlier value, when: see stale-read by bob and alice.write ok after clock }
+      - { say: then Bob reads the earlier one, when: see stale-read by bob and alice.write ok after clock }
     remarks:
       - when: alice.write ok and bob.write ok and not did clock
         text: The clocks agree, so the later write also has the later timestamp.
+      - when: >-
+          alice.write ok after clock and bob.write ok and ever (bob.read open and bob.write open) and not
+          bob.read#2 invoked and not clients open
+        text: Bob read before his own write was confirmed, so either value was allowed. Press s to read again.
     why: n1 stamped Alice's write with a time in the future, so the replicas took Bob's newer write for an old one.
     tips:
       - Whose clock stamps Alice's write?

@@ -198,6 +198,10 @@ test.each([
 test.each([
   ['commit', 'both', 'p w', 'Press h to heal', 'h w space'],
   ['commit', 'both', 'o w', 'A full hotel votes no. Press o', 'o w space'],
+  ['log-shipping', 'silent-loss', 'k w', 'A dead n2 sends no heartbeats', 'K space'],
+  ['log-shipping', 'retry', 'k g m w space', 'no record reaches it', 'K space'],
+  ['log-shipping', 'gap', 'k s w', 'no record reaches it', 'K w space'],
+  ['quorum', 'fast-clock', 'd z w b s space', 'Press s to read again', 's space'],
   ['pbft', 'view-change', 'k d w', 'needs n1 alive', '! d w'],
   ['pbft', 'small-quorum', 'k x j', 'a dead replica cannot lie', '! x j'],
   ['raft', 'two-leaders', 'p i w h s', 'Alice gave up without an OK', '! i w h s'],
@@ -238,6 +242,15 @@ test('an abort is shown with the vote that caused it, and not as a failure of th
   const trial = play('commit', 'both', 'o w')
   expect(trial.rows.join('\n')).toMatch(/◀─* votes no/)
   expect(trial.sandbox.run.session.story.map(({ text }) => text).join()).not.toContain('does not serve')
+})
+
+test.each([
+  ['balancer', 'dead-server', 'x', 'Unread requests are not in the queue yet.'],
+  ['service', 'outage', 'z', 'Unread requests are not in the queue yet.'],
+  ['log-shipping', 'retry', 'k g m w space', 'Each lost retry counts as another loss.'],
+])('in %s, the picture of %s says what a count covers after %s', (name, id, keys, note) => {
+  expect(play(name, id, 'r').rows.join('\n')).not.toContain(note)
+  expect(play(name, id, keys).rows.join('\n')).toContain(note)
 })
 
 test('a lost withdrawal stays ticked when its replica dies', () => {
