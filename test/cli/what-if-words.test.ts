@@ -62,3 +62,20 @@ it("does not tell of an added cut in the words for the page's own", async () => 
   expect(out).toContain('The phone cannot reach the speaker')
   expect(out).not.toContain('The connection breaks\n')
 })
+
+it('tells of every takeover, and names who leads at the end', async () => {
+  const out = await whatIf('pacelc/four-quadrants', 'always-fresh', 'pause(n2)@3000')
+  expect(out).toMatch(/^\+ .* Sydney 2 takes over$/m)
+  expect(out).toMatch(/Acts as leader at the end .*Sydney 2/)
+})
+
+it('says why a read fails although one replica has the value', async () => {
+  expect(await whatIf('failures/crash', 'two-machines', 'n1,n2.antiEntropyMs=500')).toContain(
+    'n2 has not heard from a quorum',
+  )
+})
+
+it('marks a repeated request as new, although the later one had its words', async () => {
+  const out = await whatIf('challenges/logical-clocks', 'which-clock', 'write(bob dinner sushi)@11400')
+  expect(out).toMatch(/^\+ +11\.400 s +Bob picks sushi, stamp 4$/m)
+})

@@ -146,6 +146,7 @@ story:
   asks read: "{client} asks {at} about allergies"
   answered read: "{client} reads: {value}"
   unanswered: "{client} gives up without an answer"
+  gave up: "{node} {has|have} not heard from a quorum"
   refused read: n2 is still copying, so it says no
   after crash: "{node} {loses|lose} power"
   after restart: "{node} {is|are} back"

@@ -93,7 +93,8 @@ story:
   answered read: "{client} sells for ${value}"
   refused: "{client} is refused"
   unanswered: "{client} gets no answer"
-  n2 suspect: Sydney 1 takes over
+  n2 becomes primary: Sydney 1 takes over
+  n3 becomes primary: Sydney 2 takes over
   starts an election: ""
   agrees: ""
   completes the majority: ""

@@ -49,20 +49,22 @@ export const compareReplays = (before: Replay, after: Replay): Comparison => {
 const isBeginningOf = (line: StoryLine, old: StoryLine): boolean =>
   line.kind === old.kind && line.atUs === old.atUs && line.end !== undefined && line.end.atUs < (old.end?.atUs ?? 0)
 
+const wordsOf = ({ text }: StoryLine): string => text.replace(/\b\d+/g, '')
+
 /** The lines whose sentence the story without the change lacks, or has less often. */
 export const newLinesOf = (lines: readonly StoryLine[], before: Replay): ReadonlySet<StoryLine> => {
   const [unmatched, newLines] = [new Set(storyOf(before)), new Set(lines)]
-  const matchers: readonly ((line: StoryLine, old: StoryLine) => boolean)[] = [
-    (line, old) => line.text === old.text && line.atUs === old.atUs,
-    isBeginningOf,
-    // The same loss may be told in other words.
-    (line, old) => line.kind === 'lost' && old.kind === 'lost' && line.atUs === old.atUs,
-    (line, old) => line.text === old.text,
-  ]
-  for (const matches of matchers)
-    for (const line of newLines) {
+  const pairUp = (matches: (line: StoryLine, old: StoryLine) => boolean): readonly StoryLine[] =>
+    [...newLines].filter(line => {
       const old = [...unmatched].find(candidate => matches(line, candidate))
-      if (old !== undefined && unmatched.delete(old)) newLines.delete(line)
-    }
-  return newLines
+      return old !== undefined && unmatched.delete(old) && newLines.delete(line)
+    })
+  pairUp((line, old) => line.text === old.text && line.atUs === old.atUs)
+  pairUp(isBeginningOf)
+  // The same loss may be told in other words.
+  pairUp((line, old) => line.kind === 'lost' && old.kind === 'lost' && line.atUs === old.atUs)
+  // An event with other figures is news, and its old sentence must not excuse a second event at another time.
+  const withOtherFigures = pairUp((line, old) => line.atUs === old.atUs && wordsOf(line) === wordsOf(old))
+  pairUp((line, old) => line.text === old.text)
+  return new Set([...newLines, ...withOtherFigures])
 }

@@ -125,9 +125,11 @@ const storedOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
   })
 }
 
+const isInCharge = (role: string | null): boolean => role === 'leader' || role === 'primary'
+
 const leaderOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
   const leadersByRun = replays.map(({ view }) =>
-    view.servers.filter(node => view.status(node) !== 'down' && view.view(node).role === 'leader'),
+    view.servers.filter(node => view.status(node) !== 'down' && isInCharge(view.view(node).role)),
   )
   const results = replays.map(({ lab, end }, run) =>
     end === 'huge' ? null : { text: joinWithAnd(namesOf(lab, leadersByRun[run]!)) || 'none' },

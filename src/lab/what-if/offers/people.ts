@@ -59,10 +59,18 @@ const amountActions = (step: DoneStep, request: Request): readonly Action[] => {
   ]
 }
 
+/** The picture may show what the person did during the set-up, which stays. */
+const hasAskedInSetup = ({ view, baseline }: Replay, { clients }: Request): boolean =>
+  view.history.some(({ client, invokedUs }) => invokedUs < baseline.setupEndUs && clients.includes(client))
+
 const requestActions = (before: Replay, step: DoneStep, request: Request): readonly Action[] => [
   ...repeatActions(before, step, request),
   ...movingActions(before, [step], 'asks'),
-  { label: 'does not ask', parameters: [], change: () => [removed(step.command)] },
+  {
+    label: hasAskedInSetup(before, request) ? 'does not ask this time' : 'does not ask',
+    parameters: [],
+    change: () => [removed(step.command)],
+  },
   ...amountActions(step, request),
 ]
 

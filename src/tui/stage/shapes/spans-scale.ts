@@ -38,6 +38,9 @@ const columnsPerUs = ({ fromUs, toUs, unitUs, endAfterBreakUs, skips }: TimeAxis
   return even >= MIN_SHARE_AFTER_ROUNDING * exact ? even : exact
 }
 
+export const countBarsBefore = (rows: SpansShape['rows'], { fromUs }: TimeAxis): number =>
+  rows.flatMap(({ bars }) => bars).filter(({ toUs }) => toUs < fromUs).length
+
 /** If the axis has a break, all times between `toUs` and `endAfterBreakUs` map to the column of `toUs`. */
 export const layOutSpansByTime = ({ rows }: SpansShape, axis: TimeAxis, width: number): SpansScale => {
   const { fromUs, endAfterBreakUs } = axis
@@ -73,7 +76,7 @@ export const layOutSpansByTime = ({ rows }: SpansShape, axis: TimeAxis, width: n
     const goesFirst = edges.length > 0 && edges.every(isLater) && marksUs.filter(sharesColumn).every(us => us > atUs)
     return goesFirst ? x - 1 : x
   }
-  return { placedBars, hiddenBarCount: bars.filter(bar => bar.toUs < fromUs).length, columnOf, columnOfLine }
+  return { placedBars, hiddenBarCount: countBarsBefore(rows, axis), columnOf, columnOfLine }
 }
 
 export const maxTextWidth = (texts: readonly string[]): number => Math.max(0, ...texts.map(text => stringWidth(text)))

@@ -18,6 +18,7 @@ import type { Panel } from '../panel.ts'
 import { textSpanOfLabel } from './label.ts'
 import { type BarSubrow, drawBarSubrow, PlotCanvas } from './spans-plot.ts'
 import {
+  countBarsBefore,
   endUsForSorting,
   layOutSpansByOrder,
   layOutSpansByTime,
@@ -60,15 +61,15 @@ const keptRows = (rows: readonly SpanRow[], count: number): readonly SpanRow[] =
   return rows.filter(row => kept.has(row))
 }
 
-/** One row stands for all that do not fit. It takes the place of the first of them, and spans their time. */
+/** One row stands for all that do not fit. It comes last, and spans their time. */
 const withRowsFolded = (rows: readonly SpanRow[], count: number): readonly SpanRow[] => {
   if (rows.length <= count) return rows
   const kept = keptRows(rows, count - 1)
   const hidden = rows.filter(row => !kept.includes(row))
   const times = hidden.flatMap(({ bars }) => bars.flatMap(({ fromUs, toUs }) => [fromUs, toUs]))
   const bar = { text: '', tint: 'dim', isThin: true, fromUs: Math.min(...times), toUs: Math.max(...times) } as const
-  const label = { text: `${hidden.length} hidden`, tint: 'dim' } as const
-  return kept.toSpliced(rows.indexOf(hidden[0]!), 0, { label, bars: times.length > 0 ? [bar] : [] })
+  const label = { text: `${hidden.length} more rows`, tint: 'dim' } as const
+  return [...kept, { label, bars: times.length > 0 ? [bar] : [] }]
 }
 
 interface Arrangement {
@@ -198,7 +199,11 @@ const drawSpans = (shape: SpansShape, width: number, height: number, theme: Them
   // A count on a time axis would cover its ticks.
   const foldsRows = axis.kind === 'time' && room > 1
   const rows = (foldsRows ? withRowsFolded : keptRows)(shape.rows, room)
-  const labelWidth = Math.min(Math.floor(width / 2), maxTextWidth(rows.map(({ label }) => sanitizeLine(label.text))))
+  const { omittedCount = 0 } = shape
+  const countBeforeAxis = axis.kind === 'time' ? omittedCount + countBarsBefore(rows, axis) : 0
+  const axisLabel = countBeforeAxis > 0 ? `${countBeforeAxis} earlier` : ''
+  const labelTexts = [axisLabel, ...rows.map(({ label }) => sanitizeLine(label.text))]
+  const labelWidth = Math.min(Math.floor(width / 2), maxTextWidth(labelTexts))
   const plotWidth = Math.max(2, Math.min(MAX_PLOT_COLUMNS, width - labelWidth - 1))
   const arranged = arrangeSubrows({ ...shape, rows }, plotWidth, room)
   const { scale, subrows, subrowHeight } = arranged
@@ -211,6 +216,7 @@ const drawSpans = (shape: SpansShape, width: number, height: number, theme: Them
     drawBarSubrow(plot, subrow, scale, top, subrowHeight, theme)
   }
   const y = headerRows(shape) + bodyHeight
+  labels[y] = line(axisLabel, 'dim')
   plot.text(0, y, theme.glyph.horizontal.repeat(plotWidth), 'dim')
   if (axis.kind === 'time') {
     drawTicks(plot, axis, scale, y, theme)
@@ -219,7 +225,7 @@ const drawSpans = (shape: SpansShape, width: number, height: number, theme: Them
   drawVerticalLines(plot, shape, scale, y, theme)
   if (axis.kind === 'order') drawOrderAxis(plot, axis, scale, y, theme)
   const [earlier, more] = [
-    scale.hiddenBarCount + (shape.omittedCount ?? 0),
+    axis.kind === 'time' ? 0 : scale.hiddenBarCount + omittedCount,
     foldsRows ? 0 : shape.rows.length - rows.length,
   ]
   const counts = [earlier > 0 && `${earlier} earlier`, more > 0 && formatCount(more, 'more row')]

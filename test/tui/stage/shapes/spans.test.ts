@@ -70,3 +70,17 @@ test('a bar that ends clearly after a tick or a vertical line is not drawn as en
     expect(rows[1]).not.toContain('┴┬')
   }
 })
+
+test('counts of what does not fit stand among the labels, and leave the time axis whole', () => {
+  const row = (text: string, toUs: number) => ({ label: { text }, bars: [{ text: '', fromUs: 0, toUs }] })
+  const panel = timeSpansPanel({
+    kind: 'spans',
+    axis: { kind: 'time', fromUs: 0, toUs: 2e6 },
+    rows: [row('n1', 2e6), row('n2', 1e6), row('n3', 1e6), row('n4', 2e6)],
+    omittedCount: 104,
+    isDense: true,
+  })
+  const lines = panel.draw(40, 5, createTheme({ colour: false, unicode: true })).map(plainText)
+  expect(lines.slice(0, 4).map(text => text.slice(0, 11).trim())).toEqual(['n1', 'n4', '2 more rows', '104 earlier'])
+  expect(lines[3]).toMatch(/^104 earlier ┬─/)
+})
