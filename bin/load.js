@@ -64,20 +64,33 @@ const writeCacheOnce = (name, script, isWorthKeeping) => {
 
 const frameChannel = require('node:diagnostics_channel').channel('netsplit.frame')
 
+const WRAPPER = { head: '(function(exports,require,module,__filename,__dirname){', tail: '\n})' }
+
+/** Reads the file straight into its wrapper, because joining strings would copy several megabytes to the heap. */
+const readAsFunction = file => {
+  const { head, tail } = WRAPPER
+  const descriptor = fs.openSync(file, 'r')
+  const { size } = fs.fstatSync(descriptor)
+  const text = Buffer.allocUnsafeSlow(head.length + size + tail.length)
+  let end = text.write(head)
+  for (let count = 1; count > 0; end += count) count = fs.readSync(descriptor, text, end, head.length + size - end)
+  fs.closeSync(descriptor)
+  end += text.write(tail, end)
+  // The build sees to it that the bundle is ASCII, which is decoded three times as fast.
+  return text.toString('latin1', 0, end)
+}
+
 const run = () => {
   const bundle = path.join(dist, 'netsplit.cjs')
-  // The build sees to it that the bundle is ASCII, which is read three times as fast.
-  const source = fs.readFileSync(bundle, 'latin1')
+  const source = readAsFunction(bundle)
   // The bundle begins with its own name, /*netsplit-VERSION-HASH*/: V8 compares no more of a source than its length.
-  const name = source.slice(2, source.indexOf('*/'))
+  const name = source.slice(source.indexOf('/*') + 2, source.indexOf('*/'))
   // A cache holds only the functions that its run has called, so one made by `--version` would do little for the home
   // screen.
   const use = process.argv.length === 2 ? 'home' : 'command'
   const cache = `${name}-${use}-${process.version}-${process.platform}-${process.arch}.v8`
   const cachedData = readCache(cache)
-  const parameters = ['exports', 'require', 'module', '__filename', '__dirname']
-  // The wrapper is part of the source that a cache belongs to.
-  const script = new vm.Script(`(function(${parameters}){${source}\n})`, { filename: bundle, cachedData })
+  const script = new vm.Script(source, { filename: bundle, cachedData })
   if (cachedData === undefined || script.cachedDataRejected) {
     // Without a terminal, the same command line prints a list and calls none of the screen's code.
     let hasDrawn = false

@@ -256,9 +256,11 @@ const calibrationOf = (events: readonly ProgressEvent[]): CertaintyCalibration =
   return counts
 }
 
+const UNTOUCHED_LESSON: LessonProgress = emptyLessonProgress('')
+
 /** `id` may also be a track's id, for the track's own quiz, or `INCIDENTS_PSEUDO_LESSON_ID`. */
 export const lessonProgress = (progress: Progress, id: string): LessonProgress =>
-  progress.lessons.get(id) ?? emptyLessonProgress(id)
+  progress.lessons.get(id) ?? { ...UNTOUCHED_LESSON, lesson: id }
 
 /** A sandbox's experiments are saved as goals of this pseudo lesson. The colon keeps it apart from real lessons. */
 export const sandboxPseudoLessonId = (lab: string): string => `sandbox:${lab}`

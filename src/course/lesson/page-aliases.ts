@@ -49,15 +49,18 @@ export const validateAliases = (
 
 export const idsOfPage = ({ id, aliases = [] }: AliasedPage): readonly string[] => [id, ...aliases.map(({ id }) => id)]
 
+const isKnownAs = (page: AliasedPage, id: string | null | undefined): boolean =>
+  page.id === id || page.aliases?.some(alias => alias.id === id) === true
+
 /** The page with this id, or the one that took its place. */
 export const findPageById = <P extends AliasedPage>(
   pages: readonly P[],
   id: string | null | undefined,
-): P | undefined => pages.find(page => idsOfPage(page).some(known => known === id))
+): P | undefined => pages.find(page => isKnownAs(page, id))
 
 /** A page also counts as read if the learner has read a page that was merged into it. */
 export const isPageRead = (page: AliasedPage, pagesRead: readonly string[]): boolean =>
-  idsOfPage(page).some(id => pagesRead.includes(id))
+  pagesRead.some(id => isKnownAs(page, id))
 
 /**
  * Whether the lesson has lost pages since it was published. If so, a reference that no longer fits it may have been
