@@ -1,6 +1,8 @@
 import { SharedWork, type Sliced } from '../kernel/sliced.ts'
+import type { RunView } from '../lab/run/run-view.ts'
 import { type Change, ChangeError, formatChange } from '../lab/what-if/change.ts'
-import { describeState, type Replay, replayWithChange } from '../lab/what-if/replay.ts'
+import { readingsOf } from '../lab/what-if/page-measures.ts'
+import { describeState, type Replay, replayWithChange, storyOf } from '../lab/what-if/replay.ts'
 import { PLAIN_STAGING } from './direction.ts'
 import { showResult, tickStageRun } from './playback.ts'
 import { isComputing } from './playback-state.ts'
@@ -52,7 +54,10 @@ export function* stageReplay(replay: Replay, staging: ReplayStaging): Sliced<Sta
   let run = showResult(withDirection(opened, { ...PLAIN_STAGING, followsMessages, kind: 'scene', at: null }))
   for (; isComputing(run); yield) run = tickStageRun(run, 0)
   // The player stops once the story only repeats itself, but the picture has to agree with the comparison.
-  let session = yield* run.session.advanceInSlices(Math.max(run.session.nowUs, lastNewsUs))
-  if (describeState(session) !== describeState(view)) session = yield* session.advanceInSlices(view.nowUs)
+  const lastLine = storyOf(replay).at(-1)
+  const lastLineUs = (lastLine?.end ?? lastLine)?.atUs ?? 0
+  let session = yield* run.session.advanceInSlices(Math.max(run.session.nowUs, lastNewsUs, lastLineUs))
+  const compared = (one: RunView): string => `${describeState(one)} ${readingsOf(baseline.question, one)}`
+  if (compared(session) !== compared(view)) session = yield* session.advanceInSlices(view.nowUs)
   return session.eventCount > run.session.eventCount ? stageRunWithSession(run, session) : run
 }

@@ -104,6 +104,7 @@ panels:
         marks:
           - { when: alice.txn ok, text: gets $60, sign: ok }
           - { outcome: fail, text: refused, sign: bad }
+          - { outcome: unknown, text: no answer, sign: bad }
       - label: city
         bar:
           - { text: "{city.account}", when: city has account=-20 or city has account=-40, tint: bad }

@@ -118,6 +118,7 @@ panels:
           - outcome: ok
             text: [{ text: stale, when: see stale-read by bob, tint: bad }, { text: served, tint: plain }]
           - { outcome: fail, text: refused, sign: bad }
+          - { outcome: unknown, text: no answer, sign: bad }
     notes:
       - - { text: "A round of all peers takes 4 × 1 s = 4 s.", when: knob pace=second }
         - { text: "A round of all peers takes 4 × 0.5 s = 2 s.", when: knob pace=half }

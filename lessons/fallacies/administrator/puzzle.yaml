@@ -57,7 +57,7 @@ panels:
           - { text: show, when: '* shows shows="new"', tint: blue }
           - { text: trust, tint: plain }
       - label: failed
-        marks: [{ outcome: fail, text: "", sign: bad }]
+        marks: [{ outcome: fail, text: "", sign: bad }, { outcome: unknown, text: "", sign: bad }]
     rules:
       - { text: Sun, atMs: 24000 }
       - { text: Mon, atMs: 48000 }

@@ -47,7 +47,7 @@ story:
   completes the majority: ""
   asks write: ""
   answered write: ""
-  unanswered: "An order gets no answer // {times} orders get no answer"
+  customers unanswered: "An order gets no answer // {times} orders get no answer"
   refused-at-live-node: ""
   asks put: The backup starts
   answered put: The backup is done

@@ -33,7 +33,7 @@ cards:
   directory: ["{kitchen}"]
   list: ["{kitchen}"]
   kitchen: ["took {orders}"]
-  test: ["took {orders}", "address n4"]
+  test: ["took {orders}"]
 words: { nothing: "0", nothing yet: none yet }
 called: { shop: the shop, kiosk: the kiosk, dns: DNS, test: the test kitchen }
 story:

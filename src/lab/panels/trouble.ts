@@ -35,7 +35,11 @@ const clauseOn = (run: RunView, nodes: readonly NodeId[], rest: string): string 
   `${namesOf(run, nodes)} ${nodes.length > 1 || takesPlural(run.lab, namesOf(run, nodes)) ? 'are' : 'is'} ${rest}`
 
 const namesOf = ({ lab }: RunView, nodes: readonly NodeId[]): string =>
-  joinWithAnd(nodes.map(node => displayNameOf(lab, node)))
+  joinWithAnd([
+    ...new Set(
+      nodes.map(node => (lab.crowds.has(node) ? `the ${lab.crowds.get(node)!.many}` : displayNameOf(lab, node))),
+    ),
+  ])
 
 const MAX_NAMED = 3
 
@@ -52,6 +56,14 @@ const describeCutsAmong = (run: RunView, nodes: readonly NodeId[]): readonly str
     ...describeCutsAmong(run, others),
   ]
 }
+
+/** The map draws each machine under its own name, also if that name has come to lead elsewhere. */
+export const describeMovedNames = ({ world, lab }: RunView): readonly string[] =>
+  Object.entries(world.addresses).flatMap(([address, node]) =>
+    address in world.nodes && node !== address
+      ? `the address of ${address} leads ${node === null ? 'nowhere' : `to ${displayNameOf(lab, node)}`}`
+      : [],
+  )
 
 /** Clauses about the present crashes, freezes and cuts, without the trouble of the machines in `drawn`. */
 export const describeTroubles = (run: RunView, drawn: readonly NodeId[]): readonly string[] => {

@@ -99,7 +99,7 @@ const lossEntries = (
   const op = operationOf(context, message.info.op)
   if (op === undefined || !(isAwaitingReply(op) || (reason === 'dropped' && op.client === message.from))) return []
   const key = reason === 'cut' ? 'cannot reach' : message.info.purpose === 'reply' ? 'lost answer' : 'lost request'
-  const template = context.templateFor(key, null)
+  const template = context.templateFor(`${key} ${reason}`, null) ?? context.templateFor(key, null)
   if (!template) return []
   // Omit `value` unless the sentence shows it, so that `isRepeatedLoss` treats identical sentences as repeats.
   const valueField = placeholdersIn(template).includes('value') ? { value: toPlaceholderValues(op.input) } : {}

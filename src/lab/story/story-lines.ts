@@ -1,6 +1,6 @@
 import type { Finding } from '../../check/finding.ts'
 import { FINDING_SENTENCE_TEMPLATES } from './default-sentences.ts'
-import { allowsList, formatRepeatedSentence, toPlaceholderValues } from './sentence.ts'
+import { allowsList, formatRepeatedSentence, placeholdersIn, toPlaceholderValues } from './sentence.ts'
 import {
   crowdNamedIn,
   differingPlaceholders,
@@ -15,6 +15,8 @@ import {
 /** Playback asks for the whole story on every frame, and only the last few lines are new. */
 const lineCache = new WeakMap<StoryEntry, StoryLine>()
 
+const entryByLine = new WeakMap<StoryLine, StoryEntry>()
+
 const lineOf = (entry: StoryEntry, { network }: Story): StoryLine => {
   const { cuts = NO_CUT_LINKS, statuses } = network.findLast(({ atUs }) => atUs <= entry.atUs) ?? {}
   const cached = lineCache.get(entry)
@@ -22,7 +24,20 @@ const lineOf = (entry: StoryEntry, { network }: Story): StoryLine => {
   const { template, values, times, crowd, pluralName, ...rest } = entry
   const line = { cuts, statuses, text: formatRepeatedSentence(template, values, times, crowd, pluralName), ...rest }
   lineCache.set(entry, line)
+  entryByLine.set(line, entry)
   return line
+}
+
+/** One sentence for each event that the line sums up, so that "n1 and n2 refuse twice" gives four. */
+export const singleSentencesOf = (line: StoryLine): readonly string[] => {
+  const entry = entryByLine.get(line)
+  if (entry === undefined || line.end === undefined) return [line.text]
+  const { template, values, times, pluralName } = entry
+  const list = placeholdersIn(template).find(name => (values[name]?.length ?? 0) > 1 && allowsList(template, name))
+  const singles = list === undefined ? [values] : values[list]!.map(word => ({ ...values, [list]: [word] }))
+  return singles.flatMap(single =>
+    Array(times).fill(formatRepeatedSentence(template, single, 1, undefined, pluralName)),
+  )
 }
 
 const findingEntry = (finding: Finding, context: StoryContext): StoryEntry => {

@@ -11,7 +11,7 @@ import type { RunInputs } from '../run/run-state.ts'
 import { isImperative } from '../story/narrate-run.ts'
 import type { Baseline } from './baseline.ts'
 import { type Change, ChangeError } from './change.ts'
-import { numbersOfNode, type ResolvedNumber, resolveNumber, setsNumber } from './numbers.ts'
+import { clientsInScene, numbersOfNode, type ResolvedNumber, resolveNumber, setsNumber } from './numbers.ts'
 import type { Step } from './steps.ts'
 import { storyTemplatesOf } from './story-templates.ts'
 import { isBookkeeping, tellCommand } from './tell-command.ts'
@@ -40,7 +40,12 @@ const knobThatSets = (numbers: readonly ResolvedNumber[]): Knob => {
   return { ...names, key: null, initial: names.name, values, canChangeDuringRun: false, forcesRestartOnKeyPress: false }
 }
 
-const changeWorkload = (original: Workload, numbers: readonly ResolvedNumber[], untilUs: number): Workload => {
+const changeWorkload = (
+  original: Workload,
+  numbers: readonly ResolvedNumber[],
+  spec: SimSpec,
+  untilUs: number,
+): Workload => {
   const changed = (name: string): number | undefined =>
     numbers.findLast(({ workload, number }) => workload === original && number.name === name)?.value as
       | number
@@ -51,7 +56,7 @@ const changeWorkload = (original: Workload, numbers: readonly ResolvedNumber[], 
   return {
     ...original,
     endUs: Math.round(Math.min(endUs, untilUs) * stretch),
-    clients: clients.slice(0, changed('clients')),
+    clients: changed('clients') === undefined ? clients : clientsInScene(original, spec).slice(0, changed('clients')),
     maxOperationsPerClient: changed('count') ?? maxOperationsPerClient,
     load: load.type === 'open' ? { ...load, ratePerS: changed('ratePerS') ?? load.ratePerS } : load,
   }
@@ -166,7 +171,7 @@ export const applyChange = (baseline: Baseline, steps: readonly Step[], change: 
       deadlineUs: deadlineUsWith(lab, spec, numbers),
       goals: question?.kind === 'goal' ? [question.goal] : [],
       knobs: numbers.length === 0 ? lab.knobs : [...lab.knobs, knobThatSets(numbers)],
-      workloads: lab.workloads.map(workload => changeWorkload(workload, numbers, untilUs)),
+      workloads: lab.workloads.map(workload => changeWorkload(workload, numbers, spec, untilUs)),
       // The page's own switches are the author's business.
       ...(change.some(({ kind }) => kind !== 'switch') && { departures }),
       story: storyTemplatesOf(lab, departures),

@@ -38,24 +38,49 @@ const failsAsWorded = (when: Condition, { view, lab }: Replay): boolean =>
   !(isProxy(when) && lab.departures?.verbs.some(isFault)) &&
   conjunctsOf(when).every(part => !conditionHolds(part, view))
 
-/** Null if the goal cannot be judged in this run. */
-export const goalResultIn = (replay: Replay, unchanged: Replay, goal: Goal): Result | null => {
+/** Each completes "is not judged, because". */
+const OBSTACLES = {
+  huge: 'the run is cut off',
+  requests: "it is about the page's own requests",
+  setting: 'it needs a switch whose numbers you have changed',
+  faults: "it is about the page's own faults",
+  failure: 'it takes for granted that no other request fails',
+  deadEnd: 'the page would have stopped this run as a dead end',
+  details: "its check fails, but also tests details of the page's own story",
+} as const
+
+const judgeGoal = (replay: Replay, unchanged: Replay, goal: Goal): Result | keyof typeof OBSTACLES => {
   const { view, end, lab } = replay
   const { departures } = lab
-  const needsChangedKnob = departures?.knobs.some(knob => knob in goal.requiredSettings)
+  if (end === 'huge') return 'huge'
   // A goal's steps count on the story's requests, as in "both sales count".
-  const hasOtherRequests = departures?.verbs.some(verb => !isFault(verb))
-  if (end === 'huge' || needsChangedKnob || hasOtherRequests || isMisleading(goal.when, departures)) return null
+  if (departures?.verbs.some(verb => !isFault(verb))) return 'requests'
+  if (departures && isMisleading(goal.when, { ...departures, knobs: [] })) return 'faults'
+  if (departures?.knobs.some(knob => knob in goal.requiredSettings) || isMisleading(goal.when, departures))
+    return 'setting'
   if (isGoalReached(goal, view)) {
-    // A page would have stopped at the dead end, if that came first.
-    const isDoubtful =
-      goal.deadEnds.some(({ when }) => conditionHolds(when, view)) ||
-      (departures !== undefined && hasUnforeseenFailure(replay, unchanged, goal))
-    return isDoubtful ? null : { text: 'met' }
+    if (departures && hasUnforeseenFailure(replay, unchanged, goal)) return 'failure'
+    return goal.deadEnds.some(({ when }) => conditionHolds(when, view)) ? 'deadEnd' : { text: 'met' }
   }
   const missed = goal.parts.find(
     ({ when }) => !conditionHolds(when, view) && (!departures || failsAsWorded(when, replay)),
   )
   if (missed !== undefined) return { text: `fails on "${missed.description}"` }
-  return departures === undefined ? { text: 'not met' } : null
+  return departures === undefined ? { text: 'not met' } : 'details'
+}
+
+/** Null if the goal cannot be judged in this run. */
+export const goalResultIn = (replay: Replay, unchanged: Replay, goal: Goal): Result | null => {
+  const verdict = judgeGoal(replay, unchanged, goal)
+  return typeof verdict === 'string' ? null : verdict
+}
+
+/** Empty unless the change has cost the goal its verdict. */
+export const describeUnjudgedGoal = (before: Replay, after: Replay): readonly string[] => {
+  const { question } = before.baseline
+  if (question?.kind !== 'goal' || goalResultIn(before, before, question.goal) === null) return []
+  const verdict = judgeGoal(after, before, question.goal)
+  return typeof verdict === 'string'
+    ? [`The goal "${question.goal.description}" is not judged, because ${OBSTACLES[verdict]}.`]
+    : []
 }

@@ -81,7 +81,13 @@ export const latencyOfLink = (spec: SimSpec, from: NodeId, to: NodeId): RunNumbe
     { label: 'distance (one-way latency)', unit: 'ms' },
   )
 
-export const numbersOfWorkload = ({ load, clients, maxOperationsPerClient }: Workload): readonly RunNumber[] => {
+/** A workload may also name the clients of other pages. */
+export const clientsInScene = ({ clients }: Workload, { nodes }: SimSpec): Workload['clients'] =>
+  clients.filter(client => nodes.some(({ id }) => id === client))
+
+export const numbersOfWorkload = (workload: Workload, spec: SimSpec): readonly RunNumber[] => {
+  const { load, maxOperationsPerClient } = workload
+  const clients = clientsInScene(workload, spec)
   const whole = { min: 0, integer: true } as const
   const hasCount = maxOperationsPerClient < Number.MAX_SAFE_INTEGER
   return [
@@ -146,7 +152,7 @@ const nodesNamed = (text: string, lab: Lab, spec: SimSpec): readonly NodeSpec[] 
 
 const findNumber = ({ target, name }: NumberEdit, lab: Lab, spec: SimSpec): Omit<ResolvedNumber, 'value'> => {
   const workload = lab.workloads.find(candidate => candidate.name === target)
-  const ofWorkload = workload && numbersOfWorkload(workload).find(number => number.name === name)
+  const ofWorkload = workload && numbersOfWorkload(workload, spec).find(number => number.name === name)
   if (ofWorkload) return { number: ofWorkload, workload }
   const sides = target.split('|').map(side => nodesNamed(side, lab, spec))
   const links = linksBetween(

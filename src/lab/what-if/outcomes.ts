@@ -5,9 +5,9 @@ import { isRead } from '../../kernel/operation.ts'
 import type { PredictionQuestion } from '../definition/tasks.ts'
 import { formatQuantity } from '../panels/format-quantity.ts'
 import { formatStoredValue, formatValueOrSiblings } from '../panels/value-text.ts'
-import type { RunView } from '../run/run-view.ts'
 import { FINDING_PHRASES } from '../story/default-sentences.ts'
 import { capitalise } from '../story/sentence.ts'
+import { singleSentencesOf } from '../story/story-lines.ts'
 import { goalPartStates } from '../tasks/goal-parts.ts'
 import { optionHoldsIn } from '../tasks/prediction.ts'
 import { isMisleading } from './departures.ts'
@@ -15,7 +15,7 @@ import { goalResultIn } from './goal-result.ts'
 import type { Outcome, Result } from './outcome.ts'
 import { hasOwnMeasure, labelOfStep, measuresOfQuestion } from './page-measures.ts'
 import { peopleOutcomes } from './people-outcomes.ts'
-import { type Replay, storyOf } from './replay.ts'
+import { countAppliedWrites, type Replay, storyOf } from './replay.ts'
 import { hasNoRequests, requestsAfterSetup } from './requests.ts'
 import { namesOf } from './tell-command.ts'
 
@@ -78,6 +78,12 @@ const measureOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
 const needsWorkingMachines = (name: FindingName): boolean =>
   ['acked-write-lost', 'diverged', 'split-brain'].includes(name)
 
+/** "No" has to be true as well, and a read may get an old value without missing a write that was confirmed. */
+const EXACT_FINDING_PHRASES: { readonly [Name in FindingName]?: string } = {
+  'stale-read': 'a read misses a write confirmed before it',
+  'unacked-but-kept': 'a write without an OK takes effect',
+}
+
 /** A lab keeps a finding out of its story where it would mislead. */
 const findingOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
   const { lab, setupEndUs } = replays[0]!.baseline
@@ -88,7 +94,7 @@ const findingOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
     .filter(name => lab.story[name] !== '' && name !== 'converged' && name !== 'refused-at-live-node')
     .map(name => ({
       kind: 'detail',
-      label: capitalise(FINDING_PHRASES[name]),
+      label: capitalise(EXACT_FINDING_PHRASES[name] ?? FINDING_PHRASES[name]),
       results: namesByRun.map((names, run) => {
         const { end, view, lab } = replays[run]!
         const isOpen = end === 'huge' || (lab.departures !== undefined && needsWorkingMachines(name) && view.faulty)
@@ -112,14 +118,15 @@ const storedOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
       replays.flatMap(({ view }) => view.replicas.filter(node => Object.hasOwn(view.view(node).values, key))),
     )
     const results = replays.map(({ view, end }) => {
-      const texts = view.replicas
+      const copies = view.replicas
         .filter(node => holders.has(node) && view.status(node) !== 'down')
         .map(node => view.view(node).values[key])
-        .map(copy => (copy === undefined ? formatStoredValue(lab.initial) : formatValueOrSiblings(copy)))
+      const absent = copies.some(Boolean) ? 'nothing' : formatStoredValue(lab.initial)
+      const texts = copies.map(copy => (copy === undefined ? absent : formatValueOrSiblings(copy)))
       const distinct = [...new Set(texts.map(text => (lab.valueLabels[text] || text).replaceAll('\n', ' ')))].sort()
       if (holders.size === 0 || end === 'huge') return null
       if (distinct.length === 0) return { text: 'no copy is up' }
-      return { text: distinct.length === 1 ? `${distinct[0]}` : `copies differ: ${distinct.join(' / ')}` }
+      return { text: distinct.length === 1 ? `${distinct[0]}` : `copies differ (${distinct.join('; ')})` }
     })
     return { kind: 'detail', label: `"${key}" at the end`, results }
   })
@@ -140,20 +147,21 @@ const leaderOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
 /** Where one machine does all the work, such as an office that books sales. */
 const workOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
   const { lab, view } = replays[0]!
-  const appliedBy = (node: NodeId, run: RunView): number => run.measure({ name: 'applied', of: [node] }) ?? 0
-  const [worker, other] = view.servers.filter(node => replays.some(({ view }) => appliedBy(node, view) > 0))
+  const appliedBy = (node: NodeId, replay: Replay): number =>
+    countAppliedWrites(replay.view, node) - (replay.appliedInSetup.get(node) ?? 0)
+  const [worker, other] = view.servers.filter(node => replays.some(({ view }) => countAppliedWrites(view, node) > 0))
   if (worker === undefined || other !== undefined) return []
-  const results = replays.map(({ view, end }) => (end === 'huge' ? null : { text: `${appliedBy(worker, view)}` }))
+  const results = replays.map(replay => (replay.end === 'huge' ? null : { text: `${appliedBy(worker, replay)}` }))
   return [{ kind: 'detail', label: `Writes applied by ${namesOf(lab, [worker])}`, results }]
 }
 
 const endingOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
-  if (!hasNoRequests(replays[0]!)) return []
+  if (!hasNoRequests(replays[0]!) || peopleOutcomes(replays.slice(0, 1)).length > 0) return []
   const results = replays.map(replay => {
     const line = storyOf(replay).findLast(({ kind }) => kind !== 'action')
-    return replay.end === 'huge' ? null : { text: line ? `"${line.text}"` : 'none' }
+    return replay.end === 'huge' ? null : { text: line ? `"${singleSentencesOf(line).at(-1)}"` : 'none' }
   })
-  return [{ kind: 'person', label: 'The last event', results }]
+  return [{ kind: 'person', label: 'The last event, faults aside', results }]
 }
 
 /** Everything in which these runs of one story can be compared, the most important first. */

@@ -13,6 +13,7 @@ import {
 } from '../language/measure-expression.ts'
 import type { QUANTITY_UNITS } from '../panels/format-quantity.ts'
 import { selectedStatisticOf } from '../run/measure.ts'
+import type { RunView } from '../run/run-view.ts'
 import { capitalise } from '../story/sentence.ts'
 import type { Question } from './baseline.ts'
 import { namesOf } from './tell-command.ts'
@@ -104,4 +105,12 @@ export const measuresOfQuestion = (question: Question, lab: Lab): readonly PageM
     conditions.flatMap(measuresIn).map(expression => [formatMeasureExpression(expression), expression]),
   )
   return [...distinct.values()].flatMap(expression => describeMeasure(expression, lab))
+}
+
+/** The present value of everything that the page's question measures. */
+export const readingsOf = (question: Question | null, view: RunView): readonly (number | null)[] => {
+  if (question === null) return []
+  const conditions =
+    question.kind === 'goal' ? [question.goal.when] : question.prediction.options.map(({ rightWhen }) => rightWhen)
+  return conditions.flatMap(measuresIn).map(expression => view.measure(expression))
 }

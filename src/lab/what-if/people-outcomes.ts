@@ -87,20 +87,21 @@ const partyOutcomes = (lab: Lab, party: string, opsByRun: readonly (readonly Ope
   const isCrowd = [...requests.values()].some(({ client }) => lab.crowds.has(client))
   if (isCrowd || isPluralName(name) || requests.size > MAX_SINGLE_REQUESTS)
     return crowdOutcomes(name, isCrowd, opsByRun)
-  return [...requests]
-    .sort(([, a], [, b]) => a.invokedUs - b.invokedUs)
-    .flatMap(([request], index): readonly Outcome[] => {
-      const ops = requestsByRun.map(ofRun => ofRun.get(request))
-      const ordinal = requests.size === 1 ? '' : ` (${['1st', '2nd', '3rd'][index]})`
-      return [
-        {
-          kind: isUntoldOk(lab, ops[0]) ? 'detail' : 'person',
-          label: name + ordinal,
-          results: ops.map(op => resultOfRequest(lab, name, op)),
-        },
-        { kind: 'detail', label: `${name} waits${ordinal}`, results: ops.map(op => longestWaitOf(op ? [op] : [])) },
-      ]
-    })
+  const inOrder = [...requests].sort(([, a], [, b]) => a.invokedUs - b.invokedUs)
+  const told = inOrder.map(([request]) => request).filter(request => !isUntoldOk(lab, requestsByRun[0]!.get(request)))
+  return inOrder.flatMap(([request, { kind }]): readonly Outcome[] => {
+    const ops = requestsByRun.map(ofRun => ofRun.get(request))
+    const isOnlyOne = requests.size === 1 || `${told}` === request
+    const ordinal = isOnlyOne ? '' : ` (${['1st', '2nd', '3rd'][told.indexOf(request)] ?? kind})`
+    return [
+      {
+        kind: isUntoldOk(lab, ops[0]) ? 'detail' : 'person',
+        label: name + ordinal,
+        results: ops.map(op => resultOfRequest(lab, name, op)),
+      },
+      { kind: 'detail', label: `${name} waits${ordinal}`, results: ops.map(op => longestWaitOf(op ? [op] : [])) },
+    ]
+  })
 }
 
 export const peopleOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {

@@ -45,7 +45,7 @@ const describeCause = (cause: RefusalCause | undefined, lab: Lab): string | unde
     case 'not-paused':
       return `${displayNameOf(lab, cause.node)} is not frozen`
     case 'already-cut':
-      return 'those links are already cut'
+      return 'those links are already cut at that moment'
     case 'nothing-cut':
       return 'nothing is cut'
     case 'no-message':
@@ -58,14 +58,23 @@ const describeCause = (cause: RefusalCause | undefined, lab: Lab): string | unde
   }
 }
 
-const describeMissedStep = ({ command: { do: command, when }, refusal }: Step, lab: Lab): string => {
+const describeMissedStep = (step: Step, before: Replay, lab: Lab): string => {
+  const {
+    command: { do: command, when },
+    refusal,
+  } = step
   const awaited =
     when.type === 'when' ? (describeAwaited(when.condition, lab) ?? 'something that no longer happens') : null
   const reason =
     describeCause(refusal?.cause, lab) ?? (awaited ? `it waits for ${awaited}` : 'it does not fit this run')
-  return command.verb === 'request'
-    ? formatSentence(`A request by {who} is never made, because ${reason}.`, { who: namesOf(lab, command.clients) })
-    : `The step "${tellCommand(lab, command)}" is skipped, because ${reason}.`
+  if (command.verb === 'request')
+    return formatSentence(`A request by {who} is never made, because ${reason}.`, {
+      who: namesOf(lab, command.clients),
+    })
+  const text = formatScheduledCommand(step.command)
+  return stepsOf(before.view).some(own => formatScheduledCommand(own.command) === text)
+    ? `The step "${tellCommand(lab, command)}" is skipped, because ${reason}.`
+    : `Your change "${tellCommand(lab, command)}" has no effect, because ${reason}.`
 }
 
 /** The steps that were not carried out, unless they were not without the change either. */
@@ -119,7 +128,7 @@ const describeDeadline = ({ view, lab }: Replay): readonly string[] => {
 export const remarksOn = (before: Replay, after: Replay): readonly string[] => {
   const time = `${formatUsAsSeconds(after.view.nowUs)} s`
   if (after.end === 'huge') return [`This run is too large to simulate, so it is cut off at ${time}.`]
-  const missed = missedStepsOf(before, after).map(step => describeMissedStep(step, after.lab))
+  const missed = missedStepsOf(before, after).map(step => describeMissedStep(step, before, after.lab))
   const isEndless = after.end === 'endless' && before.end !== 'endless'
   return [
     ...(isEndless ? [`This run does not come to rest, so it is cut off at ${time}.`] : []),

@@ -1,3 +1,4 @@
+import type { NodeId } from '../../kernel/ids.ts'
 import { canonicalJson } from '../../kernel/json.ts'
 import { isAwaitingReply } from '../../kernel/operation.ts'
 import { EVENTS_PER_SLICE, type Sliced } from '../../kernel/sliced.ts'
@@ -24,6 +25,7 @@ export interface Replay extends ChangedRun {
   readonly view: RunView
   /** The `describeState` at the end of the set-up, to tell whether a change has reached into it. */
   readonly opening: string
+  readonly appliedInSetup: ReadonlyMap<NodeId, number>
   /** The last command, answer or applied write. */
   readonly lastNewsUs: number
   /** `huge` means too many events, and `endless` that the machines never come to rest. */
@@ -70,6 +72,9 @@ export const describeState = (view: RunView): string =>
     }),
   )
 
+export const countAppliedWrites = (view: RunView, node: NodeId): number =>
+  view.measure({ name: 'applied', of: [node] }) ?? 0
+
 function* playUntilSettled(
   baseline: Baseline,
   changed: ChangedRun,
@@ -82,6 +87,7 @@ function* playUntilSettled(
   const run = createRun(lab, inputs, options)
   const trace: TraceEvent[] = []
   let opening = baseline.setupEndUs === 0 ? '' : null
+  const appliedInSetup = new Map<NodeId, number>()
   const finish = (end: Replay['end'], untilUs: number): Replay => {
     // The end of a run would make findings out of the work that a cut has left undone.
     if (end !== 'huge') {
@@ -89,7 +95,16 @@ function* playUntilSettled(
       endRun(run)
     }
     const [view, lastNewsUs] = [new RunView(run, trace), Math.min(untilUs, Math.max(outsideUs, appliedUs))]
-    return { baseline, lab, inputs: { ...inputs, untilUs }, view, opening: opening ?? '', lastNewsUs, end }
+    return {
+      baseline,
+      lab,
+      inputs: { ...inputs, untilUs },
+      view,
+      opening: opening ?? '',
+      appliedInSetup,
+      lastNewsUs,
+      end,
+    }
   }
   const quietUs = Math.max(lab.settlingUs, 1000)
   let [untilUs, outsideUs, appliedUs, faultUs] = [baseline.untilUs, 0, 0, Number.NEGATIVE_INFINITY]
@@ -105,7 +120,9 @@ function* playUntilSettled(
       continue
     }
     if (opening === null) {
-      opening = describeState(new RunView(run))
+      const view = new RunView(run)
+      opening = describeState(view)
+      for (const node of view.servers) appliedInSetup.set(node, countAppliedWrites(view, node))
       continue
     }
     const openUs = run.world.history.findLast(isAwaitingReply)?.invokedUs ?? Number.NEGATIVE_INFINITY

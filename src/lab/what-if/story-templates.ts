@@ -36,6 +36,12 @@ export const storyTemplatesOf = (lab: Lab, departures: Departures): Lab['story']
     'unacked-but-kept': '{by} got no OK, but the request had taken effect',
     ...failureTemplatesOf(lab),
     ...Object.fromEntries(own),
+    // No change makes a message too big, so that loss is still the one that the author meant.
+    ...Object.fromEntries(
+      Object.entries(lab.story).flatMap(([name, template]) =>
+        explainsOwnLoss(name, template) ? [[`${name} too-big`, template]] : [],
+      ),
+    ),
     // This finding would blame a machine for a request that never reached it.
     ...(losesMessages && { 'refused-at-live-node': '' }),
   }

@@ -58,7 +58,7 @@ export const leaseHolderOptions = defineOptions({
     min: 0.001,
     default: 500,
     doc: 'How long the holder waits before it retries a request that the lock service or the store has not answered.',
-    whatIf: { label: 'time before a retry', unit: 'ms' },
+    whatIf: { label: 'time before it repeats an unanswered request', unit: 'ms' },
   }),
   repeat: booleanOption({
     default: false,

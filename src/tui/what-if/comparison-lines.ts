@@ -34,7 +34,8 @@ const outcomeLines = (outcome: ComparedOutcome, hasChange: boolean, columns: num
   if (lineWidth(joined([label, ...results])) <= columns) return [joined([label, ...results])]
   if (differs && lineWidth(joined([label, old])) <= columns && lineWidth(joined(results)) > columns - 2)
     return [joined([label, old]), ...hanging([resultLine(after)])]
-  return [...wrapToWidth(label, columns), ...hanging(results)]
+  const fitsOneRow = lineWidth(joined(results)) <= columns - 2
+  return [...wrapToWidth(label, columns), ...(fitsOneRow ? hanging(results) : results.flatMap(one => hanging([one])))]
 }
 
 /** What has not changed gives way first, and then the details, from the last. */

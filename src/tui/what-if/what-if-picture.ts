@@ -2,7 +2,7 @@ import type { ShowEntry } from '../../course/lesson/page.ts'
 import { namesInShowList } from '../../course/lesson/show-list.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { panelDataSourcesOf } from '../../lab/panels/resolve-panels.ts'
-import { describeTroubles } from '../../lab/panels/trouble.ts'
+import { describeMovedNames, describeTroubles } from '../../lab/panels/trouble.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
 import { capitalise } from '../../lab/story/sentence.ts'
 import { isStillPicturePanel } from '../stage/requested-sections.ts'
@@ -33,11 +33,11 @@ export const pictureShowListOf = (
 
 /** The crashes, freezes and cuts that the pictures do not show. Empty if there are none. */
 export const undrawnTroublesOf = (showList: readonly ShowEntry[], run: RunView): string => {
-  if (run.lab.departures === undefined || showList.length === 0 || showList.includes('map')) return ''
+  if (run.lab.departures === undefined || showList.length === 0) return ''
   const drawn = namesInShowList(showList, 'panel').flatMap(
     name => panelDataSourcesOf(run.lab).get(name)?.machines ?? [],
   )
-  return describeTroubles(run, drawn)
+  return (showList.includes('map') ? describeMovedNames(run) : describeTroubles(run, drawn))
     .map(clause => `${capitalise(clause)}.`)
     .join(' ')
 }

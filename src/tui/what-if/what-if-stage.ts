@@ -2,7 +2,7 @@ import type { ShowEntry } from '../../course/lesson/page.ts'
 import { namesInShowList } from '../../course/lesson/show-list.ts'
 import { sum } from '../../kernel/sum.ts'
 import type { StoryLine } from '../../lab/story/story.ts'
-import { newLinesOf } from '../../lab/what-if/comparison.ts'
+import { newLinesOf } from '../../lab/what-if/new-lines.ts'
 import { linesAfterSetup } from '../../lab/what-if/replay.ts'
 import { isAtFinalMoment } from '../../player/playback.ts'
 import { shownStoryOf } from '../../player/stage-run.ts'
@@ -29,7 +29,7 @@ const storyOf = ({ answer: { run, after, key }, runs }: OpenWhatIf): StoryView =
     current,
     nowUs: null,
     playing: false,
-    ...(key !== '' && { newLines: newLinesOf(lines, runs.before) }),
+    ...(key !== '' && { newLines: newLinesOf(lines, runs.before, after) }),
   }
 }
 

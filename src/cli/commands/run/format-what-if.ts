@@ -2,7 +2,8 @@ import { formatNetsplitHistory } from '../../../check/history/netsplit-history.t
 import { groupBy } from '../../../kernel/group-by.ts'
 import { formatUsSpan } from '../../../kernel/time.ts'
 import { type Change, formatChange } from '../../../lab/what-if/change.ts'
-import { compareReplays, newLinesOf } from '../../../lab/what-if/comparison.ts'
+import { compareReplays } from '../../../lab/what-if/comparison.ts'
+import { newLinesOf } from '../../../lab/what-if/new-lines.ts'
 import { type Replay, storyOf } from '../../../lab/what-if/replay.ts'
 import { ASCII_GLYPHS, UNICODE_GLYPHS } from '../../../tui/glyphs.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
@@ -20,7 +21,7 @@ export interface WhatIfReport {
 
 const markedStoryOf = ({ before, after }: WhatIfReport) => {
   const lines = storyOf(after)
-  const newLines = newLinesOf(lines, before)
+  const newLines = newLinesOf(lines, before, after)
   return lines.map(line => ({ ...line, isNew: newLines.has(line) }))
 }
 

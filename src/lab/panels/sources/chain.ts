@@ -2,6 +2,7 @@ import type { BlockchainDetails, BlockDetails } from '../../../kernel/details.ts
 import type { NodeId } from '../../../kernel/ids.ts'
 import { lookup } from '../../../kernel/lookup.ts'
 import { formatCount } from '../../../kernel/plural.ts'
+import { sum } from '../../../kernel/sum.ts'
 import { NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { requireNode } from '../../definition/resolve-nodes.ts'
@@ -214,6 +215,8 @@ export const createBlockchainDataSource: PanelDataSourceFactory<PanelDefinitionO
           text: ` ■ ${name(id)} ${hashPowerPercent}%`,
           tint: pageContext.colourOf(id),
         }))
+      const isPowerChanged = run.lab.departures && sum(peers.map(peer => peer.hashPowerPercent)) !== 100
+      const powerLabel = isPowerChanged ? 'of the former power:' : 'mining power:'
       const sales = peers
         .filter(({ hashPowerPercent }) => hashPowerPercent === 0)
         .map(peer => [{ text: `${name(peer.id)} ` }, paymentStatusLabel(peer, blocks)])
@@ -227,7 +230,7 @@ export const createBlockchainDataSource: PanelDataSourceFactory<PanelDefinitionO
             : undefined,
         shapes: [
           { kind: 'branches', branches: branchesOf(visiblePathsOf(blocks, blockchain), blockchain, pageContext) },
-          { kind: 'text', lines: [...links, [{ text: 'mining power:' }, ...shares], ...sales] },
+          { kind: 'text', lines: [...links, [{ text: powerLabel }, ...shares], ...sales] },
         ],
       }
     },

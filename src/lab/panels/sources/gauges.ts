@@ -88,7 +88,9 @@ const compileGauge = (
     const [parts, max, limit] = [partsOf(run, pageContext, totals) ?? [], maxOf(run, totals), limitOf(run, totals)]
     const total = sum(parts.map(({ amount }) => amount))
     const isOver = limit !== null && total > limit
-    const reading = parts.length === 0 ? 'nothing yet' : format(total, unit)
+    // In a what-if, the machine may have died after its last reading.
+    const blank = run.lab.departures ? 'no reading' : 'nothing yet'
+    const reading = parts.length === 0 ? blank : format(total, unit)
     const gauge: Gauge = {
       label,
       parts: isOver ? markExcess(parts, limit) : parts,

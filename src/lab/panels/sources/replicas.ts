@@ -1,6 +1,7 @@
 import type { NodeId } from '../../../kernel/ids.ts'
 import { isSameJson, type Json } from '../../../kernel/json.ts'
 import { lookup } from '../../../kernel/lookup.ts'
+import { isAwaitingReply } from '../../../kernel/operation.ts'
 import type { MessageRecord, TraceEvent } from '../../../kernel/trace.ts'
 import { compileSpec } from '../../../sim/compiled-spec.ts'
 import { distributionQuantileMs } from '../../../sim/distribution.ts'
@@ -132,6 +133,11 @@ const nearestReplicas = (run: RunView, nodes: readonly NodeId[], origin: number,
   return [...nodes.keys()].sort((a, b) => rank(a) - rank(b)).slice(0, count)
 }
 
+const failureOfLatestRequest = ({ history }: RunView, client: NodeId): TintedLabel | undefined => {
+  const op = history.findLast(candidate => candidate.client === client)
+  return op === undefined || op.outcome === 'ok' || isAwaitingReply(op) ? undefined : { text: 'fails', tint: 'bad' }
+}
+
 const compileRequests = (
   { requests = [], columns = [] }: Definition,
   nodes: readonly NodeId[],
@@ -149,21 +155,19 @@ const compileRequests = (
     const quorumSizeOf = (run: RunView, node: NodeId): number => {
       return Number((run.config(node) as { readonly r?: number; readonly w?: number })[option] ?? 0)
     }
-    return (run, pageContext) =>
-      !run.clients.includes(client)
-        ? undefined
-        : {
-            label,
-            isWrite: kind === 'write',
-            origin,
-            waitsFor: nearestReplicas(
-              run,
-              nodes,
-              origin,
-              quorumSizeOf(run, client) || quorumSizeOf(run, nodes[origin]!),
-            ),
-            cells: cells.map(cell => cell(run, pageContext) ?? BLANK),
-          }
+    return (run, pageContext) => {
+      if (!run.clients.includes(client)) return undefined
+      const row = {
+        label,
+        isWrite: kind === 'write',
+        origin,
+        cells: cells.map(cell => cell(run, pageContext) ?? BLANK),
+      }
+      const failure = run.lab.departures && failureOfLatestRequest(run, client)
+      if (failure) return { ...row, waitsFor: [origin], cells: [...row.cells.slice(0, -1), failure] }
+      const quorumSize = quorumSizeOf(run, client) || quorumSizeOf(run, nodes[origin]!)
+      return { ...row, waitsFor: nearestReplicas(run, nodes, origin, quorumSize) }
+    }
   })
 
 const compileBox = (

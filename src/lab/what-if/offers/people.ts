@@ -80,7 +80,9 @@ const subjectsOfParty = (before: Replay, who: string, nodes: readonly NodeSpec[]
   const numbers = [
     ...lab.workloads
       .filter(({ clients }) => includesOne(clients))
-      .flatMap(workload => numbersOfWorkload(workload).map(number => numberAction(workload.name, number))),
+      .flatMap(workload =>
+        numbersOfWorkload(workload, before.view.spec).map(number => numberAction(workload.name, number)),
+      ),
     ...commonNumberActions(before, nodes),
   ]
   const requests = visibleStepsOf(before).flatMap(step => {
