@@ -25,7 +25,7 @@ it('gives an empty answer no unit', async () => {
 
 it('compares a story without requests by its last line', async () => {
   expect(await whatIf('challenges/crashed-or-slow', 'the-night-shift', 'crash(m1)@3100')).toMatch(
-    /The last event +"m1 raises the alarm.*" +none/,
+    /The last event, faults aside +"m1 raises the alarm.*" +none/,
   )
 })
 
@@ -43,7 +43,7 @@ it("names only the machines of the page's scene", async () => {
 it('quotes no step whose check fails on something else than its words, and says that there is no verdict', async () => {
   const out = await whatIf('scaling/sharding', 'a-celebrity', 'pause(router)@280')
   expect(out).not.toContain('fails on')
-  expect(out).toContain('gives no verdict')
+  expect(out).toMatch(/The goal "[^"]+" is not judged, because its check fails/)
 })
 
 it("says so if the story's own repair ends the added fault", async () => {
@@ -78,4 +78,50 @@ it('says why a read fails although one replica has the value', async () => {
 it('marks a repeated request as new, although the later one had its words', async () => {
   const out = await whatIf('challenges/logical-clocks', 'which-clock', 'write(bob dinner sushi)@11400')
   expect(out).toMatch(/^\+ +11\.400 s +Bob picks sushi, stamp 4$/m)
+})
+
+it.each([
+  ['challenges/physical-clocks', 'the-price-of-doubt', 'write(bob tap shut)@31000', "the page's own requests"],
+  ['start/why-distribute', 'nobody-notices', 'n2.queueLimit=20', 'a switch whose numbers you have changed'],
+  ['cap/cp-or-ap', 'lose-nothing', 'clock(n4 stepMs=20000)@499', "the page's own faults"],
+])('says why the goal of %s %s is not judged', async (lesson, page, change, reason) => {
+  expect(await whatIf(lesson, page, change)).toMatch(new RegExp(`The goal ".+" is not judged, because .*${reason}`))
+})
+
+it('does not mark old events as new because a line between them groups them differently', async () => {
+  const out = await whatIf(
+    'scaling/queues',
+    'a-message-that-always-fails',
+    'drop(queue>alice#1)@when(sent queue>alice#1)',
+  )
+  expect(out).toMatch(/^\+ .*from the queue to Alice is lost$/m)
+  expect(out).not.toMatch(/^\+ .*Alice orders/m)
+})
+
+it("tells the learner that their own change has no effect, and does not call it the story's step", async () => {
+  expect(await whatIf('onward/raft', 'get-out-of-the-trap', 'cut(n2|n3)@3099')).toContain(
+    'Your change "n2 is cut off from n3" has no effect, because those links are already cut',
+  )
+})
+
+it('counts no write of the set-up', async () => {
+  const out = await whatIf('scaling/caching', 'a-slow-read', 'without(write(alice price "$12")@1000)')
+  expect(out).toMatch(/Writes applied by the database +1 +0/)
+})
+
+it('does not deny an old value that it only cannot prove stale', async () => {
+  const out = await whatIf('base/eventual-consistency', 'your-turn', 'drop(n1>alice#2)@when(sent n1>alice#2)')
+  expect(out).toMatch(/A read misses a write confirmed before it +yes +no/)
+})
+
+it("counts only the clients of the page's scene in a crowd", async () => {
+  const { exit, err } = await netsplit([
+    'run',
+    'fallacies/transport-cost',
+    '--page',
+    'next-door',
+    '--what-if',
+    'shown.clients=1',
+  ])
+  expect([exit, err]).toEqual([2, expect.stringContaining('shown')])
 })

@@ -1,10 +1,11 @@
+import { hasWorkload } from '../definition/has-workload.ts'
 import type { RunView } from '../run/run-view.ts'
 import type { LabSession } from './session.ts'
 
 /** When the learner's own clients got an answer or gave up, in order. */
 const answerTimesOf = ({ history, lab }: RunView): readonly number[] =>
   history
-    .filter(({ client }) => !lab.workloads.some(({ clients }) => clients.includes(client)))
+    .filter(({ client }) => !hasWorkload(lab, client))
     .flatMap(({ returnedUs, gaveUpUs }) => returnedUs ?? gaveUpUs ?? [])
     .sort((a, b) => a - b)
 

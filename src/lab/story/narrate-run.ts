@@ -3,6 +3,7 @@ import { formatNodeId } from '../../check/format.ts'
 import { messageId, type NodeId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { isLinkCut } from '../../sim/simulator.ts'
+import { hasWorkload } from '../definition/has-workload.ts'
 import { labKeyBindingOf } from '../definition/key-press.ts'
 import type { Lab } from '../definition/lab.ts'
 import { type Command, isHealOfAllLinks, type ScheduledCommand } from '../language/command.ts'
@@ -46,9 +47,7 @@ export const takesPlural = (lab: Lab, name: string): boolean =>
 
 /** Whether a client is one node that stands for many people, and has a plural name such as `Buyers`. */
 export const isGroupOfPeople = (lab: Lab, client: NodeId): boolean =>
-  !lab.crowds.has(client) &&
-  isPluralName(displayNameOf(lab, client)) &&
-  lab.workloads.some(({ clients }) => clients.includes(client))
+  !lab.crowds.has(client) && isPluralName(displayNameOf(lab, client)) && hasWorkload(lab, client)
 
 /** A member of a crowd is anonymous, as in `a phone`. */
 const storyNameOf = (lab: Lab, id: NodeId): string => {

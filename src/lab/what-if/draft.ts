@@ -32,7 +32,7 @@ export interface Row {
 
 export const changeOf = ({ action, values }: Draft): Change => action.change(values)
 
-const isTime = ({ row }: Parameter): boolean => row === 'when' || row === 'until'
+const isTime = ({ kind }: Parameter): boolean => kind !== 'other'
 
 /** Keeps what the learner has chosen in `from`, as far as it fits. */
 const draftOf = (subject: Subject, from: Draft | null, wanted = from?.action.label): Draft => {
@@ -41,10 +41,10 @@ const draftOf = (subject: Subject, from: Draft | null, wanted = from?.action.lab
     const index = from?.action.parameters.findIndex(({ row }) => row === parameter.row) ?? -1
     const value = from?.values[index]
     if (value === undefined || value === from?.action.parameters[index]?.initial) return parameter.initial
-    const means =
+    const keepsItsMeaning =
       (isTime(parameter) && parameter.original === undefined) ||
       (action.label === from?.action.label && parameter.unit !== undefined)
-    return means && !parameter.whyRefused?.(value) ? value : parameter.initial
+    return keepsItsMeaning && !parameter.whyRefused?.(value) ? value : parameter.initial
   })
   return { subject, action, values }
 }
@@ -61,7 +61,7 @@ const describeAction = ({ action, values }: Draft, hasTimes: boolean): string =>
     if (action.isNumber) return `${text}: ${parameter.describe(value)}`
     if (!isTime(parameter) || parameter.original !== undefined) return `${text} (${parameter.describe(value)})`
     if (!hasTimes || value === FOR_EVER) return text
-    return `${text}${parameter.row === 'until' ? ', until' : ''} ${parameter.describe(value)}`
+    return `${text}${parameter.kind === 'length' ? ', until' : ''} ${parameter.describe(value)}`
   }, action.label)
 
 const describe = (draft: Draft, hasTimes: boolean): string => {

@@ -12,8 +12,8 @@ const combinations = ([first, ...rest]: readonly (readonly number[])[]): readonl
   first === undefined ? [[]] : first.flatMap(value => combinations(rest).map(others => [value, ...others]))
 
 /**
- * The rows that give this change, or null if there are none. An action has no inverse, so this tries each with the
- * numbers in the change's text, and with their differences, which a length of time is.
+ * The rows that give this change, or null if there are none. An action has no inverse, so this tries each with its
+ * own values, the numbers in the change's text, and their differences, which a length of time is.
  */
 export const draftOfChange = (before: Replay, change: Change): Draft | null => {
   const subjects = subjectsOf(before)
@@ -28,11 +28,14 @@ export const draftOfChange = (before: Replay, change: Change): Draft | null => {
   for (const subject of subjects)
     for (const action of subject.actions) {
       const { parameters } = action
-      const candidates = parameters.map(({ unit, values, row }) =>
-        unit === undefined
-          ? values
-          : [...new Set([...(row === 'until' ? [FOR_EVER] : []), ...written, ...(row === 'when' ? [] : differences)])],
-      )
+      const candidates = parameters.map(({ unit, values, kind }) => {
+        const byKind = {
+          moment: written,
+          length: [FOR_EVER, ...written, ...differences],
+          other: [...written, ...differences, ...values],
+        }
+        return unit === undefined ? values : [...new Set(byKind[kind])]
+      })
       const isFree = parameters.every(({ unit }) => unit !== undefined)
       const usual = formatChange(action.change(parameters.map(({ initial }) => initial)))
       if (isFree && usual !== '' && shapeOf(usual) !== shapeOf(text)) continue

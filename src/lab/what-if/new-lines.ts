@@ -1,28 +1,22 @@
 import { groupBy } from '../../kernel/group-by.ts'
-import { formatCommand } from '../language/command-text.ts'
+import { formatScheduledCommand } from '../language/script-text.ts'
 import type { StoryLine } from '../story/story.ts'
 import { singleSentencesOf } from '../story/story-lines.ts'
 import { type Replay, storyOf } from './replay.ts'
-import { stepsOf } from './steps.ts'
-
-/** A change may cut a series of repeats short, which alters the line's count but tells nothing new. */
-const isBeginningOf = (line: StoryLine, old: StoryLine): boolean =>
-  line.kind === old.kind && line.atUs === old.atUs && line.end !== undefined && line.end.atUs < (old.end?.atUs ?? 0)
+import { type Step, stepsOf } from './steps.ts'
 
 const wordsOf = ({ text }: StoryLine): string => text.replace(/\b\d+/g, '')
 
 const overlap = (a: StoryLine, b: StoryLine): boolean => a.atUs <= (b.end ?? b).atUs && b.atUs <= (a.end ?? a).atUs
 
-/** The moments at which `after` carries out only commands that `before` has then too, perhaps in other words. */
-const momentsOfOldStepsIn = (after: Replay, before: Replay): ReadonlySet<number | null | undefined> => {
-  const [steps = [], oldSteps = []] = [after, before].map(({ view }) =>
-    stepsOf(view).map(({ atUs, command }) => ({ atUs, key: `${atUs} ${formatCommand(command.do)}` })),
-  )
-  const known = new Set(oldSteps.map(({ key }) => key))
-  return new Set(
-    [...groupBy(steps, ({ atUs }) => atUs)].flatMap(([atUs, some]) =>
-      some.every(({ key }) => known.has(key)) ? [atUs] : [],
-    ),
+/** For each moment with commands, whether one of them is the learner's. The others may be told in new words. */
+const addedStepsByMoment = (after: Replay, before: Replay): ReadonlyMap<Step['atUs'], boolean> => {
+  const known = new Set(stepsOf(before.view).map(({ command }) => formatScheduledCommand(command)))
+  return new Map(
+    [...groupBy(stepsOf(after.view), ({ atUs }) => atUs)].map(([atUs, steps]) => [
+      atUs,
+      steps.some(({ command }) => !known.has(formatScheduledCommand(command))),
+    ]),
   )
 }
 
@@ -55,13 +49,13 @@ export const newLinesOf = (lines: readonly StoryLine[], before: Replay, after: R
       return old !== undefined && unmatched.delete(old) && open.delete(line)
     })
   pairUp((line, old) => line.text === old.text)
-  pairUp(isBeginningOf)
   // The same loss may be told in other words.
   pairUp((line, old) => line.kind === 'lost' && old.kind === 'lost')
   // An event with other figures is news, and its old sentence must not excuse a second event at another time.
   const withOtherFigures = pairUp((line, old) => !line.end && !old.end && wordsOf(line) === wordsOf(old))
-  const oldMoments = momentsOfOldStepsIn(after, before)
+  const hasAddedStep = addedStepsByMoment(after, before)
   const retold = retoldLinesOf([...open], [...unmatched])
-  const isOld = (line: StoryLine): boolean => retold.has(line) || (line.kind === 'action' && oldMoments.has(line.atUs))
-  return new Set([...[...open].filter(line => !isOld(line)), ...withOtherFigures])
+  const isNew = (line: StoryLine): boolean =>
+    (line.kind === 'action' ? hasAddedStep.get(line.atUs) : undefined) ?? !retold.has(line)
+  return new Set([...[...open].filter(isNew), ...withOtherFigures])
 }

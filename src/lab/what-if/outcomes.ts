@@ -2,6 +2,7 @@ import type { FindingName } from '../../check/finding.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { joinWithAnd } from '../../kernel/join-words.ts'
 import { isRead } from '../../kernel/operation.ts'
+import { hasWorkload } from '../definition/has-workload.ts'
 import type { PredictionQuestion } from '../definition/tasks.ts'
 import { formatQuantity } from '../panels/format-quantity.ts'
 import { formatStoredValue, formatValueOrSiblings } from '../panels/value-text.ts'
@@ -109,9 +110,8 @@ const MAX_KEYS = 2
 /** What the machines that are up hold at the end, for the keys that people have written. */
 const storedOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
   const { lab } = replays[0]!.baseline
-  const isPerson = (client: NodeId): boolean => !lab.workloads.some(({ clients }) => clients.includes(client))
   const keys = new Set(
-    replays.flatMap(requestsAfterSetup).flatMap(op => (isRead(op) || !isPerson(op.client) ? [] : op.key)),
+    replays.flatMap(requestsAfterSetup).flatMap(op => (isRead(op) || hasWorkload(lab, op.client) ? [] : op.key)),
   )
   return (keys.size > MAX_KEYS ? [] : [...keys]).map(key => {
     const holders = new Set(
@@ -159,7 +159,10 @@ const endingOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
   if (!hasNoRequests(replays[0]!) || peopleOutcomes(replays.slice(0, 1)).length > 0) return []
   const results = replays.map(replay => {
     const line = storyOf(replay).findLast(({ kind }) => kind !== 'action')
-    return replay.end === 'huge' ? null : { text: line ? `"${singleSentencesOf(line).at(-1)}"` : 'none' }
+    if (replay.end === 'huge') return null
+    if (line === undefined) return { text: 'none' }
+    const [repeated, other] = new Set(singleSentencesOf(line))
+    return { text: `"${other === undefined ? repeated : line.text}"` }
   })
   return [{ kind: 'person', label: 'The last event, faults aside', results }]
 }

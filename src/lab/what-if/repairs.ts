@@ -18,6 +18,10 @@ export const repairOf = (command: Command): Command | null => {
       return { ...command, set: 'default' }
     case 'slow':
       return { ...command, costMs: 0 }
+    case 'clock':
+      return command.ratePpm === undefined
+        ? { ...command, stepMs: -(command.stepMs ?? 0) }
+        : { verb: 'clock', nodes: command.nodes, ratePpm: 0 }
     case 'omit':
       return { ...command, probability: 0 }
     case 'message':

@@ -75,6 +75,7 @@ export const describeState = (view: RunView): string =>
 export const countAppliedWrites = (view: RunView, node: NodeId): number =>
   view.measure({ name: 'applied', of: [node] }) ?? 0
 
+/** `tailUs` is the least time for which the run goes on after a fault or a repair. */
 function* playUntilSettled(
   baseline: Baseline,
   changed: ChangedRun,
@@ -125,13 +126,17 @@ function* playUntilSettled(
       for (const node of view.servers) appliedInSetup.set(node, countAppliedWrites(view, node))
       continue
     }
-    const openUs = run.world.history.findLast(isAwaitingReply)?.invokedUs ?? Number.NEGATIVE_INFINITY
-    const certainUs = Math.max(Math.max(outsideUs, lastPlannedUsOf(run)) + quietUs, faultUs + tailUs)
+    const plannedUs = Math.max(Math.max(outsideUs, lastPlannedUsOf(run)) + quietUs, faultUs + tailUs)
+    const openRequest = run.world.history.findLast(isAwaitingReply)
     const busyUs = Math.max(appliedUs, lastArrivalUsOf(run)) + quietUs
-    if (untilUs < certainUs) untilUs = certainUs
-    else if (untilUs < openUs + lab.deadlineUs) untilUs += Math.max(quietUs, Math.ceil(untilUs / 8))
+    // First everything that is planned has to happen, with a quiet time after it.
+    if (untilUs < plannedUs) untilUs = plannedUs
+    // Then each request needs its outcome, which may come long before its deadline.
+    else if (openRequest && untilUs < openRequest.invokedUs + lab.deadlineUs)
+      untilUs += Math.max(quietUs, Math.ceil(untilUs / 8))
+    // Last, the machines have to stop writing and sending, which they may never do.
     else if (untilUs >= busyUs) return finish('settled', untilUs)
-    else if (untilUs >= certainUs + MAX_AFTERMATH * baseline.untilUs) return finish('endless', untilUs)
+    else if (untilUs >= plannedUs + MAX_AFTERMATH * baseline.untilUs) return finish('endless', untilUs)
     else untilUs = busyUs
   }
 }

@@ -1,3 +1,4 @@
+import { hasWorkload } from '../definition/has-workload.ts'
 import type { Departures, Lab } from '../definition/lab.ts'
 import { DEFAULT_SENTENCE_TEMPLATES } from '../story/default-sentences.ts'
 import { placeholdersIn } from '../story/sentence.ts'
@@ -7,7 +8,7 @@ import { hasOutdatedFigure, isFault } from './departures.ts'
 const failureTemplatesOf = (lab: Lab): Lab['story'] =>
   Object.fromEntries(
     lab.nodes
-      .filter(({ id, kind }) => kind === 'client' && !lab.workloads.some(({ clients }) => clients.includes(id)))
+      .filter(({ id, kind }) => kind === 'client' && !hasWorkload(lab, id))
       .flatMap(({ id }) =>
         ['refused', 'unanswered']
           .filter(name => lab.story[name] === '' && !Object.keys(lab.story).some(key => key.startsWith(`${name} `)))

@@ -34,8 +34,11 @@ const outcomeLines = (outcome: ComparedOutcome, hasChange: boolean, columns: num
   if (lineWidth(joined([label, ...results])) <= columns) return [joined([label, ...results])]
   if (differs && lineWidth(joined([label, old])) <= columns && lineWidth(joined(results)) > columns - 2)
     return [joined([label, old]), ...hanging([resultLine(after)])]
-  const fitsOneRow = lineWidth(joined(results)) <= columns - 2
-  return [...wrapToWidth(label, columns), ...(fitsOneRow ? hanging(results) : results.flatMap(one => hanging([one])))]
+  const staysTogether = lineWidth(joined(results)) <= columns - 2 || lineWidth(old) < columns / 2
+  return [
+    ...wrapToWidth(label, columns),
+    ...(staysTogether ? hanging(results) : results.flatMap(one => hanging([one]))),
+  ]
 }
 
 /** What has not changed gives way first, and then the details, from the last. */

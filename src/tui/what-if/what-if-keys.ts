@@ -9,7 +9,7 @@ import { describeIdleKey, type PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf, type Pane } from '../screen/layout.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
-import { pictureShowListOf } from './what-if-picture.ts'
+import { whatIfShowListOf } from './what-if-picture.ts'
 import {
   AND_ALSO,
   changesOf,
@@ -120,7 +120,7 @@ export const nextViewOf = (
   if (state.view === 'picture') return { view: 'story', focus: 'stage', label: 'story' }
   if (
     state.view === 'story' &&
-    !pictureShowListOf(state.origin.showList, state.answer.after.lab, state.runs.before.view).includes('map')
+    !whatIfShowListOf(state.origin.showList, state.answer.after.lab, state.runs.before.view).includes('map')
   )
     return { view: 'map', focus: 'stage', label: 'map' }
   return { view: 'picture', focus: 'prose', label: isSideBySide ? 'picture' : 'words' }

@@ -18,7 +18,7 @@ export const isSchematicPath = (panel: string, { lab, contacts }: RunView): bool
 }
 
 /** Those of the page's pictures that can show a run of this lab. The map stands in if none is left. */
-export const pictureShowListOf = (
+export const whatIfShowListOf = (
   pageShowList: readonly ShowEntry[],
   lab: Lab,
   unchanged: RunView,

@@ -16,7 +16,7 @@ import { storyPanel } from '../stage/story-panel.ts'
 import { countStoryRows, drawPanelHeading, type StoryView, storyRows } from '../stage/story-rows.ts'
 import { describePlayback, drawTimeBar } from '../stage/time-bar.ts'
 import type { Theme } from '../theme.ts'
-import { pictureShowListOf, undrawnTroublesOf } from './what-if-picture.ts'
+import { undrawnTroublesOf, whatIfShowListOf } from './what-if-picture.ts'
 import { type OpenWhatIf, TIME } from './what-if-state.ts'
 
 const storyOf = ({ answer: { run, after, key }, runs }: OpenWhatIf): StoryView => {
@@ -73,7 +73,7 @@ export const drawWhatIfStage = (state: OpenWhatIf, layout: Layout, theme: Theme)
     ...line(state.cursor === TIME ? `${theme.glyph.pointer} ` : '  ', 'accent'),
     ...drawTimeBar(run, status, columns, theme),
   ]
-  const pagePictures = pictureShowListOf(state.origin.showList, run.session.lab, state.runs.before.view)
+  const pagePictures = whatIfShowListOf(state.origin.showList, run.session.lab, state.runs.before.view)
   const showList: readonly ShowEntry[] = {
     picture: pagePictures,
     map: ['map' as const, ...pagePictures.filter(entry => entry.startsWith('cards='))],

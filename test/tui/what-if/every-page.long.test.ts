@@ -18,7 +18,7 @@ import { stageReplay } from '../../../src/player/what-if-runs.ts'
 import { plainText } from '../../../src/tui/line.ts'
 import { panelFromPicture } from '../../../src/tui/stage/picture-panel.ts'
 import { originOfPage } from '../../../src/tui/what-if/origins.ts'
-import { isSchematicPath, pictureShowListOf, undrawnTroublesOf } from '../../../src/tui/what-if/what-if-picture.ts'
+import { isSchematicPath, undrawnTroublesOf, whatIfShowListOf } from '../../../src/tui/what-if/what-if-picture.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { Choices } from '../../support/choices.ts'
 import { plainTheme } from '../app/trial.ts'
@@ -36,13 +36,13 @@ const stageOf = (page, before, change) => {
   const after = runToCompletion(replayWithChange(before, change, true))
   const origin = originOfPage(page)
   const { session } = runToCompletion(stageReplay(after, origin))
-  const showList = pictureShowListOf(origin.showList, session.lab, before.view)
+  const showList = whatIfShowListOf(origin.showList, session.lab, before.view)
   const panels = namesInShowList(showList, 'panel').map(name => ({
     definition: session.lab.panels.get(name),
     picture: session.picture(name, { ...NO_PAGE, setupEndUs: before.baseline.setupEndUs }),
   }))
   const isMapStandingIn =
-    showList.includes('map') && !pictureShowListOf(origin.showList, before.lab, before.view).includes('map')
+    showList.includes('map') && !whatIfShowListOf(origin.showList, before.lab, before.view).includes('map')
   return { after, session, showList, panels, isMapStandingIn }
 }
 
@@ -175,6 +175,7 @@ describe.each(lessonIds)('%s', id => {
           compareReplays(before, stage.after),
         ])
         return [
+          ...(draftOfChange(before, offer.change) ? [] : ['its run code would open without rows']),
           ...unshownTroubles(stage),
           ...inventedArrows(stage),
           ...authorsLeftovers(stage),

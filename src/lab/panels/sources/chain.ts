@@ -209,14 +209,14 @@ export const createBlockchainDataSource: PanelDataSourceFactory<PanelDefinitionO
         name,
         height: Math.max(...peers.map(({ tip }) => byId.get(tip)?.height ?? 0)),
       }
+      // A what-if changes one miner's power and leaves the others'.
+      const unit = run.lab.departures && sum(peers.map(peer => peer.hashPowerPercent)) !== 100 ? ' parts' : '%'
       const shares = peers
         .filter(({ hashPowerPercent }) => hashPowerPercent > 0)
         .map(({ id, hashPowerPercent }) => ({
-          text: ` ■ ${name(id)} ${hashPowerPercent}%`,
+          text: ` ■ ${name(id)} ${hashPowerPercent}${unit}`,
           tint: pageContext.colourOf(id),
         }))
-      const isPowerChanged = run.lab.departures && sum(peers.map(peer => peer.hashPowerPercent)) !== 100
-      const powerLabel = isPowerChanged ? 'of the former power:' : 'mining power:'
       const sales = peers
         .filter(({ hashPowerPercent }) => hashPowerPercent === 0)
         .map(peer => [{ text: `${name(peer.id)} ` }, paymentStatusLabel(peer, blocks)])
@@ -230,7 +230,7 @@ export const createBlockchainDataSource: PanelDataSourceFactory<PanelDefinitionO
             : undefined,
         shapes: [
           { kind: 'branches', branches: branchesOf(visiblePathsOf(blocks, blockchain), blockchain, pageContext) },
-          { kind: 'text', lines: [...links, [{ text: powerLabel }, ...shares], ...sales] },
+          { kind: 'text', lines: [...links, [{ text: 'mining power:' }, ...shares], ...sales] },
         ],
       }
     },

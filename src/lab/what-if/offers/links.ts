@@ -25,14 +25,12 @@ export const linkSubjects = (before: Replay): readonly Subject[] => {
       const actions = [
         faultAction(before, {
           label: 'are cut off from each other',
-          begin: () => ({ verb: 'cut', ...link }),
-          end: () => ({ verb: 'heal', ...link }),
+          command: () => ({ verb: 'cut', ...link }),
         }),
         faultAction(before, {
           label: 'lose messages',
           amount: amountParameter('how many', 'share', 0.3),
-          begin: loss => ({ verb: 'link', ...link, set: { loss } }),
-          end: () => ({ verb: 'link', ...link, set: 'default' }),
+          command: loss => ({ verb: 'link', ...link, set: { loss } }),
         }),
         numberAction(`${left.ids}|${right.ids}`, latencyOfLink(spec, left.ids[0]!, right.ids[0]!)),
       ]

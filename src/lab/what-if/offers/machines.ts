@@ -6,30 +6,32 @@ import type { Command } from '../../language/command.ts'
 import { displayNameOf } from '../../story/narrate-run.ts'
 import { added } from '../change.ts'
 import { numbersOfNode } from '../numbers.ts'
+import { repairOf } from '../repairs.ts'
 import type { Replay } from '../replay.ts'
 import { castOf } from './cast.ts'
 import { numberAction } from './number-actions.ts'
 import type { Action, Parameter, Subject } from './offer.ts'
 import { amountParameter, commandAt, FOR_EVER, lengthParameter, momentOfStory, typicalMsOf } from './parameters.ts'
 
-interface Fault {
+/** `repairOf` has to know how its command ends. */
+interface OfferedFault {
   readonly label: string
   readonly amount?: Parameter
-  begin(amount: number): Command
-  end(amount: number): Command
+  command(amount: number): Command
 }
 
-export const faultAction = (before: Replay, { label, amount, begin, end }: Fault): Action => ({
+export const faultAction = (before: Replay, { label, amount, command }: OfferedFault): Action => ({
   label,
   parameters: [...(amount ? [amount] : []), momentOfStory(before), lengthParameter(FOR_EVER, typicalMsOf(before))],
   change: values => {
     const [size = 0, atMs = 0, lengthMs = FOR_EVER] = amount ? values : [0, ...values]
-    const repair = lengthMs === FOR_EVER ? [] : [commandAt(atMs + lengthMs, end(size))]
-    return [commandAt(atMs, begin(size)), ...repair].map(added)
+    const fault = command(size)
+    const repair = lengthMs === FOR_EVER ? null : repairOf(fault)
+    return [commandAt(atMs, fault), ...(repair ? [commandAt(atMs + lengthMs, repair)] : [])].map(added)
   },
 })
 
-const faultsOf = (before: Replay, { id, protocol, config, peers }: NodeSpec): readonly Fault[] => {
+const faultsOf = (before: Replay, { id, protocol, config, peers }: NodeSpec): readonly OfferedFault[] => {
   const nodes = [id]
   const cast = castOf(before).nodes
   // A replica keeps its own clients, as in the partitions of the lessons. Any other machine loses everybody.
@@ -38,7 +40,7 @@ const faultsOf = (before: Replay, { id, protocol, config, peers }: NodeSpec): re
   )
   const sides = isAlone ? [nodes, cast.flatMap(other => (other.id === id ? [] : other.id))] : [nodes]
   const clock = amountParameter('how much', 'ms', 1000)
-  const wrongClock: Fault = {
+  const wrongClock: OfferedFault = {
     label: 'has a wrong clock',
     amount: {
       ...clock,
@@ -46,26 +48,19 @@ const faultsOf = (before: Replay, { id, protocol, config, peers }: NodeSpec): re
       allowsNegative: true,
       describe: ms => `${clock.describe(Math.abs(ms))} ${ms < 0 ? 'behind' : 'ahead'}`,
     },
-    begin: stepMs => ({ verb: 'clock', nodes, stepMs }),
-    end: stepMs => ({ verb: 'clock', nodes, stepMs: -stepMs }),
+    command: stepMs => ({ verb: 'clock', nodes, stepMs }),
   }
   return [
-    {
-      label: 'crashes',
-      begin: () => ({ verb: 'crash', nodes }),
-      end: () => ({ verb: 'restart', nodes, disk: 'kept' }),
-    },
-    { label: 'freezes', begin: () => ({ verb: 'pause', nodes }), end: () => ({ verb: 'resume', nodes }) },
+    { label: 'crashes', command: () => ({ verb: 'crash', nodes }) },
+    { label: 'freezes', command: () => ({ verb: 'pause', nodes }) },
     {
       label: 'is slow',
       amount: amountParameter('per event', 'ms', 100),
-      begin: costMs => ({ verb: 'slow', nodes, costMs }),
-      end: () => ({ verb: 'slow', nodes, costMs: 0 }),
+      command: costMs => ({ verb: 'slow', nodes, costMs }),
     },
     {
       label: 'is cut off',
-      begin: () => ({ verb: 'cut', sides, oneWay: false }),
-      end: () => ({ verb: 'heal', sides, oneWay: false }),
+      command: () => ({ verb: 'cut', sides, oneWay: false }),
     },
     ...(protocol.ignoresClock?.(config) ? [] : [wrongClock]),
   ]

@@ -1,6 +1,7 @@
 import type { MessagePurpose } from '../../../kernel/protocol.ts'
 import { formatUsAsSeconds, msToUs } from '../../../kernel/time.ts'
 import type { MessageRecord } from '../../../kernel/trace.ts'
+import { hasWorkload } from '../../definition/has-workload.ts'
 import { type Command, RUN_START } from '../../language/command.ts'
 import { added, type Edit } from '../change.ts'
 import { type Replay, storyOf } from '../replay.ts'
@@ -33,8 +34,7 @@ const whenSent = ({ id }: MessageRecord, act: Extract<Command, { verb: 'message'
 /** Those that serve a person's request or that the story draws, unless they are lost anyway. */
 const messagesOfStory = (before: Replay): readonly MessageRecord[] => {
   const { lab, trace } = before.view
-  const isPerson = (client: string): boolean => lab.workloads.every(({ clients }) => clients.every(id => id !== client))
-  const requests = new Set(requestsAfterSetup(before).flatMap(({ id, client }) => (isPerson(client) ? id : [])))
+  const requests = new Set(requestsAfterSetup(before).flatMap(({ id, client }) => (hasWorkload(lab, client) ? [] : id)))
   const drawn = new Set(storyOf(before).flatMap(({ arrows }) => arrows.map(({ message }) => message.id)))
   const lost = new Set(
     trace.flatMap(({ effects }) => effects.flatMap(effect => (effect.type === 'lost' ? effect.message.id : []))),

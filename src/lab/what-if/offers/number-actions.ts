@@ -23,6 +23,7 @@ export const numberAction = (target: string, number: RunNumber): Action => {
     parameters: [
       {
         row: unit === 'count' ? 'how many' : unit === 'ms' ? 'how long' : 'how much',
+        kind: 'other',
         values,
         initial:
           current === 0

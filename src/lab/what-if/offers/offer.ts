@@ -4,6 +4,8 @@ import type { Change } from '../change.ts'
 /** A row of a change's sentence that has a number behind it, such as "when" or "how much". */
 export interface Parameter {
   readonly row: string
+  /** A `moment` and a `length` are the start and the duration of a fault. */
+  readonly kind: 'moment' | 'length' | 'other'
   /** The values that the arrows go through. */
   readonly values: readonly number[]
   readonly initial: number
@@ -27,7 +29,10 @@ export interface Action {
   readonly phrase?: string
   readonly isNumber?: boolean
   readonly parameters: readonly Parameter[]
-  /** `values` has one number for each parameter. */
+  /**
+   * `values` has one number for each parameter. A run code holds only the change, and `find-draft.ts` finds its rows
+   * again if each value is one of the parameter's own, a number in the change, or the difference of two such numbers.
+   */
   change(values: readonly number[]): Change
 }
 

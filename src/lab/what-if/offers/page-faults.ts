@@ -14,10 +14,10 @@ import { amountParameter, commandAt, FOR_EVER, lengthParameter, typicalMsOf } fr
 import { type DoneStep, movingActions, replacing, toldApartByTime, visibleStepsOf } from './story-steps.ts'
 
 /** A fault of the story, and the step that ends it if there is one. */
-type Fault = readonly [DoneStep] | readonly [DoneStep, DoneStep]
+type PageFault = readonly [DoneStep] | readonly [DoneStep, DoneStep]
 
-const faultsOf = (before: Replay): readonly Fault[] => {
-  const faults: Fault[] = []
+const faultsOf = (before: Replay): readonly PageFault[] => {
+  const faults: PageFault[] = []
   for (const step of visibleStepsOf(before).filter(
     ({ command }) => command.do.verb !== 'request' && !isBookkeeping(before.lab, command.do),
   )) {
@@ -28,7 +28,7 @@ const faultsOf = (before: Replay): readonly Fault[] => {
   return faults
 }
 
-const lengthActions = (before: Replay, [step, end]: Fault): readonly Action[] => {
+const lengthActions = (before: Replay, [step, end]: PageFault): readonly Action[] => {
   const { do: command } = step.command
   const repair = end?.command.do ?? repairOf(command)
   if (repair === null) return []
@@ -83,7 +83,7 @@ const amountOf = (command: Command): Amount | null => {
   }
 }
 
-const amountActions = ([step]: Fault): readonly Action[] => {
+const amountActions = ([step]: PageFault): readonly Action[] => {
   const amount = amountOf(step.command.do)
   if (amount === null || amount.value === 0) return []
   const { value, unit, allowsNegative = false } = amount
@@ -116,7 +116,7 @@ const withVictim = (command: Command, node: string): Command => {
       : command
 }
 
-const victimActions = (before: Replay, fault: Fault): readonly Action[] => {
+const victimActions = (before: Replay, fault: PageFault): readonly Action[] => {
   const { do: command } = fault[0].command
   const victim = victimOf(command)
   const others = castOf(before).nodes.flatMap(({ id, kind }) => (kind === 'server' && id !== victim ? id : []))
@@ -127,7 +127,7 @@ const victimActions = (before: Replay, fault: Fault): readonly Action[] => {
     {
       label: 'strikes another machine',
       phrase: 'strikes',
-      parameters: [{ row: 'machine', values: [...others.keys()], initial: 0, describe }],
+      parameters: [{ row: 'machine', kind: 'other', values: [...others.keys()], initial: 0, describe }],
       change: ([index = 0]) =>
         fault.flatMap(step => replacing(step, { do: withVictim(step.command.do, others[index]!) })),
     },

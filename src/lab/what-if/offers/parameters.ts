@@ -1,6 +1,7 @@
 import { memoizeWeakly } from '../../../kernel/memoize-last.ts'
 import { formatUsAsSeconds, HOUR_MS, msToUs } from '../../../kernel/time.ts'
 import { formatInUnit, roundValuesAround, type Unit } from '../../../kernel/units.ts'
+import { hasWorkload } from '../../definition/has-workload.ts'
 import type { Command, ScheduledCommand } from '../../language/command.ts'
 import { type Replay, storyOf } from '../replay.ts'
 import type { Parameter } from './offer.ts'
@@ -51,9 +52,7 @@ export const momentOfStory = memoizeWeakly((before: Replay): Parameter => {
   const quarters = [0, 1, 2, 3].map(quarter =>
     Number(((setupEndUs + (quarter * (untilUs - setupEndUs)) / 4) / 1000).toPrecision(2)),
   )
-  const hasCrowd = before.view.history.some(({ client }) =>
-    lab.workloads.some(({ clients }) => clients.includes(client)),
-  )
+  const hasCrowd = before.view.history.some(({ client }) => hasWorkload(lab, client))
   const roundTimes = lines.length < MIN_LINES || hasCrowd ? quarters.map(ms => Math.max(ms, setupEndUs / 1000)) : []
   const values = [...new Set([...moments.keys(), ...roundTimes])].sort((a, b) => a - b)
   const distinctTime = (us: number): string => {
@@ -64,6 +63,7 @@ export const momentOfStory = memoizeWeakly((before: Replay): Parameter => {
   const atTime = (ms: number): string => `at ${formatInUnit(ms, 'ms')}`
   return {
     row: 'when',
+    kind: 'moment',
     values,
     initial: values[0]!,
     unit: 'ms',
@@ -84,6 +84,7 @@ export const momentOfStory = memoizeWeakly((before: Replay): Parameter => {
 
 export const amountParameter = (row: string, unit: Unit, initial: number, around = initial): Parameter => ({
   row,
+  kind: 'other',
   unit,
   initial,
   values: [...new Set([...roundValuesAround(around, unit), around, initial])].sort((a, b) => a - b),
@@ -105,6 +106,7 @@ export const lengthParameter = (initialMs: number, aroundMs: number): Parameter 
   const amount = amountParameter('until', 'ms', initialMs, aroundMs)
   return {
     ...amount,
+    kind: 'length',
     values: [...new Set([...amount.values, FOR_EVER])],
     describe: ms => (ms === FOR_EVER ? 'the end' : `${formatInUnit(ms, 'ms')} later`),
     whyRefused: ms => (ms === FOR_EVER ? null : ms > 0 ? whyTimeIsRefused(ms) : 'a fault has to last longer than 0 ms'),

@@ -13,6 +13,7 @@ const switchSubjects = ({ baseline, view }: Replay): readonly Subject[] =>
     const describe = (index: number): string => values[index]!.label
     const value = {
       row: 'value',
+      kind: 'other' as const,
       values: [...values.keys()],
       initial: (current + 1) % values.length,
       original: describe(current),
