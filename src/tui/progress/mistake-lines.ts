@@ -1,6 +1,7 @@
 import type { Mistake } from '../../course/review/mistakes.ts'
 import { type Line, line, lineWidth, truncateLine } from '../line.ts'
 import { joinWithBlankRows, type LineBlock } from '../prose/line-blocks.ts'
+import { withNoBreakSpaces } from '../prose/prose-lines.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Size } from '../size.ts'
 import type { Theme } from '../theme.ts'
@@ -14,7 +15,7 @@ const wrapCode = (row: string, columns: number): LineBlock =>
 
 const drawPart = ({ kind, label, text }: MistakePart, width: number, theme: Theme): LineBlock => {
   const columns = wrapWidthOf(width, theme)
-  const body = line(sanitizeLine(text))
+  const body = line(withNoBreakSpaces(sanitizeLine(text)))
   switch (kind) {
     case 'code':
       return text.split('\n').flatMap(row => wrapCode(sanitizeLine(row), columns))

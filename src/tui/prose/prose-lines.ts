@@ -19,6 +19,8 @@ const STYLES: { readonly [style in NonNullable<InlineText['style']>]: Style } = 
 export const withNoBreakSpaces = (text: string): string =>
   text.replace(/(?<=\d) (?=%|(?:s|ms|min|h|[kMG]B)\b)|(?<=\(day) /g, '\u00a0')
 
+export const withUnitsKept = (spans: Line): Line => spans.map(span => ({ ...span, text: withNoBreakSpaces(span.text) }))
+
 /** Converts parsed prose into styled text that is safe to print. */
 export const inlinesToSpans = (inlines: readonly InlineText[]): Line =>
   inlines.map(({ text, style, colour }) => ({

@@ -3,6 +3,7 @@ import type { ComparedOutcome } from '../../lab/what-if/comparison.ts'
 import type { Result } from '../../lab/what-if/outcome.ts'
 import { type Line, line, lineWidth, plainText } from '../line.ts'
 import type { LineBlock } from '../prose/line-blocks.ts'
+import { withUnitsKept } from '../prose/prose-lines.ts'
 import { questionEndings } from '../prose/question-endings.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Size } from '../size.ts'
@@ -30,7 +31,8 @@ const outcomeLines = (outcome: ComparedOutcome, hasChange: boolean, columns: num
     : [[...resultLine(after), ...line(hasChange ? ', as before' : '', 'dim')]]
   const joined = (parts: readonly Line[]): Line =>
     parts.flatMap((part, index) => (index === 0 ? part : [...line(' '), ...part]))
-  const hanging = (parts: readonly Line[]): LineBlock => indentLines(wrapToWidth(joined(parts), columns - 2), 2)
+  const hanging = (parts: readonly Line[]): LineBlock =>
+    indentLines(wrapToWidth(withUnitsKept(joined(parts)), columns - 2), 2)
   if (lineWidth(joined([label, ...results])) <= columns) return [joined([label, ...results])]
   if (differs && lineWidth(joined([label, old])) <= columns && lineWidth(joined(results)) > columns - 2)
     return [joined([label, old]), ...hanging([resultLine(after)])]
@@ -48,7 +50,7 @@ export const comparisonLines = (
   theme: Theme,
 ): LineBlock => {
   const paragraph = (text: string, style: 'bad' | 'highlight' | 'strong' | 'dim'): LineBlock =>
-    wrapToWidth(line(sanitizeLine(text), style), columns)
+    wrapToWidth(withUnitsKept(line(sanitizeLine(text), style)), columns)
   if (refusal !== null) return paragraph(`${capitalise(refusal)}.`, 'bad')
   const { outcomes, remarks } = comparison
   const hasChange = key !== ''

@@ -6,6 +6,7 @@ import { outcomesOf } from '../../lab/what-if/outcomes.ts'
 import type { Replay } from '../../lab/what-if/replay.ts'
 import { alignLeftAndRight, type Line, line, lineWidth, plainText } from '../line.ts'
 import type { LineBlock } from '../prose/line-blocks.ts'
+import { withNoBreakSpaces } from '../prose/prose-lines.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Size } from '../size.ts'
 import type { Theme } from '../theme.ts'
@@ -83,7 +84,12 @@ const entriesInGroups = (entries: readonly Entry[], columns: number, theme: Them
     const heading = [...(result.length === 0 ? line('more choices', 'dim') : result), ...line(':', 'dim')]
     return [
       ...(opensGroup ? wrapToWidth(heading, columns) : []),
-      ...wrapAfterPrefix(pointer(isChosen, theme), line(label, isChosen ? 'accent' : 'plain'), columns, 4),
+      ...wrapAfterPrefix(
+        pointer(isChosen, theme),
+        line(withNoBreakSpaces(label), isChosen ? 'accent' : 'plain'),
+        columns,
+        4,
+      ),
     ]
   })
 

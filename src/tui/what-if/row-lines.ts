@@ -1,6 +1,7 @@
 import { formatChange } from '../../lab/what-if/change.ts'
 import { describeDraft, type Row } from '../../lab/what-if/draft.ts'
 import { type Line, line } from '../line.ts'
+import { withUnitsKept } from '../prose/prose-lines.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Theme } from '../theme.ts'
 import { wrapAfterPrefix } from '../wrap-text.ts'
@@ -39,7 +40,11 @@ export const rowLines = (state: OpenWhatIf, columns: number, theme: Theme): read
       ),
     ),
     ...rows.flatMap(row =>
-      wrapAfterPrefix(nameOf(row.name, row.name.padEnd(nameColumns)), valueLine(row, state, theme), columns),
+      wrapAfterPrefix(
+        nameOf(row.name, row.name.padEnd(nameColumns)),
+        withUnitsKept(valueLine(row, state, theme)),
+        columns,
+      ),
     ),
     ...(canAddChange(state) ? [nameOf(AND_ALSO, `${AND_ALSO}…`)] : []),
   ]

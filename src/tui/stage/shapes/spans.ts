@@ -61,8 +61,12 @@ const keptRows = (rows: readonly SpanRow[], count: number): readonly SpanRow[] =
   return rows.filter(row => kept.has(row))
 }
 
+const isBlank = ({ label, bars, marks = [] }: SpanRow): boolean =>
+  label.text.trim() === '' && bars.length + marks.length === 0
+
 /** One row stands for all that do not fit. It comes last, and spans their time. */
-const withRowsFolded = (rows: readonly SpanRow[], count: number): readonly SpanRow[] => {
+const withRowsFolded = (all: readonly SpanRow[], count: number): readonly SpanRow[] => {
+  const rows = all.length > count ? all.filter(row => !isBlank(row)) : all
   if (rows.length <= count) return rows
   const kept = keptRows(rows, count - 1)
   const hidden = rows.filter(row => !kept.includes(row))
