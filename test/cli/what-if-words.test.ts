@@ -43,7 +43,7 @@ it("names only the machines of the page's scene", async () => {
 it('quotes no step whose check fails on something else than its words, and says that there is no verdict', async () => {
   const out = await whatIf('scaling/sharding', 'a-celebrity', 'pause(router)@280')
   expect(out).not.toContain('fails on')
-  expect(out).toMatch(/The goal "[^"]+" is not judged, because its check fails/)
+  expect(out).toMatch(/The goal "[^"]+" is not judged, because its check relies on details/)
 })
 
 it("says so if the story's own repair ends the added fault", async () => {
@@ -124,4 +124,9 @@ it("counts only the clients of the page's scene in a crowd", async () => {
     'shown.clients=1',
   ])
   expect([exit, err]).toEqual([2, expect.stringContaining('shown')])
+})
+
+it('marks a request that comes later as new', async () => {
+  const out = await whatIf('cap/cp-or-ap', 'who-gets-the-room', 'without(w@1000) w@1500')
+  expect(out).toMatch(/^\+ +1\.500 s +Alice asks/m)
 })

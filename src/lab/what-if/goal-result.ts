@@ -46,7 +46,7 @@ const OBSTACLES = {
   faults: "it is about the page's own faults",
   failure: 'it takes for granted that no other request fails',
   deadEnd: 'the page would have stopped this run as a dead end',
-  details: "its check fails, but also tests details of the page's own story",
+  details: "its check relies on details of the page's own story",
 } as const
 
 const judgeGoal = (replay: Replay, unchanged: Replay, goal: Goal): Result | keyof typeof OBSTACLES => {

@@ -55,7 +55,11 @@ export const newLinesOf = (lines: readonly StoryLine[], before: Replay, after: R
   const withOtherFigures = pairUp((line, old) => !line.end && !old.end && wordsOf(line) === wordsOf(old))
   const hasAddedStep = addedStepsByMoment(after, before)
   const retold = retoldLinesOf([...open], [...unmatched])
-  const isNew = (line: StoryLine): boolean =>
-    (line.kind === 'action' ? hasAddedStep.get(line.atUs) : undefined) ?? !retold.has(line)
+  const isNew = (line: StoryLine): boolean => {
+    const isAdded = hasAddedStep.get(line.atUs)
+    if (line.kind === 'action' && isAdded !== undefined) return isAdded
+    // A request that the learner has moved is news, although its sentence is not.
+    return (line.kind === 'invocation' && !line.end && isAdded === true) || !retold.has(line)
+  }
   return new Set([...[...open].filter(isNew), ...withOtherFigures])
 }

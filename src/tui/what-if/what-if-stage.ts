@@ -9,7 +9,7 @@ import { shownStoryOf } from '../../player/stage-run.ts'
 import { blankLine, type Line, line } from '../line.ts'
 import type { Layout } from '../screen/layout.ts'
 import { textPanel } from '../stage/shapes/text.ts'
-import { drawPanelStack, resolvedHeightRange } from '../stage/stack.ts'
+import { drawPanelStack, panelStackHeightRange, resolvedHeightRange } from '../stage/stack.ts'
 import { stageContextOf } from '../stage/stage.ts'
 import { createStagePanels } from '../stage/stage-panels.ts'
 import { storyPanel } from '../stage/story-panel.ts'
@@ -90,10 +90,9 @@ export const drawWhatIfStage = (state: OpenWhatIf, layout: Layout, theme: Theme)
       timeBar,
       ...storyPanel(storyOf(state), null).describe(theme),
     ]
-  const ranges = panels.filter(({ isOptional }) => !isOptional).map(panel => resolvedHeightRange(panel, columns))
-  const [min = 0, ideal = 0, max = 0] = (['min', 'ideal', 'max'] as const).map(name =>
-    sum(ranges.map(range => range[name])),
-  )
+  const required = panels.filter(({ isOptional }) => !isOptional)
+  const { min, max } = panelStackHeightRange(required, columns)
+  const ideal = sum(required.map(panel => resolvedHeightRange(panel, columns).ideal))
   // A page without a story was laid out to give its picture the whole stage.
   // A path would only spread its arrows.
   const hasPath = namesInShowList(showList, 'panel').some(name => run.session.lab.panels.get(name)?.kind === 'path')
