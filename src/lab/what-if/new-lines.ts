@@ -9,14 +9,12 @@ const wordsOf = ({ text }: StoryLine): string => text.replace(/\b\d+/g, '')
 
 const overlap = (a: StoryLine, b: StoryLine): boolean => a.atUs <= (b.end ?? b).atUs && b.atUs <= (a.end ?? a).atUs
 
-/** For each moment with commands, whether one of them is the learner's. The others may be told in new words. */
-const addedStepsByMoment = (after: Replay, before: Replay): ReadonlyMap<Step['atUs'], boolean> => {
+/** For each moment with commands, those that the learner has added. The others may be told in new words. */
+const addedStepsByMoment = (after: Replay, before: Replay): ReadonlyMap<Step['atUs'], readonly Step[]> => {
   const known = new Set(stepsOf(before.view).map(({ command }) => formatScheduledCommand(command)))
+  const isAdded = ({ command }: Step): boolean => !known.has(formatScheduledCommand(command))
   return new Map(
-    [...groupBy(stepsOf(after.view), ({ atUs }) => atUs)].map(([atUs, steps]) => [
-      atUs,
-      steps.some(({ command }) => !known.has(formatScheduledCommand(command))),
-    ]),
+    [...groupBy(stepsOf(after.view), ({ atUs }) => atUs)].map(([atUs, all]) => [atUs, all.filter(isAdded)]),
   )
 }
 
@@ -53,13 +51,15 @@ export const newLinesOf = (lines: readonly StoryLine[], before: Replay, after: R
   pairUp((line, old) => line.kind === 'lost' && old.kind === 'lost')
   // An event with other figures is news, and its old sentence must not excuse a second event at another time.
   const withOtherFigures = pairUp((line, old) => !line.end && !old.end && wordsOf(line) === wordsOf(old))
-  const hasAddedStep = addedStepsByMoment(after, before)
+  const addedSteps = addedStepsByMoment(after, before)
   const retold = retoldLinesOf([...open], [...unmatched])
   const isNew = (line: StoryLine): boolean => {
-    const isAdded = hasAddedStep.get(line.atUs)
-    if (line.kind === 'action' && isAdded !== undefined) return isAdded
+    const added = addedSteps.get(line.atUs)
+    if (line.kind === 'action' && added !== undefined) return added.length > 0
     // A request that the learner has moved is news, although its sentence is not.
-    return (line.kind === 'invocation' && !line.end && isAdded === true) || !retold.has(line)
+    const isMoved =
+      line.kind === 'invocation' && !line.end && added?.some(({ command }) => command.do.verb === 'request')
+    return isMoved || !retold.has(line)
   }
   return new Set([...[...open].filter(isNew), ...withOtherFigures])
 }

@@ -64,7 +64,7 @@ const keptRows = (rows: readonly SpanRow[], count: number): readonly SpanRow[] =
 const isBlank = ({ label, bars, marks = [] }: SpanRow): boolean =>
   label.text.trim() === '' && bars.length + marks.length === 0
 
-/** One row stands for all that do not fit. It comes last, and spans their time. */
+/** One row stands for all that do not fit. It takes the place of the first of them, and spans their time. */
 const withRowsFolded = (all: readonly SpanRow[], count: number): readonly SpanRow[] => {
   const rows = all.length > count ? all.filter(row => !isBlank(row)) : all
   if (rows.length <= count) return rows
@@ -72,8 +72,8 @@ const withRowsFolded = (all: readonly SpanRow[], count: number): readonly SpanRo
   const hidden = rows.filter(row => !kept.includes(row))
   const times = hidden.flatMap(({ bars }) => bars.flatMap(({ fromUs, toUs }) => [fromUs, toUs]))
   const bar = { text: '', tint: 'dim', isThin: true, fromUs: Math.min(...times), toUs: Math.max(...times) } as const
-  const label = { text: `${hidden.length} more rows`, tint: 'dim' } as const
-  return [...kept, { label, bars: times.length > 0 ? [bar] : [] }]
+  const label = { text: `${hidden.length} hidden rows`, tint: 'dim' } as const
+  return kept.toSpliced(rows.indexOf(hidden[0]!), 0, { label, bars: times.length > 0 ? [bar] : [] })
 }
 
 interface Arrangement {

@@ -81,6 +81,6 @@ test('counts of what does not fit stand among the labels, and leave the time axi
     isDense: true,
   })
   const lines = panel.draw(40, 5, createTheme({ colour: false, unicode: true })).map(plainText)
-  expect(lines.slice(0, 4).map(text => text.slice(0, 11).trim())).toEqual(['n1', 'n4', '2 more rows', '104 earlier'])
-  expect(lines[3]).toMatch(/^104 earlier ┬─/)
+  expect(lines.slice(0, 4).map(text => text.slice(0, 13).trim())).toEqual(['n1', '2 hidden rows', 'n4', '104 earlier'])
+  expect(lines[3]).toMatch(/^104 earlier +┬─/)
 })
