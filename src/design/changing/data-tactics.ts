@@ -32,7 +32,7 @@ const promisedSteps = (problem: Case, pick: (promise: DataPromise) => readonly s
     ]),
   )
 
-const givenOf = (problem: Case) => promisedSteps(problem, promise => ('every' in promise ? [promise.every] : []))
+const triggersOf = (problem: Case) => promisedSteps(problem, promise => ('every' in promise ? [promise.every] : []))
 const wantedOf = (problem: Case) => [
   ...promisedSteps(problem, promise =>
     Object.entries(promise).flatMap(([key, name]) =>
@@ -54,7 +54,7 @@ const siblingsAround = (a: Step | undefined, b: Step | undefined): readonly Step
 
 const undosBefore = (problem: Case): readonly Change[] =>
   onSteps(
-    givenOf(problem).filter(
+    triggersOf(problem).filter(
       ({ undo, parent }) => undo === null && parent?.action !== 'commit' && stepsOf(problem).some(canRefuse),
     ),
     { undo: 'cancellation' },
@@ -211,14 +211,14 @@ export const SAFETY_TACTICS = {
     ),
   }),
   commitTogether: problem => {
-    const [[wanted], [given = problem.blamed[0]]] = [wantedOf(problem), givenOf(problem)]
+    const [[wanted], [trigger = problem.blamed[0]]] = [wantedOf(problem), triggersOf(problem)]
     const fits =
       wanted?.target.kind === 'database' &&
-      given?.target === wanted.target &&
-      given.parent === wanted.parent &&
-      given !== wanted &&
-      given.action !== 'read'
-    const [first, second] = fits ? siblingsAround(given, wanted) : []
+      trigger?.target === wanted.target &&
+      trigger.parent === wanted.parent &&
+      trigger !== wanted &&
+      trigger.action !== 'read'
+    const [first, second] = fits ? siblingsAround(trigger, wanted) : []
     return {
       says: 'Make both writes in one transaction',
       changes: first && second ? [{ step: first.path, commitWith: second.path }] : [],
@@ -234,7 +234,7 @@ export const SAFETY_TACTICS = {
     const late =
       wanted &&
       (withAncestors(wanted).findLast(({ action }) => action === 'enqueue') ??
-        siblingsAround(givenOf(problem)[0], wanted)[1] ??
+        siblingsAround(triggersOf(problem)[0], wanted)[1] ??
         wanted)
     const step = early ?? late
     return {
@@ -252,8 +252,8 @@ export const SAFETY_TACTICS = {
     }
   },
   queueSaga: problem => {
-    const [given, wanted] = [givenOf(problem), wantedOf(problem)]
-    const [first = wanted[0]] = siblingsAround(given[0], wanted[0])
+    const [triggers, wanted] = [triggersOf(problem), wantedOf(problem)]
+    const [first = wanted[0]] = siblingsAround(triggers[0], wanted[0])
     const insisted = onSteps(
       wanted.flatMap(withAncestors).filter(({ optional }) => optional),
       { optional: null },
@@ -262,16 +262,16 @@ export const SAFETY_TACTICS = {
       says: `Run the steps from ${namesOf(first ? [first] : [])} on as a job, which a queue delivers until it is done`,
       changes:
         first?.isAwaited && first.action !== 'enqueue'
-          ? [...keysFor([...given, ...wanted]), ...insisted, ...undosBefore(problem), ...queueFrom(problem, first)]
+          ? [...keysFor([...triggers, ...wanted]), ...insisted, ...undosBefore(problem), ...queueFrom(problem, first)]
           : [],
     }
   },
   undoEarlier: problem => ({
-    says: `Undo ${namesOf(givenOf(problem))} after a refusal`,
+    says: `Undo ${namesOf(triggersOf(problem))} after a refusal`,
     changes: undosBefore(problem),
   }),
   refusalFirst: problem => {
-    const [first, second] = siblingsAround(givenOf(problem)[0], stepsOf(problem).findLast(canRefuse))
+    const [first, second] = siblingsAround(triggersOf(problem)[0], stepsOf(problem).findLast(canRefuse))
     return {
       says: 'Begin with the step that can be refused',
       changes:
@@ -282,7 +282,7 @@ export const SAFETY_TACTICS = {
   },
   saveFirst: problem => {
     const [wanted] = wantedOf(problem)
-    const [first, second] = siblingsAround(givenOf(problem)[0], wanted)
+    const [first, second] = siblingsAround(triggersOf(problem)[0], wanted)
     return {
       says: `Save ${namesOf(wanted ? [wanted] : [])} first`,
       changes:

@@ -1,6 +1,6 @@
 // Why a request was not served. The cause is the deepest failure on its critical path that nothing handled. If the time
-// ran out before anything failed, it is whatever took the most time on that path. Only the spans and the states of the
-// machines are evidence: nothing here looks at which fault was injected.
+// ran out before anything failed, it is whatever took the most time on that path. The evidence is the spans and the
+// states of the machines. Of the injected faults, it reads only when a partition healed, which no span records.
 
 import { groupBy } from '../../kernel/group-by.ts'
 import { sum } from '../../kernel/sum.ts'
@@ -59,7 +59,7 @@ const OUTAGES: readonly Mechanism[] = [
 const SLOWNESS: readonly Mechanism[] = ['slow-provider', 'slowed', 'no-answer', 'too-far']
 
 /** If a request can do without a call, what keeps the call waiting matters less than that it waits. */
-const unlessNeeded = ({ step, from }: Span, cause: Diagnosis): Diagnosis => {
+const blameWaitIfOptional = ({ step, from }: Span, cause: Diagnosis): Diagnosis => {
   const isHandled = step?.runner === from.part && (step.optional || step.otherwise.length > 0)
   const isWaiting = [...OUTAGES, 'slow-provider', 'slowed', 'message-lost'].includes(cause.mechanism)
   return isHandled && isWaiting ? { ...cause, mechanism: 'slow-optional', part: step.target, step } : cause
@@ -113,7 +113,7 @@ const costsOfCalls = (inquiry: Inquiry, calls: readonly Span[], untilUs: number)
     const own = hasFailed
       ? [{ cause: blame(inquiry, call, endUs), us: toUs - call.sent.atUs }]
       : costsOf(inquiry, call, endUs)
-    costs.push(...own.map(({ cause, us }) => ({ cause: unlessNeeded(call, cause), us })))
+    costs.push(...own.map(({ cause, us }) => ({ cause: blameWaitIfOptional(call, cause), us })))
     toUs = call.sent.atUs
   }
 }
@@ -136,8 +136,8 @@ const costsAtDatabase = (run: DesignRun, span: Span, period: Period): readonly C
   const us = period.toUs - period.fromUs
   const cause = part.kind === 'database' ? causeAtDatabase(run, span, part, period) : null
   if (cause !== null) return [{ cause, us }]
-  const nearestMs = Math.max(0, ...part.machines.map(peer => distanceMsOf(run.plan, span.to, peer)))
-  const hasTravelled = nearestMs > 0 && us > NOTABLE_US && !(part.kind === 'database' && part.capacity)
+  const hasDistantPeer = part.machines.some(peer => distanceMsOf(run.plan, span.to, peer) > 0)
+  const hasTravelled = hasDistantPeer && us > NOTABLE_US && !(part.kind === 'database' && part.capacity)
   return [
     hasTravelled
       ? { cause: { mechanism: 'too-far', part, span }, us }
@@ -364,12 +364,11 @@ const causeOfBlockage = (
   machine: Machine,
   span: Span,
   atUs: number,
+  { computingUs, waits: [wait] }: Occupation,
 ): Diagnosis | undefined => {
-  const { computingUs, waits } = occupationOf(run, machine, atUs)
-  const [wait] = waits
   if (wait === undefined || wait.us <= NOTABLE_WAIT * computingUs || examined.includes(machine)) return undefined
   const deeper = { run, examined: [...examined, machine] }
-  const cause = unlessNeeded(wait.call, blame(deeper, wait.call, Math.min(endUsOf(wait.call), run.endUs)))
+  const cause = blameWaitIfOptional(wait.call, blame(deeper, wait.call, Math.min(endUsOf(wait.call), run.endUs)))
   const background = cause.background ?? (cause.span?.trace === span.trace ? [] : tellOthersFailure(cause))
   return firstCause(BLOCKAGE_RULES, { run, machine, span, atUs, computingUs, wait, cause, background })
 }
@@ -377,9 +376,10 @@ const causeOfBlockage = (
 /** Why a call found no free worker by `atUs`. */
 export const causeOfWait = (inquiry: Inquiry, machine: Machine, span: Span, atUs: number): Diagnosis => {
   const [{ run }, { part }] = [inquiry, machine]
-  const { crowd } = occupationOf(run, machine, atUs)
+  const occupation = occupationOf(run, machine, atUs)
+  const { crowd } = occupation
   return (
-    causeOfBlockage(inquiry, machine, span, atUs) ??
+    causeOfBlockage(inquiry, machine, span, atUs, occupation) ??
     firstCause(SATURATION_RULES, { run, part, span, crowd }) ?? { mechanism: 'overloaded', part, span }
   )
 }

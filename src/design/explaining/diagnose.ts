@@ -8,6 +8,7 @@ import { workerSecondsOf } from '../judging/backlogs.ts'
 import type { Harm } from '../judging/harm.ts'
 import { formatDuration } from '../reading/format-duration.ts'
 import { jobsAround, type Step } from '../reading/plan.ts'
+import { isPoisonCrash } from '../running/observations.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
 import { answerOf, callsFor, lineOf, noteOf, type RequestTrace, type Span } from '../running/spans.ts'
 import type { DiagnosedHarm, Diagnosis } from './diagnosis.ts'
@@ -45,9 +46,9 @@ const explainPileUp: Explainer<'pile-up'> = (_, { spans, last }) => ({
   ...(last.to.part.kind === 'app' && !spans.some(hasWaited) && { ending: () => forecastOf(last) }),
 })
 
-const explainGap: Explainer<'gap'> = (run, { trace, wanted, given }) => {
-  const cause = causeOfAbsence(run, trace, wanted, given)
-  const [[first], [missing]] = [given, wanted]
+const explainGap: Explainer<'gap'> = (run, { trace, wanted, triggers }) => {
+  const cause = causeOfAbsence(run, trace, wanted, triggers)
+  const [[first], [missing]] = [triggers, wanted]
   const ending = (customer: string): string =>
     `In the end one ${first?.name} is taken for ${customer}, but ${missing?.target.called} has no ${missing?.name}.`
   return first?.action === 'take' ? { ...cause, ending } : cause
@@ -112,12 +113,14 @@ const explainEarlyAnswer: Explainer<'early-answer'> = (_, { trace, step }) => {
 }
 
 const explainDeliveries: Explainer<'too-many-deliveries'> = (run, { trace, job: { step, deliveries }, atMost }) => {
-  const crashed = run.statusChanges.find(change => change.job !== null)?.machine.part
+  const excess = deliveries[atMost] as Span
+  // A healthy job is delivered again too, if a poison job crashes its machine.
+  const crash = run.statusChanges.find(change => change.index < excess.sent.index && isPoisonCrash(run, change))
   return {
-    mechanism: crashed ? 'poison-job' : 'retries-multiply',
-    part: crashed ?? step.at,
+    mechanism: crash ? 'poison-job' : 'retries-multiply',
+    part: crash?.machine.part ?? step.at,
     step,
-    span: deliveries[atMost],
+    span: excess,
     ending: customer => `The job for ${customer}'s ${trace.request.name} was delivered more than ${atMost} times.`,
   }
 }

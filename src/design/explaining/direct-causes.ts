@@ -1,5 +1,6 @@
 // Why one call failed or took long, where the reason lies on its way or in a database, and not in a further call.
 
+import { memoizeWeakly } from '../../kernel/memoize-last.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { msToUs } from '../../kernel/time.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
@@ -13,7 +14,7 @@ import {
   type Part,
   replicationOf,
 } from '../reading/plan.ts'
-import { lackedMajority, outageOf, type Period, primaryAt, wasOut } from '../running/observations.ts'
+import { isPoisonCrash, lackedMajority, outageOf, type Period, primaryAt, wasOut } from '../running/observations.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
 import { type Job, lineOf, notesOf, type Span, wasRedirected } from '../running/spans.ts'
 import { ratesOf } from '../running/traffic.ts'
@@ -54,11 +55,8 @@ interface Outage {
 
 const OUTAGE_RULES: Rules<Outage> = {
   crashedBySameJob: ({ run, machine, part, period, span }) => {
-    const job = outageOf(run, machine, period)?.job
-    return (
-      job &&
-      run.statusChanges.filter(change => change.job === job).length > 1 && { mechanism: 'poison-job', part, span }
-    )
+    const outage = outageOf(run, machine, period)
+    return outage && isPoisonCrash(run, outage) && { mechanism: 'poison-job', part, span }
   },
   tooFewLeft: ({ run, part, period, span }) =>
     lackedMajority(run, part, period) && { mechanism: 'no-majority', part, span },
@@ -158,14 +156,10 @@ const causeAmongPeers = (run: DesignRun, span: Span, part: Database, period: Per
 
 export const isRepeat = (span: Span): boolean => lineOf(span).some(({ retry }) => retry > 0)
 
-const offeredLoads = new WeakMap<DesignRun, ReturnType<typeof offeredLoadsOf>>()
+const loadsOf = memoizeWeakly(({ plan, scenario }: DesignRun) => offeredLoadsOf(plan, ratesOf(plan, scenario.day)))
 
 /** The share of a part's capacity that the day's load would need; null if it has no limit. */
-const demandOn = (run: DesignRun, part: Part): number | null => {
-  const loads = offeredLoads.get(run) ?? offeredLoadsOf(run.plan, ratesOf(run.plan, run.scenario.day))
-  offeredLoads.set(run, loads)
-  return loads.get(part)?.busy ?? null
-}
+const demandOn = (run: DesignRun, part: Part): number | null => loadsOf(run).get(part)?.busy ?? null
 
 const STORM_SHARE = 1 / 3
 

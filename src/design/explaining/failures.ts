@@ -1,7 +1,7 @@
 // The causes of whole requests and jobs that failed or were late.
 import { formatCount } from '../../kernel/plural.ts'
 import { jobsAround, type Machine, partOf, type Step } from '../reading/plan.ts'
-import { wasOut } from '../running/observations.ts'
+import { hasCrashedConsumer, isPoisonCrash, wasOut } from '../running/observations.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
 import { callsFor, endUsOf, type Job, jobsOf, type RequestTrace, rootsOf, type Span } from '../running/spans.ts'
 import { blame, blameTime, blameTries, causeOfWait } from './blame.ts'
@@ -17,7 +17,7 @@ export const causeOfUnserved = (run: DesignRun, trace: RequestTrace): Diagnosis 
 
 /** A job that only waits in its queue never meets the machines that crash, so its story needs to be told of them. */
 const withCrashes = (run: DesignRun, cause: Diagnosis, { queued }: Job, untilUs: number): Diagnosis => {
-  const crashes = run.statusChanges.filter(({ job, atUs }) => job !== null && atUs <= untilUs)
+  const crashes = run.statusChanges.filter(change => change.atUs <= untilUs && isPoisonCrash(run, change))
   const last = crashes.at(-1)
   if (cause.mechanism !== 'poison-job' || last === undefined || last.atUs < queued.atUs) return cause
   const text = `the poison job has caused ${formatCount(crashes.length, 'crash', 'crashes')} since the day began, and this job is still in the queue`
@@ -56,11 +56,9 @@ export const causeOfDelay = (
   const answeredUs = trace.ended?.atUs ?? 0
   if (job === undefined || 2 * answeredUs > trace.sent.atUs + untilUs)
     return blameTime(run, rootsOf(trace), Math.min(untilUs, answeredUs)) ?? unknownCause(trace)
-  const isPoison = run.statusChanges.some(change => change.job === trace)
-  if (job.deadLetter && !isPoison) return causeOfDeadLetter(run, job)
-  return isPoison
-    ? { mechanism: 'poison-job', part: partOf(run.plan, job.consumer) }
-    : causeOfUnfinished(run, trace, job, untilUs)
+  // One crash is enough, because aimed runs have no deadlines, and the queue may allow no second delivery.
+  if (hasCrashedConsumer(run, trace)) return { mechanism: 'poison-job', part: partOf(run.plan, job.consumer) }
+  return job.deadLetter ? causeOfDeadLetter(run, job) : causeOfUnfinished(run, trace, job, untilUs)
 }
 
 /** For a request that was answered, but whose `step` had not worked by `untilUs`. Its other jobs do not matter. */

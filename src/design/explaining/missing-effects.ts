@@ -14,7 +14,7 @@ import {
   undosOf,
 } from '../reading/plan.ts'
 import { staysUndone, wasUndone } from '../running/holdings.ts'
-import { wasOutAt } from '../running/observations.ts'
+import { isPoisonJob, wasOutAt } from '../running/observations.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
 import {
   answerOf,
@@ -83,10 +83,15 @@ const isDone = (trace: RequestTrace, step: Step): boolean => callsFor(trace, ste
 const isInTime = (call: Span): boolean => outcomeOf(call) === 'ok' && call.timedOut === null
 
 /** Whether the request went on without a step, or never needed the fallback that has it. */
-export const wasSkipped = (run: DesignRun, trace: RequestTrace, step: Step, given: readonly Step[] = []): boolean => {
+export const wasSkipped = (
+  run: DesignRun,
+  trace: RequestTrace,
+  step: Step,
+  triggers: readonly Step[] = [],
+): boolean => {
   const around = [step, ...ancestorsOf(step)]
   const forks = failuresBefore(step)
-  const isBegun = (fork: Step): boolean => given.some(each => failuresBefore(each).includes(fork))
+  const isBegun = (fork: Step): boolean => triggers.some(each => failuresBefore(each).includes(fork))
   const replaced = notedSteps(run, trace, NOTE_TEXTS.fallsBack)
   return (
     notedSteps(run, trace, NOTE_TEXTS.goesWithout).some(each => around.includes(each)) ||
@@ -95,9 +100,9 @@ export const wasSkipped = (run: DesignRun, trace: RequestTrace, step: Step, give
   )
 }
 
-/** The step whose undo should have taken back one of `given`: its job or call never ended well, and did not undo it. */
-const forgottenOf = ({ plan }: DesignRun, trace: RequestTrace, given: readonly Step[]): Step | undefined =>
-  given
+/** The step whose undo should have taken back a trigger: its job or call never ended well, and did not undo it. */
+const forgottenOf = ({ plan }: DesignRun, trace: RequestTrace, triggers: readonly Step[]): Step | undefined =>
+  triggers
     .flatMap(step => undosOf(plan, step))
     .flatMap(undo => [undo, ...ancestorsOf(undo)].find(each => each.parent?.undo === each)?.parent ?? [])
     .find(step => {
@@ -117,8 +122,7 @@ const causeOfLostJob = (run: DesignRun, trace: RequestTrace, { parent, runner }:
   if (job.done !== null) return null
   const part = enqueue.at
   if (job.deadLetter) return causeOfDeadLetter(run, job)
-  if (run.statusChanges.filter(change => change.job === trace).length > 2)
-    return { mechanism: 'poison-job', part: runner }
+  if (isPoisonJob(run, trace)) return { mechanism: 'poison-job', part: runner }
   const isDestroyed = run.statusChanges.some(
     ({ machine, hasLostDisk, index }) => hasLostDisk && machine.part === part && index > job.queued.index,
   )
@@ -136,11 +140,11 @@ export const guards = (guard: Step, step: Step): boolean => {
   )
 }
 
-const gapEvidenceOf = (run: DesignRun, trace: RequestTrace, step: Step, given: readonly Step[]) => {
+const gapEvidenceOf = (run: DesignRun, trace: RequestTrace, step: Step, triggers: readonly Step[]) => {
   const jobs = jobsAround(step)
   // The reason lies in the innermost job that was handed over, or else in the request itself.
   const job = jobs.find(({ parent }) => isDone(trace, parent as Step))
-  const isHere = (each: Step): boolean => jobsAround(each)[0] === job
+  const isInSameJob = (each: Step): boolean => jobsAround(each)[0] === job
   // A refusal does not stop the other branches of a `parallel`.
   const isBeside = (each: Step): boolean =>
     each !== step && !comesBefore(each, step) && !comesBefore(step, each) && !wasUndone(run, trace, step)
@@ -148,42 +152,44 @@ const gapEvidenceOf = (run: DesignRun, trace: RequestTrace, step: Step, given: r
     run,
     trace,
     step,
-    given,
+    triggers,
     job,
-    isHere,
+    isInSameJob,
     next: jobs.slice(0, job && jobs.indexOf(job)).at(-1)?.parent ?? step,
     lostJob: job && causeOfLostJob(run, trace, job),
-    refusal: refusalsOf(trace).find(each => isHere(each.step) && !isBeside(each.step)),
-    isSkipped: wasSkipped(run, trace, step, given),
+    refusal: refusalsOf(trace).find(each => isInSameJob(each.step) && !isBeside(each.step)),
+    isSkipped: wasSkipped(run, trace, step, triggers),
   }
 }
 
 const GAP_RULES: Rules<ReturnType<typeof gapEvidenceOf>> = {
-  stoppedByRecord: ({ run, trace, step, isHere, lostJob }) => {
-    const stop = notedSteps(run, trace, NOTE_TEXTS.stopsEarly).find(each => isHere(each) && guards(each, step))
+  stoppedByRecord: ({ run, trace, step, isInSameJob, lostJob }) => {
+    const stop = notedSteps(run, trace, NOTE_TEXTS.stopsEarly).find(each => isInSameJob(each) && guards(each, step))
     return stop && !lostJob && atStep('marked-too-early', stop)
   },
-  undoForgotten: ({ run, trace, given, isHere, lostJob, isSkipped }) => {
-    const forgotten = forgottenOf(run, trace, given)
+  undoForgotten: ({ run, trace, triggers, isInSameJob, lostJob, isSkipped }) => {
+    const forgotten = forgottenOf(run, trace, triggers)
     if (forgotten === undefined || isSkipped) return null
-    return (!lostJob || (lostJob.mechanism === 'dead-letter' && isHere(forgotten))) && atStep('undo-lost', forgotten)
+    return (
+      (!lostJob || (lostJob.mechanism === 'dead-letter' && isInSameJob(forgotten))) && atStep('undo-lost', forgotten)
+    )
   },
-  undoneOnceButDoneTwice: ({ run, trace, given, refusal }) =>
+  undoneOnceButDoneTwice: ({ run, trace, triggers, refusal }) =>
     refusal &&
-    given.some(each => !each.key && each.action === 'call' && wasUndone(run, trace, each)) &&
-    atStep('call-without-key', given[0] as Step),
-  soldOutAfterConfirmation: ({ refusal, job, given }) =>
+    triggers.some(each => !each.key && each.action === 'call' && wasUndone(run, trace, each)) &&
+    atStep('call-without-key', triggers[0] as Step),
+  soldOutAfterConfirmation: ({ refusal, job, triggers }) =>
     refusal?.kind === 'sold-out' &&
     job &&
-    given.length === 0 && { mechanism: 'confirmed-too-early', part: refusal.part },
-  declinedAfterConfirmation: ({ trace, step, given, refusal }) => {
+    triggers.length === 0 && { mechanism: 'confirmed-too-early', part: refusal.part },
+  declinedAfterConfirmation: ({ trace, step, triggers, refusal }) => {
     const queue = jobsAround(step).at(-1)?.parent?.at
     const isOwn = refusal?.kind === 'declined' && flatten([step]).includes(refusal.step)
     return (
       isOwn &&
       queue &&
       isConfirmed(trace.op) &&
-      given.every(({ action }) => action === 'save') && { mechanism: 'answered-too-early', part: queue, step }
+      triggers.every(({ action }) => action === 'save') && { mechanism: 'answered-too-early', part: queue, step }
     )
   },
   refused: ({ refusal }) => refusal && { mechanism: 'refused-halfway', part: refusal.part },
@@ -210,9 +216,9 @@ const INTERRUPTION_RULES: Rules<ReturnType<typeof gapEvidenceOf>> = {
         comesBefore(each, next) &&
         isDone(trace, each),
     ) && { mechanism: 'dual-write', part: next.at, step: next },
-  workedUnheard: ({ run, trace, step, given }) => {
+  workedUnheard: ({ run, trace, step, triggers }) => {
     const failed = notedSteps(run, trace, NOTE_TEXTS.stepFails)
-    const unheard = given.find(each => {
+    const unheard = triggers.find(each => {
       const worked = callsFor(trace, each).filter(hasWorked)
       const isUnheard = worked.some(({ timedOut }) => timedOut) && !worked.some(wasAccepted)
       return each.action !== 'save' && comesBefore(each, step) && failed.includes(carrierOf(each)) && isUnheard
@@ -221,18 +227,23 @@ const INTERRUPTION_RULES: Rules<ReturnType<typeof gapEvidenceOf>> = {
   },
 }
 
-/** For a request that never finished a step. `given` are the steps that it did finish, and that call for this one. */
-export const causeOfGap = (run: DesignRun, trace: RequestTrace, step: Step, given: readonly Step[] = []): Diagnosis => {
-  const evidence = gapEvidenceOf(run, trace, step, given)
+/** For a request that never finished a step. `triggers` are the steps that it did finish, and that require this one. */
+export const causeOfGap = (
+  run: DesignRun,
+  trace: RequestTrace,
+  step: Step,
+  triggers: readonly Step[] = [],
+): Diagnosis => {
+  const evidence = gapEvidenceOf(run, trace, step, triggers)
   return (
     firstCause(GAP_RULES, evidence) ?? firstCause(INTERRUPTION_RULES, evidence) ?? atStep('gap-between-steps', step)
   )
 }
 
-const undoEvidenceOf = (run: DesignRun, trace: RequestTrace, step: Step, given: readonly Step[]) => {
+const undoEvidenceOf = (run: DesignRun, trace: RequestTrace, step: Step, triggers: readonly Step[]) => {
   const undo = undosOf(run.plan, step).flatMap(each => callsFor(trace, each))[0] as Span
   const served = lineOf(undo).findLast(span => !span.step?.undoes && span.to.part.kind === 'app') as Span
-  return { run, trace, step, given, undo, served }
+  return { run, trace, step, triggers, undo, served }
 }
 
 const UNDO_RULES: Rules<ReturnType<typeof undoEvidenceOf>> = {
@@ -245,20 +256,21 @@ const UNDO_RULES: Rules<ReturnType<typeof undoEvidenceOf>> = {
         answerOf(other) === 'ok' &&
         !other.children.some(call => call.step?.undoes),
     ) && atStep('undone-too-soon', step),
-  laterStepHadWorked: ({ trace, step, given, undo, served }) => {
+  laterStepHadWorked: ({ trace, step, triggers, undo, served }) => {
     const wasKnown = (each: Step): boolean =>
       jobsAround(each)[0] !== jobsAround(step)[0] ||
       callsFor(trace, each).some(call => isInTime(call) && call.sent.index < undo.sent.index)
     const workedUnseen = (call: Span): boolean => !call.step?.undoes && answerOf(call) === 'ok' && !isInTime(call)
     return (
-      (given.length > 0 ? !given.some(wasKnown) : served.children.some(workedUnseen)) && atStep('undone-too-soon', step)
+      (triggers.length > 0 ? !triggers.some(wasKnown) : served.children.some(workedUnseen)) &&
+      atStep('undone-too-soon', step)
     )
   },
-  otherUndoForgotten: ({ run, trace, given }) => {
-    const forgotten = forgottenOf(run, trace, given)
+  otherUndoForgotten: ({ run, trace, triggers }) => {
+    const forgotten = forgottenOf(run, trace, triggers)
     return forgotten && atStep('undo-lost', forgotten)
   },
-  otherStepHasNoUndo: ({ step, given }) => given.length > 0 && atStep('partial-undo', step),
+  otherStepHasNoUndo: ({ step, triggers }) => triggers.length > 0 && atStep('partial-undo', step),
   // The confirmation came from a queue, or from a caller that could do without all this.
   confirmedRegardless: ({ run, trace, step }) => {
     const gap = causeOfGap(run, trace, step)
@@ -266,20 +278,20 @@ const UNDO_RULES: Rules<ReturnType<typeof undoEvidenceOf>> = {
   },
 }
 
-/** For a step that was done and undone, although the request was confirmed or kept one of `given`. */
-export const causeOfUndoing = (run: DesignRun, trace: RequestTrace, step: Step, given: readonly Step[]): Diagnosis =>
-  firstCause(UNDO_RULES, undoEvidenceOf(run, trace, step, given)) ?? atStep('undone-too-soon', step)
+/** For a step that was done and undone, although the request was confirmed or kept one of the `triggers`. */
+export const causeOfUndoing = (run: DesignRun, trace: RequestTrace, step: Step, triggers: readonly Step[]): Diagnosis =>
+  firstCause(UNDO_RULES, undoEvidenceOf(run, trace, step, triggers)) ?? atStep('undone-too-soon', step)
 
 export const causeOfAbsence = (
   run: DesignRun,
   trace: RequestTrace,
   steps: readonly Step[],
-  given: readonly Step[],
+  triggers: readonly Step[],
 ): Diagnosis => {
   const undone = steps.find(step => staysUndone(run, trace, step))
-  if (undone) return causeOfUndoing(run, trace, undone, given)
+  if (undone) return causeOfUndoing(run, trace, undone, triggers)
   // A write that its database never confirmed may rightly be missing.
   const stored = steps.find(step => copiesOf(trace, step).length > 0 && isDone(trace, step))
   if (stored) return causeOfAmnesia(run, trace, stored) ?? { mechanism: 'write-missing', part: stored.target }
-  return causeOfGap(run, trace, steps.find(step => !wasSkipped(run, trace, step)) ?? (steps[0] as Step), given)
+  return causeOfGap(run, trace, steps.find(step => !wasSkipped(run, trace, step)) ?? (steps[0] as Step), triggers)
 }

@@ -1,8 +1,7 @@
-import { groupBy } from '../../kernel/group-by.ts'
-import { sum } from '../../kernel/sum.ts'
+import { memoizeWeakly } from '../../kernel/memoize-last.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
-import { behind, type Machine } from '../reading/plan.ts'
-import { wasOut } from '../running/observations.ts'
+import { behind, type Machine, type Part } from '../reading/plan.ts'
+import { type Period, wasOut } from '../running/observations.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
 import { answerOf, endUsOf, noteOf, type Span } from '../running/spans.ts'
 
@@ -25,40 +24,66 @@ export interface Occupation {
 const MIN_WATCH_US = 1_000_000
 /** If a queue has outlived what first caused it, something else keeps it up. */
 const MAX_WATCH_US = 10_000_000
-const OCCUPATION_BUCKET_US = 250_000
 
-const occupations = new WeakMap<DesignRun, Map<string, Occupation>>()
+/** A call that a worker made, and the time for which it kept that worker. */
+interface Wait extends Period {
+  readonly call: Span
+  readonly part: Part
+}
 
+/** What a worker did for one request. */
+interface Work {
+  readonly span: Span
+  readonly hadFreeWorker: boolean
+  readonly computing: Period
+  readonly waits: readonly Wait[]
+}
+
+const waitsOf = ({ plan }: DesignRun, { children, finished }: Span): readonly Wait[] =>
+  children.map((call, index) => {
+    // A pause before a retry keeps the worker too.
+    const nextUs = isSettled(call, Infinity) ? 0 : ((children[index + 1]?.sent ?? finished)?.atUs ?? Infinity)
+    return { call, part: behind(plan, call.to.part), fromUs: call.sent.atUs, toUs: Math.max(endUsOf(call), nextUs) }
+  })
+
+const workAt = memoizeWeakly((run: DesignRun) =>
+  memoizeWeakly((machine: Machine): readonly Work[] =>
+    (run.spansTo.get(machine) ?? []).flatMap(span =>
+      span.started === null
+        ? []
+        : {
+            span,
+            hadFreeWorker: !noteOf(span, NOTE_TEXTS.noFreeWorker),
+            computing: { fromUs: span.started.atUs, toUs: span.started.atUs + computingUsOf(span) },
+            waits: waitsOf(run, span),
+          },
+    ),
+  ),
+)
+
+/** This runs for each request that had to wait, so whatever does not depend on `atUs` belongs in `workAt`. */
 export const occupationOf = (run: DesignRun, machine: Machine, atUs: number): Occupation => {
-  const known = occupations.get(run) ?? new Map<string, Occupation>()
-  const key = `${machine.id} ${Math.floor(atUs / OCCUPATION_BUCKET_US)}`
-  const cached = known.get(key)
-  if (cached) return cached
-  const taken = (run.spansTo.get(machine) ?? []).filter(({ started }) => started !== null && started.atUs <= atUs)
-  const lastFree = taken.findLast(span => !noteOf(span, NOTE_TEXTS.noFreeWorker))
-  const fromUs = Math.max(atUs - MAX_WATCH_US, Math.min(lastFree?.started?.atUs ?? 0, atUs - MIN_WATCH_US))
-  const overlapUs = (startUs: number, endUs: number): number =>
-    Math.max(0, Math.min(endUs, atUs) - Math.max(startUs, fromUs))
-  const crowd = taken.filter(span => {
-    const startUs = span.started?.atUs ?? 0
-    return span.finished ? span.finished.atUs > fromUs : !wasOut(run, machine, { fromUs: startUs, toUs: fromUs })
-  })
-  const calls = crowd.flatMap(({ children, finished }) =>
-    children.map((call, index) => {
-      // A pause before a retry keeps the worker too.
-      const endUs = isSettled(call, Infinity) ? endUsOf(call) : (children[index + 1]?.sent ?? finished)?.atUs
-      return { call, us: overlapUs(call.sent.atUs, Math.max(endUs ?? atUs, Math.min(endUsOf(call), atUs))) }
-    }),
+  const taken = workAt(run)(machine).filter(({ computing }) => computing.fromUs <= atUs)
+  const lastFreeUs = taken.findLast(({ hadFreeWorker }) => hadFreeWorker)?.computing.fromUs ?? 0
+  const fromUs = Math.max(atUs - MAX_WATCH_US, Math.min(lastFreeUs, atUs - MIN_WATCH_US))
+  const overlapUs = (period: Period): number =>
+    Math.max(0, Math.min(period.toUs, atUs) - Math.max(period.fromUs, fromUs))
+  const watched = taken.filter(({ span: { finished }, computing }) =>
+    finished ? finished.atUs > fromUs : !wasOut(run, machine, { fromUs: computing.fromUs, toUs: fromUs }),
   )
-  const waits = [...groupBy(calls, ({ call }) => behind(run.plan, call.to.part)).values()].map(group => {
-    const us = sum(group.map(each => each.us))
-    const { call } = group.reduce((longest, next) => (next.us >= longest.us ? next : longest))
-    return { us, call, perCallUs: us / group.length }
-  })
-  const computingUs = sum(
-    crowd.map(span => overlapUs(span.started?.atUs ?? 0, (span.started?.atUs ?? 0) + computingUsOf(span))),
-  )
-  const occupation = { crowd, computingUs, waits: waits.sort((a, b) => b.us - a.us) }
-  occupations.set(run, known.set(key, occupation))
-  return occupation
+  const totals = new Map<Part, { us: number; count: number; longest: Wait }>()
+  for (const { waits } of watched)
+    for (const wait of waits) {
+      const total = totals.get(wait.part) ?? { us: 0, count: 0, longest: wait }
+      if (total.count++ === 0) totals.set(wait.part, total)
+      total.us += overlapUs(wait)
+      if (overlapUs(wait) >= overlapUs(total.longest)) total.longest = wait
+    }
+  return {
+    crowd: watched.map(({ span }) => span),
+    computingUs: watched.reduce((us, { computing }) => us + overlapUs(computing), 0),
+    waits: [...totals.values()]
+      .map(({ us, count, longest }) => ({ us, call: longest.call, perCallUs: us / count }))
+      .sort((a, b) => b.us - a.us),
+  }
 }

@@ -14,6 +14,7 @@ import {
   noteOf,
   outcomeOf,
   type RequestTrace,
+  rootsOf,
   type Span,
   wasRedirected,
 } from '../running/spans.ts'
@@ -87,69 +88,108 @@ const tellingTries = (
 export const namesOf = (plan: Plan, { promise, step }: Scene['harm']): readonly string[] =>
   promise ? [...namesIn(plan, promise), ...(step && 'once' in promise ? [step.name] : [])] : []
 
+/** One request of a scene, with what decides which of its calls are told. */
+interface Focus {
+  readonly harm: Scene['harm']
+  readonly trace: RequestTrace
+  readonly untilUs: number
+  /** From `namesOf`. */
+  readonly names: readonly string[]
+  /** The calls that lead to the one at which it went wrong. */
+  readonly blamed: readonly Span[]
+}
+
+const isAboutRepeat = ({ promise }: Scene['harm']): boolean => promise !== undefined && 'once' in promise
+
+const isAboutUnfinishedJob = ({ harm, trace }: Focus): boolean =>
+  !harm.promise && trace.op.outcome === 'ok' && jobsOf(trace).some(({ done }) => done === null)
+
+const tellsEveryStep = ({ model }: Plan, focus: Focus): boolean => {
+  const { harm, trace } = focus
+  const isAboutEffects = model.focusesStories && harm.promise !== undefined && harm.stale === undefined
+  return (
+    trace === harm.trace &&
+    !isAboutUnfinishedJob(focus) &&
+    !isAboutEffects &&
+    trace.request.allSteps.filter(step => !isGroup(step)).length <= MAX_STEPS_TOLD
+  )
+}
+
+/** Whether a call is an undo, or has one in a request that undid something. */
+const isPartOfUndoing = ({ trace }: Focus, { step }: Span): boolean =>
+  Boolean(step?.undoes || (step?.undo && trace.spans.some(other => other.step?.undoes)))
+
+const tookLong = (focus: Focus, span: Span): boolean => {
+  const { harm, trace, untilUs } = focus
+  const totalUs = (trace.ended?.atUs ?? untilUs) - trace.sent.atUs
+  return !harm.promise && !isAboutUnfinishedJob(focus) && endUsOf(span) - span.sent.atUs > NOTABLE_SHARE * totalUs
+}
+
+const hasNamedStep = ({ harm, names }: Focus, { step }: Span): boolean =>
+  flatten([step as Step]).some(({ name, action }) => names.includes(name) && (action !== 'read' || harm.stale))
+
+const hasBlamedStep = ({ harm, trace }: Focus, span: Span): boolean => {
+  // The record of a `stopIfDone` explains what a repeat finds.
+  const records = trace.request.allSteps.filter(step => step.stopIfDone && (isAboutRepeat(harm) || step === harm.step))
+  return flatten([span.step as Step]).some(step => step === harm.step || records.some(({ name }) => name === step.name))
+}
+
+const hasBlamedJob = ({ harm, trace }: Focus, { step }: Span): boolean =>
+  jobsOf(trace).some(job => job.step === step && (job.done === null || (!harm.promise && trace.op.outcome === 'ok')))
+
+const foundNoneLeft = ({ step, parent }: Span): boolean =>
+  step !== null &&
+  flatten([step]).some(({ stock }) => stock > 0) &&
+  parent?.notes.some(({ data }) => data.left === 0) === true
+
+const matters = (focus: Focus, span: Span): boolean =>
+  focus.blamed.includes(span) ||
+  !wentWell(span) ||
+  isPartOfUndoing(focus, span) ||
+  tookLong(focus, span) ||
+  hasNamedStep(focus, span) ||
+  hasBlamedStep(focus, span) ||
+  hasBlamedJob(focus, span) ||
+  foundNoneLeft(span)
+
+/** A delivery to another app of a topic, which has nothing to do with the broken promise. */
+const isAside = (focus: Focus, span: Span): boolean =>
+  span.from.part.kind === 'queue' &&
+  span.from.part.consumers.length > 1 &&
+  focus.harm.promise !== undefined &&
+  wentWell(span) &&
+  !span.children.some(child => matters(focus, child))
+
+const withCallsToTell = (plan: Plan, focus: Focus, span: Span): readonly Span[] => {
+  const { harm, names, blamed, untilUs } = focus
+  const series = groupBy(span.children, ({ kind, step, call, from }) =>
+    kind === 'delivery' ? call.id : from.part.kind === 'relay' ? call : step,
+  )
+  const isWithinNamed = span.step?.action === 'invoke' && names.includes(span.step.name)
+  const tellsAll = span.to.part.kind !== 'app' || isWithinNamed || tellsEveryStep(plan, focus)
+  const told = [...series.values()]
+    .filter(tries => tellsAll || tries.some(each => matters(focus, each)))
+    .filter(tries => !tries.every(each => isAside(focus, each)))
+    .flatMap(tries =>
+      tellingTries(
+        tries.filter(({ sent }) => sent.atUs <= untilUs),
+        isAboutRepeat(harm) ? names : null,
+        each => blamed.includes(each),
+      ),
+    )
+  return [span, ...told.flatMap(child => withCallsToTell(plan, focus, child))]
+}
+
 const spansToTell = (
   { plan }: DesignRun,
   harm: Scene['harm'],
   trace: RequestTrace,
   untilUs: number,
 ): readonly Span[] => {
-  const names = namesOf(plan, harm)
   const blamed = [harm.span, harm.span?.source].flatMap(span => (span?.trace === trace ? lineOf(span) : []))
-  const isAboutEffects = plan.model.focusesStories && harm.promise !== undefined && harm.stale === undefined
-  const isOfJob = !harm.promise && trace.op.outcome === 'ok' && jobsOf(trace).some(({ done }) => done === null)
-  const isShort =
-    trace === harm.trace &&
-    !isOfJob &&
-    !isAboutEffects &&
-    trace.request.allSteps.filter(step => !isGroup(step)).length <= MAX_STEPS_TOLD
-  const hasUndone = trace.spans.some(({ step }) => step?.undoes)
-  const isRepeat = harm.promise !== undefined && 'once' in harm.promise
-  const totalUs = isOfJob ? Infinity : (trace.ended?.atUs ?? untilUs) - trace.sent.atUs
-  // The record of a `stopIfDone` explains what a repeat finds.
-  const records = trace.request.allSteps.filter(step => step.stopIfDone && (isRepeat || step === harm.step))
-  const isNamed = (step: Step): boolean =>
-    flatten([step]).some(({ name, action }) => names.includes(name) && (action !== 'read' || harm.stale))
-  const tookLong = (span: Span): boolean => !harm.promise && endUsOf(span) - span.sent.atUs > NOTABLE_SHARE * totalUs
-  const hasBlamedJob = ({ step }: Span): boolean =>
-    jobsOf(trace).some(job => job.step === step && (job.done === null || (!harm.promise && trace.op.outcome === 'ok')))
-  const matters = (span: Span): boolean =>
-    blamed.includes(span) ||
-    !wentWell(span) ||
-    Boolean(span.step?.undoes || (span.step?.undo && hasUndone)) ||
-    tookLong(span) ||
-    isNamed(span.step as Step) ||
-    flatten([span.step as Step]).some(step => step === harm.step || records.some(({ name }) => name === step.name)) ||
-    hasBlamedJob(span) ||
-    (span.step !== null &&
-      flatten([span.step]).some(({ stock }) => stock > 0) &&
-      span.parent?.notes.some(({ data }) => data.left === 0) === true)
-  // The other apps of a topic.
-  const isAside = (span: Span): boolean =>
-    span.from.part.kind === 'queue' &&
-    span.from.part.consumers.length > 1 &&
-    harm.promise !== undefined &&
-    wentWell(span) &&
-    !span.children.some(matters)
-  const select = (span: Span): readonly Span[] => {
-    const series = groupBy(span.children, ({ kind, step, call, from }) =>
-      kind === 'delivery' ? call.id : from.part.kind === 'relay' ? call : step,
-    )
-    const isWithinNamed = span.step?.action === 'invoke' && names.includes(span.step.name)
-    const told = [...series.values()]
-      .filter(tries => span.to.part.kind !== 'app' || isShort || isWithinNamed || tries.some(matters))
-      .filter(tries => !tries.every(isAside))
-      .flatMap(tries =>
-        tellingTries(
-          tries.filter(({ sent }) => sent.atUs <= untilUs),
-          isRepeat ? names : null,
-          each => blamed.includes(each),
-        ),
-      )
-    return [span, ...told.flatMap(select)]
-  }
-  return trace.spans
-    .filter(({ parent }) => parent === null)
-    .flatMap(select)
+  const focus = { harm, trace, untilUs, names: namesOf(plan, harm), blamed }
+  return rootsOf(trace)
+    .flatMap(root => withCallsToTell(plan, focus, root))
     .sort((a, b) => a.sent.index - b.sent.index)
 }
 

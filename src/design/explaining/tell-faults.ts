@@ -7,7 +7,7 @@ import { capitalise } from '../../lab/story/sentence.ts'
 import { periodOf } from '../faults/day-cues.ts'
 import { formatDuration } from '../reading/format-duration.ts'
 import { isReplicated, type Machine, partOf } from '../reading/plan.ts'
-import { lackedMajority, wasOutAt } from '../running/observations.ts'
+import { isPoisonCrash, lackedMajority, wasOutAt } from '../running/observations.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
 import type { StatusChange } from '../running/spans.ts'
 import type { Moment } from './diagnosis.ts'
@@ -37,12 +37,11 @@ const tellRest = (run: DesignRun, { machine: { part }, atUs }: StatusChange): st
 }
 
 const tellChange = (run: DesignRun, change: StatusChange): string => {
-  const { machine, status, hasLostDisk, job, index } = change
+  const { machine, status, hasLostDisk, index } = change
   const name = machineNameOf(machine)
   const rest = tellRest(run, change)
-  const isPoisoned = job !== null && run.statusChanges.filter(other => other.job === job).length > 1
   if (status === 'down')
-    return isPoisoned
+    return isPoisonCrash(run, change)
       ? `${name} takes the poison job, and crashes`
       : `${name} crashes${rest && `, which leaves ${rest}`}`
   if (status === 'paused') return `${name} freezes${rest && `, which leaves ${rest}`}`

@@ -5,7 +5,7 @@ import { isEffect } from '../reading/effects.ts'
 import { flatten, jobsAround, requestOf, type Step } from '../reading/plan.ts'
 import { effectsNamed } from '../reading/promised-steps.ts'
 import { countHeld } from '../running/holdings.ts'
-import { tracesOf } from '../running/observations.ts'
+import { hasCrashedConsumer, tracesOf } from '../running/observations.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
 import { callsFor, isConfirmed, type Refusal, type RequestTrace, refusalsOf } from '../running/spans.ts'
 import { holdersOf, lostItems, oversoldItems } from './audit-lists.ts'
@@ -48,12 +48,12 @@ const gapsOf = (
 ): readonly { readonly breach: Breach; readonly isExempt: boolean }[] => {
   const { request, every, has, unless } = promise
   const wanted = effectsNamed(run.plan, request, has)
-  const given = effectsNamed(run.plan, request, every)
+  const triggers = effectsNamed(run.plan, request, every)
   const takes = requestOf(run.plan, request).allSteps.filter(({ action, name }) => action === 'take' && name === every)
   const holders = takes[0] && holdersOf(run, takes[0])
   const isCovered = (trace: RequestTrace): boolean => {
     if (holders) return holders.includes(trace.op.id)
-    return every === CONFIRMED ? isConfirmed(trace.op) : countHeld(run, trace, given) > 0
+    return every === CONFIRMED ? isConfirmed(trace.op) : countHeld(run, trace, triggers) > 0
   }
   const isExempt = (trace: RequestTrace): boolean => {
     const declines = declinesBefore(trace, wanted)
@@ -61,16 +61,17 @@ const gapsOf = (
     if (isItselfDeclined && unless === 'declined') return true
     if (isItselfDeclined && run.plan.model.lateDeclineBreaks && isConfirmed(trace.op)) return false
     // A decline ends a request in good order, unless something that the customer paid for or holds is left behind.
-    return declines.length > 0 && !holders && (every === CONFIRMED || given[0]?.action === 'save')
+    return declines.length > 0 && !holders && (every === CONFIRMED || triggers[0]?.action === 'save')
   }
   // No design can finish a poison job, but it has to finish all the others.
-  const poisoned = run.scenario.day.faults?.some(fault => 'poison' in fault) ? run.statusChanges : []
+  const hasPoison = run.scenario.day.faults?.some(fault => 'poison' in fault)
   return tracesOf(run, request)
     .filter(
-      trace => countHeld(run, trace, wanted) === 0 && isCovered(trace) && !poisoned.some(({ job }) => job === trace),
+      trace =>
+        countHeld(run, trace, wanted) === 0 && isCovered(trace) && !(hasPoison && hasCrashedConsumer(run, trace)),
     )
     .map(trace => ({
-      breach: { kind: 'gap', promise, trace, wanted, given: [...takes, ...given] },
+      breach: { kind: 'gap', promise, trace, wanted, triggers: [...takes, ...triggers] },
       isExempt: isExempt(trace),
     }))
 }

@@ -24,8 +24,8 @@ export interface StaleRead {
 
 export type Breach = { readonly trace: RequestTrace; readonly promise: DataPromise } & (
   | { readonly kind: 'repeat'; readonly steps: readonly Step[] }
-  /** `given` are the steps that call for one of those `wanted`. */
-  | { readonly kind: 'gap'; readonly wanted: readonly Step[]; readonly given: readonly Step[] }
+  /** A request that has done the `triggers` has to do one of the `wanted` steps too. */
+  | { readonly kind: 'gap'; readonly wanted: readonly Step[]; readonly triggers: readonly Step[] }
   | { readonly kind: 'lost-item'; readonly step: Step; readonly machine: Machine }
   | {
       readonly kind: 'oversale'

@@ -65,14 +65,15 @@ export const noteLapses = (run: DesignRun, lapses: Lapses): void => {
     )
     for (const { counts, isDeclined, isOwed } of endings.values()) {
       // As for a promise, a decline may leave a record behind, but no call or item.
-      const given = effects.flatMap(({ name, step }, index) =>
+      const triggers = effects.flatMap(({ name, step }, index) =>
         counts[index] && !(isDeclined && step.action === 'save') ? name : [],
       )
       for (const [index, { name }] of effects.entries()) {
         const count = counts[index] as number
         if (count > 1) note(request, 'repeat', `${name} twice`)
         if (count <= 0)
-          for (const other of isOwed ? [CONFIRMED, ...given] : given) note(request, 'gap', `${other} without ${name}`)
+          for (const other of isOwed ? [CONFIRMED, ...triggers] : triggers)
+            note(request, 'gap', `${other} without ${name}`)
       }
     }
   }

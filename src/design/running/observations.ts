@@ -24,6 +24,16 @@ export const wasOut = (run: Recording, machine: Machine, period: Period): boolea
 export const wasOutAt = (run: Recording, machine: Machine, atUs: number): boolean =>
   wasOut(run, machine, { fromUs: atUs, toUs: atUs })
 
+/** Whether a machine crashed on taking a job of this request. A poison job does that, but so can an aimed fault. */
+export const hasCrashedConsumer = (run: Recording, trace: RequestTrace): boolean =>
+  run.statusChanges.some(({ job }) => job === trace)
+
+/** It takes a second crash to show that the job is to blame. */
+export const isPoisonJob = (run: Recording, trace: RequestTrace): boolean =>
+  run.statusChanges.filter(({ job }) => job === trace).length > 1
+
+export const isPoisonCrash = (run: Recording, { job }: StatusChange): boolean => job !== null && isPoisonJob(run, job)
+
 /** Whether a database that needs a majority had too few machines for one at any time in a period. */
 export const lackedMajority = (run: Recording, part: Part, { fromUs, toUs }: Period): boolean => {
   if (replicationOf(part) !== 'majority' && replicationOf(part) !== 'leaderless') return false

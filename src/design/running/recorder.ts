@@ -57,9 +57,10 @@ export class Recorder implements Recording {
   /** By cache and key. */
   readonly #fills = new Map<string, Span>()
   readonly #misses = new Map<string, Span>()
-  /** The span whose request or answer the current event handles, and that of the event before. */
+  /** The span whose request or answer the current event handles, and that of the event before in the same instant. */
   #handled: Span | null = null
   #handledBefore: Span | null = null
+  #lastEventUs = 0
 
   constructor(plan: Plan, requestOf = ({ key }: ClientRequest): Request | undefined => plan.requests.get(key)) {
     this.#plan = plan
@@ -69,7 +70,8 @@ export class Recorder implements Recording {
 
   observe(event: TraceEvent): void {
     const { cause, effects } = event
-    this.#handledBefore = this.#handled
+    this.#handledBefore = event.atUs === this.#lastEventUs ? this.#handled : null
+    this.#lastEventUs = event.atUs
     this.#handled = null
     if (cause.type === 'deliver' || cause.type === 'arrive') this.#receive(event, cause.message, cause.type)
     else if (cause.type === 'invoke') this.#begin(event, cause.node, cause.request)

@@ -86,7 +86,7 @@ export interface StatusChange extends Stamp {
   readonly machine: Machine
   readonly status: NodeStatus
   readonly hasLostDisk: boolean
-  /** For a crash: the job that the machine had just taken. */
+  /** For a crash: the job that the machine had taken in that very instant. */
   readonly job: RequestTrace | null
 }
 

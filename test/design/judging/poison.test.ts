@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { openingMsOf } from '../../../src/design/compiling/compile-plan.ts'
 import { explainDay } from '../../../src/design/explaining/explain-day.ts'
 import { judgeDay } from '../../../src/design/judge-design.ts'
 import { daySchema } from '../../../src/design/reading/demands-schema.ts'
@@ -7,6 +8,7 @@ import { designSchema } from '../../../src/design/reading/schema.ts'
 import { dayErrorsOf } from '../../../src/design/reading/validate-demands.ts'
 import { runScenario } from '../../../src/design/running/run-scenario.ts'
 import { runToCompletion } from '../../../src/kernel/sliced.ts'
+import { causesOn, smallDesign } from '../properties/small-design.ts'
 
 const shop = (queue = {}, worker = {}) =>
   designSchema.parse({
@@ -78,4 +80,24 @@ it('a promise lets go of the poison job, but not of those that crash with it', (
 it('only a queue can hold a poison job', () => {
   const [error] = dayErrorsOf(planOf(shop()), dayOf({ ...POISON, poison: 'mail' }), [])
   expect(error.message).toContain('name a part of the kind queue')
+})
+
+it('a job that is in hand when its machine crashes for another reason is no poison job', () => {
+  const design = shop({}, { takesMs: 100 })
+  const calm = runToCompletion(runScenario(planOf(design), { day: dayOf(POISON, { faults: [] }), seed: 1, cues: [] }))
+  const delivery = [...calm.traces.values()][0].spans.find(({ kind }) => kind === 'delivery')
+  const atMs = Math.ceil(delivery.arrived.atUs / 1000) + 1 - openingMsOf(planOf(design))
+  const day = dayOf({ crash: 'worker', atMs, forMs: 100 }, { withinMs: 1000 })
+  expect(explain(design, day).figures[0].causes).toEqual(['1 met an outage of worker'])
+})
+
+it('a job that is delivered again after one aimed crash is no poison job', () => {
+  const promises = [{ says: 'No job is repeated.', request: 'order', tries: 'jobs', atMost: 1 }]
+  const own = smallDesign('{ enqueue: jobs }, { call: mail, at: smtp }', 'once: mail')
+  expect(causesOn({ ...own, promises }, 'aimed')).toEqual(['retries-multiply'])
+})
+
+it('a poison job is named even if it is delivered only once', () => {
+  const { failure } = explain(shop({ maxDeliveries: 1 }), dayOf({ ...POISON, nth: 3 }, { withinMs: 5000 }))
+  expect(failure.mechanism).toMatch(/^A poison job/)
 })

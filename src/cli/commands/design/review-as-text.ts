@@ -1,7 +1,7 @@
 import { describeKeptPromises, MODEL_CAVEAT, numberOf } from '../../../course/own-design/review-design.ts'
 import { caveatsOf, describeVerdict, describeWait } from '../../../course/own-design/summarise-review.ts'
 import { describeOutage, OUTAGE_ADVICE, type ToldFinding } from '../../../course/own-design/tell-findings.ts'
-import { describeRule } from '../../../design/explaining/rules.ts'
+import { describeRule } from '../../../design/explaining/describe-rule.ts'
 import type { Needs } from '../../../design/judging/needs.ts'
 import { planOf } from '../../../design/reading/resolve-plan.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
