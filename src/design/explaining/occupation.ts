@@ -61,11 +61,12 @@ const workAt = memoizeWeakly((run: DesignRun) =>
   ),
 )
 
-/** This runs for each request that had to wait, so whatever does not depend on `atUs` belongs in `workAt`. */
-export const occupationOf = (run: DesignRun, machine: Machine, atUs: number): Occupation => {
+const lastFreeUsIn = (work: readonly Work[], atUs: number): number =>
+  work.findLast(({ hadFreeWorker, computing }) => hadFreeWorker && computing.fromUs <= atUs)?.computing.fromUs ?? 0
+
+const occupationAt = (run: DesignRun, machine: Machine, atUs: number): Occupation => {
   const taken = workAt(run)(machine).filter(({ computing }) => computing.fromUs <= atUs)
-  const lastFreeUs = taken.findLast(({ hadFreeWorker }) => hadFreeWorker)?.computing.fromUs ?? 0
-  const fromUs = Math.max(atUs - MAX_WATCH_US, Math.min(lastFreeUs, atUs - MIN_WATCH_US))
+  const fromUs = Math.max(atUs - MAX_WATCH_US, Math.min(lastFreeUsIn(taken, atUs), atUs - MIN_WATCH_US))
   const overlapUs = (period: Period): number =>
     Math.max(0, Math.min(period.toUs, atUs) - Math.max(period.fromUs, fromUs))
   const watched = taken.filter(({ span: { finished }, computing }) =>
@@ -86,4 +87,20 @@ export const occupationOf = (run: DesignRun, machine: Machine, atUs: number): Oc
       .map(({ us, count, longest }) => ({ us, call: longest.call, perCallUs: us / count }))
       .sort((a, b) => b.us - a.us),
   }
+}
+
+/** Adding up for each waiting request is quadratic. With this many, in a queue this old, it is done at intervals. */
+const MANY_REQUESTS = 2000
+const LONG_QUEUE_US = 2_000_000
+const SAMPLING_US = 250_000
+
+const samplesOf = memoizeWeakly((_: readonly Work[]) => new Map<number, Occupation>())
+
+export const occupationOf = (run: DesignRun, machine: Machine, atUs: number): Occupation => {
+  const work = workAt(run)(machine)
+  if (work.length < MANY_REQUESTS || atUs - lastFreeUsIn(work, atUs) < LONG_QUEUE_US)
+    return occupationAt(run, machine, atUs)
+  const [samples, sampleUs] = [samplesOf(work), atUs - (atUs % SAMPLING_US)]
+  if (!samples.has(sampleUs)) samples.set(sampleUs, occupationAt(run, machine, sampleUs))
+  return samples.get(sampleUs)!
 }
