@@ -7,6 +7,7 @@ import type { Page } from '../src/course/lesson/page.ts'
 import { namesInShowList } from '../src/course/lesson/show-list.ts'
 import { openCompiledCourse } from '../src/course/loading/load.ts'
 import { PROGRAM, type RunningTerminal, startTerminal } from '../test/e2e/terminal.ts'
+import { sandboxArgs } from './support/sandbox.ts'
 
 /** Held to: a lab playing at 120x40. Milliseconds, bytes, and parts of one core. */
 const LIMITS = { medianMs: 5, ratio: 1.5, p99Ms: 16, panelKeyMs: 50, bytes: 4096, processor: 0.3 } as const
@@ -99,7 +100,7 @@ const tell = (what: string, value: string, good: boolean | null): boolean => {
  * measured times.
  */
 const measureLab = async ([lab = 'cap/cp-or-ap', letters = 'wbph']: readonly string[]): Promise<void> => {
-  const terminal = startTerminal({ ...SIZE, args: ['lab', lab] })
+  const terminal = startTerminal({ ...SIZE, args: sandboxArgs(lab) })
   try {
     await terminal.runUntil('Sandbox')
     terminal.send(' ')

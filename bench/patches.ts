@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { type RunningTerminal, startTerminal } from '../test/e2e/terminal.ts'
 import { median } from '../test/support/median.ts'
+import { sandboxArgs } from './support/sandbox.ts'
 
 const STARTS = 21
 const WARM_UP_KEYS = 4
@@ -29,7 +30,7 @@ const startMs = async (build: string): Promise<number> => {
 }
 
 const frameMs = async (build: string): Promise<number> => {
-  const terminal = launch(build, ['lab', 'cap/cp-or-ap'], 120, 40)
+  const terminal = launch(build, sandboxArgs('cap/cp-or-ap'), 120, 40)
   const play = async (keys: number): Promise<void> => {
     for (let index = 0; index < keys; index++) {
       terminal.send('wbph'.charAt(index % 4))

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { type RunningTerminal, startTerminal } from '../test/e2e/terminal.ts'
+import { sandboxArgs } from './support/sandbox.ts'
 
 /** Resident megabytes at any time while an hour of simulated time is played on the screen. */
 const LIMIT_MB = 180
@@ -34,7 +35,7 @@ const playUntil = async (terminal: RunningTerminal, untilSeconds: number): Promi
  * takes.
  */
 export const main = async ([lab = 'cap/cp-or-ap', until = '3600']: readonly string[]): Promise<void> => {
-  const terminal = startTerminal({ ...SIZE, args: ['lab', lab] })
+  const terminal = startTerminal({ ...SIZE, args: sandboxArgs(lab) })
   const began = performance.now()
   let highest = 0
   let told = 0
