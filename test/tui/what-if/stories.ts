@@ -1,11 +1,17 @@
 import { allLessons } from '../../../src/course/catalogue/course.ts'
 import { resolveLabWithBuiltIns } from '../../../src/course/loading/lab-evaluator.ts'
+import { expectedPageAt } from '../../../src/course/play/expected-run.ts'
 import { expectedBaselineOf, pagesWithStory } from '../../../src/course/play/page-baseline.ts'
 import { runToCompletion } from '../../../src/kernel/sliced.ts'
+import { parseChange } from '../../../src/lab/what-if/change.ts'
 import { changeOf, rowsOf } from '../../../src/lab/what-if/draft.ts'
 import { subjectsOf } from '../../../src/lab/what-if/offers/subjects.ts'
 import { replayBaseline } from '../../../src/lab/what-if/replay.ts'
+import { isScreenComputing, pushScreen } from '../../../src/tui/app/model.ts'
+import { originOfPage } from '../../../src/tui/what-if/origins.ts'
+import { openWhatIf } from '../../../src/tui/what-if/what-if-state.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
+import { Trial } from '../app/trial.ts'
 
 export const lessonIds = allLessons(bundledCourse.index).map(({ id }) => id)
 
@@ -28,3 +34,18 @@ export const randomChange = (before, choices, wanted = () => true) => {
   const draft = { subject, action, values: action.parameters.map(({ values }) => choices.of(values)) }
   return { draft, rows: rowsOf(subjects, draft), change: changeOf(draft) }
 }
+
+/** `change` is as for `--what-if`. */
+export const whatIfTrial = (id, pageId, change, size = undefined) => {
+  const lesson = bundledCourse.lesson(id)
+  const index = lesson.pages.findIndex(page => page.id === pageId)
+  const page = expectedPageAt(lesson, resolveLabWithBuiltIns(lesson.lab), index)
+  const baseline = expectedBaselineOf(page)
+  const state = openWhatIf(originOfPage(page), baseline, change ? [parseChange(change, baseline.lab.names)] : [])
+  const trial = new Trial(bundledCourse, size)
+  trial.model = pushScreen(trial.model, { kind: 'what-if', state })
+  while (isScreenComputing(trial.model)) trial.send({ type: 'tick', elapsedMs: 0 })
+  return trial
+}
+
+export const whatIfScreen = (...options) => whatIfTrial(...options).rows.join('\n')
