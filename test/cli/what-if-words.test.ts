@@ -25,7 +25,7 @@ it('gives an empty answer no unit', async () => {
 
 it('compares a story without requests by its last line', async () => {
   expect(await whatIf('challenges/crashed-or-slow', 'the-night-shift', 'crash(m1)@3100')).toMatch(
-    /The last event, faults aside +"m1 raises the alarm.*" +none/,
+    /"m1 raises the alarm.*" +at [\d.]+ s +never/,
   )
 })
 
@@ -43,7 +43,7 @@ it("names only the machines of the page's scene", async () => {
 it('quotes no step whose check fails on something else than its words, and says that there is no verdict', async () => {
   const out = await whatIf('scaling/sharding', 'a-celebrity', 'pause(router)@280')
   expect(out).not.toContain('fails on')
-  expect(out).toMatch(/The goal "[^"]+" is not judged, because its check relies on details/)
+  expect(out).toMatch(/The goal "[^"]+" is not judged, because its check fits only the page's own story/)
 })
 
 it("says so if the story's own repair ends the added fault", async () => {
@@ -82,7 +82,7 @@ it('marks a repeated request as new, although the later one had its words', asyn
 
 it.each([
   ['challenges/physical-clocks', 'the-price-of-doubt', 'write(bob tap shut)@31000', "the page's own requests"],
-  ['start/why-distribute', 'nobody-notices', 'n2.queueLimit=20', 'a switch whose numbers you have changed'],
+  ['start/why-distribute', 'nobody-notices', 'n2.queueLimit=20', "the page's own numbers"],
   ['cap/cp-or-ap', 'lose-nothing', 'clock(n4 stepMs=20000)@499', "the page's own faults"],
 ])('says why the goal of %s %s is not judged', async (lesson, page, change, reason) => {
   expect(await whatIf(lesson, page, change)).toMatch(new RegExp(`The goal ".+" is not judged, because .*${reason}`))

@@ -63,8 +63,11 @@ export const baselineOfPage = (page: OpenedPage, run: StageRun): Baseline => {
     : baselineOfRun(run, controls.switches)
 }
 
+/** A command that waits for a request sets nothing going by itself. */
 const hasCommandAfterSetup = ({ lab, commands, setupEndUs }: Baseline): boolean =>
-  [...lab.script, ...commands].some(({ when }) => when.type !== 'at' || when.atUs >= setupEndUs)
+  [...lab.script, ...commands].some(({ when }) =>
+    when.type === 'at' ? when.atUs >= setupEndUs : when.type !== 'when' || when.condition.type !== 'operation',
+  )
 
 /** A page that only waits for the learner's keys gets those that its text names, or else its first. */
 const demonstratedRunOf = (page: OpenedPage): StageRun => {

@@ -32,7 +32,7 @@ export const nodeNamed = (lab: Lab, name: unknown): NodeId | undefined => {
 }
 
 const clauseOn = (run: RunView, nodes: readonly NodeId[], rest: string): string =>
-  `${namesOf(run, nodes)} ${nodes.length > 1 || takesPlural(run.lab, namesOf(run, nodes)) ? 'are' : 'is'} ${rest}`
+  `${namesOf(run, nodes)} ${new Set(nodes.map(node => displayNameOf(run.lab, node))).size > 1 || takesPlural(run.lab, namesOf(run, nodes)) ? 'are' : 'is'} ${rest}`
 
 const namesOf = ({ lab }: RunView, nodes: readonly NodeId[]): string =>
   joinWithAnd([
@@ -65,19 +65,25 @@ export const describeMovedNames = ({ world, lab }: RunView): readonly string[] =
       : [],
   )
 
+/** A lab may freeze its machines without a word, only to end a scene. */
+const isStoppedSilently = (run: RunView, node: NodeId): boolean =>
+  troubleOf(run, node) === 'frozen' &&
+  !run.story.some(({ kind, statuses }) => kind === 'action' && statuses?.[node] === 'paused')
+
 /** Clauses about the present crashes, freezes and cuts, without the trouble of the machines in `drawn`. */
 export const describeTroubles = (run: RunView, drawn: readonly NodeId[]): readonly string[] => {
   const nodes = [...run.servers, ...run.clients]
   const troubled = nodes.filter(node => troubleOf(run, node) !== undefined)
-  const undrawn = troubled.filter(node => !drawn.includes(node))
-  const clauses = [...groupBy(undrawn, node => troubleOf(run, node))].map(([trouble, some]) =>
-    clauseOn(
-      run,
-      some,
-      trouble === 'cut off' && `${some}` === `${run.servers}` ? 'cut off from each other' : `${trouble}`,
-    ),
+  const undrawn = troubled.filter(node => !drawn.includes(node) && !isStoppedSilently(run, node))
+  const describe = (trouble: Trouble, some: readonly NodeId[]): string => {
+    if (trouble !== 'cut off') return trouble
+    if (run.servers.length === 1) return `cut off from ${namesOf(run, run.servers)}`
+    return `${some}` === `${run.servers}` ? 'cut off from each other' : trouble
+  }
+  const clauses = [...groupBy(undrawn, node => troubleOf(run, node)!)].map(([trouble, some]) =>
+    clauseOn(run, some, describe(trouble, some)),
   )
-  if (!run.lab.departures?.verbs.includes('cut')) return clauses
+  if (drawn.length > 0 && !run.lab.departures?.verbs.includes('cut')) return clauses
   const cuts = describeCutsAmong(
     run,
     run.servers.filter(node => !troubled.includes(node)),

@@ -1,4 +1,5 @@
 import type { Finding } from '../../check/finding.ts'
+import { sum } from '../../kernel/sum.ts'
 import { FINDING_SENTENCE_TEMPLATES } from './default-sentences.ts'
 import { allowsList, formatRepeatedSentence, placeholdersIn, toPlaceholderValues } from './sentence.ts'
 import {
@@ -38,6 +39,26 @@ export const singleSentencesOf = (line: StoryLine): readonly string[] => {
   return singles.flatMap(single =>
     Array(times).fill(formatRepeatedSentence(template, single, 1, undefined, pluralName)),
   )
+}
+
+/** Lines with the same key differ only in their time and their count. */
+export const repeatKeyOf = (line: StoryLine): string => {
+  const entry = entryByLine.get(line)
+  return entry ? `${line.kind} ${formatRepeatedSentence(entry.template, entry.values, 1)}` : line.text
+}
+
+/** `lines` come from one story, and have the same `repeatKeyOf`. */
+export const sumUpRepeats = (lines: readonly [StoryLine, ...StoryLine[]]): StoryLine => {
+  const entries = lines.map(line => entryByLine.get(line)!)
+  const { template, values, pluralName } = entries[0]!
+  const times = sum(entries.map(entry => entry.times))
+  const crowd = entries.map(entry => entry.crowd).reduce((a, b) => mergeCrowds(a, b) ?? undefined)
+  const last = lines.at(-1)!
+  return {
+    ...lines[0],
+    end: last.end ?? last,
+    text: formatRepeatedSentence(template, values, times, crowd, pluralName),
+  }
 }
 
 const findingEntry = (finding: Finding, context: StoryContext): StoryEntry => {

@@ -12,14 +12,18 @@ import { isImperative } from '../story/narrate-run.ts'
 import type { Baseline } from './baseline.ts'
 import { type Change, ChangeError } from './change.ts'
 import { clientsInScene, numbersOfNode, type ResolvedNumber, resolveNumber, setsNumber } from './numbers.ts'
+import { isRepairOf } from './repairs.ts'
 import type { Step } from './steps.ts'
 import { storyTemplatesOf } from './story-templates.ts'
-import { isBookkeeping, tellCommand } from './tell-command.ts'
+import { isBookkeeping, tellCommand, tellRepairBriefly } from './tell-command.ts'
 
 /** A lab and inputs that the simulator runs like any others. */
 export interface ChangedRun {
   readonly lab: Lab
   readonly inputs: RunInputs
+  readonly change: Change
+  /** The most by which a machine's timer has been lengthened, and so may delay what follows the last request. */
+  readonly delayUs: number
 }
 
 /** A knob that comes last overrides all others, whatever their values are or become. */
@@ -76,10 +80,20 @@ const deadlineUsWith = (lab: Lab, spec: SimSpec, numbers: readonly ResolvedNumbe
   return Math.max(lab.deadlineUs, ...patiencesUs)
 }
 
-const withSentence = (lab: Lab, command: ScheduledCommand): ScheduledCommand =>
+const delayUsOf = ({ number, value, nodes = [] }: ResolvedNumber, spec: SimSpec): number => {
+  const isTimer = number.unit === 'ms' && spec.nodes.some(({ id, kind }) => kind === 'server' && nodes.includes(id))
+  const [oldMs = 0, newMs = 0] = [number.value, value].map(range => Number([range].flat().at(-1)) || 0)
+  return isTimer ? msToUs(newMs - oldMs) : 0
+}
+
+const withSentence = (lab: Lab, command: ScheduledCommand, sentence?: string): ScheduledCommand =>
   command.do.verb === 'key'
     ? command
-    : { ...command, do: { ...command.do }, tells: isBookkeeping(lab, command.do) ? '' : tellCommand(lab, command.do) }
+    : {
+        ...command,
+        do: { ...command.do },
+        tells: isBookkeeping(lab, command.do) ? '' : (sentence ?? tellCommand(lab, command.do)),
+      }
 
 /**
  * A command without a sentence would be told by its label, such as "Restart ads", which suits no replay.
@@ -134,13 +148,17 @@ export const applyChange = (baseline: Baseline, steps: readonly Step[], change: 
   const numbers = change.flatMap(edit => (edit.kind === 'number' ? resolveNumber(edit, lab, spec) : []))
   // A command may also name machines of other pages.
   const scene = { ...lab, nodes: lab.nodes.filter(({ id }) => spec.nodes.some(node => node.id === id)) }
-  const addedCommands = change.flatMap(edit => (edit.kind === 'add' ? withSentence(scene, edit.command) : []))
+  const additions = change.flatMap(edit => (edit.kind === 'add' ? edit.command : []))
+  const addedCommands = additions.map(command => withSentence(scene, command, tellRepairBriefly(command, additions)))
   const removedSteps = findRemovedSteps(change, steps)
+  const repairsOfStory = additions.filter(later => !additions.some(fault => isRepairOf(fault.do, later.do)))
+  const isAltered = (step: Step): boolean =>
+    removedSteps.includes(step) || repairsOfStory.some(later => isRepairOf(step.command.do, later.do))
   // What is left of a key press gets new sentences, because the author's may tell of the part that is gone.
   const kept = [...lab.script, ...baseline.commands]
     .map(toldCommandsOf(lab))
     .flatMap(issued =>
-      removedSteps.some(step => step.issued === issued)
+      steps.some(step => step.issued === issued && isAltered(step))
         ? steps.flatMap(step =>
             step.issued === issued && !removedSteps.includes(step) ? withSentence(scene, step.command) : [],
           )
@@ -177,5 +195,7 @@ export const applyChange = (baseline: Baseline, steps: readonly Step[], change: 
       story: storyTemplatesOf(lab, departures),
     },
     inputs: { seed, settings, commands },
+    change,
+    delayUs: Math.max(0, ...numbers.map(number => delayUsOf(number, spec))),
   }
 }

@@ -1,7 +1,8 @@
+import { memoizeWeakly } from '../../kernel/memoize-last.ts'
 import { describeUnjudgedGoal } from './goal-result.ts'
 import { areDifferent, type Outcome, type Result } from './outcome.ts'
 import { outcomesOf } from './outcomes.ts'
-import { remarksOn } from './remarks.ts'
+import { explainSameOutcome, remarksOn } from './remarks.ts'
 import type { Replay } from './replay.ts'
 
 export interface ComparedOutcome extends Pick<Outcome, 'kind' | 'label'> {
@@ -15,6 +16,8 @@ export interface Comparison {
   readonly outcomes: readonly ComparedOutcome[]
   /** Sentences on a run that was cut off or that begins differently, and on steps that no longer happen. */
   readonly remarks: readonly string[]
+  /** The last of the remarks, if that says why the goal has no verdict. */
+  readonly unjudgedGoal: string | undefined
 }
 
 /** A page's measure often restates another outcome, such as how long Alice waits. */
@@ -27,7 +30,7 @@ const isNoRepeat = (
   ['yes', 'no'].includes(after.text) ||
   all.findIndex(other => other.before.text === before.text && other.after.text === after.text) === index
 
-export const compareReplays = (before: Replay, after: Replay): Comparison => {
+const compare = (before: Replay, after: Replay): Comparison => {
   const outcomes = outcomesOf([before, after])
     .flatMap(({ kind, label, results: [first, second] }) => {
       const differs = areDifferent(first, second)
@@ -36,5 +39,16 @@ export const compareReplays = (before: Replay, after: Replay): Comparison => {
         : []
     })
     .filter(isNoRepeat)
-  return { outcomes, remarks: [...remarksOn(before, after), ...describeUnjudgedGoal(before, after)] }
+  const remarks = remarksOn(before, after)
+  const needsReason = remarks.length === 0 && outcomes.every(({ differs }) => !differs)
+  const unjudged = describeUnjudgedGoal(before, after)
+  return {
+    outcomes,
+    unjudgedGoal: unjudged[0],
+    remarks: [...(needsReason ? explainSameOutcome(before, after) : remarks), ...unjudged],
+  }
 }
+
+const comparisons = memoizeWeakly((before: Replay) => memoizeWeakly((after: Replay) => compare(before, after)))
+
+export const compareReplays = (before: Replay, after: Replay): Comparison => comparisons(before)(after)

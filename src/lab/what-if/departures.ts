@@ -20,8 +20,8 @@ export const isMisleading = (condition: Condition, departures: Departures | unde
 export const mentionsKnob = (condition: Condition): boolean =>
   'of' in condition ? [condition.of].flat().some(mentionsKnob) : condition.type === 'knob'
 
-/** A digit that is part of a name, as in `n1`, is no figure. */
-const FIGURE = /(?<![\p{L}\d#])\d/u
+/** A digit that is part of a name, as in `n1`, or of an ordinal is no figure. */
+const FIGURE = /(?<![\p{L}\d#])\d(?!st\b|nd\b|rd\b|th\b)/u
 const DURATION = /\d ?(ms|s|seconds?|min|minutes?|h|hours?|days?)\b/
 
 /** Whether an author has written a figure into this text that the what-if may have made untrue. */

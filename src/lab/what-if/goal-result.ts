@@ -1,5 +1,7 @@
 // An author writes a goal's conditions for one story. In another they can say more or less than the goal's words, so a
 // what-if gives a verdict only where that cannot be the case.
+import { canonicalJson } from '../../kernel/json.ts'
+import { isRead } from '../../kernel/operation.ts'
 import type { Goal } from '../definition/tasks.ts'
 import type { Condition } from '../language/condition.ts'
 import { conditionHolds } from '../run/condition-holds.ts'
@@ -7,19 +9,23 @@ import { outcomeNameOf } from '../story/default-sentences.ts'
 import { isGoalReached } from '../tasks/goal-parts.ts'
 import { isFault, isMisleading } from './departures.ts'
 import type { Result } from './outcome.ts'
-import { countsRequests } from './page-measures.ts'
+import { growsWithTime } from './page-measures.ts'
 import type { Replay } from './replay.ts'
-import { requestsAfterSetup } from './requests.ts'
+import { isServed, requestsAfterSetup } from './requests.ts'
 
-/** "They get different gates" may hold although Alice got none. A goal that counts failures has allowed for more. */
-const hasUnforeseenFailure = (replay: Replay, unchanged: Replay, goal: Goal): boolean => {
+const hasMoreFailures = (replay: Replay, unchanged: Replay): boolean => {
   const countIn = (one: Replay, outcome: string): number =>
     requestsAfterSetup(one).filter(op => outcomeNameOf(op) === outcome).length
-  return (
-    !countsRequests(goal) &&
-    ['refused', 'unanswered'].some(outcome => countIn(replay, outcome) > countIn(unchanged, outcome))
-  )
+  return ['refused', 'unanswered'].some(outcome => countIn(replay, outcome) > countIn(unchanged, outcome))
 }
+
+/** Who asks for what, each in their own order, but not when. */
+const requestsOf = (replay: Replay): string =>
+  canonicalJson(
+    requestsAfterSetup(replay)
+      .toSorted((a, b) => Number(a.client > b.client) - Number(a.client < b.client))
+      .map(({ client, kind, key, input }) => [client, kind, key, input]),
+  )
 
 /** Without those that only say which switches and moves the goal needs. */
 const conjunctsOf = (condition: Condition): readonly Condition[] =>
@@ -36,37 +42,93 @@ const isProxy = (condition: Condition): boolean =>
 /** A step often joins what it says with a guard, such as "all have been served". Either may be the one that fails. */
 const failsAsWorded = (when: Condition, { view, lab }: Replay): boolean =>
   !(isProxy(when) && lab.departures?.verbs.some(isFault)) &&
+  conjunctsOf(when).length > 0 &&
   conjunctsOf(when).every(part => !conditionHolds(part, view))
+
+const LIMITED_MEASURES = ['latency', 'fail', 'unserved', 'calls', 'cost', 'staleness', 'stale-reads']
+
+/** An upper limit on a wait, a cost or a count of failures is never a mere guard. */
+const exceedsLimit = (when: Condition, { view }: Replay): boolean =>
+  conjunctsOf(when).some(
+    part =>
+      part.type === 'measure' &&
+      LIMITED_MEASURES.includes(part.measure.name) &&
+      !conditionHolds(part, view) &&
+      (view.measure(part.measure) ?? 0) > part.number,
+  )
 
 /** Each completes "is not judged, because". */
 const OBSTACLES = {
   huge: 'the run is cut off',
   requests: "it is about the page's own requests",
-  setting: 'it needs a switch whose numbers you have changed',
+  setting: "it is about the page's own numbers",
   faults: "it is about the page's own faults",
-  failure: 'it takes for granted that no other request fails',
+  failure: 'more requests fail than on the page',
+  fleeting: 'it holds only for a while',
   deadEnd: 'the page would have stopped this run as a dead end',
-  details: "its check relies on details of the page's own story",
+  details: "its check fits only the page's own story",
 } as const
 
-const judgeGoal = (replay: Replay, unchanged: Replay, goal: Goal): Result | keyof typeof OBSTACLES => {
+type Verdict = Result | keyof typeof OBSTACLES
+
+const NOT_MET: Result = { text: 'not met' }
+
+/** Null if no step is sure to have failed. */
+const judgeMiss = (replay: Replay, unchanged: Replay, goal: Goal): Result | null => {
+  const { departures } = replay.lab
+  const failsOn = ({ description }: Goal['parts'][number]): Result => ({
+    text: `fails on "${description}"`,
+    briefText: NOT_MET.text,
+  })
+  const missed = goal.parts.filter(({ when }) => !conditionHolds(when, replay.view) && !isMisleading(when, departures))
+  if (departures === undefined) return missed[0] ? failsOn(missed[0]) : NOT_MET
+  const exceeded = missed.find(({ when }) => exceedsLimit(when, replay))
+  if (exceeded) return failsOn(exceeded)
+  const ranLonger = replay.view.nowUs > unchanged.view.nowUs
+  const step = missed.find(({ when }) => failsAsWorded(when, replay) && !(ranLonger && growsWithTime(when, unchanged)))
+  if (step === undefined) return null
+  // Even "no stale reads" can fail for want of an answer. The people's outcomes then give the better reason.
+  return hasMoreFailures(replay, unchanged) ? NOT_MET : failsOn(step)
+}
+
+const HARMFUL_FINDINGS = ['acked-write-lost', 'unacked-but-kept', 'stale-read', 'lost-update']
+
+/** A check that passes two runs which differ in this is too coarse to be trusted. */
+const harmOf = (replay: Replay): string =>
+  canonicalJson([
+    ...HARMFUL_FINDINGS.map(name => replay.view.findings.some(finding => finding.name === name)),
+    requestsAfterSetup(replay).some(op => isRead(op) && isServed(op) && op.output === null),
+  ])
+
+const judgePass = (replay: Replay, unchanged: Replay, goal: Goal): Verdict => {
+  const holdsIn = ({ view }: Replay, { when }: { readonly when: Condition }): boolean => conditionHolds(when, view)
+  if (goal.deadEnds.some(deadEnd => holdsIn(replay, deadEnd))) return 'deadEnd'
+  if (replay.lab.departures === undefined) return { text: 'met' }
+  // "They get different gates" may hold although Alice got none, and "no request fails" may count only refusals.
+  if (hasMoreFailures(replay, unchanged)) return 'failure'
+  if (replay.opening !== unchanged.opening) return 'details'
+  if (isGoalReached(goal, unchanged.view) && harmOf(replay) !== harmOf(unchanged)) return 'details'
+  // On a page, a goal stays reached.
+  const hasLapsed = goal.parts.some(
+    part => holdsIn(unchanged, part) && !holdsIn(replay, part) && !growsWithTime(part.when, unchanged),
+  )
+  return hasLapsed ? 'fleeting' : { text: 'met' }
+}
+
+const judgeGoal = (replay: Replay, unchanged: Replay, goal: Goal): Verdict => {
   const { view, end, lab } = replay
   const { departures } = lab
   if (end === 'huge') return 'huge'
   // A goal's steps count on the story's requests, as in "both sales count".
-  if (departures?.verbs.some(verb => !isFault(verb))) return 'requests'
-  if (departures && isMisleading(goal.when, { ...departures, knobs: [] })) return 'faults'
+  if (departures?.verbs.some(verb => !isFault(verb)) && requestsOf(replay) !== requestsOf(unchanged)) return 'requests'
+  const isReached = isGoalReached(goal, view)
+  const miss = isReached ? null : judgeMiss(replay, unchanged, goal)
+  if (miss !== null) return miss
+  if (departures && isMisleading(goal.when, { ...departures, knobs: [] }))
+    return departures.verbs.some(isFault) ? 'faults' : 'requests'
   if (departures?.knobs.some(knob => knob in goal.requiredSettings) || isMisleading(goal.when, departures))
     return 'setting'
-  if (isGoalReached(goal, view)) {
-    if (departures && hasUnforeseenFailure(replay, unchanged, goal)) return 'failure'
-    return goal.deadEnds.some(({ when }) => conditionHolds(when, view)) ? 'deadEnd' : { text: 'met' }
-  }
-  const missed = goal.parts.find(
-    ({ when }) => !conditionHolds(when, view) && (!departures || failsAsWorded(when, replay)),
-  )
-  if (missed !== undefined) return { text: `fails on "${missed.description}"` }
-  return departures === undefined ? { text: 'not met' } : 'details'
+  return isReached ? judgePass(replay, unchanged, goal) : 'details'
 }
 
 /** Null if the goal cannot be judged in this run. */

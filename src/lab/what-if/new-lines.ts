@@ -3,6 +3,7 @@ import { formatScheduledCommand } from '../language/script-text.ts'
 import type { StoryLine } from '../story/story.ts'
 import { singleSentencesOf } from '../story/story-lines.ts'
 import { type Replay, storyOf } from './replay.ts'
+import { hasNoRequests } from './requests.ts'
 import { type Step, stepsOf } from './steps.ts'
 
 const wordsOf = ({ text }: StoryLine): string => text.replace(/\b\d+/g, '')
@@ -40,7 +41,7 @@ const retoldLinesOf = (lines: readonly StoryLine[], oldLines: readonly StoryLine
 
 /** The lines that tell of something that the story without the change lacks, or has less often. */
 export const newLinesOf = (lines: readonly StoryLine[], before: Replay, after: Replay): ReadonlySet<StoryLine> => {
-  const [unmatched, open] = [new Set(storyOf(before)), new Set(lines)]
+  const [unmatched, open] = [new Set(storyOf(after.sequel ?? before)), new Set(lines)]
   const pairUp = (matches: (line: StoryLine, old: StoryLine) => boolean): readonly StoryLine[] =>
     [...open].filter(line => {
       const old = [...unmatched].find(candidate => line.atUs === candidate.atUs && matches(line, candidate))
@@ -57,8 +58,8 @@ export const newLinesOf = (lines: readonly StoryLine[], before: Replay, after: R
     const added = addedSteps.get(line.atUs)
     if (line.kind === 'action' && added !== undefined) return added.length > 0
     // A request that the learner has moved is news, although its sentence is not.
-    const isMoved =
-      line.kind === 'invocation' && !line.end && added?.some(({ command }) => command.do.verb === 'request')
+    const isRequest = line.kind === 'invocation' || (line.kind === 'machine' && hasNoRequests(before))
+    const isMoved = isRequest && !line.end && added?.some(({ command }) => command.do.verb === 'request')
     return isMoved || !retold.has(line)
   }
   return new Set([...[...open].filter(isNew), ...withOtherFigures])

@@ -76,7 +76,7 @@ export const numbersOfNode = (node: NodeSpec, spec: SimSpec): readonly RunNumber
 export const latencyOfLink = (spec: SimSpec, from: NodeId, to: NodeId): RunNumber =>
   ownNumber(
     'latencyMs',
-    medianMs(linkSpecOf(spec, from, to).latencyMs),
+    Math.max(linkSpecOf(spec, from, to).minMs, medianMs(linkSpecOf(spec, from, to).latencyMs)),
     { min: 0.1 },
     { label: 'distance (one-way latency)', unit: 'ms' },
   )
@@ -100,7 +100,7 @@ export const numbersOfWorkload = (workload: Workload, spec: SimSpec): readonly R
       ),
     hasCount &&
       ownNumber('count', maxOperationsPerClient, whole, {
-        label: clients.length > 1 ? 'requests from each' : 'how many ask',
+        label: clients.length > 1 ? 'requests from each' : 'number of requests',
         unit: 'count',
       }),
     load.type === 'open' &&
@@ -108,7 +108,7 @@ export const numbersOfWorkload = (workload: Workload, spec: SimSpec): readonly R
         'ratePerS',
         load.ratePerS,
         { min: 0.001 },
-        { label: clients.length > 1 ? 'how often each asks' : 'how often they ask', unit: 'perSecond' },
+        { label: clients.length > 1 ? 'request rate of each' : 'request rate', unit: 'perSecond' },
       ),
   ].filter(number => number !== false)
 }

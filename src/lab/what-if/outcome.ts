@@ -1,5 +1,7 @@
 export interface Result {
   readonly text: string
+  /** For a list (default: `text`). */
+  readonly briefText?: string
   readonly tone?: 'ok' | 'bad'
   /** The share of a crowd that was served. */
   readonly share?: number

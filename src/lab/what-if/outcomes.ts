@@ -1,4 +1,5 @@
 import type { FindingName } from '../../check/finding.ts'
+import { groupBy } from '../../kernel/group-by.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { joinWithAnd } from '../../kernel/join-words.ts'
 import { isRead } from '../../kernel/operation.ts'
@@ -8,16 +9,16 @@ import { formatQuantity } from '../panels/format-quantity.ts'
 import { formatStoredValue, formatValueOrSiblings } from '../panels/value-text.ts'
 import { FINDING_PHRASES } from '../story/default-sentences.ts'
 import { capitalise } from '../story/sentence.ts'
-import { singleSentencesOf } from '../story/story-lines.ts'
 import { goalPartStates } from '../tasks/goal-parts.ts'
 import { optionHoldsIn } from '../tasks/prediction.ts'
 import { isMisleading } from './departures.ts'
 import { goalResultIn } from './goal-result.ts'
 import type { Outcome, Result } from './outcome.ts'
-import { hasOwnMeasure, labelOfStep, measuresOfQuestion } from './page-measures.ts'
+import { growsWithTime, hasOwnMeasure, labelOfStep, measuresOfQuestion } from './page-measures.ts'
 import { peopleOutcomes } from './people-outcomes.ts'
-import { countAppliedWrites, type Replay, storyOf } from './replay.ts'
+import { countAppliedWrites, type Replay } from './replay.ts'
 import { hasNoRequests, requestsAfterSetup } from './requests.ts'
+import { storyOutcomes } from './story-outcomes.ts'
 import { namesOf } from './tell-command.ts'
 
 const yesOrNo = (isTrue: boolean): Result => ({ text: isTrue ? 'yes' : 'no' })
@@ -45,7 +46,7 @@ const questionOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
   const { goal } = question
   const states = replays.map(({ view }) => goalPartStates(goal, view))
   const measures = goal.parts.flatMap((part, index): Outcome | [] => {
-    if (!hasOwnMeasure(part)) return []
+    if (!hasOwnMeasure(part) || growsWithTime(part.when, replays[0]!)) return []
     const { when } = part
     const results = replays.map(({ lab }, run) => {
       const text = states[run]![index]!.progressText
@@ -76,23 +77,29 @@ const measureOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
 }
 
 /** A detector sees these only in what running, connected machines do, so its silence proves nothing during a fault. */
-const needsWorkingMachines = (name: FindingName): boolean =>
-  ['acked-write-lost', 'diverged', 'split-brain'].includes(name)
+const needsWorkingMachines = (name: FindingName): boolean => ['acked-write-lost', 'split-brain'].includes(name)
 
 /** "No" has to be true as well, and a read may get an old value without missing a write that was confirmed. */
 const EXACT_FINDING_PHRASES: { readonly [Name in FindingName]?: string } = {
   'stale-read': 'a read misses a write confirmed before it',
   'unacked-but-kept': 'a write without an OK takes effect',
+  'false-suspicion': 'a live machine is taken for dead',
 }
+
+/** The people's outcomes and the values at the end tell these more exactly. */
+const UNCOMPARED_FINDINGS: readonly FindingName[] = ['converged', 'diverged', 'refused-at-live-node']
 
 /** A lab keeps a finding out of its story where it would mislead. */
 const findingOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
   const { lab, setupEndUs } = replays[0]!.baseline
-  const namesByRun = replays.map(({ view }) =>
-    view.findings.flatMap(({ name, atUs }) => (atUs >= setupEndUs ? name : [])),
-  )
+  const namesByRun = replays.map(({ view, sequel }) => {
+    const isDueAnyway = (name: FindingName, atUs: number): boolean =>
+      !replays[0]!.view.findings.some(known => known.name === name) &&
+      Boolean(sequel?.view.findings.some(due => due.name === name && due.atUs === atUs))
+    return view.findings.flatMap(({ name, atUs }) => (atUs >= setupEndUs && !isDueAnyway(name, atUs) ? name : []))
+  })
   return [...new Set(namesByRun.flat())]
-    .filter(name => lab.story[name] !== '' && name !== 'converged' && name !== 'refused-at-live-node')
+    .filter(name => lab.story[name] !== '' && !UNCOMPARED_FINDINGS.includes(name))
     .map(name => ({
       kind: 'detail',
       label: capitalise(EXACT_FINDING_PHRASES[name] ?? FINDING_PHRASES[name]),
@@ -117,16 +124,23 @@ const storedOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
     const holders = new Set(
       replays.flatMap(({ view }) => view.replicas.filter(node => Object.hasOwn(view.view(node).values, key))),
     )
-    const results = replays.map(({ view, end }) => {
-      const copies = view.replicas
-        .filter(node => holders.has(node) && view.status(node) !== 'down')
-        .map(node => view.view(node).values[key])
-      const absent = copies.some(Boolean) ? 'nothing' : formatStoredValue(lab.initial)
-      const texts = copies.map(copy => (copy === undefined ? absent : formatValueOrSiblings(copy)))
-      const distinct = [...new Set(texts.map(text => (lab.valueLabels[text] || text).replaceAll('\n', ' ')))].sort()
+    const results = replays.map(({ view, end }, run) => {
       if (holders.size === 0 || end === 'huge') return null
-      if (distinct.length === 0) return { text: 'no copy is up' }
-      return { text: distinct.length === 1 ? `${distinct[0]}` : `copies differ (${distinct.join('; ')})` }
+      const peers = view.spec.nodes.flatMap(({ id, peers }) => (holders.has(id) ? [id, ...peers] : []))
+      const running = view.replicas.filter(node => peers.includes(node) && view.status(node) !== 'down')
+      if (!running.some(node => holders.has(node))) return { text: 'no copy is up' }
+      const labelOf = (text: string): string => (lab.valueLabels[text] || text).replaceAll('\n', ' ')
+      const copies = running.filter(node => Object.hasOwn(view.view(node).values, key))
+      const groups = [...groupBy(copies, node => labelOf(formatValueOrSiblings(view.view(node).values[key]!)))]
+      if (groups.length === 0) return { text: labelOf(formatStoredValue(lab.initial)) }
+      // The crash of a machine without a copy changes nothing.
+      const isExcused = (node: NodeId): boolean =>
+        run === 0 &&
+        replays.length > 1 &&
+        replays.slice(1).every(other => other.view.world.nodes[node]?.status === 'down')
+      if (groups.length === 1 && running.every(node => copies.includes(node) || isExcused(node)))
+        return { text: groups[0]![0] }
+      return { text: groups.map(([value, nodes]) => `${value} on ${joinWithAnd(namesOf(lab, nodes))}`).join('; ') }
     })
     return { kind: 'detail', label: `"${key}" at the end`, results }
   })
@@ -136,7 +150,7 @@ const isInCharge = (role: string | null): boolean => role === 'leader' || role =
 
 const leaderOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
   const leadersByRun = replays.map(({ view }) =>
-    view.servers.filter(node => view.status(node) !== 'down' && isInCharge(view.view(node).role)),
+    view.servers.filter(node => view.status(node) === 'up' && isInCharge(view.view(node).role)),
   )
   const results = replays.map(({ lab, end }, run) =>
     end === 'huge' ? null : { text: joinWithAnd(namesOf(lab, leadersByRun[run]!)) || 'none' },
@@ -155,24 +169,15 @@ const workOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
   return [{ kind: 'detail', label: `Writes applied by ${namesOf(lab, [worker])}`, results }]
 }
 
-const endingOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
-  if (!hasNoRequests(replays[0]!) || peopleOutcomes(replays.slice(0, 1)).length > 0) return []
-  const results = replays.map(replay => {
-    const line = storyOf(replay).findLast(({ kind }) => kind !== 'action')
-    if (replay.end === 'huge') return null
-    if (line === undefined) return { text: 'none' }
-    const [repeated, other] = new Set(singleSentencesOf(line))
-    return { text: `"${other === undefined ? repeated : line.text}"` }
-  })
-  return [{ kind: 'person', label: 'The last event, faults aside', results }]
-}
+const eventOutcomes = (replays: readonly Replay[]): readonly Outcome[] =>
+  hasNoRequests(replays[0]!) && peopleOutcomes(replays.slice(0, 1)).length === 0 ? storyOutcomes(replays) : []
 
 /** Everything in which these runs of one story can be compared, the most important first. */
 export const outcomesOf = (replays: readonly Replay[]): readonly Outcome[] => {
   const all = [
     questionOutcomes,
     peopleOutcomes,
-    endingOutcomes,
+    eventOutcomes,
     storedOutcomes,
     measureOutcomes,
     findingOutcomes,

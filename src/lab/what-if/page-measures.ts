@@ -16,6 +16,7 @@ import { selectedStatisticOf } from '../run/measure.ts'
 import type { RunView } from '../run/run-view.ts'
 import { capitalise } from '../story/sentence.ts'
 import type { Question } from './baseline.ts'
+import type { Replay } from './replay.ts'
 import { namesOf } from './tell-command.ts'
 
 export interface PageMeasure {
@@ -63,19 +64,21 @@ const describeMeasure = (expression: MeasureExpression, lab: Lab): PageMeasure |
   const { name, of, fact } = expression
   const statistic = selectedStatisticOf(expression)
   const [noun, preposition, unit] = (fact === undefined ? WORDS[name] : lookup(FACT_WORDS, fact)) ?? []
-  if (noun === undefined || unit === undefined || (name === 'latency' && statistic === 'max')) return []
+  if (noun === undefined || unit === undefined || (name === 'latency' && ['min', 'max'].includes(statistic))) return []
   const names = namesOf(lab, of ?? [])
   const nodes = of === undefined ? '' : ` ${preposition} ${joinWithAnd(names)}`
-  const isStatisticTold =
-    name === 'latency' || name === 'staleness' || (fact !== undefined && names.length > 1 && statistic !== 'sum')
+  if (fact !== undefined && names.length > 1 && statistic !== 'sum') return []
+  const isStatisticTold = name === 'latency' || name === 'staleness'
   const adjective = isStatisticTold ? `${STATISTIC_WORDS[statistic] ?? statistic} ` : ''
   return { label: capitalise(`${adjective}${noun}${nodes}`), expression, unit }
 }
 
-export const countsRequests = ({ when }: Goal): boolean =>
-  measuresIn(when).some(({ name }) => ['ok', 'fail', 'unknown', 'unserved'].includes(name))
+/** With heartbeats or gossip, a count of messages depends on how long a run goes on, which a change can alter. */
+export const growsWithTime = (condition: Condition | null, { view, lastNewsUs }: Replay): boolean =>
+  measuresIn(condition).some(({ name }) => name === 'messages') &&
+  view.trace.some(({ atUs, cause }) => atUs > lastNewsUs && cause.type === 'deliver')
 
-const MEASURES_OF_PEOPLE = /^\s*(ok|unserved|unknown|latency\b.*\bmax)\b/
+const MEASURES_OF_PEOPLE = /^\s*(ok|fail|unserved|unknown|latency\b.*\b(min|max))\b/
 
 /** Whether a goal's step shows a figure that the people's outcomes lack, without words that suit only one story. */
 export const hasOwnMeasure = ({ progressTemplate, progressChoices }: Goal['parts'][number]): boolean => {

@@ -1,6 +1,7 @@
 import { groupBy } from '../../kernel/group-by.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { canonicalJson } from '../../kernel/json.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import { isAwaitingReply, isRead, type Operation } from '../../kernel/operation.ts'
 import { formatInUnit } from '../../kernel/units.ts'
 import type { Lab } from '../definition/lab.ts'
@@ -16,7 +17,10 @@ import { isMereOrder, isServed, isUntoldOk, ownTemplateOf } from './requests.ts'
 export const partyOf = (lab: Lab, client: NodeId): string => {
   const workload = lab.workloads.find(({ clients }) => clients.length > 1 && clients.includes(client))
   const crowd = lab.crowds.get(client)
-  return crowd ? `the ${crowd.many}` : (lab.displayNames[client] ?? workload?.name ?? displayNameOf(lab, client))
+  if (crowd) return `the ${crowd.many}`
+  const name = lab.displayNames[client] ?? workload?.name ?? displayNameOf(lab, client)
+  // The story may call one node, such as `tills`, "a till".
+  return /^an? /.test(name) && isPluralName(client) ? `the ${client}` : name
 }
 
 /** In the words of the story, such as `has the room`. */
@@ -25,7 +29,7 @@ const resultOfRequest = (lab: Lab, party: string, op: Operation | undefined): Re
     formatSentence(template, { ...values, client: ['_'] }, party === 'You' ? '_' : undefined)
       .slice('_ '.length)
       // The label before it already ends with a colon.
-      .replace(/^([\w ]+): (.+)$/, '$1 "$2"')
+      .replace(/^([\w ]+): (.+)$/, `${values.value}` === 'nothing' ? '$1 $2' : '$1 "$2"')
   if (op === undefined) return { text: said('{client} {does|do} not ask') }
   if (isAwaitingReply(op)) return { text: said('{client} still {waits|wait}') }
   const name = outcomeNameOf(op)
@@ -37,7 +41,9 @@ const resultOfRequest = (lab: Lab, party: string, op: Operation | undefined): Re
   if (own && !fits && name === 'answered' && isRead(op) && op.output === null) return { text: 'gets an answer' }
   const template =
     (fits ? own : requestTemplate(name, op, { templateFor: key => DEFAULT_SENTENCE_TEMPLATES[key] })) ?? ''
-  const value = toPlaceholderValues(isRead(op) ? op.output : op.input)
+  const value = toPlaceholderValues(isRead(op) ? op.output : op.input).map(text =>
+    fits ? text : (lookup(lab.valueLabels, text) || text).replaceAll('\n', ' '),
+  )
   const text = said(template, { value, key: [op.key], kind: [op.kind], reason: [op.reason ?? ''] })
   // An answer to a read may be stale, so it is not marked as good.
   return name === 'answered' && isRead(op) ? { text } : { text, tone: name === 'answered' ? 'ok' : 'bad' }
@@ -50,7 +56,7 @@ const longestWaitOf = (ops: readonly Operation[]): Result | null => {
 
 const crowdOutcomes = (
   name: string,
-  isCrowd: boolean,
+  countsPeople: boolean,
   opsByRun: readonly (readonly Operation[])[],
 ): readonly Outcome[] => {
   const results = opsByRun.map((ops): Result => {
@@ -64,7 +70,11 @@ const crowdOutcomes = (
   })
   const waits = opsByRun.map(ops => longestWaitOf(ops.filter(isServed)))
   return [
-    { kind: 'person', label: isCrowd ? `${name} served` : `${name}, requests served`, results },
+    {
+      kind: 'person',
+      label: countsPeople ? `${capitalise(name.replace(/^The /, ''))} served` : `${name}, requests served`,
+      results,
+    },
     { kind: 'detail', label: `${name}, slowest answer`, results: waits },
   ]
 }
@@ -72,10 +82,15 @@ const crowdOutcomes = (
 /** A request is known by what it asks, because its number shifts when an earlier one is left out. */
 const byRequest = (ops: readonly Operation[]): ReadonlyMap<string, Operation> =>
   new Map(
-    [...groupBy(ops, op => canonicalJson([op.kind, op.key, op.input]))].flatMap(([request, repeats]) =>
-      repeats.map((op, index) => [`${request} ${index}`, op] as const),
-    ),
+    [
+      ...groupBy(ops, op =>
+        canonicalJson([op.kind, op.key, op.kind === 'add' ? Math.sign(Number(op.input)) : op.input]),
+      ),
+    ].flatMap(([request, repeats]) => repeats.map((op, index) => [`${request} ${index}`, op] as const)),
   )
+
+const asksOnceEach = (lab: Lab, ops: readonly Operation[]): boolean =>
+  new Set(ops.map(({ id, client }) => (lab.crowds.get(client)?.isOneNode ? id : client))).size === ops.length
 
 /** Somebody with more requests than this is summed up like a crowd. */
 const MAX_SINGLE_REQUESTS = 3
@@ -86,20 +101,26 @@ const partyOutcomes = (lab: Lab, party: string, opsByRun: readonly (readonly Ope
   const requests = new Map(requestsByRun.toReversed().flatMap(ofRun => [...ofRun]))
   const isCrowd = [...requests.values()].some(({ client }) => lab.crowds.has(client))
   if (isCrowd || isPluralName(name) || requests.size > MAX_SINGLE_REQUESTS)
-    return crowdOutcomes(name, isCrowd, opsByRun)
+    return crowdOutcomes(name, isCrowd && opsByRun.every(ops => asksOnceEach(lab, ops)), opsByRun)
   const inOrder = [...requests].sort(([, a], [, b]) => a.invokedUs - b.invokedUs)
-  const told = inOrder.map(([request]) => request).filter(request => !isUntoldOk(lab, requestsByRun[0]!.get(request)))
+  const isUntold = (request: string): boolean =>
+    isUntoldOk(lab, requestsByRun.find(ofRun => ofRun.has(request))?.get(request))
+  const told = inOrder.map(([request]) => request).filter(request => !isUntold(request))
+  const counted = told.length > 0 ? told : inOrder.map(([request]) => request)
   return inOrder.flatMap(([request, { kind }]): readonly Outcome[] => {
     const ops = requestsByRun.map(ofRun => ofRun.get(request))
-    const isOnlyOne = requests.size === 1 || `${told}` === request
-    const ordinal = isOnlyOne ? '' : ` (${['1st', '2nd', '3rd'][told.indexOf(request)] ?? kind})`
+    const ordinal = `${counted}` === request ? '' : ` (${['1st', '2nd', '3rd'][counted.indexOf(request)] ?? kind})`
     return [
       {
-        kind: isUntoldOk(lab, ops[0]) ? 'detail' : 'person',
+        kind: ops.every(op => isUntoldOk(lab, op)) ? 'detail' : 'person',
         label: name + ordinal,
         results: ops.map(op => resultOfRequest(lab, name, op)),
       },
-      { kind: 'detail', label: `${name} waits${ordinal}`, results: ops.map(op => longestWaitOf(op ? [op] : [])) },
+      {
+        kind: 'detail',
+        label: `${name} ${name === 'You' ? 'wait' : 'waits'}${ordinal}`,
+        results: ops.map(op => longestWaitOf(op ? [op] : [])),
+      },
     ]
   })
 }

@@ -8,10 +8,11 @@ import type { Condition } from '../language/condition.ts'
 import { formatScheduledCommand } from '../language/script-text.ts'
 import { FINDING_PHRASES } from '../story/default-sentences.ts'
 import { displayNameOf } from '../story/narrate-run.ts'
-import { formatSentence } from '../story/sentence.ts'
+import { capitalise, formatSentence } from '../story/sentence.ts'
 import { mentionsKnob } from './departures.ts'
-import { endsFault } from './repairs.ts'
+import { areOverlapping, endsFault } from './repairs.ts'
 import type { Replay } from './replay.ts'
+import { hasNoRequests, requestsAfterSetup } from './requests.ts'
 import { type Step, stepsOf } from './steps.ts'
 import { namesOf, tellCommand } from './tell-command.ts'
 
@@ -45,7 +46,7 @@ const describeCause = (cause: RefusalCause | undefined, lab: Lab): string | unde
     case 'not-paused':
       return `${displayNameOf(lab, cause.node)} is not frozen`
     case 'already-cut':
-      return 'those links are already cut at that moment'
+      return 'those links are already cut'
     case 'nothing-cut':
       return 'nothing is cut'
     case 'no-message':
@@ -58,7 +59,8 @@ const describeCause = (cause: RefusalCause | undefined, lab: Lab): string | unde
   }
 }
 
-const describeMissedStep = (step: Step, before: Replay, lab: Lab): string => {
+const describeMissedStep = (step: Step, before: Replay, after: Replay): string => {
+  const { lab } = after
   const {
     command: { do: command, when },
     refusal,
@@ -72,8 +74,11 @@ const describeMissedStep = (step: Step, before: Replay, lab: Lab): string => {
       who: namesOf(lab, command.clients),
     })
   const text = formatScheduledCommand(step.command)
-  return stepsOf(before.view).some(own => formatScheduledCommand(own.command) === text)
-    ? `The step "${tellCommand(lab, command)}" is skipped, because ${reason}.`
+  if (stepsOf(before.view).some(own => formatScheduledCommand(own.command) === text))
+    return `The step "${tellCommand(lab, command)}" is skipped, because ${reason}.`
+  const repair = stepsByOwner(before, after).added.find(later => endsFault(command, later.command.do, lab))
+  return repair
+    ? `${capitalise(reason)}, so your change only makes a repair, at ${formatUsAsSeconds(repair.atUs!)} s.`
     : `Your change "${tellCommand(lab, command)}" has no effect, because ${reason}.`
 }
 
@@ -97,26 +102,44 @@ export const missedStepsOf = (before: Replay, after: Replay): readonly Step[] =>
 const hasOtherSettings = (before: Replay, after: Replay): boolean =>
   Object.entries(before.view.initialSettings).some(([knob, value]) => after.view.initialSettings[knob] !== value)
 
-/** The story's own repair also ends a fault that the learner has added. */
-const describeEndedFaults = (before: Replay, after: Replay): readonly string[] => {
-  const known = new Set(stepsOf(before.view).map(({ command }) => formatScheduledCommand(command)))
-  const done = stepsOf(after.view).filter(({ state }) => state === 'done')
-  const isOwn = ({ command }: Step): boolean => known.has(formatScheduledCommand(command))
-  const ownVerbs = new Set(stepsOf(before.view).map(({ command }) => formatCommand(command.do)))
-  return done
-    .filter(step => !isOwn(step) && !ownVerbs.has(formatCommand(step.command.do)))
-    .flatMap(({ command: { do: fault }, atUs }) => {
-      const [end] = done
-        .filter(later => later.atUs! >= atUs! && endsFault(fault, later.command.do, after.lab))
-        .sort((a, b) => a.atUs! - b.atUs!)
-      return end && isOwn(end)
-        ? `At ${formatUsAsSeconds(end.atUs!)} s, the story's own repair also ends the fault that you added.`
-        : []
+/** The steps that were carried out, oldest first. One that the learner has only moved is still the story's own. */
+const stepsByOwner = (before: Replay, after: Replay): { own: readonly Step[]; added: readonly Step[] } => {
+  const spare = new Set(stepsOf(before.view))
+  const done = stepsOf(after.view)
+    .filter(({ state }) => state === 'done')
+    .sort((a, b) => a.atUs! - b.atUs!)
+  let added = done
+  for (const format of [formatScheduledCommand, (command: Step['command']) => formatCommand(command.do)])
+    added = added.filter(({ command }) => {
+      const own = [...spare].find(step => format(step.command) === format(command))
+      return !(own && spare.delete(own))
     })
+  return { own: done.filter(step => !added.includes(step)), added }
+}
+
+/** A repair ends every fault of its kind on its machines, whoever has caused it. */
+const describeEndedFaults = (before: Replay, after: Replay): readonly string[] => {
+  const { own, added } = stepsByOwner(before, after)
+  const done = [...added, ...own].sort((a, b) => a.atUs! - b.atUs!)
+  const endOf = ({ command, atUs }: Step): Step | undefined =>
+    done.find(later => later.atUs! >= atUs! && endsFault(command.do, later.command.do, after.lab))
+  const timeOf = ({ atUs }: Step): string => `At ${formatUsAsSeconds(atUs!)} s`
+  return added.flatMap(fault => {
+    const end = endOf(fault)
+    if (end === undefined) return []
+    if (own.includes(end)) return `${timeOf(end)}, the story's own repair also ends the fault that you added.`
+    const isAlsoEnded = (other: Step): boolean =>
+      other.atUs! < end.atUs! &&
+      (endOf(other) ?? end).atUs! >= end.atUs! &&
+      areOverlapping(fault.command.do, other.command.do, after.view)
+    return own.some(isAlsoEnded) ? `${timeOf(end)}, your repair also undoes the story's own fault in that place.` : []
+  })
 }
 
 /** A learner who gives a client more retries expects it to use them. */
-const describeDeadline = ({ view, lab }: Replay): readonly string[] => {
+const describeDeadline = ({ view, lab, change }: Replay): readonly string[] => {
+  // A longer timeout takes the deadline along.
+  if (change.some(edit => edit.kind === 'number' && edit.name === 'timeoutMs')) return []
   const isCutShort = view.history.some(
     ({ client, invokedUs, gaveUpUs }) =>
       lab.departures?.nodes.includes(client) && gaveUpUs === invokedUs + lab.deadlineUs,
@@ -125,10 +148,27 @@ const describeDeadline = ({ view, lab }: Replay): readonly string[] => {
   return isCutShort ? [`In this story, nobody waits longer than ${limit}.`] : []
 }
 
+/** Empty unless the change consists of faults, and there is a plain reason why they did no harm. */
+export const explainSameOutcome = (before: Replay, after: Replay): readonly string[] => {
+  const { added } = stepsByOwner(before, after)
+  const [fault, repair, other] = added
+  if (fault === undefined || other || after.change.length !== added.length || hasNoRequests(after)) return []
+  const { do: command } = fault.command
+  if (command.verb === 'request' || (repair && !endsFault(command, repair.command.do, after.lab))) return []
+  const requests = requestsAfterSetup(after)
+  if (requests.every(op => (op.returnedUs ?? op.gaveUpUs ?? Number.POSITIVE_INFINITY) < fault.atUs!))
+    return ['Your change comes after the last request has ended.']
+  if (repair && command.verb !== 'slow' && requests.every(({ invokedUs }) => invokedUs > repair.atUs!))
+    return ['Your change is over before the first request.']
+  const [lostBefore, lostAfter] = [before, after].map(({ view }) => view.measure({ name: 'lost' }) ?? 0)
+  const losesMessages = command.verb === 'link' && command.set !== 'default' && command.set.loss
+  return losesMessages && lostBefore === lostAfter ? ['In this run, no more messages are lost than before.'] : []
+}
+
 export const remarksOn = (before: Replay, after: Replay): readonly string[] => {
   const time = `${formatUsAsSeconds(after.view.nowUs)} s`
   if (after.end === 'huge') return [`This run is too large to simulate, so it is cut off at ${time}.`]
-  const missed = missedStepsOf(before, after).map(step => describeMissedStep(step, before, after.lab))
+  const missed = missedStepsOf(before, after).map(step => describeMissedStep(step, before, after))
   const isEndless = after.end === 'endless' && before.end !== 'endless'
   return [
     ...(isEndless ? [`This run does not come to rest, so it is cut off at ${time}.`] : []),

@@ -1,7 +1,9 @@
 import type { Lab } from '../definition/lab.ts'
 import type { Command } from '../language/command.ts'
 import { formatCommand } from '../language/command-text.ts'
-import { type NodeSetExpression, resolveStaticEntry } from '../language/node-set.ts'
+import { type LinkSides, linksBetween } from '../language/link-text.ts'
+import { type NodeSetExpression, resolveNodeSetLeniently, resolveStaticEntry } from '../language/node-set.ts'
+import type { RunView } from '../run/run-view.ts'
 
 /** Null if the command has no end, as when a message is dropped. */
 export const repairOf = (command: Command): Command | null => {
@@ -37,6 +39,19 @@ export const isRepairOf = (fault: Command, later: Command): boolean => {
   if (later.verb === 'heal' && later.sides.length === 0) return fault.verb === 'cut'
   if (later.verb === 'message') return later.do === 'release' && fault.verb === 'message'
   return formatCommand(later.verb === 'restart' ? { ...later, disk: 'kept' } : later) === formatCommand(repair)
+}
+
+/** Whether two faults are of one kind and share a machine or a link, so that the repair of one affects the other. */
+export const areOverlapping = (a: Command, b: Command, run: RunView): boolean => {
+  const linksOf = ({ sides, oneWay }: LinkSides): readonly string[] => {
+    const [first = [], ...others] = sides.map(side => resolveNodeSetLeniently(side, run))
+    const rest = run.servers.filter(node => !first.includes(node))
+    return linksBetween([first, ...(others.length > 0 ? others : [rest])], oneWay).map(link => link.join('>'))
+  }
+  const targetsOf = (fault: Command): readonly string[] =>
+    'sides' in fault ? linksOf(fault) : 'nodes' in fault ? resolveNodeSetLeniently(fault.nodes, run) : []
+  // Steps of a clock add up.
+  return a.verb === b.verb && a.verb !== 'clock' && targetsOf(a).some(target => targetsOf(b).includes(target))
 }
 
 /** Unlike `isRepairOf`, it also holds if `later` repairs other machines as well. */

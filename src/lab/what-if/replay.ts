@@ -26,10 +26,12 @@ export interface Replay extends ChangedRun {
   /** The `describeState` at the end of the set-up, to tell whether a change has reached into it. */
   readonly opening: string
   readonly appliedInSetup: ReadonlyMap<NodeId, number>
-  /** The last command, answer or applied write. */
+  /** The last command, answer, applied write, or message that serves a request. */
   readonly lastNewsUs: number
   /** `huge` means too many events, and `endless` that the machines never come to rest. */
   readonly end: 'settled' | 'huge' | 'endless'
+  /** The unchanged story, played for as long as this one. Set only if it has no requests, and ended sooner. */
+  readonly sequel?: Replay
 }
 
 /** As far as the player looks ahead. */
@@ -75,13 +77,13 @@ export const describeState = (view: RunView): string =>
 export const countAppliedWrites = (view: RunView, node: NodeId): number =>
   view.measure({ name: 'applied', of: [node] }) ?? 0
 
-/** `tailUs` is the least time for which the run goes on after a fault or a repair. */
+/** The run goes on at least until `minEndUs`, and for `tailUs` after a fault or a repair. */
 function* playUntilSettled(
   baseline: Baseline,
   changed: ChangedRun,
   maxEvents: number,
   keepsStory: boolean,
-  tailUs = 0,
+  { tailUs = 0, minEndUs = 0 } = {},
 ): Sliced<Replay> {
   const { lab, inputs } = changed
   const options = { collectsDisplayData: keepsStory, tracksGoalsAndLinearizability: lab.goals.length > 0 }
@@ -95,10 +97,10 @@ function* playUntilSettled(
       letTimePassUntil(run, untilUs)
       endRun(run)
     }
-    const [view, lastNewsUs] = [new RunView(run, trace), Math.min(untilUs, Math.max(outsideUs, appliedUs))]
+    const [view, lastNewsUs] = [new RunView(run, trace), Math.min(untilUs, Math.max(outsideUs, appliedUs, deliveredUs))]
     return {
+      ...changed,
       baseline,
-      lab,
       inputs: { ...inputs, untilUs },
       view,
       opening: opening ?? '',
@@ -108,7 +110,7 @@ function* playUntilSettled(
     }
   }
   const quietUs = Math.max(lab.settlingUs, 1000)
-  let [untilUs, outsideUs, appliedUs, faultUs] = [baseline.untilUs, 0, 0, Number.NEGATIVE_INFINITY]
+  let [untilUs, outsideUs, appliedUs, deliveredUs, faultUs] = [baseline.untilUs, 0, 0, 0, Number.NEGATIVE_INFINITY]
   for (;;) {
     const event = advanceRunByOneEvent(run, opening === null ? baseline.setupEndUs - 1 : untilUs)
     if (event !== undefined) {
@@ -116,6 +118,7 @@ function* playUntilSettled(
       if (event.cause.type === 'act') faultUs = event.atUs
       if (isFromOutside(event)) outsideUs = event.atUs
       else if (appliesWrite(event)) appliedUs = event.atUs
+      if (event.cause.type === 'deliver' && event.cause.message.info.op) deliveredUs = event.atUs
       if (run.world.nextIndex >= maxEvents) return finish('huge', Math.max(1, event.atUs - 1))
       if (run.world.nextIndex % EVENTS_PER_SLICE === 0) yield
       continue
@@ -126,7 +129,7 @@ function* playUntilSettled(
       for (const node of view.servers) appliedInSetup.set(node, countAppliedWrites(view, node))
       continue
     }
-    const plannedUs = Math.max(Math.max(outsideUs, lastPlannedUsOf(run)) + quietUs, faultUs + tailUs)
+    const plannedUs = Math.max(Math.max(outsideUs, lastPlannedUsOf(run)) + quietUs, faultUs + tailUs, minEndUs)
     const openRequest = run.world.history.findLast(isAwaitingReply)
     const busyUs = Math.max(appliedUs, lastArrivalUsOf(run)) + quietUs
     // First everything that is planned has to happen, with a quiet time after it.
@@ -160,13 +163,13 @@ export function* replayWithChange(before: Replay, change: Change, keepsStory = h
   // A fault or repair that comes later gets as much time to take effect as the story's last one had.
   const tailUs = view.nowUs - (view.trace.findLast(({ cause }) => cause.type === 'act')?.atUs ?? view.nowUs)
   try {
-    return yield* playUntilSettled(
-      baseline,
-      applyChange(baseline, stepsOf(view), change),
-      maxEvents,
-      keepsStory,
-      tailUs,
-    )
+    const changed = applyChange(baseline, stepsOf(view), change)
+    const minEndUs = changed.delayUs && view.nowUs + Math.min(changed.delayUs, MAX_AFTERMATH * view.nowUs)
+    const after = yield* playUntilSettled(baseline, changed, maxEvents, keepsStory, { tailUs, minEndUs })
+    if (!hasNoRequests(before) || after.view.nowUs <= view.nowUs) return after
+    const unchanged = applyChange(baseline, [], [])
+    const sequel = yield* playUntilSettled(baseline, unchanged, maxEvents, true, { minEndUs: after.view.nowUs })
+    return { ...after, sequel }
   } catch (error) {
     throw error instanceof RunError ? new ChangeError(error.sentence) : error
   }

@@ -31,7 +31,7 @@ export const storyTemplatesOf = (lab: Lab, departures: Departures): Lab['story']
     ([name, template]) =>
       !hasOutdatedFigure(template, onlyDurations) && !(hasOtherFaults && explainsOwnLoss(name, template)),
   )
-  const losesMessages = departures.verbs.some(verb => ['drop', 'hold', 'link'].includes(verb))
+  const losesMessages = departures.verbs.some(verb => ['drop', 'hold', 'link', 'cut'].includes(verb))
   return {
     // The finding comes at the end of the run, long after the effect.
     'unacked-but-kept': '{by} got no OK, but the request had taken effect',

@@ -4,13 +4,14 @@ import { type MessageId, type NodeId, nodeId } from '../../kernel/ids.ts'
 import { joinWithAnd } from '../../kernel/join-words.ts'
 import { formatInUnit } from '../../kernel/units.ts'
 import type { KnobValue, Lab } from '../definition/lab.ts'
-import type { Command } from '../language/command.ts'
+import type { Command, ScheduledCommand } from '../language/command.ts'
 import type { LinkSides } from '../language/link-text.ts'
 import type { MessageSelector } from '../language/message-selector.ts'
 import { type NodeSetExpression, resolveStaticEntry } from '../language/node-set.ts'
 import { describeCommandOrKeyPress } from '../story/describe-command.ts'
 import { displayNameOf, takesPlural } from '../story/narrate-run.ts'
 import { capitalise, formatSentence } from '../story/sentence.ts'
+import { isRepairOf } from './repairs.ts'
 
 type CommandOf<Verb extends Command['verb']> = Extract<Command, { readonly verb: Verb }>
 
@@ -67,7 +68,8 @@ const tellCut = (lab: Lab, { sides: [first = [], second, third], oneWay }: LinkS
 const tellHeal = (lab: Lab, link: LinkSides): string => {
   const [first, second, third] = link.sides.map(side => namesOf(lab, side))
   if (first === undefined || third !== undefined) return 'The network is repaired'
-  if (second === undefined || link.oneWay) return `Messages ${describeWay(lab, link)} get through again`
+  if (link.oneWay) return `Messages ${describeWay(lab, link)} get through again`
+  if (second === undefined) return formatSentence('{first} {is|are} connected again', { first })
   const others = second.length > MAX_NAMED ? [`the ${second.length} others`] : second
   return formatSentence('{first} can reach {others} again', { first, others })
 }
@@ -78,7 +80,7 @@ const tellLink = (lab: Lab, command: CommandOf<'link'>): string => {
   if (set === 'default') return `Messages ${way} travel normally again`
   if (set.loss === 0) return `Messages ${way} are no longer lost`
   if (set.loss !== undefined)
-    return `${set.loss === 1 ? 'All' : `${formatPercent(set.loss)} of the`} messages ${way} are lost`
+    return `The link ${way} starts to lose ${set.loss === 1 ? 'all' : `${formatPercent(set.loss)} of its`} messages`
   if (set.duplicate !== undefined) return `${formatPercent(set.duplicate)} of the messages ${way} arrive twice`
   return typeof set.latencyMs === 'number'
     ? `Messages ${way} take ${formatMs(set.latencyMs)}`
@@ -127,8 +129,8 @@ const nodeTemplate = (command: Extract<Command, { readonly nodes: NodeSetExpress
       return '{nodes} {wakes|wake} up'
     case 'slow':
       return command.costMs === 0
-        ? '{nodes} {is|are} fast again'
-        : `{nodes} {slows|slow} down, by ${formatMs(command.costMs)} for each event`
+        ? '{nodes} {is|are} no longer slowed'
+        : `{nodes} {is|are} slowed by ${formatMs(command.costMs)} per event`
     case 'omit':
       return `{nodes} {loses|lose} ${formatPercent(command.probability)} of the messages ${command.direction === 'send' ? 'sent' : 'received'}`
     case 'clock':
@@ -141,6 +143,20 @@ const nodeTemplate = (command: Extract<Command, { readonly nodes: NodeSetExpress
     case 'honest':
       return '{nodes} {is|are} honest again'
   }
+}
+
+const BRIEF_REPAIRS: { readonly [Verb in Command['verb']]?: string } = {
+  message: 'The late message travels on',
+  link: 'The link is back to normal',
+}
+
+/** Undefined unless `repair` ends the only fault of its kind among `commands`, which need not be named again. */
+export const tellRepairBriefly = (
+  repair: ScheduledCommand,
+  commands: readonly ScheduledCommand[],
+): string | undefined => {
+  const [fault, ...others] = commands.filter(other => other !== repair && other.do.verb === repair.do.verb)
+  return fault && others.length === 0 && isRepairOf(fault.do, repair.do) ? BRIEF_REPAIRS[repair.do.verb] : undefined
 }
 
 const changesNothing = ({ optionsByRole, optionsByNode, protocolByRole, links, network }: KnobValue): boolean =>

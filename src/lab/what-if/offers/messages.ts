@@ -16,7 +16,6 @@ const MAX_MESSAGES = 24
 const NOUNS: { readonly [Purpose in MessagePurpose]?: string } = {
   request: 'request',
   reply: 'answer',
-  replicate: 'copy',
   acknowledge: 'ack',
 }
 
@@ -49,9 +48,11 @@ const messagesOfStory = (before: Replay): readonly MessageRecord[] => {
 export const messageSubjects = (before: Replay): readonly Subject[] => {
   const { lab } = before.baseline
   const messages = messagesOfStory(before)
+  const isCopy = ({ from, to, info }: MessageRecord): boolean =>
+    info.purpose === 'replicate' && castOf(before).nodes.some(({ id, peers }) => id === from && peers.includes(to))
   const names = messages.map(
-    ({ from, to, info }) =>
-      `the ${NOUNS[info.purpose] ?? 'message'} from ${nameOfEnd(lab, [from])} to ${nameOfEnd(lab, [to])}`,
+    message =>
+      `the ${isCopy(message) ? 'copy' : (NOUNS[message.info.purpose] ?? 'message')} from ${nameOfEnd(lab, [message.from])} to ${nameOfEnd(lab, [message.to])}`,
   )
   const delay = amountParameter('how late', 'ms', typicalMsOf(before))
   const timed = toldApart(names, index => `, sent at ${formatUsAsSeconds(messages[index]!.sentUs, 3)} s`)

@@ -5,8 +5,9 @@ import { labKeyBindingOf } from '../../definition/key-press.ts'
 import type { Command } from '../../language/command.ts'
 import { displayNameOf } from '../../story/narrate-run.ts'
 import { added, removed } from '../change.ts'
-import { isRepairOf, repairOf } from '../repairs.ts'
+import { endsFault, isRepairOf, repairOf } from '../repairs.ts'
 import type { Replay } from '../replay.ts'
+import { stepsOf } from '../steps.ts'
 import { isBookkeeping, tellCommand } from '../tell-command.ts'
 import { castOf } from './cast.ts'
 import type { Action, Subject } from './offer.ts'
@@ -16,14 +17,19 @@ import { type DoneStep, movingActions, replacing, toldApartByTime, visibleStepsO
 /** A fault of the story, and the step that ends it if there is one. */
 type PageFault = readonly [DoneStep] | readonly [DoneStep, DoneStep]
 
+/** A key may repair a machine just in case. */
+const isIdleRepair = ({ command: { do: repair } }: DoneStep, { view, lab }: Replay): boolean =>
+  ['honest', 'resume', 'restart'].includes(repair.verb) &&
+  !stepsOf(view).some(({ command }) => endsFault(command.do, repair, lab))
+
 const faultsOf = (before: Replay): readonly PageFault[] => {
   const faults: PageFault[] = []
   for (const step of visibleStepsOf(before).filter(
     ({ command }) => command.do.verb !== 'request' && !isBookkeeping(before.lab, command.do),
   )) {
     const index = faults.findLastIndex(([first, end]) => !end && isRepairOf(first.command.do, step.command.do))
-    if (index < 0) faults.push([step])
-    else faults[index] = [faults[index]![0], step]
+    if (index >= 0) faults[index] = [faults[index]![0], step]
+    else if (!isIdleRepair(step, before)) faults.push([step])
   }
   return faults
 }

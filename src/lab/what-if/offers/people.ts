@@ -1,5 +1,5 @@
 import { groupBy } from '../../../kernel/group-by.ts'
-import { msToUs, SECOND_MS } from '../../../kernel/time.ts'
+import { formatUsAsSeconds, msToUs, SECOND_MS } from '../../../kernel/time.ts'
 import type { NodeSpec } from '../../../sim/spec.ts'
 import type { Command } from '../../language/command.ts'
 import { resolveStaticEntry } from '../../language/node-set.ts'
@@ -7,6 +7,7 @@ import { added, removed } from '../change.ts'
 import { numbersOfWorkload } from '../numbers.ts'
 import { partyOf } from '../people-outcomes.ts'
 import { type Replay, storyOf } from '../replay.ts'
+import { hasNoRequests } from '../requests.ts'
 import { castOf } from './cast.ts'
 import { commonNumberActions } from './machines.ts'
 import { numberAction } from './number-actions.ts'
@@ -20,11 +21,16 @@ const MAX_REPEATS = 100
 
 const repeatActions = (before: Replay, { atUs }: DoneStep, request: Request): readonly Action[] => {
   const moment = momentOfStory(before)
+  const [first = atUs / 1000 + 1, ...later] = moment.values.filter(ms => msToUs(ms) > atUs)
+  const whyRefused = (ms: number): string | null =>
+    msToUs(ms) < atUs
+      ? `the first request is only made at ${formatUsAsSeconds(atUs, 3)} s`
+      : (moment.whyRefused?.(ms) ?? null)
   const count = amountParameter('how often', 'count', 3)
   return [
     {
       label: 'asks again',
-      parameters: [{ ...moment, initial: moment.values.find(ms => msToUs(ms) > atUs) ?? atUs / 1000 + 1 }],
+      parameters: [{ ...moment, values: [first, ...later], initial: first, whyRefused }],
       change: ([ms = 0]) => [added(commandAt(ms, request))],
     },
     {
@@ -100,6 +106,9 @@ const subjectsOfParty = (before: Replay, who: string, nodes: readonly NodeSpec[]
         atUs <= (one.end ?? one).atUs &&
         one.arrows.some(({ from }) => includesOne([from])),
     )
+    // Where a request is only an order to act, the story tells the action.
+    const [action, other] = storyOf(before).filter(one => one.atUs === atUs && one.kind === 'machine')
+    if (!line && action && !other && hasNoRequests(before)) return `"${action.text}"`
     return line?.end === undefined && line ? `"${line.text}"` : `the ${kind} of "${key}"`
   })
   const names = toldApartByTime(

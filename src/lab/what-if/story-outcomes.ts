@@ -1,0 +1,60 @@
+import { groupBy } from '../../kernel/group-by.ts'
+import { formatUsAsSeconds } from '../../kernel/time.ts'
+import { singleSentencesOf } from '../story/story-lines.ts'
+import type { Outcome } from './outcome.ts'
+import { type Replay, storyOf } from './replay.ts'
+
+const MAX_OTHER_EVENTS = 2
+
+interface StoryEvent {
+  readonly sentence: string
+  readonly atUs: number
+  readonly time: string
+}
+
+const eventsOf = (replay: Replay): readonly StoryEvent[] =>
+  storyOf(replay)
+    .filter(({ kind }) => kind !== 'action')
+    .flatMap(line => {
+      const [start, end] = [line, line.end ?? line].map(({ atUs }) => formatUsAsSeconds(atUs))
+      return singleSentencesOf(line).map(sentence => ({
+        sentence,
+        atUs: line.atUs,
+        time: `${start === end ? 'at' : 'by'} ${end} s`,
+      }))
+    })
+
+/** For a story without requests: its last event, and the latest of those that happen more or less often. */
+export const storyOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
+  const eventsByRun = replays.map(replay => {
+    const dueAnyway = replay.sequel ? eventsOf(replay.sequel).slice(eventsOf(replays[0]!).length) : []
+    return eventsOf(replay).filter(
+      ({ sentence, atUs }) => !dueAnyway.some(due => due.sentence === sentence && due.atUs === atUs),
+    )
+  })
+  const groupsByRun = eventsByRun.map(events => groupBy(events, ({ sentence }) => sentence))
+  // What recurs in the unchanged story would otherwise differ merely because a changed run goes on for longer.
+  const occurrencesOf = (sentence: string, run: number): readonly StoryEvent[] => {
+    const recurs = (groupsByRun[0]!.get(sentence)?.length ?? 0) > 2
+    return (groupsByRun[run]!.get(sentence) ?? []).filter(
+      ({ atUs }, index) => !recurs || index === 0 || atUs <= replays[0]!.view.nowUs,
+    )
+  }
+  const outcomeOf = (kind: Outcome['kind'], sentence: string): Outcome => ({
+    kind,
+    label: `"${sentence}"`,
+    results: replays.map(({ end }, run) => {
+      const events = occurrencesOf(sentence, run)
+      if (end === 'huge') return null
+      return { text: ['never', events[0]?.time, 'twice'][events.length] ?? `${events.length} times` }
+    }),
+  })
+  const last = eventsByRun[0]!.at(-1)?.sentence
+  const others = [...new Set(eventsByRun.flat().map(({ sentence }) => sentence))].filter(
+    sentence => sentence !== last && new Set(replays.map((_, run) => occurrencesOf(sentence, run).length)).size > 1,
+  )
+  return [
+    ...(last === undefined ? [] : [outcomeOf('person', last)]),
+    ...others.slice(-MAX_OTHER_EVENTS).map(sentence => outcomeOf('detail', sentence)),
+  ]
+}
