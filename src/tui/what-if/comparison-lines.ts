@@ -8,7 +8,7 @@ import { questionEndings } from '../prose/question-endings.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Size } from '../size.ts'
 import type { Theme } from '../theme.ts'
-import { indentLines, wrapToWidth } from '../wrap-text.ts'
+import { indentLines, wrapAfterPrefix, wrapToWidth } from '../wrap-text.ts'
 import type { Answer } from './what-if-state.ts'
 
 export const resultLine = ({ text, tone }: Result): Line => line(sanitizeLine(text), tone ?? 'strong')
@@ -25,25 +25,23 @@ export const labelLine = ({ kind, label }: Pick<ComparedOutcome, 'kind' | 'label
 const outcomeLines = (outcome: ComparedOutcome, hasChange: boolean, columns: number, theme: Theme): LineBlock => {
   const { before, after, differs } = outcome
   const label = labelLine(outcome)
-  const old = line(`${sanitizeLine(before.text)}${theme.screenReader ? ' before, now' : ' →'}`, 'dim')
   const results = differs
-    ? [old, resultLine(after)]
-    : [[...resultLine(after), ...line(hasChange ? ', as before' : '', 'dim')]]
-  const joined = (parts: readonly Line[]): Line =>
-    parts.flatMap((part, index) => (index === 0 ? part : [...line(' '), ...part]))
-  const hanging = (parts: readonly Line[]): LineBlock =>
-    indentLines(wrapToWidth(withUnitsKept(joined(parts)), columns - 2), 2)
-  if (lineWidth(joined([label, ...results])) <= columns) return [joined([label, ...results])]
-  if (differs && lineWidth(joined([label, old])) <= columns && lineWidth(joined(results)) > columns - 2)
-    return [joined([label, old]), ...hanging([resultLine(after)])]
-  const staysTogether = lineWidth(joined(results)) <= columns - 2 || lineWidth(old) < columns / 2
-  return [
-    ...wrapToWidth(label, columns),
-    ...(staysTogether ? hanging(results) : results.flatMap(one => hanging([one]))),
+    ? [
+        ...line(`${sanitizeLine(before.text)} ${theme.screenReader ? 'before, now ' : '→\u00a0'}`, 'dim'),
+        ...resultLine(after),
+      ]
+    : [...resultLine(after), ...line(hasChange ? ', as\u00a0before' : '', 'dim')]
+  const whole = [...label, ...line(' '), ...results]
+  if (lineWidth(whole) <= columns) return [whole]
+  const wrap = (text: Line): LineBlock => wrapAfterPrefix([], withUnitsKept(text), columns, 2)
+  const apart = [
+    ...(lineWidth(label) <= columns ? [label] : wrap(label)),
+    ...indentLines(wrapToWidth(withUnitsKept(results), columns - 2), 2),
   ]
+  return wrap(whole).length < apart.length ? wrap(whole) : apart
 }
 
-/** What has not changed gives way first, and then the details, from the last. */
+/** What has not changed gives way first, then all remarks but one, and then the details, from the last. */
 export const comparisonLines = (
   { key, comparison, refusal }: Answer,
   { columns, rows }: Size,
@@ -52,28 +50,26 @@ export const comparisonLines = (
   const paragraph = (text: string, style: 'bad' | 'highlight' | 'strong' | 'dim'): LineBlock =>
     wrapToWidth(withUnitsKept(line(sanitizeLine(text), style)), columns)
   if (refusal !== null) return paragraph(`${capitalise(refusal)}.`, 'bad')
-  const { outcomes, remarks } = comparison
+  const { outcomes, remarks, unjudgedGoal } = comparison
   const hasChange = key !== ''
   const isSame = hasChange && outcomes.every(({ differs }) => !differs)
   const byImportance = outcomes.toSorted((a, b) => Number(b.differs) - Number(a.differs))
-  const formWith = (count: number, remarkCount: number): LineBlock => {
+  const formWith = (count: number, told: readonly string[]): LineBlock => {
     const shown = outcomes.filter(outcome => byImportance.indexOf(outcome) < count)
-    const hiddenCount = byImportance.slice(count).filter(({ differs }) => differs).length
+    const hiddenCount = outcomes.length - count + remarks.filter(remark => !told.includes(remark)).length
     return [
-      ...(isSame
-        ? paragraph(
-            outcomes.length > 0 ? 'The outcome does not change.' : 'Nothing that is compared changes.',
-            'strong',
-          )
-        : []),
+      ...(isSame ? paragraph('The outcome does not change.', 'strong') : []),
       ...shown.flatMap(outcome => outcomeLines(outcome, hasChange && !isSame, columns, theme)),
-      ...(hiddenCount > 0 ? paragraph(`and ${hiddenCount} more (tab)`, 'dim') : []),
-      ...remarks.slice(0, remarkCount).flatMap(remark => paragraph(remark, 'highlight')),
+      ...told.flatMap(remark => paragraph(remark, 'highlight')),
+      ...(hiddenCount > 0 ? paragraph(`${hiddenCount} more with tab`, 'dim') : []),
     ]
   }
+  const differenceCount = outcomes.filter(({ differs }) => differs).length
+  const counts = Array.from({ length: Math.max(1, outcomes.length) }, (_, dropped) => outcomes.length - dropped)
+  const brief = remarks.slice(0, 1).map(remark => (remark === unjudgedGoal ? 'The goal is not judged here.' : remark))
   const forms = [
-    formWith(outcomes.length, remarks.length),
-    ...outcomes.map((_, dropped) => formWith(outcomes.length - dropped, 1)),
+    ...counts.filter(count => count >= differenceCount).map(count => formWith(count, remarks)),
+    ...counts.map(count => formWith(count, brief)),
   ]
   return forms.find(({ length }) => length <= rows) ?? forms.at(-1)!
 }

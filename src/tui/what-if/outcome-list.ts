@@ -1,12 +1,12 @@
 import { sum } from '../../kernel/sum.ts'
 import { ChangeError } from '../../lab/what-if/change.ts'
 import type { Row } from '../../lab/what-if/draft.ts'
-import { areDifferent, type Outcome, type Result } from '../../lab/what-if/outcome.ts'
-import { outcomesOf } from '../../lab/what-if/outcomes.ts'
+import type { Outcome, Result } from '../../lab/what-if/outcome.ts'
 import type { Replay } from '../../lab/what-if/replay.ts'
+import { valueOutcomesOf } from '../../lab/what-if/value-outcomes.ts'
 import { alignLeftAndRight, type Line, line, lineWidth, plainText } from '../line.ts'
 import type { LineBlock } from '../prose/line-blocks.ts'
-import { withNoBreakSpaces } from '../prose/prose-lines.ts'
+import { withNoBreakSpaces, withUnitsKept } from '../prose/prose-lines.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Size } from '../size.ts'
 import type { Theme } from '../theme.ts'
@@ -23,37 +23,11 @@ interface Entry {
   readonly isChosen: boolean
 }
 
-const isOneRequest = ({ kind, results }: Outcome): boolean =>
-  kind === 'person' && results.every(result => result?.share === undefined)
-
-/** For each run, the first request that ends differently. */
-const firstDifferencesOf = (outcomes: readonly Outcome[]): Outcome['results'] =>
-  (outcomes[0]?.results ?? []).map((_, run) => {
-    const outcome = outcomes.filter(isOneRequest).find(({ results }) => areDifferent(results[0], results[run]))
-    const result = outcome?.results[run]
-    return result ? { ...result, text: `${outcome.label} ${result.text}` } : null
-  })
-
-/** The first that tells the values apart, or else the first that they all change. It must be decided in most runs. */
-const mostTellingOf = (outcomes: readonly Outcome[]): Outcome | undefined => {
-  const decided = outcomes.filter(({ results }) => 3 * results.filter(Boolean).length >= 2 * results.length)
-  const varies = (results: Outcome['results']): boolean => results.some(result => areDifferent(results[0], result))
-  const tellsApart = ({ results }: Outcome): boolean =>
-    results.some(one => varies([one, ...results.slice(1)]) && one !== results[0])
-  const [first, ...others] = decided.filter(tellsApart)
-  // Where the values strike different requests, no single one of these shows what each value does.
-  if (first && isOneRequest(first) && others.some(isOneRequest)) {
-    const results = firstDifferencesOf(outcomes).map(result => result ?? { text: 'none' })
-    return { kind: 'person', label: 'The first answer that differs', results }
-  }
-  return first ?? outcomes.find(tellsApart) ?? decided.find(({ results }) => varies(results)) ?? decided[0]
-}
-
 const resultOf = (replay: Replay | ChangeError | undefined, result: Result | null | undefined): Line => {
   if (replay === undefined) return line('...', 'dim')
   if (replay instanceof ChangeError) return line('cannot run', 'dim')
   if (replay.end === 'huge') return line('too large', 'dim')
-  return result ? resultLine(result) : line('not decided', 'dim')
+  return result ? resultLine({ ...result, text: result.briefText ?? result.text }) : line('same', 'dim')
 }
 
 const MAX_BAR_COLUMNS = 12
@@ -76,22 +50,15 @@ const entriesInTwoColumns = (entries: readonly Entry[], columns: number, theme: 
   return rows.every(row => row !== null) ? rows : null
 }
 
-/** Neighbours with the same outcome stand under one heading. */
-const entriesInGroups = (entries: readonly Entry[], columns: number, theme: Theme): readonly LineBlock[] =>
-  entries.map(({ label, result, isChosen }, index) => {
-    const previous = entries[index - 1]
-    const opensGroup = plainText(previous?.result ?? []) !== plainText(result)
-    const heading = [...(result.length === 0 ? line('more choices', 'dim') : result), ...line(':', 'dim')]
-    return [
-      ...(opensGroup ? wrapToWidth(heading, columns) : []),
-      ...wrapAfterPrefix(
-        pointer(isChosen, theme),
-        line(withNoBreakSpaces(label), isChosen ? 'accent' : 'plain'),
-        columns,
-        4,
-      ),
-    ]
-  })
+/** An outcome that does not fit beside its value stands below it. */
+const wrappedEntry = ({ label, result, isChosen }: Entry, columns: number, theme: Theme): LineBlock => {
+  const text = line(withNoBreakSpaces(label), isChosen ? 'accent' : 'plain')
+  const name = wrapAfterPrefix(pointer(isChosen, theme), text, columns, lineWidth(text) + 2 <= columns ? 2 : 3)
+  if (result.length === 0) return name
+  return lineWidth(name.at(-1)!) + 2 + lineWidth(result) <= columns
+    ? name.with(-1, alignLeftAndRight(name.at(-1)!, result, columns, theme))
+    : [...name, ...wrapAfterPrefix(line('   → ', 'dim'), withUnitsKept(result), columns)]
+}
 
 const heightOf = (blocks: readonly LineBlock[]): number => sum(blocks.map(({ length }) => length))
 
@@ -113,8 +80,8 @@ const windowOf = (
   return windows.find(shown => heightOf(draw(shown)) <= rows) ?? []
 }
 
-const titleOf = (outcome: Outcome | undefined, { runs }: OpenWhatIf): string => {
-  if (outcome === undefined) return 'The choices:'
+const titleOf = (outcome: Outcome | null, { runs }: OpenWhatIf): string => {
+  if (outcome === null) return 'The outcome of each:'
   const isGoal = outcome.kind === 'question' && runs.before.baseline.question?.kind === 'goal'
   return isGoal ? 'The goal:' : plainText(labelLine(outcome))
 }
@@ -126,27 +93,20 @@ export const outcomeListLines = (state: OpenWhatIf, row: Row, { columns, rows }:
   const finished = replays.filter(
     (replay): replay is Replay => replay !== undefined && !(replay instanceof ChangeError) && replay.end !== 'huge',
   )
-  const outcomes = outcomesOf([state.runs.before, ...finished])
-  const outcome = mostTellingOf(outcomes)
-  const undecided = firstDifferencesOf(outcomes).map(
-    result => result && { ...result, text: `not decided; ${result.text}` },
-  )
-  const results = new Map<unknown, Result | null | undefined>(
-    finished.map((replay, index) => [replay, outcome?.results[index + 1] ?? undecided[index + 1]]),
-  )
+  const { common, results } = valueOutcomesOf(state.runs.before, finished, row.parameter !== undefined)
   const entriesOf = (isBrief: boolean): readonly Entry[] =>
     row.options.map(({ label, briefLabel, isGroup }, index) => {
       const replay = replays[index]
-      const result = results.get(replay)
+      const result = results[finished.indexOf(replay as Replay)]
       const shown = sanitizeLine(isBrief ? briefLabel : label)
       return {
         label: isGroup ? `${shown}…` : shown,
-        result: isGroup || (outcome === undefined && replay !== undefined) ? [] : resultOf(replay, result),
+        result: isGroup ? [] : resultOf(replay, result),
         share: result?.share,
         isChosen: index === row.current,
       }
     })
-  const title = titleOf(outcome, state)
+  const title = titleOf(common, state)
   if (theme.screenReader)
     return [
       line(`The other values. ${title}`),
@@ -170,7 +130,8 @@ export const outcomeListLines = (state: OpenWhatIf, row: Row, { columns, rows }:
     const hasColumns = entriesInTwoColumns(entries, columns, theme) !== null
     const draw = (shown: readonly Entry[]): readonly LineBlock[] => [
       headingWith(shown.length),
-      ...((hasColumns && entriesInTwoColumns(shown, columns, theme)) || entriesInGroups(shown, columns, theme)),
+      ...((hasColumns && entriesInTwoColumns(shown, columns, theme)) ||
+        shown.map(entry => wrappedEntry(entry, columns, theme))),
     ]
     const shown = windowOf(entries, draw, rows)
     return { count: shown.length, lines: shown.length === 0 ? [] : draw(shown).flat() }

@@ -1,7 +1,6 @@
 import type { ShowEntry } from '../../course/lesson/page.ts'
 import { namesInShowList } from '../../course/lesson/show-list.ts'
 import { sum } from '../../kernel/sum.ts'
-import type { StoryLine } from '../../lab/story/story.ts'
 import { newLinesOf } from '../../lab/what-if/new-lines.ts'
 import { linesAfterSetup } from '../../lab/what-if/replay.ts'
 import { isAtFinalMoment } from '../../player/playback.ts'
@@ -13,9 +12,10 @@ import { drawPanelStack, panelStackHeightRange, resolvedHeightRange } from '../s
 import { stageContextOf } from '../stage/stage.ts'
 import { createStagePanels } from '../stage/stage-panels.ts'
 import { storyPanel } from '../stage/story-panel.ts'
-import { countStoryRows, drawPanelHeading, type StoryView, storyRows } from '../stage/story-rows.ts'
+import { drawPanelHeading, type StoryView, storyRows } from '../stage/story-rows.ts'
 import { describePlayback, drawTimeBar } from '../stage/time-bar.ts'
 import type { Theme } from '../theme.ts'
+import { digestOf } from './story-digest.ts'
 import { undrawnTroublesOf, whatIfShowListOf } from './what-if-picture.ts'
 import { type OpenWhatIf, TIME } from './what-if-state.ts'
 
@@ -33,36 +33,24 @@ const storyOf = ({ answer: { run, after, key }, runs }: OpenWhatIf): StoryView =
   }
 }
 
-/** The lines that fit: the new ones first, and of each kind those nearest to the two ends. */
-const digestOf = ({ lines, newLines }: StoryView, columns: number, rows: number): readonly StoryLine[] => {
-  const fromBothEnds = (some: readonly StoryLine[]): readonly StoryLine[] =>
-    some.map((_, index) => some.at(index % 2 === 0 ? index / 2 : -(index + 1) / 2)!)
-  const ranked = [true, false].flatMap(isNew =>
-    fromBothEnds(lines.filter(one => Boolean(newLines?.has(one)) === isNew)),
-  )
-  const choices = Array.from({ length: Math.min(rows, lines.length) }, (_, last) =>
-    lines.filter(one => ranked.indexOf(one) <= last),
-  )
-  return choices.findLast(chosen => countStoryRows(chosen, columns) <= rows) ?? []
-}
-
 const drawStory = (state: OpenWhatIf, columns: number, rows: number, theme: Theme): readonly Line[] => {
   const story = storyOf(state)
   const isResult = isAtFinalMoment(state.answer.run) && state.cursor !== TIME
-  const lines = isResult ? digestOf(story, columns, rows - 1) : story.lines
+  const shown = isResult ? digestOf(story, columns, rows - 1) : story
+  const { lines } = shown
   if (lines.length === 0 && story.lines.length > 0) return []
-  const more = state.view === 'story' ? '' : ' (tab)'
   const title =
-    lines.length < story.lines.length ? `${lines.length} of ${story.lines.length} lines${more}` : story.title
+    shown === story ? story.title : `in short (${state.view === 'story' ? 'space plays it all' : 'more with tab'})`
   const position = isResult ? { current: lines.length - 1, isAtRest: true } : {}
   return [
     drawPanelHeading(title, story.newLines?.size ? '+ is new' : '', columns, theme),
-    ...storyRows({ ...story, lines, ...position }, columns, rows - 1, theme).map(({ text }) => text),
+    ...storyRows({ ...shown, ...position }, columns, rows - 1, theme).map(({ text }) => text),
   ]
 }
 
 /** A heading and four lines. */
 const MIN_STORY_ROWS = 5
+const SCANT_STORY_ROWS = 3
 const ROOMY_STORY_ROWS = 10
 
 export const drawWhatIfStage = (state: OpenWhatIf, layout: Layout, theme: Theme): readonly Line[] => {
@@ -100,7 +88,9 @@ export const drawWhatIfStage = (state: OpenWhatIf, layout: Layout, theme: Theme)
     !hasPath && !showList.includes('map') && !state.origin.showList.includes('story') && Number.isFinite(max)
   const wanted = Math.max(
     min,
-    fillsStage ? ideal : Math.min(hasPath ? min : ideal, rows - 1 - MIN_STORY_ROWS),
+    fillsStage
+      ? Math.min(ideal, rows - 1 - SCANT_STORY_ROWS)
+      : Math.min(hasPath ? min : ideal, rows - 1 - MIN_STORY_ROWS),
     Math.min(max, rows - 3 - ROOMY_STORY_ROWS),
   )
   const pictureRows = Math.min(rows - 1, wanted)

@@ -97,7 +97,7 @@ describe('the rows', () => {
 
   it('list the values of the chosen row, each with its outcome', () => {
     expect(answered({ columns: 120, rows: 40 }).press('&').words).toContain(
-      'Only Bob: n1 crashes n2 crashes Neither of them: n3 crashes n4 crashes › n5 crashes',
+      'n1 crashes Only Bob n2 crashes Only Bob n3 crashes Neither of them n4 crashes Neither of them › n5 crashes',
     )
   })
 

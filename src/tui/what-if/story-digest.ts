@@ -1,0 +1,64 @@
+import { groupBy } from '../../kernel/group-by.ts'
+import type { StoryLine } from '../../lab/story/story.ts'
+import { repeatKeyOf, sumUpRepeats } from '../../lab/story/story-lines.ts'
+import { countStoryRows, type StoryView } from '../stage/story-rows.ts'
+
+const isResult = ({ kind }: StoryLine): boolean => kind === 'completion' || kind === 'finding'
+
+/** Last, first, last but one, and so on. */
+const fromBothEnds = (lines: readonly StoryLine[]): readonly StoryLine[] =>
+  lines.map((_, index) => lines.at(index % 2 === 0 ? -1 - index / 2 : (index - 1) / 2)!)
+
+/** The change and its result come first. Then the kinds of line take turns, so that no kind crowds out the others. */
+const byImportance = ({ lines, newLines }: StoryView): readonly StoryLine[] => {
+  const [fresh = [], old = []] = [true, false].map(isNew => lines.filter(one => Boolean(newLines?.has(one)) === isNew))
+  const changes = fresh.filter(({ kind }) => kind === 'action')
+  const essentials = [
+    changes[0] ?? fresh[0],
+    fresh.findLast(isResult) ?? old.findLast(isResult),
+    ...changes,
+    lines.at(-1),
+  ]
+  const kinds = [
+    fromBothEnds(fresh.filter(isResult)),
+    fromBothEnds(fresh.filter(one => !isResult(one))),
+    old.filter(({ kind }) => kind === 'action').reverse(),
+    fromBothEnds(old.filter(isResult)),
+  ].map(some => some.filter(one => !essentials.includes(one)))
+  const inTurns = lines.flatMap((_, turn) => kinds.map(some => some[turn]))
+  const rest = groupBy(fromBothEnds(old), ({ kind }) => kind === 'invocation')
+  return [...new Set([...essentials, ...inTurns, ...(rest.get(true) ?? []), ...(rest.get(false) ?? [])])].filter(
+    one => one !== undefined,
+  )
+}
+
+const MIN_REPEATS = 3
+
+/** A few of a crowd's many lines would show only a part of its failures. */
+const withRepeatsSummedUp = (story: StoryView): StoryView => {
+  const groups = groupBy(story.lines, repeatKeyOf)
+  const newLines = new Set(story.newLines)
+  const lines = story.lines.flatMap(one => {
+    const repeats = groups.get(repeatKeyOf(one))!
+    if (repeats.length < MIN_REPEATS || one.kind === 'action' || one.kind === 'aside') return one
+    if (one !== repeats[0]) return []
+    // The story tells a loss only now and then, so its lines cannot be counted.
+    const sum = one.kind === 'lost' ? one : sumUpRepeats(repeats)
+    if (repeats.some(repeat => newLines.has(repeat))) newLines.add(sum)
+    return sum
+  })
+  return { ...story, lines, ...(story.newLines && { newLines }) }
+}
+
+/** The story itself if it fits, or else its most important lines. */
+export const digestOf = (whole: StoryView, columns: number, rows: number): StoryView => {
+  if (whole.lines.length <= rows && countStoryRows(whole.lines, columns) <= rows) return whole
+  const story = withRepeatsSummedUp(whole)
+  const lines = byImportance(story)
+    .slice(0, 2 * rows)
+    .reduce<readonly StoryLine[]>((chosen, next) => {
+      const more = story.lines.filter(one => one === next || chosen.includes(one))
+      return countStoryRows(more, columns) <= rows ? more : chosen
+    }, [])
+  return { ...story, lines }
+}

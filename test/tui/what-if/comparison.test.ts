@@ -1,0 +1,87 @@
+import { describe, expect, it } from 'vitest'
+import { whatIfScreen, whatIfTrial } from './stories.ts'
+
+const wide = { columns: 120, rows: 40 }
+const words = (...story) => whatIfTrial(...story, wide).words
+
+describe('a goal', () => {
+  it.each([
+    ['challenges/releasing-safely', 'feature-flags', 'crash(lb)@2800 restart(lb)@4800', 'more requests fail'],
+    ['fallacies/administrator', 'your-turn', 'crash(cdn)@2000 restart(cdn)@7000', 'more requests fail'],
+    ['failures/crash', 'who-is-dead', 'heal@1500', 'it holds only for a while'],
+    ['cap/cp-or-ap', 'move-the-partition', 'heal@10500', 'its check fits only'],
+  ])('of %s %s is not called met after %s', (lesson, page, change, reason) => {
+    expect(words(lesson, page, change)).toContain(`is not judged, because ${reason}`)
+  })
+
+  it('fails on a limit that is exceeded, although its guard holds', () => {
+    expect(words('base/tunable-consistency', 'turn-the-numbers', 'n1|n3.latencyMs=100')).toContain(
+      'fails on "Alice waits 180 ms at most"',
+    )
+  })
+
+  it('is judged if a request only comes later', () => {
+    const change = 'without(read(ann cartA)@1000) read(ann cartA)@1050'
+    expect(words('base/basically-available', 'sell-without-adverts', change)).toContain('enough": met')
+  })
+})
+
+describe('the length of a run', () => {
+  it('grows with a longer timer', () => {
+    expect(words('base/acid-or-base', 'each-site-decides-alone', 'city,airport.shipMs=5000')).toMatch(
+      /final balance\? -\$20(?! →)/,
+    )
+  })
+
+  it('makes no news of what would have happened anyway', () => {
+    const change = 'clock(f1 stepMs=1000)@500 clock(f1 stepMs=-1000)@10500'
+    expect(words('challenges/crashed-or-slow', 'how-suspicious', change)).toContain('The outcome does not change.')
+  })
+
+  it('adds no heartbeats to a count of messages', () => {
+    const change = 'link(alice|n1 loss=0.01)@400 link(alice|n1 default)@20400'
+    expect(words('cap/partition-tolerance', 'how-often-to-compare', change)).toContain('The outcome does not change.')
+  })
+})
+
+describe('the comparison', () => {
+  it.each([
+    ['cut(n1|n2)@999 heal(n1|n2)@2999', 'your change only makes a repair, at 3.00 s'],
+    ['cut(n2)@999 heal(n2)@2999', "At 3.00 s, your repair also undoes the story's own fault"],
+  ])("says that %s opens the page's partition", (change, remark) => {
+    expect(words('cap/availability', 'cap-has-no-clock', change)).toContain(remark)
+  })
+
+  it('names the replicas that have a value, unless all do', () => {
+    expect(words('cap/availability', 'cap-has-no-clock', 'without(cut(n1)@500) cut(n2)@500')).toContain(
+      'sold on n1 → sold on n1 and n3',
+    )
+  })
+
+  it('says why a late fault does no harm', () => {
+    expect(words('fallacies/latency', 'next-door', 'crash(shop)@530')).toContain('after the last request has ended')
+  })
+
+  it('lists everybody who gives up, even where the story tells of no OK', () => {
+    expect(words('challenges/non-determinism', 'two-guards', 'crash(n1)@280')).toMatch(
+      /Alice: gets an answer → gives up Bob: gets an answer → gives up/,
+    )
+  })
+
+  it('takes a request with another amount for the same request', () => {
+    const change = 'without(add(alice visitors 1)@100) add(alice visitors 2)@100'
+    expect(words('failures/timing', 'a-door-falls-asleep', change)).toContain('Alice: gets an OK')
+  })
+
+  it("starts from a link's least latency", () => {
+    expect(words('fallacies/reliable', 'graceful-degradation', 'alice|gateway.latencyMs=5')).toContain('1 ms → 5 ms')
+  })
+})
+
+it('the list names whom each choice harms', () => {
+  expect(words('challenges/non-determinism', 'nothing-broke', '')).toMatch(/n1 crashes (→ )?Alice: gives up/)
+})
+
+it("a shortened story sums up all of a crowd's failures", () => {
+  expect(whatIfScreen('fallacies/backoff', 'the-api-stays-down', 'alert.count=8')).toContain('8 phones give up')
+})
