@@ -39,11 +39,14 @@ const conjunctsOf = (condition: Condition): readonly Condition[] =>
 const isProxy = (condition: Condition): boolean =>
   'of' in condition ? [condition.of].flat().some(isProxy) : condition.type === 'shows' || condition.type === 'notes'
 
+/** "Bob gets no stale answer" may be checked as a refusal, because the page has no fresh answer to give. */
+const expectsRefusal = (condition: Condition): boolean => condition.type === 'operation' && condition.is === 'fail'
+
 /** A step often joins what it says with a guard, such as "all have been served". Either may be the one that fails. */
 const failsAsWorded = (when: Condition, { view, lab }: Replay): boolean =>
   !(isProxy(when) && lab.departures?.verbs.some(isFault)) &&
   conjunctsOf(when).length > 0 &&
-  conjunctsOf(when).every(part => !conditionHolds(part, view))
+  conjunctsOf(when).every(part => !conditionHolds(part, view) && !expectsRefusal(part))
 
 const LIMITED_MEASURES = ['latency', 'fail', 'unserved', 'calls', 'cost', 'staleness', 'stale-reads']
 

@@ -20,6 +20,11 @@ describe('a goal', () => {
     )
   })
 
+  it('does not fail because a fresh answer has replaced a refusal', () => {
+    const text = words('base/eventual-consistency', 'a-limit-please', 'heal@4000')
+    expect(text).toMatch(/is refused → is told 8pm.*is not judged/)
+  })
+
   it('is judged if a request only comes later', () => {
     const change = 'without(read(ann cartA)@1000) read(ann cartA)@1050'
     expect(words('base/basically-available', 'sell-without-adverts', change)).toContain('enough": met')
