@@ -56,7 +56,8 @@ panels:
         thin: true
         bar:
           - { text: transaction, when: alice.txn open, tint: plain }
-          - { text: refused, when: alice.txn fail, tint: bad }
+          - { text: no answer, latest: alice.txn unknown, tint: bad }
+          - { text: refused, latest: alice.txn fail, tint: bad }
           - { text: paid, when: alice.txn ok, tint: ok }
       - label: ""
         for: alice
@@ -67,7 +68,8 @@ panels:
         thin: true
         bar:
           - { text: transaction, when: bob.txn open, tint: plain }
-          - { text: refused, when: bob.txn fail, tint: bad }
+          - { text: no answer, latest: bob.txn unknown, tint: bad }
+          - { text: refused, latest: bob.txn fail, tint: bad }
           - { text: paid, when: bob.txn ok, tint: ok }
       - label: ""
         for: bob
@@ -109,14 +111,14 @@ panels:
         bar:
           - { text: "{city.account}", when: city has account=-20 or city has account=-40, tint: bad }
           - { text: $0, when: city has account=0, tint: blue }
-          - { text: "{city.account}", when: knob scene=limits, tint: blue }
+          - { text: "{city.account}", latest: knob scene=limits, tint: blue }
           - "{city.account}"
-      - { label: "", thin: true, bar: { text: partition, when: faulty, tint: lit } }
+      - { label: "", thin: true, bar: { text: partition, when: not city reaches airport, tint: lit } }
       - label: airport
         bar:
           - { text: "{airport.account}", when: airport has account=-20 or airport has account=-40, tint: bad }
           - { text: $0, when: airport has account=0, tint: blue }
-          - { text: "{airport.account}", when: knob scene=limits, tint: blue }
+          - { text: "{airport.account}", latest: knob scene=limits, tint: blue }
           - "{airport.account}"
       - label: Bob
         for: bob
@@ -125,7 +127,7 @@ panels:
           - { when: bob.txn ok, text: gets $60, sign: ok }
           - { outcome: fail, text: refused, sign: bad }
           - { outcome: unknown, text: no answer, sign: bad }
-          - { when: see stale-read by bob, text: still sees $100, sign: bad }
+          - { when: see stale-read by bob, text: "still sees {bob.answer}", sign: bad }
           - { when: bob.write ok, text: repays $20 }
     notes:
       - - text: "✗ Together, the two sites paid out too much."
@@ -139,13 +141,13 @@ panels:
         tint: cyan
         unit: usd
         max: 140
-        value: { text: "{knob city-limit}, {fail of alice} refused", when: alice.txn fail, tint: strong }
+        value: { text: "{knob city-limit}, {fail of alice} refused", when: alice.txn fail and not alice unknown, tint: strong }
       - label: { text: Bob, when: knob scene=limits }
         amount: { of: ok of bob, per: 0.05 }
         tint: magenta
         unit: usd
         max: 140
-        value: { text: "{knob airport-limit}, {fail of bob} refused", when: bob.txn fail, tint: strong }
+        value: { text: "{knob airport-limit}, {fail of bob} refused", when: bob.txn fail and not bob unknown, tint: strong }
       - label: { text: paid out, when: knob scene=limits }
         parts:
           [

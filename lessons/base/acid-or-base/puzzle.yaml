@@ -30,6 +30,7 @@ panels:
           - { when: alice.add ok, text: sells, sign: ok }
           - { when: alice.txn ok, text: gives }
           - { outcome: fail, text: refused, sign: bad }
+          - { outcome: unknown, text: no answer, sign: bad }
       - label: "Oslo: Alice's"
         bar:
           - { text: "1", when: oslo has hers=1, tint: cyan }
@@ -40,7 +41,7 @@ panels:
           - { text: "1", when: oslo has his=1, tint: cyan }
           - { text: "0", when: oslo has his=0, tint: plain }
           - { text: "{oslo.his}", tint: bad }
-      - { label: "", thin: true, bar: { text: partition, when: faulty, tint: lit } }
+      - { label: "", thin: true, bar: { text: partition, when: not oslo reaches rome, tint: lit } }
       - label: "Rome: Alice's"
         bar:
           - { text: "1", when: rome has hers=1, tint: cyan }
@@ -58,6 +59,7 @@ panels:
           - { when: bob.add ok min 2, text: sells, sign: ok }
           - { when: bob.txn ok, text: takes }
           - { outcome: fail, text: refused, sign: bad }
+          - { outcome: unknown, text: no answer, sign: bad }
 story:
   asks add: "{client} tries to sell a ticket"
   answered add: "{client} sells a ticket"

@@ -129,7 +129,7 @@ story:
   refused: ""
   unanswered: ""
   refused-at-live-node: "{by} {gets|get} nothing"
-  asks again: The shop asks another node
+  shop asks again: The shop asks another node
   leaves out: "The shop leaves out the ads // The shop gives up on the ads {times} times"
   lost request: "{to} {does|do} not answer"
   suspect: "{node} suspects that {whom} is dead"

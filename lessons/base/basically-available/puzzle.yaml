@@ -40,7 +40,7 @@ story:
   refused: "{client} gets no page"
   unanswered: "{client} gets no page"
   lost request: "{to} {does|do} not answer"
-  asks again: The shop retries
+  shop asks again: The shop retries
   leaves out: The shop leaves out the ads
   stale-read: That is the cached price
   refused-at-live-node: ""

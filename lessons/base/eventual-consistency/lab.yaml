@@ -77,7 +77,7 @@ panels:
       - label: ""
         for: n5
         thin: true
-        bar: { text: cut off, when: not n5 reaches n4, tint: bad }
+        bar: { text: cut off, when: not (n5 reaches n1 or n5 reaches n4), tint: bad }
         marks:
           - note: applied
             text:
@@ -88,15 +88,18 @@ panels:
       - label: Bob
         for: bob
         marks:
-          - { outcome: ok, text: { text: gets 7pm, when: not alice.write#2 ok } }
-          - { outcome: ok, text: { text: "stale: 7pm", when: alice.write#2 ok and n5 has begins="7pm" }, sign: bad }
-          - { outcome: ok, text: { text: gets 8pm, when: n5 has begins="8pm" }, sign: ok }
+          - { outcome: ok, text: { text: gets 7pm, latest: bob.read ok ="7pm" and measure ok of alice <= 1 } }
+          - outcome: ok
+            text: { text: "stale: 7pm", latest: bob.read ok ="7pm" and measure ok of alice >= 2 }
+            sign: bad
+          - { outcome: ok, text: { text: gets 8pm, latest: bob.read ok ="8pm" }, sign: ok }
+          - { outcome: unknown, text: no answer, sign: bad }
       - label: all 5
         thin: true
         timed: true
         bar:
           text: differ
-          when: alice.write#2 invoked and not (servers has begins="7pm" or servers has begins="8pm")
+          when: measure operations of alice >= 2 and not (servers has begins="7pm" or servers has begins="8pm")
           tint: lit
   syncs:
     kind: timeline
@@ -110,13 +113,13 @@ panels:
       - label: from n4
         marks:
           - { when: delivered repair from n4 to n5, text: "" }
-          - { when: bob.read fail and knob bound=soon, text: silent for over 6 s, sign: note }
-      - { label: n5, bar: [{ text: cut off, when: faulty, tint: bad }, "{n5.begins}"] }
+          - { when: bob.read fail and knob bound=soon and not n5 reaches n4, text: silent for over 6 s, sign: note }
+      - { label: n5, bar: [{ text: cut off, when: not (n5 reaches n1 or n5 reaches n4), tint: bad }, "{n5.begins}"] }
       - label: Bob
         for: bob
         marks:
           - outcome: ok
-            text: [{ text: stale, when: see stale-read by bob, tint: bad }, { text: served, tint: plain }]
+            text: [{ text: stale, latest: see stale-read by bob, tint: bad }, { text: served, tint: plain }]
           - { outcome: fail, text: refused, sign: bad }
           - { outcome: unknown, text: no answer, sign: bad }
     notes:

@@ -29,7 +29,7 @@ panels:
       - for: n1..n3
         label: "*"
         bar: [{ text: dead, when: "* is down", tint: bad }, "{*.begins}"]
-      - { label: "", thin: true, bar: { text: cut off, when: did cut, tint: bad } }
+      - { label: "", thin: true, bar: { text: cut off, when: not (n3 reaches n1 or n3 reaches n2), tint: bad } }
       - label: Bob
         for: bob
         marks:
@@ -38,10 +38,11 @@ panels:
               text: { text: "{bob.answer}", when: not (bob.read ok ="8pm" from n2 and bob.read ok ="7pm" from n3) },
             }
           - { when: bob.read ok ="8pm" from n2 and bob.read ok ="7pm" from n3, text: back to 7pm, sign: bad }
+          - { outcome: unknown, text: no answer, sign: bad }
 story:
   asks write: "{client} moves it to {value}"
   asks read: "{client} asks {at}"
-  asks again: Bob tries the other replica
+  bob asks again: Bob tries the other replica
   applied: "{node} {has|have} {value}"
   stale-read: "{by}'s read is stale"
   diverged: ""

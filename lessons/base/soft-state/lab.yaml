@@ -47,7 +47,7 @@ panels:
         when: knob scene=one
         note:
           - { text: "gone home, but still listed", when: t3 is down and office shows taxi="t1 t2 t3" }
-          - { text: "gone home, and off the list", when: t3 is down and did crash }
+          - { text: "gone home, and off the list", when: t3 is down and office shows taxi="t1 t2" }
       - { at: "north,east,south,west", entry: t1 }
     caption:
       - { text: "Bob's booking for 6:00 is unavailable too.", when: bob ok and diary is down, tint: bad }
@@ -65,6 +65,7 @@ panels:
       - label: t1
         bar:
           - { text: listed, when: office shows taxi="t1 t2 t3" or office shows taxi="t1 t2", tint: blue }
+          - { text: listed, when: office shows taxi="t1 t3" or office shows taxi=t1, tint: blue }
           - { text: dropped, tint: bad }
         marks:
           - { when: delivered heartbeat from t1, text: "" }
@@ -72,6 +73,7 @@ panels:
       - label: t3
         bar:
           - { text: listed, when: office shows taxi="t1 t2 t3" or office shows taxi="t2 t3", tint: blue }
+          - { text: listed, when: office shows taxi="t1 t3" or office shows taxi=t3, tint: blue }
           - { text: dropped, tint: plain }
         marks:
           - { when: delivered heartbeat from t3, text: "" }
@@ -90,10 +92,11 @@ panels:
     kind: gauges
     title: Alice calls every 10 s
     gauges:
+      # The first call belongs to the page's set-up.
       - label: calls
-        max: 5
+        max: 4
         parts:
-          - { name: got a taxi, amount: ok of alice, tint: ok }
+          - { name: got a taxi, amount: { of: ok of alice, minus: 1 }, tint: ok }
           - { name: got none, amount: unserved of alice, tint: bad }
   news:
     kind: gossip

@@ -27,8 +27,8 @@ panels:
       - label: office
         bar:
           - { text: down, when: office is down, tint: bad }
-          - { text: lists t1, when: office shows taxi="t1 t2", tint: blue }
-      - { label: phone, bar: { text: cached t1, when: phone shows knows="t1 t2", tint: cyan } }
+          - { text: lists t1, when: office shows taxi="t1 t2" or office shows taxi=t1, tint: blue }
+      - { label: phone, bar: { text: cached t1, when: phone shows knows="t1 t2" or phone shows knows=t1, tint: cyan } }
       - label: Alice
         marks:
           [

@@ -40,12 +40,16 @@ panels:
     axisMs: 800
     windowMs: 900
     rows:
-      - { label: Alice, marks: [{ when: alice.write ok, text: OK, sign: ok }] }
+      - label: Alice
+        marks:
+          - { when: alice.write ok, text: OK, sign: ok }
+          - { when: alice.write fail or alice.write unknown, text: no OK, sign: bad }
       - { label: "*", for: n3..n5, bar: "{*.ticket}" }
       - label: Bob
         marks:
           - { when: bob.read ok =Friday, text: gets Friday, sign: bad }
           - { when: bob.read ok =Sunday, text: gets Sunday, sign: ok }
+          - { when: bob.read fail or bob.read unknown, text: gets nothing, sign: bad }
     rules: [{ when: "n3,n4,n5 has ticket=Sunday", text: all agree }]
 story:
   asks write: "{client} changes the ticket to {value}"

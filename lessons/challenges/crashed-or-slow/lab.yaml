@@ -33,20 +33,20 @@ panels:
         bar: { text: alarm, when: m1 shows seems=dead, tint: lit }
         marks:
           - { when: delivered heartbeat to m1, text: "" }
-          - { when: lost heartbeat from f1, text: lost, sign: bad }
+          - { when: lost heartbeat from f1 and m1 is up and not m1 shows seems=dead, text: lost, sign: bad }
       - label: fridge f2
         for: f2
         bar:
           - { text: dead, when: f2 is down and did crash, tint: magenta }
           - { text: "running, slow link", when: did link, tint: blue }
-          - { text: running, tint: blue }
+          - { text: running, when: f2 is up, tint: blue }
       - label: m2 hears
         for: m2
         bar: { text: alarm, when: m2 shows seems=dead, tint: lit }
         marks: [{ when: delivered heartbeat to m2, text: "" }]
       - label: fridge f3
         for: f3
-        bar: [{ text: "running, but cut off", when: did cut, tint: blue }, { text: running, tint: blue }]
+        bar: [{ text: "running, but cut off", when: not f3 reaches m3, tint: blue }, { text: running, tint: blue }]
       - label: m3 hears
         for: m3
         bar: { text: alarm, when: m3 shows seems=dead, tint: lit }
@@ -104,7 +104,9 @@ panels:
         limit: [{ of: 1, when: knob threshold=one }, { of: 3, when: knob threshold=three }, 8]
         limitLabel: alarm at phi
         value:
-          [{ text: "{m1.phi} alarm", when: m1 shows seems=dead, tint: lit }, "{m1.phi}", { text: learning, tint: old }]
+          - { text: "{m1.phi} alarm", when: m1 shows seems=dead, tint: lit }
+          - "{m1.phi}"
+          - { text: learning, when: m1 is up, tint: old }
     caption:
       - { text: "", when: not measure fact heard of m1 >= 4 }
       - { text: "m1 expects 1 gap in 10 to exceed {m1.limit}.", when: knob threshold=one }

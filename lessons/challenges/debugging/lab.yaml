@@ -34,8 +34,8 @@ panels:
         bar: { text: trace, when: east open, tint: cyan }
       - label: " spans"
         bar:
-          - { text: read, when: 'east shows "east#1"="attempt 1, reading"', tint: cyan }
-          - { text: write, when: 'east shows "east#1"="attempt 1, committing"', tint: cyan }
+          - { text: read, when: 'east open and east shows "east#1"="attempt 1, reading"', tint: cyan }
+          - { text: write, when: 'east open and east shows "east#1"="attempt 1, committing"', tint: cyan }
       - label: " at DB"
         marks:
           - { when: 'sent reply like "tickets=" to east', text: { text: "gets {db.tickets}", tint: lit } }
@@ -46,8 +46,8 @@ panels:
         bar: { text: trace, when: west open, tint: magenta }
       - label: " spans"
         bar:
-          - { text: read, when: 'west shows "west#1"="attempt 1, reading"', tint: magenta }
-          - { text: write, when: 'west shows "west#1"="attempt 1, committing"', tint: magenta }
+          - { text: read, when: 'west open and west shows "west#1"="attempt 1, reading"', tint: magenta }
+          - { text: write, when: 'west open and west shows "west#1"="attempt 1, committing"', tint: magenta }
       - label: " at DB"
         marks:
           - { when: 'sent reply like "tickets=" to west', text: { text: "gets {db.tickets}", tint: lit } }
@@ -66,15 +66,23 @@ panels:
     title: "metrics: the errors, and the sum"
     gauges:
       - { label: failed requests, amount: unserved, max: 12 }
-      - label: tickets sold + tickets left
+      - label: { text: tickets sold + tickets left, when: not (db is down and did crash) }
         max: 12
         parts:
           - { name: sold, amount: ok, tint: plain }
-          - {
-              name: left in DB,
-              amount: [{ of: 9, when: db has tickets=9 }, { of: 8, when: db has tickets=8 }, 10],
-              tint: blue,
-            }
+          - name: left in DB
+            tint: blue
+            amount:
+              - { of: 10, when: db has tickets=10 }
+              - { of: 9, when: db has tickets=9 }
+              - { of: 8, when: db has tickets=8 }
+              - { of: 7, when: db has tickets=7 }
+              - { of: 6, when: db has tickets=6 }
+              - { of: 5, when: db has tickets=5 }
+              - { of: 4, when: db has tickets=4 }
+              - { of: 3, when: db has tickets=3 }
+              - { of: 2, when: db has tickets=2 }
+              - { of: 1, when: db has tickets=1 }
         limit: 10
         limitLabel: seats
         value: "{ok} + {db.tickets}"

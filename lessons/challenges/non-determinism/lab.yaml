@@ -45,7 +45,7 @@ panels:
         bar:
           - { text: frozen, when: alice is paused, tint: cyan }
           - text: ""
-            when: knob setup=steady and not did pause and ever (sent reply like "points=" to alice) and not ever (sent reply like committed to alice)
+            when: knob setup=steady and not did pause and alice open and ever (sent reply like "points=" to alice) and not ever (sent reply like committed to alice)
             tint: cyan
         marks:
           - { when: sent reply like conflict to alice, text: "", sign: bad }
@@ -65,10 +65,10 @@ panels:
         thin: true
         bar:
           - text: ""
-            when: knob setup=steady and not did pause and ever (sent reply like "points=" to bob) and not ever (sent reply like committed to bob)
+            when: knob setup=steady and not did pause and bob open and ever (sent reply like "points=" to bob) and not ever (sent reply like committed to bob)
             tint: magenta
         marks: [{ when: sent reply like committed to bob, text: { text: "{n1.points}", tint: magenta } }]
-      - { for: c1, label: colleagues, thin: true, bar: { text: add their points, when: measure unknown >= 1 } }
+      - { for: c1, label: colleagues, thin: true, bar: { text: add their points, latest: c1..c20 open } }
       - { label: card on n1, when: not did pause and not knob setup=office, bar: { text: "{n1.points}", tint: blue } }
       # In these longer runs, the last bars would be too short for their values.
       - label: card on n1

@@ -42,9 +42,9 @@ story:
   asks cas: "Alice sends: if 5, set to 4"
   asks add: "Bob sends: add {value}"
   answered add: ""
-  lost answer: The reply to Alice is lost
+  lost answer: The reply to {to} is lost
   refused: "Alice is refused: it is not 5"
-  duplicate-applied: Her sale counts twice
+  duplicate-applied: A change counts twice
 keys:
   r: { do: add(bob mugs 3), label: Bob restocks 3, tells: Bob restocks 3 mugs }
   b: { do: add(bob mugs -2), label: Bob sells 2, tells: Bob sells 2 mugs }

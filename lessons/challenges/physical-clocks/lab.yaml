@@ -56,13 +56,18 @@ panels:
     kind: gauges
     title: Alice waits twice the uncertainty
     gauges:
-      - label: { text: her wait, when: not alice.write ok }
+      - label: { text: her wait, when: not alice.write ok or did slow or did pause or did hold or did crash }
         unit: ms
-        amount: 0
+        amount: [latency of alice max, 0]
         limit: 100
         limitLabel: goal
-        value: [{ text: waiting, when: alice.write open }, { text: not yet, tint: old }]
-      - label: { text: her wait, when: alice.write ok }
+        value:
+          - "{latency of alice max|ms}"
+          - { text: waiting, when: alice.write open }
+          - { text: no answer, when: alice.write unknown, tint: bad }
+          - { text: not yet, tint: old }
+      # After one of these faults, her wait has other parts, or the latest round trip is not the one that counted.
+      - label: { text: her wait, when: alice.write ok and not (did slow or did pause or did hold or did crash) }
         unit: ms
         parts:
           - { name: for the round trip to gps, amount: fact trip of n1, tint: blue }

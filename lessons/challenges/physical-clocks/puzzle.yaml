@@ -26,7 +26,7 @@ panels:
       - { text: cut off from gps, when: not * reaches gps, tint: bad }
       - { text: door locked, when: '* has door="lock"' }
       - "door {*.door}"
-      - syncs with gps
+      - { text: syncs with gps, when: gps is up }
     caption:
       - { text: '"open" has the higher timestamp, and wins.', when: n1 shows dropped=lock, tint: bad }
       - { text: '"lock" has the higher timestamp, and wins.', when: 'n2 has door="lock"', tint: ok }

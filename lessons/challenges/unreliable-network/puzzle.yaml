@@ -28,10 +28,10 @@ story:
   answered append: ""
   unanswered: "The studio gives up on {value}"
   applied: "The TV shows {value}"
-  lost request: Caption A is lost
+  lost request: Caption {value} is lost
   held back: "The TV holds {value} back"
-  passed over a missing number: The TV stops waiting for A
-  duplicate dropped: A arrives too late
+  passed over a missing number: The TV stops waiting for a caption
+  duplicate dropped: "{value} arrives too late"
   duplicate recognised: ""
   asks again: "Timeout: the studio retries {value}"
   refused-at-live-node: ""
@@ -75,7 +75,7 @@ puzzle:
       on: [gone]
       because:
         - when: knob gap=never
-          text: The TV never stops waiting for A, so it neither shows nor acks B and C.
+          text: The TV never stops waiting for a caption, so it neither shows nor acks B and C.
         - when: knob gap=long
           text: The TV held B and C back for 1.2 s, waiting for an A that never came.
         - text: The studio used up its retries, and gave up before the acks could arrive.
