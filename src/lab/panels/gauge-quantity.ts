@@ -8,6 +8,7 @@ import type { LabNames } from '../language/lab-names.ts'
 import { parseMeasureExpression } from '../language/measure-expression.ts'
 import { conditionHolds } from '../run/condition-holds.ts'
 import type { RunView } from '../run/run-view.ts'
+import { isMisleading } from '../what-if/departures.ts'
 import { replaceWildcardWithNode } from './wildcard.ts'
 
 /** Returns null while there is nothing to measure. */
@@ -84,4 +85,16 @@ export const compileGaugeQuantity = (
     const [dividend, divisor] = [of(run, totals), per(run, totals)]
     return dividend === null || !divisor ? null : Math.max(0, dividend / divisor - (minus(run, totals) ?? 0))
   }
+}
+
+/** A limit has no value in a what-if that has changed the switch or the fault for which its author has stated it. */
+export const compileGaugeLimit: typeof compileGaugeQuantity = (quantity, context, path) => {
+  const limitOf = compileGaugeQuantity(quantity, context, path)
+  const premises = [quantity ?? []]
+    .flat()
+    .flatMap(choice =>
+      typeof choice === 'object' && 'of' in choice && typeof choice.of === 'number' ? (choice.when ?? []) : [],
+    )
+    .map(when => parseGaugeCondition(when, context, path))
+  return (run, totals) => (premises.some(one => isMisleading(one, run.lab.departures)) ? null : limitOf(run, totals))
 }

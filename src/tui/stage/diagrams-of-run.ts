@@ -71,6 +71,12 @@ export const spaceTimeViewOfRun = (run: DrawableRun): SpaceTimeView => ({
   }),
   // Use the whole trace, including the page's scripted set-up, because a question can ask about set-up events.
   events: spaceTimeEventsOf(run.session.trace, run.showsBackgroundTraffic),
+  setupEventCount:
+    run.session.lab.departures &&
+    spaceTimeEventsOf(
+      run.session.trace.filter(({ atUs }) => atUs <= run.setupEndUs),
+      run.showsBackgroundTraffic,
+    ).length,
 })
 
 /** The space-time diagram of `show: lanes past`. */

@@ -17,6 +17,8 @@ export interface SpaceTimeView {
   /** `storedValues` are the values that a node currently holds. */
   readonly lanes: readonly (Lane & { readonly storedValues?: readonly string[] })[]
   readonly events: readonly SpaceTimeEvent[]
+  /** How many of the events come before the story. Only a what-if sets it, whose arrow keys do not step back. */
+  readonly setupEventCount?: number | undefined
   readonly past?: CausalPast
   /** The writes that their own node no longer stores, and that a later write knew of. They are dimmed. */
   readonly replaced?: readonly SpaceTimeEvent[]
@@ -147,9 +149,14 @@ const drawPast = (
   }
 }
 
-const describeLoss = ({ lost = [] }: SpaceTimeView): string => {
+const describeLoss = ({ lost = [], lanes }: SpaceTimeView): string => {
   const latest = lost.at(-1)
-  return latest === undefined ? '' : sanitizeLine(`${latest.name} is lost`)
+  if (latest === undefined) return ''
+  const { node, name, stamp } = latest
+  const survives = lanes.some(({ storedValues = [] }) =>
+    storedValues.some(value => [name, name + stamp].includes(value)),
+  )
+  return sanitizeLine(survives ? `${lanes.find(({ id }) => id === node)?.name} drops ${name}` : `${name} is lost`)
 }
 
 /** Messages are numbered, so that a listener can tell which one arrives. */
@@ -200,7 +207,7 @@ const isAnyInFlight = (events: readonly SpaceTimeEvent[]): boolean =>
 
 export const drawSpaceTimeDiagram = (view: SpaceTimeView, columns: number, height: number, theme: Theme): Line[] => {
   if (theme.screenReader) return describeSpaceTime(view, height)
-  const { lanes, events, past, replaced = [], lost = [] } = view
+  const { lanes, events, past, replaced = [], lost = [], setupEventCount } = view
   const { glyph } = theme
   const laneSpacing = Math.min(MAX_LANE_SPACING, Math.floor(columns / lanes.length))
   const width = laneSpacing * lanes.length
@@ -217,10 +224,14 @@ export const drawSpaceTimeDiagram = (view: SpaceTimeView, columns: number, heigh
   const hiddenEventCount = overflows ? events.length - (body.height - 2) : 0
   const rowsPerEvent = 2 * events.length < body.height ? 2 : 1
   const firstEventRow = overflows ? 1 : rowsPerEvent - 1
+  const hasRule = setupEventCount && events.length < body.height - (isAnyInFlight(events) ? 1 : 0)
+  const ruleRow = hasRule ? rowsPerEvent * setupEventCount : Infinity
+  if (hasRule) body.text(0, ruleRow, glyph.dashed.repeat(width), 'dim')
   const placed = events.map((event, at): PlacedEvent => {
     const label = labelOf(event) || ' '
     const left = leftOf(event.node, label)
-    const y = (overflows ? undefined : packedRows[at]) ?? firstEventRow + rowsPerEvent * (at - hiddenEventCount)
+    const row = (overflows ? undefined : packedRows[at]) ?? firstEventRow + rowsPerEvent * (at - hiddenEventCount)
+    const y = rowsPerEvent === 1 && row >= ruleRow ? row + 1 : row
     return { event, x: columnOf(event.node), y, left, right: left + stringWidth(label) - 1 }
   })
   const paths = pathsOf(placed, columnOf, laneSpacing)
@@ -238,8 +249,9 @@ export const drawSpaceTimeDiagram = (view: SpaceTimeView, columns: number, heigh
     const style: Style = replaced.includes(event) ? 'dim' : ['accent', 'strong']
     body.text(left, y, sanitizeLine(event.name), lost.includes(event) ? 'struck' : style)
   }
-  if (overflows)
-    body.text(0, 0, `${formatCount(hiddenEventCount, 'earlier event')}: ${glyph.left} steps back`.padEnd(width), 'dim')
+  if (hasRule) body.text(0, ruleRow, `${glyph.up} before the story `, 'dim')
+  const hint = setupEventCount === undefined ? `: ${glyph.left} steps back` : ''
+  if (overflows) body.text(0, 0, `${formatCount(hiddenEventCount, 'earlier event')}${hint}`.padEnd(width), 'dim')
   const loss = describeLoss(view)
   const heading = drawPanelHeading('what each one stores', '', width - stringWidth(loss), theme)
   const rule = footerRows === 0 ? [] : [loss === '' ? heading : [...heading, ...line(` ${loss}`, 'bad')]]

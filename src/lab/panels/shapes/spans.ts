@@ -87,6 +87,8 @@ export interface SpansShape {
   readonly precedenceLine?: PrecedenceLine | undefined
   /** Whether each row takes a single line of the screen, with no blank line between rows. */
   readonly isDense?: boolean | undefined
+  /** Whether the height follows the present bars. Otherwise it stays the same while the run plays. */
+  readonly fitsContent?: boolean | undefined
   /** The number of rows to keep room for, so that the height stays the same as rows are added. */
   readonly reservedRows?: number | undefined
   /** How many earlier bars or marks are left out of `rows`. */

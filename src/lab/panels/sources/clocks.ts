@@ -12,6 +12,7 @@ import { formatQuantity } from '../format-quantity.ts'
 import type { TintedLabel } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import type { RulerClock, RulerShape } from '../shapes/ruler.ts'
+import { troubleLabelOf } from '../trouble.ts'
 
 interface Write {
   readonly node: NodeId
@@ -67,6 +68,11 @@ const observe = (before: readonly Write[], event: TraceEvent, run: RunView): rea
       writes = writes.map(write => (write.value === value && hasLost(write) ? { ...write, isDropped: true } : write))
     }
   }
+  // A crash ends the wait for a commit.
+  const isAbandoned = ({ node, committedUs }: Write): boolean =>
+    committedUs === undefined && run.status(node) === 'down'
+  if (writes.some(isAbandoned))
+    return writes.map(write => (isAbandoned(write) ? { ...write, committedUs: atUs } : write))
   const answering = effects.flatMap(effect =>
     effect.type === 'sent' && effect.message.info.purpose === 'reply' ? [effect.message.from] : [],
   )
@@ -122,7 +128,13 @@ export const createClocksDataSource: PanelDataSourceFactory<PanelDefinitionOf<'c
             kind: 'ruler',
             clocks: boxes
               .filter(({ node }) => node in run.world.nodes)
-              .map(({ node, state }) => clockOf(node, run, state(run, page))),
+              .map(({ node, state }) =>
+                clockOf(
+                  node,
+                  run,
+                  (run.status(node) === 'up' ? undefined : troubleLabelOf(run, node)) ?? state(run, page),
+                ),
+              ),
             writes: writes.map(({ op, value, committedUs, ...write }) => ({
               ...write,
               value: { text: value, tint: page.colourOf(value) },

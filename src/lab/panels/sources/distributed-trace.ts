@@ -21,6 +21,10 @@ export interface DistributedTrace {
   readonly calls: readonly TracedCall[]
   readonly omittedCallCount: number
   readonly firstOmittedCallUs?: number
+  /** The messages of omitted calls that were lost. */
+  readonly omittedLossCount: number
+  /** When a message last arrived or was lost. */
+  readonly lastMessageUs: number
   readonly inFlight: readonly MessageId[]
   /** How long the client has waited with at least one message in flight, up to `updatedUs`. */
   readonly networkUs: number
@@ -34,6 +38,8 @@ export const createDistributedTrace = (op: RequestId, client: NodeId, invokedUs:
   client,
   calls: [],
   omittedCallCount: 0,
+  omittedLossCount: 0,
+  lastMessageUs: invokedUs,
   inFlight: [],
   networkUs: 0,
   updatedUs: invokedUs,
@@ -79,6 +85,8 @@ const withSentMessage = (trace: DistributedTrace, message: MessageRecord, maxCal
   }
 }
 
+const hasMessage = ({ message, reply }: TracedCall, id: MessageId): boolean => message.id === id || reply?.id === id
+
 const withArrivalOrLoss = (
   trace: DistributedTrace,
   { id }: MessageRecord,
@@ -86,9 +94,11 @@ const withArrivalOrLoss = (
   fate: 'arrived' | 'lost',
 ): DistributedTrace => ({
   ...trace,
+  lastMessageUs: atUs,
+  omittedLossCount: trace.omittedLossCount + Number(fate === 'lost' && !trace.calls.some(call => hasMessage(call, id))),
   inFlight: trace.inFlight.filter(messageId => messageId !== id),
   calls: trace.calls.map(call => {
-    if (call.message.id !== id && call.reply?.id !== id) return call
+    if (!hasMessage(call, id)) return call
     const isLost = fate === 'lost'
     return isLost || call.reply?.id === id ? { endedUs: atUs, ...call, isLost } : { requestArrivedUs: atUs, ...call }
   }),
@@ -113,6 +123,8 @@ export const distributedTraceAfterEvent = (
     if (effect.type === 'completed' && effect.op === trace.op) trace = { ...trace, isDone: true }
     if (!('message' in effect) || !belongsTo(trace, effect.message)) continue
     if (effect.type === 'sent') {
+      const isDuplicate = cause.type === 'act'
+      if (isDuplicate) continue
       newlyInFlight.add(effect.message.id)
       trace = withSentMessage(trace, effect.message, maxCalls)
     } else {

@@ -8,7 +8,13 @@ import type { RunView } from '../../run/run-view.ts'
 import { compileCaption } from '../caption.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import { formatQuantity } from '../format-quantity.ts'
-import { compileGaugeQuantity, type EventAmountEvaluator, type GaugeCompileContext } from '../gauge-quantity.ts'
+import {
+  compileGaugeLimit,
+  compileGaugeQuantity,
+  type EventAmountEvaluator,
+  type GaugeCompileContext,
+} from '../gauge-quantity.ts'
+import { compileHeading } from '../heading.ts'
 import { CATEGORICAL_COLOURS, tintFromLabFile } from '../label.ts'
 import { compileLiveLabel, type LiveLabel } from '../live-label.ts'
 import type { Gauge, GaugePart } from '../shapes/gauges.ts'
@@ -69,6 +75,11 @@ const markExcess = (parts: readonly GaugePart[], limit: number): readonly GaugeP
 const hasFixedAmount = ({ amount, parts }: GaugeDefinition): boolean =>
   (parts ?? [{ amount }]).every(part => typeof part.amount === 'number')
 
+const isMeasured = ({ amount, parts }: GaugeDefinition): boolean =>
+  (parts ?? [{ amount }])
+    .flatMap(part => part.amount ?? [])
+    .some(choice => typeof (typeof choice === 'object' && 'of' in choice ? choice.of : choice) !== 'number')
+
 const compileGauge = (
   definition: GaugeDefinition,
   lab: Lab,
@@ -76,12 +87,14 @@ const compileGauge = (
   path: DefinitionPath,
 ): Evaluator<GaugeWithScaleKey | undefined> => {
   const { unit = 'count', limitLabel = 'limit' } = definition
-  const text = (key: 'label' | 'value' | 'note'): LiveLabel =>
-    compileLiveLabel(definition[key], lab, [...path, key], context.wildcardNode)
-  const [labelOf, readingOf, noteOf] = [text('label'), text('value'), text('note')]
+  const text = (key: 'label' | 'value' | 'note', compile = compileLiveLabel): LiveLabel =>
+    compile(definition[key], lab, [...path, key], context.wildcardNode)
+  // If the author has worked out the amounts, a doubt about the label hides them too.
+  const labelOf = text('label', isMeasured(definition) ? compileHeading : compileLiveLabel)
+  const [readingOf, noteOf] = [text('value'), text('note')]
   const partsOf = compileParts(definition, context, path)
   const maxOf = compileGaugeQuantity(definition.max, context, [...path, 'max'])
-  const limitOf = compileGaugeQuantity(definition.limit, context, [...path, 'limit'])
+  const limitOf = compileGaugeLimit(definition.limit, context, [...path, 'limit'])
   return (run, pageContext, totals) => {
     const label = labelOf(run, pageContext)
     if (label === undefined || (run.lab.departures && hasFixedAmount(definition))) return undefined

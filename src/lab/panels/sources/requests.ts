@@ -154,6 +154,7 @@ const actualOrderShapes = (all: History, context: RequestsContext): readonly Sha
             text: `${displayNameOf(run.lab, witness.client)} is done`,
           }
         : undefined,
+    fitsContent: run.lab.departures !== undefined,
     omittedCount: all.length - ops.length,
   }
   if (points === undefined) return [spans]
@@ -216,7 +217,7 @@ const sequentialOrderShapes = (ops: History, context: RequestsContext): readonly
   })
   return [
     caption('✓ Sequential: an imagined order explains it', 'ok'),
-    { kind: 'spans', axis: { kind: 'order' }, rows },
+    { kind: 'spans', axis: { kind: 'order' }, rows, fitsContent: run.lab.departures !== undefined },
   ]
 }
 

@@ -8,13 +8,15 @@ import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { parseStaticNodeSet } from '../../definition/resolve-nodes.ts'
 import type { Condition } from '../../language/condition.ts'
 import { parseCondition } from '../../language/condition-text.ts'
-import { conditionHolds } from '../../run/condition-holds.ts'
+import { isInNodeSet } from '../../language/node-set.ts'
+import { conditionHolds, matchingFindings } from '../../run/condition-holds.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { toPlaceholderValues } from '../../story/sentence.ts'
 import { hasOutdatedFigure, isMisleading } from '../../what-if/departures.ts'
 import { compileNotes } from '../caption.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import { formatQuantity } from '../format-quantity.ts'
+import { compileHeading } from '../heading.ts'
 import { BLANK, type TintedLabel } from '../label.ts'
 import { compileLiveLabel, type LiveLabel } from '../live-label.ts'
 import {
@@ -41,7 +43,8 @@ type RowDefinition = Definition['rows'][number]
 interface Series {
   readonly entries: readonly { readonly atUs: number; readonly label: TintedLabel | undefined }[]
   readonly droppedCount: number
-  readonly wasConditionTrue: boolean
+  /** The latest result of `countMatches`. */
+  readonly matchCount: number
 }
 
 /** Each series has its own function, which serves as its key. `event` is null if only a knob was turned. */
@@ -59,23 +62,33 @@ interface Row {
   readonly marks: readonly { readonly sign: PointMark['sign']; readonly recorder: Recorder }[]
 }
 
-const EMPTY_SERIES: Series = { entries: [], droppedCount: 0, wasConditionTrue: false }
+const EMPTY_SERIES: Series = { entries: [], droppedCount: 0, matchCount: 0 }
 /** A series needs a limit because a panel's state must be bounded. */
 const MAX_SERIES_ENTRIES = 300
 /** Each key press advances the clock by 1 µs, so a few quick presses could otherwise leave a sliver of a bar. */
 const MIN_BAR_US = 10
 /** If the last change was at 2 s, the axis stops growing at 3 s, or idle time would squeeze the bars to the left. */
 const MAX_AXIS_STRETCH = 1.5
+/** A what-if often ends on a change, whose label needs room too. */
+const MIN_WHAT_IF_STRETCH = 1.2
 
 const append = (
-  { entries, droppedCount, wasConditionTrue }: Series,
+  { entries, droppedCount, matchCount }: Series,
   atUs: number,
   label: TintedLabel | undefined,
 ): Series => ({
   entries: [...entries.slice(1 - MAX_SERIES_ENTRIES), { atUs, label }],
   droppedCount: droppedCount + (entries.length === MAX_SERIES_ENTRIES && entries[0]?.label ? 1 : 0),
-  wasConditionTrue,
+  matchCount,
 })
+
+/** Makes room in a full series of marks by leaving out the one whose neighbours are closest together. */
+const thinnedOut = (series: Series): Series => {
+  const { entries } = series
+  if (entries.length < MAX_SERIES_ENTRIES) return series
+  const gapsUs = entries.slice(2).map(({ atUs }, index) => atUs - entries[index]!.atUs)
+  return { ...series, entries: entries.toSpliced(gapsUs.indexOf(Math.min(...gapsUs)) + 1, 1) }
+}
 
 /** Only the lab file's colours apply, because the page that will show the label is not known yet. */
 const labelAtRecordingTime = (labelOf: LiveLabel, run: RunView): TintedLabel | undefined =>
@@ -100,6 +113,14 @@ const withNoteField = (label: TintedLabel, effect: TraceEffect | undefined, fiel
   return { ...label, text: [label.text, ...toPlaceholderValues(value)].join(' ').trim() }
 }
 
+/** A what-if can repeat a request that its page makes once, and then each one counts. */
+const countMatches = (condition: Condition, run: RunView): number => {
+  if (!conditionHolds(condition, run)) return 0
+  if (!run.lab.departures) return 1
+  if (condition.type === 'see') return matchingFindings(condition, run).length
+  return condition.type === 'operation' ? run.countOperations(condition) : 1
+}
+
 const createMarkRecorder = (
   { when, note, field, outcome, text }: NonNullable<RowDefinition['marks']>[number],
   lab: Lab,
@@ -121,26 +142,50 @@ const createMarkRecorder = (
     if ((event === null && !isEdgeTriggered) || (condition && isMisleading(condition, run.lab.departures)))
       return series
     const { atUs, effects } = event ?? { atUs: run.nowUs, effects: [] }
-    const holds = condition === null ? effects.some(matchesEffect) : conditionHolds(condition, run)
-    const label = holds && !series.wasConditionTrue ? labelAtRecordingTime(labelOf, run) : undefined
-    const next =
-      label === undefined ? series : append(series, atUs, withNoteField(label, effects.find(matchesEffect), field))
-    return isEdgeTriggered && holds !== series.wasConditionTrue ? { ...next, wasConditionTrue: holds } : next
+    const matchCount = condition === null ? Number(effects.some(matchesEffect)) : countMatches(condition, run)
+    const label = matchCount > series.matchCount ? labelAtRecordingTime(labelOf, run) : undefined
+    const mark = label && withNoteField(label, effects.find(matchesEffect), field)
+    const next = mark ? append(run.lab.departures ? thinnedOut(series) : series, atUs, mark) : series
+    return isEdgeTriggered && matchCount !== series.matchCount ? { ...next, matchCount } : next
   }
 }
 
-/** As in `fridge f1`. */
-const machineInLabel = (lab: Lab, label: RowDefinition['label']): NodeId | undefined => {
-  const [text = ''] = [label].flat().map(one => (typeof one === 'string' ? one : one?.text))
-  return [text, ...text.split(/[ ,:]/)].flatMap(name => nodeNamed(lab, name) ?? [])[0]
+/** As in `fridge f1`. A row of marks stands for a machine only if it begins with its name, as in `n1 sends`. */
+const machineOfRow = ({ label, bar }: RowDefinition, lab: Lab, node: NodeId | undefined): NodeId | undefined => {
+  const [template = ''] = [label].flat().map(one => (typeof one === 'string' ? one : one?.text))
+  const text = replaceWildcardWithNode(template, node)
+  const [whole, first, ...rest] = [text, ...text.split(/[ ,:]/)].map(name => nodeNamed(lab, name))
+  if (bar === undefined) return lab.nodes.find(({ id, kind }) => kind !== 'client' && id === (whole ?? first))?.id
+  return text === '' ? undefined : [node, whole, first, ...rest].find(Boolean)
 }
 
-/** A machine that is cut off goes on working, so its own bar stays. */
-const withTrouble =
-  (bar: LiveLabel, node: NodeId | undefined): LiveLabel =>
-  (run, pageContext) =>
-    (node && run.status(node) !== 'up' && run.nowUs > 0 ? troubleLabelOf(run, node) : undefined) ??
-    bar(run, pageContext)
+const asksOnlyOthers = (condition: Condition, node: NodeId, run: RunView): boolean =>
+  'of' in condition
+    ? [condition.of].flat().every(part => asksOnlyOthers(part, node, run))
+    : condition.type === 'shows' && !isInNodeSet(node, condition.nodes, run)
+
+const STOPPING_VERBS = ['crash', 'pause']
+
+/**
+ * A what-if's crash or freeze replaces the machine's bar, unless that shows what others believe about it. A machine
+ * that is cut off goes on working, so its own bar stays.
+ */
+const compileBar = (row: RowDefinition, lab: Lab, path: DefinitionPath, node: NodeId | undefined): LiveLabel => {
+  const bar = compileLiveLabel(row.bar, lab, path, node)
+  const machine = machineOfRow(row, lab, node)
+  if (machine === undefined) return bar
+  const conditions = [row.bar ?? []]
+    .flat()
+    .flatMap(one => (typeof one === 'string' ? [] : (one.when ?? [])))
+    .map(when => parseCondition(replaceWildcardWithNode(when, node), lab.names))
+  return (run, pageContext) => {
+    const isStopped =
+      run.lab.departures?.verbs.some(verb => STOPPING_VERBS.includes(verb)) &&
+      run.status(machine) !== 'up' &&
+      !(conditions.length > 0 && conditions.every(one => asksOnlyOthers(one, machine, run)))
+    return (isStopped ? troubleLabelOf(run, machine) : undefined) ?? bar(run, pageContext)
+  }
+}
 
 const compileRows = (
   { label, bar, thin, timed, marks = [], for: nodes, when }: RowDefinition,
@@ -153,13 +198,8 @@ const compileRows = (
     isThin: thin,
     formatLength: timed ? formatLength : undefined,
     visibility: compileLiveLabel({ text: '', when }, lab, path, node),
-    label: compileLiveLabel(label, lab, [...path, 'label'], node),
-    bar: createBarRecorder(
-      withTrouble(
-        compileLiveLabel(bar, lab, [...path, 'bar'], node),
-        bar === undefined ? undefined : (node ?? machineInLabel(lab, label)),
-      ),
-    ),
+    label: compileHeading(label, lab, [...path, 'label'], node),
+    bar: createBarRecorder(compileBar({ label, bar }, lab, [...path, 'bar'], node)),
     marks: marks.map((mark, index) => ({
       sign: mark.sign ?? 'event',
       recorder: createMarkRecorder(mark, lab, [...path, 'marks', index], node),
@@ -198,20 +238,25 @@ const spanRow = (
     .sort((a, b) => a.atUs - b.atUs),
 })
 
-const axisOf = (definition: Definition, allSeries: SeriesByRecorder, startUs: number, nowUs: number): TimeAxis => {
+/** A what-if is read as a whole once it is over, so its axis grows where a page's would scroll. */
+const axisOf = (definition: Definition, allSeries: SeriesByRecorder, startUs: number, run: RunView): TimeAxis => {
   const { axisMs = 1000, windowMs = Infinity, rules = [] } = definition
-  const changesUs = [
-    ...rules.map(({ atMs = 0 }) => atMs * 1000),
-    ...[...allSeries.values()].flatMap(({ entries }) => entries.map(({ atUs }) => atUs)),
-  ]
+  const { nowUs, lab } = run
+  const entries = [...allSeries.values()].flatMap(series => series.entries)
+  const changesUs = [...rules.map(({ atMs = 0 }) => atMs * 1000), ...entries.map(({ atUs }) => atUs)]
   const pastUs = changesUs.filter(atUs => atUs > startUs && atUs <= nowUs)
-  const skips = windowMs === Infinity ? idleStretches([startUs, ...pastUs], axisMs * 1000) : []
+  const outgrowsWindow = lab.departures && pastUs.some(atUs => atUs > startUs + windowMs * 1000)
+  const windowUs = outgrowsWindow ? Infinity : windowMs * 1000
+  const skips = windowUs === Infinity ? idleStretches([startUs, ...pastUs], axisMs * 1000) : []
   const skippedUs = skippedUsBefore(skips, Infinity)
-  const lastChangeUs = Math.max(0, ...changesUs) - skippedUs
-  const endUs = Math.min(nowUs - skippedUs, startUs + MAX_AXIS_STRETCH * (lastChangeUs - startUs))
-  if (endUs - startUs > windowMs * 1000) return { kind: 'time', fromUs: nowUs - windowMs * 1000, toUs: nowUs }
-  const axis = roundedUpTimeAxis(startUs, Math.max(endUs, startUs + axisMs * 1000))
-  return { ...axis, toUs: Math.min(axis.toUs + skippedUs, startUs + windowMs * 1000), skips }
+  const stretched = (factor: number, timesUs: readonly number[]): number =>
+    startUs + factor * (Math.max(0, ...timesUs) - skippedUs - startUs)
+  const endUs = Math.min(nowUs - skippedUs, stretched(MAX_AXIS_STRETCH, changesUs))
+  if (!lab.departures && endUs - startUs > windowUs) return { kind: 'time', fromUs: nowUs - windowUs, toUs: nowUs }
+  const labelledUs = entries.flatMap(({ atUs, label }) => (lab.departures && label?.text ? atUs : []))
+  const minEndUs = Math.max(startUs + axisMs * 1000, stretched(MIN_WHAT_IF_STRETCH, labelledUs))
+  const toUs = Math.max(minEndUs, roundedUpTimeAxis(startUs, Math.max(endUs, startUs + axisMs * 1000)).toUs)
+  return { kind: 'time', fromUs: startUs, toUs: Math.min(toUs + skippedUs, startUs + windowUs), skips }
 }
 
 export const createTimelineDataSource: PanelDataSourceFactory<Definition, SeriesByRecorder> = (
@@ -255,7 +300,7 @@ export const createTimelineDataSource: PanelDataSourceFactory<Definition, Series
     picture: (run, pageContext, allSeries = new Map()) => {
       const startUs =
         definition.fromMs === undefined ? Math.min(pageContext.setupEndUs, run.nowUs) : definition.fromMs * 1000
-      const axis = { ...axisOf(definition, allSeries, startUs, run.nowUs), countsHours }
+      const axis = { ...axisOf(definition, allSeries, startUs, run), countsHours }
       return {
         title: definition.title,
         aside: aside(run, pageContext)?.text,
@@ -277,6 +322,7 @@ export const createTimelineDataSource: PanelDataSourceFactory<Definition, Series
                 atUs: allSeries.get(recorder)?.entries[0]?.atUs ?? (atMs ?? Infinity) * 1000,
               })),
             isDense: definition.dense,
+            fitsContent: run.lab.departures !== undefined,
             omittedCount: sum([...allSeries.values()].map(({ droppedCount }) => droppedCount)),
           },
           ...notes(run, pageContext),

@@ -36,13 +36,16 @@ export const createWaitsDataSource: PanelDataSourceFactory<PanelDefinitionOf<'wa
     observe: (longest = 0, { cause }, run) =>
       cause.type === 'deliver' && cause.node === server ? Math.max(longest, queueIn(run)) : longest,
     picture: (run, pageContext, longest = 0) => {
-      const waits = run.history.slice(-MAX_WAITS).map(operation => waitOf(operation, run.nowUs))
+      // A what-if's counts have to agree with its comparison.
+      const waits = run.history
+        .slice(run.lab.departures ? 0 : -MAX_WAITS)
+        .map(operation => waitOf(operation, run.nowUs))
       const queue = queueIn(run)
       const chart: WaitsShape = {
         kind: 'waits',
         waits,
-        expected: Math.max(1, waits.length, expectedIn(run)),
-        maxUs: lab.deadlineUs,
+        expected: Math.max(1, waits.length, run.haveWorkloadsFinished ? 0 : expectedIn(run)),
+        maxUs: run.lab.deadlineUs,
         queue,
         longestQueue: Math.max(longest, queue),
       }

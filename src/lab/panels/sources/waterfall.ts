@@ -46,6 +46,9 @@ const AXIS_BREAK_RATIO = 1.5
 
 const DURATION_TOLERANCE = 0.01
 
+const hasGivenUp = ({ operation }: TracedRequest): boolean =>
+  operation.outcome === 'unknown' && !isAwaitingReply(operation)
+
 /** The phases are the request in transit, the time at the callee, and the reply in transit. */
 const barsOf = (call: TracedCall, { calls, endUs, isDone }: TracedRequest): readonly SpanBar[] => {
   const { sentUs, id } = call.message
@@ -142,7 +145,7 @@ const rowsOf = (
   pageContext: PanelPageContext,
   axis: TimeAxis,
 ): readonly SpanRow[] => {
-  const { operation, endUs, client, omittedCallCount, firstOmittedCallUs } = request
+  const { operation, endUs, client, omittedCallCount, omittedLossCount, firstOmittedCallUs, lastMessageUs } = request
   const { invokedUs, outcome } = operation
   const hasFailed = outcome !== 'ok' && !isAwaitingReply(operation)
   const verb = hasFailed
@@ -180,6 +183,8 @@ const rowsOf = (
           ...requestBar,
           text: saysCount ? `${omitted} calls` : '',
           fromUs: firstOmittedCallUs,
+          toUs: hasGivenUp(request) ? Math.max(firstOmittedCallUs, lastMessageUs) : endUs,
+          note: omittedLossCount > 0 ? { text: `✗ ${omittedLossCount} lost`, tint: 'bad' } : undefined,
           isThin: false,
           tint: isMostlyTravel(request, run.nowUs) ? NETWORK_STYLE.tint : 'plain',
         },
@@ -192,10 +197,13 @@ const rowsOf = (
 }
 
 /**
- * If only 10 of 50 sequential calls are drawn, the break follows the tenth. Without a break, this is the whole
- * duration.
+ * If only 10 of 50 sequential calls are drawn, the break follows the tenth. If the client gives up, it follows the
+ * last message. Without a break, this is the whole duration.
  */
-const durationBeforeBreakUs = ({ operation: { invokedUs }, calls, omittedCallCount, endUs }: TracedRequest): number => {
+const durationBeforeBreakUs = (request: TracedRequest, minAxisUs: number): number => {
+  const { calls, omittedCallCount, endUs, lastMessageUs } = request
+  const { invokedUs } = request.operation
+  if (hasGivenUp(request)) return Math.max(minAxisUs, lastMessageUs - invokedUs) || endUs - invokedUs
   const drawnCallsUs = Math.max(invokedUs, ...calls.map(call => call.endedUs ?? endUs)) - invokedUs
   const wereSentAtOnce = calls.at(-1)?.message.sentUs === calls[0]?.message.sentUs
   const hasOmittedSequentialCalls = omittedCallCount > 0 && !wereSentAtOnce
@@ -204,7 +212,7 @@ const durationBeforeBreakUs = ({ operation: { invokedUs }, calls, omittedCallCou
 
 /** Every request starts at 0. The axis never skips the vertical line at `limitUs`. */
 const axisOf = (requests: readonly TracedRequest[], limitUs: number, minAxisUs: number): TimeAxis => {
-  const beforeBreakUs = Math.max(limitUs, ...requests.map(durationBeforeBreakUs))
+  const beforeBreakUs = Math.max(limitUs, ...requests.map(request => durationBeforeBreakUs(request, minAxisUs)))
   const totalUs = Math.max(0, ...requests.map(({ endUs, operation }) => endUs - operation.invokedUs))
   const unitUs = requests.map(commonCallDurationUs).find(Boolean)
   if (totalUs > Math.max(minAxisUs, AXIS_BREAK_RATIO * beforeBreakUs))
@@ -220,9 +228,10 @@ const legendOf = (
 ): readonly TintedLabel[] => {
   if (requests.length === 0) return [{ text: ' ' }]
   // The wait for an answer that never comes is neither travel nor work.
-  const hasAllAnswers = ({ calls, isDone, operation }: TracedRequest): boolean =>
-    (operation.outcome !== 'unknown' || isAwaitingReply(operation)) &&
-    calls.every(({ isLost, endedUs }) => !isLost && (endedUs !== undefined || !isDone))
+  const hasAllAnswers = (request: TracedRequest): boolean =>
+    !hasGivenUp(request) &&
+    request.omittedLossCount === 0 &&
+    request.calls.every(({ isLost, endedUs }) => !isLost && (endedUs !== undefined || !request.isDone))
   const [soleRequest] = requests.length === 1 ? requests.filter(hasAllAnswers) : []
   const networkUs = soleRequest && networkWaitSoFarUs(soleRequest, nowUs)
   const machineUs =
@@ -244,6 +253,17 @@ const legendOf = (
 
 /** Strips the kind and the number from an operation selector: `c1..c3.read#2` becomes `c1..c3`. */
 const clientsPartOf = (selector: string): string => selector.replace(/(?<!\.)\.[a-z]+(#.*)?$|#.*/, '')
+
+/** `Alice #2`, or undefined for a client's only request. */
+const numberedName = (
+  { client, op }: DistributedTrace,
+  run: RunView,
+  { setupEndUs }: PanelPageContext,
+): string | undefined => {
+  const own = run.history.filter(one => one.client === client && one.invokedUs >= setupEndUs)
+  const nth = own.findIndex(({ id }) => id === op) + 1
+  return own.length > 1 && nth > 0 ? `${displayNameOf(run.lab, client)} #${nth}` : undefined
+}
 
 const idleRowOf = (client: NodeId, run: RunView): SpanRow => ({
   label: { text: displayNameOf(run.lab, client), tint: 'strong' },
@@ -270,14 +290,22 @@ export const createWaterfallDataSource: PanelDataSourceFactory<Definition, reado
       const isNewRequest = cause.type === 'invoke' && !cause.waited
       if (isNewRequest && matchesOperation(selector, cause.request.id, run, run.kindAndOrdinalLookup))
         traces.push(createDistributedTrace(cause.request.id, cause.node, atUs))
-      const after = traces.slice(-maxRequests).map(trace => distributedTraceAfterEvent(trace, event, maxCalls))
+      const superseded = traces.findIndex(
+        ({ client }, index) => traces.findLastIndex(one => one.client === client) > index,
+      )
+      if (traces.length > maxRequests) traces.splice(Math.max(0, superseded), 1)
+      const after = traces.map(trace => distributedTraceAfterEvent(trace, event, maxCalls))
       return after.every((trace, index) => trace === before?.[index]) ? before : after
     },
     picture: (run, pageContext, traces = []) => {
+      const { departures } = run.lab
       const tracedRequests = traces.flatMap((trace, index): readonly TracedRequest[] => {
         const operation = run.history.findLast(({ id }) => id === trace.op)
         const endUs = operation?.returnedUs ?? operation?.gaveUpUs ?? run.nowUs
-        return operation ? [{ ...trace, operation, endUs, name: requestNames[index], callNames }] : []
+        const name = requestNames[index] ?? (departures && numberedName(trace, run, pageContext))
+        // With other numbers, the second call may no longer be the one that the author has named.
+        const names = { name, callNames: departures?.figures === 'all' ? [] : callNames }
+        return operation ? [{ ...trace, operation, endUs, ...names }] : []
       })
       const idle = clients
         .filter(id => run.clients.includes(id) && !traces.some(({ client }) => client === id))
@@ -291,9 +319,10 @@ export const createWaterfallDataSource: PanelDataSourceFactory<Definition, reado
         ...idle.map(id => idleRowOf(id, run)),
       ]
       const count = sum(traces.map(({ calls, omittedCallCount }) => calls.length + omittedCallCount))
+      const noun = tracedRequests.some(hasGivenUp) ? 'call' : 'round trip'
       return {
         title,
-        aside: count === 0 ? undefined : `${formatQuantity(count, 'count')} round ${count === 1 ? 'trip' : 'trips'}`,
+        aside: count === 0 ? undefined : `${formatQuantity(count, 'count')} ${noun}${count === 1 ? '' : 's'}`,
         shapes: [
           {
             kind: 'spans',
@@ -307,7 +336,8 @@ export const createWaterfallDataSource: PanelDataSourceFactory<Definition, reado
           {
             kind: 'text',
             lines: [
-              legendOf(tracedRequests, rows, processingLabel, run.nowUs),
+              // In a what-if, a call may be held there for another reason, such as a freeze.
+              legendOf(tracedRequests, rows, departures ? 'at a server' : processingLabel, run.nowUs),
               ...notes(run, pageContext).flatMap(({ lines }) => lines),
             ],
           },

@@ -139,7 +139,14 @@ export const drawBarSubrow = (
   for (const placed of subrow.placedBars.toReversed())
     if (textWithNote(placed) === undefined && !annotateBar(placed.bar.note, placed) && yBelowBars === top)
       annotate(placed.bar.note, subrow.placedBars[0]?.left ?? 0, placed.right, top)
-  for (const placed of subrow.placedBars.toReversed()) if (!fitsText(placed)) annotateBar(placed.bar, placed)
+  for (const placed of subrow.placedBars.toReversed()) {
+    if (fitsText(placed) || annotateBar(placed.bar, placed)) continue
+    // A bar that goes on anyway may reach a little into the future, if its label has no other place.
+    const { bar, left, lines } = placed
+    const right = left + maxTextWidth(lines) + 2
+    const hasRoom = right < plot.width && !bar.note && marks.every(({ x }) => x < left)
+    if (bar.isOpen && bar.text !== '' && hasRoom) drawBar(plot, { ...placed, right }, top, theme)
+  }
   const labelledMarkTexts = new Set<string>()
   const marksAboveLabels: typeof marks = []
   for (const { mark, x } of marks.toReversed()) {

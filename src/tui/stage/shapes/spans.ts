@@ -14,7 +14,7 @@ import { clipLine, joinColumns, type Line, line } from '../../line.ts'
 import { sanitizeLine } from '../../sanitize.ts'
 import type { Theme } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
-import type { Panel } from '../panel.ts'
+import type { HeightRange, Panel } from '../panel.ts'
 import { textSpanOfLabel } from './label.ts'
 import { type BarSubrow, drawBarSubrow, PlotCanvas } from './spans-plot.ts'
 import {
@@ -106,15 +106,23 @@ const drawTicks = (
   const columns = endAfterBreakUs === undefined ? plot.width : Math.max(1, 1.5 * (scale.columnOf(toUs) ?? 0))
   const stepUs = niceAxisStep(((toUs - fromUs - skippedUsBefore(skips, toUs)) * TICK_COLUMNS) / columns)
   for (const skip of skips) plot.put((scale.columnOf(skip.fromUs) ?? 0) - 1, y, BREAK.trim(), 'strong')
-  for (const [index, startUs] of [fromUs, ...skips.map(skip => skip.toUs)].entries())
-    for (let atUs = Math.ceil(startUs / stepUs) * stepUs; atUs <= (skips[index]?.fromUs ?? toUs); atUs += stepUs) {
-      const x = scale.columnOfLine(atUs) ?? 0
-      if (!plot.isFree(x, y)) continue
+  const columnOf = (atUs: number): number => scale.columnOfLine(atUs) ?? 0
+  const freeTicksUs = (startUs: number, endUs: number, everyUs: number): readonly number[] => {
+    const first = Math.ceil(startUs / everyUs)
+    const ticksUs = Array.from({ length: Math.floor(endUs / everyUs) - first + 1 }, (_, k) => (first + k) * everyUs)
+    return ticksUs.filter(atUs => plot.isFree(columnOf(atUs), y))
+  }
+  for (const [index, startUs] of [fromUs, ...skips.map(skip => skip.toUs)].entries()) {
+    const ticksUs = freeTicksUs(startUs, skips[index]?.fromUs ?? toUs, stepUs)
+    // Without a tick after the last skip, nothing would say how much time has passed.
+    const needsFinerTick = ticksUs.length === 0 && index > 0 && index === skips.length
+    for (const atUs of needsFinerTick ? freeTicksUs(startUs, toUs, niceAxisStep(stepUs / 5)).slice(-1) : ticksUs) {
       const time = countsHours ? formatAxisHours(atUs) : toUs < 1e6 ? `${atUs / 1e3} ms` : `${atUs / 1e6} s`
       const text = atUs === 0 ? '0' : time
-      plot.put(x, y, theme.glyph.teeDown, 'dim')
-      plot.tryPut(plot.clampColumn(x - 1, text), y + 1, { text, tint: 'dim' })
+      plot.put(columnOf(atUs), y, theme.glyph.teeDown, 'dim')
+      plot.tryPut(plot.clampColumn(columnOf(atUs) - 1, text), y + 1, { text, tint: 'dim' })
     }
+  }
 }
 
 /** The ordinary ticks stop before the break, so this also draws the one tick after it. */
@@ -174,7 +182,7 @@ const drawOrderAxis = (plot: PlotCanvas, { text }: OrderAxis, scale: SpansScale,
     return
   }
   for (const [index, { left }] of [...scale.placedBars.values()].sort((a, b) => a.left - b.left).entries())
-    plot.put(left, y, ` step ${scale.hiddenBarCount + index + 1} `, 'dim')
+    if (plot.isFree(left + 1, y)) plot.put(left, y, ` step ${scale.hiddenBarCount + index + 1} `, 'dim')
 }
 
 const drawVerticalLines = (
@@ -227,13 +235,13 @@ const drawSpans = (shape: SpansShape, width: number, height: number, theme: Them
     drawBreak(plot, axis, arranged, headerRows(shape), y, theme)
   }
   drawVerticalLines(plot, shape, scale, y, theme)
-  if (axis.kind === 'order') drawOrderAxis(plot, axis, scale, y, theme)
   const [earlier, more] = [
     axis.kind === 'time' ? 0 : scale.hiddenBarCount + omittedCount,
     foldsRows ? 0 : shape.rows.length - rows.length,
   ]
   const counts = [earlier > 0 && `${earlier} earlier`, more > 0 && formatCount(more, 'more row')]
   if (earlier + more > 0) plot.put(0, y, `${counts.filter(Boolean).join(', ')} `, 'dim')
+  if (axis.kind === 'order') drawOrderAxis(plot, axis, scale, y, theme)
   drawPrecedenceLine(plot, shape, arranged, y, theme)
   return joinColumns(
     [
@@ -283,11 +291,21 @@ const describeSpans = ({ axis, rows, verticalLines = [], omittedCount = 0 }: Spa
 /** The most screen lines that the bars add to the panel's minimum height. */
 const MAX_REQUIRED_BAR_LINES = 6
 
+const heightRangeOf = (shape: SpansShape, width: number): HeightRange => {
+  const frame = headerAndAxisRows(shape)
+  const min = frame + Math.min(MAX_REQUIRED_BAR_LINES, rowCount(shape) * (shape.isDense ? 1 : 2))
+  const max = frame + rowCount(shape) * maxSubrowHeight(shape)
+  if (!shape.fitsContent) return { min, max }
+  if (shape.axis.kind === 'time')
+    return { min: Math.max(min, frame + shape.rows.filter(row => !isBlank(row)).length), max }
+  const plotWidth = width - 1 - maxTextWidth(shape.rows.map(({ label }) => label.text))
+  const { scale, subrows } = arrangeSubrows(shape, Math.min(MAX_PLOT_COLUMNS, plotWidth), Infinity)
+  const barHeight = [...scale.placedBars.values()][0]?.lines.length ?? 1
+  return { min, max: Math.min(max, frame + subrows.length * (barHeight + 1)) }
+}
+
 export const timeSpansPanel = (shape: SpansShape): Panel => ({
-  heightRange: () => ({
-    min: headerAndAxisRows(shape) + Math.min(MAX_REQUIRED_BAR_LINES, rowCount(shape) * (shape.isDense ? 1 : 2)),
-    max: headerAndAxisRows(shape) + rowCount(shape) * maxSubrowHeight(shape),
-  }),
+  heightRange: width => heightRangeOf(shape, width),
   draw: (width, height, theme) => drawSpans(shape, width, height, theme),
   describe: () => describeSpans(shape),
 })
