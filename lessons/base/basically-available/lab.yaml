@@ -27,7 +27,7 @@ map:
   - "mia     n3           n2"
 cards:
   page: ["no {left out}"]
-  advertising: ["{role}"]
+  advertising: [running]
   carts: ["Jo: {hint for n2}", "Ann: {cartA}", "Jo: {cartB}", "Mia: {cartC}"]
 words:
   nothing: ""

@@ -32,7 +32,7 @@ panels:
     rows:
       - label: n1
         bar:
-          [{ text: dead, when: n1 is down, tint: bad }, "{n1.begins}", { text: empty, when: did restart, tint: plain }]
+          [{ text: dead, when: n1 is down, tint: bad }, "{n1.begins}", { text: empty, when: n1 is up, tint: plain }]
       - label: ""
         for: n1
         marks:
@@ -99,7 +99,10 @@ panels:
         timed: true
         bar:
           text: differ
-          when: measure operations of alice >= 2 and not (servers has begins="7pm" or servers has begins="8pm")
+          # Alice writes at n1. The other replicas do not count while they are dead.
+          latest: >-
+            measure operations of alice >= 2 and not n1 has begins="7pm" and
+            (n2 has begins="7pm" or n3 has begins="7pm" or n4 has begins="7pm" or n5 has begins="7pm")
           tint: lit
   syncs:
     kind: timeline

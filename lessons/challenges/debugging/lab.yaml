@@ -32,6 +32,7 @@ panels:
       - label: { text: East, tint: cyan }
         thin: true
         bar: { text: trace, when: east open, tint: cyan }
+        marks: [{ when: east unknown, text: gives up, sign: bad }]
       - label: " spans"
         bar:
           - { text: read, when: 'east open and east shows "east#1"="attempt 1, reading"', tint: cyan }
@@ -44,6 +45,7 @@ panels:
       - label: { text: West, tint: magenta }
         thin: true
         bar: { text: trace, when: west open, tint: magenta }
+        marks: [{ when: west unknown, text: gives up, sign: bad }]
       - label: " spans"
         bar:
           - { text: read, when: 'west open and west shows "west#1"="attempt 1, reading"', tint: magenta }

@@ -36,7 +36,7 @@ panels:
         bar:
           - { text: has lock, when: alice is paused and (knob guard=lock or knob guard=both), tint: cyan }
           - text: ""
-            when: knob setup=steady and not did pause and alice open and not ever (sent reply like "points=" to alice)
+            when: knob setup=steady and not ever (alice is paused or bob is paused) and alice open and not ever (sent reply like "points=" to alice)
             tint: cyan
         marks: [{ when: 'sent reply like "points=" to alice', text: { text: "{n1.points}", tint: cyan } }]
       - for: alice
@@ -45,10 +45,11 @@ panels:
         bar:
           - { text: frozen, when: alice is paused, tint: cyan }
           - text: ""
-            when: knob setup=steady and not did pause and alice open and ever (sent reply like "points=" to alice) and not ever (sent reply like committed to alice)
+            when: knob setup=steady and not ever (alice is paused or bob is paused) and alice open and ever (sent reply like "points=" to alice) and not ever (sent reply like committed to alice)
             tint: cyan
         marks:
           - { when: sent reply like conflict to alice, text: "", sign: bad }
+          - { outcome: unknown, text: gives up, sign: bad }
           - { when: sent reply like committed to alice, text: { text: "{n1.points}", tint: cyan } }
       - for: bob
         label: { text: Bob reads, tint: magenta }
@@ -57,7 +58,7 @@ panels:
           - { text: sleeps, when: bob is paused and bob open, tint: magenta }
           - { text: waits, when: bob open and alice open and (knob guard=lock or knob guard=both), tint: magenta }
           - text: ""
-            when: knob setup=steady and not did pause and bob open and not ever (sent reply like "points=" to bob)
+            when: knob setup=steady and not ever (alice is paused or bob is paused) and bob open and not ever (sent reply like "points=" to bob)
             tint: magenta
         marks: [{ when: 'sent reply like "points=" to bob', text: { text: "{n1.points}", tint: magenta } }]
       - for: bob
@@ -65,14 +66,16 @@ panels:
         thin: true
         bar:
           - text: ""
-            when: knob setup=steady and not did pause and bob open and ever (sent reply like "points=" to bob) and not ever (sent reply like committed to bob)
+            when: knob setup=steady and not ever (alice is paused or bob is paused) and bob open and ever (sent reply like "points=" to bob) and not ever (sent reply like committed to bob)
             tint: magenta
-        marks: [{ when: sent reply like committed to bob, text: { text: "{n1.points}", tint: magenta } }]
+        marks:
+          - { when: sent reply like committed to bob, text: { text: "{n1.points}", tint: magenta } }
+          - { outcome: unknown, text: gives up, sign: bad }
       - { for: c1, label: colleagues, thin: true, bar: { text: add their points, latest: c1..c20 open } }
-      - { label: card on n1, when: not did pause and not knob setup=office, bar: { text: "{n1.points}", tint: blue } }
+      - { label: card on n1, when: not ever (alice is paused or bob is paused) and not knob setup=office, bar: { text: "{n1.points}", tint: blue } }
       # In these longer runs, the last bars would be too short for their values.
       - label: card on n1
-        when: did pause or knob setup=office
+        when: ever (alice is paused or bob is paused) or knob setup=office
         marks:
           - { when: n1 has points=100, text: { text: "100", tint: blue } }
           - { when: n1 has points=101 and not knob setup=office, text: { text: "101", tint: blue } }
@@ -88,7 +91,7 @@ panels:
         tint: blue
       - label: { text: compare-and-set, when: knob setup=office and knob guard=cas }
         amount: [latency max, 0]
-        value: ["{latency max|ms}", "?"]
+        value: [{ text: "{unserved} gave up", when: measure unserved >= 1, tint: bad }, "{latency max|ms}", "?"]
         max: 1000
         unit: ms
         tint: lit
@@ -106,8 +109,8 @@ panels:
         - { text: "2 coffees, and the card says 102.", when: n1 has points=102 and measure applied = 2 }
         - "The card says {n1.points}."
       - - text: Alice locks first, and reads after the freeze.
-          when: did pause and (knob guard=lock or knob guard=both)
-        - { text: Each line is time spent on the Wi-Fi., when: knob setup=steady and not did pause and knob guard=none }
+          when: ever (alice is paused or bob is paused) and (knob guard=lock or knob guard=both)
+        - { text: Each line is time spent on the Wi-Fi., when: knob setup=steady and not ever (alice is paused or bob is paused) and knob guard=none }
         - { text: All twenty start when the clock says 0.15 s., when: knob setup=office }
   threads:
     kind: timeline

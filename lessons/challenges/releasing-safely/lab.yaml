@@ -85,10 +85,10 @@ panels:
         cells: [{ text: "✓ v1 works", tint: ok }, ""]
     frames: [{ columns: [1], label: v1 reads only this }]
 cards:
-  lb: ["{unanswered} ✗"]
+  lb: [balancer]
   app: ["{version}"]
   db: [shared]
-  recs: ["q {queue}"]
+  recs: ["queue {queue}"]
 called: { recs: recs }
 words: { nothing: a page, reads: get, waits: waiting }
 story:

@@ -69,8 +69,10 @@ const MAX_SERIES_ENTRIES = 300
 const MIN_BAR_US = 10
 /** If the last change was at 2 s, the axis stops growing at 3 s, or idle time would squeeze the bars to the left. */
 const MAX_AXIS_STRETCH = 1.5
-/** A what-if often ends on a change, whose label needs room too. */
-const MIN_WHAT_IF_STRETCH = 1.2
+const MAX_WHAT_IF_AXIS_STRETCH = 1.2
+/** The share of the axis that one character takes in an 80-column terminal, roughly. */
+const CHARACTER_SHARE = 0.03
+const MAX_LAST_LABEL_SHARE = 0.3
 
 const append = (
   { entries, droppedCount, matchCount }: Series,
@@ -150,13 +152,10 @@ const createMarkRecorder = (
   }
 }
 
-/** As in `fridge f1`. A row of marks stands for a machine only if it begins with its name, as in `n1 sends`. */
-const machineOfRow = ({ label, bar }: RowDefinition, lab: Lab, node: NodeId | undefined): NodeId | undefined => {
-  const [template = ''] = [label].flat().map(one => (typeof one === 'string' ? one : one?.text))
-  const text = replaceWildcardWithNode(template, node)
-  const [whole, first, ...rest] = [text, ...text.split(/[ ,:]/)].map(name => nodeNamed(lab, name))
-  if (bar === undefined) return lab.nodes.find(({ id, kind }) => kind !== 'client' && id === (whole ?? first))?.id
-  return text === '' ? undefined : [node, whole, first, ...rest].find(Boolean)
+/** As in `fridge f1`. */
+const machineInLabel = (lab: Lab, label: RowDefinition['label']): NodeId | undefined => {
+  const [text = ''] = [label].flat().map(one => (typeof one === 'string' ? one : one?.text))
+  return [text, ...text.split(/[ ,:]/)].flatMap(name => nodeNamed(lab, name) ?? [])[0]
 }
 
 const asksOnlyOthers = (condition: Condition, node: NodeId, run: RunView): boolean =>
@@ -172,9 +171,9 @@ const STOPPING_VERBS = ['crash', 'pause']
  */
 const compileBar = (row: RowDefinition, lab: Lab, path: DefinitionPath, node: NodeId | undefined): LiveLabel => {
   const bar = compileLiveLabel(row.bar, lab, path, node)
-  const machine = machineOfRow(row, lab, node)
-  if (machine === undefined) return bar
-  const conditions = [row.bar ?? []]
+  const machine = node ?? machineInLabel(lab, row.label)
+  if (machine === undefined || row.bar === undefined || row.label === '') return bar
+  const conditions = [row.bar]
     .flat()
     .flatMap(one => (typeof one === 'string' ? [] : (one.when ?? [])))
     .map(when => parseCondition(replaceWildcardWithNode(when, node), lab.names))
@@ -239,7 +238,13 @@ const spanRow = (
 })
 
 /** A what-if is read as a whole once it is over, so its axis grows where a page's would scroll. */
-const axisOf = (definition: Definition, allSeries: SeriesByRecorder, startUs: number, run: RunView): TimeAxis => {
+const axisOf = (
+  definition: Definition,
+  rows: readonly Row[],
+  allSeries: SeriesByRecorder,
+  startUs: number,
+  run: RunView,
+): TimeAxis => {
   const { axisMs = 1000, windowMs = Infinity, rules = [] } = definition
   const { nowUs, lab } = run
   const entries = [...allSeries.values()].flatMap(series => series.entries)
@@ -249,14 +254,19 @@ const axisOf = (definition: Definition, allSeries: SeriesByRecorder, startUs: nu
   const windowUs = outgrowsWindow ? Infinity : windowMs * 1000
   const skips = windowUs === Infinity ? idleStretches([startUs, ...pastUs], axisMs * 1000) : []
   const skippedUs = skippedUsBefore(skips, Infinity)
-  const stretched = (factor: number, timesUs: readonly number[]): number =>
-    startUs + factor * (Math.max(0, ...timesUs) - skippedUs - startUs)
-  const endUs = Math.min(nowUs - skippedUs, stretched(MAX_AXIS_STRETCH, changesUs))
+  const stretched = (atUs: number, factor: number): number =>
+    startUs + factor * (atUs - skippedUsBefore(skips, atUs) - startUs)
+  const maxStretch = lab.departures ? MAX_WHAT_IF_AXIS_STRETCH : MAX_AXIS_STRETCH
+  const endUs = Math.min(nowUs - skippedUs, stretched(Math.max(0, ...changesUs), maxStretch))
   if (!lab.departures && endUs - startUs > windowUs) return { kind: 'time', fromUs: nowUs - windowUs, toUs: nowUs }
-  const labelledUs = entries.flatMap(({ atUs, label }) => (lab.departures && label?.text ? atUs : []))
-  const minEndUs = Math.max(startUs + axisMs * 1000, stretched(MIN_WHAT_IF_STRETCH, labelledUs))
-  const toUs = Math.max(minEndUs, roundedUpTimeAxis(startUs, Math.max(endUs, startUs + axisMs * 1000)).toUs)
-  return { kind: 'time', fromUs: startUs, toUs: Math.min(toUs + skippedUs, startUs + windowUs), skips }
+  const axis = roundedUpTimeAxis(startUs, Math.max(endUs, startUs + axisMs * 1000))
+  // A what-if often ends just after a bar has begun, whose label needs room too.
+  const labelEndsUs = (lab.departures ? rows : [])
+    .flatMap(({ bar }) => allSeries.get(bar)?.entries.at(-1) ?? [])
+    .map(({ atUs, label = BLANK }) =>
+      stretched(atUs, 1 / (1 - Math.min(MAX_LAST_LABEL_SHARE, CHARACTER_SHARE * (label.text.length + 1)))),
+    )
+  return { ...axis, toUs: Math.max(Math.min(axis.toUs, startUs + windowUs), ...labelEndsUs) + skippedUs, skips }
 }
 
 export const createTimelineDataSource: PanelDataSourceFactory<Definition, SeriesByRecorder> = (
@@ -300,7 +310,7 @@ export const createTimelineDataSource: PanelDataSourceFactory<Definition, Series
     picture: (run, pageContext, allSeries = new Map()) => {
       const startUs =
         definition.fromMs === undefined ? Math.min(pageContext.setupEndUs, run.nowUs) : definition.fromMs * 1000
-      const axis = { ...axisOf(definition, allSeries, startUs, run), countsHours }
+      const axis = { ...axisOf(definition, rows, allSeries, startUs, run), countsHours }
       return {
         title: definition.title,
         aside: aside(run, pageContext)?.text,

@@ -1,6 +1,5 @@
 import type { WorkerPoolDetails } from '../../../kernel/details.ts'
 import type { NodeId } from '../../../kernel/ids.ts'
-import { formatCount } from '../../../kernel/plural.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { displayNameOf } from '../../story/narrate-run.ts'
@@ -9,7 +8,6 @@ import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts
 import { compileLiveLabel } from '../live-label.ts'
 import { requireServiceNode } from '../require-service-node.ts'
 import type { PoolShape, PoolWorkerRow } from '../shapes/pool.ts'
-import type { TextShape } from '../shapes/text.ts'
 
 /** The most workers that have waited for one service at the same time. */
 interface Peak {
@@ -69,13 +67,6 @@ const poolShape = (
   }
 }
 
-const describePeak = (peak: Peak | undefined, { lab }: RunView): TextShape => {
-  const text = peak
-    ? `At the peak, ${formatCount(peak.count, 'worker')} waited for ${displayNameOf(lab, peak.target)}.`
-    : ' '
-  return { kind: 'text', lines: [[{ text, tint: 'highlight' }]] }
-}
-
 export const createWorkersDataSource: PanelDataSourceFactory<PanelDefinitionOf<'workers'>, Peak> = (
   definition,
   lab,
@@ -98,15 +89,12 @@ export const createWorkersDataSource: PanelDataSourceFactory<PanelDefinitionOf<'
       // A finished run would otherwise show nothing but free workers.
       const pastPeak = busy === 0 && run.haveWorkloadsFinished ? peak : undefined
       // Nobody has watched a what-if play, so its past in the workers' rows would be taken for the present.
-      const shapes = run.lab.departures
-        ? [poolShape(workerPool, node, run, pageContext, undefined), describePeak(peak, run)]
-        : [poolShape(workerPool, node, run, pageContext, pastPeak), ...notes(run, pageContext)]
+      const drawnPeak = run.lab.departures ? undefined : pastPeak
+      const summary = drawnPeak ? 'all done' : pastPeak && `at most ${pastPeak.count} waited for ${pastPeak.target}`
       return {
         title,
-        aside:
-          aside(run, pageContext)?.text ??
-          (pastPeak ? 'all done' : `workers busy: ${busy} of ${workerPool.workers.length}`),
-        shapes,
+        aside: aside(run, pageContext)?.text ?? summary ?? `workers busy: ${busy} of ${workerPool.workers.length}`,
+        shapes: [poolShape(workerPool, node, run, pageContext, drawnPeak), ...notes(run, pageContext)],
       }
     },
   }

@@ -84,6 +84,13 @@ const drawBar = (plot: PlotCanvas, placed: PlacedSpanBar, top: number, theme: Th
   if (bar.isOpen) plot.put(right, top, glyph.now, tint)
 }
 
+/** A bar that goes on anyway may reach a little into the future, if its label has no other place. */
+const widenOpenBar = (plot: PlotCanvas, placed: PlacedSpanBar, top: number, theme: Theme): void => {
+  const { bar, left, lines } = placed
+  const right = left + maxTextWidth(lines) + 2
+  if (bar.isOpen && bar.text !== '' && !bar.note && right < plot.width) drawBar(plot, { ...placed, right }, top, theme)
+}
+
 export const drawBarSubrow = (
   plot: PlotCanvas,
   subrow: BarSubrow,
@@ -132,21 +139,20 @@ export const drawBarSubrow = (
     subrow.placedBars.some(
       placed => fitsText(placed) && placed.left < x && x <= placed.left + maxTextWidth(placed.lines),
     )
-  for (const { mark, x } of marks) if (!coversText(x)) plot.put(x, markY, theme.glyph[mark.sign], mark.tint)
+  for (const { mark, x } of marks) {
+    // On a long axis, heartbeats would otherwise hide a short alarm.
+    const givesWay = mark.sign === 'event' && mark.text === '' && !plot.isFree(x, markY)
+    if (!givesWay && !coversText(x)) plot.put(x, markY, theme.glyph[mark.sign], mark.tint)
+  }
   const annotateBar = (label: TintedLabel | undefined, { bar, left, right }: PlacedSpanBar): boolean =>
     annotate(label, left, right + (bar.isOpen ? 1 : 0), top)
   // Free space may run out, so the most important labels go first: notes before texts, and newer bars before older.
   for (const placed of subrow.placedBars.toReversed())
     if (textWithNote(placed) === undefined && !annotateBar(placed.bar.note, placed) && yBelowBars === top)
       annotate(placed.bar.note, subrow.placedBars[0]?.left ?? 0, placed.right, top)
-  for (const placed of subrow.placedBars.toReversed()) {
-    if (fitsText(placed) || annotateBar(placed.bar, placed)) continue
-    // A bar that goes on anyway may reach a little into the future, if its label has no other place.
-    const { bar, left, lines } = placed
-    const right = left + maxTextWidth(lines) + 2
-    const hasRoom = right < plot.width && !bar.note && marks.every(({ x }) => x < left)
-    if (bar.isOpen && bar.text !== '' && hasRoom) drawBar(plot, { ...placed, right }, top, theme)
-  }
+  for (const placed of subrow.placedBars.toReversed())
+    if (!fitsText(placed) && !annotateBar(placed.bar, placed) && marks.every(({ x }) => x < placed.left))
+      widenOpenBar(plot, placed, top, theme)
   const labelledMarkTexts = new Set<string>()
   const marksAboveLabels: typeof marks = []
   for (const { mark, x } of marks.toReversed()) {

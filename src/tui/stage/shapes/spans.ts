@@ -112,16 +112,24 @@ const drawTicks = (
     const ticksUs = Array.from({ length: Math.floor(endUs / everyUs) - first + 1 }, (_, k) => (first + k) * everyUs)
     return ticksUs.filter(atUs => plot.isFree(columnOf(atUs), y))
   }
-  for (const [index, startUs] of [fromUs, ...skips.map(skip => skip.toUs)].entries()) {
-    const ticksUs = freeTicksUs(startUs, skips[index]?.fromUs ?? toUs, stepUs)
-    // Without a tick after the last skip, nothing would say how much time has passed.
-    const needsFinerTick = ticksUs.length === 0 && index > 0 && index === skips.length
-    for (const atUs of needsFinerTick ? freeTicksUs(startUs, toUs, niceAxisStep(stepUs / 5)).slice(-1) : ticksUs) {
-      const time = countsHours ? formatAxisHours(atUs) : toUs < 1e6 ? `${atUs / 1e3} ms` : `${atUs / 1e6} s`
-      const text = atUs === 0 ? '0' : time
-      plot.put(columnOf(atUs), y, theme.glyph.teeDown, 'dim')
-      plot.tryPut(plot.clampColumn(columnOf(atUs) - 1, text), y + 1, { text, tint: 'dim' })
-    }
+  const putTick = (atUs: number): void => plot.put(columnOf(atUs), y, theme.glyph.teeDown, 'dim')
+  const tryPutTime = (atUs: number): boolean => {
+    const time = countsHours ? formatAxisHours(atUs) : toUs < 1e6 ? `${atUs / 1e3} ms` : `${atUs / 1e6} s`
+    const text = atUs === 0 ? '0' : time
+    return plot.tryPut(plot.clampColumn(columnOf(atUs) - 1, text), y + 1, { text, tint: 'dim' })
+  }
+  const stretches = [fromUs, ...skips.map(skip => skip.toUs)].map((startUs, index) => {
+    const endUs = skips[index]?.fromUs ?? toUs
+    return { startUs, endUs, ticksUs: freeTicksUs(startUs, endUs, stepUs) }
+  })
+  for (const atUs of stretches.flatMap(({ ticksUs }) => ticksUs)) {
+    putTick(atUs)
+    tryPutTime(atUs)
+  }
+  // A short stretch between skips gets a finer tick, or nothing would say how much time has passed.
+  for (const { startUs, endUs } of stretches.filter(({ ticksUs }) => ticksUs.length === 0).toReversed()) {
+    const atUs = freeTicksUs(startUs, endUs, niceAxisStep(stepUs / 5)).find(tryPutTime)
+    if (atUs !== undefined) putTick(atUs)
   }
 }
 
@@ -301,7 +309,8 @@ const heightRangeOf = (shape: SpansShape, width: number): HeightRange => {
   const plotWidth = width - 1 - maxTextWidth(shape.rows.map(({ label }) => label.text))
   const { scale, subrows } = arrangeSubrows(shape, Math.min(MAX_PLOT_COLUMNS, plotWidth), Infinity)
   const barHeight = [...scale.placedBars.values()][0]?.lines.length ?? 1
-  return { min, max: Math.min(max, frame + subrows.length * (barHeight + 1)) }
+  const needed = Math.min(max, frame + subrows.length * (barHeight + 1))
+  return { min: Math.min(needed, frame + MAX_REQUIRED_BAR_LINES), max: needed }
 }
 
 export const timeSpansPanel = (shape: SpansShape): Panel => ({

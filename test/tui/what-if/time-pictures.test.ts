@@ -1,0 +1,79 @@
+import { describe, expect, test } from 'vitest'
+import { whatIfScreen } from './stories.ts'
+
+const onSending = (verb, message) => `${verb}(${message})@when(sent ${message})`
+
+describe('a timeline', () => {
+  test('keeps the story in view if a repair comes long after it', () => {
+    const screen = whatIfScreen('challenges/crashed-or-slow', 'the-night-shift', 'pause(m1)@5100 resume(m1)@65100')
+    expect(screen).toMatch(/fridge f1 \[running +\]\[dead/)
+    expect(screen).toMatch(/m1 hears +● +● +● +●/)
+    expect(screen).toMatch(/\/\/─*┬/)
+  })
+
+  test("marks each added request, also beyond the page's window", () => {
+    const change = 'write(alice ticket Sunday)@2100 write(alice ticket Sunday)@3100'
+    expect(whatIfScreen('base/tunable-consistency', 'if-he-waits-a-little', change)).toMatch(/Alice +✓.*✓.*✓/)
+  })
+
+  test('thins out many marks instead of dropping the first ones', () => {
+    expect(
+      whatIfScreen('challenges/crashed-or-slow', 'the-night-shift', 'without(crash(f1)@3100.001) crash(f1)@400000'),
+    ).toMatch(/m1 hears {2}●{20}/)
+  })
+
+  test('shows what others believe about a dead machine', () => {
+    expect(whatIfScreen('base/soft-state', 'how-long-a-ttl', 'crash(t2)@22000')).toMatch(/t3 \[listed +\].*dropped/)
+  })
+
+  test('draws a partition that has been moved, and labels the last bars', () => {
+    const screen = whatIfScreen('base/acid-or-base', 'each-site-decides-alone', 'without(heal@2000) heal@2100')
+    expect(screen).toContain('─ partition ─')
+    expect(screen).toMatch(/city +\[\$100.*-\$20/)
+  })
+})
+
+describe('a waterfall', () => {
+  test('keeps its calls to scale if the client gives up, and counts the lost ones', () => {
+    const screen = whatIfScreen('fallacies/latency', 'how-big-a-batch', onSending('drop', 'shop>alice#7'))
+    expect(screen).toMatch(/call 1 █+▒+█+ 250 ms/)
+    expect(screen).toMatch(/6 more █+ ✗ 1 lost/)
+  })
+
+  test('does not take a duplicate for the next call', () => {
+    expect(
+      whatIfScreen('fallacies/latency', 'one-leads-to-the-next', onSending('duplicate', 'alice>shop#1')),
+    ).toContain('─ 1 round trip')
+  })
+
+  test("shows each client's latest request", () => {
+    const screen = whatIfScreen('fallacies/latency', 'request-coalescing', 'read(dave picture)@1000')
+    expect(screen).toMatch(/Alice +─+ waited 176 ms/)
+    expect(screen).toMatch(/Dave #2 +─+ waited 18 ms/)
+  })
+})
+
+test('a measured gauge keeps a name with a digit in it', () => {
+  expect(whatIfScreen('fallacies/transport-cost', 'do-not-send-it-twice', 'alice.callsInFlight=5')).toMatch(
+    /1st view █+ 352 kB/,
+  )
+})
+
+test('workers that are done are free', () => {
+  const screen = whatIfScreen('challenges/containing-failure', 'keep-a-worker-free', 'crash(reviews)@1')
+  expect(screen).toContain('at most 3 waited for reviews')
+  expect(screen.match(/┃ free/g)).toHaveLength(4)
+})
+
+test('two orders of the requests leave room for the story', () => {
+  expect(whatIfScreen('cap/misconceptions', 'one-step-down', 'crash(n3)@509 restart(n3)@709')).toMatch(
+    /\+ 0\.51 n3 crashes/,
+  )
+})
+
+test('the lanes set the set-up apart, and call no value lost that somebody stores', () => {
+  const change = `${onSending('hold', 'alice>bob#1')} ${onSending('release', 'alice>bob#1')}+20000`
+  const screen = whatIfScreen('challenges/logical-clocks', 'overrule-alice', change)
+  expect(screen).toMatch(/pizza 2.*\n.*↑ before the story/)
+  expect(screen).toContain('Alice drops pizza')
+})
