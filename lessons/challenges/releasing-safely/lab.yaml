@@ -29,7 +29,8 @@ panels:
       - { text: green is live, when: knob deployed=standby }
       - { text: "flag: {knob flag}", when: knob deployed=all and not did set }
       - { text: "canary missed it, rolled back", when: knob verdict=passed and knob deployed=none, tint: bad }
-      - { text: "canary caught it, rolled back", when: users fail and knob verdict=pending and knob deployed=none }
+      - text: canary caught it, rolled back
+        when: users fail and knob verdict=pending and knob deployed=none and recs is down
       - { text: rolled back after 2 s, when: users fail and knob deployed=none }
       - { text: rolling back, when: users fail and did set and (knob recs=fragile or knob deployed=three) }
       - { text: "canary passed, so all get v2", when: knob verdict=passed }
@@ -48,7 +49,7 @@ panels:
       node: recs
       state:
         - { text: "down after {calls of recs} calls", when: recs is down, tint: bad }
-        - { text: "has had {calls of recs} calls", when: knob recs=fragile }
+        - { text: "has had {calls of recs} calls", when: "knob recs=fragile or (did crash and not lb,n1..n4 is up)" }
         - { text: "gets 0/s, max 5/s", when: knob deployed=none or knob flag=none }
         - { text: "gets 2/s, max 5/s", when: knob deployed=one or knob flag=quarter }
         - { text: "gets 4/s, max 5/s", when: knob deployed=two or knob flag=half }
