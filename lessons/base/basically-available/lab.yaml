@@ -27,7 +27,7 @@ map:
   - "mia     n3           n2"
 cards:
   page: ["no {left out}"]
-  advertising: ["{role}"]
+  advertising: [running]
   carts: ["Jo: {hint for n2}", "Ann: {cartA}", "Jo: {cartB}", "Mia: {cartC}"]
 words:
   nothing: ""
@@ -129,7 +129,7 @@ story:
   refused: ""
   unanswered: ""
   refused-at-live-node: "{by} {gets|get} nothing"
-  asks again: The shop asks another node
+  shop asks again: The shop asks another node
   leaves out: "The shop leaves out the ads // The shop gives up on the ads {times} times"
   lost request: "{to} {does|do} not answer"
   suspect: "{node} suspects that {whom} is dead"

@@ -88,12 +88,13 @@ export const createWorkersDataSource: PanelDataSourceFactory<PanelDefinitionOf<'
       const busy = workerPool.workers.filter(Boolean).length
       // A finished run would otherwise show nothing but free workers.
       const pastPeak = busy === 0 && run.haveWorkloadsFinished ? peak : undefined
+      // Nobody has watched a what-if play, so its past in the workers' rows would be taken for the present.
+      const drawnPeak = run.lab.departures ? undefined : pastPeak
+      const summary = drawnPeak ? 'all done' : pastPeak && `at most ${pastPeak.count} waited for ${pastPeak.target}`
       return {
         title,
-        aside:
-          aside(run, pageContext)?.text ??
-          (pastPeak ? 'all done' : `workers busy: ${busy} of ${workerPool.workers.length}`),
-        shapes: [poolShape(workerPool, node, run, pageContext, pastPeak), ...notes(run, pageContext)],
+        aside: aside(run, pageContext)?.text ?? summary ?? `workers busy: ${busy} of ${workerPool.workers.length}`,
+        shapes: [poolShape(workerPool, node, run, pageContext, drawnPeak), ...notes(run, pageContext)],
       }
     },
   }

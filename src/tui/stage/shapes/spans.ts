@@ -14,7 +14,7 @@ import { clipLine, joinColumns, type Line, line } from '../../line.ts'
 import { sanitizeLine } from '../../sanitize.ts'
 import type { Theme } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
-import type { Panel } from '../panel.ts'
+import type { HeightRange, Panel } from '../panel.ts'
 import { textSpanOfLabel } from './label.ts'
 import { type BarSubrow, drawBarSubrow, PlotCanvas } from './spans-plot.ts'
 import {
@@ -106,15 +106,31 @@ const drawTicks = (
   const columns = endAfterBreakUs === undefined ? plot.width : Math.max(1, 1.5 * (scale.columnOf(toUs) ?? 0))
   const stepUs = niceAxisStep(((toUs - fromUs - skippedUsBefore(skips, toUs)) * TICK_COLUMNS) / columns)
   for (const skip of skips) plot.put((scale.columnOf(skip.fromUs) ?? 0) - 1, y, BREAK.trim(), 'strong')
-  for (const [index, startUs] of [fromUs, ...skips.map(skip => skip.toUs)].entries())
-    for (let atUs = Math.ceil(startUs / stepUs) * stepUs; atUs <= (skips[index]?.fromUs ?? toUs); atUs += stepUs) {
-      const x = scale.columnOfLine(atUs) ?? 0
-      if (!plot.isFree(x, y)) continue
-      const time = countsHours ? formatAxisHours(atUs) : toUs < 1e6 ? `${atUs / 1e3} ms` : `${atUs / 1e6} s`
-      const text = atUs === 0 ? '0' : time
-      plot.put(x, y, theme.glyph.teeDown, 'dim')
-      plot.tryPut(plot.clampColumn(x - 1, text), y + 1, { text, tint: 'dim' })
-    }
+  const columnOf = (atUs: number): number => scale.columnOfLine(atUs) ?? 0
+  const freeTicksUs = (startUs: number, endUs: number, everyUs: number): readonly number[] => {
+    const first = Math.ceil(startUs / everyUs)
+    const ticksUs = Array.from({ length: Math.floor(endUs / everyUs) - first + 1 }, (_, k) => (first + k) * everyUs)
+    return ticksUs.filter(atUs => plot.isFree(columnOf(atUs), y))
+  }
+  const putTick = (atUs: number): void => plot.put(columnOf(atUs), y, theme.glyph.teeDown, 'dim')
+  const tryPutTime = (atUs: number): boolean => {
+    const time = countsHours ? formatAxisHours(atUs) : toUs < 1e6 ? `${atUs / 1e3} ms` : `${atUs / 1e6} s`
+    const text = atUs === 0 ? '0' : time
+    return plot.tryPut(plot.clampColumn(columnOf(atUs) - 1, text), y + 1, { text, tint: 'dim' })
+  }
+  const stretches = [fromUs, ...skips.map(skip => skip.toUs)].map((startUs, index) => {
+    const endUs = skips[index]?.fromUs ?? toUs
+    return { startUs, endUs, ticksUs: freeTicksUs(startUs, endUs, stepUs) }
+  })
+  for (const atUs of stretches.flatMap(({ ticksUs }) => ticksUs)) {
+    putTick(atUs)
+    tryPutTime(atUs)
+  }
+  // A short stretch between skips gets a finer tick, or nothing would say how much time has passed.
+  for (const { startUs, endUs } of stretches.filter(({ ticksUs }) => ticksUs.length === 0).toReversed()) {
+    const atUs = freeTicksUs(startUs, endUs, niceAxisStep(stepUs / 5)).find(tryPutTime)
+    if (atUs !== undefined) putTick(atUs)
+  }
 }
 
 /** The ordinary ticks stop before the break, so this also draws the one tick after it. */
@@ -174,7 +190,7 @@ const drawOrderAxis = (plot: PlotCanvas, { text }: OrderAxis, scale: SpansScale,
     return
   }
   for (const [index, { left }] of [...scale.placedBars.values()].sort((a, b) => a.left - b.left).entries())
-    plot.put(left, y, ` step ${scale.hiddenBarCount + index + 1} `, 'dim')
+    if (plot.isFree(left + 1, y)) plot.put(left, y, ` step ${scale.hiddenBarCount + index + 1} `, 'dim')
 }
 
 const drawVerticalLines = (
@@ -227,13 +243,13 @@ const drawSpans = (shape: SpansShape, width: number, height: number, theme: Them
     drawBreak(plot, axis, arranged, headerRows(shape), y, theme)
   }
   drawVerticalLines(plot, shape, scale, y, theme)
-  if (axis.kind === 'order') drawOrderAxis(plot, axis, scale, y, theme)
   const [earlier, more] = [
     axis.kind === 'time' ? 0 : scale.hiddenBarCount + omittedCount,
     foldsRows ? 0 : shape.rows.length - rows.length,
   ]
   const counts = [earlier > 0 && `${earlier} earlier`, more > 0 && formatCount(more, 'more row')]
   if (earlier + more > 0) plot.put(0, y, `${counts.filter(Boolean).join(', ')} `, 'dim')
+  if (axis.kind === 'order') drawOrderAxis(plot, axis, scale, y, theme)
   drawPrecedenceLine(plot, shape, arranged, y, theme)
   return joinColumns(
     [
@@ -283,11 +299,22 @@ const describeSpans = ({ axis, rows, verticalLines = [], omittedCount = 0 }: Spa
 /** The most screen lines that the bars add to the panel's minimum height. */
 const MAX_REQUIRED_BAR_LINES = 6
 
+const heightRangeOf = (shape: SpansShape, width: number): HeightRange => {
+  const frame = headerAndAxisRows(shape)
+  const min = frame + Math.min(MAX_REQUIRED_BAR_LINES, rowCount(shape) * (shape.isDense ? 1 : 2))
+  const max = frame + rowCount(shape) * maxSubrowHeight(shape)
+  if (!shape.fitsContent) return { min, max }
+  if (shape.axis.kind === 'time')
+    return { min: Math.max(min, frame + shape.rows.filter(row => !isBlank(row)).length), max }
+  const plotWidth = width - 1 - maxTextWidth(shape.rows.map(({ label }) => label.text))
+  const { scale, subrows } = arrangeSubrows(shape, Math.min(MAX_PLOT_COLUMNS, plotWidth), Infinity)
+  const barHeight = [...scale.placedBars.values()][0]?.lines.length ?? 1
+  const needed = Math.min(max, frame + subrows.length * (barHeight + 1))
+  return { min: Math.min(needed, frame + MAX_REQUIRED_BAR_LINES), max: needed }
+}
+
 export const timeSpansPanel = (shape: SpansShape): Panel => ({
-  heightRange: () => ({
-    min: headerAndAxisRows(shape) + Math.min(MAX_REQUIRED_BAR_LINES, rowCount(shape) * (shape.isDense ? 1 : 2)),
-    max: headerAndAxisRows(shape) + rowCount(shape) * maxSubrowHeight(shape),
-  }),
+  heightRange: width => heightRangeOf(shape, width),
   draw: (width, height, theme) => drawSpans(shape, width, height, theme),
   describe: () => describeSpans(shape),
 })
