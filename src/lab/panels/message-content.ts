@@ -1,8 +1,9 @@
 // The trace has no payloads, so a panel reads them in `observe`, during the event that sends the message.
 
-import type { MessageRecord, TraceEvent } from '../../kernel/trace.ts'
+import type { MessageId } from '../../kernel/ids.ts'
+import type { MessageRecord, TraceEffect, TraceEvent } from '../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
-import type { ApiMessage } from '../../protocols/api/messages.ts'
+import { type ApiMessage, formatBytes } from '../../protocols/api/messages.ts'
 import type { TimeReply } from '../../protocols/clocks/clock-sync.ts'
 import type { DatabaseMessage } from '../../protocols/database/messages.ts'
 import type { LogShippingMessage } from '../../protocols/log-shipping/messages.ts'
@@ -16,6 +17,7 @@ import type { Relayed } from '../../protocols/transport/relay.ts'
 import type { IpPacket } from '../../protocols/web/packet.ts'
 import { contentInFlight, contentLostAtSender } from '../../sim/network.ts'
 import type { RunView } from '../run/run-view.ts'
+import { formatQuantity } from './format-quantity.ts'
 
 type Content =
   | ApiMessage
@@ -31,15 +33,32 @@ type Content =
   | SecurityMessage
   | TimeReply
 
+/** A copy that the network makes extends the id of its original. */
+const COPY_SUFFIX = /(\+\d+)+$/
+
+export const isCopy = ({ id }: MessageRecord): boolean => COPY_SUFFIX.test(id)
+
+export const originalOf = (message: MessageRecord): MessageRecord =>
+  isCopy(message) ? { ...message, id: message.id.replace(COPY_SUFFIX, '') as MessageId } : message
+
+/** A message that is lost as it leaves has no `sent` effect. Nobody sends a copy. */
+export const sentMessageOf = (effect: TraceEffect, { index }: TraceEvent): MessageRecord | undefined =>
+  (effect.type === 'sent' || effect.type === 'lost') && effect.message.sentAt === index && !isCopy(effect.message)
+    ? effect.message
+    : undefined
+
+/** Whether a message waits in the inbox of a frozen or busy node. */
+export const isUnread = ({ id, to }: MessageRecord, { world }: RunView): boolean =>
+  world.nodes[to]?.inbox.some(item => item.type === 'message' && item.envelope.record.id === id) ?? false
+
 const contentOf = (message: MessageRecord, run: RunView): Content | undefined => {
   const json = contentLostAtSender(message) ?? contentInFlight(run.world, message.id)
   const content = json as Content | Relayed<Content> | undefined
   return content?.t === 'relayed' ? content.message : content
 }
 
-/** What a call or its reply says about the attempt. Empty unless the message is in flight. */
-export const attemptOf = ({ id }: MessageRecord, run: RunView): Partial<Pick<Call, 'session' | 'attempt'>> =>
-  Object(contentInFlight(run.world, id))
+export const attemptOf = (message: MessageRecord, run: RunView): Partial<Pick<Call, 'session' | 'attempt'>> =>
+  Object(contentOf(message, run))
 
 /** The number of a call in its session, of a TCP segment or of a log record. */
 export const sequenceNumberOf = (message: MessageRecord, run: RunView): number | undefined => {
@@ -113,4 +132,32 @@ export const outcomeOfReply = (message: MessageRecord, event: TraceEvent, run: R
     default:
       return 'unknown'
   }
+}
+
+/** Whether a message only opens, keeps up or closes a connection. */
+export const isOverhead = (message: MessageRecord, run: RunView): boolean => {
+  const content = contentOf(message, run)
+  const { purpose, word } = message.info
+  if (content?.t === 'packet' && content.segment.k === 'too-big') return false
+  if (content?.t === 'hello' || content?.t === 'certificate') return true
+  return word === undefined && (purpose === 'control' || purpose === 'acknowledge')
+}
+
+const gistOfPacket = ({ segment }: IpPacket, { label, bytes }: MessageRecord['info']): string => {
+  if (segment.k === 'too-big') return 'too big'
+  const isBody = segment.k === 'data' && segment.message.is === 'response' && segment.message.status === 200
+  return isBody ? formatQuantity(bytes, 'count') : label.split(' ')[0]!
+}
+
+/** A word or two for a message whose protocol has given it no `word`. `event` is the one that sends it. */
+export const gistOf = (message: MessageRecord, event: TraceEvent, run: RunView): string | undefined => {
+  const content = contentOf(message, run)
+  if (content?.t === 'packet') return gistOfPacket(content, message.info)
+  if (content?.t === 'chunk') return 'a part'
+  if (content?.t !== 'reply') return undefined
+  if ('status' in content) {
+    const body = typeof content.value === 'string' ? content.value : formatBytes(content.bytes)
+    return { 200: body, 204: 'OK', 226: 'delta', 304: 'not modified' }[content.status]
+  }
+  return { ok: 'OK', refused: 'no', unknown: undefined }[outcomeOfReply(message, event, run)]
 }

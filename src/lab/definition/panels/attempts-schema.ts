@@ -6,7 +6,10 @@ export const attemptsPanelSchema = z.strictObject({
   title: z.string().describe('The heading.'),
   caller: z.string().describe('The client or service that sends the requests.'),
   server: z.string().describe('The node that gets them.'),
-  request: z.string().describe('The label on a request (default `request`).').optional(),
+  request: z
+    .string()
+    .describe('The label on a request (default `request`). Here and in `applied`, `{input}` is its value.')
+    .optional(),
   applied: z.string().describe("What the server's box says when it applies one (default `does it`).").optional(),
   user: liveLabelSchema.describe('A live label above the caller, for the person who is waiting.').optional(),
   callerState: liveLabelSchema.describe("A live label on the lower edge of the caller's box.").optional(),

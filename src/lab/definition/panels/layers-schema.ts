@@ -14,6 +14,6 @@ export const layersPanelSchema = z.strictObject({
   applied: z
     .string()
     .min(1)
-    .describe('What the server does with a call, such as `$30`. A crowded tree shows its first character.'),
+    .describe('What the server does with a call, whose value is `{input}`. A crowded tree shows its first character.'),
   caption: liveLabelSchema.describe('A live label below the picture.').optional(),
 })

@@ -4,7 +4,11 @@ import { liveLabelSchema } from './live-label-schema.ts'
 
 const box = z.strictObject({
   name: z.string().min(1).describe('Its name, on the upper edge and in `from` and `to`.'),
-  node: z.string().min(1).describe('With `messageRows`: the node whose messages it sends and gets.').optional(),
+  node: z
+    .string()
+    .min(1)
+    .describe('The node or nodes whose messages it sends and gets, with `messageRows` or in a what-if.')
+    .optional(),
   lines: z.array(liveLabelSchema).describe('Live labels inside it, one per line.'),
   entry: z
     .string()
@@ -29,6 +33,7 @@ export const pathPanelSchema = z.strictObject({
   kind: z.literal('path').describe('The parties on a path, side by side, above arrows for what passes between them.'),
   title: z.string().min(1).describe('The heading.'),
   aside: liveLabelSchema.describe('A live label at the right end of the heading.').optional(),
+  legend: liveLabelSchema.describe('An `aside` that explains the `arrows`, so a what-if leaves it out.').optional(),
   lineNames: z.array(z.string()).describe('What each line of the boxes shows, written to their left.').optional(),
   boxes: z.array(box).min(2).max(5).describe('The parties, from left to right.'),
   arrows: z.array(z.array(arrow).min(1)).describe('The arrows, row by row.').optional(),

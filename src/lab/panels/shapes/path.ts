@@ -22,6 +22,8 @@ export interface PathLink {
 /** With `from` equal to `to`, it is only a `mark`. */
 export interface PathArrow extends PathLink {
   readonly label: TintedLabel
+  /** How many messages it stands for. */
+  readonly times?: number
   /** Keeps the label off the lines of the boxes that the arrow passes. */
   readonly isLabelAtLeft?: boolean
   readonly above?: TintedLabel | undefined

@@ -26,6 +26,8 @@ export interface Dependency {
 export interface ServersShape {
   readonly kind: 'servers'
   readonly users: TintedLabel
+  /** The requests that failed although no server failed them. */
+  readonly failedOnTheWay: number
   /** The delay between the clients and the balancer, if it is worth showing. */
   readonly delay: string | undefined
   readonly balancer: TintedLabel

@@ -7,9 +7,18 @@ import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
 import type { TintedLabel } from '../label.ts'
 import { compileLiveLabel, compilePersonLabel } from '../live-label.ts'
-import { attemptOf, outcomeOfReply, type ReplyOutcome } from '../message-content.ts'
+import {
+  attemptOf,
+  isCopy,
+  isUnread,
+  originalOf,
+  outcomeOfReply,
+  type ReplyOutcome,
+  sentMessageOf,
+} from '../message-content.ts'
 import type { ExchangeMessage, ExchangeRow } from '../shapes/exchange.ts'
 import { troubleLabelOf } from '../trouble.ts'
+import { formatStoredValue } from '../value-text.ts'
 
 const MAX_ATTEMPTS = 6
 
@@ -50,6 +59,12 @@ const opOf = ({ request }: Attempt): string | undefined => request.message.info.
 export const hasNote = ({ effects }: TraceEvent, text: string): boolean =>
   effects.some(effect => effect.type === 'note' && effect.text === text)
 
+export const withInput = (template: string, { info }: MessageRecord, { history }: RunView): string =>
+  template.replace('{input}', () => formatStoredValue(history.findLast(({ id }) => id === info.op)?.input ?? null))
+
+export const unreadLabelOf = (message: MessageRecord, run: RunView): TintedLabel | undefined =>
+  isUnread(message, run) ? { text: 'unread', tint: 'dim' } : undefined
+
 const newAttempt = (message: MessageRecord, before: readonly Attempt[], event: TraceEvent, run: RunView): Attempt => {
   const { session, attempt } = attemptOf(message, run)
   const timer = event.effects
@@ -73,8 +88,7 @@ const withReply = (
   const { attempt: number } = attemptOf(message, run)
   const ofOperation = attempts.filter(attempt => opOf(attempt) === message.info.op)
   const answered = ofOperation.find(
-    attempt =>
-      !attempt.reply && (number === undefined ? attempt.request.fate === 'arrived' : attempt.number === number),
+    attempt => !attempt.reply && attempt.request.fate === 'arrived' && attempt.number === (number ?? attempt.number),
   )
   if (answered === undefined) return attempts
   const isApplied = hasNote(event, NOTE_TEXTS.applied)
@@ -95,6 +109,14 @@ const withFate = (attempts: readonly Attempt[], { id }: MessageRecord, fate: 'ar
     return attempt.reply?.message.id === id ? { ...attempt, reply: { ...attempt.reply, fate } } : attempt
   })
 
+/** The server handles a copy of a request like any other. */
+const withCopy = (attempts: readonly Attempt[], message: MessageRecord): readonly Attempt[] => {
+  const original = attempts.find(({ request }) => request.message.id === originalOf(message).id)
+  if (original === undefined || !isCopy(message)) return attempts
+  const { number, key } = original
+  return [...attempts, { request: { message }, number, key, isRetry: false, timeout: undefined }]
+}
+
 const withKeyForgotten = (attempts: readonly Attempt[], timer: string): readonly Attempt[] => {
   const answered = attempts.filter(({ key, reply }) => reply && timer === `forget:${key?.name}`)
   return attempts.map(attempt =>
@@ -113,20 +135,19 @@ const observe = (
 ): AttemptsState => {
   const { cause, effects } = event
   let { attempts } = state
-  if (cause.type === 'deliver') attempts = withFate(attempts, cause.message, 'arrived')
+  if (cause.type === 'deliver') attempts = withFate(withCopy(attempts, cause.message), cause.message, 'arrived')
   if (cause.type === 'timer' && cause.node === caller) {
     const expired = attempts.findLast(({ timeout }) => timeout?.name === cause.timer)
     attempts = attempts.map(attempt => (attempt === expired ? { ...attempt, timedOut: true } : attempt))
   }
   if (cause.type === 'timer' && cause.node === server) attempts = withKeyForgotten(attempts, cause.timer)
   for (const effect of effects) {
+    const sent = sentMessageOf(effect, event)
+    if (sent?.from === caller && sent.to === server && sent.info.purpose === 'request')
+      attempts = [...attempts, newAttempt(sent, attempts, event, run)]
+    if (sent?.from === server && sent.to === caller && sent.info.purpose === 'reply')
+      attempts = withReply(attempts, sent, event, run)
     if (effect.type === 'lost') attempts = withFate(attempts, effect.message, 'lost')
-    if (effect.type !== 'sent') continue
-    const { from, to, info } = effect.message
-    if (from === caller && to === server && info.purpose === 'request')
-      attempts = [...attempts, newAttempt(effect.message, attempts, event, run)]
-    if (from === server && to === caller && info.purpose === 'reply')
-      attempts = withReply(attempts, effect.message, event, run)
   }
   const excess = Math.max(0, attempts.length - MAX_ATTEMPTS)
   return attempts === state.attempts ? state : { attempts: attempts.slice(excess), earlier: state.earlier + excess }
@@ -174,7 +195,6 @@ export const createAttemptsDataSource: PanelDataSourceFactory<PanelDefinitionOf<
   lab,
   path,
 ) => {
-  const { title, request = 'request', applied = 'does it' } = definition
   const caller = requireNode(definition.caller, lab.nodes, [...path, 'caller'])
   const server = requireNode(definition.server, lab.nodes, [...path, 'server'])
   const user = compilePersonLabel(definition.user, lab, [...path, 'user'])
@@ -183,6 +203,9 @@ export const createAttemptsDataSource: PanelDataSourceFactory<PanelDefinitionOf<
 
   const rowsOf = (attempt: Attempt, isLatest: boolean, run: RunView): readonly [ExchangeRow, ExchangeRow] => {
     const { key, reply, result } = attempt
+    const { message } = attempt.request
+    const request = withInput(definition.request ?? 'request', message, run)
+    const applied = withInput(definition.applied ?? 'does it', message, run)
     const results = {
       applied: { text: applied, tint: 'strong' },
       'applied again': { text: applied, tint: 'bad' },
@@ -190,13 +213,14 @@ export const createAttemptsDataSource: PanelDataSourceFactory<PanelDefinitionOf<
     } as const
     return [
       {
-        left: { text: attempt.isRetry ? 'retries' : 'asks' },
+        left: isCopy(message) ? undefined : { text: attempt.isRetry ? 'retries' : 'asks' },
         message: {
           text: key ? `${request}, key ${key.seq}` : request,
           direction: 'right',
           fate: fateOf(attempt.request, run),
+          isContinued: isCopy(message),
         },
-        right: result && results[result],
+        right: result ? results[result] : unreadLabelOf(message, run),
       },
       {
         left: callerCell(attempt, run),
@@ -214,7 +238,7 @@ export const createAttemptsDataSource: PanelDataSourceFactory<PanelDefinitionOf<
     machines: [caller, server],
     observe: (state = EMPTY, event, run) => observe(state, event, run, caller, server),
     picture: (run, page, { attempts, earlier } = EMPTY) => ({
-      title,
+      title: definition.title,
       shapes: [
         {
           kind: 'exchange',

@@ -1,7 +1,7 @@
 import type { NodeId, RequestId } from '../../../kernel/ids.ts'
 import { isAwaitingReply } from '../../../kernel/operation.ts'
 import { sum } from '../../../kernel/sum.ts'
-import type { TraceEvent } from '../../../kernel/trace.ts'
+import type { TraceEffect, TraceEvent } from '../../../kernel/trace.ts'
 import { FACT_LABELS, NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
 import { compileSpec } from '../../../sim/compiled-spec.ts'
 import { distributionQuantileMs } from '../../../sim/distribution.ts'
@@ -13,21 +13,34 @@ import type { PanelDataSourceFactory } from '../data-source.ts'
 import { formatDurationUs } from '../format-quantity.ts'
 import { BLANK, struckLabel, type TintedLabel } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
-import { outcomeOfReply } from '../message-content.ts'
+import { outcomeOfReply, sentMessageOf } from '../message-content.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
 import type { GaugesShape } from '../shapes/gauges.ts'
 import type { ServerBox } from '../shapes/servers.ts'
+import { troubleLabelOf } from '../trouble.ts'
 
-type Counts = Pick<ServerBox, 'served' | 'lost' | 'longestQueue'>
-type Tally = Counts & {
+interface Tally extends Pick<ServerBox, 'served' | 'lost' | 'longestQueue'> {
   /** The last two different values of the fact `overwritten`, the latest first. */
   readonly values: readonly string[]
-  /** The latest requests that the server dropped without a reply. `lost` includes them. */
-  readonly givenUp: readonly RequestId[]
 }
-type Tallies = { readonly [server: string]: Tally }
 
-const NONE: Tally = { served: 0, lost: 0, longestQueue: 0, values: [], givenUp: [] }
+/** A request to a server, for a client who still waits. */
+interface Attempt {
+  readonly op: RequestId | undefined
+  readonly server: NodeId
+  readonly sentAt: number
+  readonly result?: 'served' | 'lost'
+}
+
+interface BalancerState {
+  /** They leave out the open attempts, because an answer is of use only if it reaches the client in time. */
+  readonly tallies: { readonly [server: string]: Tally }
+  readonly open: readonly Attempt[]
+  readonly failedOnTheWay: number
+}
+
+const NONE: Tally = { served: 0, lost: 0, longestQueue: 0, values: [] }
+const EMPTY: BalancerState = { tallies: {}, open: [], failedOnTheWay: 0 }
 const MIN_DELAY_MS = 30
 
 const factOf = (run: RunView, server: NodeId, name: string | undefined): string | undefined =>
@@ -36,51 +49,95 @@ const factOf = (run: RunView, server: NodeId, name: string | undefined): string 
 const queueOf = (run: RunView, server: NodeId): number =>
   run.status(server) === 'down' ? 0 : (run.fact(server, FACT_LABELS.queue)?.amount ?? 0)
 
-const stillAwaited = (requests: readonly RequestId[], { history }: RunView): readonly RequestId[] =>
-  requests.filter(id => {
-    const operation = history.findLast(candidate => candidate.id === id)
-    return operation !== undefined && isAwaitingReply(operation)
-  })
-
 type NodeLists = { readonly backends?: readonly NodeId[]; readonly extras?: readonly NodeId[] }
 
 const currentOptions = (run: RunView, node: NodeId): NodeLists => run.config(node)
 
+const withTally = (state: BalancerState, server: NodeId, change: (tally: Tally) => Partial<Tally>): BalancerState => {
+  const tally = state.tallies[server] ?? NONE
+  return { ...state, tallies: { ...state.tallies, [server]: { ...tally, ...change(tally) } } }
+}
+
+const withResult = (state: BalancerState, op: unknown, server: NodeId, result: 'served' | 'lost'): BalancerState => {
+  const index = state.open.findLastIndex(attempt => attempt.op === op && attempt.server === server)
+  return index < 0 ? state : { ...state, open: state.open.with(index, { ...state.open[index]!, result }) }
+}
+
+/** A silent server has failed unless another that was asked at the same time has made its answer needless. */
+const withCompleted = (before: BalancerState, op: RequestId, isOk: boolean): BalancerState => {
+  const attempts = before.open.filter(attempt => attempt.op === op)
+  const state = { ...before, open: before.open.filter(attempt => attempt.op !== op) }
+  const served = attempts.filter(({ result }) => result === 'served')
+  if (!isOk && served.length === attempts.length) return { ...state, failedOnTheWay: state.failedOnTheWay + 1 }
+  return attempts
+    .filter(({ result, sentAt }) => result || !isOk || served.every(other => other.sentAt > sentAt))
+    .reduce<BalancerState>(
+      (next, { server, result = 'lost' }) => withTally(next, server, tally => ({ [result]: tally[result] + 1 })),
+      state,
+    )
+}
+
+const withEffect = (
+  before: BalancerState,
+  effect: TraceEffect,
+  event: TraceEvent,
+  run: RunView,
+  servers: readonly NodeId[],
+): BalancerState => {
+  if (effect.type === 'completed') return withCompleted(before, effect.op, effect.outcome === 'ok')
+  if (effect.type === 'note' && effect.text === NOTE_TEXTS.queueFull)
+    return withResult(before, Object(effect.data).op, effect.node, 'lost')
+  if (effect.type !== 'sent' && effect.type !== 'lost') return before
+  const { from, to, sentAt, info } = effect.message
+  const { op, purpose } = info
+  if (purpose === 'reply') {
+    if (effect.type === 'lost' && effect.reason === 'receiver-down') return before
+    const isOk = effect.type === 'sent' && outcomeOfReply(effect.message, event, run) === 'ok'
+    return withResult(before, op, from, isOk ? 'served' : 'lost')
+  }
+  if (purpose !== 'request' || !servers.includes(to)) return before
+  const operation = run.history.findLast(({ id }) => id === op)
+  const isNew = sentMessageOf(effect, event) && operation && isAwaitingReply(operation)
+  const state = isNew ? { ...before, open: [...before.open, { op, server: to, sentAt }] } : before
+  return effect.type === 'lost' ? withResult(state, op, to, 'lost') : state
+}
+
 const observe = (
-  before: Tallies,
+  before: BalancerState,
   event: TraceEvent,
   run: RunView,
   servers: readonly NodeId[],
   overwritten: string | undefined,
-): Tallies => {
+): BalancerState => {
   const { cause, effects } = event
-  let tallies = before
-  const raise = (server: NodeId, field: keyof Counts, raised: (count: number) => number): void => {
-    if (!servers.includes(server)) return
-    const tally = tallies[server] ?? NONE
-    const count = raised(tally[field])
-    if (count > tally[field]) tallies = { ...tallies, [server]: { ...tally, [field]: count } }
-  }
-  for (const effect of effects) {
-    if (effect.type === 'sent' && effect.message.info.purpose === 'reply') {
-      const outcome = outcomeOfReply(effect.message, event, run)
-      if (outcome !== 'unknown') raise(effect.message.from, outcome === 'ok' ? 'served' : 'lost', count => count + 1)
-    } else if (effect.type === 'lost' && effect.message.info.purpose === 'request')
-      raise(effect.message.to, 'lost', count => count + 1)
-    else if (effect.type === 'note' && effect.text === NOTE_TEXTS.queueFull)
-      raise(effect.node, 'lost', count => count + 1)
-    else if (effect.type === 'note' && effect.text === NOTE_TEXTS.gaveUp && servers.includes(effect.node)) {
-      const tally = tallies[effect.node] ?? NONE
-      const givenUp = [...stillAwaited(tally.givenUp, run), Object(effect.data).op]
-      tallies = { ...tallies, [effect.node]: { ...tally, lost: tally.lost + 1, givenUp } }
-    }
-  }
-  if (cause.type !== 'deliver' || !servers.includes(cause.node)) return tallies
-  raise(cause.node, 'longestQueue', () => queueOf(run, cause.node))
-  const tally = tallies[cause.node] ?? NONE
+  const state = effects.reduce((next, effect) => withEffect(next, effect, event, run, servers), before)
+  if (cause.type !== 'deliver' || !servers.includes(cause.node)) return state
   const value = factOf(run, cause.node, overwritten)
-  if (value === undefined || value === tally.values[0]) return tallies
-  return { ...tallies, [cause.node]: { ...tally, values: [value, ...tally.values.slice(0, 1)] } }
+  return withTally(state, cause.node, ({ longestQueue, values }) => ({
+    longestQueue: Math.max(longestQueue, queueOf(run, cause.node)),
+    values: value === undefined || value === values[0] ? values : [value, ...values.slice(0, 1)],
+  }))
+}
+
+const tallyOf = ({ tallies, open }: BalancerState, server: NodeId): Tally => {
+  const tally = tallies[server] ?? NONE
+  const count = (result: 'served' | 'lost'): number =>
+    tally[result] + open.filter(one => one.server === server && one.result === result).length
+  return { ...tally, served: count('served'), lost: count('lost') }
+}
+
+/** A what-if may have left out the author's labels, or put the machine in trouble that they do not know of. */
+const withStatus = (lines: readonly TintedLabel[], run: RunView, node: NodeId): readonly TintedLabel[] => {
+  const isBlank = run.lab.departures !== undefined && lines.every(({ text }) => text === '')
+  const status = troubleLabelOf(run, node) ?? (isBlank ? { text: 'up' } : undefined)
+  return status ? lines.map((_, row) => (row === 0 ? status : BLANK)) : lines
+}
+
+/** With retries, the servers' failures add up to more than the clients'. */
+const legendOf = ({ tallies }: BalancerState, { history, lab }: RunView): string | undefined => {
+  const lost = sum(Object.values(tallies).map(tally => tally.lost))
+  const unserved = history.filter(({ outcome }) => outcome !== 'ok').length
+  return lab.departures && lost > unserved ? '✗ counts failed attempts' : undefined
 }
 
 const delayText = ({ spec, clients: [client] }: RunView, balancer: NodeId): string | undefined => {
@@ -88,7 +145,7 @@ const delayText = ({ spec, clients: [client] }: RunView, balancer: NodeId): stri
   return ms < MIN_DELAY_MS ? undefined : `${formatDurationUs(ms * 1000)} one way`
 }
 
-const outcomeOf = ({ history, lab, clients }: RunView): GaugesShape => {
+const outcomeOf = ({ history, lab, clients, haveWorkloadsFinished }: RunView): GaugesShape => {
   const served = history.filter(({ outcome }) => outcome === 'ok').length
   const failed = history.filter(operation => !isAwaitingReply(operation)).length - served
   const expected = sum(
@@ -96,7 +153,7 @@ const outcomeOf = ({ history, lab, clients }: RunView): GaugesShape => {
       workload.clients.filter(client => clients.includes(client)).map(() => workload.maxOperationsPerClient),
     ),
   )
-  const max = Math.max(1, history.length, expected < Number.MAX_SAFE_INTEGER ? expected : 0)
+  const max = Math.max(1, history.length, expected < Number.MAX_SAFE_INTEGER && !haveWorkloadsFinished ? expected : 0)
   const digits = String(max).length
   const text = `${String(served).padStart(digits)} served, ${String(failed).padStart(digits)} failed`
   return {
@@ -112,7 +169,7 @@ const outcomeOf = ({ history, lab, clients }: RunView): GaugesShape => {
   }
 }
 
-export const createBalancerDataSource: PanelDataSourceFactory<PanelDefinitionOf<'balancer'>, Tallies> = (
+export const createBalancerDataSource: PanelDataSourceFactory<PanelDefinitionOf<'balancer'>, BalancerState> = (
   definition,
   lab,
   path,
@@ -133,23 +190,25 @@ export const createBalancerDataSource: PanelDataSourceFactory<PanelDefinitionOf<
     lines: definition.lines.map((label, index) => compileLiveLabel(label, lab, [...path, 'lines', index], server)),
   }))
   return {
-    observe: (tallies = {}, event, run) => observe(tallies, event, run, servers, definition.overwritten),
-    picture: (run, pageContext, tallies = {}) => {
+    machines: definition.lines.length > 0 ? [...servers, ...(dependency ? [dependency] : [])] : [],
+    observe: (state = EMPTY, event, run) => observe(state, event, run, servers, definition.overwritten),
+    picture: (run, pageContext, state = EMPTY) => {
       const nameOf = (text: NodeId): TintedLabel => ({ text, tint: pageContext.colourOf(text) ?? 'strong' })
       const { backends = [] } = currentOptions(run, balancer)
       return {
         title: definition.title,
-        aside: aside(run, pageContext)?.text,
+        aside: aside(run, pageContext)?.text || legendOf(state, run),
         shapes: [
           {
             kind: 'servers',
-            users: users(run, pageContext) ?? BLANK,
+            users: users(run, pageContext) ?? { text: 'clients' },
+            failedOnTheWay: state.failedOnTheWay,
             delay: delayText(run, balancer),
             balancer: nameOf(balancer),
             servers: boxes
               .filter(({ server }) => run.servers.includes(server))
               .map(({ server, lines }, index) => {
-                const { values, givenUp, ...counts } = tallies[server] ?? NONE
+                const { values, ...counts } = tallyOf(state, server)
                 const former = values.find(value => value !== factOf(run, server, definition.overwritten))
                 return {
                   name: nameOf(server),
@@ -157,19 +216,21 @@ export const createBalancerDataSource: PanelDataSourceFactory<PanelDefinitionOf<
                   isDirect: index === 0 && ![...backends, ...defaultBackends].includes(server),
                   isBackend: backends.includes(server),
                   callsDependency: (currentOptions(run, server).extras ?? []).some(node => node === dependency),
-                  overwritten: former === undefined ? undefined : struckLabel(former),
-                  lines: lines.map(label => label(run, pageContext) ?? BLANK),
+                  overwritten: former === undefined || troubleLabelOf(run, server) ? undefined : struckLabel(former),
+                  lines: withStatus(
+                    lines.map(label => label(run, pageContext) ?? BLANK),
+                    run,
+                    server,
+                  ),
                   queued: queueOf(run, server),
                   ...counts,
-                  // Otherwise the servers would show more failures than the clients have had so far.
-                  lost: counts.lost - stillAwaited(givenUp, run).length,
                 }
               }),
             dependency:
               dependency && run.servers.includes(dependency)
                 ? {
                     name: nameOf(dependency),
-                    state: dependencyState(run, pageContext) ?? BLANK,
+                    state: withStatus([dependencyState(run, pageContext) ?? BLANK], run, dependency)[0]!,
                     queued: queueOf(run, dependency),
                   }
                 : undefined,

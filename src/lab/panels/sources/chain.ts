@@ -98,10 +98,10 @@ const elementOf = (
   const isTheft = payees.includes(block.miner) && peers.some(({ id, isAttacker }) => isAttacker && id === block.miner)
   const pays = isTheft ? `same coin, back to ${name(block.miner)}` : `pays ${payees.map(name).join(', ')}`
   const note: TintedLabel = isFollowed ? { text: pays, tint: 'highlight' } : { text: `${pays}: undone`, tint: 'bad' }
-  const merchant = peers.find(({ id }) => lookup(deliveries, id) === block.id)
+  const merchant = Object.keys(deliveries).find(id => deliveries[id] === block.id)
   // Until the branch is published, its caption says that it is secret.
   const wasSecret = isTheft && !peers.some(({ secretTip }) => secretTip)
-  const mark = merchant ? `${name(merchant.id)} delivers` : wasSecret ? 'mined in secret' : undefined
+  const mark = merchant ? `${name(merchant)} delivers` : wasSecret ? 'mined in secret' : undefined
   return {
     label: block.height === 0 ? { text: 'start' } : { text: String(block.height), tint: colourOf(block.miner) },
     isAbandoned: !isFollowed,
@@ -135,6 +135,7 @@ const branchesOf = (
 const paymentStatusLabel = (
   { id, fulfilledPayments, requiredConfirmations, confirmationsByPayment }: Peer,
   blocks: readonly BlockDetails[],
+  deliveries: DeliveryBlockByMerchant,
 ): TintedLabel => {
   const payments = blocks.flatMap(block => block.payments).filter(({ value: payee }) => payee === id)
   const sales = payments.filter(({ op }) => fulfilledPayments.includes(op))
@@ -146,6 +147,8 @@ const paymentStatusLabel = (
       text: `has ${confirmationsByPayment[pending.op]} of ${formatCount(requiredConfirmations, 'confirmation')}`,
     }
   if (sales.length > 0) return { text: 'saw it confirmed, and delivered' }
+  // A peer reports only its latest blocks.
+  if (id in deliveries) return { text: 'delivered long ago' }
   return { text: `wants ${formatCount(requiredConfirmations, 'confirmation')}` }
 }
 
@@ -157,9 +160,12 @@ const wasPaidForLatestDelivery = ({ id, blocks, fulfilledPayments }: Peer): bool
 
 type Sides = readonly (readonly NodeId[])[]
 
+/** Two peers whose own link is cut are on one side if others connect them. */
 const sidesOf = (ids: readonly NodeId[], run: RunView): Sides => {
-  const firstPeers = ids.map(id => ids.find(peer => peer === id || !run.isCut(id, peer)))
-  return [...new Set(firstPeers)].map(peer => ids.filter((_, index) => firstPeers[index] === peer))
+  const side = new Set(ids.slice(0, 1))
+  for (const member of side) for (const id of ids) if (!run.isCut(id, member)) side.add(id)
+  const others = ids.filter(id => !side.has(id))
+  return ids.length === 0 ? [] : [ids.filter(id => side.has(id)), ...sidesOf(others, run)]
 }
 
 const partitionAside = (sides: Sides): string =>
@@ -209,25 +215,25 @@ export const createBlockchainDataSource: PanelDataSourceFactory<PanelDefinitionO
         name,
         height: Math.max(...peers.map(({ tip }) => byId.get(tip)?.height ?? 0)),
       }
-      // A what-if changes one miner's power and leaves the others'.
-      const unit = run.lab.departures && sum(peers.map(peer => peer.hashPowerPercent)) !== 100 ? ' parts' : '%'
+      // A what-if may change one miner's power and leave the others'.
+      const isWhole = !run.lab.departures?.nodes.length || sum(peers.map(peer => peer.hashPowerPercent)) === 100
       const shares = peers
         .filter(({ hashPowerPercent }) => hashPowerPercent > 0)
         .map(({ id, hashPowerPercent }) => ({
-          text: ` ■ ${name(id)} ${hashPowerPercent}${unit}`,
+          text: ` ■ ${name(id)} ${hashPowerPercent}${isWhole ? '%' : ' parts'}`,
           tint: pageContext.colourOf(id),
         }))
       const sales = peers
         .filter(({ hashPowerPercent }) => hashPowerPercent === 0)
-        .map(peer => [{ text: `${name(peer.id)} ` }, paymentStatusLabel(peer, blocks)])
-      const ids = peers.map(({ id }) => id)
-      const links = definition.network ? [networkLine(sidesOf(ids, run), pageContext)] : []
+        .map(peer => [{ text: `${name(peer.id)} ` }, paymentStatusLabel(peer, blocks, deliveries)])
+      const sides = sidesOf(
+        peers.map(({ id }) => id),
+        run,
+      )
+      const links = definition.network ? [networkLine(sides, pageContext)] : []
       return {
         title: 'the chain of blocks',
-        aside:
-          !definition.network && ids.some(a => ids.some(b => run.isCut(a, b)))
-            ? partitionAside(sidesOf(ids, run))
-            : undefined,
+        aside: !definition.network && sides.length > 1 ? partitionAside(sides) : undefined,
         shapes: [
           { kind: 'branches', branches: branchesOf(visiblePathsOf(blocks, blockchain), blockchain, pageContext) },
           { kind: 'text', lines: [...links, [{ text: 'mining power:' }, ...shares], ...sales] },

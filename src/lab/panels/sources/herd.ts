@@ -13,6 +13,7 @@ import type { PanelDataSourceFactory } from '../data-source.ts'
 import { outcomeOfReply } from '../message-content.ts'
 import { type Arrivals, type LoadSeries, type LoadShape, sizeOf } from '../shapes/load.ts'
 import type { Mark, MarksShape } from '../shapes/marks.ts'
+import type { TextShape } from '../shapes/text.ts'
 
 const INTERVAL_US = 100_000
 const DEFAULT_AXIS_MS = 2000
@@ -33,12 +34,13 @@ const LEGEND: MarksShape['legend'] = [
 interface HerdState {
   readonly arrivals: ReadonlyMap<number, Arrivals>
   readonly total: Arrivals
+  readonly lostOnTheWay: number
   readonly outages: readonly { readonly fromUs: number; readonly toUs?: number }[]
   /** The running timeout or backoff of each open operation. */
   readonly timers: ReadonlyMap<string, { readonly setUs: number; readonly firesUs: number }>
 }
 
-const EMPTY: HerdState = { arrivals: new Map(), total: NONE, outages: [], timers: new Map() }
+const EMPTY: HerdState = { arrivals: new Map(), total: NONE, lostOnTheWay: 0, outages: [], timers: new Map() }
 
 const arrivalOf = (event: TraceEvent, run: RunView, client: NodeId, server: NodeId): keyof Arrivals | undefined => {
   const { cause, effects } = event
@@ -68,7 +70,9 @@ const observe = (before: HerdState, event: TraceEvent, run: RunView, client: Nod
   const fate = arrivalOf(event, run, client, server)
   let state = fate ? withArrival(before, fate, atUs) : before
   for (const effect of event.effects) {
-    if (effect.type === 'timer-set' && effect.node === client) {
+    if (effect.type === 'lost' && !fate && effect.message.from === client && effect.message.to === server)
+      state = { ...state, lostOnTheWay: state.lostOnTheWay + 1 }
+    else if (effect.type === 'timer-set' && effect.node === client) {
       const op = effect.timer.slice(effect.timer.indexOf(':') + 1)
       state = { ...state, timers: new Map(state.timers).set(op, { setUs: atUs, firesUs: effect.firesUs }) }
     } else if (effect.type === 'completed' && effect.node === client)
@@ -116,6 +120,21 @@ const describeLoad = (
   ]
 }
 
+/** Why the requests that were sent, accepted and served differ in number. No page's own story needs that. */
+const discrepanciesOf = (state: HerdState, run: RunView, client: NodeId, server: NodeId): readonly TextShape[] => {
+  const operations = run.history.filter(operation => operation.client === client)
+  const served = operations.filter(({ outcome }) => outcome === 'ok').length
+  const counts = {
+    'more lost on the way': state.lostOnTheWay,
+    'more unread': run.world.nodes[server]?.inbox.length ?? 0,
+    'accepted in vain': operations.some(isAwaitingReply) ? 0 : state.total.accepted - served,
+  }
+  const text = Object.entries(counts)
+    .flatMap(([what, count]) => (count > 0 ? `${count} ${what}` : []))
+    .join(', ')
+  return run.lab.departures && text ? [{ kind: 'text', lines: [[{ text, tint: 'highlight' }]] }] : []
+}
+
 export const createHerdDataSource: PanelDataSourceFactory<PanelDefinitionOf<'herd'>, HerdState> = (
   definition,
   lab,
@@ -143,13 +162,8 @@ export const createHerdDataSource: PanelDataSourceFactory<PanelDefinitionOf<'her
       )
       const room = roomOf(run, server)
       const outages = state.outages.map(outage => ({ toUs: run.nowUs, ...outage }))
-      // In a what-if, a frozen or slow server may leave requests unread.
-      const count = sizeOf(state.total)
       const series: LoadSeries = {
-        label: {
-          text: run.lab.departures ? `${count} handled` : formatCount(count, 'request'),
-          tint: 'strong',
-        },
+        label: { text: formatCount(sizeOf(state.total), 'request'), tint: 'strong' },
         legend: [
           { text: ` ${state.total.accepted} accepted  `, sample: 'accepted' },
           { text: ` ${state.total.dropped} dropped`, sample: 'dropped' },
@@ -169,7 +183,10 @@ export const createHerdDataSource: PanelDataSourceFactory<PanelDefinitionOf<'her
         outages,
         alt: describeLoad(state, room, outages),
       }
-      return { title: definition.title, shapes: [{ kind: 'marks', marks, legend: LEGEND }, load] }
+      return {
+        title: definition.title,
+        shapes: [{ kind: 'marks', marks, legend: LEGEND }, load, ...discrepanciesOf(state, run, client, server)],
+      }
     },
   }
 }

@@ -8,9 +8,9 @@ import type { RunView } from '../../run/run-view.ts'
 import { compileCaption } from '../caption.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
 import { compilePersonLabel } from '../live-label.ts'
-import { attemptOf, outcomeOfReply, type ReplyOutcome } from '../message-content.ts'
+import { attemptOf, isCopy, originalOf, outcomeOfReply, type ReplyOutcome, sentMessageOf } from '../message-content.ts'
 import type { LayerCall, ShrinkingLabel } from '../shapes/layers.ts'
-import { hasNote } from './attempts.ts'
+import { hasNote, withInput } from './attempts.ts'
 
 const MAX_CALLS = 200
 
@@ -20,6 +20,9 @@ interface Attempt {
   readonly reply?: MessageRecord
   readonly outcome?: ReplyOutcome
   readonly answeredUs?: number
+  /** Whether the caller passed the answer on, which it may do even after the timeout. */
+  readonly isUsed?: boolean
+  readonly callerCrashedUs?: number
   readonly lost?: 'request' | 'reply'
   readonly result?: 'applied' | 'applied again' | 'recognised'
 }
@@ -40,14 +43,17 @@ const withMessage = (
   event: TraceEvent,
   run: RunView,
 ): readonly Attempt[] => {
-  if (attempts.some(({ request, reply }) => request.id === message.id || reply?.id === message.id)) return attempts
   const { attempt: number } = attemptOf(message, run)
   if (message.info.purpose === 'request') {
     const previous = attempts.findLast(({ request }) => request.from === message.from)?.number ?? 0
     return attempts.length < MAX_CALLS ? [...attempts, { request: message, number: number ?? previous + 1 }] : attempts
   }
-  const index = attempts.findLastIndex(
-    attempt => attempt.request.to === message.from && !attempt.reply && attempt.number === (number ?? attempt.number),
+  const index = attempts.findIndex(
+    attempt =>
+      !attempt.lost &&
+      attempt.request.to === message.from &&
+      !attempt.reply &&
+      attempt.number === (number ?? attempt.number),
   )
   if (message.info.purpose !== 'reply' || index < 0) return attempts
   const applied = attempts.some(({ result }) => result) ? 'applied again' : 'applied'
@@ -62,7 +68,7 @@ const withMessage = (
   })
 }
 
-const observe = (before: LayersState, event: TraceEvent, run: RunView, client: NodeId): LayersState => {
+const observe = (before: LayersState, event: TraceEvent, run: RunView, client: NodeId, server: NodeId): LayersState => {
   const { cause, effects, atUs } = event
   const state = cause.type === 'invoke' && cause.node === client ? { op: cause.request.id, attempts: [] } : before
   let attempts: readonly Attempt[] = state.attempts
@@ -70,12 +76,20 @@ const observe = (before: LayersState, event: TraceEvent, run: RunView, client: N
     attempts = attempts.map(attempt => ({ ...attempt, ...change(attempt) }))
   }
   if (state.op === undefined) return state
-  if (cause.type === 'deliver' && cause.message.info.op === state.op)
-    update(({ reply }) => reply?.id === cause.message.id && { answeredUs: atUs })
+  if (cause.type === 'deliver' && cause.message.info.op === state.op) {
+    const { message } = cause
+    const isUsed = effects.some(effect => effect.type === 'completed' || sentMessageOf(effect, event))
+    update(({ reply }) => reply?.id === message.id && { answeredUs: atUs, isUsed })
+    const original = attempts.find(({ request }) => request.id === originalOf(message).id)
+    if (original && isCopy(message) && message.to === server)
+      attempts = [...attempts, { request: message, number: original.number }]
+  }
   for (const effect of effects) {
+    if (effect.type === 'status' && effect.status === 'down')
+      update(({ request, callerCrashedUs = atUs }) => request.from === effect.node && { callerCrashedUs })
     if ((effect.type !== 'sent' && effect.type !== 'lost') || effect.message.info.op !== state.op) continue
     const { id } = effect.message
-    attempts = withMessage(attempts, effect.message, event, run)
+    if (sentMessageOf(effect, event)) attempts = withMessage(attempts, effect.message, event, run)
     if (effect.type === 'lost')
       update(({ request, reply }) => (request.id === id ? { lost: 'request' } : reply?.id === id && { lost: 'reply' }))
   }
@@ -89,19 +103,25 @@ const signed = (sign: string, words: string, tint: ShrinkingLabel['tint'], ...sh
 })
 
 const stateOf = (
-  { request, outcome, answeredUs, lost, number }: Attempt,
+  { request, outcome, answeredUs, isUsed, lost, number, callerCrashedUs = Infinity }: Attempt,
   siblings: readonly Attempt[],
   run: RunView,
 ): ShrinkingLabel => {
   const { timeoutMs, retries = 0 } = policyOf(run, request.from)
-  const deadlineUs = request.sentUs + 1000 * (timeoutMs || Infinity)
+  const timeoutUs = 1000 * (timeoutMs || Infinity)
+  const deadlineUs = request.sentUs + timeoutUs
+  if (isCopy(request)) return signed('+', 'copy', 'highlight', 'copy')
+  if (callerCrashedUs < Math.min(deadlineUs, answeredUs ?? Infinity)) return signed('✗', 'crashed', 'bad', 'crashed')
   if (answeredUs !== undefined && answeredUs < deadlineUs) {
     if (outcome === 'ok') return signed('✓', 'OK', 'ok')
     return outcome === 'refused' ? signed('✗', 'refused', 'bad') : signed('?', 'unknown', 'highlight')
   }
+  const areAllLate = siblings.every(one => (one.answeredUs ?? Infinity) >= one.request.sentUs + timeoutUs)
+  if (isUsed && outcome === 'ok' && areAllLate) return signed('✓', 'late OK', 'ok', 'late OK')
   if (lost === 'reply') return signed('✗', 'answer lost', 'bad', '✗ lost')
   if (lost === 'request') return signed('✗', 'call lost', 'bad', '✗ lost')
-  if (run.nowUs < deadlineUs) return signed('○', 'waits', 'cyan')
+  const isTimerDue = run.world.nodes[request.from]?.timers.some(({ firesUs }) => firesUs === deadlineUs)
+  if (run.nowUs < deadlineUs || isTimerDue) return signed('○', 'waits', 'cyan')
   const isLast = number % (retries + 1) === 0
   const hasLateAnswer = siblings.some(sibling => (sibling.answeredUs ?? Infinity) < deadlineUs)
   return isLast && !hasLateAnswer
@@ -145,7 +165,7 @@ export const createLayersDataSource: PanelDataSourceFactory<PanelDefinitionOf<'l
         causes: callsOf(attempts, run, layer + 1, attempt.number),
         ...(attempt.request.to === server && {
           atServer: {
-            result: resultOf(attempt, definition.applied),
+            result: resultOf(attempt, withInput(definition.applied, attempt.request, run)),
             sent: sentLabel(attempt.request.sentUs - attempts[0]!.request.sentUs),
           },
         }),
@@ -153,7 +173,7 @@ export const createLayersDataSource: PanelDataSourceFactory<PanelDefinitionOf<'l
   }
 
   return {
-    observe: (state = EMPTY, event, run) => observe(state, event, run, nodes[0]!),
+    observe: (state = EMPTY, event, run) => observe(state, event, run, nodes[0]!, server),
     picture: (run, page, { attempts } = EMPTY) => {
       const status = server in run.world.nodes ? run.status(server) : 'up'
       return {

@@ -9,7 +9,7 @@ import type { RunView } from '../../run/run-view.ts'
 import type { PanelPageContext } from '../data-source.ts'
 import type { Tint, TintedLabel } from '../label.ts'
 import type { LiveLabel } from '../live-label.ts'
-import { attemptOf, resultOfReply } from '../message-content.ts'
+import { attemptOf, gistOf, isCopy, originalOf, resultOfReply, sentMessageOf } from '../message-content.ts'
 import { isMarkBesideCause, type PathArrow, type PathLink, type PathRow } from '../shapes/path.ts'
 import { formatStoredValue } from '../value-text.ts'
 
@@ -20,10 +20,11 @@ interface Message extends PathLink, Pick<PathArrow, 'mark' | 'slow'> {
   readonly text: string
   readonly value?: string | undefined
   readonly fate?: 'arrived' | 'lost'
+  readonly isRetry?: boolean
 }
 
 export interface MessageBox {
-  readonly node: NodeId | undefined
+  readonly nodes: readonly NodeId[]
   readonly marks: { readonly [note: string]: LiveLabel }
 }
 
@@ -31,19 +32,29 @@ export type MessageRows = readonly (readonly Message[])[]
 
 export const NO_PAGE: PanelPageContext = { setupEndUs: 0, colourOf: () => undefined }
 
-const textOf = (message: MessageRecord, run: RunView, lab: Lab): string => {
-  const { word, purpose, op } = message.info
+const DEFAULT_WORDS: { readonly [purpose: string]: string } = { replicate: 'copy', acknowledge: 'ack' }
+
+/** Without the idempotency key. `event` is the one that sends the message. */
+export const textOf = (message: MessageRecord, event: TraceEvent, run: RunView): string => {
+  const { valueLabels, departures } = run.lab
+  const { word = departures && gistOf(message, event, run), purpose, op } = message.info
   const operation = op && run.history.findLast(({ id }) => id === op)
   const result = operation && isRead(operation) ? resultOfReply(message, run) : undefined
   const name = result?.outcome === 'ok' && result.output === null ? formatStoredValue(null) : (word ?? purpose)
-  const verb = purpose === 'request' && word && operation?.kind === 'write' && lookup(lab.valueLabels, 'write')
-  const key = attemptOf(message, run).session?.seq
-  return [verb, lookup(lab.valueLabels, name) ?? name, key !== undefined && `#${key}`].filter(Boolean).join(' ')
+  const verb = purpose === 'request' && word && operation?.kind === 'write' && lookup(valueLabels, 'write')
+  return [verb, lookup(valueLabels, name) ?? lookup(DEFAULT_WORDS, name) ?? name].filter(Boolean).join(' ')
 }
 
-/** In a what-if, a path that was drawn by hand gets real messages, some of which have no word for a label. */
-const isBackground = ({ info: { purpose, word } }: MessageRecord, { lab }: RunView): boolean =>
-  purpose === 'heartbeat' || (lab.departures !== undefined && purpose === 'control' && !word)
+const positionOf = (node: NodeId, boxes: readonly MessageBox[]): number =>
+  boxes.findIndex(({ nodes }) => nodes.includes(node))
+
+/** Undefined for a message that is not drawn. A sync that carries no value would crowd out the story. */
+export const linkOf = (message: MessageRecord, boxes: readonly MessageBox[]): PathLink | undefined => {
+  const { purpose, word } = message.info
+  const [from, to] = [positionOf(message.from, boxes), positionOf(message.to, boxes)]
+  const isBackground = purpose === 'heartbeat' || (purpose === 'repair' && word === undefined)
+  return from < 0 || to < 0 || from === to || isBackground ? undefined : { from, to }
+}
 
 /** Whether a command has at least doubled the link's latency. */
 const isSlowed = (from: NodeId, to: NodeId, run: RunView): boolean => {
@@ -54,29 +65,32 @@ const isSlowed = (from: NodeId, to: NodeId, run: RunView): boolean => {
 }
 
 export const slowLinksOf = (boxes: readonly MessageBox[], run: RunView): readonly PathLink[] =>
-  boxes.flatMap(({ node: sender }, from) =>
-    boxes.flatMap(({ node }, to) => (sender && node && isSlowed(sender, node, run) ? { from, to } : [])),
+  boxes.flatMap(({ nodes: [sender] }, from) =>
+    boxes.flatMap(({ nodes: [node] }, to) => (sender && node && isSlowed(sender, node, run) ? { from, to } : [])),
   )
+
+export const overlap = (a: PathLink, b: PathLink): boolean =>
+  Math.min(a.from, a.to) < Math.max(b.from, b.to) && Math.min(b.from, b.to) < Math.max(a.from, a.to)
 
 /** A message goes below any that it would cross or may be the answer to, and below its sender's for other requests. */
 const mustFollow = (message: Message, earlier: Message): boolean =>
   message.from === earlier.to ||
   (message.from === earlier.from && message.op !== earlier.op) ||
   (message.mark ?? earlier.mark ?? message.slow ?? earlier.slow) !== undefined ||
-  (Math.min(message.from, message.to) < Math.max(earlier.from, earlier.to) &&
-    Math.min(earlier.from, earlier.to) < Math.max(message.from, message.to))
+  overlap(message, earlier)
 
-const withSent = (rows: MessageRows, message: Message): MessageRows => {
-  const { from, to, text, op } = message
+const withSent = (rows: MessageRows, sent: Message, keepsFirstLoss: boolean): MessageRows => {
+  const { from, to, text, op } = sent
   const involvesSender = (earlier: Message): boolean => earlier.from === from || earlier.to === from
   const previous = rows.findLast(row => row.some(involvesSender))?.findLast(involvesSender)
-  if (
+  const isRetry =
     previous?.fate === 'lost' &&
     previous.from === from &&
     previous.to === to &&
     previous.text === text &&
     previous.op === op
-  )
+  const message = { ...sent, isRetry }
+  if (isRetry && (previous.isRetry || !keepsFirstLoss))
     return rows.map(row => row.map(earlier => (earlier === previous ? message : earlier)))
   const last = rows.at(-1)
   return last === undefined || last.some(earlier => mustFollow(message, earlier))
@@ -89,9 +103,12 @@ const withChange = (rows: MessageRows, { id }: MessageRecord, change: Partial<Me
 
 /** A message also counts as slow if its receiver has since got one that is drawn well below it. */
 const withArrival = (rows: MessageRows, record: MessageRecord): MessageRows => {
-  const index = rows.findIndex(row => row.some(({ id }) => id === record.id))
-  const message = rows[index]?.find(({ id }) => id === record.id)
+  const original = originalOf(record)
+  const index = rows.findIndex(row => row.some(({ id }) => id === original.id))
+  const message = rows[index]?.find(({ id }) => id === original.id)
   if (message === undefined) return rows
+  if (isCopy(record))
+    return [...rows, [{ ...message, id: record.id, mark: undefined, slow: undefined, fate: 'arrived' }]]
   const isOvertaken = rows
     .slice(index + 2)
     .some(row => row.some(({ to, fate }) => to === message.to && fate === 'arrived'))
@@ -103,36 +120,37 @@ const withArrival = (rows: MessageRows, record: MessageRecord): MessageRows => {
 }
 
 /**
- * Adds the event's messages between the boxes. A retry takes the place of a lost message. The lab's set-up is left
- * out for as long as it has only the requests of time 0.
+ * Adds the event's messages between the boxes. A retry takes the place of a lost message, but a what-if keeps the
+ * first loss. The lab's set-up is left out for as long as it has only the requests of time 0.
  */
 export const observeMessages = (
   before: MessageRows,
-  { cause, effects, index, atUs }: TraceEvent,
+  event: TraceEvent,
   run: RunView,
   lab: Lab,
   boxes: readonly MessageBox[],
 ): MessageRows => {
+  const { cause, effects, atUs } = event
   if (atUs < msToUs(lab.openAtMs) && run.history.every(({ invokedUs }) => invokedUs === 0)) return before
   let rows = cause.type === 'deliver' ? withArrival(before, cause.message) : before
-  const positionOf = (id: NodeId): number => boxes.findIndex(({ node }) => node === id)
   let marked: { readonly position: number; readonly mark: TintedLabel } | undefined
   for (const effect of effects) {
     if (effect.type === 'note') {
-      const position = positionOf(effect.node)
+      const position = positionOf(effect.node, boxes)
       const mark = lookup(boxes[position]?.marks ?? {}, effect.text)?.(run, NO_PAGE)
       if (mark !== undefined) marked = { position, mark }
     }
     if (effect.type !== 'sent' && effect.type !== 'lost') continue
     const { message } = effect
-    const [from, to] = [positionOf(message.from), positionOf(message.to)]
-    if (from < 0 || to < 0 || from === to || isBackground(message, run)) continue
-    // A message that is lost as it leaves has no `sent` effect.
-    if (message.sentAt === index && !rows.some(row => row.some(({ id }) => id === message.id))) {
+    const link = linkOf(message, boxes)
+    if (link === undefined) continue
+    if (sentMessageOf(effect, event)) {
       const { id, info } = message
       const slow = isSlowed(message.from, message.to, run) ? 'leaves' : undefined
-      const text = textOf(message, run, lab)
-      rows = withSent(rows, { id, op: info.op, from, to, text, value: info.word, mark: marked?.mark, slow })
+      const key = attemptOf(message, run).session?.seq
+      const text = `${textOf(message, event, run)}${key === undefined ? '' : ` #${key}`}`
+      const sent: Message = { id, op: info.op, ...link, text, value: info.word, mark: marked?.mark, slow }
+      rows = withSent(rows, sent, run.lab.departures !== undefined)
     }
     marked = undefined
     if (effect.type === 'lost') rows = withChange(rows, message, { fate: 'lost', slow: undefined })
@@ -162,9 +180,16 @@ export const latestRows = (rows: MessageRows, count: number): MessageRows => {
   )
 }
 
-export const pathRowsOf = (rows: MessageRows, count: number, { colourOf }: PanelPageContext): readonly PathRow[] => {
-  const tintOf = ({ fate, value }: Message): Tint =>
-    fate === 'arrived' ? (value && colourOf(value)) || 'plain' : fate === 'lost' ? 'bad' : 'highlight'
+const tintOf = ({ fate, value }: Message, { colourOf }: PanelPageContext): Tint =>
+  fate === 'arrived' ? (value && colourOf(value)) || 'plain' : fate === 'lost' ? 'bad' : 'highlight'
+
+export const arrowOf = (message: Message, pageContext: PanelPageContext): PathArrow => {
+  const { from, to, text, mark, slow, fate } = message
+  const label = { text, tint: tintOf(message, pageContext) }
+  return { from, to, label, isLabelAtLeft: true, mark, slow, isStopped: fate === 'lost', isOnItsWay: !fate }
+}
+
+export const pathRowsOf = (rows: MessageRows, count: number, pageContext: PanelPageContext): readonly PathRow[] => {
   const slowMessages = rows.flatMap((row, index) =>
     row.flatMap(message => {
       if (isSlowAndOnItsWay(message)) return { message, left: index, arrives: Infinity }
@@ -177,26 +202,13 @@ export const pathRowsOf = (rows: MessageRows, count: number, { colourOf }: Panel
     const index = Math.max(0, rows.length - count) + offset
     return {
       isTall: false,
-      arrows: (rows[index] ?? []).map(message => {
-        const { from, to, text, mark, slow, fate } = message
-        const label = { text, tint: tintOf(message) }
-        return {
-          from,
-          to,
-          label,
-          isLabelAtLeft: true,
-          mark,
-          slow,
-          isStopped: fate === 'lost',
-          isOnItsWay: fate === undefined,
-        }
-      }),
+      arrows: (rows[index] ?? []).map(message => arrowOf(message, pageContext)),
       passing: slowMessages
         .filter(({ left, arrives }) => left < index && index < arrives && index <= rows.length)
         .map(({ message }) => ({
           from: message.from,
           to: message.to,
-          tint: tintOf(message),
+          tint: tintOf(message, pageContext),
           isTip: index === rows.length,
         })),
     }

@@ -6,7 +6,7 @@ import type { Lab } from '../../definition/lab.ts'
 import { type DefinitionPath, LabError, withLabErrorPath } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { possibleProtocols } from '../../definition/possible-protocols.ts'
-import { requireNode } from '../../definition/resolve-nodes.ts'
+import { parseStaticNodeSet } from '../../definition/resolve-nodes.ts'
 import { parseCondition } from '../../language/condition-text.ts'
 import { conditionHolds } from '../../run/condition-holds.ts'
 import type { RunView } from '../../run/run-view.ts'
@@ -16,7 +16,16 @@ import { BLANK, struckLabel } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import type { PathArrow, PathLine, PathShape } from '../shapes/path.ts'
 import { nodeNamed, troubleLabelOf } from '../trouble.ts'
-import { latestRows, type MessageRows, NO_PAGE, observeMessages, pathRowsOf, slowLinksOf } from './path-messages.ts'
+import {
+  latestRows,
+  type MessageBox,
+  type MessageRows,
+  NO_PAGE,
+  observeMessages,
+  pathRowsOf,
+  slowLinksOf,
+} from './path-messages.ts'
+import { isRepetitive, observeSummary, type Summary, summaryRowsOf } from './path-summary.ts'
 import { type RememberedTtlEntry, ttlEntriesAfterEvent } from './ttl-entries.ts'
 
 const entryAfterEvent = (
@@ -75,11 +84,13 @@ type RowOrder = readonly { readonly row: number; readonly text: string }[]
 interface PathState {
   readonly order: RowOrder
   readonly messages: MessageRows
+  /** Empty except in a what-if. */
+  readonly summary: Summary
   /** By box. An entry that is gone stays here, to be struck through. */
   readonly entries: readonly (RememberedTtlEntry | undefined)[]
 }
 
-const NOTHING_YET: PathState = { order: [], messages: [], entries: [] }
+const NOTHING_YET: PathState = { order: [], messages: [], summary: [], entries: [] }
 
 const withChangedRowsLast = (order: RowOrder, rows: readonly ArrowRow[], run: RunView): RowOrder => {
   const texts = rows.map(({ arrows }) => arrows[0]?.(run, NO_PAGE)?.label.text)
@@ -143,13 +154,13 @@ const compileBoxes = ({ boxes }: Definition, lab: Lab, path: DefinitionPath) =>
     const boxPath = [...path, 'boxes', position]
     if (boxes.findIndex(other => other.name === name) < position)
       throw new LabError(boxPath, `two boxes are called "${name}"; rename one`)
-    const node = nodeName === undefined ? undefined : requireNode(nodeName, lab.nodes, [...boxPath, 'node'])
-    const role = lab.nodes.find(({ id }) => id === node)?.role
+    const nodes = nodeName === undefined ? [] : parseStaticNodeSet(nodeName, lab.names, [...boxPath, 'node'])
+    const role = lab.nodes.find(({ id }) => id === nodes[0])?.role
     if (entry !== undefined && !(role && possibleProtocols(lab, role).some(protocol => protocol.name === 'cache')))
       throw new LabError([...boxPath, 'entry'], 'only a cache has entries; set `node` to one, or remove `entry`')
     return {
       name,
-      node,
+      nodes,
       entry,
       marks: Object.fromEntries(
         Object.entries(marks ?? {}).map(([note, mark]) => [
@@ -161,51 +172,55 @@ const compileBoxes = ({ boxes }: Definition, lab: Lab, path: DefinitionPath) =>
     }
   })
 
+const nodesInWhatIf = ({ name, nodes }: MessageBox & { readonly name: string }, lab: Lab): readonly NodeId[] =>
+  nodes.length > 0 ? nodes : [nodeNamed(lab, name) ?? []].flat()
+
 /** Real messages take more rows than the arrows that an author draws in their place. */
-const MIN_MESSAGE_ROWS = 6
+const EXTRA_SUMMARY_ROWS = 2
 
 export const createPathDataSource: PanelDataSourceFactory<Definition, PathState> = (definition, lab, path) => {
   const { title, lineNames = [], messageRows = 0, arrowRows = 0 } = definition
   const names = definition.boxes.map(({ name }) => name)
   const aside = compileLiveLabel(definition.aside, lab, [...path, 'aside'])
+  const legend = compileLiveLabel(definition.legend, lab, [...path, 'legend'])
   const notes = compileNotes(definition.notes, lab, path)
   const boxes = compileBoxes(definition, lab, path)
-  const nameOf = (id: string): string => boxes.find(({ node }) => node === id)?.name ?? id
+  const nameOf = (id: NodeId): string => boxes.find(({ nodes }) => nodes.includes(id))?.name ?? id
   const rows = (definition.arrows ?? []).map((arrows, row) => ({
     isTall: arrows.some(({ above }) => above !== undefined),
     arrows: arrows.map((arrow, index) => compileArrow(arrow, names, lab, [...path, 'arrows', row, index])),
   }))
-  const onPage = { boxes, rows, arrowRows, messageRows }
+  const onPage = { boxes, rows, arrowRows, summaryRows: 0 }
   const inWhatIf = {
-    boxes: boxes.map(box => ({ ...box, node: box.node ?? nodeNamed(lab, box.name) })),
+    boxes: boxes.map(box => ({ ...box, nodes: nodesInWhatIf(box, lab) })),
     rows: [],
     arrowRows: 0,
-    messageRows: rows.length > 0 ? Math.max(messageRows, MIN_MESSAGE_ROWS) : messageRows,
+    summaryRows: messageRows || (rows.length && rows.length + (definition.notes?.length ?? 0) + EXTRA_SUMMARY_ROWS),
   }
   const partsOf = (run: RunView): typeof onPage => (run.lab.departures ? inWhatIf : onPage)
-  const hasEntries = boxes.some(({ entry }) => entry !== undefined)
-  const machines = inWhatIf.boxes.flatMap(({ node }) => node ?? [])
   return {
-    machines,
-    fitsOneStory: definition.oneStory ?? (messageRows === 0 && machines.length < boxes.length),
+    machines: inWhatIf.boxes.flatMap(({ nodes }) => nodes),
+    fitsOneStory: definition.oneStory ?? (messageRows === 0 && inWhatIf.boxes.some(({ nodes }) => nodes.length === 0)),
     observe: (state, event, run) => {
-      const { boxes, arrowRows, messageRows } = partsOf(run)
-      if (messageRows === 0 && arrowRows === 0 && !hasEntries) return state
-      const { order, messages, entries } = state ?? NOTHING_YET
+      const { boxes, arrowRows, summaryRows } = partsOf(run)
+      if (messageRows + arrowRows + summaryRows === 0 && boxes.every(({ entry }) => !entry)) return state
+      const { order, messages, summary, entries } = state ?? NOTHING_YET
       return {
         order: arrowRows > 0 ? withChangedRowsLast(order, rows, run) : [],
         messages: messageRows > 0 ? latestRows(observeMessages(messages, event, run, lab, boxes), messageRows) : [],
-        entries: boxes.map(({ node, entry }, position) =>
+        summary: summaryRows > 0 ? observeSummary(summary, event, run, boxes) : [],
+        entries: boxes.map(({ nodes: [node], entry }, position) =>
           node && entry ? entryAfterEvent(entries[position], node, entry, event, run) : undefined,
         ),
       }
     },
-    picture: (run, pageContext, { order, messages, entries } = NOTHING_YET) => {
-      const { boxes, rows, arrowRows, messageRows } = partsOf(run)
+    picture: (run, pageContext, { order, messages, summary, entries } = NOTHING_YET) => {
+      const { boxes, rows, arrowRows, summaryRows } = partsOf(run)
       const shape: PathShape = {
         kind: 'path',
         lineNames,
-        boxes: boxes.map(({ name, lines, node, entry }, position) => {
+        boxes: boxes.map(({ name, lines, nodes, entry }, position) => {
+          const node = nodes.find(id => troubleLabelOf(run, id)) ?? nodes[0]
           const trouble = troubleLabelOf(run, node)
           const isDown = node !== undefined && run.world.nodes[node]?.status === 'down'
           const texts = [
@@ -224,11 +239,14 @@ export const createPathDataSource: PanelDataSourceFactory<Definition, PathState>
             isTall,
             arrows: upToFirstStop(arrows.flatMap(arrow => arrow(run, pageContext) ?? [])),
           })),
-          ...pathRowsOf(messages, messageRows, pageContext),
+          ...(messageRows === 0 || isRepetitive(summary)
+            ? summaryRowsOf(summary, summaryRows, pageContext)
+            : pathRowsOf(messages, messageRows, pageContext)),
         ],
         slowLinks: slowLinksOf(boxes, run),
       }
-      return { title, aside: aside(run, pageContext)?.text, shapes: [shape, ...notes(run, pageContext)] }
+      const corner = (rows.length > 0 && legend(run, pageContext)) || aside(run, pageContext)
+      return { title, aside: corner?.text, shapes: [shape, ...notes(run, pageContext)] }
     },
   }
 }

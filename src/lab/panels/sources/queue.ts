@@ -53,7 +53,9 @@ const MAX_STRETCH = 1.25
 
 const isRefused = ({ reason }: { readonly reason?: string }): boolean => reason === QUEUE_FULL_REASON
 
-const FAILURE: Partial<SpanBar> = { tint: 'bad', note: { text: '✗', tint: 'bad' } }
+/** The cross goes inside a bar that the next one follows closely. */
+const failureOf = ({ text }: TintedLabel, isCrowded: boolean): Partial<SpanBar> =>
+  isCrowded ? { tint: 'bad', text: `${text}✗` } : { tint: 'bad', note: { text: '✗', tint: 'bad' } }
 
 /** The store's writes in order. One that is repeated, or was overtaken on its key, has a `!`. */
 const appliedChips = ({ run, steps, store, labelOf }: Scene): readonly Chip[] => {
@@ -69,6 +71,12 @@ const appliedChips = ({ run, steps, store, labelOf }: Scene): readonly Chip[] =>
   // As blocks they would look like bars on the time axis below.
   return labels.map(label => ({ ...label, isBare: true }))
 }
+
+/** On a page, the caption explains the mark. */
+const legendOf = (scene: Scene): string | undefined =>
+  scene.run.lab.departures && !scene.definition.follow && appliedChips(scene).some(({ tint }) => tint === 'bad')
+    ? '! is repeated or overtaken'
+    : undefined
 
 const chipRow = (text: string, chips: readonly Chip[], keeps: ChipRow['keeps'], note?: TintedLabel): ChipRow => ({
   label: { text },
@@ -89,8 +97,9 @@ const queueShape = (scene: Scene): Shape => {
     refused > 0 && `(${refused} refused)`,
   ].flatMap((text): TintedLabel[] => (text ? [{ text, tint: 'bad' }] : []))
   const [countdown] = (run.world.nodes[broker]?.timers ?? [])
+    .filter(({ firesUs }) => firesUs >= run.nowUs)
     .toSorted((a, b) => a.firesUs - b.firesUs)
-    .map(({ firesUs }) => ({ text: `ack due in ${formatSeconds(Math.max(0, firesUs - run.nowUs) / 1000)}` }))
+    .map(({ firesUs }) => ({ text: `ack due in ${formatSeconds((firesUs - run.nowUs) / 1000)}` }))
   const chipsOf = (messages: readonly QueuedMessageDetails[], tint: Tint, usualDeliveries: number): readonly Chip[] =>
     messages.map(({ op, deliveries }) => labelOf(op, deliveries > usualDeliveries ? 'highlight' : tint))
   const deleted = steps
@@ -101,7 +110,8 @@ const queueShape = (scene: Scene): Shape => {
     chipRow('taken', chipsOf(unacked, 'cyan', 1), 'first', countdown),
     definition.follow ? chipRow('deleted', deleted, 'last') : chipRow(definition.applied, appliedChips(scene), 'last'),
   ]
-  if (deadLabel !== undefined) rows.push(chipRow(deadLabel, chipsOf(deadLetters, 'bad', Infinity), 'last'))
+  if (deadLabel !== undefined || deadLetters.length > 0)
+    rows.push(chipRow(deadLabel ?? 'dead', chipsOf(deadLetters, 'bad', Infinity), 'last'))
   return { kind: 'chips', labelWidth, rows }
 }
 
@@ -123,7 +133,8 @@ const waitChip = (steps: readonly Step[]): Chip => {
 /** One message's steps from left to right, with the queue's waits above them and each write below its send. */
 const stepsShape = (scene: Scene, { key, title, noun }: NonNullable<Definition['follow']>): Shape => {
   const { definition, run, workers, store, labelWidth, labelOf } = scene
-  const followed = run.history.findLast(op => op.key === key && !isRead(op))?.id
+  const messages = run.history.filter(op => op.key === key && !isRead(op))
+  const followed = messages.at(-1)?.id
   const steps = scene.steps.filter(({ op }) => op === followed)
   const [queue, keys, writes]: [Chip[], Chip[], Chip[]] = [[], [], []]
   const lanes = workers.map(worker => ({ ...worker, chips: [] as Chip[] }))
@@ -160,7 +171,7 @@ const stepsShape = (scene: Scene, { key, title, noun }: NonNullable<Definition['
     ...(deduplicate ? [{ label: { text: 'its key' }, chips: keys }] : []),
     { label: { text: definition.applied }, chips: writes },
   ]
-  return { kind: 'chips', heading: title, labelWidth, rows }
+  return { kind: 'chips', heading: messages.length > 1 ? `${title} (the latest)` : title, labelWidth, rows }
 }
 
 const barsOf = ({ run, steps, labelOf }: Scene, worker: NodeId): readonly SpanBar[] =>
@@ -168,7 +179,9 @@ const barsOf = ({ run, steps, labelOf }: Scene, worker: NodeId): readonly SpanBa
     if (kind !== 'take' || node !== worker) return []
     const end = steps.slice(index).find(step => step.node === worker && endsWork(step))
     const label = labelOf(op, isRedelivery ? 'highlight' : 'cyan')
-    const failure = end && end.kind !== 'done' && FAILURE
+    const next = steps.slice(index + 1).find(step => step.node === worker && step.kind === 'take')
+    const isCrowded = end && next && next.atUs - end.atUs < (end.atUs - atUs) / 2
+    const failure = end && end.kind !== 'done' && failureOf(label, Boolean(isCrowded))
     return { ...label, ...failure, fromUs: atUs, toUs: end?.atUs ?? run.nowUs, isOpen: end === undefined }
   })
 
@@ -258,7 +271,7 @@ export const createQueueDataSource: PanelDataSourceFactory<Definition, readonly 
       const work = definition.follow ? stepsShape(scene, definition.follow) : timeShape(scene, allWorkers.length)
       return {
         title: definition.title,
-        aside: aside(run, pageContext)?.text,
+        aside: aside(run, pageContext)?.text ?? legendOf(scene),
         shapes: [queueShape(scene), work, ...caption(run, pageContext)],
       }
     },

@@ -10,6 +10,7 @@ import { formatQuantity } from '../format-quantity.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
 import type { ShardsShape, Strip } from '../shapes/shards.ts'
+import { troubleLabelOf } from '../trouble.ts'
 
 /** Under `hash`, the strip shows the first hashes one by one. With up to four servers, the pattern then repeats. */
 const HASHES = 12
@@ -94,7 +95,9 @@ export const createShardsDataSource: PanelDataSourceFactory<PanelDefinitionOf<'s
           keys: lookup(keys, server) ?? (layout.servers.includes(server) ? 0 : undefined),
           isNew: before !== null && !before.servers.includes(server),
           requests: showsRequests ? (lookup(requests, server) ?? 0) : 0,
-          note: run.status(server) === 'down' ? { text: 'down', tint: 'bad' } : notes[index]?.(run, pageContext),
+          note:
+            troubleLabelOf(run, server) ??
+            (run.status(server) === 'down' ? { text: 'down', tint: 'bad' } : notes[index]?.(run, pageContext)),
         })),
       }
       return { title: definition.title, aside: asideOf(shards), shapes: [shape, ...caption(run, pageContext)] }

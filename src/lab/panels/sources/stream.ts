@@ -1,4 +1,4 @@
-import type { MessageId, NodeId } from '../../../kernel/ids.ts'
+import type { NodeId } from '../../../kernel/ids.ts'
 import type { LossReason, MessageRecord, TraceEvent } from '../../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
@@ -8,11 +8,11 @@ import { compileCaption } from '../caption.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
 import type { TintedLabel } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
-import { reportedCountOf, sequenceNumberOf } from '../message-content.ts'
+import { originalOf, reportedCountOf, sentMessageOf, sequenceNumberOf } from '../message-content.ts'
 import type { ExchangeRow } from '../shapes/exchange.ts'
 import { troubleLabelOf } from '../trouble.ts'
 import { formatStoredValue } from '../value-text.ts'
-import { fateOf } from './attempts.ts'
+import { fateOf, unreadLabelOf } from './attempts.ts'
 
 const MAX_ROWS = 24
 const VISIBLE_ROWS = { min: 7, max: 10 }
@@ -26,7 +26,7 @@ interface Row {
   readonly isRetry?: boolean
   readonly timerFiresUs?: number | undefined
   readonly fate?: 'arrived' | LossReason
-  /** How many retries in a row were lost, if more than one. */
+  /** How many retries or counts in a row were lost, if more than one. */
   readonly times?: number
   readonly result?: TintedLabel | undefined
 }
@@ -49,12 +49,7 @@ const ACKED: TintedLabel = { text: 'acked', tint: 'ok' }
 const operationOf = (op: unknown, run: RunView): RunView['history'][number] | undefined =>
   run.history.findLast(({ id }) => id === op)
 
-/** A copy that the network makes is drawn as a second arrival of its original, whose id it extends. */
-const originalOf = (message: MessageRecord): MessageRecord => ({
-  ...message,
-  id: message.id.replace(/(\+\d+)+$/, '') as MessageId,
-})
-
+/** A copy that the network makes is drawn as a second arrival of its original. */
 const withArrival = (rows: readonly Row[], message: MessageRecord): readonly Row[] => {
   const index = rows.findLastIndex(row => row.message?.id === message.id)
   const row = rows[index]
@@ -73,8 +68,9 @@ const withArrival = (rows: readonly Row[], message: MessageRecord): readonly Row
 
 const withLoss = (rows: readonly Row[], message: MessageRecord, fate: LossReason): readonly Row[] => {
   const [previous, last] = [rows.at(-2), rows.at(-1)]
-  const isRepeat = last?.message?.id === message.id && previous?.isRetry && previous.op === last.op
-  return isRepeat && previous.fate === fate && last.isRetry
+  const isRepeat = (row: Row): boolean => row.isRetry || row.kind === 'count'
+  const isSame = last?.message?.id === message.id && previous?.text === last.text && previous?.op === last.op
+  return isSame && previous?.fate === fate && isRepeat(previous) && isRepeat(last)
     ? [...rows.slice(0, -2), { ...last, fate, times: (previous.times ?? 1) + 1 }]
     : rows.map(row => (row.message?.id === message.id ? { ...row, fate } : row))
 }
@@ -110,7 +106,7 @@ const exchangeRowOf = (row: Row, rows: readonly Row[], run: RunView, ends: Ends)
   return {
     left: kind === 'arrival' ? undefined : senderCell(row, rows, run, ends),
     message: { text: `${text} ${remark}`.trim(), direction: 'right', fate: progress, isContinued: kind === 'arrival' },
-    right: isDroppedInside ? { text: 'drops it', tint: 'bad' } : result,
+    right: isDroppedInside ? { text: 'drops it', tint: 'bad' } : (result ?? unreadLabelOf(message, run)),
   }
 }
 
@@ -126,21 +122,19 @@ const withCount = (rows: readonly Row[], message: MessageRecord, count = 0): rea
 
 const withSent = (
   rows: readonly Row[],
-  sent: MessageRecord,
+  message: MessageRecord,
   { cause, effects }: TraceEvent,
   run: RunView,
   ends: Ends,
 ): readonly Row[] => {
-  const message = originalOf(sent)
   const { from, to, info } = message
-  if (rows.some(row => row.message?.id === message.id)) return rows
   if (from === ends.receiver && to === ends.sender && (info.purpose === 'reply' || info.purpose === 'acknowledge')) {
     const op = info.op ?? (cause.type === 'deliver' ? cause.message.info.op : undefined)
     return [...rows, { kind: 'ack', message, text: ends.label ? 'ack' : `ack ${nameOf(op, run, ends)}` }]
   }
   if (from !== ends.sender || to !== ends.receiver) return rows
-  if (info.op === undefined) return withCount(rows, message, reportedCountOf(sent, run))
-  const number = sequenceNumberOf(sent, run)
+  if (info.op === undefined) return withCount(rows, message, reportedCountOf(message, run))
+  const number = sequenceNumberOf(message, run)
   return [
     ...rows,
     {
@@ -183,9 +177,8 @@ const observe = (state: StreamState, event: TraceEvent, run: RunView, ends: Ends
     rows = row ? rows.with(rows.indexOf(row), { ...row, result }) : [...rows, { kind: 'local', result }]
   }
   for (const effect of effects) {
-    // A message that is lost as it leaves has no `sent` effect.
-    if (effect.type === 'sent' || (effect.type === 'lost' && effect.message.sentAt === event.index))
-      rows = withSent(rows, effect.message, event, run, ends)
+    const sent = sentMessageOf(effect, event)
+    if (sent) rows = withSent(rows, sent, event, run, ends)
     if (effect.type === 'lost') rows = withLoss(rows, effect.message, effect.reason)
   }
   const excess = Math.max(0, rows.length - MAX_ROWS)

@@ -48,6 +48,15 @@ const drawIdleChain = (canvas: Canvas, { layers, server }: LayersShape, x: numbe
   canvas.text(x, 2 * layers.length + 1, '○', 'plain')
 }
 
+const connectorOf = (parentX: number, x: number, y: number): Connector => ({
+  cells: [
+    [parentX, y - 2],
+    [parentX, y - 1],
+    [x, y],
+  ],
+  style: 'dim',
+})
+
 export const layersPanel = (shape: LayersShape): Panel => {
   const { user, layers, server, calls } = shape
   const serverY = 2 * layers.length + 1
@@ -77,16 +86,12 @@ export const layersPanel = (shape: LayersShape): Panel => {
         for (const call of siblings) {
           if (x >= left + room) return
           const columns = leavesOf(call) * leafWidth
-          connectors.push({
-            cells: [
-              [parentX, y - 2],
-              [parentX, y - 1],
-              [x, y],
-            ],
-            style: 'dim',
-          })
+          connectors.push(connectorOf(parentX, x, y))
           drawCalls(call.causes, x, y + 2, 0)
-          labels.push([x, y, call.state, columns])
+          // A call with fewer causes than the first is worded like it, if there is room to its right.
+          const free = call === calls.at(-1) ? Infinity : columns + gap
+          const wanted = Math.max(columns, leavesOf(siblings[0]!) * leafWidth)
+          labels.push([x, y, call.state, Math.min(wanted, free, left + room + 1 - x)])
           if (call.atServer) {
             const { result, sent } = call.atServer
             labels.push([x, serverY, result, columns])
@@ -99,6 +104,7 @@ export const layersPanel = (shape: LayersShape): Panel => {
       drawConnectors(canvas, connectors)
       for (const label of labels) shrunk(...label)
 
+      if (leaves + calls.length - 1 > room && leafWidth === 1) write(left + room, serverY, theme.glyph.ellipsis, 'dim')
       beforeTree(1, 'timeout', 'dim')
       write(left, 0, `● ${user?.text ?? ''}`, user?.tint)
       for (const [depth, { name, timeout }] of layers.entries()) {

@@ -26,6 +26,15 @@ const isHook = ({ from, to, slow }: PathArrow): boolean => slow === (from < to ?
 const gapOf = ({ isOnItsWay, slow, label }: PathArrow, { pitch }: PathLayout): number =>
   isOnItsWay && !slow && stringWidth(label.text) + 6 <= pitch ? 2 : 0
 
+/** The count is left out where it would cut the label short. */
+const withCount = (arrow: PathArrow, { pitch }: PathLayout): PathArrow => {
+  const { from, to, label, times = 1 } = arrow
+  const text = [`${label.text} ×${times}`, `${label.text}×${times}`].find(
+    one => stringWidth(one) <= Math.abs(to - from) * pitch - 2,
+  )
+  return times > 1 && text ? { ...arrow, label: { ...label, text } } : arrow
+}
+
 const drawArrow = (arrow: PathArrow, y: number, layout: PathLayout): void => {
   const { from, to, label, above, slow, isStopped, isOnItsWay } = arrow
   const { canvas, theme, pitch, middleOf, centre } = layout
@@ -83,7 +92,9 @@ export const drawPathRows = (rows: readonly PathRow[], top: number, layout: Path
   const { canvas, theme, rowGap } = layout
   const { heavyVertical, below } = theme.glyph
   let y = top - 1
-  for (const [index, { isTall, arrows, passing = [] }] of rows.entries()) {
+  for (const [index, row] of rows.entries()) {
+    const { isTall, passing = [] } = row
+    const arrows = row.arrows.map(arrow => withCount(arrow, layout))
     y += rowGap + (isTall ? 2 : 1)
     for (const arrow of arrows) if (arrow.from !== arrow.to) drawArrow(arrow, y, layout)
     for (const message of passing) {

@@ -84,12 +84,13 @@ const describePath = ({ lineNames, boxes, rows, slowLinks = [] }: PathShape): re
     ...slowLinks.map(({ from, to }) => `The link from ${nameOf(from)} to ${nameOf(to)} is slow.`),
     ...rows
       .flatMap(({ arrows }) => arrows)
-      .map(({ from, to, label, above, mark, slow, isStopped, isOnItsWay }) =>
+      .map(({ from, to, label, times = 1, above, mark, slow, isStopped, isOnItsWay }) =>
         from === to
           ? sentence(`At ${nameOf(from)}`, [mark?.text])
           : sentence(`From ${nameOf(from)}${mark ? ` (${mark.text})` : ''} to ${nameOf(to)}`, [
               above?.text,
               label.text,
+              times > 1 ? `${times} times` : '',
               slow && { leaves: 'slow', arrives: 'arrives only now' }[slow],
               isStopped ? 'stopped' : '',
               isOnItsWay && !slow ? 'on its way' : '',

@@ -58,6 +58,7 @@ const drawWires = (canvas: Canvas, shape: ServersShape, middles: readonly number
   const { text, style } = textSpanOfLabel(shape.users)
   canvas.text(0, 0, text, style)
   canvas.text(start, 0, glyph.horizontal.repeat(Math.max(0, middle - start)) + glyph.topRight, 'dim')
+  if (shape.failedOnTheWay > 0) canvas.text(start + 1, 0, ` ${glyph.bad} ${shape.failedOnTheWay} `, 'bad')
   if (shape.delay !== undefined) canvas.text(middle + 2, 0, shape.delay, 'highlight')
   if (last > first) {
     canvas.text(first, 1, glyph.topLeft + glyph.horizontal.repeat(last - first - 1) + glyph.topRight, 'dim')
@@ -121,8 +122,9 @@ const draw = (shape: ServersShape, width: number, height: number, theme: Theme):
   return canvas.lines()
 }
 
-const describe = ({ users, delay, balancer, servers, dependency }: ServersShape): readonly string[] => [
+const describe = ({ users, failedOnTheWay, delay, balancer, servers, dependency }: ServersShape): readonly string[] => [
   `From ${users.text} to ${balancer.text}${delay === undefined ? '' : `: ${delay}`}`,
+  ...(failedOnTheWay > 0 ? [`${failedOnTheWay} failed on the way`] : []),
   ...servers.map(server => {
     const facts = [
       server.isDirect && `asked without ${balancer.text}`,

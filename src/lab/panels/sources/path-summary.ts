@@ -1,0 +1,111 @@
+import type { MessageId } from '../../../kernel/ids.ts'
+import { sum } from '../../../kernel/sum.ts'
+import type { MessageRecord, TraceEvent } from '../../../kernel/trace.ts'
+import type { RunView } from '../../run/run-view.ts'
+import type { PanelPageContext } from '../data-source.ts'
+import { isCopy, isOverhead, originalOf, sentMessageOf } from '../message-content.ts'
+import type { PathLink, PathRow } from '../shapes/path.ts'
+import { arrowOf, linkOf, type MessageBox, overlap, textOf } from './path-messages.ts'
+
+const MAX_BUNDLES = 60
+const MAX_TIMES = 500
+/** With this many messages for each bundle, the latest few say little about the run. */
+const REPETITIVE = 5
+
+/** The messages that have the same link, text and fate. */
+interface Bundle extends PathLink {
+  readonly text: string
+  readonly fate?: 'arrived' | 'lost'
+  readonly isOverhead: boolean
+  readonly count: number
+  /** When the first of them were sent, so that a page's set-up can be left out. */
+  readonly sentUs: readonly number[]
+  /** All that are on their way, or else the latest, of which a copy may still arrive. */
+  readonly ids: readonly MessageId[]
+}
+
+export type Summary = readonly Bundle[]
+
+const withMessage = (
+  summary: Summary,
+  { id, sentUs }: MessageRecord,
+  kind: Omit<Bundle, 'count' | 'sentUs' | 'ids'>,
+): Summary => {
+  const old = summary.find(
+    ({ from, to, text, fate }) => from === kind.from && to === kind.to && text === kind.text && fate === kind.fate,
+  )
+  if (old === undefined) return [...summary, { ...kind, count: 1, sentUs: [sentUs], ids: [id] }].slice(-MAX_BUNDLES)
+  return summary.with(summary.indexOf(old), {
+    ...old,
+    count: old.count + 1,
+    sentUs: old.count < MAX_TIMES ? [...old.sentUs, sentUs] : old.sentUs,
+    ids: [...(old.fate ? old.ids.slice(-MAX_TIMES) : old.ids), id],
+  })
+}
+
+const withFate = (summary: Summary, message: MessageRecord, fate: 'arrived' | 'lost'): Summary => {
+  const index = summary.findIndex(({ ids }) => ids.includes(originalOf(message).id))
+  const old = summary[index]
+  if (old === undefined) return summary
+  const ids = old.ids.filter(id => id !== message.id)
+  const sentUs = old.sentUs.toSpliced(old.ids.indexOf(message.id), 1)
+  const rest = ids.length > 0 ? [{ ...old, ids, count: ids.length, sentUs }] : []
+  return withMessage(isCopy(message) ? summary : summary.toSpliced(index, 1, ...rest), message, { ...old, fate })
+}
+
+export const observeSummary = (
+  before: Summary,
+  event: TraceEvent,
+  run: RunView,
+  boxes: readonly MessageBox[],
+): Summary => {
+  let summary = event.cause.type === 'deliver' ? withFate(before, event.cause.message, 'arrived') : before
+  for (const effect of event.effects) {
+    const message = sentMessageOf(effect, event)
+    const link = message && linkOf(message, boxes)
+    if (message && link) {
+      const kind = { ...link, text: textOf(message, event, run), isOverhead: isOverhead(message, run) }
+      summary = withMessage(summary, message, kind)
+    }
+    if (effect.type === 'lost') summary = withFate(summary, effect.message, 'lost')
+  }
+  return summary
+}
+
+export const isRepetitive = (summary: Summary): boolean =>
+  sum(summary.map(({ count }) => count)) > REPETITIVE * summary.length
+
+const continues = (bundle: Bundle, { to, fate }: Bundle): boolean => to === bundle.from && fate === 'arrived'
+
+/** A message that is passed on unchanged stays in its row. Others may continue or mirror one in the last row. */
+const rowsOf = (summary: Summary): readonly Summary[] => {
+  const rows: Bundle[][] = []
+  for (const bundle of summary) {
+    const free = rows.filter(row => !row.some(other => overlap(other, bundle)))
+    const isAlike = ({ text }: Bundle): boolean => text === bundle.text
+    const isRelay = (other: Bundle): boolean => isAlike(other) && (continues(bundle, other) || continues(other, bundle))
+    const row =
+      free.find(one => !bundle.isOverhead && one.some(isRelay)) ??
+      free.find(one => one === rows.at(-1) && one.some(other => isAlike(other) || continues(bundle, other)))
+    if (row) row.push(bundle)
+    else rows.push([bundle])
+  }
+  return rows
+}
+
+/** In the order of each bundle's first message. Handshakes and acks that have arrived are the first to give way. */
+export const summaryRowsOf = (summary: Summary, count: number, pageContext: PanelPageContext): readonly PathRow[] => {
+  const shown = summary
+    .map(one => {
+      const sentUs = one.sentUs.filter(us => us >= pageContext.setupEndUs)
+      return { ...one, sentUs, count: one.count - one.sentUs.length + sentUs.length }
+    })
+    .filter(one => one.count > 0)
+    .sort((a, b) => Math.min(...a.sentUs) - Math.min(...b.sentUs))
+  const all = rowsOf(shown)
+  const rows = all.length > count ? rowsOf(shown.filter(one => !one.isOverhead || one.fate !== 'arrived')) : all
+  return Array.from({ length: count }, (_, index) => ({
+    isTall: false,
+    arrows: (rows.slice(-count)[index] ?? []).map(one => ({ ...arrowOf(one, pageContext), times: one.count })),
+  }))
+}
