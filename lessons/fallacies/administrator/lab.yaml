@@ -32,6 +32,8 @@ cards:
 words:
   {
     nothing: "",
+    "1": buy,
+    control: hello,
     old: old cert,
     ready: both certs,
     moved: shows new,
@@ -63,7 +65,7 @@ panels:
   owners:
     kind: path
     title: the path of a purchase
-    aside: 1 s = 1 hour
+    aside: a second is an hour
     boxes:
       - name: CDN
         lines:
@@ -183,7 +185,7 @@ panels:
   outage:
     kind: timeline
     title: an outage from noon
-    aside: 1 s = 1 hour
+    aside: a second is an hour
     axisUnit: h
     fromMs: 10000
     axisMs: 28000
@@ -194,13 +196,13 @@ panels:
           - { text: fixed, when: cdn shows default="not for us", tint: ok }
       - label: team
         bar:
-          - { text: waits for support, when: team shows ticket="sent", tint: magenta }
-          - { text: "whom to call?", when: team shows alarm="ringing" and team shows ticket="none", tint: cyan }
+          - { text: waits for support, when: cdn shows default="strict" and team shows ticket="sent", tint: magenta }
+          - { text: "whom to call?", when: cdn shows default="strict" and team shows alarm="ringing", tint: cyan }
           - { text: unaware, when: cdn shows default="strict", tint: old }
       - label: events
         marks:
-          - { note: alarm, text: alarm }
-          - { note: calls, text: calls the CDN }
+          - { note: alarm, text: { text: alarm, when: cdn shows default="strict" } }
+          - { note: calls, text: { text: calls the CDN, when: cdn shows default="strict" } }
     rules:
       - { text: "5 pm: support leaves", atMs: 17000 }
       - { text: 9 am, atMs: 33000 }
@@ -211,7 +213,7 @@ panels:
   afternoon:
     kind: timeline
     title: an outage from noon
-    aside: 1 s = 1 hour
+    aside: a second is an hour
     axisUnit: h
     fromMs: 12000
     axisMs: 8000

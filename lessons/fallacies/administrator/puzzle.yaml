@@ -43,7 +43,7 @@ panels:
   week:
     kind: timeline
     title: the week, from Saturday
-    aside: 1 s = 1 hour
+    aside: a second is an hour
     axisUnit: h
     fromMs: 0
     axisMs: 140000

@@ -105,7 +105,7 @@ panels:
       - label: backup
         bar:
           - { text: "{knob window} at a time", when: backup.put open and not knob window=huge, tint: blue }
-          - { text: floods, when: measure fact "on the way" of backup >= 500, tint: blue }
+          - { text: floods, when: backup.put open and measure fact "on the way" of backup >= 500, tint: blue }
           - { text: "flows at {knob speed}", when: backup.put open and not knob speed=full, tint: blue }
       - label: n1 sends
         marks: [{ when: sent heartbeat from n1 to n2, text: "" }]

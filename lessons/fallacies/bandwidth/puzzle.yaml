@@ -55,7 +55,7 @@ panels:
         amount: { of: fact received of vault, per: 0.001 }
         unit: bytes
         max: 8000000
-        value: "{vault.received} of 8 MB"
+        value: [{ text: all 8 MB, when: upload ok }, "{vault.received} of 8 MB"]
 keys:
   s: { do: link(here>there bandwidth=2000000), label: slow the link, tells: The link drops to 2 MB/s }
 knobs:

@@ -40,9 +40,10 @@ panels:
   calls:
     kind: path
     title: calls from web
-    aside: { text: (how often a year), when: program.put invoked }
+    legend: { text: (how often a year), when: program.put invoked }
     boxes:
       - name: web
+        node: program
         lines:
           - { text: intruder, tint: magenta }
           - - { text: has token, when: 'program shows holds="a token of alice"', tint: cyan }
@@ -147,6 +148,9 @@ words:
     a token of alice: her token,
     "500": -$500,
     write 500: $500,
+    for orders: request,
+    for payroll: request,
+    for refunds: request,
   }
 story:
   asks read: "You ask {key} for its data"

@@ -33,9 +33,16 @@ panels:
             - { text: 1 h behind, when: measure clock of login <= -3600000, tint: lit }
             - { text: hours ahead, when: measure clock of login >= 7200000, tint: lit }
             - { text: 1 h ahead, when: measure clock of login >= 3600000, tint: lit }
+            - { text: behind, when: measure clock of login <= -1, tint: lit }
+            - { text: ahead, when: measure clock of login >= 1, tint: lit }
             - on time
       - { name: web, lines: [{ text: intruder, tint: magenta }, { text: "{web.holds}", tint: cyan }] }
-      - { name: orders, lines: ["its clock:", on time] }
+      - name: orders
+        lines:
+          - "its clock:"
+          - - { text: behind, when: measure clock of orders <= -1, tint: lit }
+            - { text: ahead, when: measure clock of orders >= 1, tint: lit }
+            - on time
     arrows:
       - - from: login
           to: web
@@ -51,7 +58,7 @@ panels:
           stopped: web.get fail
     notes: [{ text: "With true clocks, it would expire at minute 5.", when: measure fact expiry of web >= 61 }]
 called: { orders: orders, web: web, login: login }
-words: { nothing: "", answered: got it ✓, refused: no ✗, a token of alice: her token }
+words: { nothing: "", answered: got it ✓, refused: no ✗, a token of alice: her token, for orders: her token }
 story:
   asks append: Alice logs in
   answered append: ""

@@ -63,7 +63,7 @@ panels:
     title: the calls behind one click
     layers: [alice, gateway, orders, bank]
     names: { alice: browser }
-    applied: $30
+    applied: ${input}
     user:
       - { text: "Alice sees: paid", latest: alice ok and not alice open, tint: ok }
       - text: "Alice gets no answer (key #1)"
@@ -101,17 +101,23 @@ panels:
         when: knob breaker=off # makes room for the breaker's row
         bar:
           text: ""
-          when: measure fact queue of bank >= 40 or (bank is paused and measure fact "calls made" of orders >= 44)
+          when: >-
+            measure fact queue of bank >= 40 or
+            (bank is paused and measure applied of bank = 4 and measure fact "calls made" of orders >= 44)
           tint: lit
       - label: "20"
         bar:
           text: ""
-          when: measure fact queue of bank >= 20 or (bank is paused and measure fact "calls made" of orders >= 24)
+          when: >-
+            measure fact queue of bank >= 20 or
+            (bank is paused and measure applied of bank = 4 and measure fact "calls made" of orders >= 24)
           tint: lit
       - label: "3"
         bar:
           text: ""
-          when: measure fact queue of bank >= 3 or (bank is paused and measure fact "calls made" of orders >= 7)
+          when: >-
+            measure fact queue of bank >= 3 or
+            (bank is paused and measure applied of bank = 4 and measure fact "calls made" of orders >= 7)
           tint: lit
       - label: bank
         bar: [{ text: frozen, when: bank is paused, tint: bad }, { text: awake, tint: ok }]
@@ -120,7 +126,7 @@ panels:
         bar: { text: "", when: gateway shows circuit=open or orders shows circuit=open, tint: blue }
       - label: paid
         marks: [{ outcome: ok, text: "", sign: ok }]
-      - label: [{ text: not paid, when: knob breaker=on }, gave up]
+      - label: [{ text: not paid, when: knob breaker=on or measure fail >= 1 }, gave up]
         marks: [{ outcome: unknown, text: "", sign: bad }, { outcome: fail, text: "", sign: bad }]
     notes:
       - - text: "So far: {operations of shoppers} customers, {orders.calls made} calls to the bank"
@@ -140,8 +146,11 @@ panels:
     axisMs: 900
     rows:
       - label: Alice
-        bar: { text: waits, when: alice.read#2 open, tint: cyan }
-        marks: [{ when: alice.read#2 ok, text: "sees ${alice.answer}, no error", sign: ok }]
+        bar: { text: waits, when: alice.read open, tint: cyan }
+        marks:
+          - { outcome: ok, text: "sees ${alice.answer}, no error", sign: ok }
+          - { outcome: unknown, text: gives up, sign: bad }
+          - { outcome: fail, text: error, sign: bad }
       - label: orders
         marks:
           - { when: sent request from orders, text: asks the bank }

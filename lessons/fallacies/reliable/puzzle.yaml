@@ -24,10 +24,10 @@ panels:
     title: the calls behind one click
     layers: [alice, gateway, orders, bank]
     names: { alice: browser }
-    applied: $30
+    applied: ${input}
     user:
       - { text: "Alice sees: paid after {latency of alice max|ms}", when: alice ok and not alice open, tint: ok }
-      - { text: "No answer, as expected", when: alice unknown and not alice open and bank is down }
+      - { text: "No answer: the bank is down", when: alice unknown and not alice open and bank is down }
       - { text: Alice gets no answer, when: alice unknown and not alice open, tint: bad }
       - { text: Alice clicks Pay, when: alice invoked }
       - Alice has not clicked yet

@@ -32,12 +32,13 @@ words:
   bank?: who are you?
   I am bank: "I am the bank"
   for bank: encrypted
+  for you: encrypted
   refused: no ✗
 panels:
   path:
     kind: path
     title: a payment on its way
-    aside: { text: the altered one, when: alice.add#2 invoked and measure fact changed of you >= 1 }
+    legend: { text: the altered one, when: alice.add#2 invoked and measure fact changed of you >= 1 }
     boxes:
       - name: Alice
         lines:
@@ -45,6 +46,7 @@ panels:
           - - { text: hangs up, when: alice shows met=you and knob certificate=checked, tint: ok }
             - { text: sees "paid", latest: alice.add ok }
             - { text: sees "error", latest: alice.add fail }
+            - { text: no answer, latest: alice.add unknown, tint: bad }
       - name: attacker
         lines:
           - - { text: reads $20, when: not you shows reads="nothing yet", tint: bad }
@@ -108,6 +110,7 @@ panels:
             - { text: sees "error", latest: alice.add fail, tint: bad }
             - { text: sees "paid", latest: alice.add ok }
       - name: queue
+        node: you
         lines:
           - { text: attacker, when: not alice.add invoked key shop, tint: magenta }
           - - { text: makes copies, when: you.append invoked, tint: magenta }
@@ -115,6 +118,7 @@ panels:
       - name: bank
         lines:
           - - { text: paid -$400, when: bank has shop=-400, tint: bad }
+            - "paid ${bank.shop}"
             - { text: "paid ${bank.kiosk}", when: measure applied of bank >= 2, tint: bad }
             - "paid ${bank.kiosk}"
             - paid nothing

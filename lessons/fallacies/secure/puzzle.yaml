@@ -26,6 +26,7 @@ panels:
       - name: Alice
         lines: ["paid: {ok of alice}", "errors: {fail of alice}"]
       - name: attacker
+        node: you
         lines:
           - - { text: "keeps try {operations of alice}", when: not you shows reads="nothing yet" }
             - has nothing

@@ -34,6 +34,8 @@ cards:
   list: ["{kitchen}"]
   kitchen: ["took {orders}"]
   test: ["took {orders}"]
+cardSets:
+  roles: { kitchen: [kitchen], test: [kitchen] }
 words: { nothing: "0", nothing yet: none yet }
 called: { shop: the shop, kiosk: the kiosk, dns: DNS, test: the test kitchen }
 story:
@@ -89,21 +91,24 @@ panels:
     rows:
       - label: [{ text: registry, when: knob finds=registry }, DNS says]
         bar:
+          - { text: dead, when: knob finds=dns and dns is down and ever (dns is up), tint: bad }
           - { text: n1 n2 n3, when: registry shows kitchen="n1 n2 n3", tint: cyan }
           - { text: n1 n2, when: knob finds=dns and knob record=before, tint: cyan }
-          - { text: n1 n3, tint: magenta }
+          - { text: n1 n3, when: knob finds=dns, tint: magenta }
+          - { text: "{registry.kitchen}", tint: magenta }
       - label: shop uses
         bar:
-          - { text: stale, when: shop shows knows="n1 n2 n3" and measure lost >= 1, tint: bad }
+          - { text: stale, when: shop shows knows="n1 n2 n3" and measure lost >= 1 and n2 is down, tint: bad }
           - { text: n1 n2 n3, when: shop shows knows="n1 n2 n3", tint: cyan }
           - { text: n1 n2, when: knob finds=dns and knob record=before, tint: cyan }
           - { text: n1 n3, when: shop shows knows="n1 n3" or measure applied of n3 >= 1, tint: magenta }
           - { text: stale, when: knob finds=dns, tint: bad }
+          - "{shop.knows}"
       - label: [{ text: n2's heartbeat, when: knob finds=registry }, lookups]
         marks:
           - { when: delivered request to dns or delivered control to dns, text: "" }
           - { when: delivered heartbeat from n2 to registry, text: "" }
-          - { note: expired, text: missed three, sign: note }
+          - { note: expired, text: { text: missed three, when: not n2 is up or not n2 reaches registry }, sign: note }
       - for: n1..n3
         label: [{ text: "*, dead", when: "* is down and measure lost >= 1", tint: bad }, "*"]
         marks:

@@ -47,12 +47,12 @@ panels:
     title: cached answers
     aside: "DNS: {dns.kitchen}, TTL {knob ttl}"
     rows:
-      - {
-          at: "shop,kiosk",
-          entry: kitchen,
-          label: [{ text: "* uses {*.knows}", when: measure ttl of * count >= 1 }, "*"],
-          note: "After that, its next order asks DNS.",
-        }
+      - at: shop,kiosk
+        entry: kitchen
+        label: [{ text: "* uses {*.knows}", when: measure ttl of * count >= 1 }, "*"]
+        note:
+          - { text: "After that, its next order asks DNS.", when: measure ttl of * count >= 1 }
+          - Its next order asks DNS.
 refusals:
   m: { when: knob record=n2, because: The move has already begun. }
 keys:

@@ -56,6 +56,7 @@ panels:
       - { text: 25 million views a month, when: not knob who=alice }
     boxes:
       - name: app
+        node: app,alice,p1..p10
         lines:
           - - { text: "cache: v1", when: alice.read#3 ok, tint: lit }
             - { text: "cache: v0", when: alice.read#1 ok }
@@ -68,11 +69,11 @@ panels:
             - { text: no pictures, when: knob who=comments and knob fields=name and measure ok >= 1, tint: bad }
             - { text: with pictures, when: knob who=comments and measure ok >= 1 }
             - { text: none stale, when: knob who=popular and measure ok >= 1 }
-            - { text: "{ok of app} of 200 loaded", when: knob gzip=each }
+            - { text: "{ok of app} of {operations of app} loaded", when: knob gzip=each }
             - { text: "sample: {ok of app} views", when: app ok, tint: old }
       - name: API
         lines:
-          - - { text: profile v1, when: bob.write ok, tint: lit }
+          - - { text: "profile v{applied of api}", when: measure applied of api >= 1, tint: lit }
             - { text: profile v0, when: knob who=alice or knob who=popular }
             - 351 kB a profile
           - - { text: "CPU time {fact cpu of api|ms}", when: knob who=popular }
@@ -122,9 +123,11 @@ panels:
         max: 353000
         tint: magenta
       - label: { text: queue, when: knob who=app and not knob gzip=no }
-        amount: [{ of: 130, when: knob gzip=each and measure ok >= 200 }, fact queue of api] # see the claim peak
+        amount: [{ of: 130, when: ever (measure fact queue of api >= 130) and measure ok >= 200 }, fact queue of api]
         max: 150
-        value: [{ text: peak over 130, when: knob gzip=each and measure ok >= 200 }, "{fact queue of api} waiting"]
+        value:
+          - { text: peak over 130, when: ever (measure fact queue of api >= 130) and measure ok >= 200 } # see the claim peak
+          - "{fact queue of api} waiting"
         tint: lit
       - label: { text: slowest, when: knob who=app and not knob gzip=no }
         amount: latency max
@@ -132,20 +135,26 @@ panels:
         max: 500
         tint: bad
       - label: { text: 1st view, when: knob who=alice }
-        value: { text: not yet, when: not alice.read#1 ok, tint: old }
-        amount: { bytes: 'delivered reply like "200" to alice' }
+        value:
+          - { text: no answer, when: alice.read#1 unknown and not alice.read#1 open, tint: bad }
+          - { text: not yet, when: not alice.read#1 returned, tint: old }
+        amount: { bytes: "delivered reply alice#1 to alice" }
         unit: bytes
         max: 353000
         tint: magenta
       - label: { text: 2nd view, when: knob who=alice }
-        value: { text: not yet, when: not alice.read#2 ok, tint: old }
-        amount: { bytes: 'delivered reply like "304" to alice' }
+        value:
+          - { text: no answer, when: alice.read#2 unknown and not alice.read#2 open, tint: bad }
+          - { text: not yet, when: not alice.read#2 returned, tint: old }
+        amount: { bytes: "delivered reply alice#2 to alice" }
         unit: bytes
         max: 353000
         tint: cyan
       - label: { text: 3rd view, when: knob who=alice }
-        value: { text: not yet, when: not alice.read#3 ok, tint: old }
-        amount: { bytes: 'delivered reply like "226" to alice' }
+        value:
+          - { text: no answer, when: alice.read#3 unknown and not alice.read#3 open, tint: bad }
+          - { text: not yet, when: not alice.read#3 returned, tint: old }
+        amount: { bytes: "delivered reply alice#3 to alice" }
         unit: bytes
         max: 353000
         tint: lit
@@ -156,7 +165,8 @@ panels:
       - { label: { text: the bill, when: not knob who=alice }, amount: cost, unit: usd, max: 800 }
   zones:
     kind: gauges
-    title: the month's bill for 8,800 GB
+    title: the month's bill
+    aside: { text: "for 8,800 GB", when: measure unserved = 0 }
     gauges:
       # The claim all-cost checks this amount.
       - { label: to the Internet, amount: 792, unit: usd, max: 800 }

@@ -113,8 +113,8 @@ panels:
     rows:
       - label: hotel
         bar:
-          - { text: never votes, when: alice.write#1 open, tint: old }
-          - { text: is slow, when: alice.write#2 open, tint: old }
+          - { text: never votes, when: alice.write#1 open and not agency reaches hotel, tint: old }
+          - { text: is slow, when: alice.write#2 open and did link, tint: old }
       - label: agency
         bar: { text: waits, when: measure fact votes of agency >= 0, tint: blue }
         marks:

@@ -38,7 +38,8 @@ panels:
             - { text: get room, when: far shows saga="step 2", tint: blue }
             - { text: undo seat, when: far shows saga="cancel 1", tint: lit }
             - { text: no trip, when: far shows saga=cancelled, tint: lit }
-            - seat 1st
+            - { text: seat 1st, when: not alice returned and not bob returned }
+            - idle
           - 100 ms
       - name: airline
         node: airline
@@ -83,7 +84,8 @@ panels:
             - { text: get seat, when: near shows saga="step 2", tint: blue }
             - { text: undo room, when: near shows saga="cancel 1", tint: lit }
             - { text: no trip, when: near shows saga=cancelled, tint: lit }
-            - room 1st
+            - { text: room 1st, when: not alice returned and not bob returned }
+            - idle
           - 10 ms
 called: { far: Alice's agency, near: Bob's agency, airline: the airline, hotel: the hotel }
 story:

@@ -48,7 +48,8 @@ panels:
         lines:
           - "{bob.answer}"
           - - { text: waiting, when: bob.read open }
-            - { text: stale, when: see stale-read and not bob.read ok ="$12", tint: bad }
+            - { text: gave up, latest: bob.read unknown, tint: bad }
+            - { text: stale, latest: see stale-read by bob, tint: bad }
       - name: cache
         node: cache
         entry: price

@@ -23,8 +23,8 @@ panels:
     title: a ticket for $30
     caller: shop
     server: bank
-    request: $30
-    applied: takes $30
+    request: ${input}
+    applied: takes ${input}
     user:
       - { text: "Alice has clicked Pay {operations} times", when: measure operations >= 2 }
       - { text: Alice clicked once and is charged twice, when: measure applied of bank = 2, tint: bad }

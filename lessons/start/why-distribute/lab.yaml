@@ -52,6 +52,8 @@ panels:
       - - { text: "part: 20 ms", when: knob needs=all }
         - { text: replica, when: knob copy=yes and measure calls of * >= 1, tint: cyan }
         - { text: idle, when: knob copy=yes, tint: old }
+        - { text: "", when: "not front is up or (knob machines=three and not n2,n3 is up)" }
+        - { text: "", when: measure calls of * = 0 and measure unserved >= 1 }
         - text: gets 12.5/s
           when: knob crowd=quiet and n1 is down and (knob again=on or knob checks=on)
         - { text: gets 8/s, when: knob crowd=quiet and knob machines=three }
