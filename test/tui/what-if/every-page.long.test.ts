@@ -4,6 +4,7 @@ import { namesInShowList } from '../../../src/course/lesson/show-list.ts'
 import { suggestionOf } from '../../../src/course/play/page-baseline.ts'
 import { playKeys } from '../../../src/course/play/printed-keys.ts'
 import { runToCompletion } from '../../../src/kernel/sliced.ts'
+import { parseStaticNodeSet } from '../../../src/lab/definition/resolve-nodes.ts'
 import { panelDataSourcesOf } from '../../../src/lab/panels/resolve-panels.ts'
 import { NO_PAGE } from '../../../src/lab/panels/sources/path-messages.ts'
 import { nodeNamed, troubleOf } from '../../../src/lab/panels/trouble.ts'
@@ -61,14 +62,17 @@ const unshownTroubles = ({ session, showList, panels }) => {
   })
 }
 
+const nodesOfBoxes = ({ boxes }, lab) =>
+  boxes.map(({ node, name }) => (node ? parseStaticNodeSet(node, lab.names, []) : [nodeNamed(lab, name) ?? []].flat()))
+
 const inventedArrows = ({ after, session, panels }) =>
   panels.flatMap(({ definition, picture }) => {
     if (definition.kind !== 'path') return []
-    const nodes = definition.boxes.map(({ node, name }) => node ?? nodeNamed(session.lab, name))
+    const nodes = nodesOfBoxes(definition, session.lab)
     const exists = ({ from, to, isStopped, isOnItsWay }) =>
       after.view.trace.some(({ cause, effects }) =>
         (isStopped || isOnItsWay ? effects : [cause]).some(
-          ({ message }) => message?.from === nodes[from] && message.to === nodes[to],
+          ({ message }) => nodes[from].includes(message?.from) && nodes[to].includes(message.to),
         ),
       )
     return picture.shapes[0].rows
@@ -107,10 +111,11 @@ const faultsAfterOwnKeys = (page, keys) => {
       .filter(node => OWN_TROUBLE_SIGNS[troubleOf(session, node)]?.test(drawnText({ picture })) === false)
       .map(node => `${node} is ${troubleOf(session, node)}, but not shown so`)
     if (definition.kind !== 'path' || definition.oneStory || isSchematicPath(name, session)) return unshown
-    const nodes = definition.boxes.map(({ node, name }) => node ?? nodeNamed(session.lab, name))
+    const nodes = nodesOfBoxes(definition, session.lab)
     const invented = picture.shapes[0].rows
       .flatMap(({ arrows }) => arrows)
-      .filter(({ from, to }) => from !== to && nodes[from] && nodes[to] && !hasTalked(nodes[from], nodes[to]))
+      .filter(({ from, to }) => from !== to && nodes[from].length > 0 && nodes[to].length > 0)
+      .filter(({ from, to }) => !nodes[from].some(a => nodes[to].some(b => hasTalked(a, b))))
       .map(({ label }) => `the arrow "${label.text}" is no message of the run`)
     return [...unshown, ...invented]
   })
