@@ -32,7 +32,8 @@ cards:
 words:
   {
     nothing: "",
-    "1": buy,
+    add 1: buy,
+    put 1: buy,
     control: hello,
     old: old cert,
     ready: both certs,

@@ -84,7 +84,7 @@ panels:
       - name: tunnel
         lines:
           ["max 1,400", { text: "{fact dropped of tunnel} lost", when: measure fact dropped of tunnel >= 1, tint: bad }]
-      - { name: firewall, lines: ["max 1,500", { text: for Bob, when: bob.read invoked and not alice invoked }] }
+      - { name: firewall, lines: ["max 1,500", { text: for Bob, when: bob.read invoked and not alice.read invoked }] }
       - { name: server, lines: ["max 1,500"] }
     arrows:
       - - from: Alice

@@ -27,7 +27,7 @@ panels:
     applied: ${input}
     user:
       - { text: "Alice sees: paid after {latency of alice max|ms}", when: alice ok and not alice open, tint: ok }
-      - { text: "No answer: the bank is down", when: alice unknown and not alice open and bank is down }
+      - { text: "No answer, as expected", when: alice unknown and not alice open and bank is down }
       - { text: Alice gets no answer, when: alice unknown and not alice open, tint: bad }
       - { text: Alice clicks Pay, when: alice invoked }
       - Alice has not clicked yet

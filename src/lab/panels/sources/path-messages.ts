@@ -39,6 +39,8 @@ export const textOf = (message: MessageRecord, event: TraceEvent, run: RunView):
   const { valueLabels, departures } = run.lab
   const { word = departures && gistOf(message, event, run), purpose, op } = message.info
   const operation = op && run.history.findLast(({ id }) => id === op)
+  const wording = purpose === 'request' && operation && lookup(valueLabels, `${operation.kind} ${word}`)
+  if (wording) return wording
   const result = operation && isRead(operation) ? resultOfReply(message, run) : undefined
   const name = result?.outcome === 'ok' && result.output === null ? formatStoredValue(null) : (word ?? purpose)
   const verb = purpose === 'request' && word && operation?.kind === 'write' && lookup(valueLabels, 'write')
