@@ -24,7 +24,7 @@ panels:
     title: the calls behind one click
     layers: [alice, gateway, orders, bank]
     names: { alice: browser }
-    applied: $30
+    applied: ${input}
     user:
       - { text: "Alice sees: paid after {latency of alice max|ms}", when: alice ok and not alice open, tint: ok }
       - { text: "No answer, as expected", when: alice unknown and not alice open and bank is down }
