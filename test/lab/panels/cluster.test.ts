@@ -63,7 +63,7 @@ describe('machines side by side', () => {
   it.each(['CP', 'AP'])('strikes out an overwritten value in %s, only where it was stored', policy => {
     const session = run(hotel, 'p@500 w@1000 b@1020 h@2000', 4000, { policy })
     expect(read(session, 'hotel')).toMatch(/n2, Bob, Alice \(struck out\)\.\nn3, Bob\./)
-    expect(draw(session, 'hotel').join('')).toContain('│―Alice│')
+    expect(draw(session, 'hotel').join('')).toContain('│✗Alice│')
   })
 
   it('strikes out no value that is kept as a sibling', () => {

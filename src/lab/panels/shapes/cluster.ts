@@ -17,6 +17,8 @@ export interface ClusterMachine {
 
 export interface SiteMachine extends ClusterMachine {
   readonly site: string
+  /** Whether that is its `trouble`. */
+  readonly isCutOff: boolean
   readonly above: readonly TintedLabel[]
 }
 

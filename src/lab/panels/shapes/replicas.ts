@@ -3,7 +3,7 @@ import type { TintedLabel } from '../label.ts'
 export interface ReplicaBox {
   readonly name: TintedLabel
   readonly isDown: boolean
-  /** Written on the lower edge of a machine that is frozen or cut off. */
+  /** Written on the lower edge of a machine that is frozen, or cut off where no wall shows it. */
   readonly trouble?: TintedLabel | undefined
   readonly leads: boolean
   readonly above: readonly TintedLabel[]
@@ -34,6 +34,8 @@ export interface RequestRow {
   readonly origin: number
   /** Includes `origin`. */
   readonly waitsFor: readonly number[]
+  /** If so, the present crashes and partitions came too late to stop it. */
+  readonly isServed?: boolean
   readonly cells: readonly TintedLabel[]
 }
 

@@ -11,6 +11,7 @@ import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts
 import { BLANK, struckLabel, type TintedLabel } from '../label.ts'
 import { compileLiveLabel, compilePersonLabel } from '../live-label.ts'
 import type { ClusterMachine, Side, SiteMachine, StarMachine } from '../shapes/cluster.ts'
+import type { TextShape } from '../shapes/text.ts'
 import { troubleLabelOf } from '../trouble.ts'
 import { formatStoredValue } from '../value-text.ts'
 import { type Countdowns, countdownsAfterEvent, longestCountdownUs } from './logs-countdowns.ts'
@@ -85,13 +86,25 @@ const sidesOf = (run: RunView, nodes: readonly NodeId[], enough: string | undefi
     // Walls stand only between neighbours, so a count would be wrong for a side that has a cut inside it.
     const isWhole =
       run.lab.departures === undefined || members.every(a => members.every(b => a === b || !run.isCut(a, b)))
+    const hasVerdict = isWhole && needsQuorum && enough !== undefined
+    const suffix = run.lab.departures && starts.length === 1 && !hasVerdict ? ' running' : ''
     return {
       first,
       last: first + members.length - 1,
-      count: isWhole ? `${running} of ${nodes.length}` : undefined,
-      verdict: isWhole && needsQuorum && enough !== undefined ? verdict(enough) : undefined,
+      count: isWhole ? `${running} of ${nodes.length}${suffix}` : undefined,
+      verdict: hasVerdict ? verdict(enough) : undefined,
     }
   })
+}
+
+/** Stands in for the author's notes. Its line stays while it is blank, so that the panel keeps its height. */
+const legendOf = (run: RunView, nodes: readonly NodeId[], keys: readonly string[]): readonly TextShape[] => {
+  if (!run.lab.departures || keys.length === 0 || !nodes.some(node => run.details(node).log)) return []
+  const pending = nodes
+    .flatMap(node => keys.flatMap(key => storedValue(run, node, key) ?? []))
+    .find(({ isCommitted }) => !isCommitted)
+  const text = pending ? `"${pending.text}?": stored, not known to be committed` : ' '
+  return [{ kind: 'text', lines: [[{ text, tint: 'dim' }]] }]
 }
 
 const compileMachine = (definition: Definition, node: NodeId, site: string, lab: Lab, path: DefinitionPath) => {
@@ -121,6 +134,7 @@ const compileMachine = (definition: Definition, node: NodeId, site: string, lab:
         run.status(node) === 'down' || (timers && run.status(node) === 'paused')
           ? undefined
           : troubleLabelOf(run, node),
+      isCutOff: run.status(node) === 'up' && troubleLabelOf(run, node) !== undefined,
       site,
       above: labels.map(label => label(run, pageContext) ?? BLANK),
       status:
@@ -170,6 +184,7 @@ export const createClusterDataSource: PanelDataSourceFactory<Definition, Cluster
     },
     picture: (run, pageContext, state = INITIAL_STATE) => {
       const present = machines.filter(({ node }) => run.world.nodes[node] !== undefined)
+      const presentIds = present.map(({ node }) => node)
       const boxes = present.map(({ at }) => at(run, pageContext, state))
       const centreName = centre(run, pageContext)?.text
       const top = boxes.find(({ id }) => id === centreName)
@@ -178,16 +193,13 @@ export const createClusterDataSource: PanelDataSourceFactory<Definition, Cluster
         aside: aside(run, pageContext)?.text,
         shapes: [
           top
-            ? { kind: 'star', centre: top, others: boxes.filter(box => box !== top) }
+            ? { kind: 'star', centre: { ...top, wire: undefined }, others: boxes.filter(box => box !== top) }
             : {
                 kind: 'sites',
                 machines: boxes,
-                sides: sidesOf(
-                  run,
-                  present.map(({ node }) => node),
-                  quorum(run, pageContext)?.text,
-                ),
+                sides: sidesOf(run, presentIds, quorum(run, pageContext)?.text),
               },
+          ...legendOf(run, presentIds, watchedKeys),
           ...notes(run, pageContext),
         ],
       }

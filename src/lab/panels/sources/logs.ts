@@ -100,7 +100,7 @@ export const raftLogViewsOf = (run: RunView, { colourOf }: PanelPageContext): re
     const endsSide = position + 1 < nodes.length && run.isSplitAt(nodes, position + 1)
     const linkedPeerCount = logs.filter(peer => peer.node !== node && !run.isCut(node, peer.node)).length
     const isLinkedToMajority = linkedPeerCount + 1 > logs.length / 2
-    const role = run.status(node) === 'up' ? run.view(node).role : run.status(node)
+    const role = run.status(node) === 'up' ? run.view(node).role : run.status(node) === 'down' ? 'down' : 'frozen'
     return {
       ...log,
       role,
@@ -140,6 +140,10 @@ export const createRaftLogsDataSource: PanelDataSourceFactory<PanelDefinitionOf<
     picture: (run, pageContext, state = INITIAL_STATE) => {
       const logs = raftLogViewsOf(run, pageContext)
       const present = clients.filter(client => run.clients.includes(client))
+      // A what-if can end long after an election, whose loser is no longer asking for votes.
+      const hasWithdrawn = ({ request }: Ballot): boolean =>
+        logs.some(({ node, role }) => node === request.message.from && ['follower', 'down'].includes(role))
+      const ballots = run.lab.departures ? state.ballots.filter(ballot => !hasWithdrawn(ballot)) : state.ballots
       const data: RaftLogsPanelData = {
         ...state,
         logs: clients.length > 0 ? groupedBySide(run, logs, present) : logs,
@@ -147,7 +151,7 @@ export const createRaftLogsDataSource: PanelDataSourceFactory<PanelDefinitionOf<
         timerOf: log => timerOf(log, state.countdowns, run.nowUs),
         arrowsBelow: log =>
           ballotBelow(
-            state.ballots,
+            ballots,
             data.logs.map(({ node }) => node),
             data.logs.indexOf(log),
           ),

@@ -13,8 +13,14 @@ import { BLANK, struckLabel, type TintedLabel } from '../label.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
 import type { MachineBox } from '../shapes/boxes.ts'
 import type { GridCell } from '../shapes/grid.ts'
+import { troubleLabelOf } from '../trouble.ts'
 import { formatStoredValue } from '../value-text.ts'
-import { type ObservedQuorumOperation, overlapOf, quorumOperationsAfterEvent } from './quorum-operations.ts'
+import {
+  latestRequestIfFailed,
+  type ObservedQuorumOperation,
+  overlapOf,
+  quorumOperationsAfterEvent,
+} from './quorum-operations.ts'
 
 interface Contents {
   readonly memory: Json
@@ -90,9 +96,9 @@ const valueLabel = (value: Json, { lab }: RunView, { colourOf }: PanelPageContex
 }
 
 const statusOf = (run: RunView, node: NodeId, { restarts }: DisksState): Status | undefined => {
-  if (run.status(node) !== 'up') return { status: { text: run.status(node), tint: 'bad' } }
+  if (run.status(node) !== 'up') return { status: troubleLabelOf(run, node) ?? { text: run.status(node), tint: 'bad' } }
   if (run.servers.length > 1 && run.servers.every(peer => peer === node || run.isCut(node, peer)))
-    return { status: { text: 'cut off', tint: 'highlight' } }
+    return { status: { text: 'cut off', tint: 'highlight' }, shortStatus: 'cut' }
   if (run.details(node).quorum?.isRecovering) return { status: { text: 'copying', tint: 'highlight' } }
   return restarts.get(node)
 }
@@ -109,16 +115,19 @@ const partsOf = (
     return lost === null ? BLANK : struckLabel(labelOf(lost).text)
   })
 
+/** A box has room for three characters of the number. */
+const formatAge = (us: number): string => `${us < 9_950_000 ? formatUsAsSeconds(us, 1) : Math.round(us / 1e6)} s ago`
+
 const silenceRemarks = (run: RunView, listener: NodeId, { heardUs }: DisksState): readonly Remark[] => {
   const suspects = run.details(listener).quorum?.suspects ?? []
   const ofOthers =
     (labelOf: (node: NodeId) => TintedLabel): Remark['of'] =>
     node =>
-      node === listener ? undefined : labelOf(node)
+      node === listener || run.status(listener) === 'down' ? undefined : labelOf(node)
   return [
     {
       name: `${listener} heard`,
-      of: ofOthers(node => ({ text: `${formatUsAsSeconds(run.nowUs - (heardUs.get(node) ?? 0), 1)} s ago` })),
+      of: ofOthers(node => ({ text: formatAge(run.nowUs - (heardUs.get(node) ?? 0)) })),
     },
     {
       name: `${listener} thinks`,
@@ -144,29 +153,32 @@ const latestWriteAndRead = (
   return [write, last === write ? undefined : last]
 }
 
-const nameOf = (client: NodeId | undefined): string => (client === undefined ? '' : formatNodeId(client))
+/** A what-if has no caption to say that the replicas' replies never reached the client. */
+const clientRemark = (run: RunView, client: NodeId | undefined, replyOf: Remark['of']): Remark => {
+  const name = client === undefined ? '' : formatNodeId(client)
+  const failed = run.lab.departures && latestRequestIfFailed(run, client)
+  if (!failed) return { name, of: replyOf }
+  const home = run.lab.nodes.find(({ id }) => id === client)?.homeServer ?? run.servers[0]
+  const text = failed.outcome === 'fail' ? 'refused' : 'gave up'
+  return { name, of: node => (node === home ? { text, tint: 'bad' } : undefined) }
+}
 
 const quorumRemarks = (
-  { clients }: RunView,
+  run: RunView,
   [write, read]: readonly (ObservedQuorumOperation | undefined)[],
   { lastHeld }: DisksState,
   labelOf: (value: Json) => TintedLabel,
 ): readonly Remark[] => [
-  {
-    name: nameOf(write?.clientOp.client ?? clients[0]),
-    of: node => {
-      if (write?.quorumMembers.includes(node)) return { text: 'saved' }
-      const hasMissedIt = write?.clientOp.outcome === 'ok' && (lastHeld.get(node)?.memory ?? null) === null
-      return hasMissedIt ? { text: 'missed', tint: 'dim' } : undefined
-    },
-  },
-  {
-    name: nameOf(read?.clientOp.client ?? clients.at(-1)),
-    of: node =>
-      read?.clientOp.outcome !== 'fail' && read?.quorumMembers.includes(node)
-        ? labelOf(read.storedValues[node]?.value ?? null)
-        : undefined,
-  },
+  clientRemark(run, write?.clientOp.client ?? run.clients[0], node => {
+    if (write?.quorumMembers.includes(node)) return { text: 'saved' }
+    const hasMissedIt = write?.clientOp.outcome === 'ok' && (lastHeld.get(node)?.memory ?? null) === null
+    return hasMissedIt ? { text: 'missed', tint: 'dim' } : undefined
+  }),
+  clientRemark(run, read?.clientOp.client ?? run.clients.at(-1), node =>
+    read?.clientOp.outcome !== 'fail' && read?.quorumMembers.includes(node)
+      ? labelOf(read.storedValues[node]?.value ?? null)
+      : undefined,
+  ),
 ]
 
 export const createDisksDataSource: PanelDataSourceFactory<PanelDefinitionOf<'disks'>, DisksState> = (
@@ -180,6 +192,7 @@ export const createDisksDataSource: PanelDataSourceFactory<PanelDefinitionOf<'di
     definition.listener === undefined ? undefined : requireNode(definition.listener, lab.nodes, [...path, 'listener'])
   const caption = compileCaption(definition.caption, lab, path)
   return {
+    machines: lab.nodes.flatMap(({ id, kind }) => (kind === 'server' ? id : [])),
     observe: (before, event, run) => observe(before, event, run, key, listener),
     picture: (run, pageContext, state = INITIAL_STATE) => {
       const labelOf = (value: Json): TintedLabel => valueLabel(value, run, pageContext)

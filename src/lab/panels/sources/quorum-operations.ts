@@ -1,6 +1,6 @@
 import type { NodeId, RequestId } from '../../../kernel/ids.ts'
 import type { Json } from '../../../kernel/json.ts'
-import { isRead, type Operation } from '../../../kernel/operation.ts'
+import { isAwaitingReply, isRead, type Operation } from '../../../kernel/operation.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
 import type { RunView } from '../../run/run-view.ts'
@@ -32,6 +32,8 @@ export interface ObservedQuorumOperation {
    * `hasRepliedToClient` is true.
    */
   readonly unreachableReasons: { readonly [node: string]: string }
+  /** The nodes to or from which a message of this operation was lost. */
+  readonly lostAt: readonly NodeId[]
   /** The nodes that got this write from a repair instead of from its coordinator. */
   readonly repaired: readonly NodeId[]
   /** Once this is true, further replies from replicas do not count towards the quorum. */
@@ -49,8 +51,23 @@ export const heldBy = (run: RunView, node: NodeId, key: string): StampedValue | 
 
 /** Undefined if the node is reachable. */
 export const unreachableReason = (run: RunView, coordinator: NodeId, node: NodeId): string | undefined => {
-  if (run.status(node) !== 'up') return run.status(node)
+  if (run.status(node) !== 'up') return run.status(node) === 'down' ? 'down' : 'frozen'
   return run.isCut(coordinator, node) || run.isCut(node, coordinator) ? 'cut off' : undefined
+}
+
+/** Includes a request that reached no coordinator, and so was never observed. */
+export const latestRequestIfFailed = ({ history }: RunView, client: NodeId | undefined): Operation | undefined => {
+  const op = history.findLast(candidate => candidate.client === client)
+  return op === undefined || op.outcome === 'ok' || isAwaitingReply(op) ? undefined : op
+}
+
+const withLosses = (operation: ObservedQuorumOperation, { effects }: TraceEvent): ObservedQuorumOperation => {
+  const ends = effects.flatMap(effect =>
+    effect.type === 'lost' && effect.message.info.op === operation.clientOp.id
+      ? [effect.message.from, effect.message.to]
+      : [],
+  )
+  return ends.length === 0 ? operation : { ...operation, lostAt: [...new Set([...operation.lostAt, ...ends])] }
 }
 
 /** If the event delivers a reply, `replier` is its sender. */
@@ -105,6 +122,7 @@ const startOperation = (op: RequestId, coordinator: NodeId, run: RunView): Obser
     timestampUs,
     quorumMembers: [],
     unreachableReasons: {},
+    lostAt: [],
     repaired: [],
     hasRepliedToClient: false,
   }
@@ -154,9 +172,9 @@ export const quorumOperationsAfterEvent = (
       ({ clientOp }) =>
         clientOp.client !== operation.clientOp.client || isRead(clientOp) !== isRead(operation.clientOp),
     )
-    return [...kept, afterCoordinatorEvent(operation, event, run)].slice(-MAX_OPERATIONS)
+    return [...kept, withLosses(afterCoordinatorEvent(operation, event, run), event)].slice(-MAX_OPERATIONS)
   }
-  const after = operations.map(operation => operationAfterEvent(operation, event, run))
+  const after = operations.map(operation => withLosses(operationAfterEvent(operation, event, run), event))
   return after.some((operation, index) => operation !== operations[index]) ? after : before
 }
 

@@ -15,6 +15,7 @@ import type { GridCell, GridRow, GridShape } from '../shapes/grid.ts'
 import { formatStoredValue } from '../value-text.ts'
 import {
   heldBy,
+  latestRequestIfFailed,
   type ObservedQuorumOperation,
   overlapOf,
   quorumOperationsAfterEvent,
@@ -87,10 +88,10 @@ const versionedLabel = (context: QuorumContext, value: Json): TintedLabel => {
   const { run, key, hasVersions, reads } = context
   const label = valueLabel(context, value)
   if (!hasVersions || reads.length > 1) return label
-  const writeIndex = run.history
+  const versions = run.history
     .filter(op => op.key === key && !isRead(op))
-    .findIndex(({ input }) => isSameJson(input, value))
-  return writeIndex < 0 ? label : { ...label, text: `${label.text} v${writeIndex + 1}` }
+    .flatMap(({ input }, index) => (isSameJson(input, value) ? index + 1 : []))
+  return versions.length === 1 ? { ...label, text: `${label.text} v${versions[0]}` } : label
 }
 
 /** Two reads side by side leave no room for timestamps. */
@@ -112,7 +113,11 @@ const reasonNotInQuorum = ({ run, reads }: QuorumContext, operation: ObservedQuo
   if (fault !== undefined && unreachableReason(run, coordinator, node) === fault) return fault
   if (fault !== undefined) return isNarrow ? 'missed' : `was ${fault}`
   const messages = run.messagesInFlight.map(({ message }) => message).filter(({ info }) => info.op === clientOp.id)
-  if (messages.some(({ from, to }) => from === node || to === node)) return isNarrow ? 'en route' : 'in flight'
+  // Beside a node that already holds the write, its late reply would be taken for the write itself.
+  const showsReply = !(run.lab.departures && operation.hasRepliedToClient)
+  if (messages.some(({ from, to }) => to === node || (showsReply && from === node)))
+    return isNarrow ? 'en route' : 'in flight'
+  if (node !== coordinator && operation.lostAt.includes(node)) return 'no reply'
   return operation.hasRepliedToClient || quorumMembers.length >= requiredReplies ? 'too late' : 'no reply'
 }
 
@@ -146,7 +151,7 @@ const coordinatorRowOf = ({ write, reads, colourOf }: QuorumContext, node: NodeI
         ? { text: 'relays', tint: 'dim' }
         : undefined,
     ),
-    { text: 'no copy', tint: 'dim' },
+    { text: reads.length > 1 ? 'none' : 'no copy', tint: 'dim' },
   ],
   frame: 'reserved',
 })
@@ -250,6 +255,14 @@ const resultOf = (context: QuorumContext, operation: ObservedQuorumOperation | u
   return [{ text: `${client} gets ` }, valueLabel(context, clientOp.output), took, verdictOf(context, operation)]
 }
 
+const failuresWithoutColumn = ({ run, write, reads, setupEndUs }: QuorumContext): readonly TintedLabel[][] =>
+  run.clients.flatMap(client => {
+    const op = run.lab.departures && latestRequestIfFailed(run, client)
+    if (!op || (op.gaveUpUs ?? 0) <= setupEndUs || [write, ...reads].some(shown => shown?.clientOp.id === op.id))
+      return []
+    return [[{ text: `${formatNodeId(client)}'s last ${op.kind} gets no answer` }]]
+  })
+
 export const createQuorumDataSource: PanelDataSourceFactory<
   PanelDefinitionOf<'quorum'>,
   readonly ObservedQuorumOperation[]
@@ -277,7 +290,7 @@ export const createQuorumDataSource: PanelDataSourceFactory<
       return {
         title,
         aside: wrongClock ?? `${replicaCount}${hasVersions ? ', newest wins' : ''}`,
-        shapes: [gridOf(context, quorum), { kind: 'text', lines }],
+        shapes: [gridOf(context, quorum), { kind: 'text', lines: [...lines, ...failuresWithoutColumn(context)] }],
       }
     },
   }

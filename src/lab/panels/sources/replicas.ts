@@ -1,10 +1,10 @@
 import type { NodeId } from '../../../kernel/ids.ts'
 import { isSameJson, type Json } from '../../../kernel/json.ts'
 import { lookup } from '../../../kernel/lookup.ts'
-import { isAwaitingReply } from '../../../kernel/operation.ts'
 import type { MessageRecord, TraceEvent } from '../../../kernel/trace.ts'
 import { compileSpec } from '../../../sim/compiled-spec.ts'
 import { distributionQuantileMs } from '../../../sim/distribution.ts'
+import { hasWorkload } from '../../definition/has-workload.ts'
 import type { Lab } from '../../definition/lab.ts'
 import { type DefinitionPath, LabError } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
@@ -17,9 +17,15 @@ import { BLANK, struckLabel, type TintedLabel } from '../label.ts'
 import { compileLiveLabel, compilePersonLabel } from '../live-label.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
 import type { ReplicaBox, RequestRow, Wire, WireMessage } from '../shapes/replicas.ts'
+import type { TextShape } from '../shapes/text.ts'
 import { troubleLabelOf } from '../trouble.ts'
 import { formatStoredValue } from '../value-text.ts'
-import { unreachableReason } from './quorum-operations.ts'
+import {
+  latestRequestIfFailed,
+  type ObservedQuorumOperation,
+  quorumOperationsAfterEvent,
+  unreachableReason,
+} from './quorum-operations.ts'
 
 type Definition = PanelDefinitionOf<'replicas'>
 
@@ -37,12 +43,26 @@ interface ReplicasState {
   readonly versions: { readonly [node: string]: { readonly current: Version; readonly previous: Version | undefined } }
   /** The last write that was lost in each direction of a link, until the link heals or the receiver has caught up. */
   readonly lost: readonly LostMessage[]
+  /** Only in a what-if. */
+  readonly operations?: readonly ObservedQuorumOperation[] | undefined
 }
 
 const INITIAL_STATE: ReplicasState = { versions: {}, lost: [] }
 const LEADING_ROLES: readonly unknown[] = ['leader', 'primary']
 const MESSAGE_WORDS: { readonly [purpose: string]: string } = { acknowledge: 'got it', repair: 'compare' }
 const REQUEST_WORDS: { readonly [purpose: string]: string } = { request: 'ask', reply: 'reply' }
+
+/** A what-if's rows state delays one way. */
+const ROUND_TRIP_LEGEND: TextShape = {
+  kind: 'text',
+  lines: [[{ text: 'The times on the links are round trips.', tint: 'dim' }]],
+}
+
+const mayHaveChangedDelay = ({ departures }: Lab): boolean =>
+  departures !== undefined &&
+  departures.figures !== null &&
+  departures.nodes.length === 0 &&
+  departures.verbs.every(verb => verb === 'link')
 
 const isCut = (run: RunView, a: NodeId, b: NodeId): boolean => run.isCut(a, b) && run.isCut(b, a)
 
@@ -74,7 +94,7 @@ const stateAfterEvent = (
       lost = lost.filter(({ from, to }) => versions[from]?.current.op !== versions[to]?.current.op)
     }
   }
-  return versions === before.versions && lost === before.lost ? before : { versions, lost }
+  return versions === before.versions && lost === before.lost ? before : { ...before, versions, lost }
 }
 
 const valueText = ({ valueLabels }: Lab, value: Json): string =>
@@ -86,14 +106,14 @@ const medianDelayMs = ({ spec, world }: RunView, from: NodeId, to: NodeId): numb
     0.5,
   )
 
-const roundTripText = (run: RunView, a: NodeId, b: NodeId): string =>
-  formatDurationUs(1000 * (medianDelayMs(run, a, b) + medianDelayMs(run, b, a)))
+const roundTripUs = (run: RunView, a: NodeId, b: NodeId): number =>
+  a === b ? 0 : 1000 * (medianDelayMs(run, a, b) + medianDelayMs(run, b, a))
 
 const wiresOf = (
   run: RunView,
   { colourOf }: PanelPageContext,
   nodes: readonly NodeId[],
-  lost: readonly LostMessage[],
+  { lost, versions }: ReplicasState,
   hasRoundTrips: boolean,
 ): readonly Wire[] => {
   const words = hasRoundTrips ? { ...MESSAGE_WORDS, ...REQUEST_WORDS } : MESSAGE_WORDS
@@ -104,6 +124,10 @@ const wiresOf = (
     const text = write ? valueText(run.lab, write.input) : words[info.purpose]
     const mayAnswerHeartbeat = info.purpose === 'acknowledge' && !info.op
     if (text === undefined || (hasRoundTrips && mayAnswerHeartbeat)) return []
+    // A what-if can end at any moment, and would leave such background traffic standing on the wire.
+    const repairsNothing =
+      info.purpose === 'repair' && versions[message.from]?.current.op === versions[message.to]?.current.op
+    if (run.lab.departures && (mayAnswerHeartbeat || repairsNothing)) return []
     const [from, to] = [nodes.indexOf(message.from), nodes.indexOf(message.to)]
     const wall = from < to ? walls.find(at => at >= from && at < to) : walls.findLast(at => at >= to && at < from)
     return [{ label: { text, tint: colourOf(text) }, from, to, progress, wall }]
@@ -119,7 +143,7 @@ const wiresOf = (
       left,
       right,
       isCut: isCut(run, leftNode, rightNode),
-      roundTrip: hasRoundTrips ? roundTripText(run, leftNode, rightNode) : undefined,
+      roundTrip: hasRoundTrips ? formatDurationUs(roundTripUs(run, leftNode, rightNode)) : undefined,
       messages: messages.filter(({ from, to }) => Math.min(from, to) === left && Math.max(from, to) === right),
     })),
   )
@@ -127,15 +151,26 @@ const wiresOf = (
 
 /** A quorum is made of the first replicas to answer: the nearest of those that can. */
 const nearestReplicas = (run: RunView, nodes: readonly NodeId[], origin: number, count: number): readonly number[] => {
-  const rank = (index: number): number =>
-    Math.abs(index - origin) +
-    (index === origin || unreachableReason(run, nodes[origin]!, nodes[index]!) === undefined ? 0 : nodes.length)
-  return [...nodes.keys()].sort((a, b) => rank(a) - rank(b)).slice(0, count)
+  const isOutOfReach = (index: number): boolean =>
+    index !== origin && unreachableReason(run, nodes[origin]!, nodes[index]!) !== undefined
+  const delayUs = (index: number): number => (run.lab.departures ? roundTripUs(run, nodes[origin]!, nodes[index]!) : 0)
+  return [...nodes.keys()]
+    .sort(
+      (a, b) =>
+        Number(isOutOfReach(a)) - Number(isOutOfReach(b)) ||
+        delayUs(a) - delayUs(b) ||
+        Math.abs(a - origin) - Math.abs(b - origin),
+    )
+    .slice(0, count)
 }
 
-const failureOfLatestRequest = ({ history }: RunView, client: NodeId): TintedLabel | undefined => {
+const quorumOfLatestRequest = (
+  { history }: RunView,
+  client: NodeId,
+  { operations }: ReplicasState,
+): readonly NodeId[] | undefined => {
   const op = history.findLast(candidate => candidate.client === client)
-  return op === undefined || op.outcome === 'ok' || isAwaitingReply(op) ? undefined : { text: 'fails', tint: 'bad' }
+  return op?.outcome === 'ok' ? operations?.find(({ clientOp }) => clientOp.id === op.id)?.quorumMembers : undefined
 }
 
 const compileRequests = (
@@ -143,7 +178,7 @@ const compileRequests = (
   nodes: readonly NodeId[],
   lab: Lab,
   path: DefinitionPath,
-): readonly ((run: RunView, pageContext: PanelPageContext) => RequestRow | undefined)[] =>
+): readonly ((run: RunView, pageContext: PanelPageContext, state: ReplicasState) => RequestRow | undefined)[] =>
   requests.map(({ of, kind, label }, index) => {
     requireProtocolInLab('quorum', lab, path)
     const client = requireNode(of, lab.nodes, [...path, 'requests', index, 'of'])
@@ -155,7 +190,7 @@ const compileRequests = (
     const quorumSizeOf = (run: RunView, node: NodeId): number => {
       return Number((run.config(node) as { readonly r?: number; readonly w?: number })[option] ?? 0)
     }
-    return (run, pageContext) => {
+    return (run, pageContext, state) => {
       if (!run.clients.includes(client)) return undefined
       const row = {
         label,
@@ -163,8 +198,24 @@ const compileRequests = (
         origin,
         cells: cells.map(cell => cell(run, pageContext) ?? BLANK),
       }
-      const failure = run.lab.departures && failureOfLatestRequest(run, client)
-      if (failure) return { ...row, waitsFor: [origin], cells: [...row.cells.slice(0, -1), failure] }
+      // The row of a workload stands for all its requests.
+      if (run.lab.departures && !hasWorkload(run.lab, client)) {
+        if (latestRequestIfFailed(run, client))
+          return {
+            ...row,
+            waitsFor: [origin],
+            cells: row.cells.map((_, at) => (at === cells.length - 1 ? { text: 'fails', tint: 'bad' } : BLANK)),
+          }
+        if (!run.history.some(op => op.client === client && op.invokedUs > pageContext.setupEndUs))
+          return { ...row, waitsFor: [origin] }
+        const quorum = quorumOfLatestRequest(run, client, state)
+        if (quorum)
+          return {
+            ...row,
+            isServed: true,
+            waitsFor: [...nodes.keys()].filter(at => at === origin || quorum.includes(nodes[at]!)),
+          }
+      }
       const quorumSize = quorumSizeOf(run, client) || quorumSizeOf(run, nodes[origin]!)
       return { ...row, waitsFor: nearestReplicas(run, nodes, origin, quorumSize) }
     }
@@ -173,6 +224,7 @@ const compileRequests = (
 const compileBox = (
   { holds, lines, above = {}, overwritten, timestamps }: Definition,
   node: NodeId,
+  nodes: readonly NodeId[],
   lab: Lab,
   path: DefinitionPath,
 ): ((run: RunView, pageContext: PanelPageContext, state: ReplicasState) => ReplicaBox) => {
@@ -192,12 +244,14 @@ const compileBox = (
     const gone = isDown ? current : previous
     const rest = further?.map(line => (isDown ? undefined : line(run, pageContext)) ?? BLANK)
     const second = gone ? struckLabel(withTimestamp(valueText(lab, gone.value), gone)) : BLANK
+    const isWalledIn =
+      run.status(node) === 'up' && [0, 1].every(side => run.isSplitAt(nodes, nodes.indexOf(node) + side))
     const leads = !isDown && LEADING_ROLES.includes(run.view(node).role)
     return {
       leads,
       name: { text: name, tint: pageContext.colourOf(name) ?? 'strong' },
       isDown,
-      trouble: isDown ? undefined : troubleLabelOf(run, node),
+      trouble: isDown || isWalledIn ? undefined : troubleLabelOf(run, node),
       above: labels.map(label => label(run, pageContext) ?? BLANK),
       lines: [first, ...(rest ?? (overwritten === undefined ? [] : [second]))],
     }
@@ -214,12 +268,16 @@ export const createReplicasDataSource: PanelDataSourceFactory<Definition, Replic
   const aside = compileLiveLabel(definition.aside, lab, [...path, 'aside'])
   const caption = compileCaption(definition.caption, lab, path)
   const notes = compileNotes(definition.notes, lab, path)
-  const boxes = nodes.map(node => compileBox(definition, node, lab, path))
+  const boxes = nodes.map(node => compileBox(definition, node, nodes, lab, path))
   const requests = compileRequests(definition, nodes, lab, path)
   return {
     machines: nodes,
-    observe: (state, event, run) =>
-      overwritten === undefined ? state : stateAfterEvent(state ?? INITIAL_STATE, event, run, overwritten),
+    observe: (before = INITIAL_STATE, event, run) => {
+      const state = overwritten === undefined ? before : stateAfterEvent(before, event, run, overwritten)
+      if (!run.lab.departures || requests.length === 0) return state
+      const operations = quorumOperationsAfterEvent(state.operations, event, run)
+      return operations === state.operations ? state : { ...state, operations }
+    },
     picture: (run, pageContext, state = INITIAL_STATE) => ({
       title,
       aside: aside(run, pageContext)?.text,
@@ -228,10 +286,11 @@ export const createReplicasDataSource: PanelDataSourceFactory<Definition, Replic
           kind: 'replicas',
           boxes: boxes.map(box => box(run, pageContext, state)),
           walls: wallsOf(run, nodes),
-          wires: requests.length > 0 && !roundTrips ? [] : wiresOf(run, pageContext, nodes, state.lost, roundTrips),
-          requests: requests.flatMap(request => request(run, pageContext) ?? []),
+          wires: requests.length > 0 && !roundTrips ? [] : wiresOf(run, pageContext, nodes, state, roundTrips),
+          requests: requests.flatMap(request => request(run, pageContext, state) ?? []),
           headings: requests.length > 0 ? columns.map(({ heading }) => heading) : [],
         },
+        ...(roundTrips && mayHaveChangedDelay(run.lab) ? [ROUND_TRIP_LEGEND] : []),
         ...caption(run, pageContext),
         ...notes(run, pageContext),
       ],

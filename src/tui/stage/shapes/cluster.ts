@@ -30,9 +30,11 @@ const middleOf = ({ x, width }: Span): number => x + (width >> 1)
 const joined = (labels: readonly TintedLabel[]): Line =>
   labels.flatMap((label, index) => [...(index > 0 ? [textSpanOfLabel({ text: ' ' })] : []), textSpanOfLabel(label)])
 
-/** In a narrow box, a struck value gives up its closing bar before it loses any letters. */
-const fitStruck = (label: TintedLabel, width: number): TintedLabel =>
-  label.tint === 'struck' && stringWidth(label.text) === width + 1 ? { ...label, text: label.text.slice(0, -1) } : label
+/** In a narrow box, a struck value trades its two bars for one cross before it loses any letters. */
+const fitStruck = (label: TintedLabel, width: number, { unicode }: Theme): TintedLabel =>
+  label.tint === 'struck' && stringWidth(label.text) === width + 1
+    ? { ...label, text: (unicode ? '✗' : '~') + label.text.slice(1, -1) }
+    : label
 
 const drawContent = (
   canvas: Canvas,
@@ -42,7 +44,7 @@ const drawContent = (
   theme: Theme,
 ): void => {
   if (!('share' in content)) {
-    drawCentred(canvas, span.x, y, span.width, joined(content.map(label => fitStruck(label, span.width))), theme)
+    drawCentred(canvas, span.x, y, span.width, joined(content.map(label => fitStruck(label, span.width, theme))), theme)
     return
   }
   const width = Math.max(0, span.width)
@@ -114,10 +116,18 @@ const drawSites = (shape: SitesShape, width: number, height: number, theme: Them
     drawBox(canvas, span, top, machine, theme)
     drawOnEdge(canvas, span.x, top, span.width, name, theme)
     canvas.text(middleOf(span), busY - 1, glyph.teeDown, frame)
-    if (machine.trouble) drawCentred(canvas, span.x, busY - 1, span.width, joined([machine.trouble]), theme)
+    const isWalledIn = machine.isCutOff && sides.some(({ first, last }) => first === index && last === index)
+    if (machine.trouble && !isWalledIn) {
+      canvas.text(middleOf(span), busY - 1, glyph.lost, 'bad')
+      // A side with a cut inside it has no count, which leaves the last row free.
+      drawCentred(canvas, span.x, busY + (machine.isCutOff ? 1 : -1), span.width, joined([machine.trouble]), theme)
+    }
     const next = spans[index + 1]
     const joint = index === 0 ? glyph.bottomLeft : next ? glyph.teeUp : glyph.bottomRight
-    const wire = next ? glyph.horizontal.repeat(Math.max(0, middleOf(next) - middleOf(span) - 1)) : ''
+    const hasCutInside = sides.some(({ first, last, count }) => count === undefined && first <= index && index < last)
+    const wire = next
+      ? (hasCutInside ? glyph.dashed : glyph.horizontal).repeat(Math.max(0, middleOf(next) - middleOf(span) - 1))
+      : ''
     canvas.text(middleOf(span), busY, joint + wire, 'dim')
   }
   for (const { first, last, count = '', verdict } of sides) {

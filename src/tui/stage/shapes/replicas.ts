@@ -93,7 +93,8 @@ const drawMessages = (
 ): void => {
   const [left, right] = endsOf(wire, layout)
   const walls = shape.walls.filter(wall => wall >= wire.left && wall < wire.right)
-  if (wire.isCut && walls.length === 0) canvas.text((left + right) >> 1, y, glyph.cut, 'bad')
+  const crossColumn = wire.isCut && walls.length === 0 ? (left + right) >> 1 : undefined
+  if (crossColumn !== undefined) canvas.text(crossColumn, y, glyph.cut, 'bad')
   if (wire.roundTrip !== undefined && !wire.isCut && wire.messages.length === 0)
     centre(canvas, left + 1, right - left - 1, y, { text: ` ${wire.roundTrip} `, tint: 'plain' })
   const taken: (readonly [from: number, to: number])[] = []
@@ -102,7 +103,7 @@ const drawMessages = (
     const isLost = progress === 'lost'
     const [start, receiver] = isRightwards ? [left, right] : [right, left]
     const nextWall = wall ?? (isRightwards ? Math.min(...walls) : Math.max(...walls))
-    const end = layout.wallColumns[nextWall] ?? receiver
+    const end = layout.wallColumns[nextWall] ?? crossColumn ?? receiver
     const mark = isLost ? glyph.lost : isRightwards ? glyph.arrowRight : glyph.arrowLeft
     const room = Math.abs(end - start) - 1
     const padding = stringWidth(label.text) + 3 <= room ? ' ' : ''
@@ -119,8 +120,8 @@ const drawMessages = (
   }
 }
 
-const wallsInTheWay = ({ waitsFor }: RequestRow, walls: readonly number[]): readonly number[] =>
-  walls.filter(wall => wall >= Math.min(...waitsFor) && wall < Math.max(...waitsFor))
+const wallsInTheWay = ({ waitsFor, isServed }: RequestRow, walls: readonly number[]): readonly number[] =>
+  walls.filter(wall => !isServed && wall >= Math.min(...waitsFor) && wall < Math.max(...waitsFor))
 
 const drawRequest = (
   canvas: Canvas,
@@ -135,7 +136,7 @@ const drawRequest = (
   const [first, last] = [Math.min(...columns), Math.max(...columns)]
   if (last > first) canvas.text(first, y, glyph.heavy.repeat(last - first), tint)
   for (const [index, x] of columns.entries()) {
-    const { isDown } = shape.boxes[row.waitsFor[index]!]!
+    const isDown = !row.isServed && shape.boxes[row.waitsFor[index]!]!.isDown
     canvas.text(x, y, isDown ? glyph.lost : glyph.event, isDown ? 'bad' : tint)
   }
   const { x, width } = layout.boxes[row.origin]!
