@@ -17,6 +17,8 @@ const fitCardLines = (lines: readonly string[], { width, height }: CellBox, { gl
   // Shorten a text such as `queue 12345` to its number, because `queue 12…` would read as a different number.
   const count = /^[a-z ]*?(\S*\d\S*)[a-z ]*$/i.exec(first)?.[1]
   if (count !== undefined && stringWidth(count) <= room) return [count]
+  const wrapped = wrapText([{ text: first }], room).map(plainText)
+  if (wrapped.length <= height - 2 && wrapped.join(' ') === first) return wrapped
   return [`${plainText(wrapText([{ text: first }], room - 1)[0] ?? [])}${glyph.ellipsis}`]
 }
 
@@ -61,10 +63,12 @@ export const drawMapCard = (context: MapDrawContext, card: MapCard, box: CellBox
   drawBorder(context.canvas, box, style, kind)
   drawLinkJoints(context, card.id, kind, style)
   const mark = card.letter ?? statusGlyph
+  const prefix = mark === '' ? ' ' : ` ${mark} `
+  const name = stringWidth(prefix + card.name) <= box.width - 2 ? card.name : card.id
   drawMapText(
     context,
     { x: x + 1, y },
-    mark === '' ? ` ${card.name} ` : ` ${mark} ${card.name} `,
+    prefix + name + (stringWidth(prefix + name) === box.width - 2 ? '' : ' '),
     nameStyle(view, card.id),
   )
   canvas.text(x + 2, y, mark, card.letter === null ? style : 'key')

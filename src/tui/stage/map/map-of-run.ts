@@ -28,6 +28,7 @@ import {
 } from './map-card-text.ts'
 import type { ClientOnMap, LinkEnds, MapCard, MapView, MessageOnMap } from './map-view.ts'
 import { networkLinksOfRun } from './network-of-run.ts'
+import { adaptMapToWhatIf } from './what-if-map.ts'
 
 const faultOf = (session: LabSession, id: NodeId): MapCard['fault'] => {
   const status = session.status(id)
@@ -142,15 +143,17 @@ const mapClientOf = (
   const readText = readValue === '' ? undefined : `${labelOf('reads')} ${readValue}`
   const isStale = readValue !== '' && session.findingsOf('stale-read').some(({ ops }) => ops[0] === op?.id)
   const customText = template === undefined ? undefined : fillCardTemplate(template, session.view(id), labelOf)
+  const statusText =
+    session.status(id) === 'paused'
+      ? 'frozen'
+      : sanitizeLine(lab.valueLabels[state] ?? (customText || (readText ?? REQUEST_STATE_TEXTS[state] ?? state)))
   return {
     id,
     name: formatNodeId(id),
     spot: lab.map[id] ?? { x: 0, y: 0.5 },
     homeServer: node?.homeServer ?? null,
-    statusText:
-      session.status(id) === 'paused'
-        ? 'frozen'
-        : sanitizeLine(lab.valueLabels[state] ?? (customText || (readText ?? REQUEST_STATE_TEXTS[state] ?? state))),
+    statusText,
+    shortStatusText: statusText === readText ? readValue : undefined,
     style: isStale ? 'bad' : (REQUEST_STATE_STYLES[state] ?? 'plain'),
     ...selectionMarksOf(selectionState, { type: 'node', node: id }),
   }
@@ -178,6 +181,7 @@ const mapClientsOf = (
       ...mapClient,
       name: session.lab.displayNames[first] ?? `${first}-${crowd.at(-1)}`,
       statusText: waiting === 0 ? 'idle' : formatCount(waiting, 'waits', 'wait'),
+      shortStatusText: undefined,
       style: waiting > 0 ? 'plain' : 'dim',
     }
   })
@@ -239,7 +243,10 @@ const messagesOf = (run: DrawableRun, selectionState: MapSelectionState): readon
 
 const zonesOf = ({ lab, settings }: LabSession): readonly Zone[] => {
   const values = lab.knobs.flatMap(knob => knob.values.filter(({ name }) => name === settings[knob.name]))
-  const zones = values.findLast(value => value.zones !== null)?.zones ?? lab.zones
+  const chosen = values.findLast(value => value.zones !== null)?.zones
+  // A switch's zones may stand for the cuts that it makes.
+  if (chosen && lab.departures?.verbs.includes('cut')) return []
+  const zones = chosen ?? lab.zones
   return zones.map(zone => ({ ...zone, label: sanitizeLine(zone.label) }))
 }
 
@@ -269,7 +276,7 @@ export const buildMapViewOfRun = (
     from: shownAs(link.from),
     to: shownAs(link.to),
   })
-  return {
+  const view: MapView = {
     cards: lab.nodes.filter(({ id }) => isCard(id)).map(({ id }) => cardOf(session, id, selectionState, cardTemplates)),
     clients: mapClientsOf(session, selectionState, cardTemplates),
     messages: messagesOf(run, selectionState).map(withRepresentatives),
@@ -289,4 +296,5 @@ export const buildMapViewOfRun = (
     colours: lab.definition.colours ?? {},
     reservedCardLines: estimateCardLines(lab, cardTemplates),
   }
+  return lab.departures ? adaptMapToWhatIf(view, run, cardTemplates) : view
 }

@@ -65,7 +65,8 @@ export const clusterMapPanel = (
     const heightWithAllText = heightWithOneLineCards + cardRowCount * (textLinesPerCard - 1) + rowsForMessageLabels
     const legendRows = legendOf(view, width).length
     const max = Math.max(legibleHeight, Math.min(heightWithAllText, rowBudget)) + legendRows
-    return { min: Math.min(max, minPanelRows ?? legibleHeight + legendRows), max }
+    const min = Math.min(max, minPanelRows ?? legibleHeight + legendRows)
+    return { min, max, ...(view.isCompact && { ideal: Math.min(max, heightWithAllText - rowsForMessageLabels) }) }
   },
   draw: (width, height, theme) => {
     const { map, mapRows, legend } = splitOffLegend(view, width, height)

@@ -4,6 +4,7 @@ import type { Style } from '../../theme.ts'
 
 export interface MapCard {
   readonly id: string
+  /** A card that is too narrow for it shows the id. */
   readonly name: string
   readonly spot: MapPosition
   /** The card's text, most important line first. A small card leaves out the last lines, and any that are too wide. */
@@ -26,6 +27,8 @@ export interface ClientOnMap {
   readonly homeServer: string | null
   /** The text below the name, such as `waits` or `booked ✓`. */
   readonly statusText: string
+  /** Replaces a `statusText` that has no room below the name. */
+  readonly shortStatusText?: string | undefined
   readonly style: Style
   readonly selected: boolean
   readonly letter: string | null
@@ -107,4 +110,6 @@ export interface MapView {
   readonly colours?: { readonly [value: string]: CategoricalColour }
   /** How many lines to reserve on each card, so that the map keeps its height during the run. */
   readonly reservedCardLines?: number
+  /** Whether other panels get their rows before the map gets extra ones for the labels of messages. */
+  readonly isCompact?: boolean
 }

@@ -42,6 +42,13 @@ const statusAreaOf = (name: CellBox, space: FreeSpace): CellBox | undefined =>
     oneRowBox({ x: name.x, y: name.y + 1 }, CLIENT_BOX_SIZE.width - less),
   ).find(box => space.isFree(box))
 
+const withFittingStatus = (context: MapDrawContext, client: ClientOnMap): ClientOnMap => {
+  const { id, statusText, shortStatusText } = client
+  const { x, y } = context.placement.clients.get(id)!
+  const fits = isClearOfLinks(context, oneRowBox({ x, y: y + 1 }, stringWidth(statusText)))
+  return fits || shortStatusText === undefined ? client : { ...client, statusText: shortStatusText }
+}
+
 const placeStatus = (context: MapDrawContext, { id, statusText }: ClientOnMap): CellBox | undefined => {
   const { space, placement } = context
   const { x, y } = placement.clients.get(id)!
@@ -76,14 +83,15 @@ export const drawMapWithPositions = (
     placedLinks,
     wall,
   }
-  const statuses = view.clients.map(client => placeStatus(context, client))
+  const clients = view.clients.map(client => withFittingStatus(context, client))
+  const statuses = clients.map(client => placeStatus(context, client))
   for (const box of statusAreas) space.take(box)
   for (const { box } of placement.frames) drawBorder(context.canvas, box, 'dim', 'group')
   drawMapLinks(context)
   if (wall) drawWall(context, space.take(wall.box))
   for (const { box, text, style } of captions) drawMapText(context, box, text, style)
   for (const card of view.cards) drawMapCard(context, card, placement.cards.get(card.id)!)
-  for (const [index, client] of view.clients.entries())
+  for (const [index, client] of clients.entries())
     drawMapClient(context, client, placement.clients.get(client.id)!, statuses[index])
   drawCutLinkMarkers(context)
   drawLinkSelectionMarkers(context)

@@ -1,0 +1,64 @@
+import type { NodeId } from '../../../kernel/ids.ts'
+import { lookup } from '../../../kernel/lookup.ts'
+import { isAwaitingReply } from '../../../kernel/operation.ts'
+import { hasWorkload } from '../../../lab/definition/has-workload.ts'
+import type { Lab } from '../../../lab/definition/lab.ts'
+import { capitalise } from '../../../lab/story/sentence.ts'
+import type { DrawableRun } from '../../../player/stage-run.ts'
+import { sanitizeLine } from '../../sanitize.ts'
+import { estimateCardLines } from './map-card-text.ts'
+import type { ClientOnMap, MapCard, MapView } from './map-view.ts'
+import { countRowsOfCards } from './place-cards.ts'
+
+/** The story's name for a node, unless another node has it too. */
+const nameOf = ({ displayNames, nodes }: Lab, { id, name }: MapCard | ClientOnMap): string => {
+  const called = lookup(displayNames, id)
+  const isShared = nodes.some(
+    other => other.id !== id && (lookup(displayNames, other.id) ?? other.id).toLowerCase() === called?.toLowerCase(),
+  )
+  return called === undefined || isShared ? name : sanitizeLine(called.replace(/^(the|your) /i, ''))
+}
+
+const adaptCard = (card: MapCard, { session }: DrawableRun): MapCard => {
+  const trouble =
+    card.fault === 'paused' ? ['frozen'] : card.fault !== 'down' && session.isLying(card.id as NodeId) ? ['lies'] : []
+  return {
+    ...card,
+    name: nameOf(session.lab, card),
+    lines: [...trouble, ...card.lines.filter(text => !trouble.includes(text))],
+  }
+}
+
+/** The latest of many requests says little about the others. */
+const tallyOf = (id: string, { session: { lab, history }, setupEndUs }: DrawableRun): Partial<ClientOnMap> => {
+  // The members of a crowd share one position object.
+  const requests = history.filter(op => lab.map[op.client] === lab.map[id] && op.invokedUs > setupEndUs)
+  const served = requests.filter(({ outcome }) => outcome === 'ok').length
+  const failed = requests.filter(op => !isAwaitingReply(op)).length - served
+  const isWorkload = hasWorkload(lab, id as NodeId)
+  if (failed > 0 && (isWorkload || (served > 0 && !requests.some(isAwaitingReply))))
+    return { statusText: `${failed} failed`, shortStatusText: undefined, style: 'bad' }
+  return isWorkload && served > 0 ? { statusText: 'served ✓', shortStatusText: undefined, style: 'ok' } : {}
+}
+
+/** In a what-if, no prose explains the map. It has to use the words of the comparison, and leave rows for the story. */
+export const adaptMapToWhatIf = (view: MapView, run: DrawableRun, cardTemplates: Lab['cards']): MapView => {
+  const { lab, servers } = run.session
+  // The estimate allows for every line of every scene. A card that does need more lines than usual gets them.
+  const estimate = estimateCardLines(
+    { ...lab, nodes: lab.nodes.filter(({ id }) => servers.includes(id)) },
+    cardTemplates,
+  )
+  const usualLines = Math.min(estimate, countRowsOfCards(view) === 1 ? 3 : 2)
+  return {
+    ...view,
+    cards: view.cards.map(card => adaptCard(card, run)),
+    clients: view.clients.map(client => ({
+      ...client,
+      name: capitalise(nameOf(lab, client)),
+      ...tallyOf(client.id, run),
+    })),
+    reservedCardLines: Math.max(usualLines, ...view.cards.map(({ lines }) => lines.length)),
+    isCompact: true,
+  }
+}
