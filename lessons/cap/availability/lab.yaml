@@ -35,9 +35,9 @@ map:
 cards:
   store: ["{bike}"]
   front: ["{answered} OK"]
-  crowd: [""]
-  door: ["99.9 %"]
-  web: [server]
+  crowd: [" "]
+  door: [running]
+  web: [running]
 words: { nothing: for sale }
 called: { front: the load balancer }
 story:
@@ -47,7 +47,7 @@ story:
   asks read: ""
   answered read: ""
   refused read: ""
-  refused-at-live-node: "{node} runs, but {by} cannot sell"
+  refused-at-live-node: "{node} runs, but does not serve {by}"
   false-suspicion: ""
   diverged: ""
   converged: ""
@@ -70,10 +70,14 @@ panels:
           - { text: waits…, when: alice.write open }
       n2:
         - { text: shoppers, when: knob who=crowd }
-        - { text: ✓ served, when: knob who=crowd and customers ok, tint: ok }
+        - - { text: ✗ some fail, when: measure unserved of customers >= 1 and measure ok of customers >= 1, tint: bad }
+          - { text: ✗ all fail, when: measure unserved of customers >= 1, tint: bad }
+          - { text: ✓ served, when: measure ok of customers >= 1 and n2 is up, tint: ok }
       n3:
         - { text: shoppers, when: knob who=crowd }
-        - { text: ✓ served, when: knob who=crowd and customers ok, tint: ok }
+        - - { text: ✗ some fail, when: measure unserved of customers >= 1 and measure ok of customers >= 1, tint: bad }
+          - { text: ✗ all fail, when: measure unserved of customers >= 1, tint: bad }
+          - { text: ✓ served, when: measure ok of customers >= 1 and n3 is up, tint: ok }
     notes:
       - - { text: "CAP: ✗ not available: n1 runs, but refuses", when: alice.write fail, tint: bad }
         - { text: "CAP: ✗ not available: n1 runs, but is silent", when: see refused-at-live-node, tint: bad }

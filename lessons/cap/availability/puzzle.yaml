@@ -42,6 +42,7 @@ panels:
       n3:
         - - { text: "Bob: for sale", latest: see stale-read by bob, tint: bad }
           - { text: "Bob: sold", latest: bob.read ok =sold, tint: ok }
+          - { text: Bob gave up, latest: bob.read unknown, tint: bad }
           - Bob, online
     caption: "Alice had her OK after {latency of alice max|ms}."
 story:

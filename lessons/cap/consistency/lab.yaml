@@ -27,7 +27,20 @@ map:
   - "alice   bob     carol"
 cards:
   store: ["{gate}"]
-words: { unanswered: no answer, "1": gate 1, "2": gate 2, "3": gate 3, "4": gate 4, "5": gate 5, "6": gate 6 }
+words:
+  unanswered: no answer
+  "1": gate 1
+  "2": gate 2
+  "3": gate 3
+  "4": gate 4
+  "5": gate 5
+  "6": gate 6
+  "7": gate 7
+  "8": gate 8
+  "9": gate 9
+  "10": gate 10
+  "11": gate 11
+  "12": gate 12
 colours: { "1": magenta, "2": cyan, gate 1: magenta, gate 2: cyan }
 panels:
   gates:
@@ -46,20 +59,23 @@ panels:
         - Alice
         - - { text: moves it again, when: alice.write#3 invoked and alice.write open }
           - { text: "✓ OK, {n1.gate}", when: alice.write#3 ok, tint: ok }
-          - { text: "✓ OK, gate 2", when: alice.write#2 ok, tint: ok }
+          - { text: "✓ OK, gate 2", when: alice.write#2 ok =2, tint: ok }
           - { text: ✗ no answer, when: alice.write#2 unknown, tint: bad }
           - { text: sets gate 2, when: alice.write#2 invoked, tint: cyan }
+          - { text: ✓ OK, when: measure ok of alice >= 2, latest: alice.write ok, tint: ok }
+          - { text: ✗ no answer, latest: alice.write unknown, tint: bad }
       n2:
         - [{ text: Bob, when: knob store=all-one }, "{n2.gate?} stored,"]
         - - { text: "reads {bob.answer}", latest: bob.read ok }
           - { text: asks…, when: bob.read open }
+          - { text: ✗ no answer, latest: bob.read unknown, tint: bad }
           - { text: not shown yet, when: 'measure fact "gate?" of n2 >= 1' }
       n3:
         - Carol
         - - { text: asks…, when: carol.read open }
           - {
               text: "✗ reads {carol.answer}",
-              when: carol.read ok and not carol.read ok =2 and see stale-read or see new-then-old,
+              when: carol.read ok and not carol.read ok =2 and see stale-read by carol or see new-then-old by carol,
               tint: bad,
             }
           - { text: "reads {carol.answer}", latest: carol.read ok }
@@ -89,7 +105,7 @@ story:
   answered read: "{client} reads gate {value}"
   applied: "{node} {shows|show} gate {value}"
   stale-read: "{by}'s read is stale"
-  new-then-old: "Bob read gate 2, then {by} gate 1"
+  new-then-old: "{by} asks later, gets an older gate"
   refused-at-live-node: ""
   false-suspicion: ""
   diverged: ""

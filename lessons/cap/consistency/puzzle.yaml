@@ -32,7 +32,7 @@ panels:
     above:
       n1:
         - - { text: "Alice: waits…", when: alice.write open }
-          - { text: "Alice: ✓ OK", when: alice.write ok min 2, tint: ok }
+          - { text: "Alice: ✓ OK", when: measure ok of alice >= 2, latest: alice.write ok, tint: ok }
           - { text: Alice gave up, when: alice.write unknown, tint: bad }
           - Alice
         - - { text: "Bob: waits…", when: bob.read open }
@@ -44,6 +44,7 @@ panels:
         - - { text: "Carol: waits…", when: carol.read open }
           - { text: "Carol: {carol.answer}", latest: see new-then-old, tint: bad }
           - { text: "Carol: {carol.answer}", latest: carol.read ok }
+          - { text: Carol gave up, latest: carol.read unknown, tint: bad }
           - Carol
     requests:
       - { of: alice, kind: write, label: Alice }

@@ -55,12 +55,16 @@ panels:
     above:
       n1:
         - Alice
-        - - { text: ✓ booked, when: alice.write ok, tint: ok }
+        - - { text: "OK, lost", latest: see acked-write-lost by alice, tint: bad }
+          - { text: replaced, when: knob policy=CP and alice.write ok and servers has room=Bob, tint: lit }
+          - { text: ✓ booked, when: alice.write ok, tint: ok }
           - { text: waits, when: alice.write open }
           - { text: gave up, when: alice.write unknown, tint: bad }
       n4:
         - Bob
-        - - { text: ✓ booked, when: bob.write ok, tint: ok }
+        - - { text: "OK, lost", latest: see acked-write-lost by bob, tint: bad }
+          - { text: replaced, when: knob policy=CP and bob.write ok and servers has room=Alice, tint: lit }
+          - { text: ✓ booked, when: bob.write ok, tint: ok }
           - { text: waits, when: bob.write open }
           - { text: gave up, when: bob.write unknown, tint: bad }
     notes:
@@ -88,12 +92,24 @@ panels:
     above:
       n1:
         - Alice
-        - - { text: ✓ booked, when: alice.cas ok and n1 has room=Alice, tint: ok }
+        - - text: ✓ booked
+            when: alice.cas ok and (n1 has room=Alice or n2 has room=Alice or n3 has room=Alice or n4 has room=Alice)
+            tint: ok
+          - text: refused
+            when: alice.cas ok and (n1 has room=Bob or n2 has room=Bob or n3 has room=Bob or n4 has room=Bob)
+            tint: lit
           - { text: waits, when: alice.cas open }
+          - { text: gave up, latest: alice.cas unknown, tint: bad }
       n4:
         - Bob
-        - - { text: refused, when: bob.cas ok and n1 has room=Alice, tint: lit }
+        - - text: ✓ booked
+            when: bob.cas ok and (n1 has room=Bob or n2 has room=Bob or n3 has room=Bob or n4 has room=Bob)
+            tint: ok
+          - text: refused
+            when: bob.cas ok and (n1 has room=Alice or n2 has room=Alice or n3 has room=Alice or n4 has room=Alice)
+            tint: lit
           - { text: waits, when: bob.cas open }
+          - { text: gave up, latest: bob.cas unknown, tint: bad }
     notes:
       - { text: "Bob came second, and found the room taken.", when: bob.cas ok and n1 has room=Alice }
   costs:

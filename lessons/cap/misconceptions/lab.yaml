@@ -82,15 +82,20 @@ panels:
         - Alice
         - - { text: "posts in {latency of alice max|ms}", when: alice.write ok, tint: plain }
           - { text: waits, when: alice open }
+          - { text: ✗ no answer, latest: alice.write unknown, tint: bad }
       n2:
         - Bob
-        - [{ text: replies, when: bob.write invoked }, { text: sees the news, when: 'bob.read ok ="new job!"' }]
+        - - { text: ✗ no answer, latest: bob unknown, tint: bad }
+          - { text: replies, when: bob.write invoked }
+          - { text: sees the news, when: 'bob.read ok ="new job!"' }
+          - { text: sees nothing, latest: bob.read ok =null }
       n3:
         - Carol
         - - { text: ✓ sees both, when: 'carol.read ok =congrats and carol.read ok ="new job!"', tint: ok }
           - { text: sees the reply, when: carol.read ok =congrats, tint: magenta }
           - { text: sees nothing, latest: carol.read ok =null key news }
           - { text: ✗ no answer, latest: carol.read unknown, tint: bad }
+          - { text: sees the news, latest: 'carol.read ok ="new job!"' }
           - { text: waits, when: carol.read open }
     caption:
       - {
@@ -119,11 +124,16 @@ panels:
     above:
       n1:
         - Alice
-        - [{ text: is @kit, when: alice2.write ok, tint: blue }, { text: wants @kit, when: alice2.write invoked }]
+        - - { text: is @kit, when: alice2.write ok, tint: blue }
+          - { text: "@kit: gave up", latest: alice2.write unknown }
+          - { text: wants @kit, when: alice2.write invoked }
       n2: [Bob]
       n3:
         - Carol
-        - [{ text: is @kit too, when: carol2.write ok, tint: bad }, { text: wants @kit, when: carol2.write invoked }]
+        - - { text: is @kit too, when: carol2.write ok and alice2.write ok, tint: bad }
+          - { text: is @kit, when: carol2.write ok, tint: blue }
+          - { text: "@kit: gave up", latest: carol2.write unknown }
+          - { text: wants @kit, when: carol2.write invoked }
     notes:
       - - { text: "Board: Carol sees a reply without its news.", when: carol.read ok =congrats, tint: bad }
         - { text: "Board: Carol sees neither post yet.", when: carol.read ok, tint: ok }

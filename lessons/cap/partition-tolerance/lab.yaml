@@ -43,15 +43,19 @@ panels:
     overwritten: price
     above:
       n1:
-        - [{ text: Alice sets $20, when: alice.write invoked, tint: cyan }, Alice]
+        - [{ text: Alice sets $20, when: alice.write invoked =20, tint: cyan }, Alice]
         - - { text: "✓ OK, sees {alice.answer}", latest: alice.write ok and alice.read ok, tint: plain }
+          - { text: "OK, read fails", latest: alice.write ok and (alice.read fail or alice.read unknown), tint: plain }
           - { text: ✓ OK, latest: alice.write ok, tint: ok }
           - { text: ✗ refused, latest: alice.write fail, tint: bad }
+          - { text: ✗ no answer, latest: alice.write unknown, tint: bad }
       n3:
-        - [{ text: Bob sets $30, when: bob.write invoked, tint: magenta }, Bob]
+        - [{ text: Bob sets $30, when: bob.write invoked =30, tint: magenta }, Bob]
         - - { text: "✓ OK, sees {bob.answer}", latest: bob.write ok and bob.read ok, tint: plain }
+          - { text: "OK, read fails", latest: bob.write ok and (bob.read fail or bob.read unknown), tint: plain }
           - { text: ✓ OK, latest: bob.write ok, tint: ok }
           - { text: ✗ refused, latest: bob.write fail, tint: bad }
+          - { text: ✗ no answer, latest: bob.write unknown, tint: bad }
     caption:
       - { text: "n1 refuses Alice's write, and her read too.", latest: alice.write fail and alice.read fail, tint: lit }
       - { text: A partition cuts n1 off., when: faulty, tint: bad }
@@ -65,15 +69,19 @@ panels:
     timestamps: true
     above:
       n1:
-        - [{ text: Alice sets $20, when: alice.write invoked, tint: cyan }, Alice]
+        - [{ text: Alice sets $20, when: alice.write invoked =20, tint: cyan }, Alice]
         - - { text: "✓ OK, sees {alice.answer}", latest: alice.write ok and alice.read ok, tint: plain }
+          - { text: "OK, read fails", latest: alice.write ok and (alice.read fail or alice.read unknown), tint: plain }
           - { text: ✓ OK, latest: alice.write ok, tint: ok }
           - { text: ✗ refused, latest: alice.write fail, tint: bad }
+          - { text: ✗ no answer, latest: alice.write unknown, tint: bad }
       n3:
-        - [{ text: Bob sets $30, when: bob.write invoked, tint: magenta }, Bob]
+        - [{ text: Bob sets $30, when: bob.write invoked =30, tint: magenta }, Bob]
         - - { text: "✓ OK, sees {bob.answer}", latest: bob.write ok and bob.read ok, tint: plain }
+          - { text: "OK, read fails", latest: bob.write ok and (bob.read fail or bob.read unknown), tint: plain }
           - { text: ✓ OK, latest: bob.write ok, tint: ok }
           - { text: ✗ refused, latest: bob.write fail, tint: bad }
+          - { text: ✗ no answer, latest: bob.write unknown, tint: bad }
     caption:
       - { text: A partition cuts n1 off., when: faulty, tint: bad }
       - { text: "$30 was set later, so Alice's $20 is gone.", when: alice.write ok and n1 has price=30, tint: lit }

@@ -26,7 +26,7 @@ panels:
     holds: "{*.price}"
     overwritten: price
     above:
-      n1: [[{ text: Alice sets $20, when: alice.write invoked min 2, tint: cyan }, Alice]]
+      n1: [[{ text: Alice sets $20, when: alice.write invoked =20, tint: cyan }, Alice]]
       n3: [[{ text: "Bob sees {bob.answer}", latest: bob.read ok }, Bob]]
     caption:
       - text: Only n1 would have sent $20 again.

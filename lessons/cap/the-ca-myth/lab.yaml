@@ -43,9 +43,9 @@ panels:
     above:
       n1:
         - Alice, harbour
-        - - { text: "✓ OK for 8:00", when: alice.write#2 ok, tint: ok }
-          - { text: ✗ no answer, when: alice.write#2 unknown, tint: bad }
-          - { text: "sets 8:00", when: alice.write#2 invoked }
+        - - { text: "✓ OK for 8:00", latest: alice.write ok =8, tint: ok }
+          - { text: ✗ no answer, latest: alice.write unknown, tint: bad }
+          - { text: "sets 8:00", when: alice.write invoked =8 }
         - - { text: "✗ reads {alice.answer}", latest: see stale-read by alice, tint: bad }
           - { text: "✓ reads {alice.answer}", latest: alice.read ok, tint: ok }
           - { text: ✗ cannot read, latest: alice.read unknown or alice.read fail, tint: bad }
@@ -101,17 +101,20 @@ panels:
     title: who is the primary
     axisMs: 4100
     rows:
-      - { label: partition, bar: { text: 1.4 s, when: did cut and not did heal, tint: bad } }
+      - label: partition
+        bar:
+          - { text: 1.4 s, when: did cut and not did heal, tint: bad }
+          - { text: "", when: not n1 reaches n2, tint: bad }
       - label: n1
         bar: [{ text: dead, when: n1 is down, tint: bad }, { text: leads, when: n1 is primary, tint: blue }]
       - label: n2's timer
         bar: { text: runs, when: not n2 is primary and (n1 is down or not n1 reaches n2), tint: lit }
         marks:
-          - { when: n2 is primary, text: "{knob patience}: takes over", sign: note }
+          - { when: n2 is primary, text: ["{knob patience}: takes over", takes over], sign: note }
       - label: n2 has
-        bar: [{ text: "8:00", when: n2 has ferry=8, tint: cyan }, { text: "9:00", tint: magenta }]
+        bar: [{ text: "8:00", when: n2 has ferry=8, tint: cyan }, { text: "{n2.ferry}", tint: magenta }]
       - label: Bob
-        marks: [{ when: bob.read invoked, text: asks }]
+        marks: [{ when: bob.read invoked, text: asks }, { when: bob.read unknown, text: gives up, sign: bad }]
 story:
   asks write: "{client} sets the ferry to {value}:00"
   asks read: "{client} asks {at} when it leaves"

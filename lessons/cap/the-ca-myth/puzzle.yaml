@@ -28,13 +28,13 @@ panels:
     above:
       n1:
         - Alice, harbour
-        - - { text: "✓ OK after {latency of alice max|ms}", when: alice.write#2 ok, tint: ok }
-          - { text: ✗ no answer, when: alice.write#2 unknown, tint: bad }
-          - { text: "sets 8:00", when: alice.write#2 invoked }
+        - - { text: "✓ OK after {latency of alice max|ms}", latest: alice.write ok =8, tint: ok }
+          - { text: ✗ no answer, latest: alice.write unknown, tint: bad }
+          - { text: "sets 8:00", when: alice.write invoked =8 }
       n2:
         - Bob, island
         - - { text: waits to read, when: bob.read open }
-          - { text: "✗ reads 9:00", latest: see stale-read by bob, tint: bad }
+          - { text: "✗ reads {bob.answer}", latest: see stale-read by bob, tint: bad }
           - { text: "reads {bob.answer}", latest: bob.read ok }
           - { text: ✗ no answer, latest: bob.read unknown, tint: bad }
 story:

@@ -63,8 +63,9 @@ panels:
       - label: n1 is deaf
         when: knob top=n1
         bar:
-          - { text: hiccup, when: not n2 reaches n1 and not did heal, tint: blue }
-          - { text: for good, when: not n2 reaches n1, tint: blue }
+          - { text: hiccup, when: not (n2 reaches n1 or n3 reaches n1) and not did heal, tint: blue }
+          - { text: for good, when: not (n2 reaches n1 or n3 reaches n1) and did heal, tint: blue }
+          - { text: "", when: not (n2 reaches n1 or n3 reaches n1), tint: blue }
       - label: leader
         bar:
           - { text: n1, when: n1 is leader, tint: lit }
@@ -76,8 +77,8 @@ panels:
       - label: n3 is
         when: knob top=n3
         bar:
-          - { text: "deaf: only pre-votes", when: knob ask=first and not n1 reaches n3, tint: blue }
-          - { text: deaf, when: not n1 reaches n3, tint: blue }
+          - { text: "deaf: only pre-votes", when: knob ask=first and not (n1 reaches n3 or n2 reaches n3), tint: blue }
+          - { text: deaf, when: not (n1 reaches n3 or n2 reaches n3), tint: blue }
       - for: n3
         label: n3 calls
         when: knob top=n3

@@ -27,11 +27,14 @@ cards:
   general: ["→ {order}", "{report 1}", "{report 2}", "{report 3}"]
   store: ["price {price}", "{price set}"]
 cardSets:
-  votes: { store: ["backs {first}"] }
+  votes: { store: ["price {price}", "{first} first"] }
 words:
   nothing: ""
   unanswered: no answer
   no first: ""
+  no price: "?"
+  alice: Alice
+  bob: Bob
   n2 attack: "n2: attack"
   n2 retreat: "n2: retreat"
   n3 attack: "n3: attack"
@@ -57,7 +60,7 @@ panels:
     aside: { text: battle 2 of 2, when: did set }
     nodes: n1..n4
     centre: n1
-    wire: "{*.n1}"
+    wire: ["{*.n1}", { text: no order, when: '* has order="attack" or * has order="retreat"', tint: old }]
     lines: ["{*.report 2}", "{*.report 3}"]
     status:
       - { text: attacks, when: '* has order="attack"', tint: strong }
@@ -109,6 +112,7 @@ panels:
         marks:
           - { when: alice.read ok =100, text: { text: believes $100, tint: ok }, sign: ok }
           - { when: alice.read ok =36, text: { text: believes $36, tint: bad }, sign: bad }
+          - { when: alice.read unknown, text: gives up, sign: bad }
     notes:
       - text: While she waits, she asks again every 0.4 s.
         when: measure waiting of alice >= 0.4 or measure latency of alice max >= 400

@@ -52,7 +52,7 @@ panels:
         marks:
           - when: sent acknowledge like "value" to n1 and measure fact token of n1 >= 1
             text: ["reads {store.visitors}", reads 0]
-          - { when: sent acknowledge like "stored" to n1, text: "writes {store.visitors}" }
+          - { when: store notes "applied" and sent acknowledge like "stored" to n1, text: "writes {store.visitors}" }
           - { when: sent acknowledge like "refused" to n1, text: refused, sign: bad }
       - label: n2
         bar:
@@ -62,7 +62,7 @@ panels:
         marks:
           - when: sent acknowledge like "value" to n2 and measure fact token of n2 >= 1
             text: ["reads {store.visitors}", reads 0]
-          - { when: sent acknowledge like "stored" to n2, text: "writes {store.visitors}" }
+          - { when: store notes "applied" and sent acknowledge like "stored" to n2, text: "writes {store.visitors}" }
           - { when: sent acknowledge like "refused" to n2, text: refused, sign: bad }
       - label: db saw
         when: not knob fence=off

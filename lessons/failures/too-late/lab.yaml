@@ -30,7 +30,7 @@ panels:
     rows:
       - { label: server, bar: { text: frozen, when: trains is paused, tint: old } }
       - label: Alice
-        bar: { text: waits, when: alice.read open and trains is paused, tint: cyan }
+        bar: { text: waits, when: alice.read open, tint: cyan }
         marks: [{ when: alice.read unknown, text: gives up, sign: bad }]
       - label: answer
         marks:
@@ -51,13 +51,16 @@ panels:
         - { text: "the server has received {calls of trains} requests", when: knob who=crowd }
   work:
     kind: gauges
-    title: what the 16 workers have done
+    title: what the workers have done
+    aside: 16 workers
     gauges:
       - label: answers
         max: 200
         parts:
           - { name: useful, amount: ok, tint: ok }
-          - { name: wasted, amount: { of: { events: delivered reply like ok from trains }, minus: ok }, tint: bad }
+          - name: wasted
+            amount: { of: { events: delivered reply like ok from trains or lost reply like ok from trains }, minus: ok }
+            tint: bad
   flapping:
     kind: still
     title: "another case: a server flaps"

@@ -41,7 +41,7 @@ panels:
       - PC/EC
     nodes: n1..n3
     holds:
-      - { text: "alone: {*.price}", when: "* is leader and n2 is leader and not * reaches n3", tint: lit }
+      - { text: "alone: {*.price}", when: "* is leader and n2 is leader and not * reaches n3 and not n1 reaches n2", tint: lit }
       - { text: "leader {*.price}", when: "* is leader or * is primary" }
       - "{*.price}"
     overwritten: price
@@ -49,7 +49,7 @@ panels:
     above:
       n1:
         - Alice
-        - - { text: "$300: lost", when: alice.write ok =300 and did heal and n1 has price=400, tint: bad }
+        - - { text: "$300: lost", when: alice.write ok =300 and (see acked-write-lost by alice or did heal and n1 has price=400), tint: bad }
           - text: "$300: ✓ and ✗"
             when: alice.write ok =300 and (alice.write unknown =300 or alice.write fail =300)
           - { text: "$300: OK", when: alice.write ok =300, tint: ok }
@@ -70,9 +70,11 @@ panels:
           - { text: asks, when: bob.read open, tint: lit }
           - { text: sells at $300, latest: bob.read ok =300, tint: ok }
           - { text: sells at $200, latest: bob.read ok =200, tint: plain }
-        - - { text: "$400: OK", when: bob.write ok, tint: ok }
-          - { text: "$400: no OK", when: bob.write unknown or bob.write fail, tint: bad }
-          - { text: "$400: waits", when: bob.write open, tint: lit }
+          - { text: "sells at {bob.answer}", latest: bob.read ok }
+          - { text: gets no price, latest: bob.read unknown or bob.read fail, tint: bad }
+        - - { text: "$400: OK", when: bob.write ok =400, tint: ok }
+          - { text: "$400: no OK", when: bob.write unknown =400 or bob.write fail =400, tint: bad }
+          - { text: "$400: waits", when: bob.write open =400, tint: lit }
   quadrants:
     kind: table
     title: four kinds of database

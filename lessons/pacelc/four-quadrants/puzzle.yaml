@@ -31,9 +31,9 @@ panels:
     above:
       n1:
         - Alice
-        - - { text: "$300: OK", when: alice.write#2 ok, tint: ok }
-          - { text: "$300: no OK", when: alice.write#2 unknown or alice.write#2 fail, tint: lit }
-          - { text: "$300: waits", when: alice.write#2 open, tint: lit }
+        - - { text: "$300: OK", latest: alice.write ok =300, tint: ok }
+          - { text: "$300: no OK", latest: alice.write unknown =300 or alice.write fail =300, tint: lit }
+          - { text: "$300: waits", when: alice.write open =300, tint: lit }
       n2:
         - ["Carol, {latency of carol max|ms}", Carol]
         - - { text: "stale: {carol.answer}", latest: see stale-read by carol, tint: plain }

@@ -49,12 +49,13 @@ panels:
       - { of: carol, kind: read, label: Carol }
     columns:
       - heading: waits
-        text: [{ text: "{latency of * max|ms}", when: "*.write#2 ok or *.read ok" }, { text: "...", when: "* open" }]
+        text: [{ text: "{latency of * max|ms}", when: "*.write ok =2 or *.read ok" }, { text: "...", when: "* open" }]
       - heading: gets
         text:
-          - { text: OK, when: "*.write#2 ok", tint: ok }
+          - { text: OK, when: "*.write ok =2", tint: ok }
           - { text: $2 ✓, when: "*.read ok =2", tint: ok }
-          - { text: $5 ✗, when: "*.read ok =5", tint: bad }
+          - { text: $5 ✗, when: "*.read ok =5 and see stale-read by *", tint: bad }
+          - { text: "{*.answer}", latest: "*.read ok" }
     caption:
       - text: "{knob write} + {knob read} > 3, so every read meets the write."
         when: knob rule=shown and (knob write=three or knob read=three or knob write=two and knob read=two)

@@ -38,7 +38,8 @@ panels:
         text:
           - { text: OK, when: "*.write ok", tint: ok }
           - { text: $2 ✓, when: "*.read ok =2", tint: ok }
-          - { text: $5 ✗, when: "*.read ok", tint: bad }
+          - { text: "{*.answer} ✗", latest: see stale-read by *, tint: bad }
+          - { text: "{*.answer}", latest: "*.read ok" }
 story:
   asks write: "{client} sets the payout to ${value}"
   asks read: "{client} places a bet"

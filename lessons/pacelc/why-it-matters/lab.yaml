@@ -105,7 +105,7 @@ panels:
       - heading: ""
         text:
           - { text: fails, when: faulty and measure unserved of * >= 1, tint: bad }
-          - { text: "{unserved of *} failed", when: did heal and measure unserved of * >= 1, tint: bad }
+          - { text: "{unserved of *} failed", when: measure unserved of * >= 1, tint: bad }
           - { text: stale, when: see stale-read by *, tint: lit }
           - { text: "waits {latency of * max|ms}", when: measure latency of * max >= 11 }
           - { text: instant, when: "* ok", tint: ok }
@@ -133,7 +133,7 @@ panels:
       - heading: ""
         text:
           - { text: fails, when: faulty and measure unserved of * >= 1, tint: bad }
-          - { text: "{unserved of *} failed", when: did heal and measure unserved of * >= 1, tint: bad }
+          - { text: "{unserved of *} failed", when: measure unserved of * >= 1, tint: bad }
           - { text: stale, when: see stale-read by *, tint: lit }
           - { text: "waits {latency of * max|ms}", when: measure latency of * max >= 11 }
           - { text: instant, when: "* ok", tint: ok }
@@ -157,7 +157,7 @@ panels:
       - heading: ""
         text:
           - { text: fails, when: faulty and measure unserved of * >= 1, tint: bad }
-          - { text: "{unserved of *} failed", when: did heal and measure unserved of * >= 1, tint: bad }
+          - { text: "{unserved of *} failed", when: measure unserved of * >= 1, tint: bad }
           - { text: stale, when: see stale-read by *, tint: lit }
           - { text: "waits {latency of * max|ms}", when: measure latency of * max >= 11 }
           - { text: instant, when: "* ok", tint: ok }
@@ -179,7 +179,7 @@ panels:
       - heading: ""
         text:
           - { text: fails, when: faulty and measure unserved of * >= 1, tint: bad }
-          - { text: "{unserved of *} failed", when: did heal and measure unserved of * >= 1, tint: bad }
+          - { text: "{unserved of *} failed", when: measure unserved of * >= 1, tint: bad }
           - { text: stale, when: see stale-read by *, tint: lit }
           - { text: "waits {latency of * max|ms}", when: measure latency of * max >= 11 }
           - { text: instant, when: "* ok", tint: ok }

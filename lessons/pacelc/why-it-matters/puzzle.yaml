@@ -42,7 +42,7 @@ panels:
     timestamps: true
     above:
       n1:
-        - [{ text: Alice sets $9, when: alice.write invoked, tint: cyan }, Alice]
+        - [{ text: Alice sets $9, when: alice.write invoked =9, tint: cyan }, Alice]
         - - { text: ✓ OK, latest: alice.write ok, tint: ok }
           - { text: waits, when: alice.write open }
           - { text: timed out, latest: alice.write unknown, tint: lit }
@@ -54,8 +54,8 @@ panels:
           - { text: timed out, latest: bob.read unknown, tint: lit }
           - { text: refused, latest: bob.read fail, tint: bad }
     requests:
-      - { of: alice, kind: write, label: next write }
-      - { of: bob, kind: read, label: next read }
+      - { of: alice, kind: write, label: write }
+      - { of: bob, kind: read, label: read }
 called: { n1: Berlin, n2: Lisbon, n3: Chicago }
 story:
   asks write: "{client} sets the price to ${value}"
