@@ -56,14 +56,14 @@ panels:
       n1:
         - Alice
         - - { text: "OK, lost", latest: see acked-write-lost by alice, tint: bad }
-          - { text: replaced, when: knob policy=CP and alice.write ok and servers has room=Bob, tint: lit }
+          - { text: replaced, when: measure term >= 1 and alice.write ok and servers has room=Bob, tint: lit }
           - { text: ✓ booked, when: alice.write ok, tint: ok }
           - { text: waits, when: alice.write open }
           - { text: gave up, when: alice.write unknown, tint: bad }
       n4:
         - Bob
         - - { text: "OK, lost", latest: see acked-write-lost by bob, tint: bad }
-          - { text: replaced, when: knob policy=CP and bob.write ok and servers has room=Alice, tint: lit }
+          - { text: replaced, when: measure term >= 1 and bob.write ok and servers has room=Alice, tint: lit }
           - { text: ✓ booked, when: bob.write ok, tint: ok }
           - { text: waits, when: bob.write open }
           - { text: gave up, when: bob.write unknown, tint: bad }

@@ -116,7 +116,12 @@ panels:
     kind: gauges
     title: are the survivors a quorum?
     gauges:
-      - label: replicas
+      # The amounts below hold only for these two crashes.
+      - label:
+          text: replicas
+          when: >-
+            servers is up
+            or n1,n3 is down and not (n2 is down or n4 is down or n5 is down or n6 is down or n7 is down)
         max: 7
         value: "{knob size}"
         parts:

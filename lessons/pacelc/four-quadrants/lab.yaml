@@ -44,6 +44,7 @@ panels:
       - { text: "alone: {*.price}", when: "* is leader and n2 is leader and not * reaches n3 and not n1 reaches n2", tint: lit }
       - { text: "leader {*.price}", when: "* is leader or * is primary" }
       - "{*.price}"
+      - { text: no price, tint: old }
     overwritten: price
     roundTrips: true
     above:

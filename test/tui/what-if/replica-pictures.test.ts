@@ -34,6 +34,12 @@ describe('replicas', () => {
     expect(whatIfScreen('cap/misconceptions', 'causal-but-stale', 'alice.timeoutMs=10000')).toContain('new job! ✗╳')
   })
 
+  it('does not take a read repair for a write of nothing', () => {
+    expect(
+      whatIfScreen('cap/partition-tolerance', 'it-refused-and-kept-its-promise', 'without(cut(n1)@200) cut(n3)@200'),
+    ).toContain('repair ✗')
+  })
+
   it('leaves no idle sync on the wire', () => {
     expect(whatIfScreen('cap/partition-tolerance', 'which-price-survives', 'n1.requestTimeoutMs=2000')).not.toMatch(
       /◀ compare|compare ▶/,
@@ -49,6 +55,8 @@ describe('cluster', () => {
 
   it('gives a lost booking no tick', () => {
     expect(whatIfScreen('cap/cp-or-ap', 'the-other-way', 'n2.requestTimeoutMs=1000')).toMatch(/OK, lost +✓ booked/)
+    expect(whatIfScreen('cap/cp-or-ap', 'move-the-partition', 'heal@10500')).toMatch(/replaced +gave up/)
+    expect(whatIfScreen('cap/cp-or-ap', 'lose-nothing', 'n4.requestTimeoutMs=5000')).toMatch(/✓ booked +✓ booked/)
   })
 
   it('keeps the box of a machine that is cut off whole', () => {
@@ -98,6 +106,12 @@ describe('the map', () => {
     expect(whatIfScreen('base/basically-available', 'n2-comes-back', 'crash(n1)@1199')).toMatch(
       /Jo ┴.*\n.*pen ink.*(\n.*)+Jo: pen, │\n.*│ ink/,
     )
+  })
+
+  it('keeps a status below its name, and the link of a client whose home is absent', () => {
+    expect(
+      whatIfScreen('base/acid-or-base', 'what-acid-promises', 'drop(city>alice#2)@when(sent city>alice#2)'),
+    ).toMatch(/─ Bob.*\n.*gave up/)
   })
 
   it('draws no segments without their cut', () => {

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../../kernel/ids.ts'
 import { isSameJson, type Json } from '../../../kernel/json.ts'
 import { lookup } from '../../../kernel/lookup.ts'
+import { isRead } from '../../../kernel/operation.ts'
 import type { MessageRecord, TraceEvent } from '../../../kernel/trace.ts'
 import { compileSpec } from '../../../sim/compiled-spec.ts'
 import { distributionQuantileMs } from '../../../sim/distribution.ts'
@@ -120,8 +121,8 @@ const wiresOf = (
   const walls = wallsOf(run, nodes)
   const onWire = (message: MessageRecord, progress: WireMessage['progress']): readonly WireMessage[] => {
     const { info } = message
-    const write = info.purpose === 'replicate' ? run.history.findLast(({ id }) => id === info.op) : undefined
-    const text = write ? valueText(run.lab, write.input) : words[info.purpose]
+    const op = info.purpose === 'replicate' ? run.history.findLast(({ id }) => id === info.op) : undefined
+    const text = op ? (isRead(op) ? 'repair' : valueText(run.lab, op.input)) : words[info.purpose]
     const mayAnswerHeartbeat = info.purpose === 'acknowledge' && !info.op
     if (text === undefined || (hasRoundTrips && mayAnswerHeartbeat)) return []
     // A what-if can end at any moment, and would leave such background traffic standing on the wire.

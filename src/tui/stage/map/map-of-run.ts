@@ -153,7 +153,9 @@ const mapClientOf = (
     spot: lab.map[id] ?? { x: 0, y: 0.5 },
     homeServer: node?.homeServer ?? null,
     statusText,
-    shortStatusText: statusText === readText ? readValue : undefined,
+    shortStatusText:
+      lab.departures &&
+      (statusText === readText ? readValue : statusText === REQUEST_STATE_TEXTS.unanswered ? 'gave up' : undefined),
     style: isStale ? 'bad' : (REQUEST_STATE_STYLES[state] ?? 'plain'),
     ...selectionMarksOf(selectionState, { type: 'node', node: id }),
   }

@@ -45,7 +45,9 @@ const statusAreaOf = (name: CellBox, space: FreeSpace): CellBox | undefined =>
 const withFittingStatus = (context: MapDrawContext, client: ClientOnMap): ClientOnMap => {
   const { id, statusText, shortStatusText } = client
   const { x, y } = context.placement.clients.get(id)!
-  const fits = isClearOfLinks(context, oneRowBox({ x, y: y + 1 }, stringWidth(statusText)))
+  const box = oneRowBox({ x, y: y + 1 }, stringWidth(statusText))
+  const fits =
+    isClearOfLinks(context, box) && ![...context.placement.cards.values()].some(card => boxesOverlap(card, box))
   return fits || shortStatusText === undefined ? client : { ...client, statusText: shortStatusText }
 }
 

@@ -147,9 +147,10 @@ const pairsOf = memoizeLast((lab: LabSession['lab'], spec: LabSession['spec']) =
     const home = lab.nodes.find(({ id }) => id === from)?.homeServer ?? null
     // A client that talks to its home server needs no idle links to the others. Some only sit next to theirs.
     const usesHome = home !== null && (canCall(from, home) || !servers.some(({ id }) => canCall(from, id)))
+    const hasHome = servers.some(({ id }) => id === home)
     return servers.map(({ id: to }) => {
       const isConfigurable = !usesHome && (canCall(from, to) || canCall(to, from))
-      const whenIdle = to === home ? 'always' : isConfigurable ? 'if-configured' : home === null ? 'if-used' : 'never'
+      const whenIdle = to === home ? 'always' : isConfigurable ? 'if-configured' : hasHome ? 'never' : 'if-used'
       return { from, to, isFixed: to === home || isConfigurable, whenIdle } as const
     })
   })

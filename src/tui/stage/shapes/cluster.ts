@@ -124,9 +124,11 @@ const drawSites = (shape: SitesShape, width: number, height: number, theme: Them
     }
     const next = spans[index + 1]
     const joint = index === 0 ? glyph.bottomLeft : next ? glyph.teeUp : glyph.bottomRight
-    const hasCutInside = sides.some(({ first, last, count }) => count === undefined && first <= index && index < last)
+    const hasUndrawnCut =
+      !machines.some(({ isCutOff }) => isCutOff) &&
+      sides.some(({ first, last, count }) => count === undefined && first <= index && index < last)
     const wire = next
-      ? (hasCutInside ? glyph.dashed : glyph.horizontal).repeat(Math.max(0, middleOf(next) - middleOf(span) - 1))
+      ? (hasUndrawnCut ? glyph.dashed : glyph.horizontal).repeat(Math.max(0, middleOf(next) - middleOf(span) - 1))
       : ''
     canvas.text(middleOf(span), busY, joint + wire, 'dim')
   }
