@@ -233,5 +233,7 @@ export interface Lab extends FieldsCopiedFromDefinition {
   readonly deadlines: Deadlines
   /** Set only in the lab of a what-if. */
   readonly departures?: Departures
+  /** Unlike `departures`, it is also set if a what-if changes nothing, or only the page's switches. */
+  readonly isWhatIf?: true
   hash(): string
 }

@@ -13,6 +13,13 @@ export const troubleOf = (run: RunView, node: NodeId): Trouble | undefined => {
   const status = run.world.nodes[node]?.status
   if (status !== 'up') return status && (status === 'down' ? 'dead' : 'frozen')
   if (run.world.links[node] === undefined) return undefined
+  const [server, second] = run.servers
+  // The only machine is cut off if it has lost several clients and kept none.
+  if (server && !second && run.lab.departures) {
+    const clients = run.clients.filter(client => run.contacts.some(({ from }) => from === client))
+    if (clients.length > 1 && clients.every(client => run.isCut(client, server)))
+      return node === server ? 'cut off' : undefined
+  }
   const others = run.servers.filter(other => other !== node)
   return others.length > 0 && others.every(other => run.isCut(node, other) && run.isCut(other, node))
     ? 'cut off'
@@ -77,7 +84,8 @@ export const describeTroubles = (run: RunView, drawn: readonly NodeId[]): readon
   const undrawn = troubled.filter(node => !drawn.includes(node) && !isStoppedSilently(run, node))
   const describe = (trouble: Trouble, some: readonly NodeId[]): string => {
     if (trouble !== 'cut off') return trouble
-    if (run.servers.length === 1) return `cut off from ${namesOf(run, run.servers)}`
+    if (run.servers.length === 1)
+      return some.includes(run.servers[0]!) ? trouble : `cut off from ${namesOf(run, run.servers)}`
     return `${some}` === `${run.servers}` ? 'cut off from each other' : trouble
   }
   const clauses = [...groupBy(undrawn, node => troubleOf(run, node)!)].map(([trouble, some]) =>

@@ -139,6 +139,32 @@ const outdatedFiguresOf = (
   return numbers.length + removedSteps.length > 0 ? 'durations' : null
 }
 
+interface EditedSteps {
+  readonly steps: readonly Step[]
+  readonly removedSteps: readonly Step[]
+  readonly additions: readonly ScheduledCommand[]
+}
+
+const keptCommandsOf = (
+  { lab, commands }: Baseline,
+  scene: Lab,
+  { steps, removedSteps, additions }: EditedSteps,
+): readonly ScheduledCommand[] => {
+  const repairsOfStory = additions.filter(later => !additions.some(fault => isRepairOf(fault.do, later.do)))
+  const isAltered = (step: Step): boolean =>
+    removedSteps.includes(step) || repairsOfStory.some(later => isRepairOf(step.command.do, later.do))
+  // What is left of a key press gets new sentences, because the author's may tell of the part that is gone.
+  return [...lab.script, ...commands]
+    .map(toldCommandsOf(lab))
+    .flatMap(issued =>
+      steps.some(step => step.issued === issued && isAltered(step))
+        ? steps.flatMap(step =>
+            step.issued === issued && !removedSteps.includes(step) ? withSentence(scene, step.command) : [],
+          )
+        : issued,
+    )
+}
+
 /** `steps` are those of the run without a change. Throws ChangeError. */
 export const applyChange = (baseline: Baseline, steps: readonly Step[], change: Change): ChangedRun => {
   const { lab, seed, question, untilUs } = baseline
@@ -149,21 +175,15 @@ export const applyChange = (baseline: Baseline, steps: readonly Step[], change: 
   // A command may also name machines of other pages.
   const scene = { ...lab, nodes: lab.nodes.filter(({ id }) => spec.nodes.some(node => node.id === id)) }
   const additions = change.flatMap(edit => (edit.kind === 'add' ? edit.command : []))
-  const addedCommands = additions.map(command => withSentence(scene, command, tellRepairBriefly(command, additions)))
+  const addedCommands = additions.map(command =>
+    withSentence(
+      scene,
+      command,
+      additions.length === change.length ? tellRepairBriefly(command, additions) : undefined,
+    ),
+  )
   const removedSteps = findRemovedSteps(change, steps)
-  const repairsOfStory = additions.filter(later => !additions.some(fault => isRepairOf(fault.do, later.do)))
-  const isAltered = (step: Step): boolean =>
-    removedSteps.includes(step) || repairsOfStory.some(later => isRepairOf(step.command.do, later.do))
-  // What is left of a key press gets new sentences, because the author's may tell of the part that is gone.
-  const kept = [...lab.script, ...baseline.commands]
-    .map(toldCommandsOf(lab))
-    .flatMap(issued =>
-      steps.some(step => step.issued === issued && isAltered(step))
-        ? steps.flatMap(step =>
-            step.issued === issued && !removedSteps.includes(step) ? withSentence(scene, step.command) : [],
-          )
-        : issued,
-    )
+  const kept = keptCommandsOf(baseline, scene, { steps, removedSteps, additions })
   const touched = [...addedCommands, ...removedSteps.map(({ command }) => command)]
   const departures = {
     knobs: lab.knobs
@@ -186,6 +206,7 @@ export const applyChange = (baseline: Baseline, steps: readonly Step[], change: 
     lab: {
       ...lab,
       script: [],
+      isWhatIf: true,
       deadlineUs: deadlineUsWith(lab, spec, numbers),
       goals: question?.kind === 'goal' ? [question.goal] : [],
       knobs: numbers.length === 0 ? lab.knobs : [...lab.knobs, knobThatSets(numbers)],

@@ -82,7 +82,7 @@ const whoRow = (subjects: readonly Subject[], draft: Draft | null): Row => {
     const next = subject.who === draft?.subject.who ? draft : draftOf(subject, draft)
     return subject.name === subject.who
       ? optionOf(next, describe(next, false))
-      : { ...optionOf(next, subject.who), isGroup: true }
+      : { ...optionOf(next, subject.who), isGroup: next !== draft }
   })
   return {
     name: 'who',

@@ -115,7 +115,9 @@ const judgePass = (replay: Replay, unchanged: Replay, goal: Goal): Verdict => {
   const hasLapsed = goal.parts.some(
     part => holdsIn(unchanged, part) && !holdsIn(replay, part) && !growsWithTime(part.when, unchanged),
   )
-  return hasLapsed ? 'fleeting' : { text: 'met' }
+  if (!hasLapsed) return { text: 'met' }
+  // A crash also resets the counters that a step may read.
+  return replay.lab.departures.verbs.includes('crash') ? 'details' : 'fleeting'
 }
 
 const judgeGoal = (replay: Replay, unchanged: Replay, goal: Goal): Verdict => {

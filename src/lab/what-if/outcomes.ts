@@ -186,5 +186,7 @@ export const outcomesOf = (replays: readonly Replay[]): readonly Outcome[] => {
   ].flatMap(outcomes => outcomes(replays))
   // A goal may measure a wait under the same name.
   const distinct = all.filter(({ label }, index) => all.findIndex(other => other.label === label) === index)
-  return [...distinct.filter(({ kind }) => kind !== 'detail'), ...distinct.filter(({ kind }) => kind === 'detail')]
+  const rankOf = ({ kind, results }: Outcome): number =>
+    kind !== 'detail' ? 0 : results.some(result => result?.us !== undefined) ? 2 : 1
+  return distinct.sort((a, b) => rankOf(a) - rankOf(b))
 }

@@ -1,5 +1,6 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { canonicalJson } from '../../kernel/json.ts'
+import { memoizeWeakly } from '../../kernel/memoize-last.ts'
 import { isAwaitingReply } from '../../kernel/operation.ts'
 import { EVENTS_PER_SLICE, type Sliced } from '../../kernel/sliced.ts'
 import { msToUs } from '../../kernel/time.ts'
@@ -77,13 +78,48 @@ export const describeState = (view: RunView): string =>
 export const countAppliedWrites = (view: RunView, node: NodeId): number =>
   view.measure({ name: 'applied', of: [node] }) ?? 0
 
-/** The run goes on at least until `minEndUs`, and for `tailUs` after a fault or a repair. */
+/** For how long a run goes on at least. */
+interface Patience {
+  readonly minEndUs?: number
+  /** After a fault or a repair. */
+  readonly tailUs?: number
+  /** After the arrival of a message that serves a request. */
+  readonly workUs?: number
+}
+
+/** The longest time for which a machine has kept quiet about a request before it sent something for it. */
+const longestWorkUsOf = memoizeWeakly(({ view }: Replay): number => {
+  const arrivalsUs = new Map<string, number>()
+  let longestUs = 0
+  for (const { cause, atUs } of view.trace) {
+    if (cause.type !== 'deliver' || !cause.message.info.op) continue
+    const { from, to, info } = cause.message
+    longestUs = Math.max(longestUs, atUs - (arrivalsUs.get(`${from} ${info.op}`) ?? atUs))
+    arrivalsUs.delete(`${from} ${info.op}`)
+    arrivalsUs.set(`${to} ${info.op}`, atUs)
+  }
+  return longestUs
+})
+
+const patienceFor = (before: Replay, { change, delayUs }: ChangedRun): Patience => {
+  const { nowUs, trace } = before.view
+  // With no request to wait for, nothing shows when a fault that lasts longer has had its effect.
+  const extraUs = Math.max(delayUs, hasNoRequests(before) && change.some(({ kind }) => kind === 'remove') ? nowUs : 0)
+  return {
+    minEndUs: extraUs && nowUs + Math.min(extraUs, MAX_AFTERMATH * nowUs),
+    // A fault or repair that comes later gets as much time to take effect as the story's last one had.
+    tailUs: nowUs - (trace.findLast(({ cause }) => cause.type === 'act')?.atUs ?? nowUs),
+    // A run that goes like the unchanged one has to end with it.
+    workUs: Math.min(2 * longestWorkUsOf(before), nowUs - before.lastNewsUs),
+  }
+}
+
 function* playUntilSettled(
   baseline: Baseline,
   changed: ChangedRun,
   maxEvents: number,
   keepsStory: boolean,
-  { tailUs = 0, minEndUs = 0 } = {},
+  { tailUs = 0, minEndUs = 0, workUs = 0 }: Patience = {},
 ): Sliced<Replay> {
   const { lab, inputs } = changed
   const options = { collectsDisplayData: keepsStory, tracksGoalsAndLinearizability: lab.goals.length > 0 }
@@ -138,6 +174,7 @@ function* playUntilSettled(
     else if (openRequest && untilUs < openRequest.invokedUs + lab.deadlineUs)
       untilUs += Math.max(quietUs, Math.ceil(untilUs / 8))
     // Last, the machines have to stop writing and sending, which they may never do.
+    else if (untilUs < Math.min(deliveredUs + workUs, plannedUs + baseline.untilUs)) untilUs = deliveredUs + workUs
     else if (untilUs >= busyUs) return finish('settled', untilUs)
     else if (untilUs >= plannedUs + MAX_AFTERMATH * baseline.untilUs) return finish('endless', untilUs)
     else untilUs = busyUs
@@ -160,12 +197,9 @@ export function* replayBaseline(baseline: Baseline): Sliced<Replay> {
 export function* replayWithChange(before: Replay, change: Change, keepsStory = hasNoRequests(before)): Sliced<Replay> {
   const { baseline, view } = before
   const maxEvents = Math.min(MAX_EVENTS, Math.max(MIN_EVENT_LIMIT, MAX_GROWTH * view.eventCount))
-  // A fault or repair that comes later gets as much time to take effect as the story's last one had.
-  const tailUs = view.nowUs - (view.trace.findLast(({ cause }) => cause.type === 'act')?.atUs ?? view.nowUs)
   try {
     const changed = applyChange(baseline, stepsOf(view), change)
-    const minEndUs = changed.delayUs && view.nowUs + Math.min(changed.delayUs, MAX_AFTERMATH * view.nowUs)
-    const after = yield* playUntilSettled(baseline, changed, maxEvents, keepsStory, { tailUs, minEndUs })
+    const after = yield* playUntilSettled(baseline, changed, maxEvents, keepsStory, patienceFor(before, changed))
     if (!hasNoRequests(before) || after.view.nowUs <= view.nowUs) return after
     const unchanged = applyChange(baseline, [], [])
     const sequel = yield* playUntilSettled(baseline, unchanged, maxEvents, true, { minEndUs: after.view.nowUs })

@@ -1,5 +1,6 @@
 import { groupBy } from '../../kernel/group-by.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
+import { formatInUnit } from '../../kernel/units.ts'
 import { singleSentencesOf } from '../story/story-lines.ts'
 import type { Outcome } from './outcome.ts'
 import { type Replay, storyOf } from './replay.ts'
@@ -34,19 +35,21 @@ export const storyOutcomes = (replays: readonly Replay[]): readonly Outcome[] =>
   })
   const groupsByRun = eventsByRun.map(events => groupBy(events, ({ sentence }) => sentence))
   // What recurs in the unchanged story would otherwise differ merely because a changed run goes on for longer.
-  const occurrencesOf = (sentence: string, run: number): readonly StoryEvent[] => {
-    const recurs = (groupsByRun[0]!.get(sentence)?.length ?? 0) > 2
-    return (groupsByRun[run]!.get(sentence) ?? []).filter(
-      ({ atUs }, index) => !recurs || index === 0 || atUs <= replays[0]!.view.nowUs,
+  const recurs = (sentence: string): boolean => (groupsByRun[0]!.get(sentence)?.length ?? 0) > 2
+  const endUs = replays[0]!.view.nowUs
+  const occurrencesOf = (sentence: string, run: number): readonly StoryEvent[] =>
+    (groupsByRun[run]!.get(sentence) ?? []).filter(
+      ({ atUs }, index) => !recurs(sentence) || index === 0 || atUs <= endUs,
     )
-  }
   const outcomeOf = (kind: Outcome['kind'], sentence: string): Outcome => ({
     kind,
     label: `"${sentence}"`,
     results: replays.map(({ end }, run) => {
       const events = occurrencesOf(sentence, run)
       if (end === 'huge') return null
-      return { text: ['never', events[0]?.time, 'twice'][events.length] ?? `${events.length} times` }
+      const isCounted = groupsByRun.some(groups => (groups.get(sentence)?.length ?? 0) > 1)
+      const count = ['never', isCounted ? 'once' : events[0]?.time, 'twice'][events.length] ?? `${events.length} times`
+      return { text: events.length > 1 && recurs(sentence) ? `${count} in ${formatInUnit(endUs / 1000, 'ms')}` : count }
     }),
   })
   const last = eventsByRun[0]!.at(-1)?.sentence

@@ -43,6 +43,8 @@ export const storyTemplatesOf = (lab: Lab, departures: Departures): Lab['story']
         explainsOwnLoss(name, template) ? [[`${name} too-big`, template]] : [],
       ),
     ),
+    // The author's sentence may be about the one machine that the page freezes.
+    ...(departures.verbs.includes('pause') && { 'after resume': '{node} {wakes|wake} up' }),
     // This finding would blame a machine for a request that never reached it.
     ...(losesMessages && { 'refused-at-live-node': '' }),
   }

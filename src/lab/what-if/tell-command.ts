@@ -148,15 +148,20 @@ const nodeTemplate = (command: Extract<Command, { readonly nodes: NodeSetExpress
 const BRIEF_REPAIRS: { readonly [Verb in Command['verb']]?: string } = {
   message: 'The late message travels on',
   link: 'The link is back to normal',
+  heal: 'Your cut is repaired',
+  clock: "The clock's jump is undone",
 }
 
-/** Undefined unless `repair` ends the only fault of its kind among `commands`, which need not be named again. */
+/** Undefined unless `commands` are one fault and its `repair`, which then need not name the fault again. */
 export const tellRepairBriefly = (
   repair: ScheduledCommand,
   commands: readonly ScheduledCommand[],
 ): string | undefined => {
-  const [fault, ...others] = commands.filter(other => other !== repair && other.do.verb === repair.do.verb)
-  return fault && others.length === 0 && isRepairOf(fault.do, repair.do) ? BRIEF_REPAIRS[repair.do.verb] : undefined
+  const [fault, second, third] = commands
+  const isDrift = repair.do.verb === 'clock' && repair.do.ratePpm !== undefined
+  return fault && second === repair && !third && !isDrift && isRepairOf(fault.do, repair.do)
+    ? BRIEF_REPAIRS[repair.do.verb]
+    : undefined
 }
 
 const changesNothing = ({ optionsByRole, optionsByNode, protocolByRole, links, network }: KnobValue): boolean =>

@@ -47,8 +47,8 @@ export const valueOutcomesOf = (before: Replay, replays: readonly Replay[], areA
       ? telling.filter(({ kind }) => kind === 'person').sort((a, b) => varietyOf(b) - varietyOf(a))
       : telling
   const common = best ?? (areAlike ? candidates.find(hasChanged) : undefined)
-  return {
-    common: common ?? null,
-    results: replays.map((replay, run) => common?.results[run + 1] ?? mainDifferenceOf(before, replay)),
-  }
+  const isGoal = common?.kind === 'question' && before.baseline.question?.kind === 'goal'
+  const resultOf = (replay: Replay, run: number): Result | null =>
+    common?.results[run + 1] ?? (isGoal ? { text: 'not judged' } : mainDifferenceOf(before, replay))
+  return { common: common ?? null, results: replays.map(resultOf) }
 }

@@ -335,6 +335,7 @@ const describe = (m: BlockchainMessage): MessageInfo => {
 export const blockchain: Protocol<BlockchainDisk, BlockchainMemory, BlockchainMessage, Timer, BlockchainConfig> = {
   name: 'chain',
   revision: 1,
+  measuresTimers: true,
   boot: (self, peers, disk, config) => ({
     disk: disk ?? { chain: { blocks: {}, tip: genesisId, height: 0, spent: {} }, mined: 0, deepestReorg: 0 },
     memory: {

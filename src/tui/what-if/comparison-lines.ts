@@ -65,7 +65,9 @@ export const comparisonLines = (
     ]
   }
   const differenceCount = outcomes.filter(({ differs }) => differs).length
-  const counts = Array.from({ length: Math.max(1, outcomes.length) }, (_, dropped) => outcomes.length - dropped)
+  // A verdict needs the outcome that explains it, even if the list has to do with fewer rows.
+  const minCount = Math.min(outcomes.length, byImportance[0]?.kind === 'question' && differenceCount > 1 ? 2 : 1)
+  const counts = Array.from({ length: outcomes.length - minCount + 1 }, (_, dropped) => outcomes.length - dropped)
   const brief = remarks.slice(0, 1).map(remark => (remark === unjudgedGoal ? 'The goal is not judged here.' : remark))
   const forms = [
     ...counts.filter(count => count >= differenceCount).map(count => formWith(count, remarks)),

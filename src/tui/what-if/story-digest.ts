@@ -32,7 +32,8 @@ const byImportance = ({ lines, newLines }: StoryView): readonly StoryLine[] => {
   )
 }
 
-const MIN_REPEATS = 3
+/** The order of a few other events may be the point of the story. */
+const minRepeatsOf = ({ kind }: StoryLine): number => (kind === 'completion' ? 3 : 5)
 
 /** A few of a crowd's many lines would show only a part of its failures. */
 const withRepeatsSummedUp = (story: StoryView): StoryView => {
@@ -40,7 +41,7 @@ const withRepeatsSummedUp = (story: StoryView): StoryView => {
   const newLines = new Set(story.newLines)
   const lines = story.lines.flatMap(one => {
     const repeats = groups.get(repeatKeyOf(one))!
-    if (repeats.length < MIN_REPEATS || one.kind === 'action' || one.kind === 'aside') return one
+    if (repeats.length < minRepeatsOf(one) || one.kind === 'action' || one.kind === 'aside') return one
     if (one !== repeats[0]) return []
     // The story tells a loss only now and then, so its lines cannot be counted.
     const sum = one.kind === 'lost' ? one : sumUpRepeats(repeats)

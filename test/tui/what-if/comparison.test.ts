@@ -90,3 +90,30 @@ it('the list names whom each choice harms', () => {
 it("a shortened story sums up all of a crowd's failures", () => {
   expect(whatIfScreen('fallacies/backoff', 'the-api-stays-down', 'alert.count=8')).toContain('8 phones give up')
 })
+
+it.each([
+  [
+    'challenges/crashed-or-slow',
+    'your-turn',
+    'without(pause(db 3000)@6900) pause(db)@6900',
+    /The standby raises the alarm/,
+  ],
+  ['scaling/queues', 'a-message-that-always-fails', 'crash(queue)@6149 restart(queue)@16149', /taken +none/],
+  ['fallacies/backoff', 'jitter', 'crash(api)@556 restart(api)@30556', /\d+ sent after giving up/],
+  [
+    'fallacies/transport-cost',
+    'do-not-send-it-twice',
+    'drop(api>alice#1)@when(sent api>alice#1)',
+    /1st view \S+ 0 bytes/,
+  ],
+  ['failures/too-late', 'a-server-that-says-no', 'link(app|trains loss=0.3)@2000', /useful: 86.*wasted: 30/s],
+  ['challenges/unreliable-network', 'backing-off', '', /Phone ─/],
+])('%s %s shows all that came of "%s"', (lesson, page, change, expected) => {
+  expect(whatIfScreen(lesson, page, change)).toMatch(expected)
+})
+
+it('offers no slow miner, who would find blocks sooner', () => {
+  const { words } = whatIfTrial('failures/proof-of-work', 'weak-attacker', 'crash(m1)@500', wide).press('down')
+  expect(words).toContain('hash power')
+  expect(words).not.toContain('is slow')
+})

@@ -10,7 +10,7 @@ import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { requireNode } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
-import { outcomeOfReply } from '../message-content.ts'
+import { outcomeOfReply, sentMessageOf } from '../message-content.ts'
 import { type Arrivals, type LoadSeries, type LoadShape, sizeOf } from '../shapes/load.ts'
 import type { Mark, MarksShape } from '../shapes/marks.ts'
 import type { TextShape } from '../shapes/text.ts'
@@ -35,12 +35,21 @@ interface HerdState {
   readonly arrivals: ReadonlyMap<number, Arrivals>
   readonly total: Arrivals
   readonly lostOnTheWay: number
+  /** The retries that a client's protocol makes after the lab's deadline. */
+  readonly overdue: number
   readonly outages: readonly { readonly fromUs: number; readonly toUs?: number }[]
   /** The running timeout or backoff of each open operation. */
   readonly timers: ReadonlyMap<string, { readonly setUs: number; readonly firesUs: number }>
 }
 
-const EMPTY: HerdState = { arrivals: new Map(), total: NONE, lostOnTheWay: 0, outages: [], timers: new Map() }
+const EMPTY: HerdState = {
+  arrivals: new Map(),
+  total: NONE,
+  lostOnTheWay: 0,
+  overdue: 0,
+  outages: [],
+  timers: new Map(),
+}
 
 const arrivalOf = (event: TraceEvent, run: RunView, client: NodeId, server: NodeId): keyof Arrivals | undefined => {
   const { cause, effects } = event
@@ -70,6 +79,9 @@ const observe = (before: HerdState, event: TraceEvent, run: RunView, client: Nod
   const fate = arrivalOf(event, run, client, server)
   let state = fate ? withArrival(before, fate, atUs) : before
   for (const effect of event.effects) {
+    const sent = run.lab.departures && sentMessageOf(effect, event)
+    if (sent?.from === client && run.history.some(({ id, gaveUpUs }) => id === sent.info.op && gaveUpUs))
+      state = { ...state, overdue: state.overdue + 1 }
     if (effect.type === 'lost' && !fate && effect.message.from === client && effect.message.to === server)
       state = { ...state, lostOnTheWay: state.lostOnTheWay + 1 }
     else if (effect.type === 'timer-set' && effect.node === client) {
@@ -126,6 +138,7 @@ const discrepanciesOf = (state: HerdState, run: RunView, client: NodeId, server:
   const served = operations.filter(({ outcome }) => outcome === 'ok').length
   const counts = {
     'more lost on the way': state.lostOnTheWay,
+    'sent after giving up': state.overdue,
     'more unread': run.world.nodes[server]?.inbox.length ?? 0,
     'accepted in vain': operations.some(isAwaitingReply) ? 0 : state.total.accepted - served,
   }

@@ -41,6 +41,8 @@ export const textOf = (message: MessageRecord, event: TraceEvent, run: RunView):
   const operation = op && run.history.findLast(({ id }) => id === op)
   const wording = purpose === 'request' && operation && lookup(valueLabels, `${operation.kind} ${word}`)
   if (wording) return wording
+  // A request that serves no client, such as a probe, has a value that means nothing to the learner.
+  if (departures && purpose === 'request' && !operation && /^\d+$/.test(word ?? '')) return purpose
   const result = operation && isRead(operation) ? resultOfReply(message, run) : undefined
   const name = result?.outcome === 'ok' && result.output === null ? formatStoredValue(null) : (word ?? purpose)
   const verb = purpose === 'request' && word && operation?.kind === 'write' && lookup(valueLabels, 'write')

@@ -84,7 +84,7 @@ const senderCell = (row: Row, rows: readonly Row[], run: RunView, ends: Ends): E
     .slice(rows.indexOf(row) + 1)
     .some(later => later.op === op && later.kind !== 'arrival' && later.isRetry)
   if (!isRetried && operationOf(op, run)?.outcome === 'ok')
-    return ends.label ? { text: isRetry ? 'retries' : 'sends' } : ACKED
+    return ends.label || (fate && fate !== 'arrived') ? { text: isRetry ? 'retries' : 'sends' } : ACKED
   if (isRetried || run.nowUs >= timerFiresUs) return { text: 'timeout', tint: 'highlight' }
   return (run.nowUs - message.sentUs) / (timerFiresUs - message.sentUs)
 }

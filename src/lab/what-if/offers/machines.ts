@@ -50,14 +50,15 @@ const faultsOf = (before: Replay, { id, protocol, config, peers }: NodeSpec): re
     },
     command: stepMs => ({ verb: 'clock', nodes, stepMs }),
   }
+  const slow: OfferedFault = {
+    label: 'is slow',
+    amount: amountParameter('per event', 'ms', 100),
+    command: costMs => ({ verb: 'slow', nodes, costMs }),
+  }
   return [
     { label: 'crashes', command: () => ({ verb: 'crash', nodes }) },
     { label: 'freezes', command: () => ({ verb: 'pause', nodes }) },
-    {
-      label: 'is slow',
-      amount: amountParameter('per event', 'ms', 100),
-      command: costMs => ({ verb: 'slow', nodes, costMs }),
-    },
+    ...(protocol.measuresTimers ? [] : [slow]),
     {
       label: 'is cut off',
       command: () => ({ verb: 'cut', sides, oneWay: false }),

@@ -98,7 +98,7 @@ const subjectsOfParty = (before: Replay, who: string, nodes: readonly NodeSpec[]
       includesOne(command.clients.flatMap(entry => resolveStaticEntry(entry, lab.names) ?? []))
     return isTheirs ? { step, request: command } : []
   })
-  const sentences = requests.map(({ step: { atUs }, request: { kind, key } }) => {
+  const sentences = requests.map(({ step: { atUs } }, index) => {
     const line = storyOf(before).find(
       one =>
         one.kind === 'invocation' &&
@@ -109,7 +109,7 @@ const subjectsOfParty = (before: Replay, who: string, nodes: readonly NodeSpec[]
     // Where a request is only an order to act, the story tells the action.
     const [action, other] = storyOf(before).filter(one => one.atUs === atUs && one.kind === 'machine')
     if (!line && action && !other && hasNoRequests(before)) return `"${action.text}"`
-    return line?.end === undefined && line ? `"${line.text}"` : `the ${kind} of "${key}"`
+    return line?.end === undefined && line ? `"${line.text}"` : `request ${index + 1} of ${requests.length}`
   })
   const names = toldApartByTime(
     sentences,

@@ -298,5 +298,5 @@ export const buildMapViewOfRun = (
     colours: lab.definition.colours ?? {},
     reservedCardLines: estimateCardLines(lab, cardTemplates),
   }
-  return lab.departures ? adaptMapToWhatIf(view, run, cardTemplates) : view
+  return lab.isWhatIf ? adaptMapToWhatIf(view, run, cardTemplates) : view
 }
