@@ -141,13 +141,19 @@ panels:
         tint: cyan
         unit: usd
         max: 140
-        value: { text: "{knob city-limit}, {fail of alice} refused", when: alice.txn fail and not alice unknown, tint: strong }
+        value:
+          {
+            text: "{knob city-limit}, {fail of alice} refused",
+            when: alice.txn fail and not alice unknown,
+            tint: strong,
+          }
       - label: { text: Bob, when: knob scene=limits }
         amount: { of: ok of bob, per: 0.05 }
         tint: magenta
         unit: usd
         max: 140
-        value: { text: "{knob airport-limit}, {fail of bob} refused", when: bob.txn fail and not bob unknown, tint: strong }
+        value:
+          { text: "{knob airport-limit}, {fail of bob} refused", when: bob.txn fail and not bob unknown, tint: strong }
       - label: { text: paid out, when: knob scene=limits }
         parts:
           [

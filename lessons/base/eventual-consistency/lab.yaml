@@ -31,8 +31,7 @@ panels:
     dense: true
     rows:
       - label: n1
-        bar:
-          [{ text: dead, when: n1 is down, tint: bad }, "{n1.begins}", { text: empty, when: n1 is up, tint: plain }]
+        bar: [{ text: dead, when: n1 is down, tint: bad }, "{n1.begins}", { text: empty, when: n1 is up, tint: plain }]
       - label: ""
         for: n1
         marks:

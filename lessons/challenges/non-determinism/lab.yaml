@@ -72,7 +72,11 @@ panels:
           - { when: sent reply like committed to bob, text: { text: "{n1.points}", tint: magenta } }
           - { outcome: unknown, text: gives up, sign: bad }
       - { for: c1, label: colleagues, thin: true, bar: { text: add their points, latest: c1..c20 open } }
-      - { label: card on n1, when: not ever (alice is paused or bob is paused) and not knob setup=office, bar: { text: "{n1.points}", tint: blue } }
+      - {
+          label: card on n1,
+          when: not ever (alice is paused or bob is paused) and not knob setup=office,
+          bar: { text: "{n1.points}", tint: blue },
+        }
       # In these longer runs, the last bars would be too short for their values.
       - label: card on n1
         when: ever (alice is paused or bob is paused) or knob setup=office
@@ -110,7 +114,10 @@ panels:
         - "The card says {n1.points}."
       - - text: Alice locks first, and reads after the freeze.
           when: ever (alice is paused or bob is paused) and (knob guard=lock or knob guard=both)
-        - { text: Each line is time spent on the Wi-Fi., when: knob setup=steady and not ever (alice is paused or bob is paused) and knob guard=none }
+        - {
+            text: Each line is time spent on the Wi-Fi.,
+            when: knob setup=steady and not ever (alice is paused or bob is paused) and knob guard=none,
+          }
         - { text: All twenty start when the clock says 0.15 s., when: knob setup=office }
   threads:
     kind: timeline

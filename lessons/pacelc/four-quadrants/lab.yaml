@@ -41,7 +41,11 @@ panels:
       - PC/EC
     nodes: n1..n3
     holds:
-      - { text: "alone: {*.price}", when: "* is leader and n2 is leader and not * reaches n3 and not n1 reaches n2", tint: lit }
+      - {
+          text: "alone: {*.price}",
+          when: "* is leader and n2 is leader and not * reaches n3 and not n1 reaches n2",
+          tint: lit,
+        }
       - { text: "leader {*.price}", when: "* is leader or * is primary" }
       - "{*.price}"
       - { text: no price, tint: old }
@@ -50,7 +54,11 @@ panels:
     above:
       n1:
         - Alice
-        - - { text: "$300: lost", when: alice.write ok =300 and (see acked-write-lost by alice or did heal and n1 has price=400), tint: bad }
+        - - {
+              text: "$300: lost",
+              when: alice.write ok =300 and (see acked-write-lost by alice or did heal and n1 has price=400),
+              tint: bad,
+            }
           - text: "$300: ✓ and ✗"
             when: alice.write ok =300 and (alice.write unknown =300 or alice.write fail =300)
           - { text: "$300: OK", when: alice.write ok =300, tint: ok }

@@ -87,7 +87,7 @@ const EXACT_FINDING_PHRASES: { readonly [Name in FindingName]?: string } = {
 }
 
 /** The people's outcomes and the values at the end tell these more exactly. */
-const UNCOMPARED_FINDINGS: readonly FindingName[] = ['converged', 'diverged', 'refused-at-live-node']
+const SKIPPED_FINDINGS: readonly FindingName[] = ['converged', 'diverged', 'refused-at-live-node']
 
 /** A lab keeps a finding out of its story where it would mislead. */
 const findingOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
@@ -99,7 +99,7 @@ const findingOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
     return view.findings.flatMap(({ name, atUs }) => (atUs >= setupEndUs && !isDueAnyway(name, atUs) ? name : []))
   })
   return [...new Set(namesByRun.flat())]
-    .filter(name => lab.story[name] !== '' && !UNCOMPARED_FINDINGS.includes(name))
+    .filter(name => lab.story[name] !== '' && !SKIPPED_FINDINGS.includes(name))
     .map(name => ({
       kind: 'detail',
       label: capitalise(EXACT_FINDING_PHRASES[name] ?? FINDING_PHRASES[name]),

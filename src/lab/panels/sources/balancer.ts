@@ -91,7 +91,7 @@ const withEffect = (
   const { from, to, sentAt, info } = effect.message
   const { op, purpose } = info
   if (purpose === 'reply') {
-    if (effect.type === 'lost' && effect.reason === 'receiver-down') return before
+    if (effect.type === 'lost' && run.status(to) === 'down') return before
     const isOk = effect.type === 'sent' && outcomeOfReply(effect.message, event, run) === 'ok'
     return withResult(before, op, from, isOk ? 'served' : 'lost')
   }
