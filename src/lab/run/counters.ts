@@ -1,4 +1,4 @@
-import type { MessageRecord, TraceEvent } from '../../kernel/trace.ts'
+import type { MessageRecord, TraceEffect, TraceEvent } from '../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 
 export type CountsByNode = { [node: string]: number }
@@ -20,7 +20,7 @@ export interface RunCounters {
   /** The key `alice 3` counts Alice's completed operations that took three attempts. */
   readonly attemptHistogram: { [clientAndAttempts: string]: number }
   readonly messagesByPurpose: { [purpose: string]: number }
-  /** Bytes sent, by sender and receiver. */
+  /** The bytes that are billed, by sender and receiver. */
   readonly linkBytes: { [from: string]: CountsByNode }
 }
 
@@ -41,15 +41,21 @@ const add = (counts: { [key: string]: number }, key: string, by = 1): void => {
   counts[key] = (counts[key] ?? 0) + by
 }
 
-const countMessage = (counters: RunCounters, { from, to, info: { bytes, purpose, op } }: MessageRecord): void => {
+const countMessage = (counters: RunCounters, { from, info: { bytes, purpose, op } }: MessageRecord): void => {
   add(counters.sentMessages, from)
   add(counters.sentBytes, from, bytes)
   add(counters.messagesByPurpose, purpose)
-  counters.linkBytes[from] ??= {}
-  add(counters.linkBytes[from], to, bytes)
   if (purpose === 'election') add(counters.electionMessages, from)
   if (purpose === 'request' && op?.startsWith(from) && op[from.length] === '#' && op in counters.attemptsByPendingOp)
     add(counters.attemptsByPendingOp, op)
+}
+
+/** The simulator decides a random loss at once, but the sender still pays for the message. */
+const billMessage = (counters: RunCounters, effect: TraceEffect): void => {
+  if (effect.type !== 'sent' && !(effect.type === 'lost' && effect.reason === 'lost')) return
+  const { from, to, info } = effect.message
+  counters.linkBytes[from] ??= {}
+  add(counters.linkBytes[from], to, info.bytes)
 }
 
 /** Changes `counters` in place. */
@@ -59,6 +65,7 @@ export const updateRunCounters = (counters: RunCounters, { cause, effects }: Tra
   const isNewOperation = cause.type === 'invoke' && cause.waited !== true
   if (isNewOperation) counters.attemptsByPendingOp[cause.request.id] ??= 0
   for (const effect of effects) {
+    billMessage(counters, effect)
     if (effect.type === 'sent') countMessage(counters, effect.message)
     else if (effect.type === 'lost') add(counters.lostMessages, effect.message.from)
     else if (effect.type === 'note' && effect.text === NOTE_TEXTS.applied) add(counters.appliedWrites, effect.node)
