@@ -200,7 +200,7 @@ refusals:
   k: { when: t3 is down, because: t3 has already gone home. }
   x: { when: t1 is down, because: t1 has already gone home. }
 keys:
-  f: { do: "pause(office,t1,t2)", label: finish, tells: t3 has been gone for 25 s }
+  f: { do: "pause(office,t1,t2)", label: finish, tells: The scene is frozen after 25 s }
   i: { do: cut(office|t1), label: t1 enters tunnel, tells: t1 drives into a tunnel }
   g: { do: heal, label: start the gossip, tells: The offices start to gossip }
   v: { do: heal, label: t1 leaves tunnel, tells: t1 leaves the tunnel }

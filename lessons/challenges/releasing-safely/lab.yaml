@@ -154,9 +154,10 @@ knobs:
     values: { redeploy: {}, standby: { label: blue-green }, flag: {} }
   # A server shows its timeout as its version, so that the panel can tell who has which setting.
   setting:
+    label: servers with the typo
     values:
       untouched: {}
-      good: { set: { n1..n4.version: 300 ms } }
+      good: { label: none, set: { n1..n4.version: 300 ms } }
       one: { set: { n1.timeoutMs: 3, n1.version: 3 ms, n2..n4.version: 300 ms } }
       all: { set: { n1..n4.timeoutMs: 3, n1..n4.version: 3 ms } }
   audience:

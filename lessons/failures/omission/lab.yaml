@@ -89,7 +89,7 @@ story:
   suspect: ""
   false-suspicion: ""
   acked-write-lost: One sale was never booked // {times} sales were never booked
-  duplicate-applied: One sale is there twice // {times} sales are duplicates
+  duplicate-applied: A sale is booked again // {times} bookings are duplicates
   out-of-order: ""
 knobs:
   stage:

@@ -42,7 +42,7 @@ story:
   no ack: "No ack for label {value}"
   dead letter: "Label {value} goes to the dead-letter queue"
   applied: "The printer prints label {value}"
-  duplicate-applied: A label is printed twice
+  duplicate-applied: A label is printed again
   lost request: The printer does not answer
   out-of-order: ""
 knobs:
