@@ -59,7 +59,11 @@ const describeCutsAmong = (run: RunView, nodes: readonly NodeId[]): readonly str
   const side = nodes.filter(node => lostBy(node).join() === lost.join())
   const others = nodes.filter(node => !side.includes(node))
   return [
-    clauseOn(run, side, `cut off from ${lost.length > MAX_NAMED ? `${lost.length} others` : namesOf(run, lost)}`),
+    clauseOn(
+      run,
+      side,
+      `cut off from ${new Set(lost.map(node => displayNameOf(run.lab, node))).size > MAX_NAMED ? `${lost.length} others` : namesOf(run, lost)}`,
+    ),
     ...describeCutsAmong(run, others),
   ]
 }

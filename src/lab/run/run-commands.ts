@@ -52,11 +52,18 @@ const commandToNarrate = (run: RunState, entry: CommandLogEntry): Command | unde
   if (keyPress === undefined) return entry.command.do
   const isKeyPressNarrated = keyPress.state === 'done'
   if (!isKeyPressNarrated) return keyPress.command.do
+  const { lab } = run.constants
+  const { do: command } = entry.command
+  // A what-if can move or prevent a turn of a switch that the page takes for granted, such as a rollback.
+  // A knob without a label is not meant for the learner.
+  const turnsSwitch =
+    command.verb === 'set' && lab.knobs.some(({ name, label }) => name === command.knob && label !== name)
+  if (lab.isWhatIf && turnsSwitch && keyPress.atUs !== run.world.nowUs) return command
   // The story has already described the key press, so add a line only to say that the whole network works again.
-  const isDelayedHeal = keyPress.atUs !== run.world.nowUs && isHealOfAllLinks(entry.command.do)
+  const isDelayedHeal = keyPress.atUs !== run.world.nowUs && isHealOfAllLinks(command)
   if (!isDelayedHeal) return undefined
   // If the lab has its own sentence for a heal, that sentence is added elsewhere. Avoid reporting the heal twice.
-  return run.constants.lab.story['after heal'] ? undefined : entry.command.do
+  return lab.story['after heal'] ? undefined : command
 }
 
 /** If a key press scheduled the command, the press counts as done too, because it has now had an effect. */

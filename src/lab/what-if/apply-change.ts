@@ -6,7 +6,9 @@ import { expandKeyPress, labKeyBindingOf } from '../definition/key-press.ts'
 import type { Departures, Knob, KnobValue, Lab, Workload } from '../definition/lab.ts'
 import { buildSimSpec } from '../definition/lab-spec.ts'
 import { type ScheduledCommand, verbOf } from '../language/command.ts'
+import { formatCommand } from '../language/command-text.ts'
 import { formatScheduledCommand } from '../language/script-text.ts'
+import { isImmediate } from '../run/run-commands.ts'
 import type { RunInputs } from '../run/run-state.ts'
 import { isImperative } from '../story/narrate-run.ts'
 import type { Baseline } from './baseline.ts'
@@ -139,6 +141,18 @@ const outdatedFiguresOf = (
   return numbers.length + removedSteps.length > 0 ? 'durations' : null
 }
 
+/** The author's sentence for a turn of a switch holds at any time, and says more than the switch's label. */
+const tellMovedSwitch = (
+  lab: Lab,
+  { do: command }: ScheduledCommand,
+  removedSteps: readonly Step[],
+): string | undefined => {
+  const step =
+    command.verb === 'set' && removedSteps.find(one => formatCommand(one.command.do) === formatCommand(command))
+  const key = step ? labKeyBindingOf(lab, step.issued.do) : undefined
+  return (key?.commands.length === 1 && isImmediate(key.commands[0]!) && key.storyTextOverride) || undefined
+}
+
 interface EditedSteps {
   readonly steps: readonly Step[]
   readonly removedSteps: readonly Step[]
@@ -175,14 +189,12 @@ export const applyChange = (baseline: Baseline, steps: readonly Step[], change: 
   // A command may also name machines of other pages.
   const scene = { ...lab, nodes: lab.nodes.filter(({ id }) => spec.nodes.some(node => node.id === id)) }
   const additions = change.flatMap(edit => (edit.kind === 'add' ? edit.command : []))
-  const addedCommands = additions.map(command =>
-    withSentence(
-      scene,
-      command,
-      additions.length === change.length ? tellRepairBriefly(command, additions) : undefined,
-    ),
-  )
   const removedSteps = findRemovedSteps(change, steps)
+  const sentenceOf = (command: ScheduledCommand): string | undefined =>
+    additions.length === change.length
+      ? tellRepairBriefly(command, additions)
+      : tellMovedSwitch(lab, command, removedSteps)
+  const addedCommands = additions.map(command => withSentence(scene, command, sentenceOf(command)))
   const kept = keptCommandsOf(baseline, scene, { steps, removedSteps, additions })
   const touched = [...addedCommands, ...removedSteps.map(({ command }) => command)]
   const departures = {

@@ -82,7 +82,7 @@ const whoRow = (subjects: readonly Subject[], draft: Draft | null): Row => {
     const next = subject.who === draft?.subject.who ? draft : draftOf(subject, draft)
     return subject.name === subject.who
       ? optionOf(next, describe(next, false))
-      : { ...optionOf(next, subject.who), isGroup: next !== draft }
+      : { ...optionOf(next, next === draft ? 'your change' : subject.who), isGroup: next !== draft }
   })
   return {
     name: 'who',
@@ -101,8 +101,9 @@ const whichRows = (subjects: readonly Subject[], draft: Draft): readonly Row[] =
     next => !next.action.phrase && describeAction(next, false) === describeAction(draft, false),
   )
   const options = drafts.map(next => {
-    const action = `${next.action.phrase ? '' : ':'} ${describeAction(next, false)}`
-    return optionOf(next, `${next.subject.which}${areAlike ? '' : action}`)
+    const { subject, action } = next
+    if (areAlike) return optionOf(next, subject.which!)
+    return optionOf(next, action.phrase ? describe(next, false) : `${subject.which}: ${describeAction(next, false)}`)
   })
   return [{ name: 'which', text: which, options, current: group.indexOf(draft.subject) }]
 }

@@ -67,7 +67,7 @@ const OBSTACLES = {
   setting: "it is about the page's own numbers",
   faults: "it is about the page's own faults",
   failure: 'more requests fail than on the page',
-  fleeting: 'it holds only for a while',
+  fleeting: 'one of its steps is met at first, but not at the end',
   deadEnd: 'the page would have stopped this run as a dead end',
   details: "its check fits only the page's own story",
 } as const

@@ -54,12 +54,17 @@ export const newLinesOf = (lines: readonly StoryLine[], before: Replay, after: R
   const withOtherFigures = pairUp((line, old) => !line.end && !old.end && wordsOf(line) === wordsOf(old))
   const addedSteps = addedStepsByMoment(after, before)
   const retold = retoldLinesOf([...open], [...unmatched])
+  const oldSentences = groupBy(storyOf(before).flatMap(singleSentencesOf), sentence => sentence)
+  const recurs = (sentence: string): boolean => (oldSentences.get(sentence)?.length ?? 0) > 2
   const isNew = (line: StoryLine): boolean => {
     const added = addedSteps.get(line.atUs)
     if (line.kind === 'action' && added !== undefined) return added.length > 0
     // A request that the learner has moved is news, although its sentence is not.
     const isRequest = line.kind === 'invocation' || (line.kind === 'machine' && hasNoRequests(before))
     const isMoved = isRequest && !line.end && added?.some(({ command }) => command.do.verb === 'request')
+    // Machines that go on as before have more lines merely because this run is longer.
+    const goesOn = line.kind === 'machine' && line.atUs > before.view.nowUs && singleSentencesOf(line).every(recurs)
+    if (goesOn) return false
     return isMoved || !retold.has(line)
   }
   return new Set([...[...open].filter(isNew), ...withOtherFigures])

@@ -112,7 +112,7 @@ const findingOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
 }
 
 /** More keys than this are a crowd's, whose values nobody knows by heart. */
-const MAX_KEYS = 2
+const MAX_KEYS = 3
 
 /** What the machines that are up hold at the end, for the keys that people have written. */
 const storedOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {

@@ -23,6 +23,8 @@ export const partyOf = (lab: Lab, client: NodeId): string => {
   return /^an? /.test(name) && isPluralName(client) ? `the ${client}` : name
 }
 
+const quoteWords = (value: string): string => (value === 'nothing' || /\d/.test(value) ? value : `"${value}"`)
+
 /** In the words of the story, such as `has the room`. */
 const resultOfRequest = (lab: Lab, party: string, op: Operation | undefined): Result => {
   const said = (template: string, values: TemplateValues = {}): string =>
@@ -42,7 +44,7 @@ const resultOfRequest = (lab: Lab, party: string, op: Operation | undefined): Re
   const template =
     (fits ? own : requestTemplate(name, op, { templateFor: key => DEFAULT_SENTENCE_TEMPLATES[key] })) ?? ''
   const value = toPlaceholderValues(isRead(op) ? op.output : op.input).map(text =>
-    fits ? text : (lookup(lab.valueLabels, text) || text).replaceAll('\n', ' '),
+    fits ? text : quoteWords((lookup(lab.valueLabels, text) || text).replaceAll('\n', ' ')),
   )
   const text = said(template, { value, key: [op.key], kind: [op.kind], reason: [op.reason ?? ''] })
   // An answer to a read may be stale, so it is not marked as good.
@@ -80,14 +82,20 @@ const crowdOutcomes = (
 }
 
 /** A request is known by what it asks, because its number shifts when an earlier one is left out. */
-const byRequest = (ops: readonly Operation[]): ReadonlyMap<string, Operation> =>
-  new Map(
-    [
-      ...groupBy(ops, op =>
-        canonicalJson([op.kind, op.key, op.kind === 'add' ? Math.sign(Number(op.input)) : op.input]),
-      ),
-    ].flatMap(([request, repeats]) => repeats.map((op, index) => [`${request} ${index}`, op] as const)),
+const byRequest = (ops: readonly Operation[], unchanged: readonly Operation[]): ReadonlyMap<string, Operation> => {
+  const knownUs = new Set(unchanged.map(({ invokedUs }) => invokedUs))
+  // A repeat that the learner has added may come before one of the story's.
+  const knownFirst =
+    ops.length > unchanged.length
+      ? ops.toSorted((a, b) => Number(knownUs.has(b.invokedUs)) - Number(knownUs.has(a.invokedUs)))
+      : ops
+  const groups = groupBy(knownFirst, op =>
+    canonicalJson([op.kind, op.key, op.kind === 'add' ? Math.sign(Number(op.input)) : op.input]),
   )
+  return new Map(
+    [...groups].flatMap(([request, repeats]) => repeats.map((op, index) => [`${request} ${index}`, op] as const)),
+  )
+}
 
 const asksOnceEach = (lab: Lab, ops: readonly Operation[]): boolean =>
   new Set(ops.map(({ id, client }) => (lab.crowds.get(client)?.isOneNode ? id : client))).size === ops.length
@@ -97,7 +105,7 @@ const MAX_SINGLE_REQUESTS = 3
 
 const partyOutcomes = (lab: Lab, party: string, opsByRun: readonly (readonly Operation[])[]): readonly Outcome[] => {
   const name = capitalise(party)
-  const requestsByRun = opsByRun.map(byRequest)
+  const requestsByRun = opsByRun.map(ops => byRequest(ops, opsByRun[0]!))
   const requests = new Map(requestsByRun.toReversed().flatMap(ofRun => [...ofRun]))
   const isCrowd = [...requests.values()].some(({ client }) => lab.crowds.has(client))
   if (isCrowd || isPluralName(name) || requests.size > MAX_SINGLE_REQUESTS)

@@ -150,11 +150,20 @@ const describeDeadline = ({ view, lab, change }: Replay): readonly string[] => {
 
 /** Empty unless the change consists of faults, and there is a plain reason why they did no harm. */
 export const explainSameOutcome = (before: Replay, after: Replay): readonly string[] => {
-  const { added } = stepsByOwner(before, after)
+  const { own, added } = stepsByOwner(before, after)
   const [fault, repair, other] = added
   if (fault === undefined || other || after.change.length !== added.length || hasNoRequests(after)) return []
   const { do: command } = fault.command
   if (command.verb === 'request' || (repair && !endsFault(command, repair.command.do, after.lab))) return []
+  const isDead =
+    'nodes' in command &&
+    own.some(
+      ({ command: { do: crash }, atUs }) =>
+        atUs! <= fault.atUs! &&
+        areOverlapping(crash, { verb: 'crash', nodes: command.nodes }, after.view) &&
+        !own.some(later => endsFault(crash, later.command.do, after.lab)),
+    )
+  if (isDead) return ['That machine is dead by then.']
   const requests = requestsAfterSetup(after)
   if (requests.every(op => (op.returnedUs ?? op.gaveUpUs ?? Number.POSITIVE_INFINITY) < fault.atUs!))
     return ['Your change comes after the last request has ended.']

@@ -6,6 +6,7 @@ import type { Outcome } from './outcome.ts'
 import { type Replay, storyOf } from './replay.ts'
 
 const MAX_OTHER_EVENTS = 2
+const MIN_TIME_RATIO = 1.1
 
 interface StoryEvent {
   readonly sentence: string
@@ -15,7 +16,8 @@ interface StoryEvent {
 
 const eventsOf = (replay: Replay): readonly StoryEvent[] =>
   storyOf(replay)
-    .filter(({ kind }) => kind !== 'action')
+    // Copies can look alike without the finding that they agree, so its absence proves nothing.
+    .filter(({ kind, good }) => kind !== 'action' && !good)
     .flatMap(line => {
       const [start, end] = [line, line.end ?? line].map(({ atUs }) => formatUsAsSeconds(atUs))
       return singleSentencesOf(line).map(sentence => ({
@@ -25,7 +27,7 @@ const eventsOf = (replay: Replay): readonly StoryEvent[] =>
       }))
     })
 
-/** For a story without requests: its last event, and the latest of those that happen more or less often. */
+/** For a story without requests: its last event, and the latest of those whose time or count differs. */
 export const storyOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
   const eventsByRun = replays.map(replay => {
     const dueAnyway = replay.sequel ? eventsOf(replay.sequel).slice(eventsOf(replays[0]!).length) : []
@@ -53,8 +55,16 @@ export const storyOutcomes = (replays: readonly Replay[]): readonly Outcome[] =>
     }),
   })
   const last = eventsByRun[0]!.at(-1)?.sentence
+  const hasMoved = (sentence: string): boolean => {
+    const timesUs = replays.map((_, run) => occurrencesOf(sentence, run)[0]!.atUs - replays[0]!.baseline.setupEndUs)
+    return Math.max(...timesUs) > MIN_TIME_RATIO * Math.min(...timesUs)
+  }
+  const differs = (sentence: string): boolean => {
+    const [count, other] = new Set(replays.map((_, run) => occurrencesOf(sentence, run).length))
+    return other !== undefined || (count === 1 && hasMoved(sentence))
+  }
   const others = [...new Set(eventsByRun.flat().map(({ sentence }) => sentence))].filter(
-    sentence => sentence !== last && new Set(replays.map((_, run) => occurrencesOf(sentence, run).length)).size > 1,
+    sentence => sentence !== last && differs(sentence),
   )
   return [
     ...(last === undefined ? [] : [outcomeOf('person', last)]),

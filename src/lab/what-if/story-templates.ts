@@ -35,6 +35,9 @@ export const storyTemplatesOf = (lab: Lab, departures: Departures): Lab['story']
   return {
     // The finding comes at the end of the run, long after the effect.
     'unacked-but-kept': '{by} got no OK, but the request had taken effect',
+    // A page can leave these to its prose.
+    'after crash': '{node} {crashes|crash}',
+    'after restart': '{node} {restarts|restart}',
     ...failureTemplatesOf(lab),
     ...Object.fromEntries(own),
     // No change makes a message too big, so that loss is still the one that the author meant.

@@ -25,11 +25,13 @@ const namesOfNodes = (lab: Lab, nodes: readonly NodeId[]): readonly string[] =>
 
 /** A role such as `leader` stays a role, because its node is known only during the run. */
 export const namesOf = (lab: Lab, set: NodeSetExpression): readonly string[] => [
-  ...namesOfNodes(
-    lab,
-    set
-      .flatMap(entry => resolveStaticEntry(entry, lab.names) ?? [])
-      .filter(node => lab.nodes.some(({ id }) => id === node)),
+  ...new Set(
+    namesOfNodes(
+      lab,
+      set
+        .flatMap(entry => resolveStaticEntry(entry, lab.names) ?? [])
+        .filter(node => lab.nodes.some(({ id }) => id === node)),
+    ),
   ),
   ...set.flatMap(entry => (resolveStaticEntry(entry, lab.names) ? [] : `the ${entry}`)),
 ]

@@ -74,7 +74,7 @@ export const administrativeDomainOptions = defineOptions({
     min: 0,
     default: 1000,
     doc: 'The hour at which certificates from the old root CA expire.',
-    whatIf: { label: 'hour its own old certificate expires', unit: 'hours' },
+    whatIf: { label: 'expiry of the old certificate', unit: 'hours' },
   }),
 
   newDefaultH: numberOrNullOption({

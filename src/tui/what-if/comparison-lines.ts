@@ -9,7 +9,7 @@ import { sanitizeLine } from '../sanitize.ts'
 import type { Size } from '../size.ts'
 import type { Theme } from '../theme.ts'
 import { indentLines, wrapAfterPrefix, wrapToWidth } from '../wrap-text.ts'
-import type { Answer } from './what-if-state.ts'
+import type { OpenWhatIf } from './what-if-state.ts'
 
 export const resultLine = ({ text, tone }: Result): Line => line(sanitizeLine(text), tone ?? 'strong')
 
@@ -43,7 +43,7 @@ const outcomeLines = (outcome: ComparedOutcome, hasChange: boolean, columns: num
 
 /** What has not changed gives way first, then all remarks but one, and then the details, from the last. */
 export const comparisonLines = (
-  { key, comparison, refusal }: Answer,
+  { answer: { key, comparison, refusal, hasNews }, view }: OpenWhatIf,
   { columns, rows }: Size,
   theme: Theme,
 ): LineBlock => {
@@ -58,10 +58,17 @@ export const comparisonLines = (
     const shown = outcomes.filter(outcome => byImportance.indexOf(outcome) < count)
     const hiddenCount = outcomes.length - count + remarks.filter(remark => !told.includes(remark)).length
     return [
-      ...(isSame ? paragraph('The outcome does not change.', 'strong') : []),
+      ...(isSame
+        ? paragraph(
+            hasNews ? 'The story differs, but not the results that are compared.' : 'The outcome does not change.',
+            'strong',
+          )
+        : []),
       ...shown.flatMap(outcome => outcomeLines(outcome, hasChange && !isSame, columns, theme)),
       ...told.flatMap(remark => paragraph(remark, 'highlight')),
-      ...(hiddenCount > 0 ? paragraph(`${hiddenCount} more with tab`, 'dim') : []),
+      ...(hiddenCount > 0
+        ? paragraph(`${hiddenCount} more ${view === 'story' ? 'on a taller screen' : 'with tab'}`, 'dim')
+        : []),
     ]
   }
   const differenceCount = outcomes.filter(({ differs }) => differs).length

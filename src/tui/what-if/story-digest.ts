@@ -1,6 +1,6 @@
 import { groupBy } from '../../kernel/group-by.ts'
 import type { StoryLine } from '../../lab/story/story.ts'
-import { repeatKeyOf, sumUpRepeats } from '../../lab/story/story-lines.ts'
+import { repeatKeyOf, singleSentencesOf, sumUpRepeats } from '../../lab/story/story-lines.ts'
 import { countStoryRows, type StoryView } from '../stage/story-rows.ts'
 
 const isResult = ({ kind }: StoryLine): boolean => kind === 'completion' || kind === 'finding'
@@ -8,6 +8,10 @@ const isResult = ({ kind }: StoryLine): boolean => kind === 'completion' || kind
 /** Last, first, last but one, and so on. */
 const fromBothEnds = (lines: readonly StoryLine[]): readonly StoryLine[] =>
   lines.map((_, index) => lines.at(index % 2 === 0 ? -1 - index / 2 : (index - 1) / 2)!)
+
+/** One "n5 leads" says more than any of a dozen calls for votes. */
+const rarestFirst = (lines: readonly StoryLine[]): readonly StoryLine[] =>
+  [...groupBy(lines, repeatKeyOf).values()].sort((a, b) => a.length - b.length).flat()
 
 /** The change and its result come first. Then the kinds of line take turns, so that no kind crowds out the others. */
 const byImportance = ({ lines, newLines }: StoryView): readonly StoryLine[] => {
@@ -21,7 +25,7 @@ const byImportance = ({ lines, newLines }: StoryView): readonly StoryLine[] => {
   ]
   const kinds = [
     fromBothEnds(fresh.filter(isResult)),
-    fromBothEnds(fresh.filter(one => !isResult(one))),
+    rarestFirst(fromBothEnds(fresh.filter(one => !isResult(one)))),
     old.filter(({ kind }) => kind === 'action').reverse(),
     fromBothEnds(old.filter(isResult)),
   ].map(some => some.filter(one => !essentials.includes(one)))
@@ -38,10 +42,18 @@ const minRepeatsOf = ({ kind }: StoryLine): number => (kind === 'completion' ? 3
 /** A few of a crowd's many lines would show only a part of its failures. */
 const withRepeatsSummedUp = (story: StoryView): StoryView => {
   const groups = groupBy(story.lines, repeatKeyOf)
+  // "n1 and n2 ask" would be missing from the sum of "n1 asks".
+  const joined = new Set(
+    story.lines
+      .map(one => [...new Set(singleSentencesOf(one))])
+      .filter(({ length }) => length > 1)
+      .flat(),
+  )
   const newLines = new Set(story.newLines)
   const lines = story.lines.flatMap(one => {
     const repeats = groups.get(repeatKeyOf(one))!
     if (repeats.length < minRepeatsOf(one) || one.kind === 'action' || one.kind === 'aside') return one
+    if (singleSentencesOf(one).some(sentence => joined.has(sentence))) return one
     if (one !== repeats[0]) return []
     // The story tells a loss only now and then, so its lines cannot be counted.
     const sum = one.kind === 'lost' ? one : sumUpRepeats(repeats)

@@ -24,12 +24,12 @@ import { AND_ALSO, chosenRowOf, type OpenWhatIf, TIME, type WhatIfState } from '
 const MIN_LIST_ROWS = 7
 
 const wordLines = (state: OpenWhatIf, { columns, rows }: Size, theme: Theme): readonly Line[] => {
-  const { answer, nextAnswer, refusedValue, view } = state
+  const { nextAnswer, refusedValue, view } = state
   const sentence = rowLines(state, columns, theme)
   // Beside the story, the comparison has all the room.
   const row = view === 'story' ? undefined : chosenRowOf(state)
   const room = rows - sentence.length - 1
-  const compared = comparisonLines(answer, { columns, rows: room - (row ? MIN_LIST_ROWS : 0) }, theme)
+  const compared = comparisonLines(state, { columns, rows: room - (row ? MIN_LIST_ROWS : 0) }, theme)
   const outdated = compared.map(text => text.map(span => ({ ...span, style: 'dim' as const })))
   const current = nextAnswer === null ? compared : theme.screenReader ? [] : outdated
   const comparison = refusedValue === null ? current : wrapToWidth(line(`${refusedValue}.`, 'bad'), columns)

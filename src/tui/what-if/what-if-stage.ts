@@ -35,10 +35,11 @@ const storyOf = ({ answer: { run, after, key }, runs }: OpenWhatIf): StoryView =
 
 const drawStory = (state: OpenWhatIf, columns: number, rows: number, theme: Theme): readonly Line[] => {
   const story = storyOf(state)
+  if (story.lines.length === 0) return [line('This story has no lines.', 'dim')]
   const isResult = isAtFinalMoment(state.answer.run) && state.cursor !== TIME
   const shown = isResult ? digestOf(story, columns, rows - 1) : story
   const { lines } = shown
-  if (lines.length === 0 && story.lines.length > 0) return []
+  if (lines.length === 0) return []
   const title =
     shown === story ? story.title : `in short (${state.view === 'story' ? 'space plays it all' : 'more with tab'})`
   const position = isResult ? { current: lines.length - 1, isAtRest: true } : {}

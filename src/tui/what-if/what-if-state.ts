@@ -7,8 +7,9 @@ import { type Change, ChangeError, formatChange } from '../../lab/what-if/change
 import { type Comparison, compareReplays } from '../../lab/what-if/comparison.ts'
 import { changeOf, type Draft, type Row, type RowOption, rowsOf } from '../../lab/what-if/draft.ts'
 import { draftOfChange } from '../../lab/what-if/find-draft.ts'
+import { newLinesOf } from '../../lab/what-if/new-lines.ts'
 import { subjectsOf } from '../../lab/what-if/offers/subjects.ts'
-import { type Replay, replayBaseline } from '../../lab/what-if/replay.ts'
+import { linesAfterSetup, type Replay, replayBaseline } from '../../lab/what-if/replay.ts'
 import { tickStageRun } from '../../player/playback.ts'
 import { isComputing, isPlaying } from '../../player/playback-state.ts'
 import type { StageRun } from '../../player/stage-run.ts'
@@ -37,6 +38,8 @@ export interface Answer {
   /** Why the changes cannot be made. `after` is then the story without any. */
   readonly refusal: string | null
   readonly run: StageRun
+  /** Whether the machines do something new, which the comparison need not show. */
+  readonly hasNews: boolean
 }
 
 export interface OpenWhatIf {
@@ -75,7 +78,9 @@ function* answerTo(change: Change, runs: WhatIfRuns, origin: WhatIfOrigin): Slic
   const result = yield* runs.replayWith(change).wait()
   const [after, refusal] = result instanceof ChangeError ? [runs.before, result.message] : [result, null]
   const run = yield* stageReplay(after, origin)
-  return { key: formatChange(change), after, refusal, comparison: compareReplays(runs.before, after), run }
+  const newLines = newLinesOf(linesAfterSetup(run.session.story, after.baseline), runs.before, after)
+  const hasNews = [...newLines].some(({ kind }) => kind === 'machine' || kind === 'finding')
+  return { key: formatChange(change), hasNews, after, refusal, comparison: compareReplays(runs.before, after), run }
 }
 
 function* open(origin: WhatIfOrigin, baseline: Baseline, changes: readonly Change[]): Sliced<OpenWhatIf> {

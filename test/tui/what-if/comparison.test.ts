@@ -8,7 +8,7 @@ describe('a goal', () => {
   it.each([
     ['challenges/releasing-safely', 'feature-flags', 'crash(lb)@2800 restart(lb)@4800', 'more requests fail'],
     ['fallacies/administrator', 'your-turn', 'crash(cdn)@2000 restart(cdn)@7000', 'more requests fail'],
-    ['failures/crash', 'who-is-dead', 'heal@1500', 'it holds only for a while'],
+    ['failures/crash', 'who-is-dead', 'heal@1500', 'one of its steps is met at first'],
     ['cap/cp-or-ap', 'move-the-partition', 'heal@10500', 'its check fits only'],
   ])('of %s %s is not called met after %s', (lesson, page, change, reason) => {
     expect(words(lesson, page, change)).toContain(`is not judged, because ${reason}`)
@@ -107,13 +107,29 @@ it.each([
     /1st view \S+ 0 bytes/,
   ],
   ['failures/too-late', 'a-server-that-says-no', 'link(app|trains loss=0.3)@2000', /useful: 86.*wasted: 30/s],
+  ['challenges/releasing-safely', 'canary-deployment', 'crash(n1)@500', /Servers on v2: none/],
   ['challenges/unreliable-network', 'backing-off', '', /Phone ─/],
 ])('%s %s shows all that came of "%s"', (lesson, page, change, expected) => {
   expect(whatIfScreen(lesson, page, change)).toMatch(expected)
+})
+
+it('bills an answer that the link loses', () => {
+  const screen = change => whatIfScreen('fallacies/transport-cost', 'send-less', change)
+  const billAfter = change => /the bill.*(\$[\d.]+)/.exec(screen(change))[1]
+  expect(billAfter('link(api>p1..p10 loss=0.3)@0')).toBe(billAfter(''))
 })
 
 it('offers no slow miner, who would find blocks sooner', () => {
   const { words } = whatIfTrial('failures/proof-of-work', 'weak-attacker', 'crash(m1)@500', wide).press('down')
   expect(words).toContain('hash power')
   expect(words).not.toContain('is slow')
+})
+
+it.each([
+  ['cap/partition-tolerance', 'compare-the-lists', 'clock(n1 stepMs=500)@700', /same price": at/],
+  ['cap/misconceptions', 'available-means-99-99', 'crash(n2)@5000', /n3 and n3/],
+  ['challenges/crashed-or-slow', 'three-fridges', 'cut(f1|m1)@500', /does not change/],
+  ['failures/symmetric-partition', 'your-turn', 'slow(n4 100)@700 slow(n4 0)@2700', /n1 asks for votes \d\d times/],
+])('%s %s makes no false claim after %s', (lesson, page, change, claim) => {
+  expect(whatIfScreen(lesson, page, change) + words(lesson, page, change)).not.toMatch(claim)
 })

@@ -129,7 +129,7 @@ describe('other pictures in a what-if', () => {
     'a herd accounts for its requests',
     'fallacies/backoff the-worst-moment',
     'cut(phones|api)@3426.689',
-    /\d+ more lost on the way, 3 accepted in vain/,
+    /184 more lost on the way, 49 sent after giving\n.*up, 3 accepted in vain/,
   )
   shows(
     'a chain takes one cut link for no partition',

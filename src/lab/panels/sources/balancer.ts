@@ -129,7 +129,8 @@ const tallyOf = ({ tallies, open }: BalancerState, server: NodeId): Tally => {
 /** A what-if may have left out the author's labels, or put the machine in trouble that they do not know of. */
 const withStatus = (lines: readonly TintedLabel[], run: RunView, node: NodeId): readonly TintedLabel[] => {
   const isBlank = run.lab.departures !== undefined && lines.every(({ text }) => text === '')
-  const status = troubleLabelOf(run, node) ?? (isBlank ? { text: 'up' } : undefined)
+  const isSlowed = run.lab.departures?.verbs.includes('slow') && run.world.nodes[node]?.extraCpuUs
+  const status = troubleLabelOf(run, node) ?? (isSlowed || isBlank ? { text: isSlowed ? 'slowed' : 'up' } : undefined)
   return status ? lines.map((_, row) => (row === 0 ? status : BLANK)) : lines
 }
 
