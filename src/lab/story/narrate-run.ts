@@ -125,9 +125,6 @@ const narrateDelayedFault = (
   const isAlreadyNarrated = (entry: CommandLogEntry): boolean =>
     !entry.isScheduledByKeyPress && entry.atUs === atUs && entry.events.includes(index)
   if (!template || commandLog.some(isAlreadyNarrated)) return story
-  // A key may also restart machines of other pages.
-  const takesPart = story.contacts.some(({ from, to }) => cause.nodes.includes(from) || cause.nodes.includes(to))
-  if (lab.isWhatIf && cause.kind === 'restart' && !takesPart) return story
   const text = formatSentence(template, { node: cause.nodes.map(node => storyNameOf(lab, node)) })
   return withActionEntry(story, text, { atUs, index })
 }
