@@ -107,6 +107,7 @@ panels:
           - { text: "{knob window} at a time", when: backup.put open and not knob window=huge, tint: blue }
           - { text: floods, when: backup.put open and measure fact "on the way" of backup >= 500, tint: blue }
           - { text: "flows at {knob speed}", when: backup.put open and not knob speed=full, tint: blue }
+          - { text: sends, when: backup.put open and measure operations of backup >= 2, tint: blue }
       - label: n1 sends
         marks: [{ when: sent heartbeat from n1 to n2, text: "" }]
       - label: n2 hears

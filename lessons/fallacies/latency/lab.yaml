@@ -38,7 +38,7 @@ story:
   asks read: "{client} opens the {key}"
   answered read: "{client} has the whole {key}"
   asks write: ""
-  answered write: The shop has the new price
+  answered write: The shop stores the price
   stale-read: That price is stale
 colours: { tea $3: magenta, tea $4: blue }
 panels:

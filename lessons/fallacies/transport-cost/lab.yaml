@@ -58,8 +58,8 @@ panels:
       - name: app
         node: app,alice,p1..p10
         lines:
-          - - { text: "cache: v1", when: alice.read#3 ok, tint: lit }
-            - { text: "cache: v0", when: alice.read#1 ok }
+          - - { text: "cache: v{alice.answer}", latest: alice.read ok and not alice.read ok =null, tint: lit }
+            - { text: "cache: v0", when: alice.read ok }
             - { text: "cache: empty", when: knob who=alice, tint: old }
             - { text: "{ok of p1..p10} views", when: knob who=popular }
             - { text: shows profiles, when: not knob gzip=no }

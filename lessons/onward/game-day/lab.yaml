@@ -122,7 +122,7 @@ called: { web: web }
 story:
   asks write: "{client} saves version {value}"
   asks read: "{client} opens her cart"
-  answered read: "{client} reads {value} // {client} reads {value}, {times} times in a row"
+  answered read: "{client} reads version {value}"
   asks another: "No answer, so web asks {to}"
   refused: "{client} gets an error"
   stale-read: Ann's cart is stale

@@ -51,7 +51,7 @@ story:
   becomes leader: "{node} leads in term {term}"
   steps down: "{node} hears of term {term} and steps down"
   completes the majority: "With {by}, a majority has {client}'s entry"
-  gets a vote: "{by} {votes|vote} for {node}"
+  gets a vote: "The {vote|votes} of {by} {reaches|reach} {node}"
   is denied a vote: "{by} {refuses|refuse} to vote for {node}"
   erases: "{node} {erases|erase} conflicting entries"
   commits earlier entries: "{node} commits the older entries too"

@@ -24,7 +24,7 @@ story:
   completes the majority: "With {by}, a majority has {client}'s entry"
   becomes leader: "{node} leads in term {term}"
   steps down: "{node} hears of term {term} and steps down"
-  gets a vote: "{by} {votes|vote} for {node}"
+  gets a vote: "The {vote|votes} of {by} {reaches|reach} {node}"
   is denied a vote: "{by} {refuses|refuse} to vote for {node}"
   erases: "{node} {erases|erase} conflicting entries"
   acked-write-lost: "{by} has an OK, but no entry"

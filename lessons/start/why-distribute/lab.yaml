@@ -59,7 +59,7 @@ panels:
         - { text: gets 8/s, when: knob crowd=quiet and knob machines=three }
         - { text: gets 25/s, when: knob crowd=quiet and knob machines=one }
         - { text: "", when: knob crowd=quiet }
-        - { text: gets 37.5/s, when: knob machines=three and n1 is down and knob again=on }
+        - { text: gets 37.5/s, when: knob machines=three and did crash and n1 is down and knob again=on }
         - { text: gets 25/s, when: knob machines=three }
         - { text: gets 37.5/s, when: knob machines=two and (n1 is up or knob again=off) }
         - { text: gets 75/s, when: knob size=normal, tint: bad }
