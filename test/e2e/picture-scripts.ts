@@ -23,7 +23,7 @@ export const PICTURE_SCRIPTS: { readonly [file: string]: PictureScript } = {
       terminal.send(DOWN)
       await terminal.runUntil(/›.*Who gets the room/)
       terminal.send('\r')
-      await show(/Neither of them:[\s\S]*Bob asks again/, 3000)
+      await show(/n5 crashes +Neither of them[\s\S]*Bob asks again +Only Bob/, 3000)
       terminal.send(RIGHT)
       await show(/Only Bob, as before[\s\S]*› n1 crashes/, 2500)
       terminal.send(RIGHT)

@@ -13,7 +13,9 @@ export const readsRun = (condition: Condition): boolean => atomsOf(condition).so
 
 /** Whether a condition fixes a value, so that a figure in its text is a fact of the run. */
 export const statesValue = (condition: Condition): boolean =>
-  atomsOf(condition).some(atom => 'value' in atom && atom.type !== 'knob')
+  'of' in condition
+    ? condition.type !== 'not' && [condition.of].flat().some(statesValue)
+    : 'value' in condition && condition.type !== 'knob'
 
 const asksSilentNode = (atom: Condition, run: RunView): boolean =>
   (atom.type === 'has' ||
@@ -34,6 +36,7 @@ export const holdsInWhatIf = (condition: Condition, run: RunView): boolean | 'do
   }
   if (isMisleading(condition, run.lab.departures)) return 'doubtful'
   const holds = conditionHolds(condition, run)
+  if (condition.type === 'operation' && condition.is === 'open') return holds
   const isSure =
     holds === holdsForLatestRequests(condition, run) && !atomsOf(condition).some(atom => asksSilentNode(atom, run))
   return isSure ? holds : 'doubtful'

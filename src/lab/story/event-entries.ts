@@ -41,7 +41,7 @@ export const requestTemplate = (
   templateFor(verb, null)
 
 /** As in "reads gate {value}" and "sees ${value}", which would become "gate nothing" and "$nothing". */
-const QUALIFIED_VALUE = /(\{client\} \S+ .*[^:\s] |\S)\{value\}/
+const QUALIFIED_VALUE = /(\{client\} \S+ .*[^:\s] |\S)\{value\}|\{value\}:?\w/
 
 /** Whether a read has found no value, and this template needs one. */
 export const lacksValue = (template: string, op: Operation): boolean =>

@@ -62,7 +62,7 @@ const withCount = (text: string, times: number): string => {
   if (text.endsWith(' again')) return text.replace(/again$/, times === 2 ? 'twice more' : `${times} more times`)
   // Two orders must not read like one duplicate ("The order is taken twice"), nor may the count fall under a negation
   // ("does not serve Bob twice") or become part of a quotation ("refuses: seen before twice").
-  const isAmbiguous = /\b(is|are|was|not|no|it|spends|after all)\b|s: /.test(text)
+  const isAmbiguous = /\b(is|are|was|not|no|it|spends|after all)\b|s: |'s \w+: /.test(text)
   return isAmbiguous ? `${text} (${count})` : `${text} ${count}`
 }
 

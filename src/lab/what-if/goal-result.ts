@@ -66,7 +66,7 @@ const OBSTACLES = {
   requests: "it is about the page's own requests",
   setting: "it is about the page's own numbers",
   faults: "it is about the page's own faults",
-  failure: 'more requests fail than on the page',
+  failure: 'its check may overlook the new failures',
   fleeting: 'one of its steps is met at first, but not at the end',
   deadEnd: 'the page would have stopped this run as a dead end',
   details: "its check fits only the page's own story",

@@ -41,7 +41,9 @@ const retoldLinesOf = (lines: readonly StoryLine[], oldLines: readonly StoryLine
 
 /** The lines that tell of something that the story without the change lacks, or has less often. */
 export const newLinesOf = (lines: readonly StoryLine[], before: Replay, after: Replay): ReadonlySet<StoryLine> => {
-  const [unmatched, open] = [new Set(storyOf(after.sequel ?? before)), new Set(lines)]
+  const endUs = Math.max(before.view.nowUs, after.view.nowUs)
+  const unmatched = new Set(storyOf(after.sequel ?? before).filter(({ atUs }) => atUs <= endUs))
+  const open = new Set(lines)
   const pairUp = (matches: (line: StoryLine, old: StoryLine) => boolean): readonly StoryLine[] =>
     [...open].filter(line => {
       const old = [...unmatched].find(candidate => line.atUs === candidate.atUs && matches(line, candidate))

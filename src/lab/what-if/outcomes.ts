@@ -48,11 +48,14 @@ const questionOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
   const measures = goal.parts.flatMap((part, index): Outcome | [] => {
     if (!hasOwnMeasure(part) || growsWithTime(part.when, replays[0]!)) return []
     const { when } = part
-    const results = replays.map(({ lab }, run) => {
+    const results = replays.map(({ lab, sequel }, run) => {
+      if (sequel && goalPartStates(goal, sequel.view)[index]!.progressText !== states[0]![index]!.progressText)
+        return null
       const text = states[run]![index]!.progressText
       return text === null || isMisleading(when, lab.departures) ? null : { text }
     })
-    return { kind: 'detail', label: labelOfStep(part, replays[0]!.lab), results }
+    const label = labelOfStep(part, replays[0]!.lab)
+    return label === undefined ? [] : { kind: 'detail', label, results }
   })
   return [
     {
@@ -69,7 +72,8 @@ const measureOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
   return (question === null ? [] : measuresOfQuestion(question, lab)).map(({ label, expression, unit }) => ({
     kind: 'detail',
     label,
-    results: replays.map(({ view }) => {
+    results: replays.map(({ view, sequel }) => {
+      if (sequel && sequel.view.measure(expression) !== replays[0]!.view.measure(expression)) return null
       const value = view.measure(expression)
       return value === null ? null : { text: formatQuantity(value, unit), ...(unit === 'ms' && { us: 1000 * value }) }
     }),
@@ -79,10 +83,16 @@ const measureOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
 /** A detector sees these only in what running, connected machines do, so its silence proves nothing during a fault. */
 const needsWorkingMachines = (name: FindingName): boolean => ['acked-write-lost', 'split-brain'].includes(name)
 
+/** The detector sees only confirmed writes of different clients. */
+const mayHideLostUpdate = (replay: Replay, unchanged: Replay): boolean =>
+  replay.view.history.length > unchanged.view.history.length ||
+  replay.view.history.some(({ outcome }) => outcome === 'unknown')
+
 /** "No" has to be true as well, and a read may get an old value without missing a write that was confirmed. */
 const EXACT_FINDING_PHRASES: { readonly [Name in FindingName]?: string } = {
   'stale-read': 'a read misses a write confirmed before it',
   'unacked-but-kept': 'a write without an OK takes effect',
+  'split-brain': 'two machines serve clients while both are in charge',
   'false-suspicion': 'a live machine is taken for dead',
 }
 
@@ -105,7 +115,10 @@ const findingOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
       label: capitalise(EXACT_FINDING_PHRASES[name] ?? FINDING_PHRASES[name]),
       results: namesByRun.map((names, run) => {
         const { end, view, lab } = replays[run]!
-        const isOpen = end === 'huge' || (lab.departures !== undefined && needsWorkingMachines(name) && view.faulty)
+        const isOpen =
+          end === 'huge' ||
+          (name === 'lost-update' && run > 0 && mayHideLostUpdate(replays[run]!, replays[0]!)) ||
+          (lab.departures !== undefined && needsWorkingMachines(name) && view.faulty)
         return isOpen && !names.includes(name) ? null : yesOrNo(names.includes(name))
       }),
     }))
@@ -142,7 +155,7 @@ const storedOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
         return { text: groups[0]![0] }
       return { text: groups.map(([value, nodes]) => `${value} on ${joinWithAnd(namesOf(lab, nodes))}`).join('; ') }
     })
-    return { kind: 'detail', label: `"${key}" at the end`, results }
+    return { kind: 'detail', label: `Key "${key}" at the end`, results }
   })
 }
 

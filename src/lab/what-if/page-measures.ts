@@ -91,11 +91,16 @@ export const hasOwnMeasure = ({ progressTemplate, progressChoices }: Goal['parts
 }
 
 /** A step's `column` is a heading of two words at most, which says little outside its table. */
-export const labelOfStep = ({ column, description, progressTemplate }: Goal['parts'][number], lab: Lab): string => {
+export const labelOfStep = (
+  { column, description, progressTemplate }: Goal['parts'][number],
+  lab: Lab,
+): string | undefined => {
   const [, placeholder = '', , other] = splitPlaceholders(progressTemplate ?? '')
   const measure =
     other === undefined ? describeMeasure(parseMeasureExpression(withoutDurationUnit(placeholder)), lab) : []
-  return 'label' in measure ? measure.label : capitalise(column ?? description)
+  if ('label' in measure) return measure.label
+  // "At most 2 syncs" cannot name a count.
+  return !column && /\b\d/.test(description) ? undefined : capitalise(column ?? description)
 }
 
 /** What the page's question measures, apart from the steps of a goal that show their own figure. */

@@ -26,7 +26,7 @@ export const partyOf = (lab: Lab, client: NodeId): string => {
 const quoteWords = (value: string): string => (value === 'nothing' || /\d/.test(value) ? value : `"${value}"`)
 
 /** In the words of the story, such as `has the room`. */
-const resultOfRequest = (lab: Lab, party: string, op: Operation | undefined): Result => {
+const resultOfRequest = (lab: Lab, party: string, op: Operation | undefined, hasValueInSomeRun: boolean): Result => {
   const said = (template: string, values: TemplateValues = {}): string =>
     formatSentence(template, { ...values, client: ['_'] }, party === 'You' ? '_' : undefined)
       .slice('_ '.length)
@@ -40,7 +40,8 @@ const resultOfRequest = (lab: Lab, party: string, op: Operation | undefined): Re
   const own = ownTemplateOf(lab, op)
   if (own && name === 'answered' && lacksValue(own, op)) return { text: 'reads nothing' }
   const fits = own?.startsWith('{client} ') && (name === 'refused' || !isRead(op) || own.includes('{value}'))
-  if (own && !fits && name === 'answered' && isRead(op) && op.output === null) return { text: 'gets an answer' }
+  if (own && !fits && name === 'answered' && isRead(op) && op.output === null)
+    return { text: hasValueInSomeRun ? 'reads the initial value' : 'gets an answer' }
   const template =
     (fits ? own : requestTemplate(name, op, { templateFor: key => DEFAULT_SENTENCE_TEMPLATES[key] })) ?? ''
   const value = toPlaceholderValues(isRead(op) ? op.output : op.input).map(text =>
@@ -70,6 +71,11 @@ const crowdOutcomes = (
       share: served / ops.length,
     }
   })
+  const refusals = opsByRun.map((ops, run) =>
+    results[run]!.text === results[0]!.text
+      ? { text: `${ops.filter(op => outcomeNameOf(op) === 'refused').length}` }
+      : null,
+  )
   const waits = opsByRun.map(ops => longestWaitOf(ops.filter(isServed)))
   return [
     {
@@ -77,23 +83,28 @@ const crowdOutcomes = (
       label: countsPeople ? `${capitalise(name.replace(/^The /, ''))} served` : `${name}, requests served`,
       results,
     },
+    { kind: 'detail', label: `${name}, requests refused`, results: refusals },
     { kind: 'detail', label: `${name}, slowest answer`, results: waits },
   ]
 }
 
 /** A request is known by what it asks, because its number shifts when an earlier one is left out. */
 const byRequest = (ops: readonly Operation[], unchanged: readonly Operation[]): ReadonlyMap<string, Operation> => {
-  const knownUs = new Set(unchanged.map(({ invokedUs }) => invokedUs))
-  // A repeat that the learner has added may come before one of the story's.
-  const knownFirst =
-    ops.length > unchanged.length
-      ? ops.toSorted((a, b) => Number(knownUs.has(b.invokedUs)) - Number(knownUs.has(a.invokedUs)))
-      : ops
-  const groups = groupBy(knownFirst, op =>
-    canonicalJson([op.kind, op.key, op.kind === 'add' ? Math.sign(Number(op.input)) : op.input]),
-  )
+  const nameOf = ({ kind, key, input }: Operation): string =>
+    canonicalJson([kind, key, kind === 'add' ? Math.sign(Number(input)) : input])
+  const originals = groupBy(unchanged, nameOf)
   return new Map(
-    [...groups].flatMap(([request, repeats]) => repeats.map((op, index) => [`${request} ${index}`, op] as const)),
+    [...groupBy(ops, nameOf)].flatMap(([request, repeats]) => {
+      const timesUs = (originals.get(request) ?? []).map(({ invokedUs }) => invokedUs)
+      // If a repeat has been added or left out, the others are known by their times.
+      const isShifted = repeats.length !== timesUs.length && repeats.length <= MAX_SINGLE_REQUESTS
+      const known = repeats.map(({ invokedUs }, index) =>
+        isShifted && repeats[index - 1]?.invokedUs !== invokedUs ? timesUs.indexOf(invokedUs) : -1,
+      )
+      const taken = new Set(known)
+      const free = [...repeats.keys()].filter(index => !taken.has(index)).reverse()
+      return repeats.map((op, index) => [`${request} ${known[index]! < 0 ? free.pop() : known[index]}`, op] as const)
+    }),
   )
 }
 
@@ -117,12 +128,13 @@ const partyOutcomes = (lab: Lab, party: string, opsByRun: readonly (readonly Ope
   const counted = told.length > 0 ? told : inOrder.map(([request]) => request)
   return inOrder.flatMap(([request, { kind }]): readonly Outcome[] => {
     const ops = requestsByRun.map(ofRun => ofRun.get(request))
+    const hasValue = ops.some(op => (op?.output ?? null) !== null)
     const ordinal = `${counted}` === request ? '' : ` (${['1st', '2nd', '3rd'][counted.indexOf(request)] ?? kind})`
     return [
       {
         kind: ops.every(op => isUntoldOk(lab, op)) ? 'detail' : 'person',
         label: name + ordinal,
-        results: ops.map(op => resultOfRequest(lab, name, op)),
+        results: ops.map(op => resultOfRequest(lab, name, op, hasValue)),
       },
       {
         kind: 'detail',
@@ -144,6 +156,8 @@ export const peopleOutcomes = (replays: readonly Replay[]): readonly Outcome[] =
       atUs > setupEndUs ? effects.flatMap(effect => (effect.type === 'completed' ? effect.op : [])) : [],
     ),
   )
+  for (const { view } of replays)
+    for (const { id, gaveUpUs } of view.history) if ((gaveUpUs ?? 0) > setupEndUs) endingLater.add(id)
   const partiesByRun = replays.map(({ view }) =>
     groupBy(
       view.history.filter(op => (op.invokedUs >= setupEndUs || endingLater.has(op.id)) && !isMereOrder(lab, op)),

@@ -11,7 +11,7 @@ import { displayNameOf } from '../story/narrate-run.ts'
 import { capitalise, formatSentence } from '../story/sentence.ts'
 import { mentionsKnob } from './departures.ts'
 import { areOverlapping, endsFault } from './repairs.ts'
-import type { Replay } from './replay.ts'
+import { type Replay, storyOf } from './replay.ts'
 import { hasNoRequests, requestsAfterSetup } from './requests.ts'
 import { type Step, stepsOf } from './steps.ts'
 import { namesOf, tellCommand } from './tell-command.ts'
@@ -145,7 +145,7 @@ const describeDeadline = ({ view, lab, change }: Replay): readonly string[] => {
       lab.departures?.nodes.includes(client) && gaveUpUs === invokedUs + lab.deadlineUs,
   )
   const limit = formatInUnit(lab.deadlineUs / 1000, 'ms')
-  return isCutShort ? [`In this story, nobody waits longer than ${limit}.`] : []
+  return isCutShort ? [`A request is given up after ${limit}, even if retries are left.`] : []
 }
 
 /** Empty unless the change consists of faults, and there is a plain reason why they did no harm. */
@@ -165,8 +165,9 @@ export const explainSameOutcome = (before: Replay, after: Replay): readonly stri
     )
   if (isDead) return ['That machine is dead by then.']
   const requests = requestsAfterSetup(after)
-  if (requests.every(op => (op.returnedUs ?? op.gaveUpUs ?? Number.POSITIVE_INFINITY) < fault.atUs!))
-    return ['Your change comes after the last request has ended.']
+  const lastLine = storyOf(before).at(-1)
+  if (fault.atUs! > Math.max(before.lastNewsUs, (lastLine?.end ?? lastLine)?.atUs ?? 0))
+    return ['Your change comes after the story has ended.']
   if (repair && command.verb !== 'slow' && requests.every(({ invokedUs }) => invokedUs > repair.atUs!))
     return ['Your change is over before the first request.']
   const [lostBefore, lostAfter] = [before, after].map(({ view }) => view.measure({ name: 'lost' }) ?? 0)

@@ -2,7 +2,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import { canonicalJson } from '../../kernel/json.ts'
 import { memoizeWeakly } from '../../kernel/memoize-last.ts'
 import { isAwaitingReply } from '../../kernel/operation.ts'
-import { EVENTS_PER_SLICE, type Sliced } from '../../kernel/sliced.ts'
+import { EVENTS_PER_SLICE, SharedWork, type Sliced } from '../../kernel/sliced.ts'
 import { msToUs } from '../../kernel/time.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
@@ -31,7 +31,7 @@ export interface Replay extends ChangedRun {
   readonly lastNewsUs: number
   /** `huge` means too many events, and `endless` that the machines never come to rest. */
   readonly end: 'settled' | 'huge' | 'endless'
-  /** The unchanged story, played for as long as this one. Set only if it has no requests, and ended sooner. */
+  /** The unchanged story, played on past its end. Set if this run is longer, to tell what that alone brings about. */
   readonly sequel?: Replay
 }
 
@@ -42,6 +42,9 @@ const MAX_GROWTH = 10
 const MIN_EVENT_LIMIT = 20_000
 /** For how many of the story's lengths the machines may keep each other busy after the last command and answer. */
 const MAX_AFTERMATH = 3
+
+/** A result may take several rounds of a timer. */
+const TIMER_ROUNDS = 4
 
 const isFromOutside = ({ cause, effects }: TraceEvent): boolean =>
   cause.type === 'act' || cause.type === 'invoke' || effects.some(({ type }) => type === 'completed')
@@ -104,7 +107,10 @@ const longestWorkUsOf = memoizeWeakly(({ view }: Replay): number => {
 const patienceFor = (before: Replay, { change, delayUs }: ChangedRun): Patience => {
   const { nowUs, trace } = before.view
   // With no request to wait for, nothing shows when a fault that lasts longer has had its effect.
-  const extraUs = Math.max(delayUs, hasNoRequests(before) && change.some(({ kind }) => kind === 'remove') ? nowUs : 0)
+  const extraUs = Math.max(
+    TIMER_ROUNDS * delayUs,
+    hasNoRequests(before) && change.some(({ kind }) => kind === 'remove') ? nowUs : 0,
+  )
   return {
     minEndUs: extraUs && nowUs + Math.min(extraUs, MAX_AFTERMATH * nowUs),
     // A fault or repair that comes later gets as much time to take effect as the story's last one had.
@@ -193,17 +199,30 @@ export function* replayBaseline(baseline: Baseline): Sliced<Replay> {
   return lasts ? replay : { ...replay, baseline: { ...baseline, question: null } }
 }
 
+const maxEventsAfter = ({ view }: Replay): number =>
+  Math.min(MAX_EVENTS, Math.max(MIN_EVENT_LIMIT, MAX_GROWTH * view.eventCount))
+
+const playOn = (before: Replay, minEndUs: number): Sliced<Replay> =>
+  playUntilSettled(before.baseline, applyChange(before.baseline, [], []), maxEventsAfter(before), true, { minEndUs })
+
+const sharedSequelOf = memoizeWeakly((before: Replay) => new SharedWork(playOn(before, 2 * before.view.nowUs)))
+
 /** Throws ChangeError. Without `keepsStory` it is quicker, and its view has neither a story nor a trace. */
 export function* replayWithChange(before: Replay, change: Change, keepsStory = hasNoRequests(before)): Sliced<Replay> {
   const { baseline, view } = before
-  const maxEvents = Math.min(MAX_EVENTS, Math.max(MIN_EVENT_LIMIT, MAX_GROWTH * view.eventCount))
   try {
     const changed = applyChange(baseline, stepsOf(view), change)
-    const after = yield* playUntilSettled(baseline, changed, maxEvents, keepsStory, patienceFor(before, changed))
-    if (!hasNoRequests(before) || after.view.nowUs <= view.nowUs) return after
-    const unchanged = applyChange(baseline, [], [])
-    const sequel = yield* playUntilSettled(baseline, unchanged, maxEvents, true, { minEndUs: after.view.nowUs })
-    return { ...after, sequel }
+    const after = yield* playUntilSettled(
+      baseline,
+      changed,
+      maxEventsAfter(before),
+      keepsStory,
+      patienceFor(before, changed),
+    )
+    if (after.view.nowUs <= view.nowUs) return after
+    // A story without requests is compared by its lines, so it needs all of them.
+    const sequel = hasNoRequests(before) ? playOn(before, after.view.nowUs) : sharedSequelOf(before).wait()
+    return { ...after, sequel: yield* sequel }
   } catch (error) {
     throw error instanceof RunError ? new ChangeError(error.sentence) : error
   }

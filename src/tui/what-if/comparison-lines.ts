@@ -53,7 +53,8 @@ export const comparisonLines = (
   const { outcomes, remarks, unjudgedGoal } = comparison
   const hasChange = key !== ''
   const isSame = hasChange && outcomes.every(({ differs }) => !differs)
-  const byImportance = outcomes.toSorted((a, b) => Number(b.differs) - Number(a.differs))
+  const matters = ({ kind, differs }: ComparedOutcome): boolean => differs || kind === 'question'
+  const byImportance = outcomes.toSorted((a, b) => Number(matters(b)) - Number(matters(a)))
   const formWith = (count: number, told: readonly string[]): LineBlock => {
     const shown = outcomes.filter(outcome => byImportance.indexOf(outcome) < count)
     const hiddenCount = outcomes.length - count + remarks.filter(remark => !told.includes(remark)).length
@@ -71,13 +72,13 @@ export const comparisonLines = (
         : []),
     ]
   }
-  const differenceCount = outcomes.filter(({ differs }) => differs).length
+  const importantCount = outcomes.filter(matters).length
   // A verdict needs the outcome that explains it, even if the list has to do with fewer rows.
-  const minCount = Math.min(outcomes.length, byImportance[0]?.kind === 'question' && differenceCount > 1 ? 2 : 1)
+  const minCount = Math.min(outcomes.length, byImportance[0]?.kind === 'question' && importantCount > 1 ? 2 : 1)
   const counts = Array.from({ length: outcomes.length - minCount + 1 }, (_, dropped) => outcomes.length - dropped)
   const brief = remarks.slice(0, 1).map(remark => (remark === unjudgedGoal ? 'The goal is not judged here.' : remark))
   const forms = [
-    ...counts.filter(count => count >= differenceCount).map(count => formWith(count, remarks)),
+    ...counts.filter(count => count >= importantCount).map(count => formWith(count, remarks)),
     ...counts.map(count => formWith(count, brief)),
   ]
   return forms.find(({ length }) => length <= rows) ?? forms.at(-1)!

@@ -6,8 +6,8 @@ const words = (...story) => whatIfTrial(...story, wide).words
 
 describe('a goal', () => {
   it.each([
-    ['challenges/releasing-safely', 'feature-flags', 'crash(lb)@2800 restart(lb)@4800', 'more requests fail'],
-    ['fallacies/administrator', 'your-turn', 'crash(cdn)@2000 restart(cdn)@7000', 'more requests fail'],
+    ['challenges/releasing-safely', 'feature-flags', 'crash(lb)@2800 restart(lb)@4800', 'its check may overlook'],
+    ['fallacies/administrator', 'your-turn', 'crash(cdn)@2000 restart(cdn)@7000', 'its check may overlook'],
     ['failures/crash', 'who-is-dead', 'heal@1500', 'one of its steps is met at first'],
     ['cap/cp-or-ap', 'move-the-partition', 'heal@10500', 'its check fits only'],
   ])('of %s %s is not called met after %s', (lesson, page, change, reason) => {
@@ -64,7 +64,7 @@ describe('the comparison', () => {
   })
 
   it('says why a late fault does no harm', () => {
-    expect(words('fallacies/latency', 'next-door', 'crash(shop)@530')).toContain('after the last request has ended')
+    expect(words('fallacies/latency', 'next-door', 'crash(shop)@530')).toContain('after the story has ended')
   })
 
   it('lists everybody who gives up, even where the story tells of no OK', () => {
@@ -128,6 +128,13 @@ it('offers no slow miner, who would find blocks sooner', () => {
 it.each([
   ['cap/partition-tolerance', 'compare-the-lists', 'clock(n1 stepMs=500)@700', /same price": at/],
   ['cap/misconceptions', 'available-means-99-99', 'crash(n2)@5000', /n3 and n3/],
+  ['challenges/non-determinism', 'two-coffees', 'drop(n1>alice#2)@when(sent n1>alice#2)', /unseen: yes → no/],
+  ['fallacies/backoff', 'exponential-backoff', 'duplicate(phones>api#196)@when(sent phones>api#196)', /264 → 281/],
+  ['base/eventual-consistency', 'your-turn', 'without(read(bob begins)@602)', /reads 8pm → reads 7pm/],
+  ['cap/the-ca-myth', 'yes-at-once-copies-later', 'n1,n2,n3.electMs=50', /nothing:00/],
+  ['fallacies/secure', 'signed-but-readable', 'without(add(alice kiosk 20)@500) add(alice kiosk 4)@500', /reads \$20/],
+  ['fallacies/transport-cost', 'do-not-send-it-twice', 'without(write(bob u1)@240) write(bob u1)@340', /cache: v1/],
+  ['start/why-distribute', 'what-you-have-built', 'without(crash(n1)@300) crash(n1)@4500', /37\.5/],
   ['challenges/crashed-or-slow', 'three-fridges', 'cut(f1|m1)@500', /does not change/],
   ['failures/symmetric-partition', 'your-turn', 'slow(n4 100)@700 slow(n4 0)@2700', /n1 asks for votes \d\d times/],
 ])('%s %s makes no false claim after %s', (lesson, page, change, claim) => {

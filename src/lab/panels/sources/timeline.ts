@@ -69,6 +69,8 @@ const MAX_SERIES_ENTRIES = 300
 const MIN_BAR_US = 10
 /** If the last change was at 2 s, the axis stops growing at 3 s, or idle time would squeeze the bars to the left. */
 const MAX_AXIS_STRETCH = 1.5
+/** With more, the axis would consist of their marks. */
+const MAX_WHAT_IF_SKIPS = 4
 const MAX_WHAT_IF_AXIS_STRETCH = 1.2
 /** The share of the axis that one character takes in an 80-column terminal, roughly. */
 const CHARACTER_SHARE = 0.03
@@ -252,7 +254,8 @@ const axisOf = (
   const pastUs = changesUs.filter(atUs => atUs > startUs && atUs <= nowUs)
   const outgrowsWindow = lab.departures && pastUs.some(atUs => atUs > startUs + windowMs * 1000)
   const windowUs = outgrowsWindow ? Infinity : windowMs * 1000
-  const skips = windowUs === Infinity ? idleStretches([startUs, ...pastUs], axisMs * 1000) : []
+  const idle = windowUs === Infinity ? idleStretches([startUs, ...pastUs], axisMs * 1000) : []
+  const skips = lab.departures && idle.length > MAX_WHAT_IF_SKIPS ? [] : idle
   const skippedUs = skippedUsBefore(skips, Infinity)
   const stretched = (atUs: number, factor: number): number =>
     startUs + factor * (atUs - skippedUsBefore(skips, atUs) - startUs)

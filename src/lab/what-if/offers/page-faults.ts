@@ -6,7 +6,7 @@ import type { Command } from '../../language/command.ts'
 import { displayNameOf } from '../../story/narrate-run.ts'
 import { added, removed } from '../change.ts'
 import { endsFault, isRepairOf, repairOf } from '../repairs.ts'
-import type { Replay } from '../replay.ts'
+import { type Replay, storyOf } from '../replay.ts'
 import { stepsOf } from '../steps.ts'
 import { isBookkeeping, tellCommand } from '../tell-command.ts'
 import { castOf } from './cast.ts'
@@ -22,6 +22,9 @@ const isIdleRepair = ({ command: { do: repair } }: DoneStep, { view, lab }: Repl
   ['honest', 'resume', 'restart'].includes(repair.verb) &&
   !stepsOf(view).some(({ command }) => endsFault(command.do, repair, lab))
 
+const isUntoldTurn = ({ command, atUs }: DoneStep, before: Replay): boolean =>
+  command.do.verb === 'set' && !storyOf(before).some(line => line.kind === 'action' && line.atUs === atUs)
+
 const faultsOf = (before: Replay): readonly PageFault[] => {
   const faults: PageFault[] = []
   for (const step of visibleStepsOf(before).filter(
@@ -29,7 +32,7 @@ const faultsOf = (before: Replay): readonly PageFault[] => {
   )) {
     const index = faults.findLastIndex(([first, end]) => !end && isRepairOf(first.command.do, step.command.do))
     if (index >= 0) faults[index] = [faults[index]![0], step]
-    else if (!isIdleRepair(step, before)) faults.push([step])
+    else if (!isIdleRepair(step, before) && !isUntoldTurn(step, before)) faults.push([step])
   }
   return faults
 }

@@ -3,6 +3,7 @@ import { formatUsAsSeconds, msToUs, SECOND_MS } from '../../../kernel/time.ts'
 import type { NodeSpec } from '../../../sim/spec.ts'
 import type { Command } from '../../language/command.ts'
 import { resolveStaticEntry } from '../../language/node-set.ts'
+import { takesPlural } from '../../story/narrate-run.ts'
 import { added, removed } from '../change.ts'
 import { numbersOfWorkload } from '../numbers.ts'
 import { partyOf } from '../people-outcomes.ts'
@@ -80,6 +81,8 @@ const requestActions = (before: Replay, step: DoneStep, request: Request): reado
   ...amountActions(step, request),
 ]
 
+const inPlural = (action: Action): Action => ({ ...action, label: action.label.replace(/^(ask|do)e?s/, '$1') })
+
 const subjectsOfParty = (before: Replay, who: string, nodes: readonly NodeSpec[]): readonly Subject[] => {
   const { lab } = before.baseline
   const includesOne = (clients: readonly string[]): boolean => nodes.some(({ id }) => clients.includes(id))
@@ -98,7 +101,9 @@ const subjectsOfParty = (before: Replay, who: string, nodes: readonly NodeSpec[]
       includesOne(command.clients.flatMap(entry => resolveStaticEntry(entry, lab.names) ?? []))
     return isTheirs ? { step, request: command } : []
   })
+  const numbered = (index: number): string => `request ${index + 1} of ${requests.length}`
   const sentences = requests.map(({ step: { atUs } }, index) => {
+    if (requests.filter(({ step }) => step.atUs === atUs).length > 1) return numbered(index)
     const line = storyOf(before).find(
       one =>
         one.kind === 'invocation' &&
@@ -109,7 +114,7 @@ const subjectsOfParty = (before: Replay, who: string, nodes: readonly NodeSpec[]
     // Where a request is only an order to act, the story tells the action.
     const [action, other] = storyOf(before).filter(one => one.atUs === atUs && one.kind === 'machine')
     if (!line && action && !other && hasNoRequests(before)) return `"${action.text}"`
-    return line?.end === undefined && line ? `"${line.text}"` : `request ${index + 1} of ${requests.length}`
+    return line?.end === undefined && line ? `"${line.text}"` : numbered(index)
   })
   const names = toldApartByTime(
     sentences,
@@ -120,7 +125,10 @@ const subjectsOfParty = (before: Replay, who: string, nodes: readonly NodeSpec[]
     who,
     name: who,
     ...(requests.length > 1 && { which: names[index]! }),
-    actions: [...requestActions(before, step, request), ...numbers],
+    actions: [
+      ...requestActions(before, step, request).map(action => (takesPlural(lab, who) ? inPlural(action) : action)),
+      ...numbers,
+    ],
   }))
 }
 
