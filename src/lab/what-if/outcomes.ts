@@ -15,6 +15,7 @@ import { isMisleading } from './departures.ts'
 import { goalResultIn } from './goal-result.ts'
 import type { Outcome, Result } from './outcome.ts'
 import { growsWithTime, hasOwnMeasure, labelOfStep, measuresOfQuestion } from './page-measures.ts'
+import { leadersOf } from './patience.ts'
 import { peopleOutcomes } from './people-outcomes.ts'
 import { countAppliedWrites, type Replay } from './replay.ts'
 import { hasNoRequests, requestsAfterSetup } from './requests.ts'
@@ -142,6 +143,10 @@ const storedOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
       const peers = view.spec.nodes.flatMap(({ id, peers }) => (holders.has(id) ? [id, ...peers] : []))
       const running = view.replicas.filter(node => peers.includes(node) && view.status(node) !== 'down')
       if (!running.some(node => holders.has(node))) return { text: 'no copy is up' }
+      // A committed write that waits in the logs for a leader is not lost.
+      const confirmed = view.history.findLast(op => op.key === key && !isRead(op) && op.outcome === 'ok')
+      const isWaiting = confirmed && running.some(node => view.view(node).unapplied?.includes(confirmed.id))
+      if (isWaiting && running.every(node => view.view(node).values[key]?.op !== confirmed.id)) return null
       const labelOf = (text: string): string => (lab.valueLabels[text] || text).replaceAll('\n', ' ')
       const copies = running.filter(node => Object.hasOwn(view.view(node).values, key))
       const groups = [...groupBy(copies, node => labelOf(formatValueOrSiblings(view.view(node).values[key]!)))]
@@ -159,12 +164,8 @@ const storedOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
   })
 }
 
-const isInCharge = (role: string | null): boolean => role === 'leader' || role === 'primary'
-
 const leaderOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
-  const leadersByRun = replays.map(({ view }) =>
-    view.servers.filter(node => view.status(node) === 'up' && isInCharge(view.view(node).role)),
-  )
+  const leadersByRun = replays.map(({ view }) => leadersOf(view))
   const results = replays.map(({ lab, end }, run) =>
     end === 'huge' ? null : { text: joinWithAnd(namesOf(lab, leadersByRun[run]!)) || 'none' },
   )

@@ -17,6 +17,7 @@ import { findRightOptionInSlices, optionHoldsIn } from '../tasks/prediction.ts'
 import { applyChange, type ChangedRun } from './apply-change.ts'
 import type { Baseline } from './baseline.ts'
 import { type Change, ChangeError } from './change.ts'
+import { leadersOf, MAX_AFTERMATH, type Patience, patienceFor } from './patience.ts'
 import { hasNoRequests } from './requests.ts'
 import { stepsOf } from './steps.ts'
 
@@ -40,11 +41,6 @@ const MAX_EVENTS = 200_000
 /** A changed run may have this many times the events of the unchanged one, and always `MIN_EVENT_LIMIT`. */
 const MAX_GROWTH = 10
 const MIN_EVENT_LIMIT = 20_000
-/** For how many of the story's lengths the machines may keep each other busy after the last command and answer. */
-const MAX_AFTERMATH = 3
-
-/** A result may take several rounds of a timer. */
-const TIMER_ROUNDS = 4
 
 const isFromOutside = ({ cause, effects }: TraceEvent): boolean =>
   cause.type === 'act' || cause.type === 'invoke' || effects.some(({ type }) => type === 'completed')
@@ -81,51 +77,12 @@ export const describeState = (view: RunView): string =>
 export const countAppliedWrites = (view: RunView, node: NodeId): number =>
   view.measure({ name: 'applied', of: [node] }) ?? 0
 
-/** For how long a run goes on at least. */
-interface Patience {
-  readonly minEndUs?: number
-  /** After a fault or a repair. */
-  readonly tailUs?: number
-  /** After the arrival of a message that serves a request. */
-  readonly workUs?: number
-}
-
-/** The longest time for which a machine has kept quiet about a request before it sent something for it. */
-const longestWorkUsOf = memoizeWeakly(({ view }: Replay): number => {
-  const arrivalsUs = new Map<string, number>()
-  let longestUs = 0
-  for (const { cause, atUs } of view.trace) {
-    if (cause.type !== 'deliver' || !cause.message.info.op) continue
-    const { from, to, info } = cause.message
-    longestUs = Math.max(longestUs, atUs - (arrivalsUs.get(`${from} ${info.op}`) ?? atUs))
-    arrivalsUs.delete(`${from} ${info.op}`)
-    arrivalsUs.set(`${to} ${info.op}`, atUs)
-  }
-  return longestUs
-})
-
-const patienceFor = (before: Replay, { change, delayUs }: ChangedRun): Patience => {
-  const { nowUs, trace } = before.view
-  // With no request to wait for, nothing shows when a fault that lasts longer has had its effect.
-  const extraUs = Math.max(
-    TIMER_ROUNDS * delayUs,
-    hasNoRequests(before) && change.some(({ kind }) => kind === 'remove') ? nowUs : 0,
-  )
-  return {
-    minEndUs: extraUs && nowUs + Math.min(extraUs, MAX_AFTERMATH * nowUs),
-    // A fault or repair that comes later gets as much time to take effect as the story's last one had.
-    tailUs: nowUs - (trace.findLast(({ cause }) => cause.type === 'act')?.atUs ?? nowUs),
-    // A run that goes like the unchanged one has to end with it.
-    workUs: Math.min(2 * longestWorkUsOf(before), nowUs - before.lastNewsUs),
-  }
-}
-
 function* playUntilSettled(
   baseline: Baseline,
   changed: ChangedRun,
   maxEvents: number,
   keepsStory: boolean,
-  { tailUs = 0, minEndUs = 0, workUs = 0 }: Patience = {},
+  { tailUs = 0, minEndUs = 0, workUs = 0, awaitsLeader = false }: Patience = {},
 ): Sliced<Replay> {
   const { lab, inputs } = changed
   const options = { collectsDisplayData: keepsStory, tracksGoalsAndLinearizability: lab.goals.length > 0 }
@@ -181,6 +138,8 @@ function* playUntilSettled(
       untilUs += Math.max(quietUs, Math.ceil(untilUs / 8))
     // Last, the machines have to stop writing and sending, which they may never do.
     else if (untilUs < Math.min(deliveredUs + workUs, plannedUs + baseline.untilUs)) untilUs = deliveredUs + workUs
+    else if (awaitsLeader && untilUs < plannedUs + baseline.untilUs && leadersOf(new RunView(run)).length === 0)
+      untilUs = plannedUs + baseline.untilUs
     else if (untilUs >= busyUs) return finish('settled', untilUs)
     else if (untilUs >= plannedUs + MAX_AFTERMATH * baseline.untilUs) return finish('endless', untilUs)
     else untilUs = busyUs

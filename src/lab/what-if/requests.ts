@@ -5,7 +5,7 @@ import { outcomeNameOf } from '../story/default-sentences.ts'
 import { requestTemplate } from '../story/event-entries.ts'
 import type { Baseline } from './baseline.ts'
 
-interface PlayedStory {
+export interface PlayedStory {
   readonly baseline: Baseline
   readonly view: RunView
 }

@@ -38,6 +38,12 @@ describe('the length of a run', () => {
     )
   })
 
+  it('grows until a new leader has applied what was committed', () => {
+    const text = words('cap/consistency', 'the-wrong-gate', 'crash(n1)@700')
+    expect(text).toContain('leader at the end: n1 → n2')
+    expect(text).not.toContain('→ gate 1')
+  })
+
   it('makes no news of what would have happened anyway', () => {
     const change = 'clock(f1 stepMs=1000)@500 clock(f1 stepMs=-1000)@10500'
     expect(words('challenges/crashed-or-slow', 'how-suspicious', change)).toContain('The outcome does not change.')

@@ -1,0 +1,59 @@
+import type { NodeId } from '../../kernel/ids.ts'
+import { memoizeWeakly } from '../../kernel/memoize-last.ts'
+import type { RunView } from '../run/run-view.ts'
+import type { ChangedRun } from './apply-change.ts'
+import { hasNoRequests, type PlayedStory } from './requests.ts'
+
+/** For how many of the story's lengths the machines may keep each other busy after the last command and answer. */
+export const MAX_AFTERMATH = 3
+
+/** A result may take several rounds of a timer. */
+const TIMER_ROUNDS = 4
+
+export const leadersOf = (view: RunView): readonly NodeId[] =>
+  view.servers.filter(node => view.status(node) === 'up' && ['leader', 'primary'].includes(view.view(node).role ?? ''))
+
+/** For how long a run goes on at least. */
+export interface Patience {
+  readonly minEndUs?: number
+  /** After a fault or a repair. */
+  readonly tailUs?: number
+  /** After the arrival of a message that serves a request. */
+  readonly workUs?: number
+  /** Whether an election gets extra time. */
+  readonly awaitsLeader?: boolean
+}
+
+/** The longest time for which a machine has kept quiet about a request before it sent something for it. */
+const longestWorkUsOf = memoizeWeakly(({ view }: PlayedStory): number => {
+  const arrivalsUs = new Map<string, number>()
+  let longestUs = 0
+  for (const { cause, atUs } of view.trace) {
+    if (cause.type !== 'deliver' || !cause.message.info.op) continue
+    const { from, to, info } = cause.message
+    longestUs = Math.max(longestUs, atUs - (arrivalsUs.get(`${from} ${info.op}`) ?? atUs))
+    arrivalsUs.delete(`${from} ${info.op}`)
+    arrivalsUs.set(`${to} ${info.op}`, atUs)
+  }
+  return longestUs
+})
+
+export const patienceFor = (
+  before: PlayedStory & { readonly lastNewsUs: number },
+  { change, delayUs }: ChangedRun,
+): Patience => {
+  const { nowUs, trace } = before.view
+  // With no request to wait for, nothing shows when a fault that lasts longer has had its effect.
+  const extraUs = Math.max(
+    TIMER_ROUNDS * delayUs,
+    hasNoRequests(before) && change.some(({ kind }) => kind === 'remove') ? nowUs : 0,
+  )
+  return {
+    awaitsLeader: leadersOf(before.view).length > 0,
+    minEndUs: extraUs && nowUs + Math.min(extraUs, MAX_AFTERMATH * nowUs),
+    // A fault or repair that comes later gets as much time to take effect as the story's last one had.
+    tailUs: nowUs - (trace.findLast(({ cause }) => cause.type === 'act')?.atUs ?? nowUs),
+    // A run that goes like the unchanged one has to end with it.
+    workUs: Math.min(2 * longestWorkUsOf(before), nowUs - before.lastNewsUs),
+  }
+}
