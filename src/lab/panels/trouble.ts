@@ -26,6 +26,10 @@ export const troubleOf = (run: RunView, node: NodeId): Trouble | undefined => {
     : undefined
 }
 
+/** A sandbox pauses a node, whereas a what-if freezes it. */
+export const statusWordOf = (run: RunView, node: NodeId): string =>
+  run.status(node) === 'paused' && run.lab.isWhatIf ? 'frozen' : run.status(node)
+
 /** On a page, the author draws the faults that its keys cause. In a what-if, nobody has foreseen them. */
 export const troubleLabelOf = (run: RunView, node: NodeId | undefined): TintedLabel | undefined => {
   const trouble = node && run.lab.departures && troubleOf(run, node)

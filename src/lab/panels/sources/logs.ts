@@ -9,6 +9,7 @@ import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
 import type { GridRow } from '../shapes/grid.ts'
+import { statusWordOf } from '../trouble.ts'
 import { formatStoredValue } from '../value-text.ts'
 import { type Ballot, ballotBelow, ballotsAfterEvent } from './logs-ballots.ts'
 import { type Attempts, attemptsAfterEvent, clientLine, groupedBySide } from './logs-clients.ts'
@@ -100,7 +101,7 @@ export const raftLogViewsOf = (run: RunView, { colourOf }: PanelPageContext): re
     const endsSide = position + 1 < nodes.length && run.isSplitAt(nodes, position + 1)
     const linkedPeerCount = logs.filter(peer => peer.node !== node && !run.isCut(node, peer.node)).length
     const isLinkedToMajority = linkedPeerCount + 1 > logs.length / 2
-    const role = run.status(node) === 'up' ? run.view(node).role : run.status(node) === 'down' ? 'down' : 'frozen'
+    const role = run.status(node) === 'up' ? run.view(node).role : statusWordOf(run, node)
     return {
       ...log,
       role,

@@ -4,6 +4,7 @@ import { isAwaitingReply, isRead, type Operation } from '../../../kernel/operati
 import type { TraceEvent } from '../../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
 import type { RunView } from '../../run/run-view.ts'
+import { statusWordOf } from '../trouble.ts'
 
 export interface StampedValue {
   readonly value: Json
@@ -51,7 +52,7 @@ export const heldBy = (run: RunView, node: NodeId, key: string): StampedValue | 
 
 /** Undefined if the node is reachable. */
 export const unreachableReason = (run: RunView, coordinator: NodeId, node: NodeId): string | undefined => {
-  if (run.status(node) !== 'up') return run.status(node) === 'down' ? 'down' : 'frozen'
+  if (run.status(node) !== 'up') return statusWordOf(run, node)
   return run.isCut(coordinator, node) || run.isCut(node, coordinator) ? 'cut off' : undefined
 }
 
