@@ -23,6 +23,9 @@ export const parseRequestId = (id: string): { readonly client: NodeId; readonly 
 /** The id of a write of null that stands for deleting a key. It supersedes no client's write. */
 export const deletionId = (name: string): RequestId => `delete ${name}` as RequestId
 export const isDeletion = (id: RequestId | null): boolean => id?.startsWith('delete ') ?? false
+/** The id of a monitor's test call, which no client has requested. */
+export const probeId = (monitor: NodeId, ordinal: number): RequestId => `${monitor}-probe#${ordinal}` as RequestId
+export const isProbe = (id: string): boolean => id.includes('-probe#')
 /** `ordinal` counts from 1. */
 export const messageId = (from: NodeId, to: NodeId, ordinal: number): MessageId =>
   `${from}>${to}#${ordinal}` as MessageId

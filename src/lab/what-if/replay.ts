@@ -1,7 +1,8 @@
-import type { NodeId } from '../../kernel/ids.ts'
-import { canonicalJson } from '../../kernel/json.ts'
+import { isProbe, type NodeId } from '../../kernel/ids.ts'
+import { canonicalJson, type JsonObject } from '../../kernel/json.ts'
 import { memoizeWeakly } from '../../kernel/memoize-last.ts'
 import { isAwaitingReply } from '../../kernel/operation.ts'
+import type { MessageInfo } from '../../kernel/protocol.ts'
 import { EVENTS_PER_SLICE, SharedWork, type Sliced } from '../../kernel/sliced.ts'
 import { msToUs } from '../../kernel/time.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
@@ -45,8 +46,16 @@ const MIN_EVENT_LIMIT = 20_000
 const isFromOutside = ({ cause, effects }: TraceEvent): boolean =>
   cause.type === 'act' || cause.type === 'invoke' || effects.some(({ type }) => type === 'completed')
 
+/** A monitor's probes never end, so no story waits for them. */
+const servesRequest = ({ op }: MessageInfo): boolean => Boolean(op && !isProbe(op))
+
 const appliesWrite = ({ effects }: TraceEvent): boolean =>
-  effects.some(effect => effect.type === 'note' && effect.text === NOTE_TEXTS.applied)
+  effects.some(
+    effect =>
+      effect.type === 'note' &&
+      effect.text === NOTE_TEXTS.applied &&
+      !isProbe(`${(effect.data as JsonObject | undefined)?.op}`),
+  )
 
 /** The latest moment for which something is certain: a command, the end of a freeze, or the arrival of a request. */
 const lastPlannedUsOf = (run: RunState): number => {
@@ -62,8 +71,9 @@ const lastPlannedUsOf = (run: RunState): number => {
 }
 
 const lastArrivalUsOf = (run: RunState): number =>
-  new RunView(run).messagesInFlight.findLast(({ message, arrivesUs }) => message.info.op && arrivesUs !== null)
-    ?.arrivesUs ?? 0
+  new RunView(run).messagesInFlight.findLast(
+    ({ message, arrivesUs }) => servesRequest(message.info) && arrivesUs !== null,
+  )?.arrivesUs ?? 0
 
 /** The machines' roles and values. */
 export const describeState = (view: RunView): string =>
@@ -117,7 +127,7 @@ function* playUntilSettled(
       if (event.cause.type === 'act') faultUs = event.atUs
       if (isFromOutside(event)) outsideUs = event.atUs
       else if (appliesWrite(event)) appliedUs = event.atUs
-      if (event.cause.type === 'deliver' && event.cause.message.info.op) deliveredUs = event.atUs
+      if (event.cause.type === 'deliver' && servesRequest(event.cause.message.info)) deliveredUs = event.atUs
       if (run.world.nextIndex >= maxEvents) return finish('huge', Math.max(1, event.atUs - 1))
       if (run.world.nextIndex % EVENTS_PER_SLICE === 0) yield
       continue

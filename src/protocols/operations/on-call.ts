@@ -13,7 +13,7 @@
 
 import { assertNever } from '../../kernel/assert-never.ts'
 import { numberFact, textFact } from '../../kernel/facts.ts'
-import { createRequestId, type NodeId } from '../../kernel/ids.ts'
+import { type NodeId, probeId } from '../../kernel/ids.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, nodeOption, numberOption } from '../options.ts'
@@ -72,7 +72,7 @@ const sendProbe = (memory: Memory, out: Out): void => {
   if (probeTarget === '') return
   memory.probesSent += 1
   memory.isProbePending = true
-  const id = createRequestId(`${self}-probe` as NodeId, memory.probesSent)
+  const id = probeId(self, memory.probesSent)
   out.send(probeTarget, clientRequestToCall({ id, kind: 'add', key: 'probe', input: 1 }))
   out.setTimer('timeout', msToTimerRange(PROBE_TIMEOUT_MS))
 }
