@@ -39,7 +39,7 @@ const MESSAGES_IN_FULL_DIAGRAM = 9
 const ROUND_HEADING = 'round '
 const LEGEND: readonly TintedLabel[] = [
   { text: '┃ knows  ', tint: 'blue' },
-  { text: '╎ has not heard  ', tint: 'dim' },
+  { text: '╎ does not know  ', tint: 'dim' },
   { text: '─▶ tells', tint: 'plain' },
 ]
 
@@ -75,7 +75,7 @@ const arrowLine = (lanes: readonly Lane[], message: GossipMessage, isFirstOfRoun
   return [
     { text: (isFirstOfRound ? `  ${message.round}` : '').padEnd(ROUND_HEADING.length) },
     ...cells,
-    { text: message.informsReceiver ? ` ${message.informed.length} know` : ' old news', tint },
+    { text: message.informsReceiver ? ` ${formatCount(message.informed.length, 'knows', 'know')}` : ' old news', tint },
   ]
 }
 
@@ -83,7 +83,7 @@ const describeMessage = (
   { from, to, round, informsReceiver, informed }: GossipMessage,
   displayName: (node: NodeId) => string,
 ): string =>
-  `Round ${round}: ${displayName(from)} tells ${displayName(to)}, ${informsReceiver ? `so ${informed.length} know` : 'who knew already'}.`
+  `Round ${round}: ${displayName(from)} tells ${displayName(to)}, ${informsReceiver ? `so ${formatCount(informed.length, 'knows', 'know')}` : 'who knew already'}.`
 
 export const createGossipDataSource: PanelDataSourceFactory<PanelDefinitionOf<'gossip'>, GossipProgress> = (
   { title, nodes, knows },
@@ -108,12 +108,14 @@ export const createGossipDataSource: PanelDataSourceFactory<PanelDefinitionOf<'g
       const hasJustLearnt = !progress.informed.includes(node)
       const isDiagramFull = progress.messages.length >= MESSAGES_IN_FULL_DIAGRAM
       if (isDiagramFull && !hasJustLearnt) return before
+      const stillKnows = (other: NodeId): boolean =>
+        run.status(other) !== 'down' && conditionHolds(knowsByNode.get(other)!, run)
       const informed = hasJustLearnt ? [...progress.informed, node] : progress.informed
       const isGossip = cause.type === 'deliver' && progress.informed.includes(cause.message.from)
       if (!isGossip) return hasJustLearnt ? { ...progress, informed, origins: [...progress.origins, node] } : before
       const { from } = cause.message
       const round = roundOf(from, progress.messages)
-      const message = { from, to: node, round, informsReceiver: hasJustLearnt, informed }
+      const message = { from, to: node, round, informsReceiver: hasJustLearnt, informed: informed.filter(stillKnows) }
       return { ...progress, informed, messages: [...progress.messages, message] }
     },
     picture: (run, { colourOf }, { origins, messages } = INITIAL_PROGRESS) => {
