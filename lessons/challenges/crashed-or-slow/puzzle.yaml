@@ -98,7 +98,7 @@ puzzle:
       on: [uneven]
       because: A slow heartbeat followed a quick one, and the gap outlasted the proxy's timeout.
     - say: no failover in a pause
-      when: measure fact mistakes of standby = 0
+      when: measure fact mistakes of standby = 0 and not standby shows seems=dead
       on: [pause]
       because:
         - when: knob standby=adaptive

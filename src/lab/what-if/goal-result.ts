@@ -1,8 +1,11 @@
 // An author writes a goal's conditions for one story. In another they can say more or less than the goal's words, so a
 // what-if gives a verdict only where that cannot be the case.
+
+import { groupBy } from '../../kernel/group-by.ts'
 import { canonicalJson } from '../../kernel/json.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { Goal } from '../definition/tasks.ts'
+import type { Command } from '../language/command.ts'
 import type { Condition } from '../language/condition.ts'
 import { conditionHolds } from '../run/condition-holds.ts'
 import { outcomeNameOf } from '../story/default-sentences.ts'
@@ -10,8 +13,11 @@ import { isGoalReached } from '../tasks/goal-parts.ts'
 import { isFault, isMisleading } from './departures.ts'
 import type { Result } from './outcome.ts'
 import { growsWithTime } from './page-measures.ts'
+import { endsFault } from './repairs.ts'
 import type { Replay } from './replay.ts'
-import { isServed, requestsAfterSetup } from './requests.ts'
+import { hasNoRequests, isServed, requestsAfterSetup } from './requests.ts'
+import { stepsOf } from './steps.ts'
+import { isBookkeeping } from './tell-command.ts'
 
 const hasMoreFailures = (replay: Replay, unchanged: Replay): boolean => {
   const countIn = (one: Replay, outcome: string): number =>
@@ -66,6 +72,7 @@ const OBSTACLES = {
   requests: "it is about the page's own requests",
   setting: "it is about the page's own numbers",
   faults: "it is about the page's own faults",
+  untested: 'an event that tests it is missing or comes too late',
   failure: 'its check may overlook the new failures',
   fleeting: 'one of its steps is met at first, but not at the end',
   deadEnd: 'the page would have stopped this run as a dead end',
@@ -103,12 +110,37 @@ const harmOf = (replay: Replay): string =>
     requestsAfterSetup(replay).some(op => isRead(op) && isServed(op) && op.output === null),
   ])
 
+/** The verbs of the faults and other events that come in time to affect a request, without the repairs. */
+const hurdlesOf = (replay: Replay): readonly string[] => {
+  const { view, lab } = replay
+  const endUs = hasNoRequests(replay)
+    ? view.nowUs
+    : view.history.reduce((max, op) => Math.max(max, op.returnedUs ?? op.gaveUpUs ?? view.nowUs), 0)
+  const commands = stepsOf(view).flatMap(({ state, atUs, command }) =>
+    state === 'done' && atUs! <= endUs ? command.do : [],
+  )
+  const isRepair = (command: Command): boolean =>
+    commands.some(fault => fault !== command && endsFault(fault, command, lab))
+  return commands.flatMap(command =>
+    command.verb === 'request' || isBookkeeping(lab, command) || isRepair(command) ? [] : command.verb,
+  )
+}
+
+/** The check of "Survive the crash" takes the crash for granted. */
+const lacksHurdle = (replay: Replay, unchanged: Replay): boolean => {
+  const left = groupBy(hurdlesOf(replay), verb => verb)
+  return [...groupBy(hurdlesOf(unchanged), verb => verb)].some(
+    ([verb, { length }]) => (left.get(verb)?.length ?? 0) < length,
+  )
+}
+
 const judgePass = (replay: Replay, unchanged: Replay, goal: Goal): Verdict => {
   const holdsIn = ({ view }: Replay, { when }: { readonly when: Condition }): boolean => conditionHolds(when, view)
   if (goal.deadEnds.some(deadEnd => holdsIn(replay, deadEnd))) return 'deadEnd'
   if (replay.lab.departures === undefined) return { text: 'met' }
   // "They get different gates" may hold although Alice got none, and "no request fails" may count only refusals.
   if (hasMoreFailures(replay, unchanged)) return 'failure'
+  if (lacksHurdle(replay, unchanged)) return 'untested'
   if (replay.opening !== unchanged.opening) return 'details'
   if (isGoalReached(goal, unchanged.view) && harmOf(replay) !== harmOf(unchanged)) return 'details'
   // On a page, a goal stays reached.
