@@ -1,7 +1,10 @@
 import { memoizeWeakly } from '../../kernel/memoize-last.ts'
+import type { Condition } from '../language/condition.ts'
+import { conditionHolds } from '../run/condition-holds.ts'
 import { describeUnjudgedGoal } from './goal-result.ts'
 import { areDifferent, type Outcome, type Result } from './outcome.ts'
 import { outcomesOf } from './outcomes.ts'
+import { growsWithTime } from './page-measures.ts'
 import { explainSameOutcome, remarksOn } from './remarks.ts'
 import type { Replay } from './replay.ts'
 
@@ -12,6 +15,8 @@ export interface ComparedOutcome extends Pick<Outcome, 'kind' | 'label'> {
 }
 
 export interface Comparison {
+  /** `undecided` means that no outcome differs, but that the page's question, which has none here, is affected. */
+  readonly summary: 'differs' | 'same' | 'undecided'
   /** The question and the people, and any detail that differs. */
   readonly outcomes: readonly ComparedOutcome[]
   /** Sentences on a run that was cut off or that begins differently, and on steps that no longer happen. */
@@ -30,6 +35,28 @@ const isNoRepeat = (
   ['yes', 'no'].includes(after.text) ||
   all.findIndex(other => other.before.text === before.text && other.after.text === after.text) === index
 
+const affectsQuestion = (before: Replay, after: Replay): boolean => {
+  const { question } = before.baseline
+  if (question === null) return false
+  const conditions =
+    question.kind === 'goal'
+      ? question.goal.parts.map(({ when }) => when)
+      : question.prediction.options.flatMap(({ rightWhen }) => rightWhen ?? [])
+  const flipsIn = ({ view }: Replay, condition: Condition): boolean =>
+    conditionHolds(condition, view) !== conditionHolds(condition, before.view)
+  const isMatterOfTime = (condition: Condition): boolean =>
+    after.sequel !== undefined && (growsWithTime(condition, before) || flipsIn(after.sequel, condition))
+  return conditions.some(condition => flipsIn(after, condition) && !isMatterOfTime(condition))
+}
+
+const summaryOf = (outcomes: readonly ComparedOutcome[], before: Replay, after: Replay): Comparison['summary'] => {
+  if (outcomes.some(({ differs }) => differs)) return 'differs'
+  const isAnswered = outcomes.some(({ kind }) => kind === 'question')
+  return !isAnswered && affectsQuestion(before, after) ? 'undecided' : 'same'
+}
+
+const UNJUDGED_ANSWER = "The page's answer may not hold here. Its check fits only the page's own story."
+
 const compare = (before: Replay, after: Replay): Comparison => {
   const outcomes = outcomesOf([before, after])
     .flatMap(({ kind, label, results: [first, second] }) => {
@@ -40,12 +67,15 @@ const compare = (before: Replay, after: Replay): Comparison => {
     })
     .filter(isNoRepeat)
   const remarks = remarksOn(before, after)
-  const needsReason = remarks.length === 0 && outcomes.every(({ differs }) => !differs)
+  const summary = summaryOf(outcomes, before, after)
+  const needsReason = remarks.length === 0 && summary === 'same'
+  const doubts = summary === 'undecided' && before.baseline.question?.kind === 'prediction' ? [UNJUDGED_ANSWER] : []
   const unjudged = describeUnjudgedGoal(before, after)
   return {
+    summary,
     outcomes,
     unjudgedGoal: unjudged[0],
-    remarks: [...(needsReason ? explainSameOutcome(before, after) : remarks), ...unjudged],
+    remarks: [...(needsReason ? explainSameOutcome(before, after) : remarks), ...doubts, ...unjudged],
   }
 }
 

@@ -12,9 +12,12 @@ export interface ValueOutcomes {
 }
 
 const MIN_ANSWERED_SHARE = 2 / 3
+const NOT_JUDGED: Result = { text: 'not judged' }
 
 const mainDifferenceOf = (before: Replay, after: Replay): Result | null => {
-  const differences = compareReplays(before, after).outcomes.filter(({ differs }) => differs)
+  const { summary, outcomes } = compareReplays(before, after)
+  if (summary === 'undecided') return NOT_JUDGED
+  const differences = outcomes.filter(({ differs }) => differs)
   const main = differences.find(({ kind }) => kind === 'person') ?? differences[0]
   if (main === undefined) return null
   const { text, briefText = text, tone } = main.after
@@ -49,6 +52,6 @@ export const valueOutcomesOf = (before: Replay, replays: readonly Replay[], areA
   const common = best ?? (areAlike ? candidates.find(hasChanged) : undefined)
   const isGoal = common?.kind === 'question' && before.baseline.question?.kind === 'goal'
   const resultOf = (replay: Replay, run: number): Result | null =>
-    common?.results[run + 1] ?? (isGoal ? { text: 'not judged' } : mainDifferenceOf(before, replay))
+    common?.results[run + 1] ?? (isGoal ? NOT_JUDGED : mainDifferenceOf(before, replay))
   return { common: common ?? null, results: replays.map(resultOf) }
 }

@@ -50,9 +50,9 @@ export const comparisonLines = (
   const paragraph = (text: string, style: 'bad' | 'highlight' | 'strong' | 'dim'): LineBlock =>
     wrapToWidth(withUnitsKept(line(sanitizeLine(text), style)), columns)
   if (refusal !== null) return paragraph(`${capitalise(refusal)}.`, 'bad')
-  const { outcomes, remarks, unjudgedGoal } = comparison
+  const { summary, outcomes, remarks, unjudgedGoal } = comparison
   const hasChange = key !== ''
-  const isSame = hasChange && outcomes.every(({ differs }) => !differs)
+  const isSame = hasChange && summary === 'same'
   const matters = ({ kind, differs }: ComparedOutcome): boolean => differs || kind === 'question'
   const byImportance = outcomes.toSorted((a, b) => Number(matters(b)) - Number(matters(a)))
   const formWith = (count: number, told: readonly string[]): LineBlock => {

@@ -37,7 +37,7 @@ const formatWhatIfStory = (report: WhatIfReport, unicode: boolean): string => {
 
 const formatWhatIf = (report: WhatIfReport, unicode: boolean): string => {
   const { code, changes, before, after } = report
-  const { outcomes, remarks } = compareReplays(before, after)
+  const { summary, outcomes, remarks } = compareReplays(before, after)
   const head = [...changes.map(change => ['what if', formatChange(change)]), ['code', code]]
   const [question] = outcomes.filter(({ kind }) => kind === 'question')
   const rows = outcomes.map(({ kind, label, before, after }) => [
@@ -59,7 +59,7 @@ const formatWhatIf = (report: WhatIfReport, unicode: boolean): string => {
     '',
     ...(question ? [sanitizeLine(question.label)] : []),
     ...(rows.length > 0 ? table : []),
-    ...(outcomes.some(({ differs }) => differs)
+    ...(summary !== 'same'
       ? []
       : [rows.length > 0 ? 'The outcome is the same.' : 'This story has no request to compare.']),
     ...remarks.map(sanitizeLine),

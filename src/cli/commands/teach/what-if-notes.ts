@@ -16,7 +16,8 @@ const answerOf = (lesson: Lesson, lab: Lab, page: Page, { change }: Suggestion):
   const baseline = expectedBaselineOf(expectedPageAt(lesson, lab, lesson.pages.indexOf(page)))
   const before = runToCompletion(replayBaseline(baseline))
   try {
-    const { outcomes } = compareReplays(before, runToCompletion(replayWithChange(before, change)))
+    const { summary, outcomes, remarks } = compareReplays(before, runToCompletion(replayWithChange(before, change)))
+    if (summary === 'undecided') return remarks.join(' ')
     const sentences = outcomes
       .filter(({ differs }) => differs)
       .slice(0, MAX_OUTCOMES)
