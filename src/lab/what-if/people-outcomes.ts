@@ -4,6 +4,7 @@ import { canonicalJson } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { isAwaitingReply, isRead, type Operation } from '../../kernel/operation.ts'
 import { formatInUnit } from '../../kernel/units.ts'
+import { hasWorkload } from '../definition/has-workload.ts'
 import type { Lab } from '../definition/lab.ts'
 import { DEFAULT_SENTENCE_TEMPLATES, outcomeNameOf } from '../story/default-sentences.ts'
 import { lacksValue, requestTemplate } from '../story/event-entries.ts'
@@ -60,6 +61,7 @@ const longestWaitOf = (ops: readonly Operation[]): Result | null => {
 const crowdOutcomes = (
   name: string,
   countsPeople: boolean,
+  period: string,
   opsByRun: readonly (readonly Operation[])[],
 ): readonly Outcome[] => {
   const results = opsByRun.map((ops): Result => {
@@ -80,7 +82,7 @@ const crowdOutcomes = (
   return [
     {
       kind: 'person',
-      label: countsPeople ? `${capitalise(name.replace(/^The /, ''))} served` : `${name}, requests served`,
+      label: `${countsPeople ? capitalise(name.replace(/^The /, '')) : `${name}, requests`} served${period}`,
       results,
     },
     { kind: 'detail', label: `${name}, requests refused`, results: refusals },
@@ -114,13 +116,32 @@ const asksOnceEach = (lab: Lab, ops: readonly Operation[]): boolean =>
 /** Somebody with more requests than this is summed up like a crowd. */
 const MAX_SINGLE_REQUESTS = 3
 
-const partyOutcomes = (lab: Lab, party: string, opsByRun: readonly (readonly Operation[])[]): readonly Outcome[] => {
+/** Empty unless a steady stream of requests began in the set-up, which a machine's own counter includes. */
+const countedPeriodOf = ({ view, baseline: { lab, setupEndUs } }: Replay, party: string): string =>
+  view.history.some(
+    ({ client, returnedUs }) =>
+      (returnedUs ?? setupEndUs) < setupEndUs && hasWorkload(lab, client) && partyOf(lab, client) === party,
+  )
+    ? ` after ${formatInUnit(setupEndUs / 1000, 'ms')}`
+    : ''
+
+const partyOutcomes = (
+  unchanged: Replay,
+  party: string,
+  opsByRun: readonly (readonly Operation[])[],
+): readonly Outcome[] => {
+  const { lab } = unchanged.baseline
   const name = capitalise(party)
   const requestsByRun = opsByRun.map(ops => byRequest(ops, opsByRun[0]!))
   const requests = new Map(requestsByRun.toReversed().flatMap(ofRun => [...ofRun]))
   const isCrowd = [...requests.values()].some(({ client }) => lab.crowds.has(client))
   if (isCrowd || isPluralName(name) || requests.size > MAX_SINGLE_REQUESTS)
-    return crowdOutcomes(name, isCrowd && opsByRun.every(ops => asksOnceEach(lab, ops)), opsByRun)
+    return crowdOutcomes(
+      name,
+      isCrowd && opsByRun.every(ops => asksOnceEach(lab, ops)),
+      countedPeriodOf(unchanged, party),
+      opsByRun,
+    )
   const inOrder = [...requests].sort(([, a], [, b]) => a.invokedUs - b.invokedUs)
   const isUntold = (request: string): boolean =>
     isUntoldOk(lab, requestsByRun.find(ofRun => ofRun.has(request))?.get(request))
@@ -166,7 +187,7 @@ export const peopleOutcomes = (replays: readonly Replay[]): readonly Outcome[] =
   )
   return [...new Set(partiesByRun.flatMap(parties => [...parties.keys()]))].flatMap(party =>
     partyOutcomes(
-      lab,
+      replays[0]!,
       party,
       partiesByRun.map(parties => parties.get(party) ?? []),
     ),
