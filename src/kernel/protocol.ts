@@ -152,7 +152,7 @@ export interface Protocol<Disk, Memory, Message, Timer extends string, Config> {
    * search of the state space (lab/explore) need not distinguish states that differ only in when things happened.
    */
   ignoresClock?(config: Config): boolean
-  /** Set if it takes a timer's delay for a random number. A `slow` fault biases that, so a what-if offers none. */
+  /** Set if it takes a timer's delay for a random number. A `slow` fault biases that, so a what-if allows none. */
   readonly measuresTimers?: true
   /**
    * Set if the protocol always waits for its fsync before it acknowledges a write, and so has no `awaitSync` option.

@@ -17,7 +17,7 @@ import { clientsInScene, numbersOfNode, type ResolvedNumber, resolveNumber, sets
 import { isRepairOf } from './repairs.ts'
 import type { Step } from './steps.ts'
 import { storyTemplatesOf } from './story-templates.ts'
-import { isBookkeeping, tellCommand, tellRepairBriefly } from './tell-command.ts'
+import { isBookkeeping, sceneOf, tellCommand, tellRepairBriefly } from './tell-command.ts'
 
 /** A lab and inputs that the simulator runs like any others. */
 export interface ChangedRun {
@@ -153,6 +153,12 @@ const tellMovedSwitch = (
   return (key?.commands.length === 1 && isImmediate(key.commands[0]!) && key.storyTextOverride) || undefined
 }
 
+const refuseSlowTimers = (additions: readonly ScheduledCommand[], { nodes }: SimSpec): void => {
+  const slowed = additions.flatMap(({ do: command }) => (command.verb === 'slow' ? [command.nodes].flat() : []))
+  const node = nodes.find(({ id, protocol }) => protocol.measuresTimers && slowed.includes(id))
+  if (node) throw new ChangeError(`${node.id} draws random numbers from its timers, so it cannot be slowed`)
+}
+
 interface EditedSteps {
   readonly steps: readonly Step[]
   readonly removedSteps: readonly Step[]
@@ -186,9 +192,9 @@ export const applyChange = (baseline: Baseline, steps: readonly Step[], change: 
   const settings = { ...baseline.settings, ...Object.fromEntries(switches) }
   const spec = buildSimSpec(lab, settings, seed)
   const numbers = change.flatMap(edit => (edit.kind === 'number' ? resolveNumber(edit, lab, spec) : []))
-  // A command may also name machines of other pages.
-  const scene = { ...lab, nodes: lab.nodes.filter(({ id }) => spec.nodes.some(node => node.id === id)) }
+  const scene = sceneOf(lab, spec)
   const additions = change.flatMap(edit => (edit.kind === 'add' ? edit.command : []))
+  refuseSlowTimers(additions, spec)
   const removedSteps = findRemovedSteps(change, steps)
   const sentenceOf = (command: ScheduledCommand): string | undefined =>
     additions.length === change.length

@@ -14,7 +14,7 @@ import { areOverlapping, endsFault } from './repairs.ts'
 import { type Replay, storyOf } from './replay.ts'
 import { hasNoRequests, requestsAfterSetup } from './requests.ts'
 import { type Step, stepsOf } from './steps.ts'
-import { namesOf, tellCommand } from './tell-command.ts'
+import { namesOf, sceneOf, tellCommand } from './tell-command.ts'
 
 /** Completes "waits for". */
 const describeAwaited = (condition: Condition, lab: Lab): string | undefined => {
@@ -60,7 +60,7 @@ const describeCause = (cause: RefusalCause | undefined, lab: Lab): string | unde
 }
 
 const describeMissedStep = (step: Step, before: Replay, after: Replay): string => {
-  const { lab } = after
+  const lab = sceneOf(after.lab, after.view.spec)
   const {
     command: { do: command, when },
     refusal,

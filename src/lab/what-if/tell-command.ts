@@ -3,6 +3,7 @@ import { groupBy } from '../../kernel/group-by.ts'
 import { type MessageId, type NodeId, nodeId } from '../../kernel/ids.ts'
 import { joinWithAnd } from '../../kernel/join-words.ts'
 import { formatInUnit } from '../../kernel/units.ts'
+import type { SimSpec } from '../../sim/spec.ts'
 import type { KnobValue, Lab } from '../definition/lab.ts'
 import type { Command, ScheduledCommand } from '../language/command.ts'
 import type { LinkSides } from '../language/link-text.ts'
@@ -173,6 +174,12 @@ const changesNothing = ({ optionsByRole, optionsByNode, protocolByRole, links, n
 export const isBookkeeping = (lab: Lab, command: Command): boolean =>
   command.verb === 'set' &&
   lab.knobs.some(({ name, key, values }) => name === command.knob && key === null && values.every(changesNothing))
+
+/** The lab without the machines of other pages, which a command may also name. */
+export const sceneOf = (lab: Lab, spec: SimSpec): Lab => ({
+  ...lab,
+  nodes: lab.nodes.filter(({ id }) => spec.nodes.some(node => node.id === id)),
+})
 
 /** The story's sentence for a command that no author has described, with the names of the picture. */
 export const tellCommand = (lab: Lab, command: Command): string => {

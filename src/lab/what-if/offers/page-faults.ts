@@ -8,7 +8,7 @@ import { added, removed } from '../change.ts'
 import { endsFault, isRepairOf, repairOf } from '../repairs.ts'
 import { type Replay, storyOf } from '../replay.ts'
 import { stepsOf } from '../steps.ts'
-import { isBookkeeping, tellCommand } from '../tell-command.ts'
+import { isBookkeeping, sceneOf, tellCommand } from '../tell-command.ts'
 import { castOf } from './cast.ts'
 import type { Action, Subject } from './offer.ts'
 import { amountParameter, commandAt, FOR_EVER, lengthParameter, typicalMsOf } from './parameters.ts'
@@ -147,10 +147,13 @@ const victimActions = (before: Replay, fault: PageFault): readonly Action[] => {
 const MAX_NAMED_FAULTS = 3
 
 export const pageFaultSubjects = (before: Replay): readonly Subject[] => {
-  const { lab } = before.baseline
+  const lab = sceneOf(before.baseline.lab, before.view.spec)
   const faults = faultsOf(before)
+  const requests = visibleStepsOf(before).filter(({ command }) => command.do.verb === 'request')
+  const events = [...faults.map(([step]) => step), ...requests]
   const sentences = faults.map(([{ issued, command }]) => {
-    const isAlone = faults.filter(([other]) => other.issued === issued).length === 1
+    // A key's sentence tells of everything that the key does.
+    const isAlone = events.filter(other => other.issued === issued).length === 1
     return `"${(isAlone && labKeyBindingOf(lab, issued.do)?.storyTextOverride) || tellCommand(lab, command.do)}"`
   })
   const names = toldApartByTime(
