@@ -8,6 +8,14 @@ describe('a goal', () => {
   it.each([
     ['challenges/releasing-safely', 'feature-flags', 'crash(lb)@2800 restart(lb)@4800', 'its check may overlook'],
     ['fallacies/administrator', 'your-turn', 'crash(cdn)@2000 restart(cdn)@7000', 'its check may overlook'],
+    [
+      'challenges/releasing-safely',
+      'canary-deployment',
+      'without(crash(recs)@when(measure calls of recs >= 10))',
+      'an event that tests it',
+    ],
+    ['fallacies/topology', 'a-shorter-memory', 'without(crash(n2)@60000)', 'an event that tests it'],
+    ['fallacies/topology', 'a-shorter-memory', 'without(crash(n2)@60000) crash(n2)@400000', 'an event that tests it'],
     ['failures/crash', 'who-is-dead', 'heal@1500', 'one of its steps is met at first'],
     ['cap/cp-or-ap', 'move-the-partition', 'heal@10500', 'its check fits only'],
   ])('of %s %s is not called met after %s', (lesson, page, change, reason) => {
@@ -23,6 +31,17 @@ describe('a goal', () => {
   it('does not fail because a fresh answer has replaced a refusal', () => {
     const text = words('base/eventual-consistency', 'a-limit-please', 'heal@4000')
     expect(text).toMatch(/is refused → is told 8pm.*is not judged/)
+  })
+
+  it('is judged if its fault comes later, but still in time', () => {
+    expect(words('fallacies/topology', 'a-shorter-memory', 'without(crash(n2)@60000) crash(n2)@61000')).toContain(
+      'moves": met',
+    )
+  })
+
+  it('counts a false alarm that is never taken back', () => {
+    const text = words('challenges/crashed-or-slow', 'your-turn', 'without(pause(db 3000)@6900) pause(db)@6900')
+    expect(text).toContain('"Choose both timeouts" is not judged')
   })
 
   it('is judged if a request only comes later', () => {
@@ -49,6 +68,12 @@ describe('the length of a run', () => {
     expect(words('challenges/crashed-or-slow', 'how-suspicious', change)).toContain('The outcome does not change.')
   })
 
+  it("does not grow with a monitor's probes", () => {
+    const screen = whatIfScreen('fallacies/administrator', 'twelve-hours', 'slow(cdn 10)@0')
+    expect(screen).toContain(' green ')
+    expect(screen).not.toContain('alarm')
+  })
+
   it('adds no heartbeats to a count of messages', () => {
     const change = 'link(alice|n1 loss=0.01)@400 link(alice|n1 default)@20400'
     expect(words('cap/partition-tolerance', 'how-often-to-compare', change)).toContain('The outcome does not change.')
@@ -67,6 +92,16 @@ describe('the comparison', () => {
     expect(words('cap/availability', 'cap-has-no-clock', 'without(cut(n1)@500) cut(n2)@500')).toContain(
       'sold on n1 → sold on n1 and n3',
     )
+  })
+
+  it('claims no sameness if the change may have overturned an answer that it cannot judge', () => {
+    const text = words('base/soft-state', 't1-goes-home', 'crash(office)@22000')
+    expect(text).toMatch(/answer may not hold here.*North crashes not judged/)
+    expect(text).not.toContain('does not change')
+  })
+
+  it('says from when it counts if the set-up has requests of the same crowd', () => {
+    expect(words('fallacies/topology', 'the-next-tenant', '')).toContain('served after 1 s: 179 of 179')
   })
 
   it('says why a late fault does no harm', () => {
@@ -123,6 +158,23 @@ it('bills an answer that the link loses', () => {
   const screen = change => whatIfScreen('fallacies/transport-cost', 'send-less', change)
   const billAfter = change => /the bill.*(\$[\d.]+)/.exec(screen(change))[1]
   expect(billAfter('link(api>p1..p10 loss=0.3)@0')).toBe(billAfter(''))
+})
+
+it('does not count a dead office among those that know', () => {
+  const screen = whatIfScreen('base/soft-state', 'five-offices', 'crash(office)@23500')
+  expect(screen.match(/\d(?= know)/g)).toEqual(['1', '2', '2', '3', '4'])
+})
+
+it('does not name a fault after the requests that its key also makes', () => {
+  expect(words('fallacies/secure', 'stop-the-copies', '')).toMatch(/"The clock of Alice[^"]+" does not happen/)
+})
+
+it('names only the machines of the page in its faults', () => {
+  expect(words('failures/crash', 'pull-the-plug', '')).toContain('"n1, n2 and n3 crash" does not happen')
+})
+
+it('refuses a slow miner from a script', () => {
+  expect(words('failures/proof-of-work', 'weak-attacker', 'slow(m1 100)@500')).toContain('cannot be slowed')
 })
 
 it('offers no slow miner, who would find blocks sooner', () => {
