@@ -173,8 +173,8 @@ it('names only the machines of the page in its faults', () => {
   expect(words('failures/crash', 'pull-the-plug', '')).toContain('"n1, n2 and n3 crash" does not happen')
 })
 
-it('refuses a slow miner from a script', () => {
-  expect(words('failures/proof-of-work', 'weak-attacker', 'slow(m1 100)@500')).toContain('cannot be slowed')
+it.each(['m1', 'servers'])('refuses a script that slows %s among miners', nodes => {
+  expect(words('failures/proof-of-work', 'weak-attacker', `slow(${nodes} 100)@500`)).toContain('cannot be slowed')
 })
 
 it('offers no slow miner, who would find blocks sooner', () => {
