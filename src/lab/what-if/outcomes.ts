@@ -1,6 +1,6 @@
 import type { FindingName } from '../../check/finding.ts'
 import { groupBy } from '../../kernel/group-by.ts'
-import type { NodeId } from '../../kernel/ids.ts'
+import { isProbe, type NodeId } from '../../kernel/ids.ts'
 import { joinWithAnd } from '../../kernel/join-words.ts'
 import { isRead } from '../../kernel/operation.ts'
 import { hasWorkload } from '../definition/has-workload.ts'
@@ -179,6 +179,8 @@ const workOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
     countAppliedWrites(replay.view, node) - (replay.appliedInSetup.get(node) ?? 0)
   const [worker, other] = view.servers.filter(node => replays.some(({ view }) => countAppliedWrites(view, node) > 0))
   if (worker === undefined || other !== undefined) return []
+  // The count would include the probes, and so grow with the length of the run.
+  if (view.trace.some(({ cause }) => cause.type === 'deliver' && isProbe(cause.message.info.op ?? ''))) return []
   const results = replays.map(replay => (replay.end === 'huge' ? null : { text: `${appliedBy(worker, replay)}` }))
   return [{ kind: 'detail', label: `Writes applied by ${namesOf(lab, [worker])}`, results }]
 }

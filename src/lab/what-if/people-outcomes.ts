@@ -122,7 +122,7 @@ const countedPeriodOf = ({ view, baseline: { lab, setupEndUs } }: Replay, party:
     ({ client, returnedUs }) =>
       (returnedUs ?? setupEndUs) < setupEndUs && hasWorkload(lab, client) && partyOf(lab, client) === party,
   )
-    ? ` after ${formatInUnit(setupEndUs / 1000, 'ms')}`
+    ? ` from ${formatInUnit(setupEndUs / 1000, 'ms')} on`
     : ''
 
 const partyOutcomes = (

@@ -74,6 +74,11 @@ describe('the length of a run', () => {
     expect(screen).not.toContain('alarm')
   })
 
+  it('adds no probes to a count of writes', () => {
+    const change = 'slow(cdn 10)@30000 slow(cdn 0)@31000'
+    expect(words('fallacies/administrator', 'twelve-hours', change)).toContain('The outcome does not change.')
+  })
+
   it('adds no heartbeats to a count of messages', () => {
     const change = 'link(alice|n1 loss=0.01)@400 link(alice|n1 default)@20400'
     expect(words('cap/partition-tolerance', 'how-often-to-compare', change)).toContain('The outcome does not change.')
@@ -101,7 +106,7 @@ describe('the comparison', () => {
   })
 
   it('says from when it counts if the set-up has requests of the same crowd', () => {
-    expect(words('fallacies/topology', 'the-next-tenant', '')).toContain('served after 1 s: 179 of 179')
+    expect(words('fallacies/topology', 'the-next-tenant', '')).toContain('served from 1 s on: 179 of 179')
   })
 
   it('says why a late fault does no harm', () => {
