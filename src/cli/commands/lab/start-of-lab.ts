@@ -10,15 +10,21 @@ import type { AppStartOptions } from '../../../tutor/start-app.ts'
 import type { CommandContext } from '../../context.ts'
 import { looksLikeRunCode } from '../../names.ts'
 import { resolveRunArguments } from '../../resolve-run.ts'
+import { createStatusLine } from '../../status-line.ts'
 import { answerWhatIf, resolveStory } from '../run/what-if.ts'
 
 const isLesson = (course: Course, name: string): boolean => allLessons(course.index).some(({ id }) => id === name)
 
-const startOfRunCode = async (course: Course, code: string): Promise<AppStartOptions> => {
+const startOfRunCode = async (
+  course: Course,
+  code: string,
+  showStatus: (text: string) => void,
+): Promise<AppStartOptions> => {
   const resolved = await resolveRunCode(course, code)
   const { lab, seed, settings, commands, atUs, notice, whatIf } = resolved
   if (!whatIf)
     return { kind: 'lab', opened: { type: 'lab-opened', lab, run: { seed, settings, commands }, atUs, notice } }
+  showStatus('Simulating the what-if...')
   const story = resolveStory(course, resolved, undefined, false)
   // This also refuses a change that cannot be made, before the tutor takes over the screen.
   const { changes } = answerWhatIf(story, whatIf.changes)
@@ -35,7 +41,10 @@ export const startOfLab = async (
   context: CommandContext,
 ): Promise<AppStartOptions> => {
   const course = await context.course()
-  if (looksLikeRunCode(target)) return startOfRunCode(course, target)
+  if (looksLikeRunCode(target)) {
+    const showStatus = createStatusLine(context.stderr)
+    return startOfRunCode(course, target, showStatus).finally(() => showStatus(''))
+  }
   const run = await resolveRunArguments({ labOrRunCode: target, seed }, context)
   const pages = isLesson(course, target) ? pagesWithStory(course.lesson(target), run.lab) : []
   return pages.length > 0
