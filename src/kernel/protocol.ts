@@ -21,7 +21,8 @@ export interface ProtocolState<Disk, Memory> {
 export type NodeEvent<Message, Timer extends string, Config> =
   | { readonly type: 'started'; readonly now: number; readonly restarted: boolean }
   | { readonly type: 'message'; readonly now: number; readonly from: NodeId; readonly message: Message }
-  | { readonly type: 'timer'; readonly now: number; readonly timer: Timer }
+  /** `lateUs` is set if the timer is overdue, as when the node was busy or paused. */
+  | { readonly type: 'timer'; readonly now: number; readonly timer: Timer; readonly lateUs?: number }
   /** The lab asks this node, a client, to perform an operation. `Outbox.complete` ends it. */
   | { readonly type: 'request'; readonly now: number; readonly request: ClientRequest }
   /**
@@ -152,8 +153,8 @@ export interface Protocol<Disk, Memory, Message, Timer extends string, Config> {
    * search of the state space (lab/explore) need not distinguish states that differ only in when things happened.
    */
   ignoresClock?(config: Config): boolean
-  /** Set if it takes a timer's delay for a random number. A `slow` fault biases that, so a what-if allows none. */
-  readonly measuresTimers?: true
+  /** For a protocol that works in rounds without any request. A what-if plays on until no node is in one. */
+  isMidRound?(state: ProtocolState<Disk, Memory>): boolean
   /**
    * Set if the protocol always waits for its fsync before it acknowledges a write, and so has no `awaitSync` option.
    * This flag suppresses the warning that a lab's slow disk may lose acknowledged writes.

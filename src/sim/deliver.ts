@@ -2,6 +2,7 @@ import { assertNever } from '../kernel/assert-never.ts'
 import type { NodeId } from '../kernel/ids.ts'
 import { copyJson, type Json } from '../kernel/json.ts'
 import type { TraceCause } from '../kernel/trace.ts'
+import { monotonicToSimulationUs } from './clock.ts'
 import { sampleBernoulli, transmit } from './network.ts'
 import { handleNodeEvent, mustWaitInInbox, resumeNode, scheduleWake, startNode } from './node.ts'
 import { recordCompletion } from './operations.ts'
@@ -35,10 +36,11 @@ export const dispatchEvent = (step: StepContext, due: ScheduledEvent): TraceCaus
 }
 
 const fireTimer = (step: StepContext, id: NodeId, timer: string): TraceCause => {
-  const { timers } = nodeStateOf(step, id)
+  const { timers, clock } = nodeStateOf(step, id)
   const at = timers.findIndex(pending => pending.name === timer)
+  const lateUs = step.world.nowUs - monotonicToSimulationUs(clock, timers[at]!.dueMonotonicUs)
   timers.splice(at, 1)
-  handleNodeEvent(step, id, { type: 'timer', timer })
+  handleNodeEvent(step, id, lateUs > 0 ? { type: 'timer', timer, lateUs } : { type: 'timer', timer })
   return { type: 'timer', node: id, timer }
 }
 

@@ -7,7 +7,6 @@ import type { Departures, Knob, KnobValue, Lab, Workload } from '../definition/l
 import { buildSimSpec } from '../definition/lab-spec.ts'
 import { type ScheduledCommand, verbOf } from '../language/command.ts'
 import { formatCommand } from '../language/command-text.ts'
-import { resolveStaticEntry } from '../language/node-set.ts'
 import { formatScheduledCommand } from '../language/script-text.ts'
 import { isImmediate } from '../run/run-commands.ts'
 import type { RunInputs } from '../run/run-state.ts'
@@ -154,14 +153,6 @@ const tellMovedSwitch = (
   return (key?.commands.length === 1 && isImmediate(key.commands[0]!) && key.storyTextOverride) || undefined
 }
 
-const refuseSlowTimers = (additions: readonly ScheduledCommand[], { names }: Lab, { nodes }: SimSpec): void => {
-  const slowed = additions
-    .flatMap(({ do: command }) => (command.verb === 'slow' ? command.nodes : []))
-    .flatMap(entry => resolveStaticEntry(entry, names) ?? [])
-  const node = nodes.find(({ id, protocol }) => protocol.measuresTimers && slowed.includes(id))
-  if (node) throw new ChangeError(`${node.id} draws random numbers from its timers, so it cannot be slowed`)
-}
-
 interface EditedSteps {
   readonly steps: readonly Step[]
   readonly removedSteps: readonly Step[]
@@ -197,7 +188,6 @@ export const applyChange = (baseline: Baseline, steps: readonly Step[], change: 
   const numbers = change.flatMap(edit => (edit.kind === 'number' ? resolveNumber(edit, lab, spec) : []))
   const scene = sceneOf(lab, spec)
   const additions = change.flatMap(edit => (edit.kind === 'add' ? edit.command : []))
-  refuseSlowTimers(additions, lab, spec)
   const removedSteps = findRemovedSteps(change, steps)
   const sentenceOf = (command: ScheduledCommand): string | undefined =>
     additions.length === change.length

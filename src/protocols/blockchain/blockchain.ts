@@ -136,8 +136,8 @@ const requestRandomNumber = (memory: BlockchainMemory, now: number, out: Out): v
 }
 
 /** The result is strictly between 0 and 1. Call this when the `draw` timer fires, whose random delay it measures. */
-const readRandomNumber = ({ drawTimerSetAtUs }: BlockchainMemory, now: number): number =>
-  Math.min(MAX_RANDOM_DELAY_US, Math.max(1, now - drawTimerSetAtUs)) / (MAX_RANDOM_DELAY_US + 1)
+const readRandomNumber = ({ drawTimerSetAtUs }: BlockchainMemory, dueUs: number): number =>
+  Math.min(MAX_RANDOM_DELAY_US, Math.max(1, dueUs - drawTimerSetAtUs)) / (MAX_RANDOM_DELAY_US + 1)
 
 /**
  * Inverse transform sampling turns `uniform` into an exponentially distributed mining time. That distribution is
@@ -287,7 +287,8 @@ const on = (
       receive(state, event.from, event.message, out)
       break
     case 'timer':
-      if (event.timer === 'draw') scheduleNextBlock(memory.config, readRandomNumber(memory, event.now), out)
+      if (event.timer === 'draw')
+        scheduleNextBlock(memory.config, readRandomNumber(memory, event.now - (event.lateUs ?? 0)), out)
       else if (event.timer === 'mine') onBlockMined(state, event.now, out)
       else publish(state, out)
       break
@@ -334,8 +335,7 @@ const describe = (m: BlockchainMessage): MessageInfo => {
 
 export const blockchain: Protocol<BlockchainDisk, BlockchainMemory, BlockchainMessage, Timer, BlockchainConfig> = {
   name: 'chain',
-  revision: 1,
-  measuresTimers: true,
+  revision: 2,
   boot: (self, peers, disk, config) => ({
     disk: disk ?? { chain: { blocks: {}, tip: genesisId, height: 0, spent: {} }, mined: 0, deepestReorg: 0 },
     memory: {

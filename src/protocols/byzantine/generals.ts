@@ -369,5 +369,6 @@ export const byzantineGenerals: Protocol<null, Memory, GeneralsMessage, Timer, C
   on,
   view,
   describe,
+  isMidRound: ({ memory: { instance } }) => instance.number > 0 && instance.decision === null,
   noteSentences: { [NOTE_TEXTS.decided]: '{node} {decides|decide} to {value}' },
 }

@@ -63,6 +63,17 @@ const attack = (m: Mining, ms = 12_000): { readonly delivered: boolean; readonly
   return { delivered: run.operation(op).outcome === 'ok', stolen: run.value('shop', 'coin') === 'm4' }
 }
 
+test('a slow miner finds no more blocks than a fast one', () => {
+  const [fast, slow] = [0, 20_000].map(costUs => {
+    const run = mine()
+    run.act({ act: 'slow', node: nodeId('m4'), costUs })
+    run.run(20_000)
+    return diskOf(run, 'm4').mined
+  })
+  expect(slow).toBeGreaterThan(fast / 2)
+  expect(slow).toBeLessThanOrEqual(fast)
+})
+
 const choose = (n: number, k: number): number => (k === 0 ? 1 : (choose(n - 1, k - 1) * n) / k)
 
 const power = (x: number, n: number): number => (n === 0 ? 1 : x * power(x, n - 1))

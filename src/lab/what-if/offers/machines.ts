@@ -58,7 +58,7 @@ const faultsOf = (before: Replay, { id, protocol, config, peers }: NodeSpec): re
   return [
     { label: 'crashes', command: () => ({ verb: 'crash', nodes }) },
     { label: 'freezes', command: () => ({ verb: 'pause', nodes }) },
-    ...(protocol.measuresTimers ? [] : [slow]),
+    slow,
     {
       label: 'is cut off',
       command: () => ({ verb: 'cut', sides, oneWay: false }),
