@@ -28,10 +28,13 @@ panels:
       - { text: switched back to blue, when: knob deployed=standby and knob live=blue }
       - { text: green is live, when: knob deployed=standby }
       - { text: "flag: {knob flag}", when: knob deployed=all and not did set }
+      - text: no canary
+        when: not knob verdict=none and users ok and not ever (knob deployed=one or knob deployed=two or knob deployed=three)
       - { text: "canary missed it, rolled back", when: knob verdict=passed and knob deployed=none, tint: bad }
       - text: canary caught it, rolled back
         when: users fail and knob verdict=pending and knob deployed=none and recs is down
       - { text: rolled back after 2 s, when: users fail and knob deployed=none }
+      - { text: deployed despite failures, when: ever (users fail and knob deployed=none and did set) }
       - { text: rolling back, when: users fail and did set and (knob recs=fragile or knob deployed=three) }
       - { text: "canary passed, so all get v2", when: knob verdict=passed }
       - { text: watching the canary, when: knob verdict=pending }

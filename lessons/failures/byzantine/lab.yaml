@@ -289,7 +289,7 @@ predictions:
   - id: three-tables
     exact: true
     ask: In doubt they believe n1. But n1 is the liar, and tells n2 to attack and n3 to retreat. They compare what they heard. What do they do?
-    run: { knobs: { generals: three, tie: commander }, do: "x@0", untilMs: 900 }
+    run: { knobs: { generals: three, tie: commander, battles: one }, do: "x@0", untilMs: 900 }
     options:
       - id: both-attack
         say: Both attack

@@ -134,8 +134,8 @@ panels:
       - { text: "Purchases: {ok of customers} paid, {fail of customers} failed.", when: customers invoked }
   rotation:
     kind: timeline
-    title: from old certificates to new
-    aside: 1 s = 1 hour
+    title: rotating certificates
+    aside: a second is an hour
     axisUnit: h
     fromMs: 0
     axisMs: 40000

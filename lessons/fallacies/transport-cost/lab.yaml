@@ -158,6 +158,10 @@ panels:
         unit: bytes
         max: 353000
         tint: lit
+      - label: { text: all views, when: knob who=alice and measure operations of alice >= 4 }
+        amount: { bytes: delivered reply to alice }
+        unit: bytes
+        max: 353000
       - label: { text: profiles sent, when: knob who=popular }
         amount: { events: 'delivered reply like "200" to p1..p10' }
         max: 50

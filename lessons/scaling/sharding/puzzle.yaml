@@ -21,6 +21,7 @@ cards:
   router: ["{phase}"]
 called: { router: the router, A: A, B: B, C: C, D: D }
 story:
+  duplicate-applied: ""
   asks write: "{client} saves the address {value}"
   asks read: ""
   starts copying: The shop copies some keys to D

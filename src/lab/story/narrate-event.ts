@@ -1,7 +1,7 @@
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { isAmongArrows, type StoryArrow, withNewRelayedReplies, withPreviousHops } from './arrows.ts'
 import { type NewStoryEntry, storyEntriesOfEvent } from './event-entries.ts'
-import { allowsList } from './sentence.ts'
+import { allowsList, placeholdersIn } from './sentence.ts'
 import {
   appendToStoryList,
   differingPlaceholders,
@@ -25,6 +25,10 @@ const MAX_LIST_SPAN_US = 50_000
 const mayResultFrom = ({ cause }: TraceEvent, entry: StoryEntry): boolean =>
   cause.type === 'deliver' && cause.message.sentAt >= entry.index
 
+/** "Bob keeps pizza and sushi, stamp 2 and 3" would seem to pair the items of two lists. */
+const hasOtherList = ({ template, values }: StoryEntry, name: string): boolean =>
+  name !== 'node' && placeholdersIn(template).some(other => other !== name && (values[other]?.length ?? 0) > 1)
+
 /** Null if the two sentences must stay separate. */
 const mergeEntries = (last: StoryEntry, entry: NewStoryEntry, event: TraceEvent): StoryEntry | null => {
   if (last.template !== entry.template || last.kind === 'action' || last.kind === 'finding') return null
@@ -38,6 +42,7 @@ const mergeEntries = (last: StoryEntry, entry: NewStoryEntry, event: TraceEvent)
   const mergeable = (last.kind === 'lost' || last.kind === 'machine') && different.length === 1 && last.times === 1
   if (
     !mergeable ||
+    hasOtherList(last, name) ||
     !allowsList(last.template, name) ||
     event.atUs - last.atUs > MAX_LIST_SPAN_US ||
     mayResultFrom(event, last)

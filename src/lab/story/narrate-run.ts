@@ -42,7 +42,7 @@ export const displayNameOf = (lab: Lab, id: NodeId): string => {
 
 /** People can be several, whereas a machine is one even if it is called `orders`. */
 export const takesPlural = (lab: Lab, name: string): boolean =>
-  name === 'You' ||
+  /^you$/i.test(name) ||
   (isPluralName(name) && !lab.nodes.some(({ id, kind }) => kind === 'server' && displayNameOf(lab, id) === name))
 
 /** Whether a client is one node that stands for many people, and has a plural name such as `Buyers`. */
@@ -98,6 +98,8 @@ export const isImperative = (label: string): boolean =>
 export const storyAfterCommand = (run: RunState, command: Command, event: TraceEvent | null): Story => {
   if (event?.cause.type === 'invoke') return run.story
   const { lab } = run.constants
+  // The story's own repair may have come first.
+  if (lab.departures && command.verb === 'heal' && run.story.network.at(-1)?.cuts.size === 0) return run.story
   const key = labKeyBindingOf(lab, command)
   const description = key?.label ?? describeCommand(command)
   // Commands are compared by identity, because the learner may issue one that equals a scripted command.

@@ -5,7 +5,7 @@ import { newLinesOf } from '../../lab/what-if/new-lines.ts'
 import { linesAfterSetup } from '../../lab/what-if/replay.ts'
 import { isAtFinalMoment } from '../../player/playback.ts'
 import { shownStoryOf } from '../../player/stage-run.ts'
-import { blankLine, type Line, line } from '../line.ts'
+import { blankLine, type Line, line, plainText } from '../line.ts'
 import type { Layout } from '../screen/layout.ts'
 import { textPanel } from '../stage/shapes/text.ts'
 import { drawPanelStack, panelStackHeightRange, resolvedHeightRange } from '../stage/stack.ts'
@@ -33,10 +33,12 @@ const storyOf = ({ answer: { run, after, key }, runs }: OpenWhatIf): StoryView =
   }
 }
 
+const showsResult = ({ answer, cursor }: OpenWhatIf): boolean => isAtFinalMoment(answer.run) && cursor !== TIME
+
 const drawStory = (state: OpenWhatIf, columns: number, rows: number, theme: Theme): readonly Line[] => {
   const story = storyOf(state)
   if (story.lines.length === 0) return [line('This story has no lines.', 'dim')]
-  const isResult = isAtFinalMoment(state.answer.run) && state.cursor !== TIME
+  const isResult = showsResult(state)
   const shown = isResult ? digestOf(story, columns, rows - 1) : story
   const { lines } = shown
   if (lines.length === 0) return []
@@ -48,6 +50,10 @@ const drawStory = (state: OpenWhatIf, columns: number, rows: number, theme: Them
     ...storyRows({ ...shown, ...position }, columns, rows - 1, theme).map(({ text }) => text),
   ]
 }
+
+/** A path keeps rows free at its end for messages that are still to come. */
+const withoutBareLifelines = (picture: readonly Line[], { glyph }: Theme): readonly Line[] =>
+  picture.slice(0, picture.findLastIndex(row => plainText(row).replaceAll(glyph.vertical, '').trim() !== '') + 1)
 
 /** A heading and four lines. */
 const MIN_STORY_ROWS = 5
@@ -96,7 +102,9 @@ export const drawWhatIfStage = (state: OpenWhatIf, layout: Layout, theme: Theme)
   )
   const pictureRows = Math.min(rows - 1, wanted)
   const drawn = drawPanelStack(panels, columns, pictureRows, theme)
-  const picture = Array.from({ length: pictureRows }, (_, row) => drawn[row] ?? blankLine)
+  const whole = Array.from({ length: pictureRows }, (_, row) => drawn[row] ?? blankLine)
+  const needsRoom = hasPath && showsResult(state) && rows - 1 - pictureRows < MIN_STORY_ROWS
+  const picture = needsRoom ? withoutBareLifelines(whole, theme) : whole
   const gap = rows - pictureRows > ROOMY_STORY_ROWS ? [blankLine] : []
   const above = [...picture, ...(pictureRows > 0 ? gap : []), timeBar, ...gap]
   const hasStory = rows - above.length >= 2 && (storyOf(state).lines.length > 0 || state.view === 'story')

@@ -44,7 +44,7 @@ describe('a path in a what-if', () => {
     'fallacies/administrator sunday-2-am',
     'customers.retries=2',
     'OK ×29',
-    'from old certificates to new',
+    'rotating certificates',
   )
   shows(
     'leaves out the legend of the arrows that it replaces',

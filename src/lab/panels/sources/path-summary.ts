@@ -1,4 +1,4 @@
-import type { MessageId } from '../../../kernel/ids.ts'
+import { isProbe, type MessageId } from '../../../kernel/ids.ts'
 import { sum } from '../../../kernel/sum.ts'
 import type { MessageRecord, TraceEvent } from '../../../kernel/trace.ts'
 import type { RunView } from '../../run/run-view.ts'
@@ -17,6 +17,8 @@ interface Bundle extends PathLink {
   readonly text: string
   readonly fate?: 'arrived' | 'lost'
   readonly isOverhead: boolean
+  /** The answers to a monitor's probes are counted apart from those to people. */
+  readonly isProbe: boolean
   readonly count: number
   /** When the first of them were sent, so that a page's set-up can be left out. */
   readonly sentUs: readonly number[]
@@ -26,13 +28,16 @@ interface Bundle extends PathLink {
 
 export type Summary = readonly Bundle[]
 
+const areAlike = (a: Bundle, b: Pick<Bundle, 'text' | 'isProbe'>): boolean =>
+  a.text === b.text && a.isProbe === b.isProbe
+
 const withMessage = (
   summary: Summary,
   { id, sentUs }: MessageRecord,
   kind: Omit<Bundle, 'count' | 'sentUs' | 'ids'>,
 ): Summary => {
   const old = summary.find(
-    ({ from, to, text, fate }) => from === kind.from && to === kind.to && text === kind.text && fate === kind.fate,
+    other => other.from === kind.from && other.to === kind.to && other.fate === kind.fate && areAlike(other, kind),
   )
   if (old === undefined) return [...summary, { ...kind, count: 1, sentUs: [sentUs], ids: [id] }].slice(-MAX_BUNDLES)
   return summary.with(summary.indexOf(old), {
@@ -64,7 +69,12 @@ export const observeSummary = (
     const message = sentMessageOf(effect, event)
     const link = message && linkOf(message, boxes)
     if (message && link) {
-      const kind = { ...link, text: textOf(message, event, run), isOverhead: isOverhead(message, run) }
+      const kind = {
+        ...link,
+        text: textOf(message, event, run),
+        isOverhead: isOverhead(message, run),
+        isProbe: isProbe(message.info.op ?? ''),
+      }
       summary = withMessage(summary, message, kind)
     }
     if (effect.type === 'lost') summary = withFate(summary, effect.message, 'lost')
@@ -82,7 +92,7 @@ const rowsOf = (summary: Summary): readonly Summary[] => {
   const rows: Bundle[][] = []
   for (const bundle of summary) {
     const free = rows.filter(row => !row.some(other => overlap(other, bundle)))
-    const isAlike = ({ text }: Bundle): boolean => text === bundle.text
+    const isAlike = (other: Bundle): boolean => areAlike(other, bundle)
     const isRelay = (other: Bundle): boolean => isAlike(other) && (continues(bundle, other) || continues(other, bundle))
     const row =
       free.find(one => !bundle.isOverhead && one.some(isRelay)) ??
@@ -93,7 +103,7 @@ const rowsOf = (summary: Summary): readonly Summary[] => {
   return rows
 }
 
-/** In the order of each bundle's first message. Handshakes and acks that have arrived are the first to give way. */
+/** In the order of each bundle's first message. Handshakes, acks and probes that have arrived are the first to give way. */
 export const summaryRowsOf = (summary: Summary, count: number, pageContext: PanelPageContext): readonly PathRow[] => {
   const shown = summary
     .map(one => {
@@ -103,7 +113,8 @@ export const summaryRowsOf = (summary: Summary, count: number, pageContext: Pane
     .filter(one => one.count > 0)
     .sort((a, b) => Math.min(...a.sentUs) - Math.min(...b.sentUs))
   const all = rowsOf(shown)
-  const rows = all.length > count ? rowsOf(shown.filter(one => !one.isOverhead || one.fate !== 'arrived')) : all
+  const rows =
+    all.length > count ? rowsOf(shown.filter(one => !(one.isOverhead || one.isProbe) || one.fate !== 'arrived')) : all
   return Array.from({ length: count }, (_, index) => ({
     isTall: false,
     arrows: (rows.slice(-count)[index] ?? []).map(one => ({ ...arrowOf(one, pageContext), times: one.count })),
