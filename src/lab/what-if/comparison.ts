@@ -5,8 +5,9 @@ import { describeUnjudgedGoal } from './goal-result.ts'
 import { areDifferent, type Outcome, type Result } from './outcome.ts'
 import { outcomesOf } from './outcomes.ts'
 import { growsWithTime } from './page-measures.ts'
-import { explainSameOutcome, remarksOn } from './remarks.ts'
+import { remarksOn } from './remarks.ts'
 import type { Replay } from './replay.ts'
+import { explainSameOutcome } from './same-outcome.ts'
 
 export interface ComparedOutcome extends Pick<Outcome, 'kind' | 'label'> {
   readonly before: Result

@@ -94,7 +94,8 @@ const whoRow = (subjects: readonly Subject[], draft: Draft | null): Row => {
 
 const whichRows = (subjects: readonly Subject[], draft: Draft): readonly Row[] => {
   const { who, which } = draft.subject
-  if (which === undefined) return []
+  // A person's number applies to all their requests.
+  if (which === undefined || (draft.action.isNumber && draft.subject.name === who)) return []
   const group = subjects.filter(subject => subject.who === who)
   const drafts = group.map(subject => (subject === draft.subject ? draft : draftOf(subject, draft)))
   const areAlike = drafts.every(

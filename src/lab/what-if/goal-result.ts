@@ -1,29 +1,29 @@
 // An author writes a goal's conditions for one story. In another they can say more or less than the goal's words, so a
 // what-if gives a verdict only where that cannot be the case.
 
-import { groupBy } from '../../kernel/group-by.ts'
 import { canonicalJson } from '../../kernel/json.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { Goal } from '../definition/tasks.ts'
-import type { Command } from '../language/command.ts'
 import type { Condition } from '../language/condition.ts'
 import { conditionHolds } from '../run/condition-holds.ts'
 import { outcomeNameOf } from '../story/default-sentences.ts'
 import { isGoalReached } from '../tasks/goal-parts.ts'
 import { isFault, isMisleading } from './departures.ts'
+import { lacksHurdle } from './hurdles.ts'
 import type { Result } from './outcome.ts'
 import { growsWithTime } from './page-measures.ts'
-import { endsFault } from './repairs.ts'
 import type { Replay } from './replay.ts'
-import { hasNoRequests, isServed, requestsAfterSetup } from './requests.ts'
-import { stepsOf } from './steps.ts'
-import { isBookkeeping } from './tell-command.ts'
+import { isServed, requestsAfterSetup } from './requests.ts'
 
 const hasMoreFailures = (replay: Replay, unchanged: Replay): boolean => {
   const countIn = (one: Replay, outcome: string): number =>
     requestsAfterSetup(one).filter(op => outcomeNameOf(op) === outcome).length
   return ['refused', 'unanswered'].some(outcome => countIn(replay, outcome) > countIn(unchanged, outcome))
 }
+
+const hasSmallerCrowd = ({ change, lab, view }: Replay, unchanged: Replay): boolean =>
+  view.history.length < unchanged.view.history.length &&
+  change.some(edit => edit.kind === 'number' && lab.workloads.some(({ name }) => name === edit.target))
 
 /** Who asks for what, each in their own order, but not when. */
 const requestsOf = (replay: Replay): string =>
@@ -72,7 +72,7 @@ const OBSTACLES = {
   requests: "it is about the page's own requests",
   setting: "it is about the page's own numbers",
   faults: "it is about the page's own faults",
-  untested: 'an event that tests it is missing or comes too late',
+  untested: 'an event that tests it is missing, too short or too late',
   failure: 'its check may overlook the new failures',
   fleeting: 'one of its steps is met at first, but not at the end',
   deadEnd: 'the page would have stopped this run as a dead end',
@@ -84,7 +84,7 @@ type Verdict = Result | keyof typeof OBSTACLES
 const NOT_MET: Result = { text: 'not met' }
 
 /** Null if no step is sure to have failed. */
-const judgeMiss = (replay: Replay, unchanged: Replay, goal: Goal): Result | null => {
+const judgeMiss = (replay: Replay, unchanged: Replay, goal: Goal): Verdict | null => {
   const { departures } = replay.lab
   const failsOn = ({ description }: Goal['parts'][number]): Result => ({
     text: `fails on "${description}"`,
@@ -94,6 +94,8 @@ const judgeMiss = (replay: Replay, unchanged: Replay, goal: Goal): Result | null
   if (departures === undefined) return missed[0] ? failsOn(missed[0]) : NOT_MET
   const exceeded = missed.find(({ when }) => exceedsLimit(when, replay))
   if (exceeded) return failsOn(exceeded)
+  // "All 100 are served" says nothing about a run with 50 requests.
+  if (hasSmallerCrowd(replay, unchanged) && !hasMoreFailures(replay, unchanged)) return 'requests'
   const ranLonger = replay.view.nowUs > unchanged.view.nowUs
   const step = missed.find(({ when }) => failsAsWorded(when, replay) && !(ranLonger && growsWithTime(when, unchanged)))
   if (step === undefined) return null
@@ -109,30 +111,6 @@ const harmOf = (replay: Replay): string =>
     ...HARMFUL_FINDINGS.map(name => replay.view.findings.some(finding => finding.name === name)),
     requestsAfterSetup(replay).some(op => isRead(op) && isServed(op) && op.output === null),
   ])
-
-/** The verbs of the faults and other events that come in time to affect a request, without the repairs. */
-const hurdlesOf = (replay: Replay): readonly string[] => {
-  const { view, lab } = replay
-  const endUs = hasNoRequests(replay)
-    ? view.nowUs
-    : view.history.reduce((max, op) => Math.max(max, op.returnedUs ?? op.gaveUpUs ?? view.nowUs), 0)
-  const commands = stepsOf(view).flatMap(({ state, atUs, command }) =>
-    state === 'done' && atUs! <= endUs ? command.do : [],
-  )
-  const isRepair = (command: Command): boolean =>
-    commands.some(fault => fault !== command && endsFault(fault, command, lab))
-  return commands.flatMap(command =>
-    command.verb === 'request' || isBookkeeping(lab, command) || isRepair(command) ? [] : command.verb,
-  )
-}
-
-/** The check of "Survive the crash" takes the crash for granted. */
-const lacksHurdle = (replay: Replay, unchanged: Replay): boolean => {
-  const left = groupBy(hurdlesOf(replay), verb => verb)
-  return [...groupBy(hurdlesOf(unchanged), verb => verb)].some(
-    ([verb, { length }]) => (left.get(verb)?.length ?? 0) < length,
-  )
-}
 
 const judgePass = (replay: Replay, unchanged: Replay, goal: Goal): Verdict => {
   const holdsIn = ({ view }: Replay, { when }: { readonly when: Condition }): boolean => conditionHolds(when, view)

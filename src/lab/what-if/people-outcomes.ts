@@ -10,7 +10,7 @@ import { DEFAULT_SENTENCE_TEMPLATES, outcomeNameOf } from '../story/default-sent
 import { lacksValue, requestTemplate } from '../story/event-entries.ts'
 import { displayNameOf, isPluralName } from '../story/narrate-run.ts'
 import { capitalise, formatSentence, type TemplateValues, toPlaceholderValues } from '../story/sentence.ts'
-import type { Outcome, Result } from './outcome.ts'
+import { durationResult, type Outcome, type Result } from './outcome.ts'
 import type { Replay } from './replay.ts'
 import { isMereOrder, isServed, isUntoldOk, ownTemplateOf } from './requests.ts'
 
@@ -55,7 +55,7 @@ const resultOfRequest = (lab: Lab, party: string, op: Operation | undefined, has
 
 const longestWaitOf = (ops: readonly Operation[]): Result | null => {
   const us = ops.reduce((max, { invokedUs, returnedUs }) => Math.max(max, (returnedUs ?? -1) - invokedUs), -1)
-  return us < 0 ? null : { text: formatInUnit(Number((us / 1000).toPrecision(3)), 'ms'), us }
+  return us < 0 ? null : durationResult(us)
 }
 
 const crowdOutcomes = (

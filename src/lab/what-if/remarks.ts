@@ -1,8 +1,9 @@
+import type { NodeId } from '../../kernel/ids.ts'
 import { joinWithAnd } from '../../kernel/join-words.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
 import { formatInUnit } from '../../kernel/units.ts'
 import type { RefusalCause } from '../../sim/refusal.ts'
-import type { Lab } from '../definition/lab.ts'
+import type { Lab, Workload } from '../definition/lab.ts'
 import { formatCommand } from '../language/command-text.ts'
 import type { Condition } from '../language/condition.ts'
 import { formatScheduledCommand } from '../language/script-text.ts'
@@ -10,10 +11,10 @@ import { FINDING_PHRASES } from '../story/default-sentences.ts'
 import { displayNameOf } from '../story/narrate-run.ts'
 import { capitalise, formatSentence } from '../story/sentence.ts'
 import { mentionsKnob } from './departures.ts'
-import { areOverlapping, endsFault } from './repairs.ts'
-import { type Replay, storyOf } from './replay.ts'
-import { hasNoRequests, requestsAfterSetup } from './requests.ts'
+import { areOverlapping, endsFault, repairOf, targetsOf } from './repairs.ts'
+import type { Replay } from './replay.ts'
 import { type Step, stepsOf } from './steps.ts'
+import { describeSuspicion } from './suspicions.ts'
 import { namesOf, sceneOf, tellCommand } from './tell-command.ts'
 
 /** Completes "waits for". */
@@ -22,7 +23,11 @@ const describeAwaited = (condition: Condition, lab: Lab): string | undefined => 
     case 'operation': {
       const who = joinWithAnd(namesOf(lab, condition.selector.clients))
       if (condition.is === 'ok') return `${who}'s OK`
-      return condition.is === 'unknown' ? `${who} to give up` : condition.is === 'fail' ? `a no to ${who}` : undefined
+      return condition.is === 'unknown'
+        ? `${who} to give up`
+        : condition.is === 'fail'
+          ? `a request by ${who} to fail`
+          : undefined
     }
     case 'message':
       return `a message that is never ${condition.happened}`
@@ -82,6 +87,13 @@ const describeMissedStep = (step: Step, before: Replay, after: Replay): string =
     : `Your change "${tellCommand(lab, command)}" has no effect, because ${reason}.`
 }
 
+/** A key may begin by undoing a fault that this story never has. */
+const repairsNothing = ({ command: { do: command }, refusal }: Step, { view, lab }: Replay): boolean => {
+  if (refusal?.cause.kind !== 'already' || repairOf(command) !== null) return false
+  const own = stepsOf(view).map(step => step.command.do)
+  return own.map(formatCommand).includes(formatCommand(command)) && !own.some(fault => endsFault(fault, command, lab))
+}
+
 /** The steps that were not carried out, unless they were not without the change either. */
 export const missedStepsOf = (before: Replay, after: Replay): readonly Step[] => {
   const isMissed = ({ state }: Step): boolean => state !== 'done'
@@ -90,6 +102,7 @@ export const missedStepsOf = (before: Replay, after: Replay): readonly Step[] =>
     .map(({ command }) => formatCommand(command.do))
   return stepsOf(after.view)
     .filter(isMissed)
+    .filter(step => !repairsNothing(step, before))
     .filter(({ command }) => {
       const index = expected.indexOf(formatCommand(command.do))
       if (index >= 0) expected.splice(index, 1)
@@ -103,7 +116,7 @@ const hasOtherSettings = (before: Replay, after: Replay): boolean =>
   Object.entries(before.view.initialSettings).some(([knob, value]) => after.view.initialSettings[knob] !== value)
 
 /** The steps that were carried out, oldest first. One that the learner has only moved is still the story's own. */
-const stepsByOwner = (before: Replay, after: Replay): { own: readonly Step[]; added: readonly Step[] } => {
+export const stepsByOwner = (before: Replay, after: Replay): { own: readonly Step[]; added: readonly Step[] } => {
   const spare = new Set(stepsOf(before.view))
   const done = stepsOf(after.view)
     .filter(({ state }) => state === 'done')
@@ -126,7 +139,10 @@ const describeEndedFaults = (before: Replay, after: Replay): readonly string[] =
   const timeOf = ({ atUs }: Step): string => `At ${formatUsAsSeconds(atUs!)} s`
   return added.flatMap(fault => {
     const end = endOf(fault)
-    if (end === undefined) return []
+    const replacesOwn = after.change.some(
+      edit => edit.kind === 'remove' && areOverlapping(edit.command.do, fault.command.do, after.view),
+    )
+    if (end === undefined || replacesOwn) return []
     if (own.includes(end)) return `${timeOf(end)}, the story's own repair also ends the fault that you added.`
     const isAlsoEnded = (other: Step): boolean =>
       other.atUs! < end.atUs! &&
@@ -148,31 +164,28 @@ const describeDeadline = ({ view, lab, change }: Replay): readonly string[] => {
   return isCutShort ? [`A request is given up after ${limit}, even if retries are left.`] : []
 }
 
-/** Empty unless the change consists of faults, and there is a plain reason why they did no harm. */
-export const explainSameOutcome = (before: Replay, after: Replay): readonly string[] => {
-  const { own, added } = stepsByOwner(before, after)
-  const [fault, repair, other] = added
-  if (fault === undefined || other || after.change.length !== added.length || hasNoRequests(after)) return []
-  const { do: command } = fault.command
-  if (command.verb === 'request' || (repair && !endsFault(command, repair.command.do, after.lab))) return []
-  const isDead =
-    'nodes' in command &&
-    own.some(
-      ({ command: { do: crash }, atUs }) =>
-        atUs! <= fault.atUs! &&
-        areOverlapping(crash, { verb: 'crash', nodes: command.nodes }, after.view) &&
-        !own.some(later => endsFault(crash, later.command.do, after.lab)),
-    )
-  if (isDead) return ['That machine is dead by then.']
-  const requests = requestsAfterSetup(after)
-  const lastLine = storyOf(before).at(-1)
-  if (fault.atUs! > Math.max(before.lastNewsUs, (lastLine?.end ?? lastLine)?.atUs ?? 0))
-    return ['Your change comes after the story has ended.']
-  if (repair && command.verb !== 'slow' && requests.every(({ invokedUs }) => invokedUs > repair.atUs!))
-    return ['Your change is over before the first request.']
-  const [lostBefore, lostAfter] = [before, after].map(({ view }) => view.measure({ name: 'lost' }) ?? 0)
-  const losesMessages = command.verb === 'link' && command.set !== 'default' && command.set.loss
-  return losesMessages && lostBefore === lostAfter ? ['In this run, no more messages are lost than before.'] : []
+/** A learner who raises a crowd's rate expects more requests. */
+const describeRequestLimit = ({ view, lab, change }: Replay): readonly string[] => {
+  const isLimited = ({ name, clients, maxOperationsPerClient }: Workload): boolean =>
+    change.some(edit => edit.kind === 'number' && edit.name === 'ratePerS' && edit.target === name) &&
+    clients.every(client => view.history.filter(op => op.client === client).length >= maxOperationsPerClient)
+  return lab.workloads.some(isLimited)
+    ? ['The number of requests is limited, so a higher rate only sends them sooner.']
+    : []
+}
+
+const describeAmnesia = (before: Replay, after: Replay): readonly string[] => {
+  const holdsValues = ({ view }: Replay, node: NodeId): boolean =>
+    view.servers.includes(node) && Object.keys(view.view(node).values).length > 0
+  const restarted = stepsByOwner(before, after).added.flatMap(({ command: { do: command } }) =>
+    command.verb === 'restart' ? targetsOf(command, after.view) : [],
+  )
+  const nodes = after.view.servers
+    .filter(node => restarted.includes(node))
+    .filter(node => after.view.world.nodes[node]?.state?.disk === null)
+    .filter(node => holdsValues(before, node) && !holdsValues(after, node))
+  const template = '{nodes} {keeps|keep} nothing on disk, so the crash erases all that {it knows|they know}.'
+  return nodes.length > 0 ? [formatSentence(template, { nodes: namesOf(after.lab, nodes) })] : []
 }
 
 export const remarksOn = (before: Replay, after: Replay): readonly string[] => {
@@ -186,6 +199,9 @@ export const remarksOn = (before: Replay, after: Replay): readonly string[] => {
     ...(after.opening === before.opening
       ? []
       : ['The change applies from the very start, so the story begins in another state.']),
+    ...describeSuspicion(before, after),
+    ...describeRequestLimit(after),
+    ...describeAmnesia(before, after),
     ...describeDeadline(after),
   ]
 }

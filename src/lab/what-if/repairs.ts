@@ -1,7 +1,7 @@
 import type { Lab } from '../definition/lab.ts'
 import type { Command } from '../language/command.ts'
 import { formatCommand } from '../language/command-text.ts'
-import { type LinkSides, linksBetween } from '../language/link-text.ts'
+import { linksBetween } from '../language/link-text.ts'
 import { type NodeSetExpression, resolveNodeSetLeniently, resolveStaticEntry } from '../language/node-set.ts'
 import type { RunView } from '../run/run-view.ts'
 
@@ -41,18 +41,18 @@ export const isRepairOf = (fault: Command, later: Command): boolean => {
   return formatCommand(later.verb === 'restart' ? { ...later, disk: 'kept' } : later) === formatCommand(repair)
 }
 
-/** Whether two faults are of one kind and share a machine or a link, so that the repair of one affects the other. */
-export const areOverlapping = (a: Command, b: Command, run: RunView): boolean => {
-  const linksOf = ({ sides, oneWay }: LinkSides): readonly string[] => {
-    const [first = [], ...others] = sides.map(side => resolveNodeSetLeniently(side, run))
-    const rest = run.servers.filter(node => !first.includes(node))
-    return linksBetween([first, ...(others.length > 0 ? others : [rest])], oneWay).map(link => link.join('>'))
-  }
-  const targetsOf = (fault: Command): readonly string[] =>
-    'sides' in fault ? linksOf(fault) : 'nodes' in fault ? resolveNodeSetLeniently(fault.nodes, run) : []
-  // Steps of a clock add up.
-  return a.verb === b.verb && a.verb !== 'clock' && targetsOf(a).some(target => targetsOf(b).includes(target))
+/** The machines that a fault strikes, or its links, each as `n1>n2`. */
+export const targetsOf = (fault: Command, run: RunView): readonly string[] => {
+  if (!('sides' in fault)) return 'nodes' in fault ? resolveNodeSetLeniently(fault.nodes, run) : []
+  const [first = [], ...others] = fault.sides.map(side => resolveNodeSetLeniently(side, run))
+  const rest = run.servers.filter(node => !first.includes(node))
+  return linksBetween([first, ...(others.length > 0 ? others : [rest])], fault.oneWay).map(link => link.join('>'))
 }
+
+/** Whether two faults are of one kind and share a machine or a link, so that the repair of one affects the other. */
+export const areOverlapping = (a: Command, b: Command, run: RunView): boolean =>
+  // Steps of a clock add up.
+  a.verb === b.verb && a.verb !== 'clock' && targetsOf(a, run).some(target => targetsOf(b, run).includes(target))
 
 /** Unlike `isRepairOf`, it also holds if `later` repairs other machines as well. */
 export const endsFault = (fault: Command, later: Command, { names }: Lab): boolean => {

@@ -21,6 +21,7 @@ import { type Change, ChangeError } from './change.ts'
 import { leadersOf, MAX_AFTERMATH, type Patience, patienceFor } from './patience.ts'
 import { hasNoRequests } from './requests.ts'
 import { stepsOf } from './steps.ts'
+import { recordSuspicions, type Suspicion } from './suspicions.ts'
 
 /** A story, played until it has settled. `inputs.untilUs` is that moment. */
 export interface Replay extends ChangedRun {
@@ -29,6 +30,8 @@ export interface Replay extends ChangedRun {
   /** The `describeState` at the end of the set-up, to tell whether a change has reached into it. */
   readonly opening: string
   readonly appliedInSetup: ReadonlyMap<NodeId, number>
+  readonly suspicions: readonly Suspicion[]
+  readonly lastAppliedUs: number
   /** The last command, answer, applied write, or message that serves a request. */
   readonly lastNewsUs: number
   /** `huge` means too many events, and `endless` that the machines never come to rest. */
@@ -75,6 +78,12 @@ const lastArrivalUsOf = (run: RunState): number =>
     ({ message, arrivesUs }) => servesRequest(message.info) && arrivesUs !== null,
   )?.arrivesUs ?? 0
 
+const isMidRound = ({ constants, world }: RunState): boolean =>
+  constants.spec.nodes.some(({ id, protocol }) => {
+    const { status, state } = world.nodes[id]!
+    return status === 'up' && state !== null && protocol.isMidRound?.(state)
+  })
+
 /** The machines' roles and values. */
 export const describeState = (view: RunView): string =>
   canonicalJson(
@@ -98,6 +107,7 @@ function* playUntilSettled(
   const options = { collectsDisplayData: keepsStory, tracksGoalsAndLinearizability: lab.goals.length > 0 }
   const run = createRun(lab, inputs, options)
   const trace: TraceEvent[] = []
+  const suspicions: Suspicion[] = []
   let opening = baseline.setupEndUs === 0 ? '' : null
   const appliedInSetup = new Map<NodeId, number>()
   const finish = (end: Replay['end'], untilUs: number): Replay => {
@@ -114,6 +124,8 @@ function* playUntilSettled(
       view,
       opening: opening ?? '',
       appliedInSetup,
+      suspicions,
+      lastAppliedUs: appliedUs,
       lastNewsUs,
       end,
     }
@@ -124,9 +136,10 @@ function* playUntilSettled(
     const event = advanceRunByOneEvent(run, opening === null ? baseline.setupEndUs - 1 : untilUs)
     if (event !== undefined) {
       if (keepsStory) trace.push(event)
+      recordSuspicions(suspicions, event)
       if (event.cause.type === 'act') faultUs = event.atUs
+      if (appliesWrite(event)) appliedUs = event.atUs
       if (isFromOutside(event)) outsideUs = event.atUs
-      else if (appliesWrite(event)) appliedUs = event.atUs
       if (event.cause.type === 'deliver' && servesRequest(event.cause.message.info)) deliveredUs = event.atUs
       if (run.world.nextIndex >= maxEvents) return finish('huge', Math.max(1, event.atUs - 1))
       if (run.world.nextIndex % EVENTS_PER_SLICE === 0) yield
@@ -150,6 +163,7 @@ function* playUntilSettled(
     else if (untilUs < Math.min(deliveredUs + workUs, plannedUs + baseline.untilUs)) untilUs = deliveredUs + workUs
     else if (awaitsLeader && untilUs < plannedUs + baseline.untilUs && leadersOf(new RunView(run)).length === 0)
       untilUs = plannedUs + baseline.untilUs
+    else if (untilUs < plannedUs + baseline.untilUs && isMidRound(run)) untilUs += Math.ceil(baseline.untilUs / 100)
     else if (untilUs >= busyUs) return finish('settled', untilUs)
     else if (untilUs >= plannedUs + MAX_AFTERMATH * baseline.untilUs) return finish('endless', untilUs)
     else untilUs = busyUs

@@ -1,6 +1,6 @@
 import { hasWorkload } from '../definition/has-workload.ts'
 import type { Departures, Lab } from '../definition/lab.ts'
-import { DEFAULT_SENTENCE_TEMPLATES } from '../story/default-sentences.ts'
+import { DEFAULT_SENTENCE_TEMPLATES, FINDING_SENTENCE_TEMPLATES } from '../story/default-sentences.ts'
 import { placeholdersIn } from '../story/sentence.ts'
 import { hasOutdatedFigure, isFault } from './departures.ts'
 
@@ -22,6 +22,13 @@ const explainsOwnLoss = (name: string, template: string): boolean =>
   template !== '' &&
   placeholdersIn(template).length === 0
 
+/** The detector waits until the replicas have settled, so its line comes some time after the loss. */
+const lostWriteTemplateOf = ({ story }: Lab): string =>
+  (story['acked-write-lost'] ?? FINDING_SENTENCE_TEMPLATES['acked-write-lost'])
+    .split(' // ')
+    .map(form => form && `${form}, it turns out`)
+    .join(' // ')
+
 /** The lab's sentences, without those that the what-if may have made untrue. */
 export const storyTemplatesOf = (lab: Lab, departures: Departures): Lab['story'] => {
   // Other figures in a sentence of the story, such as a price, come from the requests.
@@ -34,12 +41,13 @@ export const storyTemplatesOf = (lab: Lab, departures: Departures): Lab['story']
   const losesMessages = departures.verbs.some(verb => ['drop', 'hold', 'link', 'cut'].includes(verb))
   return {
     // The finding comes at the end of the run, long after the effect.
-    'unacked-but-kept': '{by} got no OK, but the request had taken effect',
+    'unacked-but-kept': '{by} got no OK, but the {request|requests} had taken effect',
     // A page can leave these to its prose.
     'after crash': '{node} {crashes|crash}',
     'after restart': '{node} {restarts|restart}',
     ...failureTemplatesOf(lab),
     ...Object.fromEntries(own),
+    'acked-write-lost': lostWriteTemplateOf(lab),
     // No change makes a message too big, so that loss is still the one that the author meant.
     ...Object.fromEntries(
       Object.entries(lab.story).flatMap(([name, template]) =>

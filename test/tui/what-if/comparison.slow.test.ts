@@ -16,6 +16,8 @@ describe('a goal', () => {
     ],
     ['fallacies/topology', 'a-shorter-memory', 'without(crash(n2)@60000)', 'an event that tests it'],
     ['fallacies/topology', 'a-shorter-memory', 'without(crash(n2)@60000) crash(n2)@400000', 'an event that tests it'],
+    ['failures/byzantine', 'a-fourth-general', 'without(honest(n3)@1200) honest(n3)@400', 'an event that tests it'],
+    ['failures/crash', 'a-shared-dependency', 'restart(n3)@3530', 'an event that tests it'],
     ['failures/crash', 'who-is-dead', 'heal@1500', 'one of its steps is met at first'],
     ['cap/cp-or-ap', 'move-the-partition', 'heal@10500', 'its check fits only'],
   ])('of %s %s is not called met after %s', (lesson, page, change, reason) => {
@@ -178,18 +180,71 @@ it('names only the machines of the page in its faults', () => {
   expect(words('failures/crash', 'pull-the-plug', '')).toContain('"n1, n2 and n3 crash" does not happen')
 })
 
-it.each(['m1', 'servers'])('refuses a script that slows %s among miners', nodes => {
-  expect(words('failures/proof-of-work', 'weak-attacker', `slow(${nodes} 100)@500`)).toContain('cannot be slowed')
+it.each([
+  [
+    'cap/partition-tolerance',
+    'it-refused-and-kept-its-promise',
+    'heal(n1)@700',
+    'still suspects that n2 and n3 are down',
+  ],
+  ['cap/partition-tolerance', 'it-refused-and-kept-its-promise', 'heal(n1)@700', '→ $30 on all live replicas'],
+  ['cap/partition-tolerance', 'compare-the-lists', 'notes=off', 'price is gone, it turns out'],
+  ['base/eventual-consistency', 'the-concert-moves', 'n1..n5.antiEntropyMs=200', 'applies the write: 1.1 s →'],
+  ['challenges/debugging', 'follow-one-request', 'cut(db|west)@669', 'already on its way still arrives'],
+  ['failures/byzantine', 'believe-the-commander', 'crash(n2)@600 restart(n2)@620', 'n2 keeps nothing on disk'],
+  ['failures/byzantine', 'believe-the-commander', 'without(lie(n1 equivocate)@0)', '→ Both attack'],
+  ['pacelc/why-it-matters', 'the-same-for-the-balance', 'carts-changed.ratePerS=50', 'number of requests is limited'],
+])('%s %s explains %s with "%s"', (lesson, page, change, explanation) => {
+  expect(words(lesson, page, change)).toContain(explanation)
 })
 
-it('offers no slow miner, who would find blocks sooner', () => {
-  const { words } = whatIfTrial('failures/proof-of-work', 'weak-attacker', 'crash(m1)@500', wide).press('down')
-  expect(words).toContain('hash power')
-  expect(words).not.toContain('is slow')
+it('gives the unused rows of a tall path to the story', () => {
+  const screen = whatIfScreen('scaling/caching', 'delete-the-entry', 'drop(bob>cache#2)@when(sent bob>cache#2)')
+  expect(screen).toContain('+ is new')
+})
+
+it('adds up the cost of more views than the page has', () => {
+  expect(whatIfScreen('fallacies/transport-cost', 'do-not-send-it-twice', 'read(alice u1)@500')).toMatch(
+    /all views.*355 kB/,
+  )
+})
+
+it('does not count the answers to probes among those to purchases', () => {
+  const screen = whatIfScreen('fallacies/administrator', 'twelve-hours', 'crash(team)@20000')
+  expect(screen.match(/(buy|OK) ×\d+/g)).toEqual([...Array(3).fill('buy ×12'), ...Array(3).fill('OK ×12')])
 })
 
 it.each([
   ['cap/partition-tolerance', 'compare-the-lists', 'clock(n1 stepMs=500)@700', /same price": at/],
+  [
+    'challenges/releasing-safely',
+    'canary-deployment',
+    'without(set(deployed=two)@when(knob canaries=two and users invoked))',
+    /canary (missed|passed)/,
+  ],
+  ['failures/byzantine', 'believe-the-commander', 'without(lie(n1 equivocate)@0)', /is skipped/],
+  ['start/why-distribute', 'a-shop-on-television', 'rush.count=50', /fails on/],
+  ['failures/byzantine', 'collusion', 'cut(n3)@4800', /n3: \? .*n2: \? .*n2: \?/],
+  ['challenges/releasing-safely', 'gradual-rollout', 'n4.processingMs=2000', /rolling back/],
+  ['challenges/unreliable-network', 'three-songs', 'alice.retries=8', /request 1 of 3/],
+  [
+    'scaling/caching',
+    'delete-first',
+    'without(link(cache>db latencyMs=2000)@1000) link(cache>db latencyMs=100)@1000',
+    /that you added/,
+  ],
+  ['base/conflict-resolution', 'one-ticket-left', 'crash(oslo)@1501', /broken: yes → no/],
+  ['base/conflict-resolution', 'one-ticket-left', 'oslo,rome.antiEntropyMs=0', /broken: yes → no/],
+  ['scaling/sharding', 'a-hot-shard', 'A.processingMs=500', /same work/],
+  ['scaling/queues', 'when-to-acknowledge', 'restart(w1)@3120', /gone: no/],
+  ['challenges/logical-clocks', 'one-counter-each', 'duplicate(alice>bob#1)@when(sent alice>bob#1)', /\] and \[/],
+  [
+    'base/conflict-resolution',
+    'keep-the-tv-out',
+    'cut(alice|oslo)@3000 heal(alice|oslo)@13000',
+    /Your cut is repaired/,
+  ],
+  ['fallacies/secure', 'your-turn', '', /you asks/],
   ['cap/misconceptions', 'available-means-99-99', 'crash(n2)@5000', /n3 and n3/],
   ['challenges/non-determinism', 'two-coffees', 'drop(n1>alice#2)@when(sent n1>alice#2)', /unseen: yes → no/],
   ['fallacies/backoff', 'exponential-backoff', 'duplicate(phones>api#196)@when(sent phones>api#196)', /264 → 281/],

@@ -39,7 +39,7 @@ const repeatActions = (before: Replay, { atUs }: DoneStep, request: Request): re
       parameters: [
         {
           ...count,
-          describe: times => (times === 1 ? 'once' : `${times} times`),
+          describe: times => ['once', 'twice'][times - 1] ?? `${times} times`,
           whyRefused: times =>
             Number.isInteger(times) && times >= 1 && times <= MAX_REPEATS
               ? null

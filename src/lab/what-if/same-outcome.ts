@@ -1,0 +1,48 @@
+import { stepsByOwner } from './remarks.ts'
+import { areOverlapping, endsFault, targetsOf } from './repairs.ts'
+import { type Replay, storyOf } from './replay.ts'
+import { hasNoRequests, requestsAfterSetup } from './requests.ts'
+import type { Step } from './steps.ts'
+
+/** Whether a message of the story is on a link when that is cut, or has just left a machine that crashes. */
+const outrunsFault = ({ command: { do: fault }, atUs: faultUs }: Step, { view }: Replay): boolean => {
+  if (fault.verb !== 'cut' && fault.verb !== 'crash') return false
+  const targets = targetsOf(fault, view)
+  return view.trace.some(({ cause, atUs }) => {
+    if (cause.type !== 'deliver' || atUs <= faultUs!) return false
+    const { from, to, sentUs, info } = cause.message
+    return (
+      (info.op || !['heartbeat', 'repair', 'acknowledge'].includes(info.purpose)) &&
+      sentUs < faultUs! &&
+      (targets.includes(`${from}>${to}`) || (targets.includes(from) && !targets.includes(to)))
+    )
+  })
+}
+
+/** Empty unless the change consists of faults, and there is a plain reason why they did no harm. */
+export const explainSameOutcome = (before: Replay, after: Replay): readonly string[] => {
+  const { own, added } = stepsByOwner(before, after)
+  const [fault, repair, other] = added
+  if (fault === undefined || other || after.change.length !== added.length || hasNoRequests(after)) return []
+  const { do: command } = fault.command
+  if (command.verb === 'request' || (repair && !endsFault(command, repair.command.do, after.lab))) return []
+  const isDead =
+    'nodes' in command &&
+    own.some(
+      ({ command: { do: crash }, atUs }) =>
+        atUs! <= fault.atUs! &&
+        areOverlapping(crash, { verb: 'crash', nodes: command.nodes }, after.view) &&
+        !own.some(later => endsFault(crash, later.command.do, after.lab)),
+    )
+  if (isDead) return ['That machine is dead by then.']
+  const requests = requestsAfterSetup(after)
+  const lastLine = storyOf(before).at(-1)
+  if (fault.atUs! > Math.max(before.lastNewsUs, (lastLine?.end ?? lastLine)?.atUs ?? 0))
+    return ['Your change comes after the story has ended.']
+  if (repair && command.verb !== 'slow' && requests.every(({ invokedUs }) => invokedUs > repair.atUs!))
+    return ['Your change is over before the first request.']
+  if (outrunsFault(fault, before)) return ['A message that is already on its way still arrives.']
+  const [lostBefore, lostAfter] = [before, after].map(({ view }) => view.measure({ name: 'lost' }) ?? 0)
+  const losesMessages = command.verb === 'link' && command.set !== 'default' && command.set.loss
+  return losesMessages && lostBefore === lostAfter ? ['In this run, no more messages are lost than before.'] : []
+}
