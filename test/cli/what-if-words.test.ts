@@ -82,7 +82,7 @@ it('marks a repeated request as new, although the later one had its words', asyn
 
 it.each([
   ['challenges/physical-clocks', 'the-price-of-doubt', 'write(bob tap shut)@31000', "the page's own requests"],
-  ['start/why-distribute', 'nobody-notices', 'n2.queueLimit=20', "the page's own numbers"],
+  ['start/why-distribute', 'nobody-notices', 'n2.queueLimit=20', 'the number that you changed'],
   ['cap/cp-or-ap', 'lose-nothing', 'clock(n4 stepMs=20000)@499', "the page's own faults"],
 ])('says why the goal of %s %s is not judged', async (lesson, page, change, reason) => {
   expect(await whatIf(lesson, page, change)).toMatch(new RegExp(`The goal ".+" is not judged, because .*${reason}`))

@@ -29,6 +29,9 @@ const mayResultFrom = ({ cause }: TraceEvent, entry: StoryEntry): boolean =>
 const hasOtherList = ({ template, values }: StoryEntry, name: string): boolean =>
   name !== 'node' && placeholdersIn(template).some(other => other !== name && (values[other]?.length ?? 0) > 1)
 
+const overwrites = ({ values }: NewStoryEntry, last: StoryEntry): boolean =>
+  values.kind?.[0] === 'write' && values.key?.[0] === last.values.key?.[0]
+
 /** Null if the two sentences must stay separate. */
 const mergeEntries = (last: StoryEntry, entry: NewStoryEntry, event: TraceEvent): StoryEntry | null => {
   if (last.template !== entry.template || last.kind === 'action' || last.kind === 'finding') return null
@@ -42,6 +45,8 @@ const mergeEntries = (last: StoryEntry, entry: NewStoryEntry, event: TraceEvent)
   const mergeable = (last.kind === 'lost' || last.kind === 'machine') && different.length === 1 && last.times === 1
   if (
     !mergeable ||
+    // One value replaces the other, so a replica never "shows gate 1 and 2".
+    (name === 'value' && overwrites(entry, last)) ||
     hasOtherList(last, name) ||
     !allowsList(last.template, name) ||
     event.atUs - last.atUs > MAX_LIST_SPAN_US ||
@@ -49,7 +54,7 @@ const mergeEntries = (last: StoryEntry, entry: NewStoryEntry, event: TraceEvent)
   )
     return null
   const both = [...new Set([...(last.values[name] ?? []), ...(entry.values[name] ?? [])])]
-  return { ...next, values: { ...last.values, [name]: both } }
+  return { ...next, mergedPlaceholder: name, values: { ...last.values, [name]: both } }
 }
 
 /** Without this test, every retransmission would repeat the sentence. */

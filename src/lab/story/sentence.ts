@@ -98,7 +98,7 @@ export const formatRepeatedSentence = (
 export const allowsList = (template: string, name: string): boolean => {
   const [before = '', after = ''] = template.split(`{${name}}`)
   const isSubject = /(^|[:,] |\bso )$/.test(before)
-  return !/(message|messages\}) from $/.test(before) && !(isSubject && /^( [a-z]+s\b|'s [^|]*$)/.test(after))
+  return !/(message|messages\}) from $/i.test(before) && !(isSubject && /^( [a-z]+s\b|'s [^|]*$)/.test(after))
 }
 
 /** A choice such as `{is|are}` is not a placeholder. */

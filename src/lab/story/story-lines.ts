@@ -1,7 +1,7 @@
-import type { Finding } from '../../check/finding.ts'
+import type { Finding, FindingName } from '../../check/finding.ts'
 import { sum } from '../../kernel/sum.ts'
 import { FINDING_SENTENCE_TEMPLATES } from './default-sentences.ts'
-import { allowsList, formatRepeatedSentence, placeholdersIn, toPlaceholderValues } from './sentence.ts'
+import { allowsList, formatRepeatedSentence, toPlaceholderValues } from './sentence.ts'
 import {
   crowdNamedIn,
   differingPlaceholders,
@@ -22,7 +22,7 @@ const lineOf = (entry: StoryEntry, { network }: Story): StoryLine => {
   const { cuts = NO_CUT_LINKS, statuses } = network.findLast(({ atUs }) => atUs <= entry.atUs) ?? {}
   const cached = lineCache.get(entry)
   if (cached?.cuts === cuts) return cached
-  const { template, values, times, crowd, pluralName, ...rest } = entry
+  const { template, values, times, crowd, pluralName, mergedPlaceholder: _, ...rest } = entry
   const line = { cuts, statuses, text: formatRepeatedSentence(template, values, times, crowd, pluralName), ...rest }
   lineCache.set(entry, line)
   entryByLine.set(line, entry)
@@ -33,8 +33,7 @@ const lineOf = (entry: StoryEntry, { network }: Story): StoryLine => {
 export const singleSentencesOf = (line: StoryLine): readonly string[] => {
   const entry = entryByLine.get(line)
   if (entry === undefined || line.end === undefined) return [line.text]
-  const { template, values, times, pluralName } = entry
-  const list = placeholdersIn(template).find(name => (values[name]?.length ?? 0) > 1 && allowsList(template, name))
+  const { template, values, times, pluralName, mergedPlaceholder: list } = entry
   const singles = list === undefined ? [values] : values[list]!.map(word => ({ ...values, [list]: [word] }))
   return singles.flatMap(single =>
     Array(times).fill(formatRepeatedSentence(template, single, 1, undefined, pluralName)),
@@ -61,6 +60,8 @@ export const sumUpRepeats = (lines: readonly [StoryLine, ...StoryLine[]]): Story
   }
 }
 
+const BELATED_FINDINGS: readonly FindingName[] = ['acked-write-lost', 'unacked-but-kept', 'dirty-read']
+
 const findingEntry = (finding: Finding, context: StoryContext): StoryEntry => {
   const nodes = [...new Set(finding.nodes)].map(node => context.nameOf(node))
   const by = finding.by === undefined ? [] : [context.nameOf(finding.by)]
@@ -69,6 +70,7 @@ const findingEntry = (finding: Finding, context: StoryContext): StoryEntry => {
     index: finding.atIndex,
     kind: 'finding',
     good: finding.name === 'converged',
+    isBelated: BELATED_FINDINGS.includes(finding.name),
     template: context.templateFor(finding.name, null) ?? FINDING_SENTENCE_TEMPLATES[finding.name],
     values: { by, key: toPlaceholderValues(finding.key), node: nodes.slice(0, 1), others: nodes.slice(1), nodes },
     times: 1,
@@ -91,7 +93,7 @@ const mergeFindings = (last: StoryEntry | undefined, entry: StoryEntry): StoryEn
   const isGroup = (entry.values[name]?.length ?? 0) > 1
   if (more.length > 0 || last.times > 1 || isGroup || !allowsList(last.template, name)) return null
   const both = [...new Set([...(last.values[name] ?? []), ...(entry.values[name] ?? [])])]
-  return { ...next, values: { ...last.values, [name]: both } }
+  return { ...next, mergedPlaceholder: name, values: { ...last.values, [name]: both } }
 }
 
 export const storyLinesWithFindings = (

@@ -24,6 +24,8 @@ export interface StoryLine {
   readonly kind: 'action' | 'invocation' | 'completion' | 'lost' | 'machine' | 'finding' | 'aside'
   /** True for a finding that is good news, such as convergence. */
   readonly good?: boolean
+  /** True for a finding that waits for the end of all faults, and so is dated later than what it tells. */
+  readonly isBelated?: boolean
   readonly text: string
   readonly arrows: readonly StoryArrow[]
   readonly cuts: CutLinkSet
@@ -42,6 +44,8 @@ export interface StoryEntry extends Omit<StoryLine, 'text' | 'cuts' | 'statuses'
   readonly values: TemplateValues
   /** How many times in a row the sentence occurred. */
   readonly times: number
+  /** The placeholder whose values come from several events, as in `n1 and n2 refuse`. */
+  readonly mergedPlaceholder?: string
   readonly crowd?: CrowdMembers | undefined
   /** A name among the values that takes a verb in the plural, such as `Buyers`. */
   readonly pluralName?: string | undefined

@@ -48,6 +48,8 @@ const isProxy = (condition: Condition): boolean =>
 /** "Bob gets no stale answer" may be checked as a refusal, because the page has no fresh answer to give. */
 const expectsRefusal = (condition: Condition): boolean => condition.type === 'operation' && condition.is === 'fail'
 
+const asksOnlyForOk = (when: Condition): boolean => when.type === 'operation' && when.is === 'ok'
+
 /** A step often joins what it says with a guard, such as "all have been served". Either may be the one that fails. */
 const failsAsWorded = (when: Condition, { view, lab }: Replay): boolean =>
   !(isProxy(when) && lab.departures?.verbs.some(isFault)) &&
@@ -70,7 +72,7 @@ const exceedsLimit = (when: Condition, { view }: Replay): boolean =>
 const OBSTACLES = {
   huge: 'the run is cut off',
   requests: "it is about the page's own requests",
-  setting: "it is about the page's own numbers",
+  setting: 'its check relies on the number that you changed',
   faults: "it is about the page's own faults",
   untested: 'an event that tests it is missing, too short or too late',
   failure: 'its check may overlook the new failures',
@@ -100,7 +102,7 @@ const judgeMiss = (replay: Replay, unchanged: Replay, goal: Goal): Verdict | nul
   const step = missed.find(({ when }) => failsAsWorded(when, replay) && !(ranLonger && growsWithTime(when, unchanged)))
   if (step === undefined) return null
   // Even "no stale reads" can fail for want of an answer. The people's outcomes then give the better reason.
-  return hasMoreFailures(replay, unchanged) ? NOT_MET : failsOn(step)
+  return hasMoreFailures(replay, unchanged) && !asksOnlyForOk(step.when) ? NOT_MET : failsOn(step)
 }
 
 const HARMFUL_FINDINGS = ['acked-write-lost', 'unacked-but-kept', 'stale-read', 'lost-update']

@@ -13,6 +13,13 @@ import { namesOf } from './tell-command.ts'
 /** More keys than this are a crowd's, whose values nobody knows by heart. */
 const MAX_KEYS = 3
 
+/** A word that was appended twice reads `Bob ×2`, and not `BobBob`. */
+const withRepeatsCounted = (text: string, { history }: Replay['view'], key: string): string => {
+  const word = history.find(op => op.key === key && op.kind === 'append')?.input
+  if (typeof word !== 'string' || word.length < 2 || text.replaceAll(word, '') !== '') return text
+  return text.length > word.length ? `${word} ×${text.length / word.length}` : text
+}
+
 interface Content {
   readonly text: string
   readonly copies?: 'alike' | 'different' | undefined
@@ -37,7 +44,8 @@ export const storedOutcomes = (replays: readonly Replay[]): readonly Outcome[] =
       const confirmed = view.history.findLast(op => op.key === key && !isRead(op) && op.outcome === 'ok')
       const isWaiting = confirmed && running.some(node => view.view(node).unapplied?.includes(confirmed.id))
       if (isWaiting && running.every(node => view.view(node).values[key]?.op !== confirmed.id)) return null
-      const labelOf = (text: string): string => (lab.valueLabels[text] || text).replaceAll('\n', ' ')
+      const labelOf = (text: string): string =>
+        (lab.valueLabels[text] || withRepeatsCounted(text, view, key)).replaceAll('\n', ' ')
       const copies = running.filter(node => Object.hasOwn(view.view(node).values, key))
       const groups = [...groupBy(copies, node => labelOf(formatValueOrSiblings(view.view(node).values[key]!)))]
       if (groups.length === 0) return { text: labelOf(formatStoredValue(lab.initial)) }
@@ -75,10 +83,11 @@ export const spreadOutcomes = (replays: readonly Replay[]): readonly Outcome[] =
   const spreads = unchanged.lastAppliedUs > (onlyWriteOf(unchanged)?.returnedUs ?? Infinity)
   if (!spreads || leadersOf(unchanged.view).length > 0) return []
   const results = replays.map(replay => {
-    const { view, lab, lastAppliedUs } = replay
+    const { view, lastAppliedUs } = replay
     const write = onlyWriteOf(replay)
     // A machine that restarts may apply its old writes again.
-    if (!write || lab.departures?.verbs.includes('restart')) return null
+    if (!write || view.servers.some(node => countAppliedWrites(view, node) > countAppliedWrites(unchanged.view, node)))
+      return null
     const copies = view.replicas.flatMap(node => view.view(node).values[write.key] ?? [])
     const isEverywhere =
       copies.length > 1 &&
@@ -86,7 +95,7 @@ export const spreadOutcomes = (replays: readonly Replay[]): readonly Outcome[] =
       describeState(view) === describeState(unchanged.view)
     return isEverywhere ? durationResult(lastAppliedUs - write.invokedUs) : null
   })
-  return [{ kind: 'detail', label: 'Time until the last replica applies the write', results }]
+  return [{ kind: 'detail', label: 'Time until the last machine applies the write', results }]
 }
 
 export const leaderOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {

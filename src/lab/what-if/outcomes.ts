@@ -51,11 +51,18 @@ const questionOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
     const label = labelOfStep(part, replays[0]!.lab)
     return label === undefined ? [] : { kind: 'detail', label, results }
   })
+  const verdicts = replays.map(replay => goalResultIn(replay, replays[0]!, goal))
+  // Two runs that miss the same steps may each name another of them.
+  const differInWordsOnly =
+    new Set(verdicts.map(verdict => verdict?.text)).size > 1 &&
+    states.every(parts => parts.every(({ holds }, index) => holds === states[0]![index]!.holds))
   return [
     {
       kind: 'question',
       label: `The goal "${goal.description}"`,
-      results: replays.map(replay => goalResultIn(replay, replays[0]!, goal)),
+      results: verdicts.map(verdict =>
+        differInWordsOnly && verdict?.briefText ? { text: verdict.briefText } : verdict,
+      ),
     },
     ...measures,
   ]

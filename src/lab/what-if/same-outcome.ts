@@ -23,7 +23,7 @@ const outrunsFault = ({ command: { do: fault }, atUs: faultUs }: Step, { view }:
 export const explainSameOutcome = (before: Replay, after: Replay): readonly string[] => {
   const { own, added } = stepsByOwner(before, after)
   const [fault, repair, other] = added
-  if (fault === undefined || other || after.change.length !== added.length || hasNoRequests(after)) return []
+  if (fault === undefined || other || after.change.length !== added.length) return []
   const { do: command } = fault.command
   if (command.verb === 'request' || (repair && !endsFault(command, repair.command.do, after.lab))) return []
   const isDead =
@@ -35,13 +35,15 @@ export const explainSameOutcome = (before: Replay, after: Replay): readonly stri
         !own.some(later => endsFault(crash, later.command.do, after.lab)),
     )
   if (isDead) return ['That machine is dead by then.']
+  const inFlight = outrunsFault(fault, before) ? ['A message that is already on its way still arrives.'] : []
+  if (hasNoRequests(after)) return inFlight
   const requests = requestsAfterSetup(after)
   const lastLine = storyOf(before).at(-1)
   if (fault.atUs! > Math.max(before.lastNewsUs, (lastLine?.end ?? lastLine)?.atUs ?? 0))
     return ['Your change comes after the story has ended.']
   if (repair && command.verb !== 'slow' && requests.every(({ invokedUs }) => invokedUs > repair.atUs!))
     return ['Your change is over before the first request.']
-  if (outrunsFault(fault, before)) return ['A message that is already on its way still arrives.']
+  if (inFlight.length > 0) return inFlight
   const [lostBefore, lostAfter] = [before, after].map(({ view }) => view.measure({ name: 'lost' }) ?? 0)
   const losesMessages = command.verb === 'link' && command.set !== 'default' && command.set.loss
   return losesMessages && lostBefore === lostAfter ? ['In this run, no more messages are lost than before.'] : []

@@ -11,7 +11,10 @@ const MIN_TIME_RATIO = 1.1
 interface StoryEvent {
   readonly sentence: string
   readonly atUs: number
+  /** Such as `at 1.20 s`. */
   readonly time: string
+  /** Those that `sentence` leaves out, because they differ between the runs. */
+  readonly figures?: string
 }
 
 const eventsOf = (replay: Replay): readonly StoryEvent[] =>
@@ -23,18 +26,43 @@ const eventsOf = (replay: Replay): readonly StoryEvent[] =>
       return singleSentencesOf(line).map(sentence => ({
         sentence,
         atUs: line.atUs,
-        time: `${start === end ? 'at' : 'by'} ${end} s`,
+        time: line.isBelated ? 'once' : `${start === end ? 'at' : 'by'} ${end} s`,
       }))
     })
 
+/** Also a timestamp such as `[4,2,0]`, but not the digit of a name such as `n1`. */
+const FIGURES = /(?<![\p{L}\d])(\[\d[^\]]*\]|\(\d[^)]*\)|\$?\d+(\.\d+)?( ?m?s\b)?)/gu
+
+const wordsOf = (sentence: string): string => sentence.replace(FIGURES, '…')
+
+/** An alarm after another silence is still the alarm, which must not count as one that never rings. */
+const withSharedSentences = (eventsByRun: readonly (readonly StoryEvent[])[]): readonly (readonly StoryEvent[])[] => {
+  const wordingsByRun = eventsByRun.map(events => groupBy(events, ({ sentence }) => wordsOf(sentence)))
+  const hasOtherFigures = (words: string): boolean => {
+    const sets = wordingsByRun.map(wordings => new Set(wordings.get(words)?.map(({ sentence }) => sentence)))
+    const exceeds = (a: Set<string>, b: Set<string>): boolean => [...a].some(sentence => !b.has(sentence))
+    return sets.some(a => sets.some(b => exceeds(a, b) && exceeds(b, a)))
+  }
+  const varying = new Set([...new Set(wordingsByRun.flatMap(wordings => [...wordings.keys()]))].filter(hasOtherFigures))
+  return eventsByRun.map(events =>
+    events.map(event => {
+      const words = wordsOf(event.sentence)
+      return varying.has(words)
+        ? { ...event, sentence: words, figures: event.sentence.match(FIGURES)!.join(', ') }
+        : event
+    }),
+  )
+}
+
 /** For a story without requests: its last event, and the latest of those whose time or count differs. */
 export const storyOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
-  const eventsByRun = replays.map(replay => {
+  const ownEventsByRun = replays.map(replay => {
     const dueAnyway = replay.sequel ? eventsOf(replay.sequel).slice(eventsOf(replays[0]!).length) : []
     return eventsOf(replay).filter(
       ({ sentence, atUs }) => !dueAnyway.some(due => due.sentence === sentence && due.atUs === atUs),
     )
   })
+  const eventsByRun = withSharedSentences(ownEventsByRun)
   const groupsByRun = eventsByRun.map(events => groupBy(events, ({ sentence }) => sentence))
   // What recurs in the unchanged story would otherwise differ merely because a changed run goes on for longer.
   const recurs = (sentence: string): boolean => (groupsByRun[0]!.get(sentence)?.length ?? 0) > 2
@@ -51,6 +79,8 @@ export const storyOutcomes = (replays: readonly Replay[]): readonly Outcome[] =>
       if (end === 'huge') return null
       const isCounted = groupsByRun.some(groups => (groups.get(sentence)?.length ?? 0) > 1)
       const count = ['never', isCounted ? 'once' : events[0]?.time, 'twice'][events.length] ?? `${events.length} times`
+      const figures = events.at(-1)?.figures
+      if (figures && !isCounted) return { text: `${figures}, ${count}` }
       return { text: events.length > 1 && recurs(sentence) ? `${count} in ${formatInUnit(endUs / 1000, 'ms')}` : count }
     }),
   })
@@ -61,7 +91,9 @@ export const storyOutcomes = (replays: readonly Replay[]): readonly Outcome[] =>
   }
   const differs = (sentence: string): boolean => {
     const [count, other] = new Set(replays.map((_, run) => occurrencesOf(sentence, run).length))
-    return other !== undefined || (count === 1 && hasMoved(sentence))
+    return (
+      other !== undefined || (count === 1 && (hasMoved(sentence) || Boolean(occurrencesOf(sentence, 0)[0]!.figures)))
+    )
   }
   const others = [...new Set(eventsByRun.flat().map(({ sentence }) => sentence))].filter(
     sentence => sentence !== last && differs(sentence),

@@ -42,6 +42,8 @@ export const storyTemplatesOf = (lab: Lab, departures: Departures): Lab['story']
   return {
     // The finding comes at the end of the run, long after the effect.
     'unacked-but-kept': '{by} got no OK, but the {request|requests} had taken effect',
+    // Further losses on the same link get no line.
+    'lost request': '{A message|Messages} from {from} to {to} {is|are} lost',
     // A page can leave these to its prose.
     'after crash': '{node} {crashes|crash}',
     'after restart': '{node} {restarts|restart}',
@@ -56,6 +58,10 @@ export const storyTemplatesOf = (lab: Lab, departures: Departures): Lab['story']
     ),
     // The author's sentence may be about the one machine that the page freezes.
     ...(departures.verbs.includes('pause') && { 'after resume': '{node} {wakes|wake} up' }),
+    // This finding would wait for the end of the new fault, and so blame it for a delay that it need not cause.
+    ...(departures.verbs.some(verb => ['clock', 'slow', 'link', 'pause', 'crash', 'cut', 'hold'].includes(verb)) && {
+      converged: '',
+    }),
     // This finding would blame a machine for a request that never reached it.
     ...(losesMessages && { 'refused-at-live-node': '' }),
   }

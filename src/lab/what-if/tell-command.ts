@@ -10,17 +10,24 @@ import type { LinkSides } from '../language/link-text.ts'
 import type { MessageSelector } from '../language/message-selector.ts'
 import { type NodeSetExpression, resolveStaticEntry } from '../language/node-set.ts'
 import { describeCommandOrKeyPress } from '../story/describe-command.ts'
-import { displayNameOf, takesPlural } from '../story/narrate-run.ts'
+import { displayNameOf, isGroupOfPeople, takesPlural } from '../story/narrate-run.ts'
 import { capitalise, formatSentence } from '../story/sentence.ts'
 import { isRepairOf } from './repairs.ts'
 
 type CommandOf<Verb extends Command['verb']> = Extract<Command, { readonly verb: Verb }>
 
 /** The members of a crowd have no names of their own. */
+/** `You` and `Customers` are labels, which a sentence must not treat as proper names. */
+const nameInSentence = (lab: Lab, node: NodeId): string => {
+  const name = displayNameOf(lab, node)
+  if (name === 'You') return 'you'
+  return isGroupOfPeople(lab, node) && name === capitalise(node) ? `the ${node}` : name
+}
+
 const namesOfNodes = (lab: Lab, nodes: readonly NodeId[]): readonly string[] =>
   [...groupBy(nodes, node => lab.crowds.get(node)?.many ?? node).values()].map(([first, second]) => {
     const crowd = lab.crowds.get(first)
-    if (crowd === undefined) return displayNameOf(lab, first)
+    if (crowd === undefined) return nameInSentence(lab, first)
     return second === undefined && !crowd.isOneNode ? crowd.one : `the ${crowd.many}`
   })
 
@@ -150,7 +157,7 @@ const nodeTemplate = (command: Extract<Command, { readonly nodes: NodeSetExpress
 
 const BRIEF_REPAIRS: { readonly [Verb in Command['verb']]?: string } = {
   message: 'The late message travels on',
-  link: 'The link is back to normal',
+  link: 'Your change to the link ends',
   heal: 'Your cut is repaired',
   clock: "The clock's jump is undone",
 }

@@ -38,7 +38,7 @@ export const failureDetectorOptions = defineOptions({
     min: 1,
     default: 2000,
     doc: 'The fixed timeout. The other detectors use it until they have measured three gaps.',
-    whatIf: { label: 'timeout', unit: 'ms' },
+    whatIf: { label: 'fixed or initial timeout', unit: 'ms' },
   }),
   threshold: numberOption({
     min: 1,

@@ -56,13 +56,13 @@ export const administrativeDomainOptions = defineOptions({
     min: 0,
     default: 24,
     doc: 'With dates: from this hour on the service presents a certificate from the new root CA.',
-    whatIf: { label: 'hour of the new certificate', unit: 'hours' },
+    whatIf: { label: 'earliest hour for the new certificate', unit: 'hours' },
   }),
   retireH: numberOption({
     min: 0,
     default: 48,
     doc: 'With dates: from this hour on the service no longer accepts the old root CA.',
-    whatIf: { label: 'hour to drop the old root', unit: 'hours' },
+    whatIf: { label: 'earliest hour to drop the old root', unit: 'hours' },
   }),
   quietH: numberOption({
     min: 0,

@@ -3,6 +3,7 @@ import { apiServer, apiServerOptions } from '../api/api.ts'
 import { apiClient, apiClientOptions } from '../api/api-client.ts'
 import { bulkTransfer, bulkTransferOptions } from '../api/bulk.ts'
 import { edgeCache, edgeCacheOptions } from '../api/edge.ts'
+import { own } from '../prerequisites.ts'
 import { type RegisteredProtocol, register } from '../registration.ts'
 import { asKind, isWrite } from '../store-semantics.ts'
 
@@ -47,7 +48,7 @@ export const APIS: readonly RegisteredProtocol[] = [
     summary: 'A bulk transfer over a window, with a rate limit.',
     answers: 'no calls',
     partners: { to: ['bulk'] },
-    prerequisites: {},
+    prerequisites: { totalBytes: own('to'), windowBytes: own('to'), rateBytesPerS: own('to'), ratio: own('to') },
     semantics: () => ({
       storesNothing: true,
       meaningOf: op => (op.kind === 'txn' ? asKind(op, 'write') : op),

@@ -60,10 +60,7 @@ export const comparisonLines = (
     const hiddenCount = outcomes.length - count + remarks.filter(remark => !told.includes(remark)).length
     return [
       ...(isSame
-        ? paragraph(
-            hasNews ? 'The story differs, but not the results that are compared.' : 'The outcome does not change.',
-            'strong',
-          )
+        ? paragraph(hasNews ? 'The story changes, but these results do not.' : 'The outcome does not change.', 'strong')
         : []),
       ...shown.flatMap(outcome => outcomeLines(outcome, hasChange && !isSame, columns, theme)),
       ...told.flatMap(remark => paragraph(remark, 'highlight')),

@@ -21,6 +21,8 @@ const byImportance = ({ lines, newLines }: StoryView): readonly StoryLine[] => {
     changes[0] ?? fresh[0],
     fresh.findLast(isResult) ?? old.findLast(isResult),
     ...changes,
+    // A lost write takes back an OK that the comparison still shows.
+    lines.findLast(({ isBelated }) => isBelated),
     lines.at(-1),
   ]
   const kinds = [

@@ -147,7 +147,7 @@ it.each([
     /The standby raises the alarm/,
   ],
   ['scaling/queues', 'a-message-that-always-fails', 'crash(queue)@6149 restart(queue)@16149', /taken +none/],
-  ['fallacies/backoff', 'jitter', 'crash(api)@556 restart(api)@30556', /\d+ sent after giving up/],
+  ['fallacies/backoff', 'jitter', 'crash(api)@556 restart(api)@30556', /Retries past the deadline: \d+/],
   [
     'fallacies/transport-cost',
     'do-not-send-it-twice',
@@ -190,6 +190,9 @@ it.each([
   ['cap/partition-tolerance', 'it-refused-and-kept-its-promise', 'heal(n1)@700', '→ $30 on all live replicas'],
   ['cap/partition-tolerance', 'compare-the-lists', 'notes=off', 'price is gone, it turns out'],
   ['base/eventual-consistency', 'the-concert-moves', 'n1..n5.antiEntropyMs=200', 'applies the write: 1.1 s →'],
+  ['challenges/logical-clocks', 'one-counter-each', 'cut(alice|bob)@11099', 'already on its way still arrives'],
+  ['scaling/queues', 'a-worker-crashes', 'crash(mail)@200 restart(mail)@20200', 'Bob ×2 → Bob'],
+  ['onward/raft', 'your-turn', 'crash(n1)@1039.5 restart(n1)@1059.5', 'fails on "Alice has an OK"'],
   ['challenges/debugging', 'follow-one-request', 'cut(db|west)@669', 'already on its way still arrives'],
   ['failures/byzantine', 'believe-the-commander', 'crash(n2)@600 restart(n2)@620', 'n2 keeps nothing on disk'],
   ['failures/byzantine', 'believe-the-commander', 'without(lie(n1 equivocate)@0)', '→ Both attack'],
@@ -201,6 +204,12 @@ it.each([
 it('gives the unused rows of a tall path to the story', () => {
   const screen = whatIfScreen('scaling/caching', 'delete-the-entry', 'drop(bob>cache#2)@when(sent bob>cache#2)')
   expect(screen).toContain('+ is new')
+})
+
+it('offers no rate limit for a machine that only receives', () => {
+  const { words } = whatIfTrial('fallacies/bandwidth', 'two-in-the-morning', 'crash(vault)@500', wide).press('down')
+  expect(words).toContain('is cut off')
+  expect(words).not.toContain('rate limit')
 })
 
 it('adds up the cost of more views than the page has', () => {
@@ -235,6 +244,12 @@ it.each([
   ],
   ['base/conflict-resolution', 'one-ticket-left', 'crash(oslo)@1501', /broken: yes → no/],
   ['base/conflict-resolution', 'one-ticket-left', 'oslo,rome.antiEntropyMs=0', /broken: yes → no/],
+  ['challenges/crashed-or-slow', 'how-long-to-wait', 'timeout=short', /→ never/],
+  ['challenges/crashed-or-slow', 'your-turn', 'proxy=short', /never/],
+  ['cap/consistency', 'a-careful-store', 'crash(n2)@1011.365 restart(n2)@1061.365', /gate 1 and 2/],
+  ['cap/cp-or-ap', 'the-other-way', 'clock(n4 stepMs=-1000)@2000 clock(n4 stepMs=1000)@4000', /4.00 ◆/],
+  ['failures/omission', 'count-at-both-ends', 'slow(monitor 2000)@633 slow(monitor 0)@5633', /→ at 6/],
+  ['base/soft-state', 'five-offices', 'crash(t1)@25108.179', /lists t2"/],
   ['scaling/sharding', 'a-hot-shard', 'A.processingMs=500', /same work/],
   ['scaling/queues', 'when-to-acknowledge', 'restart(w1)@3120', /gone: no/],
   ['challenges/logical-clocks', 'one-counter-each', 'duplicate(alice>bob#1)@when(sent alice>bob#1)', /\] and \[/],

@@ -138,13 +138,15 @@ const discrepanciesOf = (state: HerdState, run: RunView, client: NodeId, server:
   const served = operations.filter(({ outcome }) => outcome === 'ok').length
   const counts = {
     'more lost on the way': state.lostOnTheWay,
-    'sent after giving up': state.overdue,
     'more unread': run.world.nodes[server]?.inbox.length ?? 0,
     'accepted in vain': operations.some(isAwaitingReply) ? 0 : state.total.accepted - served,
   }
-  const text = Object.entries(counts)
+  const list = Object.entries(counts)
     .flatMap(([what, count]) => (count > 0 ? `${count} ${what}` : []))
     .join(', ')
+  const text = [list && `Requests: ${list}.`, state.overdue > 0 && `Retries past the deadline: ${state.overdue}.`]
+    .filter(Boolean)
+    .join(' ')
   return run.lab.departures && text ? [{ kind: 'text', lines: [[{ text, tint: 'highlight' }]] }] : []
 }
 
