@@ -130,3 +130,9 @@ it('marks a request that comes later as new', async () => {
   const out = await whatIf('cap/cp-or-ap', 'who-gets-the-room', 'without(w@1000) w@1500')
   expect(out).toMatch(/^\+ +1\.500 s +Alice asks/m)
 })
+
+it('reports no change of a goal that misses the same steps in both runs', async () => {
+  const story = ['run', 'start/one-click', '--page', '1', '--do', 'crash(bank)@0']
+  const { out } = await netsplit([...story, '--what-if', 'crash(shop)@9000', '--json'])
+  expect(JSON.parse(out).comparison[0]).toMatchObject({ before: 'not met', after: 'not met', differs: false })
+})

@@ -98,10 +98,10 @@ panels:
         timed: true
         bar:
           text: differ
-          # Alice writes at n1. The other replicas do not count while they are dead.
+          # A replica does not count while it is dead.
           latest: >-
-            measure operations of alice >= 2 and not n1 has begins="7pm" and
-            (n2 has begins="7pm" or n3 has begins="7pm" or n4 has begins="7pm" or n5 has begins="7pm")
+            (n1 has begins="8pm" or n2 has begins="8pm" or n3 has begins="8pm" or n4 has begins="8pm" or n5 has begins="8pm")
+            and (n1 has begins="7pm" or n2 has begins="7pm" or n3 has begins="7pm" or n4 has begins="7pm" or n5 has begins="7pm")
           tint: lit
   syncs:
     kind: timeline

@@ -55,7 +55,8 @@ panels:
   sales:
     kind: stream
     title: sale by sale
-    aside: "monitor: office is {monitor.office}"
+    aside:
+      [{ text: "monitor: office is silent", when: monitor shows office=silent }, "monitor: office is {monitor.office}"]
     sender: till
     receiver: office
     message: sale

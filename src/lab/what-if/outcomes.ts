@@ -1,4 +1,6 @@
 import type { FindingName } from '../../check/finding.ts'
+import { isRead } from '../../kernel/operation.ts'
+import { sum } from '../../kernel/sum.ts'
 import type { PredictionQuestion } from '../definition/tasks.ts'
 import { formatQuantity } from '../panels/format-quantity.ts'
 import { FINDING_PHRASES } from '../story/default-sentences.ts'
@@ -11,8 +13,8 @@ import { leaderOutcomes, spreadOutcomes, storedOutcomes, workOutcomes } from './
 import type { Outcome, Result } from './outcome.ts'
 import { growsWithTime, hasOwnMeasure, labelOfStep, measuresOfQuestion } from './page-measures.ts'
 import { peopleOutcomes } from './people-outcomes.ts'
-import type { Replay } from './replay.ts'
-import { hasNoRequests } from './requests.ts'
+import { countAppliedWrites, type Replay } from './replay.ts'
+import { hasNoRequests, isServed } from './requests.ts'
 import { storyOutcomes } from './story-outcomes.ts'
 
 const yesOrNo = (isTrue: boolean): Result => ({ text: isTrue ? 'yes' : 'no' })
@@ -86,6 +88,13 @@ const mayHideLostUpdate = (replay: Replay, unchanged: Replay): boolean =>
   replay.view.history.length > unchanged.view.history.length ||
   replay.view.history.some(({ outcome }) => outcome === 'unknown')
 
+/** As many writes are confirmed as before, but fewer copies of them have been applied. */
+const hasUnmergedWrites = (replay: Replay, unchanged: Replay): boolean => {
+  const confirmedIn = ({ view }: Replay): number => view.history.filter(op => !isRead(op) && isServed(op)).length
+  const appliedIn = ({ view }: Replay): number => sum(view.servers.map(node => countAppliedWrites(view, node)))
+  return confirmedIn(replay) >= confirmedIn(unchanged) && appliedIn(replay) < appliedIn(unchanged)
+}
+
 /** Some detectors see only what running, connected machines do, or need the replicas to have merged their data. */
 const mayGoUnnoticed = (name: FindingName, replay: Replay, unchanged: Replay): boolean => {
   const { end, view, lab } = replay
@@ -93,8 +102,7 @@ const mayGoUnnoticed = (name: FindingName, replay: Replay, unchanged: Replay): b
   if (name === 'acked-write-lost') return view.faulty
   if (name === 'lost-update') return replay !== unchanged && mayHideLostUpdate(replay, unchanged)
   if (lab.departures === undefined) return false
-  if (name === 'invariant-broken')
-    return view.faulty || view.findingsOf('diverged').length > view.findingsOf('converged').length
+  if (name === 'invariant-broken') return view.faulty || hasUnmergedWrites(replay, unchanged)
   return name === 'split-brain' && view.faulty
 }
 

@@ -78,7 +78,13 @@ const crowdOutcomes = (
       ? { text: `${ops.filter(op => outcomeNameOf(op) === 'refused').length}` }
       : null,
   )
-  const waits = opsByRun.map(ops => longestWaitOf(ops.filter(isServed)))
+  const longest = opsByRun.map(ops => longestWaitOf(ops.filter(isServed)))
+  const servedBefore = new Set(opsByRun[0]!.filter(isServed).map(({ id }) => id))
+  const hasNewFailure = (ops: readonly Operation[]): boolean => ops.some(op => !isServed(op) && servedBefore.has(op.id))
+  // A service would look faster because its slow answers have become failures.
+  const waits = longest.map((wait, run) =>
+    hasNewFailure(opsByRun[run]!) && (wait?.us ?? 0) < (longest[0]?.us ?? 0) ? null : wait,
+  )
   return [
     {
       kind: 'person',

@@ -35,7 +35,7 @@ const FIGURES = /(?<![\p{L}\d])(\[\d[^\]]*\]|\(\d[^)]*\)|\$?\d+(\.\d+)?( ?m?s\b)
 
 const wordsOf = (sentence: string): string => sentence.replace(FIGURES, '…')
 
-/** An alarm after another silence is still the alarm, which must not count as one that never rings. */
+/** If "silent for 2 s" becomes "silent for 1 s", the alarm still rings, so it must not count as `never`. */
 const withSharedSentences = (eventsByRun: readonly (readonly StoryEvent[])[]): readonly (readonly StoryEvent[])[] => {
   const wordingsByRun = eventsByRun.map(events => groupBy(events, ({ sentence }) => wordsOf(sentence)))
   const hasOtherFigures = (words: string): boolean => {
@@ -74,14 +74,17 @@ export const storyOutcomes = (replays: readonly Replay[]): readonly Outcome[] =>
   const outcomeOf = (kind: Outcome['kind'], sentence: string): Outcome => ({
     kind,
     label: `"${sentence}"`,
-    results: replays.map(({ end }, run) => {
+    results: replays.map(({ end, view }, run) => {
       const events = occurrencesOf(sentence, run)
       if (end === 'huge') return null
       const isCounted = groupsByRun.some(groups => (groups.get(sentence)?.length ?? 0) > 1)
       const count = ['never', isCounted ? 'once' : events[0]?.time, 'twice'][events.length] ?? `${events.length} times`
       const figures = events.at(-1)?.figures
-      if (figures && !isCounted) return { text: `${figures}, ${count}` }
-      return { text: events.length > 1 && recurs(sentence) ? `${count} in ${formatInUnit(endUs / 1000, 'ms')}` : count }
+      const isAtSameTime = groupsByRun.every(groups => groups.get(sentence)?.[0].time === count)
+      if (figures && !isCounted) return { text: isAtSameTime ? figures : `${figures}, ${count}` }
+      const hasPeriod = recurs(sentence) ? events.length > 1 : events.length > 2 && view.nowUs > endUs
+      const periodUs = recurs(sentence) ? endUs : view.nowUs
+      return { text: hasPeriod ? `${count} in ${formatInUnit(periodUs / 1000, 'ms')}` : count }
     }),
   })
   const last = eventsByRun[0]!.at(-1)?.sentence

@@ -103,7 +103,7 @@ const rowsOf = (summary: Summary): readonly Summary[] => {
   return rows
 }
 
-/** In the order of each bundle's first message. Handshakes, acks and probes that have arrived are the first to give way. */
+/** In the order of each bundle's first message. Handshakes, acks and probes that have arrived give way first. */
 export const summaryRowsOf = (summary: Summary, count: number, pageContext: PanelPageContext): readonly PathRow[] => {
   const shown = summary
     .map(one => {
