@@ -551,6 +551,10 @@ goals:
       - { knobs: { fields: all, format: binary }, because: The binary format still packs the profile tightly. }
 
 claims:
+  - id: further-views
+    say: Further views of an unchanged profile cost only their headers.
+    run: { knobs: { who: alice }, do: read(alice u1)@10 read(alice u1)@130 read(alice u1)@250 read(alice u1)@370 }
+    expect: measure ok of alice = 4 and measure bytes of api <= 356000
   - id: plain-wait
     say: Without compression, the longest wait is 25 ms.
     run: { untilMs: 400 }

@@ -78,6 +78,10 @@ const measureOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
     results: replays.map(({ view, sequel }) => {
       if (sequel && sequel.view.measure(expression) !== replays[0]!.view.measure(expression)) return null
       const value = view.measure(expression)
+      // A wait counts only answers, so it drops when the slow requests fail.
+      const hasMore = (measure: typeof expression): boolean =>
+        (view.measure(measure) ?? 0) > (replays[0]!.view.measure(measure) ?? 0)
+      if (expression.name === 'latency' && hasMore({ name: 'unserved' }) && !hasMore(expression)) return null
       return value === null ? null : { text: formatQuantity(value, unit), ...(unit === 'ms' && { us: 1000 * value }) }
     }),
   }))

@@ -23,11 +23,8 @@ const describeAwaited = (condition: Condition, lab: Lab): string | undefined => 
     case 'operation': {
       const who = joinWithAnd(namesOf(lab, condition.selector.clients))
       if (condition.is === 'ok') return `${who}'s OK`
-      return condition.is === 'unknown'
-        ? `${who} to give up`
-        : condition.is === 'fail'
-          ? `a request by ${who} to fail`
-          : undefined
+      if (condition.is === 'unknown') return `${who} to give up`
+      return condition.is === 'fail' ? `a request by ${who} to fail` : undefined
     }
     case 'message':
       return `a message that is never ${condition.happened}`
@@ -170,7 +167,7 @@ const describeRequestLimit = ({ view, lab, change }: Replay): readonly string[] 
     change.some(edit => edit.kind === 'number' && edit.name === 'ratePerS' && edit.target === name) &&
     clients.every(client => view.history.filter(op => op.client === client).length >= maxOperationsPerClient)
   return lab.workloads.some(isLimited)
-    ? ['The number of requests is limited, so a higher rate only sends them sooner.']
+    ? ['The number of requests is limited, so the rate only changes when they are sent.']
     : []
 }
 

@@ -48,7 +48,7 @@ const withSharedSentences = (eventsByRun: readonly (readonly StoryEvent[])[]): r
     events.map(event => {
       const words = wordsOf(event.sentence)
       return varying.has(words)
-        ? { ...event, sentence: words, figures: event.sentence.match(FIGURES)!.join(', ') }
+        ? { ...event, sentence: words, figures: event.sentence.match(FIGURES)?.join(', ') ?? '' }
         : event
     }),
   )
@@ -82,6 +82,8 @@ export const storyOutcomes = (replays: readonly Replay[]): readonly Outcome[] =>
       const figures = events.at(-1)?.figures
       const isAtSameTime = groupsByRun.every(groups => groups.get(sentence)?.[0].time === count)
       if (figures && !isCounted) return { text: isAtSameTime ? figures : `${figures}, ${count}` }
+      const hasSameCount = replays.every((_, other) => occurrencesOf(sentence, other).length === events.length)
+      if (figures && hasSameCount) return { text: `${count}, the last with ${figures}` }
       const hasPeriod = recurs(sentence) ? events.length > 1 : events.length > 2 && view.nowUs > endUs
       const periodUs = recurs(sentence) ? endUs : view.nowUs
       return { text: hasPeriod ? `${count} in ${formatInUnit(periodUs / 1000, 'ms')}` : count }
@@ -94,9 +96,7 @@ export const storyOutcomes = (replays: readonly Replay[]): readonly Outcome[] =>
   }
   const differs = (sentence: string): boolean => {
     const [count, other] = new Set(replays.map((_, run) => occurrencesOf(sentence, run).length))
-    return (
-      other !== undefined || (count === 1 && (hasMoved(sentence) || Boolean(occurrencesOf(sentence, 0)[0]!.figures)))
-    )
+    return other !== undefined || (count === 1 && hasMoved(sentence)) || Boolean(occurrencesOf(sentence, 0)[0]?.figures)
   }
   const others = [...new Set(eventsByRun.flat().map(({ sentence }) => sentence))].filter(
     sentence => sentence !== last && differs(sentence),

@@ -16,7 +16,6 @@ import { isRepairOf } from './repairs.ts'
 
 type CommandOf<Verb extends Command['verb']> = Extract<Command, { readonly verb: Verb }>
 
-/** The members of a crowd have no names of their own. */
 /** `You` and `Customers` are labels, which a sentence must not treat as proper names. */
 const nameInSentence = (lab: Lab, node: NodeId): string => {
   const name = displayNameOf(lab, node)
@@ -24,6 +23,7 @@ const nameInSentence = (lab: Lab, node: NodeId): string => {
   return isGroupOfPeople(lab, node) && name === capitalise(node) ? `the ${node}` : name
 }
 
+/** The members of a crowd have no names of their own. */
 const namesOfNodes = (lab: Lab, nodes: readonly NodeId[]): readonly string[] =>
   [...groupBy(nodes, node => lab.crowds.get(node)?.many ?? node).values()].map(([first, second]) => {
     const crowd = lab.crowds.get(first)

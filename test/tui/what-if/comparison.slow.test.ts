@@ -251,6 +251,7 @@ it.each([
   ['failures/omission', 'count-at-both-ends', 'slow(monitor 2000)@633 slow(monitor 0)@5633', /→ at 6/],
   ['base/eventual-consistency', 'how-late-can-it-get', 'crash(n1)@3500', /differ for/],
   ['challenges/releasing-safely', 'canary-deployment', 'recs.processingMs=500', /41 ms → 21 ms/],
+  ['failures/too-late', 'how-bad-was-it', 'crash(trains)@3900', /Average wait/],
   ['scaling/sharding', 'a-hot-shard', 'A.processingMs=500', /same work/],
   ['scaling/queues', 'when-to-acknowledge', 'restart(w1)@3120', /gone: no/],
   ['challenges/logical-clocks', 'one-counter-each', 'duplicate(alice>bob#1)@when(sent alice>bob#1)', /\] and \[/],
