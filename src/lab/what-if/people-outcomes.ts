@@ -131,11 +131,15 @@ const countedPeriodOf = ({ view, baseline: { lab, setupEndUs } }: Replay, party:
     ? ` from ${formatInUnit(setupEndUs / 1000, 'ms')} on`
     : ''
 
+const isLostIn = ({ view, lab }: Replay, op: Operation | undefined): boolean =>
+  lab.story['acked-write-lost'] !== '' && view.findingsOf('acked-write-lost').some(({ ops }) => ops[0] === op?.id)
+
 const partyOutcomes = (
-  unchanged: Replay,
+  replays: readonly Replay[],
   party: string,
   opsByRun: readonly (readonly Operation[])[],
 ): readonly Outcome[] => {
+  const unchanged = replays[0]!
   const { lab } = unchanged.baseline
   const name = capitalise(party)
   const requestsByRun = opsByRun.map(ops => byRequest(ops, opsByRun[0]!))
@@ -156,12 +160,15 @@ const partyOutcomes = (
   return inOrder.flatMap(([request, { kind }]): readonly Outcome[] => {
     const ops = requestsByRun.map(ofRun => ofRun.get(request))
     const hasValue = ops.some(op => (op?.output ?? null) !== null)
+    const results = ops.map(op => resultOfRequest(lab, name, op, hasValue))
+    // A loss in only some of the runs has an outcome of its own.
+    const isLost = replays.every((replay, run) => isLostIn(replay, ops[run]))
     const ordinal = `${counted}` === request ? '' : ` (${['1st', '2nd', '3rd'][counted.indexOf(request)] ?? kind})`
     return [
       {
         kind: ops.every(op => isUntoldOk(lab, op)) ? 'detail' : 'person',
         label: name + ordinal,
-        results: ops.map(op => resultOfRequest(lab, name, op, hasValue)),
+        results: isLost ? results.map(({ text }) => ({ text: `${text}, later lost`, tone: 'bad' })) : results,
       },
       {
         kind: 'detail',
@@ -193,7 +200,7 @@ export const peopleOutcomes = (replays: readonly Replay[]): readonly Outcome[] =
   )
   return [...new Set(partiesByRun.flatMap(parties => [...parties.keys()]))].flatMap(party =>
     partyOutcomes(
-      replays[0]!,
+      replays,
       party,
       partiesByRun.map(parties => parties.get(party) ?? []),
     ),

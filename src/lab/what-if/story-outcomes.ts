@@ -13,6 +13,7 @@ interface StoryEvent {
   readonly atUs: number
   /** Such as `at 1.20 s`. */
   readonly time: string
+  readonly isBelated: boolean
   /** Those that `sentence` leaves out, because they differ between the runs. */
   readonly figures?: string
 }
@@ -26,6 +27,7 @@ const eventsOf = (replay: Replay): readonly StoryEvent[] =>
       return singleSentencesOf(line).map(sentence => ({
         sentence,
         atUs: line.atUs,
+        isBelated: line.isBelated ?? false,
         time: line.isBelated ? 'once' : `${start === end ? 'at' : 'by'} ${end} s`,
       }))
     })
@@ -76,7 +78,8 @@ export const storyOutcomes = (replays: readonly Replay[]): readonly Outcome[] =>
     label: `"${sentence}"`,
     results: replays.map(({ end, view }, run) => {
       const events = occurrencesOf(sentence, run)
-      if (end === 'huge') return null
+      const awaitsRepair = view.faulty && groupsByRun.some(groups => groups.get(sentence)?.[0].isBelated)
+      if (end === 'huge' || (awaitsRepair && events.length === 0)) return null
       const isCounted = groupsByRun.some(groups => (groups.get(sentence)?.length ?? 0) > 1)
       const count = ['never', isCounted ? 'once' : events[0]?.time, 'twice'][events.length] ?? `${events.length} times`
       const figures = events.at(-1)?.figures
