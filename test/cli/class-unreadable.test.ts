@@ -1,18 +1,11 @@
 import { chmodSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { expect, it, onTestFinished, vi } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 import { readExercise } from '../../src/course/exercises/read-exercise.ts'
 import { starterText } from '../../src/exercise/workspace.ts'
 import { whileUnreadable } from '../support/unprivileged.ts'
 import { folderWith } from './folder-with.ts'
 import { netsplit } from './session.ts'
-
-// Another user may not be allowed to read the checkout, so all runs share the course that the first one has read.
-vi.mock(import('../../src/course/loading/load.ts'), async importOriginal => {
-  const original = await importOriginal()
-  const { memoizeLast } = await import('../../src/kernel/memoize-last.ts')
-  return { ...original, openCompiledCourse: memoizeLast(original.openCompiledCourse) }
-})
 
 const STARTER = starterText(readExercise('lessons/exercises/pay-once'))
 const EXPORT =

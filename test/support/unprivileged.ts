@@ -1,4 +1,4 @@
-import { chmodSync } from 'node:fs'
+import { chmodSync, statSync } from 'node:fs'
 import { TestRunner } from 'vitest'
 import { skipWithout } from './platform.ts'
 
@@ -12,6 +12,11 @@ export const whileUnreadable = async <T>(path: string, action: () => Promise<T>)
       if (isRoot) process.seteuid?.(65_534)
     } catch {
       TestRunner.getCurrentTest()?.context.skip('it runs as root, and this build of Node cannot become another user')
+    }
+    try {
+      statSync(import.meta.filename)
+    } catch {
+      TestRunner.getCurrentTest()?.context.skip('it runs as root, and no other user may read this checkout')
     }
     return await action()
   } finally {
