@@ -13,7 +13,8 @@ export const pointer = (isChosen: boolean, { glyph }: Theme): Line =>
 
 const valueLine = ({ text, parameter, current, name }: Row, { cursor, typed }: OpenWhatIf, theme: Theme): Line => {
   const isChosen = name === cursor
-  if (current < 0) return line(theme.screenReader ? 'nobody yet' : 'choose with →', isChosen ? 'selected' : 'dim')
+  if (current < 0)
+    return line(isChosen && !theme.screenReader ? 'choose with →' : 'nobody yet', isChosen ? 'selected' : 'dim')
   const shown = isChosen && typed ? `${typed.text}_ ${typed.scale.symbol}`.trim() : sanitizeLine(text)
   const original =
     parameter?.original === undefined || parameter.original === shown

@@ -75,6 +75,10 @@ const onSideways = (state: OpenWhatIf, delta: 1 | -1): Transition => {
   }
 }
 
+/** Until somebody is chosen, no row follows the first, and the list below it looks like a menu. */
+const moveDown = (state: OpenWhatIf): Transition =>
+  state.draft === null && state.cursor !== TIME ? onSideways(state, 1) : moveCursor(state, 1)
+
 const MAX_TYPED_LENGTH = 9
 
 /** Null if the key is no part of a number. Letters pick the first unit that begins with them. */
@@ -141,15 +145,16 @@ const onKey = (pressedIn: OpenWhatIf, key: PressedKey, context: ScreenContext): 
   const state = { ...before, typed: null, refusedValue: null }
   switch (key.action) {
     case 'up':
+      return moveCursor(state, -1)
     case 'down':
-      return moveCursor(state, key.action === 'up' ? -1 : 1)
+      return moveDown(state)
     case 'left':
     case 'right':
       return onSideways(state, key.action === 'left' ? -1 : 1)
     case 'next':
       if (before.typed !== null)
         return { state, ...(before.refusedValue && { notice: 'That value cannot run, so the last one stays.' }) }
-      return state.cursor === AND_ALSO ? addChange(state) : moveCursor(state, 1)
+      return state.cursor === AND_ALSO ? addChange(state) : moveDown(state)
     case 'toggle-playback':
       return { state: withRun(state, onSpace(state.answer.run)), focus: 'stage' }
     case 'next-mode': {

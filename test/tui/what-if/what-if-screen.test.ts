@@ -77,6 +77,16 @@ describe('the rows', () => {
     expect(trial.press('u').words).toContain('There is no change to take back.')
   })
 
+  it.each(['down', 'enter'])('take the first change in the list with %s, if nobody is chosen yet', key => {
+    expect(answered().press(`& u ${key}`).words).toContain('› who n1 what crashes')
+  })
+
+  it('do not offer → while it steps through time', () => {
+    const trial = answered().press('& u up')
+    expect(trial.words).toContain('who nobody yet')
+    expect(trial.press('down').words).toContain('› who choose with →')
+  })
+
   it('take up to three changes', () => {
     const trial = answered().press('& up up right right up up right right right')
     expect(trial.screen.state.kept).toHaveLength(2)
