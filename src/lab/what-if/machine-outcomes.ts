@@ -68,7 +68,7 @@ export const storedOutcomes = (replays: readonly Replay[]): readonly Outcome[] =
           text: listsMachines && content.copies === 'alike' ? `${content.text} on all live replicas` : content.text,
         },
     )
-    return { kind: 'detail', label: `Key "${key}" at the end`, results }
+    return { kind: 'detail', label: `Final value of "${key}"`, results }
   })
 }
 
