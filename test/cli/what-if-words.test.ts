@@ -136,3 +136,20 @@ it('reports no change of a goal that misses the same steps in both runs', async 
   const { out } = await netsplit([...story, '--what-if', 'crash(shop)@9000', '--json'])
   expect(JSON.parse(out).comparison[0]).toMatchObject({ before: 'not met', after: 'not met', differs: false })
 })
+
+const atHotel = change => whatIf('cap/cp-or-ap', 'who-gets-the-room', change)
+
+it('does not call a change over if it has left a disk empty', async () => {
+  expect(await atHotel('crash(n2)@600 restart(n2)@700')).toContain('Your change is over')
+  expect(await atHotel('crash(n2)@600 restart(n2 disk-lost)@700')).not.toContain('Your change is over')
+})
+
+it('tells of the end of an omission', async () => {
+  expect(await atHotel('omit(n3 send)@600 omit(n3 send 0)@700')).toContain('n3 no longer loses the messages sent')
+})
+
+it('does not date the agreement of replicas by the end of a harmless omission', async () => {
+  const out = await whatIf('base/conflict-resolution', 'two-changes', 'omit(oslo send 0.01)@600 omit(oslo send 0)@9000')
+  expect(out).toContain('The partition heals')
+  expect(out).not.toMatch(/9\.000 s.*agree again/)
+})

@@ -41,7 +41,10 @@ export const explainSameOutcome = (before: Replay, after: Replay): readonly stri
   const lastLine = storyOf(before).at(-1)
   if (fault.atUs! > Math.max(before.lastNewsUs, (lastLine?.end ?? lastLine)?.atUs ?? 0))
     return ['Your change comes after the story has ended.']
-  if (repair && command.verb !== 'slow' && requests.every(({ invokedUs }) => invokedUs > repair.atUs!))
+  // A backlog and an empty disk outlast the repair.
+  const lingers =
+    command.verb === 'slow' || (repair?.command.do.verb === 'restart' && repair.command.do.disk === 'lost')
+  if (repair && !lingers && requests.every(({ invokedUs }) => invokedUs > repair.atUs!))
     return ['Your change is over before the first request.']
   if (inFlight.length > 0) return inFlight
   const [lostBefore, lostAfter] = [before, after].map(({ view }) => view.measure({ name: 'lost' }) ?? 0)

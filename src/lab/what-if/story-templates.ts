@@ -29,6 +29,9 @@ const lostWriteTemplateOf = ({ story }: Lab): string =>
     .map(form => form && `${form}, it turns out`)
     .join(' // ')
 
+/** The verbs after which the simulator's `hasActiveFault` holds. */
+const LASTING_FAULTS = ['clock', 'slow', 'link', 'pause', 'crash', 'cut', 'hold', 'omit', 'lie']
+
 /** The lab's sentences, without those that the what-if may have made untrue. */
 export const storyTemplatesOf = (lab: Lab, departures: Departures): Lab['story'] => {
   // Other figures in a sentence of the story, such as a price, come from the requests.
@@ -59,9 +62,7 @@ export const storyTemplatesOf = (lab: Lab, departures: Departures): Lab['story']
     // The author's sentence may be about the one machine that the page freezes.
     ...(departures.verbs.includes('pause') && { 'after resume': '{node} {wakes|wake} up' }),
     // This finding would wait for the end of the new fault, and so blame it for a delay that it need not cause.
-    ...(departures.verbs.some(verb => ['clock', 'slow', 'link', 'pause', 'crash', 'cut', 'hold'].includes(verb)) && {
-      converged: '',
-    }),
+    ...(departures.verbs.some(verb => LASTING_FAULTS.includes(verb)) && { converged: '' }),
     // This finding would blame a machine for a request that never reached it.
     ...(losesMessages && { 'refused-at-live-node': '' }),
   }

@@ -141,8 +141,12 @@ const nodeTemplate = (command: Extract<Command, { readonly nodes: NodeSetExpress
       return command.costMs === 0
         ? '{nodes} {is|are} no longer slowed'
         : `{nodes} {is|are} slowed by ${formatMs(command.costMs)} per event`
-    case 'omit':
-      return `{nodes} {loses|lose} ${formatPercent(command.probability)} of the messages ${command.direction === 'send' ? 'sent' : 'received'}`
+    case 'omit': {
+      const messages = `the messages ${command.direction === 'send' ? 'sent' : 'received'}`
+      return command.probability === 0
+        ? `{nodes} no longer {loses|lose} ${messages}`
+        : `{nodes} {loses|lose} ${formatPercent(command.probability)} of ${messages}`
+    }
     case 'clock':
       return clockTemplate(command)
     case 'corrupt':

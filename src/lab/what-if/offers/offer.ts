@@ -31,7 +31,8 @@ export interface Action {
   readonly parameters: readonly Parameter[]
   /**
    * `values` has one number for each parameter. A run code holds only the change, and `find-draft.ts` finds its rows
-   * again if each value is one of the parameter's own, a number in the change, or the difference of two such numbers.
+   * again if each value is one of the parameter's own, one of the first six numbers in the change, or a positive
+   * difference of two such numbers.
    */
   change(values: readonly number[]): Change
 }
