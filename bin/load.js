@@ -43,11 +43,12 @@ const createCachedData = script => {
 }
 
 /** Writing blocks the program for some 60 ms, so it waits for a pause in which nothing plays and no key is pressed. */
-const writeCacheOnce = (name, script, isWorthKeeping) => {
+const writeCacheOnce = (script, chooseName) => {
   const write = () => {
     process.off('exit', write)
+    const name = chooseName()
     // A worker may have started after the flag above was set, and its cache would not fit the next start.
-    if (require('node:worker_threads').isMainThread && isWorthKeeping())
+    if (require('node:worker_threads').isMainThread && name)
       writeCache(name, () => createCachedData(script), KEPT_CACHES)
   }
   const awaitPause = () => {
@@ -85,19 +86,22 @@ const run = () => {
   const source = readAsFunction(bundle)
   // The bundle begins with its own name, /*netsplit-VERSION-HASH*/: V8 compares no more of a source than its length.
   const name = source.slice(source.indexOf('/*') + 2, source.indexOf('*/'))
-  // A cache holds only the functions that its run has called, so one made by `--version` would do little for the home
-  // screen.
-  const use = process.argv.length === 2 ? 'home' : 'command'
-  const cache = `${name}-${use}-${process.version}-${process.platform}-${process.arch}.v8`
-  const cachedData = readCache(cache)
+  // A cache holds only the functions that its run has called, so one made by `--version` would do little for a screen.
+  // Commands use theirs only until one of them has drawn a screen.
+  const cacheFor = use => `${name}-${use}-${process.version}-${process.platform}-${process.arch}.v8`
+  const isHome = process.argv.length === 2
+  const screenCache = cacheFor(isHome ? 'home' : 'screen')
+  const screenData = readCache(screenCache)
+  const commandCache = isHome || screenData ? undefined : cacheFor('command')
+  const cachedData = commandCache ? readCache(commandCache) : screenData
   const script = new vm.Script(source, { filename: bundle, cachedData })
-  if (cachedData === undefined || script.cachedDataRejected) {
-    // Without a terminal, the same command line prints a list and calls none of the screen's code.
-    let hasDrawn = false
+  const isCached = cachedData !== undefined && !script.cachedDataRejected
+  if (!isCached || commandCache) {
+    let cacheToWrite = isCached ? undefined : commandCache
     frameChannel.subscribe(() => {
-      hasDrawn = true
+      cacheToWrite = screenCache
     })
-    writeCacheOnce(cache, script, () => use === 'command' || hasDrawn)
+    writeCacheOnce(script, () => cacheToWrite)
   }
   const program = { exports: {} }
   const load = require('node:module').createRequire(bundle)

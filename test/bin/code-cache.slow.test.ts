@@ -79,6 +79,19 @@ describe('the code cache', () => {
     expect(caches().filter(name => name.includes('-home-'))).toHaveLength(1)
   })
 
+  it('of a command that only prints gives way to that of the first command that draws', () => {
+    const draw = "require('node:diagnostics_channel').channel('netsplit.frame').publish(null)"
+    writeFileSync(join(root, 'dist', 'netsplit.cjs'), `${PROGRAM}if (process.argv[2] === 'learn') ${draw}`)
+    expect(run({}, ['--version'])).toBe(GOOD)
+    expect(run({}, ['learn'])).toBe(GOOD)
+    expect(caches()).toEqual([expect.stringContaining('-command-'), expect.stringContaining('-screen-')])
+    rmSync(cache())
+    const before = statSync(cache()).ino
+    for (const command of ['learn', '--version']) expect(run({}, [command])).toBe(GOOD)
+    expect(caches()).toHaveLength(1)
+    expect(statSync(cache()).ino).toBe(before)
+  })
+
   it('waits while the program is busy, is written in its first pause, and fits the next start', () => {
     const busyThenIdle = `${PROGRAM}
       const isWritten = () => require('node:fs').existsSync(${JSON.stringify(directory())})
