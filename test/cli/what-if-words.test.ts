@@ -153,3 +153,7 @@ it('does not date the agreement of replicas by the end of a harmless omission', 
   expect(out).toContain('The partition heals')
   expect(out).not.toMatch(/9\.000 s.*agree again/)
 })
+
+it('marks a loss as new if the story lost another message at that instant', async () => {
+  expect(await whatIf('start/one-click', 'alice-pays', 'crash(bank)@0')).toMatch(/^\+ .*The shop's request is lost/m)
+})

@@ -10,6 +10,9 @@ const wordsOf = ({ text }: StoryLine): string => text.replace(/\b\d+/g, '')
 
 const overlap = (a: StoryLine, b: StoryLine): boolean => a.atUs <= (b.end ?? b).atUs && b.atUs <= (a.end ?? a).atUs
 
+const hasNoNewLink = (line: StoryLine, old: StoryLine): boolean =>
+  line.arrows.every(({ from, to }) => old.arrows.some(arrow => arrow.from === from && arrow.to === to))
+
 /** For each moment with commands, those that the learner has added. The others may be told in new words. */
 const addedStepsByMoment = (after: Replay, before: Replay): ReadonlyMap<Step['atUs'], readonly Step[]> => {
   const known = new Set(stepsOf(before.view).map(({ command }) => formatScheduledCommand(command)))
@@ -51,7 +54,7 @@ export const newLinesOf = (lines: readonly StoryLine[], before: Replay, after: R
     })
   pairUp((line, old) => line.text === old.text)
   // The same loss may be told in other words.
-  pairUp((line, old) => line.kind === 'lost' && old.kind === 'lost')
+  pairUp((line, old) => line.kind === 'lost' && old.kind === 'lost' && hasNoNewLink(line, old))
   // An event with other figures is news, and its old sentence must not excuse a second event at another time.
   const withOtherFigures = pairUp((line, old) => !line.end && !old.end && wordsOf(line) === wordsOf(old))
   const addedSteps = addedStepsByMoment(after, before)
