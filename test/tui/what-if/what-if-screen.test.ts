@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { beforeAll, describe, expect, it } from 'vitest'
 import { currentScreen, pushScreen, withWorkshopRole } from '../../../src/tui/app/model.ts'
 import { updateApp } from '../../../src/tui/app/update.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
@@ -6,7 +6,10 @@ import { stringWidth } from '../../../src/tui/width.ts'
 import { netsplit } from '../../cli/session.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { readCourse } from '../../support/read-course.ts'
+import { shareRuns } from '../../support/shared-runs.ts'
 import { keyMessage, Trial } from '../app/trial.ts'
+
+beforeAll(shareRuns)
 
 const text = trial => trial.rows.join('\n')
 const atHotel = (...options) => new Trial(bundledCourse, ...options).openPage('cap/cp-or-ap', 'who-gets-the-room')
