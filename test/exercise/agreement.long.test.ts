@@ -14,6 +14,7 @@ import { PENDING_VERDICT } from '../../src/exercise/judge/verdict.ts'
 import { initialExerciseState, onExerciseAttemptUpdated } from '../../src/tui/exercise/exercise-state.ts'
 import { netsplit } from '../cli/session.ts'
 import { launch, temporary } from '../e2e/tutor.ts'
+import { sample } from '../support/sample.ts'
 
 const runnerOf = (exercise, text, realm = new Realm(new Int32Array(2))) =>
   new SolutionRunner(realm, exercise, { file: 'mine.ts', text })
@@ -50,7 +51,8 @@ it.each(exerciseDefinitionFolders('lessons'))(
   async folder => {
     const exercise = readExercise(folder)
     const realm = new Realm(new Int32Array(2))
-    for (const { text } of readJudgeTestSolutions(folder, exercise).filter(({ breaks }) => breaks !== null)) {
+    const wrong = readJudgeTestSolutions(folder, exercise).filter(({ breaks }) => breaks !== null)
+    for (const { text } of sample(wrong, 2, exercise.id)) {
       const runner = runnerOf(exercise, text, realm)
       expect(await judged(runner, { runs: 1, lastFailedScenario: await firstFailure(runner) })).toMatchObject({
         status: 'failed',

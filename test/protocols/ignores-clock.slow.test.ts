@@ -16,6 +16,7 @@ import type { ProtocolWithOptions } from '../../src/protocols/options.ts'
 import { protocolsByName } from '../../src/protocols/registry.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 import { nonDefaultValuesOf } from '../support/option-values.ts'
+import { sweepSize } from '../support/sample.ts'
 
 type Clock = (nowUs: number) => number
 type Setup = { lab: Lab; settings: { readonly [knob: string]: string }; protocolNames: readonly string[] }
@@ -23,7 +24,7 @@ type Setup = { lab: Lab; settings: { readonly [knob: string]: string }; protocol
 /** On the stopped clock nothing ever expires, and on the fast clock everything expires at once. */
 const WRONG_CLOCKS: readonly Clock[] = [() => 0, nowUs => nowUs * 10_000]
 
-const MAX_SETUPS = 5
+const MAX_SETUPS = sweepSize({ whole: 5, sampled: 2 })
 
 const setupOf = (lab: Lab, settings: Setup['settings']): Setup => {
   const { nodes } = runLab(lab, { commands: [], settings, untilUs: 0 }).spec

@@ -4,6 +4,7 @@ import { MECHANISMS } from '../../../src/design/explaining/mechanisms.ts'
 import { storyOf } from '../../../src/design/explaining/story.ts'
 import { jobsOf } from '../../../src/design/running/spans.ts'
 import { groupBy } from '../../../src/kernel/group-by.ts'
+import { sweepSize } from '../../support/sample.ts'
 import { diceOf, generateDesign } from './generate-design.ts'
 import { meetsPrecondition } from './preconditions.ts'
 import { aimedScenariosOf, harmsOf, open, resultIn, run, scenarioOf } from './review.ts'
@@ -32,7 +33,9 @@ const examine = (own, scenario): Mechanism[] => {
   return harms.map(({ mechanism }) => mechanism)
 }
 
-it.each(Array.from({ length: 30 }, (_, index) => index + 1))('design %i has founded causes and whole stories', seed => {
+const SEEDS = Array.from({ length: sweepSize({ whole: 30, sampled: 10 }) }, (_, index) => index + 1)
+
+it.each(SEEDS)('design %i has founded causes and whole stories', seed => {
   const own = open(generateDesign(seed))
   const { shuffle } = diceOf(seed, 'runs')
   const [calm, ...days] = own.days

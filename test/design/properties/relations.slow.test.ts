@@ -4,6 +4,7 @@
 import { describe, expect, it } from 'vitest'
 import { breachesOf } from '../../../src/design/judging/audit.ts'
 import { planOf } from '../../../src/design/reading/resolve-plan.ts'
+import { sweepSize } from '../../support/sample.ts'
 import { expectedVerdictOf } from './expected-verdicts.ts'
 import { generateDesign } from './generate-design.ts'
 import { aimedScenariosOf, breachesIn, open, resultIn, run, scenarioOf } from './review.ts'
@@ -26,7 +27,7 @@ const SHORT_SEEDS = seedsUpTo(200)
   .filter(
     seed => JSON.stringify(generateDesign(seed).requests).length < 260 && generateDesign(seed).promises.length > 1,
   )
-  .slice(0, 11)
+  .slice(0, sweepSize({ whole: 11, sampled: 4 }))
 
 const brokenIn = (...args: Parameters<typeof breachesIn>) => [...breachesIn(...args).keys()].sort()
 
@@ -67,7 +68,9 @@ describe.each(SHORT_SEEDS)('the promises of design %i', seed => {
   )
 })
 
-it.each(seedsUpTo(50))('design %i serves all of its calm day with ample capacity', seed => {
+const CALM_SEEDS = seedsUpTo(sweepSize({ whole: 50, sampled: 15 }))
+
+it.each(CALM_SEEDS)('design %i serves all of its calm day with ample capacity', seed => {
   const own = open(ample(generateDesign(seed)))
   const served = Object.fromEntries(Object.keys(own.served).map(request => [request, 100]))
   const promises = own.promises.filter(promise => expectedVerdictOf(planOf(own.design), promise) === 'holds')
@@ -100,7 +103,7 @@ describe('a race between a try and its retry', () => {
   })
 })
 
-it.each(seedsUpTo(12))(
+it.each(seedsUpTo(sweepSize({ whole: 12, sampled: 4 })))(
   'a load that is multiplied together with the workers keeps the calm times of design %i',
   seed => {
     const file = ample(generateDesign(seed))

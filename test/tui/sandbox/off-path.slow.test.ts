@@ -10,6 +10,7 @@ import { isSteady } from '../../../src/player/playback.ts'
 import { hasRoomInExperiment } from '../../../src/tui/sandbox/experiment-lines.ts'
 import { menuItemsOf } from '../../../src/tui/sandbox/menus.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
+import { sample } from '../../support/sample.ts'
 import { shareRuns } from '../../support/shared-runs.ts'
 import { Trial } from '../app/trial.ts'
 import { keysIn } from './keys-in-tip.ts'
@@ -34,7 +35,7 @@ test.each(course.sandboxLabs.map(({ name }) => name))(
   'the sandbox %s explains every loss in a sample of keys',
   name => {
     const lab = loadLabByName(course, name)
-    for (const goal of lab.goals) {
+    for (const goal of sample(lab.goals, 1, name)) {
       const game = gameOfExperiment(lab, goal)
       const { groups, problems } = runToCompletion(reportOutcomes(game, { limit: 40, seed: 1 }))
       expect(groups[0][0].verdict.kind, goal.id).toBe('solved')

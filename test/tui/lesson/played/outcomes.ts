@@ -9,6 +9,7 @@ import { lessonStateOf } from '../../../../src/tui/lesson/lesson-state.ts'
 import { hasRoomForVerdict } from '../../../../src/tui/lesson/page-problems.ts'
 import { play } from '../../../player/toy-game.ts'
 import { bundledCourse } from '../../../support/bundled-course.ts'
+import { sample } from '../../../support/sample.ts'
 import { Trial } from '../../app/trial.ts'
 
 const SAMPLE = { limit: 600, seed: 1 }
@@ -39,7 +40,7 @@ export const testOutcomes = id => {
   it('explains every setting and a sample of moves', () => {
     const lesson = bundledCourse.lesson(id)
     const games = [...gamesOfLesson(lesson, resolveLabWithBuiltIns(lesson.lab))].filter(({ game }) => game.goal)
-    const problems = games.flatMap(({ page, opened, game }) => {
+    const problems = sample(games, 1, id).flatMap(({ page, opened, game }) => {
       const state = lessonStateOf(opened, foldProgress([]))
       const report = runToCompletion(reportOutcomes(game, SAMPLE))
       expect(report.groups[0][0].verdict.kind, page.id).toBe('solved')
