@@ -1,0 +1,32 @@
+import type { WhatIfQuestion } from '../definition/tasks.ts'
+import { remarksOn } from './remarks.ts'
+import type { Replay } from './replay.ts'
+import { type ComparedResult, resultsOf } from './results.ts'
+import { type ComparedLine, compareStories } from './story-difference.ts'
+
+/** All that the screen and the printed form say about a change. */
+export interface Answer {
+  /** Changed or not. It is empty only if the lab names none, nobody asks for anything, and no event differs. */
+  readonly results: readonly ComparedResult[]
+  readonly why: string | null
+  readonly remarks: readonly string[]
+  readonly story: readonly ComparedLine[]
+}
+
+/** `after` must have kept its story. Pass `question` only if `after` is its change, made in the page's own story. */
+export const answerOf = (before: Replay, after: Replay, question?: WhatIfQuestion): Answer => ({
+  results: resultsOf(before, after),
+  why: question?.why ?? null,
+  remarks: remarksOn(before, after),
+  story: compareStories(before, after),
+})
+
+/** For a list of choices. `after` need not have kept its story. */
+export const firstResultOf = (before: Replay, after: Replay): ComparedResult | null =>
+  resultsOf(before, after)[0] ?? null
+
+/** Whether two runs of a page, such as the learner's and the author's, differ in nothing but their timing. */
+export const isSameStory = (a: Replay, b: Replay): boolean =>
+  a.baseline.lab.knobs.every(({ name }) => a.view.settings[name] === b.view.settings[name]) &&
+  resultsOf(a, b).every(({ differs }) => !differs) &&
+  compareStories(a, b).every(({ status }) => status === 'same')
