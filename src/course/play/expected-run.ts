@@ -33,7 +33,7 @@ export function* inheritedRunWithGoalsSolved(lesson: Lesson, lab: Lab, pageIndex
   return lastGoal === undefined ? before.openingRun : yield* withGoalSolved(before.openingRun, lab, lastGoal)
 }
 
-function* simulateExpectedPage(lesson: Lesson, lab: Lab, pageIndex: number): Sliced<OpenedPage> {
+export function* simulateExpectedPage(lesson: Lesson, lab: Lab, pageIndex: number): Sliced<OpenedPage> {
   const previousRun = yield* inheritedRunWithGoalsSolved(lesson, lab, pageIndex)
   return yield* simulateOpening(lesson, lab, pageIndex, previousRun)
 }

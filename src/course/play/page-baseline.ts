@@ -1,6 +1,7 @@
+import type { Sliced } from '../../kernel/sliced.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { settingsForEveryKnob } from '../../lab/definition/lab-spec.ts'
-import type { ResolvedRunDefinition, Suggestion } from '../../lab/definition/tasks.ts'
+import type { ResolvedRunDefinition, WhatIfQuestion } from '../../lab/definition/tasks.ts'
 import type { RunCodeInputs } from '../../lab/session/run-code.ts'
 import { puzzleTimeLimitUs, runDefinitionForScenario } from '../../lab/tasks/puzzle.ts'
 import type { Baseline, Question } from '../../lab/what-if/baseline.ts'
@@ -9,11 +10,37 @@ import { workloadEndUsOf } from '../../player/forecast.ts'
 import { type StageRun, setupEndUsOf } from '../../player/stage-run.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import { showsRun } from '../lesson/to-remember-page.ts'
-import { expectedPageAt } from './expected-run.ts'
+import { expectedPageAt, simulateExpectedPage } from './expected-run.ts'
 import type { OpenedPage } from './opened-page.ts'
 import { currentPageOf } from './page-position.ts'
+import { predictionPagesOf } from './prediction-page.ts'
 import { playKeys, splitKeysByRun } from './printed-keys.ts'
-import type { ResolvedTask } from './task.ts'
+import { goalsOfTask } from './task.ts'
+
+const NO_PAGE = { pageIds: [], whatIfs: [], day: null } as const
+
+const pageIdsOf = (opened: OpenedPage): readonly string[] => {
+  const page = currentPageOf(opened)
+  const { question = page, answer } = predictionPagesOf(opened.lesson, page) ?? {}
+  return answer ? [question.id, answer.id] : [question.id]
+}
+
+/** Simulates nothing. */
+export const whatIfsOfPage = (page: OpenedPage): readonly WhatIfQuestion[] => {
+  const { task } = page
+  const { whatIfsByPage } = task.kind === 'puzzle' ? task.lab : page.lab
+  const tasks = 'prediction' in task ? [task.prediction] : goalsOfTask(task).slice(-1)
+  return [
+    ...pageIdsOf(page).flatMap(id => whatIfsByPage.get(id) ?? []),
+    ...tasks.flatMap(({ whatIfs = [] }) => whatIfs),
+  ]
+}
+
+const onPage = (page: OpenedPage, baseline: Baseline): Baseline => {
+  const { question, lab } = baseline
+  const day = lab.puzzle?.scenarios.find(({ goal }) => question?.kind === 'goal' && question.goal === goal)
+  return { ...baseline, pageIds: pageIdsOf(page), whatIfs: whatIfsOfPage(page), day: day?.description ?? null }
+}
 
 /** For a run that belongs to no page, and so shows all switches and asks nothing. */
 export const baselineOfLab = (lab: Lab, { seed, settings, commands, endUs }: RunCodeInputs): Baseline => ({
@@ -24,6 +51,7 @@ export const baselineOfLab = (lab: Lab, { seed, settings, commands, endUs }: Run
   setupEndUs: setupEndUsOf(lab),
   untilUs: endUs ?? lab.untilUs,
   question: null,
+  ...NO_PAGE,
   switches: lab.knobs.filter(({ key }) => key !== null),
 })
 
@@ -44,6 +72,7 @@ export const baselineOfRun = (
     setupEndUs,
     untilUs,
     switches,
+    ...NO_PAGE,
     question: goal ? { kind: 'goal', goal } : null,
   }
 }
@@ -52,15 +81,26 @@ const baselineOfDeclaredRun = (
   lab: Lab,
   { seed, settings, commands, untilUs }: Omit<ResolvedRunDefinition, 'label' | 'text'>,
   question: Question,
-  { controls: { switches } }: OpenedPage,
-): Baseline => ({ lab, seed, settings, commands, untilUs, setupEndUs: setupEndUsOf(lab), question, switches })
+  page: OpenedPage,
+): Baseline =>
+  onPage(page, {
+    ...NO_PAGE,
+    lab,
+    seed,
+    settings,
+    commands,
+    untilUs,
+    setupEndUs: setupEndUsOf(lab),
+    question,
+    switches: page.controls.switches,
+  })
 
 /** `run` is the one on the screen. */
 export const baselineOfPage = (page: OpenedPage, run: StageRun): Baseline => {
   const { task, lab, controls } = page
   return task.kind === 'predict' || task.kind === 'answer'
     ? baselineOfDeclaredRun(lab, task.prediction.run, { kind: 'prediction', prediction: task.prediction }, page)
-    : baselineOfRun(run, controls.switches)
+    : onPage(page, baselineOfRun(run, controls.switches))
 }
 
 /** A command that waits for a request sets nothing going by itself. */
@@ -108,7 +148,7 @@ export const pagesWithStory = (lesson: Lesson, lab: Lab): readonly OpenedPage[] 
     .flatMap(({ task }, index) => (task.kind === 'answer' ? [] : expectedPageAt(lesson, lab, index)))
     .filter(hasStory)
 
-export const suggestionOf = (task: ResolvedTask): Suggestion | null => {
-  if (task.kind === 'predict' || task.kind === 'answer') return task.prediction.suggestion ?? null
-  return (task.kind === 'goal' && task.goals.at(-1)?.suggestion) || null
+/** The story on which the page's questions run, whatever the learner has done on it or before it. */
+export function* ownBaselineOf({ lesson, lab, page }: OpenedPage): Sliced<Baseline> {
+  return expectedBaselineOf(yield* simulateExpectedPage(lesson, lab, page))
 }

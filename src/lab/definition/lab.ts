@@ -11,7 +11,7 @@ import type { labDefaults } from './defaults.ts'
 import type { LabDefinition } from './lab-schema.ts'
 import type { ChartUnit, PriceDefinition } from './numbers-schema.ts'
 import type { PanelDefinition } from './panels/panel-schema.ts'
-import type { Claim, Goal, PredictionQuestion, Puzzle } from './tasks.ts'
+import type { Claim, Goal, PredictionQuestion, Puzzle, WhatIfQuestion } from './tasks.ts'
 
 /** A node's options override those of its role, and a knob can override either. */
 export type ProtocolConfig = { readonly [option: string]: Json }
@@ -230,6 +230,7 @@ export interface Lab extends FieldsCopiedFromDefinition {
   readonly goals: readonly Goal[]
   readonly puzzle: Puzzle | null
   readonly claims: readonly Claim[]
+  readonly whatIfsByPage: ReadonlyMap<string, readonly WhatIfQuestion[]>
   readonly deadlines: Deadlines
   /** Set only in the lab of a what-if. */
   readonly departures?: Departures

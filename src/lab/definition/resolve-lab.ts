@@ -26,6 +26,7 @@ import {
 import { resolvePuzzle } from './resolve-puzzle.ts'
 import { resolveRoles } from './resolve-roles.ts'
 import { resolvePredictionsGoalsAndClaims } from './resolve-tasks.ts'
+import { resolveWhatIfs } from './resolve-what-ifs.ts'
 
 const loadOf = ({ ratePerS, every, thinkMs }: WorkloadDefinition): Workload['load'] =>
   ratePerS === undefined
@@ -186,6 +187,12 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     charts: resolveCharts(withDefaults.charts ?? [], names),
     tradeoffChart: definition.tradeoff ? resolveTradeoffChart(definition.tradeoff, { nodes, knobs }) : null,
     prices,
+    whatIfsByPage: new Map(
+      Object.entries(definition.whatIf ?? {}).map(([page, list]) => [
+        page,
+        resolveWhatIfs(list, names, ['whatIf', page]),
+      ]),
+    ),
     deadlines: resolveDeadlines(definition, names, parts),
     panels: new Map(Object.entries(panelDefinitionsOf(definition))),
     hash: () => labHash(definition, registry),

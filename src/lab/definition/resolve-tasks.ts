@@ -1,7 +1,6 @@
 import { idFromText } from '../../kernel/stable-ids.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import { msToUs } from '../../kernel/time.ts'
-import { parseChange } from '../language/change.ts'
 import type { Condition } from '../language/condition.ts'
 import { parseCondition } from '../language/condition-text.ts'
 import { type KnobSettings, parseKnobSettings } from '../language/knob-text.ts'
@@ -12,8 +11,9 @@ import { findingsMentionedIn } from '../run/needed-findings.ts'
 import type { Lab } from './lab.ts'
 import { type DefinitionPath, LabError, withLabErrorPath } from './lab-error.ts'
 import type { LabDefinition } from './lab-schema.ts'
+import { resolveWhatIfs } from './resolve-what-ifs.ts'
 import type { ClaimDefinition, GoalDefinition, PredictionDefinition, RunDefinition } from './task-schema.ts'
-import type { Claim, ConditionalText, Goal, PredictionQuestion, ResolvedRunDefinition, Suggestion } from './tasks.ts'
+import type { Claim, ConditionalText, Goal, PredictionQuestion, ResolvedRunDefinition } from './tasks.ts'
 
 export type RunDefinitionContext = Pick<Lab, 'names' | 'seed' | 'untilUs'>
 
@@ -71,20 +71,6 @@ export const valueCombinations = (over: { readonly [name: string]: readonly stri
     [{}],
   )
 
-const resolveSuggestion = (
-  { whatIf }: Pick<PredictionDefinition, 'whatIf'>,
-  names: LabNames,
-  path: DefinitionPath,
-): { readonly suggestion?: Suggestion } =>
-  whatIf === undefined
-    ? {}
-    : {
-        suggestion: {
-          question: whatIf.ask,
-          change: withLabErrorPath([...path, 'whatIf', 'change'], () => parseChange(whatIf.change, names)),
-        },
-      }
-
 const resolvePrediction = (
   definition: PredictionDefinition,
   context: RunDefinitionContext,
@@ -93,7 +79,7 @@ const resolvePrediction = (
   id: definition.id,
   question: definition.ask,
   ...(definition.exact && { isExact: true }),
-  ...resolveSuggestion(definition, context.names, path),
+  ...(definition.whatIf && { whatIfs: resolveWhatIfs(definition.whatIf, context.names, [...path, 'whatIf']) }),
   run: resolveRunDefinition(definition.run, context, [...path, 'run']),
   options: definition.options.map(({ id, say, why, truth, misconceptions = [] }, index) => ({
     id:
@@ -167,7 +153,7 @@ export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionCo
   return {
     id: definition.id,
     description: definition.say,
-    ...resolveSuggestion(definition, context.names, path),
+    ...(definition.whatIf && { whatIfs: resolveWhatIfs(definition.whatIf, context.names, [...path, 'whatIf']) }),
     knobsThatMustChange: definition.needs ?? [],
     naiveAttemptsMustFail: definition.tradeoff ?? false,
     successExplanation: definition.why ?? null,

@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { STABLE_ID_PATTERN } from '../../kernel/stable-ids.ts'
 import type { DeepReadonly } from './deep-readonly.ts'
+import { questionsOfTaskSchema } from './what-if-schema.ts'
 
 const text = z.string().min(1)
 const id = z
@@ -42,14 +43,6 @@ const option = z.strictObject({
     .describe('The misconceptions behind this answer: `[late-is-harmless]`.'),
 })
 
-const whatIf = z
-  .strictObject({
-    ask: text.describe('The question, of at most 50 characters: `What if n5 crashes too?`'),
-    change: text.describe('The change, as `--what-if` takes it: `crash(n5)@450`.'),
-  })
-  .exactOptional()
-  .describe('A [what-if](what-if.md#for-authors) that the page suggests once this is done.')
-
 export const predictionSchema = z.strictObject({
   id,
   ask: text.describe('The question, for quizzes. The page of a lesson asks it in its own words.'),
@@ -61,7 +54,7 @@ export const predictionSchema = z.strictObject({
     .describe(
       'Whether each `truth` says all that its option says, in any run. Only then does a what-if answer the question.',
     ),
-  whatIf,
+  whatIf: questionsOfTaskSchema,
 })
 
 const conditionalText = z.strictObject({
@@ -144,7 +137,7 @@ export const goalSchema = z
   .strictObject({
     id,
     say: text.describe('What the learner has to achieve.'),
-    whatIf,
+    whatIf: questionsOfTaskSchema,
     when: condition
       .exactOptional()
       .describe('The goal is reached at the first event after which this condition holds.'),

@@ -4,6 +4,7 @@ import type { ScheduledCommand } from '../language/command.ts'
 import type { Condition } from '../language/condition.ts'
 import type { KnobSettings } from '../language/knob-text.ts'
 import type { MeasureExpression } from '../language/measure-expression.ts'
+import type { DefinitionPath } from './lab-error.ts'
 
 export interface ResolvedRunDefinition {
   /** Names a variant of a claim, such as `machines=three`. Empty for any other run. */
@@ -25,16 +26,20 @@ export interface Explanation {
 
 export interface WrongAttempt extends ResolvedRunDefinition, Explanation {}
 
-/** A what-if that the page proposes once its task is done. */
-export interface Suggestion {
-  readonly question: string
+/** A teacher's question about a page's own story. */
+export interface WhatIfQuestion {
+  readonly ask: string
   readonly change: Change
+  readonly why: string | null
+  /** Tested at the end of the changed run. */
+  readonly truth: Condition | null
+  readonly path: DefinitionPath
 }
 
 export interface PredictionQuestion {
   /** Whether the options' conditions fit their words in any run, and not only in `run`. */
   readonly isExact?: true
-  readonly suggestion?: Suggestion | undefined
+  readonly whatIfs?: readonly WhatIfQuestion[]
   readonly id: string
   readonly question: string
   readonly run: ResolvedRunDefinition
@@ -80,7 +85,7 @@ export interface GoalPart {
 
 /** Something that the learner has to make happen in a run. The goal is reached once the condition `when` holds. */
 export interface Goal {
-  readonly suggestion?: Suggestion | undefined
+  readonly whatIfs?: readonly WhatIfQuestion[]
   readonly id: string
   readonly description: string
   /** Empty if the lab file gives a single condition instead of `steps`. */

@@ -1,5 +1,5 @@
 import type { Knob, Lab } from '../definition/lab.ts'
-import type { Goal, PredictionQuestion } from '../definition/tasks.ts'
+import type { Goal, PredictionQuestion, WhatIfQuestion } from '../definition/tasks.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import type { KnobSettings } from '../language/knob-text.ts'
 
@@ -19,6 +19,12 @@ export interface Baseline {
   /** The length of the story. Crowds send no request after it, but a run goes on until it has settled. */
   readonly untilUs: number
   readonly question: Question | null
+  /** The page's id, and that of its other half if it is a prediction or its answer. They select the lab's results. */
+  readonly pageIds: readonly string[]
+  /** They are about the page's own story, which this one need not be. */
+  readonly whatIfs: readonly WhatIfQuestion[]
+  /** In a puzzle with several days, what goes wrong on this one. */
+  readonly day: string | null
   /** The knobs that the page shows. */
   readonly switches: readonly Knob[]
 }

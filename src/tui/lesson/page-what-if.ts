@@ -1,5 +1,5 @@
-import { baselineOfPage, suggestionOf } from '../../course/play/page-baseline.ts'
-import type { Suggestion } from '../../lab/definition/tasks.ts'
+import { baselineOfPage, whatIfsOfPage } from '../../course/play/page-baseline.ts'
+import type { WhatIfQuestion } from '../../lab/definition/tasks.ts'
 import { showsResult } from '../../player/playback-state.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
@@ -40,8 +40,8 @@ export const whyWhatIfIsClosed = (state: LessonState): string | null => {
 }
 
 /** It appears with the answer, and once the goal is reached in the run on the screen. */
-const shownSuggestionOf = (state: LessonState): Suggestion | null =>
-  kindOf(state).isFinished(state) && !kindOf(state).isTryingAgain?.(state) ? suggestionOf(state.task) : null
+const shownSuggestionOf = (state: LessonState): WhatIfQuestion | null =>
+  kindOf(state).isFinished(state) && !kindOf(state).isTryingAgain?.(state) ? (whatIfsOfPage(state)[0] ?? null) : null
 
 export const whatIfOfPage = (state: LessonState): WhatIfState => {
   const suggestion = shownSuggestionOf(state)
@@ -52,4 +52,4 @@ export const whatIfOfPage = (state: LessonState): WhatIfState => {
 export const whatIfHintOf = (state: LessonState, { size, theme }: ScreenContext): KeyHint | null =>
   (size.rows < PAGE_TERMINAL_SIZE.rows && !theme.screenReader) || state.opening || whyWhatIfIsClosed(state) !== null
     ? null
-    : { key: '&', label: sanitizeLine(shownSuggestionOf(state)?.question ?? 'What if?'), short: 'What if?' }
+    : { key: '&', label: sanitizeLine(shownSuggestionOf(state)?.ask ?? 'What if?'), short: 'What if?' }

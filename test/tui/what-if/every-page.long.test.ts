@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { allLessons } from '../../../src/course/catalogue/course.ts'
 import { namesInShowList } from '../../../src/course/lesson/show-list.ts'
-import { suggestionOf } from '../../../src/course/play/page-baseline.ts'
+import { whatIfsOfPage } from '../../../src/course/play/page-baseline.ts'
 import { playKeys } from '../../../src/course/play/printed-keys.ts'
 import { runToCompletion } from '../../../src/kernel/sliced.ts'
 import { hasOutdatedFigure } from '../../../src/lab/definition/departures.ts'
@@ -145,10 +145,10 @@ describe.each(lessonIds)('%s', id => {
   })
 
   it('suggests one what-if on its main path, which the rows can show and whose outcome differs', () => {
-    const suggesting = load().filter(({ page }) => suggestionOf(page.task))
+    const suggesting = load().filter(({ page }) => whatIfsOfPage(page)[0])
     expect(suggesting).toHaveLength(1)
     const [{ page, before }] = suggesting
-    const { change } = suggestionOf(page.task)
+    const { change } = whatIfsOfPage(page)[0]
     expect(page.page).toBeLessThan(allLessons(bundledCourse.index).find(lesson => lesson.id === id).mainPageCount)
     expect(draftOfChange(before, change)).toBeTruthy()
     const { outcomes } = compareReplays(before, runToCompletion(replayWithChange(before, change)))

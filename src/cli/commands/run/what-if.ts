@@ -43,7 +43,7 @@ const storyOfCode = (course: Course, run: ResolvedRunArguments, pageId: string |
   const page = pageId === null ? null : openPage(course, run.lab.id, pageId)
   const own = { ...baselineOfLab(run.lab, run), ...(run.atUs != null && { setupEndUs: run.atUs }) }
   if (page === null) return { page, baseline: own }
-  const { question, switches } = expectedBaselineOf(page)
+  const { question, switches, pageIds, whatIfs } = expectedBaselineOf(page)
   const scenarios = page.task.kind === 'puzzle' ? page.task.puzzle.scenarios : []
   const day = scenarios.find(
     ({ run: { commands, settings } }) =>
@@ -52,7 +52,17 @@ const storyOfCode = (course: Course, run: ResolvedRunArguments, pageId: string |
         ({ name, initial }) => !(name in settings) || settings[name] === (run.settings[name] ?? initial),
       ),
   )
-  return { page, baseline: { ...own, switches, question: day ? { kind: 'goal', goal: day.goal } : question } }
+  return {
+    page,
+    baseline: {
+      ...own,
+      switches,
+      pageIds,
+      whatIfs,
+      day: day?.description ?? null,
+      question: day ? { kind: 'goal', goal: day.goal } : question,
+    },
+  }
 }
 
 /** On a page, `--set` and `--seed` replace the story's own, and `--do` adds to its commands. */

@@ -129,7 +129,7 @@ export const instructorNotesForPage = (
   const stops = passagesOf(textOfStops(page)).map((text): InstructorNote => ['Stop', text])
   switch (task.kind) {
     case 'read':
-      return [...say, ...demonstrationNotes(lesson, lab, page), ...stops]
+      return [...say, ...demonstrationNotes(lesson, lab, page), ...stops, ...whatIfNotes(lesson, lab, page)]
     case 'answer':
       return [...notesOnReachingAnswer(lesson, page), ...say, ...stops, ...demonstrationNotes(lesson, lab, page)]
     case 'goal':
@@ -141,20 +141,17 @@ export const instructorNotesForPage = (
           .flatMap(goal => [
             ...goalNotes(lab, page, goal, describeKeysToGoal(lesson, lab, page, goal)),
             ...instructorNotesUnderLabel('Why', goal.successExplanation === null ? [] : [goal.successExplanation]),
-            ...whatIfNotes(lesson, lab, page, goal.suggestion),
           ]),
+        ...whatIfNotes(lesson, lab, page),
       ]
     case 'puzzle':
-      return [...say, ...stops, ...puzzleNotes(lesson, page)]
+      return [...say, ...stops, ...puzzleNotes(lesson, page), ...whatIfNotes(lesson, lab, page)]
     case 'predict':
       return [
         ...instructorNotesUnderLabel('Ask', passagesOf(page.blocks)),
         ...lab.predictions.flatMap(prediction =>
           prediction.id === task.prediction
-            ? [
-                ...predictionNotes(lab, prediction, misconceptions),
-                ...whatIfNotes(lesson, lab, page, prediction.suggestion),
-              ]
+            ? [...predictionNotes(lab, prediction, misconceptions), ...whatIfNotes(lesson, lab, page)]
             : [],
         ),
         ...stops,
