@@ -45,7 +45,9 @@ export const netsplitRunCommand = defineCommand({
       const story = resolveStory(await context.course(), run, page, args.seed !== undefined)
       if (changes.length > 0) {
         const { formatWhatIfAs } = await import('./run/format-what-if.ts')
-        return stdout.write(formatWhatIfAs(format, answerWhatIf(story, changes), unicode))
+        const report = answerWhatIf(story, run.whatIf?.changes ?? [], typedChanges)
+        for (const warning of report.warnings) context.warn(warning)
+        return stdout.write(formatWhatIfAs(format, report, unicode))
       }
       const { lab, untilUs } = story.baseline
       run = { ...story.baseline, endUs: untilUs === lab.untilUs ? null : untilUs }

@@ -32,14 +32,18 @@ export class ChangeError extends Error {
 export const added = (command: ScheduledCommand): Edit => ({ kind: 'add', command })
 export const removed = (command: ScheduledCommand): Edit => ({ kind: 'remove', command })
 
-const scanEdit = (scanner: Scanner): Edit => {
-  const rest = scanner.text.slice(scanner.at)
-  const [number, target, name] = /^([\w,|.-]+)\.(\w+)\s*=/.exec(rest) ?? []
-  if (number !== undefined && target !== undefined && name !== undefined) {
-    scanner.at += number.length
-    return { kind: 'number', target, name, value: scanner.value(`the value of ${name}`) }
-  }
-  if (/^[\w-]+\s*=/.test(rest)) return { kind: 'switch', ...scanKnobSetting(scanner) }
+/** Captures the target and the name in `shop.workers=`. */
+export const NUMBER_EDIT = /^([\w,|.-]+)\.(\w+)\s*=/
+
+const scanNumberEdit = (scanner: Scanner): NumberEdit | undefined => {
+  const [number, target, name] = NUMBER_EDIT.exec(scanner.text.slice(scanner.at)) ?? []
+  if (number === undefined || target === undefined || name === undefined) return undefined
+  scanner.at += number.length
+  return { kind: 'number', target, name, value: scanner.value(`the value of ${name}`) }
+}
+
+const scanOtherEdit = (scanner: Scanner): Edit => {
+  if (/^[\w-]+\s*=/.test(scanner.text.slice(scanner.at))) return { kind: 'switch', ...scanKnobSetting(scanner) }
   if (!scanner.eatWord('without')) return added(scanScheduledCommand(scanner))
   scanner.expect('(', '"without"')
   const command = scanScheduledCommand(scanner)
@@ -47,13 +51,16 @@ const scanEdit = (scanner: Scanner): Edit => {
   return removed(command)
 }
 
-/** Parses `crash(n5)@450`, `without(w@1000)`, `shop.workers=16` and `policy=AP`, in any order. Throws ScriptError. */
-export const parseChange = (text: string, names: LabNames | null): Change => {
-  const scanner = new Scanner(text, names)
+export const scanChange = (scanner: Scanner, scanNumber: typeof scanNumberEdit): Change => {
   const edits: Edit[] = []
-  while (!scanner.skipSpaceAndCheckEnd()) if (!scanner.eat(',')) edits.push(scanEdit(scanner))
+  while (!scanner.skipSpaceAndCheckEnd())
+    if (!scanner.eat(',')) edits.push(scanNumber(scanner) ?? scanOtherEdit(scanner))
   return edits.length > 0 ? edits : scanner.fail('the change is empty.')
 }
+
+/** Parses `crash(n5)@450`, `without(w@1000)`, `shop.workers=16` and `policy=AP`, in any order. Throws ScriptError. */
+export const parseChange = (text: string, names: LabNames | null): Change =>
+  scanChange(new Scanner(text, names), scanNumberEdit)
 
 const formatEdit = (edit: Edit): string => {
   switch (edit.kind) {

@@ -28,7 +28,7 @@ const scanProbability = (scanner: Scanner): number => {
 
 const scanNonNegative = (scanner: Scanner, what: string): number => {
   const start = scanner.at
-  const number = scanner.number(what)
+  const number = scanner.milliseconds(what)
   if (number < 0) scanner.fail(`${what} cannot be negative.`, start)
   return number
 }
@@ -39,7 +39,7 @@ const scanClock = (scanner: Scanner): Command => {
   do {
     const name = scanner.expectOneOf('change of a clock', ['stepMs', 'ratePpm'])
     scanner.expect('=', name)
-    change[name] = scanner.number(name)
+    change[name] = name === 'stepMs' ? scanner.milliseconds(name) : scanner.number(name)
   } while (!atClosingParen(scanner))
   return { verb: 'clock', nodes, ...change }
 }

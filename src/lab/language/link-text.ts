@@ -61,7 +61,7 @@ export const scanLinkChange = (scanner: Scanner): Partial<LinkSpec> | 'default' 
     )
     scanner.expect('=', name)
     const start = scanner.at
-    const value = scanner.value(`the value of ${name}`)
+    const value = scanner.linkProperty(name)
     const { accepts, expects } = linkPropertyDeclarations[name]
     if (!accepts(value)) scanner.fail(`${name} must be ${expects}.`, start)
     overrides[name] = value

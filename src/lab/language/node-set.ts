@@ -45,6 +45,8 @@ const knownEntriesOf = memoizeWeakly(
   (names: NodeNames): ReadonlySet<string> => new Set([...declaredNamesOf(names), ...SET_KEYWORDS, ...ROLE_ENTRIES]),
 )
 
+export const isKnownEntry = (entry: string, names: NodeNames): boolean => knownEntriesOf(names).has(entry)
+
 /** Throws ScriptError for an unknown entry. If the scanner has no `names`, every entry passes. */
 export const validateNodeSet = (scanner: Scanner, entries: readonly string[], start: number): void => {
   if (scanner.names === null) return
@@ -60,8 +62,8 @@ export const scanNodeSet = (scanner: Scanner, what: string): NodeSetExpression =
   do {
     scanner.skipSpace()
     const start = scanner.at
-    const first = scanner.word(what)
-    const range = scanner.eat('..') ? `${first}..${scanner.word('the end of the range')}` : null
+    const first = scanner.nodeName(what)
+    const range = scanner.eat('..') ? `${first}..${scanner.nodeName('the end of the range')}` : null
     const entries = range === null ? [first] : expandNodeRange(range)
     if (entries === null) return scanner.fail(`"${range}" is not a range; write it like n1..n5.`, start)
     validateNodeSet(scanner, entries, start)

@@ -133,6 +133,20 @@ export class Scanner {
     return Number(found)
   }
 
+  // The command line overrides the next three, in order to take units and the names on the screen.
+
+  milliseconds(what: string): number {
+    return this.number(what)
+  }
+
+  nodeName(what: string): string {
+    return this.word(what)
+  }
+
+  linkProperty(name: string): Json {
+    return this.value(`the value of ${name}`)
+  }
+
   /** Consumes a JSON value. A bare word other than a number, `true`, `false` or `null` is a string. */
   value(what: string): Json {
     this.skipSpace()

@@ -7,7 +7,7 @@ import { Scanner } from './scanner.ts'
 
 const scanMsAsUs = (scanner: Scanner, what: string): number => {
   const start = scanner.at
-  const us = Math.round(scanner.number(what) * 1000)
+  const us = Math.round(scanner.milliseconds(what) * 1000)
   if (us < 0 || !Number.isSafeInteger(us)) scanner.fail('a time must be a number of ms, 0 or more.', start)
   return us
 }

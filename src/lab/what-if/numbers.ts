@@ -150,20 +150,26 @@ const nodesNamed = (text: string, lab: Lab, spec: SimSpec): readonly NodeSpec[] 
   return nodes
 }
 
-const findNumber = ({ target, name }: NumberEdit, lab: Lab, spec: SimSpec): Omit<ResolvedNumber, 'value'> => {
+/** Throws ChangeError. */
+export const findNumber = (
+  { target, name }: Pick<NumberEdit, 'target' | 'name'>,
+  lab: Lab,
+  spec: SimSpec,
+): Omit<ResolvedNumber, 'value'> => {
+  const isNamed = (number: { readonly name: string }): boolean => number.name.toLowerCase() === name.toLowerCase()
   const workload = lab.workloads.find(candidate => candidate.name === target)
-  const ofWorkload = workload && numbersOfWorkload(workload, spec).find(number => number.name === name)
+  const ofWorkload = workload && numbersOfWorkload(workload, spec).find(isNamed)
   if (ofWorkload) return { number: ofWorkload, workload }
   const sides = target.split('|').map(side => nodesNamed(side, lab, spec))
   const links = linksBetween(
     sides.map(side => side.map(({ id }) => id)),
     false,
   )
-  if (links[0] !== undefined && name === 'latencyMs')
+  if (links[0] !== undefined && isNamed({ name: 'latencyMs' }))
     return { number: latencyOfLink(spec, ...links[0]), links: links.map(link => link.join('>')) }
   const [nodes = [], otherSide] = sides
   const numbers = nodes.map(node => (otherSide ? [] : numbersOfNode(node, spec)))
-  const found = numbers.map(list => list.find(number => number.name === name))
+  const found = numbers.map(list => list.find(isNamed))
   if (found[0] && found.every(Boolean)) return { number: found[0], nodes: nodes.map(({ id }) => id) }
   const known = numbers[0]?.map(number => number.name) ?? []
   const suggestion = formatSuggestion(name, known, '')

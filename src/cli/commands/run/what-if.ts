@@ -20,6 +20,7 @@ import { sanitizeLine } from '../../../tui/sanitize.ts'
 import type { ResolvedRunArguments } from '../../resolve-run.ts'
 import { quoted, UsageError } from '../../usage-error.ts'
 import type { WhatIfReport } from './format-what-if.ts'
+import { readTypedChanges } from './typed-change.ts'
 
 export interface Story {
   readonly page: OpenedPage | null
@@ -97,21 +98,26 @@ const describeOffer = (before: Replay): string => {
   return `this story takes ${faults}${listed.length > 0 ? `, or a number, such as ${joinWithOr(listed)}` : ''}`
 }
 
-/** Throws UsageError, with what the story offers, if a change cannot be made. */
-export const answerWhatIf = ({ page, baseline }: Story, texts: readonly string[]): WhatIfReport => {
+/** `stored` are the changes of a run code. Throws UsageError, with what the story offers, if a change cannot be made. */
+export const answerWhatIf = (
+  { page, baseline }: Story,
+  stored: readonly string[],
+  typed: readonly string[] = [],
+): WhatIfReport & { readonly warnings: readonly string[] } => {
   const before = runToCompletion(replayBaseline(baseline))
   try {
-    const changes: readonly Change[] = texts.map(text => parseChange(text, baseline.lab.names))
+    const { changes: read, warnings } = readTypedChanges(typed, stored, baseline)
+    const changes: readonly Change[] = [...stored.map(text => parseChange(text, baseline.lab.names)), ...read]
     const after = runToCompletion(replayWithChange(before, changes.flat(), true))
-    const own = [...baseline.lab.script, ...baseline.commands]
+    const additions = changes.flat().flatMap(edit => (edit.kind === 'add' ? formatScript([edit.command]) : []))
     const misfit = missedStepsOf(before, after).find(
-      ({ issued, refusal }) =>
-        !own.includes(issued) && refusal?.cause.kind === 'invalid' && issued.when.type !== 'when',
+      ({ issued, command, refusal }) =>
+        additions.includes(formatScript([issued])) && refusal?.cause.kind === 'invalid' && command.when.type !== 'when',
     )
     if (misfit?.refusal)
       throw new ChangeError(`${formatScript([misfit.issued])} cannot be done: ${misfit.refusal.refusalReason}`)
     const pageId = page && page.lesson.pages[page.page]!.id
-    return { code: formatWhatIfCode(baseline, pageId, changes), page: pageId, changes, before, after }
+    return { code: formatWhatIfCode(baseline, pageId, changes), page: pageId, changes, before, after, warnings }
   } catch (error) {
     if (!(error instanceof ChangeError || error instanceof ScriptError)) throw error
     const [problem = ''] = error.message.replace(/\.$/, '').split(/; (?=there |did you)/)
