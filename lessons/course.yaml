@@ -1,3 +1,5 @@
+switchLetters: hidden
+
 # Runs worth seeing. Each is the solution of a goal in a lesson.
 gallery:
   - id: double-charge

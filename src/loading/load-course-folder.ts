@@ -132,7 +132,10 @@ export const loadCourseFolder = (
       )
       validateLessonReferences(lesson, files, shared)
       validateTrackQuizPages(lesson, join(folder, track.id))
-      lessons.set(id, withTools(withLinksToAtlas(lesson, atlas)))
+      lessons.set(id, {
+        ...withTools(withLinksToAtlas(lesson, atlas)),
+        ...(courseFile.switchLetters === 'hidden' && { hidesSwitchLetters: true }),
+      })
       return lessonSummaryOf(lesson)
     }),
     ...summariseTrackQuiz(track.id, quizzes[track.id] ?? [], [...lessons.values()]),

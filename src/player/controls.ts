@@ -41,3 +41,7 @@ export const everySettingOf = (switches: readonly Knob[]): readonly KnobSettings
 /** Leaves out the settings that are not the learner's, such as those of a puzzle's day. */
 export const settingsOfSwitches = (switches: readonly Knob[], settings: KnobSettings): KnobSettings =>
   Object.fromEntries(switches.map(({ name, initial }) => [name, settings[name] ?? initial]))
+
+/** Follows "set", as in `"timeout" to 2 s` or `"fencing" to "on"`. */
+export const describeSetting = (knob: Pick<Knob, 'label'>, { label }: { readonly label: string }): string =>
+  `"${knob.label.replaceAll('"', '')}" to ${/^[-+]?\d/.test(label) ? label : `"${label}"`}`

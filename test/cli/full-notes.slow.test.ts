@@ -110,7 +110,7 @@ describe("the notes of an author's page", () => {
     const notes = await notesOfPage('start:\nkeys: w o\n\nPress **w**, and then try **o**.')
     expect(notes.match(/^\*Here we .*press w /gm)).toEqual([
       '*Here we press w ',
-      '*Here we choose "OK comes: after copy" (o), then press w ',
+      '*Here we choose "OK comes: after copy", then press w ',
     ])
   })
 })

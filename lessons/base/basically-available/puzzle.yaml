@@ -109,7 +109,7 @@ puzzle:
   tips:
     - How often does the shop ask before it falls back, and how long does that take?
     - A lost reply needs a second attempt. Both attempts must fit into 500 ms.
-    - Press f, o twice and e, then space.
+    - Set "fallback" to "on", "timeout" to 200 ms and "retries" to 1. Then press space.
   solution: { knobs: { fallback: "on", timeout: short, retries: one } }
   wrong:
     - { knobs: { fallback: "on" }, because: "The fallback only begins after the timeout of 1 s." }

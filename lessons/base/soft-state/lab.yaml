@@ -424,7 +424,7 @@ goals:
     tips:
       - Gossip comes every 2 s. What can only a live t1 produce?
       - Only t1 can raise its heartbeat number.
-      - Choose "new number" with m, and press x.
+      - Set "refresh on" to "new number". Then press x.
     solution: { knobs: { scene: five, news: report }, do: x@21000, untilMs: 70000 }
     wrong:
       - { knobs: { scene: five }, do: x@21000, because: The offices go on telling each other of t1. }

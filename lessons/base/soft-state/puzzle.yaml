@@ -114,7 +114,7 @@ puzzle:
   tips:
     - What if the phone fetches the list just before the office forgets t1?
     - Two lost heartbeats mean 15 s of silence. And a dead entry lives for the sum of both TTLs.
-    - Press o twice and c once, then space.
+    - Set "office TTL" to 20 s and "phone TTL" to 30 s. Then press space.
   why:
     works: 20 s outlasts 15 s of silence, and 30 s outlasts the outage. Together they stay under 60 s.
     tempting: Longer TTLs feel safer, but they add up. The phone still lists t1 after the office has dropped it.

@@ -303,7 +303,7 @@ goals:
     tips:
       - The breaker only counts calls that time out.
       - Which setting holds a worker longest without reaching 2.5 s?
-      - Press s twice.
+      - Set "reviews" to 2 s.
     solution: { knobs: { breaker: "on", speed: two } }
     wrong:
       - { knobs: { breaker: "on", speed: four }, because: "The calls time out, so the breaker opens." }
@@ -367,7 +367,7 @@ goals:
     tips:
       - Bob waits until n1's lease is over. What makes it safe to end a lease early?
       - With fencing, an expired holder cannot overwrite the next one. So the lease can be short.
-      - Press l twice and e.
+      - Set "lease" to 0.5 s and "fencing" to "on".
     solution: { knobs: { scene: failover, fence: "on", lease: short }, do: z@0 w@0 }
     wrong:
       - {

@@ -106,7 +106,7 @@ puzzle:
   tips:
     - How many workers do searches need on a good day? And while one waits for a lost reply?
     - 4 searches a second at 0.6 s need 3 workers, plus 1 spare. One timeout must not open the breaker.
-    - Press m twice, b twice, and space.
+    - Set "bulkhead" to 4 and "timeouts to open breaker" to 3. Then press space.
   why:
     works: Searches need three workers, and a fourth while a reply is lost. That leaves two for the kiosks. The breaker ignores one timeout, but not an outage.
     tempting: The strictest settings turn one lost reply into many failed searches.

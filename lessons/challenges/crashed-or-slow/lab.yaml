@@ -263,7 +263,7 @@ goals:
     tips:
       - How far apart do a quick heartbeat and a slow one arrive?
       - A gap can be 1.9 s long. The timeout has to be a little longer.
-      - Press n, and j until the timeout is 2 s.
+      - Set "network" to "Wi-Fi" and "timeout" to 2 s.
     solution: { knobs: { line: wifi, timeout: usual }, do: x@600, untilMs: 16000 }
     wrong:
       - { knobs: { line: wifi, timeout: tight }, do: x@600, because: A gap can still outlast this timeout. }
@@ -317,7 +317,7 @@ goals:
     tips:
       - A lost heartbeat makes a gap of 2 s. How long does m1 wait on this network?
       - On a steady network m1 learns to be impatient. It remembers the last ten gaps.
-      - Press n for the cable, and then d.
+      - Set "network" to "cable". Then press d.
     solution: { knobs: { detector: phi, line: cable, timeout: long }, do: d@600, untilMs: 16000 }
     wrong:
       - { knobs: { detector: phi, line: wifi, timeout: long }, do: d@600, because: On Wi-Fi m1 is used to long gaps. }

@@ -107,7 +107,7 @@ puzzle:
   tips:
     - Which problem can a monitor predict from past gaps, and which comes without warning?
     - The proxy needs a timeout for each network. The standby must wait out the pause plus one usual gap.
-    - Press p twice, s twice, and space.
+    - Set "proxy" to "adaptive" and "standby" to 5 s. Then press space.
   why:
     works: The proxy learns a short timeout on steady day 1, and a long one on uneven day 2. The standby's 5 s covers the pause plus one gap.
     tempting: An adaptive standby learns from steady heartbeats, which give no warning of a pause.

@@ -142,7 +142,7 @@ goals:
     tips:
       - Which stamps are a single number, and when can they be trusted?
       - { text: "A Lamport clock orders two picks correctly if a path leads from one to the other.", keys: [] }
-      - Press m, and s until it says "Lamport".
+      - Set "stamps" to "Lamport" and "Bob picks" to "informed".
     solution: { knobs: { clock: lamport, moment: after }, do: P@10100 }
     wrong:
       - {

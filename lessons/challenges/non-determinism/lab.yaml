@@ -413,7 +413,7 @@ goals:
     tips:
       - What would Bob have to read, so that he writes 101?
       - Bob's read has to reach n1 before Alice's write.
-      - Press A once and B twice.
+      - Set "Alice's Wi-Fi" to "slow" and "Bob's Wi-Fi" to "fast".
     solution: { knobs: { setup: steady, alice-wifi: slow, bob-wifi: fast }, do: a@0 b@250 }
     wrong:
       - knobs: { setup: steady, alice-wifi: slow }
@@ -448,7 +448,7 @@ goals:
     tips:
       - What can Bob do while Alice is frozen?
       - { text: "A frozen app keeps its lock, and a sleep only guesses how long she needs.", keys: [] }
-      - Press g until it says compare-and-set, and leave the sleep at 0 s.
+      - Set "guard" to "compare-and-set", and leave the sleep at 0 s.
     solution: { knobs: { setup: steady, guard: cas }, do: f@0 }
     wrong:
       - {

@@ -209,7 +209,7 @@ goals:
     tips:
       - Alice's stamp has to be higher than Bob's.
       - n1's clock has to be more than 200 ms ahead of n2's.
-      - Press o once, and n twice.
+      - Set "n1's clock" to +150 ms and "n2's clock" to -150 ms.
     solution: { knobs: { first: ahead, second: behind }, do: k@500 w@1000 }
     wrong:
       - { knobs: { first: ahead }, do: k@500 w@1000, because: "Bob came 200 ms later, so 150 ms is not enough." }
@@ -240,7 +240,7 @@ goals:
     tips:
       - Can any of these intervals keep n1's clock within 20 ms?
       - It takes commit wait. Each second since the last sync adds 20 ms to the wait.
-      - Press c, and e until it says 15 s.
+      - Set "resync after" to 15 s and "commit wait" to "on".
     solution: { knobs: { ntp: on, quartz: bad, wait: on, asks: enough }, do: f@0 W@29000 }
     wrong:
       - knobs: { ntp: on, quartz: bad, asks: often }
@@ -296,7 +296,7 @@ goals:
     tips:
       - n1's wait depends on how wrong its clock could be, not on how wrong it is.
       - It needs a short round trip and a recent answer.
-      - Set g to 5 + 5 ms and e to 5 s.
+      - Set "gps round trip" to 5 + 5 ms and "resync after" to 5 s.
     solution: { knobs: { ntp: on, quartz: bad, wait: on, line: short, asks: often }, do: f@0 w@29000 }
     wrong:
       - knobs: { ntp: on, quartz: bad, wait: on, line: even }

@@ -355,7 +355,7 @@ goals:
     tips:
       - What share of 8 requests a second stays below 5?
       - Half of the traffic is 4 calls a second.
-      - Press f three times.
+      - Set "flag on for" to 50%.
     solution: { knobs: { deployed: all, flag: half } }
     wrong:
       - { knobs: { deployed: all, flag: most }, untilMs: 6000, because: "That is 6 calls a second, and recs serves 5." }
@@ -385,7 +385,7 @@ goals:
     tips:
       - Each v2 server calls recs twice a second. When does the tenth call come?
       - One server needs 5 s for ten calls, and two need half that.
-      - Press v once and i twice.
+      - Set "canary" to 2 servers and "watch" to 3 s.
     solution: { knobs: { recs: fragile, canaries: two, watch: three }, do: p@0 }
     wrong:
       - knobs: { recs: fragile, watch: three }
@@ -419,7 +419,7 @@ goals:
     tips:
       - Which change has had no canary?
       - Try the setting on one server, and take back what you changed.
-      - Press k, R and n.
+      - Set "send it to" to "a canary" and "on errors undo" to "setting". Then press n.
     solution: { knobs: { deployed: hidden, setting: good, audience: canary, undo: setting }, do: n@0 }
     wrong:
       - knobs: { deployed: hidden, setting: good, undo: setting }

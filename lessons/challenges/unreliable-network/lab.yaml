@@ -261,7 +261,7 @@ goals:
     tips:
       - B leaves 0.1 s after A. How long does it wait for its ack, if it has to wait for A?
       - In order, B waits just over 0.5 s for its ack. The timeout must be a little longer.
-      - Press s, and r until the timeout is 0.7 s.
+      - Set "speaker" to "in order" and "timeout" to 0.7 s.
     solution: { knobs: { memory: "on", order: "on", timeout: long }, do: l@0 d@0 w@0 }
     wrong:
       - {

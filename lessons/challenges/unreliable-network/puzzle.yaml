@@ -92,7 +92,7 @@ puzzle:
   tips:
     - How long may B wait for A, and what has to happen within that time?
     - Wait longer than one round trip, but retry before the TV skips the caption.
-    - Press r twice, s twice, and space.
+    - Set "retry after" to 0.3 s and "skip after" to 0.5 s. Then press space.
   why:
     works: The timeout outlasts a round trip, yet the retry arrives before the TV skips A. If A never comes, B and C wait only 0.5 s.
     tempting: Faster retries alone do not help, because one missing caption blocks all that follow it.

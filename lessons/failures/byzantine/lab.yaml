@@ -451,7 +451,7 @@ goals:
     tips:
       - How many replies can be wrong? How many right ones arrive early?
       - She needs more matching replies than there are liars, and cannot wait for s4.
-      - Press m until she needs 2. Then r and space.
+      - Set "matching replies" to 2. Then press r and space.
     solution: { knobs: { store: votes, wires: distant, replies: two }, do: B@0 r@0 }
     wrong:
       - {

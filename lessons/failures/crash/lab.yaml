@@ -453,7 +453,7 @@ goals:
     tips:
       - How many replicas may one failure take with it?
       - A quorum is two, so no two replicas may share a storage service.
-      - Press a once and b twice, and then f.
+      - Set "n2's disk on" to "B" and "n3's disk on" to "C". Then press f.
     solution: { knobs: { kitchen: any, second: b, third: c }, do: "write(alice allergy nuts)@0 f@500" }
     wrong:
       - knobs: { kitchen: any, second: b, third: b }

@@ -316,7 +316,7 @@ goals:
     tips:
       - An ack takes 60 ms to come back. What happens if the till retries sooner?
       - You need deduplication. The timer has to exceed 60 ms, and five timeouts plus one ack must fit into 1 s.
-      - Press e, and set m to 100 ms.
+      - Set "retry (ms)" to 100 and "duplicates" to "ignored".
     solution: { knobs: { stage: stream, acks: "on", again: brisk, memory: "on" }, do: o@250 }
     wrong:
       - {

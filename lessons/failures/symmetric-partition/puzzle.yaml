@@ -78,7 +78,7 @@ puzzle:
   tips:
     - On the day that fails, how many machines are left?
     - Two crashes call for five machines, and no city may have half of them.
-    - Press b twice, then o, r and space.
+    - Set "Berlin" to 2, "Oslo" to 1 and "Rome" to 2. Then press space.
   why:
     works: No city has more than two of the five machines, so a quorum of three is left every day.
     tempting: A sixth machine raises the quorum to four, and then Berlin is indispensable.

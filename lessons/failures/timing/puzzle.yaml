@@ -145,7 +145,7 @@ puzzle:
   tips:
     - A crash calls for a short lease. How can a long job finish with one?
     - A busy door can renew its lease. A paused door cannot, and still writes when it wakes.
-    - Press o twice, then r, e and space.
+    - Set "lease" to 1 s, "renewal" to "on" and "fencing" to "on". Then press space.
   why:
     works: A short lease frees a dead door's lock quickly, and renewal keeps it alive through a long job. Fencing refuses the door that was paused.
     tempting: Renewal seems to make fencing needless, but a pause stops the renewals too.

@@ -285,7 +285,7 @@ goals:
     tips:
       - The server answers 12 requests a second. How long does a full queue take?
       - The wait in the queue and the work itself must fit into 3 s.
-      - Press l twice.
+      - Set "queue limit" to 12.
     solution: { knobs: { who: crowds, speed: slow, limit: twelve }, untilMs: 16500 }
     wrong:
       - knobs: { who: crowds, speed: slow, limit: two }

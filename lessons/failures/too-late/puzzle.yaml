@@ -79,7 +79,7 @@ puzzle:
   tips:
     - How long does the last request in a full queue wait?
     - The queue must hold the burst and drain before the timeout. The retry must come within 3 s.
-    - Press l twice, j twice, then space.
+    - Set "queue limit" to 8 and "timeout" to 2 s. Then press space.
   why:
     works: Eight places hold the burst and drain in 1.6 s, before the timeout. A retry at 2 s still finishes in time.
     tempting: A long queue rejects fewer people, but serves them after they have left.

@@ -472,7 +472,7 @@ goals:
     tips:
       - It takes time to notice an outage, to reach the owner and to fix it. Which delays can you not afford?
       - The probe must take the customers' path, and the team must know whom to call.
-      - Press o and b.
+      - Set "probe via" to "CDN" and "escalation path" to "written".
     solution: { knobs: { scene: setting, probe: outside, book: written }, do: e@12000, untilMs: 20000 }
     wrong:
       - because: Nobody calls while the probe sees no failure.
@@ -503,7 +503,7 @@ goals:
     tips:
       - While some have changed and others have not, each must accept what the other shows.
       - Go side by side, and leave more time between the steps than the bank is late.
-      - Press m twice, and g once.
+      - Set "plan" to "side by side" and "planned gap" to 30 h.
     solution: { knobs: { scene: rotation, delay: day, plan: overlap, gap: medium } }
     wrong:
       - knobs: { scene: rotation, delay: day, plan: utc, gap: short }

@@ -104,7 +104,7 @@ puzzle:
   tips:
     - When does the last neighbour trust the new cert, and when does the first drop the old?
     - Show the new cert between those two moments. Drop the old after the last neighbour shows the new.
-    - Choose Tue with s and Thu with d, then press space.
+    - Set "show new on" to "Tue" and "drop old on" to "Thu". Then press space.
   why:
     works: By Tuesday even a late bank trusts the new certificate, and by Thursday it shows it.
     tempting: Waiting longest feels safe, but an early CDN drops the old one on Tuesday night.

@@ -184,7 +184,7 @@ goals:
     tips:
       - What does jitter do to a wait of zero?
       - Backoff makes the phones wait, and jitter makes each wait different.
-      - Press b and j.
+      - Set "backoff" to "on" and "jitter" to "on".
     solution: { knobs: { who: phones, retries: twenty, backoff: "on", jitter: "on" } }
     wrong:
       - knobs: { who: phones, retries: twenty, jitter: "on" }
@@ -203,7 +203,7 @@ goals:
     tips:
       - How many phones does each wave serve?
       - The last four phones are served in the eighth wave.
-      - Press r four times.
+      - Set "retries" to 10.
     solution: { knobs: { who: phones, retries: ten } }
     wrong:
       - { knobs: { who: phones, retries: six }, because: "Six retries make seven waves, which serve 28 phones." }
@@ -228,7 +228,7 @@ goals:
     tips:
       - Without backoff, how long do ten retries last?
       - More retries last longer, but cost more requests. Longer waits cost none.
-      - Press b.
+      - Set "backoff" to "on".
     solution: { knobs: { who: phones, retries: ten, backoff: "on" }, do: k@0 }
     wrong:
       - knobs: { who: phones, retries: twenty }
@@ -255,7 +255,7 @@ goals:
     tips:
       - A phone fails just before the API returns. How long can it sleep?
       - The API is back after 3 s, which leaves 1.5 s for the last wait.
-      - Press c three times.
+      - Set "cap" to 1 s.
     solution: { knobs: { who: phones, retries: twenty, backoff: "on", jitter: "on", cap: one }, do: k@0 }
     wrong:
       - knobs: { who: phones, retries: twenty, backoff: "on", jitter: "on", cap: two }

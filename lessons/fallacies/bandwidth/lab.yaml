@@ -313,7 +313,7 @@ goals:
     tips:
       - How long do 16 MB take, even with the whole link?
       - Compression shortens the transfer, and a rate limit keeps the queue short.
-      - Press i, and choose 40 % with g.
+      - Set "rate limit" to 40 % and "backup" to "compressed".
     solution: { knobs: { speed: limited, pack: "on" }, do: n@1000, untilMs: 2500 }
     wrong:
       - because: It ends sooner, but fills the queue while it runs.
@@ -363,7 +363,7 @@ goals:
     tips:
       - How many products fit through the link in one second?
       - 625 kB is 25 products. Choose a page size between 12 and 25.
-      - Keep all fields, and choose 20 with a.
+      - Keep all fields, and set "page size" to 20.
     solution: { knobs: { scene: bus, items: some }, do: r@500, untilMs: 3000 }
     wrong:
       - because: That was fast, but the projection left out the photos.
@@ -396,7 +396,7 @@ goals:
     tips:
       - How long does a heartbeat wait behind one window?
       - The link sends 1 MB in 80 ms, and n2 waits about 0.2 s for a heartbeat.
-      - Choose 1 MB with w.
+      - Set "window" to 1 MB.
     solution: { knobs: { scene: quiet, window: fitting }, do: n@500, untilMs: 2500 }
     wrong:
       - knobs: { scene: quiet, window: tiny }

@@ -101,7 +101,7 @@ puzzle:
   tips:
     - How much data does the fast link carry in one round trip?
     - The queue never exceeds the window. To fill the link, a window needs bandwidth times round trip.
-    - Remove the rate limit with g, choose 0.5 MB with w, and press space.
+    - Set "rate limit" to "none" and "window" to 0.5 MB. Then press space.
   why:
     works: 0.5 MB per round trip just fills the fast link. On the slow one, the queue cannot outgrow the window.
     tempting: Any fixed rate floods the slow link or wastes the fast one.

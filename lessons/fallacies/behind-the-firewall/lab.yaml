@@ -392,7 +392,7 @@ goals:
     tips:
       - Which of these calls does web make in a normal year?
       - web reads and writes orders, only reads refunds, and never calls payroll.
-      - Press m twice and n once.
+      - Set "payroll" to "none" and "refunds" to "read".
     solution: { knobs: { place: inside, certificates: "yes", payroll-rights: none, refunds-rights: read }, do: a@200 }
     wrong:
       - knobs: { place: inside, certificates: "yes", payroll-rights: none, refunds-rights: none }

@@ -426,7 +426,7 @@ goals:
     tips:
       - The server does not know that its packets are too big.
       - Somebody has to tell it, or it has to send smaller packets anyway.
-      - Press i.
+      - Set "too big" to "allowed".
     solution: { knobs: { words: passed }, do: r@500, untilMs: 4000 }
     wrong:
       - { because: "The same packets are lost again.", do: r@500 r@4000, untilMs: 8000 }
@@ -444,7 +444,7 @@ goals:
     tips:
       - s2 is still the old version. It refuses an order because of one field that it does not know.
       - Let the servers ignore a field that they do not know.
-      - Press c, then w twice.
+      - Set "unknown fields" to "ignored". Then press w twice.
     solution: { knobs: { scene: deploy, unknown: ignored }, do: w@500 w@1000, untilMs: 3000 }
     wrong:
       - {
@@ -472,7 +472,7 @@ goals:
     tips:
       - Bob reads Latin-1, whatever he is sent. Who can convert the name?
       - Leave the server alone, and let Alice's app find out what it accepts.
-      - Press a twice.
+      - Set "her app" to "negotiates".
     solution: { knobs: { scene: letters, app: negotiates }, do: n@500, untilMs: 3000 }
     wrong:
       - because: The server now knows that it cannot read the name, and refuses it.
@@ -498,7 +498,7 @@ goals:
     tips:
       - Which packets does the tunnel drop, and how does the server find out?
       - Send packets that are too large, and keep the warning from the server.
-      - Press i and g.
+      - Set "too big" to "dropped" and "server MTU" to 1,500.
     solution: { knobs: { words: dropped, packets: usual }, do: r@500, untilMs: 4000 }
     wrong:
       - knobs: { words: passed, packets: usual }

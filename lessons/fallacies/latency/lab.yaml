@@ -282,7 +282,7 @@ goals:
     tips:
       - Small batches need more calls. Large ones take longer in the shop.
       - What is the smallest batch size that fits 1,000 prices into ten calls? They have to overlap.
-      - Choose 100 with i, and press a.
+      - Set "batch size" to 100 and "calls" to "at once".
     solution: { knobs: { lookup: slow, batch: hundred, flight: all }, do: r@0 }
     wrong:
       - { knobs: { lookup: slow, batch: hundred }, do: r@0, because: Each of the ten calls waits for the one before. }
@@ -400,7 +400,7 @@ goals:
     tips:
       - Somebody has to follow the chain. Who is closest to the records?
       - Let the shop do it, and send Alice everything at the end.
-      - Press o.
+      - Set "loop runs in" to "shop".
     solution: { knobs: { what: chain, walker: shop }, do: r@0, untilMs: 400 }
     wrong:
       - because: Each of the ten records costs a round trip.

@@ -93,7 +93,7 @@ puzzle:
   tips:
     - Which trips need not cross the ocean? And how old may a cached price be, if it must never be stale?
     - Handshakes go only as far as the server you connect to, even if it caches nothing.
-    - Connect to the CDN with o, set its TTL to 0 with c, and batch with i. Then press space.
+    - Set "connect to" to "CDN", "CDN's TTL" to 0 and "batch size" to 5. Then press space.
   why:
     works: The handshakes end at the nearby CDN, so only one batched call crosses the ocean. With a TTL of 0, it always fetches the current price.
     tempting: Caching is faster still, but a price can change within any TTL.

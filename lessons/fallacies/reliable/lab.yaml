@@ -388,7 +388,7 @@ goals:
     tips:
       - Fewer retries help the bank. What helps those who arrive while it is frozen?
       - Only the circuit breaker returns an error without waiting for the bank.
-      - Press c.
+      - Set "breaker" to "on".
     solution: { knobs: { rush: "on", retrier: gateway, numbers: "on", breaker: "on" }, do: z@1000, untilMs: 10000 }
     wrong:
       - because: A budget limits retries, but every first attempt still waits for the bank.
@@ -501,7 +501,7 @@ goals:
     tips:
       - Which layer's timeout runs out before the second is over?
       - Only orders notices in time, and it has to be still trying after 0.8 s.
-      - Press r three times, then p.
+      - Set "retries in" to "orders" and "attempts" to 3 with pauses.
     solution: { knobs: { numbers: "on", patience: long, retrier: orders, attempts: paused }, do: pause(bank 800)@0 w@0 }
     wrong:
       - knobs: { numbers: "on", patience: long, retrier: orders }

@@ -442,7 +442,7 @@ goals:
     tips:
       - In each attack, who is fooled, the phone or the bank?
       - The phone has to check who answers, and the bank who wrote the order.
-      - Press c and i.
+      - Set "phone accepts" to "real cert" and "bank accepts" to "signature".
     solution: { knobs: { travel: tls, certificate: checked, signed: "yes" }, do: x@0 w@0 z@1500, untilMs: 3000 }
     wrong:
       - knobs: { travel: tls, certificate: checked }
@@ -467,7 +467,7 @@ goals:
     tips:
       - Which check stops the quick copy? How old do her payment and the late copy look?
       - You need both checks, and a window between 3 and 14 minutes.
-      - Press f three times and m twice.
+      - Set "check" to "both" and "window" to 5 min.
     solution:
       knobs: { travel: sealed, signed: "yes", fresh: both, memory: long, window: five }
       do: l@0 append(you replay 1)@1000

@@ -349,7 +349,7 @@ goals:
     tips:
       - What can the shop do until DNS is corrected? And by when must it know n3?
       - It has to retry, and to ask DNS again between 70 s and 110 s.
-      - Press f twice, and o.
+      - Set "TTL" to 30 s and "if it fails" to "try next".
     solution: { knobs: { finds: dns, keeps: half, again: "yes" }, do: k@60000 e@70000 crash(n1)@110000 }
     wrong:
       - knobs: { finds: dns, again: "yes" }
@@ -391,7 +391,7 @@ goals:
     tips:
       - How could the shop notice that it has reached the wrong kitchen?
       - The certificate check turns a wrong OK into a failure, which the shop can handle.
-      - Press i and o.
+      - Set "if it fails" to "try next" and "certificate" to "checked".
     solution: { knobs: { finds: reused, names: "yes", again: "yes" }, do: address(n2 test)@0 }
     wrong:
       - knobs: { finds: reused, names: "yes" }

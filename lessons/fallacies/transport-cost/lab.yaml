@@ -469,7 +469,7 @@ goals:
     tips:
       - Which parts of a profile does the app show?
       - Leave out what is not shown, and pack the rest tightly.
-      - Press f once and c twice.
+      - Set "format" to "binary" and "fields" to "name+picture".
     solution: { knobs: { fields: face, format: binary } }
     wrong:
       - knobs: { fields: all, format: binary }
@@ -511,7 +511,7 @@ goals:
     tips:
       - How many different responses are there among the 50?
       - The app has to ask each time, but the API need not compress each time.
-      - Choose "once per edit" with z, and ETag with i.
+      - Set "compress" to "once per edit" and "cache" to "ETag".
     solution: { knobs: { copies: asked, gzip: once }, do: write(bob u1)@250 }
     wrong:
       - knobs: { copies: used, gzip: once }
@@ -545,7 +545,7 @@ goals:
     tips:
       - What would you send if bytes were free?
       - Send everything, in the format that is easiest to read.
-      - Press f and c.
+      - Set "format" to "JSON" and "fields" to "all".
     solution: { knobs: { fields: all, format: json } }
     wrong:
       - { knobs: { fields: all, format: binary }, because: The binary format still packs the profile tightly. }

@@ -98,7 +98,7 @@ puzzle:
   tips:
     - How large are 20 edits, and how large is the whole scoreboard?
     - Send nothing while it is unchanged, and the smallest whole scoreboard when it has changed.
-    - Choose ETag with i and gzip with f, then press space.
+    - Set "cache" to "ETag" and "format" to "gzip". Then press space.
   why:
     works: With an ETag, an unchanged scoreboard costs only headers. With gzip, a changed one costs 1 kB.
     tempting: A delta sounds smallest, but 20 edits take 3 kB even in binary.

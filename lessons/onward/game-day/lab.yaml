@@ -226,7 +226,7 @@ goals:
     tips:
       - db2 must not answer alone, and the other two must not need db2.
       - If requests need a majority, db2 stays silent. What should web do then?
-      - Press m twice and a once.
+      - Set "wait for" to 2 dbs and "on timeout" to "ask next".
     solution: { knobs: { copies: two, silence: next }, do: p@0 w@100 r@1500 }
     wrong:
       - knobs: { copies: one }

@@ -90,7 +90,7 @@ puzzle:
   tips:
     - How long does a poison message block the queue? And how many tries does a good one need during the outage?
     - The timeout must be longer than the 2 s of work. The tries must outlast the outage, and no more.
-    - Press d twice, o twice, then space.
+    - Set "max tries" to 3 and "ack timeout" to 3 s. Then press space.
   why:
     works: Three tries outlast the outage, and the poison blocks the queue for only 3 × 3 s.
     tempting: With a single try, the outage sends good labels to the dead-letter queue. With a timeout under 2 s, labels print twice.

@@ -204,7 +204,7 @@ goals:
     tips:
       - Alice waits for one timeout, and then for the retry. Which timeouts are longer than a round trip, but short enough?
       - Send a key, and choose a timeout between 20 ms and 280 ms.
-      - Press i, and o until the timeout is 0.1 s.
+      - Set "shop sends" to "a key" and "timeout" to 0.1 s.
     solution: { knobs: { numbers: "on", timeout: tenth }, do: d@0 w@500 }
     wrong:
       - { do: d@0 w@500, because: "Without a key the bank treats the retry as a new payment." }
@@ -235,7 +235,7 @@ goals:
     tips:
       - The shop retries every second. When does its third attempt arrive?
       - Keep the key for more than 2 s.
-      - Press m until the key is kept for 3 s.
+      - Set "key kept" to 3 s.
     solution: { knobs: { numbers: "on", lost: both, memory: three }, do: f@0 w@0 }
     wrong:
       - knobs: { numbers: "on", lost: both, memory: one-and-a-half }

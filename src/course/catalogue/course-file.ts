@@ -5,6 +5,8 @@ const id = z.string().regex(/^[a-z0-9-]+$/, 'an id has lower-case letters, digit
 
 /** The schema of `course.yaml`. Lessons can be reordered, because saved progress is keyed by id. */
 export const courseSchema = z.strictObject({
+  /** Hide them only if no lesson's words name one. The letters work either way. */
+  switchLetters: z.enum(['shown', 'hidden']).default('shown'),
   gallery: z
     .array(z.strictObject({ id, title: z.string().min(1), about: z.string().min(1), lesson: z.string(), goal: id }))
     .default([]),

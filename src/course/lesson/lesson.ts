@@ -14,6 +14,8 @@ export interface Lesson extends FrontMatter {
   readonly puzzle?: LabDefinition
   readonly quiz: readonly QuizQuestion[]
   readonly tools?: readonly ToolInLesson[]
+  /** From `switchLetters` in its `course.yaml`. */
+  readonly hidesSwitchLetters?: boolean
   /**
    * True for a copy of the lesson that skips pages of the main path, as in a route or a short workshop. Reading an
    * excerpt does not mark the lesson as finished, and does not change the page at which the full lesson resumes.
@@ -42,3 +44,9 @@ export const findPage = (lesson: Lesson, name: number | string): Page | undefine
 
 export const formatPageList = (pages: readonly Page[]): string =>
   pages.map(({ number, id }) => `${number} (${id})`).join(', ')
+
+/** On other pages these letters open a what-if, so a switch that takes one has to say so. */
+const FAULT_LETTERS: readonly string[] = ['k', 'p', 'd', 'h']
+
+export const showsSwitchLetter = ({ hidesSwitchLetters }: Lesson, letter: string): boolean =>
+  !hidesSwitchLetters || FAULT_LETTERS.includes(letter.toLowerCase())

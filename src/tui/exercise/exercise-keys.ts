@@ -2,7 +2,7 @@ import { dirname } from 'node:path'
 import { nextExerciseInProject, startsFromPreviousSolution } from '../../course/exercises/exercise.ts'
 import { withLearnerInjectedFault } from '../../exercise/run/scenario.ts'
 import { lookup } from '../../kernel/lookup.ts'
-import type { PressedKey } from '../keymap.ts'
+import { describeIdleKey, type PressedKey } from '../keymap.ts'
 import { withViKeys } from '../prose/list.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
@@ -95,12 +95,17 @@ const onReplayKey = (
   if (action === 'toggle-verbose')
     return watch((playback.playing ? resumeReplay : pauseReplay)({ ...playback, showsSummary: !playback.showsSummary }))
   if (action === 'inspect-step') return switchMode({ ...state, playback: pauseReplay(playback) }, 'step')
+  const { length } = attempt.verdict.replays
   if (action === 'next-failing-run')
-    return { state: startReplay(state, (state.replayIndex + 1) % attempt.verdict.replays.length) }
+    return {
+      state: startReplay(state, (state.replayIndex + 1) % length),
+      notice: length > 1 ? null : 'This is the only run.',
+    }
+  if (action === 'undo' && undoStack.length === 0) return { state, notice: 'You have added no fault to take back.' }
   if (action === 'undo')
     return { state: { ...state, playback: undoStack.at(-1) ?? playback, undoStack: undoStack.slice(0, -1) } }
   const key = judgingSetup.exercise.keys.find(candidate => candidate.key === id)
-  if (key === undefined) return { state }
+  if (key === undefined) return { state, notice: describeIdleKey({ id, action }) }
   // At the end of the run a fault would come too late to matter, so it is added at the start instead.
   const scenario = withLearnerInjectedFault(
     playback.replay.scenario,
@@ -154,5 +159,7 @@ export const onExerciseKey = (before: ExerciseState, key: PressedKey, context: S
   }
   if (showsFullWidthText(state)) return onFullWidthTextKey(state, key, context)
   if (key.action === 'next' && attempt.verdict.status === 'passed') return switchMode(state, 'solution')
-  return playback === null ? { state } : onReplayKey(state, playback, key)
+  return playback === null
+    ? { state, notice: 'There is no run to watch yet. Press e to edit your file.' }
+    : onReplayKey(state, playback, key)
 }

@@ -84,8 +84,8 @@ const runHints = (state: LessonState): readonly KeyHint[] => {
   ]
 }
 
-const taskHints = (state: LessonState, enter: KeyHint): readonly KeyHint[] => {
-  const own = kindOf(state).keyHints?.(state, enter)
+const taskHints = (state: LessonState, enter: KeyHint, { progress }: ScreenContext): readonly KeyHint[] => {
+  const own = kindOf(state).keyHints?.(state, enter, progress)
   return own?.map(hint => ({ ...hint, priority: 8 })) ?? [...runHints(state), enter]
 }
 
@@ -100,7 +100,7 @@ export const lessonKeyHints = (
   const tab = tabKeyDestinationInLesson(state, context)
   const isTabEssential =
     !layoutOf(context.size).isSideBySide || state.stageMode !== 'default' || tab?.stageMode === 'tries'
-  const ofTask = own === undefined ? taskHints(state, enterHint(state, context, afterLesson)) : []
+  const ofTask = own === undefined ? taskHints(state, enterHint(state, context, afterLesson), context) : []
   // The cursor in a list of options takes enter before the page does.
   const isChoosing = context.optionCursor !== undefined && ofTask.length > 0 && state.task.kind !== 'questions'
   const hints = [

@@ -8,9 +8,8 @@ import { headingOf } from '../../course/lesson/heading.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { Page } from '../../course/lesson/page.ts'
 import { selfStudyMinutes } from '../../course/lesson/self-study-minutes.ts'
-import { isFullWidthPage, isToRememberPage } from '../../course/lesson/to-remember-page.ts'
+import { isFullWidthPage } from '../../course/lesson/to-remember-page.ts'
 import { currentPageOf, isLastPage } from '../../course/play/page-position.ts'
-import { describeNextReview } from '../../course/review/due.ts'
 import { findRoute } from '../../course/route/route.ts'
 import { memoizeLast } from '../../kernel/memoize-last.ts'
 import { formatCount } from '../../kernel/plural.ts'
@@ -148,20 +147,13 @@ const activityAfterLastPage = (
 const workshopFooterOf = (state: LessonState, { workshop: { role } }: ScreenContext): WorkshopFooter | null =>
   footerDuringVote(state, role) ?? (role === 'instructor' ? answerExplanationFooter(state.task) : null)
 
-/** A route's quiz, or else the exercises that a last page offers and, if the row has room, the next review. */
+/** A route's quiz, or else the exercises that a last page offers. */
 const describeWhatFollows = (state: LessonState, context: ScreenContext): string | null => {
-  const { schedule, nowMs, size, workshop } = context
-  const { lesson, task } = state
+  const { lesson } = state
   const route = findRoute(context.course, lesson.route)
   if (route?.stops.at(-1)?.lesson === lesson.id && isLastPage(state) && !isQuizDone(route, context.progress))
     return `One step is left on this route: a quiz of ${formatCount(route.questions.length, 'question')}.`
-  const offers = describeExerciseOffers(state, context)
-  const endsQuiz = task.kind === 'questions' && task.quiz === null
-  const endsLesson = isToRememberPage(currentPageOf(state)) || (isLastPage(state) && task.kind !== 'questions')
-  const namesReview = (endsQuiz || endsLesson) && !lesson.isLookUp && workshop.role === 'alone'
-  const review = namesReview ? describeNextReview(schedule, nowMs) : null
-  const both = [offers, review].filter(Boolean).join(' · ')
-  return both !== '' && stringWidth(both) <= size.columns - 2 ? both : offers
+  return route === undefined ? describeExerciseOffers(state, context) : null
 }
 
 /** The row above the keys has room for one notice. These are the candidates, the most urgent first. */

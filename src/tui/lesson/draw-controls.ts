@@ -1,3 +1,4 @@
+import { showsSwitchLetter } from '../../course/lesson/lesson.ts'
 import type { Knob } from '../../lab/definition/lab.ts'
 import type { KnobSettings } from '../../lab/language/knob-text.ts'
 import type { LabSession } from '../../lab/session/session.ts'
@@ -11,6 +12,7 @@ import type { Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import type { LessonState } from './lesson-state.ts'
 import { pageStatusOf } from './page-status.ts'
+import { hasTimeBar } from './run-status.ts'
 import { unplayedPredictionOf } from './tasks/kinds.ts'
 
 const cursor = (isChosen: boolean, { glyph }: Theme): Line => line(isChosen ? `${glyph.pointer} ` : '  ', 'accent')
@@ -23,25 +25,37 @@ const valuesOf = ({ name, values }: Knob, settings: KnobSettings): Line =>
       : { text: ` ${label} `, style: 'dim' }
   })
 
-const knobRow = (knob: Knob, settings: KnobSettings, labelColumns: number, columns: number, theme: Theme): Line => {
+/** `letter` stands before the label, and may be blank or empty. */
+const knobRow = (
+  knob: Knob,
+  letter: string,
+  settings: KnobSettings,
+  labelColumns: number,
+  columns: number,
+  theme: Theme,
+): Line => {
   const label = sanitizeLine(knob.label)
   const current = sanitizeLine(knob.values.find(({ name }) => name === settings[knob.name])?.label ?? '')
   const start = (padding: number): Line => [
-    ...line(`${knob.key} `, 'key'),
+    ...line(letter, 'key'),
     ...line(label + ' '.repeat(Math.max(0, padding - stringWidth(label)) + 1)),
   ]
   if (theme.screenReader) {
     const others = inShownOrder(knob)
       .values.map(value => sanitizeLine(value.label))
       .filter(value => value !== current)
-    return line(`${knob.key} ${label}: ${current} (or ${others.join(' / ')})`)
+    return line(`${letter.trimStart()}${label}: ${current} (or ${others.join(' / ')})`)
   }
   const only: Line = [...line('‹ ', 'dim'), ...line(current, 'selected'), ...line(' ›', 'dim')]
   const longest = 4 + Math.max(...knob.values.map(value => stringWidth(value.label)))
   const all = valuesOf(inShownOrder(knob), settings)
   const fitting = [labelColumns, 0].find(padding => lineWidth(start(padding)) + lineWidth(all) <= columns)
   if (fitting !== undefined) return [...start(fitting), ...all]
-  return truncateLine([...start(labelColumns + 3 + longest <= columns ? labelColumns : 0), ...only], columns, theme)
+  return truncateLine(
+    [...start(letter.length + labelColumns + 1 + longest <= columns ? labelColumns : 0), ...only],
+    columns,
+    theme,
+  )
 }
 
 /** Whether a press of the key still waits for its condition, as "lose the next answer" does. */
@@ -77,7 +91,7 @@ export const drawControls = (state: LessonState, columns: number, isPacked: bool
   const labelColumns = Math.max(0, ...controls.switches.map(({ label }) => stringWidth(label)))
   const moves = controls.moves.map((letter): Line => {
     const knob = lab.knobs.find(({ key }) => key === letter)
-    if (knob !== undefined) return knobRow(knob, settings, labelColumns, width, theme)
+    if (knob !== undefined) return knobRow(knob, `${letter} `, settings, labelColumns, width, theme)
     const label = sanitizeLine(lab.keys.find(key => key.letter === letter)?.label ?? '')
     const isWaiting = isArmed(session, letter)
     const row = [...line(`${letter} `, 'key'), ...line(label, isWaiting ? 'selected' : 'plain')]
@@ -85,10 +99,12 @@ export const drawControls = (state: LessonState, columns: number, isPacked: bool
     if (isPacked) return truncateLine([...row, ...line(isWaiting ? theme.glyph.timer : ' ')], width, theme)
     return isWaiting && lineWidth(withState) <= width ? withState : truncateLine(row, width, theme)
   })
+  const hasLetter = ({ key }: Knob): boolean => showsSwitchLetter(state.lesson, key!)
+  const indent = moves.length > 0 || controls.switches.some(hasLetter) ? '  ' : ''
   return [
     ...controls.switches.map((knob, index) => [
       ...cursor(index === chosenRow, theme),
-      ...knobRow(knob, settings, labelColumns, width, theme),
+      ...knobRow(knob, hasLetter(knob) ? `${knob.key} ` : indent, settings, labelColumns, width, theme),
     ]),
     ...(isPacked ? packRows(moves, width) : moves).map(row => [...cursor(false, theme), ...row]),
   ]
@@ -98,6 +114,7 @@ export const drawTimeRow = (state: LessonState, run: StageRun, columns: number, 
   // The row is kept free, so that nothing moves when the run starts.
   if (unplayedPredictionOf(state)) return blankLine
   const { length } = state.controls.switches
-  const bar = drawTimeBar(run, pageStatusOf(state), columns, theme)
+  const status = pageStatusOf(state)
+  const bar = hasTimeBar(state) ? drawTimeBar(run, status, columns, theme) : line(status, 'strong')
   return theme.screenReader ? bar : [...cursor(length > 0 && state.chosenRow === length, theme), ...bar]
 }

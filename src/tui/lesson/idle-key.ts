@@ -3,14 +3,15 @@ import { isFullWidthPage } from '../../course/lesson/to-remember-page.ts'
 import { currentPageOf } from '../../course/play/page-position.ts'
 import { isPlaying } from '../../player/playback-state.ts'
 import { describeIdleKey, type PressedKey } from '../keymap.ts'
+import { describeIdleKeyInQuestion } from '../question/question-keys.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { LessonScreenTransition } from './lesson-keys.ts'
 import { isMoveKey, type LessonState } from './lesson-state.ts'
 import { isPageDone } from './page-status.ts'
 import { isPageLive } from './run-status.ts'
-import { unplayedPredictionOf } from './tasks/kinds.ts'
+import { quizOfPage, unplayedPredictionOf } from './tasks/kinds.ts'
 
-/** A learner may take the `W` or the `2` of `c W [1] 2 3` for a key. */
+/** A learner may take the `W` or the `2` of `W [1] 2 3` for a key. */
 const describeMeantSwitch = ({ controls, chosenRow, run }: LessonState, id: string): string | undefined => {
   const { switches, moves } = controls
   const knobs = [
@@ -21,13 +22,20 @@ const describeMeantSwitch = ({ controls, chosenRow, run }: LessonState, id: stri
   const knob = /^\d$/.test(id)
     ? (knobs.find(({ values }) => values.some(({ label }) => label.startsWith(id))) ?? knobs[0])
     : knobs.find(({ label }) => label[0]?.toLowerCase() === id)
-  return knob && `To change "${sanitizeLine(knob.label)}", press ${knob.key}.`
+  if (knob === undefined) return undefined
+  const arrows = knob === switches[chosenRow] ? 'press ← or →' : 'choose it with ↑ ↓, then press ← or →'
+  return `To change "${sanitizeLine(knob.label)}", ${switches.includes(knob) ? arrows : `press ${knob.key}`}.`
 }
 
 const replyTo = (state: LessonState, key: PressedKey): string => {
   const { id, action } = key
   const asked = unplayedPredictionOf(state)
   if (asked) return `Answer first: press a number from 1 to ${asked.order.length}.`
+  if (state.task.kind === 'questions' && id === '&') return 'This page has no run to change.'
+  const quiz = quizOfPage(state)
+  if (quiz) return describeIdleKeyInQuestion(quiz, key)
+  if (state.controls.switches.length === 1 && (action === 'up' || action === 'down'))
+    return 'This is the only switch. Change it with ← or →.'
   if (isMoveKey(state, key)) return 'This attempt is over. Press u to go back, or ! to start again.'
   if (isPageLive(state)) {
     if (action === 'left' || action === 'up') return 'There is no earlier step.'

@@ -15,7 +15,7 @@ import { gameOf, type LessonState, offeredKeyFor } from './lesson-state.ts'
 import { finishOpening } from './open-page.ts'
 import { resetSkipWarning, shownRunOf, withRun } from './page-state.ts'
 import { isMidRun } from './page-status.ts'
-import { isPageLive } from './run-status.ts'
+import { hasTimeBar } from './run-status.ts'
 import { fitsBesideItsOptions } from './tasks/answer.ts'
 import { kindOf, type TaskState } from './tasks/kinds.ts'
 import type { EnterAction, TaskTransition } from './tasks/task-kind.ts'
@@ -126,7 +126,7 @@ const onSwitch = (state: LessonState, knob: Knob, delta: 1 | -1): Transition => 
 /** On a page with switches, the arrows choose a row and change it. Null if the action is not theirs, or is for time. */
 const onArrow = (state: LessonState, action: KeyAction): Transition | null => {
   const { switches } = state.controls
-  const rows = switches.length + Number(isPageLive(state))
+  const rows = switches.length + Number(hasTimeBar(state))
   if (switches.length > 0 && (action === 'up' || action === 'down'))
     return { state: { ...state, chosenRow: (state.chosenRow + (action === 'up' ? rows - 1 : 1)) % rows } }
   const knob = switches[state.chosenRow]

@@ -1,7 +1,9 @@
 import { showsRun } from '../../course/lesson/to-remember-page.ts'
+import { sampleRunsOfPage } from '../../course/play/final-runs.ts'
 import { currentPageOf } from '../../course/play/page-position.ts'
 import { pictureShowListOf } from '../../course/play/prediction-page.ts'
 import { formatCount } from '../../kernel/plural.ts'
+import { runToCompletion } from '../../kernel/sliced.ts'
 import { splitPlaceholders } from '../../lab/language/measure-expression.ts'
 import { hasMoves } from '../../player/direction.ts'
 import { workloadEndUsOf } from '../../player/forecast.ts'
@@ -22,7 +24,9 @@ const followsRun = (part: unknown): boolean => {
   return 'when' in part || 'latest' in part || Object.values(part).some(followsRun)
 }
 
-/** Whether time plays a part on this page. It does not for a table or a tree that is only there to be read. */
+const DIAGRAM_KINDS: readonly (string | undefined)[] = ['table', 'tree', 'still']
+
+/** Whether the page has a run to show. It has none beside a table or a tree that is only there to be read. */
 export const isPageLive = (state: PageState): boolean => {
   const { lab } = state.run.session
   const page = currentPageOf(state)
@@ -30,10 +34,24 @@ export const isPageLive = (state: PageState): boolean => {
   const showList = showListForStageMode(state.stageMode, pictureShowListOf(state.lesson, page))
   if (!hasLiveContent(showList, lab)) return false
   const panels = showList.map(entry => lab.definition.panels?.[entry.replace(/^panel=/, '')])
-  const showsOnlyDiagrams = panels.every(panel => ['table', 'tree', 'still'].includes(panel?.kind ?? ''))
+  const showsOnlyDiagrams = panels.every(panel => DIAGRAM_KINDS.includes(panel?.kind))
   if (!showsOnlyDiagrams || page.task.kind !== 'read' || page.offeredKeys.length > 0) return true
   const hasStops = Boolean(page.stops?.length)
   return page.jumpToCondition === null ? hasScript(state) && (hasStops || panels.some(followsRun)) : hasStops
+}
+
+/** Time plays no part if a run only fills in a diagram, and has no story to tell and no moment at which to act. */
+export const hasTimeBar = (state: PageState): boolean => {
+  if (!isPageLive(state)) return false
+  const { run, controls, lesson, stageMode } = state
+  const page = currentPageOf(state)
+  const { panels } = run.session.lab.definition
+  const showsOnlyDiagrams = showListForStageMode(stageMode, pictureShowListOf(lesson, page)).every(
+    entry => entry === 'tradeoff' || DIAGRAM_KINDS.includes(panels?.[entry.replace(/^panel=/, '')]?.kind),
+  )
+  if (!showsOnlyDiagrams || state.opening || controls.moves.length > 0 || run.direction.stops.length > 0) return true
+  const runs = [run, ...runToCompletion(sampleRunsOfPage(state, page))]
+  return runs.some(({ story, session }) => story.length > 0 || workloadEndUsOf(session) > 0)
 }
 
 const hasScriptAfterSetup = ({ run: { script, session, setupEndUs } }: PageState): boolean =>

@@ -3,7 +3,7 @@ import { settingsForEveryKnob } from '../../lab/definition/lab-spec.ts'
 import type { Goal } from '../../lab/definition/tasks.ts'
 import type { KnobSettings } from '../../lab/language/knob-text.ts'
 import type { LabSession } from '../../lab/session/session.ts'
-import { pressesBetween } from '../../player/controls.ts'
+import { describeSetting, pressesBetween } from '../../player/controls.ts'
 import { NEXT_EVENT, WAIT } from '../../player/game.ts'
 import { isPlaying } from '../../player/playback-state.ts'
 import { RESTART, UNDO, wayOnOf } from '../../player/ways.ts'
@@ -36,7 +36,7 @@ export const describeNextStep = (keys: readonly string[], { controls, run }: Les
   const knob = controls.switches.find(candidate => candidate.key === key)
   if (knob === undefined) return `Press ${key}.`
   const index = knob.values.findIndex(({ name }) => name === run.session.initialSettings[knob.name])
-  return `Press ${key} until it says "${knob.values[(index + count) % knob.values.length]!.label}".`
+  return `Set ${describeSetting(knob, knob.values[(index + count) % knob.values.length]!)}.`
 }
 
 export const tipsShownOf = ({ task }: LessonState): number => ('tipsShown' in task ? task.tipsShown : 0)

@@ -1,7 +1,8 @@
 import type { NewProgressEvent } from '../../course/events/progress-event.ts'
 import type { Progress } from '../../course/learner/progress.ts'
 import { gradeAnswer } from '../../course/questions/grade.ts'
-import { onAnswerInputKey, submitNumber } from './answer-input.ts'
+import { describeIdleKey, type PressedKey } from '../keymap.ts'
+import { isKeyBoundInAnswerInput, onAnswerInputKey, submitNumber } from './answer-input.ts'
 import { countQuestionAttempts, currentQuizQuestion, type QuizState } from './quiz-state.ts'
 
 export const QUIZ_RETRY_KEY = '!'
@@ -40,4 +41,12 @@ export const onCurrentQuestionKey = (
       },
     ],
   }
+}
+
+export const describeIdleKeyInQuestion = ({ feedback, input }: QuizState, key: PressedKey): string => {
+  if (feedback === null)
+    return `Answer first: ${input.format === 'number' ? 'type a number' : `press a number from 1 to ${input.displayOrder.length}`}.`
+  return /^\d$/.test(key.id) || isKeyBoundInAnswerInput(input, key.id)
+    ? 'You have answered this one. Press enter to go on.'
+    : describeIdleKey(key, 'Press enter to go on.')
 }

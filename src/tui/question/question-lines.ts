@@ -1,3 +1,4 @@
+import type { Progress } from '../../course/learner/progress.ts'
 import type { GradableQuestion } from '../../course/play/gradable-question.ts'
 import { optionTexts } from '../../course/questions/grade.ts'
 import { formatAmount } from '../../kernel/plural.ts'
@@ -13,7 +14,7 @@ import { rowsPanel } from '../stage/rows-panel.ts'
 import { drawPanelStack } from '../stage/stack.ts'
 import type { Theme } from '../theme.ts'
 import { wrapToWidth, wrapWidthOf } from '../wrap-text.ts'
-import { type AnswerInput, certaintyKeysOf } from './answer-input.ts'
+import { type AnswerInput, CERTAINTY_KEYS, certaintyKeysOf } from './answer-input.ts'
 import { drawAnsweredQuestion, drawOptionExplanations, optionMarkOf } from './feedback.ts'
 import { illustrationPanel } from './illustration.ts'
 import { currentQuizQuestion, type QuizState } from './quiz-state.ts'
@@ -27,7 +28,7 @@ const INSTRUCTIONS = {
   line: 'choose a line',
 } as const
 
-export const questionKeyHints = (quiz: QuizState): readonly KeyHint[] => {
+export const questionKeyHints = (quiz: QuizState, { calibration }: Progress): readonly KeyHint[] => {
   const { input, feedback } = quiz
   if (feedback !== null) return []
   const question = currentQuizQuestion(quiz)
@@ -41,7 +42,10 @@ export const questionKeyHints = (quiz: QuizState): readonly KeyHint[] => {
     key: formatKeyboardKey(key),
     label: `[${certainty === input.certainty ? 'x' : ' '}] ${label}`,
   }))
-  return [answerHint, ...marks]
+  const usesMarks = CERTAINTY_KEYS.some(
+    ({ certainty }) => certainty === input.certainty || calibration[certainty].asked > 0,
+  )
+  return usesMarks ? [answerHint, ...marks] : [answerHint]
 }
 
 export const keyHintsForSubmitting = ({ input: { format } }: QuizState): readonly KeyHint[] =>

@@ -4,7 +4,7 @@ import { pickReviewQuestions } from '../../course/review/due.ts'
 import { jumpToStop, tickStageRun } from '../../player/playback.ts'
 import type { PressedKey } from '../keymap.ts'
 import { isKeyBoundInAnswerInput } from '../question/answer-input.ts'
-import { onCurrentQuestionKey, QUIZ_RETRY_KEY } from '../question/question-keys.ts'
+import { describeIdleKeyInQuestion, onCurrentQuestionKey, QUIZ_RETRY_KEY } from '../question/question-keys.ts'
 import { includesAnswerBeingSaved, withGradedAnswer } from '../question/quiz-state.ts'
 import { SPACED_REVIEW_TOPIC } from '../review/review.ts'
 import type { ScreenContext } from '../screen/context.ts'
@@ -57,8 +57,10 @@ const onResultKey = (
   context: ScreenContext,
 ): ScreenTransition<TopicQuizState> => {
   if (action === 'next' || action === 'leave') return { state, leaves: 'back' }
-  if (id === QUIZ_RETRY_KEY && mistakesOf(state).length > 0)
-    return withQuestionLoading(retryMistakes(state, context.progress))
+  if (id === QUIZ_RETRY_KEY)
+    return mistakesOf(state).length > 0
+      ? withQuestionLoading(retryMistakes(state, context.progress))
+      : { state, notice: 'You have no mistake to put right here.' }
   const { pages, current } = paginateMissedQuestions(state, context)
   const resultPageIndex = current + (id === 'right' ? 1 : id === 'left' ? -1 : 0)
   if (resultPageIndex !== current && resultPageIndex in pages)
@@ -92,15 +94,18 @@ export const onTopicQuizKey = (
   }
   const isQuestionLoading = currentQuestionState === null
   if (isQuestionLoading) return { state }
+  const idle = { state, notice: describeIdleKeyInQuestion(currentQuestionState, key) }
   const isUnanswered = currentQuestionState.feedback === null
   if (isUnanswered) {
     const next = onCurrentQuestionKey(currentQuestionState, id, ownerIdOfQuestion(currentRef), progress)
+    const { input } = currentQuestionState
+    if (next.quiz.input === input && input.phase === 'answer') return idle
     return { state: { ...state, currentQuestionState: next.quiz }, events: next.events }
   }
   if (id === 'space') return { state: playRun(state) }
   if (id === 'left' || id === 'right') return { state: watchNeighbouringRepair(state, id === 'left' ? -1 : 1) }
   if (action === 'previous') return { state: { ...state, predictionRun: undefined } }
-  if (action !== 'next') return { state }
+  if (action !== 'next') return idle
   switch (enterActionAfterAnswer(state, context)) {
     case 'skip-ahead':
       return { state: { ...state, predictionRun: withPlayedRun(predictionRun!, jumpToStop(predictionRun!.run)) } }

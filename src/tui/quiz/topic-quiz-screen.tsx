@@ -187,7 +187,7 @@ export const TopicQuizScreen = ({ context, state, nextOnRoute }: PracticeScreenP
         proseColumns={proseColumns}
         aside={describeTeachingLesson(state, context)}
         stage={withOptionCursor(drawQuestionStage(quiz, layout, theme), context)}
-        keys={[...questionKeyHints(quiz), ...replay]}
+        keys={[...questionKeyHints(quiz, context.progress), ...replay]}
       />
     )
   }
@@ -201,7 +201,9 @@ export const TopicQuizScreen = ({ context, state, nextOnRoute }: PracticeScreenP
       aside={aside}
       stage={drawPageStage(predictionStageOf(predictionRun), layout, theme)}
       keys={
-        quiz.feedback ? [{ key: 'space', label: 'play' }, ...otherRepairs, ...wholeQuestion] : questionKeyHints(quiz)
+        quiz.feedback
+          ? [{ key: 'space', label: 'play' }, ...otherRepairs, ...wholeQuestion]
+          : questionKeyHints(quiz, context.progress)
       }
     />
   )

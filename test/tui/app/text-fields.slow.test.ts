@@ -77,7 +77,8 @@ describe.each([
     ['s', 3],
     ['g', 1],
   ])('%s marks the certainty %i before the number, as on any other question', (key, certainty) => {
-    expect(text(open(keys))).toMatch(/s \[ \] sure +g \[ \] a guess/)
+    expect(text(open(keys))).not.toContain('] sure')
+    expect(text(open(keys).press(key))).toContain(`${key} [x]`)
     expect(answers(open(keys).press(`${key} 5 enter`))).toMatchObject([{ certainty, answer: { value: 5 } }])
   })
 

@@ -91,7 +91,7 @@ it('the table of tries grows to show all six settings that were tried', () => {
 
 it.each([
   ['x', '"x" does nothing here. Press ? for the keys.'],
-  ['5', 'To change "timeout", press o.'],
+  ['5', 'To change "timeout", choose it with ↑ ↓, then press ← or →.'],
   ['up ! left left left left left', 'There is no earlier step.'],
 ])('pressing "%s" shows why it has no effect', (keys, reply) => {
   expect(text(openToy(PLAY).press(keys))).toContain(reply)
@@ -107,9 +107,9 @@ knobs:
 const openKnob = () => openToy('## Turn\nkeys: c\n\nTurn it.\n', undefined, KNOB_LAB)
 
 it.each(['w', 'W', '2'])(
-  'pressing %s, which appears in the row of a switch, gets a hint with the key of that switch',
+  'pressing %s, which appears in the row of a switch, says how to change that switch',
   key => {
-    expect(text(openKnob().press(key))).toContain('To change "W", press c.')
+    expect(text(openKnob().press(key))).toContain('To change "W", press ← or →.')
   },
 )
 

@@ -131,8 +131,8 @@ test('a wrong prediction is counted on home the next day, and is asked again wit
   expect(textOf(trial.press('enter'))).toMatch(/Review +1 due (tomorrow|in \d days)/)
 })
 
-test.each(['to-remember', 'your-turn'])('the page %s at the end of a lesson names the next review', page => {
-  expect(surprised().trial.openPage('start/one-click', page).rows.at(-2)).toContain('1 to review tomorrow')
+test.each(['to-remember', 'your-turn'])('the page %s at the end of a lesson does not count the reviews', page => {
+  expect(surprised().trial.openPage('start/one-click', page).rows.join()).not.toContain('to review')
 })
 
 test('a track ends with what the learner first answered, and then the next track begins', () => {

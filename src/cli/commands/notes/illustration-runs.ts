@@ -19,14 +19,14 @@ export interface IllustrationRun {
 
 const LET_TIME_RUN_PHRASE = 'let time run'
 
-/** Names each knob and key as the tutor's footer does. */
+/** Names each knob and key as the tutor does. */
 const describeActions = (
   { lab, settings }: LabSession,
   knobLetters: readonly string[],
   presses: readonly KeyPress[],
 ): string[] => {
-  const chosen = labKeyHints(lab, knobLetters, settings).flatMap(({ key, label, current: value }) =>
-    value === undefined ? [] : `"${label}: ${value}" (${key})`,
+  const chosen = labKeyHints(lab, knobLetters, settings).flatMap(({ label, current: value }) =>
+    value === undefined ? [] : `"${label}: ${value}"`,
   )
   const pressed = presses.flatMap(({ letter, atUs }) =>
     lab.keys.flatMap(key =>

@@ -25,8 +25,8 @@ export const proseBlocksOfPuzzle = (
   keyLetters: readonly string[],
 ): readonly ProseBlock[] => {
   const scenarios = puzzle.scenarios.map(({ description }) => description)
-  const keyDescriptions = labKeyHints(lab, keyLetters, {}).map(
-    ({ key, label, values }) => `${label} (${key})${values ? `: ${values.join(' / ')}` : ''}`,
+  const keyDescriptions = labKeyHints(lab, keyLetters, {}).map(({ key, label, values }) =>
+    values ? `${label}: ${values.join(' / ')}` : `${label} (${key})`,
   )
   return [
     ...proseBlocksOfGoal(puzzle),
@@ -34,7 +34,7 @@ export const proseBlocksOfPuzzle = (
       ? [paragraphBlock('It has to hold on each of these days:'), ...listBlockUnlessEmpty(scenarios, true)]
       : []),
     ...(keyDescriptions.length > 0
-      ? [paragraphBlock('You have these keys:'), ...listBlockUnlessEmpty(keyDescriptions)]
+      ? [paragraphBlock('You have these controls:'), ...listBlockUnlessEmpty(keyDescriptions)]
       : []),
   ]
 }

@@ -18,9 +18,7 @@ const pressesOf = (page: Page, { commands }: ResolvedRunDefinition): readonly Sc
 /** The knob settings and then the key presses, as in "p (partition), then w (write)". */
 export const describeHowToReproduce = (lab: Lab, page: Page, run: ResolvedRunDefinition): string => {
   const hints = labKeyHints(lab, page.offeredKeys, settingsForEveryKnob(lab, run.settings))
-  const knobs = hints.flatMap(({ key, label, current: value }) =>
-    value === undefined ? [] : `${key} set to "${label}: ${value}"`,
-  )
+  const knobs = hints.flatMap(({ label, current: value }) => (value === undefined ? [] : `"${label}: ${value}"`))
   const keys = pressesOf(page, run).map((press, index, presses) => {
     const previous = presses[index - 1]
     const name = `${keyOf(press)} (${hints.find(({ key }) => key === keyOf(press))?.label})`

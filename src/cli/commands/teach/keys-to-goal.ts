@@ -5,6 +5,8 @@ import { gameOfPage } from '../../../course/play/lesson-games.ts'
 import { runToCompletion } from '../../../kernel/sliced.ts'
 import type { Lab } from '../../../lab/definition/lab.ts'
 import type { Goal } from '../../../lab/definition/tasks.ts'
+import { capitalise } from '../../../lab/story/sentence.ts'
+import { describeSetting } from '../../../player/controls.ts'
 import { moveModeOf } from '../../../player/direction.ts'
 import { NEXT_EVENT } from '../../../player/game.ts'
 import { keysOf } from '../../../player/search.ts'
@@ -20,11 +22,13 @@ export const describeKeysToGoal = (lesson: Lesson, lab: Lab, page: Page, goal: G
     const knob = controls.switches.find(candidate => candidate.key === key)
     const wanted = knob?.values.find(({ name }) => name === path.run.session.initialSettings[knob.name])
     if (wanted === undefined) return key
-    return keys[index - 1] === key ? [] : `${key} until it says "${wanted.label}"`
+    return keys[index - 1] === key ? [] : describeSetting(knob!, wanted)
   })
   // A move waits for the next stop by itself, but space during a run only jumps there.
   const startsRun = (step: string): boolean =>
     step === 'space' || (moveModeOf(run.direction) === 'at-once' && controls.moves.includes(step))
   const needsPatience = steps.slice(1).some((step, before) => step === 'space' && startsRun(steps[before]!))
-  return `Press ${steps.join(', then ')}.${needsPatience ? ' Let the run stop before each space.' : ''}`
+  const verbs = steps.map(step => (keysOf(path).includes(step) ? 'press' : 'set'))
+  const phrases = steps.map((step, index) => (verbs[index] === verbs[index - 1] ? step : `${verbs[index]} ${step}`))
+  return `${capitalise(phrases.join(', then '))}.${needsPatience ? ' Let the run stop before each space.' : ''}`
 }

@@ -43,11 +43,11 @@ const goalNotes = (lab: Lab, page: Page, goal: Goal, solutionKeys: string | null
 /** A page without a goal has no solution to show, so the notes name the keys that it offers. */
 const demonstrationNotes = (lesson: Lesson, lab: Lab, page: Page): readonly InstructorNote[] => {
   const keys = labKeyHints(lab, page.offeredKeys, settingsForEveryKnob(lab, {})).map(({ key, label, current }) =>
-    current === undefined ? `${key} (${label})` : `${key} (changes "${label}")`,
+    current === undefined ? `${key} (${label})` : `the switch "${label}"`,
   )
   if (keys.length === 0) return []
   return page === breakPageOf(lesson)
-    ? [['Break it', `Everybody presses ${keys.join(', ')}, and watches what fails.`]]
+    ? [['Break it', `Everybody tries ${keys.join(', ')}, and watches what fails.`]]
     : [['Keys', `Demonstrate it with ${keys.join(', ')}.`]]
 }
 

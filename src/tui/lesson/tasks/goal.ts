@@ -10,6 +10,7 @@ import { createStageRun, withDirection } from '../../../player/stage-run.ts'
 import { type Verdict, verdictToShow } from '../../../player/verdict.ts'
 import { joinWithBlankRows } from '../../prose/line-blocks.ts'
 import { type PageState, withTaskChanges } from '../page-state.ts'
+import { hasTimeBar } from '../run-status.ts'
 import { describeEarlierWin, isSameSetting, triesHeadingsOf, tryOfGoal, withTry } from '../tries.ts'
 import { goalLines } from './goal-lines.ts'
 import { skipOnEnter, type TaskKind, type TaskTransition, turnPageOnEnter } from './task-kind.ts'
@@ -110,9 +111,10 @@ export const goalKind: TaskKind<GoalTask> = {
     const { goals, reached } = state.task
     return joinWithBlankRows(goals.map(goal => goalLines(goal, reached.includes(goal.id), state, room, theme)))
   },
-  prompt({ task, run, tries, controls }, hasTurnedSwitch) {
+  prompt(state, hasTurnedSwitch) {
+    const { task, run, tries, controls } = state
     const isFirstTry = task.reached.length === 0 && showsResult(run) && tries.length <= 1
-    return isFirstTry && !hasTurnedSwitch && controls.switches.length > 0
+    return isFirstTry && !hasTurnedSwitch && controls.switches.length > 0 && hasTimeBar(state)
       ? 'The picture shows the result. Turn a switch, or watch the run with'
       : null
   },

@@ -94,8 +94,8 @@ export const questionsKind: TaskKind<QuestionsTask> = {
       [line(`Question ${quiz.questionIndex + 1} of ${quiz.questions.length}`, 'title')],
       questionLines(quiz, { ...layout, rows: layout.rows - 2 }, theme),
     ]),
-  keyHints({ task: { quiz, results } }, enter) {
-    if (quiz?.feedback === null) return [...questionKeyHints(quiz), ...keyHintsForSubmitting(quiz)]
+  keyHints({ task: { quiz, results } }, enter, progress) {
+    if (quiz?.feedback === null) return [...questionKeyHints(quiz, progress), ...keyHintsForSubmitting(quiz)]
     const canRetry = quiz === null && wronglyAnsweredQuestions(results).length > 0
     return canRetry ? [{ key: QUIZ_RETRY_KEY, label: 'try the wrong ones again' }, enter] : [enter]
   },

@@ -93,7 +93,7 @@ export interface TaskKind<Task extends ResolvedTask> {
   /** The headings of the table of tries, which only a task that has this method shows. */
   triesHeadings?(state: PageState<Task>): readonly string[] | null
   /** The footer's keys, instead of those for the run and `enter`. */
-  keyHints?(state: PageState<Task>, enter: KeyHint): readonly KeyHint[] | null
+  keyHints?(state: PageState<Task>, enter: KeyHint, progress: Progress): readonly KeyHint[] | null
   /** The numbered options through which the arrows move a cursor. */
   options?(state: PageState<Task>): NumberedOptions | null
 }

@@ -5,6 +5,7 @@ import { runToCompletion } from '../../../../src/kernel/sliced.ts'
 import { initialLessonStateAt } from '../../../../src/tui/lesson/lesson-state.ts'
 import { bundledCourse } from '../../../support/bundled-course.ts'
 import { Trial } from '../../app/trial.ts'
+import { setSwitch } from '../set-switch.ts'
 import { arrive } from '../solve-by-keys.ts'
 
 /** The page as a group finds it, with the goals before it reached. */
@@ -18,16 +19,7 @@ const open = (id, page) => {
   return arrive(trial)
 }
 
-const follow = (trial, step) => {
-  const [, key, label] = /^(\w+)(?: until it says "(.*)")?$/.exec(step)
-  const says = () => {
-    const { lab, initialSettings } = trial.lesson.run.session
-    const { name, values } = lab.knobs.find(knob => knob.key === key)
-    return values.find(value => value.name === initialSettings[name]).label
-  }
-  do arrive(trial.press(key))
-  while (label !== undefined && says() !== label)
-}
+const follow = (trial, step) => (step.startsWith('"') ? setSwitch(trial, step) : arrive(trial.press(step)))
 
 const isReached = ({ events }, { id }) => events.some(({ kind, goal }) => kind === 'puzzle-solved' || goal === id)
 
@@ -40,7 +32,9 @@ export const testKeysToGoal = (id, pages) =>
       trial.model = model
       const text = describeKeysToGoal(lesson, task.lab ?? lab, lesson.pages[index], goal)
       expect(text).not.toBeNull()
-      for (const step of /^Press (.*?)\.( Let the run stop before each space\.)?$/.exec(text)[1].split(', then ')) {
+      for (const step of /^(?:Press|Set) (.*?)\.( Let the run stop before each space\.)?$/
+        .exec(text)[1]
+        .split(/, then (?:press |set )?/)) {
         follow(trial, step)
       }
       expect(isReached(trial, goal), text).toBe(true)

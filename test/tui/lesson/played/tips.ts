@@ -5,16 +5,15 @@ import { gameOf } from '../../../../src/tui/lesson/lesson-state.ts'
 import { describeNextStep, searchForTip, tipOf } from '../../../../src/tui/lesson/tips.ts'
 import { bundledCourse } from '../../../support/bundled-course.ts'
 import { Trial } from '../../app/trial.ts'
+import { setSwitch } from '../set-switch.ts'
 import { arrive, wanderingKeys } from '../solve-by-keys.ts'
 
 /** Does what a tip says, as it is written. */
 const follow = (trial, tip) => {
-  const [, key, times, label] =
-    /^(?:It is easier.*)?Press (space|\S)(?: (twice|\w+ times)| until it says "(.*)")?/.exec(tip)
-  const knob = trial.lesson.controls.switches.find(one => one.key === key)
-  const says = () => knob.values.find(({ name }) => name === trial.lesson.run.session.initialSettings[knob.name]).label
+  if (tip.startsWith('Set ')) return setSwitch(trial, tip.slice('Set '.length, -1))
+  const [, key, times] = /^(?:It is easier.*)?Press (space|\S)(?: (twice|\w+ times))?/.exec(tip)
   const count = { twice: 2, 'three times': 3, 'four times': 4 }[times] ?? 1
-  for (let presses = 0; label ? says() !== label : presses < count; presses++) arrive(trial.press(key))
+  for (let presses = 0; presses < count; presses++) arrive(trial.press(key))
 }
 
 export const testTips = (id, pages) =>
