@@ -1,4 +1,5 @@
-import { type FSRSState, fsrs, Rating } from 'ts-fsrs'
+import { createEmptyCard, fsrs, Rating } from 'ts-fsrs'
+import { DAY_MS } from '../../kernel/time.ts'
 import { type CourseIndex, questionSets } from '../catalogue/course.ts'
 import type { Progress } from '../learner/progress.ts'
 import { CERTAINTY_SURE } from '../questions/grade.ts'
@@ -32,19 +33,16 @@ const oneAttemptPerDay = (attempts: readonly DatedAnswer[]): ReadonlyMap<number,
 }
 
 const scheduleQuestion = ({ ownerId, questionId, attempts }: QuestionHistory): ScheduledQuestion => {
-  let memory: FSRSState | null = null
-  let dayBefore: number | undefined
+  let card = createEmptyCard(0)
   let next = { dueDay: 0, wasConfidentlyWrong: false }
   for (const [day, { right, certainty }] of oneAttemptPerDay(
     attempts.filter((attempt, at) => at === 0 || !isRetry(attempt)),
   )) {
-    const elapsed = day - (dayBefore ?? day)
-    memory = scheduler.next_state(memory, elapsed, right ? RATINGS[certainty] : Rating.Again)
+    card = scheduler.next(card, day * DAY_MS, right ? RATINGS[certainty] : Rating.Again).card
     next = {
-      dueDay: day + scheduler.next_interval(memory.stability, elapsed),
+      dueDay: day + card.scheduled_days,
       wasConfidentlyWrong: !right && certainty === CERTAINTY_SURE,
     }
-    dayBefore = day
   }
   return { ownerId, questionId, ...next }
 }

@@ -41,10 +41,16 @@ const dueDays = (...journal: ProgressEvent[]): number[] =>
   reviewScheduleOf(course.index, foldProgress(journal)).map(({ dueDay }) => dueDay - reviewDayOf(noonOf(0)))
 const textOf = (trial: Trial): string => stripVTControlCharacters(trial.rows.join('\n'))
 
-test('a mistake and a lucky guess come back the next day, and a known answer does not', () => {
+test('a mistake comes back the next day, a lucky guess a day later, and a known answer does not', () => {
   expect(dueDays(answer(0, false, 2))).toEqual([1])
-  expect(dueDays(answer(0, true, 1))).toEqual([1])
+  expect(dueDays(answer(0, true, 1))).toEqual([2])
   expect(dueDays(answer(0, true, 2))).toEqual([])
+})
+
+test('after several mistakes, each better answer still gives a longer interval', () => {
+  const mistakes = [0, 1, 2].map(day => answer(day, false, 2))
+  const lasts = [answer(3, false, 2), answer(3, true, 1), answer(3, true, 2), answer(3, true, 3)]
+  expect(lasts.flatMap(last => dueDays(...mistakes, last))).toEqual([4, 5, 6, 7])
 })
 
 test('repeating the solution at once does not put the review off', () => {
