@@ -1,3 +1,4 @@
+import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import type Conf from 'conf'
@@ -99,9 +100,11 @@ const readText = (path: string): string => decodeTextOrThrow(readUserFile(path, 
 /** `conf` writes any missing `defaults` into the file at once, so a caller that only reads must not pass any. */
 const openConf = async (directory: string, defaults?: UserSettings): Promise<Conf<UncheckedObject>> => {
   const { default: Conf } = await import('conf')
+  const existing = statSync(pathOf(directory), { throwIfNoEntry: false })
   return new Conf<UncheckedObject>({
     cwd: directory,
     configName: 'settings',
+    ...(existing && { configFileMode: existing.mode & 0o777 }),
     defaults: { ...defaults },
     deserialize: textAsUtf8 => {
       // Decode the file's bytes ourselves, because `conf` assumes UTF-8 and the file may be UTF-16 or have a byte order

@@ -1,4 +1,4 @@
-import { open, realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
+import { chmod, open, realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { requireRegularFileWithinSize, systemErrorCode } from '../files/read-file.ts'
 
@@ -13,12 +13,23 @@ export const writeFileDurably = async (path: string, text: string, mayReplace = 
   const newFile = mayReplace ? `${target}.${process.pid}.tmp` : target
   try {
     await writeFile(newFile, text, { flag: 'wx', mode: 0o600, flush: true })
-    if (mayReplace) await rename(newFile, target)
+    if (mayReplace) {
+      await tryCopyMode(target, newFile)
+      await rename(newFile, target)
+    }
   } catch (error) {
     if (systemErrorCode(error) !== 'EEXIST') await rm(newFile, { force: true })
     throw error
   }
   await trySyncFolder(dirname(target))
+}
+
+const tryCopyMode = async (from: string, to: string): Promise<void> => {
+  try {
+    await chmod(to, (await stat(from)).mode & 0o777)
+  } catch {
+    // There is no file to replace, or its file system has no modes.
+  }
 }
 
 /** Lets the directory entry of a new file survive a power cut. */

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { chmodSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import {
@@ -23,6 +23,16 @@ test('settings start at their defaults, and are read back as saved', async () =>
   expect(readdirSync(directory)).toEqual([])
   await saveUserSettings(directory, chosen)
   expect(await readUserSettings(directory)).toEqual(chosen)
+})
+
+test.each(['600', '640', '664'])('saving keeps the mode %s of the file', async mode => {
+  skipWithout('POSIX file modes')
+  const directory = freshHome()
+  const path = join(directory, 'settings.json')
+  writeFileSync(path, '{}')
+  chmodSync(path, mode)
+  await saveUserSettings(directory, chosen)
+  expect([await readUserSettings(directory), (statSync(path).mode & 0o777).toString(8)]).toEqual([chosen, mode])
 })
 
 test.each<[string, string, UserSettings]>([
