@@ -24,7 +24,7 @@ import type { FindingSearchJob } from '../sandbox/finding-search.ts'
 import { isLetterOfLab } from '../sandbox/menus.ts'
 import type { SandboxState } from '../sandbox/sandbox-state.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import { isBelowMinTerminalSize, isShortPane, layoutOf } from '../screen/layout.ts'
+import { isAtLeast, isShortPane, layoutOf, MIN_PANEL_SIZE, MIN_TERMINAL_SIZE, type Viewport } from '../screen/layout.ts'
 import type { WorkshopRole, WorkshopState } from '../screen/workshop-state.ts'
 import type { Size } from '../size.ts'
 import type { TerminalKey } from '../terminal/key.ts'
@@ -90,17 +90,28 @@ export type AppScreenOf<Kind extends AppScreen['kind']> = Extract<AppScreen, { r
 
 export const HOME_SCREEN: AppScreen = { kind: 'home', highlighted: 'continue' }
 
-const MAX_PAGE_COLUMNS = 130
-const MAX_LESSON_ROWS = 34
+const MAX_PAGE_SIZE: Size = { columns: 160, rows: 34 }
 
-/** A large terminal gets a centred page, so that the eye need not travel. A workbench can use all the room. */
-export const viewportOf = ({ kind }: AppScreen, terminal: Size, { screenReader }: Theme): Size =>
-  screenReader || kind === 'exercise' || kind === 'sandbox'
-    ? terminal
-    : {
-        columns: Math.min(terminal.columns, MAX_PAGE_COLUMNS),
-        rows: kind === 'lesson' ? Math.min(terminal.rows, MAX_LESSON_ROWS) : terminal.rows,
-      }
+/** These need the rows of `MIN_TERMINAL_SIZE`, and can use many more. */
+const WORKBENCHES: readonly AppScreen['kind'][] = [
+  'sandbox',
+  'incident',
+  'design',
+  'own-design',
+  'atlas-system',
+  'comparison',
+]
+
+/** A large terminal gets a centred page, so that the eye need not travel. It is the same for all but the workbenches. */
+export const viewportOf = ({ kind }: AppScreen, terminal: Size, { screenReader }: Theme): Viewport => {
+  const isWorkbench = WORKBENCHES.includes(kind) || (kind === 'exercise' && !layoutOf(terminal).isLow)
+  const takesAll = screenReader || kind === 'exercise' || kind === 'sandbox'
+  return {
+    columns: takesAll ? terminal.columns : Math.min(terminal.columns, MAX_PAGE_SIZE.columns),
+    rows: takesAll || isWorkbench ? terminal.rows : Math.min(terminal.rows, MAX_PAGE_SIZE.rows),
+    isWorkbench,
+  }
+}
 
 export const createAppModel = (
   start: Omit<
@@ -147,8 +158,13 @@ export const currentScreen = (model: AppModel): AppScreen => model.screens.at(-1
 
 const SHORT_PANE_SCREENS: readonly AppScreen['kind'][] = ['exercise', 'exercises', 'existing-solution', 'go-to']
 
+/** A projector shows one pane at a time, so it has no use for a panel's width. */
+export const fitsPanel = ({ size }: AppModel): boolean => !size.isWorkbench && !size.isProjected
+
 export const isTooSmall = (model: AppModel): boolean =>
-  isBelowMinTerminalSize(model.size) && !(isShortPane(model) && SHORT_PANE_SCREENS.includes(currentScreen(model).kind))
+  !isAtLeast(model.size, MIN_TERMINAL_SIZE) &&
+  !(isAtLeast(model.size, MIN_PANEL_SIZE) && fitsPanel(model)) &&
+  !(isShortPane(model) && SHORT_PANE_SCREENS.includes(currentScreen(model).kind))
 
 export const replaceCurrentScreen = (model: AppModel, screen: AppScreen): AppModel => {
   const [first, ...others] = model.screens

@@ -2,23 +2,38 @@ import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { blankLine, line } from '../line.ts'
 import { Lines } from '../prose/lines.tsx'
-import { isShortPane, MIN_TERMINAL_SIZE } from '../screen/layout.ts'
+import { isShortPane, MIN_PANEL_SIZE, MIN_TERMINAL_SIZE } from '../screen/layout.ts'
+import type { Size } from '../size.ts'
 import { wrapToWidth, wrapWidthOf } from '../wrap-text.ts'
 import type { AppModel } from './model.ts'
+import { fitsPanel } from './model.ts'
 
-const ADVICE = `needs ${MIN_TERMINAL_SIZE.columns} columns and ${MIN_TERMINAL_SIZE.rows} rows. Make the window larger; nothing is lost.`
+const describeSize = ({ columns, rows }: Size): string => `${columns} columns and ${rows} rows`
+
+const describeNeed = (model: AppModel): string => {
+  const { columns, rows } = model.terminalSize
+  const orPanel = fitsPanel(model) ? `, or ${describeSize(MIN_PANEL_SIZE)}` : ''
+  const remedy =
+    columns < MIN_TERMINAL_SIZE.columns
+      ? 'Make the window larger'
+      : "Make the window larger, or drag the top edge of your editor's panel up"
+  return `This screen needs ${describeSize(MIN_TERMINAL_SIZE)}${orPanel}, and has ${columns}x${rows}. ${remedy}; nothing is lost.`
+}
+
+const MAX_COLUMNS = 76
 
 export const TooSmallScreen = ({ model }: { readonly model: AppModel }): ReactNode => {
   const { size, theme, screens, course } = model
-  const hasRoomForExercises = isShortPane(model)
   const keys = [
     ...(screens.length > 1 ? [['esc', 'back']] : []),
-    ...(course.exercises.length > 0 ? [['e', 'exercises, which fit here']] : []),
+    ...(isShortPane(model) && course.exercises.length > 0 ? [['e', 'exercises, which fit here']] : []),
     ['q', 'quit'],
   ].flatMap(([key = '', label]) => [...line(key, 'key'), ...line(` ${label}   `)])
-  const lines = hasRoomForExercises
-    ? [...wrapToWidth(`This screen ${ADVICE}`, 50), blankLine, keys]
-    : wrapToWidth(`netsplit ${ADVICE}`, wrapWidthOf(Math.min(size.columns, 44), theme))
+  const columns = wrapWidthOf(Math.min(size.columns, MAX_COLUMNS), theme)
+  const lines = [...wrapToWidth(describeNeed(model), columns), blankLine, ...wrapToWidth(keys, columns)].slice(
+    0,
+    size.rows,
+  )
   return (
     <Box width={size.columns} height={size.rows} alignItems="center" justifyContent="center" overflow="hidden">
       <Lines lines={lines} />

@@ -95,10 +95,9 @@ const awaitedMissOf = (model: AppModel): Miss | undefined => {
 const applyMessage = (model: AppModel, message: AppMessage): AppUpdateResult => {
   const [dispatched, effects] = dispatchMessage(model, message)
   const updated = withValidOptionCursor(model, dispatched)
-  const { columns, rows } = viewportOf(currentScreen(updated), updated.terminalSize, updated.theme)
+  const viewport = viewportOf(currentScreen(updated), updated.terminalSize, updated.theme)
   const next = editState(updated, ({ size }) => {
-    size.columns = columns
-    size.rows = rows
+    Object.assign(size, viewport)
   })
   // A tall screen shows a page's glossary entries below its prose, so they have to be loaded.
   const needsGlossary =
@@ -262,10 +261,9 @@ const offerKeyToQuit = (model: AppModel, { id, action }: PressedKey): AppUpdateR
 
 /** A short pane has room for exercises, so the request for more room there has a way back to them. */
 const onKeyWhileTooSmall = (model: AppModel, id: string): AppModel => {
-  if (!isShortPane(model)) return model
   const uncovered = withWorkshopChanges({ ...model, sharedRunCode: null }, { banner: null })
   if (id === 'escape') return goBack(uncovered)
-  if (id !== 'e' || model.course.exercises.length === 0) return model
+  if (id !== 'e' || !isShortPane(model) || model.course.exercises.length === 0) return model
   return pushScreen(uncovered, { kind: 'exercises', highlighted: initiallyHighlightedExerciseId(model) })
 }
 

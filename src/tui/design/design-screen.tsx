@@ -5,7 +5,7 @@ import { StyledText } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
-import { paneLayoutOf } from '../screen/layout.ts'
+import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { scrollWindowOf } from '../screen/scroll.ts'
 import { drawBoard } from './board/board.ts'
@@ -125,7 +125,7 @@ export const DesignScreen = ({ context, state }: ScreenComponentProps<DesignStat
       subtitle={subtitle && fitToScreen([subtitle], context)[0]}
       fullWidthLines={fitToScreen(lines, context)}
       verdictLines={fitToScreen(status, context)}
-      {...(isBoard && { keptRows: paneLayoutOf(context.size).rows })}
+      {...(isBoard && { keptRows: layoutOf(context.size).rows })}
       notice={notice && sanitizeLine(notice)}
       commonKeyHints={[
         ...keys.map(key => ({ ...key, priority: 3 })),

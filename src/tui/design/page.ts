@@ -6,7 +6,7 @@ import { blankLine, type Line, line, truncateLine } from '../line.ts'
 import { withViKeys } from '../prose/list.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import { paneLayoutOf } from '../screen/layout.ts'
+import { layoutOf } from '../screen/layout.ts'
 import { scrollWindowOf } from '../screen/scroll.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 import type { Style } from '../theme.ts'
@@ -52,7 +52,7 @@ export const underHeading = (
   { size, theme }: ScreenContext,
   draw: (rows: number) => readonly Line[],
 ): Body => {
-  const { paneTopRow, rows } = paneLayoutOf(size)
+  const { paneTopRow, rows } = layoutOf(size)
   const subtitle = paneTopRow > 1 && !theme.screenReader ? heading[0] : undefined
   const rest = heading.slice(subtitle ? 1 : 0)
   return { subtitle, lines: [...rest, ...draw(rows - rest.length)] }

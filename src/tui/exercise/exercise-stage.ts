@@ -2,7 +2,7 @@ import type { Exercise } from '../../course/exercises/exercise.ts'
 import type { JudgedRecording } from '../../exercise/judge/verdict.ts'
 import { joinColumns, type Line, line, plainText, truncateLine } from '../line.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import { isShortPane, type Layout, layoutOf, type Pane, paneLayoutOf } from '../screen/layout.ts'
+import { isShortPane, type Layout, layoutOf, type Pane } from '../screen/layout.ts'
 import type { Size } from '../size.ts'
 import { drawMap } from '../stage/map/map.ts'
 import { clusterMapPanel } from '../stage/map/map-panel.ts'
@@ -181,7 +181,8 @@ const STORY_COLUMNS = 60
  * long for that, such as a tip, gets the whole width.
  */
 export const drawShortPane = (state: ExerciseState, { size, theme }: ScreenContext): readonly Line[] => {
-  const { rows, stageColumns: columns } = paneLayoutOf(size)
+  const { rows } = layoutOf(size)
+  const columns = size.columns - 2
   const left = Math.max(MIN_VERDICT_COLUMNS, Math.min(MAX_VERDICT_COLUMNS, columns - GAP_COLUMNS - STORY_COLUMNS))
   const right = columns - GAP_COLUMNS - left
   const verdict = shortVerdictLines(state, { columns: left, rows }, theme)

@@ -15,7 +15,7 @@ import { keyHelpRows } from '../home/menus.ts'
 import { blankLine, joinColumns, type Line, line, lineWidth } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import { isShortPane, layoutOf, paneLayoutOf } from '../screen/layout.ts'
+import { layoutOf } from '../screen/layout.ts'
 import type { Style, Theme } from '../theme.ts'
 import { wrapAfterPrefix } from '../wrap-text.ts'
 import type { ExerciseState } from './exercise-state.ts'
@@ -82,8 +82,7 @@ const keyLines = ({ keys: faults }: Exercise, columns: number, theme: Theme): Li
   )
 }
 
-export const fullWidthTextRows = (context: ScreenContext): number =>
-  (isShortPane(context) ? paneLayoutOf : layoutOf)(context.size).rows
+export const fullWidthTextRows = (context: ScreenContext): number => layoutOf(context.size).rows
 
 export const fullWidthTextLines = (
   { judgingSetup: { exercise, file }, mode, playback }: ExerciseState,

@@ -9,7 +9,7 @@ import { withOptionCursor } from '../prose/numbered-options.ts'
 import { StyledText } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
-import { layoutOf, paneLayoutOf } from '../screen/layout.ts'
+import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { rowsPanel } from '../stage/rows-panel.ts'
 import { drawPanelStack } from '../stage/stack.ts'
@@ -56,7 +56,7 @@ const tabRowsOf = ({ options = [], chosen }: IncidentPage, context: ScreenContex
 /** The first row goes under the title, if there is a row for it and no long notice needs that. */
 const fullWidthBodyOf = (page: IncidentPage, drawStage: DrawStage, context: ScreenContext) => {
   const { size, theme, notice } = context
-  const { paneTopRow, rows } = paneLayoutOf(size)
+  const { paneTopRow, rows } = layoutOf(size)
   const columns = size.columns - 2
   const noticeRows = notice ? wrapText(notice, columns, size.columns).length : 1
   const words = wordsOf(page, columns).flat()

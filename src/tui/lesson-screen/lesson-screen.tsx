@@ -41,7 +41,7 @@ import { labelOfNextOnRoute } from '../route/route-overview.ts'
 import { RouteProgressIndicator } from '../route/route-progress-indicator.tsx'
 import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
-import { layoutOf, PAGE_TERMINAL_SIZE, paneLayoutOf } from '../screen/layout.ts'
+import { layoutOf, PAGE_TERMINAL_SIZE } from '../screen/layout.ts'
 import { Screen, stillPaneRowsOf } from '../screen/screen.tsx'
 import type { Size } from '../size.ts'
 import { sequenceDiagramViewOfRun } from '../stage/diagrams-of-run.ts'
@@ -61,19 +61,10 @@ import { lessonKeyHints } from './lesson-footer.ts'
 /** The margins of the title row, and a gap after the title. */
 const TITLE_PADDING_COLUMNS = 3
 
-/** Room for the page's number, and for that with a remark such as "going deeper", which cannot be left out. */
-const INDICATOR_COLUMNS = { number: 10, withRemark: 28 }
-
 const lessonMarkOf = (state: LessonState, { course, theme }: ScreenContext): string => {
   const lessons = allLessons(course)
   const number = lessons.findIndex(({ id }) => id === state.lesson.id) + 1
   return lessons.length > 1 ? chapterMarkOf(state, `lesson ${number}`, theme) : ''
-}
-
-const indicatorColumnsOf = (state: LessonState, context: ScreenContext): number => {
-  const isOnOwnPath = context.workshop.role === 'alone' && state.lesson.route === undefined
-  const hasRemark = !isOnOwnPath || currentPageOf(state).optional || lessonMarkOf(state, context) !== ''
-  return INDICATOR_COLUMNS[hasRemark ? 'withRemark' : 'number']
 }
 
 const LessonProgressIndicator = ({
@@ -188,7 +179,7 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
   const page = currentPageOf(state)
   const { run, lesson, task, controls } = state
   const lessonNumber = allLessons(course).findIndex(({ id }) => id === lesson.id) + 1
-  const { rows, isSideBySide } = paneLayoutOf(size)
+  const { rows, isSideBySide } = layoutOf(size)
   const keyHints = (extra: readonly KeyHint[]): readonly KeyHint[] =>
     lessonKeyHints(
       state,
@@ -201,10 +192,7 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
   const frame = {
     context,
     title,
-    indicator: (columns: number) => (
-      <LessonProgressIndicator context={{ ...context, size: { ...size, columns } }} state={state} title={title} />
-    ),
-    indicatorColumns: indicatorColumnsOf(state, context),
+    indicator: <LessonProgressIndicator context={context} state={state} title={title} />,
     notice: noticeOf(state, context),
     keptRows: rows,
   }
@@ -228,7 +216,7 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
     return (
       <Screen
         {...frame}
-        prose={<Lines lines={pageLines(state, paneLayoutOf(size), theme)} />}
+        prose={<Lines lines={pageLines(state, layoutOf(size), theme)} />}
         commonKeyHints={OPENING_KEYS}
       />
     )
@@ -257,7 +245,7 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
   const keys = labKeys.map(hint =>
     hint.key === chosenKey ? { ...hint, key: `${theme.glyph.pointer} ${hint.key}` } : hint,
   )
-  const footer = { ...frame, ...(keys.length > 0 && { keys }) }
+  const footer = { ...frame, controls: keys }
   const freeRows = stillPaneRowsOf({ ...footer, notice: noticeOf(state, { ...context, notice: null }) })
   const words = pageWordsOf(state, context, freeRows)
   const wideVerdictIn = (room: number): readonly Line[] =>

@@ -8,12 +8,12 @@ import { currentPageOf } from '../../course/play/page-position.ts'
 import { runToCompletion } from '../../kernel/sliced.ts'
 import type { StageRun } from '../../player/stage-run.ts'
 import { plainText } from '../line.ts'
-import { layoutOf, PAGE_TERMINAL_SIZE } from '../screen/layout.ts'
+import { PICTURE_LAYOUT } from '../screen/layout.ts'
 import { drawStage, layOutStage } from '../stage/stage.ts'
 import { createTheme } from '../theme.ts'
 import type { LessonState } from './lesson-state.ts'
 
-const layout = layoutOf(PAGE_TERMINAL_SIZE)
+const layout = PICTURE_LAYOUT
 const theme = createTheme({ colour: false, unicode: true })
 
 const fitError = (run: StageRun, { showList }: Page): string | undefined => {

@@ -9,7 +9,7 @@ import { proseLines } from '../prose/prose-lines.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
-import { layoutOf, PAGE_TERMINAL_SIZE } from '../screen/layout.ts'
+import { layoutOf, PAGE_TERMINAL_SIZE, PICTURE_LAYOUT } from '../screen/layout.ts'
 import { type ScrollWindow, scrollWindowOf } from '../screen/scroll.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 import { stringWidth } from '../width.ts'
@@ -19,7 +19,7 @@ import { moreHintOf, unfoldedMoreLines } from './page-more.ts'
 import { lookUpHintOf } from './page-terms.ts'
 
 const FULL_WIDTH_COLUMNS = PAGE_TERMINAL_SIZE.columns - 2
-const FULL_WIDTH_ROWS = layoutOf(PAGE_TERMINAL_SIZE).rows
+const FULL_WIDTH_ROWS = PICTURE_LAYOUT.rows
 
 const linesOf = ({ title, blocks }: Page, columns: number, screenReader = false): Line[] =>
   proseLines([paragraphBlock({ text: title, style: 'strong' }), ...blocks], columns, screenReader)

@@ -3,7 +3,7 @@ import { joinWithBlankRows } from '../prose/line-blocks.ts'
 import { questionProseWidth } from '../question/question-lines.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
-import { type Layout, layoutOf, paneLayoutOf } from '../screen/layout.ts'
+import { type Layout, layoutOf } from '../screen/layout.ts'
 import type { Size } from '../size.ts'
 import type { Theme } from '../theme.ts'
 import { wrapToWidth, wrapWidthOf } from '../wrap-text.ts'
@@ -22,7 +22,7 @@ import { isBlank, VERDICT_ROWS, verdictPlaceOf, WIDE_VERDICT_ROWS } from './verd
 
 /** The stage leaves a verdict's rows free from the start. */
 export const stageLayoutOf = (state: LessonState, { size, theme }: ScreenContext): Layout => {
-  const pane = paneLayoutOf(size)
+  const pane = layoutOf(size)
   const isBelow = verdictPlaceOf(state, size, theme).where === 'below the panes'
   const layout = { ...pane, rows: pane.rows - (isBelow ? WIDE_VERDICT_ROWS : 0) }
   const hasControlsInFooter = !layout.isSideBySide || planStage(pageStageOf(state), layout).controls === 'footer'

@@ -12,7 +12,7 @@ import { parseCondition } from '../../lab/language/condition-text.ts'
 import { replayUntilCondition } from '../../lab/tasks/replay-until-condition.ts'
 import type { StageRun } from '../../player/stage-run.ts'
 import { startQuiz } from '../question/quiz-state.ts'
-import { layoutOf, PAGE_TERMINAL_SIZE, paneLayoutOf } from '../screen/layout.ts'
+import { layoutOf, PAGE_TERMINAL_SIZE, PICTURE_LAYOUT } from '../screen/layout.ts'
 import { nodesWithOverlongCardText } from '../stage/stage.ts'
 import { createTheme } from '../theme.ts'
 import { wrapToWidth } from '../wrap-text.ts'
@@ -31,8 +31,8 @@ export interface PageProblem {
   readonly labPath?: DefinitionPath | undefined
 }
 
-const layout = layoutOf(PAGE_TERMINAL_SIZE)
-const PANE_ROWS = paneLayoutOf(PAGE_TERMINAL_SIZE).rows
+const layout = PICTURE_LAYOUT
+const PANE_ROWS = layoutOf(PAGE_TERMINAL_SIZE).rows
 const theme = createTheme({ colour: false, unicode: true, screenReader: false })
 
 /** Finds the authoring mistakes that show only when the pages are drawn and played at 80x24. */

@@ -2,7 +2,7 @@ import { foldProgress } from '../../course/learner/progress.ts'
 import { currentPageOf } from '../../course/play/page-position.ts'
 import { areShallowEqual, memoizeLast } from '../../kernel/memoize-last.ts'
 import { type Line, plainText } from '../line.ts'
-import { paneLayoutOf, type Viewport } from '../screen/layout.ts'
+import { layoutOf, type Viewport } from '../screen/layout.ts'
 import type { Theme } from '../theme.ts'
 import { wrapToWidth } from '../wrap-text.ts'
 import { gameOf, type LessonState, lessonStateOf } from './lesson-state.ts'
@@ -27,7 +27,7 @@ const NO_PROGRESS = foldProgress([])
 /** Depends only on how the page opens, so that neither the words nor the stage move when a verdict comes. */
 export const verdictPlaceOf = memoizeLast(
   (state: LessonState, size: Viewport, theme: Theme): VerdictPlace => {
-    const layout = paneLayoutOf(size)
+    const layout = layoutOf(size)
     const opened = lessonStateOf(state, NO_PROGRESS)
     const goal = state.opening ? undefined : gameOf(opened).goal
     if (!layout.isSideBySide || theme.screenReader || goal === undefined)

@@ -12,7 +12,7 @@ import { joinWithBlankRows, type LineBlock } from '../prose/line-blocks.ts'
 import type { ListItem } from '../prose/list.ts'
 import { withNoBreakSpaces } from '../prose/prose-lines.ts'
 import { sanitizeLine } from '../sanitize.ts'
-import { PAGE_TERMINAL_SIZE, paneLayoutOf } from '../screen/layout.ts'
+import { layoutOf, PAGE_TERMINAL_SIZE } from '../screen/layout.ts'
 import type { Size } from '../size.ts'
 import type { Theme } from '../theme.ts'
 import { wrapAfterPrefix, wrapToWidth } from '../wrap-text.ts'
@@ -46,7 +46,7 @@ const checklistOf = (goal: Goal, session: LabSession, columns: number, theme: Th
 
 /** Whether a verdict fits between the heading and the keys at 80x24. */
 export const hasRoomInExperiment = (goal: Goal, session: LabSession, verdict: string): boolean => {
-  const { proseColumns, rows } = paneLayoutOf(PAGE_TERMINAL_SIZE)
+  const { proseColumns, rows } = layoutOf(PAGE_TERMINAL_SIZE)
   const keys = keyLines(shownItemsOf(session, goal), proseColumns)
   return 1 + wrapToWidth(line(verdict), proseColumns).length + keys.length <= rows
 }

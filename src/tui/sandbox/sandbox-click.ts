@@ -1,14 +1,14 @@
 import type { SelectableMapItem } from '../../lab/session/command-menu.ts'
 import { pauseStageRun } from '../../player/stage-run.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import { paneLayoutOf, stageStartColumn } from '../screen/layout.ts'
+import { layoutOf, stageStartColumn } from '../screen/layout.ts'
 import { stageTopRow } from '../screen/screen.tsx'
 import { drawStage, heightOfMapPanel, hitTestStage } from '../stage/stage.ts'
 import { sandboxStageOptions } from './sandbox-stage.ts'
 import { NORMAL_SANDBOX_MODE, type SandboxState, selectableItems } from './sandbox-state.ts'
 
 export const isMapClickable = (state: SandboxState, { size, theme, focus }: ScreenContext): boolean => {
-  const layout = paneLayoutOf(size)
+  const layout = layoutOf(size)
   const showsStage = (layout.isSideBySide || focus === 'stage') && !theme.screenReader
   if (!showsStage || state.stageMode === 'timeline' || state.mode.kind === 'sweep') return false
   return heightOfMapPanel(state.run, layout, sandboxStageOptions(state.run, state, layout)) > 0
@@ -24,7 +24,7 @@ export const onSandboxClick = (
   context: ScreenContext,
 ): SandboxState => {
   if (!isMapClickable(state, context)) return state
-  const layout = paneLayoutOf(context.size)
+  const layout = layoutOf(context.size)
   const options = sandboxStageOptions(state.run, state, layout)
   const topRow = stageTopRow(context, drawStage(state.run, layout, context.theme, options).length)
   const clickedId = hitTestStage(state.run, layout, column - stageStartColumn(layout), row - topRow, options)

@@ -9,7 +9,7 @@ import { StyledText, useTheme } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
-import { layoutOf, paneLayoutOf } from '../screen/layout.ts'
+import { layoutOf } from '../screen/layout.ts'
 import { progressGlyphsOf } from '../screen/progress-marks.ts'
 import { Screen } from '../screen/screen.tsx'
 import { sequenceDiagramViewOfRun } from '../stage/diagrams-of-run.ts'
@@ -81,7 +81,7 @@ export const SandboxScreen = ({ context, state }: ScreenComponentProps<SandboxSt
   const { run, selection, mode, isStoryCausallyFiltered, stageMode, showList } = state
   const { session } = run
   const { size, theme } = context
-  const layout = useMemo(() => paneLayoutOf(size), [size])
+  const layout = useMemo(() => layoutOf(size), [size])
   const visible = useDrawableRun(run)
   const leavesOut = sanitizeLine(session.lab.definition.leavesOut ?? '')
   const common = {

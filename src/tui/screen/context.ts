@@ -8,6 +8,7 @@ import type { CourseSearch } from '../../course/search/course-search.ts'
 import type { UserSettings } from '../../progress/settings.ts'
 import type { Theme } from '../theme.ts'
 import type { Pane, Viewport } from './layout.ts'
+import type { Reading } from './pager.ts'
 import type { WorkshopState } from './workshop-state.ts'
 
 export interface SandboxMenuLab {
@@ -40,6 +41,8 @@ export interface ScreenContext {
   readonly hasExplicitExerciseFolder?: boolean
   /** A small screen shows only this pane. */
   readonly focus: Pane
+  /** How far the learner has paged through this screen's words. */
+  readonly reading?: Reading | undefined
   readonly workshop: WorkshopState
   /** The digit of the option under the cursor. A numbered list has no cursor until a key has moved it. */
   readonly optionCursor?: number | undefined

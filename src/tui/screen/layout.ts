@@ -1,30 +1,33 @@
+import { joinColumns, type Line } from '../line.ts'
 import type { Size } from '../size.ts'
+import type { Theme } from '../theme.ts'
 
 export interface Viewport extends Size {
   /** Whether the screen is on a workshop's projector, which shows one pane at a time however much room there is. */
   readonly isProjected?: boolean
+  /** A workbench, such as the sandbox, keeps its words narrow, and gives the rest to a single stage. */
+  readonly isWorkbench?: boolean
 }
 
 /** The prose is a page's text, and the stage its pictures. */
 export type Pane = 'prose' | 'stage'
 
-/** In a smaller terminal, the app shows only a request for more room, except in a short pane. */
+/** Every screen fits this. */
 export const MIN_TERMINAL_SIZE: Size = { columns: 60, rows: 18 }
+
+/** An editor's terminal panel, which all screens but the workbenches and the atlas fit. */
+export const MIN_PANEL_SIZE: Size = { columns: 100, rows: 14 }
 
 /** The terminal size for which lessons are written. `netsplit lesson check` reports a page that needs more room. */
 export const PAGE_TERMINAL_SIZE: Size = { columns: 80, rows: 24 }
 
-export const isBelowMinTerminalSize = (size: Size): boolean =>
-  size.columns < MIN_TERMINAL_SIZE.columns || size.rows < MIN_TERMINAL_SIZE.rows
+export const isAtLeast = (size: Size, min: Size): boolean => size.columns >= min.columns && size.rows >= min.rows
 
 const MIN_SHORT_PANE_SIZE: Size = { columns: 80, rows: 8 }
 
-/** Whether the terminal is like an editor's pane: too low for a lesson, but wide enough for an exercise. */
+/** Whether an exercise takes its short form, which fits an even lower panel than a lesson does. */
 export const isShortPane = ({ size, theme }: { size: Size; theme: { screenReader: boolean } }): boolean =>
-  !theme.screenReader &&
-  isBelowMinTerminalSize(size) &&
-  size.columns >= MIN_SHORT_PANE_SIZE.columns &&
-  size.rows >= MIN_SHORT_PANE_SIZE.rows
+  !theme.screenReader && !isAtLeast(size, MIN_TERMINAL_SIZE) && isAtLeast(size, MIN_SHORT_PANE_SIZE)
 
 export interface Layout {
   /** Counted from 0. */
@@ -33,6 +36,10 @@ export interface Layout {
   readonly rows: number
   readonly proseColumns: number
   readonly stageColumns: number
+  /** The part of `stageColumns` that is a third column, for the controls and the story. 0 if there is no room. */
+  readonly sideColumns: number
+  /** Rows are scarce, as in an editor's panel. */
+  readonly isLow: boolean
   /** False if only one pane is shown at a time, as on a small screen or a workshop's projector. */
   readonly isSideBySide: boolean
   /** The stage has room for extras, such as a sequence diagram beside the story. Implies `isTall`. */
@@ -41,10 +48,10 @@ export interface Layout {
   readonly isTall: boolean
 }
 
-/** One row for the notice and two for key hints. */
-const FOOTER_ROWS = 3
-const MARGIN_COLUMNS = 1
-const PANE_GAP_COLUMNS = 3
+/** One row for a notice, and one for the keys. */
+const FOOTER_ROWS = 2
+export const MARGIN_COLUMNS = 1
+export const PANE_GAP_COLUMNS = 3
 
 /** 80x24, less one row for tmux's status line. */
 const MIN_SIDE_BY_SIDE_SIZE: Size = { columns: 80, rows: 23 }
@@ -52,41 +59,60 @@ const MIN_SIDE_BY_SIDE_SIZE: Size = { columns: 80, rows: 23 }
 const MIN_WIDE_SIZE: Size = { columns: 110, rows: 32 }
 const MIN_TALL_ROWS = 28
 
-const MIN_PROSE_COLUMNS = 30
-const WIDE_PROSE_COLUMNS = 42
+const PROSE_COLUMNS = { min: 30, onWideWorkbench: 42, max: 48 }
+/** What a picture has at 80x24. */
+const MIN_PICTURE_COLUMNS = 46
+const SIDE_COLUMNS = { min: 39, max: 48 }
+
+/** The width between the margins. */
+export const bodyColumnsOf = ({ columns }: Size): number => columns - 2 * MARGIN_COLUMNS
 
 /** Counted from 0. */
 export const stageStartColumn = ({ proseColumns, isSideBySide }: Layout): number =>
   MARGIN_COLUMNS + (isSideBySide ? proseColumns + PANE_GAP_COLUMNS : 0)
 
-export const layoutOf = ({ columns, rows, isProjected }: Viewport): Layout => {
-  const paneTopRow = rows < 24 ? 1 : 2
-  const body = rows - paneTopRow - FOOTER_ROWS
-  if (isProjected || columns < MIN_SIDE_BY_SIDE_SIZE.columns || rows < MIN_SIDE_BY_SIDE_SIZE.rows) {
-    const fullWidth = columns - 2 * MARGIN_COLUMNS
-    return {
-      paneTopRow,
-      rows: body,
-      proseColumns: fullWidth,
-      stageColumns: fullWidth,
-      isSideBySide: false,
-      isWide: false,
-      isTall: false,
-    }
-  }
-  const isWide = columns >= MIN_WIDE_SIZE.columns && rows >= MIN_WIDE_SIZE.rows
-  const spareColumns = columns - MIN_SIDE_BY_SIDE_SIZE.columns
-  const proseColumns = isWide ? WIDE_PROSE_COLUMNS : MIN_PROSE_COLUMNS + Math.floor(spareColumns / 4)
+const proseColumnsOf = (size: Viewport): number => {
+  const spareColumns = size.columns - MIN_SIDE_BY_SIDE_SIZE.columns
+  if (!size.isWorkbench) return Math.min(PROSE_COLUMNS.max, PROSE_COLUMNS.min + spareColumns)
+  return isAtLeast(size, MIN_WIDE_SIZE)
+    ? PROSE_COLUMNS.onWideWorkbench
+    : PROSE_COLUMNS.min + Math.floor(spareColumns / 4)
+}
+
+export const layoutOf = (size: Viewport): Layout => {
+  const { columns, rows, isProjected, isWorkbench } = size
+  const paneTopRow = rows < PAGE_TERMINAL_SIZE.rows ? 1 : 2
+  const isSideBySide =
+    !isProjected && (isAtLeast(size, MIN_SIDE_BY_SIDE_SIZE) || (!isWorkbench && isAtLeast(size, MIN_PANEL_SIZE)))
+  const proseColumns = isSideBySide ? proseColumnsOf(size) : bodyColumnsOf(size)
+  const stageColumns = isSideBySide ? columns - proseColumns - MARGIN_COLUMNS - PANE_GAP_COLUMNS : proseColumns
+  const besidePicture = stageColumns - MIN_PICTURE_COLUMNS - PANE_GAP_COLUMNS
+  const hasSideColumn = isSideBySide && !isWorkbench && besidePicture >= SIDE_COLUMNS.min
   return {
     paneTopRow,
-    rows: body,
+    rows: rows - paneTopRow - FOOTER_ROWS,
     proseColumns,
-    stageColumns: columns - proseColumns - MARGIN_COLUMNS - PANE_GAP_COLUMNS,
-    isSideBySide: true,
-    isWide,
-    isTall: rows >= MIN_TALL_ROWS,
+    stageColumns,
+    sideColumns: hasSideColumn ? Math.min(SIDE_COLUMNS.max, besidePicture) : 0,
+    isSideBySide,
+    isLow: rows < MIN_SIDE_BY_SIDE_SIZE.rows,
+    isWide: isSideBySide && isAtLeast(size, MIN_WIDE_SIZE),
+    isTall: isSideBySide && rows >= MIN_TALL_ROWS,
   }
 }
 
-/** The layout of a screen whose footer has a single row of keys, such as a lesson's page. */
-export const paneLayoutOf = (size: Viewport): Layout => ({ ...layoutOf(size), rows: layoutOf(size).rows + 1 })
+/** What a lesson's pictures are drawn for and checked against: the stage at 80x24, less a row for its controls. */
+export const PICTURE_LAYOUT: Layout = { ...layoutOf(PAGE_TERMINAL_SIZE), rows: layoutOf(PAGE_TERMINAL_SIZE).rows - 1 }
+
+export const pictureColumnsOf = ({ stageColumns, sideColumns }: Layout): number =>
+  sideColumns === 0 ? stageColumns : stageColumns - sideColumns - PANE_GAP_COLUMNS
+
+export const withSideColumn = (picture: readonly Line[], side: readonly Line[], layout: Layout, theme: Theme): Line[] =>
+  joinColumns(
+    [
+      { lines: picture, width: pictureColumnsOf(layout) },
+      { lines: side, width: layout.sideColumns },
+    ],
+    theme,
+    PANE_GAP_COLUMNS,
+  )

@@ -25,6 +25,8 @@ const layout: Layout = {
   rows: SCREENCAST_SIZE.rows - 2,
   proseColumns: 0,
   stageColumns: SCREENCAST_SIZE.columns,
+  sideColumns: 0,
+  isLow: false,
   isSideBySide: true,
   isWide: true,
   isTall: false,

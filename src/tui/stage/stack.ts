@@ -1,6 +1,6 @@
 import { sum } from '../../kernel/sum.ts'
 import { blankLine, type Line } from '../line.ts'
-import { layoutOf, PAGE_TERMINAL_SIZE } from '../screen/layout.ts'
+import { PICTURE_LAYOUT } from '../screen/layout.ts'
 import type { Theme } from '../theme.ts'
 import type { HeightRange, Panel } from './panel.ts'
 
@@ -20,7 +20,7 @@ export const panelStackHeightRange = (panels: readonly Panel[], width: number): 
 }
 
 /** The height of the stage in an 80x24 terminal. The lessons' diagrams are designed to fit it. */
-const DEFAULT_ROWS = layoutOf(PAGE_TERMINAL_SIZE).rows
+const DEFAULT_ROWS = PICTURE_LAYOUT.rows
 
 interface HeightRequest<P extends Panel> extends Required<HeightRange> {
   readonly panel: P

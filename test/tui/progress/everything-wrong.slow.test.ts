@@ -11,7 +11,7 @@ import { drawCourseOverview } from '../../../src/tui/progress/course-overview.ts
 import { drawWholeMistake } from '../../../src/tui/progress/mistake-lines.ts'
 import { progressViewOf } from '../../../src/tui/progress/progress-state.ts'
 import { drawSubject } from '../../../src/tui/progress/subject-lines.ts'
-import { paneLayoutOf } from '../../../src/tui/screen/layout.ts'
+import { layoutOf } from '../../../src/tui/screen/layout.ts'
 import { loadMistakes, loadQuestion } from '../../../src/tutor/load-question.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
 import { ASCII, answered, openProgress, predicted, progressOf } from './learner.ts'
@@ -93,7 +93,7 @@ test.each([
   [120, 40],
 ])('at %ix%i, every topic fits the screen, and every mistake can be read whole', (columns, rows) => {
   const { model } = openProgress(course, progress, { columns, rows }, ASCII)
-  const room = { columns: columns - 2, rows: paneLayoutOf(model.size).rows }
+  const room = { columns: columns - 2, rows: layoutOf(model.size).rows }
   const squeeze = text => text.replace(/\s/g, '')
   const topics = trackRecordsOf(course.index, progress).flatMap(record => record.topics)
   expect(topics.flatMap(({ openMisses }) => openMisses)).toHaveLength(mistakes.length)

@@ -1,7 +1,7 @@
 import type { ShowEntry } from '../../../course/lesson/page.ts'
 import type { StageRun } from '../../../player/stage-run.ts'
 import { type Line, plainText } from '../../../tui/line.ts'
-import { layoutOf, PAGE_TERMINAL_SIZE } from '../../../tui/screen/layout.ts'
+import { PICTURE_LAYOUT } from '../../../tui/screen/layout.ts'
 import { storyForShowList } from '../../../tui/stage/logs.ts'
 import { layOutStage, storyViewOf } from '../../../tui/stage/stage.ts'
 import { storyRows } from '../../../tui/stage/story-rows.ts'
@@ -10,7 +10,7 @@ import type { Theme } from '../../../tui/theme.ts'
 /**
  * The panels are designed for the height of an 80x24 terminal. In print no prose stands beside them, so they are wider.
  */
-const LAYOUT = { ...layoutOf(PAGE_TERMINAL_SIZE), stageColumns: 64 }
+const LAYOUT = { ...PICTURE_LAYOUT, stageColumns: 64 }
 
 /** Printed text cannot be scrolled, so the story gets more rows than on the screen. */
 const STORY_TEXT_ROWS = 19

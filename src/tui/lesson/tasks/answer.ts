@@ -6,7 +6,7 @@ import { type Line, line } from '../../line.ts'
 import { joinWithBlankRows, type LineBlock } from '../../prose/line-blocks.ts'
 import { inlinesToSpans, proseLines } from '../../prose/prose-lines.ts'
 import { clearQuestionEndings, questionEndings } from '../../prose/question-endings.ts'
-import { PAGE_TERMINAL_SIZE, paneLayoutOf } from '../../screen/layout.ts'
+import { layoutOf, PAGE_TERMINAL_SIZE } from '../../screen/layout.ts'
 import type { Size } from '../../size.ts'
 import { createTheme, type Theme } from '../../theme.ts'
 import { wrapToWidth, wrapWidthOf } from '../../wrap-text.ts'
@@ -116,7 +116,7 @@ export const answerLinesWithReply = (
 
 /** Whether a terminal of 80x24 has room for an answer's words below the chosen and the right option. */
 export const fitsBesideItsOptions = (state: PageState<AnswerTask>): boolean => {
-  const { proseColumns: columns, rows } = paneLayoutOf(PAGE_TERMINAL_SIZE)
+  const { proseColumns: columns, rows } = layoutOf(PAGE_TERMINAL_SIZE)
   const theme = createTheme({ colour: false, unicode: true })
   return answerLines(state, { columns, rows }, theme).showsRightOption
 }

@@ -3,7 +3,7 @@ import { isPlaying } from '../../../../src/player/playback-state.ts'
 import { pageStageOf } from '../../../../src/tui/lesson/page-run.ts'
 import { drawPageStage } from '../../../../src/tui/lesson/page-stage.ts'
 import { plainText } from '../../../../src/tui/line.ts'
-import { paneLayoutOf } from '../../../../src/tui/screen/layout.ts'
+import { layoutOf } from '../../../../src/tui/screen/layout.ts'
 import { bundledCourse } from '../../../support/bundled-course.ts'
 import { plainTheme, Trial } from '../../app/trial.ts'
 
@@ -11,7 +11,7 @@ const TICK_MS = 33
 
 /** The picture and the story. The time bar does not count as movement. */
 const stageOf = ({ lesson, model }) =>
-  drawPageStage(pageStageOf(lesson), paneLayoutOf(model.size), plainTheme)
+  drawPageStage(pageStageOf(lesson), layoutOf(model.size), plainTheme)
     .map(plainText)
     .filter(row => !/^. time /.test(row))
     .join('\n')
