@@ -80,6 +80,8 @@ export interface AppModel extends ScreenContext {
   readonly sharedRunCode: string | null
   /** True for a first-time user, until they have been offered a route or have left their first lesson. */
   readonly offersWayOn?: boolean
+  /** The `reading` of each screen below the current one. */
+  readonly coveredReadings?: readonly ScreenContext['reading'][]
   /** Keys that wait for the lesson's simulation, oldest first. */
   readonly heldKeys?: readonly TerminalKey[]
   /** Kept while the latest key is esc, which may yet turn out to be the first half of an arrow key. */

@@ -47,7 +47,7 @@ const HANDLERS_BY_SCREEN: {
 } = {
   lesson: (model, state) => ({
     onKey: key => {
-      const transition = onFullWidthPageKey(state, key, model) ?? onLessonKey(state, key, model.progress)
+      const transition = onFullWidthPageKey(state, key) ?? onLessonKey(state, key, model.progress)
       const next =
         transition.state.pendingSwitch && state.task.kind !== 'puzzle' ? { ...model, hasTurnedSwitch: true } : model
       return applyLessonTransition(next, withReplyToIdleKey(state, key, transition))

@@ -58,6 +58,7 @@ import { onTabKey } from './on-tab.ts'
 import { effectsToLoadGlossary, openBrief, openGoToScreen, openOwnDesign, openReview } from './open.ts'
 import { openWhatIfFrom } from './open-what-if.ts'
 import { onOptionCursorKey, withValidOptionCursor } from './option-cursor.ts'
+import { onPagingKey, withReadingOfTopScreen, withShownWordsRead } from './paging.ts'
 import { currentScreenHandlers } from './screen-handlers.ts'
 import { asksForUnlockCode, onPaste, onTextFieldKey } from './text-fields.ts'
 import { updateFocus } from './update-focus.ts'
@@ -94,7 +95,7 @@ const awaitedMissOf = (model: AppModel): Miss | undefined => {
 
 const applyMessage = (model: AppModel, message: AppMessage): AppUpdateResult => {
   const [dispatched, effects] = dispatchMessage(model, message)
-  const updated = withValidOptionCursor(model, dispatched)
+  const updated = withReadingOfTopScreen(model, withValidOptionCursor(model, dispatched))
   const viewport = viewportOf(currentScreen(updated), updated.terminalSize, updated.theme)
   const next = editState(updated, ({ size }) => {
     Object.assign(size, viewport)
@@ -144,7 +145,7 @@ const onTrackRecapReady = (model: AppModel, { state }: AppMessageOf<'track-recap
 const onKey = (model: AppModel, key: AppMessageOf<'key'>): AppUpdateResult => {
   if (key.id === ESCAPE_WITHDRAWN) return [{ ...model, screens: model.screensBeforeEscape ?? model.screens }, []]
   const screensBeforeEscape = key.id === 'escape' ? model.screens : undefined
-  return interpretRawKey({ ...model, notice: null, screensBeforeEscape }, key)
+  return interpretRawKey({ ...withShownWordsRead(model), notice: null, screensBeforeEscape }, key)
 }
 
 const onRecorded = (model: AppModel, message: AppMessageOf<'recorded'>): AppUpdateResult => {
@@ -162,7 +163,7 @@ const dispatchMessage = (model: AppModel, message: AppMessage): AppUpdateResult 
     case 'click':
       return [onClick(model, message), []]
     case 'resize':
-      return [{ ...model, terminalSize: message.size }, []]
+      return [{ ...withShownWordsRead(model), terminalSize: message.size }, []]
     case 'background':
       return [{ ...model, theme: createTheme({ ...model.theme, background: message.background }) }, []]
     case 'tick':
@@ -246,6 +247,7 @@ const dispatchKey = (model: AppModel, screen: AppScreen, { id }: TerminalKey): A
   return (
     offerKeyToQuit(model, key) ??
     offerKeyToOverlays(model, screen, key) ??
+    offerKeyToPager(model, key) ??
     offerKeyToOptionCursor(model, screen, key) ??
     offerKeyToWorkshop(model, screen, key) ??
     offerKeyToGlobalActions(model, screen, key) ??
@@ -275,6 +277,11 @@ const offerKeyToOverlays = (model: AppModel, screen: AppScreen, { id }: PressedK
   const lab = stageRunOfScreen(screen)?.session.lab
   const { state: sharedRunCode, notice = null, effects = [] } = onShareKey(model.sharedRunCode, id, lab, showList)
   return [{ ...model, sharedRunCode, notice }, effects]
+}
+
+const offerKeyToPager = (model: AppModel, key: PressedKey): AppUpdateResult | null => {
+  const paged = onPagingKey(model, key)
+  return paged && [paged, []]
 }
 
 const offerKeyToOptionCursor = (model: AppModel, screen: AppScreen, { id }: PressedKey): AppUpdateResult | null => {

@@ -6,7 +6,6 @@ import { currentPageOf } from '../../course/play/page-position.ts'
 import type { PressedKey } from '../keymap.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { switchListOf } from '../lesson/lesson-tools.ts'
-import { stageLayoutOf } from '../lesson/page-frame.ts'
 import { moreHeadingOf } from '../lesson/page-more.ts'
 import { pageStageOf } from '../lesson/page-run.ts'
 import { drawPageStage } from '../lesson/page-stage.ts'
@@ -73,7 +72,7 @@ export const FurtherReadingScreen = ({
       proseColumns={columns}
       stage={rows =>
         hasStage(state, helpMenu)
-          ? drawPageStage(pageStageOf(beside), stageLayoutOf(beside, context), theme, rows).slice(0, rows)
+          ? drawPageStage(pageStageOf(beside), layoutOf(context.size), theme, rows).slice(0, rows)
           : []
       }
       keys={keys}

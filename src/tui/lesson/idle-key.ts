@@ -47,9 +47,9 @@ const replyTo = (state: LessonState, key: PressedKey): string => {
   return describeMeantSwitch(state, id) ?? describeIdleKey(key, isPageDone(state) ? 'Press enter to go on.' : undefined)
 }
 
-const visiblePartsOf = ({ page, chosenRow, scrolledRows = 0, stageMode, run, task }: LessonState): unknown => {
+const visiblePartsOf = ({ page, chosenRow, stageMode, run, task }: LessonState): unknown => {
   const { nowUs, eventCount, settings, moves } = run.session
-  return [page, chosenRow, scrolledRows, stageMode, task, isPlaying(run), nowUs, eventCount, settings, moves.length]
+  return [page, chosenRow, stageMode, task, isPlaying(run), nowUs, eventCount, settings, moves.length]
 }
 
 /** Adds a notice to the result of a key that has neither changed nor said anything. */

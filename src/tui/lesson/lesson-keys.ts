@@ -16,7 +16,6 @@ import { finishOpening } from './open-page.ts'
 import { resetSkipWarning, shownRunOf, withRun } from './page-state.ts'
 import { isMidRun } from './page-status.ts'
 import { hasTimeBar } from './run-status.ts'
-import { fitsBesideItsOptions } from './tasks/answer.ts'
 import { kindOf, type TaskState } from './tasks/kinds.ts'
 import type { EnterAction, TaskTransition } from './tasks/task-kind.ts'
 import { type PageTurnResult, turnPage } from './turn-page.ts'
@@ -29,17 +28,16 @@ export interface LessonScreenTransition extends PageTurnResult {
 
 type Transition = TaskTransition<TaskState>
 
-const showAnswerIfItFits = (asked: LessonScreenTransition, progress: Progress): LessonScreenTransition => {
+const showAnswer = (asked: LessonScreenTransition, progress: Progress): LessonScreenTransition => {
   const turned = turnPage(asked.state, 1, progress)
   const { state, events = [] } = finishOpening(turned.state, progress)
-  const fits = state.task.kind === 'answer' && fitsBesideItsOptions({ ...state, task: state.task })
-  return fits ? { ...asked, state, events: [...(turned.events ?? []), ...events] } : asked
+  return { ...asked, state, events: [...(turned.events ?? []), ...events] }
 }
 
 /** Turns the page if the task has asked for that. */
 const withPageTurned = ({ turn, ...transition }: Transition, progress: Progress): LessonScreenTransition => {
   if (turn === undefined) return transition
-  if (turn === 'to-answer') return showAnswerIfItFits(transition, progress)
+  if (turn === 'to-answer') return showAnswer(transition, progress)
   return turnPage(transition.state, turn === 'back' ? -1 : 1, progress)
 }
 

@@ -15,7 +15,8 @@ export const pageLines = (state: LessonState, layout: Layout, theme: Theme): rea
   if (own) return own
   const page = currentPageOf(state)
   const columns = wrapWidthOf(layout.proseColumns, theme)
-  const text = [wrapToWidth(line(page.title, 'title'), columns), proseLines(page.blocks, columns, theme.screenReader)]
+  const parts = [wrapToWidth(line(page.title, 'title'), columns), proseLines(page.blocks, columns, theme.screenReader)]
+  const text = layout.isLow ? [parts.flat()] : parts
   // Of all tasks, only a prediction's options need no run.
   if (state.opening && unplayedPredictionOf(state) === null) return joinWithBlankRows(text)
   const withTask = (isTight: boolean): readonly Line[] =>

@@ -21,6 +21,7 @@ import { fullWidthPageFitErrors } from './full-width-page.ts'
 import { initialLessonStateAt, type LessonState } from './lesson-state.ts'
 import { pageLines } from './page-lines.ts'
 import { withTaskChanges } from './page-state.ts'
+import { countAnswerRows } from './tasks/answer.ts'
 
 export interface PageProblem {
   readonly page: Page
@@ -130,9 +131,12 @@ const statesToMeasure = (state: LessonState): readonly LessonState[] => {
   )
 }
 
-const countProseRows = (state: LessonState): number => pageLines(state, layout, theme).length
+const countProseRows = (state: LessonState): number =>
+  state.task.kind === 'answer'
+    ? countAnswerRows({ ...state, task: state.task }, layout.proseColumns, theme)
+    : pageLines(state, layout, theme).length
 
-/** A verdict stands below the goal, or else in two rows above the footer. */
+/** A short verdict may push the start of the text out of view, but a long one has to fit below the goal. */
 export const hasRoomForVerdict = (state: LessonState, text: string): boolean => {
   const rowsIn = (columns: number): number => wrapToWidth(`${theme.glyph.bad} ${text}`, columns).length
   return (

@@ -3,7 +3,10 @@ import { sum } from '../../kernel/sum.ts'
 import { showsResult } from '../../player/playback-state.ts'
 import type { StageRun } from '../../player/stage-run.ts'
 import { blankLine, type Line } from '../line.ts'
+import { countUsedRows } from '../prose/line-blocks.ts'
 import type { Layout } from '../screen/layout.ts'
+import { pictureColumnsOf, withSideColumn } from '../screen/layout.ts'
+import { stageInView } from '../screen/pager.ts'
 import { storyForShowList } from '../stage/logs.ts'
 import type { HeightRange, Panel } from '../stage/panel.ts'
 import { drawPanelStack, resolvedHeightRange } from '../stage/stack.ts'
@@ -36,11 +39,12 @@ export interface StagePlan {
   readonly pictureRows: number
   /** How small the picture can be drawn, if a small screen needs rows for a verdict. */
   readonly minPictureRows: number
+  readonly idealPictureRows: number
   readonly controlRows: number
   /**
-   * Where the switches and moves are: one a row, moves side by side, or, if the picture needs every row, the footer.
+   * Where the switches and moves are: one a row, moves side by side, or, if the picture needs every row, elsewhere.
    */
-  readonly controls: 'rows' | 'packed' | 'footer'
+  readonly controls: 'rows' | 'packed' | 'elsewhere'
   /** 0 if the page has no tries, or no room for them. */
   readonly triesRows: number
   readonly gap: 0 | 1
@@ -58,7 +62,8 @@ const stageOptionsOf = (picture: PagePicture, theme: Theme): StageOptions & Pick
 }
 
 const picturesOf = (stage: PageStage, run: StageRun, layout: Layout): readonly PanelWithSection[] => {
-  const panels = createStagePanels(stageContextOf(run, layout, stageOptionsOf(stage, PLAIN_THEME)), false)
+  const column = { ...layout, stageColumns: pictureColumnsOf(layout) }
+  const panels = createStagePanels(stageContextOf(run, column, stageOptionsOf(stage, PLAIN_THEME)), false)
   return panels.some(({ section }) => section !== 'story')
     ? panels.filter(({ section }) => section !== 'story')
     : panels
@@ -84,7 +89,7 @@ const sampleDependencies = (stage: PageStage, layout: Layout): readonly unknown[
 
 const sampleRangesOf = memoizeLast(
   (stage: PageStage, layout: Layout): readonly Required<HeightRange>[] =>
-    stage.sampleRuns.map(run => rangeOf(picturesOf(stage, run, layout), layout.stageColumns)),
+    stage.sampleRuns.map(run => rangeOf(picturesOf(stage, run, layout), pictureColumnsOf(layout))),
   (a, b) => areShallowEqual(sampleDependencies(...a), sampleDependencies(...b)),
 )
 
@@ -98,10 +103,22 @@ const pictureDependencies = (stage: PageStage, layout: Layout): readonly unknown
 const currentPicturesOf = memoizeLast(
   (stage: PageStage, layout: Layout) => {
     const panels = picturesOf(stage, stage.run, layout)
-    return { panels, range: rangeOf(panels, layout.stageColumns) }
+    return { panels, range: rangeOf(panels, pictureColumnsOf(layout)) }
   },
   (a, b) => areShallowEqual(pictureDependencies(...a), pictureDependencies(...b)),
 )
+
+/** With a third column, the picture has its own to itself. */
+const planSideColumn = (
+  stage: PageStage,
+  { rows, sideColumns }: Layout,
+): Pick<StagePlan, 'controls' | 'controlRows' | 'triesRows' | 'gap'> => {
+  const rowsOf = (isPacked: boolean): number => stage.drawControls(sideColumns, isPacked, PLAIN_THEME).length
+  const isPacked = rowsOf(false) + 1 + MIN_TRIES_ROWS > rows
+  const controlRows = rowsOf(isPacked)
+  const triesRows = stage.table && controlRows + 1 + MIN_TRIES_ROWS <= rows ? MIN_TRIES_ROWS : 0
+  return { controls: isPacked ? 'packed' : 'rows', controlRows, triesRows, gap: 1 }
+}
 
 const computePlan = (stage: PageStage, layout: Layout): StagePlan => {
   const { rows, stageColumns: columns } = layout
@@ -111,8 +128,11 @@ const computePlan = (stage: PageStage, layout: Layout): StagePlan => {
   const [min = 0, ideal = 0, max = 0] = (['min', 'ideal', 'max'] as const).map(name =>
     Math.max(...ranges.map(candidate => candidate[name])),
   )
+  const heights = { minPictureRows: min, idealPictureRows: ideal }
+  if (layout.sideColumns > 0) return { ...heights, pictureRows: Math.min(rows, max), ...planSideColumn(stage, layout) }
   const isStoryOnly = panels.every(({ section }) => section === 'story')
-  const storyMin = !isStoryOnly && showList.includes('story') ? MIN_STORY_ROWS - 1 : 0
+  const storyMin =
+    !isStoryOnly && showList.includes('story') && !(layout.isLow && layout.isSideBySide) ? MIN_STORY_ROWS - 1 : 0
   const controlLayouts = (layout.isSideBySide ? (['rows', 'packed'] as const) : []).map(controls => ({
     controls,
     controlRows: stage.drawControls(columns, controls === 'packed', PLAIN_THEME).length,
@@ -123,7 +143,7 @@ const computePlan = (stage: PageStage, layout: Layout): StagePlan => {
         ([1, 0] as const).map(gap => {
           const blocks = [controlRows, triesRows, storyMin].filter(height => height > 0)
           const spare = rows - pictureRows - sum(blocks.map(height => height + gap))
-          return { pictureRows, minPictureRows: min, controls, controlRows, triesRows, gap, spare }
+          return { ...heights, pictureRows, controls, controlRows, triesRows, gap, spare }
         }),
       ),
     ),
@@ -139,11 +159,11 @@ const computePlan = (stage: PageStage, layout: Layout): StagePlan => {
   const candidates = [withTries, withFewTries].find(({ length }) => length > 0) ?? others
   const plan = candidates.find(({ gap }) => gap === 1) ?? candidates[0]
   if (plan === undefined) {
-    const pictureRows = Math.max(min, Math.min(ideal, rows - storyMin - 1))
+    const pictureRows = Math.max(min, Math.min(ideal, storyMin === 0 ? rows : rows - storyMin - 1))
     return {
       pictureRows: isStoryOnly ? rows : Math.min(rows, pictureRows),
-      minPictureRows: Math.min(rows, min),
-      controls: 'footer',
+      ...heights,
+      controls: 'elsewhere',
       controlRows: 0,
       triesRows: 0,
       gap: 0,
@@ -191,51 +211,81 @@ const describeStage = (stage: PageStage, layout: Layout, theme: Theme): readonly
   return panels.flatMap(panel => (isStoryLeftOut && panel.section === 'story' ? [] : panel.describe(theme)))
 }
 
-/** With fewer `visibleRows` the story gives way, and after that the picture is drawn smaller. */
+/** The controls, the tries and the story, under `picture` if they share its column. */
+const drawColumn = (
+  stage: PageStage,
+  layout: Layout,
+  theme: Theme,
+  picture: readonly Line[],
+  room: number,
+): readonly Line[] => {
+  const { table, isLive, story } = stage
+  const columns = layout.sideColumns || layout.stageColumns
+  const plan = planStage(stage, layout)
+  const isStoryPictured = currentPicturesOf(stage, layout).panels.some(({ section }) => section === 'story')
+  const blocks = [
+    picture,
+    plan.controls === 'elsewhere' ? [] : stage.drawControls(columns, plan.controls === 'packed', theme),
+  ].filter(block => block.length > 0)
+  if (table && plan.triesRows > 0) {
+    // The table grows into the story's rows, except for the few of a story that the page asks for.
+    const keepsStory = stage.showList.includes('story') && !isStoryPictured
+    const taken = sum(blocks.map(({ length }) => length + plan.gap)) + (keepsStory ? MIN_STORY_ROWS : 0)
+    const tries = drawTries(table, { columns, rows: Math.max(plan.triesRows, room - taken) }, theme)
+    blocks.push(padded(tries, Math.max(plan.triesRows, tries.length)))
+  }
+  const above = blocks.flatMap((block, index) => (index > 0 && plan.gap ? [blankLine, ...block] : block))
+  if (!isLive || isStoryPictured) return above
+  const hasGap = above.length > 0 && layout.rows - above.length > MIN_STORY_ROWS - plan.gap
+  // A preview is part of the question, so it takes the blank rows above it, and on a low screen makes the stage scroll.
+  const wantedRows = story.isPreview ? 1 + countStoryRows(story.lines, columns) : 0
+  const top = [...above, ...(hasGap ? [blankLine] : [])].slice(0, Math.max(countUsedRows(above), room - wantedRows))
+  if (layout.isLow && wantedRows > room - top.length && story.isPreview)
+    return [...top, ...drawStoryIn(stage, columns, Math.max(MIN_STORY_ROWS, wantedRows), theme)]
+  // Without a heading, a sentence would look like one more try.
+  const minStoryRoom = plan.triesRows > 0 ? MIN_STORY_ROWS : 1
+  return room - above.length < minStoryRoom ? above : [...top, ...drawStoryIn(stage, columns, room - top.length, theme)]
+}
+
+/** With fewer `visibleRows` the story gives way, then the picture is drawn smaller, and after that it scrolls. */
+export const layOutPageStage = (
+  stage: PageStage,
+  layout: Layout,
+  theme: Theme,
+  visibleRows = layout.rows,
+): { readonly height: number; draw(top: number): readonly Line[] } => {
+  const { rows, stageColumns: columns } = layout
+  const { table } = stage
+  if (stage.showList.length === 0) return { height: 0, draw: () => [] }
+  if (theme.screenReader || stage.showsOnlyTries) {
+    const controls = [...stage.drawControls(columns, false, theme), blankLine]
+    const lines = [
+      ...(theme.screenReader ? describeStage(stage, layout, theme) : []),
+      ...controls,
+      ...(table ? drawTries(table, { columns, rows: rows - controls.length }, theme) : []),
+    ]
+    return { height: 0, draw: () => lines }
+  }
+  const plan = planStage(stage, layout)
+  const { panels } = currentPicturesOf(stage, layout)
+  const pictureRows = Math.max(
+    plan.minPictureRows,
+    visibleRows > rows ? visibleRows : Math.min(plan.pictureRows, visibleRows),
+  )
+  const picture = padded(drawPictures(panels, pictureColumnsOf(layout), pictureRows, theme), pictureRows)
+  const column = drawColumn(stage, layout, theme, layout.sideColumns > 0 ? [] : picture, Math.min(rows, visibleRows))
+  if (layout.sideColumns === 0)
+    return { height: countUsedRows(column), draw: top => stageInView(column, visibleRows, top) }
+  return {
+    height: Math.max(countUsedRows(picture), countUsedRows(column)),
+    draw: top =>
+      withSideColumn(stageInView(picture, visibleRows, top), stageInView(column, visibleRows, top), layout, theme),
+  }
+}
+
 export const drawPageStage = (
   stage: PageStage,
   layout: Layout,
   theme: Theme,
   visibleRows = layout.rows,
-): readonly Line[] => {
-  const { rows, stageColumns: columns } = layout
-  const { table, isLive } = stage
-  if (stage.showList.length === 0) return []
-  if (theme.screenReader || stage.showsOnlyTries) {
-    const controls = [...stage.drawControls(columns, false, theme), blankLine]
-    return [
-      ...(theme.screenReader ? describeStage(stage, layout, theme) : []),
-      ...controls,
-      ...(table ? drawTries(table, { columns, rows: rows - controls.length }, theme) : []),
-    ]
-  }
-  const plan = planStage(stage, layout)
-  const { panels } = currentPicturesOf(stage, layout)
-  const pictureRows = Math.min(plan.pictureRows, Math.max(plan.minPictureRows, visibleRows))
-  const blocks = [
-    padded(drawPictures(panels, columns, pictureRows, theme), pictureRows),
-    plan.controls === 'footer' ? [] : stage.drawControls(columns, plan.controls === 'packed', theme),
-  ].filter(block => block.length > 0)
-  if (table && plan.triesRows > 0) {
-    // The table grows into the story's rows, except for the few of a story that the page asks for.
-    const keepsStory = stage.showList.includes('story') && panels.every(({ section }) => section !== 'story')
-    const taken = sum(blocks.map(({ length }) => length + plan.gap)) + (keepsStory ? MIN_STORY_ROWS : 0)
-    const tries = drawTries(
-      table,
-      { columns, rows: Math.max(plan.triesRows, Math.min(rows, visibleRows) - taken) },
-      theme,
-    )
-    blocks.push(padded(tries, Math.max(plan.triesRows, tries.length)))
-  }
-  const above = blocks.flatMap((block, index) => (index > 0 && plan.gap ? [blankLine, ...block] : block))
-  const storyRoom = Math.min(rows, visibleRows) - above.length
-  // Without a heading, a sentence would look like one more try.
-  const minStoryRoom = plan.triesRows > 0 ? MIN_STORY_ROWS : 1
-  if (!isLive || storyRoom < minStoryRoom || panels.some(({ section }) => section === 'story')) return above
-  const gap = rows - above.length > MIN_STORY_ROWS - plan.gap ? [blankLine] : []
-  const room = Math.min(rows, visibleRows)
-  // A preview does not scroll, so it takes the blank rows above it rather than lose its last lines.
-  const wantedRows = stage.story.isPreview ? 1 + countStoryRows(stage.story.lines, columns) : 0
-  const top = [...above, ...gap].slice(0, Math.max(1 + above.findLastIndex(row => row.length > 0), room - wantedRows))
-  return [...top, ...drawStoryIn(stage, columns, room - top.length, theme)]
-}
+): readonly Line[] => layOutPageStage(stage, layout, theme, visibleRows).draw(0)

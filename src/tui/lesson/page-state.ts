@@ -35,8 +35,6 @@ export interface PageState<Task extends ResolvedTask = ResolvedTask> extends Ope
   readonly stageMode: StageMode
   /** Whether the page's "More" stands beside the stage, which then highlights what that text names. */
   readonly isReadingMore?: boolean
-  /** Only a full-width page scrolls. Default 0. */
-  readonly scrolledRows?: number
   /** Whether the learner has been warned that the task is unfinished, so that the next enter skips it. */
   readonly hasWarnedAboutSkipping: boolean
   /** Lets the learner reread an earlier page and then carry on with the quiz. Kept in memory only. */

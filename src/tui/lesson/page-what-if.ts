@@ -2,9 +2,7 @@ import { baselineOfPage, whatIfsOfPage } from '../../course/play/page-baseline.t
 import type { WhatIfQuestion } from '../../lab/definition/tasks.ts'
 import { showsResult } from '../../player/playback-state.ts'
 import { sanitizeLine } from '../sanitize.ts'
-import type { ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
-import { PAGE_TERMINAL_SIZE } from '../screen/layout.ts'
 import { originOfPage } from '../what-if/origins.ts'
 import { openWhatIf, type WhatIfState } from '../what-if/what-if-state.ts'
 import type { LessonState } from './lesson-state.ts'
@@ -48,8 +46,7 @@ export const whatIfOfPage = (state: LessonState): WhatIfState => {
   return openWhatIf(originOfPage(state), baselineOfPage(state, state.run), suggestion ? [suggestion.change] : [])
 }
 
-/** On a low screen the hints share the title's row, where this one would displace the others. The help lists it. */
-export const whatIfHintOf = (state: LessonState, { size, theme }: ScreenContext): KeyHint | null =>
-  (size.rows < PAGE_TERMINAL_SIZE.rows && !theme.screenReader) || state.opening || whyWhatIfIsClosed(state) !== null
+export const whatIfHintOf = (state: LessonState): KeyHint | null =>
+  state.opening || whyWhatIfIsClosed(state) !== null
     ? null
     : { key: '&', label: sanitizeLine(shownSuggestionOf(state)?.ask ?? 'What if?'), short: 'What if?' }

@@ -1,4 +1,4 @@
-import { blankLine, type Line } from '../line.ts'
+import { blankLine, type Line, plainText } from '../line.ts'
 
 /** Consecutive lines that are laid out as a unit, like a paragraph: blank rows go only between blocks. */
 export type LineBlock = readonly Line[]
@@ -14,3 +14,5 @@ export const headingWithBlocksThatFit = (heading: Line, blocks: readonly LineBlo
   const fitting = takeBlocksThatFit(blocks, rows - 1)
   return fitting.length === 0 ? [] : [heading, ...fitting.flat()]
 }
+
+export const countUsedRows = (lines: LineBlock): number => 1 + lines.findLastIndex(row => plainText(row).trim() !== '')

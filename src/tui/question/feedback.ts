@@ -2,7 +2,6 @@ import { CERTAINTY_SURE, type OptionFeedback } from '../../course/questions/grad
 import { type Line, line, lineWidth, type TextSpan } from '../line.ts'
 import { joinWithBlankRows, type LineBlock } from '../prose/line-blocks.ts'
 import { hasNumericOption } from '../prose/numbered-options.ts'
-import { questionEndings } from '../prose/question-endings.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Size } from '../size.ts'
 import type { Theme } from '../theme.ts'
@@ -77,7 +76,7 @@ export const drawOptionExplanations = (quiz: QuizState, { columns, rows }: Size,
   return joinWithBlankRows(blocks).length <= rows ? joinWithBlankRows(blocks) : blocks.flat()
 }
 
-/** With too few rows, drops the blank rows, the unexplained options, the question's setting and the notice, in turn. */
+/** With too few rows, drops the blank rows and then the unexplained options. The result may still be too tall. */
 export const drawAnsweredQuestion = (
   quiz: QuizState,
   parts: 'options' | 'explanations' | 'both',
@@ -85,8 +84,7 @@ export const drawAnsweredQuestion = (
   theme: Theme,
 ): LineBlock => {
   const stem = line(sanitizeLine(currentQuizQuestion(quiz).stem))
-  const endings = questionEndings(stem).map(ending => wrapAfterPrefix([], ending, columns))
-  const [question = []] = endings
+  const question = wrapAfterPrefix([], stem, columns)
   const blockOf = (option: GradedOption): LineBlock => {
     const style = option.chosen ? 'strong' : option.right ? 'plain' : 'dim'
     const indent = line(' '.repeat(lineWidth(option.prefix)))
@@ -106,8 +104,10 @@ export const drawAnsweredQuestion = (
     joinWithBlankRows([question, ...allOptions, reviewNotice]),
     joinWithBlankRows([question, allOptions.flat(), reviewNotice]),
     [question, ...allOptions, reviewNotice].flat(),
-    ...endings.map(ending => [ending, ...explainedOptions, reviewNotice].flat()),
-    ...endings.map(ending => [ending, ...explainedOptions].flat()),
+    [question, ...explainedOptions, reviewNotice].flat(),
   ]
-  return layouts.find(lines => theme.screenReader || lines.length <= rows) ?? explainedOptions.flat()
+  return (
+    layouts.find(lines => theme.screenReader || lines.length <= rows) ??
+    joinWithBlankRows([question, ...explainedOptions, reviewNotice])
+  )
 }

@@ -9,13 +9,14 @@ import { joinWithBlankRows } from '../prose/line-blocks.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { type Layout, stageStartColumn } from '../screen/layout.ts'
+import type { Size } from '../size.ts'
 import type { Panel } from '../stage/panel.ts'
 import { rowsPanel } from '../stage/rows-panel.ts'
-import { drawPanelStack } from '../stage/stack.ts'
+import { drawPanelStack, panelStackHeightRange } from '../stage/stack.ts'
 import type { Theme } from '../theme.ts'
 import { wrapToWidth, wrapWidthOf } from '../wrap-text.ts'
 import { type AnswerInput, CERTAINTY_KEYS, certaintyKeysOf } from './answer-input.ts'
-import { drawAnsweredQuestion, drawOptionExplanations, optionMarkOf } from './feedback.ts'
+import { drawAnsweredQuestion, optionMarkOf } from './feedback.ts'
 import { illustrationPanel } from './illustration.ts'
 import { currentQuizQuestion, type QuizState } from './quiz-state.ts'
 import { type AskedQuantity, readNumber } from './read-number.ts'
@@ -108,16 +109,14 @@ const answerLines = (quiz: QuizState, columns: number, theme: Theme): readonly L
 }
 
 /**
- * A question and its options. Once it is answered, each explanation appears below its option, with three exceptions:
- * - While a prediction's run is on the stage, the explanations wait until the learner leaves the run.
- * - If an illustration or code is beside the prose, `drawQuestionStage` draws the explanations.
- * - A "choose a line" question has its options on the stage, so only the explanations appear here.
+ * A question and its options. Once it is answered, each explanation appears below its option, unless the caller
+ * `explainsElsewhere`. A "choose a line" question has its options in its code, so only the explanations appear here.
  */
 export const questionLines = (
   quiz: QuizState,
-  { proseColumns, rows, isSideBySide }: Layout,
+  { proseColumns, rows }: Layout,
   theme: Theme,
-  isRunOnStage = false,
+  explainsElsewhere = false,
 ): readonly Line[] => {
   const question = currentQuizQuestion(quiz)
   if (quiz.feedback === null) {
@@ -125,12 +124,7 @@ export const questionLines = (
     const stem = wrapToWidth(line(sanitizeLine(question.stem), 'strong'), columns)
     return joinWithBlankRows([stem, answerLines(quiz, columns, theme)])
   }
-  const parts =
-    question.kind === 'line'
-      ? 'explanations'
-      : isRunOnStage || (isSideBySide && needsStage(question))
-        ? 'options'
-        : 'both'
+  const parts = question.kind === 'line' ? 'explanations' : explainsElsewhere ? 'options' : 'both'
   return drawAnsweredQuestion(quiz, parts, { columns: proseColumns, rows }, theme)
 }
 
@@ -156,18 +150,12 @@ const drawCodeChoices = (
 
 const panelOf = (rows: readonly Line[]): readonly Panel[] => (rows.length === 0 ? [] : [rowsPanel(rows)])
 
-/** The explanations take priority over the illustration and the code if there is little room. */
-const questionPanels = (quiz: QuizState, layout: Layout, theme: Theme): readonly Panel[] => {
+/** The code or the illustration that a question asks about. It is whole, even if that takes more than `rows`. */
+export const drawQuestionSubject = (quiz: QuizState, { columns, rows }: Size, theme: Theme): readonly Line[] => {
   const question = currentQuizQuestion(quiz)
-  // `questionLines` shows the explanations of a "choose a line" question.
-  if (question.kind === 'line') return panelOf(drawCodeChoices(quiz, question, theme))
+  if (question.kind === 'line') return drawCodeChoices(quiz, question, theme)
   const shown = (quiz.feedback && question.solvedIllustration) ?? question.illustration
-  const illustration = shown === undefined ? [] : [illustrationPanel(shown, layout.stageColumns)]
-  const subject = [...illustration, ...panelOf(codeOf(question).map(text => line(sanitizeLine(text))))]
-  const room = { columns: layout.stageColumns, rows: layout.rows }
-  const explanations = layout.isSideBySide && needsStage(question) ? drawOptionExplanations(quiz, room, theme) : []
-  return [...subject.map(panel => ({ ...panel, allocationOrder: 1 })), ...panelOf(explanations)]
+  const illustration = shown === undefined ? [] : [illustrationPanel(shown, columns)]
+  const panels = [...illustration, ...panelOf(codeOf(question).map(text => line(sanitizeLine(text))))]
+  return drawPanelStack(panels, columns, Math.max(rows, panelStackHeightRange(panels, columns).min), theme)
 }
-
-export const drawQuestionStage = (quiz: QuizState, layout: Layout, theme: Theme): readonly Line[] =>
-  drawPanelStack(questionPanels(quiz, layout, theme), layout.stageColumns, layout.rows, theme)

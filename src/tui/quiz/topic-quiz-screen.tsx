@@ -5,27 +5,23 @@ import { QUESTIONS_PER_ROUND } from '../../course/quiz/quiz-topic.ts'
 import { RETRY_QUIZ_ID, whereQuestionIsTaught } from '../../course/quiz/scores.ts'
 import { findRoute } from '../../course/route/route.ts'
 import { CASES_TOPIC } from '../../workshop/stand-in-cases.ts'
-import { drawPageStage } from '../lesson/page-stage.ts'
+import { layOutPageStage } from '../lesson/page-stage.ts'
 import type { Line } from '../line.ts'
 import { Lines } from '../prose/lines.tsx'
 import { withOptionCursor } from '../prose/numbered-options.ts'
 import { StyledText } from '../prose/styled-text.tsx'
 import { drawAnsweredQuestion } from '../question/feedback.ts'
 import { QUIZ_RETRY_KEY } from '../question/question-keys.ts'
-import {
-  drawQuestionStage,
-  keyHintsForSubmitting,
-  questionKeyHints,
-  questionLines,
-  questionProseWidth,
-} from '../question/question-lines.ts'
+import { keyHintsForSubmitting, questionKeyHints, questionLines } from '../question/question-lines.ts'
+import { questionViewOf } from '../question/question-view.ts'
 import { currentQuizQuestion, type QuizState } from '../question/quiz-state.ts'
 import { NextReview } from '../review/next-review.tsx'
 import { sanitizeLine } from '../sanitize.ts'
 import type { PracticeScreenProps, ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
-import { layoutOf } from '../screen/layout.ts'
-import { Screen } from '../screen/screen.tsx'
+import { type Layout, layoutOf } from '../screen/layout.ts'
+import { type PagedText, type PagedView, readsOn, stageTopOf, wordsInView } from '../screen/pager.ts'
+import { paneRowsOf, Screen } from '../screen/screen.tsx'
 import { paginateMissedQuestions } from './missed-questions.ts'
 import { type PredictionRun, predictionStageOf } from './prediction-run.ts'
 import { nextQuestionsOfReview, QUIZ_ROUND_KEY } from './quiz-keys.ts'
@@ -132,31 +128,52 @@ const roundLabel = (state: TopicQuizState): string => {
 const wordsBesideRun = (
   state: TopicQuizState,
   quiz: QuizState,
-  { hasSeenEnd, knobSummary }: PredictionRun,
-  context: ScreenContext,
-): { readonly prose: readonly Line[]; readonly aside: string | null } => {
-  const { theme } = context
-  const layout = layoutOf(context.size)
+  { hasSeenEnd }: PredictionRun,
+  layout: Layout,
+  { theme }: ScreenContext,
+): readonly Line[] => {
   const room = { columns: layout.proseColumns, rows: layout.rows }
-  const lesson = hasSeenEnd ? describeTeachingLesson(state, context) : null
   const repair = watchedRepairOf(state)
-  if (repair !== undefined)
-    return {
-      prose: repairLines(currentQuizQuestion(quiz).stem, repair, hasSeenEnd, room, theme),
-      aside: showsWordsBesideRun(context) ? lesson : repairCaption(repair, hasSeenEnd),
-    }
-  if (state.caseRuns !== undefined && hasSeenEnd)
-    return { prose: drawAnsweredQuestion(quiz, 'both', room, theme), aside: lesson }
-  return {
-    prose: questionLines(hasSeenEnd ? quiz : { ...quiz, feedback: null }, layout, theme, true),
-    aside: knobSummary,
+  if (repair !== undefined) return repairLines(currentQuizQuestion(quiz).stem, repair, hasSeenEnd, room, theme)
+  if (state.caseRuns !== undefined && hasSeenEnd) return drawAnsweredQuestion(quiz, 'both', room, theme)
+  return questionLines(hasSeenEnd ? quiz : { ...quiz, feedback: null }, layout, theme, true)
+}
+
+const asideOf = (state: TopicQuizState, context: ScreenContext): string | null => {
+  const { predictionRun: shown, caseRuns } = state
+  const repair = watchedRepairOf(state)
+  if (shown && repair && !showsWordsBesideRun(context)) return repairCaption(repair, shown.hasSeenEnd)
+  return shown && !(caseRuns && shown.hasSeenEnd) ? shown.knobSummary : describeTeachingLesson(state, context)
+}
+
+const viewOf = (state: TopicQuizState, quiz: QuizState, context: ScreenContext): PagedView => {
+  const { predictionRun: shown, questionIndex } = state
+  const rows = paneRowsOf({ context, aside: asideOf(state, context), notice: null })
+  const layout = { ...layoutOf(context.size), rows }
+  if (shown === undefined) return questionViewOf(quiz, layout, context)
+  const { height, draw } = layOutPageStage(predictionStageOf(shown), layout, context.theme)
+  const id = `${questionIndex} ${shown.prediction.id}`
+  // Enter leads to the whole explanation next, so there is no need to page through a part of it.
+  const isPreliminary = ['skip-ahead', 'explain'].includes(enterActionAfterAnswer(state, context))
+  const text: PagedText = {
+    id: `${id} ${shown.hasSeenEnd}`,
+    lines: wordsBesideRun(state, quiz, shown, layout, context),
+    rows,
+    isHidden: !layout.isSideBySide && context.focus === 'stage',
+    stage: { id, height, rows },
+    ...((isPreliminary || !showsWordsBesideRun(context)) && { use: 'commentary' }),
+    ...(quiz.feedback === null && { use: 'question' }),
   }
+  return { text, columns: layout.proseColumns, drawStage: draw }
+}
+
+export const pagedTextOfQuiz = (state: TopicQuizState, context: ScreenContext): PagedText | null => {
+  const { currentQuestionState: quiz, currentRef } = state
+  return currentRef === null || quiz === null ? null : viewOf(state, quiz, context).text
 }
 
 export const TopicQuizScreen = ({ context, state, nextOnRoute }: PracticeScreenProps<TopicQuizState>): ReactNode => {
   const { currentQuestionState: quiz, currentRef, predictionRun } = state
-  const { size, theme } = context
-  const layout = layoutOf(size)
   const isOnResultScreen = currentRef === null
   const isQuestionLoading = quiz === null
   const position = describePosition(state, context)
@@ -177,34 +194,22 @@ export const TopicQuizScreen = ({ context, state, nextOnRoute }: PracticeScreenP
     )
   if (isQuestionLoading)
     return <Screen {...common} prose={<StyledText style="dim">Preparing the run.</StyledText>} keys={[]} />
-  if (predictionRun === undefined) {
-    const proseColumns = questionProseWidth(quiz, layout)
-    const replay = quiz.feedback && state.caseRuns ? [{ key: 'space', label: 'watch again' }] : []
-    return (
-      <Screen
-        {...common}
-        prose={<Lines lines={withOptionCursor(questionLines(quiz, { ...layout, proseColumns }, theme), context)} />}
-        proseColumns={proseColumns}
-        aside={describeTeachingLesson(state, context)}
-        stage={withOptionCursor(drawQuestionStage(quiz, layout, theme), context)}
-        keys={[...questionKeyHints(quiz, context.progress), ...replay]}
-      />
-    )
-  }
-  const { prose, aside } = wordsBesideRun(state, quiz, predictionRun, context)
+  const { text, columns, drawStage } = viewOf(state, quiz, context)
+  const stage = drawStage?.(stageTopOf(text, context)) ?? []
+  const replay = state.caseRuns ? [{ key: 'space', label: 'watch again' }] : []
   const otherRepairs = watchedRepairOf(state) ? [{ key: '← →', label: 'other choices' }] : []
   const wholeQuestion = state.caseRuns ? [{ key: 'backspace', label: 'the whole question', short: 'question' }] : []
+  const runKeys = predictionRun ? [{ key: 'space', label: 'play' }, ...otherRepairs, ...wholeQuestion] : replay
   return (
     <Screen
       {...common}
-      prose={<Lines lines={withOptionCursor(prose, context)} />}
-      aside={aside}
-      stage={drawPageStage(predictionStageOf(predictionRun), layout, theme)}
-      keys={
-        quiz.feedback
-          ? [{ key: 'space', label: 'play' }, ...otherRepairs, ...wholeQuestion]
-          : questionKeyHints(quiz, context.progress)
-      }
+      prose={<Lines lines={withOptionCursor(wordsInView(text, context), context)} />}
+      proseColumns={columns}
+      aside={context.notice === null ? asideOf(state, context) : null}
+      stage={predictionRun ? stage : withOptionCursor(stage, context)}
+      screenReaderGetsFullStage
+      readsOn={readsOn(text, context)}
+      keys={quiz.feedback ? runKeys : questionKeyHints(quiz, context.progress)}
     />
   )
 }

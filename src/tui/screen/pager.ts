@@ -1,5 +1,6 @@
 import { sum } from '../../kernel/sum.ts'
 import { type Line, line, plainText } from '../line.ts'
+import { countUsedRows } from '../prose/line-blocks.ts'
 import type { Theme } from '../theme.ts'
 
 /** Words that may be taller than their pane. Enter pages through them before it does anything else. */
@@ -12,10 +13,24 @@ export interface PagedText {
   readonly rows: number
   /** Set while another view, such as the picture on a small screen, has the words' place. */
   readonly isHidden?: boolean
+  /** Set if that view has room for only the start of what is pinned. */
+  readonly hidesNews?: boolean
+  /**
+   * A `question` takes no answer until it has been read. An `article` also scrolls with the arrows. A `commentary`
+   * stands beside a run that is playing, and leaves enter to that.
+   */
+  readonly use?: 'question' | 'article' | 'commentary'
   readonly stage?: ScrolledStage
 }
 
-export interface ScrolledStage {
+export interface PagedView {
+  readonly text: PagedText
+  /** The width of the words. */
+  readonly columns: number
+  drawStage?(top: number): readonly Line[]
+}
+
+interface ScrolledStage {
   /** A picture stays scrolled for as long as this stays the same. */
   readonly id: string
   readonly height: number
@@ -49,7 +64,12 @@ const withRoomToPage = (text: PagedText): PagedText & { readonly pinned: readonl
   const { id, lines, pinned = [], rows } = text
   return rows - pinned.length >= Math.min(MIN_WINDOW_ROWS, lines.length)
     ? { ...text, pinned, rows: rows - pinned.length }
-    : { ...text, id: `${id} ${sum(pinned.map(countCharacters))}`, lines: [...lines, ...pinned], pinned: [] }
+    : {
+        ...text,
+        id: text.use === 'question' ? id : `${id} ${sum(pinned.map(countCharacters))}`,
+        lines: [...lines, ...pinned],
+        pinned: [],
+      }
 }
 
 /** The index after the last line of a window that starts at `top`. It ends with a paragraph, if one ends in it. */
@@ -62,7 +82,9 @@ const endOfWindowFrom = ({ lines, rows }: PagedText, top: number): number => {
 
 /** The window holds on to its last line, so that the start of the text gives way when a verdict needs rows. */
 const windowOf = (whole: PagedText, { theme, reading }: Reader) => {
-  const text = withRoomToPage(theme.screenReader ? { ...whole, rows: Number.POSITIVE_INFINITY } : whole)
+  const text = withRoomToPage(
+    theme.screenReader ? { ...whole, rows: Number.POSITIVE_INFINITY, isHidden: false } : whole,
+  )
   const { id, lines, rows } = text
   const known = reading?.id === id ? reading : undefined
   const firstEnd = endOfWindowFrom(text, 0)
@@ -70,7 +92,7 @@ const windowOf = (whole: PagedText, { theme, reading }: Reader) => {
   for (let left = known?.charactersLeft ?? 0; left > 0 && end > firstEnd; end--)
     left -= countCharacters(lines[end - 1]!)
   const room = rows - Number(end < lines.length)
-  const hasReadWords = known?.hasReadWords || (end === lines.length && !text.isHidden)
+  const hasReadWords = known?.hasReadWords || lines.length === 0 || (end === lines.length && !text.isHidden)
   return { text, top: end <= room ? 0 : end - room + 1, end, hasReadWords }
 }
 
@@ -85,7 +107,9 @@ export const wordsInView = (whole: PagedText, reader: Reader): readonly Line[] =
   return [
     ...(top > 0 ? [mark('↑', 'page up', 'for the start')] : []),
     ...text.lines.slice(top, end),
-    ...(end < text.lines.length ? [mark('↓', hasReadWords ? 'page down' : 'enter', 'for the rest')] : []),
+    ...(end < text.lines.length
+      ? [mark('↓', hasReadWords || text.use === 'commentary' ? 'page down' : 'enter', 'for the rest')]
+      : []),
     ...text.pinned,
   ]
 }
@@ -97,7 +121,7 @@ export const stageTopOf = ({ stage }: PagedText, { reading }: Reader): number =>
   stage && reading?.stageId === stage.id ? Math.min(reading.stageTop, lastTopOf(stage.height, stage.rows)) : 0
 
 export const stageInView = (lines: readonly Line[], rows: number, scrolledRows: number): readonly Line[] => {
-  const height = 1 + lines.findLastIndex(row => countCharacters(row) > 0)
+  const height = countUsedRows(lines)
   if (height <= rows) return lines.slice(0, rows)
   const lastTop = lastTopOf(height, rows)
   const top = Math.min(scrolledRows, lastTop)
@@ -128,5 +152,9 @@ export const readingOf = (whole: PagedText, reader: Reader, turn: -1 | 0 | 1 = 0
 
 export const hasUnread = (text: PagedText, reader: Reader): boolean => {
   const { hasReadWords, hasReadStage } = readingOf(text, reader)
-  return !hasReadWords || !hasReadStage
+  return !hasReadWords || !hasReadStage || text.hidesNews === true
 }
+
+/** Whether enter shows more of the text, instead of what it usually does. */
+export const readsOn = (text: PagedText, reader: Reader): boolean =>
+  text.use !== 'commentary' && hasUnread(text, reader)

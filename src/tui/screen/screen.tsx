@@ -14,7 +14,7 @@ interface ScreenProps {
   readonly context: ScreenContext
   readonly title: string
   readonly indicator?: ReactNode
-  /** A few words after the title, such as the time of a run whose stage has no room for a time bar. */
+  /** A few words after the title. */
   readonly status?: string
   /** If this is a function, it is called with the number of rows that the footer leaves free, as for `stage`. */
   readonly prose?: ReactNode | ((rows: number) => ReactNode)
@@ -76,7 +76,7 @@ const layOutFooter = ({
   const linesOf = (text: string | null): readonly Line[] =>
     text ? wrapText(text, bodyColumnsOf(size), size.columns) : []
   const withAside = [...linesOf(aside), ...linesOf(notice)]
-  const noticeLines = withAside.length <= MAX_ROWS_WITH_ASIDE ? withAside : linesOf(notice)
+  const noticeLines = !notice || withAside.length <= MAX_ROWS_WITH_ASIDE ? withAside : linesOf(notice)
   const controlRows =
     controls.length === 0
       ? []
@@ -97,9 +97,8 @@ const layOutFooter = ({
   }
 }
 
-/** The rows that these leave for the panes and the verdict on a screen that holds still. */
-export const stillPaneRowsOf = (footer: Pick<FooterProps, 'context' | 'controls' | 'notice'>): number =>
-  layOutFooter({ ...footer, keptRows: 0 }).rows
+/** The rows that are left for the panes, with the title in its place. */
+export const paneRowsOf = (footer: Omit<FooterProps, 'keptRows'>): number => layOutFooter(footer).rows
 
 /**
  * The screen row of the stage's first row, counting from 0. A long notice moves the stage up, and `Screen` hides

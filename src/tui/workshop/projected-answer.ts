@@ -8,6 +8,8 @@ import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
 import { wrapToWidth } from '../wrap-text.ts'
 
+const TEXT_IS_CUT = line('Press enter for the full text.', 'dim')
+
 /**
  * A projector hides the page's words, so a vote's right option and its explanation go under the picture. Their rows are
  * kept free during the run, so that the picture holds still.
@@ -21,10 +23,7 @@ export const projectedAnswerLines = (state: LessonState, { size, theme, focus }:
   const blocks = answer && (sharesPicture || task.kind === 'answer') ? answer.blocks : []
   const prose = proseLines(blocks, columns, false).filter(row => row.length > 0)
   const maxRows = Math.floor(rows / 3)
-  const words =
-    prose.length > maxRows
-      ? [...prose.slice(0, maxRows - 1), line('Press tab until the full text shows.', 'dim')]
-      : prose
+  const words = prose.length > maxRows ? [...prose.slice(0, maxRows - 1), TEXT_IS_CUT] : prose
   const { correctIndex, order, prediction } = task
   if (correctIndex === null) return [blankLine, ...words.map(() => blankLine)]
   const option = `Answer ${order.indexOf(correctIndex) + 1}: ${prediction.options[correctIndex]?.say}`
@@ -32,4 +31,9 @@ export const projectedAnswerLines = (state: LessonState, { size, theme, focus }:
     ...wrapToWidth([...conditionMark(true, theme), ...line(option, 'strong')], columns),
     ...(task.kind === 'answer' ? words : words.map(() => blankLine)),
   ]
+}
+
+export const projectsWholeAnswer = (state: LessonState, context: ScreenContext): boolean => {
+  const lines = state.task.kind === 'answer' ? projectedAnswerLines(state, context) : []
+  return lines.length > 0 && !lines.includes(TEXT_IS_CUT)
 }

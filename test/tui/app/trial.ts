@@ -99,6 +99,16 @@ export class Trial {
     return this
   }
 
+  get readsOn(): boolean {
+    return this.rows.some(row => row.includes('enter read on'))
+  }
+
+  /** Pages to the end of the words. */
+  readOn(): this {
+    for (let presses = 0; presses < 12 && this.readsOn; presses++) this.press('enter')
+    return this
+  }
+
   /** Chooses an entry of a menu. */
   choose(value: string): this {
     return this.send({ type: 'highlighted', value }).send({ type: 'chosen', value })
@@ -112,14 +122,13 @@ export class Trial {
     return this
   }
 
-  /** The words of the screen as one text, whatever their line breaks: the left pane, the notice, then "More". */
+  /** The words of the screen as one text, whatever their line breaks: the left pane, then the notice. */
   get words(): string {
     const { size, terminalSize } = this.model
     const left = ((terminalSize.columns - size.columns) >> 1) + layoutOf(size).proseColumns + 2
     const rows = this.rows.filter(row => row.trim() !== '')
-    const hints = /^ {4,}(\/ look up|> More)/.test(rows[1] ?? '') ? rows.splice(1, 1) : []
     const pane = rows.slice(1, -1).map(row => row.slice(0, left))
-    return [...pane, '|', ...rows.slice(-4, -1), ...hints].join(' ').replace(/\s+/g, ' ').trim()
+    return [...pane, '|', ...rows.slice(-4, -1)].join(' ').replace(/\s+/g, ' ').trim()
   }
 
   openLesson(id: string, page?: number): this {

@@ -35,3 +35,7 @@ export const wanderingKeys = ({ switches, moves }, seed) => {
     ...Array.from({ length: moves.length && 1 + below(4) }, () => moves[below(moves.length)]),
   ]
 }
+
+/** Some answer to a question, right or wrong. */
+export const keysToAnswer = ({ input: { format, displayOrder } }) =>
+  ({ number: '4 2 enter', multiple: '1 enter', order: displayOrder.map((_, index) => index + 1).join(' ') })[format] ?? '1'

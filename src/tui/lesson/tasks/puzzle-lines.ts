@@ -129,9 +129,9 @@ export const explainedPuzzleLines = (
     [title, proseLines(page.blocks, columns, theme.screenReader), ticked, ...why],
     [title, ticked, ...why],
     [ticked, ...why],
-    [ticked, why.flat()],
-    [goal, why.flat()],
+    [goal, ...why],
     why,
+    [why.flat()],
   ]
-  return forms.map(joinWithBlankRows).find(form => form.length <= rows) ?? why.flat()
+  return forms.map(joinWithBlankRows).find(form => form.length <= rows) ?? joinWithBlankRows(why)
 }

@@ -16,7 +16,7 @@ import type { PageState } from '../page-state.ts'
 import type { RunStatus } from '../run-status.ts'
 
 export interface TaskTransition<Task extends ResolvedTask> extends ScreenTransition<PageState<Task>> {
-  /** Asks for another page. `to-answer` is granted only if the answer's words fit below the prediction's options. */
+  /** Asks for another page. `to-answer` opens it at once, so that the picture does not blink. */
   readonly turn?: 'back' | 'forward' | 'to-answer'
   /** The id of an incident for the app to open. */
   readonly incident?: string

@@ -1,3 +1,4 @@
+import { testReading } from './reading.ts'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { allLessons } from '../../../../src/course/catalogue/course.ts'
 import { bundledCourse } from '../../../support/bundled-course.ts'
@@ -25,6 +26,7 @@ describe.each(LESSONS)('%s', (id, tasks, predictions) => {
   beforeAll(shareRuns)
   testOutcomes(id)
   testPages(id, bundledCourse)
+  testReading(id, bundledCourse)
   testSolving(id, tasks)
   testFirstKeys(id)
   testTips(id, tasks)

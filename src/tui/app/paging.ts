@@ -1,0 +1,60 @@
+import { isDeepStrictEqual } from 'node:util'
+import { lookup } from '../../kernel/lookup.ts'
+import type { PressedKey } from '../keymap.ts'
+import { pagedTextOfLesson } from '../lesson-screen/lesson-screen.tsx'
+import { withViKeys } from '../prose/list.ts'
+import { pagedTextOfQuiz } from '../quiz/topic-quiz-screen.tsx'
+import { hasUnread, type PagedText, readingOf, readsOn } from '../screen/pager.ts'
+import { requiredUnlockCode } from '../workshop/workshop.ts'
+import { updateScreen } from './background-messages.ts'
+import { type AppModel, currentScreen, isTooSmall } from './model.ts'
+
+const pagedTextOf = (model: AppModel): PagedText | null => {
+  const screen = currentScreen(model)
+  if (isTooSmall(model) || model.sharedRunCode !== null || model.workshop.banner !== null) return null
+  switch (screen.kind) {
+    case 'lesson':
+      return requiredUnlockCode(screen.state, model.workshop) === null ? pagedTextOfLesson(screen.state, model) : null
+    case 'quiz':
+      return pagedTextOfQuiz(screen.state, model)
+    default:
+      return null
+  }
+}
+
+/** What is on the screen when the learner presses a key, or resizes the terminal, counts as read. */
+export const withShownWordsRead = (model: AppModel): AppModel => {
+  const text = pagedTextOf(model)
+  return text === null ? model : { ...model, reading: readingOf(text, model) }
+}
+
+/** A screen keeps its place while another covers it. */
+export const withReadingOfTopScreen = (before: AppModel, next: AppModel): AppModel => {
+  if (before.screens.length === next.screens.length) return next
+  const readings = [...before.screens.slice(1).map((_, depth) => before.coveredReadings?.[depth]), next.reading]
+  return { ...next, coveredReadings: readings, reading: readings[next.screens.length - 1] }
+}
+
+const readOn = (model: AppModel, text: PagedText): AppModel =>
+  text.isHidden
+    ? updateScreen({ ...model, focus: 'prose' }, 'lesson', state => ({ ...state, stageMode: 'default' }))
+    : { ...model, reading: readingOf(text, model, 1) }
+
+const PAGE_KEYS = { pageup: -1, pagedown: 1 } as const
+const ARROW_KEYS = { up: -1, down: 1, home: -1, end: 1 } as const
+
+/** Null if the key has nothing to page through, and so keeps its usual meaning. */
+export const onPagingKey = (model: AppModel, key: PressedKey): AppModel | null => {
+  const text = pagedTextOf(model)
+  if (text === null) return null
+  if (key.action === 'next') return readsOn(text, model) ? readOn(model, text) : null
+  const id = withViKeys(key.id)
+  // Nobody should answer, or move a cursor through the options, before they have seen all of the question.
+  if (text.use === 'question' && /^(\d|up|down)$/.test(id) && hasUnread(text, model))
+    return { ...readOn(model, text), notice: 'Read the rest of the question first, and then answer.' }
+  const turn = lookup(PAGE_KEYS, id) ?? (text.use === 'article' ? lookup(ARROW_KEYS, id) : undefined)
+  if (turn === undefined) return null
+  const turned = { ...model, reading: readingOf(text, model, turn) }
+  if (isDeepStrictEqual(turned.reading, readingOf(text, model))) return null
+  return id === 'home' || id === 'end' ? (onPagingKey(turned, key) ?? turned) : turned
+}
