@@ -40,7 +40,8 @@ export class Reader {
   unseen(texts) {
     const rows = [...new Set(this.#columns.flat())]
     const wholes = this.#columns.map(column => column.join(''))
-    const goesOn = rest => rows.some(row => row.startsWith(rest) || (rest.startsWith(row) && goesOn(rest.slice(row.length))))
+    const goesOn = rest =>
+      rows.some(row => row.startsWith(rest) || (rest.startsWith(row) && goesOn(rest.slice(row.length))))
     const isSeen = text =>
       wholes.some(whole => whole.includes(text)) ||
       [...text].some((_, at) => at > 0 && rows.some(row => row.endsWith(text.slice(0, at))) && goesOn(text.slice(at)))

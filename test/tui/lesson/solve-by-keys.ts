@@ -38,4 +38,5 @@ export const wanderingKeys = ({ switches, moves }, seed) => {
 
 /** Some answer to a question, right or wrong. */
 export const keysToAnswer = ({ input: { format, displayOrder } }) =>
-  ({ number: '4 2 enter', multiple: '1 enter', order: displayOrder.map((_, index) => index + 1).join(' ') })[format] ?? '1'
+  ({ number: '4 2 enter', multiple: '1 enter', order: displayOrder.map((_, index) => index + 1).join(' ') })[format] ??
+  '1'

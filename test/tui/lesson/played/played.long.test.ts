@@ -1,4 +1,3 @@
-import { testReading } from './reading.ts'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { allLessons } from '../../../../src/course/catalogue/course.ts'
 import { bundledCourse } from '../../../support/bundled-course.ts'
@@ -9,6 +8,7 @@ import { testKeysToGoal } from './keys-to-goal.ts'
 import { testOutcomes } from './outcomes.ts'
 import { durationMsOf, testPacing } from './pacing.ts'
 import { testPages } from './pages.ts'
+import { testReading } from './reading.ts'
 import { testFirstKeys, testSolving } from './solving.ts'
 import { testTips } from './tips.ts'
 
