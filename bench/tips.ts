@@ -55,7 +55,7 @@ const measureMs = async ({ lesson, page, keys, stop, tip }: Target, home: string
   const args = ['learn', lesson, '--page', `${page}`, '--fresh', '--no-color']
   const terminal = startTerminal({ cols: SIZE.columns, rows: SIZE.rows, home, args })
   try {
-    await terminal.runUntil('? help')
+    await terminal.runUntil('? keys')
     // The highest speed shortens the wait for the stop.
     terminal.send(`+++${keys.join('')}`)
     await terminal.runUntil(() => terminal.screen().includes('speed') && stopOf(terminal.screen()) === stop)

@@ -71,12 +71,21 @@ export type KeyScope =
   | 'question'
   | 'quiz'
   | 'what-if'
+  | 'list'
+  | 'text'
+  | 'more'
+  | 'route-list'
+  | 'progress'
+  | 'track-recap'
+  | 'atlas-system'
+  | 'comparison'
 
 export interface KeyBinding {
   readonly keys: readonly string[]
-  readonly action: KeyAction
+  /** Undefined for keys that their screen tells apart by `PressedKey.id`. */
+  readonly action: KeyAction | undefined
   readonly scope: KeyScope
-  /** Keys with the same description share a row of the help menu. */
+  /** Keys with the same description share a row of the help. */
   readonly description: string
 }
 
@@ -87,20 +96,23 @@ const bind = (scope: KeyScope, keys: string, action: KeyAction, description: str
   description,
 })
 
-/** The keys' actions, the help menu and the search results for keys all come from this table. */
+const list = (scope: KeyScope, keys: string, description: string): readonly KeyBinding[] =>
+  keys.split(' ').map(key => ({ scope, keys: [key], action: undefined, description }))
+
+/** The keys' actions, the help and the search results for keys all come from this table. */
 export const keymap: readonly KeyBinding[] = [
-  bind('everywhere', '?', 'help', 'this list'),
-  bind('everywhere', 'escape', 'leave', 'leave this screen; it never quits'),
-  bind('everywhere', 'q ctrl+c', 'quit', 'quit'),
-  bind('lab', 'up', 'up', 'choose a row, or step by sentence'),
-  bind('lab', 'down', 'down', 'choose a row, or step by sentence'),
-  bind('everywhere', 'enter', 'next', 'next page or stop, or open'),
+  bind('lab', 'up', 'up', 'choose a row or a sentence'),
+  bind('lab', 'down', 'down', 'choose a row or a sentence'),
+  bind('everywhere', 'enter', 'next', 'go on'),
   bind('everywhere', 'backspace', 'previous', 'the previous page'),
-  bind('everywhere', 'tab', 'next-mode', 'the next view, such as the timeline'),
-  bind('everywhere', '/', 'search', 'search lessons and the glossary'),
+  bind('everywhere', 'tab', 'next-mode', 'the next view'),
+  bind('everywhere', '/', 'search', 'search lessons and terms'),
+  bind('everywhere', 'escape', 'leave', 'go back; it never quits'),
+  bind('everywhere', 'q ctrl+c', 'quit', 'quit'),
+  bind('everywhere', '?', 'help', 'the keys of a screen'),
   bind('lab', 'space', 'toggle-playback', 'play to the next stop'),
-  bind('lab', 'left', 'left', 'change the chosen row, or step'),
-  bind('lab', 'right', 'right', 'change the chosen row, or step'),
+  bind('lab', 'left', 'left', 'change the row, or step'),
+  bind('lab', 'right', 'right', 'change the row, or step'),
   bind('lab', '+ =', 'faster', 'faster or slower'),
   bind('lab', '-', 'slower', 'faster or slower'),
   bind('lab', 'u', 'undo', 'undo or redo'),
@@ -108,8 +120,8 @@ export const keymap: readonly KeyBinding[] = [
   bind('lab', 't', 'tip', 'a tip for the goal'),
   bind('lab', '&', 'what-if', 'what if? Change one thing'),
   bind('lab', '!', 'restart', 'start this run again'),
-  bind('lab', 'y', 'share', 'share this run as code or picture'),
-  bind('lab', '.', 'toggle-verbose', 'show or hide background messages'),
+  bind('lab', 'y', 'share', 'share this run'),
+  bind('lab', '.', 'toggle-verbose', 'background messages on/off'),
   bind('what-if', 'up', 'up', 'choose a row, or the time'),
   bind('what-if', 'down', 'down', 'choose a row, or the time'),
   bind('what-if', 'left', 'left', 'change the row; digits type a number'),
@@ -175,15 +187,33 @@ export const keymap: readonly KeyBinding[] = [
   bind('exercise', '.', 'toggle-verbose', 'unfold or fold the story'),
   bind('exercise', 'o', 'inspect-step', 'the whole message and variables'),
   bind('exercise', '>', 'next-exercise-or-activity', 'the next stage or workshop step'),
-  bind('lesson', '>', 'read-more', 'more about this page'),
-  bind('lesson', 'V', 'vote-banner', 'in a workshop: show a big sign'),
-  bind('lesson', '#', 'status-banner', 'in a workshop: show a big sign'),
+  bind('lesson', '>', 'read-more', 'More, with the sources'),
+  bind('lesson', 'V', 'vote-banner', 'a big sign, in a workshop'),
+  bind('lesson', '#', 'status-banner', 'a big sign, in a workshop'),
   bind('sandbox', '>', 'next-experiment', 'another experiment'),
   bind('sandbox', '<', 'previous-experiment', 'another experiment'),
   bind('sandbox', 'l', 'toggle-causes', 'causes and effects of this moment'),
   bind('sandbox', 'f', 'select-by-letter', 'pick anything by its letter'),
   bind('sandbox', '%', 'sweep', 'a thousand runs like this one'),
   bind('sandbox', '*', 'search-for-finding', 'the nearest run with a finding'),
+  ...list('quiz', 'r', 'a short round, or more questions'),
+  ...list('question', '!', 'at the end: try the mistakes again'),
+  ...list('design', '1-9', "a day's report"),
+  ...list('list', 'up down', 'choose'),
+  ...list('list', 'home end', 'the first or the last'),
+  ...list('text', 'up down', 'scroll'),
+  ...list('more', 's', "sources, and real tools' settings"),
+  ...list('route-list', 's', 'skip this practice'),
+  ...list('progress', 'left right', 'another subject or mistake'),
+  ...list('progress', 'r', 'try your mistakes again'),
+  ...list('track-recap', 'left right', 'your other surprises'),
+  ...list('atlas-system', 'left right', 'another page'),
+  ...list('atlas-system', '1-9', 'choose a setting'),
+  ...list('atlas-system', 'space', 'run it in the sandbox'),
+  ...list('atlas-system', 'c', 'compare with another system'),
+  ...list('atlas-system', 's', 'sources'),
+  ...list('comparison', '1 2', 'the next setting on the left or right'),
+  ...list('comparison', 'up down', 'another moment'),
 ]
 
 /** If several bindings match, the first in `keymap` wins. */

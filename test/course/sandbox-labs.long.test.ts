@@ -11,7 +11,7 @@ import { loadLabDefinition } from '../../src/loading/load-lab.ts'
 import { keymap } from '../../src/tui/keymap.ts'
 import { traceHash } from '../support/trace-hash.ts'
 
-const SCOPES_WITHOUT_LAB_KEYS = ['exercise', 'question', 'quiz', 'design', 'own-design', 'incident']
+const SCOPES_WITH_LAB_KEYS = ['everywhere', 'lab', 'lesson', 'sandbox']
 
 const n1 = nodeId('n1')
 const folder = join(import.meta.dirname, '..', '..', 'lessons', 'labs')
@@ -55,7 +55,7 @@ describe.each(names)('the sandbox lab %s', name => {
 
   test('leaves the fixed keys alone', () => {
     const letters = [...lab.keys.map(key => key.letter), ...lab.knobs.flatMap(knob => knob.key ?? [])]
-    const fixed = keymap.filter(({ scope }) => !SCOPES_WITHOUT_LAB_KEYS.includes(scope)).flatMap(({ keys }) => keys)
+    const fixed = keymap.filter(({ scope }) => SCOPES_WITH_LAB_KEYS.includes(scope)).flatMap(({ keys }) => keys)
     expect(letters.filter(letter => fixed.includes(letter))).toEqual([])
     expect(new Set(letters).size).toBe(letters.length)
   })

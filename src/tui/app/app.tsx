@@ -17,6 +17,7 @@ import { TrackRecapScreen } from '../review/track-recap-screen.tsx'
 import { RouteListScreen } from '../route/route-list-screen.tsx'
 import { RouteOverviewScreen } from '../route/route-overview-screen.tsx'
 import { SandboxScreen } from '../sandbox/sandbox-screen.tsx'
+import { HelpScreen } from '../screen/help-screen.tsx'
 import { ShareDialogue } from '../share/share-dialogue.tsx'
 import { WhatIfScreen } from '../what-if/what-if-screen.tsx'
 import { BannerScreen } from '../workshop/banner-screen.tsx'
@@ -41,6 +42,8 @@ const CurrentScreen = ({ model, send }: AppProps): ReactNode => {
       if (model.workshop.banner !== null || requiredUnlockCode(screen.state, model.workshop) !== null)
         return <BannerScreen context={model} state={screen.state} />
       return <LessonScreen context={model} state={screen.state} />
+    case 'help':
+      return <HelpScreen context={model} state={screen.state} />
     case 'exercise':
       return <ExerciseScreen context={model} state={screen.state} nextOnRoute={labelAfterPractice(model)} />
     case 'existing-solution':
@@ -73,8 +76,8 @@ const CurrentScreen = ({ model, send }: AppProps): ReactNode => {
       return <TopicQuizScreen context={model} state={screen.state} nextOnRoute={labelAfterPractice(model)} />
   }
   const origin = menuOriginOf(model)
-  if (screen.kind === 'help' && screen.openText !== null && origin.lesson !== null)
-    return <FurtherReadingScreen context={model} state={origin.lesson} helpMenu={screen} />
+  if (screen.kind === 'more' && screen.openText !== null && origin !== null)
+    return <FurtherReadingScreen context={model} state={origin} menu={screen} />
   return <MenuScreen context={model} state={screen} origin={origin} lastLesson={model.lastLesson} send={send} />
 }
 

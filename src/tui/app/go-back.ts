@@ -1,16 +1,18 @@
 import { isLastPage } from '../../course/play/page-position.ts'
 import { pauseStageRun } from '../../player/stage-run.ts'
-import { type AppModel, currentScreen, popScreen, replaceCurrentScreen } from './model.ts'
+import { type AppModel, currentScreen, HOME_SCREEN, popScreen, replaceCurrentScreen } from './model.ts'
 
 /** A closed incident or sandbox can be resumed later, and so can a lesson that has pages left. */
 export const goBack = (model: AppModel): AppModel => {
   const screen = currentScreen(model)
   if (screen.kind === 'home') return model
-  if (screen.kind === 'help' && screen.openText !== null && !screen.skipsMenu)
+  if (screen.kind === 'more' && screen.openText !== null && screen.openText !== 'further-reading')
     return replaceCurrentScreen(model, { ...screen, openText: null })
   if (screen.kind === 'atlas-system' && screen.state.showsSources)
     return replaceCurrentScreen(model, { ...screen, state: { ...screen.state, showsSources: false } })
+  if (screen.kind === 'lesson-end') return { ...model, lastLesson: null, screens: [HOME_SCREEN] }
   const left = popScreen(model)
+  if (screen.kind === 'way-on') return replaceCurrentScreen(left, { kind: 'lesson', state: screen.from })
   if (screen.kind === 'lesson' && !screen.state.lesson.isLookUp) {
     const { state } = screen
     // A route goes on after a lesson's last page, to its next lesson or its quiz.

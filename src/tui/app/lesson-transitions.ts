@@ -6,9 +6,9 @@ import { findRoute, lessonOnRoute } from '../../course/route/route.ts'
 import { quizAfterLesson } from '../../workshop/closing-quiz.ts'
 import { CASES_TOPIC, caseAfterLesson, casesFrom } from '../../workshop/stand-in-cases.ts'
 import type { ExerciseTransition } from '../exercise/exercise-keys.ts'
+import { MOVE_ON_MENU_VALUE, showsLessonEnd } from '../home/lesson-end.ts'
 import { lessonToOpenAfter } from '../home/next-lesson.ts'
 import { type ListAfterLesson, listAfterLesson } from '../home/next-step.ts'
-import { offeredOptionalPages, SKIP_OPTIONAL_PAGES_MENU_VALUE } from '../home/optional-pages.ts'
 import type { LessonScreenTransition } from '../lesson/lesson-keys.ts'
 import { type LessonState, pageIndexToResume } from '../lesson/lesson-state.ts'
 import { openPage } from '../lesson/open-page.ts'
@@ -22,7 +22,15 @@ import { lessonBeforeExercise, nextPlannedExercise } from '../workshop/plan-orde
 import { withSavedVote } from '../workshop/vote.ts'
 import type { AppMessageOf, AppUpdateResult } from './app-message.ts'
 import { applyScreenTransition } from './apply-screen-transition.ts'
-import { type AppModel, HOME_SCREEN, popScreen, pushScreen, withWorkshopChanges } from './model.ts'
+import {
+  type AppModel,
+  type AppScreen,
+  currentScreen,
+  HOME_SCREEN,
+  popScreen,
+  pushScreen,
+  withWorkshopChanges,
+} from './model.ts'
 import { openIncident, openQuiz } from './open.ts'
 import { openRouteList } from './route-list-transitions.ts'
 import { openAfterStop, openPreviousRoutePage } from './route-transitions.ts'
@@ -41,13 +49,16 @@ export const applyLessonTransition = (model: AppModel, transition: LessonScreenT
     events: (transition.events ?? []).filter(({ kind }) => kind !== 'position' || !state.lesson.isLookUp),
   })
   const [result, moreEffects] = navigateOutOfLesson(next, state, transition)
-  return [withWayOnOffered(result, state), [...effects, ...moreEffects]]
+  return [withWayOnOffered(result, state, currentScreen(model)), [...effects, ...moreEffects]]
 }
 
 /** After their first page, a first-time user chooses a route. */
-const withWayOnOffered = (model: AppModel, { page, lesson }: LessonState): AppModel =>
-  model.offersWayOn && page > 0 && !lesson.isLookUp && lesson.route === undefined
-    ? pushScreen({ ...model, offersWayOn: false }, { kind: 'way-on', highlighted: WHOLE_COURSE_MENU_VALUE })
+const withWayOnOffered = (model: AppModel, { page, lesson }: LessonState, before: AppScreen): AppModel =>
+  model.offersWayOn && before.kind === 'lesson' && page > 0 && !lesson.isLookUp && lesson.route === undefined
+    ? pushScreen(
+        { ...model, offersWayOn: false },
+        { kind: 'way-on', from: before.state, highlighted: WHOLE_COURSE_MENU_VALUE },
+      )
     : model
 
 const navigateOutOfLesson = (
@@ -63,10 +74,9 @@ const navigateOutOfLesson = (
 
 const afterLastPage = (model: AppModel, state: LessonState): AppUpdateResult => {
   if (model.screens.at(-2)?.kind === 'puzzles' || state.lesson.isLookUp) return [popScreen(model), []]
-  const lesson = state.lesson.id
-  if (currentPageOf(state).optional || offeredOptionalPages(model, lesson).length === 0)
-    return advanceAfterLesson(model, lesson)
-  return [pushScreen(model, { kind: 'optional-pages', lesson, highlighted: SKIP_OPTIONAL_PAGES_MENU_VALUE }), []]
+  const { lesson, lab } = state
+  if (currentPageOf(state).optional || !showsLessonEnd(model, lesson.id)) return advanceAfterLesson(model, lesson.id)
+  return [pushScreen(model, { kind: 'lesson-end', lesson, lab, highlighted: MOVE_ON_MENU_VALUE }), []]
 }
 
 export const applyExerciseTransition = (model: AppModel, transition: ExerciseTransition): AppUpdateResult => {

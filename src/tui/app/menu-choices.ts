@@ -1,15 +1,18 @@
 import { allLessons } from '../../course/catalogue/course.ts'
 import type { PageLink } from '../../course/catalogue/page-links.ts'
 import { routeToContinue } from '../../course/learner/route-progress.ts'
+import { expectedPageAt } from '../../course/play/expected-run.ts'
+import { expectedBaselineOf } from '../../course/play/page-baseline.ts'
 import { findTopic } from '../../course/quiz/quiz-topic.ts'
 import { localDateOf } from '../../incidents/incident.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import { simulateComparison } from '../atlas/atlas-state.ts'
 import { effectOfDesignEntry } from '../design/brief-entries.ts'
 import { pageTeaching } from '../glossary/glossary-rows.ts'
 import { initiallyHighlightedExerciseId } from '../home/exercises.ts'
-import { furtherReadingScrollOffsetAfterKey } from '../home/further-reading-screen.tsx'
-import { labKeysOf, type MenuState, menuViewOf } from '../home/menus.ts'
-import { SKIP_OPTIONAL_PAGES_MENU_VALUE } from '../home/optional-pages.ts'
+import { scrollWindowOfOpenText } from '../home/further-reading-screen.tsx'
+import { closingWhatIfOf, MOVE_ON_MENU_VALUE, WHAT_IF_MENU_VALUE } from '../home/lesson-end.ts'
+import { type MenuState, menuViewOf } from '../home/menus.ts'
 import { puzzleMenuEntries } from '../home/puzzles.ts'
 import { GALLERY_MENU_VALUE, suggestedSandbox } from '../home/sandboxes.ts'
 import { findSearchEntry } from '../home/search.ts'
@@ -17,10 +20,11 @@ import type { PressedKey } from '../keymap.ts'
 import { initialProgressState } from '../progress/progress-state.ts'
 import { cursorAfterKey, withViKeys } from '../prose/list.ts'
 import { WHOLE_COURSE_MENU_VALUE } from '../route/route-entries.ts'
-import { pressSandboxLabKey } from '../sandbox/sandbox-keys.ts'
 import { findByMenuValue, menuValueOf } from '../screen/menu-value.ts'
 import { InkInput } from '../terminal/ink-input.ts'
+import { originOfPage } from '../what-if/origins.ts'
 import { whatIfOfMenuEntry } from '../what-if/page-menu.ts'
+import { openWhatIf } from '../what-if/what-if-state.ts'
 import type { AppUpdateResult } from './app-message.ts'
 import { goBack } from './go-back.ts'
 import { advanceAfterLesson } from './lesson-transitions.ts'
@@ -40,7 +44,6 @@ import {
   openAtlasSystem,
   openDesigns,
   openGlossary,
-  openGoToScreen,
   openIncident,
   openIncidentList,
   openQuiz,
@@ -63,11 +66,15 @@ export const onMenuHighlighted = (model: AppModel, value: string): AppModel => {
 export const onMenuKey = (before: AppModel, menu: MenuState, key: PressedKey): AppUpdateResult => {
   const model: AppModel = { ...before, focus: 'prose' }
   const origin = menuOriginOf(model)
-  if (menu.kind === 'help' && menu.openText !== null) {
-    if (['>', 'enter', 'backspace'].includes(key.id)) return [goBack(model), []]
-    const scrolledRows = furtherReadingScrollOffsetAfterKey(menu, origin.lesson, key, model)
-    return [replaceCurrentScreen(model, { ...menu, scrolledRows }), []]
+  if (menu.kind === 'more' && menu.openText !== null && origin !== null) {
+    const { isAtEnd, topAfterKey } = scrollWindowOfOpenText(menu, origin, model)
+    if (key.id === '>' || key.action === 'previous' || (key.action === 'next' && isAtEnd)) return [goBack(model), []]
+    const change =
+      key.id === 's' ? { openText: null } : { scrolledRows: topAfterKey(key.action === 'next' ? 'down' : key.id) }
+    return [replaceCurrentScreen(model, { ...menu, ...change }), []]
   }
+  const closingKeys = lookup({ 'lesson-end': ['left', 'backspace'], more: ['>', 'backspace'] }, menu.kind)
+  if (closingKeys?.includes(key.id)) return [popScreen(model), []]
   if (!isMenuVisible(before)) return [model, []]
   const values = menuViewOf(model, menu, origin).entries.map(({ value }) => value)
   const index = Math.max(0, values.indexOf(menu.highlighted))
@@ -105,9 +112,8 @@ export const onMenuChosen = (model: AppModel, value: string): AppUpdateResult =>
       // A lesson's puzzle is the last page of its main path.
       return [model, lesson === undefined ? [] : [{ type: 'open-lesson', id: value, page: lesson.mainPageCount }]]
     }
-    case 'optional-pages':
-      if (value === SKIP_OPTIONAL_PAGES_MENU_VALUE) return advanceAfterLesson(popScreen(model), screen.lesson)
-      return [popScreen(model), [{ type: 'open-lesson', id: screen.lesson, page: Number(value) }]]
+    case 'lesson-end':
+      return onLessonEndChoice(model, screen, value)
     case 'what-if-pages':
       return [pushScreen(model, { kind: 'what-if', state: whatIfOfMenuEntry(screen, value) }), []]
     case 'route-end':
@@ -140,8 +146,8 @@ export const onMenuChosen = (model: AppModel, value: string): AppUpdateResult =>
       return lookUpPage(model, pageTeaching(value, model))
     case 'search':
       return onSearchChoice(model, value)
-    case 'help':
-      return onHelpChoice(model, screen, value)
+    case 'more':
+      return onMoreChoice(model, screen, value)
     default:
       return [model, []]
   }
@@ -241,20 +247,20 @@ const onCourseContentChoice = (model: AppModel, value: string): AppUpdateResult 
   return resumeOrOpenLesson(lacksPages ? { ...model, lastLesson: null } : model, lesson.id)
 }
 
-/** An entry for one of the lab's letter keys presses that key in the sandbox below the menu. */
-const onHelpChoice = (model: AppModel, screen: AppScreenOf<'help'>, value: string): AppUpdateResult => {
-  if (value === 'further-reading' || value === 'sources')
-    return [replaceCurrentScreen(model, { ...screen, openText: value, scrolledRows: 0 }), []]
-  const tool = menuOriginOf(model).lesson?.lesson.tools?.find(({ name }) => menuValueOf('tool', name) === value)
-  if (tool !== undefined) return [replaceCurrentScreen(model, { ...screen, openText: tool, scrolledRows: 0 }), []]
-  if (value === 'glossary') return openGlossary(popScreen(model))
-  const back = popScreen(model)
-  if (value === 'go-to') return [openGoToScreen(back), []]
+const onLessonEndChoice = (model: AppModel, screen: AppScreenOf<'lesson-end'>, value: string): AppUpdateResult => {
+  const { lesson, lab } = screen
+  if (value === MOVE_ON_MENU_VALUE) return advanceAfterLesson(popScreen(model), lesson.id)
+  const asked = value === WHAT_IF_MENU_VALUE ? closingWhatIfOf(screen) : undefined
+  if (asked === undefined) return [popScreen(model), [{ type: 'open-lesson', id: lesson.id, page: Number(value) }]]
+  const page = expectedPageAt(lesson, lab, asked.page)
+  const state = openWhatIf(originOfPage(page), expectedBaselineOf(page), [asked.question.change])
+  return [pushScreen(model, { kind: 'what-if', state }), []]
+}
+
+const onMoreChoice = (model: AppModel, screen: AppScreenOf<'more'>, value: string): AppUpdateResult => {
+  const tool = menuOriginOf(model)?.lesson.tools?.find(({ name }) => menuValueOf('tool', name) === value)
+  const openText = value === 'sources' ? value : tool
+  if (openText !== undefined) return [replaceCurrentScreen(model, { ...screen, openText, scrolledRows: 0 }), []]
   const system = findByMenuValue(value, 'system', model.atlas)
-  if (system !== undefined) return [openAtlasSystem(back, system.id), []]
-  const key = labKeysOf(menuOriginOf(model).lab).find(({ letter }) => menuValueOf('letter', letter) === value)
-  if (key === undefined) return [model, []]
-  const below = currentScreen(back)
-  if (below.kind !== 'sandbox') return [model, []]
-  return [replaceCurrentScreen(back, { kind: 'sandbox', state: pressSandboxLabKey(below.state, key.letter).state }), []]
+  return system === undefined ? openGlossary(popScreen(model)) : [openAtlasSystem(popScreen(model), system.id), []]
 }

@@ -9,7 +9,7 @@ import { isOwnDesignComputing, isOwnDesignPlaying, type OwnDesignState } from '.
 import { editState } from '../edit-state.ts'
 import { type ExerciseState, isExerciseReplayPlaying } from '../exercise/exercise-state.ts'
 import type { ExistingSolutionPromptState } from '../existing-solution/existing-solution.ts'
-import type { MenuOrigin, MenuState } from '../home/menus.ts'
+import type { MenuState } from '../home/menus.ts'
 import { type IncidentState, isIncidentComputing, isIncidentPlaying } from '../incident/incident-state.ts'
 import { type KeyScope, keyActionOf, type PressedKey } from '../keymap.ts'
 import { isPreparing, searchForKey } from '../lesson/held-keys.ts'
@@ -24,6 +24,7 @@ import type { FindingSearchJob } from '../sandbox/finding-search.ts'
 import { isLetterOfLab } from '../sandbox/menus.ts'
 import type { SandboxState } from '../sandbox/sandbox-state.ts'
 import type { ScreenContext } from '../screen/context.ts'
+import type { HelpState } from '../screen/help-screen.tsx'
 import { isAtLeast, isShortPane, layoutOf, MIN_PANEL_SIZE, MIN_TERMINAL_SIZE, type Viewport } from '../screen/layout.ts'
 import type { WorkshopRole, WorkshopState } from '../screen/workshop-state.ts'
 import type { Size } from '../size.ts'
@@ -40,6 +41,7 @@ export interface RouteListState {
 
 /** The state of each screen that is not a menu. */
 export interface StateByScreen {
+  readonly help: HelpState
   readonly lesson: LessonState
   readonly sandbox: SandboxState
   readonly 'what-if': WhatIfState
@@ -158,7 +160,7 @@ export const isMenu = (screen: AppScreen): screen is MenuState => !('state' in s
 
 export const currentScreen = (model: AppModel): AppScreen => model.screens.at(-1)!
 
-const SHORT_PANE_SCREENS: readonly AppScreen['kind'][] = ['exercise', 'exercises', 'existing-solution', 'go-to']
+const SHORT_PANE_SCREENS: readonly AppScreen['kind'][] = ['exercise', 'exercises', 'existing-solution', 'go-to', 'help']
 
 /** A projector shows one pane at a time, so it has no use for a panel's width. */
 export const fitsPanel = ({ size }: AppModel): boolean => !size.isWorkbench && !size.isProjected
@@ -205,14 +207,27 @@ export const withWorkshopRole = (model: AppModel, role: WorkshopRole): AppModel 
 
 /** A lesson's page of questions lacks the `lab` scope, because it has no run to control. */
 export const keyScopesOf = (screen: AppScreen): readonly KeyScope[] => {
-  if (screen.kind === 'exercise') return ['everywhere', 'exercise']
-  if (screen.kind === 'incident') return ['everywhere', 'incident']
-  if (screen.kind === 'design' || screen.kind === 'own-design' || screen.kind === 'what-if')
-    return ['everywhere', screen.kind]
-  if (screen.kind === 'sandbox') return ['everywhere', 'lab', 'sandbox']
-  if (screen.kind === 'quiz') return ['everywhere', 'question', 'quiz']
-  if (screen.kind !== 'lesson') return ['everywhere']
-  return screen.state.task.kind === 'questions' ? ['everywhere', 'question', 'lesson'] : ['everywhere', 'lab', 'lesson']
+  switch (screen.kind) {
+    case 'lesson':
+      return ['everywhere', screen.state.task.kind === 'questions' ? 'question' : 'lab', 'lesson']
+    case 'sandbox':
+      return ['everywhere', 'lab', 'sandbox']
+    case 'quiz':
+      return ['everywhere', 'question', 'quiz']
+    case 'route-list':
+    case 'progress':
+      return ['everywhere', 'list', screen.kind]
+    case 'more':
+      return screen.openText === null ? ['everywhere', 'list'] : ['everywhere', 'text', 'more']
+    case 'route-overview':
+    case 'help':
+      return ['everywhere', 'text']
+    case 'existing-solution':
+    case 'go-to':
+      return ['everywhere']
+    default:
+      return ['everywhere', isMenu(screen) ? 'list' : screen.kind]
+  }
 }
 
 export const pressedKeyOn = (screen: AppScreen, id: string): PressedKey => ({
@@ -223,13 +238,10 @@ export const pressedKeyOn = (screen: AppScreen, id: string): PressedKey => ({
       : keyActionOf(id, keyScopesOf(screen)),
 })
 
-export const menuOriginOf = ({ screens }: AppModel): MenuOrigin => {
-  const screen = screens.at(-2) ?? HOME_SCREEN
-  return {
-    lesson: screen.kind === 'lesson' ? screen.state : null,
-    lab: stageRunOfScreen(screen)?.session.lab,
-    scopes: keyScopesOf(screen),
-  }
+/** The page from which the current menu was opened. */
+export const menuOriginOf = ({ screens }: AppModel): LessonState | null => {
+  const screen = screens.at(-2)
+  return screen?.kind === 'lesson' ? screen.state : null
 }
 
 export const stageRunOfScreen = (screen: AppScreen): StageRun | undefined =>
@@ -303,9 +315,9 @@ export const isScreenComputing = (model: AppModel): boolean => {
   return (run !== undefined && isComputing(run) && isScreenPlaying(model)) || pendingSearchOf(model) !== null
 }
 
-/** A menu can be hidden by a help text or, on a small screen, by the stage. */
+/** A menu can be hidden by a text that it has opened or, on a small screen, by the stage. */
 export const isMenuVisible = (model: AppModel): boolean => {
   const screen = currentScreen(model)
-  if (isTooSmall(model) || !isMenu(screen) || (screen.kind === 'help' && screen.openText !== null)) return false
+  if (isTooSmall(model) || !isMenu(screen) || (screen.kind === 'more' && screen.openText !== null)) return false
   return model.focus === 'prose' || layoutOf(model.size).isSideBySide
 }

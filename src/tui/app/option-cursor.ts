@@ -9,7 +9,7 @@ import { type AppModel, currentScreen } from './model.ts'
 
 // Wherever digits choose from a list, the arrows move a cursor through it, and enter stands for the cursor's digit.
 
-const numberedOptionsOf = (model: AppModel): NumberedOptions | null => {
+export const numberedOptionsOf = (model: AppModel): NumberedOptions | null => {
   const screen = currentScreen(model)
   switch (screen.kind) {
     case 'lesson': {

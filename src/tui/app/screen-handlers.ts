@@ -19,6 +19,7 @@ import { onTrackRecapKey } from '../review/track-recap.ts'
 import { SKIP_PRACTICE_KEY } from '../route/route-list-screen.tsx'
 import { isKeyBoundInSandbox, onSandboxKey } from '../sandbox/sandbox-keys.ts'
 import { tickSandbox, withTicksSaved } from '../sandbox/sandbox-state.ts'
+import { onHelpKey } from '../screen/help-screen.tsx'
 import { onWhatIfKey } from '../what-if/what-if-keys.ts'
 import { tickWhatIf } from '../what-if/what-if-state.ts'
 import { onGoToKey } from '../workshop/go-to.ts'
@@ -126,6 +127,7 @@ const HANDLERS_BY_SCREEN: {
     isKeyBound: id => id === 'G' || id === SKIP_PRACTICE_KEY,
   }),
   'route-overview': (model, state) => ({ onKey: key => onRouteOverviewKey(model, state, key) }),
+  help: (model, state) => ({ onKey: key => applyScreenTransition(model, 'help', onHelpKey(state, key, model)) }),
   'go-to': (model, state) => ({ onKey: key => applyScreenTransition(model, 'go-to', onGoToKey(state, key, model)) }),
 }
 

@@ -80,7 +80,7 @@ const typeIntoNumber = (model: AppModel, field: TextField, character: string): A
 /** Null if no field is open, or the key does not edit it. */
 export const onTextFieldKey = (model: AppModel, { id, text }: TerminalKey): AppModel | null => {
   const field = openFieldOf(model)
-  if (field === null) return null
+  if (field === null || (id === '?' && field.text === '')) return null
   if (isErasingKey(id) && field.text !== '') return withFieldText(model, field, textAfterErasing(field.text, id))
   const input = quizOf(currentScreen(model))?.input
   if (text === undefined || (input !== undefined && isKeyBoundInAnswerInput(input, id))) return null

@@ -8,7 +8,7 @@ import { mustHoldIncidentKey } from '../incident/incident-keys.ts'
 import { keyActionOf, type PressedKey } from '../keymap.ts'
 import { exerciseOffersOf } from '../lesson/exercise-offer.ts'
 import { mustHoldKey } from '../lesson/held-keys.ts'
-import { moreHintOf } from '../lesson/page-more.ts'
+import { hasMoreText } from '../lesson/page-more.ts'
 import { unplayedPredictionOf } from '../lesson/tasks/kinds.ts'
 import { missToLoad } from '../progress/progress-state.ts'
 import { effectsToScheduleReview } from '../review/review.ts'
@@ -36,6 +36,7 @@ import {
   onSweepProgress,
 } from './background-messages.ts'
 import { goBack } from './go-back.ts'
+import { helpOf } from './help-of.ts'
 import { withDueReviewOffered, withReviewTaken } from './home-cursor.ts'
 import { applyLessonTransition, onLessonLoaded } from './lesson-transitions.ts'
 import { onMenuChosen, onMenuHighlighted } from './menu-choices.ts'
@@ -313,21 +314,17 @@ const offerKeyToGlobalActions = (
   screen: AppScreen,
   { action }: PressedKey,
 ): AppUpdateResult | null => {
-  // In a short pane the help menu does not fit, so the exercise lists its keys itself.
-  if (action === 'help' && !(screen.kind === 'exercise' && isShortPane(model)))
-    return [
-      screen.kind === 'help' ? popScreen(model) : pushScreen(model, { kind: 'help', highlighted: '', openText: null }),
-      [{ type: 'load-glossary' }, { type: 'load-atlas' }],
-    ]
+  if (action === 'help')
+    return [screen.kind === 'help' ? popScreen(model) : pushScreen(model, { kind: 'help', state: helpOf(model) }), []]
   if (action === 'search')
     return [
       pushScreen(model, { kind: 'search', query: '', highlighted: '' }),
       [{ type: 'load-search' }, ...effectsToLoadGlossary(model), { type: 'load-atlas' }],
     ]
-  if (action === 'read-more' && screen.kind === 'lesson')
-    return moreHintOf(screen.state) === null
-      ? [{ ...model, notice: 'There is no more to read here.' }, []]
-      : [pushScreen(model, { kind: 'help', highlighted: '', openText: 'further-reading', skipsMenu: true }), []]
+  if (action === 'read-more' && screen.kind === 'lesson') {
+    const openText = hasMoreText(screen.state) ? 'further-reading' : null
+    return [pushScreen(model, { kind: 'more', highlighted: '', openText }), [{ type: 'load-atlas' }]]
+  }
   if (action === 'what-if') return [openWhatIfFrom(model, screen), []]
   const handlesTab = ['what-if', 'design', 'own-design', 'progress'].includes(screen.kind)
   const tabbed = action === 'next-mode' && !handlesTab ? onTabKey(model, screen) : null

@@ -77,13 +77,18 @@ export const ComparisonScreen = ({ context, state }: ScreenComponentProps<AtlasC
     fullWidthLines={context.theme.screenReader ? describeComparison(state) : drawComparison(state, context)}
     keys={state.comparedSystems.flatMap(({ system }, index) =>
       system.presets.length > 1
-        ? [{ key: `${index + 1}`, label: `next setting on the ${index === 0 ? 'left' : 'right'}` }]
+        ? [
+            {
+              key: `${index + 1}`,
+              label: `next setting on the ${index === 0 ? 'left' : 'right'}`,
+              short: index === 0 ? 'left setting' : 'right setting',
+            },
+          ]
         : [],
     )}
     commonKeyHints={[
-      ...(layoutOf(context.size).isSideBySide ? [{ key: '↑ ↓', label: 'show another moment' }] : []),
+      ...(layoutOf(context.size).isSideBySide ? [{ key: '↑ ↓', label: 'show another moment', short: 'moment' }] : []),
       { key: 'esc', label: 'back' },
-      { key: '?', label: 'help' },
     ]}
   />
 )

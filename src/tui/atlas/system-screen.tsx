@@ -141,8 +141,6 @@ export const AtlasSystemScreen = ({ context, state }: ScreenComponentProps<Atlas
           : [
               { key: 'enter', label: 'next page' },
               { key: 'esc', label: 'back' },
-              { key: '← →', label: 'pages' },
-              { key: '?', label: 'help' },
             ]
       }
     />

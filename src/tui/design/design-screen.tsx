@@ -36,7 +36,11 @@ const openBoardKeysOf = (state: DesignState): readonly KeyHint[] => {
           { key: 'esc', label: 'the list', short: 'list', priority: 4 },
         ]
   if (tried === undefined)
-    return [...moves, { key: 'space', label: 'run the week', short: 'run', priority: 4 }, ...otherLoadKeysOf(state)]
+    return [
+      ...moves,
+      { key: 'space', label: 'run the week', isWayOn: true, short: 'run', priority: 4 },
+      ...otherLoadKeysOf(state),
+    ]
   const days = { key: `1-${resultTitlesOf(state.challenge).length}`, label: 'a day', priority: 2 }
   return tried.wins ? [{ key: 'enter', label: 'go on', priority: 4 }, ...moves, days] : [...moves, days, TIP]
 }
@@ -45,7 +49,7 @@ const boardKeysOf = (state: DesignState): readonly KeyHint[] => {
   const tried = currentTryOf(state)
   const change = { key: '↑↓←→', label: 'change', priority: 3 }
   if (tried === undefined)
-    return [change, { key: 'space', label: 'run the week', priority: 4 }, ...otherLoadKeysOf(state)]
+    return [change, { key: 'space', label: 'run the week', isWayOn: true, priority: 4 }, ...otherLoadKeysOf(state)]
   const dayCount = resultTitlesOf(state.challenge).length
   const days = {
     ...(dayCount === 1 ? { key: '1', label: 'the day' } : { key: `1-${dayCount}`, label: 'a day' }),
@@ -127,11 +131,7 @@ export const DesignScreen = ({ context, state }: ScreenComponentProps<DesignStat
       verdictLines={fitToScreen(status, context)}
       {...(isBoard && { keptRows: layoutOf(context.size).rows })}
       notice={notice && sanitizeLine(notice)}
-      commonKeyHints={[
-        ...keys.map(key => ({ ...key, priority: 3 })),
-        ...keysOf(state, context),
-        { key: '?', label: 'help' },
-      ]}
+      commonKeyHints={[...keys.map(key => ({ ...key, priority: 3 })), ...keysOf(state, context)]}
     />
   )
 }

@@ -107,7 +107,7 @@ export const OwnDesignScreen = ({ context, state }: ScreenComponentProps<OwnDesi
       subtitle={subtitle && fitToScreen([subtitle], context)[0]}
       fullWidthLines={fitToScreen(lines, context)}
       notice={notice && sanitizeLine(notice)}
-      commonKeyHints={[...keys.map(key => ({ ...key, priority: 3 })), ...keysOf(state), { key: '?', label: 'help' }]}
+      commonKeyHints={[...keys.map(key => ({ ...key, priority: 3 })), ...keysOf(state)]}
     />
   )
 }

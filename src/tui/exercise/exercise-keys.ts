@@ -138,8 +138,6 @@ export const onExerciseKey = (before: ExerciseState, key: PressedKey, context: S
       }
     case 'show-task':
       return switchMode(state, mode === 'task' ? 'run' : 'task')
-    case 'help':
-      return switchMode(state, mode === 'keys' ? 'run' : 'keys')
     case 'tip': {
       const next = tipIndex === null ? 0 : tipIndex + 1
       return switchMode({ ...state, tipIndex: next < currentExerciseTips(state).length ? next : null }, 'run')

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { nextExerciseInProject } from '../../course/exercises/exercise.ts'
 import { LANGUAGES, languageOfFile, otherLanguage } from '../../course/exercises/language.ts'
-import { activityAfterLesson } from '../home/optional-pages.ts'
+import { activityAfterLesson } from '../home/lesson-end.ts'
 import { Lines } from '../prose/lines.tsx'
 import { StyledText } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
@@ -20,7 +20,7 @@ const hint = (key: string, label: string, applies = true): KeyHint[] => (applies
 /** A full footer drops other key hints before this one. */
 const withPriority = (key: KeyHint): KeyHint => ({ ...key, priority: 1 })
 
-const LAST_KEYS = [...hint('esc', 'back'), ...hint('?', 'more')]
+const BACK: KeyHint = { key: 'esc', label: 'back' }
 
 const nextInPlanLabel = (context: ScreenContext, exercise: string): string | null => {
   const lesson = lessonBeforeExercise(context, exercise)
@@ -35,8 +35,6 @@ export const ExerciseScreen = ({ context, state, nextOnRoute }: PracticeScreenPr
   const layout = layoutOf(context.size)
   const rows = fullWidthTextRows(context)
   const isShort = isShortPane(context)
-  const footer = (keys: readonly KeyHint[], commonKeyHints: readonly KeyHint[]) =>
-    isShort ? { commonKeyHints: [...keys, ...commonKeyHints] } : { keys, commonKeyHints }
   const common = {
     context,
     title: sanitizeLine(mode === 'solution' ? `${title}: our solution` : title),
@@ -68,58 +66,48 @@ export const ExerciseScreen = ({ context, state, nextOnRoute }: PracticeScreenPr
       <Screen
         {...common}
         fullWidthLines={lines.slice(scrolledRows, scrolledRows + rows)}
-        {...footer(
-          [
-            ...hint('enter', next),
-            ...hint('e', 'edit'),
-            ...hint('y', `use ${other.name}`, mode === 'task'),
-            ...advanceHints,
-          ],
-          [...hint('← →', 'step', mode === 'step'), ...hint('↑ ↓', 'scroll', lines.length > rows), ...LAST_KEYS],
-        )}
+        commonKeyHints={[
+          ...hint('enter', next),
+          ...hint('← →', 'step', mode === 'step'),
+          ...hint('e', 'edit'),
+          ...hint('y', `use ${other.name}`, mode === 'task'),
+          ...advanceHints,
+          ...hint('↑ ↓', 'scroll', lines.length > rows),
+          BACK,
+        ]}
       />
     )
   }
   const hasRun = playback !== null
-  const mainKeys = [
-    ...hint('e', 'edit'),
-    ...hint('r', 'task'),
-    ...(hasPassedExercise(state, context.progress) && attempt.search?.status !== 'found'
-      ? hint('s', 'our solution')
-      : [...hint('t', 'tip'), ...hint('s', 'our solution', context.workshop.role === 'instructor')]),
-    ...hint('*', attempt.search?.status === 'running' ? 'stop' : 'search on', canSearchOn(state)).map(withPriority),
+  const passes = attempt.verdict.status === 'passed' && attempt.search?.status !== 'found'
+  const tab = isShort ? null : tabKeyDestinationInExercise(state, context)
+  const commonKeyHints = [
+    ...(passes ? hint('enter', 'our solution') : [...hint('e', 'edit'), ...hint('t', 'tip')]),
     ...advanceHints,
+    ...hint('*', attempt.search?.status === 'running' ? 'stop' : 'search on', canSearchOn(state)).map(withPriority),
+    ...hint('u', 'undo', undoStack.length > 0).map(withPriority),
+    ...hint('← →', 'step', hasRun),
+    ...hint('tab', tab?.label ?? '', tab !== null).map(withPriority),
+    ...hint('space', playback?.playing ? 'pause' : 'play', hasRun),
+    BACK,
   ]
-  const playKeys = [...hint('space', playback?.playing ? 'pause' : 'play', hasRun), ...hint('← →', 'step', hasRun)]
-  if (isShort)
-    return (
-      <Screen
-        {...common}
-        fullWidthLines={drawShortPane(state, context)}
-        {...footer(mainKeys, [...playKeys, ...hint('o', 'details', hasRun), ...LAST_KEYS])}
-      />
-    )
+  const hasSolution = hasPassedExercise(state, context.progress) || context.workshop.role === 'instructor'
+  const readingHints = [
+    ...hint('r', 'task'),
+    ...hint('s', 'our solution', hasSolution && !passes),
+    ...hint('n', 'another run', attempt.verdict.replays.length > 1),
+    ...keys.flatMap(({ key, label }) => hint(key, sanitizeLine(label), hasRun && !isShort)),
+  ]
+  const hints = { commonKeyHints, readingHints }
+  if (isShort) return <Screen {...common} {...hints} fullWidthLines={drawShortPane(state, context)} />
   const stage = drawExerciseStage(state, context)
-  const tab = tabKeyDestinationInExercise(state, context)
   return (
     <Screen
       {...common}
       {...(mode === 'timeline' && hasRun ? { fullWidthLines: stage } : { stage })}
       screenReaderGetsFullStage
       prose={<Lines lines={verdictLines(state, layout, context.theme)} />}
-      keys={[
-        ...mainKeys,
-        ...hint('n', 'another run', attempt.verdict.replays.length > 1),
-        ...keys.flatMap(({ key, label }) => hint(key, sanitizeLine(label), hasRun)),
-      ]}
-      commonKeyHints={[
-        ...playKeys,
-        ...hint('.', playback?.showsSummary ? 'unfold' : 'fold', hasRun),
-        ...hint('o', 'details', hasRun),
-        ...hint('u', 'undo', undoStack.length > 0).map(withPriority),
-        ...hint('tab', tab?.label ?? '', tab !== null).map(withPriority),
-        ...LAST_KEYS,
-      ]}
+      {...hints}
     />
   )
 }

@@ -16,9 +16,8 @@ export interface ExerciseState {
    * - `run`: the replay's story, below panels that show the cluster's state.
    * - `timeline`: the replay as a sequence diagram.
    * - `step`: the details of the replay's current step.
-   * - `keys`: the list of keys, in a short pane.
    */
-  readonly mode: 'task' | 'run' | 'timeline' | 'step' | 'solution' | 'keys'
+  readonly mode: 'task' | 'run' | 'timeline' | 'step' | 'solution'
   /** Which of the groups of panels that `tab` cycles through is above the story. */
   readonly panelGroupIndex: number
   readonly scrolledRows: number

@@ -11,12 +11,11 @@ import {
   splitInlineCode,
 } from '../../course/exercises/inline-code.ts'
 import { languageOfFile } from '../../course/exercises/language.ts'
-import { keyHelpRows } from '../home/menus.ts'
-import { blankLine, joinColumns, type Line, line, lineWidth } from '../line.ts'
+import { blankLine, type Line, line } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
-import type { Style, Theme } from '../theme.ts'
+import type { Style } from '../theme.ts'
 import { wrapAfterPrefix } from '../wrap-text.ts'
 import type { ExerciseState } from './exercise-state.ts'
 import { stepDetailLines } from './step-details.ts'
@@ -67,30 +66,14 @@ const adviceIfStuck = (exercise: Exercise, exercises: readonly ExerciseSummary[]
     .filter(Boolean)
     .join('')
 
-const keyLines = ({ keys: faults }: Exercise, columns: number, theme: Theme): Line[] => {
-  const rows = [
-    ...keyHelpRows(['exercise']),
-    ...faults.map(({ key, label }) => ({ keys: key, description: sanitizeLine(label) })),
-    { keys: 'q', description: 'quit' },
-  ].map(({ keys, description }) => [...line(`${keys} `, 'key'), ...line(description)])
-  const width = Math.min(columns, Math.max(...rows.map(lineWidth)))
-  const count = Math.floor((columns + 1) / (width + 1))
-  const height = Math.ceil(rows.length / count)
-  return joinColumns(
-    Array.from({ length: count }, (_, index) => ({ lines: rows.slice(index * height, (index + 1) * height), width })),
-    theme,
-  )
-}
-
 export const fullWidthTextRows = (context: ScreenContext): number => layoutOf(context.size).rows
 
 export const fullWidthTextLines = (
   { judgingSetup: { exercise, file }, mode, playback }: ExerciseState,
-  { size, course, theme }: ScreenContext,
+  { size, course }: ScreenContext,
 ): Line[] => {
   const columns = size.columns - 2
   if (mode === 'step' && playback !== null) return stepDetailLines(exercise, playback, columns)
-  if (mode === 'keys') return keyLines(exercise, columns, theme)
   if (mode === 'task')
     return proseLines(
       `${exercise.task}\n\nYour code is in ${file}.${adviceIfStuck(exercise, course.exercises)}`,

@@ -35,7 +35,6 @@ export const ExistingSolutionPromptScreen = ({
       commonKeyHints={[
         { key: '1 2', label: 'choose' },
         { key: 'esc', label: 'back' },
-        { key: '?', label: 'help' },
       ]}
     />
   )

@@ -3,7 +3,6 @@ import { headingOf } from '../../course/lesson/heading.ts'
 import { type ProseBlock, paragraphBlock } from '../../course/lesson/prose.ts'
 import { isFullWidthPage } from '../../course/lesson/to-remember-page.ts'
 import { currentPageOf } from '../../course/play/page-position.ts'
-import type { PressedKey } from '../keymap.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { switchListOf } from '../lesson/lesson-tools.ts'
 import { moreHeadingOf } from '../lesson/page-more.ts'
@@ -18,65 +17,67 @@ import { type ScrollWindow, scrollWindowOf } from '../screen/scroll.ts'
 import { MAX_PROSE_COLUMNS } from '../wrap-text.ts'
 import type { MenuState } from './menus.ts'
 
-type HelpMenuState = Extract<MenuState, { readonly kind: 'help' }>
+type MoreState = Extract<MenuState, { readonly kind: 'more' }>
 
 /** A tool's names are too long for the narrow pane. */
-const hasStage = (state: LessonState, { openText }: HelpMenuState): boolean =>
+const hasStage = (state: LessonState, { openText }: MoreState): boolean =>
   typeof openText === 'string' && currentPageOf(state).showList.length > 0 && !isFullWidthPage(currentPageOf(state))
 
-const columnsOf = (state: LessonState, helpMenu: HelpMenuState, { size }: ScreenContext): number =>
-  hasStage(state, helpMenu) ? layoutOf(size).proseColumns : Math.min(MAX_PROSE_COLUMNS, size.columns - 2)
+const columnsOf = (state: LessonState, menu: MoreState, { size }: ScreenContext): number =>
+  hasStage(state, menu) ? layoutOf(size).proseColumns : Math.min(MAX_PROSE_COLUMNS, size.columns - 2)
 
-const textOf = ({ openText }: HelpMenuState, state: LessonState): { title: string; blocks: readonly ProseBlock[] } => {
+const textOf = ({ openText }: MoreState, state: LessonState): { title: string; blocks: readonly ProseBlock[] } => {
   const { lesson } = state
   const { more, moreSubject } = currentPageOf(state)
   if (openText === 'sources')
-    return { title: headingOf(lesson), blocks: lesson.sources.map(({ cite }) => paragraphBlock(cite)) }
+    return { title: `Sources: ${headingOf(lesson)}`, blocks: lesson.sources.map(({ cite }) => paragraphBlock(cite)) }
   if (openText === 'further-reading' || openText === null) return { title: moreHeadingOf(moreSubject), blocks: more }
   return { title: `This lesson's switches in ${openText.name}`, blocks: [switchListOf(openText)] }
 }
 
-const scrollWindowOfOpenText = (helpMenu: HelpMenuState, state: LessonState, context: ScreenContext): ScrollWindow =>
+export const scrollWindowOfOpenText = (menu: MoreState, state: LessonState, context: ScreenContext): ScrollWindow =>
   scrollWindowOf(
-    proseLines(textOf(helpMenu, state).blocks, columnsOf(state, helpMenu, context), context.theme.screenReader),
+    proseLines(textOf(menu, state).blocks, columnsOf(state, menu, context), context.theme.screenReader),
     context,
-    helpMenu.scrolledRows,
+    menu.scrolledRows,
   )
-
-/** `lessonState` is null outside a lesson, where the help menu offers no text to open. */
-export const furtherReadingScrollOffsetAfterKey = (
-  helpMenu: HelpMenuState,
-  lessonState: LessonState | null,
-  key: PressedKey,
-  context: ScreenContext,
-): number =>
-  lessonState === null || helpMenu.openText === null
-    ? 0
-    : scrollWindowOfOpenText(helpMenu, lessonState, context).topAfterKey(key.id)
 
 export const FurtherReadingScreen = ({
   context,
   state,
-  helpMenu,
-}: ScreenComponentProps<LessonState> & { readonly helpMenu: HelpMenuState }): ReactNode => {
+  menu,
+}: ScreenComponentProps<LessonState> & { readonly menu: MoreState }): ReactNode => {
   const { theme } = context
-  const { lines, keys } = scrollWindowOfOpenText(helpMenu, state, context)
-  const columns = columnsOf(state, helpMenu, context)
+  const { lines, keys, isAtEnd } = scrollWindowOfOpenText(menu, state, context)
+  const columns = columnsOf(state, menu, context)
   const beside: LessonState = { ...state, stageMode: 'default', isReadingMore: true }
   return (
     <Screen
       context={context}
-      title={textOf(helpMenu, state).title}
+      title={textOf(menu, state).title}
       notice={null}
       prose={<Lines lines={lines} />}
       proseColumns={columns}
       stage={rows =>
-        hasStage(state, helpMenu)
+        hasStage(state, menu)
           ? drawPageStage(pageStageOf(beside), layoutOf(context.size), theme, rows).slice(0, rows)
           : []
       }
       keys={keys}
-      commonKeyHints={[{ key: 'esc', label: 'back' }]}
+      readsOn={!isAtEnd}
+      commonKeyHints={[
+        { key: 'esc', label: 'back', priority: 2, isWayOn: isAtEnd },
+        ...(menu.openText === 'further-reading'
+          ? [
+              {
+                key: 's',
+                label: state.lesson.tools?.length ? 'real settings and sources' : 'sources',
+                short: 'sources',
+                priority: 1,
+              },
+            ]
+          : []),
+      ]}
     />
   )
 }

@@ -1,5 +1,8 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
+import { pagePosition } from '../../course/lesson/counted-pages.ts'
+import type { Lesson } from '../../course/lesson/lesson.ts'
+import { mainPath } from '../../course/lesson/main-path.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { blankLine, type Line, line } from '../line.ts'
 import { Lines } from '../prose/lines.tsx'
@@ -7,42 +10,32 @@ import { StyledText } from '../prose/styled-text.tsx'
 import { NextReview } from '../review/next-review.tsx'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenComponentProps } from '../screen/context.ts'
-import { layoutOf } from '../screen/layout.ts'
+import { bodyColumnsOf, layoutOf, PAGE_TERMINAL_SIZE, PANE_GAP_COLUMNS } from '../screen/layout.ts'
 import type { MenuMessage } from '../screen/menu.tsx'
 import { Menu } from '../screen/menu.tsx'
 import { Screen } from '../screen/screen.tsx'
 import { MAX_PROSE_COLUMNS, wrapText, wrapWidthOf } from '../wrap-text.ts'
 import { drawHomePane } from './home-pane.ts'
-import type { MenuOrigin, MenuState } from './menus.ts'
-import { keyHelpRows, type MenuView, menuViewOf } from './menus.ts'
+import { lessonSummaryLines } from './lesson-summary.ts'
+import type { MenuState } from './menus.ts'
+import { type MenuView, menuViewOf } from './menus.ts'
 
 interface MenuScreenProps extends ScreenComponentProps<MenuState> {
-  readonly origin: MenuOrigin
+  readonly origin: LessonState | null
   readonly lastLesson: LessonState | null
   readonly send: (message: MenuMessage) => void
 }
 
 const drawMenuPreview = (
-  { context, state, origin, lastLesson }: MenuScreenProps,
+  { context, state, lastLesson }: MenuScreenProps,
   menu: MenuView,
   rows: number,
 ): readonly Line[] => {
   const { size, theme } = context
   const layout = layoutOf(size)
-  const entry =
-    menu.entries.find(({ value }) => value === state.highlighted) ??
-    (state.kind === 'help' ? undefined : menu.entries[0])
+  const entry = menu.entries.find(({ value }) => value === state.highlighted) ?? menu.entries[0]
   // A screen reader cannot see the highlight, so the preview starts by naming the highlighted entry.
   const cursor = theme.screenReader && entry !== undefined ? [line(`${theme.glyph.pointer} ${entry.label.trim()}`)] : []
-  if (state.kind === 'help') {
-    const about = entry === undefined ? [] : [...wrapText(entry.about, layout.stageColumns), blankLine]
-    const keys = layout.isSideBySide ? keyHelpRows(origin.scopes, origin.lesson, origin.lab) : []
-    return [
-      ...cursor,
-      ...about,
-      ...keys.map(row => [{ text: row.keys.padEnd(10), style: 'key' as const }, { text: row.description }]),
-    ]
-  }
   if (entry === undefined) return []
   if (state.kind === 'home') return drawHomePane(context, entry, lastLesson, rows)
   const title = theme.screenReader
@@ -89,7 +82,61 @@ const RoutesMenu = ({ context, state, send, menu }: MenuScreenProps & { readonly
         { key: '↑ ↓', label: 'choose' },
         { key: 'enter', label: isFirstChoice ? 'take this route' : 'see its list' },
         { key: 'esc', label: 'back' },
-        { key: '?', label: 'help' },
+      ]}
+    />
+  )
+}
+
+/** The blank rows above and in the menu, and the heading of its extras. */
+const LESSON_END_SPACING_ROWS = 3
+
+/** In an editor's panel, the menu stands beside the summary. */
+const LessonEndMenu = ({
+  context,
+  state,
+  send,
+  menu,
+  lesson,
+}: MenuScreenProps & { readonly menu: MenuView; readonly lesson: Lesson }): ReactNode => {
+  const { size, theme } = context
+  const { isLow, isSideBySide, rows } = layoutOf(size)
+  const isBeside = isLow && isSideBySide && !theme.screenReader
+  const columns = bodyColumnsOf(size)
+  const width = Math.min(MAX_PROSE_COLUMNS, isBeside ? Math.floor(columns * 0.45) : columns)
+  const menuRows = isBeside ? 0 : menu.entries.length + LESSON_END_SPACING_ROWS
+  const entry = menu.entries.find(({ value }) => value === state.highlighted)
+  const summary = [
+    ...lessonSummaryLines(lesson, context, { columns: width, rows: rows - menuRows }),
+    ...(theme.screenReader && entry ? [line(`${theme.glyph.pointer} ${entry.label}`)] : []),
+  ]
+  const { count } = pagePosition(lesson, mainPath(lesson.pages).findLast(({ skipped }) => !skipped)!)
+  const hasDots = !theme.screenReader && size.columns >= PAGE_TERMINAL_SIZE.columns
+  return (
+    <Screen
+      context={context}
+      title={menu.title}
+      indicator={
+        <StyledText style="ok">{`${hasDots ? theme.glyph.event.repeat(count) : ''}  ${count}/${count}`}</StyledText>
+      }
+      proseColumns={columns}
+      prose={
+        <Box flexDirection={isBeside ? 'row' : 'column'} columnGap={PANE_GAP_COLUMNS} rowGap={1}>
+          <Box width={width} flexShrink={0} flexDirection="column">
+            <Lines lines={summary} />
+          </Box>
+          <Menu
+            entries={menu.entries}
+            highlightedValue={state.highlighted}
+            jumps={state.jumps}
+            rows={isBeside ? rows : Math.max(1, rows - summary.length - 1)}
+            send={send}
+          />
+        </Box>
+      }
+      commonKeyHints={[
+        { key: 'enter', label: entry === menu.entries[0] ? 'go on' : 'open' },
+        ...(menu.entries.length > 1 ? [{ key: '↑ ↓', label: 'choose' }] : []),
+        { key: 'esc', label: 'home' },
       ]}
     />
   )
@@ -99,6 +146,7 @@ export const MenuScreen = (props: MenuScreenProps): ReactNode => {
   const { context, state, origin, send } = props
   const menu = menuViewOf(context, state, origin)
   if (state.kind === 'routes' || state.kind === 'way-on') return <RoutesMenu {...props} menu={menu} />
+  if (state.kind === 'lesson-end') return <LessonEndMenu {...props} menu={menu} lesson={state.lesson} />
   const isSearch = state.kind === 'search'
   const { proseColumns, isSideBySide } = layoutOf(context.size)
   // A long title and its progress may extend into the gap between the panes.
@@ -108,7 +156,7 @@ export const MenuScreen = (props: MenuScreenProps): ReactNode => {
     ...(isSearch ? [line(`/${state.query}_`, 'accent')] : []),
     ...(remark ? [line(remark, 'dim')] : []),
   ].flatMap(text => wrapText(text, proseColumns))
-  const hasHiddenPane = !isSideBySide && !context.theme.screenReader && state.kind !== 'help' && menu.entries.length > 0
+  const hasHiddenPane = !isSideBySide && !context.theme.screenReader && menu.entries.length > 0
   const hiddenPane = context.focus === 'stage' ? 'list' : 'details'
   return (
     <Screen
@@ -117,7 +165,7 @@ export const MenuScreen = (props: MenuScreenProps): ReactNode => {
       indicator={
         state.kind === 'home' ? (
           <StyledText style="dim">learn distributed systems by breaking them</StyledText>
-        ) : state.kind === 'optional-pages' || state.kind === 'route-end' ? (
+        ) : state.kind === 'route-end' ? (
           <NextReview context={context} />
         ) : null
       }
@@ -135,8 +183,9 @@ export const MenuScreen = (props: MenuScreenProps): ReactNode => {
       )}
       stage={rows => drawMenuPreview(props, menu, rows)}
       screenReaderGetsFullStage
+      hasHelp={!isSearch || state.query === ''}
       commonKeyHints={[
-        ...(hasHiddenPane ? [{ key: 'tab', label: hiddenPane }] : []),
+        ...(hasHiddenPane ? [{ key: 'tab', label: hiddenPane, priority: 1 }] : []),
         { key: '↑ ↓', label: 'choose' },
         { key: 'enter', label: state.kind === 'home' && state.highlighted === 'continue' ? 'go on' : 'open' },
         ...(state.kind === 'home' ? [] : [{ key: 'esc', label: 'back' }]),
@@ -144,7 +193,6 @@ export const MenuScreen = (props: MenuScreenProps): ReactNode => {
           ? []
           : [
               { key: '/', label: 'search' },
-              { key: '?', label: 'help' },
               { key: 'q', label: 'quit' },
             ]),
       ]}

@@ -94,14 +94,16 @@ export const IncidentScreen = ({ context, state }: ScreenComponentProps<Incident
   const wasSolvedBefore = savedIncidentShareText(context.progress, id) !== undefined && !hasActed(state.simulation)
   const indicator = wasSolvedBefore ? 'solved; y copies result' : state.phase.kind !== 'debrief' && level?.status
   const pageKeys = keys.map(({ key, label }) => ({ key, label, priority: 2 }))
-  const commonKeys = [...footer, { key: '?', label: 'help' }]
   const body =
     page.isFullWidth && !context.theme.screenReader
-      ? { ...fullWidthBodyOf(page, drawStage, context), commonKeyHints: [...pageKeys, ...commonKeys] }
+      ? { ...fullWidthBodyOf(page, drawStage, context), commonKeyHints: [...pageKeys, ...footer] }
       : {
           ...splitBodyOf(page, drawStage, context),
-          keys: [...(options.length === 0 ? [] : [{ key: `1-${options.length}`, label: 'choose' }]), ...pageKeys],
-          commonKeyHints: commonKeys,
+          keys: [
+            ...(options.length === 0 ? [] : [{ key: `1-${options.length}`, label: 'choose', priority: 1 }]),
+            ...pageKeys,
+          ],
+          commonKeyHints: footer,
         }
   return (
     <Screen
@@ -109,6 +111,7 @@ export const IncidentScreen = ({ context, state }: ScreenComponentProps<Incident
       title={isIncidentDate(id) ? `The incident of ${id}` : `On call: incident ${id}`}
       indicator={indicator ? <StyledText style="dim">{indicator}</StyledText> : null}
       screenReaderGetsFullStage
+      hasHelp={state.phase.kind !== 'filter' || state.filter === ''}
       {...body}
     />
   )

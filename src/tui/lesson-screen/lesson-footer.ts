@@ -8,11 +8,12 @@ import { enterActionOf } from '../lesson/lesson-keys.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { stagePlanOf } from '../lesson/page-frame.ts'
 import { triesTableOf } from '../lesson/page-run.ts'
-import { isPageLive } from '../lesson/run-status.ts'
+import { isPageDone } from '../lesson/page-status.ts'
+import { hasTimeBar, isPageLive } from '../lesson/run-status.ts'
 import { kindOf, quizOfPage } from '../lesson/tasks/kinds.ts'
 import { ownsBackspace } from '../question/answer-input.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import { type KeyHint, MAX_FOOTER_KEYS } from '../screen/keys.tsx'
+import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf } from '../screen/layout.ts'
 import { type TabDestination, tabKeyDestination } from '../stage/tab-cycle.ts'
 import { type NextActivity, shortLabelOfNextActivity } from '../workshop/plan-order.ts'
@@ -62,21 +63,23 @@ const spaceLabelOf = ({ run }: LessonState): string => {
 const runHints = (state: LessonState): readonly KeyHint[] => {
   const { task, run, controls } = state
   if (!isPageLive(state)) return []
+  const hasGoal = kindOf(state).enter(state).does === 'skip'
   const { switches, moves } = controls
   const { direction } = run
   const isAboutItsEnd = direction.kind === 'try' || (direction.kind === 'prediction' && direction.playsToEnd)
   const goal = kindOf(state).openGoal?.(state)
   // A goal's first try is the setting with which its page opens.
   const hasFailedTry = state.tries.length > (task.kind === 'puzzle' ? 0 : 1)
+  const change = { key: switches.length > 1 ? '↑↓←→' : '← →', label: 'change', priority: 7.2, isWayOn: hasGoal }
+  // The labels are equally long, so that the row holds still.
+  const play = { key: 'space', label: spaceLabelOf(state).padEnd('replay'.length), priority: isAboutItsEnd ? 4.8 : 7 }
   return [
-    ...(switches.length > 0 ? [{ key: '↑ ↓', label: 'choose', priority: moves.length > 0 ? 1 : 5 }] : []),
-    switches.length > 0 ? { key: '← →', label: 'change', priority: 6 } : { key: '← →', label: 'step', priority: 3 },
-    // The labels are equally long, so that the row holds still.
-    {
-      key: 'space',
-      label: spaceLabelOf(state).padEnd('replay'.length),
-      priority: isAboutItsEnd ? 4.8 : 7,
-    },
+    ...(switches.length > 0 ? [change] : []),
+    ...(switches.length === 0 && moves.length > 0 && hasGoal
+      ? [{ key: moves.join(' '), label: 'your move', short: 'move', isWayOn: true }]
+      : []),
+    ...(hasTimeBar(state) || !(showsResult(run) || isPageDone(state)) ? [play] : []),
+    ...(hasTimeBar(state) && switches.length === 0 ? [{ key: '← →', label: 'step', priority: 3 }] : []),
     ...(moves.length > 0 ? [{ key: 'u', label: 'undo', priority: 4 }] : []),
     ...(goal
       ? [{ key: 't', label: goal.tips.length > 0 ? 'tip' : 'solution', priority: hasFailedTry ? 5.5 : 4.5 }]
@@ -86,7 +89,7 @@ const runHints = (state: LessonState): readonly KeyHint[] => {
 
 const taskHints = (state: LessonState, enter: KeyHint, { progress }: ScreenContext): readonly KeyHint[] => {
   const own = kindOf(state).keyHints?.(state, enter, progress)
-  return own?.map(hint => ({ ...hint, priority: 8 })) ?? [...runHints(state), enter]
+  return own?.map(hint => ({ priority: 8, ...hint })) ?? [...runHints(state), enter]
 }
 
 /** `extra` are keys that the screen adds, and `own` replaces those of the page's task. */
@@ -103,15 +106,12 @@ export const lessonKeyHints = (
   const ofTask = own === undefined ? taskHints(state, enterHint(state, context, afterLesson), context) : []
   // The cursor in a list of options takes enter before the page does.
   const isChoosing = context.optionCursor !== undefined && ofTask.length > 0 && state.task.kind !== 'questions'
-  const hints = [
+  return [
     ...[...extra, ...(own ?? [])].map(hint => ({ priority: 8, ...hint })),
     ...(isChoosing
       ? [...ofTask.filter(({ key }) => key !== 'enter'), { key: 'enter', label: 'choose', priority: 8 }]
       : ofTask),
     ...(tab === null ? [] : [{ key: 'tab', label: tab.label, priority: isTabEssential ? 7.5 : 0 }]),
     backHint(state, context),
-    { key: '?', label: 'help', priority: 9 },
   ]
-  const kept = hints.toSorted((a, b) => (b.priority ?? 0) - (a.priority ?? 0)).slice(0, MAX_FOOTER_KEYS)
-  return hints.filter(hint => kept.includes(hint))
 }

@@ -12,7 +12,8 @@ import { isFullWidthPage } from '../../course/lesson/to-remember-page.ts'
 import { currentPageOf, isLastPage } from '../../course/play/page-position.ts'
 import { findRoute } from '../../course/route/route.ts'
 import { formatCount } from '../../kernel/plural.ts'
-import { activityAfterLesson, offeredOptionalPages } from '../home/optional-pages.ts'
+import { formatUsAsSeconds } from '../../kernel/time.ts'
+import { activityAfterLesson, showsLessonEnd } from '../home/lesson-end.ts'
 import { chapterMarkOf } from '../lesson/chapter-mark.ts'
 import { describeExerciseOffers } from '../lesson/exercise-offer.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
@@ -99,9 +100,7 @@ const activityAfterLastPage = (
     return { label: labelOfNextOnRoute(route, entryAfterStop(routeListOf(route.id, context), id)) }
   }
   if (optional && lessonProgress(context.progress, id).status !== 'finished') return { label: 'the main lesson' }
-  return !optional && offeredOptionalPages(context, id).length > 0
-    ? { label: 'going deeper' }
-    : activityAfterLesson(context, id)
+  return !optional && showsLessonEnd(context, id) ? { label: 'the summary' } : activityAfterLesson(context, id)
 }
 
 const workshopFooterOf = (state: LessonState, { workshop: { role } }: ScreenContext): WorkshopFooter | null =>

@@ -3,17 +3,16 @@ import { isToRememberPage } from '../../course/lesson/to-remember-page.ts'
 import { type ToolInLesson, toolsOf } from '../../course/lesson/tool.ts'
 import { currentPageOf } from '../../course/play/page-position.ts'
 import { joinWithOr } from '../../kernel/join-words.ts'
-import type { KeyHint } from '../screen/keys.tsx'
 import type { LessonState } from './lesson-state.ts'
 
 const MAX_TOOLS_IN_HINT = 3
 
-/** The menu behind `?` has the tools on every page, but only "To remember" points there. */
-export const toolsHintOf = (state: LessonState): KeyHint | null => {
+/** "More" has the tools on every page, but only "To remember" points there. */
+export const describeTools = (state: LessonState): string | null => {
   const names = toolsOf(state.lesson).map(({ name }) => name)
   if (names.length === 0 || !isToRememberPage(currentPageOf(state))) return null
   const shown = names.length > MAX_TOOLS_IN_HINT ? [...names.slice(0, MAX_TOOLS_IN_HINT - 1), 'others'] : names
-  return { key: '?', label: `settings for ${joinWithOr(shown)}`, short: 'real settings' }
+  return `settings for ${joinWithOr(shown)}`
 }
 
 export const switchListOf = ({ switches }: ToolInLesson): ProseBlock => ({

@@ -1,9 +1,8 @@
 import type { KeyAction } from '../keymap.ts'
 import type { LessonState } from './lesson-state.ts'
-import { moreHintOf } from './page-more.ts'
 import { whyWhatIfIsClosed } from './page-what-if.ts'
 import { isPageLive } from './run-status.ts'
-import { unplayedPredictionOf } from './tasks/kinds.ts'
+import { quizOfPage, unplayedPredictionOf } from './tasks/kinds.ts'
 
 /** Whether the page, as it stands, has a use for the action. Its help lists no others. */
 export const isActionAvailable = (state: LessonState, action: KeyAction): boolean => {
@@ -32,8 +31,9 @@ export const isActionAvailable = (state: LessonState, action: KeyAction): boolea
       return task.kind === 'goal' || task.kind === 'puzzle'
     case 'what-if':
       return whyWhatIfIsClosed(state) === null
-    case 'read-more':
-      return moreHintOf(state) !== null
+    case 'mark-sure':
+    case 'mark-guess':
+      return quizOfPage(state)?.feedback === null
     case 'vote-banner':
       return task.kind === 'predict'
     default:

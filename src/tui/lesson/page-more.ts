@@ -2,16 +2,23 @@ import { currentPageOf } from '../../course/play/page-position.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import type { LessonState } from './lesson-state.ts'
-import { quizOfPage } from './tasks/kinds.ts'
+import { describeTools } from './lesson-tools.ts'
+import { kindOf, quizOfPage } from './tasks/kinds.ts'
 
 export const moreHeadingOf = (subject: string | undefined): string =>
   subject === undefined ? 'More about this' : `More: ${sanitizeLine(subject)}`
 
-/** Null if the page has no "More", or is still asking the questions that come before its text. */
+/** False while the page is still asking the questions that come before its text. */
+export const hasMoreText = (state: LessonState): boolean =>
+  currentPageOf(state).more.length > 0 && quizOfPage(state) === null
+
+/** Null if "More" has only what it has on every page of the lesson. */
 export const moreHintOf = (state: LessonState): KeyHint | null => {
   const { task } = state
-  const { more, moreSubject } = currentPageOf(state)
-  if (more.length === 0 || quizOfPage(state) !== null) return null
+  const { moreSubject } = currentPageOf(state)
+  const tools = describeTools(state)
+  if (!hasMoreText(state)) return tools === null ? null : { key: '>', label: moreHeadingOf(tools), short: 'More' }
+  if (tools !== null) return { key: '>', label: `${moreHeadingOf(moreSubject)}, and real settings`, short: 'More' }
   // A puzzle's "More" discusses the solution, which nobody should read by accident.
   return task.kind === 'puzzle' && task.phase === 'open'
     ? { key: '>', label: moreHeadingOf('the solution'), short: 'More: solution' }

@@ -35,14 +35,14 @@ export const ProgressScreen = ({ context, state }: ScreenComponentProps<Progress
           ...hint('← →', 'the others', misses.length > 1),
           ...hint('enter', 'read the page', mistake?.page, 1),
           ...tryAgain,
-          { key: 'esc', label: 'back' },
+          { key: 'esc', label: 'back', priority: 1 },
         ]}
       />
     )
   }
   const room = { columns: Math.min(size.columns - 2, MAX_COLUMNS), rows: layoutOf(size).rows }
   const common = { context, title: 'Progress', indicator: <NextReview context={context} /> }
-  const back = { key: 'esc', label: 'back' }
+  const back = { key: 'esc', label: 'back', priority: 1 }
   if (view === null) return <Screen {...common} fullWidthLines={[]} commonKeyHints={[back]} />
   const choose = { key: '↑ ↓', label: 'choose', priority: -1 }
   if (state.topic === null) {

@@ -37,6 +37,8 @@ export const questionKeyHints = (quiz: QuizState, { calibration }: Progress): re
   const answerHint: KeyHint = {
     key: question.kind === 'estimate' ? '0-9' : digits,
     label: INSTRUCTIONS[question.kind],
+    isWayOn: true,
+    ...(question.kind === 'multiple' && { short: 'mark all right ones' }),
     ...(question.kind === 'estimate' && { short: 'type' }),
   }
   const marks = certaintyKeysOf(input).map(({ key, label, certainty }) => ({
@@ -50,7 +52,7 @@ export const questionKeyHints = (quiz: QuizState, { calibration }: Progress): re
 }
 
 export const keyHintsForSubmitting = ({ input: { format } }: QuizState): readonly KeyHint[] =>
-  format === 'multiple' || format === 'number' ? [{ key: 'enter', label: 'done' }] : []
+  format === 'multiple' || format === 'number' ? [{ key: 'enter', label: 'done', priority: 9 }] : []
 
 const codeOf = (question: GradableQuestion): readonly string[] =>
   'code' in question && question.code ? question.code.trimEnd().split('\n') : []

@@ -74,10 +74,14 @@ const resultKeyHints = (state: TopicQuizState, context: ScreenContext): readonly
   const { pages, current } = paginateMissedQuestions(state, context)
   const last = (pages[current] ?? []).findLastIndex(({ page }) => page !== undefined) + 1
   return [
-    ...((pages[current]?.length ?? 0) > 1 ? [{ key: '↑ ↓', label: 'choose' }] : []),
-    ...(last === 0 ? [] : [{ key: last === 1 ? '1' : `1-${last}`, label: 'read the page' }]),
+    ...((pages[current]?.length ?? 0) > 1 ? [{ key: '↑ ↓', label: 'choose', priority: -2 }] : []),
+    ...(last === 0
+      ? []
+      : [{ key: last === 1 ? '1' : `1-${last}`, label: 'read the page', short: 'read', priority: -1 }]),
     ...(pages.length > 1 ? [{ key: '← →', label: 'more' }] : []),
-    ...(mistakesOf(state).length > 0 ? [{ key: QUIZ_RETRY_KEY, label: 'try the mistakes again' }] : []),
+    ...(mistakesOf(state).length > 0
+      ? [{ key: QUIZ_RETRY_KEY, label: 'try the mistakes again', short: 'try again' }]
+      : []),
   ]
 }
 

@@ -75,7 +75,7 @@ export const TrackRecapScreen = ({ context, state }: ScreenComponentProps<TrackR
         : { stage: [], fullWidthLines: mistakeLines })}
       keys={mistakes.length > 1 ? [{ key: '← →', label: 'your other surprises' }] : []}
       commonKeyHints={[
-        { key: 'enter', label: next === null ? 'go on' : `next: ${next.title}` },
+        { key: 'enter', label: next === null ? 'go on' : `next: ${next.title}`, short: 'go on' },
         { key: 'esc', label: 'back' },
       ]}
     />

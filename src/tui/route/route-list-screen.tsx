@@ -112,7 +112,6 @@ export const RouteListScreen = ({
         { key: 'enter', label: 'open', priority: 1 },
         ...(isPractice(highlighted) ? [skip] : []),
         { key: 'esc', label: 'back' },
-        { key: '?', label: 'help' },
       ]}
     />
   )

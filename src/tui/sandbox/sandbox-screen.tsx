@@ -89,7 +89,7 @@ export const SandboxScreen = ({ context, state }: ScreenComponentProps<SandboxSt
     title: `Sandbox: ${session.lab.title}`,
     ...(leavesOut && layout.isSideBySide && { subtitle: line(leavesOut, 'dim') }),
     indicator: <ExperimentDots {...state.experiments} />,
-    commonKeyHints: [...(modeKeyHints(state) ?? runKeyHints(state, context)), { key: '?', label: 'help' }],
+    commonKeyHints: modeKeyHints(state) ?? runKeyHints(state, context),
   }
   const isFullWidth =
     mode.kind !== 'sweep' &&

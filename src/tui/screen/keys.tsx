@@ -12,6 +12,8 @@ export interface KeyHint {
   readonly short?: string
   /** In a full bottom row, the lowest priority is dropped first, and among equals the rightmost. Default 0. */
   readonly priority?: number
+  /** Stands first in the footer. By default that is enter, or else the first key. */
+  readonly isWayOn?: boolean
   /** For a knob's key, the knob's current value. */
   readonly current?: string
   /** For a knob's key, all its values in the order in which the key cycles through them. */
@@ -50,7 +52,7 @@ export const hintLine = (hint: KeyHint, dimmed = false, screenReader = false): L
         ...hintTextAfterKey(hint, screenReader).map((span): TextSpan => (dimmed ? { ...span, style: 'dim' } : span)),
       ]
 
-export const MAX_FOOTER_KEYS = 5
+const MAX_FOOTER_KEYS = 5
 
 const MARGIN_COLUMNS = 1
 const USUAL_GAP_COLUMNS = 3
@@ -95,13 +97,25 @@ export const shortenAndWrapKeyHints = (
   return wrapKeyHints(collapseKnobHints(hints, hasRoom), columns)
 }
 
-/** The last hint is never dropped, because it is usually `?`, which lists all keys. */
-export const fitCommonKeyHints = (hints: readonly KeyHint[], columns: number): readonly KeyHint[] => {
-  if (hints.length < 3 || fitInOneRow(hints, columns)) return hints
-  const shortened = hints.map(hint => ({ ...hint, label: hint.short ?? hint.label }))
-  if (fitInOneRow(shortened, columns)) return shortened
-  const priorities = hints.slice(0, -1).map(({ priority = 0 }) => priority)
-  return fitCommonKeyHints(shortened.toSpliced(priorities.lastIndexOf(Math.min(...priorities)), 1), columns)
+const HELP: KeyHint = { key: '?', label: 'keys' }
+
+const withoutLeastImportant = (hints: readonly KeyHint[]): readonly KeyHint[] => {
+  const priorities = hints.map(({ priority = 0 }) => priority)
+  return hints.toSpliced(priorities.lastIndexOf(Math.min(...priorities)), 1)
+}
+
+/** The way on, the most important other keys that there is room for, and `?`, which lists them all. */
+export const fitCommonKeyHints = (hints: readonly KeyHint[], columns: number, hasHelp = true): readonly KeyHint[] => {
+  const words = hints.filter(({ key }) => key === '')
+  const keys = hints.filter(({ key }) => key !== '' && key !== HELP.key)
+  const wayOn = keys.find(({ isWayOn }) => isWayOn) ?? keys.find(({ key }) => key === 'enter') ?? keys[0]
+  const rowWith = (others: readonly KeyHint[]): readonly KeyHint[] => {
+    const row = [...words, ...(wayOn ? [wayOn] : []), ...others, ...(hasHelp ? [HELP] : [])]
+    const form = fitInOneRow(row, columns) ? row : row.map(hint => ({ ...hint, label: hint.short ?? hint.label }))
+    const fits = row.length - words.length <= MAX_FOOTER_KEYS && fitInOneRow(form, columns)
+    return fits || others.length === 0 ? form : rowWith(withoutLeastImportant(others))
+  }
+  return rowWith(keys.filter(hint => hint !== wayOn))
 }
 
 interface KeyHintRowProps {

@@ -50,6 +50,8 @@ interface ScreenProps {
   readonly commonKeyHints: readonly KeyHint[]
   /** Whether enter has more words to show before it does what its hint says. */
   readonly readsOn?: boolean
+  /** False where `?` does not list the keys, as in a text that is being typed. */
+  readonly hasHelp?: boolean
   /** The keys for further reading, the most important first, in the row under the words. */
   readonly readingHints?: readonly KeyHint[]
 }
@@ -119,17 +121,17 @@ const TitleRow = ({ title, status, indicator }: ScreenProps): ReactNode => (
   </Box>
 )
 
-const READ_ON: KeyHint = { key: 'enter', label: 'read on', priority: Number.POSITIVE_INFINITY }
+const READ_ON: KeyHint = { key: 'enter', label: 'read on', isWayOn: true }
 
 const footerHintsOf = (
-  { context, keys = [], commonKeyHints, readsOn }: ScreenProps,
+  { context, keys = [], commonKeyHints, readsOn, hasHelp }: ScreenProps,
   hidesPane: boolean,
 ): readonly KeyHint[] => {
   const own = [...keys, ...commonKeyHints]
   const hints = readsOn ? [READ_ON, ...own.filter(({ key }) => key !== 'enter' && key !== '')] : own
   const tab = { key: 'tab', label: context.focus === 'prose' ? 'picture' : 'words', priority: Number.POSITIVE_INFINITY }
   const needsTab = hidesPane && hints.every(({ key }) => key !== 'tab')
-  return fitCommonKeyHints(needsTab ? [tab, ...hints] : hints, context.size.columns)
+  return fitCommonKeyHints(needsTab ? [...hints, tab] : hints, context.size.columns, hasHelp)
 }
 
 /** The frame of every screen: its margins, its title, its panes, a row for notices and a row of keys. */

@@ -8,6 +8,7 @@ import { layoutOf } from './layout.ts'
 export interface ScrollWindow {
   readonly lines: Line[]
   readonly keys: KeyHint[]
+  readonly isAtEnd: boolean
   /** The new offset, in lines. It may be past the end of the text, which `scrollWindowOf` corrects. */
   topAfterKey(key: string): number
 }
@@ -25,6 +26,7 @@ export const scrollWindowOf = (lines: readonly Line[], { size, theme }: ScreenCo
       ...(top > 0 ? [{ key: '↑', label: 'more above' }] : []),
       ...(top < lastTop ? [{ key: '↓', label: 'more below' }] : []),
     ],
+    isAtEnd: top === lastTop,
     topAfterKey: key => {
       const [up, down] = [Math.max(0, top - step), Math.min(lastTop, top + step)]
       return lookup({ up, pageup: up, down, pagedown: down, home: 0, end: lastTop }, withViKeys(key)) ?? top

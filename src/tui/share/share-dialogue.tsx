@@ -29,7 +29,8 @@ export const ShareDialogue = ({ context, state: code }: ScreenComponentProps<str
       title="This run as one line of text"
       fullWidthLines={[...rows, ...below]}
       edgeToEdge
-      keys={exports.map(({ label }, index) => ({ key: `${index + 1}`, label }))}
+      hasHelp={false}
+      keys={[{ key: exports.map((_, index) => index + 1).join(' '), label: 'choose' }]}
       commonKeyHints={[{ key: 'esc', label: 'back' }]}
     />
   )

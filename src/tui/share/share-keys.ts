@@ -3,7 +3,7 @@ import type { Lab } from '../../lab/definition/lab.ts'
 import { isWhatIfCode } from '../../lab/session/run-code.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 
-/** `label` is an option's short name in the footer. */
+/** `label` is an option's short name in a notice. */
 const SHARE_OPTIONS = [
   { format: 'svg', label: 'picture', menuText: 'Save an animation (SVG)' },
   { format: 'cast', label: 'recording', menuText: 'Save a recording for asciinema' },

@@ -85,6 +85,7 @@ export const BannerScreen = ({ context, state }: ScreenComponentProps<LessonStat
       fullWidthLines={drawLargeText(largeText, tone, { columns: size.columns - 2, rows: layoutOf(size).rows }, theme)}
       notice={notice ?? caption}
       commonKeyHints={keys}
+      hasHelp={false}
     />
   )
 }

@@ -22,6 +22,7 @@ export interface NextActivity {
   readonly label: string
   /** A crowded footer shortens a lesson's title to "next lesson". */
   readonly isLesson?: boolean
+  readonly minutes?: number
 }
 
 /** A workshop's plan mixes lessons and exercises, so there the label names the kind of activity. */

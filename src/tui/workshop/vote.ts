@@ -70,7 +70,7 @@ export const footerDuringVote = ({ task, lesson }: LessonState, role: WorkshopRo
     if (rounds === 0) return { instruction, keys: [{ key: digits, label: 'vote' }] }
     return {
       instruction: `You voted ${votedDigit}. Hold it up, and play when everybody has voted.`,
-      keys: [holdUpHint, { key: 'space', label: 'play' }],
+      keys: [holdUpHint, { key: 'space', label: 'play', isWayOn: true }],
     }
   }
   if (role === 'instructor')
@@ -82,10 +82,10 @@ export const footerDuringVote = ({ task, lesson }: LessonState, role: WorkshopRo
   return rounds === 1
     ? {
         instruction: `You voted ${votedDigit}. Hold it up, then talk to your neighbour.`,
-        keys: [holdUpHint, { key: digits, label: 'vote again' }],
+        keys: [holdUpHint, { key: digits, label: 'vote again', isWayOn: true }],
       }
     : {
         instruction: `Your second vote is ${votedDigit}. Play it when everybody has voted.`,
-        keys: [holdUpHint, { key: 'space', label: 'play' }],
+        keys: [holdUpHint, { key: 'space', label: 'play', isWayOn: true }],
       }
 }

@@ -41,7 +41,7 @@ export const missing = (trial: Trial, said: readonly string[]): readonly string[
     .filter(one => !text.includes(one) && !below.includes(one))
   return [
     ...lost,
-    ...(footer.endsWith('? help') && footer.split(/ {2,}/).length <= 5 ? [] : [`the footer is "${footer}"`]),
+    ...(footer.endsWith('? keys') && footer.split(/ {2,}/).length <= 5 ? [] : [`the footer is "${footer}"`]),
     ...(rows.some(row => row.includes('…')) ? ['the screen has an ellipsis'] : []),
     ...rows.filter(row => stringWidth(row) > columns).map(row => `too wide: ${row.trim()}`),
   ]

@@ -214,7 +214,7 @@ describe('practice', () => {
 
   it('stands between the lessons of the whole course too', () => {
     const trial = turnPastEnd(new Trial(course).openPage('start/one-click', 'your-turn'))
-    if (trial.screen.kind === 'optional-pages') trial.choose('move-on')
+    if (trial.screen.kind === 'lesson-end') trial.choose('move-on')
     expect(text(trial)).toMatch(/The whole course.*› +Exercise: Pay once.*netsplit-exercises/s)
     expect(text(new Trial(course).withJournal(trial.journal))).toContain('Next: Exercise: Pay once')
     expect(trial.press('s').lesson.lesson.id).toBe('start/why-distribute')
@@ -231,7 +231,7 @@ it('the final quiz can be taken first, which does not finish the route', () => {
 describe('a lesson beside the route', () => {
   const aside = () =>
     new Trial(course).choose('route interview').press('enter escape escape').openPage('scaling/sharding', 'your-turn')
-  const finish = trial => (turnPastEnd(trial).screen.kind === 'optional-pages' ? trial.choose('move-on') : trial)
+  const finish = trial => (turnPastEnd(trial).screen.kind === 'lesson-end' ? trial.choose('move-on') : trial)
 
   it('leads back to the route when it ends', () => {
     const trial = finish(aside())

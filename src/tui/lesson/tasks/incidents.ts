@@ -30,6 +30,6 @@ export const incidentsKind: TaskKind<IncidentsTask> = {
       ...line(`${id} `, 'key'),
       ...(task.solved.includes(id) ? line(`Incident ${id} ✓ solved`, 'ok') : line(`Take incident ${id}`)),
     ]),
-  keyHints: ({ task }, enter) => [{ key: task.incidents.join(' '), label: 'take an incident' }, enter],
+  keyHints: ({ task }, enter) => [{ key: task.incidents.join(' '), label: 'take an incident', isWayOn: true }, enter],
   options: ({ task }) => ({ id: 'incidents', digits: task.incidents.map(Number) }),
 }

@@ -95,7 +95,8 @@ export const testPages = (id, course) => {
         if (task.kind === 'goal' || task.kind === 'incidents') enter()
         enter()
       }
-      if (trial.screen.kind === 'optional-pages') trial.choose(`${page + 2}`)
+      if (trial.screen.kind === 'lesson-end')
+        trial.choose(page + 1 < course.lesson(id).pages.length ? `${page + 2}` : 'move-on')
     }
     expect(isHere()).toBe(false)
     expect(seen.size).toBe(course.lesson(id).pages.length)

@@ -22,7 +22,7 @@ const placesOf = ({ rows }) => ({
   title: rows.findIndex((row, index) => index > 0 && /^ \S/.test(row)),
   goal: rows.findIndex(row => /^ [○◐✓] /.test(row)),
   time: rows.findIndex(row => / time [━╌●]/.test(row)),
-  footer: rows.findLastIndex(row => row.endsWith('? help')),
+  footer: rows.findLastIndex(row => row.endsWith('? keys')),
 })
 
 const expectToFitOtherScreens = trial => {

@@ -1,0 +1,71 @@
+import { currentPageOf } from '../../course/play/page-position.ts'
+import { groupBy } from '../../kernel/group-by.ts'
+import { formatKeyboardKey, type KeyBinding, keymap } from '../keymap.ts'
+import { exerciseOffersOf } from '../lesson/exercise-offer.ts'
+import { isActionAvailable } from '../lesson/page-actions.ts'
+import type { HelpState } from '../screen/help-screen.tsx'
+import type { KeyHint } from '../screen/keys.tsx'
+import { layoutOf } from '../screen/layout.ts'
+import { labKeyHints } from '../stage/lab-key-hints.ts'
+import { type AppModel, type AppScreen, currentScreen, keyScopesOf, stageRunOfScreen } from './model.ts'
+import { numberedOptionsOf } from './option-cursor.ts'
+
+/** A page lists only its own letters, because the lab's others belong to other pages. */
+const lettersOf = (screen: AppScreen): readonly KeyHint[] => {
+  if (screen.kind === 'exercise') return screen.state.judgingSetup.exercise.keys
+  const lab = stageRunOfScreen(screen)?.session.lab
+  if (lab === undefined) return []
+  const all = [...lab.keys.map(({ letter }) => letter), ...lab.knobs.flatMap(({ key }) => key ?? [])]
+  const letters = screen.kind === 'lesson' ? currentPageOf(screen.state).offeredKeys : all
+  return labKeyHints(lab, letters, {}).map(({ key, label, values }) => ({
+    key,
+    label: values ? `switch: ${label}` : label,
+  }))
+}
+
+const SCREENS_WITH_PAGES: readonly AppScreen['kind'][] = ['lesson', 'lesson-end', 'route-overview', 'atlas-system']
+const SCREENS_WITH_VIEWS: readonly AppScreen['kind'][] = [
+  'sandbox',
+  'what-if',
+  'exercise',
+  'design',
+  'own-design',
+  'progress',
+]
+
+const isUseful = (model: AppModel, { action }: KeyBinding): boolean => {
+  const screen = currentScreen(model)
+  if (action === undefined) return true
+  if (action === 'next-mode' && !layoutOf(model.size).isSideBySide) return true
+  if (screen.kind === 'lesson') return isActionAvailable(screen.state, action)
+  if (action === 'previous') return SCREENS_WITH_PAGES.includes(screen.kind)
+  return action !== 'next-mode' || SCREENS_WITH_VIEWS.includes(screen.kind)
+}
+
+const hintsOf = (bindings: readonly KeyBinding[]): readonly KeyHint[] =>
+  [...groupBy(bindings, ({ description }) => description)].map(([label, same]) => ({
+    key: same.map(({ keys }) => formatKeyboardKey(keys[0]!)).join(' '),
+    label,
+  }))
+
+export const helpOf = (model: AppModel): HelpState => {
+  const screen = currentScreen(model)
+  const letters = lettersOf(screen)
+  const digits = numberedOptionsOf(model)?.digits ?? []
+  const bindings = keymap
+    .filter(({ scope, keys }) => keyScopesOf(screen).includes(scope) && !letters.some(({ key }) => keys.includes(key)))
+    .filter(binding => isUseful(model, binding))
+  return {
+    scrolledRows: 0,
+    own: [
+      ...(digits.length > 0 ? [{ key: `${digits[0]}-${digits.at(-1)}`, label: 'choose, as do ↑ ↓ and enter' }] : []),
+      ...letters,
+      ...(screen.kind === 'lesson' ? exerciseOffersOf(screen.state, model) : []),
+      ...hintsOf(bindings.filter(({ scope }) => scope !== 'everywhere')),
+    ],
+    general: [
+      ...hintsOf(bindings.filter(({ scope }) => scope === 'everywhere')),
+      ...(model.workshop.role === 'alone' ? [] : [{ key: '@', label: 'go to a lesson and page' }]),
+    ],
+  }
+}

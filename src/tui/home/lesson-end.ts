@@ -1,0 +1,95 @@
+import { allLessons, type OptionalPageSummary } from '../../course/catalogue/course.ts'
+import { lessonProgress } from '../../course/learner/progress.ts'
+import type { Lesson } from '../../course/lesson/lesson.ts'
+import { isPageRead } from '../../course/lesson/page-aliases.ts'
+import { unopenedPageAt } from '../../course/play/opened-page.ts'
+import { whatIfsOfPage } from '../../course/play/page-baseline.ts'
+import type { Lab } from '../../lab/definition/lab.ts'
+import type { WhatIfQuestion } from '../../lab/definition/tasks.ts'
+import { quizAfterLesson } from '../../workshop/closing-quiz.ts'
+import { caseAfterLesson } from '../../workshop/stand-in-cases.ts'
+import { findTrackToRecap, TRACK_RECAP_TITLE } from '../review/track-recap.ts'
+import { labelOfEntry } from '../route/route-list.ts'
+import { sanitizeLine } from '../sanitize.ts'
+import type { ScreenContext } from '../screen/context.ts'
+import type { DescribedMenuEntries } from '../screen/menu.tsx'
+import { type NextActivity, nextPlannedExercise } from '../workshop/plan-order.ts'
+import { lessonToOpenAfter } from './next-lesson.ts'
+import { listAfterLesson } from './next-step.ts'
+
+export interface LessonEndState {
+  readonly kind: 'lesson-end'
+  readonly lesson: Lesson
+  readonly lab: Lab
+  readonly highlighted: string
+}
+
+export const MOVE_ON_MENU_VALUE = 'move-on'
+export const WHAT_IF_MENU_VALUE = 'what-if'
+
+/** Pages that reveal the answer to a prediction are left out, because their titles would give it away. */
+const offeredOptionalPages = ({ course }: ScreenContext, lesson: string): readonly OptionalPageSummary[] =>
+  allLessons(course)
+    .find(({ id }) => id === lesson)
+    ?.optionalPages.filter(({ revealsPredictionAnswer }) => !revealsPredictionAnswer) ?? []
+
+/** A workshop moves on together, so it stops at a lesson's end only to offer optional pages. */
+export const showsLessonEnd = (context: ScreenContext, lesson: string): boolean =>
+  (context.workshop.role === 'alone' && !context.course.isWorkshopSelection) ||
+  offeredOptionalPages(context, lesson).length > 0
+
+/** Null if the home screen follows. Pass `finishedExercise` to get what follows that exercise of the lesson instead. */
+export const activityAfterLesson = (
+  context: ScreenContext,
+  lesson: string,
+  finishedExercise?: string,
+): NextActivity | null => {
+  if (nextPlannedExercise(context, lesson, finishedExercise))
+    return { label: finishedExercise === undefined ? 'the exercise' : 'another exercise' }
+  if (caseAfterLesson(context.course, lesson)) return { label: 'the next fallacy' }
+  if (quizAfterLesson(context.course, lesson)) return { label: 'the quiz' }
+  if (findTrackToRecap(context, lesson)) return { label: TRACK_RECAP_TITLE }
+  const list = listAfterLesson(context, lesson)
+  if (list !== undefined) return { label: list.practice ? labelOfEntry(list.practice) : 'your route' }
+  const next = lessonToOpenAfter(context, lesson)
+  return next === undefined ? null : { label: next.title, isLesson: true, minutes: next.minutes }
+}
+
+/** From the latest page that asks one, because its story is the freshest in the learner's mind. */
+export const closingWhatIfOf = ({
+  lesson,
+  lab,
+}: LessonEndState): { readonly page: number; readonly question: WhatIfQuestion } | undefined =>
+  lesson.pages
+    .flatMap(({ optional, skipped, task }, page) =>
+      optional || skipped || task.kind === 'puzzle' || task.kind === 'answer'
+        ? []
+        : whatIfsOfPage(unopenedPageAt(lesson, lab, page))
+            .slice(0, 1)
+            .map(question => ({ page, question })),
+    )
+    .at(-1)
+
+export const lessonEndEntries = (context: ScreenContext, state: LessonEndState): DescribedMenuEntries => {
+  const { id } = state.lesson
+  const { pagesRead } = lessonProgress(context.progress, id)
+  const next = activityAfterLesson(context, id)
+  const question = closingWhatIfOf(state)?.question.ask
+  const extras = [
+    ...(question === undefined ? [] : [{ value: WHAT_IF_MENU_VALUE, label: question }]),
+    ...offeredOptionalPages(context, id).map(page => ({
+      value: `${page.position}`,
+      label: page.title,
+      ...(isPageRead(page, pagesRead) && { suffix: ' read' }),
+    })),
+  ]
+  return [
+    {
+      value: MOVE_ON_MENU_VALUE,
+      label: `Next: ${next?.label ?? 'the home screen'}`,
+      ...(next?.minutes && { suffix: `  ${next.minutes} min` }),
+      endsGroup: true,
+    },
+    ...extras.map((entry, index) => (index === 0 ? { ...entry, heading: 'Or stay a little' } : entry)),
+  ].map(entry => ({ ...entry, label: sanitizeLine(entry.label), about: '' }))
+}
