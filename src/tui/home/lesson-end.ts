@@ -90,6 +90,6 @@ export const lessonEndEntries = (context: ScreenContext, state: LessonEndState):
       ...(next?.minutes && { suffix: `  ${next.minutes} min` }),
       endsGroup: true,
     },
-    ...extras.map((entry, index) => (index === 0 ? { ...entry, heading: 'Or stay a little' } : entry)),
+    ...extras.map((entry, index) => (index === 0 ? { ...entry, heading: 'Or stay a little, and go deeper' } : entry)),
   ].map(entry => ({ ...entry, label: sanitizeLine(entry.label), about: '' }))
 }

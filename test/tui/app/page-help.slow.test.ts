@@ -6,7 +6,7 @@ import { isActionAvailable } from '../../../src/tui/lesson/page-actions.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { keyMessage, Trial } from './trial.ts'
 
-const REFUSAL = /does nothing here|Answer first|no tip|no more to read|nothing to change|no run|first:/
+const REFUSAL = /does nothing here|Answer first|no tip|nothing to change|no run|first:/
 
 it.each(['start/one-click', 'cap/misconceptions', 'base/acid-or-base'])(
   '%s refuses no key that the help of a page lists',
@@ -14,7 +14,7 @@ it.each(['start/one-click', 'cap/misconceptions', 'base/acid-or-base'])(
     const refusals = bundledCourse.lesson(id).pages.flatMap(({ id: page }) => {
       const { model, screen, lesson } = new Trial(bundledCourse).openPage(id, page)
       return keymap
-        .filter(({ scope, action }) => keyScopesOf(screen).includes(scope) && isActionAvailable(lesson, action))
+        .filter(({ scope, action }) => keyScopesOf(screen).includes(scope) && action && isActionAvailable(lesson, action))
         .map(({ keys: [key] }) => `${page} ${key}: ${updateApp({ ...model, notice: null }, keyMessage(key))[0].notice}`)
         .filter(reply => REFUSAL.test(reply))
     })

@@ -58,7 +58,7 @@ test('a page that names a system links to it, and escape leads back to the lesso
   const { pages } = course.lesson('pacelc/four-quadrants')
   const page = pages.find(({ id }) => id === 'two-choices-four-quadrants')
   expect(proseLinkTargetsOf(page.blocks, 'system')).toEqual(['cassandra'])
-  const trial = new Trial(course).openPage('pacelc/four-quadrants', page.id).press('?')
+  const trial = new Trial(course).openPage('pacelc/four-quadrants', page.id).press('> s')
   expect(shown(trial)).toContain('About Cassandra')
   expect(trial.choose('system cassandra').screen.kind).toBe('atlas-system')
   expect(trial.press('escape').screen.kind).toBe('lesson')

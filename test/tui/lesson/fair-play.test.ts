@@ -153,7 +153,7 @@ it('"More" keeps the picture of its page', () => {
   const trial = open('## Page\nshow: lanes\n\nWords.\n\n### More\n\nMore words.\n')
   const stage = () => trial.rows.slice(2, -3).map(row => row.slice(34))
   const before = stage()
-  expect(trial.press('?').choose('further-reading').rows.join()).toContain('More words.')
+  expect(trial.press('>').rows.join()).toContain('More words.')
   expect(stage()).toEqual(before)
 })
 

@@ -30,7 +30,7 @@ it('skips optional pages and questions, and offers them once the lesson is finis
   expect(text(trial)).toMatch(/2\/4.*Question 1 of 1/s)
   trial.press('1 enter enter enter enter enter')
   expect(status(trial)).toBe('finished')
-  expect(text(trial)).toMatch(/Going deeper.*Move on.*Aside.*Corner.*More questions/s)
+  expect(text(trial)).toMatch(/Lesson finished.*Next: .*Aside.*Corner.*More questions/s)
   expect(text(trial.choose('5'))).toMatch(/going deeper.*1\/3.*Aside/s)
   expect(trial.press('enter enter').lesson.task.quiz.questions).toMatchObject([{ id: 'two' }])
 })

@@ -32,7 +32,7 @@ it('a long "More" scrolls beside the picture', () => {
   const stage = (): readonly string[] => trial.rows.slice(2, -3).map(row => row.slice(34).trimEnd())
   const words = (): string => trial.rows.map(row => row.slice(0, 32).trim()).join(' ')
   const picture = stage()
-  trial.press('?').choose('further-reading')
+  trial.press('>')
   const top = words()
   expect(top).toContain('↓ more below')
   trial.press('down down down')
@@ -70,8 +70,8 @@ it.each(['### More', '### More: '])('the bare heading "%s" is offered as "More a
   expect(trial.press('>').words).toContain('Everybody.')
 })
 
-it('the key > says that there is no more to read on a page without a "More"', () => {
-  expect(openWith('').press('>').words).toContain('There is no more to read here.')
+it('the key > offers the sources on a page without a "More"', () => {
+  expect(openWith('').press('>').words).toContain('Sources')
 })
 
 it('a large terminal unfolds "More" once the goal is reached', () => {

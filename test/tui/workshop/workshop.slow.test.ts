@@ -96,7 +96,9 @@ describe('in the room', () => {
       'start/why-distribute',
       bundledCourse,
     )
-    const trial = at(1, 'participant', course).press('?').choose('go-to')
+    const trial = at(1, 'participant', course).press('?')
+    expect(trial.rows.join()).toMatch(/@ +go to a lesson/)
+    trial.press('@')
     expect(screen(trial.press('1 . 4 0 enter'))).toContain('Lesson 1 has pages 1 to')
     expect(trial.press('1 . 2 enter').lesson.page).toBe(3)
     expect(screen(trial.press('@ 2 enter'))).toMatch(/Linearizable consistency.*Wait here/s)
