@@ -88,7 +88,7 @@ const toolEntries = (lesson: Lesson, page: Page): readonly SearchEntry[] => {
       keywords: tools.flatMap(tool => [...tool.aliases, ...settingNamesOf(tool)]).join(' '),
       text: [],
       about: [
-        "Opens the lesson's summary. Its \"More\" (>) says what these switches are called.",
+        'Opens the lesson\'s summary. Its "More" (>) says what these switches are called.',
         '',
         ...tools.map(({ name, switches }) => `${name}: ${switches.map(({ label }) => label).join(', ')}`),
       ].join('\n'),

@@ -3,7 +3,7 @@ import { sanitizeLine } from '../sanitize.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import type { LessonState } from './lesson-state.ts'
 import { describeTools } from './lesson-tools.ts'
-import { kindOf, quizOfPage } from './tasks/kinds.ts'
+import { quizOfPage } from './tasks/kinds.ts'
 
 export const moreHeadingOf = (subject: string | undefined): string =>
   subject === undefined ? 'More about this' : `More: ${sanitizeLine(subject)}`

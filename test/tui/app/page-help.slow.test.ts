@@ -14,7 +14,9 @@ it.each(['start/one-click', 'cap/misconceptions', 'base/acid-or-base'])(
     const refusals = bundledCourse.lesson(id).pages.flatMap(({ id: page }) => {
       const { model, screen, lesson } = new Trial(bundledCourse).openPage(id, page)
       return keymap
-        .filter(({ scope, action }) => keyScopesOf(screen).includes(scope) && action && isActionAvailable(lesson, action))
+        .filter(
+          ({ scope, action }) => keyScopesOf(screen).includes(scope) && action && isActionAvailable(lesson, action),
+        )
         .map(({ keys: [key] }) => `${page} ${key}: ${updateApp({ ...model, notice: null }, keyMessage(key))[0].notice}`)
         .filter(reply => REFUSAL.test(reply))
     })
