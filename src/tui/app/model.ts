@@ -270,12 +270,13 @@ const workOf = (screen: AppScreen): readonly BackgroundWork[] => {
  */
 export const backgroundWorkToRun = (model: AppModel): BackgroundWork | undefined => model.screens.flatMap(workOf).at(-1)
 
+export const isCovered = (model: AppModel): boolean =>
+  isTooSmall(model) || model.sharedRunCode !== null || model.workshop.banner !== null
+
 /** Ticks are sent only while this is true. */
 export const isScreenPlaying = (model: AppModel): boolean => {
   const screen = currentScreen(model)
-  const isShareDialogueOpen = model.sharedRunCode !== null
-  const isCovered = isTooSmall(model) || isShareDialogueOpen || model.workshop.banner !== null
-  if (isCovered) return false
+  if (isCovered(model)) return false
   if (screen.kind === 'incident') return isIncidentPlaying(screen.state)
   if (screen.kind === 'design') return isDesignPlaying(screen.state)
   if (screen.kind === 'own-design') return isOwnDesignPlaying(screen.state)

@@ -30,7 +30,7 @@ export const openRoutePage = (model: AppModel, route: Route, page: RoutePageRef)
 }
 
 export const openOverview = (model: AppModel, route: Route, overview: RouteOverview): AppUpdateResult => [
-  pushScreen(model, { kind: 'route-overview', state: { ...overview, route, scrolledRows: 0 } }),
+  pushScreen(model, { kind: 'route-overview', state: { ...overview, route } }),
   [],
 ]
 

@@ -1,22 +1,32 @@
 import { isDeepStrictEqual } from 'node:util'
 import { lookup } from '../../kernel/lookup.ts'
+import { showsFullWidthText } from '../exercise/exercise-state.ts'
+import { fullWidthTextOf } from '../exercise/full-width-text.ts'
 import type { PressedKey } from '../keymap.ts'
 import { pagedTextOfLesson } from '../lesson-screen/lesson-screen.tsx'
 import { withViKeys } from '../prose/list.ts'
 import { pagedTextOfQuiz } from '../quiz/topic-quiz-screen.tsx'
+import { pagedTextOfTrackRecap } from '../review/track-recap-screen.tsx'
+import { pagedTextOfRouteOverview } from '../route/route-overview.ts'
 import { hasUnread, type PagedText, readingOf, readsOn } from '../screen/pager.ts'
 import { requiredUnlockCode } from '../workshop/workshop.ts'
 import { updateScreen } from './background-messages.ts'
-import { type AppModel, currentScreen, isTooSmall } from './model.ts'
+import { type AppModel, currentScreen, isCovered } from './model.ts'
 
 const pagedTextOf = (model: AppModel): PagedText | null => {
   const screen = currentScreen(model)
-  if (isTooSmall(model) || model.sharedRunCode !== null || model.workshop.banner !== null) return null
+  if (isCovered(model)) return null
   switch (screen.kind) {
     case 'lesson':
       return requiredUnlockCode(screen.state, model.workshop) === null ? pagedTextOfLesson(screen.state, model) : null
     case 'quiz':
       return pagedTextOfQuiz(screen.state, model)
+    case 'exercise':
+      return showsFullWidthText(screen.state) ? fullWidthTextOf(screen.state, model) : null
+    case 'route-overview':
+      return pagedTextOfRouteOverview(screen.state, model)
+    case 'track-recap':
+      return pagedTextOfTrackRecap(screen.state, model)
     default:
       return null
   }
@@ -24,8 +34,9 @@ const pagedTextOf = (model: AppModel): PagedText | null => {
 
 /** What is on the screen when the learner presses a key, or resizes the terminal, counts as read. */
 export const withShownWordsRead = (model: AppModel): AppModel => {
+  if (isCovered(model)) return model
   const text = pagedTextOf(model)
-  return text === null ? model : { ...model, reading: readingOf(text, model) }
+  return { ...model, reading: text === null ? undefined : readingOf(text, model) }
 }
 
 /** A screen keeps its place while another covers it. */
@@ -47,7 +58,8 @@ const ARROW_KEYS = { up: -1, down: 1, home: -1, end: 1 } as const
 export const onPagingKey = (model: AppModel, key: PressedKey): AppModel | null => {
   const text = pagedTextOf(model)
   if (text === null) return null
-  if (key.action === 'next') return readsOn(text, model) ? readOn(model, text) : null
+  if (key.action === 'next' || (key.id === 'space' && text.use === 'article'))
+    return readsOn(text, model) ? readOn(model, text) : null
   const id = withViKeys(key.id)
   // Nobody should answer, or move a cursor through the options, before they have seen all of the question.
   if (text.use === 'question' && /^(\d|up|down)$/.test(id) && hasUnread(text, model))

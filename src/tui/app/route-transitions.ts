@@ -5,10 +5,10 @@ import type { PressedKey } from '../keymap.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { WHOLE_COURSE_MENU_VALUE } from '../route/route-entries.ts'
 import { entryAfterStop, routeListOf } from '../route/route-list.ts'
-import { type RouteOverviewState, scrollWindowOfRouteOverview } from '../route/route-overview.ts'
+import type { RouteOverviewState } from '../route/route-overview.ts'
 import { menuValueOf } from '../screen/menu-value.ts'
 import type { AppUpdateResult } from './app-message.ts'
-import { type AppModel, HOME_SCREEN, popScreen, replaceCurrentScreen } from './model.ts'
+import { type AppModel, HOME_SCREEN, popScreen } from './model.ts'
 import { openQuiz } from './open.ts'
 import { effectToOpenRoutePage, openOverview, openRouteEnd } from './open-route.ts'
 import { goOnTo, openRouteList, openSuggestion } from './route-list-transitions.ts'
@@ -49,8 +49,7 @@ export const onRouteOverviewKey = (
     const page = pagesOfRoute(route).findLast(({ lesson }) => !('stop' in state) || lesson === state.stop.lesson)
     return [popScreen(model), [effectToOpenRoutePage(route, page!)]]
   }
-  const scrolledRows = scrollWindowOfRouteOverview(state, model).topAfterKey(keyName)
-  return [replaceCurrentScreen(model, { kind: 'route-overview', state: { ...state, scrolledRows } }), []]
+  return [model, []]
 }
 
 export const onRouteEndChoice = (model: AppModel, routeId: string, value: string): AppUpdateResult => {

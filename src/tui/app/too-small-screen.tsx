@@ -1,6 +1,6 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
-import { blankLine, line } from '../line.ts'
+import { blankLine, clipLine, line } from '../line.ts'
 import { Lines } from '../prose/lines.tsx'
 import { isShortPane, MIN_PANEL_SIZE, MIN_TERMINAL_SIZE } from '../screen/layout.ts'
 import type { Size } from '../size.ts'
@@ -30,7 +30,7 @@ export const TooSmallScreen = ({ model }: { readonly model: AppModel }): ReactNo
     ['q', 'quit'],
   ].flatMap(([key = '', label]) => [...line(key, 'key'), ...line(` ${label}   `)])
   const columns = wrapWidthOf(Math.min(size.columns, MAX_COLUMNS), theme)
-  const lines = [...wrapToWidth(describeNeed(model), columns), blankLine, ...wrapToWidth(keys, columns)].slice(
+  const lines = [...wrapToWidth(describeNeed(model), columns), blankLine, clipLine(keys, size.columns)].slice(
     0,
     size.rows,
   )

@@ -3,7 +3,7 @@ import { type AtlasExperimentRow, formatExperimentResponse } from '../../course/
 import { blankLine, fitToWidth, joinColumns, type Line, line, lineWidth } from '../line.ts'
 import { StyledText } from '../prose/styled-text.tsx'
 import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
-import { layoutOf } from '../screen/layout.ts'
+import { bodyColumnsOf, layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { wrapText } from '../wrap-text.ts'
 import type { AtlasComparisonScreenState, SimulatedSystem } from './atlas-state.ts'
@@ -38,7 +38,7 @@ const drawComparison = (
   { size, theme }: ScreenContext,
 ): readonly Line[] => {
   const layout = layoutOf(size)
-  const width = size.columns - 2
+  const width = bodyColumnsOf(size)
   const half = Math.floor((width - GAP_COLUMNS) / 2)
   const halves = (draw: (side: SimulatedSystem) => readonly Line[]): readonly Line[] =>
     joinColumns(

@@ -10,7 +10,7 @@ import { alignLeftAndRight, type Line, line } from '../line.ts'
 import { Lines } from '../prose/lines.tsx'
 import { StyledText } from '../prose/styled-text.tsx'
 import type { ScreenComponentProps } from '../screen/context.ts'
-import { type Layout, layoutOf } from '../screen/layout.ts'
+import { bodyColumnsOf, type Layout, layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import type { Panel } from '../stage/panel.ts'
 import { rowsPanel } from '../stage/rows-panel.ts'
@@ -113,7 +113,7 @@ export const AtlasSystemScreen = ({ context, state }: ScreenComponentProps<Atlas
   const page = pages[state.page] ?? 'overview'
   const text = showsSources ? 'sources' : page
   const layout = layoutOf(size)
-  const columns = isFullWidth(text) ? Math.min(MAX_PROSE_COLUMNS, size.columns - 2) : layout.proseColumns
+  const columns = isFullWidth(text) ? Math.min(MAX_PROSE_COLUMNS, bodyColumnsOf(size)) : layout.proseColumns
   const showsPresets = !showsSources && PAGES_WITH_PRESETS.includes(page)
   const count = system.presets.length
   const pageKeys = [

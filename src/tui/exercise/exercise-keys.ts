@@ -1,9 +1,7 @@
 import { dirname } from 'node:path'
 import { nextExerciseInProject, startsFromPreviousSolution } from '../../course/exercises/exercise.ts'
 import { withLearnerInjectedFault } from '../../exercise/run/scenario.ts'
-import { lookup } from '../../kernel/lookup.ts'
 import { describeIdleKey, type PressedKey } from '../keymap.ts'
-import { withViKeys } from '../prose/list.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 import {
@@ -17,7 +15,6 @@ import {
   startReplay,
   toggleSearch,
 } from './exercise-state.ts'
-import { fullWidthTextLines, fullWidthTextRows } from './full-width-text.ts'
 import {
   isAtReplayEnd,
   pauseReplay,
@@ -34,7 +31,7 @@ export interface ExerciseTransition extends ScreenTransition<ExerciseState> {
 }
 
 const switchMode = (state: ExerciseState, mode: ExerciseState['mode']): ExerciseTransition => ({
-  state: { ...state, mode, panelGroupIndex: 0, scrolledRows: 0 },
+  state: { ...state, mode, panelGroupIndex: 0 },
   focus: 'prose',
 })
 
@@ -51,26 +48,17 @@ const resetNotice = ({ judgingSetup }: ExerciseState): string =>
 
 const onFullWidthTextKey = (
   state: ExerciseState,
-  { id, action }: PressedKey,
+  { action }: PressedKey,
   context: ScreenContext,
 ): ExerciseTransition => {
-  const rows = fullWidthTextRows(context)
-  const maxScroll = Math.max(0, fullWidthTextLines(state, context).length - rows)
   const leave: ExerciseTransition = { ...switchMode(state, 'run'), focus: state.mode === 'step' ? 'stage' : 'prose' }
-  const scrollBy = (by: number): ExerciseTransition => ({
-    state: { ...state, scrolledRows: Math.max(0, Math.min(maxScroll, state.scrolledRows + by)) },
-  })
-  const distances = { up: -1, down: 1, pageup: 2 - rows, pagedown: rows - 2, home: -maxScroll, end: maxScroll }
-  const distance = lookup(distances, withViKeys(id))
-  if (distance !== undefined) return scrollBy(distance)
   if (action === 'leave' || action === 'previous') return leave
   if (state.mode === 'step' && state.playback !== null && (action === 'left' || action === 'right'))
     return {
-      state: { ...state, scrolledRows: 0, playback: stepReplay(state.playback, action === 'left' ? -1 : 1) },
+      state: { ...state, playback: stepReplay(state.playback, action === 'left' ? -1 : 1) },
     }
   if (state.mode === 'step' && action === 'inspect-step') return leave
   if (action !== 'next' && action !== 'toggle-playback') return { state }
-  if (state.scrolledRows < maxScroll) return scrollBy(rows - 2)
   return state.mode === 'solution'
     ? (openNextExerciseOfProject(state, context) ?? { state, leaves: 'back', advancesInWorkshopPlan: true })
     : leave

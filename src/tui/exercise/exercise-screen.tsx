@@ -8,11 +8,12 @@ import { sanitizeLine } from '../sanitize.ts'
 import type { PracticeScreenProps, ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { isShortPane, layoutOf } from '../screen/layout.ts'
+import { readsOn, wordsInView } from '../screen/pager.ts'
 import { Screen } from '../screen/screen.tsx'
 import { lessonBeforeExercise, shortLabelOfNextActivity } from '../workshop/plan-order.ts'
 import { drawExerciseStage, drawShortPane, tabKeyDestinationInExercise } from './exercise-stage.ts'
 import { canSearchOn, type ExerciseState, hasPassedExercise, showsFullWidthText } from './exercise-state.ts'
-import { fullWidthTextLines, fullWidthTextRows } from './full-width-text.ts'
+import { fullWidthTextOf } from './full-width-text.ts'
 import { verdictLines } from './verdict-prose.ts'
 
 const hint = (key: string, label: string, applies = true): KeyHint[] => (applies ? [{ key, label }] : [])
@@ -29,11 +30,10 @@ const nextInPlanLabel = (context: ScreenContext, exercise: string): string | nul
 }
 
 export const ExerciseScreen = ({ context, state, nextOnRoute }: PracticeScreenProps<ExerciseState>): ReactNode => {
-  const { judgingSetup, attempt, playback, mode, scrolledRows, undoStack } = state
+  const { judgingSetup, attempt, playback, mode, undoStack } = state
   const { id, title, keys, warmUp } = judgingSetup.exercise
   const { exercises } = context.course
   const layout = layoutOf(context.size)
-  const rows = fullWidthTextRows(context)
   const isShort = isShortPane(context)
   const common = {
     context,
@@ -52,27 +52,26 @@ export const ExerciseScreen = ({ context, state, nextOnRoute }: PracticeScreenPr
   const canAdvance = continuesProject ? hasPassedExercise(state, context.progress) : nextLabel !== null
   const advanceHints = hint('>', nextLabel ?? '', canAdvance).map(withPriority)
   if (showsFullWidthText(state)) {
-    const lines = fullWidthTextLines(state, context)
+    const text = fullWidthTextOf(state, context)
     const other = LANGUAGES[otherLanguage(languageOfFile(judgingSetup.file))]
     const next =
-      scrolledRows + rows < lines.length
-        ? 'read on'
-        : mode === 'task'
-          ? 'watch it run'
-          : mode === 'solution'
-            ? (nextLabel ?? (nextOnRoute === null ? 'done' : `next: ${nextOnRoute}`))
-            : 'done'
+      mode === 'task'
+        ? 'watch it run'
+        : mode === 'solution'
+          ? (nextLabel ?? (nextOnRoute === null ? 'done' : `next: ${nextOnRoute}`))
+          : 'done'
     return (
       <Screen
         {...common}
-        fullWidthLines={lines.slice(scrolledRows, scrolledRows + rows)}
+        fullWidthLines={wordsInView(text, context)}
+        readsOn={readsOn(text, context)}
         commonKeyHints={[
           ...hint('enter', next),
           ...hint('← →', 'step', mode === 'step'),
           ...hint('e', 'edit'),
           ...hint('y', `use ${other.name}`, mode === 'task'),
           ...advanceHints,
-          ...hint('↑ ↓', 'scroll', lines.length > rows),
+          ...hint('↑ ↓', 'scroll', text.lines.length > text.rows),
           BACK,
         ]}
       />

@@ -2,7 +2,7 @@ import type { Exercise } from '../../course/exercises/exercise.ts'
 import type { JudgedRecording } from '../../exercise/judge/verdict.ts'
 import { joinColumns, type Line, line, plainText, truncateLine } from '../line.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import { isShortPane, type Layout, layoutOf, type Pane } from '../screen/layout.ts'
+import { bodyColumnsOf, isShortPane, type Layout, layoutOf, type Pane } from '../screen/layout.ts'
 import type { Size } from '../size.ts'
 import { drawMap } from '../stage/map/map.ts'
 import { clusterMapPanel } from '../stage/map/map-panel.ts'
@@ -158,7 +158,7 @@ export const drawExerciseStage = (state: ExerciseState, { size, theme }: ScreenC
   const layout = layoutOf(size)
   // The sequence diagram takes the whole screen, except for a margin of one column on each side.
   const showsDiagram = state.mode === 'timeline' && state.playback !== null
-  const width = showsDiagram ? size.columns - 2 : layout.stageColumns
+  const width = showsDiagram ? bodyColumnsOf(size) : layout.stageColumns
   return drawPanelStack(panelsOf(state, layout, theme), width, layout.rows, theme)
 }
 
@@ -182,7 +182,7 @@ const STORY_COLUMNS = 60
  */
 export const drawShortPane = (state: ExerciseState, { size, theme }: ScreenContext): readonly Line[] => {
   const { rows } = layoutOf(size)
-  const columns = size.columns - 2
+  const columns = bodyColumnsOf(size)
   const left = Math.max(MIN_VERDICT_COLUMNS, Math.min(MAX_VERDICT_COLUMNS, columns - GAP_COLUMNS - STORY_COLUMNS))
   const right = columns - GAP_COLUMNS - left
   const verdict = shortVerdictLines(state, { columns: left, rows }, theme)

@@ -20,7 +20,6 @@ export interface ExerciseState {
   readonly mode: 'task' | 'run' | 'timeline' | 'step' | 'solution'
   /** Which of the groups of panels that `tab` cycles through is above the story. */
   readonly panelGroupIndex: number
-  readonly scrolledRows: number
   /** Null while the verdict has no replay. */
   readonly playback: ReplayPlayback | null
   readonly replayIndex: number
@@ -39,7 +38,6 @@ export const initialExerciseState = (judgingSetup: JudgingSetup, inheritsPreviou
   attempt: { version: 0, text: '', isStarter: true, verdict: PENDING_VERDICT },
   mode: 'task',
   panelGroupIndex: 0,
-  scrolledRows: 0,
   playback: null,
   replayIndex: 0,
   undoStack: [],

@@ -14,7 +14,8 @@ import { languageOfFile } from '../../course/exercises/language.ts'
 import { blankLine, type Line, line } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import { layoutOf } from '../screen/layout.ts'
+import { bodyColumnsOf, layoutOf } from '../screen/layout.ts'
+import type { PagedText } from '../screen/pager.ts'
 import type { Style } from '../theme.ts'
 import { wrapAfterPrefix } from '../wrap-text.ts'
 import type { ExerciseState } from './exercise-state.ts'
@@ -66,13 +67,11 @@ const adviceIfStuck = (exercise: Exercise, exercises: readonly ExerciseSummary[]
     .filter(Boolean)
     .join('')
 
-export const fullWidthTextRows = (context: ScreenContext): number => layoutOf(context.size).rows
-
-export const fullWidthTextLines = (
+const fullWidthTextLines = (
   { judgingSetup: { exercise, file }, mode, playback }: ExerciseState,
   { size, course }: ScreenContext,
 ): Line[] => {
-  const columns = size.columns - 2
+  const columns = bodyColumnsOf(size)
   if (mode === 'step' && playback !== null) return stepDetailLines(exercise, playback, columns)
   if (mode === 'task')
     return proseLines(
@@ -82,4 +81,14 @@ export const fullWidthTextLines = (
   const { reasons: solutionExplanation, files } = exercise
   const note = hasSolutionInItsLanguage(exercise) ? '' : '\n\nWe have this solution only in TypeScript.'
   return [...proseLines(solutionExplanation + note, columns), blankLine, ...codeLines(files.solution.text, columns)]
+}
+
+export const fullWidthTextOf = (state: ExerciseState, context: ScreenContext): PagedText => {
+  const { judgingSetup, mode, playback } = state
+  return {
+    id: `${judgingSetup.file} ${mode} ${mode === 'step' ? playback?.step : ''}`,
+    lines: fullWidthTextLines(state, context),
+    rows: layoutOf(context.size).rows,
+    use: 'article',
+  }
 }

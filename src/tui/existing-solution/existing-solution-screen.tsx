@@ -3,7 +3,7 @@ import { blankLine, type Line, line } from '../line.ts'
 import { withOptionCursor } from '../prose/numbered-options.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenComponentProps } from '../screen/context.ts'
-import { isShortPane } from '../screen/layout.ts'
+import { bodyColumnsOf, isShortPane } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { wrapText } from '../wrap-text.ts'
 import type { ExistingSolutionPromptState } from './existing-solution.ts'
@@ -19,7 +19,7 @@ export const ExistingSolutionPromptScreen = ({
   context,
   state,
 }: ScreenComponentProps<ExistingSolutionPromptState>): ReactNode => {
-  const columns = context.size.columns - 2
+  const columns = bodyColumnsOf(context.size)
   return (
     <Screen
       context={context}

@@ -9,7 +9,7 @@ import { withOptionCursor } from '../prose/numbered-options.ts'
 import { StyledText } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
-import { layoutOf } from '../screen/layout.ts'
+import { bodyColumnsOf, layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { rowsPanel } from '../stage/rows-panel.ts'
 import { drawPanelStack } from '../stage/stack.ts'
@@ -47,7 +47,7 @@ const tabRowsOf = ({ options = [], chosen }: IncidentPage, context: ScreenContex
   const rows: Line[] = []
   for (const tab of tabs) {
     const longer = spaced([rows.at(-1) ?? blankLine, tab], '  ')
-    if (rows.length > 0 && lineWidth(longer) <= context.size.columns - 2) rows[rows.length - 1] = longer
+    if (rows.length > 0 && lineWidth(longer) <= bodyColumnsOf(context.size)) rows[rows.length - 1] = longer
     else rows.push(tab)
   }
   return rows
@@ -57,7 +57,7 @@ const tabRowsOf = ({ options = [], chosen }: IncidentPage, context: ScreenContex
 const fullWidthBodyOf = (page: IncidentPage, drawStage: DrawStage, context: ScreenContext) => {
   const { size, theme, notice } = context
   const { paneTopRow, rows } = layoutOf(size)
-  const columns = size.columns - 2
+  const columns = bodyColumnsOf(size)
   const noticeRows = notice ? wrapText(notice, columns, size.columns).length : 1
   const words = wordsOf(page, columns).flat()
   const top = [

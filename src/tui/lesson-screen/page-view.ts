@@ -2,7 +2,7 @@ import { isFullWidthPage } from '../../course/lesson/to-remember-page.ts'
 import { currentPageOf } from '../../course/play/page-position.ts'
 import { areShallowEqual, memoizeLast } from '../../kernel/memoize-last.ts'
 import { isPlaying } from '../../player/playback-state.ts'
-import { shownSettingsOf } from '../lesson/draw-controls.ts'
+import { drawControls, shownSettingsOf } from '../lesson/draw-controls.ts'
 import { fullWidthPageLines } from '../lesson/full-width-page.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { pageWordsOf, stagePlanOf, wideVerdictOf } from '../lesson/page-frame.ts'
@@ -67,8 +67,11 @@ const placeControls = (state: LessonState, context: ScreenContext, showsTimeline
   if (!showsTimeline && stagePlanOf(state, context).controls !== 'elsewhere') return onStage
   const across = { ...onStage, controlsAcross: controlsAcrossOf(state, context), hasTimeBar: false }
   if (showsTimeline || !isSideBySide || !isLow || across.controlsAcross.length === 0) return across
-  const controlsUnderWords = pageStageOf(state).drawControls(proseColumns, true, theme)
-  return rows - controlsUnderWords.length >= MIN_ROWS_ABOVE_CONTROLS ? { ...onStage, controlsUnderWords } : across
+  // The words need the time bar's row.
+  const controlsUnderWords = drawControls(state, proseColumns, true, theme)
+  return rows - controlsUnderWords.length >= MIN_ROWS_ABOVE_CONTROLS
+    ? { ...across, controlsAcross: [], controlsUnderWords }
+    : across
 }
 
 /** Where the panes take turns, a prediction has its picture under its options, if that fits. */

@@ -18,7 +18,7 @@ import { glossaryLines, lookUpHintOf } from './page-terms.ts'
 import { whatIfHintOf } from './page-what-if.ts'
 import { askingParagraphOf } from './tasks/answer.ts'
 import { unplayedPredictionOf } from './tasks/kinds.ts'
-import { feedbackOnAnswer } from './tasks/prediction-options.ts'
+import { feedbackOnAnswer, optionLines } from './tasks/prediction-options.ts'
 
 export const stagePlanOf = (state: LessonState, { size }: ScreenContext): StagePlan =>
   planStage(pageStageOf(state), layoutOf(size))
@@ -40,8 +40,12 @@ export const wideVerdictOf = (
   theme: Theme,
 ): { readonly lines: readonly Line[]; readonly isCut: boolean } => {
   const verdict = verdictLineOf(state, theme)
-  const question = unplayedPredictionOf(state) && clearQuestionEndings(askingParagraphOf(currentPageOf(state))).at(-1)
-  if (question) return { lines: wrapToWidth(question, columns), isCut: false }
+  const asked = unplayedPredictionOf(state)
+  if (asked) {
+    const question = wrapToWidth(clearQuestionEndings(askingParagraphOf(currentPageOf(state))).at(-1)!, columns)
+    const withOptions = [...question, ...optionLines(asked, columns, theme)]
+    return { lines: withOptions.length <= rows ? withOptions : question, isCut: false }
+  }
   const lines = verdict === null ? [] : wrapToWidth(inOneParagraph(verdict), columns)
   if (lines.length <= rows) return { lines, isCut: false }
   const rest = lines.slice(rows - 1).flatMap(row => [...row, ...line(' ')])

@@ -5,6 +5,7 @@ import type { PressedKey } from '../keymap.ts'
 import { cursorAfterKey, withViKeys } from '../prose/list.ts'
 import { effectsToLoadQuestion, initialTopicQuizState, type TopicQuizState } from '../quiz/topic-quiz.ts'
 import type { ScreenContext } from '../screen/context.ts'
+import { bodyColumnsOf } from '../screen/layout.ts'
 import { type ScrollWindow, scrollWindowOf } from '../screen/scroll.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 import { MAX_PROSE_COLUMNS } from '../wrap-text.ts'
@@ -34,7 +35,7 @@ export const scrollWindowOfMistake = (
   { mistake }: ProgressView,
   context: ScreenContext,
 ): ScrollWindow => {
-  const columns = Math.min(context.size.columns - 2, MAX_PROSE_COLUMNS)
+  const columns = Math.min(bodyColumnsOf(context.size), MAX_PROSE_COLUMNS)
   const lines = mistake === undefined ? [] : drawWholeMistake(mistake, columns, context.theme)
   return scrollWindowOf(lines, context, openMistake?.scrolledRows)
 }

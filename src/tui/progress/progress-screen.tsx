@@ -5,7 +5,7 @@ import { NextReview } from '../review/next-review.tsx'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenComponentProps } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
-import { layoutOf } from '../screen/layout.ts'
+import { bodyColumnsOf, layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { drawCourseOverview } from './course-overview.ts'
 import { hasLesson, scrollWindowOfMistake, TRY_AGAIN_KEY } from './progress-keys.ts'
@@ -40,7 +40,7 @@ export const ProgressScreen = ({ context, state }: ScreenComponentProps<Progress
       />
     )
   }
-  const room = { columns: Math.min(size.columns - 2, MAX_COLUMNS), rows: layoutOf(size).rows }
+  const room = { columns: Math.min(bodyColumnsOf(size), MAX_COLUMNS), rows: layoutOf(size).rows }
   const common = { context, title: 'Progress', indicator: <NextReview context={context} /> }
   const back = { key: 'esc', label: 'back', priority: 1 }
   if (view === null) return <Screen {...common} fullWidthLines={[]} commonKeyHints={[back]} />

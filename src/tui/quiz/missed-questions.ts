@@ -7,7 +7,7 @@ import { digitsUpTo, type NumberedOptions } from '../prose/numbered-options.ts'
 import { answersWithReasons, drawRightAnswers } from '../question/result.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import { layoutOf } from '../screen/layout.ts'
+import { bodyColumnsOf, layoutOf } from '../screen/layout.ts'
 import type { Size } from '../size.ts'
 import type { Theme } from '../theme.ts'
 import { wrapAfterPrefix } from '../wrap-text.ts'
@@ -30,7 +30,7 @@ const drawUnfolded = (
   digit: number,
   { size, theme }: ScreenContext,
 ): LineBlock => {
-  const columns = size.columns - 2
+  const columns = bodyColumnsOf(size)
   const stem = wrapAfterPrefix(line(`${digit} `, 'key'), line(sanitizeLine(question?.stem ?? lessonTitle)), columns)
   const where = `Explained in "${lessonTitle}", on the page "${page?.title}".`
   const link = page === undefined ? [] : wrapAfterPrefix(line('    '), line(sanitizeLine(where), 'dim'), columns)

@@ -171,9 +171,16 @@ const viewOf = (state: TopicQuizState, quiz: QuizState, context: ScreenContext):
   return { text, columns: layout.proseColumns, drawStage: draw }
 }
 
+const resultTextOf = (state: TopicQuizState, context: ScreenContext): PagedText => ({
+  id: `result ${state.resultPageIndex}`,
+  lines: drawTopicQuizResult(state, context),
+  rows: layoutOf(context.size).rows,
+})
+
 export const pagedTextOfQuiz = (state: TopicQuizState, context: ScreenContext): PagedText | null => {
   const { currentQuestionState: quiz, currentRef } = state
-  return currentRef === null || quiz === null ? null : viewOf(state, quiz, context).text
+  if (currentRef === null) return resultTextOf(state, context)
+  return quiz && viewOf(state, quiz, context).text
 }
 
 export const TopicQuizScreen = ({ context, state, nextOnRoute }: PracticeScreenProps<TopicQuizState>): ReactNode => {
@@ -187,12 +194,14 @@ export const TopicQuizScreen = ({ context, state, nextOnRoute }: PracticeScreenP
     indicator: isOnResultScreen ? <NextReview context={context} /> : <StyledText style="dim">{position}</StyledText>,
     commonKeyHints: commonKeyHintsOf(state, context, nextOnRoute),
   }
-  if (isOnResultScreen)
+  const result = isOnResultScreen ? resultTextOf(state, context) : null
+  if (result !== null)
     return (
       <Screen
         {...common}
         notice={context.notice ?? (state.id === RETRY_QUIZ_ID ? 'Trying again does not change your review.' : null)}
-        fullWidthLines={withOptionCursor(drawTopicQuizResult(state, context), context)}
+        fullWidthLines={withOptionCursor(wordsInView(result, context), context)}
+        readsOn={readsOn(result, context)}
         keys={resultKeyHints(state, context)}
       />
     )

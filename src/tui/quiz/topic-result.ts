@@ -15,7 +15,7 @@ import { CERTAINTY_KEYS } from '../question/answer-input.ts'
 import { drawCorrectlyAnsweredQuestions, formatScore } from '../question/result.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import { layoutOf } from '../screen/layout.ts'
+import { bodyColumnsOf, layoutOf } from '../screen/layout.ts'
 import type { Size } from '../size.ts'
 import { wrapAfterPrefix } from '../wrap-text.ts'
 import { drawMissedQuestions } from './missed-questions.ts'
@@ -96,7 +96,7 @@ const drawMisconceptions = (
 
 export const drawTopicQuizResult = (state: TopicQuizState, context: ScreenContext): readonly Line[] => {
   const { size, theme } = context
-  const columns = size.columns - 2
+  const columns = bodyColumnsOf(size)
   const answers = firstTryResults(state)
   const correctlyAnswered = answers.every(({ right }) => right) ? answers.flatMap(({ question }) => question ?? []) : []
   const sections: readonly ((room: Size) => LineBlock)[] = [

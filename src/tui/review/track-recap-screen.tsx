@@ -7,8 +7,9 @@ import { joinWithBlankRows } from '../prose/line-blocks.ts'
 import { Lines } from '../prose/lines.tsx'
 import { StyledText } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
-import type { ScreenComponentProps } from '../screen/context.ts'
+import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import { type Layout, layoutOf } from '../screen/layout.ts'
+import { type PagedText, type PagedView, readsOn, stageInView, stageTopOf, wordsInView } from '../screen/pager.ts'
 import { Screen } from '../screen/screen.tsx'
 import type { Theme } from '../theme.ts'
 import { wrapAfterPrefix, wrapText, wrapToWidth, wrapWidthOf } from '../wrap-text.ts'
@@ -44,8 +45,7 @@ const drawMistake = (
   return withBlankRows.length <= rows ? withBlankRows : parts.flat()
 }
 
-export const TrackRecapScreen = ({ context, state }: ScreenComponentProps<TrackRecapState>): ReactNode => {
-  const { track, mistakes, mistakeIndex, next } = state
+const viewOf = ({ track, mistakes, mistakeIndex }: TrackRecapState, context: ScreenContext): PagedView => {
   const layout = layoutOf(context.size)
   const mistake = mistakes[mistakeIndex]
   const mistakeLines = mistake === undefined ? [] : drawMistake(mistake, layout, context.theme)
@@ -58,21 +58,37 @@ export const TrackRecapScreen = ({ context, state }: ScreenComponentProps<TrackR
       return wrapAfterPrefix(line(`${pointer} `, style), line(sanitizeLine(lesson), style), columns)
     }),
   ])
+  const { rows } = layout
+  const id = `${track.id} ${mistakeIndex}`
+  // A small screen has room for only one pane, so it shows the mistake and leaves out the prose.
+  if (!layout.isSideBySide && mistake !== undefined) return { text: { id, lines: mistakeLines, rows }, columns }
+  return {
+    text: { id, lines: prose, rows, stage: { id, height: mistakeLines.length, rows, mustBeRead: true } },
+    columns,
+    drawStage: top => (context.theme.screenReader ? mistakeLines : stageInView(mistakeLines, rows, top)),
+  }
+}
+
+export const pagedTextOfTrackRecap = (state: TrackRecapState, context: ScreenContext): PagedText =>
+  viewOf(state, context).text
+
+export const TrackRecapScreen = ({ context, state }: ScreenComponentProps<TrackRecapState>): ReactNode => {
+  const { track, mistakes, mistakeIndex, next } = state
+  const { text, drawStage } = viewOf(state, context)
   return (
     <Screen
       context={context}
       title={`${TRACK_RECAP_TITLE}: ${track.title}`}
       indicator={
-        mistake === undefined ? null : (
+        mistakes.length === 0 ? null : (
           <StyledText style="dim">{`surprise ${mistakeIndex + 1} of ${mistakes.length}`}</StyledText>
         )
       }
       notice={context.notice ?? describeNextReview(context.schedule, context.nowMs)}
-      prose={<Lines lines={prose} />}
-      // A small screen has room for only one pane, so it shows the mistake and leaves out the prose.
-      {...(layout.isSideBySide || mistake === undefined
-        ? { stage: mistakeLines }
-        : { stage: [], fullWidthLines: mistakeLines })}
+      prose={<Lines lines={wordsInView(text, context)} />}
+      stage={drawStage?.(stageTopOf(text, context)) ?? []}
+      screenReaderGetsFullStage
+      readsOn={readsOn(text, context)}
       keys={mistakes.length > 1 ? [{ key: '← →', label: 'your other surprises' }] : []}
       commonKeyHints={[
         { key: 'enter', label: next === null ? 'go on' : `next: ${next.title}`, short: 'go on' },

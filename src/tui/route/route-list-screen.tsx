@@ -6,7 +6,7 @@ import { joinWithBlankRows, type LineBlock } from '../prose/line-blocks.ts'
 import { NextReview } from '../review/next-review.tsx'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import { layoutOf } from '../screen/layout.ts'
+import { bodyColumnsOf, layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import type { Size } from '../size.ts'
 import { wrapText, wrapToWidth } from '../wrap-text.ts'
@@ -62,7 +62,7 @@ const drawBody = (view: RouteListView, context: ScreenContext): LineBlock => {
   const { list, highlighted } = view
   const { size, theme } = context
   const { rows, isSideBySide } = layoutOf(size)
-  const columns = size.columns - 2
+  const columns = bodyColumnsOf(size)
   const summary = `${formatPagesRead(list)}. ${describeTimeLeft(list)}`.trim()
   const texts = describeEntry(view, context)
   // A screen reader reads only the lines that are new, so it gets the list once, and then the entry under the cursor.

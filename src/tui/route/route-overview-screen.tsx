@@ -2,8 +2,9 @@ import type { ReactNode } from 'react'
 import { isQuizDone } from '../../course/learner/route-progress.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
+import { readsOn, wordsInView } from '../screen/pager.ts'
 import { Screen } from '../screen/screen.tsx'
-import { labelOfNextOnRoute, type RouteOverviewState, scrollWindowOfRouteOverview } from './route-overview.ts'
+import { labelOfNextOnRoute, pagedTextOfRouteOverview, type RouteOverviewState } from './route-overview.ts'
 
 const enterLabelOf = (state: RouteOverviewState, { progress }: ScreenContext): string => {
   if (state.part === 'summary') return `next: ${isQuizDone(state.route, progress) ? 'where to go' : 'a short quiz'}`
@@ -11,13 +12,13 @@ const enterLabelOf = (state: RouteOverviewState, { progress }: ScreenContext): s
 }
 
 export const RouteOverviewScreen = ({ context, state }: ScreenComponentProps<RouteOverviewState>): ReactNode => {
-  const { lines, keys } = scrollWindowOfRouteOverview(state, context)
+  const text = pagedTextOfRouteOverview(state, context)
   return (
     <Screen
       context={context}
       title={sanitizeLine('stop' in state ? state.stop.title : state.route.title)}
-      fullWidthLines={lines}
-      keys={keys}
+      fullWidthLines={wordsInView(text, context)}
+      readsOn={readsOn(text, context)}
       commonKeyHints={[
         { key: 'enter', label: enterLabelOf(state, context) },
         { key: 'backspace', label: 'previous page', short: 'back' },

@@ -3,7 +3,8 @@ import { blankLine, type Line, line } from '../line.ts'
 import { joinWithBlankRows } from '../prose/line-blocks.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import { type ScrollWindow, scrollWindowOf } from '../screen/scroll.ts'
+import { bodyColumnsOf, layoutOf } from '../screen/layout.ts'
+import type { PagedText } from '../screen/pager.ts'
 import { wrapAfterPrefix, wrapText } from '../wrap-text.ts'
 import { labelOfEntry, type RouteEntry } from './route-list.ts'
 
@@ -16,7 +17,7 @@ export type RouteOverview =
   /** `next` is undefined if the route ends with this stop. */
   | { readonly part: 'question' | 'answer'; readonly stop: RouteStop; readonly next: RouteEntry | undefined }
 
-export type RouteOverviewState = RouteOverview & { readonly route: Route; readonly scrolledRows: number }
+export type RouteOverviewState = RouteOverview & { readonly route: Route }
 
 const MAX_COLUMNS = 78
 
@@ -52,9 +53,9 @@ const drawQuestion = ({ ask = '', advice = '' }: RouteStop, isAnswered: boolean,
     wrapText(isAnswered ? sanitizeLine(advice) : 'Say it in your own words, then press enter to compare.', columns),
   ])
 
-export const scrollWindowOfRouteOverview = (state: RouteOverviewState, context: ScreenContext): ScrollWindow => {
-  const columns = Math.min(context.size.columns - 2, MAX_COLUMNS)
+export const pagedTextOfRouteOverview = (state: RouteOverviewState, context: ScreenContext): PagedText => {
+  const columns = Math.min(bodyColumnsOf(context.size), MAX_COLUMNS)
   const lines =
     'stop' in state ? drawQuestion(state.stop, state.part === 'answer', columns) : drawSummary(state.route, columns)
-  return scrollWindowOf(lines, context, state.scrolledRows)
+  return { id: `${state.route.id} ${state.part}`, lines, rows: layoutOf(context.size).rows, use: 'article' }
 }

@@ -9,7 +9,7 @@ import { StyledText, useTheme } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
-import { layoutOf } from '../screen/layout.ts'
+import { bodyColumnsOf, layoutOf } from '../screen/layout.ts'
 import { progressGlyphsOf } from '../screen/progress-marks.ts'
 import { Screen } from '../screen/screen.tsx'
 import { sequenceDiagramViewOfRun } from '../stage/diagrams-of-run.ts'
@@ -107,7 +107,7 @@ export const SandboxScreen = ({ context, state }: ScreenComponentProps<SandboxSt
     const fullStory = storyViewOf(visible)
     const story = isStoryCausallyFiltered ? filterByCausality(fullStory, session) : fullStory
     if (isFullWidth)
-      return storyPanel(story, sequenceDiagramViewOfRun(visible)).draw(size.columns - 2, layout.rows, theme)
+      return storyPanel(story, sequenceDiagramViewOfRun(visible)).draw(bodyColumnsOf(size), layout.rows, theme)
     return drawStage(visible, layout, theme, {
       // The title of a filtered story says how to get the whole one back, so the bar must not replace it.
       ...(isStoryCausallyFiltered ? { story } : { story: { ...story, nowUs: null }, timeBar }),

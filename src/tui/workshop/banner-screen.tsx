@@ -6,7 +6,7 @@ import type { LessonState } from '../lesson/lesson-state.ts'
 import { StyledText } from '../prose/styled-text.tsx'
 import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
-import { layoutOf } from '../screen/layout.ts'
+import { bodyColumnsOf, layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import type { Tone } from '../theme.ts'
 import { drawLargeText } from './large-text.ts'
@@ -82,7 +82,12 @@ export const BannerScreen = ({ context, state }: ScreenComponentProps<LessonStat
       context={context}
       title={headingOf(state.lesson)}
       indicator={<StyledText>{`page ${displayedPageNumber(state.lesson, currentPageOf(state))}`}</StyledText>}
-      fullWidthLines={drawLargeText(largeText, tone, { columns: size.columns - 2, rows: layoutOf(size).rows }, theme)}
+      fullWidthLines={drawLargeText(
+        largeText,
+        tone,
+        { columns: bodyColumnsOf(size), rows: layoutOf(size).rows },
+        theme,
+      )}
       notice={notice ?? caption}
       commonKeyHints={keys}
       hasHelp={false}

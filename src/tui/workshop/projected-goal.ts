@@ -6,6 +6,7 @@ import { shownRunOf } from '../lesson/page-state.ts'
 import { openGoalOfGoalPage } from '../lesson/tasks/kinds.ts'
 import { blankLine, type Line, line } from '../line.ts'
 import type { ScreenContext } from '../screen/context.ts'
+import { bodyColumnsOf } from '../screen/layout.ts'
 import { wrapToWidth } from '../wrap-text.ts'
 
 /** Kept free from the start, so that the picture holds still when a message comes. */
@@ -15,7 +16,7 @@ const MESSAGE_ROWS = 2
 export const projectedGoalLines = (state: LessonState, { size, theme, focus }: ScreenContext): readonly Line[] => {
   const goal = state.task.kind === 'goal' ? gameOf(state).goal : undefined
   if (!size.isProjected || theme.screenReader || focus !== 'stage' || goal === undefined) return []
-  const columns = size.columns - 2
+  const columns = bodyColumnsOf(size)
   const parts = goalPartStates(goal, shownRunOf(state).session)
   const unbroken = (text: Line): Line => text.map(span => ({ ...span, text: span.text.replaceAll(' ', '\u00a0') }))
   const checklist = (hasNumbers: boolean): Line => [

@@ -8,7 +8,8 @@ export const SIZES = [
   { columns: 200, rows: 55 },
 ]
 
-const compact = text => text.replace(/[\s·]/g, '')
+/** A comment that wraps gets its slashes on every row. */
+const compact = text => text.replace(/[\s·]|\/\//g, '')
 
 /** Remembers what has been on the screen. It knows nothing of the pager but the footer's "read on". */
 export class Reader {

@@ -173,11 +173,13 @@ it('escape leaves the opening instructions of an exercise that inherits its file
 })
 
 it('the task scrolls with j, k, the page keys, home and end', () => {
-  const scrolledAfter = keys =>
-    judged(new Trial(course, { columns: 60, rows: 18 })).press(`r ${keys}`).screen.state.scrolledRows
-  expect(['j j k', 'end home', 'pagedown pageup'].map(scrolledAfter)).toEqual([1, 0, 0])
-  expect(scrolledAfter('end')).toBeGreaterThan(1)
-  expect(scrolledAfter('end j')).toBe(scrolledAfter('end'))
+  const topAfter = keys =>
+    judged(new Trial(course, { columns: 60, rows: 18 }))
+      .press(keys)
+      .rows.slice(1, 4)
+  for (const keys of ['r j k', 'r end home', 'r pagedown pageup']) expect(topAfter(keys)).toEqual(topAfter('r'))
+  for (const keys of ['r j', 'r end', 'r pagedown']) expect(topAfter(keys)).not.toEqual(topAfter('r'))
+  expect(topAfter('r end j')).toEqual(topAfter('r end'))
 })
 
 it('on a route, enter leads from our solution to the next entry, and esc from a failure back to the list', () => {

@@ -8,11 +8,12 @@ import { currentQuizQuestion } from '../../../src/tui/question/quiz-state.ts'
 import { labKeyHints } from '../../../src/tui/stage/lab-key-hints.ts'
 import { buildMapViewOfRun } from '../../../src/tui/stage/map/map-of-run.ts'
 import { stringWidth } from '../../../src/tui/width.ts'
+import { Reader } from '../app/reader.ts'
 import type { Trial } from '../app/trial.ts'
 
 /** The cells of a table can wrap side by side, so their words are looked for one by one. */
 const phrasesOf = (block: ProseBlock): readonly string[] => {
-  if (block.kind === 'code') return [block.lines.join(' ')]
+  if (block.kind === 'code') return block.lines.flatMap(text => text.split('//'))
   const texts = inlinesOfBlock(block).map(inlines => inlines.map(({ text }) => text).join(''))
   return block.kind === 'table' ? texts.flatMap(text => text.split(' ')) : texts
 }
@@ -24,23 +25,21 @@ export const leftOf = (rows: readonly string[], columns: number): string =>
     .join(' ')
     .replace(/\s+/g, ' ')
 
+export const hasSettingGivenWay = ({ rows }: Trial): boolean => rows.some(row => row.includes('page up for the start'))
+
 export const missing = (trial: Trial, said: readonly string[]): readonly string[] => {
   const { rows } = trial
   const { columns } = trial.model.size
-  const { task } = trial.lesson
-  const isPlainQuestion = task.kind === 'questions' && task.quiz !== null && !('code' in currentQuizQuestion(task.quiz))
-  const text = leftOf(
-    rows,
-    isPlainQuestion || isFullWidthPage(currentPageOf(trial.lesson)) ? columns : columns < 110 ? 32 : 44,
-  )
   const footer = rows.findLast(row => row.trim() !== '')?.trim() ?? ''
-  // The last words of an answer may stand below both panes.
-  const below = task.kind === 'answer' ? leftOf(rows.slice(-6), columns) : ''
-  const lost = said
-    .map(one => one.replace(/\s+/g, ' ').trim())
-    .filter(one => !text.includes(one) && !below.includes(one))
+  const { model, readsOn } = trial
+  const reader = new Reader(trial).look()
+  if (hasSettingGivenWay(trial)) trial.press('pageup')
+  const lost = reader.readOn().unseen(said)
+  trial.model = model
   return [
     ...lost,
+    // Only the reasons for an answer may need a second screen.
+    ...(readsOn && trial.lesson.task.kind !== 'answer' && !trial.lesson.task.quiz?.feedback ? ['it does not fit'] : []),
     ...(footer.endsWith('? keys') && footer.split(/ {2,}/).length <= 5 ? [] : [`the footer is "${footer}"`]),
     ...(rows.some(row => row.includes('…')) ? ['the screen has an ellipsis'] : []),
     ...rows.filter(row => stringWidth(row) > columns).map(row => `too wide: ${row.trim()}`),

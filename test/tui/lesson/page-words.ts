@@ -14,13 +14,10 @@ const textOf = ({ blocks }) =>
     .join(' ')
     .replace(/\s+/g, ' ')
 
-/** The rows above the keys, and the one under the title, to which a long notice sends the hints. */
-const rowsOfHints = rows => {
-  const page = rows.slice(
-    rows.findIndex(row => row.trim() !== ''),
-    rows.findLastIndex(row => row.trim() !== ''),
-  )
-  return [page[1], ...page.slice(-2)].join('\n')
+/** The words' column, and the row under it. */
+const hintsIn = rows => {
+  const page = rows.filter(row => row.trim() !== '').slice(1, -1)
+  return [leftOf(page, 32), leftOf(page, 50), page.at(-1)].join('\n')
 }
 
 const missingMore = (state, rows): readonly string[] => {
@@ -28,8 +25,8 @@ const missingMore = (state, rows): readonly string[] => {
   const { more, moreSubject } = currentPageOf(state)
   if (more.length === 0 || task.quiz) return []
   const label = `More: ${task.phase === 'open' ? 'the solution' : moreSubject}`
-  const hasNotice = !/^ *> More/m.test(rowsOfHints(rows))
-  return rowsOfHints(rows).includes(`> ${hasNotice ? 'More' : label}`) ? [] : [label]
+  const isInRow = rows.at(-2).includes('> More')
+  return isInRow || hintsIn(rows).includes(`> ${label}`) ? [] : [label]
 }
 
 /** Draws the answer as it looks after each of the options. */
@@ -40,18 +37,15 @@ const missingBesideAnswer = ({ lesson: state, model }: Trial): readonly string[]
   const asked = textOf(predictionPagesOf(lesson, page)!.question)
     .match(/[^.?]*\?/g)!
     .at(-1)!
-  const { blocks } = predictionPagesOf(lesson, page)!.question
-  const paragraph = blocks.map(block => textOf({ blocks: [block] })).findLast(text => text.includes('?'))
   const { options } = task.prediction
   return options.flatMap(({ say }, chosenIndex) => {
     const screens = model.screens.with(-1, { kind: 'lesson', state: { ...state, task: { ...task, chosenIndex } } })
-    const rows = screenText({ ...model, screens })
-    const pane = leftOf(rows, model.size.columns < 110 ? 32 : 44)
+    const rows = screenText({ ...model, screens, reading: undefined })
+    const pane = leftOf(rows, model.size.columns < 110 ? 32 : 50)
     const lost = [asked, say, options[task.correctIndex]!.say].filter(text => !pane.includes(text.trim()))
     const opening = textOf(page).split(' ').slice(0, 3).join(' ')
     const isReplyLate = pane.lastIndexOf('About your answer') > pane.lastIndexOf(opening) && pane.includes(opening)
     if (isReplyLate) lost.push('the reply stands below the answer')
-    if (chosenIndex !== task.correctIndex && !pane.replaceAll('\u00a0', ' ').includes(paragraph)) lost.push(paragraph)
     return [...lost, ...missingMore(state, rows)].map(text => `after "${say}": ${text}`)
   })
 }
@@ -73,7 +67,7 @@ const missingLookUp = ({ lesson, rows }: Trial): readonly string[] => {
   const { quiz, phase } = lesson.task
   // The explanation of a puzzle may take the place of its text.
   if (quiz || phase === 'explained' || !inlines.some(({ term }) => term)) return []
-  return rowsOfHints(rows).includes('/ look up') ? [] : ['/ look up']
+  return hintsIn(rows).includes('/ look up') ? [] : ['/ look up']
 }
 
 const repeatedSettings = ({ lesson }: Trial): readonly string[] => {

@@ -1,13 +1,12 @@
-import { headingOf } from '../../../src/course/lesson/heading.ts'
 import { currentPageOf } from '../../../src/course/play/page-position.ts'
-import { pageWordsOf, stageLayoutOf, stagePlanOf } from '../../../src/tui/lesson/page-frame.ts'
+import { pageWordsOf, stagePlanOf } from '../../../src/tui/lesson/page-frame.ts'
 import { pageMessageOf } from '../../../src/tui/lesson/page-message.ts'
 import { moreHintOf } from '../../../src/tui/lesson/page-more.ts'
 import { plainText } from '../../../src/tui/line.ts'
 import { layoutOf, MIN_TERMINAL_SIZE } from '../../../src/tui/screen/layout.ts'
 import { sample } from '../../support/sample.ts'
 import type { Trial } from '../app/trial.ts'
-import { saidBy } from './on-screen.ts'
+import { hasSettingGivenWay, saidBy } from './on-screen.ts'
 import { arrive } from './solve-by-keys.ts'
 
 // The verdict, a notice, "More" and "look up" each have one place, and replace neither one another nor the picture.
@@ -50,7 +49,7 @@ const lostToNotice = (
 ): readonly (string | false)[] => {
   const { lesson, model } = trial
   const { isSideBySide, paneTopRow, rows: paneRows, proseColumns } = layoutOf(model.size)
-  const { hints, lines } = pageWordsOf(lesson, model, paneRows)
+  const { lines } = pageWordsOf(lesson, model, paneRows)
   const { minPictureRows } = stagePlanOf(lesson, model)
   const showsPicture = isSideBySide || model.focus === 'stage'
   const showsWords = isSideBySide || model.focus === 'prose'
@@ -60,13 +59,8 @@ const lostToNotice = (
   const words = lines.map(plainText).filter(text => compact(rows.join('')).includes(compact(text)))
   const verdict = verdictOf(trial).slice(0, 12)
   const screen = compact(noticed.join(''))
-  const hasLongHeading =
-    hints.length > 1 && ` ${headingOf(lesson.lesson)}   / look up   > More   10/10 `.length > model.size.columns
   return [
     noticed.at(-1) !== rows.at(-1) && 'a notice replaces the keys',
-    ...(showsWords && !hasLongHeading ? hints : hints.filter(({ key }) => key === '>')).flatMap(({ key, short }) =>
-      [rows, noticed].map(all => !all.some(row => row.includes(`${key} ${short?.slice(0, 4)}`)) && `lost: "${short}"`),
-    ),
     ...[...(showsPicture ? picture : []), ...(showsWords ? words : []), verdict].map(
       text => !screen.includes(compact(text)) && `a notice replaces "${text.trim()}"`,
     ),
@@ -83,58 +77,35 @@ const paneOf = (trial: Trial): string => {
   )
 }
 
-const placeOfVerdict = (trial: Trial): string | null => {
-  if (
-    compact(pageRowsOf(trial).slice(-4, -2).join('')) === verdictOf(trial) &&
-    !paneOf(trial).includes(verdictOf(trial))
-  )
-    return 'below the panes'
-  if (!paneOf(trial).includes(verdictOf(trial))) return null
-  // A short verdict looks the same in both places.
-  return verdictOf(trial).length > layoutOf(trial.model.size).proseColumns ? 'under the goal' : 'anywhere'
-}
-
-/** Whatever must be the same on every screen of a page. */
-const landmarksOf = (trial: Trial): Record<string, unknown> => {
-  const { lesson, model } = trial
-  const heading = (lesson.task.puzzle ?? lesson.task.goals?.[0])?.description.slice(0, 12)
-  return {
-    'the verdict': placeOfVerdict(trial) === 'anywhere' ? null : placeOfVerdict(trial),
-    'the goal': heading && trial.rows.findIndex(row => row.startsWith(heading, 3)),
-    'the end of the stage': stageLayoutOf(lesson, model).rows,
-  }
+const stepsOf = ({ lesson: { task } }: Trial): readonly string[] => {
+  const goal = task.puzzle ?? task.goals?.[0]
+  return [goal ?? [], goal?.parts ?? [], goal?.scenarios ?? []].flat().map(({ description }) => description)
 }
 
 const besideTheStage = (trial: Trial, landmarks: Record<string, unknown>): readonly (string | false)[] => {
   const { lesson } = trial
   const rows = pageRowsOf(trial)
-  const more = moreHintOf(lesson)
   const noticed = rowsWithNotice(trial)
-  const noticeRow = rows.length - (stagePlanOf(lesson, trial.model).controls === 'footer' ? 3 : 2)
+  const heading = (lesson.task.puzzle ?? lesson.task.goals?.[0])?.description.slice(0, 12)
+  const goalRow = heading && rows.findIndex(row => row.startsWith(heading, 3))
+  landmarks.goalRow ??= goalRow
+  const shown = hasSettingGivenWay(trial) ? stepsOf(trial) : saidBy(trial)
   return [
-    verdictOf(trial) !== '' && placeOfVerdict(trial) === null && `the verdict is not whole: ${verdictOf(trial)}`,
-    more !== null && !(rows[noticeRow] + rows[1]).includes('> More') && '"More" is not above the keys',
-    rows[noticeRow].trim() === '' && rows[1].trim() !== '' && 'the hints are under the title for no reason',
-    ...rows
-      .slice(0, noticeRow)
-      .map((row, index) => index !== 1 && row !== noticed[index] && `a notice replaces "${row.trim()}"`),
-    ...saidBy(trial).map(text => !paneOf(trial).includes(compact(text)) && `lost: ${text}`),
-    ...Object.entries(landmarksOf(trial)).map(([name, place]) => {
-      landmarks[name] ??= place
-      return place !== null && place !== landmarks[name] && `${name} moves from ${landmarks[name]} to ${place}`
-    }),
+    !paneOf(trial).includes(verdictOf(trial)) && `the verdict is not whole: ${verdictOf(trial)}`,
+    moreHintOf(lesson) !== null && !rows.slice(2, -1).join().includes('> More') && '"More" is not under the words',
+    rows[1].trim() !== '' && 'something stands under the title',
+    ...rows.slice(0, -2).map((row, index) => row !== noticed[index] && `a notice replaces "${row.trim()}"`),
+    ...shown.map(text => !paneOf(trial).includes(compact(text)) && `lost: ${text}`),
+    !hasSettingGivenWay(trial) && goalRow !== landmarks.goalRow && 'the goal moves',
   ]
 }
 
-/** The words have the whole verdict and every step, and a notice takes nothing from the words or the picture. */
+/** The words have the whole verdict, and a notice takes nothing from the words or the picture. */
 const takingTurns = (trial: Trial, withNotice: (trial: Trial) => readonly string[]): readonly (string | false)[] => {
-  const { task } = trial.lesson
-  const goal = task.puzzle ?? task.goals?.[0]
-  const texts = [goal ?? [], goal?.parts ?? [], goal?.scenarios ?? []].flat().map(({ description }) => description)
   return (['prose', 'stage'] as const).flatMap(focus => {
     trial.model = { ...trial.model, focus }
     const screens = [trial.rows, withNotice(trial)]
-    const wanted = focus === 'prose' ? [verdictOf(trial), ...texts] : []
+    const wanted = focus === 'prose' ? [verdictOf(trial), ...(hasSettingGivenWay(trial) ? [] : stepsOf(trial))] : []
     return [
       ...wanted.map(text => screens.some(rows => !compact(rows.join('')).includes(compact(text))) && `lost: ${text}`),
       ...lostToNotice(trial, screens[0], screens[1]),
@@ -159,7 +130,7 @@ export const misplaced = (trial: Trial): readonly string[] => {
     const played = trial.model
     const found = [...SIDE_BY_SIDE, MIN_TERMINAL_SIZE].flatMap((size, index) => {
       // A large screen is slow to draw, and has room to spare.
-      const isDrawn = size === MIN_TERMINAL_SIZE || (size.columns === 80 && sampledKeys.includes(key))
+      const isDrawn = size.columns <= 80 && sampledKeys.includes(key)
       if (!isDrawn && key !== '' && key !== 'space') return []
       trial.model = { ...played, notice: null }
       trial.send({ type: 'resize', size })

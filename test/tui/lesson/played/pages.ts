@@ -33,10 +33,11 @@ export const testPages = (id, course) => {
       }
     }
     const enter = (): void => {
+      trial.readOn()
       const promise = `${trial.lesson.page + 1}: enter ${enterLabelOf(trial)}`
       if (!enterKeepsItsWord(trial)) troubles.push(promise)
     }
-    const expectDone = (): void => inEverySize(() => (saysDone(trial) ? [] : ['not done']))
+    const expectDone = (): void => inEverySize(() => (saysDone(trial.readOn()) ? [] : ['not done']))
     /** Tries the page's controls, and puts the page back as it was. */
     const playAround = (): void => {
       const { model } = trial

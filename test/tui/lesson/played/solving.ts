@@ -4,6 +4,7 @@ import { createTheme } from '../../../../src/tui/theme.ts'
 import { stringWidth } from '../../../../src/tui/width.ts'
 import { bundledCourse } from '../../../support/bundled-course.ts'
 import { Trial } from '../../app/trial.ts'
+import { hasSettingGivenWay } from '../on-screen.ts'
 import { arrive, solveByKeys, stepsToGoal, takeStep, wanderingKeys } from '../solve-by-keys.ts'
 import { misleading, saysDone } from '../standing.ts'
 
@@ -76,7 +77,8 @@ export const testSolving = (id, pages) =>
       // Such a puzzle has no moves, so speed cannot matter.
       if (task.puzzle?.kind === 'hold') solveByKeys(trial)
       else trial.model = (task.goals ?? [task.puzzle]).map(goal => expectSameRunAtAnySpeed(trial, opened, goal))[0]
-      expect(placesOf(arrive(trial))).toEqual(before)
+      const after = placesOf(arrive(trial))
+      expect(after).toEqual({ ...before, ...(hasSettingGivenWay(trial) && { goal: after.goal }) })
       if (task.goals?.length === 1) expect(saysDone(trial)).toBe(true)
       expectToSayWhereItStands(trial)
       expectToFitOtherScreens(trial)
