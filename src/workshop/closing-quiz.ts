@@ -21,18 +21,27 @@ export const closingQuizOf = ({ closingQuestions = [] }: CourseIndex): QuizTopic
   if (first === undefined) return undefined
   const questionIds = closingQuestions.map(({ questionId }) => questionId)
   const set = { id: first.ownerId, title: '', questionIds, predictionIds: [] }
-  return { id: 'closing-quiz', title: 'The fallacies', about: '', handWrittenSets: [set], generatedKinds: [] }
+  return {
+    id: 'closing-quiz',
+    title: 'The fallacies',
+    about: '',
+    handWrittenSets: [set],
+    generatedKinds: [],
+    hasFixedOrder: true,
+  }
 }
 
 export const quizAfterLesson = (course: CourseIndex, lesson: string): QuizTopic | undefined =>
   allLessons(course).at(-1)?.id === lesson ? closingQuizOf(course) : undefined
 
-/** As the projector asks them, and as anybody does who has answered none of them before. */
-export const closingQuestionsInOrder = (course: Course): readonly TrackQuestion[] => {
-  const topic = closingQuizOf(course.index)
-  return (topic ? remainingTopicQuestions(topic, foldProgress([])) : []).flatMap(ref =>
-    ref.kind === 'hand-written'
-      ? (course.trackQuizzes()[ref.ownerId]?.find(({ id }) => id === ref.questionId) ?? [])
-      : [],
-  )
+export type ClosingQuestion = StandInCase & { readonly question: TrackQuestion }
+
+export const closingQuestionsInOrder = ({ index, trackQuizzes }: Course): readonly ClosingQuestion[] => {
+  const topic = closingQuizOf(index)
+  return (topic ? remainingTopicQuestions(topic, foldProgress([])) : []).flatMap(ref => {
+    if (ref.kind !== 'hand-written') return []
+    const fallacy = index.closingQuestions?.find(({ questionId }) => questionId === ref.questionId)
+    const question = trackQuizzes()[ref.ownerId]?.find(({ id }) => id === ref.questionId)
+    return fallacy && question ? { ...fallacy, question } : []
+  })
 }

@@ -48,7 +48,7 @@ interface ActivitySplit {
 /** A workshop of this length has an exercise, even if it then covers fewer lessons, unless it is on the fallacies. */
 const MIN_MINUTES_FOR_EXERCISE = 90
 /** A workshop of this length meets every fallacy: in its lesson if they all fit, or else in one case. */
-const MIN_MINUTES_FOR_CASES = 90
+export const MIN_MINUTES_FOR_CASES = 90
 /** A plan leaves a gap that is too short for another core. Printed again under its name, it must not fill that gap. */
 const MIN_MINUTES_FOR_EXTRAS_IN_NAMED_PLAN = 12
 const MIN_MINUTES_FOR_BREAK = 60

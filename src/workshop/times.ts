@@ -4,7 +4,7 @@ import { findPageById } from '../course/lesson/page-aliases.ts'
 
 export const WORDS_ALOUD_PER_MINUTE = 130
 
-/** These are assumptions, not measurements. docs/workshop.md lists them. */
+/** These are assumptions, not measurements. docs/workshop-reference.md lists them. */
 export const WORKSHOP_PLANNING_MINUTES = {
   welcome: 5,
   /** On every page, until everybody has turned to it and taken in its picture. */
@@ -84,3 +84,5 @@ export const median = (numbers: readonly number[]): number | null => {
   const [low, high] = [sorted[Math.ceil(sorted.length / 2) - 1], sorted[Math.floor(sorted.length / 2)]]
   return low === undefined || high === undefined ? null : (low + high) / 2
 }
+
+export const MAX_WORKSHOP_MINUTES = 600

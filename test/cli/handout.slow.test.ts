@@ -24,15 +24,15 @@ test.each([
 test('the notes say what to cut in each activity, from what time, and name only what it has', async () => {
   const { out } = await netsplit(['teach', 'fallacies:1c.3cq.e11', '--minutes', '70', '--only', 'notes'])
   const text = out.replace(/\s+/g, ' ')
-  const [first, quick, exercise, ...others] = [...text.matchAll(/ Late If you get here (.*?last resort.*?min\))/g)].map(
+  const [first, quick, exercise, ...others] = [...text.matchAll(/ Late (After .*?last resort.*?min\))/g)].map(
     ([, advice]) => advice,
   )
   const spare = Number(/has (\d+) minutes to spare.*closing at 1:05/.exec(text)[1])
   expect(first).toContain(
-    `after 0:${`${5 + spare}`.padStart(2, '0')}, solve 1.1 and 1.4 together at once (saves 4 min)`,
+    `After 0:${`${5 + spare}`.padStart(2, '0')}, solve 1.1 and 1.4 together at once (saves 4 min)`,
   )
   expect(first).toMatch(/second vote of 1\.2 without a discussion \(saves 2 min\).*go on with @ 2\.1/)
-  expect(quick).toMatch(/show the solution of 2\.4 yourself.*go on with @ e1/)
+  expect(quick).toMatch(/solve 2\.4 yourself.*go on with @ e1/)
   expect(quick).not.toMatch(/vote|questions/)
   expect(exercise).toMatch(/do not compare solutions.*homework and begin the closing/)
   expect(others).toEqual([])
@@ -44,15 +44,17 @@ test('a workshop on the fallacies begins by listing them, recalls them all, and 
   const [welcome, closing] = [/0:00 {2}Welcome.*?0:05/s, /1:25 {2}Closing.*/s].map(part => part.exec(notes)[0])
   for (const text of [welcome, handout]) expect(text.match(/^ +\d\. ".*"$/gm)).toHaveLength(8)
   for (const text of [closing, takeaways]) expect(text.match(/Fallacy \d: /g)).toHaveLength(8)
-  expect(notes.match(/^ {2}No\. \d.*?^ {2}(\d RIGHT|Answer)/gms)).toHaveLength(8)
+  expect(notes.match(/^ {2}@ q\d.*?^ {2}(\d RIGHT|Answer)/gms)).toHaveLength(8)
   expect(handout).toContain('The quiz (@ q)')
-  expect(notes.replace(/\s+/g, ' ')).toContain('17 minutes to spare, if the quiz becomes homework')
+  expect(handout).toContain('with your neighbour')
   expect(handout).not.toContain('idempotency key')
 })
 
 test('the notes and the handout explain only the paces that the plan has', async () => {
   const [quick, normal] = await Promise.all(
-    ['fallacies:1cq', 'fallacies:1c'].map(async name => (await netsplit(['teach', name])).out.replace(/\s+/g, ' ')),
+    ['fallacies:1cq', 'fallacies:1c'].map(async name =>
+      (await netsplit(['teach', name, '--full'])).out.replace(/\s+/g, ' '),
+    ),
   )
   for (const advice of [/vote again/, /All agree/, /let people try/])
     expect([advice.test(quick), advice.test(normal)]).toEqual([false, true])
@@ -60,8 +62,8 @@ test('the notes and the handout explain only the paces that the plan has', async
   expect(quick).toMatch(/Page 1\.2, answer: The bank freezes .*? Screen This is still the page of the vote/)
 })
 
-test('the notes on a case have every option, and say where its evidence is', async () => {
-  const { out } = await netsplit(['teach', 'fallacies', '--with-exercise', '--only', 'notes'])
+test('the full notes on a case have every option, and say where its evidence is', async () => {
+  const { out } = await netsplit(['teach', 'fallacies', '--with-exercise', '--only', 'notes', '--full'])
   const [notes] = /types f8.*?The point/s.exec(out)
   expect(notes).toContain('press tab')
   expect(notes.match(/^ {2}\d (wrong|RIGHT)/gm)).toHaveLength(4)

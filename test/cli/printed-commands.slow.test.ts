@@ -69,7 +69,7 @@ it.each([
   if (copy) cpSync(join(folder, 'work', copy), copy, { recursive: true })
   for (const line of commandsIn(handout)) {
     const opened = await paste(line)
-    if (line.endsWith('--workshop')) expect(lessonIds(opened.course)).toEqual(lessonIds(course))
+    if (line.includes(' learn ')) expect(lessonIds(opened.course)).toEqual(lessonIds(course))
     if (line.endsWith('review')) expect(lessonIds(opened.course)).toContain(lesson)
   }
 })
@@ -86,7 +86,7 @@ it.each(bundledCourse.index.exercises.map(({ id }) => id))(
   async id => {
     process.chdir(temporary())
     writeFileSync('day.yaml', `title: Day\nlessons: [{ exercise: ${id} }]`)
-    const { out } = await netsplit(['teach', 'day.yaml', '--minutes', '600', '--only', 'notes'])
+    const { out } = await netsplit(['teach', 'day.yaml', '--minutes', '600', '--only', 'notes', '--full'])
     const [, file, code] = /Put this into\s+(\S+),.*?:\n\n(.*?)\n\n(?:\d+:\d\d {2}| +Or this into)/s.exec(out)
     mkdirSync('config')
     await netsplit(['exercise', id], { env: { NETSPLIT_CONFIG_DIR: resolve('config') } })
@@ -101,7 +101,7 @@ it.each(bundledCourse.index.exercises.map(({ id }) => id))(
 it.each(bundledCourse.index.tracks)(
   'the notes and the handout for $id keep the lines of code',
   async ({ id, lessons }) => {
-    const { out } = await netsplit(['teach', id, '--minutes', '600', '--no-exercises'])
+    const { out } = await netsplit(['teach', id, '--minutes', '600', '--no-exercises', '--full'])
     const [notes, handout] = out.split(/^Handout: /m)
     const codeOf = ({ blocks }) =>
       blocks.flatMap(({ kind, lines }) => (kind === 'code' ? lines.map(line => `  ${line}`.trimEnd()).join('\n') : []))

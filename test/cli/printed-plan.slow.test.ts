@@ -19,7 +19,7 @@ beforeAll(shareRuns)
 
 const NINETY = 'fallacies:1c.3-5c.7-10c.e11'
 
-const teach = async (...argv) => (await netsplit(['teach', ...argv])).out
+const teach = async (...argv) => (await netsplit(['teach', '--full', ...argv])).out
 const lineWith = (text, part) => new RegExp(`^ {2}netsplit (.*${part}.*)$`, 'm').exec(text)[1].split(' ')
 
 const opened = async argv => {
@@ -43,13 +43,13 @@ const expectCommandsToOpen = async text => {
   const unwrapped = text.replace(/\s+/g, ' ')
   const pages = [...unwrapped.matchAll(/ Page (\d+\.\d+): .*? min\) \[([\w-]+)\]/g)].map(([, at, id]) => `${at} ${id}`)
   const exercises = [...unwrapped.matchAll(/types e(\d+) and presses enter\. \[([\w-]+)\]/g)]
-  for (const role of ['--projector', '--workshop']) {
-    const argv = lineWith(text, role)
+  const name = lineWith(text, '--about').at(-1)
+  const joining = lineWith(text.split(/^Handout: /m)[1], 'learn')
+  for (const argv of [lineWith(text, '--projector'), joining, ['learn', name, '--workshop']]) {
     const { course } = await opened(argv)
     expect(pagesIn(course)).toEqual(pages)
     for (const [, number, id] of exercises) expect(course.index.exercises[number - 1].id).toBe(id)
-    if (argv[1].includes(':')) expect(course.index.exercises).toHaveLength(exercises.length)
-    expect(lineWith(text, '--about').at(-1)).toBe(argv[1])
+    if (name.includes(':')) expect(course.index.exercises).toHaveLength(exercises.length)
   }
 }
 
@@ -120,7 +120,7 @@ it('a plan that drops lessons offers a quick tour, which has all of them', async
 
 it('--no-exercises gives the time of the exercise to lessons', async () => {
   const [usual, without] = [await teach('fallacies', '--with-exercise'), await teach('fallacies', '--no-exercises')]
-  const lessonCount = text => text.match(/^Lesson \d+ \[/gm).length
+  const lessonCount = text => text.match(/^ {2}Lesson \d+ +\[/gm).length
   expect(usual).toContain('Exercise: One call too many')
   expect(without).not.toMatch(/Exercise:|warm-up/)
   expect(lessonCount(without)).toBeGreaterThan(lessonCount(usual))
@@ -162,9 +162,20 @@ it('a printed name keeps its pages when the estimates change', () => {
 })
 
 it('teach prints the same rows again for a printed name', async () => {
-  const rows = async name => (await teach(name, '--only', 'plan')).split('To open an activity')[0]
-  const printed = await rows('fallacies')
-  expect(await rows(lineWith(printed, '--projector')[1])).toBe(printed)
+  const rows = text => /start {2}length.*To open an activity/s.exec(text)[0]
+  const printed = await teach('fallacies')
+  expect(rows(await teach(lineWith(printed, '--about').at(-1), '--only', 'plan'))).toBe(rows(printed))
+})
+
+it('learn --minutes joins the default plan as a participant', async () => {
+  const { course, start } = await opened(['learn', 'fallacies', '--minutes', '90'])
+  expect(start).toMatchObject({ role: 'participant', rejoins: true })
+  expect(pagesIn(course)).toEqual(pagesIn(resolveChosenCourse('fallacies:1sq.3-5sq.7-10sq.b', bundledCourse)))
+})
+
+it.each(['5', '0', '601', 'ninety'])('learn refuses --minutes %s', async minutes => {
+  const outcome = await netsplit(['learn', 'fallacies', '--minutes', minutes], { terminal: true })
+  expect(outcome).toMatchObject({ exit: 2, err: expect.stringContaining('--minutes') })
 })
 
 it('a printed name gets the time that it needs, and gives up its reserve before any of its pages', async () => {

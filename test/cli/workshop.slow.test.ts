@@ -29,7 +29,7 @@ const printed = async (...argv) => unwrapped((await netsplit(argv)).out)
 
 describe('a workshop file', () => {
   it('from the manual is planned in its order, with its own time for the exercise', async () => {
-    const [, text] = /```yaml monday\.yaml(.*?)```/s.exec(readFileSync('docs/workshop.md', 'utf8'))
+    const [, text] = /```yaml monday\.yaml(.*?)```/s.exec(readFileSync('docs/workshop-reference.md', 'utf8'))
     expect(await printed('teach', file('monday.yaml', text), '--only', 'plan')).toMatch(
       /code \d{3}.*Puzzle: .* 27 min e1 Exercise: .* min 2\.1 /,
     )
@@ -73,7 +73,7 @@ describe('teach', () => {
 
   it('hands out the tasks, and keeps the tips and page ids for the notes', async () => {
     const handout = await printed('teach', lesson.id, '--only', 'handout')
-    const notes = await printed('teach', lesson.id, '--only', 'notes')
+    const notes = await printed('teach', lesson.id, '--only', 'notes', '--full')
     for (const text of [
       exercise.task,
       ...Object.values(exercise.rules),
@@ -93,7 +93,7 @@ describe('teach', () => {
   })
 
   it("gives the leader each goal's words and its explanation", async () => {
-    const notes = await printed('teach', lesson.id, '--only', 'notes')
+    const notes = await printed('teach', lesson.id, '--only', 'notes', '--full')
     const { goals } = resolveLabWithBuiltIns(lesson.lab)
     for (const { task, blocks } of mainPath(lesson.pages).filter(({ task }) => task.kind === 'goal')) {
       expect(notes).toContain(`Say ${unwrapped(blocks[0].text.map(({ text }) => text).join(''))}`)

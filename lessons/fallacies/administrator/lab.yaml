@@ -157,14 +157,36 @@ panels:
       - { text: Mon, atMs: 48000 }
       - { text: Tue, atMs: 72000 }
     notes:
-      - - { text: Owners act only at fixed times of day., when: knob plan=overlap and knob delay=day }
-        - { text: "trust both, show the new, drop the old", when: knob plan=overlap }
-        - { text: "One swap each, at 2 am by its own clock.", when: knob plan=local and knob delay=day }
+      - - { text: "trust both, show the new, drop the old", when: knob plan=overlap }
         - { text: Each swaps on Sunday at its own 2 am., when: knob plan=local }
         - { text: All aim to swap at the same moment., when: knob plan=utc }
         - { text: Each swaps at its own fixed time of day., when: knob plan=windows }
-        - { text: The old certificates expire on Tuesday., when: knob scene=rotation }
-      - - { text: Only side by side uses the planned gap., when: knob delay=day and not knob plan=overlap }
+  late-rotation:
+    kind: timeline
+    title: rotating certificates
+    axisUnit: h
+    fromMs: 0
+    axisMs: 40000
+    windowMs: 192000
+    dense: true
+    rows:
+      - for: owners
+        label: "*"
+        bar:
+          - { text: old, when: '* shows trusts="old"', tint: cyan }
+          - { text: drop, when: '* shows trusts="new" and knob plan=overlap', tint: magenta }
+          - { text: new, when: '* shows trusts="new"', tint: magenta }
+          - { text: show, when: '* shows shows="new"', tint: blue }
+          - { text: trust, tint: plain }
+      - label: failed
+        marks: [{ outcome: fail, text: "", sign: bad }, { outcome: unknown, text: "", sign: bad }]
+    notes:
+      - - { text: Owners act only at fixed times of day., when: knob plan=overlap }
+        - { text: "One swap each, at 2 am by its own clock.", when: knob plan=local }
+        - { text: All aim to swap at the same moment., when: knob plan=utc }
+        - { text: Each swaps at its own fixed time of day., when: knob plan=windows }
+        - { text: The old certificates expire after 90 h. }
+      - - { text: Only side by side uses the planned gap., when: not knob plan=overlap }
   rollout:
     kind: still
     title: moving to a partner's new API
@@ -319,7 +341,7 @@ knobs:
 keys:
   w: { do: put(alice book 1), label: Alice buys a book }
   a: { do: set(agreed=yes), label: "agree on Sunday, 2 am", tells: "All agree on Sunday, 2 am" }
-  e: { do: set(setting=new), label: the CDN changes a setting, tells: The CDN changes a setting }
+  e: { do: set(setting=new), label: the CDN blocks POST requests, tells: The CDN blocks POST requests }
 
 predictions:
   - id: moment
@@ -496,10 +518,10 @@ goals:
         column: failed
         because:
           - when: knob plan=stay
-            text: Nobody changes anything, and the old certificates expire on Tuesday.
+            text: Nobody changes anything, and the old certificates expire after 90 h.
           - when: not knob plan=overlap
             text: Whoever swaps first no longer trusts the neighbours that swap later.
-      - { say: all done by Tuesday night, when: owners shows trusts="new", column: in time }
+      - { say: all done within 96 h, when: owners shows trusts="new", column: in time }
     tips:
       - While some have changed and others have not, each must accept what the other shows.
       - Go side by side, and leave more time between the steps than the bank is late.
@@ -513,12 +535,12 @@ goals:
       - knobs: { scene: rotation, delay: day, plan: overlap, gap: short }
         because: The depot takes its next step before the bank has caught up.
       - knobs: { scene: rotation, delay: day, plan: overlap, gap: long }
-        because: Nothing fails, but on Tuesday night everybody still trusts the old certificates.
+        because: Nothing fails, but after 96 h everybody still trusts the old certificates.
   - id: lost-sale
     say: Cost the shop a sale
-    why: The shop changed nothing, and lost a sale. It depends on settings that other people control.
+    why: A purchase is a POST too. The shop changed nothing, and lost a sale to somebody else's setting.
     steps:
-      - { say: you change a setting, when: knob setting=new }
+      - { say: you block POST requests, when: knob setting=new }
       - { say: Alice's purchase fails, when: alice fail }
     tips:
       - Every purchase has to get past you.

@@ -10,12 +10,14 @@ import { compiledCourseFolder } from '../../loading/compiled-course-folder.ts'
 import { type CourseWatcher, createCourseFolderWatcher } from '../../loading/course-watcher.ts'
 import type { AppStartOptions } from '../../tutor/start-app.ts'
 import type { ChosenCourse } from '../../workshop/chosen-course.ts'
+import { MAX_WORKSHOP_MINUTES } from '../../workshop/times.ts'
 import { defineCommand } from '../command.ts'
 import { commandLineForNotes } from '../command-lines.ts'
 import { requireTerminal } from '../context.ts'
 import { isTrackRouteOrLesson, redirectRetiredLessonId, requireLearnTarget } from '../names.ts'
-import { flagOption, requiredPositional, stringOption } from '../options.ts'
+import { flagOption, parsePositiveInteger, requiredPositional, stringOption } from '../options.ts'
 import { UsageError } from '../usage-error.ts'
+import { throwIfTooShort } from '../workshop/too-short.ts'
 
 export const learnCommand = defineCommand({
   command: 'learn <lesson>',
@@ -29,6 +31,7 @@ export const learnCommand = defineCommand({
     from: stringOption('Start at this lesson (id or number) or exercise (id)'),
     // An author can fix a page's `number:`, so that it survives when pages are inserted or reordered.
     page: stringOption('Start at this page (id or permanent number)'),
+    minutes: stringOption('Join the workshop that "teach" plans for this many minutes'),
     fresh: flagOption('Ignore your saved progress, and save nothing'),
     workshop: flagOption('Vote twice on each prediction before its run starts'),
     projector: flagOption('Lead a workshop: show one view at a time, and save nothing'),
@@ -39,11 +42,14 @@ export const learnCommand = defineCommand({
     ['$0 learn interview', 'Prepare for a system design interview'],
   ],
   complete: ({ index }) => [...allLessons(index), ...index.routes].map(({ id }) => id),
-  handler: async ({ lesson, from, page, fresh, workshop, projector }, context) => {
+  handler: async ({ lesson, from, page, fresh, projector, ...args }, context) => {
+    const minutes = parsePositiveInteger(args.minutes, 'minutes', MAX_WORKSHOP_MINUTES)
+    const workshop = args.workshop || minutes !== undefined
     const course = await context.course()
-    const name = redirectRetiredLessonId(lesson, course)
-    requireLearnTarget('lesson', name, course)
-    requireTerminal('learn', context, `read it with ${commandLineForNotes(name, course, context.courseFolder)}`)
+    const subject = redirectRetiredLessonId(lesson, course)
+    requireLearnTarget('lesson', subject, course)
+    requireTerminal('learn', context, `read it with ${commandLineForNotes(subject, course, context.courseFolder)}`)
+    const name = minutes === undefined ? subject : await nameOfDefaultPlan(subject, minutes, course)
     const target = await resolveLearnTarget(
       { name, from, pageIdOrNumber: page, isWorkshop: workshop || projector, courseFolder: context.courseFolder },
       course,
@@ -58,6 +64,15 @@ export const learnCommand = defineCommand({
     await context.showTutor(start, target)
   },
 })
+
+const nameOfDefaultPlan = async (subject: string, minutes: number, course: Course): Promise<string> => {
+  const { resolveChosenCourse } = await import('../../loading/resolve-chosen-course.ts')
+  const { planWorkshop } = await import('../../workshop/plan.ts')
+  const name = nameOfPresentEdition(course.index, subject)
+  const plan = planWorkshop(resolveChosenCourse(name, course), course.index, minutes, [])
+  throwIfTooShort(plan)
+  return plan.selection === undefined ? name : `${name}:${plan.selection}`
+}
 
 interface LearnRequest {
   /** The id of a lesson, a track or a route, or the path of a lesson, a folder or a workshop file. */

@@ -5,7 +5,7 @@ import { nameOfPresentEdition, routeEditionsByName } from '../../course/learner/
 import type { ChosenCourse } from '../../workshop/chosen-course.ts'
 import type { WorkshopPlan } from '../../workshop/plan.ts'
 import { splitOffSelectionSuffix } from '../../workshop/split-selection.ts'
-import { WORKSHOP_PLANNING_MINUTES } from '../../workshop/times.ts'
+import { MAX_WORKSHOP_MINUTES } from '../../workshop/times.ts'
 import { defineCommand } from '../command.ts'
 import { lessonsOption } from '../command-lines.ts'
 import type { CommandContext } from '../context.ts'
@@ -21,6 +21,7 @@ import {
 import { sanitizeWithAsciiFallback } from '../plain-text.ts'
 import { shellQuote } from '../shell-quote.ts'
 import { UsageError } from '../usage-error.ts'
+import { throwIfTooShort } from '../workshop/too-short.ts'
 import type { WorkshopContext } from './teach/workshop-context.ts'
 
 export const teachCommand = defineCommand({
@@ -37,6 +38,7 @@ export const teachCommand = defineCommand({
     'no-exercises': flagOption('Leave out the coding exercises, and give their time to lessons'),
     'with-exercise': flagOption('Include a coding exercise, even if lessons have to make room for it'),
     only: choiceOption('Print only this part', ['plan', 'notes', 'handout', 'takeaways']),
+    full: flagOption("Add each page's text, every tip and mistake, and the solutions' code to the notes"),
     launch: stringOption('The command that starts netsplit for the group (default netsplit)'),
   },
   examples: [
@@ -45,7 +47,7 @@ export const teachCommand = defineCommand({
   ],
   complete: course => [...idsOfTracksAndLessons(course), ...course.index.routes.map(({ id }) => id)],
   handler: async ({ times: earlierExports = [], only, 'no-exercises': omitsExercises, ...args }, context) => {
-    const minutes = parsePositiveInteger(args.minutes, 'minutes', 600) ?? 90
+    const minutes = parsePositiveInteger(args.minutes, 'minutes', MAX_WORKSHOP_MINUTES) ?? 90
     const requiresExercise = args['with-exercise'] === true
     if (requiresExercise && omitsExercises)
       throw new UsageError('--with-exercise and --no-exercises contradict each other; leave one out')
@@ -53,13 +55,7 @@ export const teachCommand = defineCommand({
     const fullCourse = await context.course()
     const brief = briefNamed(args.track, fullCourse)
     if (brief !== undefined) {
-      const [stray] = [
-        earlierExports.length > 0 && '--times',
-        omitsExercises && '--no-exercises',
-        requiresExercise && '--with-exercise',
-        only === 'takeaways' && '--only takeaways',
-      ].filter(Boolean)
-      if (stray) throw new UsageError(`${stray} has no effect on a brief; leave it out`)
+      throwIfStrayForBrief({ ...args, only, omitsExercises, earlierExports })
       return teachBrief(brief, args.minutes === undefined ? undefined : minutes, launchCommand, only, context)
     }
     const track = nameOfPresentEdition(fullCourse.index, omitsExercises ? nameWithoutExercises(args.track) : args.track)
@@ -74,8 +70,9 @@ export const teachCommand = defineCommand({
     const course = omitsExercises ? withoutExercises(chosen, track) : { ...chosen, requiresExercise }
     const group = await readGroupProgress(earlierExports, context)
     const earlierEvents = group.map(({ events }) => events)
+    const isRoute = routeEditionsByName(fullCourse.index).has(track)
     // A route is meant to be taken in full, so by default the workshop lasts as long as the route needs.
-    const coversFullRoute = args.minutes === undefined && routeEditionsByName(fullCourse.index).has(track)
+    const coversFullRoute = args.minutes === undefined && isRoute
     // So are a named plan and a workshop file, whose lessons may have grown since they were written.
     const coversList = args.minutes === undefined && (course.index.isWorkshopSelection || course.hasFixedSequence)
     const plan = planWorkshop(
@@ -86,7 +83,7 @@ export const teachCommand = defineCommand({
         : minutes,
       earlierEvents,
     )
-    if (plan.schedule.length === 0) throw tooShortError(plan)
+    throwIfTooShort(plan)
     if (requiresExercise) throwIfWithoutExercise(plan, course, track)
     const materialsRequest = {
       teachArgument: track,
@@ -94,6 +91,7 @@ export const teachCommand = defineCommand({
       lessonsFolder: context.courseFolder,
       exerciseIds: course.localExerciseIds,
     }
+    const isDefaultPlan = !requiresExercise && !omitsExercises && earlierExports.length === 0
     const workshop: WorkshopContext = {
       title: titleOfChosenCourse(course),
       plan,
@@ -101,6 +99,9 @@ export const teachCommand = defineCommand({
       fallacies: course.index.standInCases ?? [],
       quizQuestions: closingQuestionsInOrder(plan.selection ? narrowCourseToSelection(course, plan.selection) : course),
       requiresExercise,
+      isRoute,
+      opensByMinutes: isDefaultPlan && plan.selection !== undefined,
+      hasFullNotes: args.full === true,
       launchCommand,
       ...workshopMaterialsOf(materialsRequest, fullCourse, name => sanitizeWithAsciiFallback(name, context.unicode)),
       earlierGroupSize: group.length,
@@ -118,14 +119,6 @@ const renderParts = async (workshop: WorkshopContext, only: string | undefined):
     .map(([name, render]) => (only === undefined || only === name ? render(workshop).join('\n\n') : ''))
     .filter(Boolean)
     .join('\n\n\n')
-}
-
-const tooShortError = ({ leftOut: [first], workshopMinutesToCoverCorePages = Infinity }: WorkshopPlan): UsageError => {
-  const { welcome, closing } = WORKSHOP_PLANNING_MINUTES
-  const minMinutes = Math.min(welcome + (first?.minutes ?? 0) + closing, workshopMinutesToCoverCorePages)
-  return new UsageError(
-    `the first ${first?.kind ?? 'lesson'} does not fit between the welcome and the closing; give at least --minutes ${minMinutes}`,
-  )
 }
 
 const throwIfWithoutExercise = ({ schedule, leftOut }: WorkshopPlan, course: ChosenCourse, name: string): void => {
@@ -154,6 +147,23 @@ const nameWithoutExercises = (name: string): string => {
 /** A track, route or path of the same name comes first. */
 const briefNamed = (name: string, course: Course): Brief | undefined =>
   isTrackRouteOrLesson(name, course) || existsSync(name) ? undefined : course.briefs().find(({ id }) => id === name)
+
+const throwIfStrayForBrief = (options: {
+  readonly earlierExports: readonly string[]
+  readonly omitsExercises: boolean | undefined
+  readonly 'with-exercise'?: boolean | undefined
+  readonly full?: boolean | undefined
+  readonly only: string | undefined
+}): void => {
+  const stray = [
+    options.earlierExports.length > 0 && '--times',
+    options.omitsExercises && '--no-exercises',
+    options['with-exercise'] && '--with-exercise',
+    options.full && '--full',
+    options.only === 'takeaways' && '--only takeaways',
+  ].find(Boolean)
+  if (stray) throw new UsageError(`${stray} has no effect on a brief; leave it out`)
+}
 
 const teachBrief = async (
   brief: Brief,

@@ -10,7 +10,7 @@ import {
   type Track,
 } from '../catalogue/course.ts'
 import { GENERATED_QUESTION_KINDS, type GeneratedQuestionKind } from '../generated/kinds.ts'
-import { lessonProgress, type Progress } from '../learner/progress.ts'
+import { foldProgress, lessonProgress, type Progress } from '../learner/progress.ts'
 import { CERTAINTY_GUESSED, CERTAINTY_SURE } from '../questions/grade.ts'
 import { shuffle } from '../questions/shuffle.ts'
 import type { Route } from '../route/route.ts'
@@ -36,6 +36,8 @@ export interface QuizTopic {
   /** Empty if the topic's questions come from lessons. */
   readonly generatedKinds: readonly GeneratedQuestionKind[]
   readonly hasRounds?: boolean
+  /** Earlier answers do not change the order, so that a group can talk about "question 4". */
+  readonly hasFixedOrder?: boolean
 }
 
 /** A long quiz on a track or on the whole course is asked in batches, called rounds. */
@@ -135,7 +137,7 @@ export const remainingTopicQuestions = (
 ): readonly QuestionRef[] =>
   topic.handWrittenSets
     .flatMap(set => {
-      const all = questionsInAskingOrder(set, progress)
+      const all = questionsInAskingOrder(set, topic.hasFixedOrder ? foldProgress([]) : progress)
       const remaining = all.filter(ref => !done.some(answered => isDeepStrictEqual(answered, ref)))
       const doneCount = all.length - remaining.length
       // Sorting on how far through its own set each question comes (0 to 1) interleaves the sets evenly.

@@ -20,10 +20,13 @@ export const GoToScreen = ({ context, state: typed }: ScreenComponentProps<strin
     ...lessons.map(({ title }, index) => ({ place: `${index + 1}`, title })),
     ...course.exercises.map(({ title }, index) => ({ place: `e${index + 1}`, title: `Exercise: ${title}` })),
     ...cases.map(standIn => ({ place: `f${standIn.fallacy}`, title: `One question on "${standIn.title}"` })),
-    ...(course.closingQuestions?.length ? [{ place: 'q', title: 'The quiz' }] : []),
+    ...(course.closingQuestions?.length
+      ? [{ place: 'q', title: `The quiz (q1 to q${course.closingQuestions.length} for its questions)` }]
+      : []),
   ]
   const destinations = all.filter(({ place }) => place.startsWith(letter))
-  const selectedNumber = destinations.findIndex(({ place }) => place === wanted.split('.')[0]) + 1
+  const selectedNumber =
+    destinations.findIndex(({ place }) => place === (wanted.startsWith('q') ? 'q' : wanted.split('.')[0])) + 1
   const rows = destinations.map(
     ({ place, title }, index): Line => [
       { text: `${place} `.padStart(4), style: 'key' },

@@ -1,4 +1,5 @@
 import { allLessons } from '../../course/catalogue/course.ts'
+import { type QuizTopic, remainingTopicQuestions } from '../../course/quiz/quiz-topic.ts'
 import { closingQuizOf } from '../../workshop/closing-quiz.ts'
 import { CASES_TOPIC, casesFrom } from '../../workshop/stand-in-cases.ts'
 import type { PressedKey } from '../keymap.ts'
@@ -33,6 +34,16 @@ const goToCase = (typed: string, { course, progress }: ScreenContext): GoToTrans
   return openingQuiz(typed, initialTopicQuizState(CASES_TOPIC, progress, casesFrom(standIn, course)))
 }
 
+const goToQuiz = (typed: string, quiz: QuizTopic, { progress }: ScreenContext): GoToTransition => {
+  if (typed === 'q') return openingQuiz(typed, startOrResumeFullQuiz(quiz, progress))
+  const questionRefs = remainingTopicQuestions(quiz, progress)
+  const questionIndex = Number(typed.slice(1)) - 1
+  if (questionRefs[questionIndex] === undefined)
+    return { state: 'q', notice: `The quiz has questions 1 to ${questionRefs.length}.` }
+  const fromThere = initialTopicQuizState(quiz, progress, questionRefs.slice(questionIndex))
+  return openingQuiz(typed, { ...fromThere, questionRefs, questionIndex })
+}
+
 /**
  * Opens the page that was typed: "2.5" is the page that the second lesson shows as page 5. If the lesson has become
  * shorter since a handout was printed, a page beyond its end opens the last one.
@@ -53,20 +64,20 @@ const goToPage = (typed: string, context: ScreenContext): ScreenTransition<strin
   return { state: '', notice }
 }
 
-/** A place is like "2.5" (lesson 2, page 5), "e2" (exercise 2), "f5" (fallacy 5) or "q". A comma does for the dot. */
+/** A place is like "2.5" (lesson 2, page 5), "e2" (exercise), "f5" (fallacy), "q" (the quiz) or "q4" (its question). */
 export const placeOfTypedText = (typed: string): string =>
   typed
     .normalize('NFKC')
     .trim()
     .toLowerCase()
-    .replace(/^([ef])\s+/, '$1')
+    .replace(/^([efq])[\s,.]+/, '$1')
     .replace(/[\s,.]+/g, '.')
 
 export const onGoToKey = (typed: string, { action }: PressedKey, context: ScreenContext): GoToTransition => {
   if (action !== 'next') return { state: typed }
   const place = placeOfTypedText(typed)
   const quiz = closingQuizOf(context.course)
-  if (place === 'q' && quiz !== undefined) return openingQuiz(place, startOrResumeFullQuiz(quiz, context.progress))
+  if (/^q\d*$/.test(place) && quiz !== undefined) return goToQuiz(place, quiz, context)
   if (/^e\d*$/.test(place)) return goToExercise(place, context)
   if (/^f\d*$/.test(place) && context.course.standInCases?.length) return goToCase(place, context)
   if (/^(\d+\.?\d*)?$/.test(place)) return goToPage(place, context)

@@ -25,7 +25,7 @@ it('notes --full prints the stops after the text of their page, and after the op
 })
 
 it("the leader's notes have the stops, and the handout does not", async () => {
-  expect(await printed(withStopOnEveryPage(), 'teach', 'trial/tiny', '--only', 'notes')).toMatch(
+  expect(await printed(withStopOnEveryPage(), 'teach', 'trial/tiny', '--only', 'notes', '--full')).toMatch(
     /runs\.\s+Keys +Demonstrate it with w [^\n]*\s+Stop +Moment 1\..*RIGHT.*Stop +Moment 2\..*Watch\.\s+Stop +Moment 3\..*Get one\.\s+Stop +Moment 4\.\s+Goal/s,
   )
   const handout = await printed(withStopOnEveryPage(), 'teach', 'trial/tiny', '--only', 'handout')

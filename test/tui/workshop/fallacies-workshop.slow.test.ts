@@ -87,13 +87,27 @@ it.each(['instructor', 'participant'])("the %s's last page leads to the quiz, wh
   expect(textOf(solveByKeys(trial).play())).toContain('the quiz')
   expect(textOf(trial.press('enter'))).toContain('question 1 of 8')
   expect(trial.screen.state.questionRefs.map(({ questionId }) => questionId)).toEqual(
-    closingQuestionsInOrder(course).map(({ id }) => id),
+    closingQuestionsInOrder(course).map(({ question }) => question.id),
   )
 })
 
 it('@ q continues the quiz', () => {
   const before = joinedAs('participant').press('@ q enter 1')
   expect(textOf(joinedAs('participant').withJournal(before.journal).press('@ q enter'))).toContain('question 2 of 8')
+})
+
+it.each(['q 4', 'Q space 4', 'q . 4'])(
+  '@ %s opens the fourth question of the notes, whatever was answered before',
+  keys => {
+    const { journal } = joinedAs('participant').press('@ q enter 1')
+    const trial = joinedAs('participant').withJournal(journal).press(`@ ${keys} enter`)
+    expect(textOf(trial)).toContain('question 4 of 8')
+    expect(trial.screen.state.currentRef.questionId).toBe(closingQuestionsInOrder(course)[3].questionId)
+  },
+)
+
+it.each([0, 9])('@ q%i says which questions there are', number => {
+  expect(textOf(joinedAs('instructor').press(`@ q ${number} enter`))).toContain('questions 1 to 8')
 })
 
 it('the projector names no key of a goal until the leader asks for the last tip', () => {

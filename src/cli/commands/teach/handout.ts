@@ -20,6 +20,7 @@ import {
   formatFileNames,
   formatGoToDestination,
   keyToLeaveExercise,
+  participantCommand,
   pasteableCommand,
   quizCommand,
   sampleInputForGoToScreen,
@@ -40,7 +41,7 @@ const KEY_TABLE = [
 
 const howToInstall = ({ handedOutFiles }: WorkshopContext): readonly string[] => [
   wrapParagraph(
-    'If the command is not found, you need Node.js 20.19 or later and one of two things from the leader. If you get a .tgz file, install it like this and paste the line again:',
+    'Try it before the workshop, and quit with q. If the command is not found, you need Node.js 20.19 or later and one of two things from the leader. If you get a .tgz file, install it like this and paste the line again:',
   ),
   `  npm install -g ./netsplit-${version}.tgz --ignore-scripts`,
   wrapParagraph(
@@ -169,7 +170,11 @@ const tasksOf = (
     case 'case':
       return [checkbox('Open the question with @. Agree with your neighbour, and enter your answer.')]
     case 'quiz':
-      return [checkbox(`Answer its ${workshop.quizQuestions.length} questions on your own.`)]
+      return [
+        checkbox(
+          `Discuss each of its ${workshop.quizQuestions.length} questions with your neighbour. Both enter the answer.`,
+        ),
+      ]
   }
 }
 
@@ -192,7 +197,7 @@ export const renderTakeaways = ({ title, plan }: WorkshopContext): readonly stri
 }
 
 export const renderHandout = (workshop: WorkshopContext): readonly string[] => {
-  const { title, launchCommand, learnArgument, plan, handedOutFiles, review } = workshop
+  const { title, launchCommand, plan, handedOutFiles, review } = workshop
   const example = sampleInputForGoToScreen(plan)
   const homework = plan.schedule.some(({ kind }) => kind === 'quiz') ? undefined : quizCommand(workshop)
   return [
@@ -203,7 +208,7 @@ export const renderHandout = (workshop: WorkshopContext): readonly string[] => {
     wrapParagraph(
       `Open a terminal of at least 80 columns and 24 rows${handedOutFiles.length > 0 ? `, in a folder with your copy of ${formatFileNames(handedOutFiles)}` : ''}. Paste this line:`,
     ),
-    pasteableCommand(workshop, `learn ${learnArgument} --workshop`),
+    participantCommand(workshop),
     ...(launchCommand === null ? howToInstall(workshop) : []),
     formatTable(KEY_TABLE, ['left', 'left']).join('\n'),
     ...howToVote(plan),

@@ -14,6 +14,7 @@ import { instructorNotesForCase, instructorNotesForPage, instructorNotesForQuizQ
 import { formatPassage, joinPassages } from './plain-prose.ts'
 import { adviceOnRunningLate, lateNotesFor } from './running-late.ts'
 import { instructorNotesForExercise, instructorNotesForIncident } from './task-notes.ts'
+import { whatIfNotes } from './what-if-notes.ts'
 import {
   activityTitle,
   formatFallacyList,
@@ -29,14 +30,13 @@ import {
 } from './workshop-context.ts'
 
 const HOW_TO_SOLVE =
-  'The keys are under "Show", and the projector does not name them. A switch plays every setting that it passes, so some fail on the way. t gives tips, and after the last one it plays the solution.'
+  'The solution is under "Show". The arrows set a switch, and each value on the way plays too. t gives tips.'
 const HOW_TO_VOTE =
-  'Read the question out. Press tab to show its picture, which may hold facts that people need. Everybody presses a number, then V, and holds up the screen.'
-const HOW_TO_REVEAL =
-  'Then everybody presses space, and so do you. The run stops at the decisive moment, and the answer appears under the picture.'
+  'Read the question out, and show its picture. Everybody presses a number, then V, and holds up the screen.'
+const HOW_TO_REVEAL = 'Then you all press space, and the run shows the answer.'
 
 const GUIDANCE_BY_ACTIVITY = {
-  read: 'Read it out, or say it in your own words. If the page has stops, space goes from one to the next. Then everybody presses enter. Call out the lesson and page numbers, which are at the top of every screen.',
+  read: 'Call out the page number, and read the text out. If the page has stops, space goes from one to the next.',
   goal: `Leave the text on the projector and let people try. Go to those who show HELP. When most show DONE, press tab and solve it in front of them. ${HOW_TO_SOLVE}`,
   'quick goal': `Solve it together. Read it out, press tab, and ask the room for each move. Everybody makes it with you. ${HOW_TO_SOLVE}`,
   vote: `${HOW_TO_VOTE} Do not reveal the answer. Say: "Talk to your neighbour, and try to convince them." After a minute or two they press a number again and hold it up with V. ${HOW_TO_REVEAL} Step back with the arrow keys, and ask which step decided it.`,
@@ -47,7 +47,6 @@ const GUIDANCE_BY_ACTIVITY = {
   incident:
     'Pairs read the evidence and choose a remedy. t gives tips, and the third is the answer. Afterwards, ask which clue gave the cause away.',
   case: 'This one question stands in for a lesson. Everybody opens it with @, and so do you. Read it out. Neighbours agree on an answer and enter it on their own screens, which save it. Then enter the most common one on the projector, and its run plays. Enter goes on to what works, to the reasons and to the next fallacy. Close with the point.',
-  quiz: `It follows the last page, and asks one question on each fallacy. Everybody answers alone, and the screen explains each answer. Keep the last ${WORKSHOP_PLANNING_MINUTES.walkthrough} minutes for the question that people found hardest. Whoever runs out of time can continue at home with @ q.`,
   questions:
     'Everybody answers alone and shows DONE. Ask which question was hardest, and go through it. On the projector, enter skips a question. Once you have answered one, the number of any option explains it.',
 } as const
@@ -59,11 +58,8 @@ const contingencyAdvice = ({
   destination,
   meaning,
 }: ReturnType<typeof sampleInputForGoToScreen>): Record<string, string> => ({
-  'Catch up': `Every page in these notes has a number such as ${destination}, for ${meaning}. (The id in brackets is for workshop files and --page.) Call the number out for latecomers, or to skip ahead. They press @, type it and press enter. The same works on the projector.`,
-  Rejoin:
-    'Somebody who has quit pastes the line from the handout again, and is back where they left, with their votes. The projector saves nothing, so start it again and use @.',
-  'Q&A':
-    'For questions from the room, ? has more about the page, and / searches the course. For real products such as MongoDB or PostgreSQL, run this in a second terminal:',
+  'Catch up': `Press @, type a number such as ${destination} (${meaning}) and press enter. That works for you and for latecomers. Anybody who has quit runs the same command again, and is back where they left.`,
+  'Q&A': '> has more about a page, and / searches the course. For real products, run this in a second terminal:',
 })
 
 const ACTIVITY_BY_TASK = {
@@ -81,38 +77,72 @@ const formatNote = ([label, text]: InstructorNote): string => formatPassage(text
 const activityOn = ({ task }: Page, { isQuick }: Lesson): string =>
   `${isQuick && (task.kind === 'goal' || task.kind === 'predict') ? 'quick ' : ''}${ACTIVITY_BY_TASK[task.kind]}`
 
+const formatNotes = (notes: readonly InstructorNote[], { hasFullNotes }: WorkshopContext): string =>
+  joinPassages(notes.filter(([, , edition]) => hasFullNotes || edition !== 'full').map(formatNote))
+
+const section = (heading: string, ...parts: readonly string[]): string =>
+  [underlinedHeading(heading), ...parts].filter(Boolean).join('\n')
+
 /** "quick goal" would fill the margin, so it gets a line of its own. */
 const formatGuidance = ([kind, text]: readonly [string, string]): string =>
   kind.includes(' ') ? `  ${kind}\n${formatNote(['', text])}` : formatNote([kind, text])
 
+/** The plan allows no time for what-ifs, so a group gets to only a few of them. */
+const MINUTES_PER_WHAT_IF = 10
+
+const whatIfsPerLesson = ({ plan: { minutes, schedule }, hasFullNotes }: WorkshopContext): number => {
+  const lessonCount = schedule.filter(({ kind }) => kind === 'lesson').length
+  return hasFullNotes ? Infinity : Math.max(1, Math.floor(minutes / MINUTES_PER_WHAT_IF / lessonCount))
+}
+
+const lockNotes = ({ unlockCode }: Page, previous: Page | undefined): readonly InstructorNote[] =>
+  unlockCode && unlockCode !== previous?.unlockCode
+    ? [
+        [
+          'Locked',
+          `The code is ${unlockCode}. Call it out when everybody has arrived, and again for anybody who joins later.`,
+        ],
+      ]
+    : []
+
 const notesOnPages = (
-  { lesson, number, pages, at }: LessonOrPuzzleActivity & ScheduledActivity,
-  { misconceptions }: WorkshopContext,
-): readonly string[] =>
-  pages.map(({ page, displayedNumber, minutes }, index) =>
-    joinPassages([
-      wrapParagraph(
-        `Page ${number}.${displayedNumber}${hasOwnNumber(page) ? '' : ', answer'}: ${nameOfPage(lesson, page)} (${activityOn(page, lesson)}, ${minutes} min) [${page.id}]`,
-        `${formatWorkshopTime(at + totalMinutes(pages.slice(0, index)))}  `,
-      ),
-      ...(page.unlockCode && page.unlockCode !== pages[index - 1]?.page.unlockCode
-        ? [
-            formatNote([
-              'Locked',
-              `The code is ${page.unlockCode}. Call it out when everybody has arrived, and again for anybody who joins later.`,
-            ]),
-          ]
-        : []),
-      ...instructorNotesForPage(lesson, resolveLabWithBuiltIns(lesson.lab), page, misconceptions).map(formatNote),
-    ]),
-  )
+  { kind, lesson, number, pages, at }: LessonOrPuzzleActivity & ScheduledActivity,
+  workshop: WorkshopContext,
+): readonly string[] => {
+  const { misconceptions, hasFullNotes } = workshop
+  const lab = resolveLabWithBuiltIns(lesson.lab)
+  let whatIfsLeft = kind === 'lesson' || hasFullNotes ? whatIfsPerLesson(workshop) : 0
+  return pages.map(({ page, displayedNumber, minutes }, index) => {
+    // An answer has the questions of its vote.
+    const whatIfs = page.task.kind === 'answer' ? [] : whatIfNotes(lesson, lab, page, whatIfsLeft)
+    whatIfsLeft -= whatIfs.length
+    const heading = wrapParagraph(
+      `Page ${number}.${displayedNumber}${hasOwnNumber(page) ? '' : ', answer'}: ${nameOfPage(lesson, page)} (${activityOn(page, lesson)}, ${minutes} min)${hasFullNotes ? ` [${page.id}]` : ''}`,
+      `${formatWorkshopTime(at + totalMinutes(pages.slice(0, index)))}  `,
+    )
+    const notes = [
+      ...lockNotes(page, pages[index - 1]?.page),
+      ...instructorNotesForPage(lesson, lab, page, misconceptions),
+      ...whatIfs,
+    ]
+    return joinPassages([...(hasFullNotes ? [''] : []), heading, formatNotes(notes, workshop)])
+  })
+}
+
+const HOW_TO_QUIZ = `Pairs discuss each question, and both enter the answer. Keep the last ${WORKSHOP_PLANNING_MINUTES.walkthrough} minutes for the hardest one, which you open with @. Anybody who has answered a question before may get other numbers.`
 
 const activityNotes = (activity: ScheduledActivity, workshop: WorkshopContext): readonly string[] => {
+  const format = (...notes: readonly InstructorNote[]): string => formatNotes(notes, workshop)
+  const howToOpen = (id: string): InstructorNote => [
+    'Do',
+    `Everybody presses @, types ${formatGoToDestination(activity)} and presses enter. [${id}]`,
+  ]
   switch (activity.kind) {
     case 'lesson':
       return [
-        wrapParagraph(
-          `Lesson ${activity.number} [${activity.lesson.id}]. The point: ${recapOfShownPages(activity.lesson)}`,
+        format(
+          [`Lesson ${activity.number}`, `[${activity.lesson.id}]`, 'full'],
+          ['The point', recapOfShownPages(activity.lesson)],
         ),
         ...notesOnPages(activity, workshop),
       ]
@@ -120,32 +150,32 @@ const activityNotes = (activity: ScheduledActivity, workshop: WorkshopContext): 
       return notesOnPages(activity, workshop)
     case 'exercise':
       return [
-        `Everybody presses @, types ${formatGoToDestination(activity)} and presses enter. [${activity.exercise.id}]`,
-        formatNote([
-          'Move on',
-          `When the time is up, pairs who have not finished press ${keyToLeaveExercise(workshop)}. Their files are kept.`,
-        ]),
-        joinPassages(instructorNotesForExercise(activity.exercise).map(formatNote)),
+        format(
+          howToOpen(activity.exercise.id),
+          [
+            'Move on',
+            `When the time is up, pairs who have not finished press ${keyToLeaveExercise(workshop)}. Their files are kept.`,
+          ],
+          ...instructorNotesForExercise(activity.exercise),
+        ),
       ]
     case 'incident':
       return [
         pasteableCommand({ ...workshop, lessonsArgument: null }, `incident ${activity.number}`),
-        instructorNotesForIncident(`${activity.number}`).map(formatNote).join('\n'),
+        format(...instructorNotesForIncident(`${activity.number}`)),
       ]
     case 'case':
       return [
-        `Everybody presses @, types ${formatGoToDestination(activity)} and presses enter. [${activity.standIn.questionId}]`,
-        joinPassages(
-          [...instructorNotesForCase(activity.question), ['The point', activity.recap] as const].map(formatNote),
-        ),
+        format(howToOpen(activity.standIn.questionId), ...instructorNotesForCase(activity.question), [
+          'The point',
+          activity.recap,
+        ]),
       ]
     case 'quiz':
       return [
-        wrapParagraph(
-          'Enter leads here from the last page, and so does @ q. Anybody who has answered one of these questions before may get another order, and other numbers.',
-        ),
-        ...workshop.quizQuestions.map((question, index) =>
-          joinPassages(instructorNotesForQuizQuestion(question, index).map(formatNote)),
+        format(['Do', HOW_TO_QUIZ]),
+        ...workshop.quizQuestions.map((asked, index) =>
+          format(...instructorNotesForQuizQuestion(asked.question, index, headingOf(asked))),
         ),
       ]
     case 'break':
@@ -163,22 +193,16 @@ const aboutCopies = ({ handedOutFiles }: WorkshopContext): string => {
   return ` They also need a copy of ${formatFileNames(handedOutFiles)}.${rename} They run their commands in the folder that contains ${handedOutFiles.length > 1 ? 'them' : 'it'}, and you run yours where you printed these notes.${solutions}`
 }
 
-const notesOnWarmUp = (): readonly string[] => [
-  underlinedHeading('Beforehand'),
-  formatNote([
-    'Do',
-    'Send out the handout. Ask everybody to install netsplit and try the optional warm-up before they come. Anybody who is still in the warm-up when you begin quits with q and pastes the line at the top of the handout.',
-  ]),
+const WARM_UP: InstructorNote = [
+  'Warm-up',
+  'Ask everybody to try the optional warm-up before they come. Anybody who is still in it when you begin quits with q and pastes the line at the top of the handout.',
 ]
 
 const notesOnFallacies = (workshop: WorkshopContext): readonly string[] =>
   workshop.fallacies.length === 0
     ? []
     : [
-        formatNote([
-          'Say',
-          'Programmers who are new to networks tend to assume these things, and each of them is false:',
-        ]),
+        formatNote(['Say', 'Programmers tend to assume these things, and each of them is false:']),
         formatFallacyList(workshop, ' '.repeat(12)),
       ]
 
@@ -197,7 +221,6 @@ const notesOnClosing = (workshop: WorkshopContext): readonly string[] => {
   const homework = hasQuiz ? undefined : quizCommand(workshop)
   const points = pointsOf(plan)
   return [
-    underlinedHeading(`${formatWorkshopTime(plan.minutes - WORKSHOP_PLANNING_MINUTES.closing)}  Closing`),
     formatNote(['Ask', 'What surprised you? What will you check in your own system?']),
     ...points.map(point => formatNote(['Say', point])),
     ...(homework === undefined
@@ -208,7 +231,7 @@ const notesOnClosing = (workshop: WorkshopContext): readonly string[] => {
       : [formatNote(['Do', 'Send out the takeaways, which "teach" prints with --only takeaways.'])]),
     formatNote([
       'Do',
-      'Everybody quits with q and exports their progress, as the handout says. Collect the files in the folder in which you started the projector. This shows what to repeat next time:',
+      'Everybody quits with q and exports their progress, as the handout says. Collect the files where you started the projector, and run:',
     ]),
     pasteableCommand({ ...workshop, ...leader }, `class report *.jsonl --about ${leader.learnArgument}`),
   ]
@@ -220,39 +243,52 @@ export const renderInstructorNotes = (workshop: WorkshopContext): readonly strin
   const kinds = plan.schedule.flatMap((activity): string[] =>
     'pages' in activity ? activity.pages.map(({ page }) => activityOn(page, activity.lesson)) : [activity.kind],
   )
+  const howToReadOn = workshop.hasFullNotes
+    ? ''
+    : ' "teach" with --full adds the text of each page, and every tip, mistake and what-if.'
   return [
     underlinedHeading('Notes for the leader', '='),
-    wrapParagraph(
-      `Keep these notes to yourself, because they contain the answers. Everybody else needs Node.js, netsplit${kinds.includes('exercise') ? ', an editor' : ''} and the handout.${aboutCopies(workshop)} On the projector, enlarge the font until the terminal has about 80 columns and 24 rows, and start:`,
+    [
+      wrapParagraph(
+        `These notes contain the answers.${howToReadOn} Everybody else needs the handout${kinds.includes('exercise') ? ' and an editor' : ''}, and installs netsplit beforehand.${aboutCopies(workshop)} On the projector, enlarge the font until the terminal has about 80 columns and 24 rows, and start:`,
+      ),
+      projectorCommand(workshop),
+      wrapParagraph(
+        'Tab switches between the text and the picture. Enter turns the page, and backspace turns it back. Everybody turns their own pages.',
+      ),
+    ].join('\n'),
+    [
+      ...Object.entries(GUIDANCE_BY_ACTIVITY)
+        .filter(([kind]) => kinds.includes(kind))
+        .map(formatGuidance),
+      ...(kinds.includes('exercise') ? [formatNote(WARM_UP)] : []),
+      formatNote(['Late', adviceOnRunningLate(plan)]),
+      ...(kinds.includes('vote') ? [formatNote(['All agree', IF_ALL_AGREE])] : []),
+      ...Object.entries(contingencyAdvice(sampleInputForGoToScreen(plan))).map(formatNote),
+      pasteableCommand({ ...workshop, lessonsArgument: null }, 'atlas'),
+    ].join('\n'),
+    section(
+      '0:00  Welcome',
+      ...notesOnFallacies(workshop),
+      formatNote([
+        'Say',
+        'On your screen is a small simulated cluster, and you are going to break it. Nobody is graded, and wrong guesses are useful.',
+      ]),
+      formatNote([
+        'Do',
+        `Seat people in pairs. Everybody runs the line from the handout. Go through its keys.${kinds.includes('goal') || kinds.includes('questions') ? ' Have everybody press # to show DONE, and enter to get back.' : ''}`,
+      ]),
     ),
-    projectorCommand(workshop),
-    wrapParagraph(
-      'It shows either the text or the picture, and tab switches between them. Enter turns the page, and backspace turns it back. The screens are not connected, so everybody turns their own pages. What you do depends on the activity:',
+    ...plan.schedule.map(activity =>
+      section(
+        `${formatWorkshopTime(activity.at)}  ${activityTitle(activity)} (${activity.minutes} min)`,
+        ...lateNotesFor(activity, plan).map(formatNote),
+        ...activityNotes(activity, workshop),
+      ),
     ),
-    ...Object.entries(GUIDANCE_BY_ACTIVITY)
-      .filter(([kind]) => kinds.includes(kind))
-      .map(formatGuidance),
-    underlinedHeading('When something comes up'),
-    formatNote(['Late', adviceOnRunningLate(plan)]),
-    ...(kinds.includes('vote') ? [formatNote(['All agree', IF_ALL_AGREE])] : []),
-    ...Object.entries(contingencyAdvice(sampleInputForGoToScreen(plan))).map(formatNote),
-    pasteableCommand({ ...workshop, lessonsArgument: null }, 'atlas'),
-    ...(kinds.includes('exercise') ? notesOnWarmUp() : []),
-    underlinedHeading('0:00  Welcome'),
-    ...notesOnFallacies(workshop),
-    formatNote([
-      'Say',
-      'On your screen is a small simulated cluster, and you are going to break it. You will often be asked to predict the result. Nobody is graded, and wrong guesses are useful.',
-    ]),
-    formatNote([
-      'Do',
-      `Seat people in twos or threes. Everybody pastes the line from the handout. Go through its keys: letters make moves, the arrows change switches, and space plays the run to its next stop, where it waits.${kinds.includes('goal') || kinds.includes('questions') ? ' Have everybody press # to show DONE, and enter to get back.' : ''}`,
-    ]),
-    ...plan.schedule.flatMap(activity => [
-      underlinedHeading(`${formatWorkshopTime(activity.at)}  ${activityTitle(activity)} (${activity.minutes} min)`),
-      ...lateNotesFor(activity, plan).map(formatNote),
-      ...activityNotes(activity, workshop),
-    ]),
-    ...notesOnClosing(workshop),
+    section(
+      `${formatWorkshopTime(plan.minutes - WORKSHOP_PLANNING_MINUTES.closing)}  Closing`,
+      ...notesOnClosing(workshop),
+    ),
   ]
 }

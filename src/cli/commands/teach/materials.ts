@@ -18,6 +18,8 @@ interface CommandArguments {
   readonly lessonsArgument: string | null
   /** The argument of `netsplit learn` that opens the workshop, quoted for the shell if necessary. */
   readonly learnArgument: string
+  /** The same without the plan's selection, for use with `--minutes`. */
+  readonly subjectArgument: string
 }
 
 /** The handout prints these names and arguments, so, apart from `leader`, they never include the instructor's paths. */
@@ -113,9 +115,11 @@ export const workshopMaterialsOf = (
     ],
     lessonsArgument,
     learnArgument: quotePortably(withSelection(argument)),
+    subjectArgument: quotePortably(argument),
     leader: {
       lessonsArgument: lessonsFolder === null ? null : pathArgument(lessonsFolder),
       learnArgument: pathArgument(withSelection(idOrPath)),
+      subjectArgument: pathArgument(idOrPath),
     },
     review: isLoneLesson ? null : { lessonsArgument: ownCourse ? quotePortably(ownCourse[1].name) : lessonsArgument },
   }

@@ -22,11 +22,16 @@ import { labKeyHints } from '../../../tui/stage/lab-key-hints.ts'
 import { breakPageOf } from '../../../workshop/break-pages.ts'
 import { withFullStop } from '../notes/task-blocks.ts'
 import { describeWrongAttempts } from './describe-attempt.ts'
-import { type InstructorNote, instructorNotesForTips, instructorNotesUnderLabel } from './instructor-note.ts'
+import {
+  type InstructorNote,
+  instructorNotesForTips,
+  instructorNotesUnderLabel,
+  onlyInFull,
+  restOnlyInFull,
+} from './instructor-note.ts'
 import { describeKeysToGoal } from './keys-to-goal.ts'
 import { passagesOf } from './plain-prose.ts'
 import { instructorNotesForIncident } from './task-notes.ts'
-import { whatIfNotes } from './what-if-notes.ts'
 
 const goalNotes = (lab: Lab, page: Page, goal: Goal, solutionKeys: string | null): readonly InstructorNote[] => [
   [
@@ -36,7 +41,7 @@ const goalNotes = (lab: Lab, page: Page, goal: Goal, solutionKeys: string | null
       : goal.description,
   ],
   ...instructorNotesForTips(goal.tips),
-  ...describeWrongAttempts(lab, page, goal).map((text): InstructorNote => ['Mistake', text]),
+  ...restOnlyInFull(describeWrongAttempts(lab, page, goal).map(text => ['Mistake', text])),
   ['Show', solutionKeys ?? `Press t ${formatCount(goal.tips.length + 1, 'time')}, and the solution plays by itself.`],
 ]
 
@@ -52,12 +57,9 @@ const demonstrationNotes = (lesson: Lesson, lab: Lab, page: Page): readonly Inst
 }
 
 const notesOnReachingAnswer = (lesson: Lesson, page: Page): readonly InstructorNote[] => [
-  [
-    'Screen',
-    predictionPagesOf(lesson, page)?.sharesPicture
-      ? 'This is still the page of the vote. The text appears by itself when the run stops.'
-      : 'Press enter when the run has stopped. The answer keeps the page number of its vote.',
-  ],
+  predictionPagesOf(lesson, page)?.sharesPicture
+    ? ['Screen', 'This is still the page of the vote. The text appears by itself when the run stops.', 'full']
+    : ['Screen', 'Press enter when the run has stopped. The answer keeps the page number of its vote.'],
 ]
 
 const puzzleNotes = (lesson: Lesson, page: Page): readonly InstructorNote[] => {
@@ -99,6 +101,7 @@ const predictionNotes = (
 const optionNote = ({ say, why }: { say: string; why: string }, position: number, isRight: boolean): InstructorNote => [
   `${position + 1} ${isRight ? 'RIGHT' : 'wrong'}`,
   `${withFullStop(say)} Why: ${why}`,
+  isRight ? undefined : 'full',
 ]
 
 const answerNotes = (question: GradableQuestion, { withWrongOptions = false } = {}): readonly InstructorNote[] => {
@@ -125,11 +128,11 @@ export const instructorNotesForPage = (
   misconceptions: Misconceptions,
 ): readonly InstructorNote[] => {
   const { task } = page
-  const say = instructorNotesUnderLabel('Say', passagesOf(page.blocks))
+  const say = onlyInFull(instructorNotesUnderLabel('Say', passagesOf(page.blocks)))
   const stops = passagesOf(textOfStops(page)).map((text): InstructorNote => ['Stop', text])
   switch (task.kind) {
     case 'read':
-      return [...say, ...demonstrationNotes(lesson, lab, page), ...stops, ...whatIfNotes(lesson, lab, page)]
+      return [...say, ...demonstrationNotes(lesson, lab, page), ...stops]
     case 'answer':
       return [...notesOnReachingAnswer(lesson, page), ...say, ...stops, ...demonstrationNotes(lesson, lab, page)]
     case 'goal':
@@ -142,17 +145,14 @@ export const instructorNotesForPage = (
             ...goalNotes(lab, page, goal, describeKeysToGoal(lesson, lab, page, goal)),
             ...instructorNotesUnderLabel('Why', goal.successExplanation === null ? [] : [goal.successExplanation]),
           ]),
-        ...whatIfNotes(lesson, lab, page),
       ]
     case 'puzzle':
-      return [...say, ...stops, ...puzzleNotes(lesson, page), ...whatIfNotes(lesson, lab, page)]
+      return [...say, ...stops, ...puzzleNotes(lesson, page)]
     case 'predict':
       return [
         ...instructorNotesUnderLabel('Ask', passagesOf(page.blocks)),
         ...lab.predictions.flatMap(prediction =>
-          prediction.id === task.prediction
-            ? [...predictionNotes(lab, prediction, misconceptions), ...whatIfNotes(lesson, lab, page)]
-            : [],
+          prediction.id === task.prediction ? predictionNotes(lab, prediction, misconceptions) : [],
         ),
         ...stops,
       ]
@@ -172,9 +172,18 @@ const asFirstAsked = (subject: TrackQuestion): GradableQuestion => {
   return runToCompletion(solveCase(subject, question, resolveLabWithBuiltIns(lab)))
 }
 
-export const instructorNotesForQuizQuestion = (subject: TrackQuestion, index: number): readonly InstructorNote[] => {
+/** `heading` says which fallacy the question is about. */
+export const instructorNotesForQuizQuestion = (
+  subject: TrackQuestion,
+  index: number,
+  heading: string,
+): readonly InstructorNote[] => {
   const question = asFirstAsked(subject)
-  return [[`No. ${index + 1}`, question.stem], ...answerNotes(question, { withWrongOptions: true })]
+  return [
+    [`@ q${index + 1}`, heading],
+    ['Ask', question.stem, 'full'],
+    ...answerNotes(question, { withWrongOptions: true }),
+  ]
 }
 
 export const instructorNotesForCase = (subject: Case): readonly InstructorNote[] => {

@@ -2,6 +2,7 @@ import { numberedPages } from '../../../course/lesson/counted-pages.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import { totalMinutes } from '../../../workshop/activities.ts'
 import {
+  MIN_MINUTES_FOR_CASES,
   quizInReserveOf,
   reserveMinutesOf,
   type ScheduledActivity,
@@ -10,10 +11,12 @@ import {
 } from '../../../workshop/plan.ts'
 import { WORKSHOP_PLANNING_MINUTES } from '../../../workshop/times.ts'
 import { underlinedHeading, wrapParagraph } from '../../plain-text.ts'
+import { describeSpareTime } from './running-late.ts'
 import {
   activityTitle,
   formatGoToDestination,
   formatWorkshopTime,
+  participantCommand,
   pasteableCommand,
   projectorCommand,
   type WorkshopContext,
@@ -128,14 +131,22 @@ const describeMissingReserve = (plan: WorkshopPlan): readonly string[] => {
   const { minutes, spareMinutes, schedule, leftOut } = plan
   if (spareMinutes >= reserveMinutesOf(minutes)) return []
   const needed = shortestWorkshopFor(totalMinutes(schedule.filter(({ kind }) => kind !== 'break')), minutes)
-  if (quizInReserveOf(plan))
-    return [
-      wrapParagraph(
-        `The quiz is also this plan's reserve: if you run late, it becomes homework. With a tenth of the time to spare besides, the plan takes ${needed} minutes.`,
-      ),
-    ]
+  if (quizInReserveOf(plan)) return [wrapParagraph(describeSpareTime(plan))]
   const scope = leftOut.length > 0 ? 'the activities above take' : 'it takes'
   return [wrapParagraph(`This plan is tight. With a tenth of the time to spare, ${scope} ${needed} minutes.`)]
+}
+
+/** A route is planned as written, whereas a track's plan is made for the time. */
+const describePlanOfTrack = (workshop: WorkshopContext): readonly string[] => {
+  const [fallacy] = workshop.fallacies
+  if (fallacy === undefined || !workshop.isRoute) return []
+  const minutes = Math.max(workshop.plan.minutes, MIN_MINUTES_FOR_CASES)
+  return [
+    wrapParagraph(
+      'This plan follows a route for somebody who learns alone. There is also a plan for groups, in which everybody breaks something for each fallacy:',
+    ),
+    pasteableCommand({ ...workshop, ...workshop.leader }, `teach ${fallacy.ownerId} --minutes ${minutes}`),
+  ]
 }
 
 const row = (startMinute: number, minutes: number, title: string, destination = ''): string =>
@@ -161,15 +172,19 @@ export const renderWorkshopPlan = (workshop: WorkshopContext): readonly string[]
     row(closingStartMinute, WORKSHOP_PLANNING_MINUTES.closing, 'Closing'),
   ]
   const incidents = schedule.some(({ kind }) => kind === 'incident') ? ' Incidents have a command in the handout.' : ''
-  const preparation = schedule.some(({ kind }) => kind === 'exercise')
-    ? "Beforehand, everybody installs netsplit and tries the handout's warm-up.\n"
-    : ''
+  const warmUp = schedule.some(({ kind }) => kind === 'exercise') ? " and tries the handout's warm-up" : ''
   const extras = schedule.some(({ isOptional }) => isOptional)
     ? ' An extra is an added problem that nothing else builds on.'
     : ''
   return [
     underlinedHeading(`Plan: ${title}, ${minutes} minutes`, '='),
-    `${preparation}On the projector:\n${projectorCommand(workshop)}`,
+    ...describePlanOfTrack(workshop),
+    [
+      wrapParagraph(`Beforehand, everybody installs netsplit${warmUp}.`),
+      'On the projector:',
+      projectorCommand(workshop),
+      ...(workshop.handedOutFiles.length === 0 ? ['Everybody else:', participantCommand(workshop)] : []),
+    ].join('\n'),
     rows.join('\n'),
     wrapParagraph(
       `To open an activity, everybody presses @, types its entry in the @ column and presses enter.${incidents}${extras} If you fall behind, your notes say what to cut in each activity.`,

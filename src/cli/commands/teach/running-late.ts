@@ -11,10 +11,13 @@ import { formatGoToDestination, formatWorkshopTime } from './workshop-context.ts
 /** How late the leader may be before a lesson has to be cut. */
 const slackMinutesOf = (plan: WorkshopPlan): number => plan.spareMinutes + (quizInReserveOf(plan)?.minutes ?? 0)
 
+export const describeSpareTime = (plan: WorkshopPlan): string =>
+  `The plan has ${formatCount(plan.spareMinutes, 'minute')} to spare.${quizInReserveOf(plan) ? ' If you need more, the quiz becomes homework.' : ''}`
+
 export const adviceOnRunningLate = (plan: WorkshopPlan): string =>
   [
-    `The plan has ${formatCount(slackMinutesOf(plan), 'minute')} to spare${quizInReserveOf(plan) ? ', if the quiz becomes homework' : ''}.`,
-    'Each activity below says from what time you are too late for all of it, and what to cut then. Cut in that order, and only until you have caught up.',
+    describeSpareTime(plan),
+    'If you reach an activity after the time under its "Late", make those cuts until you have caught up.',
     ...(plan.schedule.some(({ isOptional }) => isOptional) ? ['Give up the extras before you cut anything else.'] : []),
     `Begin the closing at ${formatWorkshopTime(plan.minutes - WORKSHOP_PLANNING_MINUTES.closing)} in any case.`,
   ].join(' ')
@@ -45,7 +48,7 @@ const cutsInLesson = ({ lesson, number, pages }: LessonOrPuzzleActivity): readon
       ({ minutes }) => minutes,
     ),
     ...(lesson.isQuick
-      ? cutOn('goal', places => `show the solution of ${places} yourself`, upTo(solveTogether / 2))
+      ? cutOn('goal', places => `solve ${places} yourself`, upTo(solveTogether / 2))
       : [
           ...cutOn('goal', places => `solve ${places} together at once`, upTo(attempt)),
           ...cutOn('predict', places => `take the second vote of ${places} without a discussion`, upTo(discussion)),
@@ -75,7 +78,7 @@ export const lateNotesFor = (activity: ScheduledActivity, plan: WorkshopPlan): r
   const cuts = cutsIn(activity, plan)
   if (cuts.length === 0) return []
   const slack = activity.kind === 'quiz' ? plan.spareMinutes : slackMinutesOf(plan)
-  const opening = `If you get here after ${formatWorkshopTime(activity.at + slack)}`
+  const opening = `After ${formatWorkshopTime(activity.at + slack)}`
   const advice = cuts.length === 1 ? cuts[0] : `${cuts.slice(0, -1).join(', then ')}. As a last resort, ${cuts.at(-1)}`
   return [['Late', `${opening}, ${advice}.`]]
 }

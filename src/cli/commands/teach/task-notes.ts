@@ -3,7 +3,12 @@ import { DEFAULT_WORKSPACE_NAME } from '../../../exercise/judging-setup.ts'
 import { adaptSourceForLearnerFolder } from '../../../exercise/typings.ts'
 import { easyIncidentOf, incidentTips } from '../../../incidents/incident.ts'
 import { fillDbPlaceholders } from '../../../incidents/shop.ts'
-import { type InstructorNote, instructorNotesForTips, instructorNotesUnderLabel } from './instructor-note.ts'
+import {
+  type InstructorNote,
+  instructorNotesForTips,
+  instructorNotesUnderLabel,
+  onlyInFull,
+} from './instructor-note.ts'
 
 export const instructorNotesForExercise = (exercise: Exercise): readonly InstructorNote[] => {
   const { reasons: whySolutionWorks } = exercise
@@ -20,14 +25,16 @@ export const instructorNotesForExercise = (exercise: Exercise): readonly Instruc
     ...instructorNotesUnderLabel('Starter', brokenRule ? [`It breaks the rule "${brokenRule}".`] : []),
     ...instructorNotesForTips(exercise.tips),
     ...instructorNotesUnderLabel('Solution', whySolutionWorks.split('\n').filter(Boolean)),
-    ['Show', `Put this into ${DEFAULT_WORKSPACE_NAME}/${stem}.ts, in place of what is there:`],
-    ['', adaptSourceForLearnerFolder(stem, exercise.files.solution).trim().split('\n')],
-    ...(pythonSolution
-      ? ([
-          ['', `Or this into ${stem}.py:`],
-          ['', adaptSourceForLearnerFolder(stem, pythonSolution).trim().split('\n')],
-        ] as const)
-      : []),
+    ...onlyInFull([
+      ['Show', `Put this into ${DEFAULT_WORKSPACE_NAME}/${stem}.ts, in place of what is there:`],
+      ['', adaptSourceForLearnerFolder(stem, exercise.files.solution).trim().split('\n')],
+      ...(pythonSolution
+        ? ([
+            ['', `Or this into ${stem}.py:`],
+            ['', adaptSourceForLearnerFolder(stem, pythonSolution).trim().split('\n')],
+          ] as const)
+        : []),
+    ]),
   ]
 }
 

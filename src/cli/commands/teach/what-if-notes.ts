@@ -25,9 +25,9 @@ const describeAnswer = (before: Replay, question: WhatIfQuestion): string => {
   }
 }
 
-export const whatIfNotes = (lesson: Lesson, lab: Lab, page: Page): readonly InstructorNote[] => {
+export const whatIfNotes = (lesson: Lesson, lab: Lab, page: Page, limit: number): readonly InstructorNote[] => {
   const index = lesson.pages.indexOf(page)
-  const questions = whatIfsOfPage(unopenedPageAt(lesson, lab, index))
+  const questions = whatIfsOfPage(unopenedPageAt(lesson, lab, index)).slice(0, limit)
   if (questions.length === 0) return []
   const before = runToCompletion(replayBaseline(expectedBaselineOf(expectedPageAt(lesson, lab, index))))
   return questions.map((question, position) => [

@@ -1,10 +1,10 @@
 import type { StandInCase } from '../../../course/catalogue/course.ts'
-import type { TrackQuestion } from '../../../course/catalogue/course-content.ts'
 import { hasOwnNumber } from '../../../course/lesson/counted-pages.ts'
 import { headingOf } from '../../../course/lesson/heading.ts'
 import type { Misconceptions } from '../../../course/questions/misconceptions.ts'
 import { resolveLabWithBuiltIns } from '../../../lab/tasks/lab-evaluator.ts'
 import type { LessonOrPuzzleActivity, WorkshopActivity } from '../../../workshop/activities.ts'
+import type { ClosingQuestion } from '../../../workshop/closing-quiz.ts'
 import type { ScheduledActivity, WorkshopPlan } from '../../../workshop/plan.ts'
 import { splitOffSelectionSuffix } from '../../../workshop/split-selection.ts'
 import type { WorkshopMaterials } from './materials.ts'
@@ -16,8 +16,12 @@ export interface WorkshopContext extends WorkshopMaterials {
   /** Empty unless the workshop is on the fallacies. It has them all, whichever the plan has time for. */
   readonly fallacies: readonly StandInCase[]
   /** The questions of the plan's quiz, in the order in which it asks them. */
-  readonly quizQuestions: readonly TrackQuestion[]
+  readonly quizQuestions: readonly ClosingQuestion[]
   readonly requiresExercise: boolean
+  readonly isRoute: boolean
+  /** Whether `learn --minutes` opens the same pages as the plan's name, which is hard to dictate. */
+  readonly opensByMinutes: boolean
+  readonly hasFullNotes: boolean
   /** The command that starts netsplit (`--launch`), such as "node netsplit". Null for plain "netsplit". */
   readonly launchCommand: string | null
   /** The number of people whose exports were given to `--times`. */
@@ -28,8 +32,16 @@ export interface WorkshopContext extends WorkshopMaterials {
 export const pasteableCommand = ({ launchCommand, lessonsArgument }: WorkshopContext, args: string): string =>
   `  ${launchCommand ?? 'netsplit'}${lessonsArgument === null ? '' : ` --lessons ${lessonsArgument}`} ${args}`
 
-export const projectorCommand = (workshop: WorkshopContext): string =>
-  pasteableCommand({ ...workshop, ...workshop.leader }, `learn ${workshop.leader.learnArgument} --projector`)
+const planArguments = ({ opensByMinutes, subjectArgument, learnArgument, plan }: WorkshopContext): string =>
+  opensByMinutes ? `${subjectArgument} --minutes ${plan.minutes}` : learnArgument
+
+export const projectorCommand = (workshop: WorkshopContext): string => {
+  const forLeader = { ...workshop, ...workshop.leader }
+  return pasteableCommand(forLeader, `learn ${planArguments(forLeader)} --projector`)
+}
+
+export const participantCommand = (workshop: WorkshopContext): string =>
+  pasteableCommand(workshop, `learn ${planArguments(workshop)}${workshop.opensByMinutes ? '' : ' --workshop'}`)
 
 export const formatWorkshopTime = (minute: number): string =>
   `${Math.floor(Math.round(minute) / 60)}:${`${Math.round(minute) % 60}`.padStart(2, '0')}`

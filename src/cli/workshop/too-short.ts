@@ -1,0 +1,16 @@
+import type { WorkshopPlan } from '../../workshop/plan.ts'
+import { WORKSHOP_PLANNING_MINUTES } from '../../workshop/times.ts'
+import { UsageError } from '../usage-error.ts'
+
+export const throwIfTooShort = ({
+  schedule,
+  leftOut: [first],
+  workshopMinutesToCoverCorePages = Infinity,
+}: WorkshopPlan): void => {
+  if (schedule.length > 0) return
+  const { welcome, closing } = WORKSHOP_PLANNING_MINUTES
+  const minMinutes = Math.min(welcome + (first?.minutes ?? 0) + closing, workshopMinutesToCoverCorePages)
+  throw new UsageError(
+    `the first ${first?.kind ?? 'lesson'} does not fit between the welcome and the closing; give at least --minutes ${minMinutes}`,
+  )
+}

@@ -1,0 +1,46 @@
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { bundledCourse } from '../support/bundled-course.ts'
+import { netsplit } from './session.ts'
+
+const GUIDE = readFileSync('docs/workshop.md', 'utf8')
+const teach = async (name, part) => (await netsplit(['teach', name, '--minutes', '90', '--only', part])).out
+const lineCount = text => text.trimEnd().split('\n').length
+const { tracks, routes } = bundledCourse.index
+
+test("the leader's page has at most 900 words", () => {
+  expect(GUIDE.match(/\S+/g).length).toBeLessThanOrEqual(900)
+})
+
+test.each([...tracks, ...routes].map(({ id }) => id))(
+  'the notes for 90 minutes on %s fit into 400 lines, with room for the what-ifs that lessons may gain',
+  async name => {
+    const notes = await teach(name, 'notes')
+    const WHAT_IF = /^ {2}Then .*\n( {12}.*\n)*/gm
+    const [maxWhatIfs, linesPerWhatIf] = [9, 6]
+    expect(notes).toContain('1:25  Closing')
+    expect(lineCount(notes)).toBeLessThanOrEqual(400)
+    expect([...notes.matchAll(WHAT_IF)].length).toBeLessThanOrEqual(maxWhatIfs)
+    expect(lineCount(notes.replace(WHAT_IF, ''))).toBeLessThanOrEqual(400 - maxWhatIfs * linesPerWhatIf)
+  },
+)
+
+test('the page, the plan and the notes agree on the commands, on installing and on the spare time', async () => {
+  const [plan, notes, handout] = [
+    await teach('fallacies', 'plan'),
+    await teach('fallacies', 'notes'),
+    await teach('fallacies', 'handout'),
+  ]
+  const [, spare] = /(\d+) min +Spare time/.exec(plan)
+  for (const text of [GUIDE, plan, notes].map(wrapped => wrapped.replace(/\s+/g, ' '))) {
+    expect(text.match(/\w+ \w+ to spare/g)).toEqual([`${spare} minutes to spare`])
+    expect(text).toContain('netsplit learn fallacies --minutes 90 --projector')
+    expect(text).toMatch(/Beforehand, everybody installs|installs? \w+ beforehand/)
+  }
+  for (const text of [GUIDE, plan, handout]) expect(text).toContain('netsplit learn fallacies --minutes 90\n')
+})
+
+test('the plan for the route on the fallacies points to the plan for groups', async () => {
+  expect(await teach('eight-fallacies', 'plan')).toContain('netsplit teach fallacies --minutes 90\n')
+  expect(await teach('essentials', 'plan')).not.toContain('teach fallacies')
+})
