@@ -66,7 +66,6 @@ panels:
   owners:
     kind: path
     title: the path of a purchase
-    aside: a second is an hour
     boxes:
       - name: CDN
         lines:
@@ -135,35 +134,6 @@ panels:
   rotation:
     kind: timeline
     title: rotating certificates
-    aside: a second is an hour
-    axisUnit: h
-    fromMs: 0
-    axisMs: 40000
-    windowMs: 192000
-    dense: true
-    rows:
-      - for: owners
-        label: "*"
-        bar:
-          - { text: old, when: '* shows trusts="old"', tint: cyan }
-          - { text: drop, when: '* shows trusts="new" and knob plan=overlap', tint: magenta }
-          - { text: new, when: '* shows trusts="new"', tint: magenta }
-          - { text: show, when: '* shows shows="new"', tint: blue }
-          - { text: trust, tint: plain }
-      - label: failed
-        marks: [{ outcome: fail, text: "", sign: bad }, { outcome: unknown, text: "", sign: bad }]
-    rules:
-      - { text: Sun, atMs: 24000 }
-      - { text: Mon, atMs: 48000 }
-      - { text: Tue, atMs: 72000 }
-    notes:
-      - - { text: "trust both, show the new, drop the old", when: knob plan=overlap }
-        - { text: Each swaps on Sunday at its own 2 am., when: knob plan=local }
-        - { text: All aim to swap at the same moment., when: knob plan=utc }
-        - { text: Each swaps at its own fixed time of day., when: knob plan=windows }
-  late-rotation:
-    kind: timeline
-    title: rotating certificates
     axisUnit: h
     fromMs: 0
     axisMs: 40000
@@ -181,12 +151,13 @@ panels:
       - label: failed
         marks: [{ outcome: fail, text: "", sign: bad }, { outcome: unknown, text: "", sign: bad }]
     notes:
-      - - { text: Owners act only at fixed times of day., when: knob plan=overlap }
+      - - { text: Owners act only at fixed times of day., when: knob plan=overlap and knob delay=day }
+        - { text: "trust both, show the new, drop the old", when: knob plan=overlap }
         - { text: "One swap each, at 2 am by its own clock.", when: knob plan=local }
         - { text: All aim to swap at the same moment., when: knob plan=utc }
         - { text: Each swaps at its own fixed time of day., when: knob plan=windows }
-        - { text: The old certificates expire after 90 h. }
-      - - { text: Only side by side uses the planned gap., when: not knob plan=overlap }
+        - { text: The old certificates expire after 90 h., when: knob scene=rotation }
+      - - { text: Only side by side uses the planned gap., when: knob delay=day and not knob plan=overlap }
   rollout:
     kind: still
     title: moving to a partner's new API
@@ -208,7 +179,6 @@ panels:
   outage:
     kind: timeline
     title: an outage from noon
-    aside: a second is an hour
     axisUnit: h
     fromMs: 10000
     axisMs: 28000
@@ -236,7 +206,6 @@ panels:
   afternoon:
     kind: timeline
     title: an outage from noon
-    aside: a second is an hour
     axisUnit: h
     fromMs: 12000
     axisMs: 8000

@@ -43,7 +43,6 @@ panels:
   week:
     kind: timeline
     title: the week, from Saturday
-    aside: a second is an hour
     axisUnit: h
     fromMs: 0
     axisMs: 140000

@@ -20,6 +20,10 @@ const endUsOf = (run: StageRun): number => {
   return Math.max(run.session.nowUs, finalUs, (run.story.at(-1)?.end ?? run.story.at(-1))?.atUs ?? 0)
 }
 
+/** Where a second stands for an hour, the bar counts as the pictures do. */
+const unitOfTime = ({ session }: StageRun): string =>
+  [...session.lab.panels.values()].some(panel => panel.kind === 'timeline' && panel.axisUnit === 'h') ? 'h' : 's'
+
 const MAX_BAR_COLUMNS = 32
 /** Room for "  time ", the seconds and "2 moves lined up". */
 const TEXT_COLUMNS = 33
@@ -28,8 +32,8 @@ const TEXT_COLUMNS = 33
 export const drawTimeBar = (run: StageRun, status: string, columns: number, theme: Theme): Line => {
   const { session, setupEndUs, skipped } = run
   const { glyph } = theme
-  const seconds = `${formatUsAsSeconds(session.nowUs)} s`
-  if (theme.screenReader) return line(isPlaying(run) ? 'playing' : `time ${seconds} ${status}`)
+  const time = `${formatUsAsSeconds(session.nowUs)} ${unitOfTime(run)}`
+  if (theme.screenReader) return line(isPlaying(run) ? 'playing' : `time ${time} ${status}`)
   const cells = Math.min(MAX_BAR_COLUMNS, columns - TEXT_COLUMNS)
   const cellUs = Math.max(endUsOf(run) - setupEndUs, 1000) / (cells - 1)
   const position = Math.max(0, Math.round((session.nowUs - setupEndUs) / cellUs))
@@ -41,7 +45,7 @@ export const drawTimeBar = (run: StageRun, status: string, columns: number, them
     ...line('time ', 'dim'),
     ...line(past.join('') + glyph.event),
     ...line(glyph.horizontal.repeat(cells - 1 - position), 'dim'),
-    ...line(` ${seconds}  `),
+    ...line(` ${time}  `),
     ...line(status, isPlaying(run) ? 'dim' : 'strong'),
   ]
 }

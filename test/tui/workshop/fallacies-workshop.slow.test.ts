@@ -115,3 +115,11 @@ it('the projector names no key of a goal until the leader asks for the last tip'
   for (const key of ['tab', 'tab', 'tab', 't', 't']) expect(textOf(trial.press(key))).not.toMatch(/Press d/)
   expect(textOf(trial.press('t'))).toContain('Press d, then w.')
 })
+
+it('the rotation of certificates counts time only in hours', () => {
+  const text = textOf(
+    solveByKeys(joinedAs('participant').openPage('fallacies/administrator', 'change-without-a-gap')).play(),
+  )
+  expect(text).toMatch(/time \S+ [\d.]+ h/)
+  expect(text).not.toMatch(/\d s\b|second|Sun|Mon|Tue/)
+})

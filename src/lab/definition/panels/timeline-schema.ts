@@ -66,7 +66,7 @@ export const timelinePanelSchema = z.strictObject({
   axisUnit: z
     .enum(['s', 'h'])
     .optional()
-    .describe('What a simulated second stands for on the axis: a second (the default) or an hour.'),
+    .describe('What a simulated second stands for on the axis and the time bar: a second (the default) or an hour.'),
   windowMs: ms
     .positive()
     .optional()
