@@ -1,6 +1,7 @@
 import type { NodeDetails } from './details.ts'
 import type { NodeId, RequestId } from './ids.ts'
 import type { Json } from './json.ts'
+import type { Need } from './need.ts'
 import type { ClientRequest, OperationCompletion } from './operation.ts'
 import type { Sealed, Signed } from './signature.ts'
 import type { TimerPurposes } from './timer-meaning.ts'
@@ -151,6 +152,8 @@ export interface Protocol<Disk, Memory, Message, Timer extends string, Config> {
   describe(message: Message): MessageInfo
   /** What each kind of timer is for, so that panels and stories need not know its name. It has no effect on a run. */
   readonly timerPurposes?: TimerPurposes<Timer>
+  /** For a request that the node has just handled. A what-if explains failures with it. It has no effect on a run. */
+  needFor?(state: ProtocolState<Disk, Memory>, request: Message): Need | undefined
   /**
    * Whether the node's behaviour is independent of what its clock reads. Such a node may still set timers. If true, the
    * search of the state space (lab/explore) need not distinguish states that differ only in when things happened.

@@ -3,6 +3,12 @@
 export type TimerPurpose =
   /** A caller stops waiting for the answer to an attempt. */
   | 'call-timeout'
+  /** A node stops waiting for all the nodes that it asked together. */
+  | 'round-timeout'
+  /** A node repeats a message that has not been acknowledged. */
+  | 'resend'
+  /** A failure detector suspects the nodes that have been silent for too long. */
+  | 'silence'
   /** A server forgets an idempotency key. The subject is `CLIENT#SEQ`. */
   | 'key-expiry'
   /** A cache drops an entry. The subject is its key. */

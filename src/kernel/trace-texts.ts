@@ -19,6 +19,7 @@ export const NOTE_TEXTS = {
   coalesced: 'coalesced',
   /** The node reached a decision, such as commit or abort. */
   decided: 'decided',
+  startsElection: 'starts an election',
   getsVote: 'gets a vote',
   refused: 'refused',
   refusesVote: 'refuses a vote',

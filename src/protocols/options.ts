@@ -19,7 +19,15 @@ export interface OfferedNumber {
   readonly atMost?: string
   /** All nodes of a role have to agree on it. */
   readonly isShared?: true
+  /** The number has no effect in a run in which its node never meets this occasion. */
+  readonly mattersOn?: Occasion
 }
+
+/**
+ * A wait for an answer runs out, an election timer runs out, a request arrives again, a request has to queue, or the
+ * node leads.
+ */
+export type Occasion = 'timeout' | 'election' | 'repeat' | 'backlog' | 'leading'
 
 export interface OptionDeclaration<Value extends Json> {
   readonly default: Value

@@ -53,7 +53,7 @@ it("says so if the story's own repair ends the added fault", async () => {
 
 it("names the lab's deadline if it overrules a client's retries", async () => {
   expect(await whatIf('fallacies/backoff', 'exponential-backoff', 'phones.retries=50')).toContain(
-    'given up after 9 s, even if retries are left',
+    'Nobody waits longer than 9 s, so the retries after that come too late',
   )
 })
 

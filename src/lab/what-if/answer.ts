@@ -1,4 +1,5 @@
 import type { WhatIfQuestion } from '../definition/tasks.ts'
+import { reasonFor } from './reasons/reason-for.ts'
 import { remarksOn } from './remarks.ts'
 import type { Replay } from './replay.ts'
 import { type ComparedResult, resultsOf } from './results.ts'
@@ -16,7 +17,7 @@ export interface Answer {
 /** `after` must have kept its story. Pass `question` only if `after` is its change, made in the page's own story. */
 export const answerOf = (before: Replay, after: Replay, question?: WhatIfQuestion): Answer => ({
   results: resultsOf(before, after),
-  why: question?.why ?? null,
+  why: question?.why ?? reasonFor(before, after)?.text ?? null,
   remarks: remarksOn(before, after),
   story: compareStories(before, after),
 })

@@ -1,38 +1,62 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { joinWithAnd } from '../../kernel/join-words.ts'
+import { textOf } from '../../kernel/json.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
 import { formatInUnit } from '../../kernel/units.ts'
 import type { RefusalCause } from '../../sim/refusal.ts'
 import { mentionsKnob } from '../definition/departures.ts'
 import type { Lab, Workload } from '../definition/lab.ts'
 import { formatCommand } from '../language/command-text.ts'
-import type { Condition } from '../language/condition.ts'
+import type { Condition, OperationStatusFilter } from '../language/condition.ts'
+import type { NodeSetExpression } from '../language/node-set.ts'
 import { formatScheduledCommand } from '../language/script-text.ts'
+import { conditionHolds } from '../run/condition-holds.ts'
+import type { RunView } from '../run/run-view.ts'
 import { FINDING_PHRASES } from '../story/default-sentences.ts'
 import { displayNameOf } from '../story/narrate-run.ts'
 import { capitalise, formatSentence } from '../story/sentence.ts'
+import { differenceOf, hasSameAnswers, isCrowd } from './reasons/difference.ts'
+import { failureOf } from './reasons/failure.ts'
+import { trafficOf } from './reasons/traffic.ts'
 import { areOverlapping, endsFault, repairOf, targetsOf } from './repairs.ts'
 import type { Replay } from './replay.ts'
 import { type Step, stepsOf } from './steps.ts'
-import { describeSuspicion } from './suspicions.ts'
 import { namesOf, sceneOf, tellCommand } from './tell-command.ts'
 
+const AWAITED_FATES: { readonly [Status in OperationStatusFilter]: string } = {
+  ok: "{who}'s OK",
+  fail: 'a request by {who} to fail',
+  unknown: '{who} to give up',
+  returned: 'an answer to {who}',
+  invoked: 'a request by {who}',
+  open: 'a request by {who}',
+}
+
 /** Completes "waits for". */
-const describeAwaited = (condition: Condition, lab: Lab): string | undefined => {
+const describeAwaited = (condition: Condition, lab: Lab, view: RunView): string | undefined => {
+  const nameOf = (set: NodeSetExpression): string => joinWithAnd(namesOf(lab, set))
   switch (condition.type) {
-    case 'operation': {
-      const who = joinWithAnd(namesOf(lab, condition.selector.clients))
-      if (condition.is === 'ok') return `${who}'s OK`
-      if (condition.is === 'unknown') return `${who} to give up`
-      return condition.is === 'fail' ? `a request by ${who} to fail` : undefined
-    }
+    case 'operation':
+      return AWAITED_FATES[condition.is].replace('{who}', () => nameOf(condition.selector.clients))
     case 'message':
       return `a message that is never ${condition.happened}`
     case 'see':
       return `the moment when ${FINDING_PHRASES[condition.finding]}`
-    case 'all': {
-      const [part, other] = condition.of.filter(({ type }) => type !== 'knob')
-      return part && other === undefined ? describeAwaited(part, lab) : undefined
+    case 'has':
+      return `${nameOf(condition.nodes)} to store ${textOf(condition.value)}`
+    case 'shows':
+      return `${nameOf(condition.nodes)} to show "${condition.fact} ${condition.value}"`
+    case 'did':
+      return condition.verb === 'cut' || condition.verb === 'crash' ? `the ${condition.verb}` : undefined
+    case 'faulty':
+      return condition.is ? 'a fault' : 'the end of all faults'
+    case 'all':
+    case 'any': {
+      const isSwitch = (part: Condition): boolean => part.type === 'knob' || (part.type === 'not' && isSwitch(part.of))
+      const missing = condition.of.filter(part => !isSwitch(part) && !conditionHolds(part, view))
+      // A message counts only at its own moment, so it may well have been sent if something else is missing too.
+      const part = missing.find(({ type }) => type !== 'message') ?? missing[0]
+      return part && describeAwaited(part, lab, view)
     }
     default:
       return undefined
@@ -67,21 +91,18 @@ const describeMissedStep = (step: Step, before: Replay, after: Replay): string =
     command: { do: command, when },
     refusal,
   } = step
-  const awaited =
-    when.type === 'when' ? (describeAwaited(when.condition, lab) ?? 'something that no longer happens') : null
-  const reason =
-    describeCause(refusal?.cause, lab) ?? (awaited ? `it waits for ${awaited}` : 'it does not fit this run')
+  const awaited = when.type === 'when' && describeAwaited(when.condition, lab, after.view)
+  const reason = describeCause(refusal?.cause, lab) ?? (awaited && `it waits for ${awaited}`)
+  const because = reason ? `, because ${reason}` : ''
   if (command.verb === 'request')
-    return formatSentence(`A request by {who} is never made, because ${reason}.`, {
-      who: namesOf(lab, command.clients),
-    })
+    return `A request by ${joinWithAnd(namesOf(lab, command.clients))} is never made${because}.`
   const text = formatScheduledCommand(step.command)
   if (stepsOf(before.view).some(own => formatScheduledCommand(own.command) === text))
-    return `The step "${tellCommand(lab, command)}" is skipped, because ${reason}.`
+    return `The step "${tellCommand(lab, command)}" is skipped${because}.`
   const repair = stepsByOwner(before, after).added.find(later => endsFault(command, later.command.do, lab))
-  return repair
+  return repair && reason
     ? `${capitalise(reason)}, so your change only makes a repair, at ${formatUsAsSeconds(repair.atUs!)} s.`
-    : `Your change "${tellCommand(lab, command)}" has no effect, because ${reason}.`
+    : `Your change "${tellCommand(lab, command)}" has no effect${because}.`
 }
 
 /** A key may begin by undoing a fault that this story never has. */
@@ -149,16 +170,39 @@ const describeEndedFaults = (before: Replay, after: Replay): readonly string[] =
   })
 }
 
-/** A learner who gives a client more retries expects it to use them. */
-const describeDeadline = ({ view, lab, change }: Replay): readonly string[] => {
-  // A longer timeout takes the deadline along.
-  if (change.some(edit => edit.kind === 'number' && edit.name === 'timeoutMs')) return []
-  const isCutShort = view.history.some(
-    ({ client, invokedUs, gaveUpUs }) =>
-      lab.departures?.nodes.includes(client) && gaveUpUs === invokedUs + lab.deadlineUs,
+/** A learner who gives a client more retries expects them to count. */
+const describeDeadline = (after: Replay): readonly string[] => {
+  const { view, lab, change } = after
+  if (!change.some(edit => edit.kind === 'number' && edit.name === 'retries')) return []
+  const isRetriedInVain = view.history.some(
+    ({ id, client, invokedUs, gaveUpUs }) =>
+      gaveUpUs === invokedUs + lab.deadlineUs &&
+      trafficOf(after)
+        .flightsOf(id)
+        .some(({ from, sentUs }) => from === client && lab.departures?.nodes.includes(from) && sentUs >= gaveUpUs),
   )
   const limit = formatInUnit(lab.deadlineUs / 1000, 'ms')
-  return isCutShort ? [`A request is given up after ${limit}, even if retries are left.`] : []
+  return isRetriedInVain ? [`Nobody waits longer than ${limit}, so the retries after that come too late.`] : []
+}
+
+/** A refusal after a repair is a riddle, and the reason has no room for it if another request has changed. */
+const describeSuspicion = (before: Replay, after: Replay): readonly string[] => {
+  const { lab } = after
+  if (!lab.departures?.verbs.some(verb => verb === 'heal' || verb === 'restart')) return []
+  const difference = differenceOf(trafficOf(after), trafficOf(before))
+  const [op] =
+    difference.requests.find(
+      ([op, twin]) => op.outcome === 'fail' && twin?.outcome === 'fail' && !isCrowd(op.client, lab),
+    ) ?? []
+  const failure = op && failureOf(op, difference.run)
+  if (!op || failure?.rule !== 'too few' || hasSameAnswers(difference)) return []
+  const suspects = namesOf(
+    lab,
+    failure.absences.flatMap(({ node, state }) => (state === 'suspected' ? node : [])).sort(),
+  )
+  const names = { client: namesOf(lab, [op.client]), node: namesOf(lab, [failure.message.to]), suspects }
+  const template = 'When {node} refuses {client}, it still suspects that {suspects} {is|are} down.'
+  return suspects.length > 0 ? [formatSentence(template, names)] : []
 }
 
 /** A learner who raises a crowd's rate expects more requests. */
@@ -188,7 +232,12 @@ const describeAmnesia = (before: Replay, after: Replay): readonly string[] => {
 export const remarksOn = (before: Replay, after: Replay): readonly string[] => {
   const time = `${formatUsAsSeconds(after.view.nowUs)} s`
   if (after.end === 'huge') return [`This run is too large to simulate, so it is cut off at ${time}.`]
-  const missed = missedStepsOf(before, after).map(step => describeMissedStep(step, before, after))
+  const missed = missedStepsOf(before, after)
+    // That a fault's repair is skipped with it goes without saying.
+    .filter(
+      (step, index, all) => !all.slice(0, index).some(fault => endsFault(fault.command.do, step.command.do, after.lab)),
+    )
+    .map(step => describeMissedStep(step, before, after))
   const isEndless = after.end === 'endless' && before.end !== 'endless'
   return [
     ...(isEndless ? [`This run does not come to rest, so it is cut off at ${time}.`] : []),

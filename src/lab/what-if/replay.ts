@@ -1,6 +1,7 @@
-import { isProbe, type NodeId } from '../../kernel/ids.ts'
+import { isProbe, type MessageId, type NodeId } from '../../kernel/ids.ts'
 import { canonicalJson, type JsonObject } from '../../kernel/json.ts'
 import { memoizeWeakly } from '../../kernel/memoize-last.ts'
+import type { Need } from '../../kernel/need.ts'
 import { isAwaitingReply } from '../../kernel/operation.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
 import { RunError } from '../../kernel/run-error.ts'
@@ -19,9 +20,9 @@ import { findRightOptionInSlices, optionHoldsIn } from '../tasks/prediction.ts'
 import { applyChange, type ChangedRun } from './apply-change.ts'
 import type { Baseline } from './baseline.ts'
 import { leadersOf, MAX_AFTERMATH, type Patience, patienceFor } from './patience.ts'
+import { nextEnvelopeOf, recordNeed } from './reasons/needs.ts'
 import { hasNoRequests } from './requests.ts'
 import { stepsOf } from './steps.ts'
-import { recordSuspicions, type Suspicion } from './suspicions.ts'
 
 /** A story, played until it has settled. `inputs.untilUs` is that moment. */
 export interface Replay extends ChangedRun {
@@ -30,7 +31,8 @@ export interface Replay extends ChangedRun {
   /** The `describeState` at the end of the set-up, to tell whether a change has reached into it. */
   readonly opening: string
   readonly appliedInSetup: ReadonlyMap<NodeId, number>
-  readonly suspicions: readonly Suspicion[]
+  /** What the receiver of each request needed in order to serve it. Empty unless the story is kept. */
+  readonly needs: ReadonlyMap<MessageId, Need>
   readonly lastAppliedUs: number
   /** The last command, answer, applied write, or message that serves a request. */
   readonly lastNewsUs: number
@@ -107,7 +109,7 @@ function* playUntilSettled(
   const options = { collectsDisplayData: keepsStory, tracksGoalsAndLinearizability: lab.goals.length > 0 }
   const run = createRun(lab, inputs, options)
   const trace: TraceEvent[] = []
-  const suspicions: Suspicion[] = []
+  const needs = new Map<MessageId, Need>()
   let opening = baseline.setupEndUs === 0 ? '' : null
   const appliedInSetup = new Map<NodeId, number>()
   const finish = (end: Replay['end'], untilUs: number): Replay => {
@@ -124,7 +126,7 @@ function* playUntilSettled(
       view,
       opening: opening ?? '',
       appliedInSetup,
-      suspicions,
+      needs,
       lastAppliedUs: appliedUs,
       lastNewsUs,
       end,
@@ -133,10 +135,11 @@ function* playUntilSettled(
   const quietUs = Math.max(lab.settlingUs, 1000)
   let [untilUs, outsideUs, appliedUs, deliveredUs, faultUs] = [baseline.untilUs, 0, 0, 0, Number.NEGATIVE_INFINITY]
   for (;;) {
+    const envelope = keepsStory ? nextEnvelopeOf(run) : undefined
     const event = advanceRunByOneEvent(run, opening === null ? baseline.setupEndUs - 1 : untilUs)
     if (event !== undefined) {
       if (keepsStory) trace.push(event)
-      recordSuspicions(suspicions, event)
+      recordNeed(needs, run, event, envelope)
       if (event.cause.type === 'act') faultUs = event.atUs
       if (appliesWrite(event)) appliedUs = event.atUs
       if (isFromOutside(event)) outsideUs = event.atUs

@@ -5,7 +5,7 @@ import type { CommandLogEntry } from '../run/run-state.ts'
 import type { RunView } from '../run/run-view.ts'
 
 /** One command of a story, with its time in the run. A key of the lab may stand for several. */
-export interface Step extends Pick<CommandLogEntry, 'command' | 'state' | 'refusal' | 'atUs'> {
+export interface Step extends Pick<CommandLogEntry, 'command' | 'state' | 'refusal' | 'atUs' | 'events'> {
   /** The command as it was issued, which is the key press if there is one. */
   readonly issued: ScheduledCommand
 }

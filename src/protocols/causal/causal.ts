@@ -43,7 +43,7 @@ export const causalReplicaOptions = defineOptions({
     min: 0.001,
     default: 200,
     doc: 'How long a node waits before it resends an unacknowledged write.',
-    whatIf: { label: 'time before a resend', unit: 'ms', isMain: true },
+    whatIf: { label: 'time before a resend', unit: 'ms', isMain: true, mattersOn: 'timeout' },
   }),
 })
 
@@ -349,5 +349,6 @@ export const causalReplica: Protocol<
   }),
   on,
   view,
+  timerPurposes: { resend: 'resend' },
   describe,
 }

@@ -42,13 +42,13 @@ export const twoPhaseCommitCoordinatorOptions = defineOptions({
     min: 0.001,
     default: 500,
     doc: 'A transaction is aborted if a vote is missing after this time.',
-    whatIf: { label: 'timeout for votes', unit: 'ms', isMain: true },
+    whatIf: { label: 'timeout for votes', unit: 'ms', isMain: true, mattersOn: 'timeout' },
   }),
   repeatMs: numberOption({
     min: 0.001,
     default: 500,
     doc: 'How often a decision is repeated to participants that have not confirmed it.',
-    whatIf: { label: 'time before a resend', unit: 'ms' },
+    whatIf: { label: 'time before a resend', unit: 'ms', mattersOn: 'timeout' },
   }),
   awaitSync: twoPhaseCommitAwaitSyncOption,
 })
@@ -220,6 +220,7 @@ export const twoPhaseCommitCoordinator: Protocol<
   }),
   on,
   view,
+  timerPurposes: { votes: 'round-timeout', repeat: 'resend' },
   describe: describeTwoPhaseCommitMessage,
   ignoresClock: () => true,
   noteSentences: {

@@ -42,7 +42,7 @@ export const twoPhaseCommitParticipantOptions = defineOptions({
     min: 0.001,
     default: 1000,
     doc: 'How often the participant asks for the decision after it has promised to commit.',
-    whatIf: { label: 'time before asking again', unit: 'ms', isMain: true },
+    whatIf: { label: 'time before asking again', unit: 'ms', isMain: true, mattersOn: 'timeout' },
   }),
   awaitSync: twoPhaseCommitAwaitSyncOption,
 })
@@ -193,6 +193,7 @@ export const twoPhaseCommitParticipant: Protocol<
   }),
   on,
   view,
+  timerPurposes: { ask: 'resend' },
   describe: describeTwoPhaseCommitMessage,
   ignoresClock: () => true,
   noteSentences: {

@@ -31,7 +31,7 @@ export const sagaCoordinatorOptions = defineOptions({
     min: 0.001,
     default: 1000,
     doc: 'How often the coordinator repeats a step or compensation that got no answer.',
-    whatIf: { label: 'time before a resend', unit: 'ms', isMain: true },
+    whatIf: { label: 'time before a resend', unit: 'ms', isMain: true, mattersOn: 'timeout' },
   }),
 })
 
@@ -163,6 +163,7 @@ export const sagaCoordinator: Protocol<Disk, Memory, Call | CallReply, Timer, Co
     values: {},
     facts: [{ label: 'saga', value: describeProgress(disk.sagas.at(-1)) }],
   }),
+  timerPurposes: { repeat: 'resend' },
   describe,
   ignoresClock: () => true,
   noteSentences: {

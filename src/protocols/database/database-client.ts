@@ -53,7 +53,7 @@ export const databaseClientOptions = defineOptions({
     min: 0.001,
     default: 1000,
     doc: 'How long the client waits for each answer.',
-    whatIf: { label: 'timeout', unit: 'ms' },
+    whatIf: { label: 'timeout', unit: 'ms', mattersOn: 'timeout' },
   }),
 })
 

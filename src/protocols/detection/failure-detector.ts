@@ -192,6 +192,7 @@ export const failureDetector: Protocol<Disk, Memory, Heartbeat, Timer, Config> =
     memory.config.watches === ''
       ? { role: 'sender', values: {}, facts: [numberFact('sent', memory.heartbeatsSent)] }
       : { role: 'monitor', values: {}, facts: monitorFacts(memory) },
+  timerPurposes: { look: 'silence' },
   describe: beat => createMessageInfo(`heartbeat ${beat.number}`, 'heartbeat'),
   noteSentences: {
     [NOTE_TEXTS.suspect]: '{node} {raises|raise} the alarm: silent for {silence}',

@@ -59,7 +59,7 @@ export const leaseHolderOptions = defineOptions({
     min: 0.001,
     default: 500,
     doc: 'How long the holder waits before it retries a request that the lock service or the store has not answered.',
-    whatIf: { label: 'time before it repeats an unanswered request', unit: 'ms' },
+    whatIf: { label: 'time before it repeats an unanswered request', unit: 'ms', mattersOn: 'timeout' },
   }),
   repeat: booleanOption({
     default: false,
@@ -421,6 +421,7 @@ export const leaseHolder: Protocol<
   view,
   holdsNoValues: true,
   authority: authorityOf,
+  timerPurposes: { again: 'resend' },
   describe: describeLeaseMessage,
   noteSentences: { reads: '{node} has the lock and reads {value}' },
 }

@@ -27,7 +27,7 @@ export const logShippingOptions = defineOptions({
     min: 0,
     default: 0,
     doc: 'How long the sender waits before it resends an unacknowledged record; 0 for never.',
-    whatIf: { label: 'time before a resend', unit: 'ms', zero: 'never' },
+    whatIf: { label: 'time before a resend', unit: 'ms', zero: 'never', mattersOn: 'timeout' },
   }),
   deduplicate: booleanOption({ default: false, doc: 'The archive drops records with a duplicate sequence number.' }),
 })

@@ -196,5 +196,6 @@ export const logShipping: Protocol<
   }),
   on,
   view,
+  timerPurposes: { again: 'resend', silent: 'silence' },
   describe: describeLogShippingMessage,
 }

@@ -25,14 +25,14 @@ export const discoveryClientOptions = defineOptions({
     min: 0.001,
     default: 1000,
     doc: 'How long one attempt may take.',
-    whatIf: { label: 'timeout', unit: 'ms', isMain: true },
+    whatIf: { label: 'timeout', unit: 'ms', isMain: true, mattersOn: 'timeout' },
   }),
   retries: numberOption({
     integer: true,
     min: 0,
     default: 0,
     doc: 'The maximum number of retries.',
-    whatIf: { label: 'retries', unit: 'count', isMain: true },
+    whatIf: { label: 'retries', unit: 'count', isMain: true, mattersOn: 'timeout' },
   }),
   avoidMs: numberOption({
     min: 0,

@@ -360,5 +360,6 @@ export const discoveryClient: Protocol<
   on,
   view: discoveryClientView,
   details: discoveryClientDetails,
+  timerPurposes: { attempt: 'call-timeout' },
   describe: describeDiscoveryMessage,
 }

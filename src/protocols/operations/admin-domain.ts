@@ -181,5 +181,6 @@ export const administrativeDomainProtocol: Protocol<
   }),
   on,
   view,
+  timerPurposes: { wait: 'round-timeout' },
   describe: describeAdministrativeDomainMessage,
 }

@@ -33,7 +33,7 @@ export const pbftClientOptions = defineOptions({
     min: 0.001,
     default: 300,
     doc: 'How long the client waits for a result before it sends the request to all replicas.',
-    whatIf: { label: 'timeout', unit: 'ms' },
+    whatIf: { label: 'timeout', unit: 'ms', mattersOn: 'timeout' },
   }),
 })
 
@@ -133,5 +133,6 @@ export const pbftClient: Protocol<Disk, Memory, PbftMessage, 'retry', Config> = 
   }),
   on,
   view,
+  timerPurposes: { retry: 'resend' },
   describe: describePbftMessage,
 }

@@ -371,5 +371,6 @@ export const pbft: Protocol<PbftDisk, PbftMemory, PbftMessage, PbftTimer, PbftCo
   on,
   view,
   authority: authorityOf,
+  needFor: ({ memory }) => ({ kind: 'quorum', count: quorumSize(memory), among: memory.replicas }),
   describe: describePbftMessage,
 }

@@ -31,14 +31,14 @@ export const primaryBackupOptions = defineOptions({
     min: 0.001,
     default: 100,
     doc: 'How often the primary sends heartbeats.',
-    whatIf: { label: 'time between heartbeats', unit: 'ms' },
+    whatIf: { label: 'time between heartbeats', unit: 'ms', mattersOn: 'leading' },
   }),
   // The failover timeout. No election takes place, but users' lab files depend on this key.
   electMs: numberOption({
     min: 0.001,
     default: 500,
     doc: 'Automatic failover: the next backup takes over when the primary has been silent for this long, the one after it at twice this time, and so on.',
-    whatIf: { label: 'failover timeout', unit: 'ms', isMain: true },
+    whatIf: { label: 'failover timeout', unit: 'ms', isMain: true, mattersOn: 'election' },
   }),
   selfDemoteMs: numberOption({
     min: 0,

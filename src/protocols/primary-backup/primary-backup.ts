@@ -40,6 +40,7 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { textOf } from '../../kernel/json.ts'
+import { isRead } from '../../kernel/operation.ts'
 import type { Protocol } from '../../kernel/protocol.ts'
 import { FACT_LABELS, NOTE_TEXTS, uncommittedFactLabel } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView, ReplicaValue } from '../../kernel/view.ts'
@@ -258,5 +259,9 @@ export const primaryBackup: Protocol<
   details: state => ({ copy: primaryBackupCopyDetails(state) }),
   authority: authorityOf,
   timerPurposes: { [FAILOVER_TIMER]: 'election' },
+  needFor: (state, call) => {
+    const wait = call.t === 'call' && !isRead(call) && primaryBackupCopyDetails(state).onWrite(call.key, 0)
+    return wait ? { kind: 'quorum', count: wait.count + 1, among: [state.memory.self, ...wait.among] } : undefined
+  },
   describe: describePrimaryBackupMessage,
 }

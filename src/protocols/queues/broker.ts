@@ -14,6 +14,7 @@ import type { QueuedMessageDetails } from '../../kernel/details.ts'
 import { decimalFact, numberFact } from '../../kernel/facts.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { OperationKind } from '../../kernel/operation.ts'
+import { isRead } from '../../kernel/operation.ts'
 import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import { timerSubject } from '../../kernel/timer-meaning.ts'
 import { FACT_LABELS, NOTE_TEXTS, QUEUE_FULL_REASON } from '../../kernel/trace-texts.ts'
@@ -54,7 +55,7 @@ export const brokerOptions = defineOptions({
     min: 1,
     default: 1000,
     doc: 'The visibility timeout: how long the broker waits for an ack before it delivers the message again.',
-    whatIf: { label: 'ack timeout', unit: 'ms', isMain: true },
+    whatIf: { label: 'ack timeout', unit: 'ms', isMain: true, mattersOn: 'timeout' },
   }),
   order: enumOption(['none', 'key', 'total'], {
     doc: 'Which earlier messages must be acknowledged before a message is delivered: none, those with its key, or all.',
@@ -64,7 +65,7 @@ export const brokerOptions = defineOptions({
     min: 0,
     default: 0,
     doc: 'After this many deliveries without an ack, a message moves to the dead-letter queue; 0 for no limit.',
-    whatIf: { label: 'delivery limit', unit: 'count', zero: 'no limit', isMain: true },
+    whatIf: { label: 'delivery limit', unit: 'count', zero: 'no limit', isMain: true, mattersOn: 'timeout' },
   }),
   strictLimit: booleanOption({
     default: false,
@@ -375,6 +376,11 @@ export const broker: Protocol<Disk, Memory, QueueMessage, Timer, Config> = {
       blocked: state.memory.blocked.length,
     },
   }),
+  timerPurposes: { ack: 'resend' },
+  needFor: (state, call) =>
+    call.t === 'call' && !isRead(call) && !hasRoom(state) && !wasAttemptAccepted(state.disk.admissions, call)
+      ? { kind: 'room', count: state.memory.config.queueLimit }
+      : undefined,
   describe: describeQueueMessage,
   // The clock is read only for the fact `longest wait`.
   ignoresClock: () => true,

@@ -45,7 +45,7 @@ export const workerOptions = defineOptions({
     min: 1,
     default: 200,
     doc: "How long the worker waits for the store's answer.",
-    whatIf: { label: 'timeout', unit: 'ms' },
+    whatIf: { label: 'timeout', unit: 'ms', mattersOn: 'timeout' },
   }),
   poison: textListOption({ doc: 'The values on which the work always fails.' }),
 })
@@ -153,6 +153,7 @@ export const worker: Protocol<null, Memory, QueueMessage, Timer, Config> = {
     facts: [textFact('message', deliveries[0] === undefined ? 'none' : textOf(deliveries[0].input))],
   }),
   holdsNoValues: true,
+  timerPurposes: { timeout: 'call-timeout' },
   describe: describeQueueMessage,
   ignoresClock: () => true,
   noteSentences: {

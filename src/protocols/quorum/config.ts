@@ -61,7 +61,7 @@ export const quorumOptions = defineOptions({
     min: 0.001,
     default: 1000,
     doc: 'How long a node waits before it gives up on a request that too few replicas have answered.',
-    whatIf: { label: 'timeout for a request', unit: 'ms' },
+    whatIf: { label: 'timeout for a request', unit: 'ms', mattersOn: 'timeout' },
   }),
   heartbeatMs: numberOption({
     min: 0,

@@ -260,5 +260,10 @@ export const quorumStore: Protocol<QuorumDisk, QuorumMemory, QuorumMessage, Quor
     const quorum = quorumDetails(state)
     return { quorum, copy: copyDetails(state.memory.self, quorum) }
   },
+  timerPurposes: { forget: 'round-timeout', [PING_TIMER]: 'silence' },
+  needFor: ({ memory }, call) =>
+    call.t === 'call' && !memory.config.sloppy
+      ? { kind: 'quorum', count: requiredReplies(memory, call), among: replicasOfKey(memory, call.key) }
+      : undefined,
   describe: describeQuorumMessage,
 }

@@ -1,5 +1,6 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { copyJson } from '../../kernel/json.ts'
+import type { Need } from '../../kernel/need.ts'
 import { isRead } from '../../kernel/operation.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Call } from '../shared/call.ts'
@@ -15,7 +16,7 @@ import { replyToCall } from '../shared/reply-to-call.ts'
 import { minElectionTimeoutUs } from './config.ts'
 import { broadcastAppendEntries, propose } from './leader.ts'
 import { entryAt, lastLogIndex } from './log.ts'
-import { highestReachedByMajority, type PendingRead, type RaftOutbox, type RaftState } from './state.ts'
+import { highestReachedByMajority, majoritySize, type PendingRead, type RaftOutbox, type RaftState } from './state.ts'
 
 /**
  * The assumed upper bound on the ratio between two servers' clock rates. The length of a leader's lease is divided by
@@ -31,6 +32,16 @@ export const receiveRaftCall = (state: RaftState, from: NodeId, call: Call, now:
   else if (memory.role !== 'leader') redirectOrForward(memory, memory.leaderId, from, call, out)
   else if (isRead(call)) handleRead(state, from, call, now, out)
   else handleWrite(state, from, call, now, out)
+}
+
+/** A server that knows no leader needs a majority too, in order to elect one. */
+export const raftNeedFor = (state: RaftState, call: Call): Need | undefined => {
+  const { role, leaderId, pendingReads, pendingWrites, self, peers } = state.memory
+  const needsMajority =
+    role === 'leader'
+      ? pendingWrites.some(({ op }) => op === call.op) || pendingReads.some(read => read.call.op === call.op)
+      : leaderId === null && !(isRead(call) && stateForLocalRead(state))
+  return needsMajority ? { kind: 'quorum', count: majoritySize(state.memory), among: [self, ...peers] } : undefined
 }
 
 /** Null if the `reads` option does not let this server serve a read without contacting others. */

@@ -46,7 +46,7 @@ export const raftOptions = defineOptions({
     min: 0.001,
     default: [150, 300],
     doc: 'A follower that hears from no leader for a time drawn from this range stands for election.',
-    whatIf: { label: 'election timeout', unit: 'ms', isMain: true },
+    whatIf: { label: 'election timeout', unit: 'ms', isMain: true, mattersOn: 'election' },
   }),
   electionSpreadMs: numberOption({
     min: 0,
@@ -57,7 +57,7 @@ export const raftOptions = defineOptions({
     min: 0.001,
     default: 50,
     doc: 'How often a leader sends heartbeats.',
-    whatIf: { label: 'time between heartbeats', unit: 'ms', isMain: true },
+    whatIf: { label: 'time between heartbeats', unit: 'ms', isMain: true, mattersOn: 'leading' },
   }),
   preVote: booleanOption({
     default: false,

@@ -90,7 +90,7 @@ const startElection = (state: RaftState, now: number, out: RaftOutbox): void => 
   memory.role = 'candidate'
   memory.votes = [memory.self]
   armElectionTimer(state, out)
-  out.note('starts an election', { term: disk.currentTerm })
+  out.note(NOTE_TEXTS.startsElection, { term: disk.currentTerm })
   for (const peer of memory.peers)
     sendRaftMessageWhenDurable(state, out, peer, createRequestVote(state, disk.currentTerm, false))
   if (majoritySize(memory) === 1) becomeLeader(state, now, out)

@@ -44,7 +44,7 @@ import { clientRequestToCall } from '../shared/call.ts'
 import { handleSyncCompleted, syncIfDirty } from '../shared/disk-sync.ts'
 import { displayedValuesOf } from '../shared/displayed-values.ts'
 import { relayReply } from '../shared/forwarding.ts'
-import { advancePendingReads, receiveRaftCall } from './clients.ts'
+import { advancePendingReads, raftNeedFor, receiveRaftCall } from './clients.ts'
 import { hasLeaderStickiness, type RaftConfig } from './config.ts'
 import { raftCopyDetails } from './copy-details.ts'
 import {
@@ -239,6 +239,7 @@ export const raft: Protocol<RaftDisk, RaftMemory, RaftMessage, RaftTimer, RaftCo
   }),
   authority: leadershipClaim,
   timerPurposes: { election: 'election' },
+  needFor: (state, call) => (call.t === 'call' ? raftNeedFor(state, call) : undefined),
   describe: describeRaftMessage,
   ignoresClock,
   // Templates for the story; `lab/story/sentence.ts` defines the syntax. `{asks|ask}` picks the plural when one

@@ -80,7 +80,7 @@ export const secureClientOptions = defineOptions({
     min: 0.001,
     default: 1000,
     doc: 'How long the client waits for an answer.',
-    whatIf: { label: 'timeout', unit: 'ms' },
+    whatIf: { label: 'timeout', unit: 'ms', mattersOn: 'timeout' },
   }),
 })
 

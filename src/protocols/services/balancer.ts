@@ -62,14 +62,14 @@ export const loadBalancerOptions = defineOptions({
     min: 0.001,
     default: 500,
     doc: 'How long the balancer waits for the servers that it has asked.',
-    whatIf: { label: 'timeout', unit: 'ms', isMain: true },
+    whatIf: { label: 'timeout', unit: 'ms', isMain: true, mattersOn: 'timeout' },
   }),
   retries: numberOption({
     integer: true,
     min: 0,
     default: 0,
     doc: 'When a request goes to one server: how many others the balancer tries if that one fails.',
-    whatIf: { label: 'retries', unit: 'count', isMain: true },
+    whatIf: { label: 'retries', unit: 'count', isMain: true, mattersOn: 'timeout' },
   }),
   retryAfter: enumOption(['any-failure', 'refused-connection'], {
     doc: 'When the balancer tries another server. With `refused-connection`, it passes errors on to the caller, and never repeats a request that a server has received.',
@@ -349,5 +349,7 @@ export const loadBalancer: Protocol<BalancerDisk, BalancerMemory, ServiceMessage
   on,
   view,
   holdsNoValues: true,
+  timerPurposes: { try: 'round-timeout' },
+  needFor: ({ memory: { config } }) => ({ kind: 'quorum', count: repliesNeeded(config), among: config.backends }),
   describe: describeServiceMessage,
 }

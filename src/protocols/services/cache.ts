@@ -73,7 +73,7 @@ export const cacheOptions = defineOptions({
     min: 1,
     default: 1000,
     doc: "How long the cache waits for the store's answer.",
-    whatIf: { label: 'timeout', unit: 'ms' },
+    whatIf: { label: 'timeout', unit: 'ms', mattersOn: 'timeout' },
   }),
 })
 

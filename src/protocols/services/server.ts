@@ -43,6 +43,7 @@ import {
   type WorkQueue,
   type WorkQueueJob,
   workQueueFacts,
+  workQueueNeedFor,
   workQueueOptions,
 } from '../shared/work-queue.ts'
 import { describeServiceMessage, type ServiceMessage } from './messages.ts'
@@ -56,7 +57,7 @@ export const singleServerOptions = defineOptions({
     min: 0,
     default: 0,
     doc: 'How long the server keeps an idempotency key, counted afresh after a restart; 0 for no time limit.',
-    whatIf: { label: 'time a key is kept', unit: 'ms', zero: 'for ever', isMain: true },
+    whatIf: { label: 'time a key is kept', unit: 'ms', zero: 'for ever', isMain: true, mattersOn: 'repeat' },
   }),
   inOrder: booleanOption({
     default: false,
@@ -350,6 +351,7 @@ export const singleServer: Protocol<ServerDisk, ServerMemory, ServiceMessage, Se
     },
   }),
   timerPurposes: { forget: 'key-expiry' },
+  needFor: ({ memory }, call) => (call.t === 'call' ? workQueueNeedFor(memory.queue, memory.config, call) : undefined),
   describe: describeServiceMessage,
   ignoresClock: ({ expireMs, burst }) => expireMs === 0 && burst === 0,
 }

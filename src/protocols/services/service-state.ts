@@ -3,12 +3,13 @@ import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
+import type { Need } from '../../kernel/need.ts'
 import type { ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import type { AdmissionRecord } from '../shared/admission-record.ts'
-import type { CallReply } from '../shared/call.ts'
+import type { Call, CallReply } from '../shared/call.ts'
 import { createRetryState, type InFlightAttempt, type RetryState, retryFacts } from '../shared/retry-policy.ts'
-import { type WorkQueue, type WorkQueueJob, workQueueFacts } from '../shared/work-queue.ts'
+import { type WorkQueue, type WorkQueueJob, workQueueFacts, workQueueNeedFor } from '../shared/work-queue.ts'
 import { type BreakersByDependency, dependencyBreakerFacts } from './dependency-breakers.ts'
 import type { ServiceConfig } from './service-options.ts'
 
@@ -120,6 +121,13 @@ const workerPoolOf = ({ config, queue }: ServiceMemory): WorkerPoolDetails => {
     timeoutUs,
     bulkhead: config.bulkhead,
   }
+}
+
+export const serviceNeedFor = ({ memory }: ServiceState, call: Call): Need | undefined => {
+  const need = workQueueNeedFor(memory.queue, memory.config, call)
+  if (need?.kind !== 'worker') return need
+  const [awaited, ...others] = new Set(workerPoolOf(memory).workers.map(worker => worker?.wait?.target))
+  return others.length === 0 ? { ...need, awaited } : need
 }
 
 /** The backends share one breaker, whereas each dependency has its own. */

@@ -73,6 +73,7 @@ import {
   type ServiceMemory,
   type ServiceState,
   serviceDetails,
+  serviceNeedFor,
   serviceView,
 } from './service-state.ts'
 
@@ -428,7 +429,8 @@ export const middleTierService: Protocol<ServiceDisk, ServiceMemory, ServiceMess
   view: serviceView,
   holdsNoValues: true,
   details: state => ({ ...serviceDetails(state), copy: readCacheDetails(state.memory) }),
-  timerPurposes: RETRY_TIMER_PURPOSES,
+  timerPurposes: { ...RETRY_TIMER_PURPOSES, extras: 'round-timeout' },
+  needFor: (state, call) => (call.t === 'call' ? serviceNeedFor(state, call) : undefined),
   describe: describeServiceMessage,
   noteSentences: {
     ...retryNoteSentences,

@@ -73,7 +73,7 @@ export const routerOptions = defineOptions({
     min: 1,
     default: 500,
     doc: "How long the router waits for a store. It then forgets a client's call, and repeats a call of its own.",
-    whatIf: { label: 'timeout', unit: 'ms' },
+    whatIf: { label: 'timeout', unit: 'ms', mattersOn: 'timeout' },
   }),
 })
 

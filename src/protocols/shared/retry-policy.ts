@@ -31,7 +31,7 @@ export const retryOptions = defineOptions({
     min: 0.001,
     default: 200,
     doc: 'How long the caller waits for the answer to one attempt.',
-    whatIf: { label: 'timeout', unit: 'ms', isMain: true },
+    whatIf: { label: 'timeout', unit: 'ms', isMain: true, mattersOn: 'timeout' },
   }),
   timeout: enumOption(['fixed', 'adaptive'], {
     doc: 'An adaptive timeout starts at timeoutMs and then follows the measured response times.',
@@ -41,7 +41,7 @@ export const retryOptions = defineOptions({
     min: 0,
     default: 0,
     doc: 'The maximum number of retries.',
-    whatIf: { label: 'retries', unit: 'count', isMain: true },
+    whatIf: { label: 'retries', unit: 'count', isMain: true, mattersOn: 'timeout' },
   }),
   backoff: enumOption(['none', 'exponential'], {
     doc: 'The pause before a retry: none, or 100 ms before the first and twice as long before each further one.',
@@ -50,7 +50,7 @@ export const retryOptions = defineOptions({
     min: 0,
     default: 2000,
     doc: 'The cap at which the pause stops doubling.',
-    whatIf: { label: 'longest backoff', unit: 'ms' },
+    whatIf: { label: 'longest backoff', unit: 'ms', mattersOn: 'timeout' },
   }),
   jitter: enumOption(['none', 'full'], {
     doc: 'With full jitter each pause has a random length between zero and the backoff.',
@@ -59,20 +59,20 @@ export const retryOptions = defineOptions({
     min: 0,
     default: 0,
     doc: 'How many retries there may be for each request, on average: 0.1 for one in ten; 0 for no limit.',
-    whatIf: { label: 'retry budget', unit: 'share', zero: 'no limit' },
+    whatIf: { label: 'retry budget', unit: 'share', zero: 'no limit', mattersOn: 'timeout' },
   }),
   breakerFailures: numberOption({
     integer: true,
     min: 0,
     default: 0,
     doc: 'After this many consecutive failures, the circuit breaker opens and nothing is sent; 0 for no circuit breaker.',
-    whatIf: { label: 'failures to open the breaker', unit: 'count', zero: 'no breaker' },
+    whatIf: { label: 'failures to open the breaker', unit: 'count', zero: 'no breaker', mattersOn: 'timeout' },
   }),
   breakerOpenMs: numberOption({
     min: 0,
     default: 1000,
     doc: 'How long the circuit breaker stays open.',
-    whatIf: { label: 'time the breaker stays open', unit: 'ms' },
+    whatIf: { label: 'time the breaker stays open', unit: 'ms', mattersOn: 'timeout' },
   }),
 })
 

@@ -1,5 +1,6 @@
 import { numberFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
+import type { Need } from '../../kernel/need.ts'
 import type { TimerRange } from '../../kernel/protocol.ts'
 import { msToUs } from '../../kernel/time.ts'
 import { FACT_LABELS } from '../../kernel/trace-texts.ts'
@@ -28,7 +29,7 @@ export const workQueueOptions = defineOptions({
     min: 0,
     default: 0,
     doc: 'How many requests the node works on at the same time; 0 for any number.',
-    whatIf: { label: 'workers', unit: 'count', zero: 'no limit' },
+    whatIf: { label: 'workers', unit: 'count', zero: 'no limit', mattersOn: 'backlog' },
   }),
   processingMs: numberOption({
     min: 0,
@@ -47,7 +48,7 @@ export const workQueueOptions = defineOptions({
     min: 0,
     default: 0,
     doc: 'How many requests may wait for a worker; 0 for any number. A request that finds the queue full is lost.',
-    whatIf: { label: 'queue limit', unit: 'count', zero: 'no limit', isMain: true },
+    whatIf: { label: 'queue limit', unit: 'count', zero: 'no limit', isMain: true, mattersOn: 'backlog' },
   }),
   loadShedding: booleanOption({
     default: false,
@@ -57,7 +58,7 @@ export const workQueueOptions = defineOptions({
     min: 0,
     default: 0,
     doc: 'A request that has queued for longer than this is not processed; 0 for no limit.',
-    whatIf: { label: 'longest time in the queue', unit: 'ms', zero: 'no limit' },
+    whatIf: { label: 'longest time in the queue', unit: 'ms', zero: 'no limit', mattersOn: 'backlog' },
   }),
 })
 
@@ -115,6 +116,17 @@ export const enqueueJob = (
   queue.admissions = withAcceptedAttempt(admissions, job.call)
   waiting.push(job)
   return 'queued'
+}
+
+/** For a call that has just arrived. Undefined if it has a worker. */
+export const workQueueNeedFor = (
+  { waiting, admissions }: WorkQueue<unknown>,
+  { workers, queueLimit }: QueueConfig,
+  call: Call,
+): Need | undefined => {
+  if (waiting.at(-1)?.call === call) return { kind: 'worker', count: workers }
+  const isTurnedAway = queueLimit > 0 && waiting.length >= queueLimit && !wasAttemptAccepted(admissions, call)
+  return isTurnedAway ? { kind: 'room', count: queueLimit } : undefined
 }
 
 /** Workers are numbered from 0. A `poolSize` of 0 means no limit. */

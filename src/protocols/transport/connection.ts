@@ -32,7 +32,7 @@ export const tcpLikeConnectionOptions = defineOptions({
     min: 0.001,
     default: 200,
     doc: 'How long the sender waits before it resends an unacknowledged message.',
-    whatIf: { label: 'time before a resend', unit: 'ms', isMain: true },
+    whatIf: { label: 'time before a resend', unit: 'ms', isMain: true, mattersOn: 'timeout' },
   }),
   giveUpMs: numberOption({
     min: 0,
@@ -317,5 +317,6 @@ export const tcpLikeConnection: Protocol<
   }),
   on,
   view,
+  timerPurposes: { retransmit: 'resend' },
   describe,
 }

@@ -46,7 +46,7 @@ export const webClientOptions = defineOptions({
     min: 0.001,
     default: 3000,
     doc: 'How long the client waits for an answer.',
-    whatIf: { label: 'timeout', unit: 'ms', isMain: true },
+    whatIf: { label: 'timeout', unit: 'ms', isMain: true, mattersOn: 'timeout' },
   }),
   keepAliveMs: numberOption({
     min: 0,

@@ -1,0 +1,181 @@
+// Chooses what to explain about a change, and asks the rules that can explain it. Where a request's fate has changed,
+// nothing else is explained, because a true fact about something else would pass for the cause.
+
+import { groupBy } from '../../../kernel/group-by.ts'
+import { memoizeWeakly } from '../../../kernel/memoize-last.ts'
+import { isAwaitingReply, type Operation } from '../../../kernel/operation.ts'
+import { isCopy } from '../../panels/message-content.ts'
+import { resolveNumber } from '../numbers.ts'
+import { missedStepsOf } from '../remarks.ts'
+import type { Replay } from '../replay.ts'
+import { hasNoRequests, requestsAfterSetup } from '../requests.ts'
+import { resultsOf } from '../results.ts'
+import { enough, harmlessCopy, inTime, resent } from './absorbed.ts'
+import { type Difference, differenceOf, hasSameAnswers, hasSameOutcome, isCrowd, newLossesOf } from './difference.ts'
+import type { Explanation, Facts, Failure } from './facts.ts'
+import { failureOf } from './failure.ts'
+import { faultsOnlyIn, isOnWayOf, meets } from './faults.ts'
+import { missedWrite, silence, staleRead } from './missed-news.ts'
+import { idleFault, unusedNumber } from './nothing-touched.ts'
+import { tellExplanation } from './tell-facts.ts'
+import { type Flight, type Traffic, trafficOf } from './traffic.ts'
+import { newRequest, repeatedRequest } from './twice.ts'
+
+export interface Reason extends Explanation {
+  /** One or two sentences. */
+  readonly text: string
+}
+
+const about = <Of extends Facts>(run: Explanation['run'], facts: Of | undefined): Explanation<Of> | undefined =>
+  facts && { run, facts }
+
+const hasFailed = (op: Operation): boolean => op.outcome !== 'ok' && !isAwaitingReply(op)
+
+const failedRequestsOf = (run: Traffic): readonly Operation[] => requestsAfterSetup(run).filter(hasFailed)
+
+/** Replicas behind one balancer fail alike, and so do the members of a crowd. */
+const wayOf = ({ kind, message: { from, to, loss } }: Failure, { lab }: Traffic): string => {
+  const roles = [from, to].map(node => isCrowd(node, lab) || lab.nodes.find(({ id }) => id === node)?.role)
+  return [kind, loss?.reason, ...roles].join()
+}
+
+/** The key is undefined for those that no rule explains. */
+const failedRequestsByWay = memoizeWeakly((run: Traffic) =>
+  groupBy(failedRequestsOf(run), op => {
+    const failure = failureOf(op, run)
+    return failure && wayOf(failure, run)
+  }),
+)
+
+/**
+ * Explains the first failure of a person among `ops`. In a crowd, a change also shuffles who fails, so it takes the way
+ * of failing that has gained most.
+ */
+const explainFailures = (
+  ops: readonly Operation[],
+  { run, other }: Difference,
+  which: Explanation['run'],
+): Explanation<Failure> | undefined => {
+  const personal = ops.find(({ client }) => !isCrowd(client, run.lab))
+  if (personal) return about(which, failureOf(personal, run))
+  if (ops.length === 0) return undefined
+  const wanted = new Set(ops)
+  const [first, second] = [...failedRequestsByWay(run)]
+    .flatMap(([way, alike]) => {
+      const alikeInOtherRun = failedRequestsByWay(other).get(way) ?? []
+      const gain = alike.length - (which === 'still' ? 0 : alikeInOtherRun.length)
+      const example = alike.find(op => wanted.has(op))
+      return example && gain > 0 ? { facts: failureOf(example, run), alike, alikeInOtherRun, gain } : []
+    })
+    .sort((a, b) => b.gain - a.gain)
+  if (first?.facts)
+    return { run: which, facts: first.facts, alike: first.alike, alikeInOtherRun: first.alikeInOtherRun }
+  // A few failures of a new kind can set off many that no rule explains, as when they open a breaker.
+  return second?.alikeInOtherRun.length === 0 ? about(which, second.facts) : undefined
+}
+
+/** The failures that are new, or those that have vanished. A crowd is judged by which of the two prevail. */
+const changedFailuresOf = (now: Difference, before: Difference): Parameters<typeof explainFailures> | undefined => {
+  const isPersonal = ({ client }: Operation): boolean => !isCrowd(client, now.run.lab)
+  const fresh = now.requests.flatMap(([op, twin]) => (hasFailed(op) && op.outcome !== twin?.outcome ? op : []))
+  const gone = before.requests.flatMap(([op, twin]) => (hasFailed(op) && twin?.outcome === 'ok' ? op : []))
+  if (fresh.length + gone.length === 0) return undefined
+  const hasFewer = failedRequestsOf(now.run).length < failedRequestsOf(before.run).length
+  return !fresh.some(isPersonal) && (gone.some(isPersonal) || hasFewer) ? [gone, before, 'before'] : [fresh, now, 'now']
+}
+
+const heldMessagesOf = ({ view }: Traffic): readonly string[] =>
+  view.trace.flatMap(({ cause }) => (cause.type === 'act' && cause.kind === 'message-hold' ? cause.messages : []))
+
+/** Why the one thing that this run has, and the other lacks, leaves the outcome as it is. */
+const harmlessnessOf = (difference: Difference): Facts | undefined => {
+  const { run, other } = difference
+  const [fault, second] = faultsOnlyIn(run, other)
+  if (second) return undefined
+  const idle = fault && idleFault(fault, difference)
+  // A fault that was only moved did its harm in the other run too.
+  if (faultsOnlyIn(other, run).length > 0) return idle?.kind === 'already out' ? undefined : idle
+  if (idle) return idle
+  const copies = run.flights.filter(isCopy)
+  if (copies.length === 1 && !other.flights.some(isCopy)) return harmlessCopy(copies[0]!, run)
+  const losses = newLossesOf(difference).filter(one => (fault ? meets(fault, one) : one.loss?.reason === 'dropped'))
+  const lost = losses.find(({ op }) => op) ?? losses[0]
+  if (lost) return enough(lost, run) ?? resent(lost, difference)
+  const heldAnyway = heldMessagesOf(other)
+  const held = heldMessagesOf(run).filter(id => !heldAnyway.includes(id))
+  const isDelayed = (flight: Flight): boolean =>
+    fault
+      ? ['pause', 'slow', 'link'].includes(fault.verb) && !flight.loss && meets(fault, flight)
+      : held.includes(flight.id)
+  const late = run.flights.find(flight => flight.op && isDelayed(flight))
+  return late && (inTime(isDelayed, difference) ?? enough(late, run))
+}
+
+/** The requests that the change was aimed at, or has set on another course, and that fail all the same. */
+const lastingFailuresOf = ({ run, other, requests }: Difference): readonly Operation[] => {
+  const courseOf = (op: Operation, { flightsOf }: Traffic): string =>
+    [op.invokedUs, op.gaveUpUs, ...new Set(flightsOf(op.id).map(({ to, loss }) => `${to} ${loss?.reason}`))].join()
+  const eased = faultsOnlyIn(other, run)
+  const isAimedAt = (op: Operation): boolean =>
+    other
+      .flightsOf(op.id)
+      .some(flight => run.lab.departures?.nodes.includes(flight.from) || eased.some(fault => isOnWayOf(fault, flight)))
+  return requests.flatMap(([op, twin]) =>
+    twin && hasFailed(op) && (isAimedAt(twin) || courseOf(op, run) !== courseOf(twin, other)) ? op : [],
+  )
+}
+
+const explainLastingFailure = (now: Difference): Explanation | undefined => {
+  const explanation = explainFailures(lastingFailuresOf(now), now, 'still')
+  if (explanation === undefined) return undefined
+  const { facts } = explanation
+  if (!failedRequestsByWay(now.other).has(wayOf(facts, now.run))) return { ...explanation, run: 'now' }
+  const { from, to, op } = facts.message
+  const involved = [from, to, now.run.flightsOf(op)[0]?.from]
+  const tuned = now.run.lab.departures?.nodes ?? []
+  return tuned.length === 0 || tuned.some(node => involved.includes(node)) ? explanation : undefined
+}
+
+const explainSameOutcome = (now: Difference, before: Difference): Explanation | undefined => {
+  const { change } = now.run
+  const [edit, second] = change
+  const number = edit?.kind === 'number' && !second && resolveNumber(edit, before.run.lab, before.run.view.spec)
+  const explanation = (number && about('now', unusedNumber(number, now))) || explainLastingFailure(now)
+  if (explanation || missedStepsOf(before.run, now.run).length > 0) return explanation
+  if (number)
+    return number.number.unit === 'ms'
+      ? about(
+          'now',
+          inTime(() => true, now),
+        )
+      : undefined
+  if (!change.every(one => 'command' in one && one.command.do.verb !== 'request')) return undefined
+  if (change.some(({ kind }) => kind === 'add')) return about('now', harmlessnessOf(now))
+  const facts = harmlessnessOf(before)
+  return facts?.kind === 'in time' ? undefined : about('before', facts)
+}
+
+const explain = (old: Replay, changed: Replay): Explanation | undefined => {
+  const now = differenceOf(trafficOf(changed), trafficOf(old))
+  const before = differenceOf(now.other, now.run)
+  const inEither = (rule: (difference: Difference) => Facts | undefined): Explanation | undefined =>
+    about('now', rule(now)) ?? about('before', rule(before))
+  const failures = changedFailuresOf(now, before)
+  if (failures) return explainFailures(...failures)
+  const effect = inEither(repeatedRequest) ?? about('now', newRequest(now)) ?? inEither(staleRead)
+  if (effect || !hasSameAnswers(now)) return effect
+  if (!hasSameOutcome(now)) return inEither(silence) ?? inEither(missedWrite)
+  const alarm = hasNoRequests(changed) && inEither(silence)
+  if (alarm) return alarm
+  const explanation = explainSameOutcome(now, before)
+  // Why nothing has changed is no reason for a result that has. Only a retry or a delay can account for both.
+  const isDelay = explanation?.facts.kind === 'resent' || explanation?.facts.kind === 'in time'
+  return isDelay || resultsOf(old, changed).every(({ differs }) => !differs) ? explanation : undefined
+}
+
+/** Null if no rule fits. `after` must have kept its story. */
+export const reasonFor = (before: Replay, after: Replay): Reason | null => {
+  if (after.change.length === 0 || before.end === 'huge' || after.end === 'huge') return null
+  const explanation = explain(before, after)
+  return explanation ? { ...explanation, text: tellExplanation(explanation, after.lab) } : null
+}

@@ -1,0 +1,284 @@
+// Everything is told in the past tense, so that the same words serve for the run before the change.
+
+import { formatWithCommas } from '../../../kernel/format-number.ts'
+import { groupBy } from '../../../kernel/group-by.ts'
+import { type NodeId, parseRequestId } from '../../../kernel/ids.ts'
+import { joinWithAnd } from '../../../kernel/join-words.ts'
+import type { MessagePurpose } from '../../../kernel/protocol.ts'
+import { formatAxisDurationUs as formatUs, formatUsAsSeconds } from '../../../kernel/time.ts'
+import type { LossReason } from '../../../kernel/trace.ts'
+import type { Occasion } from '../../../protocols/options.ts'
+import type { Lab } from '../../definition/lab.ts'
+import { isCopy } from '../../panels/message-content.ts'
+import { capitalise } from '../../story/sentence.ts'
+import { nameOfEnd, namesOf } from '../tell-command.ts'
+import { isCrowd } from './difference.ts'
+import type {
+  Absorbed,
+  Explanation,
+  Facts,
+  Fault,
+  Full,
+  Holdup,
+  NothingTouched,
+  RanOut,
+  Stopped,
+  TooFew,
+  Twice,
+} from './facts.ts'
+import { isLossy } from './faults.ts'
+import { type Flight, isAnswer } from './traffic.ts'
+
+/** Without capitals and full stops. The first can stand alone. */
+type Sentences = readonly [string, (string | undefined)?]
+
+/** An address that leads nowhere is no node of the lab. */
+const nameOf = (node: NodeId, lab: Lab): string => nameOfEnd(lab, [node]) || node
+
+const whose = (node: NodeId, lab: Lab): string => {
+  const name = nameOf(node, lab)
+  return name === 'you' ? 'your' : `${name}'${name.endsWith('s') ? '' : 's'}`
+}
+
+const whoWas = (nodes: readonly NodeId[], lab: Lab): string => {
+  const names = joinWithAnd(namesOf(lab, nodes))
+  return `${names} ${nodes.length > 1 || names === 'you' ? 'were' : 'was'}`
+}
+
+const NOUNS: { readonly [Purpose in MessagePurpose]?: string } = {
+  request: 'request',
+  reply: 'answer',
+  acknowledge: 'ack',
+  heartbeat: 'heartbeat',
+}
+
+/** An ack with a word of its own says more than that something has arrived, as a vote does. */
+const nounOf = (flight: Flight): string =>
+  isAnswer(flight) && flight.info.word ? 'answer' : (NOUNS[flight.info.purpose] ?? 'message')
+
+const messageOf = (flight: Flight, lab: Lab): string => `${whose(flight.from, lab)} ${nounOf(flight)}`
+
+const requestOf = ({ op, from }: Flight, lab: Lab, noun = 'request'): string => {
+  const client = parseRequestId(op ?? '')?.client ?? from
+  return isCrowd(client, lab) ? `a ${noun}` : `${whose(client, lab)} ${noun}`
+}
+
+const at = (us: number): string => `at ${formatUsAsSeconds(us)} s`
+
+const often = (times: number): string => (times === 2 ? 'twice' : `${times} times`)
+
+const LOSSES: { readonly [Reason in LossReason]?: string } = {
+  cut: 'was lost at the cut',
+  'queue-full': 'was dropped by a full queue',
+  'too-big': 'was too big for the link',
+  'no-such-address': 'led nowhere',
+}
+
+const tellLoss = (flight: Flight, lab: Lab, noun = nounOf(flight)): string => {
+  const [message, receiver] = [`${whose(flight.from, lab)} ${noun}`, nameOf(flight.to, lab)]
+  const { reason } = flight.loss!
+  return reason === 'receiver-down'
+    ? `${message} found ${receiver} dead`
+    : `${message} to ${receiver} ${LOSSES[reason] ?? 'was lost'}`
+}
+
+const tellHoldup = (holdup: Holdup | undefined, lab: Lab): string | undefined => {
+  if (holdup?.kind === 'lost') return `at first, ${tellLoss(holdup.message, lab)}`
+  return holdup && `${whoWas([holdup.node], lab)} ${holdup.kind === 'frozen' ? 'frozen' : 'slow'} at the time`
+}
+
+const MISSED_OCCASIONS: { readonly [Name in Occasion]: (who: string) => string } = {
+  timeout: who => `this number matters only when an answer is overdue, and ${who} never had to wait that long`,
+  election: who => `with either number, this timer never ran out at ${who}`,
+  repeat: who => `a key matters only when a request comes again, and none reached ${who} twice`,
+  backlog: who => `no request ever had to wait for a worker at ${who}`,
+  leading: who => `only a leader uses this number, and ${who} never led`,
+}
+
+const STATES = { crash: 'dead', pause: 'frozen', slow: 'slow', cut: 'cut', link: 'faulty' } as const
+
+const tellPlace = ({ verb, nodes, command }: Fault, lab: Lab): { place: string; during: string } => {
+  const isOne =
+    'sides' in command
+      ? command.sides.length === 2 && command.sides.flatMap(side => namesOf(lab, side)).length === 2
+      : nodes.length === 1
+  const linkName = isOne ? 'that link' : 'those links'
+  return {
+    place: nodes.length > 0 ? joinWithAnd(namesOf(lab, nodes)) : linkName,
+    during:
+      verb === 'clock'
+        ? 'while the clock was wrong'
+        : `while ${isOne ? 'it was' : 'they were'} ${isLossy(command) ? 'lossy' : STATES[verb]}`,
+  }
+}
+
+const tellNothingTouched = (facts: NothingTouched, lab: Lab): Sentences => {
+  if (facts.kind === 'no occasion') return [MISSED_OCCASIONS[facts.occasion](joinWithAnd(namesOf(lab, facts.nodes)))]
+  const { nodes } = facts.fault
+  const { place, during } = tellPlace(facts.fault, lab)
+  const underWay =
+    'underWay' in facts && facts.underWay
+      ? `${messageOf(facts.underWay, lab)} was already on its way, and still arrived`
+      : undefined
+  switch (facts.kind) {
+    case 'already out':
+      return [nodes.length > 0 ? `${whoWas(nodes, lab)} dead at the time anyway` : `the story had cut ${place} anyway`]
+    case 'clock unread':
+      return [`${place} never went by the time of day, and a jump of the clock does not move a timer`]
+    case 'none lost':
+      return [`by chance, no message was lost on ${place} ${during}`]
+    case 'idle':
+      return [
+        nodes.length > 0
+          ? `${place} had nothing to send or receive ${during}`
+          : `nothing was sent on ${place} ${during}`,
+        underWay,
+      ]
+    case 'no request':
+      return [`no request needed ${place} ${during}`, underWay]
+  }
+}
+
+const tellStopped = (facts: Stopped, lab: Lab): Sentences => {
+  const { message } = facts
+  const receiver = nameOf(message.to, lab)
+  if (facts.kind === 'crashed') return [`${receiver} got ${messageOf(message, lab)}, but crashed before answering it`]
+  const loss = tellLoss(message, lab)
+  if (facts.kind === 'missed') {
+    const lack = facts.read ? 'answered a read without' : 'never stored'
+    return [`${loss}, so ${receiver} ${lack} ${requestOf(message, lab, 'write')}`]
+  }
+  if (facts.isRetry) return [`${tellLoss(message, lab, 'retry')}${facts.times > 1 ? ` ${often(facts.times)}` : ''}`]
+  if (facts.times > 1) return [`${loss} ${often(facts.times)}`]
+  if (facts.quitter === undefined) return [loss]
+  return [
+    `${loss}, and ${lab.crowds.has(facts.quitter) ? 'there was no' : `${nameOf(facts.quitter, lab)} did not`} retry`,
+  ]
+}
+
+const tellFull = ({ message, need }: Full, lab: Lab): Sentences => {
+  const [owner, when] = [whose(message.to, lab), `when ${requestOf(message, lab)} came`]
+  if (need.kind === 'room') return [`${owner} queue of ${need.count} was full ${when}`]
+  const workers =
+    need.count === 1
+      ? `${owner} only worker was`
+      : `${need.count === 2 ? 'both' : `all ${need.count}`} of ${owner} workers were`
+  return [
+    `${workers} ${need.awaited ? `waiting for ${nameOf(need.awaited, lab)}` : 'busy'}, so ${requestOf(message, lab)} queued for too long`,
+  ]
+}
+
+const tellRanOut = (facts: RanOut, lab: Lab): Sentences => {
+  const { from, to, handled } = facts.message
+  if (facts.kind === 'silence') {
+    const reaction = facts.reaction === 'election' ? 'started an election' : 'took it for dead'
+    return [
+      `${nameOf(to, lab)} heard nothing from ${nameOf(from, lab)} for ${formatUs(facts.atUs - handled!.atUs)}, and ${reaction} ${at(facts.atUs)}`,
+    ]
+  }
+  const { limit, limitUs, tookUs, holdup } = facts
+  const waits = {
+    timeout: `${whose(from, lab)} timeout was`,
+    tries: `${nameOf(from, lab)} kept trying for`,
+    deadline: `${nameOf(from, lab)} gave up after`,
+  }
+  const wait = `${waits[limit]} ${formatUs(limitUs)}`
+  if (tookUs === undefined) return [`${wait}, and no answer came from ${nameOf(to, lab)}`, tellHoldup(holdup, lab)]
+  const took = formatUs(tookUs) === formatUs(limitUs) ? 'came just too late' : `took ${formatUs(tookUs)}`
+  return [`${wait}, and ${whose(to, lab)} answer ${took}`, tellHoldup(holdup, lab)]
+}
+
+const tellTooFew = ({ message, needed, had, absences }: TooFew, lab: Lab): Sentences => [
+  needed === 1
+    ? `${nameOf(message.to, lab)} had no node left for ${requestOf(message, lab)}`
+    : `${nameOf(message.to, lab)} needed ${needed} nodes for ${requestOf(message, lab)} and had ${had === 0 ? 'none' : `only ${had}`}`,
+  [...groupBy(absences, ({ state }) => state)]
+    .map(
+      ([state, group]) =>
+        `${whoWas(group.map(({ node }) => node).sort(), lab)} ${state === 'suspected' ? 'up, but still taken for dead' : state}`,
+    )
+    .join(', and '),
+]
+
+const tellAbsorbed = (facts: Absorbed, lab: Lab): Sentences => {
+  if (facts.kind === 'in time') {
+    const { client, invokedUs, returnedUs } = facts.op
+    return [
+      `${nameOf(client, lab)} would have waited ${formatUs(facts.limitUs)}, so an answer after ${formatUs(returnedUs! - invokedUs)} was still in time`,
+      tellHoldup(facts.holdup, lab),
+    ]
+  }
+  const { message } = facts
+  const receiver = nameOf(message.to, lab)
+  switch (facts.kind) {
+    case 'resent': {
+      const { from, to, sentUs, info } = facts.next
+      const again = [message.from, message.to].includes(to) ? 'again' : nameOf(to, lab)
+      const sender = nameOf(from, lab).replace(/^an? /, 'the ')
+      return [
+        tellLoss(message, lab),
+        isAnswer(message) || info.purpose === 'request'
+          ? `${sender} tried ${again} ${at(sentUs)}, and got an answer`
+          : `${sender} sent it again ${at(sentUs)}, and that one arrived`,
+      ]
+    }
+    case 'superseded':
+      return [`${tellLoss(message, lab)}, but a later one arrived ${at(facts.next.handled!.atUs)}`]
+    case 'enough':
+      return [
+        `${receiver} needed ${facts.needed === 1 ? 'no other node' : `only ${facts.needed} nodes`} for ${requestOf(message, lab)}, so it answered without waiting for ${nameOf(facts.spare, lab)}`,
+      ]
+    case 'recognised':
+      return [`${receiver} recognised the second copy of ${messageOf(message, lab)}, and did not carry it out again`]
+    case 'ignored':
+      return [`${receiver} already had ${messageOf(message, lab)}, and did nothing with the second copy`]
+    case 'answered again':
+      return [`${receiver} answered the second copy of ${messageOf(message, lab)}, but stored nothing new`]
+  }
+}
+
+const tellTwice = (facts: Twice, lab: Lab): Sentences => {
+  if (facts.kind === 'new request') {
+    const request = `${whose(facts.op.client, lab)} repeated request`
+    return [
+      `${facts.hasKey ? `${request} had a new key` : `${request} looked like any other`}, so ${nameOf(facts.node, lab)} took it for a new one and carried it out too`,
+    ]
+  }
+  const { message, times, hasKeyExpired, cause } = facts
+  const repeat = isCopy(message) ? 'copy' : 'repeat'
+  const effect = `${nameOf(message.to, lab)} ${hasKeyExpired ? 'had forgotten the key by the time of' : 'did not recognise'} the ${repeat}, and carried out ${requestOf(message, lab)} ${often(times)}`
+  return cause ? [`${tellFacts(cause, lab)[0]}, so the request was sent again`, effect] : [effect]
+}
+
+const tellFacts = (facts: Facts, lab: Lab): Sentences => {
+  switch (facts.rule) {
+    case 'nothing touched':
+      return tellNothingTouched(facts, lab)
+    case 'stopped':
+      return tellStopped(facts, lab)
+    case 'full':
+      return tellFull(facts, lab)
+    case 'ran out':
+      return tellRanOut(facts, lab)
+    case 'too few':
+      return tellTooFew(facts, lab)
+    case 'absorbed':
+      return tellAbsorbed(facts, lab)
+    case 'twice':
+      return tellTwice(facts, lab)
+  }
+}
+
+const OPENINGS = { now: '', still: 'even so, ', before: 'before, ' } as const
+
+export const tellExplanation = ({ facts, run, alike = [], alikeInOtherRun = [] }: Explanation, lab: Lab): string => {
+  const [first, second] = tellFacts(facts, lab)
+  const others = alikeInOtherRun.length
+  const contrast =
+    run === 'still' || others === 0 ? '' : `, against ${formatWithCommas(others)} ${run === 'now' ? 'before' : 'now'}`
+  const count = `in all, ${formatWithCommas(alike.length)} requests failed in this way${contrast}`
+  const sentences = alike.length > 1 ? [second ? `${first}; ${second}` : first, count] : [first, second]
+  return sentences
+    .flatMap((text, index) => (text ? `${capitalise((index === 0 ? OPENINGS[run] : '') + text)}.` : []))
+    .join(' ')
+}

@@ -1,0 +1,113 @@
+import { describe, expect, it } from 'vitest'
+import { expectedPageAt } from '../../../src/course/play/expected-run.ts'
+import { expectedBaselineOf } from '../../../src/course/play/page-baseline.ts'
+import { runToCompletion } from '../../../src/kernel/sliced.ts'
+import { parseChange } from '../../../src/lab/language/change.ts'
+import { resolveLabWithBuiltIns } from '../../../src/lab/tasks/lab-evaluator.ts'
+import { reasonFor } from '../../../src/lab/what-if/reasons/reason-for.ts'
+import { remarksOn } from '../../../src/lab/what-if/remarks.ts'
+import { replayBaseline, replayWithChange } from '../../../src/lab/what-if/replay.ts'
+import { bundledCourse } from '../../support/bundled-course.ts'
+import { checkReason } from './check-reason.ts'
+
+/** Takes the lesson, the page and the change, with spaces between them. */
+const replaysOf = question => {
+  const [id, pageId, ...change] = question.split(' ')
+  const lesson = bundledCourse.lesson(id)
+  const index = lesson.pages.findIndex(page => page.id === pageId)
+  const baseline = expectedBaselineOf(expectedPageAt(lesson, resolveLabWithBuiltIns(lesson.lab), index))
+  const before = runToCompletion(replayBaseline(baseline))
+  return [before, runToCompletion(replayWithChange(before, parseChange(change.join(' '), baseline.lab.names), true))]
+}
+
+const REASONS = {
+  'nothing touched': {
+    'challenges/physical-clocks wait-until-it-is-past cut(gps|n1,n2,alice,bob)@1000.25':
+      'Nothing was sent on those links while they were cut.',
+    'base/acid-or-base each-site-decides-alone cut(airport|bob)@1020.5 heal(airport|bob)@1220.5':
+      "The airport's answer was already on its way",
+    'onward/transactions a-trip-that-never-was airline,hotel.keyTtlMs=20':
+      'A key matters only when a request comes again',
+    'failures/symmetric-partition the-cable-is-repaired n5.heartbeatMs=200': 'n5 never led',
+  },
+  stopped: {
+    'base/tunable-consistency turn-the-numbers cut(alice|n1)@1179.5':
+      "n1's answer to Alice was lost at the cut, and Alice did not retry.",
+    'cap/consistency a-careful-store crash(n3)@690.5 restart(n3)@1190.5':
+      "n3 got Carol's request, but crashed before answering it.",
+    'cap/partition-tolerance two-prices without(cut(n1)@300)':
+      "Before, n3's message to n1 was lost at the cut, so n1 never stored Bob's write.",
+    'fallacies/backoff the-api-stays-down phones.retries=10': "Even so, a phone's request found the API dead",
+    'fallacies/backoff will-backoff-help cut(phones|api)@834.83':
+      'retry to the API was lost at the cut 5 times. In all, 23 requests',
+    'failures/too-late a-server-that-says-no drop(crowds>app#3)@when(sent crowds>app#3)':
+      "A traveller's request to the app was lost",
+  },
+  full: {
+    'challenges/containing-failure a-bookshop cut(reviews|shop)@6800':
+      "All 4 of the shop's workers were waiting for reviews",
+    'failures/too-late your-turn server.workers=2': "Before, the server's queue of 8 was full",
+  },
+  'ran out': {
+    'challenges/releasing-safely blue-green-deployment n1,n2,n3,n4.processingMs=1000':
+      "timeout was 500 ms, and n1's answer took 1.04 s. In all, 88 requests",
+    'onward/transactions both-or-neither slow(agency 2000)@600 slow(agency 0)@800': "The agency's timeout was 500 ms",
+    'start/one-click one-payment-one-number pause(bank)@109.5 resume(bank)@2109.5': 'The bank was frozen at the time.',
+    'failures/symmetric-partition one-leader pause(n1)@5400 resume(n1)@5900': 'n2 heard nothing from n1 for 300 ms',
+  },
+  'too few': {
+    'cap/cp-or-ap who-gets-the-room crash(n3)@900':
+      "n5 needed 3 nodes for Bob's request and had only 2. n1 and n2 were cut off, and n3 was dead.",
+    'start/why-distribute your-turn pause(front)@300 resume(front)@800': 'n2 and n3 were up, but still taken for dead',
+  },
+  absorbed: {
+    'cap/misconceptions causal-but-stale drop(n1>n2#2)@when(sent n1>n2#2)': 'n2 tried again at 0.95 s',
+    'failures/asymmetric-partition both-together slow(n4 10)@1189.475': 'so it answered without waiting for n4',
+  },
+  twice: {
+    'start/one-click one-payment-one-number add(alice charged 30)@1500': "Alice's repeated request had a new key",
+    'start/one-click a-slow-answer shop.timeoutMs=2000': "Before, the shop's timeout was 1 s",
+  },
+}
+
+describe.each(Object.entries(REASONS))('the rule "%s"', (rule, cases) => {
+  it.each(Object.entries(cases))('explains %s', (question, words) => {
+    const replays = replaysOf(question)
+    const reason = reasonFor(...replays)
+    expect(reason?.text).toContain(words)
+    expect(reason.facts.rule).toBe(rule)
+    checkReason(reason, ...replays)
+  })
+})
+
+it.each([
+  ['an answer that only comes sooner', 'fallacies/latency a-thousand-prices alice|shop.latencyMs=10'],
+  [
+    'an election that another node wins by chance',
+    'pacelc/four-quadrants pc-ec-always-a-majority duplicate(n3>n1#17)@when(sent n3>n1#17)',
+  ],
+  [
+    'a copy that moves a logical clock',
+    'challenges/logical-clocks one-counter-each duplicate(alice>bob#1)@when(sent alice>bob#1)',
+  ],
+  [
+    "a crash that prevents the story's own fault",
+    'fallacies/reliable graceful-degradation crash(bank)@200 restart(bank)@300',
+  ],
+])('gives no reason for %s', (_, question) => {
+  expect(reasonFor(...replaysOf(question))?.text).toBeUndefined()
+})
+
+it.each([
+  [
+    'base/tunable-consistency turn-the-numbers cut(alice|n1)@1179.5',
+    ["A request by Bob is never made, because it waits for Alice's OK."],
+  ],
+  [
+    'challenges/crashed-or-slow the-night-shift pause(f1)@15000 resume(f1)@75000',
+    ['Your change "f1 freezes" has no effect, because f1 is down.'],
+  ],
+  ['cap/cp-or-ap who-gets-the-room alice.retries=0', []],
+])('remarks on %s', (question, remarks) => {
+  expect(remarksOn(...replaysOf(question))).toEqual(remarks)
+})
