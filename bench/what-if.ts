@@ -18,7 +18,7 @@ const isAnswered = (model: AppModel): boolean => {
   return screen.kind === 'what-if' && screen.state.phase === 'open' && screen.state.nextAnswer === null
 }
 
-/** The times of one what-if: its first change, and all outcomes of the row "what", and then of the row below it. */
+/** The times of one what-if: its first change, and all outcomes of the row "how", and then of the row below it. */
 const measure = (opened: AppModel) => {
   let model = opened
   let slowestSliceMs = 0
@@ -34,8 +34,11 @@ const measure = (opened: AppModel) => {
     return performance.now() - startMs
   }
   timed([], isAnswered)
-  const comparisonMs = timed(['right'], isAnswered)
-  const rowsMs = [timed(['down'], one => !isScreenComputing(one)), timed(['down'], one => !isScreenComputing(one))]
+  const comparisonMs = timed(['k'], isAnswered)
+  const rowsMs = [
+    timed(['enter', 'enter'], one => !isScreenComputing(one)),
+    timed(['escape', 'down', 'enter'], one => !isScreenComputing(one)),
+  ]
   return { comparisonMs, rowsMs, slowestSliceMs }
 }
 

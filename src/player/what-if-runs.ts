@@ -1,37 +1,78 @@
 import { SharedWork, type Sliced } from '../kernel/sliced.ts'
+import type { WhatIfQuestion } from '../lab/definition/tasks.ts'
 import { type Change, ChangeError, formatChange } from '../lab/language/change.ts'
 import type { RunView } from '../lab/run/run-view.ts'
+import { type Answer, answerOf, firstResultOf } from '../lab/what-if/answer.ts'
 import { readingsOf } from '../lab/what-if/page-measures.ts'
 import { describeState, type Replay, replayWithChange, storyOf } from '../lab/what-if/replay.ts'
+import { type ComparedResult, resultsOf } from '../lab/what-if/results.ts'
 import { PLAIN_STAGING } from './direction.ts'
 import { showResult, tickStageRun } from './playback.ts'
 import { isComputing } from './playback-state.ts'
 import { createStageRunInSlices, type StageRun, stageRunWithSession, withDirection } from './stage-run.ts'
 
-/** More than the values of a few rows. */
-const MAX_KEPT_REPLAYS = 200
+export interface StagedAnswer extends Answer {
+  readonly before: Replay
+  readonly after: Replay
+  /** Why the change cannot be made. `after` is then the story without it. */
+  readonly refusal: string | null
+  /** At the end of the story. */
+  readonly run: StageRun
+}
 
-/** The changed runs of one story. Each is simulated once, whether a row's list or the comparison asks for it first. */
+/** One of them stands beside a choice in a list. */
+export type ListedResult = readonly ComparedResult[] | 'cannot run' | 'too large'
+
+/** Each holds a whole trace, whereas a listed result is only a few words. */
+const MAX_KEPT_ANSWERS = 12
+
+/** The changed runs of one story. */
 export class WhatIfRuns {
   readonly before: Replay
-  readonly #replays = new Map<string, SharedWork<Replay | ChangeError>>()
+  readonly #staging: ReplayStaging
+  readonly #answers = new Map<string, SharedWork<StagedAnswer>>()
+  readonly #results = new Map<string, SharedWork<ListedResult>>()
 
-  constructor(before: Replay) {
+  constructor(before: Replay, staging: ReplayStaging) {
     this.before = before
+    this.#staging = staging
   }
 
-  replayWith(change: Change): SharedWork<Replay | ChangeError> {
-    const key = formatChange(change)
-    const work = this.#replays.get(key) ?? new SharedWork(this.#simulate(change))
-    this.#replays.delete(key)
-    this.#replays.set(key, work)
-    if (this.#replays.size > MAX_KEPT_REPLAYS) this.#replays.delete(this.#replays.keys().next().value!)
+  answerTo(change: Change, question: WhatIfQuestion | null): SharedWork<StagedAnswer> {
+    const key = `${formatChange(change)} ${question?.ask ?? ''}`
+    const work = this.#answers.get(key) ?? new SharedWork(this.#answer(change, question))
+    this.#answers.delete(key)
+    this.#answers.set(key, work)
+    if (this.#answers.size > MAX_KEPT_ANSWERS) this.#answers.delete(this.#answers.keys().next().value!)
     return work
   }
 
-  *#simulate(change: Change): Sliced<Replay | ChangeError> {
+  resultOf(change: Change): SharedWork<ListedResult> {
+    const key = formatChange(change)
+    const work = this.#results.get(key) ?? new SharedWork(this.#result(change))
+    this.#results.set(key, work)
+    return work
+  }
+
+  *#answer(change: Change, question: WhatIfQuestion | null): Sliced<StagedAnswer> {
+    const { before } = this
+    const result = yield* this.#simulate(change, true)
+    const [after, refusal] = result instanceof ChangeError ? [before, result.message] : [result, null]
+    const run = yield* stageReplay(after, this.#staging)
+    return { ...answerOf(before, after, question ?? undefined), before, after, refusal, run }
+  }
+
+  *#result(change: Change): Sliced<ListedResult> {
+    const after = yield* this.#simulate(change)
+    if (after instanceof ChangeError) return 'cannot run'
+    if (after.end === 'huge') return 'too large'
+    const results = resultsOf(this.before, after)
+    return results.length > 0 ? results : [firstResultOf(this.before, after) ?? []].flat()
+  }
+
+  *#simulate(change: Change, keepsStory?: true): Sliced<Replay | ChangeError> {
     try {
-      return change.length === 0 ? this.before : yield* replayWithChange(this.before, change)
+      return change.length === 0 ? this.before : yield* replayWithChange(this.before, change, keepsStory)
     } catch (error) {
       if (error instanceof ChangeError) return error
       throw error

@@ -21,6 +21,8 @@ export interface OfferedNumber {
   readonly isShared?: true
   /** The number has no effect in a run in which its node never meets this occasion. */
   readonly mattersOn?: Occasion
+  /** For these requests, a client's option of the same name takes its place unless it is 0. */
+  readonly isDefaultFor?: 'reads' | 'writes'
 }
 
 /**

@@ -21,6 +21,7 @@ export type KeyAction =
   | 'restart'
   | 'share'
   | 'what-if'
+  | 'begin-change'
   // Shows or hides detail: a lab's background traffic, such as heartbeats, or the minor steps of an exercise's run.
   | 'toggle-verbose'
   // In a workshop, fills the screen with the answer that the learner voted for.
@@ -122,10 +123,17 @@ export const keymap: readonly KeyBinding[] = [
   bind('lab', '!', 'restart', 'start this run again'),
   bind('lab', 'y', 'share', 'share this run'),
   bind('lab', '.', 'toggle-verbose', 'background messages on/off'),
-  bind('what-if', 'up', 'up', 'choose a row, or the time'),
-  bind('what-if', 'down', 'down', 'choose a row, or the time'),
-  bind('what-if', 'left', 'left', 'change the row; digits type a number'),
-  bind('what-if', 'right', 'right', 'change the row; digits type a number'),
+  bind('what-if', 'up', 'up', 'choose'),
+  bind('what-if', 'down', 'down', 'choose'),
+  bind('what-if', 'left', 'left', 'change the row, or step'),
+  bind('what-if', 'right', 'right', 'change the row, or step'),
+  bind('what-if', 'k', 'begin-change', 'kill or freeze a machine'),
+  bind('what-if', 'p', 'begin-change', 'partition the network'),
+  bind('what-if', 'd', 'begin-change', 'drop or delay a message'),
+  bind('what-if', 'h', 'begin-change', 'heal or move the fault'),
+  bind('what-if', 'n', 'begin-change', 'change a number'),
+  bind('what-if', 'a', 'begin-change', 'have somebody act'),
+  bind('what-if', '&', 'what-if', 'back to the questions'),
   bind('what-if', 'space', 'toggle-playback', 'play the changed story'),
   bind('what-if', 'u', 'undo', 'take the latest change back'),
   bind('what-if', 'y', 'share', 'share this what-if as a code'),

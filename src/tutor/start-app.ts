@@ -121,7 +121,7 @@ export const startApp = async (
   const exportRun: AppPorts['exportRun'] = async effect =>
     (await import('./export-run-to-file.ts')).exportRunToFile(effect, copy)
   const send = (message: AppMessage): void => app.send(message)
-  const { perform, switchCourse } = createCourseHandlers(course, start.readDesign, {
+  const { perform, switchCourse } = createCourseHandlers(course, start, {
     terminal,
     options: exerciseOptions,
     configDir: isFresh ? null : directory,
@@ -255,12 +255,15 @@ const computeBetweenKeys = async <Result>(work: Sliced<Result>): Promise<Result>
 
 const createCourseHandlers = (
   initialCourse: Course,
-  readDesign: DesignReader | undefined,
+  start: AppStartOptions,
   exerciseContext: ExerciseEffectContext,
 ) => {
+  const { readDesign } = start
+  const firstPage =
+    start.kind === 'what-if' ? start.state.origin.page : start.kind === 'what-if-pages' && start.pages[0]
   let course = initialCourse
   /** When the course is reloaded, the app gets the new version of each of these lessons. */
-  const openedLessonIds = new Set<string>()
+  const openedLessonIds = new Set(firstPage ? [firstPage.lesson.id] : [])
   const perform: AppPorts['perform'] = async effect => {
     switch (effect.type) {
       case 'open-lesson': {

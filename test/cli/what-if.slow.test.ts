@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
+import { currentPageOf } from '../../src/course/play/page-position.ts'
 import { netsplit } from './session.ts'
 
 const HOTEL = ['run', 'cap/cp-or-ap', '--page', 'who-gets-the-room']
@@ -101,7 +102,8 @@ describe("a what-if's run code", () => {
   it('opens the what-if in the tutor', async () => {
     const { code } = await json([...HOTEL, ...whatIf('crash(n5)@450')])
     const { opened } = await netsplit(['lab', code], { terminal: true })
-    expect(opened).toMatchObject([{ kind: 'what-if', state: { origin: { page: { id: 'who-gets-the-room' } } } }])
+    expect(opened).toMatchObject([{ kind: 'what-if' }])
+    expect(currentPageOf(opened[0].state.origin.page).id).toBe('who-gets-the-room')
   })
 
   it.each([['sweep'], ['explore', '--find', 'stale-read']])(

@@ -23,13 +23,13 @@ export const PICTURE_SCRIPTS: { readonly [file: string]: PictureScript } = {
       terminal.send(DOWN)
       await terminal.runUntil(/›.*Who gets the room/)
       terminal.send('\r')
-      await show(/n5 crashes +Neither of them[\s\S]*Bob asks again +Only Bob/, 3000)
-      terminal.send(RIGHT)
-      await show(/Only Bob, as before[\s\S]*› n1 crashes/, 2500)
-      terminal.send(RIGHT)
-      await show(/who {3}n2[\s\S]*› n2 crashes/, 2000)
-      terminal.send(RIGHT)
-      await show(/Only Bob →[\s\S]*› n3 crashes/, 2000)
+      await show(/Or try your own/, 3000)
+      terminal.send('k')
+      await show(/› n1 [\s\S]*n5 +nobody[\s\S]*n1 crashes/, 2500)
+      terminal.send(DOWN)
+      await show(/› n2 [\s\S]*n2 crashes/, 2000)
+      terminal.send(DOWN)
+      await show(/› n3 [\s\S]*n3 crashes/, 2000)
     },
   },
   'docs/exercise.svg': {

@@ -1,9 +1,14 @@
-import { type Change, formatChange } from '../language/change.ts'
-import type { Draft } from './draft.ts'
-import { FOR_EVER } from './offers/parameters.ts'
+import { added, type Change, ChangeError, type Edit, formatChange, type NumberEdit } from '../language/change.ts'
+import { type Draft, draftOf } from './draft.ts'
+import { findNumber } from './numbers.ts'
+import { momentOfStory } from './offers/moments.ts'
+import type { Action } from './offers/offer.ts'
+import { commandAt, FOR_EVER } from './offers/parameters.ts'
+import { settingAction } from './offers/settings.ts'
 import { visibleStepsOf } from './offers/story-steps.ts'
 import { subjectsOf } from './offers/subjects.ts'
 import type { Replay } from './replay.ts'
+import { asClause, namesOf, sceneOf, tellCommand } from './tell-command.ts'
 
 /** Enough for a fault's amount, and the old and new times of the fault and its repair. */
 const MAX_NUMBERS_TRIED = 6
@@ -15,8 +20,7 @@ const combinations = ([first, ...rest]: readonly (readonly number[])[]): readonl
  * The rows that give this change, or null if there are none. An action has no inverse, so this tries each with its
  * own values, the numbers in the change's text, and their differences, which a length of time is.
  */
-export const draftOfChange = (before: Replay, change: Change): Draft | null => {
-  const subjects = subjectsOf(before)
+export const draftOfChange = (before: Replay, change: Change, subjects = subjectsOf(before)): Draft | null => {
   const timesMs = visibleStepsOf(before).map(({ atUs }) => atUs / 1000)
   const text = formatChange(change)
   const all = [...new Set(text.match(/(?<![\w#.])-?\d+(\.\d+)?/g)?.map(Number))]
@@ -47,4 +51,44 @@ export const draftOfChange = (before: Replay, change: Change): Draft | null => {
       if (values !== undefined) return { subject, action, values }
     }
   return null
+}
+
+const clauseOf = (before: Replay, edit: Edit): string => {
+  const lab = sceneOf(before.baseline.lab, before.view.spec)
+  if (edit.kind === 'number') return formatChange([edit])
+  if (edit.kind === 'switch') return `you choose "${tellCommand(lab, { verb: 'set', ...edit })}"`
+  const sentence = tellCommand(lab, edit.command.do)
+  return edit.kind === 'add' ? asClause(sentence) : `"${sentence}" never happens`
+}
+
+/** Null if the run lacks the number, which the change's answer then says. */
+const draftOfNumber = ({ baseline: { lab }, view }: Replay, edit: NumberEdit): Draft | null => {
+  try {
+    const { number, nodes } = findNumber(edit, lab, view.spec)
+    const action = settingAction(nodes ? namesOf(lab, nodes) : [edit.target], edit.target, number)
+    const values = [Number(edit.value)]
+    const isExact = formatChange(action.change(values)) === formatChange([edit])
+    return isExact ? { subject: { label: '', actions: [action] }, action, values } : null
+  } catch (error) {
+    if (error instanceof ChangeError) return null
+    throw error
+  }
+}
+
+/** For a change that no list offers. A single number or a single time still gets its row. */
+export const draftOfUnlistedChange = (before: Replay, change: Change): Draft => {
+  const [edit, other] = change
+  const ofNumber = edit?.kind === 'number' && typeof edit.value === 'number' && !other && draftOfNumber(before, edit)
+  if (ofNumber) return ofNumber
+  const clause = (): string => change.map(one => clauseOf(before, one)).join(', and ')
+  const { when, do: command } = edit?.kind === 'add' && !other ? edit.command : {}
+  const timed: Pick<Action, 'parameters' | 'change'> | undefined =
+    command && when?.type === 'at'
+      ? {
+          parameters: [{ ...momentOfStory(before), initial: when.atUs / 1000 }],
+          change: ([ms = 0]) => [added(commandAt(ms, command))],
+        }
+      : undefined
+  const action: Action = { label: '', clause, parameters: [], change: () => change, ...timed }
+  return draftOf({ label: '', actions: [action] })
 }

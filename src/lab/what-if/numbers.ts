@@ -92,12 +92,7 @@ export const numbersOfWorkload = (workload: Workload, spec: SimSpec): readonly R
   const hasCount = maxOperationsPerClient < Number.MAX_SAFE_INTEGER
   return [
     clients.length > 1 &&
-      ownNumber(
-        'clients',
-        clients.length,
-        { ...whole, max: clients.length },
-        { label: 'how many there are', unit: 'count' },
-      ),
+      ownNumber('clients', clients.length, { ...whole, max: clients.length }, { label: 'number', unit: 'count' }),
     hasCount &&
       ownNumber('count', maxOperationsPerClient, whole, {
         label: clients.length > 1 ? 'requests from each' : 'number of requests',
@@ -195,7 +190,7 @@ export const resolveNumber = (edit: NumberEdit, lab: Lab, spec: SimSpec): Resolv
 /** Whether this value of a knob sets the number for any of its nodes or links. */
 export const setsNumber = (
   value: KnobValue,
-  { number: { name }, nodes = [], links = [] }: ResolvedNumber,
+  { number: { name }, nodes = [], links = [] }: Omit<ResolvedNumber, 'value'>,
   lab: Lab,
 ): boolean =>
   links.some(link => (lookup(value.links, link)?.latencyMs ?? value.network.latencyMs) !== undefined) ||

@@ -15,6 +15,7 @@ import type { RunView } from '../run/run-view.ts'
 import { FINDING_PHRASES } from '../story/default-sentences.ts'
 import { displayNameOf } from '../story/narrate-run.ts'
 import { capitalise, formatSentence } from '../story/sentence.ts'
+import { describeOverrides } from './overrides.ts'
 import { differenceOf, hasSameAnswers, isCrowd } from './reasons/difference.ts'
 import { failureOf } from './reasons/failure.ts'
 import { trafficOf } from './reasons/traffic.ts'
@@ -209,6 +210,7 @@ const describeSuspicion = (before: Replay, after: Replay): readonly string[] => 
 const describeRequestLimit = ({ view, lab, change }: Replay): readonly string[] => {
   const isLimited = ({ name, clients, maxOperationsPerClient }: Workload): boolean =>
     change.some(edit => edit.kind === 'number' && edit.name === 'ratePerS' && edit.target === name) &&
+    !change.some(edit => edit.kind === 'number' && edit.name === 'count' && edit.target === name) &&
     clients.every(client => view.history.filter(op => op.client === client).length >= maxOperationsPerClient)
   return lab.workloads.some(isLimited)
     ? ['The number of requests is limited, so the rate only changes when they are sent.']
@@ -247,6 +249,7 @@ export const remarksOn = (before: Replay, after: Replay): readonly string[] => {
       : ['The change applies from the very start, so the story begins in another state.']),
     ...describeSuspicion(before, after),
     ...describeRequestLimit(after),
+    ...describeOverrides(after),
     ...describeAmnesia(before, after),
     ...describeDeadline(after),
   ]

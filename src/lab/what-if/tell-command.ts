@@ -48,6 +48,21 @@ export const namesOf = (lab: Lab, set: NodeSetExpression): readonly string[] => 
 export const nameOfEnd = (lab: Lab, set: NodeSetExpression): string =>
   (set.length === 1 && lab.crowds.get(nodeId(set[0]!))?.one) || joinWithAnd(namesOf(lab, set))
 
+export const possessiveOf = (name: string): string =>
+  /^you$/i.test(name) ? 'your' : name.endsWith('s') ? `${name}'` : `${name}'s`
+
+/** Any other first word may be a name, and keeps its capital. */
+const COMMON_OPENING =
+  /^(The|An|A(?! (\w+s|and)\b)|Your?|Each|Every\w*|All|Both|One|Two|No|Nobody|Some\w*|Messages|Its?)\b/
+
+/** The first sentence of a story's line, to stand within another. One with several parts is quoted. */
+export const asClause = (text: string): string => {
+  const sentence = text.replace(/\.( .*)?$/, '')
+  return /: |, (so|but|and) /.test(sentence)
+    ? `"${sentence}"`
+    : sentence.replace(COMMON_OPENING, word => word.toLowerCase())
+}
+
 const formatMs = (ms: number): string => formatInUnit(ms, 'ms')
 
 const describeWay = (lab: Lab, { sides, oneWay }: LinkSides): string => {

@@ -26,7 +26,13 @@ import { msToTimerRange, usToTimerRange } from '../shared/timer.ts'
 import { fitInterArrivalDistribution, phi, silenceUsAtPhi } from './phi.ts'
 
 export const failureDetectorOptions = defineOptions({
-  to: nodeListOption({ doc: 'The monitors to which this node sends a heartbeat every second.' }),
+  to: nodeListOption({ doc: 'The monitors to which this node sends heartbeats.' }),
+  heartbeatMs: numberOption({
+    min: 1,
+    default: 1000,
+    doc: 'The time between the heartbeats that this node sends.',
+    whatIf: { label: 'time between heartbeats', unit: 'ms', isMain: true },
+  }),
   watches: nodeOption({
     default: '',
     doc: 'The node that this node monitors; empty for none. The card of a monitor can show these facts: `seems` (alive or not), `heard` (heartbeats received), `limit` (the current timeout), `silence` (so far), `mistakes` (false suspicions) and `phi`.',
@@ -76,7 +82,8 @@ type Timer = 'beat' | 'look'
 type Out = Outbox<Heartbeat, Timer>
 
 const FIRST_INCARNATION = 1
-const HEARTBEAT_INTERVAL_MS = 1000
+/** What an adaptive monitor expects before it has measured a gap. */
+const EXPECTED_GAP_MS = 1000
 const CHECK_INTERVAL_US = 200_000
 /** Hayashibara et al. keep 1,000 samples. This window is small so that the learner can watch the detector adapt. */
 const INTER_ARRIVAL_WINDOW_SIZE = 10
@@ -135,7 +142,7 @@ const sendHeartbeat = ({ disk, memory }: ProtocolState<Disk, Memory>, out: Out):
   if (memory.config.to.length === 0) return
   memory.heartbeatsSent += 1
   for (const monitor of memory.config.to) out.send(monitor, { starts: disk.starts, number: memory.heartbeatsSent })
-  out.setTimer('beat', msToTimerRange(HEARTBEAT_INTERVAL_MS))
+  out.setTimer('beat', msToTimerRange(memory.config.heartbeatMs))
 }
 
 const on = (state: ProtocolState<Disk, Memory>, event: NodeEvent<Heartbeat, Timer, Config>, out: Out): void => {
@@ -182,7 +189,7 @@ export const failureDetector: Protocol<Disk, Memory, Heartbeat, Timer, Config> =
       lastHeartbeatUs: 0,
       silenceUs: 0,
       interArrivalTimesUs: [],
-      smoothed: createRttEstimator(HEARTBEAT_INTERVAL_MS),
+      smoothed: createRttEstimator(EXPECTED_GAP_MS),
       suspects: false,
       mistakes: 0,
     },

@@ -31,7 +31,7 @@ export const OPERATIONS: readonly RegisteredProtocol[] = [
     answers: 'no calls',
     reports: ['suspicions'],
     partners: { to: ['failure-detector'], watches: 'not sent to' },
-    prerequisites: { threshold: own('detector', 'phi') },
+    prerequisites: { threshold: own('detector', 'phi'), heartbeatMs: own('to') },
     semantics: null,
     promise: null,
   }),

@@ -14,6 +14,7 @@ import { resumeLessonQuiz } from '../lesson/resume-quiz.ts'
 import { onQuizProgressSaved } from '../quiz/quiz-keys.ts'
 import { withLoadedQuestion } from '../quiz/topic-quiz.ts'
 import { NORMAL_SANDBOX_MODE, replaceRunWithSearchResult } from '../sandbox/sandbox-state.ts'
+import { withReloadedPages, withReloadedWhatIf } from '../what-if/reload-what-if.ts'
 import type { AppMessageOf, AppUpdateResult } from './app-message.ts'
 import {
   type AppModel,
@@ -101,8 +102,16 @@ export const onCourseChanged = (
     const lesson = lessonOnRoute(findRoute(course, state.lesson.route), found.lesson)
     return resumeLessonQuiz(withReloadedLesson(state, lesson, found.lab, model.progress), model)
   }
+  const withWhatIf = updateScreen(model, 'what-if', state => {
+    const { id, route } = state.origin.page?.lesson ?? {}
+    const found = lessons.find(({ lesson }) => lesson.id === id)
+    return found ? withReloadedWhatIf(state, lessonOnRoute(findRoute(course, route), found.lesson), found.lab) : state
+  })
+  const screens = withWhatIf.screens.map(screen =>
+    screen.kind === 'what-if-pages' ? withReloadedPages(screen, lessons) : screen,
+  )
   return {
-    ...updateScreen(model, 'lesson', reload),
+    ...updateScreen({ ...model, screens: [model.screens[0], ...screens.slice(1)] }, 'lesson', reload),
     course,
     labs,
     notice: null,

@@ -253,7 +253,7 @@ const onLessonEndChoice = (model: AppModel, screen: AppScreenOf<'lesson-end'>, v
   const asked = value === WHAT_IF_MENU_VALUE ? closingWhatIfOf(screen) : undefined
   if (asked === undefined) return [popScreen(model), [{ type: 'open-lesson', id: lesson.id, page: Number(value) }]]
   const page = expectedPageAt(lesson, lab, asked.page)
-  const state = openWhatIf(originOfPage(page), expectedBaselineOf(page), [asked.question.change])
+  const state = openWhatIf(originOfPage(page), expectedBaselineOf(page), asked.question)
   return [pushScreen(model, { kind: 'what-if', state }), []]
 }
 

@@ -9,6 +9,7 @@ import { pagedTextOfQuiz } from '../quiz/topic-quiz-screen.tsx'
 import { pagedTextOfTrackRecap } from '../review/track-recap-screen.tsx'
 import { pagedTextOfRouteOverview } from '../route/route-overview.ts'
 import { hasUnread, type PagedText, readingOf, readsOn } from '../screen/pager.ts'
+import { pagedTextOfWhatIf } from '../what-if/what-if-screen.tsx'
 import { requiredUnlockCode } from '../workshop/workshop.ts'
 import { updateScreen } from './background-messages.ts'
 import { type AppModel, currentScreen, isCovered } from './model.ts'
@@ -27,6 +28,8 @@ const pagedTextOf = (model: AppModel): PagedText | null => {
       return pagedTextOfRouteOverview(screen.state, model)
     case 'track-recap':
       return pagedTextOfTrackRecap(screen.state, model)
+    case 'what-if':
+      return pagedTextOfWhatIf(screen.state, model)
     default:
       return null
   }

@@ -13,6 +13,7 @@ import { onFullWidthPageKey } from '../lesson/full-width-page.ts'
 import { withReplyToIdleKey } from '../lesson/idle-key.ts'
 import { isKeyBoundInLesson, onLessonKey, tickLesson } from '../lesson/lesson-keys.ts'
 import { pageMessageOf } from '../lesson/page-message.ts'
+import { isWhatIfLetter } from '../lesson/page-what-if.ts'
 import { onProgressKey, TRY_AGAIN_KEY } from '../progress/progress-keys.ts'
 import { isKeyBoundInTopicQuiz, onTopicQuizKey, tickTopicQuiz } from '../quiz/quiz-keys.ts'
 import { onTrackRecapKey } from '../review/track-recap.ts'
@@ -48,6 +49,7 @@ const HANDLERS_BY_SCREEN: {
 } = {
   lesson: (model, state) => ({
     onKey: key => {
+      if (isWhatIfLetter(state, key.id)) return [openWhatIfFrom(model, currentScreen(model), key.id), []]
       const transition = onFullWidthPageKey(state, key) ?? onLessonKey(state, key, model.progress)
       const next =
         transition.state.pendingSwitch && state.task.kind !== 'puzzle' ? { ...model, hasTurnedSwitch: true } : model
@@ -75,8 +77,9 @@ const HANDLERS_BY_SCREEN: {
   }),
   'what-if': (model, state) => ({
     onKey: key => applyScreenTransition(model, 'what-if', onWhatIfKey(state, key, model)),
-    onTick: elapsedMs => applyScreenTransition(model, 'what-if', { state: tickWhatIf(state, elapsedMs) }),
+    onTick: elapsedMs => applyScreenTransition(model, 'what-if', tickWhatIf(state, elapsedMs)),
     isKeyBound: id => id === '-',
+    handlesEscape: state.phase === 'open',
   }),
   incident: (model, state) => ({
     onKey: key => withRouteGoingOn(key, applyIncidentTransition(model, onIncidentKey(state, key, model))),

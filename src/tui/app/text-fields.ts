@@ -6,6 +6,7 @@ import type { QuizState } from '../question/quiz-state.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import { resolveIntendedKey } from '../terminal/intended-key.ts'
 import type { TerminalKey } from '../terminal/key.ts'
+import { typingTargetOf, withTypedValue } from '../what-if/typed-value.ts'
 import { requiredUnlockCode } from '../workshop/workshop.ts'
 import { pasteUnlockCode } from '../workshop/workshop-keys.ts'
 import type { AppUpdateResult } from './app-message.ts'
@@ -15,6 +16,8 @@ import { type AppModel, type AppScreen, currentScreen, isTooSmall, replaceCurren
 interface TextField {
   readonly text: string
   readonly isNumeric: boolean
+  /** Set while only a number's first character opens the field, and other keys keep their meaning. */
+  readonly isClosed?: boolean
   readonly withText: (text: string) => AppScreen
 }
 
@@ -56,6 +59,12 @@ const openFieldOf = (model: AppModel): TextField | null => {
       withText: filter => ({ ...screen, state: { ...state, filter, page: 0 } }),
     }
   }
+  if (screen.kind === 'what-if') {
+    const { state } = screen
+    if (state.phase !== 'open' || typingTargetOf(state) === null) return null
+    const withText = (text: string): AppScreen => ({ ...screen, state: withTypedValue(state, text) })
+    return { text: state.field?.typed ?? '', isNumeric: true, isClosed: state.field === null, withText }
+  }
   const input = quizOf(screen)?.input
   if (input?.format !== 'number' || input.phase !== 'answer') return null
   return { text: input.typed, isNumeric: true, withText: text => withAnswerInput(screen, withTypedText(input, text)) }
@@ -73,6 +82,7 @@ const typeIntoNumber = (model: AppModel, field: TextField, character: string): A
   // Until a unit begins, a key of AZERTY's digit row means its digit.
   const intended = /^[\d.,e-]*$/.test(field.text) ? resolveIntendedKey(character, id => id === '-') : { id: character }
   const typed = 'id' in intended && /^\d$/.test(intended.id) ? intended.id : character
+  if (field.isClosed && !/[\d.,-]/.test(typed)) return null
   const notice = 'hint' in intended && field.text === '' ? intended.hint : null
   return withFieldText({ ...model, notice }, field, (field.text + typed).trimStart())
 }
@@ -93,6 +103,8 @@ export const onPaste = (model: AppModel, text: string): AppUpdateResult => {
   if (screen.kind === 'lesson' && asksForUnlockCode(model))
     return applyLessonTransition(model, pasteUnlockCode(screen.state, text, model))
   const field = openFieldOf(model)
+  if (field === null && screen.kind === 'what-if')
+    return [{ ...model, notice: 'To paste a value, first choose a row that takes a number.' }, []]
   if (field === null) return [model, []]
   const joined = (field.text + sanitizeLine(text)).trim()
   return [

@@ -325,7 +325,7 @@ const offerKeyToGlobalActions = (
     const openText = hasMoreText(screen.state) ? 'further-reading' : null
     return [pushScreen(model, { kind: 'more', highlighted: '', openText }), [{ type: 'load-atlas' }]]
   }
-  if (action === 'what-if') return [openWhatIfFrom(model, screen), []]
+  if (action === 'what-if' && screen.kind !== 'what-if') return [openWhatIfFrom(model, screen), []]
   const handlesTab = ['what-if', 'design', 'own-design', 'progress'].includes(screen.kind)
   const tabbed = action === 'next-mode' && !handlesTab ? onTabKey(model, screen) : null
   if (tabbed !== null) return [tabbed, []]

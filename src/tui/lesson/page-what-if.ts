@@ -5,13 +5,15 @@ import { sanitizeLine } from '../sanitize.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { originOfPage } from '../what-if/origins.ts'
 import { openWhatIf, type WhatIfState } from '../what-if/what-if-state.ts'
-import type { LessonState } from './lesson-state.ts'
+import { type LessonState, offeredKeyFor } from './lesson-state.ts'
 import { hasUnplayedScript, isPageLive } from './run-status.ts'
 import { kindOf } from './tasks/kinds.ts'
 
+const ANSWER_FIRST = 'Answer first, then ask what if.'
+
 const whyTaskComesFirst = (state: LessonState): string | null => {
   const { task, run, controls, replacedRun } = state
-  if (task.kind === 'predict') return task.phase === 'started' ? null : 'Answer the question first.'
+  if (task.kind === 'predict') return task.phase === 'started' ? null : ANSWER_FIRST
   if (task.kind === 'puzzle')
     return task.phase === 'open' && task.solution === 'unseen' && task.fewestMoves === null
       ? 'Solve the puzzle first, or let t show its solution.'
@@ -41,9 +43,26 @@ export const whyWhatIfIsClosed = (state: LessonState): string | null => {
 const shownSuggestionOf = (state: LessonState): WhatIfQuestion | null =>
   kindOf(state).isFinished(state) && !kindOf(state).isTryingAgain?.(state) ? (whatIfsOfPage(state)[0] ?? null) : null
 
-export const whatIfOfPage = (state: LessonState): WhatIfState => {
-  const suggestion = shownSuggestionOf(state)
-  return openWhatIf(originOfPage(state), baselineOfPage(state, state.run), suggestion ? [suggestion.change] : [])
+const isGoalOpen = (state: LessonState): boolean =>
+  (state.task.kind === 'goal' || state.task.kind === 'puzzle') && !kindOf(state).isFinished(state)
+
+/** Whether the letter stands for a what-if's verb on this page, rather than for something of the page's own. */
+export const isWhatIfLetter = (state: LessonState, letter: string): boolean =>
+  ['k', 'p', 'd', 'h'].includes(letter) &&
+  offeredKeyFor(state, letter) === undefined &&
+  isPageLive({ ...state, stageMode: 'default' })
+
+/** Beside an open goal, a stray letter must not look like a move. */
+export const whyLetterIsClosed = (state: LessonState): string | null =>
+  whyWhatIfIsClosed(state) ?? (isGoalOpen(state) ? 'That is no move on this page. To ask what if, press &.' : null)
+
+export const opensWhatIf = (state: LessonState, letter: string): boolean =>
+  isWhatIfLetter(state, letter) && whyLetterIsClosed(state) === null
+
+/** The questions wait for the goal, because they are about the story that reaches it. */
+export const whatIfOfPage = (state: LessonState, verbKey?: string): WhatIfState => {
+  const baseline = { ...baselineOfPage(state, state.run), ...(isGoalOpen(state) && { whatIfs: [] }) }
+  return openWhatIf({ ...originOfPage(state), run: state.run }, baseline, verbKey)
 }
 
 export const whatIfHintOf = (state: LessonState): KeyHint | null =>

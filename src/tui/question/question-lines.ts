@@ -73,8 +73,8 @@ export const questionProseWidth = (quiz: QuizState, layout: Layout): number =>
 const formatReading = (value: number): string =>
   `${value}`.replace(/^-?\d{5,}/, whole => whole.replace(/\B(?=(\d{3})+$)/g, ' '))
 
-const numberFieldLines = (
-  { typed, phase, problem }: AnswerInput,
+export const numberFieldLines = (
+  { typed, phase, problem }: Pick<AnswerInput, 'typed' | 'phase' | 'problem'>,
   asked: AskedQuantity,
   columns: number,
 ): readonly Line[] => {

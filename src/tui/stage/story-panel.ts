@@ -63,10 +63,14 @@ const drawRows = (story: StoryView, width: number, height: number, theme: Theme)
 }
 
 /** The running clock and the current line's marker are left out, so that the text does not change with every frame. */
-const describeStory = ({ title, lines, current, isPreview, newLines }: StoryView, { glyph }: Theme): Line[] => {
+const describeStory = (
+  { title, lines, current, isPreview, newLines, goneLines }: StoryView,
+  { glyph }: Theme,
+): Line[] => {
   const sentences = (isPreview ? lines : lines.slice(0, current + 1)).map(storyLine => {
     const findingMark = storyLine.kind === 'finding' ? `${glyph.note} ` : ''
     const time = formatUsSpan(storyLine.atUs, storyLine.end?.atUs).replace('–', ' to ')
+    if (goneLines?.has(storyLine)) return `No longer happens: ${storyLine.text}`
     return `${time} ${findingMark}${storyLine.text}${newLines?.has(storyLine) ? ' (new)' : ''}`
   })
   const isBack = !isPreview && current < lines.length - 1

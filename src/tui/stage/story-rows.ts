@@ -17,8 +17,10 @@ export interface StoryView {
   readonly playing: boolean
   /** Whether `lines` lists the commands of a run that has not started, as on a prediction page (default false). */
   readonly isPreview?: boolean
-  /** In a what-if, the lines that the story did not have before. They are marked, and the others are dimmed. */
+  /** In a what-if, the lines that the story did not have before. */
   readonly newLines?: ReadonlySet<StoryLine>
+  /** In a what-if, the lines of the unchanged story that no longer happen. */
+  readonly goneLines?: ReadonlySet<StoryLine>
   /** Whether no line is pointed at (default false). */
   readonly isAtRest?: boolean
 }
@@ -31,7 +33,7 @@ export const drawPanelHeading = (title: string, rightText: string, width: number
   )
 }
 
-type StoryPosition = Pick<StoryView, 'current' | 'deciding' | 'newLines' | 'isAtRest'>
+type StoryPosition = Pick<StoryView, 'current' | 'deciding' | 'newLines' | 'goneLines' | 'isAtRest'>
 
 const MIN_TIME_COLUMNS = 5
 const FINDING_MARK_COLUMNS = 2
@@ -58,13 +60,12 @@ export const countStoryRows = (lines: readonly StoryLine[], width: number): numb
 const styleOf = (
   storyLine: StoryLine,
   index: number,
-  { current, deciding = current, newLines, isAtRest }: StoryPosition,
-): Style =>
-  index > current || storyLine.kind === 'aside' || (isAtRest && newLines?.has(storyLine) === false)
-    ? 'dim'
-    : index === deciding || storyLine.kind === 'finding'
-      ? 'strong'
-      : 'plain'
+  { current, deciding = current, goneLines, isAtRest }: StoryPosition,
+): Style => {
+  if (goneLines?.has(storyLine)) return ['struck', 'dim']
+  if (index > current || storyLine.kind === 'aside') return 'dim'
+  return (index === deciding && !isAtRest) || storyLine.kind === 'finding' ? 'strong' : 'plain'
+}
 
 const rowsOf = (
   storyLine: StoryLine,
@@ -74,15 +75,21 @@ const rowsOf = (
   width: number,
   theme: Theme,
 ): readonly Line[] => {
-  const { current, deciding = current, newLines, isAtRest } = position
-  const mark = index === deciding && !isAtRest ? theme.glyph.now : newLines?.has(storyLine) ? '+' : ' '
+  const { current, deciding = current, newLines, goneLines, isAtRest } = position
+  const difference = newLines?.has(storyLine) ? '+' : goneLines?.has(storyLine) ? '-' : ' '
+  const mark = index === deciding && !isAtRest ? theme.glyph.now : difference
   const findingMark: Line =
     storyLine.kind === 'finding'
-      ? [{ text: `${theme.glyph.note} `, style: index > current ? 'dim' : storyLine.good ? 'ok' : 'bad' }]
+      ? [
+          {
+            text: `${theme.glyph.note} `,
+            style: index > current || mark === '-' ? 'dim' : storyLine.good ? 'ok' : 'bad',
+          },
+        ]
       : []
   const texts = wrapSentence(storyLine, timeColumns, width, styleOf(storyLine, index, position))
   const head: Line = [
-    { text: mark, style: mark === '+' ? 'highlight' : 'accent' },
+    { text: mark, style: mark === '+' || mark === '-' ? 'highlight' : 'accent' },
     { text: timeOf(storyLine, timeColumns), style: 'dim' },
     { text: ' ' },
     ...findingMark,

@@ -27,7 +27,7 @@ const ABOUT_STORY = {
 export const pageMenuOf = ({
   pages,
 }: PageMenuState): { readonly title: string; readonly entries: DescribedMenuEntries } => ({
-  title: `What if…  ${sanitizeLine(headingOf(pages[0]!.lesson))}`,
+  title: `What if?  ${sanitizeLine(headingOf(pages[0]!.lesson))}`,
   entries: pages.map(opened => {
     const page = currentPageOf(opened)
     const story = lookup(ABOUT_STORY, opened.task.kind) ?? ''

@@ -14,11 +14,19 @@ const rarestFirst = (lines: readonly StoryLine[]): readonly StoryLine[] =>
   [...groupBy(lines, repeatKeyOf).values()].sort((a, b) => a.length - b.length).flat()
 
 /** The change and its result come first. Then the kinds of line take turns, so that no kind crowds out the others. */
-const byImportance = ({ lines, newLines }: StoryView): readonly StoryLine[] => {
+const byImportance = (
+  { lines: all, newLines, goneLines }: StoryView,
+  kept: readonly StoryLine[],
+): readonly StoryLine[] => {
+  const [gone = [], lines = []] = [true, false].map(isGone =>
+    all.filter(one => Boolean(goneLines?.has(one)) === isGone),
+  )
   const [fresh = [], old = []] = [true, false].map(isNew => lines.filter(one => Boolean(newLines?.has(one)) === isNew))
   const changes = fresh.filter(({ kind }) => kind === 'action')
   const essentials = [
+    ...kept.filter(({ kind }) => kind === 'finding'),
     changes[0] ?? fresh[0],
+    ...kept,
     fresh.findLast(isResult) ?? old.findLast(isResult),
     ...changes,
     // A lost write takes back an OK that the comparison still shows.
@@ -28,10 +36,11 @@ const byImportance = ({ lines, newLines }: StoryView): readonly StoryLine[] => {
   const kinds = [
     fromBothEnds(fresh.filter(isResult)),
     rarestFirst(fromBothEnds(fresh.filter(one => !isResult(one)))),
+    fromBothEnds(gone),
     old.filter(({ kind }) => kind === 'action').reverse(),
     fromBothEnds(old.filter(isResult)),
   ].map(some => some.filter(one => !essentials.includes(one)))
-  const inTurns = lines.flatMap((_, turn) => kinds.map(some => some[turn]))
+  const inTurns = all.flatMap((_, turn) => kinds.map(some => some[turn]))
   const rest = groupBy(fromBothEnds(old), ({ kind }) => kind === 'invocation')
   return [...new Set([...essentials, ...inTurns, ...(rest.get(true) ?? []), ...(rest.get(false) ?? [])])].filter(
     one => one !== undefined,
@@ -43,7 +52,8 @@ const minRepeatsOf = ({ kind }: StoryLine): number => (kind === 'completion' ? 3
 
 /** A few of a crowd's many lines would show only a part of its failures. */
 const withRepeatsSummedUp = (story: StoryView): StoryView => {
-  const groups = groupBy(story.lines, repeatKeyOf)
+  const keyOf = (one: StoryLine): string => `${story.goneLines?.has(one)} ${repeatKeyOf(one)}`
+  const groups = groupBy(story.lines, keyOf)
   // "n1 and n2 ask" would be missing from the sum of "n1 asks".
   const joined = new Set(
     story.lines
@@ -51,25 +61,39 @@ const withRepeatsSummedUp = (story: StoryView): StoryView => {
       .filter(({ length }) => length > 1)
       .flat(),
   )
-  const newLines = new Set(story.newLines)
+  const [newLines, goneLines] = [new Set(story.newLines), new Set(story.goneLines)]
   const lines = story.lines.flatMap(one => {
-    const repeats = groups.get(repeatKeyOf(one))!
+    const repeats = groups.get(keyOf(one))!
     if (repeats.length < minRepeatsOf(one) || one.kind === 'action' || one.kind === 'aside') return one
     if (singleSentencesOf(one).some(sentence => joined.has(sentence))) return one
     if (one !== repeats[0]) return []
     // The story tells a loss only now and then, so its lines cannot be counted.
     const sum = one.kind === 'lost' ? one : sumUpRepeats(repeats)
     if (repeats.some(repeat => newLines.has(repeat))) newLines.add(sum)
+    if (goneLines.has(one)) goneLines.add(sum)
     return sum
   })
-  return { ...story, lines, ...(story.newLines && { newLines }) }
+  return { ...story, lines, ...(story.newLines && { newLines, goneLines }) }
 }
 
 /** The story itself if it fits, or else its most important lines. */
-export const digestOf = (whole: StoryView, columns: number, rows: number): StoryView => {
+export const digestOf = (
+  whole: StoryView,
+  essentials: readonly StoryLine[],
+  columns: number,
+  rows: number,
+): StoryView => {
   if (whole.lines.length <= rows && countStoryRows(whole.lines, columns) <= rows) return whole
   const story = withRepeatsSummedUp(whole)
-  const lines = byImportance(story)
+  // An essential line may have become part of a sum.
+  const kept = essentials.flatMap(one =>
+    story.lines.includes(one)
+      ? one
+      : story.lines.filter(
+          ({ kind, atUs, end }) => end && kind === one.kind && atUs <= one.atUs && one.atUs <= end.atUs,
+        ),
+  )
+  const lines = byImportance(story, kept)
     .slice(0, 2 * rows)
     .reduce<readonly StoryLine[]>((chosen, next) => {
       const more = story.lines.filter(one => one === next || chosen.includes(one))

@@ -1,117 +1,137 @@
-import { SCALES, scaleFor, withoutNoise } from '../../kernel/units.ts'
-import { capitalise } from '../../lab/story/sentence.ts'
-import { type Row, withValue } from '../../lab/what-if/draft.ts'
-import type { Parameter } from '../../lab/what-if/offers/offer.ts'
+import { currentPageOf } from '../../course/play/page-position.ts'
+import type { WhatIfQuestion } from '../../lab/definition/tasks.ts'
+import type { Row } from '../../lab/what-if/draft.ts'
+import { VERBS } from '../../lab/what-if/offers/subjects.ts'
 import { formatWhatIfCode } from '../../lab/what-if/what-if-code.ts'
 import { onSpace } from '../../player/lab-keys.ts'
-import { stepStoryLine } from '../../player/stage-run.ts'
+import { pauseStageRun, stepStoryLine } from '../../player/stage-run.ts'
 import { describeIdleKey, type PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf, type Pane } from '../screen/layout.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
-import { whatIfShowListOf } from './what-if-picture.ts'
 import {
-  AND_ALSO,
+  type AnswerPlace,
   changesOf,
   chosenRowOf,
-  isDraft,
-  MAX_CHANGES,
+  chosenStopOf,
+  draftsOf,
+  FIRST_MENU,
+  isList,
+  type Place,
+  stopsOf,
+} from './place.ts'
+import { submitTypedValue } from './typed-value.ts'
+import { whatIfShowListOf } from './what-if-picture.ts'
+import {
+  finishPlaying,
+  goTo,
+  menuEntriesOf,
   type OpenWhatIf,
-  rowsOfState,
-  TIME,
+  openQuestion,
+  openVerb,
+  runsOf,
   type WhatIfState,
-  withChanges,
-  withRun,
+  type WhatIfTransition,
 } from './what-if-state.ts'
 
-type Transition = ScreenTransition<OpenWhatIf>
-
-export const canAddChange = ({ kept, draft }: OpenWhatIf): boolean => draft !== null && kept.length + 1 < MAX_CHANGES
-
-const moveCursor = (state: OpenWhatIf, delta: 1 | -1): Transition => {
-  const stops = [...rowsOfState(state).map(({ name }) => name), ...(canAddChange(state) ? [AND_ALSO] : []), TIME]
-  const cursor = stops.at((stops.indexOf(state.cursor) + delta) % stops.length)!
-  return { state: { ...state, cursor }, focus: cursor === TIME ? 'stage' : 'prose' }
-}
-
-const addChange = (state: OpenWhatIf): Transition => ({
-  state: { ...withChanges(state, { kept: [...state.kept, state.draft!], draft: null }), cursor: 'who' },
-  focus: 'prose',
+const goInto = (state: OpenWhatIf, place: Place): WhatIfTransition => ({
+  state: goTo(state, place, [...state.trail, state.place]),
 })
 
-const undo = (state: OpenWhatIf): Transition => {
-  const { kept, draft } = state
-  if (draft === null && kept.length === 0) return { state, notice: 'There is no change to take back.' }
-  const last = kept.at(-1)
-  const rows =
-    last && isDraft(last)
-      ? { kept: kept.slice(0, -1), draft: last }
-      : { kept: draft ? kept : kept.slice(0, -1), draft: null }
-  return { state: { ...withChanges(state, rows), cursor: 'who' }, focus: 'prose' }
+const goBack = (state: OpenWhatIf): WhatIfTransition => {
+  const previous = state.trail.at(-1)
+  return previous ? { state: goTo(state, previous, state.trail.slice(0, -1)) } : { state, leaves: 'back' }
 }
 
-const choose = (state: OpenWhatIf, { options, current, parameter }: Row, delta: 1 | -1): Transition => {
-  const index = current < 0 && delta < 0 ? -1 : current + delta
-  if (parameter?.unit !== undefined && options[index] === undefined)
+/** A screen reader has no picture to watch. */
+const ask = (state: OpenWhatIf, question: WhatIfQuestion, { theme }: ScreenContext): WhatIfTransition =>
+  theme.screenReader
+    ? { state: openQuestion(state, question, 'answer') }
+    : { state: openQuestion(state, question, 'watching'), focus: 'stage' }
+
+/** After the last question come those that the learner has skipped. */
+export const nextQuestionOf = ({ questions, seenQuestions, place }: OpenWhatIf): WhatIfQuestion | undefined =>
+  questions[questions.indexOf(place.question!) + 1] ?? questions.find(one => !seenQuestions.includes(one))
+
+const moveCursor = (state: OpenWhatIf, delta: 1 | -1): WhatIfTransition => {
+  const { place } = state
+  if (place.kind === 'watching') return finishPlaying(state)
+  const { length } =
+    place.kind === 'menu' ? menuEntriesOf(state, place) : isList(place) ? place.choices : stopsOf(place)
+  if (length === 1) return { state, notice: 'There is nothing else to choose here.' }
+  const moved = { ...place, cursor: (place.cursor + delta + length) % length }
+  if (isList(place)) return { state: goTo(state, moved) }
+  return { state: { ...state, place: moved }, focus: chosenStopOf(moved) === 'time' ? 'stage' : 'prose' }
+}
+
+const changeRow = (state: OpenWhatIf, place: AnswerPlace, row: Row, delta: 1 | -1): WhatIfTransition => {
+  const { choices, current, parameter } = row
+  if (parameter?.unit !== undefined && choices[current + delta] === undefined)
     return {
       state,
       notice: `This is the ${delta > 0 ? 'last' : 'first'} value in the list. Type digits for any other.`,
     }
-  const option = options.at(index % options.length)
-  if (option === undefined) return { state, notice: 'Nothing can be changed in this story.' }
-  if (option === options[current]) return { state, notice: 'This row has no other value.' }
-  return { state: withChanges(state, { kept: state.kept, draft: option.draft }), focus: 'prose' }
+  if (choices.length === 1) return { state, notice: 'This row has no other value.' }
+  return { state: goTo(state, { ...place, draft: choices.at((current + delta) % choices.length)!.draft }) }
 }
 
-const onSideways = (state: OpenWhatIf, delta: 1 | -1): Transition => {
-  const row = chosenRowOf(state)
-  if (row !== undefined) return choose(state, row, delta)
-  if (state.cursor === AND_ALSO) return addChange(state)
-  const run = stepStoryLine(state.answer.run, delta)
-  const hasMoved = run.session !== state.answer.run.session
-  return {
-    state: withRun(state, run),
-    ...(!hasMoved && { notice: `The story has no ${delta > 0 ? 'later' : 'earlier'} line.` }),
+const onSideways = (state: OpenWhatIf, delta: 1 | -1): WhatIfTransition => {
+  const { place, answer } = state
+  const row = chosenRowOf(place)
+  if (row && place.kind === 'answer') return changeRow(state, place, row, delta)
+  if (delta > 0 && state.run === answer.run) return { state, notice: 'This is the end of the run. ← steps back.' }
+  const run = stepStoryLine(pauseStageRun(state.run), delta)
+  if (run.session !== state.run.session) return { state: { ...state, run }, focus: 'stage' }
+  return delta > 0 ? finishPlaying(state) : { state, notice: 'The story has no earlier line.', focus: 'stage' }
+}
+
+const play = (state: OpenWhatIf): WhatIfTransition => ({ state: { ...state, run: onSpace(state.run) }, focus: 'stage' })
+
+const onEnterInAnswer = (state: OpenWhatIf, place: AnswerPlace, context: ScreenContext): WhatIfTransition => {
+  const { kept, question } = place
+  const stop = chosenStopOf(place)!
+  if (stop === 'time') return play(state)
+  if (stop === 'also') return goInto(state, { kind: 'menu', kept: draftsOf(place), question, cursor: 0 })
+  if (stop === 'next') {
+    const next = nextQuestionOf(state)
+    return next
+      ? ask(state, next, context)
+      : { state: goTo(state, { ...FIRST_MENU, cursor: state.questions.length }, []) }
+  }
+  return goInto(state, { kind: 'values', kept, question, choices: stop.choices, cursor: stop.current })
+}
+
+const onEnter = (state: OpenWhatIf, context: ScreenContext): WhatIfTransition => {
+  const { place, trail } = state
+  const { kept, question, cursor } = place
+  switch (place.kind) {
+    case 'menu': {
+      const entry = menuEntriesOf(state, place)[cursor]!
+      return 'ask' in entry ? ask(state, entry, context) : openVerb(state, entry)
+    }
+    case 'objects':
+      return goInto(state, { kind: 'answer', kept, question, draft: place.choices[cursor]!.draft, cursor: 0 })
+    case 'values':
+      return {
+        state: goTo(
+          state,
+          { ...trail.at(-1)!, kind: 'answer', draft: place.choices[cursor]!.draft },
+          trail.slice(0, -1),
+        ),
+      }
+    case 'watching':
+      return finishPlaying(state)
+    case 'answer':
+      return onEnterInAnswer(state, place, context)
   }
 }
 
-/** Until somebody is chosen, no row follows the first, and the list below it looks like a menu. */
-const moveDown = (state: OpenWhatIf): Transition =>
-  state.draft === null && state.cursor !== TIME ? onSideways(state, 1) : moveCursor(state, 1)
-
-const MAX_TYPED_LENGTH = 9
-
-/** Null if the key is no part of a number. Letters pick the first unit that begins with them. */
-const typedAfter = ({ typed }: OpenWhatIf, parameter: Parameter, id: string): OpenWhatIf['typed'] => {
-  const { unit, allowsNegative, initial, values } = parameter
-  if (unit === undefined) return null
-  if (typed === null) {
-    // Zero and "the end" have no scale of their own.
-    const usual = [initial, values[values.length >> 1]!].find(one => one !== 0 && Number.isFinite(one)) ?? 1
-    const starts = /^[\d.,]$/.test(id) || (id === '-' && allowsNegative)
-    return starts ? { text: id.replace(',', '.'), scale: scaleFor(usual, unit) } : null
-  }
-  if (id === 'backspace') return { ...typed, text: typed.text.slice(0, -1) }
-  const text = typed.text + id.replace(',', '.')
-  if (/^[\d.,]$/.test(id))
-    return /^-?\d*\.?\d*$/.test(text) && text.length <= MAX_TYPED_LENGTH ? { ...typed, text } : typed
-  for (const letters of [`${typed.letters ?? ''}${id}`, id]) {
-    const scale = SCALES[unit].find(({ symbol }) => symbol.toLowerCase().startsWith(letters))
-    if (scale) return { ...typed, scale, letters }
-  }
-  return null
-}
-
-const onTyped = (state: OpenWhatIf, parameter: Parameter, typed: NonNullable<OpenWhatIf['typed']>): Transition => {
-  const typing = { ...state, typed: typed.text === '' ? null : typed }
-  if (!/\d/.test(typed.text)) return { state: typing, focus: 'prose' }
-  const value = withoutNoise(Number(typed.text) * typed.scale.factor)
-  const refusal = parameter.whyRefused?.(value)
-  if (refusal) return { state: { ...typing, refusedValue: capitalise(refusal) }, focus: 'prose' }
-  return {
-    state: withChanges(typing, { kept: state.kept, draft: withValue(state.draft!, parameter, value) }),
-    focus: 'prose',
-  }
+const undo = (state: OpenWhatIf): WhatIfTransition => {
+  const { trail, place } = state
+  const { length } = draftsOf(place)
+  if (length === 0) return { state, notice: 'There is no change to take back.' }
+  const index = trail.findLastIndex(one => draftsOf(one).length < length && (length === 1 || one.kind === 'answer'))
+  return { state: goTo(state, trail[index] ?? FIRST_MENU, trail.slice(0, Math.max(0, index))) }
 }
 
 /** Where tab leads. A small screen shows the words and the stage in turn. */
@@ -124,69 +144,81 @@ export const nextViewOf = (
   if (state.view === 'picture') return { view: 'story', focus: 'stage', label: 'story' }
   if (
     state.view === 'story' &&
-    !whatIfShowListOf(state.origin.showList, state.answer.after.lab, state.runs.before.view).includes('map')
+    !whatIfShowListOf(state.origin.showList, state.answer.after.lab, state.answer.before.view).includes('map')
   )
     return { view: 'map', focus: 'stage', label: 'map' }
   return { view: 'picture', focus: 'prose', label: isSideBySide ? 'picture' : 'words' }
 }
 
-/** A digit on the row that names a number is meant for that number's value. */
-const withCursorOnValue = (state: OpenWhatIf, { id }: PressedKey): OpenWhatIf => {
-  const { draft, cursor } = state
-  const isMeantForValue = draft?.action.isNumber && cursor === 'what' && /^\d$/.test(id)
-  return isMeantForValue ? { ...state, cursor: draft.action.parameters[0]!.row } : state
+/** Digits get here only if the cursor is on nothing that takes a number. */
+const onOtherKey = (state: OpenWhatIf, key: PressedKey, context: ScreenContext): WhatIfTransition => {
+  const { place, questions } = state
+  const verb = VERBS.find(one => one.key === key.id)
+  if (verb) return openVerb(state, verb)
+  if (!/^\d$/.test(key.id)) return { state, notice: describeIdleKey(key) }
+  if (chosenRowOf(place)) return { state, notice: 'This row takes no number. Change it with ← →.' }
+  const isAmongQuestions = place.kept.length === 0 && !isList(place) && (place.kind === 'menu' || place.question)
+  const question = isAmongQuestions && questions[Number(key.id) - 1]
+  return question
+    ? ask(state, question, context)
+    : { state, notice: describeIdleKey(key, 'Choose with ↑ ↓, and press enter.') }
 }
 
-const onKey = (pressedIn: OpenWhatIf, key: PressedKey, context: ScreenContext): Transition => {
-  const before = withCursorOnValue(pressedIn, key)
-  const parameter = chosenRowOf(before)?.parameter
-  const typed = parameter && typedAfter(before, parameter, key.id)
-  if (parameter && typed) return onTyped({ ...before, refusedValue: null }, parameter, typed)
-  const state = { ...before, typed: null, refusedValue: null }
+const onKey = (state: OpenWhatIf, key: PressedKey, context: ScreenContext): WhatIfTransition => {
+  if (state.field) {
+    if (key.action === 'leave') return { state: { ...state, field: null } }
+    const submitted = submitTypedValue(state, state.field.typed)
+    const movesOn = !submitted.field && (key.action === 'up' || key.action === 'down')
+    return movesOn ? onKey(submitted, key, context) : { state: submitted }
+  }
   switch (key.action) {
     case 'up':
-      return moveCursor(state, -1)
     case 'down':
-      return moveDown(state)
+      return moveCursor(state, key.action === 'up' ? -1 : 1)
     case 'left':
     case 'right':
       return onSideways(state, key.action === 'left' ? -1 : 1)
     case 'next':
-      if (before.typed !== null)
-        return { state, ...(before.refusedValue && { notice: 'That value cannot run, so the last one stays.' }) }
-      return state.cursor === AND_ALSO ? addChange(state) : moveDown(state)
+      return onEnter(state, context)
+    case 'leave':
+      return goBack(state)
+    case 'what-if':
+      return { state: goTo(state, FIRST_MENU, []) }
     case 'toggle-playback':
-      return { state: withRun(state, onSpace(state.answer.run)), focus: 'stage' }
+      return play(state)
     case 'next-mode': {
       const { view, focus } = nextViewOf(state, context)
       return { state: { ...state, view }, focus }
     }
     case 'undo':
       return undo(state)
-    case 'share':
+    case 'share': {
+      const { page } = state.origin
+      const { baseline } = runsOf(state).before
       return {
         state,
-        runCodeToShare: formatWhatIfCode(state.runs.before.baseline, state.origin.page?.id ?? null, changesOf(state)),
+        runCodeToShare: formatWhatIfCode(baseline, page && currentPageOf(page).id, changesOf(state.place)),
       }
+    }
     default:
-      return {
-        state,
-        notice: /^\d$/.test(key.id)
-          ? 'This row has no number. Change it with ← →.'
-          : describeIdleKey(key, 'Choose a row with ↑ ↓, and change it with ← →.'),
-      }
+      return onOtherKey(state, key, context)
   }
 }
 
+/** A small screen turns to the words, unless the key is about the run. */
 export const onWhatIfKey = (
   state: WhatIfState,
   key: PressedKey,
   context: ScreenContext,
-): ScreenTransition<WhatIfState> => (state.phase === 'open' ? onKey(state, key, context) : { state })
+): ScreenTransition<WhatIfState> =>
+  state.phase === 'open' ? { focus: 'prose', ...onKey(state, key, context) } : { state }
 
-/** A key has to wait if it needs the rows, or acts on a run that is still being simulated. */
+/** A key takes effect later if it needs the offers of a run that is still being simulated, or plays that run. */
 export const mustHoldWhatIfKey = (state: WhatIfState, { action }: PressedKey): boolean => {
   if (state.phase === 'opening') return true
-  const stepsInTime = state.cursor === TIME && (action === 'left' || action === 'right')
-  return state.nextAnswer !== null && (action === 'toggle-playback' || stepsInTime)
+  const { nextAnswer, field, place } = state
+  if (nextAnswer === null || field) return false
+  if (action === 'next' || action === 'begin-change')
+    return place.kind === 'menu' ? place.kept.length > 0 : chosenStopOf(place) === 'time'
+  return action === 'toggle-playback' || ((action === 'left' || action === 'right') && !chosenRowOf(place))
 }

@@ -1,111 +1,134 @@
 import type { ReactNode } from 'react'
-import { SCALES } from '../../kernel/units.ts'
+import { pagePosition } from '../../course/lesson/counted-pages.ts'
+import { currentPageOf } from '../../course/play/page-position.ts'
+import { formatChange } from '../../lab/language/change.ts'
+import { rowsOf } from '../../lab/what-if/draft.ts'
 import { isPlaying } from '../../player/playback-state.ts'
-import { type Line, line } from '../line.ts'
-import { joinWithBlankRows } from '../prose/line-blocks.ts'
+import { line } from '../line.ts'
 import { Lines } from '../prose/lines.tsx'
 import { StyledText } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf } from '../screen/layout.ts'
+import { type PagedText, readsOn, stageTopOf, wordsInView } from '../screen/pager.ts'
 import { Screen } from '../screen/screen.tsx'
-import type { Size } from '../size.ts'
-import type { Theme } from '../theme.ts'
-import { wrapToWidth, wrapWidthOf } from '../wrap-text.ts'
-import { comparisonLines } from './comparison-lines.ts'
-import { outcomeListLines } from './outcome-list.ts'
-import { rowLines } from './row-lines.ts'
+import { wrapWidthOf } from '../wrap-text.ts'
+import { dotsOf, nextLabelOf } from './answer-lines.ts'
+import { changesOf, chosenRowOf, chosenStopOf, draftsOf } from './place.ts'
+import { typingTargetOf } from './typed-value.ts'
 import { nextViewOf } from './what-if-keys.ts'
-import { drawWhatIfStage } from './what-if-stage.ts'
-import { AND_ALSO, chosenRowOf, type OpenWhatIf, TIME, type WhatIfState } from './what-if-state.ts'
+import { drawOpeningStage, layOutWhatIfStage } from './what-if-stage.ts'
+import { menuEntriesOf, type OpenWhatIf, type WhatIfOrigin, type WhatIfState } from './what-if-state.ts'
+import { whatIfWords } from './what-if-words.ts'
 
-/** A blank row, a heading and five values. */
-const MIN_LIST_ROWS = 7
-
-const wordLines = (state: OpenWhatIf, { columns, rows }: Size, theme: Theme): readonly Line[] => {
-  const { nextAnswer, refusedValue, view } = state
-  const sentence = rowLines(state, columns, theme)
-  // Beside the story, the comparison has all the room.
-  const row = view === 'story' ? undefined : chosenRowOf(state)
-  const room = rows - sentence.length - 1
-  const compared = comparisonLines(state, { columns, rows: room - (row ? MIN_LIST_ROWS : 0) }, theme)
-  const outdated = compared.map(text => text.map(span => ({ ...span, style: 'dim' as const })))
-  const current = nextAnswer === null ? compared : theme.screenReader ? [] : outdated
-  const comparison = refusedValue === null ? current : wrapToWidth(line(`${refusedValue}.`, 'bad'), columns)
-  const list = row ? outcomeListLines(state, row, { columns, rows: room - comparison.length - 1 }, theme) : []
-  return joinWithBlankRows([sentence, comparison, list])
+const enterLabelOf = (state: OpenWhatIf): string => {
+  const { place } = state
+  switch (place.kind) {
+    case 'menu':
+      return 'ask' in menuEntriesOf(state, place)[place.cursor]! ? 'find out' : 'try it'
+    case 'objects':
+      return ['how', 'when'].includes(rowsOf(draftsOf(place).at(-1)!)[0]?.name ?? '') ? 'when and how' : 'go on'
+    case 'values':
+      return 'take this one'
+    case 'watching':
+      return 'skip ahead'
+    case 'answer': {
+      const stop = chosenStopOf(place)!
+      const time = isPlaying(state.run) ? 'pause' : 'play'
+      return typeof stop === 'object' ? 'compare all' : { next: nextLabelOf(state), also: 'add a change', time }[stop]
+    }
+  }
 }
 
 const keyHintsOf = (state: OpenWhatIf, context: ScreenContext): readonly KeyHint[] => {
-  const { cursor, answer, origin } = state
-  const sideways =
-    cursor === AND_ALSO
-      ? { key: '→', label: 'add a change' }
-      : { key: '← →', label: cursor === TIME ? 'step' : 'change' }
+  const { place, trail, origin, field, run, view } = state
+  if (field)
+    return [
+      { key: 'enter', label: 'try it' },
+      { key: 'esc', label: 'cancel' },
+    ]
+  const isOnTime = chosenStopOf(place) === 'time'
+  const onRun =
+    chosenRowOf(place) || isOnTime
+      ? { key: '← →', label: isOnTime ? 'step' : 'change', priority: 4 }
+      : { key: 'space', label: isPlaying(run) ? 'pause' : 'play', priority: 1 }
+  const needsTab = !layoutOf(context.size).isSideBySide || view !== 'picture'
   return [
-    { key: '↑ ↓', label: 'choose', priority: 4 },
-    { ...sideways, priority: 5 },
-    { key: 'space', label: isPlaying(answer.run) ? 'pause' : 'play', priority: 2 },
-    { key: 'tab', label: nextViewOf(state, context).label, priority: layoutOf(context.size).isSideBySide ? 1 : 6 },
-    { key: 'esc', label: origin.page ? 'back to the page' : 'back', short: 'back', priority: 3 },
-    { key: '?', label: 'help' },
+    { key: 'enter', label: enterLabelOf(state), priority: 6 },
+    ...(place.kind === 'watching' ? [] : [{ key: '↑ ↓', label: 'choose', priority: 2 }]),
+    ...(place.kind === 'menu' ? [] : [onRun]),
+    ...(needsTab ? [{ key: 'tab', label: nextViewOf(state, context).label, priority: 5 }] : []),
+    { key: 'esc', label: trail.length === 0 && origin.page ? 'back to the page' : 'back', short: 'back', priority: 3 },
   ]
 }
 
-const UNIT_NAMES: { readonly [symbol: string]: string } = {
-  ms: 'milliseconds',
-  s: 'seconds',
-  min: 'minutes',
-  h: 'hours',
+const readingHintsOf = (state: OpenWhatIf): readonly KeyHint[] => {
+  if (state.field) return []
+  if (typingTargetOf(state)) return [{ key: '0-9', label: 'type any value' }]
+  const hasSkippedMenu = (state.trail[0] ?? state.place).kind !== 'menu'
+  return hasSkippedMenu ? [{ key: '&', label: 'other what-ifs' }] : []
 }
 
-/** The keys that only some rows have. */
-const rowHintsOf = (state: OpenWhatIf): readonly KeyHint[] => {
-  const { typed, draft, kept } = state
-  const unit = chosenRowOf(state)?.parameter?.unit
-  if (typed && unit)
-    return SCALES[unit]
-      .filter(scale => scale !== typed.scale)
-      .slice(0, 2)
-      .map(({ symbol }) => ({ key: symbol.toLowerCase().slice(0, 3), label: UNIT_NAMES[symbol] ?? symbol }))
-  return [
-    ...(unit ? [{ key: '0-9', label: 'type any value', short: 'type' }] : []),
-    ...(draft || kept.length > 0 ? [{ key: 'u', label: 'take the change back', short: 'undo' }] : []),
-  ]
+const frameOf = (state: OpenWhatIf, { size, theme, focus }: ScreenContext) => {
+  const layout = layoutOf(size)
+  const { rows } = layout
+  const { place, nextAnswer, view } = state
+  const room = {
+    columns: wrapWidthOf(layout.proseColumns, theme),
+    rows: theme.screenReader ? Number.POSITIVE_INFINITY : rows,
+  }
+  const stage = layOutWhatIfStage(state, layout, theme)
+  const text: PagedText = {
+    ...whatIfWords(state, room, theme),
+    id: `what-if ${place.kind} ${nextAnswer === null} ${formatChange(changesOf(place).flat())}`,
+    rows,
+    ...((place.kind === 'watching' || chosenStopOf(place) === 'time') && { use: 'commentary' }),
+    isHidden: !layout.isSideBySide && !theme.screenReader && focus === 'stage',
+    stage: { id: `what-if ${view}`, height: stage.height, rows },
+  }
+  return { text, stage }
+}
+
+/** Null while enter belongs to a field. */
+export const pagedTextOfWhatIf = (state: WhatIfState, context: ScreenContext): PagedText | null =>
+  state.phase === 'open' && !state.field ? frameOf(state, context).text : null
+
+const Indicator = ({ page }: Pick<WhatIfOrigin, 'page'>): ReactNode => {
+  const number = page && pagePosition(page.lesson, currentPageOf(page))
+  return (
+    <>
+      <StyledText style="highlight">what if</StyledText>
+      {number && <StyledText style="dim">{`  ${number.position}/${number.count}`}</StyledText>}
+    </>
+  )
 }
 
 export const WhatIfScreen = ({ context, state }: ScreenComponentProps<WhatIfState>): ReactNode => {
   const { size, theme } = context
-  const { title, page } = state.origin
-  const frame = {
-    context,
-    title: `What if…  ${sanitizeLine(title)}`,
-    indicator: <StyledText style="dim">{page ? `from page ${page.number}` : ''}</StyledText>,
-  }
+  const { origin } = state
+  const common = { context, title: sanitizeLine(origin.title), indicator: <Indicator page={origin.page} /> }
   if (state.phase === 'opening')
     return (
       <Screen
-        {...frame}
+        {...common}
+        prose={<Lines lines={[line(`What if${dotsOf(theme)}`, 'strong')]} />}
+        stage={drawOpeningStage(origin, layoutOf(size), theme)}
         commonKeyHints={[
           { key: '', label: 'Simulating...' },
           { key: 'esc', label: 'back' },
         ]}
       />
     )
-  const layout = layoutOf(size)
-  const columns = wrapWidthOf(layout.proseColumns, theme)
+  const { text, stage } = frameOf(state, context)
   return (
     <Screen
-      {...frame}
-      prose={rows => (
-        <Lines
-          lines={wordLines(state, { columns, rows: theme.screenReader ? Number.POSITIVE_INFINITY : rows }, theme)}
-        />
-      )}
-      stage={rows => drawWhatIfStage(state, { ...layout, rows }, theme)}
+      {...common}
+      prose={<Lines lines={wordsInView(text, context)} />}
+      stage={rows => stage.draw(stageTopOf(text, context)).slice(0, theme.screenReader ? undefined : rows)}
       screenReaderGetsFullStage
-      readingHints={rowHintsOf(state)}
+      readsOn={!state.field && readsOn(text, context)}
+      readingHints={readingHintsOf(state)}
       commonKeyHints={keyHintsOf(state, context)}
     />
   )

@@ -1,55 +1,76 @@
 import type { ShowEntry } from '../../course/lesson/page.ts'
 import { namesInShowList } from '../../course/lesson/show-list.ts'
+import { memoizeLast } from '../../kernel/memoize-last.ts'
 import { sum } from '../../kernel/sum.ts'
-import { newLinesOf } from '../../lab/what-if/new-lines.ts'
-import { linesAfterSetup } from '../../lab/what-if/replay.ts'
-import { isAtFinalMoment } from '../../player/playback.ts'
-import { shownStoryOf } from '../../player/stage-run.ts'
+import { type ComparedLine, compareStories } from '../../lab/what-if/story-difference.ts'
+import { type StageRun, shownStoryOf } from '../../player/stage-run.ts'
+import type { StagedAnswer } from '../../player/what-if-runs.ts'
 import { blankLine, type Line, line, plainText } from '../line.ts'
-import type { Layout } from '../screen/layout.ts'
+import { type Layout, pictureColumnsOf, withSideColumn } from '../screen/layout.ts'
+import { stageInView } from '../screen/pager.ts'
+import type { Panel } from '../stage/panel.ts'
 import { textPanel } from '../stage/shapes/text.ts'
 import { drawPanelStack, panelStackHeightRange, resolvedHeightRange } from '../stage/stack.ts'
 import { stageContextOf } from '../stage/stage.ts'
 import { createStagePanels } from '../stage/stage-panels.ts'
 import { storyPanel } from '../stage/story-panel.ts'
-import { drawPanelHeading, type StoryView, storyRows } from '../stage/story-rows.ts'
+import { countStoryRows, drawPanelHeading, type StoryView, storyRows } from '../stage/story-rows.ts'
 import { describePlayback, drawTimeBar } from '../stage/time-bar.ts'
 import type { Theme } from '../theme.ts'
+import { pointer } from './list-lines.ts'
+import { chosenStopOf } from './place.ts'
 import { digestOf } from './story-digest.ts'
 import { undrawnTroublesOf, whatIfShowListOf } from './what-if-picture.ts'
-import { type OpenWhatIf, TIME } from './what-if-state.ts'
+import type { OpenWhatIf, WhatIfOrigin } from './what-if-state.ts'
 
-const storyOf = ({ answer: { run, after, key }, runs }: OpenWhatIf): StoryView => {
-  const shown = shownStoryOf(run)
-  const lines = linesAfterSetup(shown.lines, after.baseline)
-  const current = shown.current - (shown.lines.length - lines.length)
+const viewOf = (compared: readonly ComparedLine[], { after }: StagedAnswer): StoryView => {
+  const linesThatAre = (wanted: ComparedLine['status']): ReadonlySet<ComparedLine['line']> =>
+    new Set(compared.flatMap(({ line, status }) => (status === wanted ? line : [])))
   return {
     title: 'what happened',
-    lines,
-    current,
+    lines: compared.map(({ line }) => line),
+    current: compared.length - 1,
     nowUs: null,
     playing: false,
-    ...(key !== '' && { newLines: newLinesOf(lines, runs.before, after) }),
+    ...(after.change.length > 0 && { newLines: linesThatAre('new'), goneLines: linesThatAre('gone') }),
   }
 }
 
-const showsResult = ({ answer, cursor }: OpenWhatIf): boolean => isAtFinalMoment(answer.run) && cursor !== TIME
+/** What no longer happens is shown only once the run is over. */
+const storyOf = memoizeLast((answer: StagedAnswer, run: StageRun): StoryView => {
+  if (run === answer.run) return { ...viewOf(answer.story, answer), isAtRest: true }
+  const { lines, current } = shownStoryOf(run)
+  const compared = compareStories(answer.before, answer.after, { story: lines, nowUs: run.session.nowUs })
+  const view = viewOf(
+    compared.filter(({ status }) => status !== 'gone'),
+    answer,
+  )
+  return { ...view, current: current - (lines.length - view.lines.length) }
+})
 
-const drawStory = (state: OpenWhatIf, columns: number, rows: number, theme: Theme): readonly Line[] => {
-  const story = storyOf(state)
-  if (story.lines.length === 0) return [line('This story has no lines.', 'dim')]
-  const isResult = showsResult(state)
-  const shown = isResult ? digestOf(story, columns, rows - 1) : story
-  const { lines } = shown
-  if (lines.length === 0) return []
-  const title =
-    shown === story ? story.title : `in short (${state.view === 'story' ? 'space plays it all' : 'more with tab'})`
-  const position = isResult ? { current: lines.length - 1, isAtRest: true } : {}
-  return [
-    drawPanelHeading(title, story.newLines?.size ? '+ is new' : '', columns, theme),
-    ...storyRows({ ...shown, ...position }, columns, rows - 1, theme).map(({ text }) => text),
-  ]
-}
+const drawStory = memoizeLast(
+  (answer: StagedAnswer, run: StageRun, columns: number, rows: number, theme: Theme): readonly Line[] => {
+    const story = storyOf(answer, run)
+    const essentials = answer.story.flatMap(({ line, isEssential }) => (isEssential ? line : []))
+    const shown = story.isAtRest && rows > 1 ? digestOf(story, essentials, columns, rows - 1) : story
+    const { lines, newLines, goneLines } = shown
+    if (lines.length === 0 || rows < 2) return []
+    const legend = [
+      lines.some(one => newLines?.has(one)) && '+ new',
+      lines.some(one => goneLines?.has(one)) && '- no longer',
+    ]
+    const current = story.isAtRest ? lines.length - 1 : story.current
+    return [
+      drawPanelHeading(
+        shown === story ? story.title : 'in short (tab: all)',
+        legend.filter(Boolean).join('  '),
+        columns,
+        theme,
+      ),
+      ...storyRows({ ...shown, current }, columns, rows - 1, theme).map(({ text }) => text),
+    ]
+  },
+)
 
 /** A path keeps rows free at its end for messages that are still to come. */
 const withoutBareLifelines = (picture: readonly Line[], { glyph }: Theme): readonly Line[] =>
@@ -60,53 +81,93 @@ const MIN_STORY_ROWS = 5
 const SCANT_STORY_ROWS = 3
 const ROOMY_STORY_ROWS = 10
 
-export const drawWhatIfStage = (state: OpenWhatIf, layout: Layout, theme: Theme): readonly Line[] => {
-  const { run } = state.answer
-  const { stageColumns: columns, rows } = layout
-  const status = state.nextAnswer ? 'simulating' : (describePlayback(run) ?? '')
-  const timeBar = [
-    ...line(state.cursor === TIME ? `${theme.glyph.pointer} ` : '  ', 'accent'),
-    ...drawTimeBar(run, status, columns, theme),
-  ]
-  const pagePictures = whatIfShowListOf(state.origin.showList, run.session.lab, state.runs.before.view)
-  const showList: readonly ShowEntry[] = {
-    picture: pagePictures,
-    map: ['map' as const, ...pagePictures.filter(entry => entry.startsWith('cards='))],
-    story: [],
-  }[state.view]
+const panelsOf = (run: StageRun, showList: readonly ShowEntry[], layout: Layout): readonly Panel[] => {
   const troubles = undrawnTroublesOf(showList, run.session)
-  const panels = [
-    ...createStagePanels(stageContextOf(run, layout, { showList }), false),
+  return [
+    ...createStagePanels(
+      stageContextOf(run, { ...layout, stageColumns: pictureColumnsOf(layout) }, { showList }),
+      false,
+    ),
     ...(troubles === '' ? [] : [textPanel({ kind: 'text', lines: [[{ text: troubles, tint: 'bad' }]] })]),
   ]
-  if (theme.screenReader)
-    return [
-      ...panels.flatMap(panel => panel.describe(theme)),
-      timeBar,
-      ...storyPanel(storyOf(state), null).describe(theme),
-    ]
-  const required = panels.filter(({ isOptional }) => !isOptional)
+}
+
+/** It has the height that it needs at the `end` of the run, so that nothing moves while the run plays. */
+const drawPicture = (
+  origin: WhatIfOrigin,
+  showList: readonly ShowEntry[],
+  run: StageRun,
+  end: StageRun,
+  layout: Layout,
+  theme: Theme,
+): readonly Line[] => {
+  const [columns, { rows }] = [pictureColumnsOf(layout), layout]
+  const panels = panelsOf(run, showList, layout)
+  const isRequired = ({ isOptional }: Panel): boolean => !isOptional
+  const required = (run === end ? panels : panelsOf(end, showList, layout)).filter(isRequired)
   const { min, max } = panelStackHeightRange(required, columns)
   const ideal = sum(required.map(panel => resolvedHeightRange(panel, columns).ideal))
-  // A page without a story was laid out to give its picture the whole stage.
-  // A path would only spread its arrows.
+  // A page without a story was laid out to give its picture the whole stage. A path would only spread its arrows.
   const hasPath = namesInShowList(showList, 'panel').some(name => run.session.lab.panels.get(name)?.kind === 'path')
-  const fillsStage =
-    !hasPath && !showList.includes('map') && !state.origin.showList.includes('story') && Number.isFinite(max)
-  const wanted = Math.max(
+  const fillsStage = !hasPath && !showList.includes('map') && !origin.showList.includes('story') && Number.isFinite(max)
+  const storyRowCount = layout.isLow && layout.isSideBySide ? 0 : fillsStage ? SCANT_STORY_ROWS : MIN_STORY_ROWS
+  const height = Math.max(
     min,
-    fillsStage
-      ? Math.min(ideal, rows - 1 - SCANT_STORY_ROWS)
-      : Math.min(hasPath ? min : ideal, rows - 1 - MIN_STORY_ROWS),
-    Math.min(max, rows - 3 - ROOMY_STORY_ROWS),
+    panelStackHeightRange(panels.filter(isRequired), columns).min,
+    Math.min(hasPath ? min : ideal, rows - 1 - storyRowCount),
+    Math.min(max, layout.sideColumns > 0 ? rows : rows - 3 - ROOMY_STORY_ROWS),
   )
-  const pictureRows = Math.min(rows - 1, wanted)
-  const drawn = drawPanelStack(panels, columns, pictureRows, theme)
-  const whole = Array.from({ length: pictureRows }, (_, row) => drawn[row] ?? blankLine)
-  const needsRoom = hasPath && showsResult(state) && rows - 1 - pictureRows < MIN_STORY_ROWS
-  const picture = needsRoom ? withoutBareLifelines(whole, theme) : whole
-  const gap = rows - pictureRows > ROOMY_STORY_ROWS ? [blankLine] : []
-  const above = [...picture, ...(pictureRows > 0 ? gap : []), timeBar, ...gap]
-  const hasStory = rows - above.length >= 2 && (storyOf(state).lines.length > 0 || state.view === 'story')
-  return !hasStory ? above : [...above, ...drawStory(state, columns, rows - above.length, theme)]
+  const drawn = drawPanelStack(panels, columns, height, theme)
+  const whole = Array.from({ length: height }, (_, row) => drawn[row] ?? blankLine)
+  return hasPath && run === end && rows - 1 - height < MIN_STORY_ROWS ? withoutBareLifelines(whole, theme) : whole
+}
+
+export const drawOpeningStage = (origin: WhatIfOrigin, layout: Layout, theme: Theme): readonly Line[] => {
+  const { run, showList } = origin
+  if (run === undefined || theme.screenReader) return []
+  const pictures = whatIfShowListOf(showList, run.session.lab, run.session)
+  return drawPicture(origin, pictures, run, run, layout, theme).slice(0, layout.rows)
+}
+
+/** Blank while the run stands at its end, unless the cursor is on it. */
+const timeBarOf = ({ run, answer, place, nextAnswer }: OpenWhatIf, columns: number, theme: Theme): Line => {
+  const isChosen = chosenStopOf(place) === 'time'
+  if (run === answer.run && !isChosen)
+    return nextAnswer && !theme.screenReader ? line('simulating...', 'dim') : blankLine
+  return [...pointer(isChosen, theme), ...drawTimeBar(run, describePlayback(run) ?? '', columns, theme)]
+}
+
+interface WhatIfStage {
+  readonly height: number
+  draw(top: number): readonly Line[]
+}
+
+export const layOutWhatIfStage = (state: OpenWhatIf, layout: Layout, theme: Theme): WhatIfStage => {
+  const { run, answer, origin, view } = state
+  const { rows, sideColumns, stageColumns } = layout
+  const scrolling = (lines: readonly Line[]): WhatIfStage => ({
+    height: 1 + lines.findLastIndex(row => plainText(row).trim() !== ''),
+    draw: top => stageInView(lines, rows, top),
+  })
+  const pictures = whatIfShowListOf(origin.showList, run.session.lab, answer.before.view)
+  const showList = view === 'map' ? ['map' as const, ...pictures.filter(entry => entry.startsWith('cards='))] : pictures
+  const timeBar = timeBarOf(state, sideColumns || stageColumns, theme)
+  const story = storyOf(answer, run)
+  if (theme.screenReader) {
+    const described = [...panelsOf(run, showList, layout), storyPanel(story, null)].flatMap(one => one.describe(theme))
+    return { height: 0, draw: () => [...described, timeBar] }
+  }
+  if (view === 'story') {
+    if (story.lines.length === 0) return scrolling([line('This story has no lines.', 'dim')])
+    const height = story.isAtRest ? 1 + countStoryRows(story.lines, stageColumns) : rows - 1
+    return scrolling([...(timeBar.length > 0 ? [timeBar] : []), ...drawStory(answer, run, stageColumns, height, theme)])
+  }
+  const picture = drawPicture(origin, showList, run, answer.run, layout, theme)
+  if (sideColumns > 0) {
+    const side = [timeBar, ...drawStory(answer, run, sideColumns, rows - 1, theme)]
+    const { height, draw } = scrolling(picture)
+    return { height, draw: top => withSideColumn(draw(top), side, layout, theme) }
+  }
+  if (picture.length >= rows) return scrolling(chosenStopOf(state.place) === 'time' ? [timeBar, ...picture] : picture)
+  return scrolling([...picture, timeBar, ...drawStory(answer, run, stageColumns, rows - picture.length - 1, theme)])
 }

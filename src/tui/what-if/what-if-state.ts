@@ -1,181 +1,251 @@
 import type { ShowEntry } from '../../course/lesson/page.ts'
+import type { OpenedPage } from '../../course/play/opened-page.ts'
+import { ownBaselineOf } from '../../course/play/page-baseline.ts'
 import { memoizeLast } from '../../kernel/memoize-last.ts'
 import { SharedWork, type Sliced } from '../../kernel/sliced.ts'
-import type { Scale } from '../../kernel/units.ts'
-import { type Change, ChangeError, formatChange } from '../../lab/language/change.ts'
+import type { WhatIfQuestion } from '../../lab/definition/tasks.ts'
+import { type Change, formatChange } from '../../lab/language/change.ts'
+import { isSameStory } from '../../lab/what-if/answer.ts'
 import type { Baseline } from '../../lab/what-if/baseline.ts'
-import { type Comparison, compareReplays } from '../../lab/what-if/comparison.ts'
-import { changeOf, type Draft, type Row, type RowOption, rowsOf } from '../../lab/what-if/draft.ts'
-import { draftOfChange } from '../../lab/what-if/find-draft.ts'
-import { newLinesOf } from '../../lab/what-if/new-lines.ts'
-import { subjectsOf } from '../../lab/what-if/offers/subjects.ts'
-import { linesAfterSetup, type Replay, replayBaseline } from '../../lab/what-if/replay.ts'
-import { tickStageRun } from '../../player/playback.ts'
+import { type Choice, changeOf, type Draft, draftOf } from '../../lab/what-if/draft.ts'
+import { draftOfChange, draftOfUnlistedChange } from '../../lab/what-if/find-draft.ts'
+import type { PageContents } from '../../lab/what-if/offers/offer.ts'
+import { subjectsOnPage, VERBS, type Verb } from '../../lab/what-if/offers/subjects.ts'
+import { type Replay, replayBaseline } from '../../lab/what-if/replay.ts'
+import { formatWhatIfCode } from '../../lab/what-if/what-if-code.ts'
+import { isAtFinalMoment, playStageRun, replayStageRun, tickStageRun } from '../../player/playback.ts'
 import { isComputing, isPlaying } from '../../player/playback-state.ts'
 import type { StageRun } from '../../player/stage-run.ts'
-import { type ReplayStaging, stageReplay, WhatIfRuns } from '../../player/what-if-runs.ts'
+import { type ListedResult, type ReplayStaging, type StagedAnswer, WhatIfRuns } from '../../player/what-if-runs.ts'
+import type { ScreenTransition } from '../screen/transition.ts'
+import {
+  type AnswerPlace,
+  askedQuestionOf,
+  changesOf,
+  FIRST_MENU,
+  isList,
+  type ListPlace,
+  type Place,
+} from './place.ts'
 
 /** What a what-if keeps of the page or the sandbox from which it was opened. */
 export interface WhatIfOrigin extends ReplayStaging {
   readonly title: string
-  /** Null for a sandbox. `number` is the one in the page's header. */
-  readonly page: { readonly id: string; readonly number: number } | null
+  /** Null for a sandbox. */
+  readonly page: OpenedPage | null
   readonly showList: readonly ShowEntry[]
-}
-
-export const MAX_CHANGES = 3
-
-/** A change from a run code may be one that no rows can make, and is then kept as it was typed. */
-export type KeptChange = Draft | Change
-
-export const isDraft = (kept: KeptChange): kept is Draft => 'action' in kept
-
-export interface Answer {
-  /** The text of the changes that it answers. */
-  readonly key: string
-  readonly after: Replay
-  readonly comparison: Comparison
-  /** Why the changes cannot be made. `after` is then the story without any. */
-  readonly refusal: string | null
-  readonly run: StageRun
-  /** Whether the machines do something new, which the comparison need not show. */
-  readonly hasNews: boolean
+  readonly contents: PageContents
+  /** Its picture stays on the screen while the what-if opens. */
+  readonly run?: StageRun
 }
 
 export interface OpenWhatIf {
   readonly phase: 'open'
   readonly origin: WhatIfOrigin
-  readonly runs: WhatIfRuns
-  /** The changes before the one in the rows. */
-  readonly kept: readonly KeptChange[]
-  readonly draft: Draft | null
-  /** A row's name, or one of the two stops after the rows. */
-  readonly cursor: string
-  /** The digits and the unit's letters so far, while a number is being typed. */
-  readonly typed: { readonly text: string; readonly scale: Scale; readonly letters?: string } | null
-  /** Why the typed number cannot be run. The answer is still that of the last one that could. */
-  readonly refusedValue: string | null
+  readonly learnersRuns: WhatIfRuns
+  /** Those of the story that the questions are about. */
+  readonly pagesRuns: WhatIfRuns
+  readonly hasOtherStory: boolean
+  readonly questions: readonly WhatIfQuestion[]
+  readonly seenQuestions: readonly WhatIfQuestion[]
+  readonly place: Place
+  /** The places to which escape leads back, the nearest last. */
+  readonly trail: readonly Place[]
+  /** Set while a value is being typed. `problem` is why enter did not take it. */
+  readonly field: { readonly typed: string; readonly problem?: string } | null
   /** The one on the screen. It is outdated while `nextAnswer` is set. */
-  readonly answer: Answer
-  readonly nextAnswer: SharedWork<Answer> | null
-  /** Counts the outcomes that have been filled in, so that each leads to a new frame. */
-  readonly filledCount: number
+  readonly answer: StagedAnswer
+  readonly nextAnswer: SharedWork<StagedAnswer> | null
+  /** The answer's own run, unless the learner is playing it or stepping through it. */
+  readonly run: StageRun
   readonly view: 'picture' | 'story' | 'map'
 }
 
-export type WhatIfState =
-  { readonly phase: 'opening'; readonly origin: WhatIfOrigin; readonly opening: SharedWork<OpenWhatIf> } | OpenWhatIf
+/** A verb's key opens its list, and a question is played. Changes are shown with their answer. */
+type WhatIfStart = string | WhatIfQuestion | readonly Change[]
 
-export const AND_ALSO = 'and also'
-export const TIME = 'time'
+export type WhatIfTransition = ScreenTransition<OpenWhatIf>
 
-export const changesOf = ({ kept, draft }: Pick<OpenWhatIf, 'kept' | 'draft'>): readonly Change[] =>
-  [...kept, ...(draft ? [draft] : [])]
-    .map(one => (isDraft(one) ? changeOf(one) : one))
-    .filter(({ length }) => length > 0)
-
-function* answerTo(change: Change, runs: WhatIfRuns, origin: WhatIfOrigin): Sliced<Answer> {
-  const result = yield* runs.replayWith(change).wait()
-  const [after, refusal] = result instanceof ChangeError ? [runs.before, result.message] : [result, null]
-  const run = yield* stageReplay(after, origin)
-  const newLines = newLinesOf(linesAfterSetup(run.session.story, after.baseline), runs.before, after)
-  const hasNews = [...newLines].some(({ kind }) => kind === 'machine' || kind === 'finding')
-  return { key: formatChange(change), hasNews, after, refusal, comparison: compareReplays(runs.before, after), run }
+interface OpeningWhatIf {
+  readonly phase: 'opening'
+  readonly origin: WhatIfOrigin
+  readonly opening: SharedWork<WhatIfTransition>
 }
 
-function* open(origin: WhatIfOrigin, baseline: Baseline, changes: readonly Change[]): Sliced<OpenWhatIf> {
-  const runs = new WhatIfRuns(yield* replayBaseline(baseline))
-  const all = changes.map(change => draftOfChange(runs.before, change) ?? change)
-  const last = all.at(-1)
-  const draft = last && isDraft(last) ? last : null
-  const rows = { kept: draft ? all.slice(0, -1) : all, draft }
-  const answer = yield* answerTo(changesOf(rows).flat(), runs, origin)
-  const cursor = draft?.action.isNumber ? draft.action.parameters[0]!.row : 'who'
-  return {
-    phase: 'open',
-    origin,
-    runs,
-    ...rows,
-    cursor,
-    typed: null,
-    refusedValue: null,
-    answer,
-    nextAnswer: null,
-    filledCount: 0,
-    view: 'picture',
-  }
-}
+export type WhatIfState = OpeningWhatIf | OpenWhatIf
 
-export const openWhatIf = (origin: WhatIfOrigin, baseline: Baseline, changes: readonly Change[] = []): WhatIfState => ({
-  phase: 'opening',
-  origin,
-  opening: new SharedWork(open(origin, baseline, changes)),
+export const runsOf = (state: OpenWhatIf, { question }: Place = state.place): WhatIfRuns =>
+  question ? state.pagesRuns : state.learnersRuns
+
+const answerAt = (state: OpenWhatIf, place: Place): SharedWork<StagedAnswer> =>
+  runsOf(state, place).answerTo(changesOf(place).flat(), askedQuestionOf(place))
+
+const withAnswer = (state: OpenWhatIf, answer: StagedAnswer): OpenWhatIf => ({
+  ...state,
+  answer,
+  nextAnswer: null,
+  run: state.place.kind === 'watching' ? replayStageRun(answer.run) : answer.run,
 })
 
-/** Sets other changes. The ticks that follow compute their answer. */
-export const withChanges = (state: OpenWhatIf, rows: Pick<OpenWhatIf, 'kept' | 'draft'>): OpenWhatIf => {
-  const change = changesOf(rows).flat()
-  const isAnswered = formatChange(change) === state.answer.key
-  return {
-    ...state,
-    ...rows,
-    nextAnswer: isAnswered ? null : new SharedWork(answerTo(change, state.runs, state.origin)),
-  }
+/** The ticks that follow compute the answer, unless it is known. */
+export const goTo = (state: OpenWhatIf, place: Place, trail = state.trail): OpenWhatIf => {
+  const nextAnswer = answerAt(state, place)
+  const moved = { ...state, place, trail, nextAnswer, field: null, run: state.answer.run }
+  return nextAnswer.result ? withAnswer(moved, nextAnswer.result) : moved
 }
 
-const rowsOfDraft = memoizeLast(rowsOf)
+/** Falls back on the unchanged story while the changed one is still being simulated. */
+const storyFor = (verb: Verb, state: OpenWhatIf, menu: Place): Replay =>
+  (verb.addsFaults && menu.kept.length > 0 && answerAt(state, menu).result?.after) || runsOf(state, menu).before
 
-export const rowsOfState = ({ runs, draft }: OpenWhatIf): readonly Row[] => rowsOfDraft(subjectsOf(runs.before), draft)
+export const objectsOf = (verb: Verb, state: OpenWhatIf, menu: Place): readonly Choice[] => {
+  const made = menu.kept.map(draft => formatChange(changeOf(draft)))
+  return subjectsOnPage(verb, storyFor(verb, state, menu), state.origin.contents)
+    .filter(
+      subject =>
+        !menu.kept.some(
+          draft => draft.subject.label === subject.label && draft.action.label === subject.actions[0]!.label,
+        ),
+    )
+    .map(subject => ({ label: subject.label, draft: draftOf(subject) }))
+    .filter(({ draft }) => !made.includes(formatChange(changeOf(draft))))
+}
 
-export const chosenRowOf = (state: OpenWhatIf): Row | undefined =>
-  rowsOfState(state).find(({ name }) => name === state.cursor)
+export const menuEntriesOf = ({ questions }: OpenWhatIf, { kept }: Place): readonly (WhatIfQuestion | Verb)[] =>
+  kept.length === 0 ? [...questions, ...VERBS] : VERBS
 
-/** Null for an option that has no outcome of its own. */
-export const replayOfOption = (
-  { runs, kept }: OpenWhatIf,
-  { draft, isGroup }: RowOption,
-): SharedWork<Replay | ChangeError> | null => (isGroup ? null : runs.replayWith(changesOf({ kept, draft }).flat()))
+/** It replaces the change that is being made, and so sets out from the latest menu. */
+export const openVerb = (state: OpenWhatIf, verb: Verb): WhatIfTransition => {
+  const way = [...state.trail, state.place]
+  const index = way.findLastIndex(({ kind }) => kind === 'menu')
+  const menu = way[index] ?? FIRST_MENU
+  const choices = objectsOf(verb, state, menu)
+  if (choices.length === 0)
+    return { state, notice: menu.kept.length > 0 ? 'There is nothing more of that kind to change.' : verb.whyEmpty }
+  const trail = index < 0 ? [] : [...way.slice(0, index), { ...menu, cursor: menuEntriesOf(state, menu).indexOf(verb) }]
+  return { state: goTo(state, { ...menu, kind: 'objects', title: verb.question, choices, cursor: 0 }, trail) }
+}
 
-const worksOfRow = memoizeLast(
-  (state: OpenWhatIf, row: Row | undefined): readonly SharedWork<unknown>[] =>
-    (row?.options ?? [])
-      .map((option, index) => ({ option, distance: Math.abs(index - (row?.current ?? 0) - 0.1) }))
-      .sort((a, b) => a.distance - b.distance)
-      .flatMap(({ option }) => replayOfOption(state, option) ?? []),
-  ([a, rowA], [b, rowB]) => a.kept === b.kept && a.runs === b.runs && rowA === rowB,
+const draftAt = (state: OpenWhatIf, menu: Place, change: Change): Draft => {
+  const { before } = runsOf(state, menu)
+  const subjects = VERBS.flatMap(verb => verb.subjects(storyFor(verb, state, menu)))
+  return draftOfChange(before, change, subjects) ?? draftOfUnlistedChange(before, change)
+}
+
+export const openQuestion = (state: OpenWhatIf, question: WhatIfQuestion, kind: AnswerPlace['kind']): OpenWhatIf => {
+  const menu = { ...FIRST_MENU, question }
+  return goTo(
+    { ...state, seenQuestions: [...state.seenQuestions, question], view: 'picture' },
+    { ...menu, kind, draft: draftAt(state, menu, question.change) },
+    [{ ...FIRST_MENU, cursor: state.questions.indexOf(question) }],
+  )
+}
+
+function* answered(state: OpenWhatIf): Sliced<OpenWhatIf> {
+  return state.nextAnswer ? withAnswer(state, yield* state.nextAnswer.wait()) : state
+}
+
+/** Makes them one by one, as a learner would have, so that each can be taken back. */
+function* withChangesMade(opened: OpenWhatIf, changes: readonly Change[]): Sliced<OpenWhatIf> {
+  const first = formatChange(changes[0] ?? [])
+  const question =
+    opened.pagesRuns === opened.learnersRuns && opened.questions.find(({ change }) => formatChange(change) === first)
+  let state = question ? yield* answered(openQuestion(opened, question, 'answer')) : opened
+  for (const change of changes.slice(question ? 1 : 0)) {
+    const { place, trail } = state
+    const kept = place.kind === 'answer' ? [...place.kept, place.draft] : []
+    const menu = { ...FIRST_MENU, kept, question: place.question }
+    const way = [...trail, place, ...(kept.length > 0 ? [menu] : [])]
+    state = yield* answered(goTo(state, { ...menu, kind: 'answer', draft: draftAt(state, menu, change) }, way))
+  }
+  return state
+}
+
+function* open(origin: WhatIfOrigin, baseline: Baseline, start: WhatIfStart): Sliced<WhatIfTransition> {
+  const questions = baseline.whatIfs
+  const learnersRuns = new WhatIfRuns(yield* replayBaseline(baseline), origin)
+  const own = origin.page && questions.length > 0 ? yield* ownBaselineOf(origin.page) : baseline
+  const isOwn = formatWhatIfCode(own, null, []) === formatWhatIfCode(baseline, null, [])
+  const pagesRuns = isOwn ? learnersRuns : new WhatIfRuns(yield* replayBaseline(own), origin)
+  const answer = yield* learnersRuns.answerTo([], null).wait()
+  const state: OpenWhatIf = {
+    phase: 'open',
+    origin,
+    learnersRuns,
+    pagesRuns,
+    hasOtherStory: !isOwn && !isSameStory(learnersRuns.before, pagesRuns.before),
+    questions,
+    seenQuestions: [],
+    place: FIRST_MENU,
+    trail: [],
+    field: null,
+    answer,
+    nextAnswer: null,
+    run: answer.run,
+    view: 'picture',
+  }
+  // The menu would otherwise work out all the offers within one frame.
+  for (const verb of VERBS) {
+    verb.subjects(learnersRuns.before)
+    yield
+  }
+  if (typeof start === 'string') {
+    const listed = openVerb(state, VERBS.find(({ key }) => key === start)!)
+    return { ...listed, state: { ...listed.state, trail: [] } }
+  }
+  if (!('ask' in start)) return { state: yield* withChangesMade(state, start) }
+  const question = questions.find(({ ask }) => ask === start.ask)
+  return question ? { state: openQuestion(state, question, 'watching'), focus: 'stage' } : { state }
+}
+
+export const openWhatIf = (origin: WhatIfOrigin, baseline: Baseline, start: WhatIfStart = []): WhatIfState => ({
+  phase: 'opening',
+  origin,
+  opening: new SharedWork(open(origin, baseline, start)),
+})
+
+/** One for each choice. */
+export const listedResultsOf = memoizeLast(
+  (runs: WhatIfRuns, { kept, choices }: ListPlace): readonly SharedWork<ListedResult>[] =>
+    choices.map(({ draft }) => runs.resultOf([...kept, draft].flatMap(changeOf))),
+  ([, a], [, b]) => a.choices === b.choices,
 )
 
-/** The nearest to the chosen value comes first, because it is on the screen and likely to be chosen next. */
-const nextOutcomeOf = (state: OpenWhatIf): SharedWork<unknown> | undefined =>
-  worksOfRow(state, chosenRowOf(state)).find(({ result }) => result === undefined)
+/** The nearest to the cursor comes first, because it is on the screen. */
+const nextResultOf = (state: OpenWhatIf): SharedWork<unknown> | undefined => {
+  const { place } = state
+  if (!isList(place)) return undefined
+  const missing = [...listedResultsOf(runsOf(state), place).entries()].filter(([, work]) => work.result === undefined)
+  return missing.sort(([a], [b]) => Math.abs(a - place.cursor) - Math.abs(b - place.cursor))[0]?.[1]
+}
 
-export const areOutcomesComplete = (state: OpenWhatIf): boolean => nextOutcomeOf(state) === undefined
-
-export const isWhatIfPlaying = (state: WhatIfState): boolean =>
-  state.phase === 'open' && state.nextAnswer === null && isPlaying(state.answer.run)
+export const isWhatIfPlaying = (state: WhatIfState): boolean => state.phase === 'open' && isPlaying(state.run)
 
 export const isWhatIfComputing = (state: WhatIfState): boolean => {
   if (state.phase === 'opening' || state.nextAnswer !== null) return true
-  return isPlaying(state.answer.run) ? isComputing(state.answer.run) : !areOutcomesComplete(state)
+  return isPlaying(state.run) ? isComputing(state.run) : nextResultOf(state) !== undefined
 }
 
-export const withRun = (state: OpenWhatIf, run: StageRun): OpenWhatIf => ({
-  ...state,
-  answer: { ...state.answer, run },
-})
+/** Goes to the end of the run, and shows what a question has held back. */
+export const finishPlaying = (state: OpenWhatIf): WhatIfTransition =>
+  state.place.kind === 'watching'
+    ? { state: goTo(state, { ...state.place, kind: 'answer' }), focus: 'prose' }
+    : { state: { ...state, run: state.answer.run } }
 
 /** Returns the same state if a slice has left nothing new to show. */
-export const tickWhatIf = (state: WhatIfState, elapsedMs: number): WhatIfState => {
+export const tickWhatIf = (state: WhatIfState, elapsedMs: number): ScreenTransition<WhatIfState> => {
   if (state.phase === 'opening') {
     state.opening.advance()
-    return state.opening.result ?? state
+    return state.opening.result ?? { state }
   }
-  const { nextAnswer, answer } = state
-  if (nextAnswer === null && isPlaying(answer.run)) return withRun(state, tickStageRun(answer.run, elapsedMs))
-  const work = nextAnswer ?? nextOutcomeOf(state)
+  if (isPlaying(state.run)) {
+    const run = tickStageRun(state.run, elapsedMs)
+    if (isAtFinalMoment(run)) return finishPlaying(state)
+    return { state: { ...state, run: isPlaying(run) ? run : playStageRun(run) } }
+  }
+  const { nextAnswer } = state
+  const work = nextAnswer ?? nextResultOf(state)
   work?.advance()
-  if (work?.result === undefined) return state
-  return nextAnswer?.result
-    ? { ...state, answer: nextAnswer.result, nextAnswer: null }
-    : { ...state, filledCount: state.filledCount + 1 }
+  if (work?.result === undefined) return { state }
+  return { state: nextAnswer?.result ? withAnswer(state, nextAnswer.result) : { ...state } }
 }

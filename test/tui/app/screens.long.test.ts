@@ -83,7 +83,7 @@ const SCREENS: { readonly [name: string]: (trial: Trial) => Trial } = {
     page(trial, 1)
       .press('w space')
       .play(() => true),
-  'a what-if': trial => page(trial, 1).press('w').play().press('& right down'),
+  'a what-if': trial => page(trial, 1).press('w').play().press('& k enter down'),
   'a goal': trial => page(trial, 2),
   'a goal with a tip': trial => page(trial, 2).press('t'),
   'a prediction': trial => page(trial, 3),
@@ -139,7 +139,7 @@ const never = (): never => {
 const plainRows = (trial: Trial): readonly string[] => trial.rows.map(stripVTControlCharacters)
 
 /** Any other ellipsis marks a text that was cut. */
-const OPEN_ENDED = /(What if|and also|two machines|a message|a switch)…/g
+const OPEN_ENDED = /(What if|and also)…/g
 
 const misfits = (trial: Trial): readonly string[] => {
   const { size, terminalSize } = trial.model

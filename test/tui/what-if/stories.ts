@@ -5,9 +5,9 @@ import { runToCompletion } from '../../../src/kernel/sliced.ts'
 import { parseChange } from '../../../src/lab/language/change.ts'
 import { resolveLabWithBuiltIns } from '../../../src/lab/tasks/lab-evaluator.ts'
 import { changeOf, rowsOf } from '../../../src/lab/what-if/draft.ts'
-import { subjectsOf } from '../../../src/lab/what-if/offers/subjects.ts'
+import { subjectsOnPage, VERBS } from '../../../src/lab/what-if/offers/subjects.ts'
 import { replayBaseline } from '../../../src/lab/what-if/replay.ts'
-import { isScreenComputing, pushScreen } from '../../../src/tui/app/model.ts'
+import { pushScreen } from '../../../src/tui/app/model.ts'
 import { originOfPage } from '../../../src/tui/what-if/origins.ts'
 import { openWhatIf } from '../../../src/tui/what-if/what-if-state.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
@@ -24,18 +24,22 @@ export const storiesOf = id => {
   }))
 }
 
-/** As a learner makes one, with a random value in each row. `wanted` narrows the row "what". Null if none fits. */
+const WITH_MAP = { keys: [], hasMap: true, names: () => false }
+
+/** As a learner makes one: a verb, an object, and a value in each row. `wanted` narrows "how". Null if none fits. */
 export const randomChange = (before, choices, wanted = () => true) => {
-  const subjects = subjectsOf(before)
-  const offers = subjects.flatMap(subject => subject.actions.filter(wanted).map(action => ({ subject, action })))
-  if (offers.length === 0) return null
-  const who = choices.of([...new Set(offers.map(({ subject }) => subject.who))])
-  const { subject, action } = choices.of(offers.filter(offer => offer.subject.who === who))
+  const lists = VERBS.map(verb =>
+    subjectsOnPage(verb, before, WITH_MAP).flatMap(subject =>
+      subject.actions.filter(wanted).map(action => ({ subject, action })),
+    ),
+  ).filter(({ length }) => length > 0)
+  if (lists.length === 0) return null
+  const { subject, action } = choices.of(choices.of(lists))
   const draft = { subject, action, values: action.parameters.map(({ values }) => choices.of(values)) }
-  return { draft, rows: rowsOf(subjects, draft), change: changeOf(draft) }
+  return { draft, rows: rowsOf(draft), change: changeOf(draft) }
 }
 
-/** `change` is as for `--what-if`. The list of other values has no outcomes yet, each of which takes a run. */
+/** `change` is as for `--what-if`. Without one, the screen has the questions and the verbs. */
 export const answeredTrial = (id, pageId, change, size = undefined) => {
   const lesson = bundledCourse.lesson(id)
   const index = lesson.pages.findIndex(page => page.id === pageId)
@@ -50,11 +54,4 @@ export const answeredTrial = (id, pageId, change, size = undefined) => {
 
 export const answeredScreen = (...options) => answeredTrial(...options).rows.join('\n')
 
-/** With the outcomes in the list, for a test that reads them or rules out a text anywhere on the screen. */
-export const whatIfTrial = (...options) => {
-  const trial = answeredTrial(...options)
-  while (isScreenComputing(trial.model)) trial.send({ type: 'tick', elapsedMs: 0 })
-  return trial
-}
-
-export const whatIfScreen = (...options) => whatIfTrial(...options).rows.join('\n')
+export const whatIfScreen = answeredScreen

@@ -1,4 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest'
+import { formatChange } from '../../../src/lab/language/change.ts'
+import { resolveLabWithBuiltIns } from '../../../src/lab/tasks/lab-evaluator.ts'
 import { currentScreen, pushScreen, withWorkshopRole } from '../../../src/tui/app/model.ts'
 import { updateApp } from '../../../src/tui/app/update.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
@@ -8,6 +10,7 @@ import { bundledCourse } from '../../support/bundled-course.ts'
 import { readCourse } from '../../support/read-course.ts'
 import { shareRuns } from '../../support/shared-runs.ts'
 import { keyMessage, Trial } from '../app/trial.ts'
+import { answeredTrial } from './stories.ts'
 
 beforeAll(shareRuns)
 
@@ -18,6 +21,11 @@ const answered = (...options) => {
   for (let stops = 0; stops < 10 && trial.play().lesson.task.kind === 'predict'; stops++) trial.press('enter')
   return trial.play()
 }
+
+const paid = (...options) =>
+  new Trial(bundledCourse, ...options).openPage('start/one-click', 'alice-pays').press('w').play().press('d').play()
+const changeIn = trial => formatChange(trial.screen.state.answer.after.change)
+const type = (trial, typed) => trial.press([...typed].map(key => (key === ' ' ? 'space' : key)).join(' '))
 
 describe('opening', () => {
   it("is closed until a prediction is answered, where it may be meant as AZERTY's 1", () => {
@@ -34,25 +42,42 @@ describe('opening', () => {
     expect(text(trial.press('&'))).toMatch(/What if…[\s\S]*Alice clicks Pay/)
   })
 
-  it("starts with the page's suggestion, and compares the two runs", () => {
-    const trial = answered()
-    expect(text(trial)).toContain('& What if n5 crashes too?')
-    trial.press('&')
-    expect(trial.words).toMatch(/who n5 what crashes/)
-    expect(trial.words).toMatch(/Only Bob → Neither of them/)
+  it('keeps the questions and the letters back while the goal is open', () => {
+    const trial = new Trial(bundledCourse).openPage('start/one-click', 'alice-pays').press('w').play()
+    expect(trial.press('k').words).toContain('To ask what if, press &.')
+    expect(trial.press('&').words).toMatch(/^What if… › k kill/)
+  })
+
+  it('asks for the answer first if a verb is pressed on an open prediction', () => {
+    expect(atHotel().press('p').words).toContain('Answer first, then ask what if.')
+  })
+
+  it.each([
+    ['k', 'Which machine crashes?'],
+    ['p', 'What is cut off?'],
+    ['d', 'Which message is lost?'],
+    ['h', 'What never happens?'],
+  ])('goes straight from a page to the list of %s, and back', (key, title) => {
+    const trial = answered().press(key)
+    expect(trial.words).toContain(title)
+    expect(trial.press('escape').screen.kind).toBe('lesson')
+  })
+
+  it('leaves a letter to the page that shows it', () => {
+    expect(paid().press('d').screen.kind).toBe('lesson')
   })
 
   it('returns to the page as it was, and saves nothing', () => {
     const trial = answered()
     const [rows, events] = [trial.rows, trial.events.length]
-    trial.press('& right down right space').play().press('escape')
+    trial.press('& k enter right space').play().press('escape escape escape')
     expect(trial.rows).toEqual(rows)
     expect(trial.events).toHaveLength(events)
   })
 
   it("works in somebody else's course, whose files know nothing of it", () => {
     const trial = new Trial(readCourse('test/trial-course')).press('escape').choose('sandbox').choose('raft')
-    expect(trial.press('enter enter 1').play().press('& right').words).toMatch(/who n1 what crashes/)
+    expect(trial.press('enter enter 1').play().press('& k enter').words).toContain('What if n1 crashes?')
   })
 
   it("is among a sandbox's actions", () => {
@@ -68,64 +93,146 @@ describe('opening', () => {
     const trial = new Trial(bundledCourse)
     trial.model = pushScreen(trial.model, opened[0])
     expect(text(trial)).toContain('Who gets the room')
-    expect(trial.choose('who-gets-the-room').words).toContain('Only Bob')
+    expect(trial.choose('who-gets-the-room').words).toContain('Or try your own')
     expect(trial.press('escape').screen.kind).toBe('what-if-pages')
   })
 })
 
-describe('the rows', () => {
-  it('take a change back with u', () => {
-    const trial = answered().press('& u')
-    expect(trial.words).toContain('choose with →')
+describe('a question', () => {
+  it('is played before its results and its reason are shown', () => {
+    const trial = paid().press('&')
+    const [{ why }] = trial.screen.state.questions
+    expect(changeIn(trial)).toBe('')
+    expect(trial.words).toContain('› 1 the shop never retries?')
+    expect(trial.press('enter').words).not.toContain('Alice pays')
+    expect(trial.play().words).toMatch(/Alice pays:? \$60 (→ )?\$30/)
+    expect(trial.words).toContain(why)
+    expect(text(trial)).toMatch(/- +1\.0\d (The bank takes|No answer|◆ Alice paid)/)
+  })
+
+  it('leads to the next with enter, and after the last to the verbs', () => {
+    const trial = paid().press('&')
+    for (const { ask } of trial.screen.state.questions) expect(trial.press('enter enter').words).toContain(ask)
+    expect(trial.press('enter').words).toContain('› k kill')
+  })
+
+  it("has its author's reason only while no row is changed", () => {
+    const trial = paid().press('& 1 enter down')
+    const [{ why }] = trial.screen.state.questions
+    expect(trial.press('right').words).not.toContain(why)
+    expect(trial.press('left').words).toContain(why)
+  })
+
+  it("runs on the page's story, and says so if the learner's is another", () => {
+    expect(paid().press('& 1 enter').words).not.toContain('not yours')
+    const trial = paid().press('w').play().press('& 1 enter')
+    expect(trial.words).toMatch(/not yours.*Alice pays:? \$60/)
+    expect(trial.press('k enter').words).toMatch(/Alice pays:? \$90/)
+  })
+
+  it('is answered anew when its lab is saved', () => {
+    const trial = paid().press('& 1 enter')
+    const saved = JSON.stringify(bundledCourse.lesson('start/one-click')).replace(
+      '"shop.retries=0"',
+      '"shop.retries=1"',
+    )
+    const lesson = JSON.parse(saved.replace('never retries?', 'retries once?'))
+    const lessons = [{ lesson, lab: resolveLabWithBuiltIns(lesson.lab) }]
+    trial.send({ type: 'course-changed', course: bundledCourse.index, labs: [], lessons })
+    expect(trial.words).toContain('What if the shop retries once?')
+    expect(changeIn(trial)).toBe('shop.retries=1')
+  })
+})
+
+describe("one's own change", () => {
+  it('has each object with its result, and the picture follows the cursor', () => {
+    const trial = answered().press('k down down')
+    expect(trial.words).toMatch(/n1 Bob, as before n2 Bob, as before › n3 nobody n4 nobody n5 nobody/)
+    expect(text(trial)).toContain('n3 crashes')
+  })
+
+  it("takes a value from a row's list with enter, but not with escape", () => {
+    const trial = answered().press('k enter')
+    expect(changeIn(trial.press('enter down escape'))).toMatch(/^crash/)
+    expect(changeIn(trial.press('enter down enter'))).toMatch(/^pause/)
+    expect(trial.press('escape').words).toContain('Which machine')
+  })
+
+  it('can have three parts, which u takes back one by one', () => {
+    const trial = answered().press('k enter up up enter k enter up up enter k enter')
+    expect(trial.words).toContain('What if n1 crashes, and n2 crashes, and n3 crashes?')
+    expect(trial.words).not.toContain('and also')
+    expect(trial.press('u').words).toContain('What if n1 crashes, and n2 crashes?')
+    expect(changeIn(trial.press('u u'))).toBe('')
     expect(trial.press('u').words).toContain('There is no change to take back.')
   })
 
-  it.each(['down', 'enter'])('take the first change in the list with %s, if nobody is chosen yet', key => {
-    expect(answered().press(`& u ${key}`).words).toContain('› who n1 what crashes')
+  it('can lose a message that only an earlier change brings about', () => {
+    const trial = paid({ columns: 120, rows: 40 }).press('& 2 enter up up enter d')
+    expect(trial.words).toContain("shop's 3rd request")
   })
 
-  it('do not offer → while it steps through time', () => {
-    const trial = answered().press('& u up')
-    expect(trial.words).toContain('who nobody yet')
-    expect(trial.press('down').words).toContain('› who choose with →')
+  it('is shared as a code that opens with its rows', async () => {
+    const trial = answered().press('k down down enter right')
+    const { words } = trial
+    const { opened } = await netsplit(['lab', trial.press('y').copied], { terminal: true })
+    const other = new Trial(bundledCourse)
+    other.model = pushScreen(other.model, opened[0])
+    expect(other.press('down up').words.split('|')[0]).toBe(words.replace('& other what-ifs ', '').split('|')[0])
   })
 
-  it('take up to three changes', () => {
-    const trial = answered().press('& up up right right up up right right right')
-    expect(trial.screen.state.kept).toHaveLength(2)
-    expect(text(trial)).not.toContain('and also')
+  it('steps through the run on the time bar', () => {
+    const trial = answered().press('k enter up')
+    const { nowUs } = trial.screen.state.run.session
+    expect(trial.press('left left').screen.state.run.session.nowUs).toBeLessThan(nowUs)
+    expect(text(trial).match(/› \w+/g)).toEqual(['› time'])
   })
 
-  it('take any typed number, in a unit of choice', () => {
-    const trial = answered().press('& down down 1 . 2 5 s enter')
-    expect(trial.screen.state.answer.key).toBe('crash(n5)@1250')
-    expect(trial.press('7 5 0 m s enter').screen.state.answer.key).toBe('crash(n5)@750')
-  })
-
-  it('refuse a value with its reason, and keep the last answer', () => {
-    const trial = answered().press('& down down 9 9 9 9 h')
-    expect(trial.words).toContain('A time can be simulated only up to')
-    expect(trial.screen.state.answer.key).toBe('crash(n5)@9999')
-  })
-
-  it('list the values of the chosen row, each with its outcome', () => {
-    expect(answered({ columns: 120, rows: 40 }).press('&').words).toContain(
-      'n1 crashes Only Bob n2 crashes Only Bob n3 crashes Neither of them n4 crashes Neither of them › n5 crashes',
-    )
-  })
-
-  it('change at once, before the run is simulated', () => {
-    const [model] = updateApp(answered().press('& down').model, keyMessage('right'))
+  it('changes its row at once, before the run is simulated', () => {
+    const [model] = updateApp(answered().press('k enter').model, keyMessage('right'))
     expect(currentScreen(model).state).toMatchObject({
-      draft: { action: { label: 'freezes' } },
+      place: { draft: { action: { label: 'freezes' } } },
       nextAnswer: expect.anything(),
     })
   })
 })
 
+describe('a typed value', () => {
+  const atTimeout = () => answeredTrial('start/one-click', 'alice-pays', 'alice.timeoutMs=200')
+
+  it.each([
+    ['500 ms', 500],
+    ['1,000', 1000],
+    ['2minutes', 120_000],
+    ['1,5 S', 1500],
+    ['.3s', 300],
+  ])('%s is %i ms, also when pasted', (typed, ms) => {
+    for (const trial of [type(atTimeout(), typed), atTimeout().send({ type: 'paste', text: `${typed}\n` })]) {
+      expect(trial.words).toMatch(/Read as [\d ]+ms/)
+      expect(changeIn(trial.press('enter'))).toBe(`alice.timeoutMs=${ms}`)
+    }
+  })
+
+  it.each([
+    ['-5', 'cannot be negative'],
+    ['2m', 'several ways'],
+    ['3 quid', 'does not fit'],
+    ['1-2', 'a single number'],
+  ])('%s is refused with a reason', (typed, reason) => {
+    const trial = type(atTimeout(), typed).press('enter')
+    expect(trial.words).toContain(reason)
+    expect(trial.press('escape').words).toContain('‹ 200 ms ›')
+    expect(trial.quit).toBe(false)
+  })
+
+  it('can be begun in a list', () => {
+    expect(changeIn(type(answered().press('k enter down enter'), '1.25').press('enter'))).toBe('crash(n1)@1250')
+  })
+})
+
 describe('the picture', () => {
   it('shows a dead machine, and leaves out the notes of the page', () => {
-    expect(text(answered().press('&'))).toMatch(/╭─* ?n5[\s\S]*dead/)
+    expect(text(answered().press('k up'))).toMatch(/╭─* ?n5[\s\S]*dead/)
   })
 
   it('labels a person by their latest request, on a page too', () => {
@@ -139,31 +246,43 @@ describe('the picture', () => {
 
 describe('other screens', () => {
   it.each([
+    [60, 18],
     [80, 24],
-    [120, 40],
-  ])('fits %i x %i in each view', (columns, rows) => {
-    const trial = answered({ columns, rows }).press('&')
-    for (const key of ['down', 'down', 'tab', 'tab', 'tab']) {
-      expect(trial.press(key).rows.length).toBeLessThanOrEqual(rows)
+    [100, 14],
+    [160, 16],
+    [200, 55],
+  ])('at %i x %i keep one cursor in sight, and enter passes no word of a reason', (columns, rows) => {
+    const trial = answeredTrial('start/one-click', 'alice-pays', '', { columns, rows })
+    for (const keys of ['up', 'n up', 'enter', 'enter', 'k enter down', 'down down enter']) {
+      expect(text(trial.press(keys)).match(/^ +› /gm)).toHaveLength(1)
       expect(Math.max(...trial.rows.map(row => stringWidth(row)))).toBeLessThanOrEqual(columns)
+    }
+    trial.press('& enter')
+    for (const { why } of trial.screen.state.questions) {
+      let read = ''
+      for (trial.play(); trial.screen.state.place.kind === 'answer'; trial.press('enter')) read += text(trial)
+      expect(why.split(' ').filter(word => !read.includes(word))).toEqual([])
     }
   })
 
   it('is plain ASCII in ASCII', () => {
-    const trial = answered(undefined, createTheme({ colour: false, unicode: false })).press('&')
-    expect(text(trial)).toContain('Neither of them')
-    expect(text(trial)).toMatch(/^[\n -~]*$/)
+    const trial = answered(undefined, createTheme({ colour: false, unicode: false }))
+    expect(text(trial.press('&'))).toContain('What if...')
+    for (const key of ['p', 'n', 'enter']) expect(text(trial.press(key))).toMatch(/^[\n -}]*$/)
   })
 
-  it('is read out in sentences', () => {
-    const trial = answered(undefined, createTheme({ colour: false, unicode: true, screenReader: true })).press('&')
-    expect(text(trial)).toMatch(/Only Bob before, now\s+Neither of them/)
-    expect(text(trial)).toContain('n1 crashes: Only Bob')
+  it('is read out in sentences, without a run to wait for', () => {
+    const trial = answered(undefined, createTheme({ colour: false, unicode: true, screenReader: true })).press('k up')
+    expect(text(trial)).toContain('n1: Bob, as before')
+    expect(text(trial.press('enter'))).toContain('Bob before, now nobody')
+    expect(text(trial)).toContain('No longer happens: ')
+    expect(trial.press('& 1').screen.state.place.kind).toBe('answer')
   })
 
-  it('opens on the projector', () => {
+  it('plays a question on the projector, and then turns to its answer', () => {
     const trial = answered()
     trial.model = withWorkshopRole(trial.model, 'instructor')
-    expect(trial.press('&').words).toContain('Neither of them')
+    expect(text(trial.press('& 1'))).toContain('who has the room?')
+    expect(trial.play().words).toContain('Confirmed to')
   })
 })

@@ -1,7 +1,10 @@
+import { groupBy } from '../../../kernel/group-by.ts'
 import type { NodeId } from '../../../kernel/ids.ts'
 import { memoizeWeakly } from '../../../kernel/memoize-last.ts'
 import type { MessageRecord } from '../../../kernel/trace.ts'
 import type { NodeSpec } from '../../../sim/spec.ts'
+import { displayNameOf } from '../../story/narrate-run.ts'
+import { partyOf } from '../people-outcomes.ts'
 import type { Replay } from '../replay.ts'
 import { requestsAfterSetup } from '../requests.ts'
 
@@ -36,3 +39,17 @@ export const castOf = memoizeWeakly((before: Replay): Cast => {
     messages: [...sent.values()].filter(({ from, to }) => members.has(from) && members.has(to)),
   }
 })
+
+/** A machine, a person, or all the members of a crowd. */
+export interface Party {
+  readonly name: string
+  readonly nodes: readonly [NodeSpec, ...NodeSpec[]]
+  readonly ids: readonly NodeId[]
+}
+
+export const partiesOf = (before: Replay): readonly Party[] => {
+  const nameOf = ({ id, kind }: NodeSpec): string => (kind === 'client' ? partyOf : displayNameOf)(before.lab, id)
+  return [...groupBy(castOf(before).nodes, node => (node.kind === 'client' ? nameOf(node) : node)).values()].map(
+    nodes => ({ name: nameOf(nodes[0]), nodes, ids: nodes.map(({ id }) => id) }),
+  )
+}

@@ -1,41 +1,90 @@
-import { groupBy } from '../../../kernel/group-by.ts'
 import type { NodeId } from '../../../kernel/ids.ts'
-import { displayNameOf } from '../../story/narrate-run.ts'
+import type { MessageRecord } from '../../../kernel/trace.ts'
 import { latencyOfLink } from '../numbers.ts'
-import { partyOf } from '../people-outcomes.ts'
+import { isOverridden } from '../overrides.ts'
 import type { Replay } from '../replay.ts'
-import { castOf } from './cast.ts'
+import { castOf, type Party, partiesOf } from './cast.ts'
 import { faultAction } from './machines.ts'
+import { momentToStrike } from './moments.ts'
 import { numberAction } from './number-actions.ts'
-import type { Subject } from './offer.ts'
+import type { Action, Subject } from './offer.ts'
 import { amountParameter } from './parameters.ts'
 
-/** The pairs that exchange messages. The members of a crowd count as one. */
-export const linkSubjects = (before: Replay): readonly Subject[] => {
-  const { lab, spec } = before.view
-  const { nodes, messages } = castOf(before)
-  const talks = new Set(messages.flatMap(({ from, to }) => [`${from} ${to}`, `${to} ${from}`]))
-  const parties = [
-    ...groupBy(nodes, ({ id, kind }) => (kind === 'client' ? partyOf(lab, id) : displayNameOf(lab, id))),
-  ].map(([name, members]) => ({ name, ids: members.map(({ id }): NodeId => id) }))
-  return parties.flatMap((left, index) =>
-    parties.slice(index + 1).flatMap((right): readonly Subject[] => {
-      if (!left.ids.some(a => right.ids.some(b => talks.has(`${a} ${b}`)))) return []
-      const link = { sides: [left.ids, right.ids], oneWay: false }
-      const actions = [
-        faultAction(before, {
-          label: 'are cut off from each other',
-          command: () => ({ verb: 'cut', ...link }),
-        }),
-        faultAction(before, {
-          label: 'lose messages',
-          amount: amountParameter('how many', 'share', 0.3),
-          command: loss => ({ verb: 'link', ...link, set: { loss } }),
-        }),
-        numberAction(`${left.ids}|${right.ids}`, latencyOfLink(spec, left.ids[0]!, right.ids[0]!)),
-      ]
-      const name = `${left.name} and ${right.name}`
-      return [{ who: 'two machines', which: name, name, actions }]
+type Sides = readonly [readonly NodeId[], readonly NodeId[]]
+
+const crosses = ([left, right]: Sides, { from, to }: MessageRecord): boolean =>
+  (left.includes(from) && right.includes(to)) || (left.includes(to) && right.includes(from))
+
+const isUsed = (before: Replay, sides: Sides): boolean => castOf(before).messages.some(one => crosses(sides, one))
+
+/** `sides` is how the commands name the links between `ends`. */
+const faultActions = (
+  before: Replay,
+  name: string,
+  cutLabel: string,
+  ends: Sides,
+  sides: readonly (readonly NodeId[])[] = ends,
+): readonly Action[] => {
+  const moment = momentToStrike(before, message => crosses(ends, message))
+  return [
+    faultAction(before, name, { label: cutLabel, moment, command: () => ({ verb: 'cut', sides, oneWay: false }) }),
+    faultAction(before, name, {
+      label: 'loses messages',
+      moment,
+      amount: amountParameter('share', 'share', 0.3),
+      command: loss => ({ verb: 'link', sides, oneWay: false, set: { loss } }),
     }),
-  )
+  ]
+}
+
+const distanceActions = (before: Replay, [left, right]: Sides, clause: Action['clause']): readonly Action[] => {
+  const latencies = right.map(other => latencyOfLink(before.view.spec, left[0]!, other))
+  const [longest] = latencies.toSorted((a, b) => Number(b.value) - Number(a.value))
+  const target = `${left}|${right}`
+  if (longest === undefined || isOverridden(before, target, longest)) return []
+  const isUniform = latencies.every(({ value }) => value === longest.value)
+  const action = numberAction(target, { ...longest, label: 'latency' }, isUniform)
+  return [{ ...action, label: 'is farther or nearer', clause }]
+}
+
+const subjectOfMachine = (before: Replay, { name, ids, nodes: [{ id, peers }] }: Party): Subject => {
+  const others = castOf(before).nodes.filter(other => other.id !== id)
+  // A replica keeps its own clients, as in the partitions of the lessons. Any other machine loses everybody.
+  const isReplica = isUsed(before, [ids, peers.filter(peer => peer !== id)])
+  const far = others.flatMap(other => (isReplica && other.kind === 'client' ? [] : other.id))
+  if (far.length === 0) return { label: name, actions: [] }
+  const partners = far.filter(other => isUsed(before, [ids, [other]]))
+  return {
+    label: name,
+    actions: [
+      ...faultActions(before, name, 'is cut off', [ids, far], isReplica ? [ids] : [ids, far]),
+      ...distanceActions(before, [ids, partners], ([latency]) => `${name} is ${latency} away`),
+    ],
+  }
+}
+
+const subjectOfLink = (before: Replay, left: Party, right: Party): Subject => {
+  const pair = `${left.name} and ${right.name}`
+  const sides: Sides = [left.ids, right.ids]
+  return {
+    label: [left, right].map(({ name }) => name.replace(/^the /, '')).join(' – '),
+    actions: [
+      ...faultActions(before, `the link between ${pair}`, 'is cut', sides),
+      ...distanceActions(before, sides, ([latency]) => `${pair} are ${latency} apart`),
+    ],
+  }
+}
+
+/** Each machine, and then each pair that exchanges messages. */
+export const linkSubjects = (before: Replay): readonly Subject[] => {
+  const parties = partiesOf(before)
+  return [
+    ...parties.filter(({ nodes }) => nodes[0].kind === 'server').map(party => subjectOfMachine(before, party)),
+    ...parties.flatMap((left, index) =>
+      parties
+        .slice(index + 1)
+        .filter(right => isUsed(before, [left.ids, right.ids]))
+        .map(right => subjectOfLink(before, left, right)),
+    ),
+  ]
 }

@@ -6,8 +6,12 @@ import type { Action } from './offer.ts'
 /** Where the steps of a number that is turned off begin. */
 const USUAL_VALUES: { readonly [Name in RunNumber['unit']]?: number } = { ms: 500, share: 0.2, bytesPerS: 1e6, us: 100 }
 
-/** `target` is as in `NumberEdit`. */
-export const numberAction = (target: string, number: RunNumber): Action => {
+/** `target` is as in `NumberEdit`. Unless `isUniform`, some of it has another value than `number`. */
+export const numberAction = (
+  target: string,
+  number: RunNumber,
+  isUniform = true,
+): Pick<Action, 'parameters' | 'change'> => {
   const { name, label, unit, zero } = number
   const current = Number([number.value].flat()[0])
   const around = current || (USUAL_VALUES[unit] ?? 4)
@@ -18,11 +22,9 @@ export const numberAction = (target: string, number: RunNumber): Action => {
     .sort((a, b) => a - b)
   const twice = values.find(value => value >= 2 * current && value > 0)
   return {
-    label,
-    isNumber: true,
     parameters: [
       {
-        row: unit === 'count' ? 'how many' : unit === 'ms' ? 'how long' : 'how much',
+        row: label,
         kind: 'other',
         values,
         initial:
@@ -31,13 +33,13 @@ export const numberAction = (target: string, number: RunNumber): Action => {
               ? 1
               : around
             : (twice ?? values.findLast(value => value !== current) ?? current),
-        original: formatNumber(number, number.value),
+        ...(isUniform && { original: formatNumber(number, number.value) }),
         unit,
         whyRefused,
         describe: value => formatNumber(number, inFormOf(number, value)),
       },
     ],
     change: ([value = current]) =>
-      isSameJson(inFormOf(number, value), number.value) ? [] : [{ kind: 'number', target, name, value }],
+      isUniform && isSameJson(inFormOf(number, value), number.value) ? [] : [{ kind: 'number', target, name, value }],
   }
 }

@@ -1,7 +1,7 @@
 import type { Unit } from '../../../kernel/units.ts'
 import type { Change } from '../../language/change.ts'
 
-/** A row of a change's sentence that has a number behind it, such as "when" or "how much". */
+/** A row of a change that has a number behind it, such as "when" or "by". */
 export interface Parameter {
   readonly row: string
   /** A `moment` and a `length` are the start and the duration of a fault. */
@@ -15,20 +15,17 @@ export interface Parameter {
   readonly unit?: Unit
   readonly allowsNegative?: boolean
   describe(value: number): string
-  /** For a narrow list (default: `describe`). */
-  describeBriefly?(value: number): string
   /** Why a typed value cannot be run, or null. */
   whyRefused?(value: number): string | null
 }
 
 /** What can happen to a subject. */
 export interface Action {
-  /** Completes the subject's name, as in `crashes`, or names one of its numbers. */
+  /** Tells it from the subject's other actions, as in `crashes`. */
   readonly label: string
-  /** Takes the label's place before a value, as in `lasts 5 s`. */
-  readonly phrase?: string
-  readonly isNumber?: boolean
   readonly parameters: readonly Parameter[]
+  /** Completes "What if". `texts` describe the parameters' values. */
+  clause(texts: readonly string[]): string
   /**
    * `values` has one number for each parameter. A run code holds only the change, and `find-draft.ts` finds its rows
    * again if each value is one of the parameter's own, one of the first six numbers in the change, or a positive
@@ -37,13 +34,21 @@ export interface Action {
   change(values: readonly number[]): Change
 }
 
-/** A machine, a person or anything else that a change can be about. */
+/** What the learner has in front of them on the page. */
+export interface PageContents {
+  readonly keys: readonly string[]
+  readonly hasMap: boolean
+  /** Whether the page's text or one of its pictures has this name. */
+  names(name: string): boolean
+}
+
+/** A machine, a request or anything else that a change can be about. */
 export interface Subject {
-  /** As the subject of a sentence. */
-  readonly name: string
-  /** The value of the row "who": its name, or that of its group. */
-  readonly who: string
-  /** Tells apart the subjects with the same `who`, such as the messages. */
-  readonly which?: string
+  /** Its entry in a verb's list, where it stands for its first action with the initial values. */
+  readonly label: string
+  /** The name of the row that chooses among the actions (default `how`). */
+  readonly actionRow?: string
   readonly actions: readonly Action[]
+  /** A higher rank comes earlier in the list, and null leaves the subject out (default 0). */
+  rankOn?(page: PageContents): number | null
 }

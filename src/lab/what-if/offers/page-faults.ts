@@ -10,6 +10,7 @@ import { type Replay, storyOf } from '../replay.ts'
 import { stepsOf } from '../steps.ts'
 import { isBookkeeping, sceneOf, tellCommand } from '../tell-command.ts'
 import { castOf } from './cast.ts'
+import { momentOfStory } from './moments.ts'
 import type { Action, Subject } from './offer.ts'
 import { amountParameter, commandAt, FOR_EVER, lengthParameter, typicalMsOf } from './parameters.ts'
 import { type DoneStep, movingActions, replacing, toldApartByTime, visibleStepsOf } from './story-steps.ts'
@@ -37,7 +38,7 @@ const faultsOf = (before: Replay): readonly PageFault[] => {
   return faults
 }
 
-const lengthActions = (before: Replay, [step, end]: PageFault): readonly Action[] => {
+const lengthActions = (before: Replay, [step, end]: PageFault, name: string): readonly Action[] => {
   const { do: command } = step.command
   const repair = end?.command.do ?? repairOf(command)
   if (repair === null) return []
@@ -45,12 +46,12 @@ const lengthActions = (before: Replay, [step, end]: PageFault): readonly Action[
   const lengthMs = ownMs ?? (end ? (end.atUs - step.atUs) / 1000 : FOR_EVER)
   const around = lengthMs === FOR_EVER || lengthMs === 0 ? typicalMsOf(before) : lengthMs
   const describe = (ms: number): string => (ms === FOR_EVER ? 'to the end' : formatInUnit(ms, 'ms'))
-  const length = { ...lengthParameter(around, around), row: 'how long', describe }
+  const length = { ...lengthParameter(around, around), row: 'lasts', describe }
   const initial = lengthMs === FOR_EVER ? around : (length.values.findLast(ms => ms <= around / 2) ?? around)
   return [
     {
-      label: 'has another length',
-      phrase: 'lasts',
+      label: lengthMs === FOR_EVER ? 'is healed' : 'ends sooner or later',
+      clause: ([time]) => `${name} lasts ${time}`,
       parameters: [{ ...length, initial, original: length.describe(lengthMs) }],
       change: ([ms = 0]) => {
         if (ms === lengthMs) return []
@@ -92,17 +93,17 @@ const amountOf = (command: Command): Amount | null => {
   }
 }
 
-const amountActions = ([step]: PageFault): readonly Action[] => {
+const amountActions = ([step]: PageFault, name: string): readonly Action[] => {
   const amount = amountOf(step.command.do)
   if (amount === null || amount.value === 0) return []
   const { value, unit, allowsNegative = false } = amount
-  const sizes = amountParameter('how much', unit, Math.abs(value))
+  const sizes = amountParameter('amount', unit, Math.abs(value))
   const values = sizes.values.map(size => Math.sign(value) * size).sort((a, b) => a - b)
   const initial = Math.sign(value) * (sizes.values.findLast(size => size < Math.abs(value)) ?? Math.abs(value))
   return [
     {
-      label: 'has another amount',
-      phrase: 'amounts to',
+      label: 'is milder or worse',
+      clause: ([size]) => `${name} amounts to ${size}`,
       parameters: [{ ...sizes, values, initial, allowsNegative, original: sizes.describe(value) }],
       change: ([other = value]) => (other === value ? [] : replacing(step, { do: amount.with(other) })),
     },
@@ -125,7 +126,7 @@ const withVictim = (command: Command, node: string): Command => {
       : command
 }
 
-const victimActions = (before: Replay, fault: PageFault): readonly Action[] => {
+const victimActions = (before: Replay, fault: PageFault, name: string): readonly Action[] => {
   const { do: command } = fault[0].command
   const victim = victimOf(command)
   const others = castOf(before).nodes.flatMap(({ id, kind }) => (kind === 'server' && id !== victim ? id : []))
@@ -134,8 +135,8 @@ const victimActions = (before: Replay, fault: PageFault): readonly Action[] => {
   const describe = (index: number): string => displayNameOf(before.baseline.lab, nodeId(others[index]!))
   return [
     {
-      label: 'strikes another machine',
-      phrase: 'strikes',
+      label: 'strikes elsewhere',
+      clause: ([machine]) => `${name} strikes ${machine} instead`,
       parameters: [{ row: 'machine', kind: 'other', values: [...others.keys()], initial: 0, describe }],
       change: ([index = 0]) =>
         fault.flatMap(step => replacing(step, { do: withVictim(step.command.do, others[index]!) })),
@@ -143,8 +144,13 @@ const victimActions = (before: Replay, fault: PageFault): readonly Action[] => {
   ]
 }
 
-/** With more, they get a row of their own. */
-const MAX_NAMED_FAULTS = 3
+const NOUNS: { readonly [Verb in Command['verb']]?: string } = {
+  crash: 'the crash',
+  cut: 'the partition',
+  pause: 'the freeze',
+  slow: 'the slowdown',
+  clock: "the clock's error",
+}
 
 export const pageFaultSubjects = (before: Replay): readonly Subject[] => {
   const lab = sceneOf(before.baseline.lab, before.view.spec)
@@ -154,24 +160,34 @@ export const pageFaultSubjects = (before: Replay): readonly Subject[] => {
   const sentences = faults.map(([{ issued, command }]) => {
     // A key's sentence tells of everything that the key does.
     const isAlone = events.filter(other => other.issued === issued).length === 1
-    return `"${(isAlone && labKeyBindingOf(lab, issued.do)?.storyTextOverride) || tellCommand(lab, command.do)}"`
+    // The sentence for a delayed fault only announces it.
+    const isAtOnce = command.when === issued.when
+    return (isAlone && isAtOnce && labKeyBindingOf(lab, issued.do)?.storyTextOverride) || tellCommand(lab, command.do)
   })
   const names = toldApartByTime(
     sentences,
     faults.map(([step]) => step),
   )
-  return faults.map((fault, index) => ({
-    name: names[index]!,
-    ...(faults.length > MAX_NAMED_FAULTS
-      ? { who: 'an event of the page', which: names[index]! }
-      : { who: names[index]! }),
-    actions: [
-      { label: 'does not happen', parameters: [], change: () => fault.map(({ command }) => removed(command)) },
-      ...lengthActions(before, fault),
-      ...amountActions(fault),
-      // A message's fault is bound to that message, which no other moment has.
-      ...(fault[0].command.do.verb === 'message' ? [] : movingActions(before, fault, 'comes')),
-      ...victimActions(before, fault),
-    ],
-  }))
+  return faults.map((fault, index) => {
+    const { do: command } = fault[0].command
+    const isOnlyOfItsKind = faults.filter(([step]) => step.command.do.verb === command.verb).length === 1
+    const name = (isOnlyOfItsKind && NOUNS[command.verb]) || `"${names[index]}"`
+    const never: Action = {
+      label: 'never happens',
+      parameters: [],
+      clause: () => `${name} never happens`,
+      change: () => fault.map(step => removed(step.command)),
+    }
+    return {
+      label: names[index]!,
+      actions: [
+        never,
+        ...lengthActions(before, fault, name),
+        ...amountActions(fault, name),
+        // A message's fault is bound to that message, which no other moment has.
+        ...(command.verb === 'message' ? [] : movingActions(before, fault, `${name} comes`, momentOfStory(before))),
+        ...victimActions(before, fault, name),
+      ],
+    }
+  })
 }

@@ -1,140 +1,176 @@
-import { groupBy } from '../../../kernel/group-by.ts'
+import type { NodeId } from '../../../kernel/ids.ts'
+import type { Operation } from '../../../kernel/operation.ts'
 import { formatUsAsSeconds, msToUs, SECOND_MS } from '../../../kernel/time.ts'
-import type { NodeSpec } from '../../../sim/spec.ts'
+import type { LabKeyBinding } from '../../definition/lab.ts'
 import { added, removed } from '../../language/change.ts'
 import type { Command } from '../../language/command.ts'
+import { formatCommand } from '../../language/command-text.ts'
 import { resolveStaticEntry } from '../../language/node-set.ts'
-import { takesPlural } from '../../story/narrate-run.ts'
-import { numbersOfWorkload } from '../numbers.ts'
-import { partyOf } from '../people-outcomes.ts'
+import { displayNameOf, isImperative, takesPlural } from '../../story/narrate-run.ts'
 import { type Replay, storyOf } from '../replay.ts'
 import { hasNoRequests } from '../requests.ts'
+import { asClause, nameOfEnd } from '../tell-command.ts'
 import { castOf } from './cast.ts'
-import { commonNumberActions } from './machines.ts'
-import { numberAction } from './number-actions.ts'
-import type { Action, Subject } from './offer.ts'
-import { amountParameter, commandAt, momentOfStory } from './parameters.ts'
+import { endUsOf, INSTANT_US, momentToAsk } from './moments.ts'
+import type { Action, Parameter, Subject } from './offer.ts'
+import { amountParameter, commandAt } from './parameters.ts'
 import { type DoneStep, movingActions, replacing, toldApartByTime, visibleStepsOf } from './story-steps.ts'
 
 type Request = Extract<Command, { readonly verb: 'request' }>
 
+interface MadeRequest {
+  readonly step: DoneStep
+  readonly request: Request
+  readonly operations: readonly Operation[]
+  /** In the story's words, such as `Alice clicks Pay`. */
+  readonly deed: string
+}
+
 const MAX_REPEATS = 100
 
-const repeatActions = (before: Replay, { atUs }: DoneStep, request: Request): readonly Action[] => {
-  const moment = momentOfStory(before)
-  const [first = atUs / 1000 + 1, ...later] = moment.values.filter(ms => msToUs(ms) > atUs)
-  const whyRefused = (ms: number): string | null =>
-    msToUs(ms) < atUs
-      ? `the first request is only made at ${formatUsAsSeconds(atUs, 3)} s`
-      : (moment.whyRefused?.(ms) ?? null)
-  const count = amountParameter('how often', 'count', 3)
+const clientsOf = ({ lab }: Replay, { clients }: Request): readonly NodeId[] =>
+  clients.flatMap(entry => resolveStaticEntry(entry, lab.names) ?? [])
+
+/** Its initial value comes right after the end of `operations`. */
+const momentAfter = (before: Replay, operations: readonly Operation[]): Parameter => {
+  const moment = momentToAsk(before)
+  if (operations.length === 0) return moment
+  const endUs = Math.max(before.baseline.setupEndUs, ...operations.map(endUsOf))
+  const initial = Math.min((endUs + INSTANT_US) / 1000, ...moment.values.filter(ms => msToUs(ms) > endUs))
+  return { ...moment, initial, values: [...new Set([...moment.values, initial])].sort((a, b) => a - b) }
+}
+
+const repeatActions = (
+  before: Replay,
+  { step: { atUs }, request, operations, deed }: MadeRequest,
+): readonly Action[] => {
+  const after = momentAfter(before, operations)
+  const moment: Parameter = {
+    ...after,
+    values: after.values.filter(ms => msToUs(ms) > atUs),
+    whyRefused: ms =>
+      msToUs(ms) < atUs ? `the first request is only made at ${formatUsAsSeconds(atUs, 3)} s` : after.whyRefused!(ms),
+  }
+  // A write without a value would get a new one each time.
+  const input = operations.length === 1 ? operations[0]!.input : null
+  const isGenerated = request.value === undefined && request.kind !== 'add' && input !== null
+  const same = isGenerated ? { ...request, value: input } : request
+  const again = (label: string, clause: string, repeat: Request): Action => ({
+    label,
+    parameters: [moment],
+    clause: () => clause,
+    change: ([ms = 0]) => [added(commandAt(ms, repeat))],
+  })
+  const count: Parameter = {
+    ...amountParameter('repeats', 'count', 3),
+    whyRefused: times =>
+      Number.isInteger(times) && times >= 1 && times <= MAX_REPEATS
+        ? null
+        : `give a whole number from 1 to ${MAX_REPEATS}`,
+  }
   return [
+    again('again', `${deed} again`, same),
+    ...(isGenerated ? [again('again, a new value', `${deed}, and then changes it again`, request)] : []),
     {
-      label: 'asks again',
-      parameters: [{ ...moment, values: [first, ...later], initial: first, whyRefused }],
-      change: ([ms = 0]) => [added(commandAt(ms, request))],
-    },
-    {
-      label: 'asks again every second',
-      parameters: [
-        {
-          ...count,
-          describe: times => ['once', 'twice'][times - 1] ?? `${times} times`,
-          whyRefused: times =>
-            Number.isInteger(times) && times >= 1 && times <= MAX_REPEATS
-              ? null
-              : `give a whole number from 1 to ${MAX_REPEATS}`,
-        },
-      ],
+      label: 'every second',
+      parameters: [count],
+      clause: () => `${deed} again every second`,
       change: ([times = 0]) =>
-        Array.from({ length: times }, (_, k) => added(commandAt(atUs / 1000 + (k + 1) * SECOND_MS, request))),
+        Array.from({ length: times }, (_, k) => added(commandAt(atUs / 1000 + (k + 1) * SECOND_MS, same))),
     },
   ]
 }
 
-const amountActions = (step: DoneStep, request: Request): readonly Action[] => {
+const amountActions = ({ step, request }: MadeRequest): readonly Action[] => {
   const { kind, value } = request
   if (kind !== 'add' || typeof value !== 'number' || value === 0) return []
-  const amount = amountParameter('how much', 'count', 2 * Math.abs(value), Math.abs(value))
+  const amount = amountParameter('amount', 'count', 2 * Math.abs(value), Math.abs(value))
+  const original = amount.describe(Math.abs(value))
   return [
     {
-      label: 'asks with another amount',
-      parameters: [{ ...amount, original: amount.describe(Math.abs(value)) }],
+      label: 'another amount',
+      parameters: [{ ...amount, original }],
+      clause: ([size]) => `the amount is ${size} instead of ${original}`,
       change: ([size = 0]) =>
         size === Math.abs(value) ? [] : replacing(step, { do: { ...request, value: Math.sign(value) * size } }),
     },
   ]
 }
 
-/** The picture may show what the person did during the set-up, which stays. */
-const hasAskedInSetup = ({ view, baseline }: Replay, { clients }: Request): boolean =>
-  view.history.some(({ client, invokedUs }) => invokedUs < baseline.setupEndUs && clients.includes(client))
-
-const requestActions = (before: Replay, step: DoneStep, request: Request): readonly Action[] => [
-  ...repeatActions(before, step, request),
-  ...movingActions(before, [step], 'asks'),
-  {
-    label: hasAskedInSetup(before, request) ? 'does not ask this time' : 'does not ask',
-    parameters: [],
-    change: () => [removed(step.command)],
-  },
-  ...amountActions(step, request),
-]
-
-const inPlural = (action: Action): Action => ({ ...action, label: action.label.replace(/^(ask|do)e?s/, '$1') })
-
-const subjectsOfParty = (before: Replay, who: string, nodes: readonly NodeSpec[]): readonly Subject[] => {
-  const { lab } = before.baseline
-  const includesOne = (clients: readonly string[]): boolean => nodes.some(({ id }) => clients.includes(id))
-  const numbers = [
-    ...lab.workloads
-      .filter(({ clients }) => includesOne(clients))
-      .flatMap(workload =>
-        numbersOfWorkload(workload, before.view.spec).map(number => numberAction(workload.name, number)),
-      ),
-    ...commonNumberActions(before, nodes),
-  ]
-  const requests = visibleStepsOf(before).flatMap(step => {
-    const { do: command } = step.command
-    const isTheirs =
-      command.verb === 'request' &&
-      includesOne(command.clients.flatMap(entry => resolveStaticEntry(entry, lab.names) ?? []))
-    return isTheirs ? { step, request: command } : []
-  })
-  const numbered = (index: number): string => `request ${index + 1} of ${requests.length}`
-  const sentences = requests.map(({ step: { atUs } }, index) => {
-    if (requests.filter(({ step }) => step.atUs === atUs).length > 1) return numbered(index)
-    const line = storyOf(before).find(
-      one =>
-        one.kind === 'invocation' &&
-        one.atUs <= atUs &&
-        atUs <= (one.end ?? one).atUs &&
-        one.arrows.some(({ from }) => includesOne([from])),
-    )
-    // Where a request is only an order to act, the story tells the action.
-    const [action, other] = storyOf(before).filter(one => one.atUs === atUs && one.kind === 'machine')
-    if (!line && action && !other && hasNoRequests(before)) return `"${action.text}"`
-    return line?.end === undefined && line ? `"${line.text}"` : numbered(index)
-  })
-  const names = toldApartByTime(
-    sentences,
-    requests.map(({ step }) => step),
+const deedOf = (before: Replay, { atUs }: DoneStep, request: Request, isAlone: boolean): string => {
+  const clients = clientsOf(before, request)
+  const lines = storyOf(before).filter(line => line.atUs === atUs && !line.end)
+  const asked = lines.filter(
+    ({ kind, arrows }) => kind === 'invocation' && arrows.some(one => clients.includes(one.from)),
   )
-  if (requests.length === 0) return [{ who, name: who, actions: numbers }]
-  return requests.map(({ step, request }, index) => ({
-    who,
-    name: who,
-    ...(requests.length > 1 && { which: names[index]! }),
-    actions: [
-      ...requestActions(before, step, request).map(action => (takesPlural(lab, who) ? inPlural(action) : action)),
-      ...numbers,
-    ],
-  }))
+  // Where a request is only an order to act, the story tells the action.
+  const acted = lines.filter(({ kind }) => kind === 'invocation' || (kind === 'machine' && hasNoRequests(before)))
+  const [line, other] = asked.length > 0 || !isAlone ? asked : acted
+  if (line && !other && !asClause(line.text).startsWith('"')) return asClause(line.text)
+  const who = nameOfEnd(before.lab, request.clients)
+  return `${who} ${clients.length > 1 || takesPlural(before.lab, who) ? 'ask' : 'asks'}`
 }
 
+const requestsOfStory = (before: Replay): readonly MadeRequest[] => {
+  const made = visibleStepsOf(before).flatMap(step => {
+    const { do: request } = step.command
+    return request.verb === 'request' ? { step, request } : []
+  })
+  return made.flatMap(({ step, request }) => {
+    const clients = clientsOf(before, request)
+    const operations = before.view.history.filter(
+      ({ client, invokedUs, key }) => invokedUs === step.atUs && key === request.key && clients.includes(client),
+    )
+    const isAlone = made.every(other => other.step === step || other.step.atUs !== step.atUs)
+    return operations.length === 0 ? [] : { step, request, operations, deed: deedOf(before, step, request, isAlone) }
+  })
+}
+
+/** A key of the lab that only makes requests, and none that the story has already. */
+const subjectOfKey = (before: Replay, key: LabKeyBinding, made: readonly MadeRequest[]): readonly Subject[] => {
+  const { lab, view } = before
+  const requests = key.commands.flatMap(({ do: command }) => (command.verb === 'request' ? command : []))
+  const clients = requests.flatMap(request => clientsOf(before, request))
+  const isNew = requests.some(one => !made.some(({ request }) => formatCommand(request) === formatCommand(one)))
+  if (!isNew || requests.length < key.commands.length || !clients.every(id => view.clients.includes(id))) return []
+  const deed = isImperative(key.label)
+    ? `you ${key.label}`
+    : key.label.includes(':')
+      ? `you add "${key.label}"`
+      : key.label
+  const hasKnownData = requests.every(request => view.history.some(op => op.key === request.key))
+  const action: Action = {
+    label: deed,
+    parameters: [momentAfter(before, made.at(-1)?.operations ?? [])],
+    clause: () => deed,
+    change: ([ms = 0]) => [added(commandAt(ms, { verb: 'key', key: key.letter }))],
+  }
+  const rankOn: Subject['rankOn'] = page => {
+    const isDrawn = (client: NodeId): boolean =>
+      page.hasMap || page.names(displayNameOf(lab, client)) || castOf(before).nodes.some(({ id }) => id === client)
+    return page.keys.includes(key.letter) || (hasKnownData && clients.every(isDrawn)) ? 0 : null
+  }
+  return [{ label: key.label, actions: [action], rankOn }]
+}
+
+/** Each request of the story, and then the others that the lab's keys make. */
 export const peopleSubjects = (before: Replay): readonly Subject[] => {
-  const clients = castOf(before).nodes.filter(({ kind }) => kind === 'client')
-  return [...groupBy(clients, ({ id }) => partyOf(before.baseline.lab, id))].flatMap(([who, nodes]) =>
-    subjectsOfParty(before, who, nodes),
+  const made = requestsOfStory(before)
+  const names = toldApartByTime(
+    made.map(({ deed }) => deed),
+    made.map(({ step }) => step),
   )
+  const ofStory = made.map((one, index): Subject => {
+    const { step, deed } = one
+    const never: Action = {
+      label: 'not at all',
+      parameters: [],
+      clause: () => `"${deed}" never happens`,
+      change: () => [removed(step.command)],
+    }
+    const moved = movingActions(before, [step], deed, momentToAsk(before, step.atUs))
+    const [again, ...repeats] = repeatActions(before, one)
+    return { label: `${names[index]} again`, actions: [again!, ...moved, never, ...repeats, ...amountActions(one)] }
+  })
+  return [...ofStory, ...before.lab.keys.flatMap(key => subjectOfKey(before, key, made))]
 }

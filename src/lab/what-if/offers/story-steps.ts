@@ -4,8 +4,8 @@ import type { Command, ScheduledCommand } from '../../language/command.ts'
 import { resolveStaticEntry } from '../../language/node-set.ts'
 import type { Replay } from '../replay.ts'
 import { type Step, stepsOf } from '../steps.ts'
-import type { Action } from './offer.ts'
-import { amountParameter, momentOfStory, toldApart, typicalMsOf } from './parameters.ts'
+import type { Action, Parameter } from './offer.ts'
+import { amountParameter, toldApart, typicalMsOf } from './parameters.ts'
 
 export interface DoneStep extends Step {
   readonly atUs: number
@@ -29,7 +29,7 @@ export const visibleStepsOf = ({ view, baseline }: Replay): readonly DoneStep[] 
 }
 
 export const toldApartByTime = (names: readonly string[], steps: readonly DoneStep[]): readonly string[] =>
-  toldApart(names, index => `, at ${formatUsAsSeconds(steps[index]!.atUs)} s`)
+  toldApart(names, index => ` (${formatUsAsSeconds(steps[index]!.atUs)} s)`)
 
 export const replacing = (step: Step, command: Partial<ScheduledCommand>): Change => [
   removed(step.command),
@@ -39,15 +39,15 @@ export const replacing = (step: Step, command: Partial<ScheduledCommand>): Chang
 const shifted = (steps: readonly DoneStep[], byUs: number): Change =>
   byUs === 0 ? [] : steps.flatMap(step => replacing(step, { when: { type: 'at', atUs: step.atUs + byUs } }))
 
-/** `steps` move together, such as a fault and its repair. `verb` begins the labels. */
+/** `steps` move together, such as a fault and its repair. `deed` tells of them, as in `n1 crashes`. */
 export const movingActions = (
   before: Replay,
   steps: readonly [DoneStep, ...DoneStep[]],
-  verb: string,
+  deed: string,
+  moment: Parameter,
 ): readonly Action[] => {
   const [{ atUs }] = steps
-  const moment = momentOfStory(before)
-  const delay = amountParameter('how much', 'ms', typicalMsOf(before))
+  const delay = amountParameter('by', 'ms', typicalMsOf(before))
   // A step that waits for something goes on waiting for it.
   const delayed = (step: DoneStep, byUs: number): Change => {
     const { when } = step.command
@@ -57,12 +57,14 @@ export const movingActions = (
   }
   return [
     {
-      label: `${verb} later`,
+      label: 'later',
+      clause: ([time]) => `${deed} ${time} later`,
       parameters: [delay],
       change: ([ms = 0]) => (ms === 0 ? [] : steps.flatMap(step => delayed(step, msToUs(ms)))),
     },
     {
-      label: `${verb} at another time`,
+      label: 'at another time',
+      clause: ([time]) => `${deed} ${time}`,
       parameters: [
         { ...moment, initial: moment.values.find(ms => Math.abs(msToUs(ms) - atUs) > 1000) ?? moment.initial },
       ],

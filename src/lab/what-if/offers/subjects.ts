@@ -3,49 +3,80 @@ import type { Replay } from '../replay.ts'
 import { linkSubjects } from './links.ts'
 import { machineSubjects } from './machines.ts'
 import { messageSubjects } from './messages.ts'
-import type { Subject } from './offer.ts'
+import type { PageContents, Subject } from './offer.ts'
 import { pageFaultSubjects } from './page-faults.ts'
 import { peopleSubjects } from './people.ts'
+import { settingSubjects } from './settings.ts'
 
-const switchSubjects = ({ baseline, view }: Replay): readonly Subject[] =>
-  baseline.switches.map(({ name: knob, label, values }) => {
-    const current = values.findIndex(({ name }) => name === view.initialSettings[knob])
-    const describe = (index: number): string => values[index]!.label
-    const value = {
-      row: 'value',
-      kind: 'other' as const,
-      values: [...values.keys()],
-      initial: (current + 1) % values.length,
-      original: describe(current),
-      describe,
-    }
-    return {
-      who: 'a switch',
-      which: label,
-      name: `the switch "${label}"`,
-      actions: [
-        {
-          label: 'has another value',
-          phrase: 'is set to',
-          parameters: [value],
-          change: ([index = current]) =>
-            index === current ? [] : [{ kind: 'switch', knob, value: values[index]!.name }],
-        },
-      ],
-    }
-  })
+/** One's own change begins with one of these. */
+export interface Verb {
+  readonly key: string
+  readonly label: string
+  /** The heading of its list. */
+  readonly question: string
+  readonly whyEmpty: string
+  /** Whether it only adds faults, and so can also aim at what an earlier change has brought about. */
+  readonly addsFaults?: true
+  subjects(story: Replay): readonly Subject[]
+}
 
-/** In the order of the row "who". */
-const KINDS_OF_SUBJECT = [
-  machineSubjects,
-  peopleSubjects,
-  pageFaultSubjects,
-  linkSubjects,
-  messageSubjects,
-  switchSubjects,
+export const VERBS: readonly Verb[] = [
+  {
+    key: 'k',
+    label: 'kill or freeze a machine',
+    question: 'Which machine crashes?',
+    whyEmpty: 'No machine takes part in this story.',
+    addsFaults: true,
+    subjects: memoizeWeakly(machineSubjects),
+  },
+  {
+    key: 'p',
+    label: 'partition the network',
+    question: 'What is cut off?',
+    whyEmpty: 'This story has no network.',
+    addsFaults: true,
+    subjects: memoizeWeakly(linkSubjects),
+  },
+  {
+    key: 'd',
+    label: 'drop or delay a message',
+    question: 'Which message is lost?',
+    whyEmpty: 'This story shows no single message that arrives.',
+    addsFaults: true,
+    subjects: memoizeWeakly(messageSubjects),
+  },
+  {
+    key: 'h',
+    label: 'heal or move the fault',
+    question: 'What never happens?',
+    whyEmpty: 'This story has no fault of its own to heal.',
+    subjects: memoizeWeakly(pageFaultSubjects),
+  },
+  {
+    key: 'n',
+    label: 'change a number',
+    question: 'Which number changes?',
+    whyEmpty: 'This story has no number to change.',
+    subjects: memoizeWeakly(settingSubjects),
+  },
+  {
+    key: 'a',
+    label: 'have somebody act',
+    question: 'Who does what?',
+    whyEmpty: 'Nobody makes single requests in this story.',
+    subjects: memoizeWeakly(peopleSubjects),
+  },
 ]
 
-/** Everything that can be changed in a story. */
-export const subjectsOf = memoizeWeakly((before: Replay): readonly Subject[] =>
-  KINDS_OF_SUBJECT.flatMap(subjects => subjects(before)).filter(({ actions }) => actions.length > 0),
-)
+/** Everything that can be changed in a story, whatever its page shows. */
+export const subjectsOf = (before: Replay): readonly Subject[] => VERBS.flatMap(({ subjects }) => subjects(before))
+
+export const subjectsOnPage = (verb: Verb, story: Replay, page: PageContents): readonly Subject[] =>
+  verb
+    .subjects(story)
+    .flatMap(subject => {
+      const rank = subject.rankOn ? subject.rankOn(page) : 0
+      return rank === null || subject.actions.length === 0 ? [] : { subject, rank }
+    })
+    .sort((a, b) => b.rank - a.rank)
+    .map(({ subject }) => subject)

@@ -1,0 +1,82 @@
+import type { ListedResult } from '../../player/what-if-runs.ts'
+import { fitToWidth, type Line, line, lineWidth } from '../line.ts'
+import type { LineBlock } from '../prose/line-blocks.ts'
+import { withUnitsKept } from '../prose/prose-lines.ts'
+import { sanitizeLine } from '../sanitize.ts'
+import type { Style, Theme } from '../theme.ts'
+import { indentLines, wrapAfterPrefix, wrapToWidth } from '../wrap-text.ts'
+import type { ListPlace } from './place.ts'
+
+export const pointer = (isChosen: boolean, { glyph }: Theme): Line =>
+  line(isChosen ? `${glyph.pointer} ` : '  ', 'accent')
+
+/** For text that may come from a lab's file. */
+export const words = (text: string, style?: Style): Line => withUnitsKept(line(sanitizeLine(text), style))
+
+export const widthOfAll = (lines: readonly Line[]): number => Math.max(0, ...lines.map(lineWidth))
+
+/** As many entries around the cursor as fit, and a row that counts the others. */
+export const entriesInView = (entries: readonly LineBlock[], cursor: number, rows: number): LineBlock => {
+  if (entries.flat().length <= rows) return entries.flat()
+  const fits = (first: number, end: number): boolean => entries.slice(first, end).flat().length < rows
+  const chosen = Math.min(cursor, entries.length - 1)
+  let [first, end] = [chosen, chosen + 1]
+  if (end < entries.length && fits(first, end + 1)) end++
+  while (first > 0 && fits(first - 1, end)) first--
+  while (end < entries.length && fits(first, end + 1)) end++
+  const counts = [first > 0 && `↑ ${first} more`, end < entries.length && `↓ ${entries.length - end} more`]
+  return [...entries.slice(first, end).flat(), line(`  ${counts.filter(Boolean).join('   ')}`, 'dim')]
+}
+
+/** The first result, unless no choice changes it and some choice changes another. */
+const headingOf = (listed: readonly (ListedResult | undefined)[]): string => {
+  const all = listed.flatMap(results => (typeof results === 'object' ? [...results.entries()] : []))
+  const [[, result] = []] = all.sort(([a, one], [b, other]) => Number(other.differs) - Number(one.differs) || a - b)
+  return result?.label ?? ''
+}
+
+const resultLine = (results: ListedResult | undefined, heading: string, isBrief: boolean): Line => {
+  if (typeof results !== 'object') return line(results ?? '...', 'dim')
+  const result = results.find(({ label }) => label === heading) ?? results.find(({ differs }) => differs)
+  if (!result?.differs) return words(isBrief || !result ? 'as before' : `${result.now}, as before`, 'dim')
+  return words(result.label === heading ? result.now : `${result.label}: ${result.now}`, 'highlight')
+}
+
+const GAP_COLUMNS = 2
+const MIN_LABEL_COLUMNS = 12
+
+/** The results stand in a column if there is room, and otherwise at the right edge. */
+export const choiceEntries = (
+  { choices, cursor }: ListPlace,
+  results: readonly (ListedResult | undefined)[],
+  columns: number,
+  theme: Theme,
+): { readonly header: LineBlock; readonly entries: readonly LineBlock[] } => {
+  const heading = headingOf(results)
+  const labels = choices.map(({ label }, index) => words(label, index === cursor ? 'strong' : 'plain'))
+  const named = labels.map((label, index) => [...pointer(index === cursor, theme), ...label])
+  const textsOf = (isBrief: boolean): readonly Line[] => results.map(result => resultLine(result, heading, isBrief))
+  const title = [words(heading, 'dim')]
+  if (theme.screenReader) {
+    // Each result that came in would have the list read out again.
+    const texts = results.includes(undefined) ? [] : textsOf(false)
+    return { header: title, entries: texts.map((text, index) => [[...named[index]!, ...line(': '), ...text]]) }
+  }
+  const needed = widthOfAll(named) + GAP_COLUMNS
+  const fitting = [false, true].map(textsOf).find(texts => needed + widthOfAll([...title, ...texts]) <= columns)
+  if (fitting) {
+    const start = Math.max(needed, Math.min(MIN_LABEL_COLUMNS, columns - widthOfAll([...title, ...fitting])))
+    const entries = fitting.map((text, index) => [[...fitToWidth(named[index]!, start, theme), ...text]])
+    return { header: indentLines(title, start), entries }
+  }
+  const atRight = (text: Line): LineBlock =>
+    wrapToWidth(text, columns - 2 * GAP_COLUMNS).flatMap(row => indentLines([row], columns - lineWidth(row)))
+  const entries = textsOf(true).map((text, index) => {
+    const name = wrapAfterPrefix(pointer(index === cursor, theme), labels[index]!, columns)
+    const start = columns - lineWidth(text)
+    return lineWidth(name.at(-1)!) + GAP_COLUMNS <= start
+      ? name.with(-1, [...fitToWidth(name.at(-1)!, start, theme), ...text])
+      : [...name, ...atRight(text)]
+  })
+  return { header: title.flatMap(atRight), entries }
+}

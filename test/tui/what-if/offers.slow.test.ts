@@ -1,0 +1,100 @@
+import { expect, it } from 'vitest'
+import { formatChange } from '../../../src/lab/language/change.ts'
+import { chosenRowOf } from '../../../src/tui/what-if/place.ts'
+import { answeredScreen, answeredTrial } from './stories.ts'
+
+const open = (page, change = '') => answeredTrial(...page.split(' '), change)
+const labelsIn = trial => trial.screen.state.place.choices.map(({ label }) => label)
+const changeIn = trial => formatChange(trial.screen.state.answer.after.change)
+
+const choose = (page, verb, label) => {
+  const trial = open(page).press(verb)
+  const index = labelsIn(trial).findIndex(one => one.includes(label))
+  expect(index, labelsIn(trial).join('\n')).toBeGreaterThanOrEqual(0)
+  return trial.press(`${'down '.repeat(index)}enter`)
+}
+
+it.each([
+  ['start/one-click alice-pays', 'a', 'clicks Pay', 'down left left', /^add\(alice charged 30\)@100\d/],
+  ['start/one-click alice-pays', 'n', "shop's timeout", '3 enter', /^shop.timeoutMs=3000$/],
+  ['pacelc/latency-or-consistency one-nil', 'a', 'Bob', 'right down 5 0 m s enter', /^without\(read\(bob.* read\(bob/],
+  ['pacelc/latency-or-consistency one-nil', 'p', 'Berlin – Chicago', 'left down 5 enter', /^n1\|n3.latencyMs=5$/],
+  ['base/conflict-resolution the-newest-cart', 'h', 'clock', 'right right down 1 s enter', /stepMs=1000\)/],
+  ['challenges/physical-clocks the-older-write-wins', 'h', 'n1', 'right right down 1 h enter', /stepMs=3600000\)/],
+  ['failures/too-late which-platform', 'h', 'freezes', 'right down 2 s enter', /pause\(trains 2000\)/],
+  ['fallacies/backoff exponential-backoff', 'h', 'goes down', 'right down 3 0 s enter', /restart\(api\)@30000/],
+  ['challenges/crashed-or-slow how-long-to-wait', 'n', 'heartbeats', '. 2 s enter', /Ms=200$/],
+  ['cap/partition-tolerance the-line-is-repaired', 'a', 'Alice: $20', 'left', /^\w@/],
+  ['onward/transactions one-step-at-a-time', 'd', '"cancel"', 'down', /^drop\(agency>airline#2\)/],
+])('%s: %s on "%s" can ask a learner\'s question', (page, verb, label, keys, change) => {
+  const trial = choose(page, verb, label).press(keys)
+  expect(changeIn(trial)).toMatch(change)
+})
+
+it('begins a fault in the middle of the work, and names that moment by the story', () => {
+  const trial = choose('onward/transactions both-or-neither', 'k', 'agency').press('down')
+  expect(chosenRowOf(trial.screen.state.place).text).toMatch(/^after .* vote yes$/)
+})
+
+it("names a crowd's moments by their time", () => {
+  const trial = choose('challenges/containing-failure a-bookshop', 'k', 'reviews').press('down')
+  expect(chosenRowOf(trial.screen.state.place).text).toMatch(/^at [3-6] s$/)
+})
+
+it("repeats a request after the first one's answer, with the same value", () => {
+  const { after } = choose('cap/consistency the-wrong-gate', 'a', 'Alice').screen.state.answer
+  const [first, second] = after.view.history.filter(({ client }) => client === 'alice').slice(-2)
+  expect(second.input).toBe(first.input)
+  expect(second.invokedUs).toBeGreaterThan(first.returnedUs)
+})
+
+it('lets two people ask at the same instant', () => {
+  const trial = choose('base/conflict-resolution two-changes', 'a', 'Bob').press('right right down right')
+  const { history } = trial.screen.state.answer.after.view
+  const [alice, bob] = ['alice', 'bob'].map(name => history.findLast(({ client }) => client === name))
+  expect(bob.invokedUs).toBe(alice.invokedUs)
+})
+
+it('grows a crowd by its rate, for as long as before', () => {
+  const { before, after } = choose('start/why-distribute a-shop-on-television', 'n', 'request rate').screen.state.answer
+  const [old, now] = [before, after].map(({ view }) => view.history)
+  expect(now.length).toBeGreaterThanOrEqual(2 * old.length)
+  expect(now.at(-1).invokedUs / old.at(-1).invokedUs).toBeCloseTo(1, 0)
+})
+
+it("does not offer a store's R if every reader has its own, and remarks on it", () => {
+  const trial = open('pacelc/why-it-matters an-old-like-harms-nobody', 'n1,n2,n3.r=3')
+  expect(trial.screen.state.answer.remarks.join()).toContain('their own setting for copies per read (R)')
+  expect(labelsIn(trial.press('n')).filter(label => label.startsWith('copies per read'))).toEqual([])
+})
+
+it('remarks on a latency that the story sets itself', () => {
+  const { remarks } = open('start/one-click a-slow-answer', 'shop|bank.latencyMs=50').screen.state.answer
+  expect(remarks.join()).toContain('sets a latency of its own')
+})
+
+const wide = { columns: 120, rows: 40 }
+const listOf = (lesson, page, verb) => answeredTrial(lesson, page, '', wide).press(verb).words
+
+it('a list shows the result that its choices change', () => {
+  expect(listOf('challenges/non-determinism', 'nothing-broke', 'k')).toMatch(/Alice.* n1 gives up/)
+})
+
+it('does not name a fault after the requests that its key also makes', () => {
+  expect(listOf('fallacies/secure', 'stop-the-copies', 'h')).toContain('The clock of Alice')
+})
+
+it('names only the machines of the page in its faults', () => {
+  expect(listOf('failures/crash', 'pull-the-plug', 'h')).toContain('n1, n2 and n3 crash')
+})
+
+it('gives the unused rows of a tall path to the story', () => {
+  const screen = answeredScreen('scaling/caching', 'delete-the-entry', 'drop(bob>cache#2)@when(sent bob>cache#2)')
+  expect(screen).toContain('+ new')
+})
+
+it('offers no rate limit for a machine that only receives', () => {
+  const words = listOf('fallacies/bandwidth', 'two-in-the-morning', 'n')
+  expect(words).toContain('rate limit')
+  expect(words).not.toContain("vault's rate limit")
+})
