@@ -4,124 +4,175 @@ items:
   - id: retries-in-layers
     kind: case
     page: reliable/27-calls-27-charges
+    assumed: Each layer assumed that failures are so rare that a retry costs nothing.
     reasoning: true
     misconceptions: [retries-cost-nothing]
   - id: late-first-attempt
     kind: case
     page: reliable/charge-her-once
+    explainedIn: challenges/unreliable-network/when-to-send-again
+    underMore: true
+    assumed: The script assumed that the network delivers a request promptly or never.
     reasoning: true
     misconceptions: [no-answer-means-not-done]
   - id: after-the-freeze
     kind: case
     standIn: true
     page: reliable/a-queue-that-keeps-growing
+    explainedIn: failures/too-late/a-server-that-says-no
+    difficulty: hard
+    assumed: The callers assumed that any fault is brief, so that a retry will work.
     reasoning: true
     misconceptions: [retries-cost-nothing]
   - id: round-trips
     kind: case
     standIn: true
     page: latency/how-big-a-batch
+    difficulty: easy
+    assumed: The page assumed that a round trip takes no time.
     reasoning: true
     misconceptions: [remote-calls-are-like-local-calls]
   - id: waiting-workers
     kind: case
     page: latency/a-thousand-prices
+    explainedIn: challenges/containing-failure/the-failure-spreads
+    assumed: Whoever sized the pool assumed that a query takes next to no time.
     reasoning: true
     misconceptions: [remote-calls-are-like-local-calls]
   - id: two-caches
     kind: case
     page: latency/an-old-price
+    explainedIn: none
+    difficulty: easy
+    assumed: The app assumed that a price reaches it from the database without delay.
     reasoning: true
     misconceptions: [a-cache-hears-of-changes]
   - id: a-little-too-much
     kind: case
     page: bandwidth/small-messages-wait-too
+    explainedIn: failures/too-late/a-server-that-says-no
+    difficulty: hard
+    assumed: The service assumed that the link can carry whatever it queues.
     reasoning: true
     misconceptions: [full-lines-are-only-slow]
   - id: long-pipe
     kind: case
     page: bandwidth/choose-a-window
+    difficulty: hard
+    assumed: You assumed that one connection can carry any amount of data per second.
     reasoning: true
     misconceptions: [bandwidth-shortens-the-trip]
   - id: behind-the-backup
     kind: case
     standIn: true
     page: bandwidth/busy-but-no-queue
+    difficulty: hard
+    assumed: The backup assumed that the link has room for whatever it sends.
     reasoning: true
     misconceptions: [other-traffic-does-not-matter]
   - id: replay-window
     kind: case
     page: secure/stop-the-copies
+    assumed: A bank without such a rule assumes that nobody records its traffic.
     reasoning: true
     misconceptions: [signed-means-new]
   - id: unchecked-certificate
     kind: case
     standIn: true
     page: secure/check-who-answers
+    explainedIn: fallacies/secure/it-no-longer-fits
+    assumed: The app assumed that nobody on the network would pose as the bank.
     reasoning: true
     misconceptions: [encrypted-means-safe]
   - id: move-an-address
     kind: case
     standIn: true
     page: topology/the-old-answer-lives-on
+    assumed: Each client assumes that the service stays put until the TTL runs out.
     reasoning: true
     misconceptions: [dns-changes-at-once]
   - id: failing-fast
     kind: case
     page: topology/remedies
+    explainedIn: none
+    difficulty: hard
+    assumed: The proxy assumed that its four servers would stay at their addresses.
     reasoning: true
     misconceptions: [healthy-means-working]
   - id: one-more-server
     kind: case
     page: topology/remedies
+    explainedIn: scaling/sharding/most-keys-move
+    difficulty: hard
+    assumed: The app assumed that the number of servers would never change.
     reasoning: true
     misconceptions: [only-the-new-share-moves]
   - id: somebody-elses-proxy
     kind: case
     page: administrator/four-owners
+    explainedIn: fallacies/reliable/27-calls-27-charges
+    difficulty: easy
+    assumed: You assumed that nobody else can add retries to the path of your calls.
     reasoning: true
     misconceptions: [no-answer-means-not-done]
   - id: late-partner
     kind: case
     standIn: true
     page: administrator/old-and-new-side-by-side
+    explainedIn: fallacies/administrator/change-without-a-gap
+    difficulty: hard
+    assumed: The plan assumed that one schedule can control two companies.
     reasoning: true
     misconceptions: [all-can-switch-at-once]
   - id: compress-next-door
     kind: case
     standIn: true
     page: transport-cost/cheap-and-slow
+    assumed: You assumed that packing data for the network costs nothing.
     reasoning: true
     misconceptions: [packing-data-is-free]
   - id: bill-for-zones
     kind: case
     page: transport-cost/a-cent-on-each-side
+    explainedIn: none
+    assumed: Picking a random server assumes that traffic between zones is free.
     reasoning: true
     misconceptions: [traffic-inside-the-cloud-is-free]
   - id: small-replies
     kind: case
     page: transport-cost/send-less
+    underMore: true
+    difficulty: easy
+    assumed: The tills assumed that a call costs nothing beyond the data in it.
     reasoning: true
     misconceptions: [only-the-content-is-sent]
   - id: quiet-connection
     kind: case
     page: homogeneous/the-firewall-forgot-her
+    difficulty: hard
+    assumed: The app assumed that all networks keep an idle connection equally long.
     reasoning: true
     misconceptions: [same-protocol-same-behaviour]
   - id: sticky-version
     kind: case
     page: homogeneous/version-skew
+    explainedIn: none
+    assumed: The new app assumed that all servers run the same version.
     reasoning: true
     misconceptions: [both-ends-have-the-same-version]
   - id: large-replies
     kind: case
     standIn: true
     page: homogeneous/only-large-packets-are-lost
+    assumed: The server assumed that every path carries packets of the same size.
     reasoning: true
     misconceptions: [ping-proves-the-path]
 
   - id: ask-before-retry
     page: reliable/charge-her-once
+    explainedIn: fallacies/reliable/to-remember
+    underMore: true
+    assumed: The shop assumed that the network delivers a request promptly or never.
     kind: single
     reasoning: true
     misconceptions: [no-answer-means-not-done]
@@ -140,6 +191,9 @@ items:
         why: The bank already has the payment, so it answers yes, however late its first reply is.
   - id: locked-row
     page: latency/a-thousand-prices
+    explainedIn: none
+    difficulty: hard
+    assumed: The app assumed that the round trips under its lock take no time.
     kind: estimate
     reasoning: true
     stem: Each order for a concert locks the same database row, and holds the lock for four round trips between app and database. The database moves, and a round trip grows from 0.5 ms to 25 ms. You raise the app's threads from 20 to 200. How many orders a second go through?
@@ -152,6 +206,8 @@ items:
     high: The threads cannot overlap their waits, because they all need the same lock.
   - id: image-to-all
     page: bandwidth/remedies
+    explainedIn: none
+    assumed: The build server assumed that its one link has room for any number of copies.
     kind: single
     reasoning: true
     misconceptions: [parallel-copies-are-faster]
@@ -170,6 +226,8 @@ items:
         misconception: compression-always-helps
   - id: unsigned-webhook
     page: secure/check-who-answers
+    explainedIn: none
+    assumed: The code assumed that no attacker would simply leave out the signature.
     kind: line
     language: ts
     reasoning: true
@@ -197,6 +255,9 @@ items:
         why: The order's number can be trusted if the request is genuine. The fault is that nothing made sure of that.
   - id: link-preview
     page: behind-the-firewall/one-is-enough
+    explainedIn: none
+    difficulty: hard
+    assumed: The admin page assumed that any request from inside the network is safe.
     kind: line
     language: ts
     reasoning: true
@@ -222,6 +283,9 @@ items:
         why: Her site redirects to the admin page, which your server can reach. Follow no redirects, or check each new address.
   - id: partner-refuses
     page: administrator/four-owners
+    explainedIn: none
+    difficulty: easy
+    assumed: You assumed that only you and the partner can change the path.
     kind: single
     reasoning: true
     misconceptions: [no-deployment-means-no-change]
@@ -247,6 +311,9 @@ items:
         why: Only calls from .9 fail, and the partner accepts only addresses on its list. A third team changed your path, and told neither of you.
   - id: not-yet-valid
     page: administrator/four-owners
+    explainedIn: none
+    difficulty: hard
+    assumed: The API assumed that whoever sets your clock also sets the provider's.
     kind: single
     reasoning: true
     misconceptions: [synchronised-means-equal]
@@ -271,6 +338,8 @@ items:
         why: That could accept a token a little too long, but would not refuse a new one.
   - id: hit-rate
     page: transport-cost/do-not-send-it-twice
+    explainedIn: none
+    assumed: Watching only the hit rate assumes that the bytes of a rare miss are free.
     kind: single
     reasoning: true
     misconceptions: [hit-rate-shows-the-saving]
@@ -293,6 +362,9 @@ items:
         why: Its 200 misses cost 2,000 MB a day, so this saves 500 MB. A hit rate counts requests, but the bill counts bytes.
   - id: signed-bytes
     page: homogeneous/bytes-are-not-letters
+    explainedIn: none
+    difficulty: hard
+    assumed: The code assumed that every library writes JSON in the same way.
     kind: line
     language: ts
     reasoning: true
@@ -318,6 +390,8 @@ items:
 
   - id: nightly-backup
     page: bandwidth/small-messages-wait-too
+    difficulty: easy
+    assumed: The backup assumed that the link has room for whatever it sends.
     kind: single
     stem: Calls between two sites take 5 ms, but 900 ms while your backup runs. The servers are idle. Which fallacy is behind it?
     options:
@@ -330,6 +404,8 @@ items:
         why: The same route is quick again once the backup ends.
   - id: parsed-twice
     page: transport-cost/cheap-and-slow
+    difficulty: easy
+    assumed: The gateway assumed that unpacking and repacking a message costs nothing.
     kind: single
     reasoning: true
     misconceptions: [packing-data-is-free]
@@ -357,6 +433,8 @@ items:
   - id: missing-parcels
     retired: true
     page: reliable/one-click-three-machines
+    explainedIn: failures/omission/ack-and-retry
+    assumed: The shop assumed that every notification arrives.
     kind: single
     stem: A shop notifies its warehouse, whose servers never change, once per order. One order in 5,000 never ships. Which fallacy is behind it?
     options:
@@ -370,6 +448,8 @@ items:
   - id: timeout-as-no
     retired: true
     page: reliable/27-calls-27-charges
+    explainedIn: start/one-click/three-kinds-of-silence
+    assumed: The code assumed that the bank's reply always arrives.
     kind: single
     stem: Some customers see "not charged" and are charged all the same. Which fallacy is behind it?
     code: |
@@ -390,6 +470,7 @@ items:
   - id: stuck-workers
     retired: true
     page: reliable/remedies
+    assumed: The workers assumed that every call gets a reply.
     kind: single
     stem: After a partner lost power, all your workers still wait for its replies, hours later. What prevents that?
     options:
@@ -405,6 +486,7 @@ items:
   - id: midnight-spike
     retired: true
     page: backoff/jitter
+    assumed: The devices assumed that calls fail rarely, and never all together.
     kind: single
     stem: A million devices report at midnight. Most fail, and retry in spikes 1, 3 and 7 s later. What helps?
     options:
@@ -418,6 +500,8 @@ items:
   - id: moved-database
     retired: true
     page: latency/a-thousand-prices
+    explainedIn: fallacies/latency/two-and-a-half-minutes
+    assumed: The report assumed that a query's round trip takes no time.
     kind: single
     stem: A database moves to another region. A report of 40 kB now takes 30 s, not 1 s. CPUs and links are idle. Which fallacy is behind it?
     options:
@@ -431,6 +515,7 @@ items:
   - id: loop-of-calls
     retired: true
     page: latency/a-thousand-prices
+    assumed: The loop assumed that a remote call takes no more time than a local one.
     kind: single
     stem: With 200 items, this takes 20 ms on a laptop and 8 s in production. Which fallacy is behind it?
     code: |
@@ -449,6 +534,8 @@ items:
   - id: far-users
     retired: true
     page: latency/how-big-a-batch
+    explainedIn: fallacies/latency/remedies
+    assumed: The page assumed that a round trip takes no time, wherever the user is.
     kind: multiple
     stem: From Sydney, a page makes six small, independent calls to Dublin in a row. What speeds it up?
     options:
@@ -466,6 +553,7 @@ items:
   - id: fetch-everything
     retired: true
     page: bandwidth/send-what-is-shown
+    assumed: The code assumed that the link can carry any number of orders.
     kind: single
     stem: This single call gets slower every month, especially on phones. Which fallacy is behind it?
     code: |
@@ -482,6 +570,7 @@ items:
   - id: catalogue-poll
     retired: true
     page: transport-cost/do-not-send-it-twice
+    assumed: The tills assumed that downloading the same catalogue again costs nothing.
     kind: single
     stem: 500 tills download a 20 MB catalogue every minute and saturate the link. A few prices change a day. What helps most?
     options:
@@ -495,6 +584,8 @@ items:
   - id: printer
     retired: true
     page: secure/check-who-answers
+    explainedIn: fallacies/behind-the-firewall/one-is-enough
+    assumed: The API assumed that everything on the office network can be trusted.
     kind: single
     stem: A hacked office printer downloads salaries from an internal API that has no login. Which fallacy is behind it?
     options:
@@ -508,6 +599,9 @@ items:
   - id: trusted-header
     retired: true
     page: secure/check-who-answers
+    explainedIn: fallacies/behind-the-firewall/to-remember
+    underMore: true
+    assumed: The service assumed that nobody on the network would forge a header.
     kind: single
     stem: The login server sets x-role, but other machines can call this service too. Which fallacy does it rely on?
     code: |
@@ -527,6 +621,7 @@ items:
   - id: replayed-webhook
     retired: true
     page: secure/stop-the-copies
+    assumed: The receiver assumed that nobody records its traffic.
     kind: multiple
     stem: An attacker records a signed "refund $50" request and sends it ten more times. What stops that?
     options:
@@ -540,6 +635,8 @@ items:
   - id: after-failover
     retired: true
     page: topology/ask-for-the-name
+    underMore: true
+    assumed: The app assumed that the database would keep its address for ever.
     kind: single
     stem: A spare machine takes over from a dead database in 20 s. One app keeps failing for hours, until it is restarted. Which fallacy is behind it?
     options:
@@ -553,6 +650,8 @@ items:
   - id: resolved-once
     retired: true
     page: topology/ask-for-the-name
+    underMore: true
+    assumed: The code assumed that the service would keep its address for ever.
     kind: single
     stem: This works for weeks. Then every call fails, although the stock service is healthy. Which fallacy is behind it?
     code: |
@@ -572,6 +671,7 @@ items:
   - id: planned-move
     retired: true
     page: topology/ask-for-the-name
+    assumed: Each client assumes that the service stays put until the TTL runs out.
     kind: single
     stem: A service moves to a new address next week. DNS tells clients to keep an address for one day (its TTL). When do you shorten that time?
     options:
@@ -585,6 +685,9 @@ items:
   - id: closed-port
     retired: true
     page: administrator/four-owners
+    explainedIn: fallacies/administrator/green-and-nobody-can-buy
+    underMore: true
+    assumed: You assumed that nobody else changes anything on the export's path.
     kind: single
     stem: Your export stops, with no deployment. It takes three days to find who closed a firewall port, and why. Which fallacy is behind it?
     options:
@@ -598,6 +701,7 @@ items:
   - id: flag-day
     retired: true
     page: administrator/old-and-new-side-by-side
+    assumed: The plan assumed that you decide when twelve other companies deploy.
     kind: single
     stem: Twelve partner companies call this API. Which fallacy is behind the plan?
     code: |
@@ -617,6 +721,7 @@ items:
   - id: rotate-authority
     retired: true
     page: administrator/old-and-new-side-by-side
+    assumed: Switching first assumes that you decide when five other teams update.
     kind: single
     stem: Five teams call your service, and accept its certificate only if they trust the authority that issued it. You are moving to a new authority. What comes first?
     options:
@@ -630,6 +735,8 @@ items:
   - id: three-zones
     retired: true
     page: transport-cost/a-name-under-each-comment
+    explainedIn: fallacies/transport-cost/a-cent-on-each-side
+    assumed: You assumed that traffic inside the cloud is free.
     kind: single
     stem: You spread a service over three data centres of a cloud. It is as fast as before, on as many servers, but the bill doubles. Which fallacy is behind it?
     options:
@@ -643,6 +750,8 @@ items:
   - id: egress-bill
     retired: true
     page: transport-cost/send-less
+    explainedIn: fallacies/transport-cost/remedies
+    assumed: Sending the same JSON every time assumes that traffic is free.
     kind: multiple
     stem: You pay per gigabyte for JSON that another region reads again and again. What lowers the bill?
     options:
@@ -663,6 +772,7 @@ items:
   - id: garbled-names
     retired: true
     page: homogeneous/m-ller
+    assumed: The code assumed that all partners use the same encoding.
     kind: single
     stem: Names from one partner always lose their accented letters. Other partners are fine. Which fallacy is behind it?
     code: |
@@ -680,6 +790,9 @@ items:
   - id: new-field
     retired: true
     page: homogeneous/version-skew
+    explainedIn: fallacies/homogeneous/to-remember
+    underMore: true
+    assumed: The apps assumed that the server always has the same version as they do.
     kind: single
     stem: A server adds an optional field to its replies, and old apps crash. What should the apps have done?
     options:
@@ -693,6 +806,7 @@ items:
   - id: attempts-multiply
     retired: true
     page: reliable/the-bank-freezes
+    assumed: Each layer assumed that failures are so rare that a retry costs nothing.
     kind: estimate
     stem: An app calls a service, which calls a dead database. Both make four attempts at each call. How many calls does one click send to the database?
     unit: calls
@@ -704,6 +818,7 @@ items:
   - id: queries-in-a-row
     retired: true
     page: latency/a-thousand-prices
+    assumed: The page assumed that a query's round trip takes no time.
     kind: estimate
     stem: A page makes 50 small queries, one after another. Each takes 80 ms to reach the database and return. How many seconds does the page take?
     unit: s
@@ -715,6 +830,7 @@ items:
   - id: call-per-friend
     retired: true
     page: latency/a-thousand-prices
+    assumed: The loop assumed that a remote call takes no more time than a local one.
     kind: line
     language: ts
     stem: The server is overseas, and this takes 30 s for a user with 200 friends. Which line is to blame?
@@ -735,6 +851,7 @@ items:
   - id: behind-a-video
     retired: true
     page: bandwidth/small-messages-wait-too
+    assumed: The video's sender assumed that the link could take it all at once.
     kind: estimate
     stem: A link sends 2 MB a second, in order of arrival. 6 MB of video are waiting when a tiny chat message arrives. How many seconds does it wait?
     unit: s
@@ -746,6 +863,7 @@ items:
   - id: photo-gallery
     retired: true
     page: bandwidth/send-what-is-shown
+    assumed: The gallery assumed that every link has room for 300 full-size photos.
     kind: multiple
     stem: A gallery downloads 300 full-size JPEG photos, and shows 12 small ones at a time. What makes it much faster on a slow link?
     options:
@@ -762,6 +880,7 @@ items:
   - id: price-from-client
     retired: true
     page: secure/genuine-but-wrong
+    assumed: The shop assumed that whatever arrives encrypted can be trusted.
     kind: line
     language: ts
     stem: A logged-in customer buys a laptop for one cent, over an encrypted connection. Which line allows that?
@@ -781,6 +900,7 @@ items:
   - id: unchecked-server
     retired: true
     page: secure/now-it-is-encrypted
+    assumed: The app assumed that nobody on the network would pose as its server.
     kind: single
     stem: An app encrypts its connection, but never checks whose server has answered. What can the owner of a café's Wi-Fi do with its messages?
     options:
@@ -794,6 +914,8 @@ items:
   - id: idle-new-servers
     retired: true
     page: topology/remedies
+    explainedIn: fallacies/topology/machines-come-and-go
+    assumed: The callers assumed that no servers would join after they had connected.
     kind: single
     stem: Under load, your cloud adds four servers and lists them in DNS. They stay idle, because callers keep their connections open for days. What helps?
     options:
@@ -807,6 +929,8 @@ items:
   - id: listed-but-dead
     retired: true
     page: topology/a-list-that-keeps-itself
+    explainedIn: fallacies/topology/to-remember
+    assumed: An app that gives up assumes that every listed server is still there.
     kind: single
     stem: A list of live servers drops any that has been silent for 15 s. Your app cannot connect to a server on the list. What should it do?
     options:
@@ -820,6 +944,7 @@ items:
   - id: green-dashboard
     retired: true
     page: administrator/twelve-hours
+    assumed: Watching only your servers assumes that you run the customer's whole path.
     kind: single
     stem: Another company forwards your customers' requests to you. One day it rejects them all. What would alert you?
     options:
@@ -833,6 +958,7 @@ items:
   - id: surprise-maintenance
     retired: true
     page: administrator/remedies
+    assumed: You assumed that you decide when the systems that you need are shut down.
     kind: multiple
     stem: Another team has twice shut down its database for planned work during your big sale. What helps?
     options:
@@ -847,6 +973,7 @@ items:
   - id: monthly-traffic
     retired: true
     page: transport-cost/a-name-under-each-comment
+    assumed: The API's authors assumed that sending a large reply costs nothing.
     kind: estimate
     stem: An API sends 10 million replies of 1 MB a month. The cloud charges $0.10 for each GB that leaves it. What is the monthly bill?
     unit: dollars
@@ -858,6 +985,8 @@ items:
   - id: compress-once
     retired: true
     page: transport-cost/or-make-it-smaller
+    explainedIn: fallacies/transport-cost/to-remember
+    assumed: You assumed that packing data for the network costs nothing.
     kind: single
     stem: You compress the same daily report for every request. The traffic bill falls, but the CPUs are overloaded. What helps?
     options:
@@ -871,6 +1000,8 @@ items:
   - id: two-kinds-of-address
     retired: true
     page: homogeneous/remedies
+    explainedIn: none
+    assumed: The code assumed that all networks use the same kind of address.
     kind: line
     language: ts
     stem: This works for visitors from 192.0.2.7 (IPv4), but throws for those from 2001:db8::7 (IPv6). Which line assumes that all networks are alike?
@@ -889,6 +1020,7 @@ items:
   - id: new-image-format
     retired: true
     page: homogeneous/a-name-for-bob
+    assumed: Sending it to everybody assumes that all apps read the same formats.
     kind: single
     stem: A new image format halves your traffic, but some of your users' apps cannot read it. How do you introduce it?
     options:
@@ -902,6 +1034,7 @@ items:
   - id: vpn-hangs
     retired: true
     page: homogeneous/at-home
+    assumed: The server assumed that every path carries packets of the same size.
     kind: single
     stem: Over one idle VPN, replies of 1 kB arrive, but those of 2 kB never do. Elsewhere both work. Which fallacy is behind it?
     options:
@@ -915,6 +1048,7 @@ items:
   - id: cpu-profile
     retired: true
     page: transport-cost/cheap-and-slow
+    assumed: The team assumed that sending a message costs no CPU time.
     kind: single
     stem: One program is split into services and needs twice the CPU. Which fallacy does this profile show?
     code: |

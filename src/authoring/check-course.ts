@@ -5,9 +5,13 @@ import { allLessons } from '../course/catalogue/course.ts'
 import type { Course, TrackQuestion } from '../course/catalogue/course-content.ts'
 import { listedLessonIds } from '../course/catalogue/course-file.ts'
 import { readExercises, validatePrecedingLesson } from '../course/exercises/read-exercise.ts'
+import { splitFrontMatter } from '../course/lesson/front-matter.ts'
 import type { Lesson } from '../course/lesson/lesson.ts'
+import type { Page } from '../course/lesson/page.ts'
+import { parsePages } from '../course/lesson/parse-pages.ts'
 import type { LabDefinitionWithMigrationReport } from '../course/migrations/lab/migrate-lab.ts'
 import { removedFeatureErrors } from '../course/migrations/notices.ts'
+import { bundledPagesOf, validateExplainingPages } from '../course/quiz/explaining-pages.ts'
 import { readCaseFile, validateTrackQuizPages } from '../course/quiz/track-quiz.ts'
 import { ContentError, catchContentError } from '../files/content-error.ts'
 import { findFile } from '../files/list-files.ts'
@@ -53,6 +57,15 @@ export interface CourseCheckContext extends LessonUiChecks {
   readonly findUnwinnableGoals?: LessonUiChecks['findPageProblems']
 }
 
+/** Reads only `lesson.md`, which is much quicker than loading the lesson. */
+const readPages = (courseFolder: string, id: string, { bundled }: CourseCheckContext): readonly Page[] | undefined => {
+  const folder = join(courseFolder, id)
+  if (!existsSync(folder) || !findFile(folder, 'lesson.md')) return bundledPagesOf(bundled, id)
+  const content = readContentFile(folder, 'lesson.md')
+  const { body, bodyLine } = splitFrontMatter(content)
+  return parsePages(body, content.file, bodyLine)
+}
+
 /** `folder` holds a course or a single lesson. Throws ContentError if content that all lessons share is invalid. */
 export const coursePartsToCheck = (folder: string, checkContext: CourseCheckContext): readonly CoursePart[] => {
   if (findFile(folder, 'lesson.md')) {
@@ -64,6 +77,8 @@ export const coursePartsToCheck = (folder: string, checkContext: CourseCheckCont
   const course = readCourseFile(folder)
   const shared = readCourseWideContent(folder, checkContext.bundled)
   const quizzes = readTrackQuizzes(folder, course, shared, createLabEvaluator())
+  for (const [track, questions] of Object.entries(quizzes))
+    validateExplainingPages(join(folder, track), track, questions, id => readPages(folder, id, checkContext))
   const labs = join(folder, 'labs')
   const lessons = listedLessonIds(course).map(id =>
     memoizeCheck(lessonPart(id, join(folder, id), shared, checkContext)),
@@ -177,6 +192,11 @@ const lessonPart = (
     const { lesson, errors } = checkLesson(files, createLabEvaluator(), uiChecks)
     const sharedContentErrors = lesson === null ? [] : errorsOf(() => validateLessonReferences(lesson, files, shared))
     const trackQuizErrors = lesson === null ? [] : errorsOf(() => validateTrackQuizPages(lesson, join(folder, '..')))
+    const linkErrors = errorsOf(() =>
+      validateExplainingPages(folder, id, lesson?.quiz ?? [], other =>
+        other === id ? lesson?.pages : readPages(join(folder, '..', '..'), other, uiChecks),
+      ),
+    )
     const warnings = lesson === null ? [] : lessonWarnings(lesson, files, shared.glossary)
     const unwinnable =
       lesson && errors.length === 0 && uiChecks.findUnwinnableGoals?.(lesson, resolveLabWithBuiltIns(lesson.lab))
@@ -185,7 +205,7 @@ const lessonPart = (
     )
     return {
       lesson,
-      errors: [...sharedContentErrors, ...trackQuizErrors, ...errors],
+      errors: [...sharedContentErrors, ...trackQuizErrors, ...linkErrors, ...errors],
       warnings: [...warnings, ...playWarnings],
     }
   }),

@@ -27,6 +27,7 @@ import {
   validateMisconceptions,
 } from '../course/questions/misconceptions.ts'
 import type { CaseEntry } from '../course/questions/quiz-question.ts'
+import { bundledPagesOf, explainingPagesOf, validateExplainingPages } from '../course/quiz/explaining-pages.ts'
 import { parseTrackQuiz, readCaseFile, validateTrackQuizPages } from '../course/quiz/track-quiz.ts'
 import { type PracticeContext, readPractice } from '../course/route/practice-file.ts'
 import { ContentError } from '../files/content-error.ts'
@@ -114,11 +115,10 @@ export const loadCourseFolder = (
   const shared = readCourseWideContent(folder, bundled, memoize)
   // A user's course cannot have an atlas of its own.
   const atlas = bundled?.atlas() ?? readAtlas(join(folder, 'atlas'), labEvaluator, memoize)
-  const lessonIds = courseFile.tracks.flatMap(({ id, lessons }) => lessons.map(name => `${id}/${name}`))
   // Nor can it have tools: a file of that name in its folder is somebody else's.
   const withTools =
     bundled === undefined && findFile(folder, 'tools.yaml')
-      ? readTools(readContentFile(folder, 'tools.yaml'), lessonIds)
+      ? readTools(readContentFile(folder, 'tools.yaml'), listedLessonIds(courseFile))
       : (lesson: Lesson) => lesson
   const lessons = new Map<string, Lesson>()
   const quizzes = readTrackQuizzes(folder, courseFile, shared, labEvaluator, memoize)
@@ -140,8 +140,8 @@ export const loadCourseFolder = (
     }),
     ...summariseTrackQuiz(track.id, quizzes[track.id] ?? [], [...lessons.values()]),
   }))
-  const { gallery } = courseFile
-  validateGallery(gallery, lessons, join(folder, 'course.yaml'))
+  validateQuizLinks(folder, lessons, quizzes, bundled)
+  validateGallery(courseFile.gallery, lessons, join(folder, 'course.yaml'))
   const exercises = readExercises(folder)
   // A course from before there were briefs may have a track of that name.
   const briefs = tracks.some(({ id }) => id === 'briefs') ? [] : readBriefs(folder, memoize)
@@ -152,11 +152,12 @@ export const loadCourseFolder = (
   }
   const index: CourseIndex = {
     tracks,
+    explainingPages: explainingPagesOf([...lessons.values()], quizzes),
     ...readRoutes({ folder, tracks: courseFile.tracks, quizzes, lesson, exercises: () => exercises, briefs }),
     practice: readCoursePractice(folder, courseFile, { tracks, briefs, exercises: () => exercises }),
     exercises: exercises.map(exerciseSummaryOf),
     briefs: briefs.map(briefSummaryOf),
-    gallery,
+    gallery: courseFile.gallery,
     misconceptions: shared.misconceptions,
   }
   const labs = loadSandboxLabs(join(folder, 'labs'), labEvaluator, memoize)
@@ -190,6 +191,23 @@ const readCoursePractice = (
     if (!ids.includes(after)) throw errorAt(['after'], `there is no lesson "${after}"; ${formatSuggestion(after, ids)}`)
     return { ...readPractice(entry, context, errorAt), after }
   })
+
+const validateQuizLinks = (
+  folder: string,
+  lessons: ReadonlyMap<string, Lesson>,
+  quizzes: TrackQuizzes,
+  bundled: Course | undefined,
+): void => {
+  for (const owner of [...lessons.keys(), ...Object.keys(quizzes)]) {
+    const questions = lessons.get(owner)?.quiz ?? quizzes[owner] ?? []
+    validateExplainingPages(
+      join(folder, owner),
+      owner,
+      questions,
+      id => lessons.get(id)?.pages ?? bundledPagesOf(bundled, id),
+    )
+  }
+}
 
 const validateGallery = (
   gallery: CourseDefinition['gallery'],

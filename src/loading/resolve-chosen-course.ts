@@ -4,6 +4,7 @@ import type { Course } from '../course/catalogue/course-content.ts'
 import { exerciseDefinitionFolders } from '../course/exercises/read-exercise.ts'
 import { routeEditionsByName } from '../course/learner/route-editions.ts'
 import { splitFrontMatter } from '../course/lesson/front-matter.ts'
+import { explainingPagesOf } from '../course/quiz/explaining-pages.ts'
 import { excerptForRouteStop, type Route } from '../course/route/route.ts'
 import { ContentError } from '../files/content-error.ts'
 import { findFile, hasExtension } from '../files/list-files.ts'
@@ -34,7 +35,7 @@ const readSingleLesson = (folder: string, course: Course): Course => {
   const courseFolder = join(folder, '..', '..')
   const shared = readCourseWideContent(findFile(courseFolder, 'course.yaml') ? courseFolder : folder, course)
   validateLessonReferences(lesson, files, shared)
-  const index = { ...course.index, misconceptions: shared.misconceptions }
+  const index = { ...course.index, misconceptions: shared.misconceptions, explainingPages: explainingPagesOf([lesson]) }
   return courseWithOnlyLessons({ ...course, index, glossary: () => shared.glossary }, 'Your lesson', [lesson])
 }
 

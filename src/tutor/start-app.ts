@@ -267,9 +267,9 @@ const createCourseHandlers = (
   const perform: AppPorts['perform'] = async effect => {
     switch (effect.type) {
       case 'open-lesson': {
-        const { id, shouldShow = true, page, route, isLookUp } = effect
+        const { id, shouldShow = true, page, route, isLookUp, explanation } = effect
         openedLessonIds.add(id)
-        return { type: 'lesson-loaded', ...lessonWithLab(course, id), shouldShow, page, route, isLookUp }
+        return { type: 'lesson-loaded', ...lessonWithLab(course, id), shouldShow, page, route, isLookUp, explanation }
       }
       case 'open-gallery-run':
         return { type: 'gallery-run-opened', demo: effect.demo, ...galleryDemoInputs(course, effect.demo) }

@@ -1,6 +1,7 @@
 items:
   - id: missing-order
     page: committed-but-where
+    difficulty: easy
     optional: true
     reasoning: true
     standalone: true
@@ -17,6 +18,8 @@ items:
         why: The level is about transactions in one database. It says nothing about replicas that lag.
   - id: sold-twice
     page: one-after-the-other
+    underMore: true
+    difficulty: hard
     reasoning: true
     kind: multiple
     stem: Two buyers ran this at once in PostgreSQL, and both got the last ticket. Which changes would each prevent that?
@@ -41,6 +44,8 @@ items:
         why: Both can pass the second check too.
   - id: worst-overdraft
     page: how-much-may-a-site-risk
+    explainedIn: nobody-looked-at-the-sum
+    difficulty: hard
     reasoning: true
     standalone: true
     kind: estimate
@@ -52,15 +57,14 @@ items:
     why: The machines pay 4 × $50. The website knows nothing of that, so it lets the whole $60 go too. Every check passed, each against its own copy.
     low: No machine knows what the others have paid, and neither does the website.
     high: At most $260 can leave the account, and it did hold $60.
-  - {
-      id: stale-but-safe-run,
-      page: committed-but-where,
-      optional: true,
-      reasoning: true,
-      kind: run,
-      prediction: stale-but-safe,
-      misconceptions: [committed-means-everywhere],
-    }
+  - id: stale-but-safe-run
+    page: committed-but-where
+    explainedIn: none
+    optional: true
+    reasoning: true
+    kind: run
+    prediction: stale-but-safe
+    misconceptions: [committed-means-everywhere]
   - id: last-ticket
     page: one-after-the-other
     retired: true

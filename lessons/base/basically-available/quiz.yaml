@@ -1,6 +1,8 @@
 items:
   - id: which-line
     page: sell-without-adverts
+    explainedIn: to-remember
+    difficulty: easy
     reasoning: true
     kind: line
     stem: The ads are down, and nobody can see a cart. Which line has to change?
@@ -43,6 +45,7 @@ items:
         why: The node is up, and does not serve her request. CAP's availability forbids that, but "basically available" allows it.
   - id: too-many
     page: one-customer-of-three
+    underMore: true
     optional: true
     kind: single
     stem: Twice as many customers come as the shop can serve. What does a basically available shop do?
@@ -73,6 +76,7 @@ items:
         why: The handoff can come hours after Jo's OK.
   - id: which-ad-failure
     page: sell-without-adverts
+    explainedIn: to-remember
     reasoning: true
     standalone: true
     kind: single
@@ -99,6 +103,8 @@ items:
         why: The call fails at once, and that error is caught.
   - id: feed-over-shards
     page: one-customer-of-three
+    explainedIn: start/why-distribute/more-machines-more-failures
+    difficulty: hard
     reasoning: true
     standalone: true
     kind: estimate
@@ -125,11 +131,9 @@ items:
       - say: Any that she had still exist
         right: true
         why: The stand-in never had her earlier items. They are on the shard, and return if it merges the two carts instead of keeping the newer.
-  - {
-      id: two-failures-run,
-      page: one-customer-of-three,
-      retired: true,
-      kind: run,
-      prediction: two-failures,
-      misconceptions: [basically-available-is-available],
-    }
+  - id: two-failures-run
+    page: one-customer-of-three
+    retired: true
+    kind: run
+    prediction: two-failures
+    misconceptions: [basically-available-is-available]

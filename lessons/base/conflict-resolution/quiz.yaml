@@ -1,6 +1,7 @@
 items:
   - id: healed
     page: the-newest-cart
+    difficulty: easy
     kind: single
     stem: A database uses last write wins. After a partition, its replicas agree again. What did they keep?
     options:
@@ -43,6 +44,7 @@ items:
         why: Saving the result ends the conflict. By then the removed items are already back.
   - id: merge-alone
     page: what-a-crdt-stores
+    difficulty: easy
     reasoning: true
     kind: single
     stem: Two offices change data during a partition. For which data is it enough to merge all changes afterwards?
@@ -62,6 +64,7 @@ items:
   - id: vectors
     optional: true
     page: how-the-store-knew
+    difficulty: hard
     reasoning: true
     kind: multiple
     stem: A cart has the version vector Oslo 2, Rome 1. Which of these versions conflict with it?
@@ -78,6 +81,7 @@ items:
         why: It has both of Oslo's writes and more of Rome's, so it replaces the cart.
   - id: likes
     page: one-ticket-left
+    explainedIn: challenges/non-determinism/add-up-the-changes
     optional: true
     retired: true
     kind: single

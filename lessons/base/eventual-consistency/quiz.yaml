@@ -1,6 +1,7 @@
 items:
   - id: manual
     page: how-late-can-it-get
+    difficulty: easy
     kind: single
     stem: 'A manual says: "eventually consistent, usually in one second". What can you rely on?'
     options:
@@ -55,6 +56,7 @@ items:
         why: The loop still ends at the first replica that has the name.
   - id: lag-of-zero
     page: what-a-limit-costs
+    difficulty: hard
     optional: true
     reasoning: true
     standalone: true
@@ -125,12 +127,10 @@ items:
         why: The replicas differ, and both keep the newer one.
       - say: Bob reads the new value at n5.
         why: Until n5 had it, he was told the old one.
-  - {
-      id: second-hand-run,
-      page: after-the-repair,
-      optional: true,
-      retired: true,
-      kind: run,
-      prediction: second-hand,
-      misconceptions: [eventually-means-soon],
-    }
+  - id: second-hand-run
+    page: after-the-repair
+    optional: true
+    retired: true
+    kind: run
+    prediction: second-hand
+    misconceptions: [eventually-means-soon]

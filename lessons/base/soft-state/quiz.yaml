@@ -34,6 +34,7 @@ items:
         why: Every bus sends its position again in a moment.
   - id: gossip-rounds
     page: five-offices
+    difficulty: hard
     optional: true
     reasoning: true
     kind: single
@@ -49,6 +50,9 @@ items:
         why: That would be one server telling all the others. In gossip, whoever has heard passes it on.
   - id: deleted
     page: t1-goes-home
+    explainedIn: let-t1-rest
+    underMore: true
+    difficulty: easy
     reasoning: true
     standalone: true
     kind: single
@@ -65,6 +69,8 @@ items:
         why: The others tell this server about it again in the next round.
   - id: confirmed
     page: a-new-computer
+    underMore: true
+    difficulty: easy
     optional: true
     reasoning: true
     kind: single

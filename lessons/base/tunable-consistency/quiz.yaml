@@ -25,6 +25,7 @@ items:
         why: 5 + 1 > 5. Every replica has the write. But one dead replica stops all writes.
   - id: which-line
     page: others-may-count
+    difficulty: hard
     optional: true
     kind: line
     stem: During a partition, customers paid for stale carts although their writes were confirmed. Which line allowed it?
@@ -66,6 +67,7 @@ items:
     high: That is more than the read needs. The two numbers together only have to exceed 7.
   - id: reload
     page: on-its-way
+    difficulty: hard
     reasoning: true
     kind: single
     stem: N = 3, W = R = 2, with no read repair and no failures. A price changes once. A customer sees the new price, reloads, and sees the old one. Why?

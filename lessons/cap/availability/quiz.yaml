@@ -21,6 +21,7 @@ items:
         misconception: up-means-available
   - id: what-counts
     page: cap-has-no-clock
+    difficulty: hard
     reasoning: true
     kind: multiple
     stem: A running node is isolated. Which answers count as available in CAP?
@@ -42,6 +43,8 @@ items:
         why: The request succeeded. Whether the other nodes see the write is a matter of consistency.
   - id: minutes-a-year
     page: less-than-an-hour
+    explainedIn: to-remember
+    difficulty: easy
     kind: estimate
     stem: A year has about 526,000 minutes. For how many may a service be down if it promises 99.95 % uptime?
     misconceptions: [up-means-available]
@@ -53,6 +56,7 @@ items:
     high: 99.9 % allows 526 minutes, and 99.95 % allows half of that.
   - id: which-line
     page: who-notices
+    difficulty: easy
     reasoning: true
     standalone: true
     kind: line

@@ -36,6 +36,7 @@ items:
         why: A write needs a majority of the nodes, and this replica need not be one of them.
   - id: legal-pairs
     page: to-remember
+    difficulty: hard
     reasoning: true
     kind: multiple
     stem: A linearizable database overwrites a value. What may two reads in a row see?
@@ -56,6 +57,7 @@ items:
         why: The write may take effect at any moment up to its OK.
   - id: which-switch-cures
     page: tell-the-others-first
+    difficulty: hard
     optional: true
     reasoning: true
     standalone: true
@@ -74,6 +76,7 @@ items:
         why: Within that second somebody can still get the old value.
   - id: stale-line
     page: the-c-of-cap
+    difficulty: easy
     reasoning: true
     standalone: true
     kind: line

@@ -1,6 +1,8 @@
 items:
   - id: three-cut-one-two
     page: bob-does
+    explainedIn: to-remember
+    difficulty: easy
     reasoning: true
     kind: single
     stem: A CP database has three nodes. A partition isolates its leader, n1. Who can write a few seconds later?
@@ -47,6 +49,7 @@ items:
   - id: which-act-hurts
     optional: true
     page: who-gets-the-room
+    explainedIn: to-remember
     reasoning: true
     kind: multiple
     stem: Five nodes decide by majority and are split into 2 and 3. Where can a guest book and get a confirmation?
@@ -64,6 +67,8 @@ items:
         why: This follower passes the booking on to the old leader, whose side has only two nodes.
   - id: which-rule-breaks
     page: a-refusal-or-an-apology
+    explainedIn: base/conflict-resolution/the-last-ticket-twice
+    difficulty: hard
     reasoning: true
     standalone: true
     kind: single
@@ -82,6 +87,8 @@ items:
   - id: two-dead
     optional: true
     page: how-much-can-it-take
+    explainedIn: failures/symmetric-partition/to-remember
+    difficulty: easy
     reasoning: true
     kind: run
     misconceptions: [consistent-stores-stop]
@@ -89,6 +96,7 @@ items:
   - id: asked-again
     optional: true
     page: who-gets-the-room
+    explainedIn: none
     retired: true
     kind: single
     stem: In a CP cluster, a booking times out during a partition. What becomes of it after healing?
@@ -104,6 +112,7 @@ items:
         why: A timeout leaves the outcome open. A leader that has the booking may go on to commit it, or be replaced by one that drops it.
   - id: must-refuse
     page: a-refusal-or-an-apology
+    explainedIn: to-remember
     retired: true
     kind: multiple
     stem: A node is isolated. Which of these should it refuse, because no merge can repair the damage?

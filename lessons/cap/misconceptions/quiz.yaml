@@ -1,6 +1,8 @@
 items:
   - id: stay-available
     page: ap-stores-guarantee-nothing
+    explainedIn: a-ladder-of-promises
+    difficulty: hard
     kind: multiple
     stem: Every node is isolated and still answers. Clients stay with their node. What can the database promise?
     misconceptions: [pick-two-of-three, copies-soon-agree]
@@ -18,6 +20,7 @@ items:
         why: Eventual consistency only requires the replicas to catch up once they can talk again.
   - id: uncaused-line
     page: ap-stores-guarantee-nothing
+    explainedIn: base/acid-or-base/committed-in-one-place
     reasoning: true
     standalone: true
     kind: line
@@ -48,6 +51,7 @@ items:
   - id: ninety-nine
     optional: true
     page: myth-ap-means-always-up
+    explainedIn: cap/availability/99-8-and-a-closed-shop
     kind: single
     stem: A database is overloaded and refuses 99 of 100 requests. All its nodes run. Is it available in CAP's sense?
     misconceptions: [up-means-available]
@@ -64,6 +68,7 @@ items:
         why: CAP has no percentages. One refusal in a million breaks the promise, too.
   - id: normal-days
     page: without-a-cut-it-is-free
+    difficulty: easy
     optional: true
     reasoning: true
     kind: single
@@ -82,6 +87,7 @@ items:
         why: While nothing fails, every request gets an answer. The only cost is latency.
   - id: strongest-model
     page: cap-is-about-one-promise
+    difficulty: hard
     optional: true
     reasoning: true
     kind: single
@@ -99,6 +105,8 @@ items:
         why: Bob never goes back to an older value, so stronger models allow this run, too.
   - id: uptime-of-a-majority
     page: myth-ap-means-always-up
+    explainedIn: none
+    difficulty: hard
     reasoning: true
     standalone: true
     kind: single
@@ -116,6 +124,7 @@ items:
         why: That is how often at least one node is up, but one is not enough.
   - id: own-post
     page: old-but-it-makes-sense
+    underMore: true
     optional: true
     retired: true
     kind: single

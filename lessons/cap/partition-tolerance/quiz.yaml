@@ -2,6 +2,7 @@ items:
   - id: tender
     optional: true
     page: nobody-picks-the-p
+    difficulty: easy
     reasoning: true
     kind: single
     stem: '"We have spare links, so we need no plan for partitions." One day the spares fail too, and n1 is cut off. Alice writes there. What can n1 do?'
@@ -18,6 +19,7 @@ items:
         why: Every link from n1 is cut, so the write would be lost on the way.
   - id: which-tolerate
     page: it-refused-and-kept-its-promise
+    difficulty: hard
     reasoning: true
     kind: multiple
     stem: n1 is cut off for an hour. Which databases tolerated it?
@@ -35,6 +37,7 @@ items:
         why: The partition is over and the replicas differ, so the promise is broken.
   - id: newer-wins
     page: compare-the-lists
+    difficulty: easy
     reasoning: true
     kind: single
     stem: Offices confirm writes on their own. After a partition, anti-entropy keeps the later timestamp. What does that rule throw away?
@@ -52,6 +55,8 @@ items:
         why: The price with the earlier timestamp is dropped, whichever side has it.
   - id: resent-prices
     page: compare-the-lists
+    explainedIn: none
+    difficulty: hard
     reasoning: true
     standalone: true
     kind: single
@@ -70,6 +75,7 @@ items:
   - id: detour
     optional: true
     page: compare-the-lists
+    explainedIn: none
     reasoning: true
     kind: run
     misconceptions: [copies-soon-agree]

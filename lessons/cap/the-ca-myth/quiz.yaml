@@ -1,6 +1,8 @@
 items:
   - id: better-hardware
     page: an-anchor-cuts-the-cable
+    explainedIn: cap/partition-tolerance/nobody-picks-the-p
+    difficulty: easy
     reasoning: true
     kind: single
     stem: Two of three nodes have to agree. "With a better network, our database is CA." Is that right?
@@ -52,6 +54,7 @@ items:
   - id: single-postgres
     optional: true
     page: one-machine
+    difficulty: hard
     kind: single
     stem: One database server, two web servers. The link to one of them is cut. What does CAP say about the database alone?
     misconceptions: [pick-two-of-three]
@@ -68,6 +71,8 @@ items:
         why: A missing answer does not break consistency. Only a wrong one does.
   - id: plans-for-a-cut
     page: why-no-store-keeps-both
+    explainedIn: to-remember
+    difficulty: hard
     reasoning: true
     standalone: true
     kind: multiple
@@ -87,6 +92,7 @@ items:
   - id: healthy-day
     optional: true
     page: why-no-store-keeps-both
+    explainedIn: cap/misconceptions/without-a-cut-it-is-free
     reasoning: true
     kind: run
     misconceptions: [pick-two-of-three]

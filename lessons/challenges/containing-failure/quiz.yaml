@@ -1,6 +1,7 @@
 items:
   - id: workers
     page: it-is-only-the-reviews
+    difficulty: easy
     reasoning: true
     kind: estimate
     misconceptions: [optional-parts-do-no-harm]
@@ -13,6 +14,7 @@ items:
     high: After 4 s a worker is free again.
   - id: longest-safe-timeout
     page: it-is-only-the-reviews
+    difficulty: hard
     reasoning: true
     standalone: true
     kind: single
@@ -30,6 +32,7 @@ items:
         why: Only one request in ten hangs, but within about 5 s those hold every worker.
   - id: just-in-time
     page: beat-the-breaker
+    explainedIn: keep-a-worker-free
     reasoning: true
     kind: single
     misconceptions: [optional-parts-do-no-harm]

@@ -14,6 +14,7 @@ items:
     high: The first heartbeat also travels for at least 1 s.
   - id: longer
     page: how-long-to-wait
+    difficulty: easy
     kind: single
     stem: False alarms wake you every night, so you raise the timeout from 2 s to 20 s. What do you get?
     options:
@@ -27,6 +28,8 @@ items:
         why: A false alarm ends with the next heartbeat, so one that starts later is shorter.
   - id: all-dead-at-once
     page: the-same-silence
+    explainedIn: none
+    difficulty: hard
     reasoning: true
     standalone: true
     kind: single
@@ -51,6 +54,7 @@ items:
         why: 160 heartbeats take 8 s to send, so that time really passed.
   - id: steady-delay
     page: the-same-silence
+    underMore: true
     optional: true
     reasoning: true
     kind: run
@@ -72,6 +76,7 @@ items:
       - { say: The timeout is too short., why: The timeout decides when the alarm comes. It does not stop heartbeats. }
   - id: assumes
     page: three-fridges
+    explainedIn: to-remember
     retired: true
     kind: line
     stem: The network was down for a minute, and two servers sent the same invoices. Which line assumes more than the monitor knows?

@@ -16,6 +16,7 @@ items:
         }
   - id: sampled-apart
     page: two-traces
+    explainedIn: none
     reasoning: true
     kind: single
     stem: A request passes through three services. To save space, each keeps its spans for a random 10 % of requests, and decides that by itself. A bug hits 1,000 requests. For about how many do you have the whole trace?
@@ -32,6 +33,8 @@ items:
         why: That many are kept by at least one service, but nearly all of those traces have holes.
   - id: a-hundred-passes
     page: the-same-bad-luck-again
+    explainedIn: none
+    difficulty: hard
     reasoning: true
     standalone: true
     kind: estimate
@@ -45,6 +48,7 @@ items:
     high: Each of the hundred runs is another chance to fail.
   - id: line
     page: the-same-bad-luck-again
+    difficulty: easy
     optional: true
     reasoning: true
     standalone: true
@@ -87,6 +91,7 @@ items:
         }
   - id: first-step
     page: two-traces
+    explainedIn: none
     retired: true
     kind: single
     stem: Now and then an order is charged twice. What do you do first?

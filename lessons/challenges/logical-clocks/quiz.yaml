@@ -13,6 +13,7 @@ items:
     high: A receiver takes the higher of the two numbers, not their sum, and then adds only 1.
   - id: four-and-nine
     page: alice-cannot-decide
+    difficulty: hard
     reasoning: true
     kind: single
     stem: On two phones, soup has Lamport stamp 4 and curry has 9. What do you know?
@@ -55,6 +56,7 @@ items:
       - { line: 10, right: true, why: "The receiver has to catch up first: max(self.clock, stamp) + 1." }
   - id: vector-stamp
     page: one-counter-each
+    difficulty: hard
     optional: true
     reasoning: true
     kind: single
@@ -74,6 +76,7 @@ items:
         misconception: each-clock-counts-alone
   - id: vectors
     page: compare-the-counts
+    difficulty: hard
     reasoning: true
     kind: multiple
     stem: The event "pizza" has the vector clock [2,1,0]. Which of these are concurrent with it?
@@ -107,6 +110,7 @@ items:
         misconception: earlier-means-known
   - id: old-news
     page: start-an-argument
+    difficulty: hard
     optional: true
     reasoning: true
     kind: run

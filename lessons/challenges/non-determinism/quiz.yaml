@@ -1,6 +1,7 @@
 items:
   - id: passed
     page: who-goes-first
+    difficulty: easy
     reasoning: true
     kind: single
     stem: A test with two clients has passed 100 times. What do you know?
@@ -16,6 +17,8 @@ items:
         misconception: races-need-a-network
   - id: line
     page: two-guards
+    explainedIn: none
+    difficulty: easy
     reasoning: true
     standalone: true
     kind: line
@@ -81,17 +84,16 @@ items:
       - say: Thousands of players raise a team's score.
         why: They all change the same number, so most attempts fail and keep the server busy.
         misconception: optimistic-is-faster
-  - {
-      id: both-sides,
-      page: add-up-the-changes,
-      optional: true,
-      reasoning: true,
-      kind: run,
-      prediction: both-sides,
-      misconceptions: [merging-keeps-the-rules],
-    }
+  - id: both-sides
+    page: add-up-the-changes
+    optional: true
+    reasoning: true
+    kind: run
+    prediction: both-sides
+    misconceptions: [merging-keeps-the-rules]
   - id: deterministic
     page: agree-on-one-order
+    difficulty: hard
     optional: true
     reasoning: true
     standalone: true

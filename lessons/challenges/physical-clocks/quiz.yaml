@@ -1,6 +1,7 @@
 items:
   - id: close-stamps
     page: the-older-write-wins
+    difficulty: easy
     reasoning: true
     kind: single
     stem: Two clocks are each off by 50 ms at most. One stamps A with 1.00 s, the other B with 1.07 s. Which came first?
@@ -15,6 +16,8 @@ items:
         why: A was between 0.95 and 1.05, and B between 1.02 and 1.12. These intervals overlap.
   - id: far-stamps
     page: wait-until-it-is-past
+    explainedIn: the-older-write-wins
+    difficulty: easy
     optional: true
     reasoning: true
     standalone: true
@@ -69,6 +72,7 @@ items:
         why: This pause makes it a hundredth of a second late, not a whole second.
   - id: server-down
     page: a-clock-that-runs-fast
+    difficulty: hard
     reasoning: true
     kind: single
     stem: A database uses commit wait. Its time server is down for an hour. What happens to writes?
@@ -81,17 +85,18 @@ items:
       - say: They carry on as before
         why: A clock begins to drift as soon as it is set, and the machine has to allow for that.
         misconception: synchronised-means-equal
-  - {
-      id: equally-wrong,
-      page: the-older-write-wins,
-      optional: true,
-      reasoning: true,
-      kind: run,
-      prediction: equally-wrong,
-      misconceptions: [wrong-clocks-tell-nothing],
-    }
+  - id: equally-wrong
+    page: the-older-write-wins
+    explainedIn: open-then-shut
+    difficulty: easy
+    optional: true
+    reasoning: true
+    kind: run
+    prediction: equally-wrong
+    misconceptions: [wrong-clocks-tell-nothing]
   - id: skew-spoils
     page: the-older-write-wins
+    difficulty: hard
     optional: true
     reasoning: true
     kind: multiple

@@ -1,6 +1,7 @@
 items:
   - id: diluted
     page: to-remember
+    explainedIn: none
     reasoning: true
     standalone: true
     kind: single
@@ -19,6 +20,7 @@ items:
         }
   - id: renamed-column
     page: two-versions-at-once
+    difficulty: hard
     reasoning: true
     standalone: true
     kind: single
@@ -48,6 +50,7 @@ items:
         why: v1 leaves the old full_name in place, and v2 prefers it. v2 has to read name until v1 is gone.
   - id: canary-misses
     page: the-canary-is-fine
+    explainedIn: to-remember
     reasoning: true
     kind: multiple
     stem: A canary runs on 1 of 100 busy servers, for ten minutes at noon. You watch only its errors. Which faults are you likely to miss?
@@ -63,6 +66,8 @@ items:
       - { say: An error on every tenth request, why: A busy server shows that within seconds. }
   - id: flag-per-request
     page: feature-flags
+    explainedIn: none
+    difficulty: hard
     optional: true
     reasoning: true
     kind: single
@@ -75,7 +80,7 @@ items:
         why: Each checkout draws five times, and one draw that differs is enough.
       - say: 40%
         right: true
-        why: Only 59% get the old code five times, and hardly any get the new code five times. Draw once for each user, for example by hashing the id.
+        why: All five get the old code with a chance of 0.9 to the power of 5, or 59%, and hardly ever the new. The other 41% mix them. Draw once for each user, for example by hashing the id.
       - say: 90%
         why: More than half of the checkouts never meet the new code.
   - id: shared-data
@@ -94,6 +99,7 @@ items:
       - { say: Green goes on serving them, why: Green only finishes the requests that it already has. }
   - id: outside-the-flag
     page: feature-flags
+    explainedIn: to-remember
     optional: true
     retired: true
     kind: single

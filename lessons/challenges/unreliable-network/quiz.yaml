@@ -50,6 +50,8 @@ items:
         why: The ack comes after the work, so the phone never gets an ack for a song that is not queued.
   - id: loose-estimate
     page: three-songs
+    explainedIn: none
+    difficulty: hard
     optional: true
     reasoning: true
     standalone: true
@@ -64,6 +66,7 @@ items:
     high: Count only the requests without an answer. Over half of those never arrived, because only a request that arrives can lose its answer.
   - id: idempotent-requests
     page: when-to-send-again
+    underMore: true
     reasoning: true
     kind: multiple
     stem: A speaker does not deduplicate. Which requests are idempotent anyway?
@@ -75,6 +78,7 @@ items:
       - { say: "Queue A, sequence number 7", why: A number only helps if the receiver remembers it. }
   - id: retry-waves
     page: backing-off
+    difficulty: easy
     optional: true
     reasoning: true
     kind: single
@@ -91,6 +95,7 @@ items:
   - id: what-happened
     optional: true
     page: only-late
+    explainedIn: start/one-click/three-kinds-of-silence
     retired: true
     kind: multiple
     stem: A phone sends a song to a speaker, and times out after 0.4 s. What could have happened?

@@ -2,6 +2,7 @@ items:
   - id: no-progress
     optional: true
     page: the-leader-goes-deaf
+    difficulty: easy
     reasoning: true
     kind: single
     stem: Three machines decide by majority. All are up, and the followers hear the leader, but nothing gets written. Why?
@@ -19,6 +20,7 @@ items:
         misconception: messages-find-a-detour
   - id: safe-or-live
     page: somebody-else-goes-deaf
+    explainedIn: to-remember
     reasoning: true
     kind: single
     stem: Five machines run Raft. Links break in any pattern, in any direction. What can happen?
@@ -37,6 +39,7 @@ items:
         misconception: one-way-cuts-lose-writes
   - id: switch-for
     page: ask-first
+    difficulty: hard
     kind: single
     stem: A Raft follower hears nothing and calls elections all the time. What keeps the leader in office, even after the link heals?
     misconceptions: [hearing-means-being-heard]
@@ -54,6 +57,8 @@ items:
         why: The follower's term still climbs. Once it answers a heartbeat, that term unseats the leader.
   - id: line
     page: the-leader-goes-deaf
+    explainedIn: to-remember
+    difficulty: easy
     reasoning: true
     standalone: true
     kind: line
@@ -98,6 +103,7 @@ items:
         why: The new leader lasts until the deaf follower calls its next election.
   - id: split-horizon
     page: the-leader-goes-deaf
+    underMore: true
     optional: true
     retired: true
     kind: single

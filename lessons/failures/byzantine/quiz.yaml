@@ -1,6 +1,7 @@
 items:
   - id: votes-against-liars
     page: how-many-replicas
+    difficulty: hard
     reasoning: true
     standalone: true
     kind: estimate
@@ -14,6 +15,7 @@ items:
     high: That is safe, but fewer will do. Count the honest votes that two winners would need.
   - id: signed-what
     page: sign-everything
+    explainedIn: to-remember
     reasoning: true
     kind: multiple
     stem: Every message is signed, and the keys are safe. What can a hacked machine still do?
@@ -52,6 +54,8 @@ items:
   - id: trust-line
     optional: true
     page: let-them-vote
+    underMore: true
+    difficulty: hard
     reasoning: true
     kind: line
     stem: Four machines are asked directly, and one may lie. Which line lets the liar decide?
@@ -79,6 +83,8 @@ items:
   - id: seven-replicas
     optional: true
     page: to-remember
+    explainedIn: how-many-replicas
+    difficulty: hard
     kind: estimate
     stem: Four machines can outvote one liar. How many does it take to outvote three?
     unit: machines

@@ -1,6 +1,8 @@
 items:
   - id: how-many
     page: nuts
+    explainedIn: to-remember
+    difficulty: easy
     kind: single
     stem: A database with majority quorums should go on after any one machine crashes. How many machines does it need?
     misconceptions: [crashes-are-noticed, restarting-is-enough, one-spare-is-enough]
@@ -18,6 +20,7 @@ items:
         misconception: restarting-is-enough
   - id: line
     page: pull-the-plug
+    explainedIn: to-remember
     reasoning: true
     standalone: true
     kind: line
@@ -44,7 +47,10 @@ items:
         why: Another thread runs fsync, and nobody waits for it. So SAVED can leave before the note is on disk.
         misconception: restarting-is-enough
   - id: noticed
+    standalone: true
     page: who-is-dead
+    explainedIn: challenges/crashed-or-slow/the-night-shift
+    difficulty: easy
     optional: true
     reasoning: true
     kind: estimate
@@ -76,6 +82,7 @@ items:
         why: That one replica may have missed a note that the other two had saved.
   - id: worse-than-dead
     page: a-new-disk
+    difficulty: hard
     reasoning: true
     standalone: true
     kind: single
@@ -94,6 +101,7 @@ items:
   - id: restart
     optional: true
     page: a-new-disk
+    explainedIn: copy-first
     retired: true
     kind: single
     stem: One of three machines comes back after a crash, with a new, empty disk. What now?

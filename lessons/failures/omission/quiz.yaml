@@ -1,6 +1,8 @@
 items:
   - id: losses-without-a-gap
     page: number-the-sales
+    explainedIn: none
+    difficulty: hard
     reasoning: true
     standalone: true
     kind: multiple
@@ -19,6 +21,7 @@ items:
         why: A gap shows only when a later number arrives. Comparing counts at both ends would find it.
   - id: agent-config
     page: a-till-and-an-office
+    explainedIn: none
     reasoning: true
     kind: line
     stem: Records disappear under heavy load, and nobody is told. Which line causes that?
@@ -44,6 +47,7 @@ items:
         why: A sender that is not allowed to wait has to drop records when its queue is full. Let it block, or count what it drops.
   - id: flip-or-drop
     page: count-at-both-ends
+    difficulty: easy
     optional: true
     reasoning: true
     kind: run
@@ -51,6 +55,8 @@ items:
     prediction: flip-or-drop
   - id: deaf
     page: keep-every-sale
+    explainedIn: ack-and-retry
+    difficulty: easy
     optional: true
     reasoning: true
     kind: run
@@ -58,6 +64,7 @@ items:
     prediction: deaf
   - id: when-to-ack
     page: keep-every-sale
+    explainedIn: to-remember
     reasoning: true
     kind: single
     stem: The tills retry whatever is not acknowledged, and the office may crash at any time. How does it book each sale exactly once?

@@ -36,6 +36,7 @@ items:
         why: Everybody checks each block, and drops one that breaks the rules.
   - id: merchant
     page: a-secret-chain
+    difficulty: easy
     optional: true
     reasoning: true
     kind: line
@@ -65,6 +66,8 @@ items:
         why: Without this line the shop would deliver again with each block.
   - id: after-reorg
     page: who-has-the-coin
+    explainedIn: none
+    difficulty: hard
     reasoning: true
     kind: line
     stem: A reorg removes a payment after two confirmations, yet this shop later delivers. Which line is at fault?
@@ -93,6 +96,7 @@ items:
   - id: stake
     optional: true
     page: coins-instead-of-computers
+    difficulty: easy
     kind: single
     stem: A blockchain moves from proof of work to proof of stake. What does an attacker now need a large share of?
     misconceptions: [blockchains-count-nodes]

@@ -1,6 +1,7 @@
 items:
   - id: what-is-it
     page: alice-s-order-is-gone
+    difficulty: easy
     kind: single
     stem: A monitor reports split brain in a database. Which finding would prove that?
     misconceptions: [partition-means-split-brain]
@@ -34,6 +35,7 @@ items:
         why: n1 was replaced without knowing it. Now it follows the new leader and copies its list.
   - id: how-many
     page: buy-one-or-sell-one
+    explainedIn: to-remember
     reasoning: true
     kind: multiple
     stem: Machines decide by majority. Which clusters go on when any one of their machines fails?
@@ -52,6 +54,7 @@ items:
         misconception: four-survive-more-than-three
   - id: majority-of-whom
     page: let-them-vote
+    explainedIn: to-remember
     reasoning: true
     standalone: true
     kind: line
@@ -77,6 +80,8 @@ items:
         why: More than half is right. Only one group can have more than half of all five.
   - id: elected-by-majority
     page: alice-s-order-is-gone
+    underMore: true
+    difficulty: hard
     optional: true
     reasoning: true
     standalone: true
@@ -95,6 +100,7 @@ items:
         why: Three machines are enough for an election, and one disk is enough for an order.
   - id: line
     page: let-them-vote
+    explainedIn: to-remember
     retired: true
     kind: line
     stem: Which line lets a second database become leader in a partition?
@@ -126,6 +132,7 @@ items:
   - id: causes
     optional: true
     page: the-cable-is-repaired
+    explainedIn: none
     retired: true
     kind: multiple
     stem: Two groups of healthy machines cannot reach each other. What can cause that?

@@ -1,6 +1,7 @@
 items:
   - id: only-writes-fenced
     page: reading-counts-too
+    difficulty: hard
     reasoning: true
     standalone: true
     kind: single
@@ -52,6 +53,7 @@ items:
         why: The write is already done, and the lock service ignores a lease that has expired.
   - id: which-clock
     page: look-at-the-clock-first
+    difficulty: hard
     optional: true
     reasoning: true
     kind: multiple
@@ -71,6 +73,7 @@ items:
         why: To the database, a delayed write looks the same as one from a holder that froze.
   - id: fence-story
     page: numbers-for-locks
+    difficulty: easy
     reasoning: true
     kind: order
     stem: Fencing stops a late write. Put the steps in order.

@@ -1,7 +1,9 @@
 items:
   - id: mean
+    standalone: true
     optional: true
     page: how-bad-was-it
+    difficulty: easy
     kind: estimate
     stem: 99 answers take 10 ms, and one takes 5 seconds. What is the average?
     unit: ms
@@ -60,6 +62,8 @@ items:
         why: An alert serves nobody. The queue still takes 10 s.
   - id: frozen-under-test
     page: the-slow-end
+    explainedIn: none
+    difficulty: hard
     reasoning: true
     standalone: true
     kind: single
@@ -79,6 +83,7 @@ items:
   - id: which-timing
     optional: true
     page: which-platform
+    underMore: true
     retired: true
     kind: multiple
     stem: Which of these are best described as timing failures?

@@ -1,6 +1,8 @@
 items:
   - id: drops-too-soon
     page: old-and-new-side-by-side
+    difficulty: hard
+    assumed: The script assumed that all owners take each step at the same time.
     reasoning: true
     kind: line
     stem: To change certificates, each owner runs this once a day, at an hour of its own. Some calls fail for hours. Which line is at fault?
@@ -27,6 +29,7 @@ items:
         why: A neighbour may trust the new one and still show the old. Wait until they all show the new one.
   - id: order-of-steps
     page: old-and-new-side-by-side
+    assumed: Switching in one step assumes that one person controls all four systems.
     reasoning: true
     kind: order
     stem: Four owners change to certificates from a new authority. Put the steps in order.
@@ -43,6 +46,8 @@ items:
   - id: rollback
     optional: true
     page: old-and-new-side-by-side
+    difficulty: easy
+    assumed: Dropping it on a fixed date assumes that you control the other companies.
     reasoning: true
     kind: single
     stem: During expand and contract, everybody accepts old and new. One company goes back to showing its old certificate, and still accepts both. What happens?
@@ -57,6 +62,7 @@ items:
         why: Dropping the old version would cut that company off. Check first that nobody still uses it.
   - id: green
     page: twelve-hours
+    assumed: The shop assumed that it runs, and can see, every part of the customer's path.
     reasoning: true
     kind: multiple
     stem: A CDN refuses all purchases, and the shop behind it sees no errors. What would reveal the outage?
@@ -77,6 +83,9 @@ items:
         why: The CDN sees requests that never reach you, so ask for access.
   - id: five-promises
     page: it-is-in-the-contract
+    explainedIn: cap/availability/the-part-that-is-alone
+    underMore: true
+    assumed: Promising 99.9 % yourself assumes that you control your suppliers' outages.
     optional: true
     reasoning: true
     standalone: true
@@ -95,6 +104,10 @@ items:
         why: Each may fail at a different time, so the outages add up to 4 × 43 + 4 minutes. Your uptime can be worse than that of any supplier.
   - id: half-the-users
     page: independent-deployment
+    explainedIn: challenges/releasing-safely/feature-flags
+    underMore: true
+    difficulty: hard
+    assumed: You assumed that your flag would contain a bug that only the partner can fix.
     optional: true
     reasoning: true
     standalone: true
@@ -122,6 +135,9 @@ items:
         why: The other 99 calls in 100 go to the old API, as they should.
   - id: release-alone
     page: independent-deployment
+    explainedIn: none
+    difficulty: hard
+    assumed: Any other change assumes that you can make all partners update with you.
     optional: true
     reasoning: true
     standalone: true
@@ -148,6 +164,7 @@ items:
   - id: safest-plan
     retired: true
     page: old-and-new-side-by-side
+    assumed: Switching on one day assumes that one person controls both companies.
     optional: true
     kind: single
     stem: Two companies must move to a new version of an interface. Which plan is the safest?
@@ -168,6 +185,7 @@ items:
   - id: which-line
     retired: true
     page: old-and-new-side-by-side
+    assumed: The configuration assumed that you decide when the partner's issuer changes.
     kind: line
     stem: A partner will soon show a certificate from a new issuer. Which line will break the connection?
     language: yaml
@@ -198,6 +216,7 @@ items:
   - id: credit
     retired: true
     page: it-is-in-the-contract
+    assumed: Relying on the SLA assumes that a contract gives you control of the service.
     optional: true
     kind: single
     stem: An SLA promises 99.9 % uptime, or a 10 % refund. The service fails for a day. What can you count on?
@@ -214,6 +233,7 @@ items:
   - id: own-switch
     retired: true
     page: independent-deployment
+    assumed: Moving everybody at once assumes that you decide when the partner fixes bugs.
     optional: true
     kind: single
     stem: You move to a partner's new API. The partner deploys only on Thursdays. How do you limit the harm of a bug in it?
@@ -229,6 +249,8 @@ items:
   - id: keep-the-contract
     retired: true
     page: independent-deployment
+    explainedIn: fallacies/homogeneous/taken-but-not-understood
+    assumed: Any other change assumes that you can make all partners update with you.
     optional: true
     kind: single
     stem: Partners use your API and deploy when they like. Their parsers skip whatever they do not recognise. Which change can you release without them?

@@ -1,6 +1,8 @@
 items:
   - id: jitter-shortens
     page: the-worst-moment
+    difficulty: hard
+    assumed: You assumed that the service would be back before the retries ran out.
     reasoning: true
     standalone: true
     kind: single
@@ -8,7 +10,7 @@ items:
     options:
       - say: About 3 %
         right: true
-        why: The waits used to total 31 s, and now average half of that. Few clients draw long ones throughout, so add a retry or two along with the randomness (jitter).
+        why: Of the old 31 s, a client may lose only 6. The three short waits lose 3.5 s on average. The two long ones must share the other 2.5 s, which has a chance of roughly 2.5/8 × 2.5/16 × 1/2. The exact figure is 3 %. So add a retry or two along with the randomness (jitter).
       - say: About 50 %
         why: Half of the clients have used up their retries after 15.5 s, long before the outage ends.
       - say: About 80 %
@@ -18,6 +20,9 @@ items:
         misconception: jitter-only-spreads
   - id: equal-waits
     page: jitter
+    explainedIn: none
+    difficulty: hard
+    assumed: The code assumed that no outage lasts long enough to reach the limit.
     reasoning: true
     standalone: true
     kind: single
@@ -42,6 +47,9 @@ items:
       - { say: Use 0.1 instead of 0.5, why: "A few attempts later, even a tenth of the wait exceeds the limit." }
   - id: load-after-an-hour
     page: the-api-stays-down
+    underMore: true
+    difficulty: hard
+    assumed: The callers assumed that outages are too short for retries to pile up.
     optional: true
     reasoning: true
     standalone: true
@@ -56,6 +64,8 @@ items:
     high: A ninth retry would come after 511 s, which is beyond the 5 minutes.
   - id: reconnect
     page: jitter
+    difficulty: easy
+    assumed: A client that returns at once assumes that connections never fail together.
     reasoning: true
     kind: single
     stem: A chat server restarts, and its 10,000 clients lose their connections at once. It accepts 500 a second. Which wait gets most of them in at the first try?
@@ -71,6 +81,7 @@ items:
   - id: no-cap
     optional: true
     page: the-worst-moment
+    assumed: The client assumed that an outage ends while the waits are still short.
     reasoning: true
     kind: single
     stem: A client waits 1, 2, 4 s and so on, without a cap. Its retry at 511 s fails, and the service returns at 520 s. When is the client served?
@@ -85,6 +96,8 @@ items:
         why: Its next wait is 512 s, which almost doubles the outage for this client. A cap limits that delay.
   - id: never-backs-off
     page: exponential-backoff
+    explainedIn: none
+    assumed: The client assumed that a connection that opens will keep working.
     optional: true
     reasoning: true
     standalone: true
@@ -116,6 +129,7 @@ items:
   - id: total-wait
     retired: true
     page: the-worst-moment
+    assumed: A client with six retries assumes that no outage outlasts their waits.
     kind: estimate
     stem: A client waits 1 s before its first retry and doubles the wait, up to a cap of 8 s. Without jitter, how long does it wait in all over six retries?
     misconceptions: [retries-cost-nothing]
@@ -128,6 +142,7 @@ items:
   - id: worth-retrying
     retired: true
     page: to-remember
+    assumed: Retrying every call assumes that no answer is lost after the work is done.
     optional: true
     kind: multiple
     stem: A client has backoff and jitter. Which failed calls should it retry?
@@ -143,6 +158,8 @@ items:
   - id: steady-load
     retired: true
     page: the-api-stays-down
+    underMore: true
+    assumed: The callers assumed that outages are too short for retries to pile up.
     optional: true
     kind: single
     stem: 100 new calls a second go to a service that has been down for an hour. Each is retried 4 times, after random waits that double from about 1 s. How many requests a second is that?
@@ -158,6 +175,8 @@ items:
   - id: no-jitter
     retired: true
     page: jitter
+    explainedIn: none
+    assumed: The code assumed that no outage lasts long enough to reach the cap.
     kind: line
     stem: These clients should each wait a different time before a retry. Late in a long outage, their waits are all equal. Which line is at fault?
     misconceptions: [backoff-spreads-clients]

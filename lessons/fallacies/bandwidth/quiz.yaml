@@ -1,6 +1,8 @@
 items:
   - id: longer-queue
     page: small-messages-wait-too
+    difficulty: hard
+    assumed: You assumed that the link can carry everything, if only nothing is dropped.
     reasoning: true
     kind: single
     stem: An upload keeps your link full, because it sends more until packets are dropped. Pings take 200 ms instead of 2. To lose fewer packets, you make the router's queue ten times as long. What happens to the speed of each?
@@ -19,6 +21,8 @@ items:
         why: The upload fills the longer queue too, so more bytes are ahead of each ping.
   - id: which-line
     page: small-messages-wait-too
+    explainedIn: choose-a-window
+    assumed: The job assumed that the link has room for whatever it sends.
     reasoning: true
     kind: line
     stem: Other calls stall whenever this job runs. Which line decides how long the queue on the link gets?
@@ -47,6 +51,8 @@ items:
         why: The checksum costs CPU time, but the bottleneck is the link.
   - id: faster-link
     page: choose-a-window
+    difficulty: hard
+    assumed: You assumed that one connection can carry any amount of data per second.
     reasoning: true
     kind: single
     stem: A backup sends 1 MB, waits for the reply, and sends the next. A round trip takes 100 ms. You upgrade its link from 100 MB a second to 1,000. It used to take 60 minutes. How long does it take now?
@@ -64,6 +70,7 @@ items:
         why: The round trip stays, but sending each megabyte takes 1 ms instead of 10.
   - id: worth-gzip
     page: photos-do-not-shrink
+    assumed: Sending text uncompressed assumes that the link has room to spare.
     optional: true
     kind: multiple
     stem: Which of these get much smaller with gzip?
@@ -90,6 +97,8 @@ items:
   - id: first-cut
     optional: true
     page: send-what-is-shown
+    difficulty: easy
+    assumed: The API assumed that the phone's link has room for photos that nobody sees.
     kind: single
     stem: An API returns 15 names with photos, which takes 9 s. The phone shows only the names. What helps most?
     misconceptions: [compression-always-helps]
@@ -106,6 +115,8 @@ items:
         why: The same bytes still have to cross the same link.
   - id: zip-then-lock
     page: photos-do-not-shrink
+    underMore: true
+    assumed: A backup that does not shrink assumes that the link has room to spare.
     optional: true
     kind: single
     stem: A backup should be compressed and encrypted. In which order?
@@ -120,6 +131,8 @@ items:
         why: The order matters. Encrypted data looks random, and random data does not shrink.
   - id: below-the-fold
     page: photos-do-not-shrink
+    difficulty: easy
+    assumed: The page assumed that every reader's link has room for all 60 photos.
     optional: true
     kind: single
     stem: An article has 60 photos, and most readers leave after the third. What saves the most bandwidth?
@@ -136,6 +149,7 @@ items:
         why: That saves round trips, but still sends all 60.
   - id: on-the-minute
     page: a-rate-limit
+    assumed: The servers assumed that the link can carry all their logs at once.
     optional: true
     reasoning: true
     standalone: true
@@ -157,6 +171,9 @@ items:
         why: A server could send only 6 MB a minute, so its backlog would grow without end.
   - id: everybody-sees-everybody
     page: small-messages-wait-too
+    explainedIn: none
+    difficulty: hard
+    assumed: The game assumed that its link has room for any number of players.
     optional: true
     reasoning: true
     standalone: true
@@ -172,6 +189,7 @@ items:
   - id: two-o-clock
     retired: true
     page: small-messages-wait-too
+    assumed: The nightly job assumed that the link has room for whatever it sends.
     kind: single
     stem: Every night at two, a leader's heartbeats take 400 ms to arrive instead of 2 ms. What is the likeliest cause?
     misconceptions: [other-traffic-does-not-matter, full-lines-are-only-slow, compression-always-helps]
@@ -189,6 +207,7 @@ items:
   - id: how-long-queue
     retired: true
     page: small-messages-wait-too
+    assumed: The sender of the 10 MB assumed that the link could take them all at once.
     kind: estimate
     stem: 10 MB are queued for a link of 100 megabits a second. A byte has 8 bits. How long does a small message behind them wait?
     unit: ms
@@ -201,6 +220,8 @@ items:
   - id: hidden-bursts
     retired: true
     page: a-rate-limit
+    underMore: true
+    assumed: Whoever trusts the average assumes that the link can take any burst.
     optional: true
     kind: single
     stem: Calls stall for a second now and then. Your monitoring shows the link at 10 %, averaged over a minute. Can the link be the cause?

@@ -1,6 +1,8 @@
 items:
   - id: which-line
     page: one-way-in
+    explainedIn: only-what-web-needs
+    assumed: The rule assumed that everybody on the internal network can be trusted.
     reasoning: true
     kind: line
     stem: Somebody has compromised the website's container. Which line gives away the salaries?
@@ -29,6 +31,9 @@ items:
         why: This refuses anything that no rule allows. That is good, but one rule allows too much.
   - id: helpful-preview
     page: only-what-web-needs
+    explainedIn: they-think-you-are-web
+    difficulty: hard
+    assumed: Payroll assumed that any caller from inside the network can be trusted.
     optional: true
     reasoning: true
     kind: single
@@ -54,6 +59,8 @@ items:
         why: An IP address or a redirect leads there without that word.
   - id: whose-order
     page: for-whom
+    explainedIn: inside-a-token
+    assumed: The service assumed that nobody would forge the name in a request.
     optional: true
     reasoning: true
     standalone: true
@@ -83,6 +90,9 @@ items:
         why: Anybody may ask for any ID, as long as the owner is checked next.
   - id: passed-on-token
     page: for-whom
+    explainedIn: inside-a-token
+    difficulty: hard
+    assumed: Payroll assumed that no other service would misuse a user's token.
     reasoning: true
     standalone: true
     kind: single
@@ -108,6 +118,8 @@ items:
         why: Old tokens have expired, and the code does check that.
   - id: only-outside
     page: only-what-web-needs
+    difficulty: easy
+    assumed: Giving a service broad rights assumes that no attacker ever gets inside.
     kind: single
     stem: One of your services is compromised. What keeps it from reading the data of all the others?
     misconceptions: [inside-means-trusted, encrypted-means-safe]
@@ -122,6 +134,8 @@ items:
         why: The attacker gets only that service's rights, so the fewer it has, the better.
   - id: odd-traffic
     page: network-segmentation
+    underMore: true
+    assumed: A team that watches nothing assumes that permitted calls are harmless.
     optional: true
     kind: single
     stem: A compromised service makes only calls that it is allowed to make, but 100 times as many as usual. Which defence helps here?
@@ -138,6 +152,8 @@ items:
         why: Every one of these calls is allowed.
   - id: after-logout
     page: for-whom
+    underMore: true
+    assumed: The API assumed that nobody but Ann could get hold of her token.
     optional: true
     reasoning: true
     standalone: true
@@ -161,6 +177,9 @@ items:
         why: The API sees only the signature and the expiry. To end access sooner, use shorter tokens, or ask the issuer.
   - id: stolen-jwt
     page: for-whom
+    underMore: true
+    difficulty: easy
+    assumed: The API assumed that nobody but Alice could get hold of her token.
     optional: true
     kind: single
     stem: An attacker finds Alice's OAuth access token, a signed JWT, in a log. The API requires only a valid token. What can the attacker do?
@@ -179,6 +198,7 @@ items:
     retired: true
     optional: true
     page: who-is-asking
+    assumed: Relying on certificates alone assumes that no attacker ever gets inside.
     kind: single
     stem: All your services use mutual TLS. An attacker compromises one. What can they do?
     misconceptions: [inside-means-trusted, encrypted-means-safe]
@@ -195,6 +215,8 @@ items:
   - id: words
     retired: true
     page: who-is-asking
+    explainedIn: to-remember
+    assumed: A service that checks neither assumes that callers are who they claim to be.
     optional: true
     kind: multiple
     stem: Which of these tell a service who is calling it, or for whom?
@@ -214,6 +236,8 @@ items:
   - id: token-for-another
     retired: true
     page: for-whom
+    explainedIn: inside-a-token
+    assumed: Accepting it assumes that no other service would misuse a token.
     kind: single
     stem: The refunds service gets a correctly signed access token that was issued for the orders service. What should it do?
     misconceptions: [encrypted-means-safe]
@@ -232,6 +256,8 @@ items:
   - id: open-ways
     retired: true
     page: only-what-web-needs
+    explainedIn: none
+    assumed: The team assumed that no attacker would ever take over a service.
     optional: true
     kind: estimate
     stem: 25 services may all call one another, but each needs only 4 others. How many permissions does nobody need?
@@ -245,6 +271,8 @@ items:
   - id: unused-permission
     retired: true
     page: network-segmentation
+    underMore: true
+    assumed: The rule's author assumed that no attacker would take over the website.
     optional: true
     kind: single
     stem: A forgotten rule lets the website read salaries. No call has ever used it. What can find it before an attacker does?
@@ -260,6 +288,8 @@ items:
   - id: try-the-defences
     retired: true
     page: network-segmentation
+    underMore: true
+    assumed: Trusting untested rules assumes that a quiet network is a secure one.
     optional: true
     kind: single
     stem: On paper, your zero-trust rules are right, and no alarm has ever rung. What shows whether an intruder would be stopped and noticed?

@@ -3,15 +3,15 @@ question:
   kind: estimate
   stem: >-
     A proxy (load balancer) sends each of {{rate}} requests a second to whichever of four servers has the fewest open requests. A
-    request takes {{work}} ms. After a bad deployment, one server answers every request at once, with an error. What
-    percentage of all requests fails?
+    request takes {{work}} ms. One server moves away, but its old address stays on the proxy's list, and refuses every
+    request at once. Nobody retries. Roughly what percentage of all requests fails?
   show: panel=servers
   answer: 100 * {fail} / {operations}
   unit: "%"
-  within: 1.15
+  within: 1.2
   why: >-
-    The broken server always looks idle. Healthy ones get a request only when they have none, at most {{3000 / work}} of the
-    {{rate}} a second. Eject servers that keep failing.
+    The old address always looks idle. The other three get a request only when they have none, at most {{3000 / work}} of the
+    {{rate}} a second. Drop addresses that keep failing.
   low: The balancer does not deal requests out evenly. It prefers whichever server finishes fastest.
   high: A healthy server still gets a request whenever it has none.
 nodes:
@@ -37,7 +37,7 @@ panels:
     gauges:
       - { each: n1..n3, label: "*", amount: calls of *, max: "{{5 * rate}}", tint: ok }
       - {
-          label: "n4, broken",
+          label: "n4, moved",
           amount: calls of n4,
           max: "{{5 * rate}}",
           tint: bad,

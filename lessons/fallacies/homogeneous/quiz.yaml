@@ -1,6 +1,7 @@
 items:
   - id: some-pages-hang
     page: only-large-packets-are-lost
+    assumed: The server assumed that every path carries packets of the same size.
     reasoning: true
     kind: single
     stem: One office gets these results every time, over its VPN. Everywhere else, all five work. Which change on the server is likely to cure it?
@@ -24,6 +25,8 @@ items:
         why: A full link would not drop the same 2 kB every time.
   - id: which-line
     page: a-coffee-break
+    difficulty: easy
+    assumed: The pool assumed that all devices keep an idle connection equally long.
     optional: true
     kind: line
     stem: The first call after a pause fails. The firewall forgets connections after 60 s. Which line is to blame?
@@ -56,6 +59,9 @@ items:
         why: If the body were wrong, it would be wrong without a pause as well.
   - id: split-letter
     page: bytes-are-not-letters
+    explainedIn: none
+    difficulty: hard
+    assumed: The code assumed that every network delivers data in the same pieces.
     optional: true
     reasoning: true
     standalone: true
@@ -81,6 +87,8 @@ items:
         why: That would turn every ü into two wrong letters.
   - id: lost-field
     page: taken-but-not-understood
+    explainedIn: none
+    assumed: The API assumed that all apps know the same fields.
     optional: true
     reasoning: true
     standalone: true
@@ -102,6 +110,7 @@ items:
         why: The app has just fetched the name, and nobody else has changed it.
   - id: tolerant-price
     page: taken-but-not-understood
+    assumed: An app that relies on a new field assumes that all servers know it.
     optional: true
     reasoning: true
     kind: multiple
@@ -121,6 +130,9 @@ items:
         why: There is no warning, just the usual OK.
   - id: rounded-id
     page: bytes-are-not-letters
+    explainedIn: none
+    difficulty: hard
+    assumed: The service assumed that every language reads a number the way Java does.
     optional: true
     reasoning: true
     standalone: true
@@ -144,6 +156,8 @@ items:
         why: The digits arrive intact. They change when they become a number.
   - id: asked-another-server
     page: taken-but-not-understood
+    explainedIn: none
+    assumed: The app assumed that all servers run the same version.
     optional: true
     reasoning: true
     kind: single
@@ -159,6 +173,8 @@ items:
         why: The order goes to a random server, whichever one said yes. Announce a feature only once every server has it.
   - id: assumed-encoding
     page: m-ller
+    difficulty: easy
+    assumed: The server assumed that all clients use the same encoding.
     reasoning: true
     kind: line
     stem: A new client declares UTF-8, and its names are stored as "MÃ¼ller". Which line garbles them?
@@ -184,6 +200,7 @@ items:
         why: This encodes only the reply, after the name has been stored.
   - id: no-error
     page: m-ller
+    assumed: The partner assumed that everybody uses the same encoding.
     kind: single
     stem: A partner reads your UTF-8 export as Latin-1. For a year, nobody notices. Why did their program raise no error?
     misconceptions: [same-protocol-same-behaviour]
@@ -198,6 +215,7 @@ items:
   - id: one-route
     retired: true
     page: at-home
+    assumed: The server assumed that every path carries packets of the same size.
     kind: single
     stem: In one office, pings and small requests work, but large responses never arrive. What do you suspect first?
     misconceptions: [same-protocol-same-behaviour, both-ends-have-the-same-version, ping-proves-the-path]
@@ -216,6 +234,8 @@ items:
     retired: true
     optional: true
     page: at-home
+    explainedIn: none
+    assumed: The server assumed that every path carries packets of the same size.
     kind: estimate
     stem: A server sends 6,000 bytes, up to 1,460 per packet. Full packets are too big for a tunnel. How many are lost on the first try?
     unit: packets
@@ -228,6 +248,7 @@ items:
   - id: rolling
     retired: true
     page: taken-but-not-understood
+    assumed: Releasing the app first assumes that all servers already know the field.
     optional: true
     kind: single
     stem: Your new app sends a new field. Old servers refuse fields that they do not know. What do you update first?
@@ -244,6 +265,7 @@ items:
   - id: keep-alive-choice
     retired: true
     page: a-coffee-break
+    assumed: Waiting longer assumes that every device on the path has the same timeout.
     optional: true
     kind: single
     stem: A server keeps idle connections for 6 minutes, and the balancer in front of it for 1. How long should a client keep them?
@@ -259,6 +281,8 @@ items:
   - id: legacy-partner
     retired: true
     page: a-name-for-bob
+    explainedIn: remedies
+    assumed: The services assumed that everybody speaks the same format.
     optional: true
     kind: multiple
     stem: Twelve services speak only JSON. A new partner speaks only XML, and will not change. What lets them work together?
@@ -276,6 +300,8 @@ items:
   - id: blocked-udp
     retired: true
     page: taken-but-not-understood
+    underMore: true
+    assumed: The app assumed that every network lets the same protocols through.
     optional: true
     kind: single
     stem: Your app uses HTTP/3, which some office networks block. How do you serve everybody as well as their network allows?
@@ -291,6 +317,7 @@ items:
   - id: can-it-wrap
     retired: true
     page: taken-but-not-understood
+    assumed: Always showing the option assumes that all shops run the same version.
     optional: true
     kind: single
     stem: Each shop runs its own version of your server, and only some can wrap gifts. Customers should see that option exactly where it works. What do you do?

@@ -1,6 +1,8 @@
 items:
   - id: which-line
     page: a-thousand-prices
+    difficulty: easy
+    assumed: The loop assumed that a remote call takes no more time than a local one.
     reasoning: true
     kind: line
     stem: The page is quick on the laptop and takes a minute overseas. Which line is to blame?
@@ -30,6 +32,7 @@ items:
         why: The prices are in memory by now, so this loop makes no calls.
   - id: rounds
     page: how-big-a-batch
+    assumed: Whoever does not count the rounds assumes that a call takes no time.
     optional: true
     reasoning: true
     kind: estimate
@@ -43,6 +46,8 @@ items:
     high: Four calls share each wait, and each of them carries 50 records.
   - id: stale-for
     page: an-old-price
+    difficulty: easy
+    assumed: Whoever trusts a cache assumes that news of a change reaches it instantly.
     reasoning: true
     kind: single
     misconceptions: [a-cache-hears-of-changes]
@@ -60,6 +65,9 @@ items:
         why: The TTL counts from the fetch, not from the change.
   - id: slowest-of-many
     page: how-big-a-batch
+    explainedIn: start/why-distribute/more-machines-more-failures
+    difficulty: hard
+    assumed: The page assumed that no call takes long enough to matter.
     optional: true
     reasoning: true
     standalone: true
@@ -74,11 +82,13 @@ items:
         misconception: rare-delays-do-not-matter
       - say: About 1 s
         right: true
-        why: The page waits for its slowest call, and 63 % of pages have at least one slow one.
+        why: The page waits for its slowest call. All 100 are quick with a chance of 0.99 to the power of 100, or 37 %. So 63 % of pages, more than half, wait 1 s.
       - say: About 2 s
         why: That is the sum of the calls, but they overlap.
   - id: where-time-goes
     page: the-ocean-is-just-as-wide
+    underMore: true
+    assumed: The client assumed that opening a connection takes no time.
     optional: true
     reasoning: true
     standalone: true
@@ -104,6 +114,8 @@ items:
         misconception: bandwidth-shortens-the-trip
   - id: what-helps
     page: one-leads-to-the-next
+    explainedIn: remedies
+    assumed: The loop assumed that a round trip takes no time.
     optional: true
     reasoning: true
     kind: multiple
@@ -126,6 +138,8 @@ items:
         why: Next to the data, the loop needs no round trips.
   - id: chain-cure
     page: one-leads-to-the-next
+    difficulty: easy
+    assumed: Fetching them one by one assumes that a round trip takes no time.
     reasoning: true
     standalone: true
     kind: single
@@ -144,6 +158,7 @@ items:
         why: A batch needs all its names in advance, and you know only the first.
   - id: which-pair
     page: next-door
+    assumed: The saying assumes that distance adds nothing to the time of a call.
     optional: true
     kind: single
     stem: '"The network is 5,000 times slower than memory." When is that true?'
@@ -161,6 +176,9 @@ items:
         why: A call within a building still takes 1,000 to 5,000 times as long as memory.
   - id: shared-failure
     page: request-coalescing
+    underMore: true
+    difficulty: hard
+    assumed: The code assumed that every answer arrives before the timeout.
     optional: true
     reasoning: true
     kind: line
@@ -191,6 +209,9 @@ items:
         why: The first caller gets the error once, as it should.
   - id: nearer-app
     page: one-leads-to-the-next
+    explainedIn: two-and-a-half-minutes
+    difficulty: easy
+    assumed: You assumed that a query takes no time, wherever the database is.
     optional: true
     reasoning: true
     standalone: true
@@ -211,6 +232,7 @@ items:
   - id: near-loop
     retired: true
     page: next-door
+    assumed: The loop assumed that a call to a nearby machine takes no time.
     optional: true
     kind: single
     stem: A loop makes 2,000 calls, one after the other. Each takes 0.5 ms. How long does the loop take?
@@ -229,6 +251,7 @@ items:
   - id: how-many-calls
     retired: true
     page: a-thousand-prices
+    assumed: A page that does not count its calls assumes that they take no time.
     optional: true
     kind: estimate
     stem: A page has to load within 1 s. It makes calls of 100 ms, one after the other. How many can it make?
@@ -242,6 +265,7 @@ items:
   - id: stampede
     retired: true
     page: request-coalescing
+    assumed: The cache assumed that the new page arrives the instant that it asks.
     optional: true
     kind: single
     stem: A cached page expires. Before the new one arrives, 900 users miss the cache, and each calls the database. What helps?

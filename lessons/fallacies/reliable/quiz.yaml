@@ -1,6 +1,8 @@
 items:
   - id: which-line
     page: the-crowd
+    explainedIn: challenges/unreliable-network/backing-off
+    assumed: The loop assumed that a call that has just failed will work right away.
     optional: true
     kind: line
     stem: The shop's database is slow. Which line makes the next attempt arrive at the worst moment?
@@ -30,6 +32,8 @@ items:
         why: After three attempts it tells the caller the truth. That costs the database nothing.
   - id: which-key
     page: charge-her-once
+    difficulty: easy
+    assumed: A till without keys assumes that every payment gets its answer.
     reasoning: true
     standalone: true
     kind: single
@@ -49,6 +53,8 @@ items:
         misconception: any-key-will-do
   - id: second-layer
     page: who-should-ask-again
+    underMore: true
+    assumed: The team assumed that calls get lost only behind the order service.
     reasoning: true
     kind: single
     stem: Only the order service retries. Which fault is a reason to let the browser retry as well?
@@ -64,6 +70,8 @@ items:
         why: The order service times out and retries, so one layer is enough.
   - id: who-retries
     page: who-should-ask-again
+    difficulty: easy
+    assumed: Each layer that retries assumes that failures are too rare to multiply.
     optional: true
     kind: single
     stem: Browser, gateway and order service could all retry. Which should, as a rule?
@@ -80,6 +88,7 @@ items:
         misconception: good-networks-lose-nothing
   - id: four-layers
     page: the-bank-freezes
+    assumed: Each layer assumed that failures are so rare that a retry costs nothing.
     reasoning: true
     kind: estimate
     stem: A click goes through an app, a proxy, an API and a database driver. Each retries once. The database hangs. How many queries can it get?
@@ -92,6 +101,7 @@ items:
     high: Each of the four layers makes only two attempts, the first and one retry.
   - id: what-drains
     page: let-it-recover
+    assumed: The callers assumed that any fault is brief, so that a retry will work.
     optional: true
     kind: multiple
     stem: Retries keep a service overloaded after the original fault is fixed. What lets it recover?
@@ -110,6 +120,8 @@ items:
         why: Once fewer calls get in than the service can answer, its queue drains.
   - id: slow-bank
     page: who-should-ask-again
+    difficulty: hard
+    assumed: The gateway assumed that every charge is answered in time, or never happens.
     optional: true
     reasoning: true
     kind: single
@@ -135,6 +147,9 @@ items:
         why: The bank answers within 2 s, so orders never retries.
   - id: long-import
     page: one-click-three-machines
+    explainedIn: start/why-distribute/more-machines-more-failures
+    difficulty: hard
+    assumed: The import assumed that every one of its calls would get through.
     optional: true
     reasoning: true
     standalone: true
@@ -153,6 +168,8 @@ items:
         misconception: rare-faults-do-not-matter
   - id: hidden-outage
     page: graceful-degradation
+    difficulty: hard
+    assumed: Whoever trusts these graphs assumes that the calls are getting through.
     optional: true
     reasoning: true
     standalone: true
@@ -172,6 +189,7 @@ items:
   - id: fresh-key
     retired: true
     page: charge-her-once
+    assumed: The code assumed that an answer is never lost after the bank has charged.
     kind: line
     stem: The bank checks idempotency keys, yet some customers pay twice. Which line is at fault?
     language: ts
@@ -201,6 +219,7 @@ items:
   - id: how-many-doubles
     retired: true
     page: one-click-three-machines
+    assumed: The browsers assumed that an answer is never lost after a charge.
     optional: true
     kind: estimate
     stem: 50,000 people pay, without idempotency keys. 0.2 % of the answers are lost, so browsers retry. How many pay twice?
@@ -214,6 +233,9 @@ items:
   - id: timeout-choice
     retired: true
     page: the-bank-freezes
+    explainedIn: who-should-ask-again
+    underMore: true
+    assumed: A gateway that waits less assumes that an early attempt gets through.
     optional: true
     kind: single
     stem: The order service asks the bank up to four times, 500 ms each. How long should the gateway wait for it?
@@ -230,6 +252,8 @@ items:
   - id: rare-case
     retired: true
     page: one-click-three-machines
+    explainedIn: none
+    assumed: The speaker assumed that every call over a good network gets an answer.
     optional: true
     kind: single
     stem: '"Our data centres lose contact once in ten years. We need no code for missing answers." What do you say?'
@@ -247,6 +271,7 @@ items:
   - id: fallback-fits
     retired: true
     page: graceful-degradation
+    assumed: A page without a fallback assumes that the service always answers.
     optional: true
     kind: single
     stem: A service is down. For which call is its last known answer a safe fallback?

@@ -1,6 +1,7 @@
 items:
   - id: which-line
     page: now-it-is-encrypted
+    assumed: The program assumed that nobody on the network would pose as the bank.
     reasoning: true
     kind: line
     stem: Which line lets somebody on the wire read every payment?
@@ -31,6 +32,8 @@ items:
         why: The payment is not encrypted here, but the connection encrypts it. What matters is who is at the other end.
   - id: padlock
     page: now-it-is-encrypted
+    difficulty: easy
+    assumed: The sensor assumed that nobody on the network would pose as its server.
     optional: true
     kind: single
     stem: A sensor uses TLS 1.3 and accepts every certificate. What can an attacker on the wire do with its messages?
@@ -49,6 +52,9 @@ items:
         misconception: encrypted-means-safe
   - id: on-the-wire
     page: check-who-answers
+    explainedIn: none
+    difficulty: hard
+    assumed: The bank assumed that nobody on the network would pose as a customer.
     optional: true
     reasoning: true
     kind: multiple
@@ -71,6 +77,7 @@ items:
   - id: recorded
     optional: true
     page: stop-the-copies
+    assumed: The receiver assumed that nobody can copy a message on its way.
     kind: single
     stem: Signed orders pass through a queue. Somebody copies one, and it is carried out twice. What was missing?
     misconceptions: [inside-means-trusted, encrypted-means-safe, signed-means-new]
@@ -88,6 +95,9 @@ items:
         misconception: signed-means-new
   - id: remember-how-long
     page: stop-the-copies
+    underMore: true
+    difficulty: hard
+    assumed: A server that forgets sooner assumes that no attacker saves a copy.
     optional: true
     reasoning: true
     kind: estimate
@@ -101,6 +111,7 @@ items:
     high: The time on a copy is signed, so once it is 3 minutes behind, the server refuses it anyway.
   - id: bolts
     page: to-remember
+    assumed: A bank that pays first assumes that nobody forges or copies a message.
     optional: true
     reasoning: true
     kind: order
@@ -117,6 +128,7 @@ items:
         why: If the bank paid before marking the nonce, two copies could both be paid.
   - id: negative-amount
     page: genuine-but-wrong
+    assumed: The bank assumed that whatever arrives from its own app is harmless.
     reasoning: true
     kind: multiple
     stem: A customer edits her own app and transfers -$400 to a stranger, which makes her richer. What would have stopped it?
@@ -133,6 +145,8 @@ items:
         why: A nonce stops replays, but she sends it only once.
   - id: hijacked-lookup
     page: check-who-answers
+    explainedIn: why-the-checks-work
+    assumed: An app without that check assumes that the network never lies to it.
     kind: single
     stem: A router hijacks your app's DNS lookup and poses as the bank. The app uses TLS and checks certificates. What happens?
     misconceptions: [encrypted-means-safe]
@@ -146,6 +160,9 @@ items:
         why: TLS checks who answers, but cannot correct an address.
   - id: unsigned-id
     page: stop-the-copies
+    explainedIn: none
+    difficulty: hard
+    assumed: The server assumed that nobody would tamper with a request's headers.
     optional: true
     reasoning: true
     standalone: true
@@ -172,6 +189,9 @@ items:
         why: The amount is in the body, so changing it breaks the signature.
   - id: redirected-login
     page: somebody-else-s-wi-fi
+    explainedIn: none
+    difficulty: easy
+    assumed: The app assumed that nobody listens to its first request.
     optional: true
     reasoning: true
     standalone: true
@@ -197,6 +217,7 @@ items:
   - id: replay-window
     retired: true
     page: stop-the-copies
+    assumed: A bank that keeps fewer assumes that no attacker saves a copy.
     optional: true
     kind: estimate
     stem: A bank refuses known nonces, and payments over 300 s old. 20 arrive each second, and all clocks agree. How many nonces must it keep?

@@ -1,6 +1,8 @@
 items:
   - id: busy-clients-stay
     page: the-old-answer-lives-on
+    explainedIn: none
+    assumed: The cache assumed that a service does not move while it is in use.
     reasoning: true
     standalone: true
     kind: line
@@ -27,6 +29,8 @@ items:
         why: Every use extends the entry's life, so a busy client never asks again. Set the expiry only after a lookup.
   - id: another
     page: a-shorter-memory
+    underMore: true
+    assumed: Keeping keys on one machine assumes that a retry reaches the same machine.
     optional: true
     kind: single
     stem: A shop sends an order to n1 and gets no answer. When is it safe to send it to n3?
@@ -44,6 +48,8 @@ items:
         why: A new key makes it a new order, so both kitchens may bake it.
   - id: dns-outage
     page: a-shorter-memory
+    explainedIn: none
+    assumed: The clients assumed that DNS can always tell them where a service is now.
     optional: true
     reasoning: true
     standalone: true
@@ -62,6 +68,7 @@ items:
         why: A client needs DNS only when its answer expires, not for every call.
   - id: tenant
     page: the-next-tenant
+    assumed: The caller assumed that an address always leads to the same service.
     reasoning: true
     kind: multiple
     stem: A dead machine's address now belongs to another service. What keeps orders from ending up there?
@@ -80,6 +87,8 @@ items:
         why: A short TTL ends the mistake sooner, but does not prevent it.
   - id: rolling-restart
     page: machines-come-and-go
+    difficulty: hard
+    assumed: The clients assumed that the set of servers stays as it was on connecting.
     optional: true
     reasoning: true
     standalone: true
@@ -98,6 +107,9 @@ items:
         why: It collected clients from the earlier restarts, but lost them all in its own.
   - id: clean-shutdown
     page: a-list-that-keeps-itself
+    explainedIn: none
+    difficulty: hard
+    assumed: The callers assumed that no server leaves between two fetches of the list.
     reasoning: true
     standalone: true
     kind: single
@@ -122,6 +134,9 @@ items:
         misconception: registries-know-who-is-alive
   - id: error-bursts
     page: a-list-that-keeps-itself
+    explainedIn: machines-come-and-go
+    underMore: true
+    assumed: The callers assumed that every machine on their list is still there.
     optional: true
     reasoning: true
     kind: single
@@ -138,6 +153,8 @@ items:
   - id: looked-up-once
     retired: true
     page: ask-for-the-name
+    underMore: true
+    assumed: The program assumed that the kitchen would keep its address for ever.
     kind: line
     stem: The kitchen moved an hour ago, and DNS knows. This program still calls the old address. Which line is to blame?
     language: python
@@ -161,6 +178,7 @@ items:
   - id: between
     retired: true
     page: a-list-that-keeps-itself
+    assumed: The callers assumed that every machine on their list is still there.
     optional: true
     kind: order
     stem: A busy machine dies. Its callers find it through a registry. What happens, in which order?
@@ -178,6 +196,8 @@ items:
     retired: true
     optional: true
     page: a-shorter-memory
+    underMore: true
+    assumed: The long TTL assumed that the service would hardly ever move.
     kind: estimate
     stem: 600 busy servers call a service, each with its own DNS cache. You lower its TTL from 300 s to 5 s. How many lookups a second does DNS get?
     unit: a second
@@ -190,6 +210,8 @@ items:
   - id: name-or-address
     retired: true
     page: ask-for-the-name
+    explainedIn: to-remember
+    assumed: Writing down an address instead assumes that the service never moves.
     optional: true
     kind: single
     stem: '"Never write kitchen.internal into a configuration, because the service can move." What do you say?'
@@ -206,6 +228,7 @@ items:
   - id: idle-machines
     retired: true
     page: machines-come-and-go
+    assumed: The pool assumed that no machines would join after it had connected.
     optional: true
     kind: single
     stem: An orchestrator added five machines an hour ago. DNS lists them, with a TTL of 30 s, but your connection pool never uses them. What helps?
@@ -221,6 +244,7 @@ items:
   - id: balancer-lag
     retired: true
     page: a-list-that-keeps-itself
+    assumed: Between checks, the balancer assumes that its machines are still there.
     kind: single
     stem: A load balancer runs a health check every 10 s, and removes a machine after three failures in a row. For how long does a dead one get requests?
     misconceptions: [registries-know-who-is-alive]

@@ -1,6 +1,8 @@
 items:
   - id: which-line
     page: cheap-and-slow
+    explainedIn: to-remember
+    assumed: The code assumed that preparing a response for the network costs no CPU time.
     reasoning: true
     kind: line
     stem: 2,000 requests a second ask for the same ten profiles, and all cores are busy. Which line keeps them busy?
@@ -25,6 +27,8 @@ items:
         why: Handing finished bytes to the network costs far less CPU time than compressing them.
   - id: piped-through-gzip
     page: cheap-and-slow
+    explainedIn: none
+    assumed: You assumed that packing data for the network costs nothing.
     optional: true
     reasoning: true
     kind: single
@@ -42,6 +46,9 @@ items:
         why: All 10 GB must pass the compressor, at 100 MB a second. Compression saves time only if it is faster than the link.
   - id: more-zones
     page: next-door
+    explainedIn: none
+    difficulty: hard
+    assumed: Picking a random server assumes that traffic between data centres is free.
     optional: true
     reasoning: true
     kind: single
@@ -59,6 +66,8 @@ items:
         why: There are six pairs of data centres instead of one, but they share the same calls.
   - id: cheaper-and-fresh
     page: the-same-profile-again
+    explainedIn: remedies
+    assumed: Sending the whole profile every time assumes that traffic is free.
     kind: multiple
     stem: An app shows profiles that people edit. What makes the bill smaller and never shows a stale profile?
     misconceptions: [packing-data-is-free]
@@ -79,6 +88,8 @@ items:
         why: A delta holds only the changes, and the app still asks every time.
   - id: not-modified
     page: do-not-send-it-twice
+    difficulty: easy
+    assumed: Sending the picture again would assume that traffic is free.
     kind: single
     stem: A browser asks for a cached picture with its ETag. The picture has not changed. What does the server send?
     misconceptions: [only-the-content-is-sent]
@@ -92,6 +103,7 @@ items:
         why: The browser has asked whether its copy is current, so the server has to answer.
   - id: fresh-and-small
     page: the-same-profile-again
+    assumed: The screen assumed that downloading the same report again costs nothing.
     optional: true
     kind: single
     stem: A screen loads a report of 2 MB every second. It changes about twice an hour, and traders act on it within seconds. How do you cut the traffic most?
@@ -106,6 +118,8 @@ items:
         why: The same report would be compressed and sent 3,600 times an hour.
   - id: debug-logs
     page: next-door
+    explainedIn: none
+    assumed: The team assumed that traffic inside the cloud is free.
     optional: true
     reasoning: true
     kind: single
@@ -121,6 +135,8 @@ items:
         why: A million requests cost 49 cents, so this saves 12. Halving the logs saves 20.
   - id: tiny-readings
     page: send-less
+    underMore: true
+    assumed: The meter assumed that a request costs nothing beyond the data in it.
     optional: true
     reasoning: true
     kind: single
@@ -139,6 +155,9 @@ items:
         why: That saves 33 %, and loses data. Pairing the readings saves 44 %.
   - id: tag-per-server
     page: do-not-send-it-twice
+    explainedIn: none
+    difficulty: hard
+    assumed: The team assumed that polling costs nothing, and never measured the traffic.
     optional: true
     reasoning: true
     standalone: true
@@ -166,6 +185,8 @@ items:
   - id: what-it-costs
     retired: true
     page: or-make-it-smaller
+    explainedIn: remedies
+    assumed: The team assumed that bytes cost nothing as long as the link has room.
     optional: true
     kind: single
     stem: An API sends uncompressed JSON to another AWS zone, over an idle link. Its responses grow from 1 kB to 351 kB. What rises?
@@ -183,6 +204,7 @@ items:
   - id: zone-bill
     retired: true
     page: next-door
+    assumed: The team assumed that traffic inside the cloud is free.
     optional: true
     kind: estimate
     stem: Two services in different zones exchange 50 TB a month. A GB costs a cent on each side. What is the bill?
@@ -196,6 +218,7 @@ items:
   - id: own-racks
     retired: true
     page: next-door
+    assumed: The team assumed that traffic is free if nobody sends a bill for it.
     optional: true
     kind: single
     stem: In your own data centre nobody bills you per GB. The links between racks are 70 % full, and a release will double the traffic. What does it cost?

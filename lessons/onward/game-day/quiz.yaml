@@ -1,6 +1,8 @@
 items:
   - id: where-calls-wait
     page: ask-both-ends
+    explainedIn: none
+    difficulty: hard
     reasoning: true
     standalone: true
     kind: single
@@ -27,6 +29,7 @@ items:
         why: db and the link are both quick, so the time goes inside web, as when its connection pool is used up.
   - id: vanishing-saves
     page: why-two-of-three-works
+    underMore: true
     reasoning: true
     standalone: true
     kind: single
@@ -44,6 +47,8 @@ items:
         why: Its saves would arrive late, but they would still have the higher timestamp.
   - id: end-the-storm
     page: what-to-take-with-you
+    explainedIn: fallacies/reliable/a-queue-that-keeps-growing
+    difficulty: hard
     reasoning: true
     standalone: true
     kind: single
@@ -61,6 +66,7 @@ items:
         why: 20 × 4 is 80 requests a second, so the queue drains. Then the retries stop, and the bank can take all 60 again.
   - id: errors-are-gone
     page: what-to-take-with-you
+    explainedIn: none
     reasoning: true
     standalone: true
     kind: single
@@ -98,6 +104,7 @@ items:
         why: A timeout tells web nothing about the cause. To learn more you need evidence from db2.
   - id: before-it-was-sent
     page: what-to-take-with-you
+    explainedIn: challenges/debugging/follow-one-request
     retired: true
     kind: single
     stem: In a trace, db3 gets a request 3 s before web sends it. What do you check?
@@ -112,6 +119,7 @@ items:
         why: A queue adds time after the request has arrived.
   - id: still-overloaded
     page: what-to-take-with-you
+    explainedIn: fallacies/reliable/let-it-recover
     retired: true
     kind: single
     stem: The bank froze briefly. Now it gets four requests for each payment, and its queue stays full. What helps?

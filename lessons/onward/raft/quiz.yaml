@@ -1,6 +1,7 @@
 items:
   - id: vote
     page: voters-compare-logs
+    difficulty: hard
     reasoning: true
     kind: single
     stem: You are one of five Raft nodes, and have not voted yet. Which of these candidates could get your vote?
@@ -45,6 +46,7 @@ items:
         misconception: no-answer-means-not-done
   - id: commit-line
     page: the-commit-rule
+    difficulty: hard
     optional: true
     reasoning: true
     kind: line
@@ -70,6 +72,7 @@ items:
         misconception: majority-means-committed
   - id: followers-needed
     page: consensus
+    difficulty: easy
     reasoning: true
     standalone: true
     kind: estimate
@@ -83,6 +86,8 @@ items:
     high: A majority is enough, and the leader's own copy counts.
   - id: paxos-proposal
     page: majorities-overlap
+    underMore: true
+    difficulty: hard
     optional: true
     reasoning: true
     kind: single
@@ -130,6 +135,7 @@ items:
         misconception: majority-means-committed
   - id: paxos-leader
     page: majorities-overlap
+    underMore: true
     optional: true
     retired: true
     kind: single

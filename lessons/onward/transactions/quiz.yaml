@@ -30,6 +30,7 @@ items:
         why: The credit is committed, so Bob can spend it at once. It is safer to charge Alice first.
   - id: too-early
     page: to-remember
+    difficulty: easy
     reasoning: true
     kind: line
     stem: The hotel turns out to be full. Which line does something that this saga cannot make up for?
@@ -54,6 +55,7 @@ items:
         why: The refund is itself a compensation, so nothing has to make up for it.
   - id: silent-hotel
     page: finish-what-you-began
+    difficulty: easy
     optional: true
     reasoning: true
     kind: single
@@ -70,6 +72,8 @@ items:
         misconception: retry-is-harmless
   - id: cancel-overtakes
     page: finish-what-you-began
+    explainedIn: none
+    difficulty: hard
     optional: true
     reasoning: true
     standalone: true

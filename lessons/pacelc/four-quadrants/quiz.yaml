@@ -1,6 +1,7 @@
 items:
   - id: profile-picture
     page: only-n1-may-change-it
+    difficulty: hard
     reasoning: true
     kind: single
     stem: An app shows your picture from the nearest replica. You can change it only while its home data centre can be reached. Which PACELC quadrant is that?
@@ -19,6 +20,7 @@ items:
         misconception: products-have-one-class
   - id: both-levels
     page: one-store-two-answers
+    difficulty: hard
     optional: true
     reasoning: true
     kind: single
@@ -38,6 +40,8 @@ items:
         why: In a partition, any replica answers for likes (PA), and posts can be refused (PC).
   - id: which-line
     page: one-bike-two-cities
+    explainedIn: pacelc/why-it-matters/to-be-safe
+    difficulty: easy
     reasoning: true
     kind: line
     stem: The network is healthy. A customer changes her address, and the next page shows the old one. Which line is the cause?
@@ -65,6 +69,7 @@ items:
         why: This line matters only during a partition, and there was none.
   - id: replaced-leader-answers
     page: pc-ec-always-a-majority
+    underMore: true
     optional: true
     reasoning: true
     standalone: true
@@ -84,6 +89,8 @@ items:
         why: It is the other way round. A write needs a second node, and a read asks nobody.
   - id: read-from-sydney
     page: pc-ec-always-a-majority
+    underMore: true
+    difficulty: hard
     optional: true
     reasoning: true
     standalone: true
@@ -118,6 +125,7 @@ items:
         why: With every node and link up, a majority could always be reached, so nobody was refused.
   - id: after-healing
     page: pc-ec-always-a-majority
+    explainedIn: failures/symmetric-partition/no-promise-is-broken
     optional: true
     retired: true
     kind: run

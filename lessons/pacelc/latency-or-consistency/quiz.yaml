@@ -1,6 +1,7 @@
 items:
   - id: second-fastest
     page: something-in-between
+    difficulty: easy
     reasoning: true
     standalone: true
     kind: single
@@ -18,6 +19,7 @@ items:
         why: All three get the write, but two copies already survive the loss of one.
   - id: stale-after-the-ok
     page: something-in-between
+    difficulty: hard
     reasoning: true
     standalone: true
     kind: single
@@ -37,6 +39,7 @@ items:
         why: Chicago shows the write as soon as it arrives. Its reply need not be back in Berlin.
   - id: which-line
     page: something-in-between
+    difficulty: easy
     optional: true
     reasoning: true
     kind: line
@@ -81,6 +84,7 @@ items:
         misconception: consistency-costs-nothing-without-a-cut
   - id: likes
     page: the-e-in-pacelc
+    explainedIn: pacelc/why-it-matters/an-old-like-harms-nobody
     retired: true
     kind: single
     stem: A page shows a like count. Setting A takes 5 ms, with 20 % stale reads. B takes 90 ms, with none. Which fits, and why?

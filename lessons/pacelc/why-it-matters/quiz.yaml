@@ -1,6 +1,7 @@
 items:
   - id: sensors
     page: everybody-gets-what-they-need
+    explainedIn: to-remember
     reasoning: true
     kind: single
     stem: Sensors write to three replicas and must never be blocked. A nightly report needs every value. No disk fails. Which setting fits?
@@ -18,6 +19,8 @@ items:
         misconception: copies-soon-agree
   - id: one-dies
     page: checked-at-every-click
+    explainedIn: to-remember
+    difficulty: easy
     kind: single
     stem: Prices use W3 R1 on three replicas. One burns down. What works until it is replaced?
     misconceptions: [consistent-stores-stop]
@@ -50,6 +53,7 @@ items:
   - id: farther-replica
     optional: true
     page: everybody-gets-what-they-need
+    explainedIn: to-remember
     reasoning: true
     kind: single
     stem: Carts use W1 R3, and are written in Berlin and read in Chicago. The Lisbon replica moves to Sydney. What gets slower?
@@ -66,6 +70,8 @@ items:
         why: A read waits for all three replicas, even on a healthy network, and Sydney is farther away.
   - id: swap-the-numbers
     page: to-be-safe
+    explainedIn: none
+    difficulty: hard
     optional: true
     reasoning: true
     standalone: true
@@ -114,6 +120,7 @@ items:
         why: The answer came in time. It was only stale.
   - id: boss
     page: three-questions
+    explainedIn: pacelc/latency-or-consistency/as-long-as-the-farthest
     optional: true
     retired: true
     kind: single

@@ -1,6 +1,8 @@
 items:
   - id: slow-worker
     page: at-least-once
+    underMore: true
+    difficulty: easy
     reasoning: true
     standalone: true
     kind: single
@@ -16,6 +18,7 @@ items:
         why: An ack deletes a message. The timeout makes it available again.
   - id: ack-too-early
     page: when-to-acknowledge
+    difficulty: easy
     reasoning: true
     kind: line
     stem: After a crash, some customers never get their invoice. Which line is in the wrong place?

@@ -1,6 +1,7 @@
 items:
   - id: two-silences
     page: silence-looks-the-same
+    difficulty: easy
     reasoning: true
     kind: single
     stem: A shop sends a $30 payment and one retry, without a key. Neither is answered. What are the least and the most that the bank can have taken?
@@ -32,6 +33,8 @@ items:
         why: The timeout did leave it open, but the decline settles it. $50 would have covered the retry.
   - id: where-the-number
     page: one-payment-one-number
+    explainedIn: to-remember
+    difficulty: easy
     reasoning: true
     standalone: true
     kind: line
@@ -59,6 +62,7 @@ items:
         why: After three attempts without an answer nobody knows what happened, and this line says so.
   - id: retry-overtakes
     page: to-remember
+    difficulty: hard
     optional: true
     reasoning: true
     standalone: true
@@ -85,6 +89,7 @@ items:
         why: A fourth request would leave at 6 s, and the first is done at 5 s.
   - id: key-from-the-amount
     page: one-payment-one-number
+    explainedIn: to-remember
     optional: true
     reasoning: true
     kind: single
@@ -100,6 +105,7 @@ items:
         why: A known key gets the first answer again, not an error. So the shop sees an OK, and issues a second ticket.
   - id: no-answer
     page: silence-looks-the-same
+    explainedIn: three-kinds-of-silence
     optional: true
     retired: true
     kind: single
@@ -116,6 +122,7 @@ items:
         why: A lost request, a lost answer and a slow bank all look the same to the shop.
   - id: whose-no
     page: silence-looks-the-same
+    explainedIn: none
     retired: true
     kind: single
     stem: Alice clicks Pay, but gets no ticket. The shop asked the bank only once. What proves that she was not charged?

@@ -1,6 +1,7 @@
 items:
   - id: ten-in-a-row
     page: all-of-them
+    difficulty: easy
     reasoning: true
     standalone: true
     kind: estimate
@@ -14,6 +15,7 @@ items:
     high: Ten services that each fail once in 100 times spoil at most 10 pages on average.
   - id: which-line
     page: health-checks
+    difficulty: easy
     optional: true
     reasoning: true
     kind: line
@@ -57,6 +59,8 @@ items:
     high: Two data centres are left, and they can share the load.
   - id: half-are-writes
     page: far-away
+    explainedIn: none
+    difficulty: hard
     reasoning: true
     standalone: true
     kind: estimate
@@ -70,6 +74,8 @@ items:
     high: A write has to be done on all three servers, or their copies would differ.
   - id: all-busy
     page: a-shop-on-television
+    explainedIn: none
+    difficulty: hard
     reasoning: true
     kind: run
     optional: true
@@ -77,6 +83,7 @@ items:
     prediction: all-busy
   - id: what-helps
     page: far-away
+    explainedIn: fallacies/latency/remedies
     retired: true
     kind: multiple
     stem: A shop is slow for customers on another continent, and fast for those nearby. What helps?
@@ -97,6 +104,7 @@ items:
         why: The pictures then come from nearby, even if the rest of the page does not.
   - id: three-replicas
     page: all-of-them
+    explainedIn: none
     retired: true
     kind: single
     stem: A team stores its data on three servers instead of one. Every write waits for all three. What did they gain?

@@ -3,6 +3,7 @@ import { lookup } from '../../kernel/lookup.ts'
 import { memoizeWeakly } from '../../kernel/memoize-last.ts'
 import type { ExerciseSummary } from '../exercises/exercise.ts'
 import type { PageAlias } from '../lesson/page-aliases.ts'
+import type { Difficulty } from '../questions/difficulty.ts'
 import type { Misconceptions } from '../questions/misconceptions.ts'
 import type { BrokenRoute, Practice, Route } from '../route/route.ts'
 import type { CourseDefinition } from './course-file.ts'
@@ -28,9 +29,16 @@ export interface TeachingPage {
 
 export type TeachingPageByQuestion = { readonly [questionId: string]: TeachingPage }
 
+/** Where a learner who got a question wrong can read why. It may be in any lesson of the course. */
+export interface ExplainingPage extends TeachingPage {
+  readonly lessonTitle: string
+  readonly isUnderMore: boolean
+}
+
 /** What choosing and scoring a question needs, without loading it. A trait that is absent is false. */
 export interface QuestionTraits {
   readonly kind: string
+  readonly difficulty?: Difficulty | undefined
   readonly isRetired?: boolean | undefined
   readonly takesReasoning?: boolean | undefined
   readonly isStandalone?: boolean | undefined
@@ -116,6 +124,11 @@ export interface CourseIndex {
   /** The quiz that ends a named plan, with a question on each fallacy. Empty unless the plan has a lesson on each. */
   readonly closingQuestions?: readonly StandInCase[]
   readonly tracks: readonly Track[]
+  /**
+   * By `OWNER/QUESTION`, or `runs/KIND`. Null means that no page explains the answer. A question that is not listed is
+   * explained by the text of its teaching page.
+   */
+  readonly explainingPages?: { readonly [question: string]: ExplainingPage | null }
   readonly routes: readonly Route[]
   /** Routes with errors are left out of `routes`, so that the rest of the course remains usable. */
   readonly brokenRoutes?: readonly BrokenRoute[]

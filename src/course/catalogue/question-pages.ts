@@ -14,7 +14,7 @@ export const pageIdOfTrackQuestion = ({ page }: Pick<QuizQuestion, 'page'>, less
 }
 
 /** A prediction would only ask another question, so its answer is used instead. The default is the first page. */
-const teachingPage = (lesson: Lesson, pageId: string | undefined): TeachingPage => {
+export const teachingPage = (lesson: Lesson, pageId: string | undefined): TeachingPage => {
   const { pages } = lesson
   const found = pages.findIndex(page => pageId !== undefined && idsOfPage(page).includes(pageId))
   const at = Math.max(0, found >= 0 && pages[found + 1]?.task.kind === 'answer' ? found + 1 : found)

@@ -3,6 +3,7 @@ import type { QuestionSet, QuestionTraits } from './course.ts'
 
 const traitsOfQuestion = (question: QuizQuestion | CaseEntry, lessonTitles: readonly string[]): QuestionTraits => ({
   kind: question.kind,
+  difficulty: question.difficulty,
   isRetired: question.retired,
   takesReasoning: question.reasoning,
   isStandalone: question.standalone,

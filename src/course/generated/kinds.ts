@@ -1,8 +1,8 @@
 /**
  * The kinds are listed apart from their generators, so that menus load without the generators' code.
  *
- * A learner who gets a generated question wrong is referred to the page that explains its `similarQuestion`, a
- * hand-written question on the same subject.
+ * A generated question belongs to the same page as its `similarQuestion`, a hand-written one on the same subject.
+ * `explainedIn` overrides the link to that page, as in `quiz.yaml`.
  */
 export const GENERATED_QUESTION_KINDS = [
   {
@@ -16,6 +16,7 @@ export const GENERATED_QUESTION_KINDS = [
     title: 'Can this side write?',
     about: 'A partition splits a cluster. Predict whether a write gets an OK, and a run checks your answer.',
     similarQuestion: { ownerId: 'cap/cp-or-ap', questionId: 'three-cut-one-two' },
+    explainedIn: 'cap/the-ca-myth/to-remember',
   },
   {
     name: 'what-reads',
@@ -23,12 +24,14 @@ export const GENERATED_QUESTION_KINDS = [
     about:
       'One write and one read race across three distant replicas. Add up the delays, and a run checks your answer.',
     similarQuestion: { ownerId: 'base/tunable-consistency', questionId: 'which-numbers' },
+    explainedIn: 'none',
   },
   {
     name: 'what-survives',
     title: 'Which write survives?',
     about: 'Two writes land on opposite sides of a partition. Predict which one is kept, and a run checks your answer.',
     similarQuestion: { ownerId: 'base/conflict-resolution', questionId: 'healed' },
+    explainedIn: 'base/conflict-resolution/to-remember',
   },
   {
     name: 'concurrent',
@@ -52,7 +55,7 @@ export const GENERATED_QUESTION_KINDS = [
     name: 'vector',
     title: 'Work out a vector stamp',
     about: 'Find out how much one person knows of the other two, then see the stamp of every event.',
-    similarQuestion: { ownerId: 'challenges/logical-clocks', questionId: 'vectors' },
+    similarQuestion: { ownerId: 'challenges/logical-clocks', questionId: 'vector-stamp' },
   },
 ] as const
 

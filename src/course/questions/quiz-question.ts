@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { formatCount } from '../../kernel/plural.ts'
+import { DIFFICULTIES } from './difficulty.ts'
 
 const right = z.boolean().optional().describe('Whether it is right (default false).')
 const why = z.string().min(1).describe('Why it is right or wrong. It begins with the reason.')
@@ -47,8 +48,30 @@ const shared = {
     .min(1)
     .optional()
     .describe(
-      "The id of the page that teaches it, which a quiz opens after a mistake (default: the first page). In a track's `quiz.yaml`, write `LESSON/PAGE`.",
+      "The id of the page that it belongs to (default: the first page). In a track's `quiz.yaml`, write `LESSON/PAGE`: the question then counts for that lesson and its fallacy.",
     ),
+  explainedIn: z
+    .string()
+    .min(1)
+    .optional()
+    .describe(
+      'The page that a quiz opens after a mistake (default: `page`). Write `PAGE` within the same lesson, `TRACK/LESSON/PAGE` for any other, or `none` if no page explains the answer.',
+    ),
+  underMore: z
+    .boolean()
+    .optional()
+    .describe('The explanation is under the "More" of that page, so the quiz opens that.'),
+  assumed: z
+    .string()
+    .min(1)
+    .optional()
+    .describe(
+      'A sentence of up to 78 characters, shown after the answer: "The client assumed that every reply arrives."',
+    ),
+  difficulty: z
+    .enum(DIFFICULTIES)
+    .optional()
+    .describe('`easy`, `medium` (the default) or `hard`. A first round mixes the three, and asks them in that order.'),
   source: z.string().optional().describe('Where it can be read.'),
 }
 

@@ -4,11 +4,13 @@ import {
   type CourseIndex,
   fallacyOfLesson,
   isTrack,
+  questionSets,
   type TeachingPage,
   traitsOf,
 } from '../catalogue/course.ts'
 import { type AnswerEvent, answersTo } from '../learner/answer-history.ts'
 import { lessonProgress, type Progress } from '../learner/progress.ts'
+import { DIFFICULTIES } from '../questions/difficulty.ts'
 import { CERTAINTY_GUESSED } from '../questions/grade.ts'
 import { shuffle } from '../questions/shuffle.ts'
 import { type HandWrittenQuestionRef, QUESTIONS_PER_ROUND, type QuizTopic } from './quiz-topic.ts'
@@ -26,6 +28,8 @@ interface Candidate {
   readonly strangeness: number
   readonly wasAskedRecently: boolean
   readonly status: 'missed' | 'unseen' | 'guessed' | 'known'
+  /** An index into `DIFFICULTIES`. Only a topic's first round goes by it, so afterwards it is 0 for all. */
+  readonly level: number
   readonly attemptCount: number
   readonly kind: string | undefined
   readonly namesLesson: boolean
@@ -51,6 +55,11 @@ const strangenessOf = (lesson: string, page: TeachingPage | undefined, progress:
   return status === 'finished' || pagesRead.includes(page?.id ?? '') ? 0 : 1
 }
 
+/** Whether the question may use the story and the terms of its lesson. */
+export const needsItsLesson = (course: CourseIndex, { ownerId, questionId }: HandWrittenQuestionRef): boolean =>
+  !isTrack(course, ownerId) &&
+  !questionSets(course.tracks).some(set => set.id === ownerId && traitsOf(set, questionId)?.isStandalone)
+
 const candidatesOf = (
   course: CourseIndex,
   topic: QuizTopic,
@@ -63,7 +72,7 @@ const candidatesOf = (
   return topic.handWrittenSets.flatMap(set =>
     askedQuestionIds(set).map((questionId): Candidate => {
       const ref: HandWrittenQuestionRef = { kind: 'hand-written', ownerId: set.id, questionId }
-      const { kind, isStandalone = false, namesLesson = false } = traitsOf(set, questionId) ?? {}
+      const { kind, difficulty = 'medium', namesLesson = false } = traitsOf(set, questionId) ?? {}
       const history = answers.filter(
         answer => answer.lesson === set.id && answer.item === questionId && answer.quiz !== RETRY_QUIZ_ID,
       )
@@ -74,11 +83,12 @@ const candidatesOf = (
         ref,
         lesson,
         subject: fallacyOfLesson(course, lesson)?.id ?? lesson,
-        isPremature: !isTrack(course, set.id) && !isStandalone && !takenLessons.has(set.id),
+        isPremature: needsItsLesson(course, ref) && !takenLessons.has(set.id),
         strangeness: progress && isTrack(course, topic.id) ? strangenessOf(lesson, page, progress) : 0,
         wasAskedRecently:
           askedInRound > 0 && latestRound - askedInRound < ROUNDS_OF_REST[kind === 'case' ? kind : 'other'],
         status: !last ? 'unseen' : !last.right ? 'missed' : last.certainty === CERTAINTY_GUESSED ? 'guessed' : 'known',
+        level: latestRound === 0 ? DIFFICULTIES.indexOf(difficulty) : 0,
         attemptCount: history.length,
         kind,
         namesLesson,
@@ -133,6 +143,8 @@ const penaltiesOf = (candidate: Candidate, picked: readonly Candidate[], pool: P
     !isMissed,
     candidate.isPremature,
     candidate.attemptCount,
+    count(({ level }) => level === candidate.level),
+    candidate.level,
     picked.some(other => isSameKind(other, candidate)),
   ].map(Number)
 }
@@ -140,10 +152,11 @@ const penaltiesOf = (candidate: Candidate, picked: readonly Candidate[], pool: P
 const compareLexicographically = (a: readonly number[], b: readonly number[]): number =>
   a.map((value, at) => value - (b[at] ?? 0)).find(difference => difference !== 0) ?? 0
 
-/** The familiar questions first, and then by rank. Within a rank, a kind follows itself only if it has to. */
+/** The familiar questions first, then by level and by rank. Among equals, a kind follows itself only if it has to. */
 const withKindsAlternating = (rest: readonly Candidate[], previous?: Candidate): readonly Candidate[] => {
   const penalties = (candidate: Candidate): readonly number[] => [
     candidate.strangeness,
+    candidate.level,
     RANKS[candidate.status],
     Number(previous !== undefined && isSameKind(previous, candidate)),
     Number(rest.filter(other => isSameKind(other, candidate)).length <= rest.length / 2),

@@ -1,5 +1,13 @@
 import { lookup } from '../../kernel/lookup.ts'
-import { type CourseIndex, isTrack, questionSets, type TeachingPage, traitsOf } from '../catalogue/course.ts'
+import {
+  allLessons,
+  type CourseIndex,
+  type ExplainingPage,
+  isTrack,
+  questionSets,
+  type TeachingPage,
+  traitsOf,
+} from '../catalogue/course.ts'
 import { GENERATED_QUESTION_KINDS, type GeneratedQuestionKind } from '../generated/kinds.ts'
 import { type AnswerEvent, answersTo } from '../learner/answer-history.ts'
 import { lessonProgress, type Progress } from '../learner/progress.ts'
@@ -53,7 +61,7 @@ const generatedKindNamed = (name: GeneratedQuestionKind): (typeof GENERATED_QUES
 }
 
 /**
- * If no page explains the answer, falls back to the lesson or track whose quiz holds the question. A generated question
+ * If the question belongs to no page, falls back to the lesson or track whose quiz holds it. A generated question
  * borrows the page of its `similarQuestion`.
  */
 export const whereQuestionIsTaught = (
@@ -74,6 +82,18 @@ export const whereQuestionIsTaught = (
   return { id, title: sets.find(set => set.id === id)?.title ?? fallbackTitle, page }
 }
 
+/**
+ * Null if the author says that no page explains the answer, or if the course has been narrowed to other lessons.
+ * Undefined if the question names no page at all.
+ */
+export const whereAnswerIsExplained = (course: CourseIndex, ref: QuestionRef): ExplainingPage | null | undefined => {
+  const key = ref.kind === 'generated' ? `runs/${ref.generatedKind}` : `${ref.ownerId}/${ref.questionId}`
+  const named = lookup(course.explainingPages ?? {}, key)
+  if (named !== undefined) return allLessons(course).some(({ id }) => id === named?.lesson) ? named : null
+  const { title, page } = whereQuestionIsTaught(course, ref)
+  return page && { ...page, lessonTitle: title, isUnderMore: false }
+}
+
 export const lessonScores = (
   course: CourseIndex,
   answers: readonly ScorableAnswer[],
@@ -81,7 +101,11 @@ export const lessonScores = (
   const all = answers.map(answer => ({ ...answer, ...whereQuestionIsTaught(course, answer.questionRef) }))
   return [...new Map(all.map(({ id, title }) => [id, title]))].map(([id, title]) => {
     const lessonAnswers = all.filter(answer => answer.id === id)
-    const pagesOfMistakes = lessonAnswers.flatMap(({ right, page }) => (right ? [] : (page ?? [])))
+    const pagesOfMistakes = lessonAnswers.flatMap(({ right, questionRef, page }) => {
+      if (right) return []
+      const explaining = whereAnswerIsExplained(course, questionRef)
+      return explaining?.lesson === id ? explaining : (page ?? [])
+    })
     const mistakesOn = (page: TeachingPage): number => pagesOfMistakes.filter(other => other.id === page.id).length
     const right = lessonAnswers.filter(answer => answer.right)
     return {

@@ -1,9 +1,9 @@
 import { lookup } from '../../kernel/lookup.ts'
 import type { Sliced } from '../../kernel/sliced.ts'
-import { allLessons, type TeachingPage } from '../catalogue/course.ts'
+import { allLessons, type ExplainingPage } from '../catalogue/course.ts'
 import type { Course } from '../catalogue/course-content.ts'
 import { CERTAINTY_GUESSED } from '../questions/grade.ts'
-import { whereQuestionIsTaught } from '../quiz/scores.ts'
+import { whereAnswerIsExplained, whereQuestionIsTaught } from '../quiz/scores.ts'
 import type { Miss } from './misses.ts'
 import { describeWrongAttempt, type QuestionLoader, type WrongAnswer } from './wrong-answer.ts'
 
@@ -21,13 +21,22 @@ export interface Mistake
   readonly misconception: { readonly id: string; readonly belief: string; readonly fact: string } | null
   /** The lesson that teaches it, or else its track. */
   readonly topic: { readonly id: string; readonly title: string }
-  readonly page: TeachingPage | null
+  readonly page: ExplainingPage | null
 }
 
 /** A retired prediction has no page of its own, so its lesson opens at the start. Null if `id` is no lesson's. */
-const firstPageOf = (course: Course, id: string): TeachingPage | null => {
+const firstPageOf = (course: Course, id: string): ExplainingPage | null => {
   const page = allLessons(course.index).some(lesson => lesson.id === id) ? course.lesson(id).pages[0] : undefined
-  return page ? { lesson: id, id: page.id, title: page.title, position: 1 } : null
+  return page
+    ? {
+        lesson: id,
+        id: page.id,
+        title: page.title,
+        position: 1,
+        lessonTitle: course.lesson(id).title,
+        isUnderMore: false,
+      }
+    : null
 }
 
 function* describeMiss(course: Course, load: QuestionLoader, miss: Miss): Sliced<Mistake> {
@@ -36,7 +45,8 @@ function* describeMiss(course: Course, load: QuestionLoader, miss: Miss): Sliced
   const { misconceptionId, ...texts } = yield* describeWrongAttempt(course, load, ref, attempt)
   const wasGuess = attempt.certainty === CERTAINTY_GUESSED
   const misconception = misconceptionId === null || wasGuess ? undefined : lookup(index.misconceptions, misconceptionId)
-  const { page, ...topic } = whereQuestionIsTaught(index, ref)
+  const { page: _, ...topic } = whereQuestionIsTaught(index, ref)
+  const page = whereAnswerIsExplained(index, ref)
   return {
     id,
     kind,
@@ -47,7 +57,7 @@ function* describeMiss(course: Course, load: QuestionLoader, miss: Miss): Sliced
     ...texts,
     misconception: misconception && misconceptionId ? { id: misconceptionId, ...misconception } : null,
     topic,
-    page: page ?? firstPageOf(course, topic.id),
+    page: page === undefined ? firstPageOf(course, topic.id) : page,
   }
 }
 

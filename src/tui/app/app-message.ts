@@ -57,6 +57,7 @@ export type AppMessage =
       readonly page?: number | undefined
       readonly route?: Extract<AppEffect, { type: 'open-lesson' }>['route'] | undefined
       readonly isLookUp?: boolean | undefined
+      readonly explanation?: Extract<AppEffect, { type: 'open-lesson' }>['explanation']
     }
   /** The sandbox opens at the simulated time `atUs` (default: the start of the run). */
   | {

@@ -32,6 +32,7 @@ import {
   withWorkshopChanges,
 } from './model.ts'
 import { openIncident, openQuiz } from './open.ts'
+import { openExplanation } from './open-explanation.ts'
 import { openRouteList } from './route-list-transitions.ts'
 import { openAfterStop, openPreviousRoutePage } from './route-transitions.ts'
 
@@ -167,6 +168,8 @@ const withPresentPageId = (
 
 /** Without `shouldShow`, the lesson is only stored in `lastLesson`, for the home screen's preview. */
 export const onLessonLoaded = (model: AppModel, loaded: AppMessageOf<'lesson-loaded'>): AppUpdateResult => {
+  if (loaded.explanation)
+    return [openExplanation(model, loaded.lesson, loaded.lab, loaded.explanation), [{ type: 'load-atlas' }]]
   const message = withPresentPageId(model, loaded)
   const { lab, shouldShow, route, isLookUp } = message
   const lesson = isLookUp ? { ...message.lesson, isLookUp } : asShownOnRoute(model, message)

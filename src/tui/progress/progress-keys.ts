@@ -69,7 +69,12 @@ const onMistakeKey = (
   }
   const page = view.mistake?.page
   if (page === null) return { state, notice: 'No page of this course explains it.' }
-  return { state, effects: page ? [{ type: 'open-lesson', id: page.lesson, page: page.position, isLookUp: true }] : [] }
+  return {
+    state,
+    effects: page
+      ? [{ type: 'open-lesson', id: page.lesson, page: page.position, isLookUp: true, explanation: page }]
+      : [],
+  }
 }
 
 const onCourseKey = (

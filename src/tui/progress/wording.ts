@@ -4,7 +4,7 @@ import type { TopicRecord } from '../../course/review/topic-records.ts'
 export const NO_ANSWERS_TEXT = 'Your answers to questions and predictions will appear here.'
 
 export const titleOfMistake = ({ topic, page }: Mistake): string =>
-  page === null ? topic.title : `${page.title} (${topic.title})`
+  page === null ? topic.title : `${page.title} (${page.lessonTitle})`
 
 /** A fallacy's title is a false statement, which a row of right answers would seem to confirm. */
 export const titleOfTopic = ({ title, fallacy }: TopicRecord): string =>

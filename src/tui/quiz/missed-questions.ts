@@ -1,6 +1,6 @@
-import type { TeachingPage } from '../../course/catalogue/course.ts'
+import type { ExplainingPage } from '../../course/catalogue/course.ts'
 import type { GradableQuestion } from '../../course/play/gradable-question.ts'
-import { whereQuestionIsTaught } from '../../course/quiz/scores.ts'
+import { whereAnswerIsExplained, whereQuestionIsTaught } from '../../course/quiz/scores.ts'
 import { fitToWidth, type Line, line, lineWidth } from '../line.ts'
 import { joinWithBlankRows, type LineBlock } from '../prose/line-blocks.ts'
 import { digitsUpTo, type NumberedOptions } from '../prose/numbered-options.ts'
@@ -17,7 +17,7 @@ interface MissedQuestion {
   /** Undefined while a question from an earlier sitting is being loaded. */
   readonly question: GradableQuestion | undefined
   readonly lessonTitle: string
-  readonly page: TeachingPage | undefined
+  readonly page: ExplainingPage | undefined
 }
 
 const ROWS_OF_SCORE_AND_HEADING = 3
@@ -32,13 +32,14 @@ const drawUnfolded = (
 ): LineBlock => {
   const columns = bodyColumnsOf(size)
   const stem = wrapAfterPrefix(line(`${digit} `, 'key'), line(sanitizeLine(question?.stem ?? lessonTitle)), columns)
-  const where = `Explained in "${lessonTitle}", on the page "${page?.title}".`
+  const where = `Explained in "${page?.lessonTitle}", ${page?.isUnderMore ? 'under "More" ' : ''}on the page "${page?.title}".`
   const link = page === undefined ? [] : wrapAfterPrefix(line('    '), line(sanitizeLine(where), 'dim'), columns)
   if (question === undefined) return [...stem, ...link]
   const { explained, brief } = drawRightAnswers(question, '  ', columns, theme)
-  const full = [...stem, ...explained, ...link]
-  const fits = theme.screenReader || full.length <= layoutOf(size).rows - ROWS_OF_SCORE_AND_HEADING
-  return fits ? full : [...stem, ...brief, ...link]
+  const assumed = question.assumed ? wrapAfterPrefix(line('    '), line(sanitizeLine(question.assumed)), columns) : []
+  const rows = layoutOf(size).rows - ROWS_OF_SCORE_AND_HEADING - stem.length - link.length
+  const answer = [[...explained, ...assumed], explained].find(({ length }) => theme.screenReader || length <= rows)
+  return [...stem, ...(answer ?? brief), ...link]
 }
 
 export const paginateMissedQuestions = (
@@ -49,8 +50,8 @@ export const paginateMissedQuestions = (
   const missed = firstTryResults(state)
     .filter(({ right }) => !right)
     .map(({ question, questionRef }): MissedQuestion => {
-      const { title, page } = whereQuestionIsTaught(course, questionRef)
-      return { question, lessonTitle: title, page }
+      const { title } = whereQuestionIsTaught(course, questionRef)
+      return { question, lessonTitle: title, page: whereAnswerIsExplained(course, questionRef) ?? undefined }
     })
   // A page has room for any one question unfolded, and a row for each of the others.
   const tallest = Math.max(0, ...missed.map(one => drawUnfolded(one, 1, context).length))

@@ -65,11 +65,17 @@ const onResultKey = (
   const resultPageIndex = current + (id === 'right' ? 1 : id === 'left' ? -1 : 0)
   if (resultPageIndex !== current && resultPageIndex in pages)
     return { state: { ...state, resultPageIndex, lookedUp: undefined } }
-  const page = /^[1-9]$/.test(id) ? pages[current]?.[Number(id) - 1]?.page : undefined
-  if (page === undefined) return { state }
+  const missed = /^[1-9]$/.test(id) ? pages[current]?.[Number(id) - 1] : undefined
+  if (missed === undefined) return { state }
+  const { page } = missed
+  if (page === undefined)
+    return {
+      state: { ...state, lookedUp: Number(id) },
+      notice: `No page says more about number ${id} than its answer does.`,
+    }
   return {
     state: { ...state, lookedUp: Number(id) },
-    effects: [{ type: 'open-lesson', id: page.lesson, page: page.position, isLookUp: true }],
+    effects: [{ type: 'open-lesson', id: page.lesson, page: page.position, isLookUp: true, explanation: page }],
   }
 }
 

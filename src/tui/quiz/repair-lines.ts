@@ -1,7 +1,6 @@
 import type { OptionFeedback } from '../../course/questions/grade.ts'
 import { type Line, line } from '../line.ts'
 import { joinWithBlankRows } from '../prose/line-blocks.ts'
-import { questionEndings } from '../prose/question-endings.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Size } from '../size.ts'
 import type { Theme } from '../theme.ts'
@@ -32,9 +31,8 @@ export const repairLines = (
     ...wrapAfterPrefix(line(`${mark} `, style), line(sanitizeLine(repair.say), 'strong'), columns),
   ]
   const reason = wrapAfterPrefix([], line(sanitizeLine(repair.why)), columns)
-  const question =
-    questionEndings(line(sanitizeLine(stem)))
-      .map(ending => wrapAfterPrefix([], ending, columns))
-      .find(lines => theme.screenReader || joinWithBlankRows([lines, choice, reason]).length <= rows) ?? []
-  return joinWithBlankRows([question, choice, hasEnded ? reason : []])
+  const question = wrapAfterPrefix([], line(sanitizeLine(stem)), columns)
+  const blocks = [question, choice, hasEnded ? reason : []]
+  const hasRoomForGaps = theme.screenReader || joinWithBlankRows([question, choice, reason]).length <= rows
+  return hasRoomForGaps ? joinWithBlankRows(blocks) : blocks.flat()
 }

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { fallacyOfLesson } from '../../course/catalogue/course.ts'
 import { lessonProgress } from '../../course/learner/progress.ts'
 import { QUESTIONS_PER_ROUND } from '../../course/quiz/quiz-topic.ts'
+import { needsItsLesson } from '../../course/quiz/round.ts'
 import { RETRY_QUIZ_ID, whereQuestionIsTaught } from '../../course/quiz/scores.ts'
 import { findRoute } from '../../course/route/route.ts'
 import { CASES_TOPIC } from '../../workshop/stand-in-cases.ts'
@@ -53,9 +54,16 @@ const describeTeachingLesson = (
   return page === undefined ? null : `From the lesson "${sanitizeLine(title)}"`
 }
 
+const describeOrigin = (state: TopicQuizState, context: ScreenContext): string | null => {
+  const { currentQuestionState: quiz } = state
+  const assumed = quiz?.feedback ? currentQuizQuestion(quiz).assumed : undefined
+  return [describeTeachingLesson(state, context), assumed && sanitizeLine(assumed)].filter(Boolean).join('\n') || null
+}
+
 /** Only in a quiz on a track or the whole course. It does not name the lesson, whose title may give the answer away. */
 const isFromUnopenedLesson = ({ topic, currentRef }: TopicQuizState, { course, progress }: ScreenContext): boolean => {
-  if (currentRef === null || topic.hasRounds === undefined) return false
+  if (currentRef?.kind !== 'hand-written' || topic.hasRounds === undefined || !needsItsLesson(course, currentRef))
+    return false
   const { page } = whereQuestionIsTaught(course, currentRef)
   return page !== undefined && lessonProgress(progress, page.lesson).status === 'new'
 }
@@ -85,6 +93,12 @@ const resultKeyHints = (state: TopicQuizState, context: ScreenContext): readonly
   ]
 }
 
+const hasPageAtCursor = (state: TopicQuizState, context: ScreenContext): boolean => {
+  if (state.currentRef !== null || !context.optionCursor) return false
+  const { pages, current } = paginateMissedQuestions(state, context)
+  return pages[current]?.[context.optionCursor - 1]?.page !== undefined
+}
+
 const ENTER_LABELS = {
   'skip-ahead': 'skip ahead',
   'watch-right-repair': 'watch what works',
@@ -106,7 +120,7 @@ const commonKeyHintsOf = (
   const { currentQuestionState: quiz, currentRef } = state
   const round = canStartQuizRound(state) ? [{ key: QUIZ_ROUND_KEY, label: roundLabel(state) }] : []
   const leave = [
-    ...(optionCursor ? [{ key: 'enter', label: 'read the page' }] : []),
+    ...(hasPageAtCursor(state, context) ? [{ key: 'enter', label: 'read the page' }] : []),
     optionCursor || nextOnRoute === null
       ? { key: optionCursor ? 'esc' : 'enter', label: 'leave the quiz' }
       : { key: 'enter', label: `next: ${nextOnRoute}`, short: 'next' },
@@ -147,7 +161,7 @@ const asideOf = (state: TopicQuizState, context: ScreenContext): string | null =
   const { predictionRun: shown, caseRuns } = state
   const repair = watchedRepairOf(state)
   if (shown && repair && !showsWordsBesideRun(context)) return repairCaption(repair, shown.hasSeenEnd)
-  return shown && !(caseRuns && shown.hasSeenEnd) ? shown.knobSummary : describeTeachingLesson(state, context)
+  return shown && !(caseRuns && shown.hasSeenEnd) ? shown.knobSummary : describeOrigin(state, context)
 }
 
 const viewOf = (state: TopicQuizState, quiz: QuizState, context: ScreenContext): PagedView => {

@@ -1,5 +1,5 @@
 import type { ExampleDesign } from '../../briefs/own-design/example-designs.ts'
-import type { GalleryDemo, LessonSummary, Track } from '../../course/catalogue/course.ts'
+import type { ExplainingPage, GalleryDemo, LessonSummary, Track } from '../../course/catalogue/course.ts'
 import type { NewProgressEvent } from '../../course/events/progress-event.ts'
 import type { Progress } from '../../course/learner/progress.ts'
 import type { ShowEntry } from '../../course/lesson/page.ts'
@@ -27,6 +27,8 @@ export type AppEffect =
        */
       readonly route?: { readonly id: string | null; readonly page: string }
       readonly isLookUp?: boolean
+      /** For a look-up after a mistake, which goes straight to the words that explain it. */
+      readonly explanation?: ExplainingPage
     }
   | { readonly type: 'open-lab'; readonly name: string }
   | { readonly type: 'open-brief'; readonly id: string }

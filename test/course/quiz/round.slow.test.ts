@@ -189,7 +189,7 @@ describe.each(['fallacies', 'everything'])('eight rounds on %s', id => {
 })
 
 describe('the page that teaches a question', () => {
-  test('is named by every question of the course, and is one that explains', () => {
+  test('is named by every question of the course, and has words of its own', () => {
     for (const { id } of allLessons(index)) {
       const { quiz } = bundledCourse.lesson(id)
       expect(quiz.filter(({ page }) => page === undefined).map(item => `${id} ${item.id}`)).toEqual([])
@@ -221,4 +221,22 @@ test('a round never has three cases in a row, and has several kinds of question'
     expect(round.map(ref => Number(isCase(ref))).join('')).not.toContain('111')
     expect(new Set(round.map(ref => traits(ref).kind)).size).toBeGreaterThanOrEqual(3)
   }
+})
+
+describe("a newcomer's first round", () => {
+  test.each([...index.tracks.map(({ id }) => id), 'everything'])('on %s rises from easy to hard', id => {
+    const round = new Learner().play(id).map(traits)
+    expect(round.map(({ difficulty = 'medium' }) => difficulty).join(' ')).toMatch(/^(easy ){2,}(medium )+(hard ?)+$/)
+    expect(round[0].kind).not.toBe('multiple')
+  })
+
+  test('keeps the answers of a round that began with other questions', () => {
+    const learner = new Learner()
+    learner.answer({ ownerId: 'fallacies/administrator', questionId: 'release-alone' }, false, 'fallacies#1')
+    expect(learner.round('fallacies')).toMatchObject({
+      id: 'fallacies#1',
+      givenAnswers: { length: 1 },
+      remainingQuestions: { length: 9 },
+    })
+  })
 })

@@ -216,6 +216,7 @@ export class Trial {
           page: effect.page,
           route: effect.route,
           isLookUp: effect.isLookUp,
+          explanation: effect.explanation,
         })
         return
       }

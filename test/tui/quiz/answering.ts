@@ -22,7 +22,7 @@ export const keysFor = (quiz: QuizState, isRight: boolean): string => {
 /** Answers up to `count` questions, and goes on from each. */
 export const answer = (trial: Trial, isRight: (at: number) => boolean, count = 999): Trial => {
   for (let at = 0; at < count && quizOf(trial); at++) {
-    trial.press(keysFor(quizOf(trial)!, isRight(at)))
+    trial.readOn().press(keysFor(quizOf(trial)!, isRight(at)))
     while (quizOf(trial)?.feedback) trial.press('enter')
   }
   return trial

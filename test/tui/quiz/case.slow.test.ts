@@ -30,10 +30,10 @@ describe('a repair', () => {
     expect(trial.play().words).toMatch(/Your choice fails ✗ Refuse payments older.*looks as fresh/)
     expect(screenOf(trial)).toContain('The bank has paid $40 instead of $20.')
     expect(screenOf(trial)).toContain('Fallacy 4: "The network is secure"')
-    expect(screenOf(trial)).toContain('enter watch what works')
+    expect(screenOf(trial.readOn())).toContain('enter watch what works')
     expect(trial.press('enter').play().words).toContain('This one works')
     expect(screenOf(trial)).toContain('The bank has paid $20.')
-    expect(trial.press('enter').words).toContain('0 of 1 right')
+    expect(trial.readOn().press('enter').words).toContain('0 of 1 right')
     expect(trial.events.filter(({ kind }) => kind === 'answered')).toHaveLength(1)
   })
 

@@ -6,6 +6,8 @@ import { runLab } from '../../../src/lab/run/run-lab.ts'
 import { resolveLabWithBuiltIns } from '../../../src/lab/tasks/lab-evaluator.ts'
 import { findRightOptionIndex } from '../../../src/lab/tasks/prediction.ts'
 import { openQuiz } from '../../../src/tui/app/open.ts'
+import { plainText } from '../../../src/tui/line.ts'
+import { pagedTextOfQuiz } from '../../../src/tui/quiz/topic-quiz-screen.tsx'
 import { loadQuestion } from '../../../src/tutor/load-question.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
 import { sample } from '../../support/sample.ts'
@@ -76,7 +78,9 @@ describe.each(cases)('the case $id', subject => {
       trial.play(() => ++ticks * 66 > 15_000)
       const graded = trial.screen.state.currentQuestionState.feedback.grade.options
       const shown = graded.filter(({ chosen, right }) => chosen || (right && question.caseRuns.length === 1))
-      for (const { why } of shown) expect(squeezed(trial.words)).toContain(squeezed(why))
+      const words = squeezed(pagedTextOfQuiz(trial.screen.state, trial.model).lines.map(plainText).join(''))
+      for (const text of [question.stem, ...shown.map(({ why }) => why)]) expect(words).toContain(squeezed(text))
+      expect(trial.rows.join('\n')).toContain(question.assumed)
       expect(trial.rows.join('\n')).toMatch(/Fallacy \d: "/)
       expect(miscounted(trial.screen.state.predictionRun.run)).toEqual([])
     }

@@ -3,7 +3,7 @@ import { fallacyOfLesson } from '../../../src/course/catalogue/course.ts'
 import { currentPageOf } from '../../../src/course/play/page-position.ts'
 import { nameOfPage } from '../../../src/course/play/prediction-page.ts'
 import { findTopic } from '../../../src/course/quiz/quiz-topic.ts'
-import { whereQuestionIsTaught } from '../../../src/course/quiz/scores.ts'
+import { whereAnswerIsExplained, whereQuestionIsTaught } from '../../../src/course/quiz/scores.ts'
 import { reviewScheduleOf } from '../../../src/course/review/schedule.ts'
 import { openFullQuiz, openQuiz } from '../../../src/tui/app/open.ts'
 import { plainText } from '../../../src/tui/line.ts'
@@ -77,7 +77,8 @@ describe('the result', () => {
       answer(trial, wrong, 1)
     }
     const { position } = trial.model.progress
-    for (const question of missed) {
+    for (const [at, question] of missed.entries()) {
+      const link = whereAnswerIsExplained(course.index, trial.screen.state.questionRefs[at])
       const shown = trial.screen.state.lookedUp
       if (trial.press('down').model.optionCursor <= shown) trial.press('right down')
       const before = textOf(trial)
@@ -88,10 +89,18 @@ describe('the result', () => {
         .slice(1)
       for (const entry of entries) expect(entry).toContain('✓')
       const answers = answersWithReasons(question).flatMap(({ answer, reason }) => [answer, reason])
-      const { lesson, task } = trial.press('enter').lesson
-      const name = nameOfPage(lesson, currentPageOf(trial.lesson))
-      for (const text of [question.stem, ...answers, lesson.title, name])
+      for (const text of [question.stem, ...answers])
         expect(before.replace(/\s/g, '')).toContain(text.replace(/\s/g, ''))
+      trial.press('enter')
+      if (link === null) {
+        expect(before).not.toContain('enter read the page')
+        expect(textOf(trial)).toContain('No page says more')
+        continue
+      }
+      if (link.isUnderMore) trial.press('escape')
+      const { lesson, task } = trial.lesson
+      const name = nameOfPage(lesson, currentPageOf(trial.lesson))
+      for (const text of [lesson.title, name]) expect(before.replace(/\s/g, '')).toContain(text.replace(/\s/g, ''))
       expect(task.kind).not.toBe('predict')
       if (size.columns === 80) expect(trial.words).toContain(name)
       expect(trial.press('escape').rows.slice(0, -1).join('\n')).toBe(
@@ -237,13 +246,22 @@ describe('a quiz on a track', () => {
     new Trial(course).withJournal([{ kind: 'lesson-finished', lesson, id: 'a', v: 1, at: '2026-01-01T10:00:00.000Z' }])
   const lessonsAsked = trial => trial.screen.state.questionRefs.map(ref => whereQuestionIsTaught(course.index, ref).id)
 
-  test('asks first about what was read, and marks the other questions', () => {
+  test('asks first about what was read', () => {
     const trial = begin('cap', having('cap/cp-or-ap'))
     const count = lessonsAsked(trial).filter(id => id === 'cap/cp-or-ap').length
     expect(count).toBeGreaterThan(2)
     expect(new Set(lessonsAsked(trial).slice(0, count))).toEqual(new Set(['cap/cp-or-ap']))
     expect(trial.rows[0]).not.toContain('unopened lesson')
-    expect(answer(trial, () => true, count).rows[0]).toContain(`unopened lesson, question ${count + 1} of 10`)
+  })
+
+  test.each([
+    ['needs its lesson', 'strongest-model', 'unopened lesson, question 1 of 1'],
+    ['stands alone', 'uptime-of-a-majority', '  question 1 of 1'],
+  ])('heads a question that %s accordingly', (_, questionId, heading) => {
+    const trial = new Trial(course)
+    const ref = { kind: 'hand-written', ownerId: 'cap/misconceptions', questionId }
+    trial.model = openQuiz(trial.model, findTopic(course.index, 'cap'), [ref])[0]
+    expect(trial.rows[0]).toContain(heading)
   })
 
   test('still covers all eight fallacies', () => {

@@ -91,6 +91,7 @@ const mistakeLines = (mistake: Mistake, courseFolder: string | null): readonly s
         : wrapParagraph(sanitizeLine(text), labelled(label)),
     ),
     ...(page === null ? [] : [`  ${sanitizeLine(commandLineForPage(page.lesson, page.id, courseFolder))}`]),
+    ...(page?.isUnderMore ? ['  The explanation is under "More": press > on that page.'] : []),
   ]
 }
 

@@ -1,10 +1,11 @@
 import { lessonProgress } from '../../../course/learner/progress.ts'
 import { gameOfPage } from '../../../course/play/lesson-games.ts'
+import { currentPageOf } from '../../../course/play/page-position.ts'
 import type { TaskOf } from '../../../course/play/task.ts'
 import type { Goal } from '../../../lab/definition/tasks.ts'
 import { isGoalReached } from '../../../lab/tasks/goal-parts.ts'
 import { goalsOf, unmetGoalsOf } from '../../../player/direction.ts'
-import { isAtFinalMoment, playStageRun } from '../../../player/playback.ts'
+import { isAtFinalMoment, jumpToStop, playStageRun } from '../../../player/playback.ts'
 import { isPlaying, showsResult } from '../../../player/playback-state.ts'
 import { createStageRun, withDirection } from '../../../player/stage-run.ts'
 import { type Verdict, verdictToShow } from '../../../player/verdict.ts'
@@ -79,6 +80,17 @@ const showSolution = (state: GoalState, { solution: { settings, seed, commands }
   return { ...state, run: playStageRun(withDirection({ ...solution, script }, direction)) }
 }
 
+/** The goals count as reached on this visit only, so that the learner's progress gets no credit for them. */
+const showSolved = (state: GoalState): TaskTransition<GoalTask> => {
+  const { goals } = state.task
+  const goal = goals.at(-1)
+  if (goal === undefined) return { state }
+  let run = jumpToStop(showSolution(state, goal).run)
+  for (const _stop of currentPageOf(state).stops ?? [])
+    if (!isGoalReached(goal, run.session)) run = jumpToStop(playStageRun(run))
+  return judge(withTaskChanges({ ...state, run }, { reached: goals.map(({ id }) => id) }))
+}
+
 const showNextTip = (state: GoalState): TaskTransition<GoalTask> => {
   const goal = openGoalOf(state.task)
   const earlierWin = earlierWinOf(state)
@@ -105,6 +117,7 @@ export const goalKind: TaskKind<GoalTask> = {
           { label: 'skip the goal', short: 'skip goal' },
           'The goal is still open. Press enter again to skip it, or t for a tip.',
         ),
+  onOpened: state => (state.lesson.pageShownSolved === currentPageOf(state).id ? showSolved(state) : { state }),
   onRunAction: (state, action) => (action === 'tip' ? showNextTip(state) : null),
   judge,
   lines(state, room, theme) {

@@ -10,6 +10,7 @@ import { onCurrentQuestionKey, QUIZ_RETRY_KEY } from '../../question/question-ke
 import { keyHintsForSubmitting, questionKeyHints, questionLines } from '../../question/question-lines.ts'
 import {
   advanceQuiz,
+  currentQuizQuestion,
   includesAnswerBeingSaved,
   openOptionsOf,
   type QuizState,
@@ -94,6 +95,7 @@ export const questionsKind: TaskKind<QuestionsTask> = {
       [line(`Question ${quiz.questionIndex + 1} of ${quiz.questions.length}`, 'title')],
       questionLines(quiz, { ...layout, rows: layout.rows - 2 }, theme),
     ]),
+  feedback: ({ task: { quiz } }) => (quiz?.feedback ? (currentQuizQuestion(quiz).assumed ?? null) : null),
   keyHints({ task: { quiz, results } }, enter, progress) {
     if (quiz?.feedback === null) return [...questionKeyHints(quiz, progress), ...keyHintsForSubmitting(quiz)]
     const canRetry = quiz === null && wronglyAnsweredQuestions(results).length > 0
