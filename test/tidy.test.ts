@@ -162,6 +162,12 @@ describe('the layers', () => {
     expect(offences(files, later)).toEqual([])
   })
 
+  it("leave a what-if's released comparison to the JSON", () => {
+    const isReleased = (file: string) => file.includes('/released-comparison/')
+    const users = sources.filter(file => !isReleased(file) && dependencies.get(file)!.some(isReleased))
+    expect(users).toEqual(['src/cli/commands/run/format-what-if.ts'])
+  })
+
   it('keep the rest of lab/ independent of what-ifs', () => {
     const isWhatIf = (file: string) => file.startsWith('src/lab/what-if/')
     const rest = sources.filter(file => layerOf(file) === 'lab' && !isWhatIf(file))

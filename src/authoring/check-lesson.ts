@@ -18,6 +18,7 @@ import { predictionDefinitionErrors } from '../lab/tasks/prediction.ts'
 import { parseAndMigrateLabYaml } from '../loading/load-lab.ts'
 import { loadLesson } from '../loading/load-lesson.ts'
 import { errorsForBypassableGoals } from './bypassable-goals.ts'
+import { whatIfErrors } from './check-what-ifs.ts'
 import { missingExpectErrors, mistypedPlaceholderErrors } from './placeholder-errors.ts'
 
 export interface LessonCheckResult {
@@ -67,6 +68,7 @@ export const checkLesson = (
     ...errorsForBypassableGoals(lesson.pages, lab),
     ...lab.predictions.flatMap(prediction => predictionDefinitionErrors(lab, prediction)),
     ...claimErrors(lab, labEvaluator),
+    ...whatIfErrors(lesson, lab),
   ]
   return {
     lesson,
@@ -100,11 +102,12 @@ const withWorkshopIntroductions = (lesson: Lesson): Lesson => {
 }
 
 const checkPuzzle = (
-  { puzzle, pages }: Lesson,
+  lesson: Lesson,
   files: LessonFiles,
   labEvaluator: LabEvaluator,
   { reservedKeys }: LessonUiChecks,
 ): readonly ContentError[] => {
+  const { puzzle, pages } = lesson
   if (puzzle === undefined || files.puzzle === undefined) return []
   const lab = resolveLabWithBuiltIns(puzzle)
   const { yaml } = parseAndMigrateLabYaml(files.puzzle)
@@ -112,6 +115,7 @@ const checkPuzzle = (
     ...reservedKeyErrors(lab, reservedKeys),
     ...puzzleErrors(lab, mainPath(pages).at(-1)?.offeredKeys ?? []),
     ...claimErrors(lab, labEvaluator),
+    ...whatIfErrors(lesson, lab),
   ].map(({ path, message }) => new ContentError(yaml.locate(path), message))
 }
 

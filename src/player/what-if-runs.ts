@@ -1,9 +1,10 @@
 import { SharedWork, type Sliced } from '../kernel/sliced.ts'
 import type { WhatIfQuestion } from '../lab/definition/tasks.ts'
 import { type Change, ChangeError, formatChange } from '../lab/language/change.ts'
+import { measuresIn } from '../lab/language/condition.ts'
 import type { RunView } from '../lab/run/run-view.ts'
 import { type Answer, answerOf, firstResultOf } from '../lab/what-if/answer.ts'
-import { readingsOf } from '../lab/what-if/page-measures.ts'
+import type { Question } from '../lab/what-if/baseline.ts'
 import { describeState, type Replay, replayWithChange, storyOf } from '../lab/what-if/replay.ts'
 import { type ComparedResult, resultsOf } from '../lab/what-if/results.ts'
 import { PLAIN_STAGING } from './direction.ts'
@@ -85,6 +86,14 @@ export interface ReplayStaging {
   readonly followsMessages: boolean
 }
 
+/** The present value of everything that the page's question measures. */
+const measuredValuesOf = (question: Question | null, view: RunView): readonly (number | null)[] => {
+  if (question === null) return []
+  const conditions =
+    question.kind === 'goal' ? [question.goal.when] : question.prediction.options.map(({ rightWhen }) => rightWhen)
+  return conditions.flatMap(measuresIn).map(expression => view.measure(expression))
+}
+
 /** The replay on the stage, at the moment after which nothing new happens. */
 export function* stageReplay(replay: Replay, staging: ReplayStaging): Sliced<StageRun> {
   const { lab, inputs, baseline, view, lastNewsUs } = replay
@@ -98,7 +107,7 @@ export function* stageReplay(replay: Replay, staging: ReplayStaging): Sliced<Sta
   const lastLine = storyOf(replay).at(-1)
   const lastLineUs = (lastLine?.end ?? lastLine)?.atUs ?? 0
   let session = yield* run.session.advanceInSlices(Math.max(run.session.nowUs, lastNewsUs, lastLineUs))
-  const compared = (one: RunView): string => `${describeState(one)} ${readingsOf(baseline.question, one)}`
+  const compared = (one: RunView): string => `${describeState(one)} ${measuredValuesOf(baseline.question, one)}`
   if (compared(session) !== compared(view)) session = yield* session.advanceInSlices(view.nowUs)
   return session.eventCount > run.session.eventCount ? stageRunWithSession(run, session) : run
 }

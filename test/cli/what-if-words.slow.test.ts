@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { compared } from './compared.ts'
 import { netsplit } from './session.ts'
 
 const whatIf = async (lesson, page, change) =>
@@ -12,9 +13,9 @@ it("tells of a lost request once, blames no machine for it, and compares the per
 })
 
 it('does not call a goal met once a request fails that it takes for granted', async () => {
-  const out = await whatIf('cap/consistency', 'the-other-way-round', 'drop(n1>alice#2)@when(sent n1>alice#2)')
-  expect(out).toMatch(/Alice +gets her OK +gives up/)
-  expect(out).not.toMatch(/met +met/)
+  const out = await compared('cap/consistency', 'the-other-way-round', 'drop(n1>alice#2)@when(sent n1>alice#2)')
+  expect(out).toMatch(/Alice: gets her OK → gives up/)
+  expect(out).not.toMatch(/: met(?! →)/)
 })
 
 it('gives an empty answer no unit', async () => {
@@ -24,8 +25,8 @@ it('gives an empty answer no unit', async () => {
 })
 
 it('compares a story without requests by its last line', async () => {
-  expect(await whatIf('challenges/crashed-or-slow', 'the-night-shift', 'crash(m1)@3100')).toMatch(
-    /"m1 raises the alarm.*" +at [\d.]+ s +never/,
+  expect(await compared('challenges/crashed-or-slow', 'the-night-shift', 'crash(m1)@3100')).toMatch(
+    /"m1 raises the alarm.*": at [\d.]+ s → never/,
   )
 })
 
@@ -41,7 +42,7 @@ it("names only the machines of the page's scene", async () => {
 })
 
 it('quotes no step whose check fails on something else than its words, and says that there is no verdict', async () => {
-  const out = await whatIf('scaling/sharding', 'a-celebrity', 'pause(router)@280')
+  const out = await compared('scaling/sharding', 'a-celebrity', 'pause(router)@280')
   expect(out).not.toContain('fails on')
   expect(out).toMatch(/The goal "[^"]+" is not judged, because its check fits only the page's own story/)
 })
@@ -66,7 +67,9 @@ it("does not tell of an added cut in the words for the page's own", async () => 
 it('tells of every takeover, and names who leads at the end', async () => {
   const out = await whatIf('pacelc/four-quadrants', 'always-fresh', 'pause(n2)@3000')
   expect(out).toMatch(/^\+ .* Sydney 2 takes over$/m)
-  expect(out).toMatch(/Acts as leader at the end .*Sydney 2/)
+  expect(await compared('pacelc/four-quadrants', 'always-fresh', 'pause(n2)@3000')).toMatch(
+    /Acts as leader at the end: [^:]*→ [^:]*Sydney 2/,
+  )
 })
 
 it('says why a read fails although one replica has the value', async () => {
@@ -85,7 +88,7 @@ it.each([
   ['start/why-distribute', 'nobody-notices', 'n2.queueLimit=20', 'the number that you changed'],
   ['cap/cp-or-ap', 'lose-nothing', 'clock(n4 stepMs=20000)@499', "the page's own faults"],
 ])('says why the goal of %s %s is not judged', async (lesson, page, change, reason) => {
-  expect(await whatIf(lesson, page, change)).toMatch(new RegExp(`The goal ".+" is not judged, because .*${reason}`))
+  expect(await compared(lesson, page, change)).toMatch(new RegExp(`The goal ".+" is not judged, because .*${reason}`))
 })
 
 it('does not mark old events as new because a line between them groups them differently', async () => {
@@ -105,13 +108,13 @@ it("tells the learner that their own change has no effect, and does not call it 
 })
 
 it('counts no write of the set-up', async () => {
-  const out = await whatIf('scaling/caching', 'a-slow-read', 'without(write(alice price "$12")@1000)')
-  expect(out).toMatch(/Writes applied by the database +1 +0/)
+  const out = await compared('scaling/caching', 'a-slow-read', 'without(write(alice price "$12")@1000)')
+  expect(out).toMatch(/Writes applied by the database: 1 → 0/)
 })
 
 it('does not deny an old value that it only cannot prove stale', async () => {
-  const out = await whatIf('base/eventual-consistency', 'your-turn', 'drop(n1>alice#2)@when(sent n1>alice#2)')
-  expect(out).toMatch(/A read misses a write confirmed before it +yes +no/)
+  const out = await compared('base/eventual-consistency', 'your-turn', 'drop(n1>alice#2)@when(sent n1>alice#2)')
+  expect(out).not.toContain('yes → no')
 })
 
 it("counts only the clients of the page's scene in a crowd", async () => {
@@ -137,7 +140,7 @@ it('reports no change of a goal that misses the same steps in both runs', async 
   expect(JSON.parse(out).comparison[0]).toMatchObject({ before: 'not met', after: 'not met', differs: false })
 })
 
-const atHotel = change => whatIf('cap/cp-or-ap', 'who-gets-the-room', change)
+const atHotel = change => compared('cap/cp-or-ap', 'who-gets-the-room', change)
 
 it('does not call a change over if it has left a disk empty', async () => {
   expect(await atHotel('crash(n2)@600 restart(n2)@700')).toContain('Your change is over')

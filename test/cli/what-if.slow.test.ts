@@ -21,13 +21,30 @@ describe('run --what-if', () => {
     expect([pairs(outcomes.before), pairs(outcomes.after)]).toEqual([JSON.parse(before), JSON.parse(after)])
   })
 
-  it('prints the answer, the people and the new lines of the story', async () => {
+  it('prints the results, and the new and vanished lines of the story', async () => {
     const { out, exit } = await netsplit([...HOTEL, ...whatIf('crash(n5)@450')])
     expect(exit).toBe(0)
-    expect(out).toMatch(/the answer +Only Bob +Neither of them/)
-    expect(out).toMatch(/Bob +has the room +gives up/)
+    expect(out).toMatch(/Confirmed to +Bob +nobody/)
+    expect(out).toMatch(/^- +1\.101 s {2}Bob gets a confirmation$/m)
     expect(out).toMatch(/^\+ +0\.450 s {2}n5 crashes$/m)
     expect(out).toMatch(/^ +0\.500 s {2}The network is partitioned$/m)
+  })
+
+  it("gives the author's reason only for the page's own story", async () => {
+    const question = [...HOTEL, ...whatIf('without(p@500)')]
+    const own = await json(question)
+    expect(own.results).toEqual([
+      { label: 'Confirmed to', before: 'Bob', after: "both; Bob's overwrites Alice's", differs: true },
+    ])
+    expect(own.why).toContain('whether the room is still free')
+    expect(await json(['run', own.code])).toEqual(own)
+    expect((await json([...question, '--set', 'policy=AP'])).why).not.toBe(own.why)
+  })
+
+  it("names a puzzle's day, and judges no goal", async () => {
+    const { out } = await netsplit(['run', 'base/soft-state', '--page', 'your-turn', ...whatIf('crash(t2)@600')])
+    expect(out).toMatch(/^day +t1 goes home$/m)
+    expect(out).not.toContain('goal')
   })
 
   it('combines repeated flags', async () => {

@@ -214,7 +214,7 @@ story:
   bob asks write: The bank asks Bob for $20
   answered write: "{client} repays $20"
   apologises: "{node} sends {client} a voucher"
-  lost-update: One withdrawal is lost
+  lost-update: A withdrawal is lost
   acked-write-lost: ""
   invariant-broken: The account is below zero
   stale-read: "{by} sees a stale balance"

@@ -135,7 +135,7 @@ story:
   refused-at-live-node: ""
   diverged: ""
   converged: ""
-  registered: "{node} {lists|list} {address}"
+  registered: "{node} {adds|add} {address}"
   expired: "{node} {clears|clear} out {address}"
 workloads:
   rides: { clients: [alice], ratePerS: 0.1, every: even, mix: { add: 1 }, keys: [rides], startMs: 12000 }
@@ -433,9 +433,60 @@ goals:
       - knobs: { scene: five, expiry: short }
         do: x@21000 e@21000
         because: Gossip refills the empty list, and restarts even a short TTL.
-    whatIf:
-      ask: What if the office clears out after 60 s?
-      change: office.expireMs=60000
+
+results:
+  - say: t3 wrongly listed for
+    on: [a-list-of-free-taxis]
+    duration: t3 is down and (office shows taxi="t1 t2 t3" or office shows taxi="t1 t3" or office shows taxi="t2 t3" or office shows taxi=t3)
+  - { say: Taxis for Alice, served: alice, on: [a-list-of-free-taxis, the-office-stays-closed] }
+  - { say: Her longest wait, wait: alice, on: [a-list-of-free-taxis] }
+  - { say: No list for, duration: office is down or office shows list=empty, on: [a-new-computer] }
+  - { say: Listed in the end, is: ["{office.taxi}", nobody], on: [a-new-computer] }
+  - say: Bob's booking
+    on: [a-new-computer]
+    is: [{ text: kept, when: 'diary has booking="6:00"' }, missing]
+  # This page freezes the office at 47 s.
+  - say: t1 unlisted for
+    on: [how-long-a-ttl]
+    atMs: 47000
+    duration: not (office shows taxi="t1 t2 t3" or office shows taxi="t1 t2" or office shows taxi="t1 t3" or office shows taxi=t1)
+  - say: t3 wrongly listed for
+    on: [how-long-a-ttl]
+    atMs: 47000
+    duration: t3 is down and (office shows taxi="t1 t2 t3" or office shows taxi="t1 t3" or office shows taxi="t2 t3" or office shows taxi=t3)
+  - { say: All five know after, time: offices shows taxi="t1 t2", since: did heal, on: [five-offices] }
+  - { say: Offices that know, howMany: '* shows taxi="t1 t2"', of: offices, on: [five-offices] }
+  - say: Offices listing t1
+    on: [t1-goes-home, let-t1-rest]
+    howMany: '* shows taxi="t1 t2" or * shows taxi=t1'
+    of: offices
+  - { say: Offices listing t2, howMany: '* shows taxi="t1 t2" or * shows taxi=t2', of: offices, on: [let-t1-rest] }
+
+whatIf:
+  a-list-of-free-taxis:
+    - ask: What if the taxis send a heartbeat every second?
+      change: t1,t2,t3.heartbeatMs=1000
+      why: t3's last heartbeat still buys it the whole TTL of 15 s. More heartbeats do not clear out a silent taxi any sooner, unless you also shorten the TTL.
+      truth: measure messages of t3 >= 20 and not (office notes expired) before 35000 and office shows taxi="t1 t2"
+  a-new-computer:
+    - ask: What if heartbeats come only every 12 s?
+      change: t1,t2,t3.heartbeatMs=12000
+      why: The new computer cannot ask taxis that it does not know, so it waits for their next heartbeats. That can take a whole interval, so fewer heartbeats mean a slower recovery.
+      truth: not (did restart and office notes registered) before 36000 and office shows taxi="t1 t2"
+    - ask: What if t2 goes home during the outage?
+      change: crash(t2)@24000
+      why: Only heartbeats fill the new list, and t2 sends no more. So the rebuilt list is right at once, whereas a restored backup would still offer t2.
+      truth: office shows taxi=t1 and not ever (did restart and (office shows taxi="t1 t2" or office shows taxi=t2))
+  how-long-a-ttl:
+    - ask: What if t1 is stuck in the tunnel 5 s longer?
+      change: without(v@38000) v@43000
+      why: A fourth heartbeat is lost, so the silence outlasts the TTL and the office drops a live taxi. The mistake repairs itself, because t1's next heartbeat lists it again.
+      truth: measure lost of t1 = 4 and ever (office shows taxi=t2) and office shows taxi="t1 t2"
+  let-t1-rest:
+    - ask: What if the main office dies too?
+      change: crash(office)@22000
+      why: Only the main office hears the taxis. Without it, no new number of t2 reaches the branches, so they forget t2 as well, although it is still driving.
+      truth: t2 is up and north,east,south,west shows list=empty
 
 claims:
   - id: too-short

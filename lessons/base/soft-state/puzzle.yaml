@@ -132,3 +132,6 @@ puzzle:
         knobs: { office: twenty, phone: fifty },
         because: "The phone cached t1 just before it expired. The TTLs add up.",
       }
+
+results:
+  - { say: Taxis for Alice, served: alice }

@@ -127,7 +127,7 @@ panels:
     notes: [{ text: The marked cost is usually the smaller one., tint: old }]
 story:
   asks write: "{client} asks {at} for the room"
-  answered write: "{client} has the room"
+  answered write: "{client} gets a confirmation"
   asks cas: "{client} asks for the room, if it is free"
   answered cas: "{client} has the room"
   converged: The replicas agree again
@@ -207,9 +207,6 @@ predictions:
         say: Only Bob
         why: Three nodes are enough to elect a leader and to confirm a booking.
         truth: bob.write ok and alice.write unknown
-    whatIf:
-      ask: What if n5 crashes too?
-      change: crash(n5)@450
   - id: who-has-it
     exact: true
     ask: Every node confirms at once. A booking simply sets the room's guest, and replicas compare later. In a partition Alice books, then Bob. Who has the room after it heals?
@@ -367,6 +364,43 @@ goals:
       - knobs: { policy: CP, split: twice }
         do: d@500 w@1000 b@1020
         because: No side has a majority, so both desks are closed.
+
+results:
+  - say: Confirmed to
+    on: [one-room-left, who-gets-the-room, how-much-can-it-take, the-other-way, move-the-partition, lose-nothing]
+    who: "*.write ok"
+    of: alice,bob
+    is:
+      - { text: "both; Bob's overwrites Alice's", when: alice ok and bob ok and leader has room=Bob }
+      - { text: "both; Alice's overwrites Bob's", when: alice ok and bob ok and leader has room=Alice }
+      - { text: both, when: alice ok and bob ok }
+  - { say: Alice gets, answer: alice, on: [only-if-it-is-still-free] }
+  - { say: Bob gets, answer: bob, on: [only-if-it-is-still-free] }
+  - { say: Nodes say, stored: room, of: servers, on: [the-other-way, only-if-it-is-still-free, lose-nothing] }
+
+whatIf:
+  who-gets-the-room:
+    - ask: What if there is no partition?
+      change: without(p@500)
+      why: Both bookings reach a majority, one after the other. CP makes the nodes agree on their order, but nothing here checks whether the room is still free.
+      truth: alice ok and bob ok and servers has room=Bob and linearizable holds
+    - ask: What if it heals while Alice is still waiting?
+      change: heal@1500
+      why: n1 hears of the newer leader, steps down and copies that leader's log. Alice's booking never reached a majority, so it is dropped, and she would have to ask again.
+      truth: ever (n1 shows "room?"=Alice) and n1 is follower and servers has room=Bob and not ever (n1 has room=Alice) and not alice ok
+    - ask: What if Bob's side waits 5 s before an election?
+      change: n3,n4,n5.electionTimeoutMs=5000
+      why: A majority can confirm nothing without a leader. Bob gives up before his side has elected one, so even the majority side is unavailable until the election is over.
+      truth: ever (bob unknown and n3,n4,n5 is follower and measure term = 1) and not alice ok
+  the-other-way:
+    - ask: What if n1's clock is a second ahead?
+      change: clock(n1 stepMs=1000)@450
+      why: '"Last" means the highest timestamp, and each node uses its own clock. Alice books first, but n1 gives her booking the later time, so it replaces Bob''s.'
+      truth: alice ok and bob ok and servers has room=Alice and see acked-write-lost by bob
+    - ask: What if the partition never heals?
+      change: without(h@2000)
+      why: Each side keeps its own guest, and no node sees a conflict. Replicas can only find and resolve one once they reach each other again.
+      truth: n1,n2 has room=Alice and n3,n4,n5 has room=Bob and alice ok and bob ok
 
 claims:
   - id: only-if-free

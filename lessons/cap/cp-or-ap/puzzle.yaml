@@ -85,3 +85,7 @@ puzzle:
   solution: j@400 p@400 w@400 h@1900
   wrong:
     - { do: p@400 w@400 h@1900, because: "Three nodes elected a leader without her booking, and its log wins." }
+
+results:
+  - { say: The room, stored: room, of: servers }
+  - { say: Alice gets, answer: alice }

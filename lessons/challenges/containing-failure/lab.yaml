@@ -345,9 +345,6 @@ goals:
       - { knobs: { breaker: "on", speed: two, bulkhead: one }, because: One worker cannot fetch 12 reviews. }
       - knobs: { breaker: "on", speed: two, timeout: short }
         because: Now every call times out. The breaker opens, but no page gets reviews.
-    whatIf:
-      ask: What if the reviews take 20 s?
-      change: reviews.processingMs=20000
   - id: fail-over
     needs: [fence, lease]
     say: Fail over safely
@@ -385,6 +382,50 @@ goals:
           do: z@0 w@0,
           because: "Bob was quick, but n1 woke up and overwrote his sale.",
         }
+
+results:
+  - say: Buyers served
+    served: buyers
+    on: [a-bookshop, it-is-only-the-reviews, add-a-second-shop, stop-asking, beat-the-breaker, keep-a-worker-free]
+  - say: Longest wait
+    wait: buyers
+    on: [a-bookshop, it-is-only-the-reviews, add-a-second-shop, stop-asking, beat-the-breaker, keep-a-worker-free]
+  - say: Calls to reviews
+    count: sent request to reviews
+    atMs: 13500
+    on: [stop-asking, beat-the-breaker, keep-a-worker-free]
+  - { say: Sales counted, stored: sold, of: ledger, on: [a-spare-takes-over, fence-off-the-old-one] }
+  - { say: Sales confirmed, served: "alice,bob", on: [a-spare-takes-over, fence-off-the-old-one] }
+  - { say: Bob waits, wait: bob, on: [a-spare-takes-over, fence-off-the-old-one] }
+
+whatIf:
+  it-is-only-the-reviews:
+    - ask: What if the shop has 16 workers?
+      change: shop.workers=16
+      why: Six readers a second, at 2.5 s each, hold about 15 workers. That leaves just one for the buyers, so there is no room for more traffic.
+      truth: ever (shop shows "waits for reviews"=15) and ever (shop shows busy="16/16") and measure ok of buyers = 20
+    - ask: What if a worker waits only 0.3 s?
+      change: shop.timeoutMs=300
+      why: Six readers a second, at 0.3 s each, hold only two of the four workers. Healthy reviews take 0.1 s, so a timeout of 2.5 s was far too long.
+      truth: ever (shop shows "waits for reviews"=2) and not ever (shop shows "waits for reviews"=3) and measure ok of buyers = 20
+    - ask: What if you test it with one reader a second?
+      change: reading.ratePerS=1
+      why: The test passes. One reader a second holds at most three workers, so the buyers always find the fourth. This failure shows only under a realistic load.
+      truth: ever (shop shows "waits for reviews"=3) and not ever (shop shows "waits for reviews"=4) and measure unserved = 0
+  stop-asking:
+    - ask: What if the reviews never recover?
+      change: without(h@4000)
+      why: The test call times out, so the breaker opens again. That call holds only one worker, and the other three keep serving the buyers.
+      truth: ever (shop notes "circuit open" and measure calls of reviews >= 6) and not ever (shop notes "circuit closed") and measure ok of buyers = 20
+    - ask: What if the breaker stays open for 30 s?
+      change: shop.breakerOpenMs=30000
+      why: The buyers gain nothing. The reviews are repaired after 4 s, but only a test call can tell the shop so. Until then, every page goes out without them.
+      truth: shop shows "circuit reviews"=open and measure calls of reviews <= 5 and measure ok of buyers = 20
+  keep-a-worker-free:
+    - ask: What if the stock gets slow too?
+      change: stock.processingMs=2000
+      why: Each service has its own bulkhead. Once three calls wait for the stock, further buyers are refused at once. A page can do without reviews, but no order can do without the stock.
+      truth: ever (stock shows busy="3") and not ever (stock shows busy="4") and measure fail of buyers >= 10 and measure unknown of buyers = 0
 
 claims:
   - id: closes

@@ -125,3 +125,8 @@ puzzle:
         because: "While the breaker stayed closed, each timeout made room for another call.",
       }
     - { knobs: { breaker: three }, because: "At 1.9 s nothing times out, so searches held every worker." }
+
+results:
+  - { say: Kiosks wait, wait: kiosks }
+  - { say: Searches served, served: searches }
+  - { say: Calls to fares, count: sent request to fares }

@@ -252,7 +252,7 @@ goals:
       - say: real alarm in 3 s
         when: f1 is down and m1 shows seems=dead and measure fact silence of m1 <= 3
         now: "{fact silence of m1} s"
-        column: m1 waits
+        column: silence
     lost:
       - when: f1 is down and m1 shows seems=dead and measure fact silence of m1 >= 3.1
         because: A longer timeout makes the false negative last longer.

@@ -33,7 +33,7 @@ panels:
       - { text: Alice has given up, latest: alice.add unknown }
       - { text: Alice has clicked Pay and waits, when: alice invoked }
       - Alice has not clicked Pay yet
-    callerState: "timeout {knob timeout}"
+    callerState: "timeout {option shop.timeoutMs}"
     serverState:
       - { text: "total ${bank.charged}", when: see duplicate-applied, tint: bad }
       - { text: "total ${bank.charged}", tint: strong }
@@ -211,9 +211,6 @@ goals:
       - knobs: { numbers: "on", timeout: instant }
         do: d@0 w@500
         because: An OK takes 20 ms. By then the shop had given up, so it ignored the late answers.
-    whatIf:
-      ask: What if the bank keeps a key for only 50 ms?
-      change: bank.keyTtlMs=50
   - id: remember
     say: Remember just long enough
     why: The bank must still know the key when the last retry arrives. Real retries can be hours late, so Stripe keeps keys for a day.
@@ -241,6 +238,35 @@ goals:
       - knobs: { numbers: "on", lost: both, memory: one-and-a-half }
         do: f@0 w@0
         because: The bank had forgotten the key, so the retry looked like a new payment.
+
+results:
+  - { say: Alice pays, is: ["${bank.charged}", $0], outlivesCrash: true }
+  - { say: She sees, answer: alice, is: { text: '"paid"', when: alice ok and measure unserved = 0 } }
+  - { say: She waits, wait: alice, on: [a-slow-answer, one-payment-one-number] }
+
+whatIf:
+  alice-pays:
+    - ask: What if the shop never retries?
+      change: shop.retries=0
+      why: The bank took the money, and its answer was lost. Without a retry nobody pays twice, but the shop never learns that Alice has paid.
+      truth: measure calls of bank = 1 and bank has charged=30 and measure lost of bank = 1 and alice unknown
+    - ask: What if the second answer is lost too?
+      change: drop(reply from bank)@1015
+      why: The shop hears nothing again, so it asks a third time. The bank takes every request for a new payment, so each lost answer costs Alice another $30.
+      truth: measure lost of bank = 2 and measure calls of bank = 3 and bank has charged=90
+    - ask: What if the shop dies right after the charge?
+      change: crash(shop)@15
+      why: A crash of the shop does not undo what the bank has done. Nobody is left to retry or to tell Alice, so she has paid without knowing it.
+      truth: shop is down and measure calls of bank = 1 and bank has charged=30 and alice unknown
+  one-payment-one-number:
+    - ask: What if Alice clicks Pay again while she waits?
+      change: add(alice charged 30)@60
+      why: Here each click gets a new key, so the bank recognises the shop's retry but not the second click. To catch that too, create the key with the order.
+      truth: ever (bank notes "duplicate recognised") and measure calls of bank = 3 and bank has charged=60 and not see duplicate-applied
+    - ask: What if the bank is down for half a second?
+      change: crash(bank)@50 restart(bank)@550
+      why: With a timeout of 0.1 s, the shop uses up both retries before the bank is back. A key makes retries safe, but they must also outlast the outage.
+      truth: ever (shop notes "gave up" and bank is down) and measure lost of shop = 2 and bank has charged=30 and alice unknown
 
 claims:
   - id: lost-answer

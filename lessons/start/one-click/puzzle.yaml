@@ -99,3 +99,7 @@ puzzle:
     - do: p@0 d@0 w@0
       because: Freezing the shop is the right idea, but do it between the first charge and the retry.
     - { do: d@0 w@0 d@1000 d@21000, because: "The last retry came after 40 s, and the bank still had the key." }
+
+results:
+  - { say: Alice pays, is: ["${bank.charged}", $0], outlivesCrash: true }
+  - { say: She sees, answer: alice, is: { text: '"paid"', when: alice ok and measure unserved = 0 } }

@@ -65,8 +65,7 @@ panels:
         - { text: gets 75/s, when: knob size=normal, tint: bad }
         - gets 75/s
       - - { text: misses 20 %, when: knob flaky=fifth }
-        - { text: max 100/s, when: knob size=double }
-        - max 50/s
+        - max {capacity *}/s
     caption:
       - {
           text: "A page takes {latency median|ms}; 200 ms of it is travel.",

@@ -72,16 +72,18 @@ export const conditionNamesIn = (text: string, lab: Lab): readonly ConditionName
 }
 
 /** Prose such as "n1 is late" would parse as a condition too, so only these fields are searched for conditions. */
-const FIELD_WITH_CONDITIONS = /^(?:when|expect|truth|at|stopped|knows|do|script|solution)$/
+const FIELD_WITH_CONDITIONS =
+  /^(?:when|expect|truth|at|stopped|knows|do|script|solution|who|howMany|time|since|duration|count)$/
 
 const referencesIn = (text: string, path: DefinitionPath, lab: Lab): readonly RuntimeNameReference[] => {
   const placeholders = splitPlaceholders(text).filter((_, index) => index % 2 === 1)
   const withoutFormats = placeholders.map(placeholder => placeholder.replace(/\|.*/, ''))
   if (path[0] === 'cards' || path[0] === 'cardSets') return withoutFormats.map(name => ({ kind: 'card', name, path }))
-  const fields = (path[0] === 'panels' ? placeholders : []).flatMap(placeholder => {
+  const fields = (path[0] === 'panels' || path[0] === 'results' ? placeholders : []).flatMap(placeholder => {
     const [, node, field = ''] = /^([^\s.]+)\.([^*]+)$/.exec(placeholder.trim()) ?? []
     return node === '*' || lab.nodes.some(({ id }) => id === node) ? field : []
   })
+  if (path[0] === 'results' && path.at(-1) === 'stored') return [{ kind: 'key', name: text, path }]
   const facts = [text, ...withoutFormats].flatMap(expression => factLabelsIn(expression.trim(), lab))
   const inConditions = FIELD_WITH_CONDITIONS.test(String(path.at(-1))) ? conditionNamesIn(text, lab) : []
   // A panel may be ready for a role that no tried run has, as in `n1 is leader or n1 is primary`.

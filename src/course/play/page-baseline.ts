@@ -19,7 +19,7 @@ import { goalsOfTask } from './task.ts'
 
 const NO_PAGE = { pageIds: [], whatIfs: [], day: null } as const
 
-const pageIdsOf = (opened: OpenedPage): readonly string[] => {
+export const pageIdsOf = (opened: OpenedPage): readonly string[] => {
   const page = currentPageOf(opened)
   const { question = page, answer } = predictionPagesOf(opened.lesson, page) ?? {}
   return answer ? [question.id, answer.id] : [question.id]
@@ -138,7 +138,7 @@ export const expectedBaselineOf = (page: OpenedPage): Baseline => {
   return { ...opening, question: solved.question, settings: settingsForEveryKnob(lab, goal.solution.settings) }
 }
 
-const hasStory = (page: OpenedPage): boolean =>
+export const hasStory = (page: OpenedPage): boolean =>
   showsRun(currentPageOf(page)) &&
   (hasCommandAfterSetup(expectedBaselineOf(page)) || workloadEndUsOf(page.openingRun.session) > 0)
 

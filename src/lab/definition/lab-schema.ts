@@ -9,7 +9,7 @@ import { createDurationDistributionSchema, linkPropertiesSchema, linksSchema, ne
 import { chartSchema, pricesSchema, tradeoffChartSchema } from './numbers-schema.ts'
 import { panelSchema } from './panels/panel-schema.ts'
 import { claimSchema, goalSchema, predictionSchema, puzzleSchema } from './task-schema.ts'
-import { questionListSchema } from './what-if-schema.ts'
+import { questionListSchema, resultSchema } from './what-if-schema.ts'
 
 const json: z.ZodType<Json> = z.json()
 const text = z.string().min(1)
@@ -308,6 +308,7 @@ export const labSchema = z.strictObject({
   predictions: z.array(predictionSchema).exactOptional().describe('Questions that a run decides.'),
   goals: z.array(goalSchema).exactOptional().describe('What the learner has to achieve.'),
   puzzle: puzzleSchema.exactOptional().describe('In `puzzle.yaml`: the puzzle that ends the lesson.'),
+  results: z.array(resultSchema).exactOptional().describe('[What a what-if compares](writing-what-ifs.md#results).'),
   whatIf: z
     .record(z.string(), questionListSchema)
     .exactOptional()

@@ -5,6 +5,7 @@ import { parseCondition } from '../language/condition-text.ts'
 import type { LabNames, NodeNames } from '../language/lab-names.ts'
 import { parseScript } from '../language/script-text.ts'
 import { panelDataSourcesOf, panelDefinitionsOf } from '../panels/resolve-panels.ts'
+import { namedResultsOf } from '../results/named-results.ts'
 import { labDefaults } from './defaults.ts'
 import type { Knob, Lab, LabKeyBinding, ProtocolRegistry, Workload } from './lab.ts'
 import { type DefinitionPath, LabError, withLabErrorPath } from './lab-error.ts'
@@ -26,7 +27,6 @@ import {
 import { resolvePuzzle } from './resolve-puzzle.ts'
 import { resolveRoles } from './resolve-roles.ts'
 import { resolvePredictionsGoalsAndClaims } from './resolve-tasks.ts'
-import { resolveWhatIfs } from './resolve-what-ifs.ts'
 
 const loadOf = ({ ratePerS, every, thinkMs }: WorkloadDefinition): Workload['load'] =>
   ratePerS === undefined
@@ -187,17 +187,12 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     charts: resolveCharts(withDefaults.charts ?? [], names),
     tradeoffChart: definition.tradeoff ? resolveTradeoffChart(definition.tradeoff, { nodes, knobs }) : null,
     prices,
-    whatIfsByPage: new Map(
-      Object.entries(definition.whatIf ?? {}).map(([page, list]) => [
-        page,
-        resolveWhatIfs(list, names, ['whatIf', page]),
-      ]),
-    ),
     deadlines: resolveDeadlines(definition, names, parts),
     panels: new Map(Object.entries(panelDefinitionsOf(definition))),
     hash: () => labHash(definition, registry),
   }
-  // Build the panels once, only to report mistakes in them now rather than during a run.
+  // Build the panels and results once, only to report mistakes in them now rather than during a run.
   panelDataSourcesOf(lab)
+  namedResultsOf(lab)
   return lab
 }

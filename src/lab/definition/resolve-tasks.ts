@@ -214,9 +214,9 @@ const resolveClaim = (definition: ClaimDefinition, context: RunDefinitionContext
 }
 
 export const resolvePredictionsGoalsAndClaims = (
-  { predictions, goals, claims }: LabDefinition,
+  { predictions, goals, claims, whatIf = {} }: LabDefinition,
   context: RunDefinitionContext,
-): Pick<Lab, 'predictions' | 'goals' | 'claims'> => {
+): Pick<Lab, 'predictions' | 'goals' | 'claims' | 'whatIfsByPage'> => {
   const resolveEach = <Definition extends { readonly id: string }, Resolved>(
     name: string,
     list: readonly Definition[] = [],
@@ -231,5 +231,8 @@ export const resolvePredictionsGoalsAndClaims = (
     predictions: resolveEach('predictions', predictions, resolvePrediction),
     goals: resolveEach('goals', goals, resolveGoal),
     claims: resolveEach('claims', claims, resolveClaim),
+    whatIfsByPage: new Map(
+      Object.entries(whatIf).map(([page, list]) => [page, resolveWhatIfs(list, context.names, ['whatIf', page])]),
+    ),
   }
 }

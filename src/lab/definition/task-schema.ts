@@ -52,7 +52,7 @@ export const predictionSchema = z.strictObject({
     .boolean()
     .exactOptional()
     .describe(
-      'Whether each `truth` says all that its option says, in any run. Only then does a what-if answer the question.',
+      'Whether each `truth` says all that its option says, in any run. Only then can it be a result of a what-if.',
     ),
   whatIf: questionsOfTaskSchema,
 })

@@ -1,9 +1,12 @@
 import type { NodeId } from '../../kernel/ids.ts'
+import type { Json } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
+import { formatInUnit } from '../../kernel/units.ts'
 import type { NodeView } from '../../kernel/view.ts'
+import type { OfferedNumber } from '../../protocols/options.ts'
 import { hasOutdatedFigure, mentionsKnob } from '../definition/departures.ts'
-import type { Lab } from '../definition/lab.ts'
+import type { Lab, LabRole, ProtocolConfig } from '../definition/lab.ts'
 import { type DefinitionPath, LabError, withLabErrorPath } from '../definition/lab-error.ts'
 import type { LiveLabelDefinition } from '../definition/panels/live-label-schema.ts'
 import { requireNode } from '../definition/resolve-nodes.ts'
@@ -81,7 +84,58 @@ const measurePlaceholder = (text: string, lab: Lab, path: DefinitionPath): Place
   }
 }
 
-const compilePlaceholder = (text: string, lab: Lab, path: DefinitionPath): Placeholder => {
+/** Those of each protocol that the node can run, by the protocol's name. */
+const possibleOptionsOf = (node: NodeId, { nodes, roles, knobs }: Lab): ReadonlyMap<string, LabRole['options']> => {
+  const { role } = nodes.find(({ id }) => id === node)!
+  const ofKnobs = knobs.flatMap(({ values }) => values.flatMap(value => value.protocolByRole[role] ?? []))
+  return new Map([roles[role]!, ...ofKnobs].map(({ protocol, options }) => [protocol.name, options]))
+}
+
+const compileOption = (
+  name: string,
+  option: string,
+  lab: Lab,
+  path: DefinitionPath,
+): ((run: RunView) => { readonly value: Json } & Partial<OfferedNumber>) => {
+  const node = requireNode(name, lab.nodes, path)
+  const byProtocol = possibleOptionsOf(node, lab)
+  const known = [...byProtocol.values()].flatMap(({ declared }) => Object.keys(declared))
+  if (!known.includes(option))
+    throw new LabError(path, `${name} has no option "${option}"; ${formatSuggestion(option, known)}`)
+  return run => {
+    const options = byProtocol.get(run.spec.nodes.find(({ id }) => id === node)?.protocol.name ?? '')
+    const config = { ...options?.defaults, ...run.config(node) } as ProtocolConfig
+    return { ...options?.declared[option]?.whatIf, value: config[option] ?? null }
+  }
+}
+
+const optionPlaceholder = (text: string, lab: Lab, path: DefinitionPath): Placeholder => {
+  const [, name, option = ''] = /^([^\s.]+)\.(\w+)$/.exec(text) ?? []
+  if (name === undefined) throw new LabError(path, `"${text}" names no option; write it like {option shop.timeoutMs}.`)
+  const read = compileOption(name, option, lab, path)
+  return run => {
+    const { value, zero, unit = option.endsWith('Ms') ? 'ms' : 'count' } = read(run)
+    if (value === null) return undefined
+    const ends = [...new Set([value].flat())]
+    if (!ends.every(end => typeof end === 'number')) return formatStoredValue(value)
+    return value === 0 && zero ? zero : ends.map(end => formatInUnit(end, unit)).join(' to ')
+  }
+}
+
+const capacityPlaceholder = (name: string, lab: Lab, path: DefinitionPath): Placeholder => {
+  const options = ['workers', 'processingMs', 'processingMaxMs'].map(option => compileOption(name, option, lab, path))
+  return run => {
+    const [workers = 0, minMs = 0, maxMs = 0] = options.map(read => Number(read(run).value))
+    const meanMs = (minMs + Math.max(minMs, maxMs)) / 2
+    return workers > 0 && meanMs > 0 ? formatQuantity((1000 * workers) / meanMs, 'count') : undefined
+  }
+}
+
+export const compilePlaceholder = (text: string, lab: Lab, path: DefinitionPath): Placeholder => {
+  const [, option] = /^option\s+(.+)$/.exec(text) ?? []
+  if (option !== undefined) return optionPlaceholder(option, lab, path)
+  const [, server] = /^capacity\s+(.+)$/.exec(text) ?? []
+  if (server !== undefined) return capacityPlaceholder(server, lab, path)
   const [, node, field] = /^([^\s.]+)\.(.+)$/.exec(text) ?? []
   if (node !== undefined && field !== undefined) return nodePlaceholder(node, field, lab, path)
   const [, knob] = /^knob\s+(.+)$/.exec(text) ?? []
@@ -165,6 +219,8 @@ const compileLabel = (
  * - `{n1.x}`: what n1 stores or reports under the name `x`. `role` and `term` work too.
  * - `{bob.answer}`: the result of Bob's latest successful operation.
  * - `{knob reads}`: the setting of the knob `reads`.
+ * - `{option shop.timeoutMs}`: a node's option, as the lab, a knob or a what-if has set it.
+ * - `{capacity n1}`: how many requests a second n1's workers can handle.
  * - `{latency of bob max|ms}`: a measure of the run, with an optional unit after the `|`.
  *
  * A lab file can repeat a template for several nodes, with `*` for the node. `wildcardNode` replaces that `*`.

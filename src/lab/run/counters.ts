@@ -76,3 +76,19 @@ export const updateRunCounters = (counters: RunCounters, { cause, effects }: Tra
     }
   }
 }
+
+type Counts = { readonly [key: string]: number | Counts }
+
+const subtract = (counts: Counts, earlier: Counts = {}): Counts =>
+  Object.fromEntries(
+    Object.entries(counts).map(([key, value]) => [
+      key,
+      typeof value === 'number' ? value - Number(earlier[key] ?? 0) : subtract(value, earlier[key] as Counts),
+    ]),
+  )
+
+/** A copy that holds only what has been counted since `earlier`. */
+export const countersSince = (earlier: RunCounters, counters: RunCounters): RunCounters => ({
+  ...counters,
+  ...subtract({ ...counters }, { ...earlier }),
+})

@@ -7,7 +7,10 @@ import { DEFAULT_SENTENCE_TEMPLATES, outcomeNameOf } from './default-sentences.t
 import { placeholdersIn, type TemplateValues, toPlaceholderValues } from './sentence.ts'
 import { crowdNamedIn, type StoryContext, type StoryEntry } from './story.ts'
 
-export type NewStoryEntry = Pick<StoryEntry, 'kind' | 'template' | 'values' | 'arrows' | 'crowd' | 'pluralName'>
+export type NewStoryEntry = Pick<
+  StoryEntry,
+  'kind' | 'name' | 'template' | 'values' | 'arrows' | 'crowd' | 'pluralName'
+>
 
 const withCrowd = (
   entry: NewStoryEntry,
@@ -72,7 +75,9 @@ const invocationEntries = (event: TraceEvent, context: StoryContext): readonly N
     at: server === null ? [] : [context.nameOf(server)],
   }
   const arrows = sent.slice(0, 1).map(message => createStoryArrow(message))
-  return [withCrowd({ kind: 'invocation', template, values, arrows }, op.client, op.id, context)]
+  return [
+    withCrowd({ kind: 'invocation', name: `asks ${op.kind}`, template, values, arrows }, op.client, op.id, context),
+  ]
 }
 
 const completionEntries = (
@@ -88,7 +93,14 @@ const completionEntries = (
   const template = verb === 'answered' ? answerTemplateOf(own, op, context) : own
   const reason = effect.reason === undefined ? [] : [effect.reason]
   const values = { ...valuesOf(op, context), reason }
-  return [withCrowd({ kind: 'completion', template, values, arrows: arrowsOfEvent(event) }, op.client, op.id, context)]
+  return [
+    withCrowd(
+      { kind: 'completion', name: `${verb} ${op.kind}`, template, values, arrows: arrowsOfEvent(event) },
+      op.client,
+      op.id,
+      context,
+    ),
+  ]
 }
 
 const lossEntries = (
@@ -104,7 +116,7 @@ const lossEntries = (
   // Omit `value` unless the sentence shows it, so that `isRepeatedLoss` treats identical sentences as repeats.
   const valueField = placeholdersIn(template).includes('value') ? { value: toPlaceholderValues(op.input) } : {}
   const values = { ...valueField, from: [context.nameOf(message.from)], to: [context.nameOf(message.to)] }
-  return [{ kind: 'lost', template, values, arrows: [createStoryArrow(message, true)] }]
+  return [{ kind: 'lost', name: 'lost', template, values, arrows: [createStoryArrow(message, true)] }]
 }
 
 /** A note is narrated only if the protocol or the lab has a template for its text. */
@@ -130,7 +142,12 @@ const noteEntries = (
   // `{node}` is always the note's author, so a field `node` in its data, such as a suspected peer, becomes `{whom}`.
   const values = { ...noteValues, whom: noteValues.node ?? [], node: [context.nameOf(node)] }
   return [
-    withCrowd({ kind: 'machine', template, values, arrows: arrowsOfEvent(event) }, op?.client ?? node, op?.id, context),
+    withCrowd(
+      { kind: 'machine', name: text, template, values, arrows: arrowsOfEvent(event) },
+      op?.client ?? node,
+      op?.id,
+      context,
+    ),
   ]
 }
 
@@ -143,7 +160,7 @@ const forwardingEntries = ({ cause, effects }: TraceEvent, context: StoryContext
     if (effect.type !== 'sent' || effect.message.info.purpose !== 'request' || effect.message.info.op !== op) return []
     const { message } = effect
     const values = { from: [context.nameOf(message.from)], to: [context.nameOf(message.to)] }
-    return [{ kind: 'machine', template, values, arrows: [createStoryArrow(message)] }]
+    return [{ kind: 'machine', name: 'passes on', template, values, arrows: [createStoryArrow(message)] }]
   })
 }
 

@@ -7,6 +7,7 @@ import { hasWorkload } from '../definition/has-workload.ts'
 import { labKeyBindingOf } from '../definition/key-press.ts'
 import type { Lab } from '../definition/lab.ts'
 import { type Command, isHealOfAllLinks, type ScheduledCommand } from '../language/command.ts'
+import { formatCommand } from '../language/command-text.ts'
 import type { KnobSettings } from '../language/knob-text.ts'
 import type { CommandLogEntry, RunConstants, RunState } from '../run/run-state.ts'
 import { withCacheFills, withTrueCacheAges } from './cache-ages.ts'
@@ -94,6 +95,10 @@ const describeKnobChange = ({ lab }: RunConstants, settings: KnobSettings, comma
 export const isImperative = (label: string): boolean =>
   /^[\p{Ll}-]+($|[ ,(])/u.test(label) && !/^(the|an?|it|her|his|their|and) /.test(label)
 
+const nameOfFault = ({ kind, nodes, links }: Extract<TraceEvent['cause'], { type: 'act' }>): string =>
+  // A repair of the network covers whatever is cut, so its links vary from run to run.
+  kind === 'heal' ? kind : `${kind} ${nodes} ${links}`
+
 /** A client's request gets no line here, because `narrateEvent` reports it. `event` is the command's first event. */
 export const storyAfterCommand = (run: RunState, command: Command, event: TraceEvent | null): Story => {
   if (event?.cause.type === 'invoke') return run.story
@@ -111,7 +116,8 @@ export const storyAfterCommand = (run: RunState, command: Command, event: TraceE
   const text =
     scripted?.tells ?? key?.storyTextOverride ?? describeKnobChange(run.constants, run.settings, command) ?? defaultText
   if (text === '') return run.story
-  return withActionEntry(run.story, text, { atUs: run.world.nowUs, index: event?.index ?? run.world.nextIndex })
+  const name = event?.cause.type === 'act' ? nameOfFault(event.cause) : formatCommand(command)
+  return withActionEntry(run.story, text, { name, atUs: run.world.nowUs, index: event?.index ?? run.world.nextIndex })
 }
 
 /**
@@ -128,7 +134,7 @@ const narrateDelayedFault = (
     !entry.isScheduledByKeyPress && entry.atUs === atUs && entry.events.includes(index)
   if (!template || commandLog.some(isAlreadyNarrated)) return story
   const text = formatSentence(template, { node: cause.nodes.map(node => storyNameOf(lab, node)) })
-  return withActionEntry(story, text, { atUs, index })
+  return withActionEntry(story, text, { name: nameOfFault(cause), atUs, index })
 }
 
 /** `world` is the state after the event. Returns the same story if no link or node is affected. */
@@ -158,7 +164,7 @@ const withNewContacts = (story: Story, { effects }: TraceEvent): Story => {
 
 /** A what-if tells of the message that it loses, so the loss needs no second line. */
 const isToldLoss = ({ story, constants: { lab } }: RunState, { cause, index }: TraceEvent): boolean =>
-  lab.departures !== undefined &&
+  lab.isWhatIf === true &&
   cause.type === 'act' &&
   cause.kind === 'message-drop' &&
   story.entries.at(-1)?.index === index

@@ -1,7 +1,9 @@
 import type { Finding, FindingName } from '../../check/finding.ts'
+import { lookup } from '../../kernel/lookup.ts'
+import { memoizeWeakly } from '../../kernel/memoize-last.ts'
 import { sum } from '../../kernel/sum.ts'
 import { FINDING_SENTENCE_TEMPLATES } from './default-sentences.ts'
-import { allowsList, formatRepeatedSentence, toPlaceholderValues } from './sentence.ts'
+import { allowsList, formatRepeatedSentence, placeholdersIn, toPlaceholderValues } from './sentence.ts'
 import {
   crowdNamedIn,
   differingPlaceholders,
@@ -22,7 +24,7 @@ const lineOf = (entry: StoryEntry, { network }: Story): StoryLine => {
   const { cuts = NO_CUT_LINKS, statuses } = network.findLast(({ atUs }) => atUs <= entry.atUs) ?? {}
   const cached = lineCache.get(entry)
   if (cached?.cuts === cuts) return cached
-  const { template, values, times, crowd, pluralName, mergedPlaceholder: _, ...rest } = entry
+  const { template, values, times, crowd, pluralName, mergedPlaceholder: _, name: __, ...rest } = entry
   const line = { cuts, statuses, text: formatRepeatedSentence(template, values, times, crowd, pluralName), ...rest }
   lineCache.set(entry, line)
   entryByLine.set(line, entry)
@@ -40,10 +42,55 @@ export const singleSentencesOf = (line: StoryLine): readonly string[] => {
   )
 }
 
+/** One of the things that a line tells, so "n1 and n2 refuse twice" has two, each with `times` 2. */
+export interface ToldEvent {
+  readonly line: StoryLine
+  readonly name: string
+  /** What happened, and who did it. */
+  readonly key: string
+  /** The values that the line shows. */
+  readonly details: ReadonlyMap<string, string>
+  readonly times: number
+}
+
+const ACTORS: { readonly [Kind in StoryLine['kind']]?: readonly string[] } = {
+  invocation: ['client'],
+  completion: ['client'],
+  lost: ['from', 'to'],
+  machine: ['node'],
+}
+
+export const eventsOfLine = memoizeWeakly((line: StoryLine): readonly ToldEvent[] => {
+  const entry = entryByLine.get(line)
+  if (entry === undefined) return []
+  const { kind, name, template, values, times, mergedPlaceholder: list } = entry
+  const singles = list === undefined ? [values] : values[list]!.map(word => ({ ...values, [list]: [word] }))
+  return singles.map(single => ({
+    line,
+    name,
+    key: JSON.stringify([kind, name, ACTORS[kind]?.map(actor => single[actor])]),
+    details: new Map(placeholdersIn(template).map(shown => [shown, `${lookup(single, shown)}`])),
+    times,
+  }))
+})
+
+/** Tells only these events of their line, as in "n2 refuses". */
+export const lineOfEvents = (events: readonly [ToldEvent, ...ToldEvent[]]): StoryLine => {
+  const [{ line }] = events
+  const entry = entryByLine.get(line)!
+  const { template, pluralName, mergedPlaceholder: list } = entry
+  const times = Math.min(...events.map(event => event.times))
+  const values = { ...entry.values, ...(list && { [list]: events.map(({ details }) => details.get(list)!) }) }
+  const crowd = entry.crowd && { ...entry.crowd, members: entry.crowd.members.slice(0, times * events.length) }
+  const part = { ...line, text: formatRepeatedSentence(template, values, times, crowd, pluralName) }
+  entryByLine.set(part, { ...entry, values, times, crowd })
+  return part
+}
+
 /** Lines with the same key differ only in their time and their count. */
 export const repeatKeyOf = (line: StoryLine): string => {
   const entry = entryByLine.get(line)
-  return entry ? `${line.kind} ${formatRepeatedSentence(entry.template, entry.values, 1)}` : line.text
+  return JSON.stringify([line.kind, entry?.name, ...eventsOfLine(line).map(({ details }) => [...details])])
 }
 
 /** `lines` come from one story, and have the same `repeatKeyOf`. */
@@ -69,6 +116,7 @@ const findingEntry = (finding: Finding, context: StoryContext): StoryEntry => {
     atUs: finding.atUs,
     index: finding.atIndex,
     kind: 'finding',
+    name: finding.name,
     good: finding.name === 'converged',
     isBelated: BELATED_FINDINGS.includes(finding.name),
     template: context.templateFor(finding.name, null) ?? FINDING_SENTENCE_TEMPLATES[finding.name],

@@ -40,6 +40,8 @@ export const NO_CUT_LINKS: CutLinkSet = new Set()
 
 /** A story line before its template is filled in. */
 export interface StoryEntry extends Omit<StoryLine, 'text' | 'cuts' | 'statuses'> {
+  /** What happened, whatever the words: `asks write`, a protocol's note, a finding, or a fault with its targets. */
+  readonly name: string
   readonly template: string
   readonly values: TemplateValues
   /** How many times in a row the sentence occurred. */
@@ -93,7 +95,7 @@ export interface StoryContext {
 }
 
 /** Bounds the size of the story in a long run. */
-const MAX_STORY_ENTRIES = 600
+export const MAX_STORY_ENTRIES = 600
 
 export const appendToStoryList = <T>(list: readonly T[], item: T): readonly T[] => [
   ...list.slice(1 - MAX_STORY_ENTRIES),
@@ -101,7 +103,11 @@ export const appendToStoryList = <T>(list: readonly T[], item: T): readonly T[] 
 ]
 
 /** Braces in `text` are removed, because they would mark placeholders. */
-export const withActionEntry = (story: Story, text: string, at: Pick<StoryLine, 'atUs' | 'index'>): Story => ({
+export const withActionEntry = (
+  story: Story,
+  text: string,
+  at: Pick<StoryEntry, 'name' | 'atUs' | 'index'>,
+): Story => ({
   ...story,
   entries: appendToStoryList(story.entries, {
     ...at,

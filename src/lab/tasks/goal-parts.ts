@@ -1,4 +1,4 @@
-import type { Goal } from '../definition/tasks.ts'
+import type { Goal, GoalPart } from '../definition/tasks.ts'
 import { parseMeasureExpression, splitPlaceholders, withoutDurationUnit } from '../language/measure-expression.ts'
 import { formatQuantity } from '../panels/format-quantity.ts'
 import { type ConditionContext, conditionHolds, goalHoldsNow } from '../run/condition-holds.ts'
@@ -28,18 +28,23 @@ export const interpolateMeasures = (text: string, context: ConditionContext): st
   return parts.includes(null) ? null : parts.join('')
 }
 
+export const progressTextOf = (
+  { progressTemplate, progressChoices }: GoalPart,
+  context: ConditionContext,
+): string | null => {
+  const template = progressChoices
+    ? progressChoices.find(choice => choice.when === null || conditionHolds(choice.when, context))?.template
+    : progressTemplate
+  return template ? interpolateMeasures(template, context) : null
+}
+
 /** Empty if the goal is a single condition. */
 export const goalPartStates = (goal: Goal, context: ConditionContext): readonly GoalPartState[] =>
-  goal.parts.map(({ description, when, progressTemplate, progressChoices }) => {
-    const template = progressChoices
-      ? progressChoices.find(choice => choice.when === null || conditionHolds(choice.when, context))?.template
-      : progressTemplate
-    return {
-      description,
-      holds: conditionHolds(when, context),
-      progressText: template ? interpolateMeasures(template, context) : null,
-    }
-  })
+  goal.parts.map(part => ({
+    description: part.description,
+    holds: conditionHolds(part.when, context),
+    progressText: progressTextOf(part, context),
+  }))
 
 /** A run records goals only after events and at its end, so the second test catches one reached by time alone. */
 export const isGoalReached = (goal: Goal, run: RunView): boolean =>

@@ -28,8 +28,8 @@ export interface LabEvaluator {
 /** Simulating a claim is slow, so the results are cached with `memoize`. */
 export const createLabEvaluator = (memoize = createInMemoryMemoizer()): LabEvaluator => {
   const checkClaimWithCache = (lab: Lab, claim: Claim): ClaimResult => {
-    // Charts, panels and the source are left out of the cache key, because they cannot affect a claim's result.
-    const { charts: _, panels: __, source: ___, ...definition } = lab.definition
+    // These fields are left out of the cache key, because they cannot affect a claim's result.
+    const { charts: _, panels: __, source: ___, results: _results, whatIf: _whatIf, ...definition } = lab.definition
     const key = ['claim', claim.id, JSON.stringify(definition)]
     return memoize(key, `Simulating the claim ${claim.id}`, () => checkClaim(lab, claim))
   }

@@ -2,7 +2,7 @@ import type { WhatIfQuestion } from '../definition/tasks.ts'
 import { reasonFor } from './reasons/reason-for.ts'
 import { remarksOn } from './remarks.ts'
 import type { Replay } from './replay.ts'
-import { type ComparedResult, resultsOf } from './results.ts'
+import { type ComparedResult, eventResultOf, resultsOf } from './results.ts'
 import { type ComparedLine, compareStories } from './story-difference.ts'
 
 /** All that the screen and the printed form say about a change. */
@@ -14,17 +14,26 @@ export interface Answer {
   readonly story: readonly ComparedLine[]
 }
 
+const resultsOrEventOf = (before: Replay, after: Replay): readonly ComparedResult[] => {
+  const results = resultsOf(before, after)
+  return results.length > 0 ? results : [eventResultOf(before, after) ?? []].flat()
+}
+
 /** `after` must have kept its story. Pass `question` only if `after` is its change, made in the page's own story. */
 export const answerOf = (before: Replay, after: Replay, question?: WhatIfQuestion): Answer => ({
-  results: resultsOf(before, after),
+  results: resultsOrEventOf(before, after),
   why: question?.why ?? reasonFor(before, after)?.text ?? null,
   remarks: remarksOn(before, after),
   story: compareStories(before, after),
 })
 
 /** For a list of choices. `after` need not have kept its story. */
-export const firstResultOf = (before: Replay, after: Replay): ComparedResult | null =>
-  resultsOf(before, after)[0] ?? null
+export const firstResultOf = (before: Replay, after: Replay): ComparedResult | null => {
+  const [first] = resultsOf(before, after)
+  const event = first ? null : eventResultOf(before, after)
+  // All choices of a list stand under one label.
+  return first ?? (event && { ...event, label: 'First difference', now: `${event.label}: ${event.now}` })
+}
 
 /** Whether two runs of a page, such as the learner's and the author's, differ in nothing but their timing. */
 export const isSameStory = (a: Replay, b: Replay): boolean =>

@@ -1,5 +1,3 @@
-import { formatInUnit } from '../../kernel/units.ts'
-
 export interface Result {
   readonly text: string
   /** For a list (default: `text`). */
@@ -27,8 +25,3 @@ export const areDifferent = (a: Result | null | undefined, b: Result | null | un
   if (a.us === undefined || b.us === undefined) return true
   return Math.abs(a.us - b.us) >= Math.max(MIN_WAIT_DIFFERENCE.us, MIN_WAIT_DIFFERENCE.share * Math.max(a.us, b.us))
 }
-
-export const durationResult = (us: number): Result => ({
-  text: formatInUnit(Number((us / 1000).toPrecision(3)), 'ms'),
-  us,
-})

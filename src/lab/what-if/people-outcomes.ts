@@ -6,11 +6,12 @@ import { isAwaitingReply, isRead, type Operation } from '../../kernel/operation.
 import { formatInUnit } from '../../kernel/units.ts'
 import { hasWorkload } from '../definition/has-workload.ts'
 import type { Lab } from '../definition/lab.ts'
+import { durationReading } from '../results/reading.ts'
 import { DEFAULT_SENTENCE_TEMPLATES, outcomeNameOf } from '../story/default-sentences.ts'
 import { lacksValue, requestTemplate } from '../story/event-entries.ts'
 import { displayNameOf, isPluralName } from '../story/narrate-run.ts'
 import { capitalise, formatSentence, type TemplateValues, toPlaceholderValues } from '../story/sentence.ts'
-import { durationResult, type Outcome, type Result } from './outcome.ts'
+import type { Outcome, Result } from './outcome.ts'
 import type { Replay } from './replay.ts'
 import { isMereOrder, isServed, isUntoldOk, ownTemplateOf } from './requests.ts'
 
@@ -39,6 +40,7 @@ const resultOfRequest = (lab: Lab, party: string, op: Operation | undefined, has
   if (name === 'unanswered') return { text: said('{client} {gives|give} up'), tone: 'bad' }
   if (isUntoldOk(lab, op)) return { text: said('{client} {gets|get} an answer') }
   const own = ownTemplateOf(lab, op)
+  if (!own && name === 'refused' && !op.servedBy) return { text: said('{client} {gets|get} an error'), tone: 'bad' }
   if (own && name === 'answered' && lacksValue(own, op)) return { text: 'reads nothing' }
   const fits = own?.startsWith('{client} ') && (name === 'refused' || !isRead(op) || own.includes('{value}'))
   if (own && !fits && name === 'answered' && isRead(op) && op.output === null)
@@ -55,7 +57,7 @@ const resultOfRequest = (lab: Lab, party: string, op: Operation | undefined, has
 
 const longestWaitOf = (ops: readonly Operation[]): Result | null => {
   const us = ops.reduce((max, { invokedUs, returnedUs }) => Math.max(max, (returnedUs ?? -1) - invokedUs), -1)
-  return us < 0 ? null : durationResult(us)
+  return us < 0 ? null : durationReading(us)
 }
 
 const crowdOutcomes = (
@@ -98,8 +100,14 @@ const crowdOutcomes = (
 
 /** A request is known by what it asks, because its number shifts when an earlier one is left out. */
 const byRequest = (ops: readonly Operation[], unchanged: readonly Operation[]): ReadonlyMap<string, Operation> => {
-  const nameOf = ({ kind, key, input }: Operation): string =>
-    canonicalJson([kind, key, kind === 'add' ? Math.sign(Number(input)) : input])
+  // A value that the lab makes up shifts too, when somebody else writes once more.
+  const isSameSequence =
+    ops.length === unchanged.length && ops.every(({ invokedUs }, index) => invokedUs === unchanged[index]!.invokedUs)
+  const inputs = new Map(isSameSequence ? ops.map((op, index) => [op, unchanged[index]!.input]) : [])
+  const nameOf = (op: Operation): string => {
+    const input = inputs.get(op) ?? op.input
+    return canonicalJson([op.kind, op.key, op.kind === 'add' ? Math.sign(Number(input)) : input])
+  }
   const originals = groupBy(unchanged, nameOf)
   return new Map(
     [...groupBy(ops, nameOf)].flatMap(([request, repeats]) => {
@@ -161,14 +169,19 @@ const partyOutcomes = (
     const ops = requestsByRun.map(ofRun => ofRun.get(request))
     const hasValue = ops.some(op => (op?.output ?? null) !== null)
     const results = ops.map(op => resultOfRequest(lab, name, op, hasValue))
-    // A loss in only some of the runs has an outcome of its own.
-    const isLost = replays.every((replay, run) => isLostIn(replay, ops[run]))
+    const isEverLost = replays.some((replay, run) => isLostIn(replay, ops[run]))
+    const withFate = (result: Result, run: number): Result => {
+      if (isLostIn(replays[run]!, ops[run])) return { text: `${result.text}, later lost`, tone: 'bad' }
+      // The detector waits for the end of all faults.
+      const isOpen = isEverLost && ops[run]?.outcome === 'ok' && replays[run]!.view.faulty
+      return isOpen ? { text: `${result.text}, perhaps lost` } : result
+    }
     const ordinal = `${counted}` === request ? '' : ` (${['1st', '2nd', '3rd'][counted.indexOf(request)] ?? kind})`
     return [
       {
         kind: ops.every(op => isUntoldOk(lab, op)) ? 'detail' : 'person',
         label: name + ordinal,
-        results: isLost ? results.map(({ text }) => ({ text: `${text}, later lost`, tone: 'bad' })) : results,
+        results: results.map(withFate),
       },
       {
         kind: 'detail',

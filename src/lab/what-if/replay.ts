@@ -10,6 +10,10 @@ import { msToUs } from '../../kernel/time.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { type Change, ChangeError } from '../language/change.ts'
+import { resultsOnPage } from '../results/named-results.ts'
+import type { Reading } from '../results/reading.ts'
+import { ResultRecorder } from '../results/result-recorder.ts'
+import type { SceneView } from '../results/scene-view.ts'
 import { createRun } from '../run/create-run.ts'
 import type { RunState } from '../run/run-state.ts'
 import { RunView } from '../run/run-view.ts'
@@ -21,7 +25,7 @@ import { applyChange, type ChangedRun } from './apply-change.ts'
 import type { Baseline } from './baseline.ts'
 import { leadersOf, MAX_AFTERMATH, type Patience, patienceFor } from './patience.ts'
 import { nextEnvelopeOf, recordNeed } from './reasons/needs.ts'
-import { hasNoRequests } from './requests.ts'
+import { hasNoRequests, isMereOrder, isUntoldOk, requestsAfterSetup } from './requests.ts'
 import { stepsOf } from './steps.ts'
 
 /** A story, played until it has settled. `inputs.untilUs` is that moment. */
@@ -30,6 +34,9 @@ export interface Replay extends ChangedRun {
   readonly view: RunView
   /** The `describeState` at the end of the set-up, to tell whether a change has reached into it. */
   readonly opening: string
+  readonly scene: SceneView
+  /** One for each of the page's results. */
+  readonly readings: readonly Reading[]
   readonly appliedInSetup: ReadonlyMap<NodeId, number>
   /** What the receiver of each request needed in order to serve it. Empty unless the story is kept. */
   readonly needs: ReadonlyMap<MessageId, Need>
@@ -98,12 +105,43 @@ export const describeState = (view: RunView): string =>
 export const countAppliedWrites = (view: RunView, node: NodeId): number =>
   view.measure({ name: 'applied', of: [node] }) ?? 0
 
+/** When each kind of event last happened. */
+type Activity = Readonly<Record<'outsideUs' | 'appliedUs' | 'deliveredUs' | 'faultUs', number>>
+
+/** For a run that has reached `untilUs`: how far to play on, or why to stop. */
+const nextLimitOf = (
+  run: RunState,
+  { untilUs: storyUs }: Baseline,
+  untilUs: number,
+  { outsideUs, appliedUs, deliveredUs, faultUs }: Activity,
+  { tailUs = 0, minEndUs = 0, workUs = 0, awaitsLeader = false }: Patience,
+): number | Replay['end'] => {
+  const { lab } = run.constants
+  const quietUs = Math.max(lab.settlingUs, 1000)
+  const plannedUs = Math.max(Math.max(outsideUs, lastPlannedUsOf(run)) + quietUs, faultUs + tailUs, minEndUs)
+  const openRequest = run.world.history.findLast(isAwaitingReply)
+  const busyUs = Math.max(appliedUs, lastArrivalUsOf(run)) + quietUs
+  // First everything that is planned has to happen, with a quiet time after it.
+  if (untilUs < plannedUs) return plannedUs
+  // Then each request needs its outcome, which may come long before its deadline.
+  if (openRequest && untilUs < openRequest.invokedUs + lab.deadlineUs)
+    return untilUs + Math.max(quietUs, Math.ceil(untilUs / 8))
+  // Last, the machines have to stop writing and sending, which they may never do.
+  if (untilUs < plannedUs + storyUs) {
+    if (untilUs < deliveredUs + workUs) return deliveredUs + workUs
+    if (awaitsLeader && leadersOf(new RunView(run)).length === 0) return plannedUs + storyUs
+    if (isMidRound(run)) return untilUs + Math.ceil(storyUs / 100)
+  }
+  if (untilUs >= busyUs) return 'settled'
+  return untilUs >= plannedUs + MAX_AFTERMATH * storyUs ? 'endless' : busyUs
+}
+
 function* playUntilSettled(
   baseline: Baseline,
   changed: ChangedRun,
   maxEvents: number,
   keepsStory: boolean,
-  { tailUs = 0, minEndUs = 0, workUs = 0, awaitsLeader = false }: Patience = {},
+  patience: Patience = {},
 ): Sliced<Replay> {
   const { lab, inputs } = changed
   const options = { collectsDisplayData: keepsStory, tracksGoalsAndLinearizability: lab.goals.length > 0 }
@@ -112,6 +150,9 @@ function* playUntilSettled(
   const needs = new Map<MessageId, Need>()
   let opening = baseline.setupEndUs === 0 ? '' : null
   const appliedInSetup = new Map<NodeId, number>()
+  const startRecorder = (): ResultRecorder =>
+    new ResultRecorder(resultsOnPage(baseline.lab, baseline.pageIds), run, baseline.setupEndUs)
+  let recorder = startRecorder()
   const finish = (end: Replay['end'], untilUs: number): Replay => {
     // The end of a run would make findings out of the work that a cut has left undone.
     if (end !== 'huge') {
@@ -124,6 +165,8 @@ function* playUntilSettled(
       baseline,
       inputs: { ...inputs, untilUs },
       view,
+      scene: recorder.scene,
+      readings: recorder.finish(),
       opening: opening ?? '',
       appliedInSetup,
       needs,
@@ -132,13 +175,14 @@ function* playUntilSettled(
       end,
     }
   }
-  const quietUs = Math.max(lab.settlingUs, 1000)
   let [untilUs, outsideUs, appliedUs, deliveredUs, faultUs] = [baseline.untilUs, 0, 0, 0, Number.NEGATIVE_INFINITY]
   for (;;) {
     const envelope = keepsStory ? nextEnvelopeOf(run) : undefined
-    const event = advanceRunByOneEvent(run, opening === null ? baseline.setupEndUs - 1 : untilUs)
+    const pauseUs = opening === null ? baseline.setupEndUs - 1 : Math.min(untilUs, recorder.nextDueUs)
+    const event = advanceRunByOneEvent(run, pauseUs)
     if (event !== undefined) {
       if (keepsStory) trace.push(event)
+      if (opening !== null) recorder.observe()
       recordNeed(needs, run, event, envelope)
       if (event.cause.type === 'act') faultUs = event.atUs
       if (appliesWrite(event)) appliedUs = event.atUs
@@ -151,25 +195,17 @@ function* playUntilSettled(
     if (opening === null) {
       const view = new RunView(run)
       opening = describeState(view)
+      recorder = startRecorder()
       for (const node of view.servers) appliedInSetup.set(node, countAppliedWrites(view, node))
       continue
     }
-    const plannedUs = Math.max(Math.max(outsideUs, lastPlannedUsOf(run)) + quietUs, faultUs + tailUs, minEndUs)
-    const openRequest = run.world.history.findLast(isAwaitingReply)
-    const busyUs = Math.max(appliedUs, lastArrivalUsOf(run)) + quietUs
-    // First everything that is planned has to happen, with a quiet time after it.
-    if (untilUs < plannedUs) untilUs = plannedUs
-    // Then each request needs its outcome, which may come long before its deadline.
-    else if (openRequest && untilUs < openRequest.invokedUs + lab.deadlineUs)
-      untilUs += Math.max(quietUs, Math.ceil(untilUs / 8))
-    // Last, the machines have to stop writing and sending, which they may never do.
-    else if (untilUs < Math.min(deliveredUs + workUs, plannedUs + baseline.untilUs)) untilUs = deliveredUs + workUs
-    else if (awaitsLeader && untilUs < plannedUs + baseline.untilUs && leadersOf(new RunView(run)).length === 0)
-      untilUs = plannedUs + baseline.untilUs
-    else if (untilUs < plannedUs + baseline.untilUs && isMidRound(run)) untilUs += Math.ceil(baseline.untilUs / 100)
-    else if (untilUs >= busyUs) return finish('settled', untilUs)
-    else if (untilUs >= plannedUs + MAX_AFTERMATH * baseline.untilUs) return finish('endless', untilUs)
-    else untilUs = busyUs
+    if (recorder.nextDueUs <= untilUs) {
+      recorder.readDue()
+      continue
+    }
+    const next = nextLimitOf(run, baseline, untilUs, { outsideUs, appliedUs, deliveredUs, faultUs }, patience)
+    if (typeof next !== 'number') return finish(next, untilUs)
+    untilUs = next
   }
 }
 
@@ -191,10 +227,15 @@ const maxEventsAfter = ({ view }: Replay): number =>
 const playOn = (before: Replay, minEndUs: number): Sliced<Replay> =>
   playUntilSettled(before.baseline, applyChange(before.baseline, [], []), maxEventsAfter(before), true, { minEndUs })
 
-const sharedSequelOf = memoizeWeakly((before: Replay) => new SharedWork(playOn(before, 2 * before.view.nowUs)))
+export const sharedSequelOf = memoizeWeakly((before: Replay) => new SharedWork(playOn(before, 2 * before.view.nowUs)))
+
+/** Then two runs can only be compared by their stories. */
+const mayLackResults = (before: Replay): boolean =>
+  before.readings.length === 0 &&
+  requestsAfterSetup(before).every(op => isMereOrder(before.lab, op) || isUntoldOk(before.lab, op))
 
 /** Throws ChangeError. Without `keepsStory` it is quicker, and its view has neither a story nor a trace. */
-export function* replayWithChange(before: Replay, change: Change, keepsStory = hasNoRequests(before)): Sliced<Replay> {
+export function* replayWithChange(before: Replay, change: Change, keepsStory = mayLackResults(before)): Sliced<Replay> {
   const { baseline, view } = before
   try {
     const changed = applyChange(baseline, stepsOf(view), change)

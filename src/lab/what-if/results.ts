@@ -1,6 +1,17 @@
+import { memoizeWeakly } from '../../kernel/memoize-last.ts'
+import { formatUsAsSeconds, msToUs } from '../../kernel/time.ts'
+import { sampleDistributionMs } from '../../sim/distribution.ts'
+import { isMisleading } from '../definition/departures.ts'
+import { linkSpecOf } from '../definition/lab-spec.ts'
+import type { GoalPart } from '../definition/tasks.ts'
+import { resultsOnPage } from '../results/named-results.ts'
+import { CUT_OFF, downReading, type Reading, UNKNOWN } from '../results/reading.ts'
+import { capitalise } from '../story/sentence.ts'
+import { progressTextOf } from '../tasks/goal-parts.ts'
 import { areDifferent } from './outcome.ts'
 import { peopleOutcomes } from './people-outcomes.ts'
 import type { Replay } from './replay.ts'
+import { firstDifferenceOf } from './story-difference.ts'
 
 export interface ComparedResult {
   readonly label: string
@@ -10,7 +21,65 @@ export interface ComparedResult {
   readonly differs: boolean
 }
 
-export const resultsOf = (before: Replay, after: Replay): readonly ComparedResult[] =>
-  peopleOutcomes([before, after]).flatMap(({ kind, label, results: [old, now] }) =>
-    kind === 'person' && old && now ? { label, before: old.text, now: now.text, differs: areDifferent(old, now) } : [],
+/** A change can redraw the later random delays on a link. This is the usual spread of a round trip. */
+const noiseUsOf = memoizeWeakly(({ view: { contacts, spec } }: Replay): number =>
+  contacts.reduce((max, { from, to }) => {
+    const { latencyMs } = linkSpecOf(spec, from, to)
+    return Math.max(max, 2 * msToUs(sampleDistributionMs(latencyMs, 0.9) - sampleDistributionMs(latencyMs, 0.1)))
+  }, 0),
+)
+
+const differ = (a: Reading, b: Reading, noiseUs: number): boolean => {
+  if (a.gap || b.gap) return a.gap !== b.gap
+  return areDifferent(a, b) && (a.us === undefined || b.us === undefined || Math.abs(a.us - b.us) > noiseUs)
+}
+
+type Row = readonly [label: string, before: Reading, now: Reading]
+
+const namedRows = (before: Replay, after: Replay): readonly Row[] =>
+  resultsOnPage(before.baseline.lab, before.baseline.pageIds).map(({ definition }, index) => [
+    definition.say,
+    before.readings[index] ?? CUT_OFF,
+    after.readings[index] ?? CUT_OFF,
+  ])
+
+const peopleRows = (before: Replay, after: Replay): readonly Row[] =>
+  peopleOutcomes([before, after]).flatMap(({ kind, label, results: [old, now] }): readonly Row[] =>
+    kind === 'person' && old && now ? [[label, old, { ...now, isFinal: after.end !== 'huge' }]] : [],
   )
+
+const readStep = (part: GoalPart, { scene, lab }: Replay): Reading => {
+  if (part.progressChoices?.some(({ when }) => when && isMisleading(when, lab.departures))) return UNKNOWN
+  const { value, deadNode } = scene.attempt(() => progressTextOf(part, scene))
+  if (deadNode !== undefined) return downReading(lab, deadNode)
+  return value === null ? UNKNOWN : { text: value }
+}
+
+/** A value is left out if it would also change in the unchanged story, were that played for longer. */
+const stepRows = (before: Replay, after: Replay): readonly Row[] => {
+  const { question } = before.baseline
+  return (question?.kind === 'goal' ? question.goal.parts : []).flatMap((part): readonly Row[] => {
+    const old = readStep(part, before)
+    const drifts = after.sequel && readStep(part, after.sequel).text !== old.text
+    return old.gap || drifts ? [] : [[capitalise(part.column ?? part.description), old, readStep(part, after)]]
+  })
+}
+
+/** The lab's results, or else what each person got and the values of the goal's steps. */
+export const resultsOf = (before: Replay, after: Replay): readonly ComparedResult[] => {
+  const named = namedRows(before, after)
+  const reached = (reading: Reading, { end }: Replay): Reading =>
+    // A story whose machines never rest is judged where it stops, with or without the change.
+    reading.isFinal || end === 'settled' || (end === 'endless' && before.end === 'endless') ? reading : CUT_OFF
+  return (named.length > 0 ? named : [...peopleRows(before, after), ...stepRows(before, after)]).map(row => {
+    const [old, now] = [reached(row[1], before), reached(row[2], after)]
+    return { label: row[0], before: old.text, now: now.text, differs: differ(old, now, noiseUsOf(before)) }
+  })
+}
+
+/** For a story without results: the first event that is new, gone or at another time. Its label is its sentence. */
+export const eventResultOf = (before: Replay, after: Replay): ComparedResult | null => {
+  const found = firstDifferenceOf(before, after, noiseUsOf(before))
+  const timeOf = (us: number | null): string => (us === null ? 'no such event' : `at ${formatUsAsSeconds(us)} s`)
+  return found && { label: `"${found.text}"`, before: timeOf(found.beforeUs), now: timeOf(found.nowUs), differs: true }
+}

@@ -1,6 +1,9 @@
-import type { StoryLine } from '../story/story.ts'
-import { newLinesOf } from './new-lines.ts'
-import { linesAfterSetup, type Replay } from './replay.ts'
+import { groupBy } from '../../kernel/group-by.ts'
+import { memoizeWeakly } from '../../kernel/memoize-last.ts'
+import { formatScheduledCommand } from '../language/script-text.ts'
+import { MAX_STORY_ENTRIES, type StoryLine } from '../story/story.ts'
+import { eventsOfLine, lineOfEvents, repeatKeyOf, sumUpRepeats, type ToldEvent } from '../story/story-lines.ts'
+import { linesAfterSetup, type Replay, storyOf } from './replay.ts'
 
 export interface ComparedLine {
   /** A line that is `gone` comes from the unchanged run, and has its time and its index there. */
@@ -12,7 +15,87 @@ export interface ComparedLine {
   readonly isEssential: boolean
 }
 
-/** In the order of time, without the set-up. `played` is the part of the changed run that the stage has shown so far. */
+const overlap = (a: StoryLine, b: StoryLine): boolean => a.atUs <= (b.end ?? b).atUs && b.atUs <= (a.end ?? a).atUs
+
+const haveSameDetails = (a: ToldEvent, b: ToldEvent): boolean =>
+  [...a.details].every(([name, value]) => (b.details.get(name) ?? value) === value)
+
+/** The events of `lines` that `others` lack or have less often, however the two stories have grouped them. */
+const unmatchedEvents = (lines: readonly StoryLine[], others: readonly StoryLine[]): readonly ToldEvent[] => {
+  const [events = [], spares = []] = [lines, others].map(some =>
+    some.flatMap(eventsOfLine).map(event => ({ ...event })),
+  )
+  const sparesByKey = groupBy(spares, ({ key }) => key)
+  for (const isCandidate of [overlap, (): boolean => true])
+    for (const event of events)
+      for (const spare of sparesByKey.get(event.key) ?? []) {
+        if (event.times === 0) break
+        if (spare.times === 0 || !isCandidate(event.line, spare.line) || !haveSameDetails(event, spare)) continue
+        const matched = Math.min(event.times, spare.times)
+        event.times -= matched
+        // A story tells the losses on a link only now and then, so they cannot be counted.
+        if (event.line.kind !== 'lost') spare.times -= matched
+      }
+  return events.filter(({ times }) => times > 0)
+}
+
+/** The indexes of the events that the change's own commands are. */
+const addedEventsOf = memoizeWeakly(({ change, view: { commandLog } }: Replay): readonly number[] => {
+  const added = change.flatMap(edit => (edit.kind === 'add' ? formatScheduledCommand(edit.command) : []))
+  return commandLog.flatMap(({ command, events, parentId }) =>
+    parentId === null && added.includes(formatScheduledCommand(command)) ? events : [],
+  )
+})
+
+/** Some labs tell a request only through the note that its client makes. */
+const isRequest = ({ view }: Replay, index: number): boolean => view.trace[index]?.cause.type === 'invoke'
+
+const isAdded = ({ kind, index, end }: StoryLine, after: Replay): boolean =>
+  (kind === 'action' || kind === 'invocation' || (kind === 'machine' && isRequest(after, index))) &&
+  !end &&
+  addedEventsOf(after).includes(index)
+
+/** A very long story has lost its beginning, and a run that was cut off lacks its end. */
+const covers = ({ view: { storyEntries, nowUs }, end }: Replay, { atUs }: StoryLine): boolean =>
+  (storyEntries.length < MAX_STORY_ENTRIES || atUs >= storyEntries[0]!.atUs) && (end !== 'huge' || atUs <= nowUs)
+
+const newLinesOf = (lines: readonly StoryLine[], before: Replay, after: Replay): ReadonlySet<StoryLine> => {
+  const others = lines.filter(line => !isAdded(line, after))
+  const oldEvents = groupBy(storyOf(before).flatMap(eventsOfLine), ({ key }) => key)
+  // A longer run has more lines for that reason alone.
+  const dueAnyway = storyOf(after.sequel ?? before).filter(
+    ({ atUs }) => atUs > before.view.nowUs && atUs <= after.view.nowUs,
+  )
+  const merelyGoesOn = ({ line, key }: ToldEvent): boolean =>
+    line.kind === 'machine' && line.atUs > before.view.nowUs && (oldEvents.get(key)?.length ?? 0) > 2
+  const events = unmatchedEvents(others, [...storyOf(before), ...dueAnyway])
+  return new Set([
+    ...lines.filter(line => isAdded(line, after)),
+    ...events.flatMap(event => (covers(before, event.line) && !merelyGoesOn(event) ? event.line : [])),
+  ])
+}
+
+const goneLinesOf = memoizeWeakly((before: Replay) =>
+  memoizeWeakly((after: Replay): readonly StoryLine[] => {
+    const silenced = Object.keys(before.lab.story).filter(name => before.lab.story[name] && !after.lab.story[name])
+    // Such an event may still happen, but this run has no sentence for it, or its detector waits for a repair.
+    const mayBeUntold = ({ name, line }: ToldEvent): boolean =>
+      after.lab.story[name] === '' ||
+      silenced.some(key => key === name || key.endsWith(` ${name}`)) ||
+      ((line.isBelated || line.good || name === 'diverged') && after.view.faulty)
+    const events = unmatchedEvents(
+      storyOf(before),
+      storyOf(after).filter(line => !isAdded(line, after)),
+    )
+    const gone = events.filter(event => covers(after, event.line) && !mayBeUntold(event))
+    const lines = [...groupBy(gone, ({ line }) => line).values()].map(lineOfEvents)
+    return [...groupBy(lines, repeatKeyOf).values()]
+      .flatMap(repeats => (repeats.length > 2 && repeats[0].kind !== 'lost' ? sumUpRepeats(repeats) : repeats))
+      .sort((a, b) => a.index - b.index)
+  }),
+)
+
+/** In the order of time, without the set-up. `played` is the part of the changed run that the stage has shown. */
 export const compareStories = (
   before: Replay,
   after: Replay,
@@ -20,11 +103,46 @@ export const compareStories = (
 ): readonly ComparedLine[] => {
   const lines = linesAfterSetup(played.story, after.baseline)
   const fresh = newLinesOf(lines, before, after)
-  const first = lines.find(line => fresh.has(line) && line.kind !== 'action')
-  return lines.map(line => ({
+  const isOver = played.nowUs >= (storyOf(after).at(-1)?.atUs ?? 0)
+  const all: Pick<ComparedLine, 'line' | 'status'>[] = lines.map(line => ({
     line,
     status: fresh.has(line) ? 'new' : 'same',
-    isFirstDifference: line === first,
-    isEssential: line === first || (fresh.has(line) && line.kind === 'finding'),
   }))
+  for (const line of goneLinesOf(before)(after).filter(({ atUs }) => isOver || atUs <= played.nowUs))
+    all.splice(all.findLastIndex(other => other.line.atUs <= line.atUs) + 1, 0, { line, status: 'gone' })
+  const first = all.find(
+    ({ line, status }) => status !== 'same' && line.kind !== 'action' && !(status === 'new' && isAdded(line, after)),
+  )
+  return all.map(one => ({
+    ...one,
+    isFirstDifference: one === first,
+    isEssential: one === first || (one.status === 'new' && one.line.kind === 'finding'),
+  }))
+}
+
+/** A time is null in the run that lacks the event. */
+interface Difference {
+  readonly text: string
+  readonly beforeUs: number | null
+  readonly nowUs: number | null
+}
+
+/** The first event that is new or gone, or else the first that has moved by more than `noiseUs`. */
+export const firstDifferenceOf = (before: Replay, after: Replay, noiseUs: number): Difference | null => {
+  const { line, status } = compareStories(before, after).find(({ isFirstDifference }) => isFirstDifference) ?? {}
+  if (line)
+    return {
+      text: line.text,
+      beforeUs: status === 'gone' ? line.atUs : null,
+      nowUs: status === 'new' ? line.atUs : null,
+    }
+  const oldEvents = storyOf(before).flatMap(eventsOfLine)
+  for (const event of storyOf(after).flatMap(eventsOfLine)) {
+    const index = oldEvents.findIndex(old => old.key === event.key && haveSameDetails(old, event))
+    const [old] = index < 0 ? [] : oldEvents.splice(index, 1)
+    const { kind, text, atUs, isBelated } = event.line
+    if (old && kind !== 'action' && !isBelated && Math.abs(old.line.atUs - atUs) > noiseUs)
+      return { text, beforeUs: old.line.atUs, nowUs: atUs }
+  }
+  return null
 }

@@ -1,6 +1,6 @@
 import { groupBy } from '../../kernel/group-by.ts'
 import type { StoryLine } from '../../lab/story/story.ts'
-import { repeatKeyOf, singleSentencesOf, sumUpRepeats } from '../../lab/story/story-lines.ts'
+import { eventsOfLine, repeatKeyOf, sumUpRepeats } from '../../lab/story/story-lines.ts'
 import { countStoryRows, type StoryView } from '../stage/story-rows.ts'
 
 const isResult = ({ kind }: StoryLine): boolean => kind === 'completion' || kind === 'finding'
@@ -57,7 +57,7 @@ const withRepeatsSummedUp = (story: StoryView): StoryView => {
   // "n1 and n2 ask" would be missing from the sum of "n1 asks".
   const joined = new Set(
     story.lines
-      .map(one => [...new Set(singleSentencesOf(one))])
+      .map(one => eventsOfLine(one).map(({ key }) => key))
       .filter(({ length }) => length > 1)
       .flat(),
   )
@@ -65,7 +65,7 @@ const withRepeatsSummedUp = (story: StoryView): StoryView => {
   const lines = story.lines.flatMap(one => {
     const repeats = groups.get(keyOf(one))!
     if (repeats.length < minRepeatsOf(one) || one.kind === 'action' || one.kind === 'aside') return one
-    if (singleSentencesOf(one).some(sentence => joined.has(sentence))) return one
+    if (eventsOfLine(one).some(({ key }) => joined.has(key))) return one
     if (one !== repeats[0]) return []
     // The story tells a loss only now and then, so its lines cannot be counted.
     const sum = one.kind === 'lost' ? one : sumUpRepeats(repeats)

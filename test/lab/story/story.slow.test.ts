@@ -54,7 +54,7 @@ test('a majority is told vote by vote', () => {
   expect(story).toContain('0.50 The network is partitioned')
   expect(story).toContain('1.00 n1 cannot reach n3, n4 and n5')
   expect(story).toContainEqual(expect.stringMatching(/ n2 agrees\. n1 needs one more\.$/))
-  expect(story).toContainEqual(expect.stringMatching(/ Bob has the room$/))
+  expect(story).toContainEqual(expect.stringMatching(/ Bob gets a confirmation$/))
   expect(story).toContain('3.00 Alice gives up without an answer')
 })
 

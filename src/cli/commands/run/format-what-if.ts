@@ -1,10 +1,12 @@
 import { formatNetsplitHistory } from '../../../check/history/netsplit-history.ts'
 import { groupBy } from '../../../kernel/group-by.ts'
 import { formatUsSpan } from '../../../kernel/time.ts'
+import type { WhatIfQuestion } from '../../../lab/definition/tasks.ts'
 import { type Change, formatChange } from '../../../lab/language/change.ts'
-import { compareReplays } from '../../../lab/what-if/comparison.ts'
-import { newLinesOf } from '../../../lab/what-if/new-lines.ts'
-import { type Replay, storyOf } from '../../../lab/what-if/replay.ts'
+import { type Answer, answerOf } from '../../../lab/what-if/answer.ts'
+import { compareReplays } from '../../../lab/what-if/released-comparison/comparison.ts'
+import type { Replay } from '../../../lab/what-if/replay.ts'
+import { compareStories } from '../../../lab/what-if/story-difference.ts'
 import { ASCII_GLYPHS, UNICODE_GLYPHS } from '../../../tui/glyphs.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
 import { formatTable } from '../../format-table.ts'
@@ -14,60 +16,63 @@ export interface WhatIfReport {
   readonly code: string
   readonly page: string | null
   readonly changes: readonly Change[]
+  /** The page's questions, if this is the page's own story. */
+  readonly questions: readonly WhatIfQuestion[]
   readonly before: Replay
   /** It has kept its story. */
   readonly after: Replay
 }
 
-const markedStoryOf = ({ before, after }: WhatIfReport) => {
-  const lines = storyOf(after)
-  const newLines = newLinesOf(lines, before, after)
-  return lines.map(line => ({ ...line, isNew: newLines.has(line) }))
-}
+/** A change that is one of the page's questions has its author's reason. */
+const questionOf = ({ questions, changes }: WhatIfReport): WhatIfQuestion | undefined =>
+  questions.find(({ change }) => formatChange(change) === formatChange(changes.flat()))
 
-const formatWhatIfStory = (report: WhatIfReport, unicode: boolean): string => {
+const MARKS = { same: ' ', new: '+', gone: '-' } as const
+
+const formatWhatIfStory = (story: Answer['story'], unicode: boolean): string => {
   const { note, dash } = unicode ? UNICODE_GLYPHS : ASCII_GLYPHS
-  const rows = markedStoryOf(report).map(({ isNew, atUs, end, kind, text }) => [
-    isNew ? '+' : ' ',
+  const rows = story.map(({ status, line: { atUs, end, kind, text } }) => [
+    MARKS[status],
     `${formatUsSpan(atUs, end?.atUs, 3).replace('–', dash)} s`,
     `${kind === 'finding' ? `${note} ` : ''}${sanitizeLine(text)}`,
   ])
   return `${formatTable(rows, ['left', 'right', 'left'], '').join('\n')}\n`
 }
 
-const formatWhatIf = (report: WhatIfReport, unicode: boolean): string => {
-  const { code, changes, before, after } = report
-  const { summary, outcomes, remarks } = compareReplays(before, after)
-  const head = [...changes.map(change => ['what if', formatChange(change)]), ['code', code]]
-  const [question] = outcomes.filter(({ kind }) => kind === 'question')
-  const rows = outcomes.map(({ kind, label, before, after }) => [
-    kind === 'question' ? 'the answer' : label,
-    before.text,
-    after.text,
-  ])
-  const table = formatTable(
-    [['', 'before', 'what if'], ...rows].map(row => row.map(sanitizeLine)),
+const formatRows = (rows: readonly (readonly string[])[]): readonly string[] =>
+  formatTable(
+    rows.map(row => row.map(sanitizeLine)),
     ['left', 'left', 'left'],
     '',
   )
+
+const formatWhatIf = (report: WhatIfReport, unicode: boolean): string => {
+  const { code, changes, before, after } = report
+  const { day } = before.baseline
+  const question = questionOf(report)
+  const { results, why, remarks, story } = answerOf(before, after, question)
+  const rows = results.map(({ label, before, now, differs }) => [label, before, differs ? now : `${now}, as before`])
+  const { line, status } = story.find(({ isFirstDifference }) => isFirstDifference) ?? {}
+  const pointer =
+    line &&
+    `The first difference is at ${formatUsSpan(line.atUs, undefined, 3)} s: "${line.text}" ${status === 'new' ? 'is new' : 'no longer happens'}.`
   return [
-    ...formatTable(
-      head.map(row => row.map(sanitizeLine)),
-      ['left', 'left'],
-      '',
-    ),
-    '',
-    ...(question ? [sanitizeLine(question.label)] : []),
-    ...(rows.length > 0 ? table : []),
-    ...(summary !== 'same'
-      ? []
-      : [rows.length > 0 ? 'The outcome is the same.' : 'This story has no request to compare.']),
-    ...remarks.map(sanitizeLine),
-    '',
-    'What happened (+ is new)',
-    formatWhatIfStory(report, unicode),
-  ].join('\n')
+    formatRows([
+      ...changes.map(change => ['what if', formatChange(change)]),
+      ...(day ? [['day', day]] : []),
+      ['code', code],
+    ]),
+    question ? [sanitizeLine(question.ask)] : [],
+    rows.length > 0 ? formatRows([['', 'before', 'now'], ...rows]) : [],
+    [why ?? pointer ?? [], remarks].flat().map(sanitizeLine),
+    ['What happened (+ is new, - no longer happens)', formatWhatIfStory(story, unicode)],
+  ]
+    .flatMap(lines => lines.join('\n') || [])
+    .join('\n\n')
 }
+
+/** Scripts take each line of `--format story` and of the JSON's story for something that happened. */
+const withoutGoneLines = (story: Answer['story']): Answer['story'] => story.filter(({ status }) => status !== 'gone')
 
 /** Unlike the comparison, this counts the set-up too. */
 const countsOf = ({ view }: Replay) =>
@@ -81,6 +86,7 @@ const countsOf = ({ view }: Replay) =>
 const formatWhatIfJson = (report: WhatIfReport): string => {
   const { code, page, changes, before, after } = report
   const { outcomes, remarks } = compareReplays(before, after)
+  const { results, why, story } = answerOf(before, after, questionOf(report))
   const json = {
     code,
     lab: after.lab.id,
@@ -88,6 +94,8 @@ const formatWhatIfJson = (report: WhatIfReport): string => {
     seed: after.baseline.seed,
     changes: changes.map(formatChange),
     outcomes: { before: countsOf(before), after: countsOf(after) },
+    results: results.map(({ label, before, now, differs }) => ({ label, before, after: now, differs })),
+    why,
     comparison: outcomes.map(({ label, before, after, differs }) => ({
       label,
       before: before.text,
@@ -96,14 +104,15 @@ const formatWhatIfJson = (report: WhatIfReport): string => {
     })),
     remarks,
     isCutOff: after.end !== 'settled',
-    story: markedStoryOf(report).map(({ atUs, text, isNew }) => ({ atUs, text, isNew })),
+    story: withoutGoneLines(story).map(({ line: { atUs, text }, status }) => ({ atUs, text, isNew: status === 'new' })),
   }
   return `${JSON.stringify(json)}\n`
 }
 
 export const formatWhatIfAs = (format: string, report: WhatIfReport, unicode: boolean): string => {
   if (format === 'text') return formatWhatIf(report, unicode)
-  if (format === 'story') return formatWhatIfStory(report, unicode)
+  if (format === 'story')
+    return formatWhatIfStory(withoutGoneLines(compareStories(report.before, report.after)), unicode)
   if (format === 'json') return formatWhatIfJson(report)
   if (format !== 'history')
     throw new UsageError(`a what-if has no --format ${format}; use text, story, json or history`)

@@ -117,7 +117,9 @@ export const answerWhatIf = (
     if (misfit?.refusal)
       throw new ChangeError(`${formatScript([misfit.issued])} cannot be done: ${misfit.refusal.refusalReason}`)
     const pageId = page && page.lesson.pages[page.page]!.id
-    return { code: formatWhatIfCode(baseline, pageId, changes), page: pageId, changes, before, after, warnings }
+    const code = formatWhatIfCode(baseline, pageId, changes)
+    const isOwnStory = page !== null && formatWhatIfCode(expectedBaselineOf(page), pageId, changes) === code
+    return { code, questions: isOwnStory ? baseline.whatIfs : [], page: pageId, changes, before, after, warnings }
   } catch (error) {
     if (!(error instanceof ChangeError || error instanceof ScriptError)) throw error
     const [problem = ''] = error.message.replace(/\.$/, '').split(/; (?=there |did you)/)

@@ -15,10 +15,11 @@ const describeAnswer = (before: Replay, question: WhatIfQuestion): string => {
   try {
     const after = runToCompletion(replayWithChange(before, question.change, true))
     const { results, why, remarks } = answerOf(before, after, question)
-    const sentences = results.map(
-      ({ label, before, now, differs }) => `${label}: ${now} (${differs ? `before: ${before}` : 'as before'}).`,
-    )
-    return [...sentences, ...(why === null ? [] : [why]), ...remarks].join(' ') || 'Nothing changes.'
+    const changed = results.filter(({ differs }) => differs)
+    const sentences = (changed.length > 0 ? changed : results)
+      .slice(0, 1)
+      .map(({ label, before, now, differs }) => `${label}: ${now} (${differs ? `before: ${before}` : 'as before'}).`)
+    return [...sentences, ...(why === null ? remarks : [why])].join(' ') || 'Nothing changes.'
   } catch (error) {
     if (error instanceof ChangeError) return `It cannot run: ${error.message}.`
     throw error

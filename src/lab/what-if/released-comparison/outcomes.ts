@@ -1,20 +1,20 @@
-import type { FindingName } from '../../check/finding.ts'
-import { isRead } from '../../kernel/operation.ts'
-import { sum } from '../../kernel/sum.ts'
-import { isMisleading } from '../definition/departures.ts'
-import type { PredictionQuestion } from '../definition/tasks.ts'
-import { formatQuantity } from '../panels/format-quantity.ts'
-import { FINDING_PHRASES } from '../story/default-sentences.ts'
-import { capitalise } from '../story/sentence.ts'
-import { goalPartStates } from '../tasks/goal-parts.ts'
-import { optionHoldsIn } from '../tasks/prediction.ts'
-import { goalResultIn } from './goal-result.ts'
+import type { FindingName } from '../../../check/finding.ts'
+import { isRead } from '../../../kernel/operation.ts'
+import { sum } from '../../../kernel/sum.ts'
+import { isMisleading } from '../../definition/departures.ts'
+import type { PredictionQuestion } from '../../definition/tasks.ts'
+import { formatQuantity } from '../../panels/format-quantity.ts'
+import { FINDING_PHRASES } from '../../story/default-sentences.ts'
+import { capitalise } from '../../story/sentence.ts'
+import { goalPartStates } from '../../tasks/goal-parts.ts'
+import { optionHoldsIn } from '../../tasks/prediction.ts'
+import type { Outcome, Result } from '../outcome.ts'
+import { peopleOutcomes } from '../people-outcomes.ts'
+import { countAppliedWrites, type Replay } from '../replay.ts'
+import { hasNoRequests, isServed } from '../requests.ts'
+import { goalResultIn, mayHideStaleRead } from './goal-result.ts'
 import { leaderOutcomes, spreadOutcomes, storedOutcomes, workOutcomes } from './machine-outcomes.ts'
-import type { Outcome, Result } from './outcome.ts'
 import { growsWithTime, hasOwnMeasure, labelOfStep, measuresOfQuestion } from './page-measures.ts'
-import { peopleOutcomes } from './people-outcomes.ts'
-import { countAppliedWrites, type Replay } from './replay.ts'
-import { hasNoRequests, isServed } from './requests.ts'
 import { storyOutcomes } from './story-outcomes.ts'
 
 const yesOrNo = (isTrue: boolean): Result => ({ text: isTrue ? 'yes' : 'no' })
@@ -106,6 +106,7 @@ const mayGoUnnoticed = (name: FindingName, replay: Replay, unchanged: Replay): b
   if (name === 'acked-write-lost') return view.faulty
   if (name === 'lost-update') return replay !== unchanged && mayHideLostUpdate(replay, unchanged)
   if (lab.departures === undefined) return false
+  if (name === 'stale-read') return mayHideStaleRead(replay, unchanged)
   if (name === 'invariant-broken') return view.faulty || hasUnmergedWrites(replay, unchanged)
   return name === 'split-brain' && view.faulty
 }

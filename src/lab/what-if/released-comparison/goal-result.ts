@@ -1,19 +1,19 @@
 // An author writes a goal's conditions for one story. In another they can say more or less than the goal's words, so a
 // what-if gives a verdict only where that cannot be the case.
 
-import { canonicalJson } from '../../kernel/json.ts'
-import { isRead } from '../../kernel/operation.ts'
-import { isFault, isMisleading } from '../definition/departures.ts'
-import type { Goal } from '../definition/tasks.ts'
-import type { Condition } from '../language/condition.ts'
-import { conditionHolds } from '../run/condition-holds.ts'
-import { outcomeNameOf } from '../story/default-sentences.ts'
-import { isGoalReached } from '../tasks/goal-parts.ts'
+import { canonicalJson, isSameJson } from '../../../kernel/json.ts'
+import { isRead } from '../../../kernel/operation.ts'
+import { isFault, isMisleading } from '../../definition/departures.ts'
+import type { Goal } from '../../definition/tasks.ts'
+import type { Condition } from '../../language/condition.ts'
+import { conditionHolds } from '../../run/condition-holds.ts'
+import { outcomeNameOf } from '../../story/default-sentences.ts'
+import { isGoalReached } from '../../tasks/goal-parts.ts'
+import type { Result } from '../outcome.ts'
+import type { Replay } from '../replay.ts'
+import { isServed, requestsAfterSetup } from '../requests.ts'
 import { lacksHurdle } from './hurdles.ts'
-import type { Result } from './outcome.ts'
 import { growsWithTime } from './page-measures.ts'
-import type { Replay } from './replay.ts'
-import { isServed, requestsAfterSetup } from './requests.ts'
 
 const hasMoreFailures = (replay: Replay, unchanged: Replay): boolean => {
   const countIn = (one: Replay, outcome: string): number =>
@@ -24,6 +24,23 @@ const hasMoreFailures = (replay: Replay, unchanged: Replay): boolean => {
 const hasSmallerCrowd = ({ change, lab, view }: Replay, unchanged: Replay): boolean =>
   view.history.length < unchanged.view.history.length &&
   change.some(edit => edit.kind === 'number' && lab.workloads.some(({ name }) => name === edit.target))
+
+/** More requests at the same rate only make a run longer. */
+export const hasLongerCrowd = ({ change, view }: Replay, unchanged: Replay): boolean =>
+  view.history.length > unchanged.view.history.length &&
+  change.some(edit => edit.kind === 'number' && edit.name === 'count')
+
+/** A read that was stale still misses the last write, and escapes the detector only because requests now overlap. */
+export const mayHideStaleRead = ({ view }: Replay, unchanged: Replay): boolean =>
+  view.findingsOf('stale-read').length === 0 &&
+  unchanged.view.findingsOf('stale-read').some(({ by, key }) => {
+    const served = view.history.filter(op => op.key === key && isServed(op))
+    return served.some(read => {
+      if (read.client !== by || !isRead(read)) return false
+      const write = served.findLast(op => !isRead(op) && op.invokedUs < read.invokedUs)
+      return write !== undefined && !isSameJson(write.input, read.output)
+    })
+  })
 
 /** Who asks for what, each in their own order, but not when. */
 const requestsOf = (replay: Replay): string =>
@@ -138,6 +155,8 @@ const judgeGoal = (replay: Replay, unchanged: Replay, goal: Goal): Verdict => {
   if (end === 'huge') return 'huge'
   // A goal's steps count on the story's requests, as in "both sales count".
   if (departures?.verbs.some(verb => !isFault(verb)) && requestsOf(replay) !== requestsOf(unchanged)) return 'requests'
+  if (hasLongerCrowd(replay, unchanged)) return 'requests'
+  if (departures && mayHideStaleRead(replay, unchanged)) return 'details'
   const isReached = isGoalReached(goal, view)
   const miss = isReached ? null : judgeMiss(replay, unchanged, goal)
   if (miss !== null) return miss

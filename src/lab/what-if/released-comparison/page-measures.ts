@@ -1,8 +1,8 @@
-import { joinWithAnd } from '../../kernel/join-words.ts'
-import { lookup } from '../../kernel/lookup.ts'
-import type { Lab } from '../definition/lab.ts'
-import type { Goal } from '../definition/tasks.ts'
-import type { Condition } from '../language/condition.ts'
+import { joinWithAnd } from '../../../kernel/join-words.ts'
+import { lookup } from '../../../kernel/lookup.ts'
+import type { Lab } from '../../definition/lab.ts'
+import type { Goal } from '../../definition/tasks.ts'
+import { type Condition, measuresIn } from '../../language/condition.ts'
 import {
   formatMeasureExpression,
   type MeasureExpression,
@@ -10,14 +10,13 @@ import {
   type Statistic,
   splitPlaceholders,
   withoutDurationUnit,
-} from '../language/measure-expression.ts'
-import type { QUANTITY_UNITS } from '../panels/format-quantity.ts'
-import { selectedStatisticOf } from '../run/measure.ts'
-import type { RunView } from '../run/run-view.ts'
-import { capitalise } from '../story/sentence.ts'
-import type { Question } from './baseline.ts'
-import type { Replay } from './replay.ts'
-import { namesOf } from './tell-command.ts'
+} from '../../language/measure-expression.ts'
+import type { QUANTITY_UNITS } from '../../panels/format-quantity.ts'
+import { selectedStatisticOf } from '../../run/measure.ts'
+import { capitalise } from '../../story/sentence.ts'
+import type { Question } from '../baseline.ts'
+import type { Replay } from '../replay.ts'
+import { namesOf } from '../tell-command.ts'
 
 export interface PageMeasure {
   readonly label: string
@@ -54,11 +53,6 @@ const FACT_WORDS: { readonly [fact: string]: readonly [string, string, PageMeasu
 }
 
 const STATISTIC_WORDS: { readonly [Name in Statistic]?: string } = { min: 'lowest', mean: 'average', max: 'highest' }
-
-const measuresIn = (condition: Condition | null): readonly MeasureExpression[] => {
-  if (condition?.type === 'measure') return [condition.measure]
-  return condition !== null && 'of' in condition ? [condition.of].flat().flatMap(measuresIn) : []
-}
 
 const describeMeasure = (expression: MeasureExpression, lab: Lab): PageMeasure | readonly [] => {
   const { name, of, fact } = expression
@@ -113,12 +107,4 @@ export const measuresOfQuestion = (question: Question, lab: Lab): readonly PageM
     conditions.flatMap(measuresIn).map(expression => [formatMeasureExpression(expression), expression]),
   )
   return [...distinct.values()].flatMap(expression => describeMeasure(expression, lab))
-}
-
-/** The present value of everything that the page's question measures. */
-export const readingsOf = (question: Question | null, view: RunView): readonly (number | null)[] => {
-  if (question === null) return []
-  const conditions =
-    question.kind === 'goal' ? [question.goal.when] : question.prediction.options.map(({ rightWhen }) => rightWhen)
-  return conditions.flatMap(measuresIn).map(expression => view.measure(expression))
 }

@@ -1,12 +1,12 @@
-import { memoizeWeakly } from '../../kernel/memoize-last.ts'
-import type { Condition } from '../language/condition.ts'
-import { conditionHolds } from '../run/condition-holds.ts'
+import { memoizeWeakly } from '../../../kernel/memoize-last.ts'
+import type { Condition } from '../../language/condition.ts'
+import { conditionHolds } from '../../run/condition-holds.ts'
+import { areDifferent, type Outcome, type Result } from '../outcome.ts'
+import { remarksOn } from '../remarks.ts'
+import type { Replay } from '../replay.ts'
 import { describeUnjudgedGoal } from './goal-result.ts'
-import { areDifferent, type Outcome, type Result } from './outcome.ts'
 import { outcomesOf } from './outcomes.ts'
 import { growsWithTime } from './page-measures.ts'
-import { remarksOn } from './remarks.ts'
-import type { Replay } from './replay.ts'
 import { explainSameOutcome } from './same-outcome.ts'
 
 export interface ComparedOutcome extends Pick<Outcome, 'kind' | 'label'> {
@@ -22,8 +22,6 @@ export interface Comparison {
   readonly outcomes: readonly ComparedOutcome[]
   /** Sentences on a run that was cut off or that begins differently, and on steps that no longer happen. */
   readonly remarks: readonly string[]
-  /** The last of the remarks, if that says why the goal has no verdict. */
-  readonly unjudgedGoal: string | undefined
 }
 
 /** A page's measure often restates another outcome, such as how long Alice waits. */
@@ -75,7 +73,6 @@ const compare = (before: Replay, after: Replay): Comparison => {
   return {
     summary,
     outcomes,
-    unjudgedGoal: unjudged[0],
     remarks: [...(needsReason ? explainSameOutcome(before, after) : remarks), ...doubts, ...unjudged],
   }
 }

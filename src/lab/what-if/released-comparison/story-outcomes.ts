@@ -1,9 +1,9 @@
-import { groupBy } from '../../kernel/group-by.ts'
-import { formatUsAsSeconds } from '../../kernel/time.ts'
-import { formatInUnit } from '../../kernel/units.ts'
-import { singleSentencesOf } from '../story/story-lines.ts'
-import type { Outcome } from './outcome.ts'
-import { type Replay, storyOf } from './replay.ts'
+import { groupBy } from '../../../kernel/group-by.ts'
+import { formatUsAsSeconds } from '../../../kernel/time.ts'
+import { formatInUnit } from '../../../kernel/units.ts'
+import { singleSentencesOf } from '../../story/story-lines.ts'
+import type { Outcome } from '../outcome.ts'
+import { type Replay, storyOf } from '../replay.ts'
 
 const MAX_OTHER_EVENTS = 2
 const MIN_TIME_RATIO = 1.1

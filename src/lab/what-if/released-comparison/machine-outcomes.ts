@@ -1,14 +1,16 @@
-import { groupBy } from '../../kernel/group-by.ts'
-import { isProbe, type NodeId } from '../../kernel/ids.ts'
-import { joinWithAnd } from '../../kernel/join-words.ts'
-import { isRead, type Operation } from '../../kernel/operation.ts'
-import { hasWorkload } from '../definition/has-workload.ts'
-import { formatStoredValue, formatValueOrSiblings } from '../panels/value-text.ts'
-import { durationResult, type Outcome } from './outcome.ts'
-import { leadersOf } from './patience.ts'
-import { countAppliedWrites, describeState, type Replay } from './replay.ts'
-import { requestsAfterSetup } from './requests.ts'
-import { namesOf } from './tell-command.ts'
+import { groupBy } from '../../../kernel/group-by.ts'
+import { isProbe, type NodeId } from '../../../kernel/ids.ts'
+import { joinWithAnd } from '../../../kernel/join-words.ts'
+import { isRead, type Operation } from '../../../kernel/operation.ts'
+import { hasWorkload } from '../../definition/has-workload.ts'
+import { formatStoredValue, formatValueOrSiblings } from '../../panels/value-text.ts'
+import { durationReading } from '../../results/reading.ts'
+import type { Outcome } from '../outcome.ts'
+import { leadersOf } from '../patience.ts'
+import { countAppliedWrites, describeState, type Replay } from '../replay.ts'
+import { requestsAfterSetup } from '../requests.ts'
+import { namesOf } from '../tell-command.ts'
+import { hasLongerCrowd } from './goal-result.ts'
 
 /** More keys than this are a crowd's, whose values nobody knows by heart. */
 const MAX_KEYS = 3
@@ -23,6 +25,7 @@ const withRepeatsCounted = (text: string, { history }: Replay['view'], key: stri
 interface Content {
   readonly text: string
   readonly copies?: 'alike' | 'different' | undefined
+  readonly onlyHolder?: NodeId | undefined
 }
 
 /** What the machines that are up hold at the end, for the keys that people have written. */
@@ -55,19 +58,22 @@ export const storedOutcomes = (replays: readonly Replay[]): readonly Outcome[] =
         replays.length > 1 &&
         replays.slice(1).every(other => other.view.world.nodes[node]?.status === 'down')
       if (groups.length === 1 && running.every(node => copies.includes(node) || isExcused(node)))
-        return { text: groups[0]![0], copies: copies.length > 1 ? 'alike' : undefined }
+        return {
+          text: groups[0]![0],
+          copies: copies.length > 1 ? 'alike' : undefined,
+          onlyHolder: copies.length === 1 ? copies[0] : undefined,
+        }
       return {
         text: groups.map(([value, nodes]) => `${value} on ${joinWithAnd(namesOf(lab, nodes))}`).join('; '),
         copies: 'different',
       }
     })
     const listsMachines = contents.some(content => content?.copies === 'different')
-    const results = contents.map(
-      content =>
-        content && {
-          text: listsMachines && content.copies === 'alike' ? `${content.text} on all live replicas` : content.text,
-        },
-    )
+    const results = contents.map(content => {
+      const place =
+        content?.copies === 'alike' ? 'all live replicas' : content?.onlyHolder && namesOf(lab, [content.onlyHolder])
+      return content && { text: listsMachines && place ? `${content.text} on ${place}` : content.text }
+    })
     return { kind: 'detail', label: `Final value of "${key}"`, results }
   })
 }
@@ -93,7 +99,7 @@ export const spreadOutcomes = (replays: readonly Replay[]): readonly Outcome[] =
       copies.length > 1 &&
       copies.every(({ op }) => op === write.id) &&
       describeState(view) === describeState(unchanged.view)
-    return isEverywhere ? durationResult(lastAppliedUs - write.invokedUs) : null
+    return isEverywhere ? durationReading(lastAppliedUs - write.invokedUs) : null
   })
   return [{ kind: 'detail', label: 'Time until the last machine applies the write', results }]
 }
@@ -109,6 +115,7 @@ export const leaderOutcomes = (replays: readonly Replay[]): readonly Outcome[] =
 /** Where one machine does all the work, such as an office that books sales. */
 export const workOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
   const { lab, view } = replays[0]!
+  if (replays.some(replay => hasLongerCrowd(replay, replays[0]!))) return []
   const appliedBy = (node: NodeId, replay: Replay): number =>
     countAppliedWrites(replay.view, node) - (replay.appliedInSetup.get(node) ?? 0)
   const [worker, other] = view.servers.filter(node => replays.some(({ view }) => countAppliedWrites(view, node) > 0))

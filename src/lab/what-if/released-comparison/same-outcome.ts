@@ -1,8 +1,8 @@
-import { stepsByOwner } from './remarks.ts'
-import { areOverlapping, endsFault, targetsOf } from './repairs.ts'
-import { type Replay, storyOf } from './replay.ts'
-import { hasNoRequests, requestsAfterSetup } from './requests.ts'
-import type { Step } from './steps.ts'
+import { stepsByOwner } from '../remarks.ts'
+import { areOverlapping, endsFault, targetsOf } from '../repairs.ts'
+import { type Replay, storyOf } from '../replay.ts'
+import { hasNoRequests, requestsAfterSetup } from '../requests.ts'
+import type { Step } from '../steps.ts'
 
 /** Whether a message of the story is on a link when that is cut, or has just left a machine that crashes. */
 const outrunsFault = ({ command: { do: fault }, atUs: faultUs }: Step, { view }: Replay): boolean => {

@@ -1,0 +1,95 @@
+import type { Lesson } from '../course/lesson/lesson.ts'
+import { expectedPageAt } from '../course/play/expected-run.ts'
+import { type OpenedPage, unopenedPageAt } from '../course/play/opened-page.ts'
+import { expectedBaselineOf, hasStory, pageIdsOf, whatIfsOfPage } from '../course/play/page-baseline.ts'
+import { currentPageOf } from '../course/play/page-position.ts'
+import { runToCompletion } from '../kernel/sliced.ts'
+import { formatSuggestion } from '../kernel/suggestion.ts'
+import type { Lab } from '../lab/definition/lab.ts'
+import { LabError } from '../lab/definition/lab-error.ts'
+import type { WhatIfQuestion } from '../lab/definition/tasks.ts'
+import { ChangeError } from '../lab/language/change.ts'
+import { formatScheduledCommand } from '../lab/language/script-text.ts'
+import { namedResultsOf, resultsOnPage } from '../lab/results/named-results.ts'
+import { explainUnmetCondition } from '../lab/run/explain-condition.ts'
+import { resolveLabWithBuiltIns } from '../lab/tasks/lab-evaluator.ts'
+import { type Replay, replayBaseline, replayWithChange, sharedSequelOf } from '../lab/what-if/replay.ts'
+import { resultsOf } from '../lab/what-if/results.ts'
+
+const MAX_RESULTS = 3
+
+/** Plays the question in `before`. One without a `truth` passes, because earlier releases did not run it. */
+export const questionErrors = (before: Replay, { change, truth, path }: WhatIfQuestion): readonly LabError[] => {
+  if (truth === null) return []
+  const errorAt = (field: string, message: string): readonly LabError[] => [new LabError([...path, field], message)]
+  try {
+    const { view, end } = runToCompletion(replayWithChange(before, change))
+    if (end === 'huge') return errorAt('change', 'this run is too large to simulate; make a smaller change.')
+    const done = view.commandLog.flatMap(({ command, state }) =>
+      state === 'done' ? formatScheduledCommand(command) : [],
+    )
+    const idle = change
+      .flatMap(edit => (edit.kind === 'add' ? formatScheduledCommand(edit.command) : []))
+      .find(text => !done.includes(text))
+    if (idle) return errorAt('change', `${idle} is never carried out in the page's story; choose another moment.`)
+    const unmet = explainUnmetCondition(truth, view)
+    return unmet === '' ? [] : errorAt('truth', `after this change, ${unmet}; correct the reason and its truth.`)
+  } catch (error) {
+    if (error instanceof ChangeError) return errorAt('change', `${error.message}; correct the change.`)
+    throw error
+  }
+}
+
+const resultErrors = (before: Replay): readonly LabError[] => {
+  const { lab, pageIds } = before.baseline
+  return resultsOnPage(lab, pageIds).flatMap(({ definition: { say }, path }, index) => {
+    const error = (problem: string): LabError => new LabError(path, `on the page ${pageIds[0]}, "${say}" ${problem}`)
+    if (index >= MAX_RESULTS) return error(`is one result too many; keep ${MAX_RESULTS}, or limit some with "on".`)
+    const { gap } = before.readings[index]!
+    if (gap === 'unknown') return error('has no value; check its names, or end "is" with a text that always applies.')
+    const { nowUs } = before.view
+    if (gap === 'cut off')
+      return error(`is read after the story has ended; lower "atMs" to ${before.baseline.untilUs / 1000}.`)
+    const sequel = runToCompletion(sharedSequelOf(before).wait())
+    const { before: old, now, differs } = resultsOf(before, sequel)[index]!
+    return differs && sequel.end === 'settled'
+      ? error(
+          `goes from "${old}" to "${now}" if the story merely runs past ${nowUs / 1000} ms; read it at a fixed time with "atMs".`,
+        )
+      : []
+  })
+}
+
+const pageErrors = (unopened: OpenedPage, lab: Lab): readonly LabError[] => {
+  const questions = whatIfsOfPage(unopened).filter(({ truth }) => truth !== null)
+  if (unopened.task.kind === 'answer' || questions.length + resultsOnPage(lab, pageIdsOf(unopened)).length === 0)
+    return []
+  const page = expectedPageAt(unopened.lesson, unopened.lab, unopened.page)
+  if (!hasStory(page))
+    return questions.map(
+      ({ path }) =>
+        new LabError(path, `nothing happens on the page ${currentPageOf(page).id}; ask this on another one.`),
+    )
+  const before = runToCompletion(replayBaseline(expectedBaselineOf(page)))
+  return [...resultErrors(before), ...questions.flatMap(question => questionErrors(before, question))]
+}
+
+/** Plays each question, and reads each result. `lab` is the lesson's own, or that of its puzzle. */
+export const whatIfErrors = (lesson: Lesson, lab: Lab): readonly LabError[] => {
+  const pages = lesson.pages.filter(({ task }) => (task.kind === 'puzzle') === (lab.puzzle !== null))
+  const ids = pages.map(({ id }) => id)
+  const references = [
+    ...[...lab.whatIfsByPage.keys()].map(id => ({ id, path: ['whatIf', id] })),
+    ...namedResultsOf(lab).flatMap(({ definition: { on = [] }, path }) =>
+      on.map(id => ({ id, path: [...path, 'on'] })),
+    ),
+  ]
+  return [
+    ...references.flatMap(({ id, path }) =>
+      ids.includes(id) ? [] : new LabError(path, `no page "${id}" runs this lab; ${formatSuggestion(id, ids)}`),
+    ),
+    ...pages.flatMap(page =>
+      pageErrors(unopenedPageAt(lesson, resolveLabWithBuiltIns(lesson.lab), lesson.pages.indexOf(page)), lab),
+    ),
+  ]
+}

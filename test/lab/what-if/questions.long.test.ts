@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest'
+import { whatIfErrors } from '../../../src/authoring/check-what-ifs.ts'
+import { allLessons } from '../../../src/course/catalogue/course.ts'
+import { expectedBaselineOf, pagesWithStory, whatIfsOfPage } from '../../../src/course/play/page-baseline.ts'
+import { runToCompletion } from '../../../src/kernel/sliced.ts'
+import { resolveLabWithBuiltIns } from '../../../src/lab/tasks/lab-evaluator.ts'
+import { replayBaseline } from '../../../src/lab/what-if/replay.ts'
+import { bundledCourse } from '../../support/bundled-course.ts'
+import { problemsOnOtherSeeds } from './other-seeds.ts'
+
+it.each(allLessons(bundledCourse.index).map(({ id }) => id))('the reasons of %s hold, on other seeds too', id => {
+  const lesson = bundledCourse.lesson(id)
+  const labs = [lesson.lab, lesson.puzzle ?? []].flat().map(lab => resolveLabWithBuiltIns(lab))
+  expect(labs.flatMap(lab => whatIfErrors(lesson, lab))).toEqual([])
+  for (const page of pagesWithStory(lesson, labs[0]).filter(one => whatIfsOfPage(one).some(({ truth }) => truth))) {
+    const before = runToCompletion(replayBaseline(expectedBaselineOf(page)))
+    expect(before.readings, 'a page with questions names its results').not.toEqual([])
+    expect(before.baseline.whatIfs.filter(({ ask }) => ask.length > 50)).toEqual([])
+    expect(problemsOnOtherSeeds(before)).toEqual([])
+  }
+})

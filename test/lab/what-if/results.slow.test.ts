@@ -1,0 +1,172 @@
+import { describe, expect, it } from 'vitest'
+import { parse } from 'yaml'
+import { whatIfErrors } from '../../../src/authoring/check-what-ifs.ts'
+import { expectedPageAt } from '../../../src/course/play/expected-run.ts'
+import { expectedBaselineOf } from '../../../src/course/play/page-baseline.ts'
+import { runToCompletion } from '../../../src/kernel/sliced.ts'
+import { parseChange } from '../../../src/lab/language/change.ts'
+import { resolveLabWithBuiltIns } from '../../../src/lab/tasks/lab-evaluator.ts'
+import { answerOf, firstResultOf } from '../../../src/lab/what-if/answer.ts'
+import { replayBaseline, replayWithChange } from '../../../src/lab/what-if/replay.ts'
+import { bundledCourse } from '../../support/bundled-course.ts'
+
+const SHOP = 'start/one-click alice-pays'
+const HOTEL = 'cap/cp-or-ap who-gets-the-room'
+const AP_HOTEL = 'cap/cp-or-ap the-other-way'
+const BOOKS = 'challenges/containing-failure it-is-only-the-reviews'
+const TAXIS = 'base/soft-state a-list-of-free-taxis'
+
+/** A bundled lesson whose results and questions are those of `yaml`. */
+const lessonWith = (id, yaml) => {
+  const lesson = bundledCourse.lesson(id)
+  const definition = { ...lesson.lab, results: [], whatIf: {}, ...parse(yaml) }
+  return [{ ...lesson, lab: definition }, resolveLabWithBuiltIns(definition)]
+}
+
+const ask = (place, change, result = '') => {
+  const [id, pageId] = place.split(' ')
+  const [lesson, lab] = lessonWith(id, result && `results: [{ say: It, ${result} }]`)
+  const page = expectedPageAt(
+    lesson,
+    lab,
+    lesson.pages.findIndex(one => one.id === pageId),
+  )
+  const before = runToCompletion(replayBaseline(expectedBaselineOf(page)))
+  const replay = keepsStory => runToCompletion(replayWithChange(before, parseChange(change, lab.names), keepsStory))
+  return { ...answerOf(before, replay(true)), listed: () => firstResultOf(before, replay(undefined)) }
+}
+
+describe('a named result', () => {
+  it.each([
+    ['is: ["{bank.charged}", none]', 'crash(bank)@15', SHOP, '60', 'the bank is down'],
+    [
+      'is: [{ text: fine, when: not bank has charged=60 }, twice]',
+      'crash(bank)@2000',
+      SHOP,
+      'twice',
+      'the bank is down',
+    ],
+    ['is: "{bank.charged}", outlivesCrash: true', 'crash(bank)@15', SHOP, '60', '30'],
+    ['is: "{bank.charged}", atMs: 500', 'shop.timeoutMs=100', SHOP, '30', '60'],
+    ['is: "{option shop.timeoutMs}"', 'shop.timeoutMs=250', SHOP, '1 s', '250 ms'],
+    ['is: "{capacity n1}"', 'n1.workers=3', 'start/why-distribute a-shop-on-television', '50', '150'],
+    ['answer: alice, is: "an {value}"', 'shop.retries=0', SHOP, 'an OK', 'no answer'],
+    ['answer: alice', 'shop.retries=0 w@6000', SHOP, 'OK', 'no answer, then OK'],
+    ['answer: bob', 'without(b@1020)', HOTEL, 'OK', 'no request'],
+    ['count: sent request to bank', 'crash(shop)@500 restart(shop)@600', SHOP, '2', '1'],
+    ['wait: buyers', 'shop.workers=16', BOOKS, 'over 3 s', '40 ms'],
+    ['peak: fact "waits for reviews" of shop', 'shop.timeoutMs=300', BOOKS, '4', '2'],
+    ['who: "* is leader", of: servers', 'crash(n1)@900', HOTEL, 'n1 and n5', 'n5'],
+    ['howMany: "* has room=Bob", of: servers', 'crash(n3)@2000', HOTEL, '3 of 5', '2 of 5'],
+    ['stored: room, of: servers', 'without(h@2000)', AP_HOTEL, 'Bob', 'Alice or Bob'],
+    ['prediction: who-gets-it', 'crash(n5)@450', HOTEL, 'Only Bob', 'Neither of them'],
+    ['served: alice', 'crash(phone)@20600', TAXIS, '3 of 3', '0 of 3'],
+    ['is: "{ok of alice}, {messages of t3}"', 'crash(phone)@20600', TAXIS, '3, 0', '0, 0'],
+    [
+      'time: office notes expired, since: t3 is down',
+      'crash(office)@20600',
+      TAXIS,
+      '15.3 s',
+      expect.stringMatching(/^not in /),
+    ],
+    ['time: office notes expired, since: t3 is down', 'without(k@20700)', TAXIS, '15.3 s', 'does not apply'],
+    ['duration: not leader is up', 'crash(n1)@500', HOTEL, '0 s', '268 ms'],
+    ['duration: bank is down', 'crash(bank)@0', SHOP, '0 s', 'over 6 s'],
+    ['who: "* ok", of: clients', 'store.heartbeatMs=0.01', HOTEL, 'Bob', 'not reached'],
+  ])('%s, after %s', (result, change, place, before, now) => {
+    const { results, listed } = ask(place, change, result)
+    expect(results).toEqual([{ label: 'It', before, now, differs: true }])
+    expect(listed()).toEqual(results[0])
+  })
+
+  it.each([
+    ['a wait within the noise of its links', 'without(p@500)', 'wait: bob'],
+    ['an event that neither run has, however long they are', 'crash(n2)@9000', 'time: alice ok'],
+  ])('does not differ for %s', (_, change, result) => {
+    const [{ before, now, differs }] = ask(HOTEL, change, result).results
+    expect([before === now, differs]).toEqual([false, false])
+  })
+})
+
+describe('a page without results', () => {
+  it("shows the people and the values of the goal's steps, and no verdict", () => {
+    expect(ask('start/one-click one-payment-one-number', 'bank.keyTtlMs=50').results).toMatchObject([
+      { label: 'Alice', differs: false },
+      { label: 'Charges', before: '1', now: '2' },
+      { label: 'Alice waits', differs: false },
+    ])
+  })
+
+  it('shows the first event that differs if nobody asks for anything', () => {
+    expect(ask('base/soft-state a-new-computer', 'taxi.heartbeatMs=12000').results).toEqual([
+      { label: '"The office adds t1 and t2"', before: 'at 30.40 s', now: 'at 36.40 s', differs: true },
+    ])
+  })
+
+  it('lists no difference for a harmless change, although no OK is told', () => {
+    expect(ask('challenges/containing-failure a-spare-takes-over', 'alice.timeoutMs=5000').listed()).toBeNull()
+  })
+
+  it('says of nobody in a cut-off run that they did not ask', () => {
+    expect(ask(HOTEL, 'store.heartbeatMs=0.01').results.map(({ now }) => now)).toEqual(['not reached', 'not reached'])
+  })
+})
+
+describe('the story', () => {
+  const differences = (place, change) =>
+    ask(place, change).story.flatMap(({ status, line }) => (status === 'same' ? [] : `${status}: ${line.text}`))
+
+  it('matches an event that is told in other words', () => {
+    expect(differences(HOTEL, 'heal@1500')).toEqual(['new: The network is repaired', 'new: n1 no longer leads'])
+  })
+
+  it('tells which part of a line no longer happens', () => {
+    expect(differences('base/soft-state a-new-computer', 'crash(t2)@24000')).toEqual([
+      'new: t2 crashes',
+      'gone: The office adds t2',
+    ])
+  })
+
+  it("sums up a crowd's vanished failures", () => {
+    expect(differences(BOOKS, 'shop.workers=16')).toEqual(['gone: 56 readers give up', 'gone: 17 buyers give up'])
+  })
+
+  it('does not call a loss undone merely because its detector waits for a dead machine', () => {
+    expect(differences(AP_HOTEL, 'crash(n3)@1900')).toEqual(['new: n3 crashes'])
+  })
+
+  it('never drops a new finding', () => {
+    const essential = ask(AP_HOTEL, 'clock(n1 stepMs=1000)@450').story.filter(({ isEssential }) => isEssential)
+    expect(essential.map(({ line }) => line.text)).toContainEqual(
+      expect.stringContaining("Bob's confirmed booking is gone"),
+    )
+  })
+})
+
+describe('lesson check', () => {
+  const question = (fields, page = 'who-gets-the-room') =>
+    `whatIf: { ${page}: [{ ask: So?, why: Because., ${fields} }] }`
+  const result = (fields, times = 1) => `results: [${Array(times).fill(`{ say: It, on: [bob-does], ${fields} }`)}]`
+
+  it.each([
+    [question('change: h@900, truth: measure operations = 7'), 'but it is 2'],
+    [question('change: h@900'), 'nothing tests this reason'],
+    [question('change: without(h@1), truth: bob ok'), 'the story has no h@1'],
+    [question('change: restart(n1)@900, truth: bob ok'), 'is never carried out'],
+    [question('change: h@900, truth: bob ok', 'who-gets-the-rooms'), 'did you mean "who-gets-the-room"'],
+    [question('change: h@900, truth: bob ok', 'to-remember'), 'nothing happens on the page'],
+    [result('is: "{n1.rooms}"'), 'has no value'],
+    [result('is: "{messages}"'), 'read it at a fixed time'],
+    [result('is: "{option n1.heartbeat}"'), 'did you mean "heartbeatMs"'],
+    [result('served: bob, atMs: 99000'), 'after the story has ended'],
+    [result('served: bob, wait: bob'), 'cannot have both'],
+    [result('served: n1'), 'n1 is a server'],
+    [result('stored: room'), 'say which nodes'],
+    [result('prediction: two-dead'), 'exact: true'],
+    [result('served: bob', 4), 'one result too many'],
+  ])('refuses %s', (yaml, message) => {
+    expect(() => {
+      for (const error of whatIfErrors(...lessonWith('cap/cp-or-ap', yaml))) throw error
+    }).toThrow(message)
+  })
+})

@@ -1,0 +1,113 @@
+import { expect, it } from 'vitest'
+import { compared } from '../../cli/compared.ts'
+import { answeredScreen, answeredTrial } from './stories.ts'
+
+it("a run does not grow with a monitor's probes", () => {
+  const screen = answeredScreen('fallacies/administrator', 'twelve-hours', 'slow(cdn 10)@0')
+  expect(screen).toContain(' green ')
+  expect(screen).not.toContain('alarm')
+})
+
+it("a shortened story sums up all of a crowd's failures", () => {
+  expect(answeredScreen('fallacies/backoff', 'the-api-stays-down', 'alert.count=8')).toContain('8 phones give up')
+})
+
+it.each([
+  [
+    'challenges/crashed-or-slow',
+    'your-turn',
+    'without(pause(db 3000)@6900) pause(db)@6900',
+    /The standby raises the alarm/,
+  ],
+  ['scaling/queues', 'a-message-that-always-fails', 'crash(queue)@6149 restart(queue)@16149', /taken +none/],
+  ['fallacies/backoff', 'jitter', 'crash(api)@556 restart(api)@30556', /Retries past the deadline: \d+/],
+  [
+    'fallacies/transport-cost',
+    'do-not-send-it-twice',
+    'drop(api>alice#1)@when(sent api>alice#1)',
+    /1st view \S+ 0 bytes/,
+  ],
+  ['failures/too-late', 'a-server-that-says-no', 'link(app|trains loss=0.3)@2000', /useful: 86.*wasted: 30/s],
+  ['challenges/releasing-safely', 'canary-deployment', 'crash(n1)@500', /Servers on v2: none/],
+  ['challenges/unreliable-network', 'backing-off', '', /Phone ─/],
+])('%s %s shows all that came of "%s"', (lesson, page, change, expected) => {
+  expect(answeredScreen(lesson, page, change)).toMatch(expected)
+})
+
+it('bills an answer that the link loses', () => {
+  const screen = change => answeredScreen('fallacies/transport-cost', 'send-less', change)
+  const billAfter = change => /the bill.*(\$[\d.]+)/.exec(screen(change))[1]
+  expect(billAfter('link(api>p1..p10 loss=0.3)@0')).toBe(billAfter(''))
+})
+
+it('does not count a dead office among those that know', () => {
+  const screen = answeredScreen('base/soft-state', 'five-offices', 'crash(office)@23500')
+  expect(screen.match(/\d(?= know)/g)).toEqual(['1', '2', '2', '3', '4'])
+})
+
+it('adds up the cost of more views than the page has', () => {
+  expect(answeredScreen('fallacies/transport-cost', 'do-not-send-it-twice', 'read(alice u1)@500')).toMatch(
+    /all views.*355 kB/,
+  )
+})
+
+it('does not count the answers to probes among those to purchases', () => {
+  const screen = answeredScreen('fallacies/administrator', 'twelve-hours', 'crash(team)@20000')
+  expect(screen.match(/(buy|OK) ×\d+/g)).toEqual([...Array(3).fill('buy ×12'), ...Array(3).fill('OK ×12')])
+})
+
+it.each([
+  ['cap/partition-tolerance', 'compare-the-lists', 'clock(n1 stepMs=500)@700', /same price": at/],
+  [
+    'challenges/releasing-safely',
+    'canary-deployment',
+    'without(set(deployed=two)@when(knob canaries=two and users invoked))',
+    /canary (missed|passed)/,
+  ],
+  ['failures/byzantine', 'believe-the-commander', 'without(lie(n1 equivocate)@0)', /is skipped/],
+  ['start/why-distribute', 'a-shop-on-television', 'rush.count=50', /fails on/],
+  ['failures/byzantine', 'collusion', 'cut(n3)@4800', /n3: \? .*n2: \? .*n2: \?/],
+  ['challenges/releasing-safely', 'gradual-rollout', 'n4.processingMs=2000', /rolling back/],
+  ['challenges/unreliable-network', 'three-songs', 'alice.retries=8', /request 1 of 3/],
+  [
+    'scaling/caching',
+    'delete-first',
+    'without(link(cache>db latencyMs=2000)@1000) link(cache>db latencyMs=100)@1000',
+    /that you added/,
+  ],
+  ['base/conflict-resolution', 'one-ticket-left', 'crash(oslo)@1501', /broken: yes → no/],
+  ['base/conflict-resolution', 'one-ticket-left', 'oslo,rome.antiEntropyMs=0', /broken: yes → no/],
+  ['challenges/crashed-or-slow', 'how-long-to-wait', 'timeout=short', /→ never/],
+  ['challenges/crashed-or-slow', 'your-turn', 'proxy=short', /→\snever/],
+  ['cap/consistency', 'a-careful-store', 'crash(n2)@1011.365 restart(n2)@1061.365', /gate 1 and 2/],
+  ['cap/cp-or-ap', 'the-other-way', 'clock(n4 stepMs=-1000)@2000 clock(n4 stepMs=1000)@4000', /4.00 ◆/],
+  ['failures/omission', 'count-at-both-ends', 'slow(monitor 2000)@633 slow(monitor 0)@5633', /→ at 6/],
+  ['base/eventual-consistency', 'how-late-can-it-get', 'crash(n1)@3500', /differ for/],
+  ['challenges/releasing-safely', 'canary-deployment', 'recs.processingMs=500', /41 ms → 21 ms/],
+  ['failures/too-late', 'how-bad-was-it', 'crash(trains)@3900', /Average wait/],
+  ['failures/omission', 'count-at-both-ends', 'crash(monitor)@633', /once → never/],
+  ['scaling/sharding', 'a-hot-shard', 'A.processingMs=500', /same work/],
+  ['scaling/queues', 'when-to-acknowledge', 'restart(w1)@3120', /gone: no/],
+  ['challenges/logical-clocks', 'one-counter-each', 'duplicate(alice>bob#1)@when(sent alice>bob#1)', /\] and \[/],
+  [
+    'base/conflict-resolution',
+    'keep-the-tv-out',
+    'cut(alice|oslo)@3000 heal(alice|oslo)@13000',
+    /Your cut is repaired/,
+  ],
+  ['fallacies/secure', 'your-turn', '', /you asks/],
+  ['cap/misconceptions', 'available-means-99-99', 'crash(n2)@5000', /n3 and n3/],
+  ['challenges/non-determinism', 'two-coffees', 'drop(n1>alice#2)@when(sent n1>alice#2)', /unseen: yes → no/],
+  ['fallacies/backoff', 'exponential-backoff', 'duplicate(phones>api#196)@when(sent phones>api#196)', /264 → 281/],
+  ['base/eventual-consistency', 'your-turn', 'without(read(bob begins)@602)', /reads 8pm → reads 7pm/],
+  ['cap/the-ca-myth', 'yes-at-once-copies-later', 'n1,n2,n3.electMs=50', /nothing:00/],
+  ['fallacies/secure', 'signed-but-readable', 'without(add(alice kiosk 20)@500) add(alice kiosk 4)@500', /reads \$20/],
+  ['fallacies/transport-cost', 'do-not-send-it-twice', 'without(write(bob u1)@240) write(bob u1)@340', /cache: v1/],
+  ['start/why-distribute', 'what-you-have-built', 'without(crash(n1)@300) crash(n1)@4500', /37\.5/],
+  ['challenges/crashed-or-slow', 'three-fridges', 'cut(f1|m1)@500', /does not change/],
+  ['failures/symmetric-partition', 'your-turn', 'slow(n4 100)@700 slow(n4 0)@2700', /n1 asks for votes \d\d times/],
+])('%s %s makes no false claim after %s', async (lesson, page, change, claim) => {
+  const trial = answeredTrial(lesson, page, change)
+  const screens = trial.rows.join('\n') + trial.send({ type: 'resize', size: { columns: 120, rows: 40 } }).words
+  expect(screens + (change && (await compared(lesson, page, change)))).not.toMatch(claim)
+})
