@@ -89,13 +89,15 @@ const turn = async (terminal: RunningTerminal, lesson: Lesson, index: number): P
   const end = lesson.id === 'fallacies/reliable' ? ' 1/' : /› +Exercise: /
   const { position, count } = pagePosition(lesson, lesson.pages[index])
   const offersMore = position === count && index + 1 < lesson.pages.length
-  const nextPlace = offersMore ? 'Move on' : position === count ? end : ` ${position + 1}/${count}`
+  const nextPlace = offersMore ? '› Next: ' : position === count ? end : ` ${position + 1}/${count}`
   if (task?.kind === 'goal') await solve(terminal, lesson, task.goals[0] ?? '')
   if (task?.kind === 'puzzle') await press(terminal, '\r', 'skip the puzzle')
   if (task?.kind === 'questions') await answerAll(terminal, questionsOnPage(lesson.pages[index], lesson.quiz))
   await press(terminal, '\r', nextPlace)
   if (!offersMore) return
-  await press(terminal, '\x1b[B', 'Read on from')
+  if (/go deeper\s+(.*\S)/.exec(terminal.screen())[1] !== lesson.pages[index + 1].title)
+    await press(terminal, '\x1b[B', 'enter open')
+  await press(terminal, '\x1b[B', `› ${lesson.pages[index + 1].title}`)
   await press(terminal, '\r', 'going deeper  ')
 }
 

@@ -1,3 +1,4 @@
+import { showsSwitchLetter } from '../../course/lesson/lesson.ts'
 import { isFullWidthPage } from '../../course/lesson/to-remember-page.ts'
 import { currentPageOf } from '../../course/play/page-position.ts'
 import { areShallowEqual, memoizeLast } from '../../kernel/memoize-last.ts'
@@ -52,10 +53,12 @@ const textIdOf = ({ lesson, page, task, opening }: LessonState): string =>
   [lesson.id, page, opening !== undefined, task.kind === 'puzzle' && task.phase === 'explained'].join(' ')
 
 const controlsAcrossOf = (state: LessonState, { theme }: ScreenContext): readonly KeyHint[] => {
-  const chosenKey = state.controls.switches[state.chosenRow]?.key
-  return labKeyHints(state.run.session.lab, currentPageOf(state).offeredKeys, shownSettingsOf(state)).map(hint =>
-    hint.key === chosenKey ? { ...hint, key: `${theme.glyph.pointer} ${hint.key}` } : hint,
-  )
+  const { lesson, controls, chosenRow, run } = state
+  return labKeyHints(run.session.lab, currentPageOf(state).offeredKeys, shownSettingsOf(state)).map(hint => {
+    const pointer = hint.key === controls.switches[chosenRow]?.key ? theme.glyph.pointer : ' '
+    const hasLetter = controls.moves.includes(hint.key) || showsSwitchLetter(lesson, hint.key)
+    return { ...hint, key: hasLetter ? `${pointer} ${hint.key}`.trimStart() : pointer }
+  })
 }
 
 /** The controls stand on the stage if it has room, or else under the words, or else across the screen. */

@@ -200,7 +200,7 @@ export const Screen = (props: ScreenProps): ReactNode => {
         </Box>
       )}
       {controlRows.map(hints => (
-        <KeyHintRow key={hints[0]?.key ?? ''} hints={hints} columns={size.columns} />
+        <KeyHintRow key={hints[0]?.label} hints={hints} columns={size.columns} />
       ))}
       <Box height={noticeRows} paddingLeft={MARGIN_COLUMNS} overflow="hidden" flexDirection="column">
         {lastNoticeRow.length === 0 ? null : <Lines lines={[...noticeLines.slice(0, -1), lastNoticeRow]} />}

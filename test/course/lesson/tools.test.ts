@@ -33,10 +33,10 @@ test('every lesson with tools has a page to show them on', () => {
   expect(lessons.filter(({ tools, pages }) => tools && !pages.some(isToRememberPage)).map(({ id }) => id)).toEqual([])
 })
 
-test('"To remember" names the tools, and ? leads to their names for the switches', () => {
+test('"To remember" points to the tools, and > leads to their names for the switches', () => {
   const trial = new Trial(course, { columns: 80, rows: 24 }).openPage('scaling/queues', 'to-remember')
-  expect(trial.rows.join('\n')).toContain('? settings for Kafka, RabbitMQ or SQS')
-  expect(trial.press('?').choose('tool SQS').rows.join('\n')).toMatch(/switches in SQS.*acking: DeleteMessage/s)
+  expect(trial.rows.join('\n')).toContain('real settings')
+  expect(trial.press('> s').choose('tool SQS').rows.join('\n')).toMatch(/switches in SQS.*acking: DeleteMessage/s)
   expect(trial.press('escape escape').screen.kind).toBe('lesson')
 })
 
@@ -44,9 +44,7 @@ test.each(['kafka', 'rabbitmq', 'sqs', 'noack'])('the search leads from %s to th
   const position = course.lesson('scaling/queues').pages.findIndex(isToRememberPage) + 1
   const trial = new Trial(course).press(`/ ${[...query].join(' ')}`)
   expect(trial.rows.join('\n')).toContain('Message queues in')
-  expect(trial.choose(`page scaling/queues ${position}`).rows.join('\n')).toContain(
-    '? settings for Kafka, RabbitMQ or SQS',
-  )
+  expect(trial.choose(`page scaling/queues ${position}`).rows.join('\n')).toContain('real settings')
 })
 
 test('a system without an overview, a check or an exception still loads', () => {

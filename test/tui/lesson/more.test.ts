@@ -34,7 +34,7 @@ it('a long "More" scrolls beside the picture', () => {
   const picture = stage()
   trial.press('>')
   const top = words()
-  expect(top).toContain('↓ more below')
+  expect(trial.rows.at(-1)).toContain('↓ more below')
   trial.press('down down down')
   expect(words()).toContain('The end.')
   expect(stage()).toEqual(picture)

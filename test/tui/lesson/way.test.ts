@@ -101,7 +101,7 @@ it('a lesson is finished once its last page is seen, and the first one ends at h
   const trial = answered().press('enter enter')
   expect(lessonProgress(trial.model.progress, ID).status).toBe('finished')
   const { title } = course.lesson('trial/again')
-  expect(textOf(trial)).toContain('enter home')
+  expect(textOf(trial.press('enter'))).toContain('Next: the home screen')
   expect(trial.press('enter').screen.kind).toBe('home')
   expect(trial.choose('continue').lesson.lesson.title).toBe(title)
 })
