@@ -10,7 +10,6 @@ import { simulateComparison } from '../atlas/atlas-state.ts'
 import { effectOfDesignEntry } from '../design/brief-entries.ts'
 import { pageTeaching } from '../glossary/glossary-rows.ts'
 import { initiallyHighlightedExerciseId } from '../home/exercises.ts'
-import { scrollWindowOfOpenText } from '../home/further-reading-screen.tsx'
 import { closingWhatIfOf, MOVE_ON_MENU_VALUE, WHAT_IF_MENU_VALUE } from '../home/lesson-end.ts'
 import { type MenuState, menuViewOf } from '../home/menus.ts'
 import { puzzleMenuEntries } from '../home/puzzles.ts'
@@ -67,11 +66,8 @@ export const onMenuKey = (before: AppModel, menu: MenuState, key: PressedKey): A
   const model: AppModel = { ...before, focus: 'prose' }
   const origin = menuOriginOf(model)
   if (menu.kind === 'more' && menu.openText !== null && origin !== null) {
-    const { isAtEnd, topAfterKey } = scrollWindowOfOpenText(menu, origin, model)
-    if (key.id === '>' || key.action === 'previous' || (key.action === 'next' && isAtEnd)) return [goBack(model), []]
-    const change =
-      key.id === 's' ? { openText: null } : { scrolledRows: topAfterKey(key.action === 'next' ? 'down' : key.id) }
-    return [replaceCurrentScreen(model, { ...menu, ...change }), []]
+    if (key.id === '>' || key.action === 'previous' || key.action === 'next') return [goBack(model), []]
+    return [key.id === 's' ? replaceCurrentScreen(model, { ...menu, openText: null }) : model, []]
   }
   const closingKeys = lookup({ 'lesson-end': ['left', 'backspace'], more: ['>', 'backspace'] }, menu.kind)
   if (closingKeys?.includes(key.id)) return [popScreen(model), []]
@@ -260,7 +256,7 @@ const onLessonEndChoice = (model: AppModel, screen: AppScreenOf<'lesson-end'>, v
 const onMoreChoice = (model: AppModel, screen: AppScreenOf<'more'>, value: string): AppUpdateResult => {
   const tool = menuOriginOf(model)?.lesson.tools?.find(({ name }) => menuValueOf('tool', name) === value)
   const openText = value === 'sources' ? value : tool
-  if (openText !== undefined) return [replaceCurrentScreen(model, { ...screen, openText, scrolledRows: 0 }), []]
+  if (openText !== undefined) return [replaceCurrentScreen(model, { ...screen, openText }), []]
   const system = findByMenuValue(value, 'system', model.atlas)
   return system === undefined ? openGlossary(popScreen(model)) : [openAtlasSystem(popScreen(model), system.id), []]
 }

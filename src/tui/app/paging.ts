@@ -2,6 +2,8 @@ import { isDeepStrictEqual } from 'node:util'
 import { lookup } from '../../kernel/lookup.ts'
 import { showsFullWidthText } from '../exercise/exercise-state.ts'
 import { fullWidthTextOf } from '../exercise/full-width-text.ts'
+import { furtherReadingViewOf } from '../home/further-reading-screen.tsx'
+import { pagedTextOfMenu } from '../home/menu-screen.tsx'
 import type { PressedKey } from '../keymap.ts'
 import { pagedTextOfLesson } from '../lesson-screen/lesson-screen.tsx'
 import { withViKeys } from '../prose/list.ts'
@@ -12,7 +14,7 @@ import { hasUnread, type PagedText, readingOf, readsOn } from '../screen/pager.t
 import { pagedTextOfWhatIf } from '../what-if/what-if-screen.tsx'
 import { requiredUnlockCode } from '../workshop/workshop.ts'
 import { updateScreen } from './background-messages.ts'
-import { type AppModel, currentScreen, isCovered } from './model.ts'
+import { type AppModel, currentScreen, isCovered, isMenu, menuOriginOf } from './model.ts'
 
 const pagedTextOf = (model: AppModel): PagedText | null => {
   const screen = currentScreen(model)
@@ -30,6 +32,10 @@ const pagedTextOf = (model: AppModel): PagedText | null => {
       return pagedTextOfTrackRecap(screen.state, model)
     case 'what-if':
       return pagedTextOfWhatIf(screen.state, model)
+    case 'more': {
+      const origin = menuOriginOf(model)
+      return origin && screen.openText && furtherReadingViewOf(screen, origin, model).text
+    }
     default:
       return null
   }
@@ -39,7 +45,8 @@ const pagedTextOf = (model: AppModel): PagedText | null => {
 export const withShownWordsRead = (model: AppModel): AppModel => {
   if (isCovered(model)) return model
   const text = pagedTextOf(model)
-  return { ...model, reading: text === null ? undefined : readingOf(text, model) }
+  if (text !== null) return { ...model, reading: readingOf(text, model) }
+  return isMenu(currentScreen(model)) ? model : { ...model, reading: undefined }
 }
 
 /** A screen keeps its place while another covers it. */
@@ -54,12 +61,20 @@ const readOn = (model: AppModel, text: PagedText): AppModel =>
     ? updateScreen({ ...model, focus: 'prose' }, 'lesson', state => ({ ...state, stageMode: 'default' }))
     : { ...model, reading: readingOf(text, model, 1) }
 
+/** Only the page keys ask for this, because it takes all the work of drawing the menu. */
+const menuDescriptionOf = (model: AppModel): PagedText | null => {
+  const state = currentScreen(model)
+  return isMenu(state)
+    ? pagedTextOfMenu({ context: model, state, origin: menuOriginOf(model), lastLesson: model.lastLesson })
+    : null
+}
+
 const PAGE_KEYS = { pageup: -1, pagedown: 1 } as const
 const ARROW_KEYS = { up: -1, down: 1, home: -1, end: 1 } as const
 
 /** Null if the key has nothing to page through, and so keeps its usual meaning. */
 export const onPagingKey = (model: AppModel, key: PressedKey): AppModel | null => {
-  const text = pagedTextOf(model)
+  const text = pagedTextOf(model) ?? (key.id in PAGE_KEYS ? menuDescriptionOf(model) : null)
   if (text === null) return null
   if (key.action === 'next' || (key.id === 'space' && text.use === 'article'))
     return readsOn(text, model) ? readOn(model, text) : null

@@ -7,13 +7,13 @@ import type { LessonState } from '../lesson/lesson-state.ts'
 import { switchListOf } from '../lesson/lesson-tools.ts'
 import { moreHeadingOf } from '../lesson/page-more.ts'
 import { pageStageOf } from '../lesson/page-run.ts'
-import { drawPageStage } from '../lesson/page-stage.ts'
+import { layOutPageStage } from '../lesson/page-stage.ts'
 import { Lines } from '../prose/lines.tsx'
 import { proseLines } from '../prose/prose-lines.ts'
 import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
-import { layoutOf } from '../screen/layout.ts'
+import { bodyColumnsOf, layoutOf } from '../screen/layout.ts'
+import { type PagedText, type PagedView, readsOn, stageTopOf, wordsInView } from '../screen/pager.ts'
 import { Screen } from '../screen/screen.tsx'
-import { type ScrollWindow, scrollWindowOf } from '../screen/scroll.ts'
 import { MAX_PROSE_COLUMNS } from '../wrap-text.ts'
 import type { MenuState } from './menus.ts'
 
@@ -24,7 +24,7 @@ const hasStage = (state: LessonState, { openText }: MoreState): boolean =>
   typeof openText === 'string' && currentPageOf(state).showList.length > 0 && !isFullWidthPage(currentPageOf(state))
 
 const columnsOf = (state: LessonState, menu: MoreState, { size }: ScreenContext): number =>
-  hasStage(state, menu) ? layoutOf(size).proseColumns : Math.min(MAX_PROSE_COLUMNS, size.columns - 2)
+  hasStage(state, menu) ? layoutOf(size).proseColumns : Math.min(MAX_PROSE_COLUMNS, bodyColumnsOf(size))
 
 const textOf = ({ openText }: MoreState, state: LessonState): { title: string; blocks: readonly ProseBlock[] } => {
   const { lesson } = state
@@ -35,35 +35,38 @@ const textOf = ({ openText }: MoreState, state: LessonState): { title: string; b
   return { title: `This lesson's switches in ${openText.name}`, blocks: [switchListOf(openText)] }
 }
 
-export const scrollWindowOfOpenText = (menu: MoreState, state: LessonState, context: ScreenContext): ScrollWindow =>
-  scrollWindowOf(
-    proseLines(textOf(menu, state).blocks, columnsOf(state, menu, context), context.theme.screenReader),
-    context,
-    menu.scrolledRows,
+export const furtherReadingViewOf = (menu: MoreState, state: LessonState, context: ScreenContext): PagedView => {
+  const { size, theme, focus } = context
+  const layout = layoutOf(size)
+  const { rows } = layout
+  const { title: id, blocks } = textOf(menu, state)
+  const columns = columnsOf(state, menu, context)
+  const text: PagedText = { id, lines: proseLines(blocks, columns, theme.screenReader), rows, use: 'article' }
+  if (!hasStage(state, menu)) return { text, columns }
+  const { height, draw } = layOutPageStage(
+    pageStageOf({ ...state, stageMode: 'default', isReadingMore: true }),
+    layout,
+    theme,
   )
+  const isHidden = !layout.isSideBySide && focus === 'stage'
+  return { text: { ...text, isHidden, stage: { id, height, rows } }, columns, drawStage: draw }
+}
 
 export const FurtherReadingScreen = ({
   context,
   state,
   menu,
 }: ScreenComponentProps<LessonState> & { readonly menu: MoreState }): ReactNode => {
-  const { theme } = context
-  const { lines, keys, isAtEnd } = scrollWindowOfOpenText(menu, state, context)
-  const columns = columnsOf(state, menu, context)
-  const beside: LessonState = { ...state, stageMode: 'default', isReadingMore: true }
+  const { text, columns, drawStage } = furtherReadingViewOf(menu, state, context)
+  const isAtEnd = !readsOn(text, context)
   return (
     <Screen
       context={context}
       title={textOf(menu, state).title}
       notice={null}
-      prose={<Lines lines={lines} />}
+      prose={<Lines lines={wordsInView(text, context)} />}
       proseColumns={columns}
-      stage={rows =>
-        hasStage(state, menu)
-          ? drawPageStage(pageStageOf(beside), layoutOf(context.size), theme, rows).slice(0, rows)
-          : []
-      }
-      keys={keys}
+      stage={drawStage?.(stageTopOf(text, context)) ?? []}
       readsOn={!isAtEnd}
       commonKeyHints={[
         { key: 'esc', label: 'back', priority: 2, isWayOn: isAtEnd },

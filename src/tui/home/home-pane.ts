@@ -170,7 +170,9 @@ export const drawHomePane = (
   const table = preview.rows(context, columns).flatMap(drawRow)
   // Home opens on a review that is due, and the learner should still see what they have done.
   const finished = entry.value === 'review' ? drawFinishedRoutes(context, { columns, rows }) : []
-  const room = theme.screenReader ? table.length : rows - joinWithBlankRows([finished, description, command]).length - 1
+  const room = theme.screenReader
+    ? table.length
+    : Math.max(2, rows - joinWithBlankRows([finished, description, command]).length - 1)
   const shown =
     table.length <= room ? table : [...table.slice(0, room - 1), line(`and ${table.length - room + 1} more`, 'dim')]
   return joinWithBlankRows([finished, description, shown, command])

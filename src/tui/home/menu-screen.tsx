@@ -4,7 +4,8 @@ import { pagePosition } from '../../course/lesson/counted-pages.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import { mainPath } from '../../course/lesson/main-path.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
-import { blankLine, type Line, line } from '../line.ts'
+import { blankLine, type Line, line, plainText } from '../line.ts'
+import { countUsedRows } from '../prose/line-blocks.ts'
 import { Lines } from '../prose/lines.tsx'
 import { StyledText } from '../prose/styled-text.tsx'
 import { NextReview } from '../review/next-review.tsx'
@@ -13,6 +14,7 @@ import type { ScreenComponentProps } from '../screen/context.ts'
 import { bodyColumnsOf, layoutOf, PAGE_TERMINAL_SIZE, PANE_GAP_COLUMNS } from '../screen/layout.ts'
 import type { MenuMessage } from '../screen/menu.tsx'
 import { Menu } from '../screen/menu.tsx'
+import { type PagedText, stageInView, stageTopOf } from '../screen/pager.ts'
 import { Screen } from '../screen/screen.tsx'
 import { MAX_PROSE_COLUMNS, wrapText, wrapWidthOf } from '../wrap-text.ts'
 import { drawHomePane } from './home-pane.ts'
@@ -27,7 +29,7 @@ interface MenuScreenProps extends ScreenComponentProps<MenuState> {
 }
 
 const drawMenuPreview = (
-  { context, state, lastLesson }: MenuScreenProps,
+  { context, state, lastLesson }: Omit<MenuScreenProps, 'send'>,
   menu: MenuView,
   rows: number,
 ): readonly Line[] => {
@@ -41,10 +43,21 @@ const drawMenuPreview = (
   const title = theme.screenReader
     ? cursor
     : wrapText(line(sanitizeLine(entry.title ?? entry.label.trim()), 'title'), layout.stageColumns)
-  return [...title, blankLine, ...entry.about.split('\n').flatMap(text => wrapText(text, layout.stageColumns))].slice(
-    0,
-    theme.screenReader ? undefined : rows,
-  )
+  return [...title, blankLine, ...entry.about.split('\n').flatMap(text => wrapText(text, layout.stageColumns))]
+}
+
+const scrolledTextOf = (preview: readonly Line[], rows: number): PagedText => {
+  const id = preview.map(plainText).join()
+  return { id, lines: [], rows, stage: { id, height: countUsedRows(preview), rows } }
+}
+
+/** The description beside a menu. Null if none is in view. */
+export const pagedTextOfMenu = (props: Omit<MenuScreenProps, 'send'>): PagedText | null => {
+  const { context, state, origin } = props
+  const { rows, isSideBySide } = layoutOf(context.size)
+  if (['routes', 'way-on', 'lesson-end'].includes(state.kind) || !(isSideBySide || context.focus === 'stage'))
+    return null
+  return scrolledTextOf(drawMenuPreview(props, menuViewOf(context, state, origin), rows), rows)
 }
 
 const ROUTE_DESCRIPTION_ROWS = 5
@@ -52,7 +65,7 @@ const ROUTE_DESCRIPTION_ROWS = 5
 /** Every route says at once whom it suits, so the menu takes the whole width, and the description goes below it. */
 const RoutesMenu = ({ context, state, send, menu }: MenuScreenProps & { readonly menu: MenuView }): ReactNode => {
   const { size, theme } = context
-  const columns = size.columns - 2
+  const columns = bodyColumnsOf(size)
   const entry = menu.entries.find(({ value }) => value === state.highlighted) ?? menu.entries[0]!
   const isFirstChoice = state.kind === 'way-on'
   const about = [
@@ -157,6 +170,7 @@ export const MenuScreen = (props: MenuScreenProps): ReactNode => {
     ...(remark ? [line(remark, 'dim')] : []),
   ].flatMap(text => wrapText(text, proseColumns))
   const hasHiddenPane = !isSideBySide && !context.theme.screenReader && menu.entries.length > 0
+  const hiddenEntries = header.length + menu.entries.length - layoutOf(context.size).rows
   const hiddenPane = context.focus === 'stage' ? 'list' : 'details'
   return (
     <Screen
@@ -181,7 +195,13 @@ export const MenuScreen = (props: MenuScreenProps): ReactNode => {
           />
         </Box>
       )}
-      stage={rows => drawMenuPreview(props, menu, rows)}
+      stage={rows => {
+        const preview = drawMenuPreview(props, menu, rows)
+        return context.theme.screenReader
+          ? preview
+          : stageInView(preview, rows, stageTopOf(scrolledTextOf(preview, rows), context))
+      }}
+      readingHints={hiddenEntries > 0 ? [{ key: '↑ ↓', label: `${hiddenEntries} more` }] : []}
       screenReaderGetsFullStage
       hasHelp={!isSearch || state.query === ''}
       commonKeyHints={[

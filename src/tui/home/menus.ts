@@ -56,7 +56,6 @@ export type MenuState = {
       readonly highlighted: string
       /** The text that is shown in place of the menu, if any. */
       readonly openText: 'further-reading' | 'sources' | ToolInLesson | null
-      readonly scrolledRows?: number
     }
 )
 

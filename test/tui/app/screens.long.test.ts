@@ -42,7 +42,7 @@ const question = (trial: Trial, number: number): Trial => {
     0,
     number - 1,
   ))
-    trial.press(keys)
+    for (const key of keys.split(' ')) (trial.model.size.rows < 23 ? trial.readOn() : trial).press(key)
   return trial
 }
 
@@ -160,7 +160,7 @@ const wordsIn = (rows: readonly string[]): readonly string[] => [
 ]
 
 describe.each(Object.keys(SCREENS))('%s', name => {
-  it.each(['60x18', '79x30', '80x23', '80x24', '120x40', '200x50'])('fits into %s', text => {
+  it.each(['100x14', '60x18', '79x30', '80x23', '80x24', '120x40', '200x50'])('fits into %s', text => {
     const [columns = 80, rows = 24] = text.split('x').map(Number)
     expect(misfits(show(name, { columns, rows }))).toEqual([])
   })
@@ -220,8 +220,8 @@ describe.each(Object.keys(SCREENS))('%s', name => {
 })
 
 test.each([
-  ['a page', { columns: 130, rows: 34 }],
-  ['home', { columns: 130, rows: 50 }],
+  ['a page', { columns: 160, rows: 34 }],
+  ['home', { columns: 160, rows: 34 }],
   ['the sandbox', { columns: 200, rows: 50 }],
 ])('on a terminal of 200x50, %s takes %j in the middle', (name, size) => {
   const { model, rows } = show(name, { columns: 200, rows: 50 })

@@ -99,7 +99,7 @@ export const overfull = (trial: Trial): readonly string[] => {
   const { settings, lab } = run.session
   const screen = rows.join('\n')
   const labels = labKeyHints(lab, offeredKeys, settings).flatMap(({ key, label, current }) => [
-    `${key} ${label}`,
+    trial.lesson.controls.moves.includes(key) ? `${key} ${label}` : label,
     ...(current ? [screen.includes(`‹ ${current} ›`) ? '' : `[${current}]`] : []),
   ])
   const cards = buildMapViewOfRun(run, undefined, showList).cards.flatMap(({ lines }) => lines.slice(0, 1))

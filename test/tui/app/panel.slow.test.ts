@@ -1,0 +1,85 @@
+import { expect, test } from 'vitest'
+import { optionTexts } from '../../../src/course/questions/grade.ts'
+import { currentQuizQuestion } from '../../../src/tui/question/quiz-state.ts'
+import { bundledCourse } from '../../support/bundled-course.ts'
+import { sample } from '../../support/sample.ts'
+import { keysToAnswer } from '../lesson/solve-by-keys.ts'
+import { Reader, SIZES } from './reader.ts'
+import { Trial } from './trial.ts'
+
+const PANEL = { columns: 100, rows: 14 }
+const inPanel = (size = PANEL) => new Trial(bundledCourse, size)
+const textOf = ({ rows }) => rows.join('\n')
+const columnOf = ({ rows }, text) => rows.find(row => row.includes(text)).indexOf(text)
+
+test('the controls stand under the words at 100 columns, and in a third column at 140', () => {
+  const trial = inPanel().openPage('failures/omission', 'your-turn')
+  expect(columnOf(trial, 'w sell')).toBeLessThan(columnOf(trial, 'sale by sale'))
+  trial.send({ type: 'resize', size: { columns: 140, rows: 14 } })
+  expect(columnOf(trial, 'w sell')).toBeGreaterThan(columnOf(trial, '╭ office'))
+})
+
+test('a tall picture scrolls, and says so', () => {
+  const trial = inPanel().openLesson('scaling/caching', 3)
+  const top = textOf(trial)
+  expect(top).toContain('page down for the rest')
+  expect(textOf(trial.press('pagedown'))).toContain('page up for the top')
+  expect(textOf(trial.press('pageup'))).toBe(top)
+})
+
+test('help and a terminal that was too small for a while keep the place in a long page', () => {
+  const trial = inPanel().openPage('start/one-click', 'to-remember').press('enter')
+  const place = textOf(trial)
+  expect(place).toContain('page up for the start')
+  expect(textOf(trial.press('? escape'))).toBe(place)
+  trial.send({ type: 'resize', size: { columns: 50, rows: 9 } }).press('enter')
+  expect(textOf(trial.send({ type: 'resize', size: PANEL }))).toBe(place)
+})
+
+test('a screen that needs more rows says how to get them, and esc leaves it', () => {
+  const trial = inPanel().choose('sandbox').choose('raft')
+  expect(textOf(trial)).toMatch(/needs 60 columns and 18 rows, and has 100x14.*drag the top edge.*esc back/s)
+  expect(textOf(trial.press('escape'))).toContain('enter open')
+})
+
+test('home says that its list goes on, and the search scrolls a long entry', () => {
+  expect(textOf(inPanel())).toMatch(/↑ ↓ \d more/)
+  const trial = inPanel().press('/ r e t r y')
+  const { says, example } = bundledCourse.glossary().find(({ term }) => term === 'retry')
+  const reader = new Reader(trial).look()
+  expect(textOf(trial)).toContain('page down for the rest')
+  expect(textOf(trial.press('pagedown'))).toContain('page up for the top')
+  expect(reader.look().unseen([says, example ?? ''])).toEqual([])
+})
+
+test('a page, its what-if, help and home have their title and their footer in the same place', () => {
+  const trial = inPanel({ columns: 200, rows: 55 }).openLesson('failures/omission').press('1').play()
+  const cornersOf = ({ rows }) =>
+    [rows.findIndex(row => row.trim()), rows.findLastIndex(row => row.trim())].map(y => [rows[y].search(/\S/), y])
+  const corners = cornersOf(trial)
+  for (const [keys, kind] of [
+    ['&', 'what-if'],
+    ['escape ?', 'help'],
+    ['escape escape', 'home'],
+  ])
+    expect([trial.press(keys).screen.kind, cornersOf(trial)]).toEqual([kind, corners])
+})
+
+const ROUNDS = bundledCourse.index.tracks.flatMap(({ id }) => SIZES.slice(0, 4).map(size => ({ id, ...size })))
+
+test.each(sample(ROUNDS, 2))('a quiz on $id shows every question and reason at $columns x $rows', ({ id, ...size }) => {
+  const trial = inPanel(size).choose('quiz').choose(id)
+  while (trial.screen.state.currentRef !== null) {
+    const { questionIndex, currentQuestionState: quiz } = trial.screen.state
+    const question = currentQuizQuestion(quiz)
+    const reader = new Reader(trial).look()
+    if (trial.readsOn) expect(trial.press('1').screen.state.currentQuestionState).toBe(quiz)
+    const options = question.kind === 'line' ? [] : optionTexts(question)
+    expect(reader.readOn().unseen([question.stem, ...options, ...(question.code ?? '').split('\n')])).toEqual([])
+    const { grade } = trial.press(keysToAnswer(quiz)).screen.state.currentQuestionState.feedback
+    const isAsked = ({ state }) => state.currentRef !== null && state.questionIndex === questionIndex
+    while (isAsked(trial.screen)) reader.look().trial.press('enter')
+    const explained = question.kind === 'order' ? [] : grade.options.filter(({ chosen, right }) => chosen || right)
+    expect(reader.unseen(explained.map(({ why }) => why))).toEqual([])
+  }
+})

@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest'
+import { line, plainText } from '../../../src/tui/line.ts'
+import { hasUnread, readingOf, wordsInView } from '../../../src/tui/screen/pager.ts'
+import { createTheme } from '../../../src/tui/theme.ts'
+import { wrapToWidth } from '../../../src/tui/wrap-text.ts'
+import { Choices } from '../../support/choices.ts'
+
+const theme = createTheme({ colour: false, unicode: true })
+const numbered = (prefix, count) => Array.from({ length: count }, (_, index) => `${prefix}${index}`)
+const rowsOf = texts => texts.map(text => line(text))
+
+test('paging shows every word, however the window is resized on the way', () => {
+  for (let seed = 0; seed < 200; seed++) {
+    const choices = new Choices(seed)
+    const paragraphs = [...'abcd'].map(prefix => numbered(prefix, 1 + choices.below(40)))
+    const verdict = numbered('v', choices.below(5))
+    const textInSomeWindow = () => {
+      const columns = 20 + choices.below(60)
+      const lines = paragraphs.flatMap(words => [[], ...wrapToWidth(words.join(' '), columns)]).slice(1)
+      return { id: 'page', lines, pinned: rowsOf(verdict), rows: 5 + choices.below(10) }
+    }
+    const reader = { theme }
+    const seen = []
+    let text = textInSomeWindow()
+    for (let steps = 0; steps < 300; steps++) {
+      const shown = wordsInView(text, reader)
+      expect(shown.length).toBeLessThanOrEqual(text.rows)
+      seen.push(...shown.flatMap(row => plainText(row).split(' ')))
+      if (!hasUnread(text, reader)) break
+      const resizes = choices.below(4) === 0
+      reader.reading = readingOf(text, reader, resizes ? 0 : 1)
+      if (resizes) text = textInSomeWindow()
+    }
+    expect(
+      [...paragraphs.flat(), ...verdict].filter(word => !seen.includes(word)),
+      `seed ${seed}`,
+    ).toEqual([])
+  }
+})
+
+test('a verdict takes its rows from the start of a text that has been read', () => {
+  const text = { id: 'page', lines: rowsOf(numbered('row', 5)), rows: 5 }
+  const reader = { theme, reading: readingOf(text, { theme }) }
+  const judged = { ...text, pinned: rowsOf(['verdict']) }
+  expect(wordsInView(judged, reader).map(plainText)).toEqual([
+    '↑ page up for the start',
+    'row2',
+    'row3',
+    'row4',
+    'verdict',
+  ])
+  expect(hasUnread(judged, reader)).toBe(false)
+})
+
+test('hidden words do not count as read', () => {
+  const text = { id: 'page', lines: rowsOf(['short']), rows: 5, isHidden: true }
+  expect(hasUnread(text, { theme, reading: readingOf(text, { theme }, 1) })).toBe(true)
+})
