@@ -94,7 +94,7 @@ export const numberFieldLines = (
   return [field, ...remarks].flatMap(text => wrapToWidth(text, columns))
 }
 
-const answerLines = (quiz: QuizState, columns: number, theme: Theme): readonly Line[] => {
+const answerLines = (quiz: QuizState, columns: number, isLow: boolean, theme: Theme): readonly Line[] => {
   const question = currentQuizQuestion(quiz)
   const { input } = quiz
   if (question.kind === 'line') return []
@@ -104,7 +104,7 @@ const answerLines = (quiz: QuizState, columns: number, theme: Theme): readonly L
   const picked = chosenOptionLines(textsOf(input.picked), columns, theme)
   if (input.phase !== 'answer') return picked
   const chosen = input.picked.map(option => input.displayOrder.indexOf(option))
-  const choices = { options: textsOf(input.displayOrder), compact: question.isCompact === true }
+  const choices = { options: textsOf(input.displayOrder), compact: isLow || question.isCompact === true }
   return input.format === 'order'
     ? joinWithBlankRows([picked, choiceLines({ ...choices, omitted: chosen }, columns)])
     : choiceLines({ ...choices, chosen, multiSelect: input.format === 'multiple' }, columns)
@@ -116,7 +116,7 @@ const answerLines = (quiz: QuizState, columns: number, theme: Theme): readonly L
  */
 export const questionLines = (
   quiz: QuizState,
-  { proseColumns, rows }: Layout,
+  { proseColumns, rows, isLow }: Layout,
   theme: Theme,
   explainsElsewhere = false,
 ): readonly Line[] => {
@@ -124,7 +124,7 @@ export const questionLines = (
   if (quiz.feedback === null) {
     const columns = wrapWidthOf(proseColumns, theme)
     const stem = wrapToWidth(line(sanitizeLine(question.stem), 'strong'), columns)
-    return joinWithBlankRows([stem, answerLines(quiz, columns, theme)])
+    return joinWithBlankRows([stem, answerLines(quiz, columns, isLow, theme)])
   }
   const parts = question.kind === 'line' ? 'explanations' : explainsElsewhere ? 'options' : 'both'
   return drawAnsweredQuestion(quiz, parts, { columns: proseColumns, rows }, theme)

@@ -60,10 +60,13 @@ const MIN_WINDOW_ROWS = 3
 
 const countCharacters = (row: Line): number => plainText(row).replace(/\s/g, '').length
 
+const isBlank = (row: Line): boolean => countCharacters(row) === 0
+
 const withRoomToPage = (text: PagedText): PagedText & { readonly pinned: readonly Line[] } => {
-  const { id, lines, pinned = [], rows } = text
+  const { id, pinned = [], rows } = text
+  const lines = text.lines.length + pinned.length <= rows ? text.lines : text.lines.slice(0, countUsedRows(text.lines))
   return rows - pinned.length >= Math.min(MIN_WINDOW_ROWS, lines.length)
-    ? { ...text, pinned, rows: rows - pinned.length }
+    ? { ...text, lines, pinned, rows: rows - pinned.length }
     : {
         ...text,
         id: text.use === 'question' ? id : `${id} ${sum(pinned.map(countCharacters))}`,
@@ -72,11 +75,17 @@ const withRoomToPage = (text: PagedText): PagedText & { readonly pinned: readonl
       }
 }
 
-/** The index after the last line of a window that starts at `top`. It ends with a paragraph, if one ends in it. */
-const endOfWindowFrom = ({ lines, rows }: PagedText, top: number): number => {
+/** The index after the last line of a window that begins at `start`. It ends with a paragraph, if one ends in it. */
+const endOfWindowFrom = ({ lines, rows }: PagedText, start: number): number => {
+  const top =
+    start &&
+    Math.max(
+      start,
+      lines.findIndex((row, index) => index >= start && !isBlank(row)),
+    )
   const limit = top + rows - Number(top > 0)
   if (limit >= lines.length) return lines.length
-  const gap = lines.slice(0, limit).findLastIndex(row => row.length === 0)
+  const gap = lines.slice(0, limit).findLastIndex(isBlank)
   return gap >= top + rows / 2 ? gap : Math.max(top + 1, limit - 1)
 }
 
@@ -91,6 +100,7 @@ const windowOf = (whole: PagedText, { theme, reading }: Reader) => {
   let end = known ? lines.length : firstEnd
   for (let left = known?.charactersLeft ?? 0; left > 0 && end > firstEnd; end--)
     left -= countCharacters(lines[end - 1]!)
+  if (end < lines.length) end = countUsedRows(lines.slice(0, end))
   const room = rows - Number(end < lines.length)
   const hasReadWords = known?.hasReadWords || lines.length === 0 || (end === lines.length && !text.isHidden)
   return { text, top: end <= room ? 0 : end - room + 1, end, hasReadWords }

@@ -9,7 +9,7 @@ export const footerOf = ({ rows }) => rows.findLast(row => row.trim() !== '')
 export const enterLabelOf = trial => /enter (.*?) {2}/.exec(footerOf(trial))?.[1]
 
 export const saysDone = trial =>
-  /^ *done\b/.test(footerOf(trial)) || trial.rows.some(row => /time .*\d [sh] +(day \d, )?done\b/.test(row))
+  /^ *done\b/.test(footerOf(trial)) || trial.rows.some(row => /(time .*\d [sh] +| {4})(day \d, )?done\b/.test(row))
 
 const TURNS_PAGE = /^(next page|next$|next: |your turn|home|explain)/
 

@@ -16,7 +16,7 @@ test('paging shows every word, however the window is resized on the way', () => 
     const verdict = numbered('v', choices.below(5))
     const textInSomeWindow = () => {
       const columns = 20 + choices.below(60)
-      const lines = paragraphs.flatMap(words => [[], ...wrapToWidth(words.join(' '), columns)]).slice(1)
+      const lines = paragraphs.flatMap(words => [line(''), ...wrapToWidth(words.join(' '), columns)]).slice(1)
       return { id: 'page', lines, pinned: rowsOf(verdict), rows: 5 + choices.below(10) }
     }
     const reader = { theme }
