@@ -106,7 +106,7 @@ const WORKBENCHES: readonly AppScreen['kind'][] = [
   'comparison',
 ]
 
-/** A large terminal gets a centred page, so that the eye need not travel. It is the same for all but the workbenches. */
+/** A large terminal gets a centred page, so that the eye need not travel. Only a workbench gets more. */
 export const viewportOf = ({ kind }: AppScreen, terminal: Size, { screenReader }: Theme): Viewport => {
   const isWorkbench = WORKBENCHES.includes(kind) || (kind === 'exercise' && !layoutOf(terminal).isLow)
   const takesAll = screenReader || kind === 'exercise' || kind === 'sandbox'

@@ -18,8 +18,8 @@ import { describeExerciseOffers } from '../lesson/exercise-offer.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { withFurtherReading } from '../lesson/page-frame.ts'
 import { padded } from '../lesson/page-stage.ts'
-import { describeDone } from '../lesson/page-status.ts'
-import { isPageLive } from '../lesson/run-status.ts'
+import { describeDone, pageStatusOf } from '../lesson/page-status.ts'
+import { hasTimeBar, isPageLive } from '../lesson/run-status.ts'
 import { unplayedPredictionOf } from '../lesson/tasks/kinds.ts'
 import { tipsShownOf } from '../lesson/tips.ts'
 import { countUsedRows } from '../prose/line-blocks.ts'
@@ -33,6 +33,7 @@ import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { type PagedText, readsOn, stageTopOf, wordsInView } from '../screen/pager.ts'
 import { Screen } from '../screen/screen.tsx'
+import { formatTimeOf } from '../stage/time-bar.ts'
 import { stringWidth } from '../width.ts'
 import type { NextActivity } from '../workshop/plan-order.ts'
 import { answerExplanationFooter, instructorNotice } from '../workshop/projector.ts'
@@ -138,11 +139,15 @@ const viewOf = (state: LessonState, context: ScreenContext): PageView =>
 
 export const pagedTextOfLesson = (state: LessonState, context: ScreenContext): PagedText => viewOf(state, context).text
 
-const keyHintsOf = (state: LessonState, context: ScreenContext, { hasTimeBar }: PageView): readonly KeyHint[] => {
+const keyHintsOf = (
+  state: LessonState,
+  context: ScreenContext,
+  { hasControlsOnStage }: PageView,
+): readonly KeyHint[] => {
   const page = currentPageOf(state)
   if (state.opening && !isFullWidthPage(page)) return OPENING_KEYS
   // Without a time bar, the footer says that the page is done.
-  const done = hasTimeBar && isPageLive(state) ? null : describeDone(state)
+  const done = hasControlsOnStage && isPageLive(state) ? null : describeDone(state)
   return lessonKeyHints(
     state,
     context,
@@ -150,6 +155,13 @@ const keyHintsOf = (state: LessonState, context: ScreenContext, { hasTimeBar }: 
     done === null ? [] : [{ key: '', label: done }],
     workshopFooterOf(state, context)?.keys,
   )
+}
+
+/** Stands in for a time bar that has no room. */
+const timeInWords = (state: LessonState, { hasControlsOnStage = true }: PageView): readonly KeyHint[] => {
+  if (hasControlsOnStage || !hasTimeBar(state) || unplayedPredictionOf(state)) return []
+  const short = `time ${formatTimeOf(state.run)}`
+  return [{ key: '', label: describeDone(state) === null ? `${short}  ${pageStatusOf(state)}` : short, short }]
 }
 
 export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonState>): ReactNode => {
@@ -178,7 +190,7 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
       verdictLines={view.verdictLines ?? []}
       controls={view.controlsAcross ?? []}
       notice={noticeOf(state, context)}
-      readingHints={hints}
+      readingHints={[...hints, ...timeInWords(state, view)]}
       readsOn={readsOn(text, context)}
       commonKeyHints={keyHintsOf(state, context, view)}
     />

@@ -37,7 +37,7 @@ export interface PageView extends PagedView {
   /** The rows of the stage that a long notice must not take. */
   readonly keptStageRows?: number
   readonly hasTallStage?: boolean
-  readonly hasTimeBar?: boolean
+  readonly hasControlsOnStage?: boolean
   readonly controlsUnderWords?: readonly Line[]
   readonly controlsAcross?: readonly KeyHint[]
   /** The verdict, repeated under a view that hides the words. */
@@ -65,10 +65,10 @@ const controlsAcrossOf = (state: LessonState, { theme }: ScreenContext): readonl
 const placeControls = (state: LessonState, context: ScreenContext, showsTimeline: boolean) => {
   const { size, theme } = context
   const { rows, proseColumns, isSideBySide, isLow } = layoutOf(size)
-  const onStage = { controlsUnderWords: [], controlsAcross: [], hasTimeBar: true }
+  const onStage = { controlsUnderWords: [], controlsAcross: [], hasControlsOnStage: true }
   if (theme.screenReader || state.stageMode === 'tries') return onStage
   if (!showsTimeline && stagePlanOf(state, context).controls !== 'elsewhere') return onStage
-  const across = { ...onStage, controlsAcross: controlsAcrossOf(state, context), hasTimeBar: false }
+  const across = { ...onStage, controlsAcross: controlsAcrossOf(state, context), hasControlsOnStage: false }
   if (showsTimeline || !isSideBySide || !isLow || across.controlsAcross.length === 0) return across
   // The words need the time bar's row.
   const controlsUnderWords = drawControls(state, proseColumns, true, theme)
@@ -97,7 +97,7 @@ const viewOfRun = (state: LessonState, context: ScreenContext, notice: string | 
   const rows = paneRowsOf({ context, notice, controls: controls.controlsAcross })
   const goalLines = showsTimeline ? [] : projectedGoalLines(state, context)
   const caption = [...goalLines, ...projectedAnswerLines(state, context)]
-  const layout = { ...pane, rows: (controls.hasTimeBar ? pane.rows : rows) - caption.length }
+  const layout = { ...pane, rows: (controls.hasControlsOnStage ? pane.rows : rows) - caption.length }
   const plan = planStage(stage, layout)
 
   const spareRows = showsTimeline ? rows - MIN_TIMELINE_ROWS : layout.rows - plan.minPictureRows

@@ -70,7 +70,7 @@ export const pageWordsOf = (
       ? wrapped(promptOf(state, hasTurnedSwitch))
       : [...wrapped(reasonBehindTipOf(state, theme)), ...verdict]
   const room = theme.screenReader ? Number.POSITIVE_INFINITY : rows - lines.length
-  const message = fullest.length <= room ? fullest : verdict
+  const message = fullest.length <= room || (verdict.length > 0 && !layout.isLow) ? fullest : verdict
   const hasGap = message.length > 0 && (message.length < room || (message.length > room && !layout.isLow))
   return { lines, pinned: hasGap ? [blankLine, ...message] : message }
 }

@@ -24,6 +24,8 @@ const endUsOf = (run: StageRun): number => {
 const unitOfTime = ({ session }: StageRun): string =>
   [...session.lab.panels.values()].some(panel => panel.kind === 'timeline' && panel.axisUnit === 'h') ? 'h' : 's'
 
+export const formatTimeOf = (run: StageRun): string => `${formatUsAsSeconds(run.session.nowUs)} ${unitOfTime(run)}`
+
 const MAX_BAR_COLUMNS = 32
 /** Room for "  time ", the seconds and "2 moves lined up". */
 const TEXT_COLUMNS = 33
@@ -32,7 +34,7 @@ const TEXT_COLUMNS = 33
 export const drawTimeBar = (run: StageRun, status: string, columns: number, theme: Theme): Line => {
   const { session, setupEndUs, skipped } = run
   const { glyph } = theme
-  const time = `${formatUsAsSeconds(session.nowUs)} ${unitOfTime(run)}`
+  const time = formatTimeOf(run)
   if (theme.screenReader) return line(isPlaying(run) ? 'playing' : `time ${time} ${status}`)
   const cells = Math.min(MAX_BAR_COLUMNS, columns - TEXT_COLUMNS)
   const cellUs = Math.max(endUsOf(run) - setupEndUs, 1000) / (cells - 1)

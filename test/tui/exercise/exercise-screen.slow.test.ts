@@ -186,6 +186,6 @@ it('on a route, enter leads from our solution to the next entry, and esc from a 
   const open = () => new Trial(course).choose('course').press('down enter')
   expect(textOf(judged(open()).press('escape'))).toMatch(/The whole course.*› +Exercise: Pay once/s)
   const trial = judged(open(), { verdict: { ...failed, status: 'passed', replays: [] } }).press('s end')
-  expect(trial.rows.at(-2)).toContain('enter next: Why distribute at all?')
+  expect(trial.rows.at(-1)).toContain('enter next: Why distribute at all?')
   expect(trial.press('enter').lesson.lesson.id).toBe('start/why-distribute')
 })

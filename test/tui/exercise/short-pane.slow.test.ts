@@ -89,16 +89,17 @@ describe.each([
     expect(verdictOf(trial.press('escape'))).toContain('✗ No order')
   })
 
-  it('a screen that needs more room says how to get back', () => {
-    const trial = judged(failed)
-    expect(textOf(trial.press('/ x'))).toMatch(/This screen needs 60 columns and 18 rows.*esc back/)
-    expect(isMenuVisible(trial.model)).toBe(false)
-    expect(trial.press('escape').screen.kind).toBe('exercise')
-    expect(textOf(trial.press('escape'))).toContain('e exercises')
-    expect(textOf(trial.press('e'))).toContain(payOnce.title)
-    expect(isMenuVisible(trial.model)).toBe(true)
-    expect(trial.press('/ q').quit).toBe(true)
-  })
+  if (rows < 14)
+    it('a screen that needs more room says how to get back', () => {
+      const trial = judged(failed)
+      expect(textOf(trial.press('/ x'))).toMatch(/This screen needs 60 columns and 18 rows.*esc back/)
+      expect(isMenuVisible(trial.model)).toBe(false)
+      expect(trial.press('escape').screen.kind).toBe('exercise')
+      expect(textOf(trial.press('escape'))).toContain('e exercises')
+      expect(textOf(trial.press('e'))).toContain(payOnce.title)
+      expect(isMenuVisible(trial.model)).toBe(true)
+      expect(trial.press('/ q').quit).toBe(true)
+    })
 
   it('the "Go to" prompt of a workshop and the question about an earlier file fit', () => {
     const trial = judged(failed)

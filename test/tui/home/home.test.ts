@@ -70,11 +70,14 @@ describe.each([
 ])('at %ix%i', (columns, rows) => {
   const open = (shown = course) => new Trial(shown, { columns, rows }, createTheme({ colour: false, unicode: false }))
 
+  // A large terminal centres a page of 34 rows.
+  const top = Math.max(0, (rows - 34) / 2)
+
   const previewOf = (trial, value) => {
     trial.send({ type: 'highlighted', value })
-    const pane = columns < 80 ? trial.press('tab').rows : trial.rows.map(row => row.slice(columns < 110 ? 33 : 45))
+    const pane = columns < 80 ? trial.press('tab').rows : trial.rows.map(row => row.slice(columns < 110 ? 33 : 51))
     if (columns < 80) trial.press('tab')
-    return pane.slice(1, -1).join('\n')
+    return pane.slice(top + 1, -1 - top).join('\n')
   }
 
   test('home has its rows under headings, in the same places whatever the progress', () => {
@@ -93,7 +96,9 @@ describe.each([
     ]
     for (const trial of trials) {
       const places = labels.map(label => trial.rows.findIndex(row => new RegExp(`^ ${label}`).test(row)))
-      expect(places.map(place => place - (rows < 24 ? 1 : 2))).toEqual(gapsAbove.map((gaps, index) => gaps + index))
+      expect(places.map(place => place - top - (rows < 24 ? 1 : 2))).toEqual(
+        gapsAbove.map((gaps, index) => gaps + index),
+      )
       expect(text(trial)).toMatch(/netsplit +learn distributed systems by breaking them/)
       expect(text(trial.press('tab'))).toMatch(/^[ -~\n]*$/)
     }

@@ -7,7 +7,6 @@ import { createTheme } from '../../../src/tui/theme.ts'
 import { parseTiny, tinyLesson } from '../../course/tiny-lesson.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
-import { solveByKeys } from './solve-by-keys.ts'
 
 it('every "More" fits on the smallest screen', () => {
   const { rows, proseColumns } = layoutOf(MIN_TERMINAL_SIZE)
@@ -34,12 +33,12 @@ it('a long "More" scrolls beside the picture', () => {
   const picture = stage()
   trial.press('>')
   const top = words()
-  expect(trial.rows.at(-1)).toContain('↓ more below')
+  expect(top).toContain('↓ enter for the rest')
   trial.press('down down down')
   expect(words()).toContain('The end.')
   expect(stage()).toEqual(picture)
   trial.press('up')
-  expect(words()).toBe(top)
+  expect(words()).toBe(top.replace('↓ enter', '↓ page down'))
 })
 
 const LARGE = { columns: 120, rows: 40 }
@@ -74,15 +73,10 @@ it('the key > offers the sources on a page without a "More"', () => {
   expect(openWith('').press('>').words).toContain('Sources')
 })
 
-it('a large terminal unfolds "More" once the goal is reached', () => {
-  const trial = new Trial(bundledCourse, LARGE).openPage('scaling/caching', 'a-copy-of-the-price')
-  expect(trial.words).not.toContain('sticky note')
-  expect(solveByKeys(trial).words).toContain('sticky note')
-})
-
-it('a "More" that is too long to unfold shows its first paragraphs and the key', () => {
-  const trial = openWith(`### More\n\n${'A paragraph.\n\n'.repeat(30)}The end.`, LARGE)
-  expect(trial.words).toContain('A paragraph. > read all of it')
+it('"More" stays folded under the words, even on a large terminal', () => {
+  const { words } = openWith('### More\n\nA paragraph.', LARGE)
+  expect(words.split(' | ')[0]).toContain('> More about this')
+  expect(words).not.toContain('A paragraph.')
 })
 
 it('/ begins with the term that the page offers to look up', () => {
