@@ -3,6 +3,7 @@ import { groupBy } from '../../kernel/group-by.ts'
 import { formatKeyboardKey, type KeyBinding, keymap } from '../keymap.ts'
 import { exerciseOffersOf } from '../lesson/exercise-offer.ts'
 import { isActionAvailable } from '../lesson/page-actions.ts'
+import { opensWhatIf } from '../lesson/page-what-if.ts'
 import type { HelpState } from '../screen/help-screen.tsx'
 import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf } from '../screen/layout.ts'
@@ -55,6 +56,9 @@ export const helpOf = (model: AppModel): HelpState => {
   const bindings = keymap
     .filter(({ scope, keys }) => keyScopesOf(screen).includes(scope) && !letters.some(({ key }) => keys.includes(key)))
     .filter(binding => isUseful(model, binding))
+  const verbs = keymap.filter(
+    ({ action, keys }) => action === 'begin-change' && screen.kind === 'lesson' && opensWhatIf(screen.state, keys[0]!),
+  )
   return {
     scrolledRows: 0,
     own: [
@@ -62,6 +66,7 @@ export const helpOf = (model: AppModel): HelpState => {
       ...letters,
       ...(screen.kind === 'lesson' ? exerciseOffersOf(screen.state, model) : []),
       ...hintsOf(bindings.filter(({ scope }) => scope !== 'everywhere')),
+      ...hintsOf(verbs),
     ],
     general: [
       ...hintsOf(bindings.filter(({ scope }) => scope === 'everywhere')),

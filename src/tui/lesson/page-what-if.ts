@@ -65,7 +65,8 @@ export const whatIfOfPage = (state: LessonState, verbKey?: string): WhatIfState 
   return openWhatIf({ ...originOfPage(state), run: state.run }, baseline, verbKey)
 }
 
-export const whatIfHintOf = (state: LessonState): KeyHint | null =>
-  state.opening || whyWhatIfIsClosed(state) !== null
-    ? null
-    : { key: '&', label: sanitizeLine(shownSuggestionOf(state)?.ask ?? 'What if?'), short: 'What if?' }
+/** The page's own question, which stands under its words. */
+export const whatIfHintOf = (state: LessonState): KeyHint | null => {
+  const question = state.opening || whyWhatIfIsClosed(state) !== null ? null : shownSuggestionOf(state)
+  return question && { key: '&', label: sanitizeLine(question.ask), short: 'What if?' }
+}

@@ -84,3 +84,12 @@ it("a route's last page of a lesson offers no exercise", () => {
   const page = pagesOfRoute(route).findLast(({ lesson }) => lesson === route.stops[0].lesson)
   expect(textOf(new Trial(bundledCourse).openRoute(route, page))).not.toContain('exercise')
 })
+
+it('a prediction offers what-ifs only after its answer', () => {
+  const trial = open('who-notices')
+  expect(trial.press('&').model.notice).toContain('Answer first, then ask what if.')
+  expect(textOf(trial.press('?'))).not.toContain('kill')
+  trial.press('escape 1').play()
+  expect(textOf(trial)).toMatch(/& what if.*k kill/is)
+  expect(textOf(trial.press('?'))).toMatch(/p +partition the network/)
+})

@@ -95,7 +95,7 @@ describe.each([
   test.each([false, true])('shows messages and keys of every estimate at 60x18 (screen reader: %s)', screenReader => {
     const theme = createTheme({ colour: false, unicode: false, screenReader })
     for (const question of estimates) {
-      const trial = paste(open(question, { columns: 60, rows: 18 }, theme), '1.500').press('enter')
+      const trial = paste(open(question, { columns: 60, rows: 18 }, theme).press('s'), '1.500').press('enter')
       expect(text(trial)).toMatch(/Type 1500 or 1\.5\..*sure.*guess.*enter/)
       paste(trial.press('ctrl+u'), `${question.answer} ${question.unit}`.replace('.', ',')).press('enter')
       expect(answers(trial), question.id).toMatchObject([{ right: true }])

@@ -85,7 +85,7 @@ describe.each([
 
   it('? lists the keys, and esc returns to the verdict', () => {
     const trial = judged(failed)
-    expect(textOf(trial.press('?'))).toMatch(/n +another failing run/)
+    expect(['?', 'down', 'down', 'down'].map(key => textOf(trial.press(key))).join()).toMatch(/n +another failing run/)
     expect(verdictOf(trial.press('escape'))).toContain('✗ No order')
   })
 

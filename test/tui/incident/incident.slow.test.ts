@@ -128,9 +128,11 @@ it.each([
   (id, keys, menu) => {
     const trial = new Trial(bundledCourse).choose('incidents').choose(id).press('5')
     const evidence = text(trial)
-    expect(evidence).toMatch(/← → other traces.*i all incidents/s)
+    expect(evidence).toContain('← → other traces')
+    expect(text(trial.press('?'))).toMatch(/i +the list of incidents/)
+    trial.press('escape')
     const notice = ' "space" does nothing here. Press a number from 1 to 7.'
-    expect(trial.press('8 9 0 x space').rows).toEqual(evidence.split('\n').with(id === '1' ? -3 : -2, notice))
+    expect(trial.press('8 9 0 x space').rows).toEqual(evidence.split('\n').with(-2, notice))
     expect(text(trial.press('d'))).toContain('design')
     expect(trial.press(keys).press('enter 0').words).toContain(menu)
     expect(text(trial.press('escape'))).toBe(evidence)
