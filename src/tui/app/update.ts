@@ -9,6 +9,7 @@ import { keyActionOf, type PressedKey } from '../keymap.ts'
 import { exerciseOffersOf } from '../lesson/exercise-offer.ts'
 import { mustHoldKey } from '../lesson/held-keys.ts'
 import { hasMoreText } from '../lesson/page-more.ts'
+import { whyWhatIfIsClosed } from '../lesson/page-what-if.ts'
 import { unplayedPredictionOf } from '../lesson/tasks/kinds.ts'
 import { missToLoad } from '../progress/progress-state.ts'
 import { effectsToScheduleReview } from '../review/review.ts'
@@ -226,8 +227,6 @@ const isKeyBound = (model: AppModel, id: string): boolean => {
   // While the learner types a numeric unlock code, treat no key as a command, so that we can warn about the keyboard
   // layout. For example, AZERTY's 6 key types `-` without shift, and the learner should be told to hold shift.
   if (asksForUnlockCode(model)) return false
-  // On AZERTY, & is the 1 without shift.
-  if (id === '&' && screen.kind === 'lesson' && unplayedPredictionOf(screen.state)) return false
   return keyActionOf(id, keyScopesOf(screen)) !== undefined || (currentScreenHandlers(model).isKeyBound?.(id) ?? false)
 }
 
@@ -325,6 +324,9 @@ const offerKeyToGlobalActions = (
     const openText = hasMoreText(screen.state) ? 'further-reading' : null
     return [pushScreen(model, { kind: 'more', highlighted: '', openText }), [{ type: 'load-atlas' }]]
   }
+  // On AZERTY, & is the 1 without shift.
+  if (action === 'what-if' && screen.kind === 'lesson' && unplayedPredictionOf(screen.state))
+    return [{ ...model, notice: `${whyWhatIfIsClosed(screen.state)} If you meant 1, hold shift.` }, []]
   if (action === 'what-if' && screen.kind !== 'what-if') return [openWhatIfFrom(model, screen), []]
   const handlesTab = ['what-if', 'design', 'own-design', 'progress'].includes(screen.kind)
   const tabbed = action === 'next-mode' && !handlesTab ? onTabKey(model, screen) : null

@@ -31,7 +31,6 @@ const replyTo = (state: LessonState, key: PressedKey): string => {
   const { id, action } = key
   const asked = unplayedPredictionOf(state)
   if (asked) return `Answer first: press a number from 1 to ${asked.order.length}.`
-  if (state.task.kind === 'questions' && id === '&') return 'This page has no run to change.'
   const quiz = quizOfPage(state)
   if (quiz) return describeIdleKeyInQuestion(quiz, key)
   if (state.controls.switches.length === 1 && (action === 'up' || action === 'down'))

@@ -70,13 +70,12 @@ it('enter goes on, backspace back to the page, and esc home', () => {
   expect(endAfter().press('escape').model.screens).toMatchObject([{ kind: 'home' }])
 })
 
-it('opens its what-if above itself', () => {
-  expect(
-    endAfter()
-      .press('down enter')
-      .model.screens.slice(-2)
-      .map(({ kind }) => kind),
-  ).toEqual(['lesson-end', 'what-if'])
+it('plays its what-if, from which esc comes back', () => {
+  const trial = endAfter().press('down')
+  const [, question] = /› (.*\?)/.exec(trial.rows.join('\n'))
+  expect(trial.press('enter').play().screen.kind).toBe('what-if')
+  expect(trial.words).toContain(question.replace('What if ', ''))
+  expect(trial.press('escape').screen.kind).toBe('lesson-end')
 })
 
 it.each([
