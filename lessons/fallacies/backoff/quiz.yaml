@@ -2,7 +2,7 @@ items:
   - id: jitter-shortens
     page: the-worst-moment
     difficulty: hard
-    assumed: You assumed that the service would be back before the retries ran out.
+    assumed: The team assumed that the service would be back before the retries ran out.
     reasoning: true
     standalone: true
     kind: single

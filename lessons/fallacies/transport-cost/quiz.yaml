@@ -28,7 +28,7 @@ items:
   - id: piped-through-gzip
     page: cheap-and-slow
     explainedIn: none
-    assumed: You assumed that packing data for the network costs nothing.
+    assumed: The team assumed that packing data for the network costs nothing.
     optional: true
     reasoning: true
     kind: single

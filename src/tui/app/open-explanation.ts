@@ -1,7 +1,7 @@
 import type { ExplainingPage } from '../../course/catalogue/course.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
-import { openPage } from '../lesson/open-page.ts'
+import { finishOpening, openPage } from '../lesson/open-page.ts'
 import { requiredUnlockCode } from '../workshop/workshop.ts'
 import { type AppModel, pushScreen } from './model.ts'
 
@@ -24,8 +24,9 @@ export const openExplanation = (
     model.progress,
     'solved',
   )
-  const opened = pushScreen(model, { kind: 'lesson', state })
-  return isUnderMore && requiredUnlockCode(state, model.workshop) === null
-    ? pushScreen(opened, { kind: 'more', highlighted: '', openText: 'further-reading' })
-    : opened
+  if (!isUnderMore || requiredUnlockCode(state, model.workshop) !== null)
+    return { ...pushScreen(model, { kind: 'lesson', state }), notice: 'Esc leads back to your mistakes.' }
+  // "More" draws the page's picture, but a page that it covers gets no ticks in which to prepare one.
+  const opened = pushScreen(model, { kind: 'lesson', state: finishOpening(state, model.progress).state })
+  return pushScreen(opened, { kind: 'more', highlighted: '', openText: 'further-reading' })
 }

@@ -32,7 +32,7 @@ const drawUnfolded = (
 ): LineBlock => {
   const columns = bodyColumnsOf(size)
   const stem = wrapAfterPrefix(line(`${digit} `, 'key'), line(sanitizeLine(question?.stem ?? lessonTitle)), columns)
-  const where = `Explained in "${page?.lessonTitle}", ${page?.isUnderMore ? 'under "More" ' : ''}on the page "${page?.title}".`
+  const where = `Explained in "${page?.lessonTitle}", ${page?.isUnderMore ? 'under "More" ' : ''}on the page "${page?.title}": press ${digit}.`
   const link = page === undefined ? [] : wrapAfterPrefix(line('    '), line(sanitizeLine(where), 'dim'), columns)
   if (question === undefined) return [...stem, ...link]
   const { explained, brief } = drawRightAnswers(question, '  ', columns, theme)

@@ -74,7 +74,9 @@ const drawFlawlessLessons = (
         'No mistakes in this round',
         flawless.filter(score => !isSafeToSkip(score)),
       ),
-      candidates.length > 0 && !flawless.some(isSafeToSkip) ? wrapAfterPrefix([], caveat, columns) : [],
+      candidates.length > 0 && flawless.length > 0 && !flawless.some(isSafeToSkip)
+        ? wrapAfterPrefix([], caveat, columns)
+        : [],
     ],
     rows,
   ).flat()

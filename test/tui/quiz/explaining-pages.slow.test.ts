@@ -40,6 +40,7 @@ describe('after a mistake', () => {
     const trial = miss('fallacies/latency', 'where-time-goes')
     expect(textOf(trial)).toContain('under "More"')
     expect(trial.press('1').words).toContain('two more round trips')
+    expect(textOf(trial)).toContain('loading the page')
     expect(trial.press('escape').words).toContain('Bandwidth shortens only the sending')
     expect(textOf(trial.press('escape'))).toContain('What you missed')
   })
