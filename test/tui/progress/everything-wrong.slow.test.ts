@@ -45,14 +45,20 @@ const done = lessons.flatMap(({ id: lesson }) => [
 const progress = progressOf([...answers, ...predictions.flat(), ...done])
 const mistakes = runToCompletion(loadMistakes(course, allMissesOf(course.index, progress)))
 
-test('every question, prediction and generated kind has both answers, a reply, a correction and a page', () => {
+test('every question, prediction and generated kind has both answers, a reply and a correction', () => {
   expect(mistakes).toHaveLength(answers.length + predictions.length)
   expect(
     mistakes.filter(
       ({ wrongAnswer, rightAnswer, reply, correction }) => !wrongAnswer || !rightAnswer || !reply || !correction,
     ),
   ).toEqual([])
-  expect(mistakes.filter(({ page }) => page === null)).toEqual([])
+})
+
+test('a mistake has a page unless its question says that none explains it', () => {
+  const withoutPage = mistakes.filter(({ page }) => page === null)
+  const unexplained = Object.values(course.index.explainingPages).filter(page => page === null)
+  expect(withoutPage).toHaveLength(unexplained.length)
+  expect(withoutPage.map(({ id }) => id)).toContain('fallacies signed-bytes')
 })
 
 test('every belief and every reply was written for the option that was chosen', () => {
