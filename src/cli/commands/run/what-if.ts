@@ -98,7 +98,7 @@ const describeOffer = (before: Replay): string => {
   return `this story takes ${faults}${listed.length > 0 ? `, or a number, such as ${joinWithOr(listed)}` : ''}`
 }
 
-/** `stored` are the changes of a run code. Throws UsageError, with what the story offers, if a change cannot be made. */
+/** `stored` comes from a run code. Throws UsageError, with what the story offers, if a change cannot be made. */
 export const answerWhatIf = (
   { page, baseline }: Story,
   stored: readonly string[],
