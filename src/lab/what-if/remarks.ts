@@ -217,6 +217,14 @@ const describeRequestLimit = ({ view, lab, change }: Replay): readonly string[] 
     : []
 }
 
+/** A learner who gives a crowd more requests expects more load. */
+const describeLongerRun = (before: Replay, { view, change }: Replay): readonly string[] => {
+  const names = change.flatMap(edit => (edit.kind === 'number' ? edit.name : []))
+  return names.includes('count') && !names.includes('ratePerS') && view.history.length > before.view.history.length
+    ? ['The extra requests come at the same rate, so they make the run longer rather than busier.']
+    : []
+}
+
 const describeAmnesia = (before: Replay, after: Replay): readonly string[] => {
   const holdsValues = ({ view }: Replay, node: NodeId): boolean =>
     view.servers.includes(node) && Object.keys(view.view(node).values).length > 0
@@ -250,6 +258,7 @@ export const remarksOn = (before: Replay, after: Replay): readonly string[] => {
     ...describeSuspicion(before, after),
     ...describeRequestLimit(after),
     ...describeOverrides(after),
+    ...describeLongerRun(before, after),
     ...describeAmnesia(before, after),
     ...describeDeadline(after),
   ]

@@ -68,9 +68,10 @@ const checkFacts = (facts, view, otherView) => {
   }
   if (holdup?.kind === 'lost') expectLost(holdup.message)
   else if (holdup) {
+    const untilUs = facts.op?.returnedUs ?? message.sentUs + facts.limitUs
     const kind = holdup.kind === 'frozen' ? 'pause' : 'slow'
     expect(
-      trace.some(({ cause, atUs }) => cause.kind === kind && cause.nodes.includes(holdup.node) && atUs <= endUs),
+      trace.some(({ cause, atUs }) => cause.kind === kind && cause.nodes.includes(holdup.node) && atUs <= untilUs),
     ).toBe(true)
   }
 

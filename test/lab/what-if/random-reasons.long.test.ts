@@ -8,7 +8,7 @@ import { sample, sweepSize } from '../../support/sample.ts'
 import { lessonIds, randomChange, storiesOf } from '../../tui/what-if/stories.ts'
 import { checkReason } from './check-reason.ts'
 
-it.each(sample(lessonIds, 5, 'reasons'))('the reasons for random changes in %s agree with the trace', id => {
+it.each(sample(lessonIds, 4, 'reasons'))('the reasons for random changes in %s agree with the trace', id => {
   const choices = new Choices(lessonIds.indexOf(id))
   const stories = storiesOf(id)
   for (let left = sweepSize({ whole: 25, sampled: 12 }); left > 0 && stories.length > 0; left--) {

@@ -49,6 +49,7 @@ const REASONS = {
     'failures/too-late your-turn server.workers=2': "Before, the server's queue of 8 was full",
   },
   'ran out': {
+    'fallacies/reliable who-should-ask-again without(pause(bank 800)@0)': "Before, orders' timeout was",
     'challenges/releasing-safely blue-green-deployment n1,n2,n3,n4.processingMs=1000':
       "timeout was 500 ms, and n1's answer took 1.04 s. In all, 88 requests",
     'onward/transactions both-or-neither slow(agency 2000)@600 slow(agency 0)@800': "The agency's timeout was 500 ms",
@@ -108,6 +109,7 @@ it.each([
     ['Your change "f1 freezes" has no effect, because f1 is down.'],
   ],
   ['cap/cp-or-ap who-gets-the-room alice.retries=0', []],
+  ['start/why-distribute a-shop-on-television rush.count=200', [expect.stringContaining('longer rather than busier')]],
 ])('remarks on %s', (question, remarks) => {
   expect(remarksOn(...replaysOf(question))).toEqual(remarks)
 })

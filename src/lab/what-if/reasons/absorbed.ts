@@ -57,7 +57,7 @@ export const enough = (missing: Flight, run: Traffic): Absorbed | undefined => {
 }
 
 /** A change redraws later random delays, so a wait has to grow by this factor to count as longer. */
-const NOISE = 2
+const NOISE = 1.25
 
 /** About the request that came closest to failing, among those that `isDelayed` has a message of. */
 export const inTime = (isDelayed: (flight: Flight) => boolean, { run, requests }: Difference): Absorbed | undefined => {

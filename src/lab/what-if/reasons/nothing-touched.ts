@@ -43,7 +43,9 @@ export const unusedNumber = (
 ): NothingTouched | undefined => {
   const { run, other } = difference
   const occasion = number.mattersOn
-  if (occasion === undefined || !hasSameTraffic(difference)) return undefined
+  // A longer timeout takes the lab's deadline along, which other clients may meet.
+  const hasSameWaits = difference.requests.every(([op, twin]) => op.gaveUpUs === twin?.gaveUpUs)
+  if (occasion === undefined || !hasSameWaits || !hasSameTraffic(difference)) return undefined
   return nodes.some(node => meetsOccasion(node, occasion, run) || meetsOccasion(node, occasion, other))
     ? undefined
     : { rule, kind: 'no occasion', nodes, occasion }

@@ -13,12 +13,12 @@ import { resultsOf } from '../results.ts'
 import { enough, harmlessCopy, inTime, resent } from './absorbed.ts'
 import { type Difference, differenceOf, hasSameAnswers, hasSameOutcome, isCrowd, newLossesOf } from './difference.ts'
 import type { Explanation, Facts, Failure } from './facts.ts'
-import { failureOf } from './failure.ts'
+import { failureOf, failureOfTry } from './failure.ts'
 import { faultsOnlyIn, isOnWayOf, meets } from './faults.ts'
 import { missedWrite, silence, staleRead } from './missed-news.ts'
 import { idleFault, unusedNumber } from './nothing-touched.ts'
 import { tellExplanation } from './tell-facts.ts'
-import { type Flight, type Traffic, trafficOf } from './traffic.ts'
+import { type Flight, isAnswer, type Traffic, trafficOf } from './traffic.ts'
 import { newRequest, repeatedRequest } from './twice.ts'
 
 export interface Reason extends Explanation {
@@ -100,7 +100,9 @@ const harmlessnessOf = (difference: Difference): Facts | undefined => {
   if (copies.length === 1 && !other.flights.some(isCopy)) return harmlessCopy(copies[0]!, run)
   const losses = newLossesOf(difference).filter(one => (fault ? meets(fault, one) : one.loss?.reason === 'dropped'))
   const lost = losses.find(({ op }) => op) ?? losses[0]
-  if (lost) return enough(lost, run) ?? resent(lost, difference)
+  const spared = (flight: Flight): Facts | undefined =>
+    fault?.nodes.includes(isAnswer(flight) ? flight.to : flight.from) ? undefined : enough(flight, run)
+  if (lost) return spared(lost) ?? resent(lost, difference)
   const heldAnyway = heldMessagesOf(other)
   const held = heldMessagesOf(run).filter(id => !heldAnyway.includes(id))
   const isDelayed = (flight: Flight): boolean =>
@@ -108,7 +110,7 @@ const harmlessnessOf = (difference: Difference): Facts | undefined => {
       ? ['pause', 'slow', 'link'].includes(fault.verb) && !flight.loss && meets(fault, flight)
       : held.includes(flight.id)
   const late = run.flights.find(flight => flight.op && isDelayed(flight))
-  return late && (inTime(isDelayed, difference) ?? enough(late, run))
+  return late && (inTime(isDelayed, difference) ?? spared(late))
 }
 
 /** The requests that the change was aimed at, or has set on another course, and that fail all the same. */
@@ -136,19 +138,28 @@ const explainLastingFailure = (now: Difference): Explanation | undefined => {
   return tuned.length === 0 || tuned.some(node => involved.includes(node)) ? explanation : undefined
 }
 
+const timedOutTriesOf = ({ run, requests }: Difference): readonly Flight[] =>
+  requests.flatMap(([{ id, returnedUs }]) =>
+    run
+      .flightsOf(id)
+      .filter(
+        ({ timeout }) => timeout?.fired && timeout.purpose !== 'resend' && timeout.fired.atUs < (returnedUs ?? 0),
+      ),
+  )
+
+/** Why a request that was answered needed a retry or a fallback, if none does in the other run. */
+const setbackOf = (difference: Difference, reverse: Difference): Facts | undefined => {
+  const [first] = timedOutTriesOf(reverse).length === 0 ? timedOutTriesOf(difference) : []
+  const failure = first && failureOfTry(first, Infinity, difference.run)
+  return failure?.kind === 'lost' || failure?.kind === 'late' ? failure : undefined
+}
+
 const explainSameOutcome = (now: Difference, before: Difference): Explanation | undefined => {
   const { change } = now.run
   const [edit, second] = change
   const number = edit?.kind === 'number' && !second && resolveNumber(edit, before.run.lab, before.run.view.spec)
   const explanation = (number && about('now', unusedNumber(number, now))) || explainLastingFailure(now)
   if (explanation || missedStepsOf(before.run, now.run).length > 0) return explanation
-  if (number)
-    return number.number.unit === 'ms'
-      ? about(
-          'now',
-          inTime(() => true, now),
-        )
-      : undefined
   if (!change.every(one => 'command' in one && one.command.do.verb !== 'request')) return undefined
   if (change.some(({ kind }) => kind === 'add')) return about('now', harmlessnessOf(now))
   const facts = harmlessnessOf(before)
@@ -168,8 +179,9 @@ const explain = (old: Replay, changed: Replay): Explanation | undefined => {
   const alarm = hasNoRequests(changed) && inEither(silence)
   if (alarm) return alarm
   const explanation = explainSameOutcome(now, before)
+  if (explanation === undefined) return about('now', setbackOf(now, before)) ?? about('before', setbackOf(before, now))
   // Why nothing has changed is no reason for a result that has. Only a retry or a delay can account for both.
-  const isDelay = explanation?.facts.kind === 'resent' || explanation?.facts.kind === 'in time'
+  const isDelay = explanation.facts.kind === 'resent' || explanation.facts.kind === 'in time'
   return isDelay || resultsOf(old, changed).every(({ differs }) => !differs) ? explanation : undefined
 }
 

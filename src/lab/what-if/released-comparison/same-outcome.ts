@@ -1,5 +1,7 @@
+import { nodeId } from '../../../kernel/ids.ts'
+import { trafficOf } from '../reasons/traffic.ts'
 import { stepsByOwner } from '../remarks.ts'
-import { areOverlapping, endsFault, targetsOf } from '../repairs.ts'
+import { endsFault, targetsOf } from '../repairs.ts'
 import { type Replay, storyOf } from '../replay.ts'
 import { hasNoRequests, requestsAfterSetup } from '../requests.ts'
 import type { Step } from '../steps.ts'
@@ -21,18 +23,17 @@ const outrunsFault = ({ command: { do: fault }, atUs: faultUs }: Step, { view }:
 
 /** Empty unless the change consists of faults, and there is a plain reason why they did no harm. */
 export const explainSameOutcome = (before: Replay, after: Replay): readonly string[] => {
-  const { own, added } = stepsByOwner(before, after)
+  const { added } = stepsByOwner(before, after)
   const [fault, repair, other] = added
   if (fault === undefined || other || after.change.length !== added.length) return []
   const { do: command } = fault.command
   if (command.verb === 'request' || (repair && !endsFault(command, repair.command.do, after.lab))) return []
+  const { statusAt } = trafficOf(after)
   const isDead =
     'nodes' in command &&
-    own.some(
-      ({ command: { do: crash }, atUs }) =>
-        atUs! <= fault.atUs! &&
-        areOverlapping(crash, { verb: 'crash', nodes: command.nodes }, after.view) &&
-        !own.some(later => endsFault(crash, later.command.do, after.lab)),
+    command.verb !== 'crash' &&
+    targetsOf(command, after.view).every(node =>
+      [fault.atUs!, Infinity].every(atUs => statusAt(nodeId(node), atUs) === 'down'),
     )
   if (isDead) return ['That machine is dead by then.']
   const inFlight = outrunsFault(fault, before) ? ['A message that is already on its way still arrives.'] : []
