@@ -1,7 +1,7 @@
 import type { NodeId } from './ids.ts'
 
 /** A request needs `count` of the nodes `among`, which may include the node that has it. */
-export interface QuorumNeed {
+interface QuorumNeed {
   readonly kind: 'quorum'
   readonly count: number
   readonly among: readonly NodeId[]

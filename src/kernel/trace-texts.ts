@@ -37,6 +37,8 @@ export const NOTE_TEXTS = {
   queueFull: 'queue full',
   /** A server received a request that it had already executed, and did not execute the request again. */
   duplicateRecognised: 'duplicate recognised',
+  /** A node dropped the network's copy of a call that it had already accepted or refused. */
+  copyIgnored: 'copy ignored',
   /** With `{op}`: a server refused an operation for good, as a bank declines a card. */
   declines: 'declines',
   /** With `{op, at, waiting}`: a request has to wait at an app server, most of whose workers are waiting for `at`. */

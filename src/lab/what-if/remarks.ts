@@ -242,11 +242,10 @@ const describeAmnesia = (before: Replay, after: Replay): readonly string[] => {
 export const remarksOn = (before: Replay, after: Replay): readonly string[] => {
   const time = `${formatUsAsSeconds(after.view.nowUs)} s`
   if (after.end === 'huge') return [`This run is too large to simulate, so it is cut off at ${time}.`]
+  const implies = ({ command: { do: first } }: Step, { command: { do: later } }: Step): boolean =>
+    endsFault(first, later, after.lab) || tellCommand(after.lab, first) === tellCommand(after.lab, later)
   const missed = missedStepsOf(before, after)
-    // That a fault's repair is skipped with it goes without saying.
-    .filter(
-      (step, index, all) => !all.slice(0, index).some(fault => endsFault(fault.command.do, step.command.do, after.lab)),
-    )
+    .filter((step, index, all) => !all.slice(0, index).some(earlier => implies(earlier, step)))
     .map(step => describeMissedStep(step, before, after))
   const isEndless = after.end === 'endless' && before.end !== 'endless'
   return [

@@ -21,6 +21,7 @@ import type { Json } from '../../kernel/json.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import { timerSubject } from '../../kernel/timer-meaning.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, enumOption, nodeOption, numberOption } from '../options.ts'
 import {
@@ -121,7 +122,7 @@ const receiveCall = (state: LeaseHolderState, job: ClientJob, now: number, out: 
   const { disk, memory } = state
   const { call } = job
   if (wasAttemptAccepted(disk.attempts, call)) {
-    out.note('copy ignored', { op: call.op })
+    out.note(NOTE_TEXTS.copyIgnored, { op: call.op })
     return
   }
   disk.attempts = withAcceptedAttempt(disk.attempts, call)

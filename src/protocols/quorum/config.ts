@@ -69,7 +69,7 @@ export const quorumOptions = defineOptions({
     min: 0.001,
     default: 100,
     doc: 'A replica that does not answer a request within this time is suspected of being down.',
-    whatIf: { label: 'timeout for a replica', unit: 'ms' },
+    whatIf: { label: 'timeout for a replica', unit: 'ms', mattersOn: 'timeout' },
   }),
   requestTimeoutMs: numberOption({
     min: 0.001,

@@ -260,7 +260,7 @@ export const quorumStore: Protocol<QuorumDisk, QuorumMemory, QuorumMessage, Quor
     const quorum = quorumDetails(state)
     return { quorum, copy: copyDetails(state.memory.self, quorum) }
   },
-  timerPurposes: { forget: 'round-timeout', [PING_TIMER]: 'silence' },
+  timerPurposes: { late: 'round-timeout', forget: 'round-timeout', [PING_TIMER]: 'silence' },
   needFor: ({ memory }, call) =>
     call.t === 'call' && !memory.config.sloppy
       ? { kind: 'quorum', count: requiredReplies(memory, call), among: replicasOfKey(memory, call.key) }

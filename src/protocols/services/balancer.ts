@@ -200,7 +200,7 @@ const receiveCall = (state: BalancerState, from: NodeId, call: Call, out: Out): 
   // Ignore a network duplicate of an attempt that was already accepted or refused. Otherwise the balancer could refuse
   // one copy and forward the other, and the client would be told that an attempt had failed when it took effect.
   if (wasAttemptAccepted(disk.admissions, call) || wasAttemptRefused(disk.admissions, call)) {
-    out.note('copy ignored', { op: call.op })
+    out.note(NOTE_TEXTS.copyIgnored, { op: call.op })
     return
   }
   const available = availableBackends(pool, config)

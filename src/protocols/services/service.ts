@@ -300,7 +300,7 @@ const receiveCall = (memory: ServiceMemory, job: WorkQueueJob, out: Out): void =
   // Ignore a network duplicate of an attempt that was already accepted. Otherwise we might refuse the duplicate, and so
   // report a failure for a call that may still succeed.
   if (wasAttemptAccepted(queue.admissions, job.call)) {
-    out.note('copy ignored', { op })
+    out.note(NOTE_TEXTS.copyIgnored, { op })
     return
   }
   const outcome = enqueueJob(queue, config, job)

@@ -192,11 +192,12 @@ const checkFacts = (facts, view, otherView) => {
       expect(returnedUs - invokedUs).toBeLessThan(facts.limitUs)
       expect([spec.deadlineUs, ...effects.map(({ firesUs }) => firesUs - invokedUs)]).toContain(facts.limitUs)
     },
-    recognised: () => expect(secondCopy().some(({ text }) => text?.startsWith('duplicate'))).toBe(true),
+    recognised: () => expect(secondCopy().some(({ text }) => /^(duplicate|copy) /.test(text))).toBe(true),
     ignored: () => expect(secondCopy().filter(({ type }) => type !== 'note')).toEqual([]),
     'answered again': () => expect(secondCopy().map(one => one.message?.to)).toContain(from),
     repeated: () => {
       expect(executions(to, id)).toHaveLength(facts.times)
+      expect(facts.timesInOtherRun).toBeLessThan(facts.times)
       if (facts.hasKeyExpired) expect(notes(to, 'key expired')[0].index).toBeLessThan(executions(to, id)[1].index)
       if (facts.cause) checkFacts(facts.cause, view, otherView)
     },

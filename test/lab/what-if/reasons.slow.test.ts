@@ -5,6 +5,7 @@ import { runToCompletion } from '../../../src/kernel/sliced.ts'
 import { parseChange } from '../../../src/lab/language/change.ts'
 import { resolveLabWithBuiltIns } from '../../../src/lab/tasks/lab-evaluator.ts'
 import { reasonFor } from '../../../src/lab/what-if/reasons/reason-for.ts'
+import { explainSameOutcome } from '../../../src/lab/what-if/released-comparison/same-outcome.ts'
 import { remarksOn } from '../../../src/lab/what-if/remarks.ts'
 import { replayBaseline, replayWithChange } from '../../../src/lab/what-if/replay.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
@@ -49,6 +50,7 @@ const REASONS = {
     'failures/too-late your-turn server.workers=2': "Before, the server's queue of 8 was full",
   },
   'ran out': {
+    'fallacies/reliable graceful-degradation crash(bank)@200 restart(bank)@300': "Before, orders' timeout was 200 ms",
     'fallacies/reliable who-should-ask-again without(pause(bank 800)@0)': "Before, orders' timeout was",
     'challenges/releasing-safely blue-green-deployment n1,n2,n3,n4.processingMs=1000':
       "timeout was 500 ms, and n1's answer took 1.04 s. In all, 88 requests",
@@ -62,10 +64,13 @@ const REASONS = {
     'start/why-distribute your-turn pause(front)@300 resume(front)@800': 'n2 and n3 were up, but still taken for dead',
   },
   absorbed: {
+    'start/why-distribute a-shop-on-television duplicate(shoppers>front#3)@when(sent shoppers>front#3)':
+      'recognised the second copy',
     'cap/misconceptions causal-but-stale drop(n1>n2#2)@when(sent n1>n2#2)': 'n2 tried again at 0.95 s',
     'failures/asymmetric-partition both-together slow(n4 10)@1189.475': 'so it answered without waiting for n4',
   },
   twice: {
+    'fallacies/reliable the-bank-freezes orders.retries=1': '27 times instead of 18',
     'start/one-click one-payment-one-number add(alice charged 30)@1500': "Alice's repeated request had a new key",
     'start/one-click a-slow-answer shop.timeoutMs=2000': "Before, the shop's timeout was 1 s",
   },
@@ -91,10 +96,6 @@ it.each([
     'a copy that moves a logical clock',
     'challenges/logical-clocks one-counter-each duplicate(alice>bob#1)@when(sent alice>bob#1)',
   ],
-  [
-    "a crash that prevents the story's own fault",
-    'fallacies/reliable graceful-degradation crash(bank)@200 restart(bank)@300',
-  ],
 ])('gives no reason for %s', (_, question) => {
   expect(reasonFor(...replaysOf(question))?.text).toBeUndefined()
 })
@@ -112,4 +113,10 @@ it.each([
   ['start/why-distribute a-shop-on-television rush.count=200', [expect.stringContaining('longer rather than busier')]],
 ])('remarks on %s', (question, remarks) => {
   expect(remarksOn(...replaysOf(question))).toEqual(remarks)
+})
+
+it('calls a machine dead only if it stays dead', () => {
+  const remarksFor = change => explainSameOutcome(...replaysOf(`fallacies/backoff the-api-stays-down ${change}`))
+  expect(remarksFor('slow(api 100)@4000')).toContain('That machine is dead by then.')
+  expect(remarksFor('restart(api)@30000')).not.toContain('That machine is dead by then.')
 })

@@ -82,7 +82,11 @@ export const harmlessCopy = (copy: Flight, run: Traffic): Absorbed | undefined =
   if (!copy.handled || !original?.handled) return undefined
   const message = copy.handled.index > original.handled.index ? copy : original
   const notes = message.handled!.effects.flatMap(effect => (effect.type === 'note' ? effect.text : []))
-  if (notes.includes(NOTE_TEXTS.duplicateRecognised) || notes.includes(NOTE_TEXTS.duplicateDropped))
+  if (
+    [NOTE_TEXTS.duplicateRecognised, NOTE_TEXTS.duplicateDropped, NOTE_TEXTS.copyIgnored].some(text =>
+      notes.includes(text),
+    )
+  )
     return { rule, kind: 'recognised', message }
   if (notes.includes(NOTE_TEXTS.applied)) return undefined
   const sent = run.flights.filter(({ trigger }) => trigger === message)

@@ -99,6 +99,7 @@ export type Twice = { readonly rule: 'twice' } & (
       /** The network's copy, or else the second arrival. */
       readonly message: Flight
       readonly times: number
+      readonly timesInOtherRun: number
       readonly hasKeyExpired: boolean
       /** Why the first try was not enough. */
       readonly cause: Stopped | RanOut | undefined

@@ -100,7 +100,7 @@ const STATES = { crash: 'dead', pause: 'frozen', slow: 'slow', cut: 'cut', link:
 const tellPlace = ({ verb, nodes, command }: Fault, lab: Lab): { place: string; during: string } => {
   const isOne =
     'sides' in command
-      ? command.sides.length === 2 && command.sides.flatMap(side => namesOf(lab, side)).length === 2
+      ? command.sides.length === 2 && command.sides.every(side => lab.nodes.some(({ id }) => id === side.join()))
       : nodes.length === 1
   const linkName = isOne ? 'that link' : 'those links'
   return {
@@ -183,7 +183,8 @@ const tellRanOut = (facts: RanOut, lab: Lab): Sentences => {
     deadline: `${nameOf(from, lab)} gave up after`,
   }
   const wait = `${waits[limit]} ${formatUs(limitUs)}`
-  if (tookUs === undefined) return [`${wait}, and no answer came from ${nameOf(to, lab)}`, tellHoldup(holdup, lab)]
+  if (tookUs === undefined)
+    return [`${wait}, and no answer came from ${nameOf(to, lab)} by then`, tellHoldup(holdup, lab)]
   const took = formatUs(tookUs) === formatUs(limitUs) ? 'came just too late' : `took ${formatUs(tookUs)}`
   return [`${wait}, and ${whose(to, lab)} answer ${took}`, tellHoldup(holdup, lab)]
 }
@@ -244,9 +245,10 @@ const tellTwice = (facts: Twice, lab: Lab): Sentences => {
       `${facts.hasKey ? `${request} had a new key` : `${request} looked like any other`}, so ${nameOf(facts.node, lab)} took it for a new one and carried it out too`,
     ]
   }
-  const { message, times, hasKeyExpired, cause } = facts
+  const { message, times, timesInOtherRun, hasKeyExpired, cause } = facts
+  const howOften = timesInOtherRun > 1 ? `${often(times)} instead of ${timesInOtherRun}` : often(times)
   const repeat = isCopy(message) ? 'copy' : 'repeat'
-  const effect = `${nameOf(message.to, lab)} ${hasKeyExpired ? 'had forgotten the key by the time of' : 'did not recognise'} the ${repeat}, and carried out ${requestOf(message, lab)} ${often(times)}`
+  const effect = `${nameOf(message.to, lab)} ${hasKeyExpired ? 'had forgotten the key by the time of' : 'did not recognise'} the ${repeat}, and carried out ${requestOf(message, lab)} ${howOften}`
   return cause ? [`${tellFacts(cause, lab)[0]}, so the request was sent again`, effect] : [effect]
 }
 
@@ -277,7 +279,9 @@ export const tellExplanation = ({ facts, run, alike = [], alikeInOtherRun = [] }
   const contrast =
     run === 'still' || others === 0 ? '' : `, against ${formatWithCommas(others)} ${run === 'now' ? 'before' : 'now'}`
   const count = `in all, ${formatWithCommas(alike.length)} requests failed in this way${contrast}`
-  const sentences = alike.length > 1 ? [second ? `${first}; ${second}` : first, count] : [first, second]
+  // What held up one request of a crowd need not have held up the others.
+  const example = second && facts.kind !== 'late' ? `${first}; ${second}` : first
+  const sentences = alike.length > 1 ? [example, count] : [first, second]
   return sentences
     .flatMap((text, index) => (text ? `${capitalise((index === 0 ? OPENINGS[run] : '') + text)}.` : []))
     .join(' ')

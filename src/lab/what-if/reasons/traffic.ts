@@ -8,7 +8,7 @@ import { timerMeaningIn } from '../../run/timer-meanings.ts'
 import type { Replay } from '../replay.ts'
 
 /** One setting of a timer. `fired` stays undefined if it was cancelled or set again. */
-export interface Countdown {
+interface Countdown {
   readonly node: NodeId
   readonly purpose: TimerPurpose | undefined
   readonly set: TraceEvent

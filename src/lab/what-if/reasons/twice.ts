@@ -19,7 +19,12 @@ const executionsIn = (run: Traffic): ((op: Operation) => readonly Note[]) => {
       .sort((a, b) => b.length - a.length)[0] ?? []
 }
 
-const repeated = (op: Operation, executions: readonly Note[], run: Traffic): Twice | undefined => {
+const repeated = (
+  op: Operation,
+  executions: readonly Note[],
+  timesInOtherRun: number,
+  run: Traffic,
+): Twice | undefined => {
   const { node, event } = executions[0]!
   const flights = run.flightsOf(op.id)
   const arrivals = flights.filter(({ to, handled, info }) => to === node && handled && info.purpose === 'request')
@@ -33,7 +38,7 @@ const repeated = (op: Operation, executions: readonly Note[], run: Traffic): Twi
   )
   const failure = timedOut && !isCopy(message) ? failureOfTry(timedOut, message.sentUs, run) : undefined
   const cause = failure?.rule === 'stopped' || failure?.rule === 'ran out' ? failure : undefined
-  return { rule: 'twice', kind: 'repeated', message, times: executions.length, hasKeyExpired, cause }
+  return { rule: 'twice', kind: 'repeated', message, times: executions.length, timesInOtherRun, hasKeyExpired, cause }
 }
 
 /** About the first request that is carried out repeatedly, and more often than in the other run. */
@@ -42,8 +47,8 @@ export const repeatedRequest = ({ run, other, requests }: Difference): Twice | u
   const repeatsIn = ({ view }: Traffic, executionsOf: typeof ours): number =>
     sum(view.history.map(op => Math.max(0, executionsOf(op).length - 1)))
   if (repeatsIn(run, ours) <= repeatsIn(other, theirs)) return undefined
-  const [op] = requests.find(([op, twin]) => twin && ours(op).length > Math.max(1, theirs(twin).length)) ?? []
-  return op && repeated(op, ours(op), run)
+  const [op, twin] = requests.find(([op, twin]) => twin && ours(op).length > Math.max(1, theirs(twin).length)) ?? []
+  return op && twin && repeated(op, ours(op), theirs(twin).length, run)
 }
 
 /** A person asks for the same thing again, and it is done again. */
