@@ -195,7 +195,7 @@ function* open(origin: WhatIfOrigin, baseline: Baseline, start: WhatIfStart): Sl
   }
   if (!('ask' in start)) return { state: yield* withChangesMade(state, start) }
   const question = questions.find(({ ask }) => ask === start.ask)
-  return question ? { state: openQuestion(state, question, 'watching'), focus: 'stage' } : { state }
+  return question ? { state: { ...openQuestion(state, question, 'watching'), trail: [] }, focus: 'stage' } : { state }
 }
 
 export const openWhatIf = (origin: WhatIfOrigin, baseline: Baseline, start: WhatIfStart = []): WhatIfState => ({

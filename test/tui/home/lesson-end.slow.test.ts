@@ -10,8 +10,8 @@ const ID = 'cap/availability'
 const textOf = trial => trial.rows.join(' ').replace(/\s+/g, ' ')
 const record = (trial, events, lesson = ID) =>
   trial.perform([{ type: 'record', events: events.map(event => ({ lesson, ...event })) }])
-const finish = trial => {
-  trial.openPage(ID, 'your-turn')
+const finish = (trial, id = ID) => {
+  trial.openPage(id, 'your-turn')
   for (let presses = 0; presses < 5 && trial.screen.kind === 'lesson'; presses++) trial.press('enter')
   return trial
 }
@@ -71,7 +71,7 @@ it('enter goes on, backspace back to the page, and esc home', () => {
 })
 
 it('plays its what-if, from which esc comes back', () => {
-  const trial = endAfter().press('down')
+  const trial = finish(new Trial(bundledCourse), 'start/one-click').press('down')
   const [, question] = /› (.*\?)/.exec(trial.rows.join('\n'))
   expect(trial.press('enter').play().screen.kind).toBe('what-if')
   expect(trial.words).toContain(question.replace('What if ', ''))
