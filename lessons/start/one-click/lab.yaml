@@ -33,7 +33,7 @@ panels:
       - { text: Alice has given up, latest: alice.add unknown }
       - { text: Alice has clicked Pay and waits, when: alice invoked }
       - Alice has not clicked Pay yet
-    callerState: "timeout {option shop.timeoutMs}"
+    callerState: ["timeout {knob timeout}", "waits {option shop.timeoutMs}"]
     serverState:
       - { text: "total ${bank.charged}", when: see duplicate-applied, tint: bad }
       - { text: "total ${bank.charged}", tint: strong }

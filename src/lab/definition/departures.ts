@@ -29,3 +29,7 @@ export const hasOutdatedFigure = (template: string, departures: Departures | und
   if (!departures?.figures) return false
   return (departures.figures === 'all' ? FIGURE : DURATION).test(template.replace(/\{[^{}]*\}/g, ' '))
 }
+
+/** A price in a panel's title is that of the story's requests, which no number and no fault alters. */
+export const isOutdatedTitle = (title: string, departures: Departures | undefined): boolean =>
+  hasOutdatedFigure(departures?.verbs.every(isFault) ? title.replace(/\$[\d.,]+/g, '') : title, departures)

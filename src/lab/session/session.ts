@@ -1,7 +1,7 @@
 import { isAwaitingReply } from '../../kernel/operation.ts'
 import { runToCompletion, type Sliced } from '../../kernel/sliced.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
-import { hasOutdatedFigure } from '../definition/departures.ts'
+import { isOutdatedTitle } from '../definition/departures.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { CommandTiming, RunPosition, ScheduledCommand } from '../language/command.ts'
 import type { PanelPageContext } from '../panels/data-source.ts'
@@ -95,7 +95,7 @@ export class LabSession extends RunView {
     const picture = panelDataSourcesOf(this.lab)
       .get(panel)
       ?.picture(this, pageContext, this.panelStates.get(panel), lastTryState)
-    return picture && hasOutdatedFigure(picture.title, this.lab.departures)
+    return picture && isOutdatedTitle(picture.title, this.lab.departures)
       ? { ...picture, title: 'the changed run' }
       : picture
   }

@@ -64,7 +64,7 @@ const storyContextOf = (
   history: StoryContext['history'],
 ): StoryContext => ({
   history,
-  isWhatIf: lab.departures !== undefined,
+  isWhatIf: lab.isWhatIf === true,
   nameOf: node => storyNameOf(lab, node),
   crowdMemberOf: (client, request) => {
     const crowd = lab.crowds.get(client)

@@ -1,5 +1,6 @@
 import { groupBy } from '../../kernel/group-by.ts'
 import { memoizeWeakly } from '../../kernel/memoize-last.ts'
+import { sum } from '../../kernel/sum.ts'
 import { formatScheduledCommand } from '../language/script-text.ts'
 import { MAX_STORY_ENTRIES, type StoryLine } from '../story/story.ts'
 import { eventsOfLine, lineOfEvents, repeatKeyOf, sumUpRepeats, type ToldEvent } from '../story/story-lines.ts'
@@ -67,7 +68,9 @@ const newLinesOf = (lines: readonly StoryLine[], before: Replay, after: Replay):
     ({ atUs }) => atUs > before.view.nowUs && atUs <= after.view.nowUs,
   )
   const merelyGoesOn = ({ line, key }: ToldEvent): boolean =>
-    line.kind === 'machine' && line.atUs > before.view.nowUs && (oldEvents.get(key)?.length ?? 0) > 2
+    line.kind === 'machine' &&
+    (line.end ?? line).atUs > before.view.nowUs &&
+    sum(oldEvents.get(key)?.map(({ times }) => times) ?? []) > 2
   const events = unmatchedEvents(others, [...storyOf(before), ...dueAnyway])
   return new Set([
     ...lines.filter(line => isAdded(line, after)),
@@ -82,7 +85,7 @@ const goneLinesOf = memoizeWeakly((before: Replay) =>
     const mayBeUntold = ({ name, line }: ToldEvent): boolean =>
       after.lab.story[name] === '' ||
       silenced.some(key => key === name || key.endsWith(` ${name}`)) ||
-      ((line.isBelated || line.good || name === 'diverged') && after.view.faulty)
+      (after.view.faulty && (line.isBelated ? !after.view.areOnlyClocksFaulty : line.good || name === 'diverged'))
     const events = unmatchedEvents(
       storyOf(before),
       storyOf(after).filter(line => !isAdded(line, after)),

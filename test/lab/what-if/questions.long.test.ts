@@ -6,9 +6,13 @@ import { runToCompletion } from '../../../src/kernel/sliced.ts'
 import { resolveLabWithBuiltIns } from '../../../src/lab/tasks/lab-evaluator.ts'
 import { replayBaseline } from '../../../src/lab/what-if/replay.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
+import { sample } from '../../support/sample.ts'
 import { problemsOnOtherSeeds } from './other-seeds.ts'
 
-it.each(allLessons(bundledCourse.index).map(({ id }) => id))('the reasons of %s hold, on other seeds too', id => {
+const ids = allLessons(bundledCourse.index).map(({ id }) => id)
+
+// `lesson check` plays the questions of all lessons on their own seeds.
+it.each(sample(ids, 4))('the reasons of %s hold, on other seeds too', id => {
   const lesson = bundledCourse.lesson(id)
   const labs = [lesson.lab, lesson.puzzle ?? []].flat().map(lab => resolveLabWithBuiltIns(lab))
   expect(labs.flatMap(lab => whatIfErrors(lesson, lab))).toEqual([])

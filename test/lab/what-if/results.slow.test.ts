@@ -135,6 +135,13 @@ describe('the story', () => {
     expect(differences(AP_HOTEL, 'crash(n3)@1900')).toEqual(['new: n3 crashes'])
   })
 
+  it.each([
+    ['cap/cp-or-ap only-if-it-is-still-free', 'clock(n1 stepMs=1)@7000'],
+    ['fallacies/backoff exponential-backoff', 'clock(api stepMs=1)@12000'],
+  ])('of %s differs in nothing else after the harmless %s', (place, change) => {
+    expect(differences(place, change)).toEqual([expect.stringContaining('clock')])
+  })
+
   it('never drops a new finding', () => {
     const essential = ask(AP_HOTEL, 'clock(n1 stepMs=1000)@450').story.filter(({ isEssential }) => isEssential)
     expect(essential.map(({ line }) => line.text)).toContainEqual(

@@ -111,3 +111,8 @@ it.each([
   const screens = trial.rows.join('\n') + trial.send({ type: 'resize', size: { columns: 120, rows: 40 } }).words
   expect(screens + (change && (await compared(lesson, page, change)))).not.toMatch(claim)
 })
+
+it('keeps a price in the title, and shows a changed timeout whole', () => {
+  const screen = answeredScreen('start/one-click', 'alice-pays', 'shop.retries=0 shop.timeoutMs=250')
+  expect(screen).toMatch(/a ticket for \$30.*╰ ?waits 250 ms/s)
+})

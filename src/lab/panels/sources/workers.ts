@@ -90,7 +90,7 @@ export const createWorkersDataSource: PanelDataSourceFactory<PanelDefinitionOf<'
       const pastPeak = busy === 0 && run.haveWorkloadsFinished ? peak : undefined
       // Nobody has watched a what-if play, so its past in the workers' rows would be taken for the present.
       const drawnPeak = run.lab.departures ? undefined : pastPeak
-      const summary = drawnPeak ? 'all done' : pastPeak && `at most ${pastPeak.count} waited for ${pastPeak.target}`
+      const summary = drawnPeak ? 'all done' : pastPeak && `up to ${pastPeak.count} waited for ${pastPeak.target}`
       return {
         title,
         aside: aside(run, pageContext)?.text ?? summary ?? `workers busy: ${busy} of ${workerPool.workers.length}`,
