@@ -13,6 +13,7 @@ import {
 } from 'yaml'
 import * as z from 'zod'
 import { hasCjk, jointBetweenLines } from '../kernel/cjk.ts'
+import { withArticle } from '../kernel/plural.ts'
 import { reservedNameMessage } from '../kernel/reserved-name.ts'
 import { formatSuggestion } from '../kernel/suggestion.ts'
 import { ContentError } from './content-error.ts'
@@ -284,5 +285,3 @@ export const describeIssue = (issue: z.core.$ZodIssue): string => {
       return `${name}: ${issue.message}`
   }
 }
-
-const withArticle = (type: string): string => (/^[aeiou]/.test(type) ? `an ${type}` : `a ${type}`)

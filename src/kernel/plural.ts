@@ -15,3 +15,7 @@ export const formatAmount = (amount: string, unit: string): string => {
     amount === '1' && /^[a-z]{3,}s$/.test(unit) ? unit.replace(/ies$/, 'y').replace(/(?<!s)s$/, '') : unit
   return `${amount} ${singular}`.trim()
 }
+
+/** `an article`, `an upload`, `a user`. Spelling is only a guide to the sound, so a rare word can get the wrong one. */
+export const withArticle = (noun: string): string =>
+  `${/^(?!eu|one|uni|url|us[aeu]|uu)([aeiou]|hour|sms)/i.test(noun) ? 'an' : 'a'} ${noun}`

@@ -216,7 +216,7 @@ const undo = ({ offer, step, set }: Context): Option | Refusal => {
   if (step.verb === 'read') return { whyNot: 'A read leaves nothing behind to undo.' }
   if (name === undefined) return { whyNot: `Nothing can take back the ${step.verb === 'enqueue' ? 'job' : step.name}.` }
   return {
-    about: `A ${name} takes this step back (a saga) if a later step fails or is declined. In a job, a failure starts it only on the last delivery.`,
+    about: `The ${name} takes this step back (a saga) if a later step fails or is declined. In a job, a failure starts it only on the last delivery.`,
     ...yesOrNo(step.definition.undo !== undefined, isOn => set({ undo: isOn ? name : null }), {
       price: offer.prices.undo,
       drawback: `An undo is no rollback: others can see the ${step.name} before its ${name}. It can also follow a timeout at a step that has worked.`,

@@ -2,17 +2,15 @@
 
 import { revise } from '../../design/changing/apply-changes.ts'
 import { candidatesFor } from '../../design/changing/candidates.ts'
-import { deferredStepsOf, isClumsy, needsOfChange, twinsOf } from '../../design/changing/compare-plans.ts'
+import { needsOfChange, twinsOf } from '../../design/changing/compare-plans.ts'
 import type { Candidate } from '../../design/changing/tactic.ts'
-import { unusedPartsOf } from '../../design/explaining/assumptions.ts'
 import { type Example, isUndecided } from '../../design/explaining/day-result.ts'
 import { struckRequestsOf } from '../../design/faults/aimed-faults.ts'
 import { deriveDays } from '../../design/faults/derived-days.ts'
-import { type Lapses, noteLapses } from '../../design/judging/lapses.ts'
+import { type Lapse, type Lapses, noteLapses } from '../../design/judging/lapses.ts'
 import type { DataPromise } from '../../design/reading/demands.ts'
-import { type Plan, partOf, type Step } from '../../design/reading/plan.ts'
+import { type Plan, partOf } from '../../design/reading/plan.ts'
 import { planOf } from '../../design/reading/resolve-plan.ts'
-import type { Design } from '../../design/reading/schema.ts'
 import { designErrorsOf } from '../../design/reading/validate-design.ts'
 import { ContentError } from '../../files/content-error.ts'
 import { valueAt } from '../../kernel/fields-of.ts'
@@ -35,8 +33,6 @@ export interface SideEffect {
 
 export interface Cure extends Patched {
   readonly says: string
-  /** The steps that now come after the client's OK. */
-  readonly deferred: readonly Step[]
   /** What it takes of real products. */
   readonly needs: readonly string[]
   /** The days of lost disks that the file puts up with, and that can now leave more half done. */
@@ -52,17 +48,21 @@ export interface Rest {
   readonly lingers: boolean
 }
 
+/** Why a change was turned down. `known` is the finding that has this breach already, on other days. */
+export type Damage =
+  | Lapse
+  | {
+      readonly kind: 'breach'
+      readonly promise: DataPromise
+      readonly day: string
+      readonly known: Finding | undefined
+    }
+
 export type Remedy =
   | { readonly outcome: 'found'; readonly cure: Cure; readonly rest: Rest }
   /** The remedy of another finding, counted from 0, removes this one too. */
   | { readonly outcome: 'shared'; readonly finding: number; readonly rest: Rest }
-  /** Of those `tried`, the `harmful` ones were turned down for harm to the data, such as more of `worsened`. */
-  | {
-      readonly outcome: 'none'
-      readonly tried: readonly string[]
-      readonly harmful: readonly string[]
-      readonly worsened?: Finding | undefined
-    }
+  | { readonly outcome: 'none'; readonly tried: readonly Pick<Trial, 'says' | 'damage'>[] }
 
 /** A changed design, with as much of its review as has been needed so far. */
 interface Trial extends Omit<Cure, 'sideEffects'> {
@@ -70,9 +70,7 @@ interface Trial extends Omit<Cure, 'sideEffects'> {
   readonly days: Map<string, ReviewedDay>
   /** The kinds of request that no promise has faults aimed at, and that the change touches. */
   readonly unstruck: string[]
-  isHarmful: boolean
-  /** Set if all the harm that has been seen is more of this finding. */
-  worsens?: Finding | undefined
+  damage: Damage | null
 }
 
 interface Review {
@@ -98,40 +96,31 @@ const touchedRequestsOf = (before: Plan, after: Plan): readonly string[] => {
   })
 }
 
-/** A queue that has lost its last job goes, and so do its workers. */
-const withoutOrphans = (before: Design, after: Design): Design => {
-  const [wasUnused, isUnused] = [before, after].map(design => unusedPartsOf(planOf(design)).map(({ name }) => name))
-  const kept = Object.entries(after.parts).filter(([name]) => wasUnused?.includes(name) || !isUnused?.includes(name))
-  return { ...after, parts: Object.fromEntries(kept) }
-}
-
-/** Null if the changes do nothing, or leave a design that is clumsy or not legal. */
+/** Null if the changes do nothing, or leave a design that is not legal. */
 const trialOf = (own: OwnDesign, { says, changes, isLastResort = false }: Candidate): Trial | null => {
   const { file, peak, written } = own
   try {
-    const { design: revised, origins } = revise(written, changes)
-    if (isSameJson(written as Json, revised as Json) || designErrorsOf(revised).length > 0) return null
-    const design = withoutOrphans(written, revised)
+    const { design, origins } = revise(written, changes)
+    if (isSameJson(written as Json, design as Json) || designErrorsOf(design).length > 0) return null
     const [before, after] = [planOf(written), planOf(design)]
     const twins = twinsOf(before, after, ({ path }) => origins.get(valueAt(design, path)))
-    if (isClumsy(before, after, twins)) return null
     // A file may not accept a day that it no longer has.
     const titles = [...after.parts.keys(), ...deriveDays(after, peak).map(day => day.title)]
     const tidied = <Owner extends { readonly accepted?: readonly string[] }>(owner: Owner): Owner =>
       owner.accepted ? { ...owner, accepted: owner.accepted.filter(day => titles.includes(day)) } : owner
     const patched = own.patchedTo(tidied({ ...file, ...design, promises: own.promises.map(tidied) }), origins)
+    if (!isSameJson(patched.own.written as Json, design as Json)) return null
     const struck = struckRequestsOf(after, own.promises)
     return {
       ...patched,
       own: { ...patched.own, promises: own.promises },
       says,
       isLastResort,
-      deferred: deferredStepsOf(twins),
       needs: needsOfChange(before, after, twins),
       losses: new Set(),
       days: new Map(),
       unstruck: touchedRequestsOf(before, after).filter(request => !struck.includes(request)),
-      isHarmful: false,
+      damage: null,
     }
   } catch (error) {
     if (error instanceof LabError || error instanceof ContentError) return null
@@ -148,7 +137,7 @@ const trialsFor = (own: OwnDesign, findings: readonly [Finding, ...Finding[]]): 
   })
   const trials = new Map<string, Trial>()
   for (const candidate of candidatesFor(findings[0].example.mechanism, ...problems)) {
-    const trial = trials.size < MAX_CANDIDATES ? trialOf(own, candidate) : null
+    const trial = trials.size < MAX_CANDIDATES || candidate.isLastResort ? trialOf(own, candidate) : null
     if (trial && !trials.has(trial.patch)) trials.set(trial.patch, trial)
   }
   return [...trials.values()]
@@ -164,8 +153,7 @@ const noteNewBreaches = ({ days, findings }: Review, trial: Trial, { id, result 
       ({ key, promises }) => key === keyOfFinding(trial.own, example) && promises.includes(promise),
     )
     if (known && (before?.broken.includes(promise) ?? true)) continue
-    trial.worsens = trial.isHarmful && !trial.worsens ? undefined : known
-    trial.isHarmful = true
+    trial.damage ??= { kind: 'breach', promise, day: id, known }
   }
 }
 
@@ -175,8 +163,8 @@ function* weigh({ own, days, baseline }: Search, trial: Trial, lapses: Lapses, d
     own.promises.some(({ accepted }) => accepted?.includes(loss)) ||
     days.some(({ id, broken }) => id === loss && broken.length > 0)
   for (const [key, lapse] of lapses) {
-    if (trial.isHarmful || (yield* baseline.has(key, lapse, dayId))) continue
-    trial.isHarmful = lapse.kind === 'repeat' || lapse.losses.length === 0 || !lapse.losses.every(isPutUpWith)
+    if (trial.damage || (yield* baseline.has(key, lapse, dayId))) continue
+    if (lapse.kind === 'repeat' || lapse.losses.length === 0 || !lapse.losses.every(isPutUpWith)) trial.damage = lapse
     for (const loss of lapse.losses) trial.losses.add(loss)
   }
 }
@@ -211,7 +199,7 @@ function* isGoneFromItsDays(search: Search, trial: Trial, finding: Finding): Sli
     dayIdsOf(trial.own).includes(id),
   )
   const fails = (day: ReviewedDay | undefined): boolean =>
-    trial.isHarmful || (day !== undefined && persistsIn(search, trial, finding, day))
+    trial.damage !== null || (day !== undefined && persistsIn(search, trial, finding, day))
   for (let open = ids; open.length > 0; open = open.filter(id => !trial.days.get(id)?.isComplete))
     for (const id of open) {
       const known = trial.days.get(id)
@@ -225,11 +213,11 @@ function* removesSafely(search: Search, trial: Trial, finding: Finding): Sliced<
   if (!(yield* isGoneFromItsDays(search, trial, finding))) return false
   for (const request of trial.unstruck.splice(0)) {
     const lapses: Lapses = new Map()
-    if (!trial.isHarmful) yield* noteAimedLapses(trial.own, request, lapses)
+    if (!trial.damage) yield* noteAimedLapses(trial.own, request, lapses)
     yield* weigh(search, trial, lapses)
   }
   for (const id of dayIdsOf(trial.own).toSorted((a, b) => Number(b === AIMED_DAY_ID) - Number(a === AIMED_DAY_ID))) {
-    if (trial.isHarmful) return false
+    if (trial.damage) return false
     const day = trial.days.get(id) ?? (yield* runOnceMore(search, trial, id))
     const isBack =
       finding.kind === 'breach'
@@ -238,7 +226,7 @@ function* removesSafely(search: Search, trial: Trial, finding: Finding): Sliced<
           day.result.examples.some(example => keyOfFinding(trial.own, example) === finding.key)
     if (isBack) return false
   }
-  return !trial.isHarmful
+  return !trial.damage
 }
 
 const sideEffectsOf = ({ days }: Review, trial: Trial): readonly SideEffect[] => {
@@ -273,7 +261,7 @@ const costOf = (review: Review, trial: Trial): number =>
 /** The first that has no side effects, or else the one with the fewest. */
 function* bestOf(search: Search, trials: readonly Trial[], finding: Finding): Sliced<Trial | undefined> {
   let best: Trial | undefined
-  for (const trial of trials) {
+  for (const trial of trials.toSorted((a, b) => Number(a.isLastResort) - Number(b.isLastResort))) {
     if ((best && trial.isLastResort) || !(yield* removesSafely(search, trial, finding))) continue
     if (best === undefined || costOf(search, trial) < costOf(search, best)) best = trial
     if (costOf(search, best) === 0) break
@@ -314,22 +302,19 @@ export function* findRemedies(
         ? trial
         : [],
     )
-    const best = yield* bestOf(search, [...new Set([...akin, ...joint, ...suited, ...owners.keys()])], finding)
+    // The key from another remedy would make an early redelivery harmless, but leave the timeout too short.
+    const preferred = finding.example.mechanism === 'early-redelivery' ? [] : akin
+    const best = yield* bestOf(search, [...new Set([...preferred, ...joint, ...suited, ...owners.keys()])], finding)
     if (best === undefined)
-      remedies.push({
-        outcome: 'none',
-        tried: suited.map(({ says }) => says),
-        harmful: suited.flatMap(({ says, isHarmful }) => (isHarmful ? says : [])),
-        worsened: suited.find(({ worsens }) => worsens && worsens !== finding)?.worsens,
-      })
+      remedies.push({ outcome: 'none', tried: suited.map(({ says, damage }) => ({ says, damage })) })
     else if (owners.has(best))
       remedies.push({ outcome: 'shared', finding: owners.get(best) as number, rest: restOf(best, finding) })
     else {
-      const { says, own, patch, difference, deferred, needs, losses } = best
+      const { says, own, patch, difference, isApplicable, needs, losses } = best
       remedies.push({
         outcome: 'found',
         rest: restOf(best, finding),
-        cure: { says, own, patch, difference, deferred, needs, losses, sideEffects: sideEffectsOf(review, best) },
+        cure: { says, own, patch, difference, isApplicable, needs, losses, sideEffects: sideEffectsOf(review, best) },
       })
       owners.set(best, index)
     }

@@ -20,7 +20,7 @@ const HASH_IN_TEXT = new RegExp(
   'gm',
 )
 
-export const withHashes = (text: string): string => text.replaceAll(HASH, '#')
+const withHashes = (text: string): string => text.replaceAll(HASH, '#')
 
 /** No name begins with a digit, so `"4"` and `99 %` can only be numbers. */
 export const asMeant = (value: unknown, key = ''): unknown => {
@@ -45,11 +45,11 @@ const requireDesign = ({ value, locate }: YamlFile): void => {
   throw new ContentError(locate([]), `${what}; start a design with "netsplit design new FILE"`)
 }
 
-/** Every line keeps its number, so a code fence becomes an empty line. */
+/** Every character keeps its position, so a code fence becomes a blank line. */
 export const plainYamlOf = (text: string): string =>
   text
     .replaceAll('\u00a0', ' ')
-    .replace(/^```\w* *$/gm, '')
+    .replace(/^```\w* *$/gm, fence => ' '.repeat(fence.length))
     .replace(/(?<=\n)---(?=\s*$)/, '')
     .replace(HASH_IN_TEXT, words => words.replaceAll('#', HASH))
 

@@ -30,6 +30,8 @@ export interface Patched {
   readonly patch: string
   /** Its lines, without the names of the file. */
   readonly difference: readonly string[]
+  /** False for a file in UTF-16, or with lines that end in a lone CR. Its patch is for the text as it was read. */
+  readonly isApplicable: boolean
 }
 
 /** Every kind of promise meets every aimed fault that could break it. */

@@ -1,5 +1,5 @@
 import { basename, dirname } from 'node:path'
-import { FILE_HEADERS_ONLY, formatPatch, structuredPatch } from 'diff'
+import { createTwoFilesPatch, diffArrays, FILE_HEADERS_ONLY } from 'diff'
 import { ContentError, ContentErrors } from '../../files/content-error.ts'
 import { MAX_FILE_BYTES, readContentFile, type TextFile } from '../../files/read-content-file.ts'
 import { readUserFile, UnreadableFileError } from '../../files/read-file.ts'
@@ -15,28 +15,32 @@ interface DesignText extends TextFile {
   readonly saved?: string
 }
 
-const CONTEXT_LINES = 1
+const PATCH_OPTIONS = { context: 3, headerOptions: FILE_HEADERS_ONLY }
 
-const patchOf = ({ file, text, saved = text }: DesignText, lines: readonly (string | number)[]): Patched => {
-  const read = text.split('\n')
-  // No patch applies to UTF-16, or to lines that end in a lone CR, so those get one for the text as it was read.
-  const isPatchable = !saved.includes('\0') && saved.split('\n').length === read.length
-  const before = isPatchable ? saved.split('\n') : read
-  const end = before[0]?.endsWith('\r') ? '\r' : ''
-  const after = lines.map(line => (typeof line === 'string' ? line + end : before[line]))
-  const name = basename(file)
-  const patch = structuredPatch(`a/${name}`, `b/${name}`, before.join('\n'), after.join('\n'), undefined, undefined, {
-    context: CONTEXT_LINES,
+const linesOf = (text: string): string[] => text.split(/(?<=\n)/)
+
+/** Gives `changed` the byte order mark and the line endings of `saved`, even if those are mixed. */
+const savedLike = (saved: string, text: string, changed: string): string => {
+  const mark = saved.startsWith('\ufeff') ? '\ufeff' : ''
+  const oldLines = linesOf(saved.slice(mark.length))
+  const ending = oldLines[0]?.endsWith('\r\n') ? '\r\n' : '\n'
+  const lines = diffArrays(linesOf(text), linesOf(changed)).flatMap(({ added, removed, value, count }) => {
+    if (added) return value.map(line => line.replace('\n', ending))
+    const old = oldLines.splice(0, count)
+    return removed ? [] : old
   })
-  const formatted = formatPatch(patch, FILE_HEADERS_ONLY)
-  return {
-    own: parseOwnDesign({ file, text: lines.map(line => (typeof line === 'string' ? line : read[line])).join('\n') }),
-    patch: formatted,
-    difference: formatted
-      .replace(/[\r\ufeff]/g, '')
-      .split('\n')
-      .slice(2, -1),
-  }
+  return mark + lines.join('')
+}
+
+const patchOf = ({ file, text, saved = text }: DesignText, changed: string): Patched => {
+  const isApplicable = !saved.includes('\0') && !/\r(?!\n)/.test(saved)
+  const [before, after] = isApplicable ? [saved, savedLike(saved, text, changed)] : [text, changed]
+  const name = basename(file)
+  // `patch` takes a space for the end of the name, unless a tab follows it. An empty header gives that tab.
+  const header = name.includes(' ') ? '' : undefined
+  const patch = createTwoFilesPatch(`a/${name}`, `b/${name}`, before, after, header, header, PATCH_OPTIONS)
+  const lines = patch.replace(/[\r\ufeff]/g, '').split('\n')
+  return { own: parseOwnDesign({ file, text: changed }), patch, difference: lines.slice(2, -1), isApplicable }
 }
 
 /** Throws ContentError, with all that is wrong. */

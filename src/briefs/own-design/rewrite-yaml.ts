@@ -1,197 +1,108 @@
-// Writes a changed design back into its file. `yaml` keeps the comments and the quoting, but lays out every line anew,
-// so the lines that a change does not touch are taken from the file itself.
+// Writes a changed design back into its file: compares the two values, and makes one edit for each difference.
 import { diffArrays } from 'diff'
-import {
-  type Document,
-  isCollection,
-  isMap,
-  isNode,
-  isScalar,
-  isSeq,
-  type Node,
-  parseDocument,
-  type ToStringOptions,
-  visit,
-  YAMLMap,
-  YAMLSeq,
-} from 'yaml'
+import { stringify } from 'yaml'
 import type { Revision } from '../../design/changing/apply-changes.ts'
 import { fieldsOf, valueAt } from '../../kernel/fields-of.ts'
 import { isSameJson, type Json } from '../../kernel/json.ts'
-import { asMeant, plainYamlOf, withHashes } from './forgiving-yaml.ts'
+import type { DefinitionPath as Path } from '../../lab/definition/lab-error.ts'
+import { copyEntry, hang, insertEntry, isFlow, keysAt, removeEntry, replaceValue, unfold } from './yaml-edits.ts'
 
-interface Layout extends ToStringOptions {
-  /** `yaml` pads lists as it pads maps, which few people do. */
-  readonly padsLists: boolean
+/** The habits of a file, which new text follows. */
+const styleOf = (text: string) => ({
+  isJson: /^\s*\{\s*"/.test(text),
+  hasUnits: /Ms:\s\d+ ?(s|min|h)\b/.test(text),
+  padding: /\{\w/.test(text) ? '' : ' ',
+  dash: /^ *(- +)/m.exec(text)?.[1] ?? '- ',
+  listIndent: /^( *)steps:.*\n\1( *)[-#]/m.exec(text)?.[2] ?? '  ',
+})
+
+/** The file before any edit. */
+interface Original {
+  readonly text: string
+  readonly value: object
+  readonly origins: Revision['origins']
+  readonly style: ReturnType<typeof styleOf>
 }
 
-const PADDINGS = [
-  { flowCollectionPadding: true, padsLists: false },
-  { flowCollectionPadding: false, padsLists: false },
-  { flowCollectionPadding: true, padsLists: true },
-]
+const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
 
-const LAYOUTS: readonly Layout[] = [2, 4, 3].flatMap(indent =>
-  [true, false].flatMap(indentSeq => PADDINGS.map(padding => ({ indent, indentSeq, lineWidth: 0, ...padding }))),
-)
+/** A step that was written with a dash keeps it, so whatever holds that step cannot be in brackets. */
+const needsBlock = (original: Original, value: unknown): boolean =>
+  isObject(value) &&
+  Object.values(value).some(child => {
+    const path = original.origins.get(child)
+    return (path !== undefined && !isFlow(original.text, path.slice(0, -1))) || needsBlock(original, child)
+  })
 
-/** The first group is quoted text or a comment, which has to be skipped. */
-const PADDING_OF_LIST = /("[^"\n]*"|'[^'\n]*'|#.*)|(?<=\[) |(?<=\S) (?=\])/g
-
-const yamlOf = (document: Document, layout: Layout): string => {
-  const text = document.toString(layout)
-  return layout.padsLists ? text : text.replace(PADDING_OF_LIST, '$1')
-}
-
-const isNested = (value: unknown): boolean =>
-  Object.values(fieldsOf(value)).some(
-    field => typeof field === 'object' && Object.values(fieldsOf(field)).some(item => typeof item === 'object'),
+const printValue = (original: Original, value: unknown, key = ''): string => {
+  const { isJson, hasUnits, padding } = original.style
+  if (hasUnits && key.endsWith('Ms') && Number(value) % 1000 === 0) return `${Number(value) / 1000}s`
+  if (!isObject(value)) return isJson ? JSON.stringify(value) : stringify(value).trimEnd()
+  const entries = Object.entries(value).map(([name, child]) =>
+    Array.isArray(value) ? printItem(original, child) : printPair(original, name, child),
   )
-
-/** Each node, with those around it. */
-const nodesOf = (document: Document): ReadonlyMap<Node, readonly unknown[]> => {
-  const nodes = new Map<Node, readonly unknown[]>()
-  visit(document, { Node: (_, node, ancestors) => void nodes.set(node, ancestors) })
-  return nodes
+  if (needsBlock(original, value)) return entries.join('\n')
+  return Array.isArray(value) ? `[${entries.join(', ')}]` : `{${padding}${entries.join(', ')}${padding}}`
 }
 
-/** The comment of something that is gone moves to what held it. */
-const keepComments = (document: Document, before: ReturnType<typeof nodesOf>): void => {
-  const left = nodesOf(document)
-  for (const [node, ancestors] of before) {
-    const isLost = !left.has(node) && (node.comment || node.commentBefore)
-    const heir = isLost && ancestors.filter(isNode).findLast(each => left.has(each))
-    if (heir) heir.commentBefore = [heir.commentBefore, node.commentBefore, node.comment].filter(Boolean).join('\n')
-  }
+const printPair = (original: Original, key: string, value: unknown): string => {
+  const [name, printed] = [printValue(original, key), printValue(original, value, key)]
+  return needsBlock(original, value) ? hang(`${name}:\n${printed}`, original.style.listIndent) : `${name}: ${printed}`
 }
 
-const withUnit = (ms: number): string | number => {
-  if (ms > 60_000 && ms % 60_000 === 0) return `${ms / 60_000}min`
-  return ms >= 1000 && ms % 100 === 0 ? `${ms / 1000}s` : ms
+/** A step that has moved is edited where it stood, and copied from there. */
+const printItem = (original: Original, item: unknown): string => {
+  const path = original.origins.get(item)
+  if (path !== undefined) {
+    const edited = update(original, original.text, path, valueAt(original.value, path), item)
+    return copyEntry(edited, path.slice(0, -1), Number(path.at(-1)))
+  }
+  const [{ dash }, printed] = [original.style, printValue(original, item)]
+  return needsBlock(original, item) ? dash + hang(printed, ' '.repeat(dash.length)) : printed
 }
 
-/** `before` is the document's value as it was read, and `after` what it is to become. */
-const edit = (document: Document, before: object, after: object, origins: Revision['origins']): void => {
-  const original = nodesOf(document)
-  const written = new Map(
-    [...origins].map(([step, path]) => [step, { node: document.getIn(path, true), old: valueAt(before, path) }]),
-  )
-  const nodes = [...original.keys()]
-  const hasFlowMaps = nodes.some(node => isMap(node) && node.flow)
-  const hasUnits = nodes.some(node => isScalar(node) && /^\d+ ?(s|min|h)$/.test(String(node.value)))
-  const listFor = (value: readonly unknown[], node: unknown, old: unknown): YAMLSeq => {
-    const list = isSeq(node) ? node : Object.assign(new YAMLSeq(), { flow: !isNested({ value }) })
-    const [items, olds] = [list.items, Object.values(fieldsOf(old))]
-    // A step is known by its origin, a promise by its sentence, and a name by itself.
-    list.items = value.map(item => {
-      const at = olds.findIndex(each => (fieldsOf(each).says ?? each) === (fieldsOf(item).says ?? item))
-      const origin = written.get(item) ?? { node: items[at], old: olds[at] }
-      return nodeFor(item, origin.node, origin.old)
-    })
-    if (list.items.some(item => isCollection(item) && !item.flow)) list.flow = false
-    return list
+const updateMap = (original: Original, text: string, path: Path, before: object, after: object): string => {
+  let edited = text
+  for (const key of new Set([...Object.keys(after), ...Object.keys(before)])) {
+    const [old, value] = [fieldsOf(before)[key], fieldsOf(after)[key]]
+    if (isSameJson(old as Json, value as Json)) continue
+    const keys = keysAt(edited, path)
+    // An option reads best above the steps that it applies to.
+    const index = keys.indexOf('steps') > 0 ? keys.indexOf('steps') : keys.length
+    if (!keys.includes(key)) edited = insertEntry(edited, path, index, printPair(original, key, value))
+    else if (value === undefined || isSameJson(value as Json, [])) edited = removeEntry(edited, path, keys.indexOf(key))
+    else edited = update(original, edited, [...path, key], old, value)
   }
-  const mapFor = (value: object, node: unknown, old: unknown): YAMLMap => {
-    const map = isMap(node) ? node : Object.assign(new YAMLMap(), { flow: hasFlowMaps && !isNested(value) })
-    for (const key of Object.keys(fieldsOf(old))) if (!(key in value)) map.delete(key)
-    for (const [key, field] of Object.entries(value)) {
-      // That includes the defaults which the reader has filled in.
-      if (isSameJson(fieldsOf(old)[key] as Json, field)) continue
-      const next = nodeFor(field, map.get(key, true), fieldsOf(old)[key], key)
-      // An option reads best above the steps that it applies to.
-      const stepsAt = map.items.findIndex(pair => ['steps', 'otherwise'].includes(String(pair.key)))
-      if (map.has(key) || stepsAt < 1 || !isScalar(next)) map.set(map.has(key) ? key : document.createNode(key), next)
-      else map.items.splice(stepsAt, 0, document.createPair(key, next))
-    }
-    return map
-  }
-  const nodeFor = (value: unknown, node: unknown, old: unknown, key = ''): unknown => {
-    if (node !== undefined && isSameJson(old as Json, value as Json)) return node
-    if (Array.isArray(value)) return listFor(value, node, old)
-    if (typeof value === 'object' && value !== null) return mapFor(value, node, old)
-    const scalar = hasUnits && key.endsWith('Ms') ? withUnit(Number(value)) : value
-    return isScalar(node)
-      ? Object.assign(node, { value: scalar, source: undefined, type: undefined })
-      : document.createNode(scalar)
-  }
-  nodeFor(after, document.contents, before)
-  keepComments(document, original)
+  return edited
 }
 
-/** Lines that differ only in their layout count as the same. */
-const essenceOf = (line: string): string => line.replace(/\s/g, '').replace(/,$/, '')
-
-/** Carries the change from `before` to `after` over to `own`, which is `before` in another layout. */
-const carryOver = (
-  own: readonly string[],
-  before: readonly string[],
-  after: readonly string[],
-): readonly (string | number)[] => {
-  // What becomes of each line of `before`. New lines go with the line above them.
-  const fates = before.map((): string[] => [])
-  let at = 0
-  for (const { added, removed, value } of diffArrays([...before], [...after]))
-    if (added) fates[Math.max(0, at - 1)]?.push(...value)
-    else for (const line of value) fates[at++]?.push(...(removed ? [] : [line]))
-  const lines: (string | number)[] = []
-  let [ownAt, beforeAt] = [0, 0]
-  const take = (ownCount: number, beforeCount: number): void => {
-    const numbers = Array.from({ length: ownCount }, () => ownAt++)
-    const old = before.slice(beforeAt, beforeAt + beforeCount)
-    const next = fates.slice(beforeAt, beforeAt + beforeCount).flat()
-    const isKept = old.every((line, index) => line === next[index])
-    lines.push(
-      ...(isKept
-        ? [...numbers, ...next.slice(old.length)]
-        : [...next, ...numbers.filter(number => own[number] === '')]),
-    )
-    beforeAt += beforeCount
+const updateList = (original: Original, text: string, path: Path, before: unknown[], after: unknown[]): string => {
+  // A step is known by its origin, a promise by its sentence, and a name by itself.
+  const identityOf = (item: unknown): unknown => {
+    const origin = original.origins.get(item)
+    return origin ? valueAt(original.value, origin) : (fieldsOf(item).says ?? item)
   }
-  const unlike = { own: 0, before: 0 }
-  for (const { added, removed, count } of diffArrays(own.map(essenceOf), before.map(essenceOf))) {
-    if (added || removed) unlike[added ? 'before' : 'own'] += count
-    else {
-      take(unlike.own, unlike.before)
-      Object.assign(unlike, { own: 0, before: 0 })
-      for (let line = 0; line < count; line++) take(1, 1)
-    }
-  }
-  take(unlike.own, unlike.before)
-  return lines
+  const rows = diffArrays(before.map(identityOf), after.map(identityOf)).flatMap(run => run.value.map(() => run))
+  const [olds, news] = [[...before], [...after]]
+  let edited = text
+  for (const [index, { added, removed }] of rows.entries())
+    if (added) edited = insertEntry(edited, path, index, printItem(original, news.shift()))
+    else if (removed) olds.shift()
+    else edited = update(original, edited, [...path, index], olds.shift(), news.shift())
+  // The removals come last, so that a new item always has a neighbour to line up with.
+  return rows.reduceRight((rest, { removed }, index) => (removed ? removeEntry(rest, path, index) : rest), edited)
 }
 
-const isJson = (text: string): boolean => {
-  try {
-    return typeof JSON.parse(text) === 'object'
-  } catch {
-    return false
-  }
+/** `text` has `before` at `path`, and the result has `after` there. */
+const update = (original: Original, text: string, path: Path, before: unknown, after: unknown): string => {
+  if (isSameJson(before as Json, after as Json)) return text
+  if (!isObject(after)) return replaceValue(text, path, printValue(original, after, String(path.at(-1))))
+  const roomy = isFlow(text, path) && needsBlock(original, after) ? unfold(text, path, original.style) : text
+  return Array.isArray(after)
+    ? updateList(original, roomy, path, before as unknown[], after)
+    : updateMap(original, roomy, path, before as object, after)
 }
 
-/** The lines of the changed file. A number stands for that line of `text`, counted from 0. */
-export const rewriteYaml = (
-  text: string,
-  before: object,
-  after: object,
-  origins: Revision['origins'],
-): readonly (string | number)[] => {
-  const plain = plainYamlOf(text)
-  const own = plain.split('\n')
-  const [original, changed] = [parseDocument(plain), parseDocument(plain)]
-  edit(changed, before, after, origins)
-  const linesOf = (document: Document, layout: Layout): readonly string[] =>
-    (isJson(plain) ? JSON.stringify(document, null, layout.indent) : yamlOf(document, layout)).trimEnd().split('\n')
-  const layouts = LAYOUTS.map(layout => ({ layout, lines: linesOf(original, layout) }))
-  const likenessOf = ({ lines }: (typeof layouts)[number]): number => lines.filter(line => own.includes(line)).length
-  layouts.sort((a, b) => likenessOf(b) - likenessOf(a))
-  const asText = (lines: readonly (string | number)[]) =>
-    lines.map(line => (typeof line === 'string' ? withHashes(line) : line))
-  // A file may indent in several ways, and then only some layouts fit at the place of the change.
-  for (const { layout, lines } of layouts) {
-    const merged = carryOver(own, lines, linesOf(changed, layout))
-    const read = parseDocument(merged.map(line => (typeof line === 'string' ? line : own[line])).join('\n'))
-    if (read.errors.length === 0 && isSameJson(asMeant(read.toJS()) as Json, asMeant(changed.toJS()) as Json))
-      return asText(merged)
-  }
-  return asText([...linesOf(changed, { lineWidth: 0, padsLists: true }), ''])
-}
+/** `before` is the value of `text` as it was read, with its defaults filled in. */
+export const rewriteYaml = (text: string, before: object, after: object, origins: Revision['origins']): string =>
+  update({ text, value: before, origins, style: styleOf(text) }, text, [], before, after)

@@ -1,6 +1,5 @@
 // The findings in words, for the review, the command line and the screen alike.
 
-import { namesOf } from '../../design/changing/tactic.ts'
 import { type ExampleExplanation, explainExample } from '../../design/explaining/explain-day.ts'
 import { mechanismTextsOf } from '../../design/explaining/mechanisms.ts'
 import { leavesSomething } from '../../design/reading/effects.ts'
@@ -8,10 +7,11 @@ import { flatten, isGroup, type Plan, partOf, requestOf } from '../../design/rea
 import { planOf } from '../../design/reading/resolve-plan.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 import { joinWithAnd } from '../../kernel/join-words.ts'
-import { pluralOf } from '../../kernel/plural.ts'
-import type { Cure, Remedy, Rest } from './find-remedies.ts'
+import { pluralOf, withArticle } from '../../kernel/plural.ts'
+import type { Cure, Damage, Remedy, Rest } from './find-remedies.ts'
 import { describeHarm, describeWhen, type Finding, listPromises, titleOf, topicOf } from './findings.ts'
 import type { OwnDesign } from './own-design.ts'
+import { PATTERNS } from './patterns.ts'
 
 /** The difference comes between the advice and the outcome. */
 export interface ToldRemedy {
@@ -67,11 +67,10 @@ const tellRest = ({ failing, lingers }: Rest): string =>
 /** Whoever reads only the first sentence has to learn the price. */
 const tellCure = (
   own: OwnDesign,
-  { says, deferred, needs, losses, sideEffects, difference, patch }: Cure,
+  { says, isApplicable, needs, losses, sideEffects, difference, patch }: Cure,
   rest: Rest,
 ): ToldRemedy => {
   const costs = [
-    ...(deferred.length > 0 ? [`the OK then comes before ${namesOf(deferred)}`] : []),
     ...[...groupBy(sideEffects, ({ promise }) => promise)].map(([promise, group]) => {
       const days = describeWhen([...new Set(group.map(({ day }) => day))])
       const requests = joinWithAnd([...new Set(group.map(({ request }) => pluralOf(request)))])
@@ -80,8 +79,9 @@ const tellCure = (
     ...(losses.size > 0 ? [`a lost disk (${[...losses].join(', ')}) can leave a request half done in new ways`] : []),
   ]
   const price = costs.length > 0 ? `, at a price: ${costs.join('; ')}` : ''
+  const obstacle = isApplicable ? '' : ' To apply the patch, first save the file as UTF-8 with LF line endings.'
   return {
-    advice: `Remedy: ${lowerFirst(says)}${price}.${needs.length > 0 ? ` This needs ${listNeeds(needs)}.` : ''}${tellRest(rest)}`,
+    advice: `Remedy: ${lowerFirst(says)}${price}.${needs.length > 0 ? ` This needs ${listNeeds(needs)}.` : ''}${tellRest(rest)}${obstacle}`,
     difference,
     patch,
     outcome: `Run on every day, this removes the finding, and ${losses.size > 0 ? 'otherwise ' : ''}leaves no work newly repeated or half done.`,
@@ -90,28 +90,38 @@ const tellCure = (
 
 const withoutPatch = (advice: string, outcome = ''): ToldRemedy => ({ advice, difference: [], patch: null, outcome })
 
-const tellFailure = (
+const describeDamage = (own: OwnDesign, damage: Damage): string =>
+  damage.kind === 'breach'
+    ? `${listPromises(own, [damage.promise])} would break in a new way ${describeWhen([damage.day])}`
+    : `${withArticle(damage.request)} could then ${damage.says}`
+
+const tellDecision = (
   own: OwnDesign,
-  { kind, days, example }: Finding,
-  { tried, harmful }: Extract<Remedy, { outcome: 'none' }>,
-  /** The position of the finding that a change made worse, or -1. */
-  worsened: number,
+  finding: Finding,
+  { tried }: Extract<Remedy, { outcome: 'none' }>,
+  groups: readonly (readonly Finding[])[],
 ): ToldRemedy => {
+  const { kind, days, example } = finding
   const ids = days.map(({ id }) => id)
-  const listed = (label: string, changes: readonly string[]): string | false =>
-    changes.length > 0 && `${label}: ${changes.map(says => `"${says}"`).join('; ')}.`
+  const texts = mechanismTextsOf(own.design, example)
+  const pattern = PATTERNS.find(({ causes }) => causes.includes(example.mechanism))
+  const worsened = tried.flatMap(({ damage }) => (damage?.kind === 'breach' && damage.known) || [])
+  const obstacle = groups.findIndex(group => !group.includes(finding) && group.some(each => worsened.includes(each)))
   const sentences = [
-    tried.length === 0 && 'No change that netsplit knows applies here.',
-    listed(
-      'Run without success',
-      tried.filter(says => !harmful.includes(says)),
+    pattern?.decision ?? texts.question,
+    ...tried.map(({ says, damage }) =>
+      damage ? `"${says}" was turned down, because ${describeDamage(own, damage)}.` : `"${says}" was not enough.`,
     ),
-    listed('Turned down for harm to the data', harmful),
-    worsened >= 0 && `Mend finding ${worsened + 1} first, because such a change lets it happen on more days.`,
+    obstacle >= 0 && `Mend finding ${obstacle + 1} first, because such a change lets it happen on more days.`,
     kind !== 'breach' && !ids.includes('calm') && `To accept the risk, add ${ids.join(', ')} to "accepted".`,
-    `To learn more, run "netsplit learn ${mechanismTextsOf(own.design, example).lesson}".`,
+    `To learn more, run "netsplit learn ${pattern?.lesson ?? texts.lesson}".`,
   ]
-  return withoutPatch('No safe remedy was found.', sentences.filter(Boolean).join(' '))
+  return withoutPatch(
+    pattern
+      ? `This needs your decision, so there is no patch. The usual pattern is ${pattern.name}.`
+      : 'No safe remedy was found.',
+    sentences.filter(Boolean).join(' '),
+  )
 }
 
 const helpFor = (plan: Plan, { examples, example, requests }: Finding): string => {
@@ -135,7 +145,7 @@ const helpFor = (plan: Plan, { examples, example, requests }: Finding): string =
       callers.length > 0 &&
       (!flatten(callers).some(leavesSomething) && callers.every(step => step.action === 'read' || step.steps.length > 0)
         ? 'a cache, if the answer may be old'
-        : 'a queue, if nobody has to wait for the result'),
+        : 'a queue, if neither the OK nor a later step depends on the result'),
   ]
   return helps.filter(Boolean).join('; ') || 'nothing within this system'
 }
@@ -178,12 +188,7 @@ export const tellFindings = (
       )
     }
     if (remedy.outcome === 'found') return tellCure(own, remedy.cure, remedy.rest)
-    return tellFailure(
-      own,
-      finding,
-      remedy,
-      groups.findIndex(group => group.includes(remedy.worsened as Finding) && !group.includes(finding)),
-    )
+    return tellDecision(own, finding, remedy, groups)
   }
   return groups.map((group, index) => {
     const [first] = group

@@ -14,14 +14,7 @@ export type Change =
   | { readonly part: string; readonly set: Settings }
   | { readonly step: DefinitionPath; readonly set: Settings }
   | { readonly step: DefinitionPath; readonly moveTo: 'before' | 'after'; readonly other: DefinitionPath }
-  | { readonly step: DefinitionPath; readonly copyAfter: DefinitionPath }
-  /** With `handsOver`, the rest stays where it is written, after an `enqueue` without steps. */
-  | {
-      readonly step: DefinitionPath
-      readonly defer: 'queue' | 'outbox'
-      readonly withRest: boolean
-      readonly handsOver?: boolean
-    }
+  | { readonly step: DefinitionPath; readonly defer: 'queue' | 'outbox'; readonly withRest: boolean }
   | { readonly step: DefinitionPath; readonly commitWith: DefinitionPath }
   | { readonly step: DefinitionPath; readonly cacheMs: number }
 
@@ -83,8 +76,8 @@ const defer = (draft: Draft, step: Entry, change: Extract<Change, { defer: strin
     const places = placesFor(draft, change.step)
     draft.parts[queue] ??= { kind: 'queue', to: workers, ...places }
     draft.parts[workers] ??= { kind: 'app', ...places }
-    const job = change.handsOver ? {} : { steps: list.splice(index, change.withRest ? Infinity : 1) as Json }
-    list.splice(index, 0, { enqueue: queue, ...job })
+    const steps = list.splice(index, change.withRest ? Infinity : 1) as Json
+    list.splice(index, 0, { enqueue: queue, steps })
   } else step.steps ??= list.splice(index + 1) as Json
   const job = list[index] as Entry
   if (change.defer === 'queue') return
@@ -157,10 +150,7 @@ export const revise = (original: Design, changes: readonly Change[]): Revision =
     else if ('cacheMs' in change) addCache(draft, entryAt(change.step), change)
     else if ('commitWith' in change)
       joinTransaction(draft, entryAt(change.commitWith), remove(draft, entryAt(change.step)))
-    else if ('copyAfter' in change) {
-      const { list, index } = placeOf(draft, entryAt(change.copyAfter))
-      list.splice(index + 1, 0, copyJson(entryAt(change.step)))
-    } else {
+    else {
       const step = remove(draft, entryAt(change.step))
       const { list, index } = placeOf(draft, entryAt(change.other))
       list.splice(index + Number(change.moveTo === 'after'), 0, step)

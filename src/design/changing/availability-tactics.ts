@@ -5,7 +5,7 @@ import { sum } from '../../kernel/sum.ts'
 import { formatDuration } from '../../kernel/time.ts'
 import { leavesSomething } from '../reading/effects.ts'
 import { offeredLoadsOf } from '../reading/offered-load.ts'
-import { type App, flatten, partsOfKind, requestOf, type Step } from '../reading/plan.ts'
+import { type App, partsOfKind, requestOf, type Step } from '../reading/plan.ts'
 import { usualMsOf } from '../reading/step-times.ts'
 import type { Settings } from './apply-changes.ts'
 
@@ -18,7 +18,6 @@ import {
   ofKind,
   onParts,
   onSteps,
-  queueFrom,
   roundUp,
   stepsCallingPart,
   stepsOf,
@@ -28,8 +27,10 @@ import {
 
 /** As on the day `slow:PART`, with a fifth to spare. */
 const SLOW_FACTOR = 12
-const QUICK_FAILOVER_MS = 1000
-const CHECK_MS = 250
+/** Patroni's least `ttl`. */
+const MIN_FAILOVER_MS = 20_000
+/** The shortest interval of an AWS ALB. */
+const MIN_CHECK_MS = 5000
 
 const workersTimes =
   (factor: number): Tactic =>
@@ -86,11 +87,11 @@ export const AVAILABILITY_TACTICS = {
     }
   },
   checkHealth: ({ plan, part }) => ({
-    says: `Run at least two machines of ${part.called}, with quick health checks`,
+    says: `Run at least two machines of ${part.called}, with health checks`,
     changes: partsOfKind(plan, 'balancer')
       .filter(({ to }) => to === part.name)
       .flatMap(balancer => [
-        ...onParts([balancer], { checkMs: CHECK_MS }),
+        ...onParts([balancer], { checkMs: Math.min(balancer.checkMs || Infinity, MIN_CHECK_MS) }),
         ...onParts([part], { count: Math.max(2, part.machines.length) }),
       ]),
   }),
@@ -101,19 +102,11 @@ export const AVAILABILITY_TACTICS = {
       ({ checkMs }) => ({ checkMs: 4 * checkMs }),
     ),
   }),
-  replicate: ({ part }) => ({
-    says: `Give ${part.called} two replicas, with a quick failover`,
-    changes: onParts(part.machines.length === 1 ? ofKind('database', [part]) : [], {
-      count: 3,
-      replication: 'semi-synchronous',
-      failoverMs: QUICK_FAILOVER_MS,
-    }),
-  }),
   failOverSooner: problem => ({
     says: 'Fail over sooner',
     changes: onParts(
-      databasesOf(problem).filter(({ failoverMs }) => failoverMs > QUICK_FAILOVER_MS),
-      { failoverMs: QUICK_FAILOVER_MS },
+      databasesOf(problem).filter(({ failoverMs }) => failoverMs > MIN_FAILOVER_MS),
+      { failoverMs: MIN_FAILOVER_MS },
     ),
   }),
   addRetries: problem => {
@@ -151,11 +144,12 @@ export const AVAILABILITY_TACTICS = {
   },
   fallBackToDatabase: problem => {
     const reads = stepsCallingPart(problem).filter(
-      ({ at, action }) => at === problem.part && at.kind === 'cache' && action === 'read',
+      ({ at, action, otherwise }) =>
+        at === problem.part && at.kind === 'cache' && action === 'read' && otherwise.length === 0,
     )
     const set = (step: Step): Settings => ({
       ...quickFailureOf(problem, step),
-      otherwise: [{ read: step.name, at: step.target.name }],
+      otherwise: [{ read: step.name, at: step.target.name, ...(step.stopIfDone && { stopIfDone: true }) }],
     })
     return { says: `Read from the database while ${problem.part.called} fails`, changes: onSteps(reads, set) }
   },
@@ -186,13 +180,6 @@ export const AVAILABILITY_TACTICS = {
       }),
     ),
   }),
-  dropBreaker: problem => ({
-    says: 'Remove the breaker',
-    changes: onSteps(
-      stepsCallingPart(problem).filter(({ breaker }) => breaker),
-      { breaker: null },
-    ),
-  }),
   longerTimeouts: problem => {
     const calls = stepsCallingPart(problem)
     const extraMs = SLOW_FACTOR * Math.max(0, ...calls.map(step => usualMsOf(problem.plan, step)))
@@ -207,18 +194,6 @@ export const AVAILABILITY_TACTICS = {
         ...onSteps(around, ({ timeoutMs }) => longer(timeoutMs)),
         ...onParts(waiting, ({ timeoutMs }) => longer(timeoutMs)),
       ],
-    }
-  },
-  queueRest: problem => {
-    const calls = stepsCallingPart(problem, stepsOf(problem)).filter(
-      ({ isAwaited, isFallback, action }) => isAwaited && !isFallback && action !== 'enqueue',
-    )
-    const firsts = calls.filter(step => calls.find(({ request }) => request === step.request) === step)
-    // The caller cannot do without what a request reads, nor be promised an item before it has one.
-    const canWait = calls.every(step => flatten([step]).some(each => leavesSomething(each) && each.action !== 'take'))
-    return {
-      says: `Put ${namesOf(firsts)} and what follows behind a queue`,
-      changes: canWait ? [...keysFor(calls), ...firsts.flatMap(first => queueFrom(problem, first))] : [],
     }
   },
   moreWorkers: workersTimes(4),

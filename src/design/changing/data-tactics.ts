@@ -1,21 +1,22 @@
+import { valueAt } from '../../kernel/fields-of.ts'
+import { groupBy } from '../../kernel/group-by.ts'
+import { sum } from '../../kernel/sum.ts'
 import { type DataPromise, isAboutReads } from '../reading/demands.ts'
-import { ancestorsOf, flatten, isListStep, requestOf, type Step } from '../reading/plan.ts'
+import { carrierOf, comesBefore, hasNoPrimary, isListStep, requestOf, type Step } from '../reading/plan.ts'
 import { effectsNamed, readsOf, writesOf } from '../reading/promised-steps.ts'
-import { longestWorkMsOf } from '../reading/step-times.ts'
+import { longestWorkMsOf, usualMsOf } from '../reading/step-times.ts'
 import type { Change } from './apply-changes.ts'
 
 import {
+  type Candidate,
   type Case,
   clientsOf,
-  constraintsFor,
   databasesOf,
-  isCall,
   keysFor,
   namesOf,
   ofKind,
   onParts,
   onSteps,
-  queueFrom,
   repeatable,
   roundUp,
   stepsCallingPart,
@@ -43,25 +44,60 @@ const wantedOf = (problem: Case) => [
 ]
 const promisedReadsOf = ({ plan, promises }: Case) => promises.filter(isAboutReads).flatMap(each => readsOf(plan, each))
 
-/** The steps in one list that are, or hold, the two given. The earlier comes first. */
-const siblingsAround = (a: Step | undefined, b: Step | undefined): readonly Step[] => {
-  const [own] = (a && b ? withAncestors(a) : []).filter(step =>
-    withAncestors(b as Step).some(other => other !== step && other.parent === step.parent),
-  )
-  const other = own && withAncestors(b as Step).find(({ parent }) => parent === own.parent)
-  return own && other ? [own, other].sort((x, y) => Number(x.path.at(-1)) - Number(y.path.at(-1))) : []
-}
+/** Whether the file has one right after the other, so that no step of the business lies between them. */
+const areNeighbours = (first: Step, second: Step): boolean =>
+  comesBefore(first, second) && first.path.with(-1, Number(first.path.at(-1)) + 1).join() === second.path.join()
 
-const undosBefore = (problem: Case): readonly Change[] =>
-  onSteps(
-    triggersOf(problem).filter(
-      ({ undo, parent }) => undo === null && parent?.action !== 'commit' && stepsOf(problem).some(canRefuse),
-    ),
-    { undo: 'cancellation' },
+/** A transaction fails as a whole, so a step that joins one would lose these, or impose them on the others. */
+const handlesFailure = ({ optional, otherwise }: Step): boolean => optional || otherwise.length > 0
+
+/** The save of the record at which a repeat has stopped. */
+const markerOf = (problem: Case): Step | undefined =>
+  stepsOf(problem).find(
+    ({ action, name }) => action === 'save' && problem.blamed.some(step => step.stopIfDone && step.name === name),
   )
 
 const canRefuse = ({ action, at }: Step): boolean =>
   action === 'take' || (at.kind === 'provider' && at.declinesEvery !== null)
+
+/** A queue's usual default, which lets a few deliveries outlast a restart or a failover. */
+const PATIENT_REDELIVERY_MS = 30_000
+
+const limitedQueuesOf = (problem: Case) =>
+  ofKind(
+    'queue',
+    stepsOf(problem).map(({ at }) => at),
+  ).filter(queue => queue.maxDeliveries !== null && (problem.part.kind !== 'queue' || queue === problem.part))
+
+/** For the queue that is to blame, and for any whose jobs outlast its visibility timeout even on a calm day. */
+const longerVisibility: Tactic = problem => ({
+  says: 'Let the queue wait until a job must have ended',
+  changes: [...groupBy(stepsOf(problem), ({ at }) => at)].flatMap(([queue, enqueues]) => {
+    if (queue.kind !== 'queue') return []
+    const jobs = enqueues.flatMap(({ steps }) => [...groupBy(steps, ({ runner }) => runner)])
+    const usualMs = Math.max(
+      ...jobs.map(([app, steps]) => app.takesMs + sum(steps.map(step => usualMsOf(problem.plan, step)))),
+    )
+    const longestMs = Math.max(...jobs.map(([app, steps]) => longestWorkMsOf(app, steps)))
+    const redeliverMs = Math.max(PATIENT_REDELIVERY_MS, roundUp(2 * longestMs))
+    return queue.redeliverMs < (queue === problem.part ? redeliverMs : usualMs) ? onParts([queue], { redeliverMs }) : []
+  }),
+})
+
+/** Making a repeat harmless would otherwise hide a queue that hands out its jobs too soon. */
+const withLongerVisibility = (problem: Case, candidate: Candidate): Candidate => {
+  const { changes } = longerVisibility(problem)
+  return changes.length === 0
+    ? candidate
+    : { says: `${candidate.says}, and raise the visibility timeout`, changes: [...candidate.changes, ...changes] }
+}
+
+const semiSynchronous = (problem: Case): readonly Change[] =>
+  onParts(databasesOf(problem), ({ machines }) => ({
+    count: Math.max(3, machines.length),
+    replication: 'semi-synchronous',
+    conflicts: null,
+  }))
 
 export const FRESHNESS_TACTICS = {
   invalidate: problem => ({
@@ -111,37 +147,6 @@ export const FRESHNESS_TACTICS = {
       ],
     }
   },
-  confirmLater: problem => {
-    const late = [
-      ...promisedReadsOf(problem).flatMap(read => writesOf(problem.plan, read)),
-      ...stepsCallingPart(problem).filter(isListStep),
-      ...promisedSteps(problem, promise => ('has' in promise ? [promise.has] : [])).filter(
-        ({ action }) => action !== 'save',
-      ),
-    ]
-    return {
-      says: `Move ${namesOf(late)} out of the job, to before the OK`,
-      changes: late.flatMap(step => {
-        const handover = ancestorsOf(step).findLast(({ action }) => action === 'enqueue')
-        if (handover === undefined || step.isFallback) return []
-        const isInTransaction = handover.path.at(-2) === 'transaction'
-        const other = isInTransaction ? handover.path.slice(0, -2) : handover.path
-        return { step: step.path, moveTo: isInTransaction ? 'after' : 'before', other } as const
-      }),
-    }
-  },
-  saveEarlyToo: problem => {
-    const saves = promisedReadsOf(problem)
-      .flatMap(read => writesOf(problem.plan, read))
-      .filter(({ action, unique, isAwaited, isFallback }) => action === 'save' && unique && !isAwaited && !isFallback)
-    return {
-      says: `Save ${namesOf(saves)} before the OK as well, and keep the job, which makes up for a save that fails`,
-      changes: saves.flatMap(step => {
-        const { path } = ancestorsOf(step).findLast(({ action }) => action === 'enqueue') as Step
-        return { step: step.path, copyAfter: path.at(-2) === 'transaction' ? path.slice(0, -2) : path }
-      }),
-    }
-  },
 } satisfies { readonly [name: string]: Tactic }
 
 export const SAFETY_TACTICS = {
@@ -150,7 +155,7 @@ export const SAFETY_TACTICS = {
       ...promisedSteps(problem, promise => ('once' in promise ? [promise.once] : [])),
       ...problem.blamed,
     ]
-    return {
+    return withLongerVisibility(problem, {
       says: `Send an idempotency key all the way to ${namesOf(repeated.slice(0, 1))}`,
       changes: [
         ...onParts(
@@ -159,48 +164,34 @@ export const SAFETY_TACTICS = {
         ),
         ...keysFor(repeated),
       ],
-    }
+    })
   },
-  unique: problem => ({
-    says: 'Let the database refuse a second record with the same id',
-    changes: onSteps(
-      stepsOf(problem).filter(step => !step.unique),
-      { unique: null },
+  unique: problem =>
+    withLongerVisibility(problem, {
+      says: 'Let the database refuse a second record with the same id',
+      changes: onSteps(
+        stepsOf(problem).filter(step => !step.unique),
+        { unique: null },
+      ),
+    }),
+  longerVisibility,
+  deliverSlower: problem => ({
+    says: 'Wait longer between deliveries, so that they outlast a short outage',
+    changes: onParts(
+      limitedQueuesOf(problem).filter(({ maxDeliveries }) => maxDeliveries !== 1),
+      ({ redeliverMs }) => ({ redeliverMs: Math.max(PATIENT_REDELIVERY_MS, roundUp(2 * redeliverMs)) }),
     ),
   }),
-  longerVisibility: problem => ({
-    says: 'Let the queue wait until a job must have ended',
-    changes: stepsCallingPart(problem).flatMap(({ steps: [first, ...rest] }) =>
-      first
-        ? onParts([problem.part], { redeliverMs: roundUp(2 * longestWorkMsOf(first.runner, [first, ...rest])) })
-        : [],
-    ),
+  deliverMore: problem => ({
+    says: 'Allow a few more deliveries, and make the job safe to repeat',
+    changes: limitedQueuesOf(problem).flatMap(queue => [
+      ...onParts([queue], {
+        maxDeliveries: Number(queue.maxDeliveries) + 4,
+        ...(queue.redeliverMs < PATIENT_REDELIVERY_MS && { redeliverMs: PATIENT_REDELIVERY_MS }),
+      }),
+      ...repeatable(stepsOf(problem).filter(({ at }) => at === queue)),
+    ]),
   }),
-  keepDelivering: problem => ({
-    says: 'Deliver a job until it is done, and make it safe to repeat',
-    changes: stepsOf(problem).flatMap(({ at, steps }) =>
-      at.kind === 'queue' && at.maxDeliveries !== null
-        ? [
-            ...onParts([at], { maxDeliveries: null }),
-            ...onSteps(flatten(steps).filter(isCall), { key: true }),
-            ...constraintsFor(steps),
-          ]
-        : [],
-    ),
-  }),
-  dropFallback: problem => {
-    const calls = stepsOf(problem).filter(
-      step =>
-        step.otherwise.length > 0 && flatten(step.steps.concat(step)).some(({ target }) => target === problem.part),
-    )
-    return {
-      says: 'Drop the fallback, and rely on retries with a key',
-      changes: [
-        ...calls.flatMap(call => onSteps([call], { otherwise: null, ...(call.retries === 0 && { retries: 2 }) })),
-        ...keysFor(calls.map(call => ({ ...call, otherwise: [] }))),
-      ],
-    }
-  },
   insist: problem => ({
     says: `Fail the request if ${namesOf(wantedOf(problem))} fails`,
     changes: onSteps(
@@ -211,111 +202,70 @@ export const SAFETY_TACTICS = {
     ),
   }),
   commitTogether: problem => {
-    const [[wanted], [trigger = problem.blamed[0]]] = [wantedOf(problem), triggersOf(problem)]
+    const pair = [triggersOf(problem)[0] ?? markerOf(problem), wantedOf(problem)[0]].filter(step => step !== undefined)
+    const [first, second] = pair.map(carrierOf).sort((a, b) => (comesBefore(a, b) ? -1 : 1))
     const fits =
-      wanted?.target.kind === 'database' &&
-      trigger?.target === wanted.target &&
-      trigger.parent === wanted.parent &&
-      trigger !== wanted &&
-      trigger.action !== 'read'
-    const [first, second] = fits ? siblingsAround(trigger, wanted) : []
+      first &&
+      second &&
+      areNeighbours(first, second) &&
+      first.target.kind === 'database' &&
+      first.target === second.target &&
+      ![first, second].some(handlesFailure) &&
+      !second.undo &&
+      !second.breaker
     return {
       says: 'Make both writes in one transaction',
-      changes: first && second ? [{ step: first.path, commitWith: second.path }] : [],
+      changes: fits ? [{ step: second.path, commitWith: first.path }] : [],
     }
   },
   outbox: problem => {
-    const [wanted] = wantedOf(problem)
-    const early = [...problem.blamed, ...stepsOf(problem)].find(
-      ({ parent, action }) =>
-        (action === 'enqueue' || action === 'call' || action === 'invoke') &&
-        parent?.steps.some(each => each.action === 'commit'),
-    )
-    const late =
-      wanted &&
-      (withAncestors(wanted).findLast(({ action }) => action === 'enqueue') ??
-        siblingsAround(triggersOf(problem)[0], wanted)[1] ??
-        wanted)
-    const step = early ?? late
+    const followsWrite = (enqueue: Step): boolean => {
+      const before = stepsOf(problem).filter(step => areNeighbours(step, enqueue))
+      return (
+        before.some(step => step.target.kind === 'database' && step.action !== 'read') && !before.some(handlesFailure)
+      )
+    }
+    const enqueue = [...problem.blamed, ...wantedOf(problem), ...promisedReadsOf(problem)]
+      .flatMap(withAncestors)
+      .filter(step => step.action === 'enqueue' && carrierOf(step) === step && step.otherwise.length === 0)
+      .find(step => step.path.at(-2) === 'transaction' || followsWrite(step))
     return {
       says: 'Store the job in an outbox, in the transaction of the write, and make it safe to repeat',
-      changes: step
-        ? [
-            ...repeatable([step]),
-            ...onSteps(
-              flatten([step]).filter(({ optional }) => optional),
-              { optional: null },
-            ),
-            { step: step.path, defer: 'outbox', withRest: false },
-          ]
-        : [],
+      changes: enqueue ? [...repeatable([enqueue]), { step: enqueue.path, defer: 'outbox', withRest: false }] : [],
     }
   },
-  queueSaga: problem => {
-    const [triggers, wanted] = [triggersOf(problem), wantedOf(problem)]
-    const [first = wanted[0]] = siblingsAround(triggers[0], wanted[0])
-    const insisted = onSteps(
-      wanted.flatMap(withAncestors).filter(({ optional }) => optional),
-      { optional: null },
+  undoEarlier: problem => {
+    // A job must not delete a record for which its client already has an OK.
+    const undoable = triggersOf(problem).filter(
+      step => step.undo === null && carrierOf(step) === step && (step.isAwaited || step.action !== 'save'),
     )
     return {
-      says: `Run the steps from ${namesOf(first ? [first] : [])} on as a job, which a queue delivers until it is done`,
-      changes:
-        first?.isAwaited && first.action !== 'enqueue'
-          ? [...keysFor([...triggers, ...wanted]), ...insisted, ...undosBefore(problem), ...queueFrom(problem, first)]
-          : [],
-    }
-  },
-  undoEarlier: problem => ({
-    says: `Undo ${namesOf(triggersOf(problem))} after a refusal`,
-    changes: undosBefore(problem),
-  }),
-  refusalFirst: problem => {
-    const [first, second] = siblingsAround(triggersOf(problem)[0], stepsOf(problem).findLast(canRefuse))
-    return {
-      says: 'Begin with the step that can be refused',
-      changes:
-        first && second && flatten([second]).some(canRefuse)
-          ? [{ step: second.path, moveTo: 'before', other: first.path }]
-          : [],
-    }
-  },
-  saveFirst: problem => {
-    const [wanted] = wantedOf(problem)
-    const [first, second] = siblingsAround(triggersOf(problem)[0], wanted)
-    return {
-      says: `Save ${namesOf(wanted ? [wanted] : [])} first`,
-      changes:
-        first && second === wanted && second?.action === 'save'
-          ? [{ step: second.path, moveTo: 'before', other: first.path }]
-          : [],
+      says: `Undo ${namesOf(undoable)} after a refusal`,
+      changes: stepsOf(problem).some(canRefuse) ? onSteps(undoable, { undo: 'cancellation' }) : [],
     }
   },
   recordLast: problem => {
-    const mark = stepsOf(problem).find(({ action, name }) => action === 'save' && name === problem.blamed[0]?.name)
-    const [first, second] = siblingsAround(mark, wantedOf(problem)[0])
+    const [marker, [wanted]] = [markerOf(problem), wantedOf(problem)]
+    const later = stepsOf(problem).filter(step => marker && step.parent === marker.parent && comesBefore(marker, step))
+    const work = later.slice(0, later.findIndex(step => wanted && withAncestors(wanted).includes(step)) + 1)
+    const last = work.at(-1)
+    // Whatever follows an `enqueue` without steps is its job, and so comes after the OK.
+    const handsOver = last?.action === 'enqueue' && valueAt(problem.plan.design, [...last.path, 'steps']) === undefined
     return {
-      says: 'Save the record after the work, and make the work safe to repeat',
+      says: `If the ${marker?.name} only marks the work as done, save it last, and make the work safe to repeat`,
       changes:
-        first && second ? [...repeatable([second]), { step: first.path, moveTo: 'after', other: second.path }] : [],
+        marker && last && !handsOver
+          ? [...repeatable(work), { step: marker.path, moveTo: 'after', other: last.path }]
+          : [],
     }
   },
-  repeatAll: problem => ({
-    says: 'Let a repeat go on past the record, and make the work safe to repeat',
-    changes: [
-      ...onSteps(
-        stepsOf(problem).filter(({ name, stopIfDone }) => stopIfDone && name === problem.blamed[0]?.name),
-        { stopIfDone: null },
-      ),
-      ...repeatable(stepsOf(problem)),
-    ],
-  }),
   confirmWithReplica: problem => ({
-    says: 'Confirm a write once one of two replicas has it',
-    changes: onParts(databasesOf(problem), ({ machines }) => ({
-      count: Math.max(3, machines.length),
-      replication: 'semi-synchronous',
-    })),
+    says: `Confirm a write once ${hasNoPrimary(problem.part) ? 'a single primary and one of its replicas have' : 'one of the replicas has'} it`,
+    changes: semiSynchronous(problem),
+  }),
+  usePrimary: problem => ({
+    says: 'Read and write at one primary, which confirms a write once a replica has it',
+    changes: [...semiSynchronous(problem), ...onParts(databasesOf(problem), { reads: null })],
   }),
   raft: problem => ({
     says: 'Let a majority agree on each write',

@@ -1,17 +1,9 @@
 // A tactic is a kind of remedy, as changes to the design at hand. One that does not apply has no changes.
-// None lowers a demand, and none skips a step that leaves something behind.
+// Every tactic is local. None adds a queue, moves work behind the OK, reorders the steps of the business, removes a
+// safeguard or lowers a demand, because a file does not say enough about the business to show that this is safe.
 import { joinWithAnd } from '../../kernel/join-words.ts'
 import type { DataPromise } from '../reading/demands.ts'
-import {
-  ancestorsOf,
-  behind,
-  comesBefore,
-  flatten,
-  type Part,
-  type Plan,
-  requestOf,
-  type Step,
-} from '../reading/plan.ts'
+import { ancestorsOf, behind, flatten, type Part, type Plan, requestOf, type Step } from '../reading/plan.ts'
 import type { Change, Settings } from './apply-changes.ts'
 
 /** What a remedy has to go by. */
@@ -75,12 +67,12 @@ export const stepsCallingPart = (
 
 export const databasesOf = ({ plan, part }: Case) => ofKind('database', [behind(plan, part)])
 
-export const isCall = ({ action }: Step): boolean => action === 'call' || action === 'invoke'
+const isCall = ({ action }: Step): boolean => action === 'call' || action === 'invoke'
 
 export const keysFor = (steps: readonly Step[]): readonly Change[] =>
   onSteps(steps.flatMap(step => [...flatten([step]), ...ancestorsOf(step)]).filter(isCall), { key: true })
 
-export const constraintsFor = (steps: readonly Step[]): readonly Change[] =>
+const constraintsFor = (steps: readonly Step[]): readonly Change[] =>
   onSteps(
     flatten(steps).filter(({ action, unique }) => action === 'save' && !unique),
     { unique: null },
@@ -89,12 +81,3 @@ export const constraintsFor = (steps: readonly Step[]): readonly Change[] =>
 export const repeatable = (steps: readonly Step[]): readonly Change[] => [...keysFor(steps), ...constraintsFor(steps)]
 
 export const withAncestors = (step: Step): readonly Step[] => [step, ...ancestorsOf(step)]
-
-/** A job can be delivered again, so `first` and the steps after it are made safe to repeat. */
-export const queueFrom = ({ plan }: Case, first: Step): readonly Change[] => {
-  const { path, request } = first
-  const withRest = path.at(-2) !== 'parallel'
-  const isInList = (step: Step): boolean => step.path.slice(0, -1).join() === path.slice(0, -1).join()
-  const rest = requestOf(plan, request).allSteps.filter(step => withRest && isInList(step) && comesBefore(first, step))
-  return [...repeatable([first, ...rest]), { step: path, defer: 'queue', withRest, handsOver: path.at(-2) === 'steps' }]
-}

@@ -1,4 +1,5 @@
 import { joinWithAnd, joinWithOr } from '../../kernel/join-words.ts'
+import { withArticle } from '../../kernel/plural.ts'
 import { formatDuration } from '../../kernel/time.ts'
 import { CONFIRMED, type DataPromise, isAboutReads } from '../reading/demands.ts'
 import { type Plan, requestOf } from '../reading/plan.ts'
@@ -15,7 +16,7 @@ export const describeRule = (plan: Plan, promise: DataPromise): string => {
   if (isAboutReads(promise)) {
     const values = joinWithAnd([...new Set(namesIn(plan, promise))])
     return 'freshMs' in promise
-      ? `no ${request} reads a ${values} that has been out of date for more than ${formatDuration(promise.freshMs)}`
+      ? `no ${request} reads ${withArticle(values)} that has been out of date for more than ${formatDuration(promise.freshMs)}`
       : `each ${request} reads the ${values} that was written before it, or a newer one`
   }
   if ('once' in promise) return `no ${request} has more than one ${effect(promise.once)}`

@@ -1,6 +1,6 @@
 import { joinWithAnd } from '../../kernel/join-words.ts'
 import type { Json } from '../../kernel/json.ts'
-import { formatCount } from '../../kernel/plural.ts'
+import { formatCount, withArticle } from '../../kernel/plural.ts'
 import { msToUs } from '../../kernel/time.ts'
 import { DECLINED, NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import {
@@ -85,7 +85,7 @@ const tellRequest = (narrator: Narrator, span: Span, step: Step): string => {
     )
     return `${asks} to commit ${joinWithAnd(writes)}`
   }
-  if (action === 'read' && step.stock > 0) return `${asks} whether a ${name} is left`
+  if (action === 'read' && step.stock > 0) return `${asks} whether ${withArticle(name)} is left`
   if (action === 'read' && step.stopIfDone) return `${asks} whether ${name} ${letter} is there already`
   if (step.record && action === 'read') return `${asks} for ${name} ${letter}`
   if (action === 'enqueue')

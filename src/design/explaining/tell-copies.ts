@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../kernel/group-by.ts'
 import type { Json } from '../../kernel/json.ts'
+import { withArticle } from '../../kernel/plural.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { undoNameOf } from '../../protocols/services/app-messages.ts'
 import { behind, type Part, replicationOf, type Step } from '../reading/plan.ts'
@@ -49,7 +50,9 @@ const tellStored = (narrator: Narrator, { machine, data, index }: Note, step: St
   if (step.atomic && step.action === 'add') return `${stores} ${customer}'s item`
   const isHeard = notesOf(trace, NOTE_TEXTS.seesList).some(sight => sight.data.name === name && sight.index > index)
   if (step.atomic)
-    return isHeard && !areCopiesTold(scene, machine.part) ? null : `${stores} ${customer}'s claim to a ${name}`
+    return isHeard && !areCopiesTold(scene, machine.part)
+      ? null
+      : `${stores} ${customer}'s claim to ${withArticle(name)}`
   return `${stores} ${step.action === 'add' ? `${customer}'s version of the ${name}` : `the sale to ${customer}`}`
 }
 

@@ -17,6 +17,8 @@ const PROVOCATIONS = { nothing: 0, fault: 1, lostDisk: 2 } as const
 export interface Lapse {
   readonly request: string
   readonly kind: 'repeat' | 'gap'
+  /** Follows "a request could". */
+  readonly says: string
   readonly provocation: number
   /** The days of the disks whose loss it took, such as `destroy:db`. */
   readonly losses: readonly string[]
@@ -45,10 +47,10 @@ const counterOf = (run: DesignRun, steps: readonly [Step, ...Step[]]): ((trace: 
 /** Adds those of a run to `lapses`. */
 export const noteLapses = (run: DesignRun, lapses: Lapses): void => {
   const circumstances = circumstancesOf(run.scenario)
-  const note = ({ name: request }: Request, kind: Lapse['kind'], what: string): void => {
+  const note = ({ name: request }: Request, kind: Lapse['kind'], what: string, says: string): void => {
     const key = `${request}: ${what}`
     if (circumstances.provocation < (lapses.get(key)?.provocation ?? Infinity))
-      lapses.set(key, { request, kind, ...circumstances })
+      lapses.set(key, { request, kind, says, ...circumstances })
   }
   for (const request of run.ending === 'cut-short' ? [] : run.plan.requests.values()) {
     const traces = tracesOf(run, request.name)
@@ -65,15 +67,14 @@ export const noteLapses = (run: DesignRun, lapses: Lapses): void => {
     )
     for (const { counts, isDeclined, isOwed } of endings.values()) {
       // As for a promise, a decline may leave a record behind, but no call or item.
-      const triggers = effects.flatMap(({ name, step }, index) =>
-        counts[index] && !(isDeclined && step.action === 'save') ? name : [],
-      )
-      for (const [index, { name }] of effects.entries()) {
+      const triggers = effects.filter(({ step }, index) => counts[index] && !(isDeclined && step.action === 'save'))
+      for (const [index, { name, step }] of effects.entries()) {
         const count = counts[index] as number
-        if (count > 1) note(request, 'repeat', `${name} twice`)
-        if (count <= 0)
-          for (const other of isOwed ? [CONFIRMED, ...triggers] : triggers)
-            note(request, 'gap', `${other} without ${name}`)
+        if (count > 1) note(request, 'repeat', `${name} twice`, `get its ${step.name} twice`)
+        if (count > 0) continue
+        if (isOwed) note(request, 'gap', `${CONFIRMED} without ${name}`, `be confirmed without its ${step.name}`)
+        for (const other of triggers)
+          note(request, 'gap', `${other.name} without ${name}`, `end with its ${other.step.name} but no ${step.name}`)
       }
     }
   }

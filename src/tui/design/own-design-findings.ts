@@ -40,7 +40,8 @@ export const drawFinding = (
     outages.flatMap(outage => paragraph(describeOutage(outage))),
     ...remedies.map(({ advice, difference, outcome }) => [
       ...paragraph(advice, 'strong'),
-      ...difference.flatMap(drawChange),
+      // The context could push the change itself out of a brief view.
+      ...difference.filter(row => length !== 'brief' || /^[-+]/.test(row)).flatMap(drawChange),
       ...paragraph(outcome),
     ]),
     remedies.length > 0 ? [] : paragraph(outages.length > 0 ? OUTAGE_ADVICE : describeWait(state), 'dim'),

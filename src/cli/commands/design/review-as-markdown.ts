@@ -12,7 +12,7 @@ import { planOf } from '../../../design/reading/resolve-plan.ts'
 import { groupBy } from '../../../kernel/group-by.ts'
 import { joinWithAnd, joinWithOr } from '../../../kernel/join-words.ts'
 import { formatCount } from '../../../kernel/plural.ts'
-import { renderMarkdown, renderMarkdownHeading } from '../notes/render-markdown.ts'
+import { fenceFor, renderMarkdown, renderMarkdownHeading } from '../notes/render-markdown.ts'
 import { describeFate, METHOD, markOf, type Review, replayCommandOf, shareCellsOf } from './review.ts'
 import { diagramOf } from './review-as-mermaid.ts'
 import { NEEDS_METHOD } from './review-as-text.ts'
@@ -40,17 +40,15 @@ const section = (level: number, heading: string, ...blocks: readonly ProseBlock[
 const introduced = (paragraph: ProseBlock, code: readonly ProseBlock[]): string =>
   [paragraph, ...code].map(block => renderMarkdown([block])).join('\n')
 
-const remedyBlock = ({ advice, patch, outcome }: ToldRemedy): string =>
-  introduced(
+/** A patch has to keep its file's tabs and line endings. A file with other control characters is never read. */
+const remedyBlock = ({ advice, patch, outcome }: ToldRemedy): string => {
+  const lead = renderMarkdown([
     paragraphBlock({ text: advice, style: 'strong' }, patch === null && outcome ? ` ${outcome}` : ''),
-    codeOf(
-      'diff',
-      patch
-        ?.replace(/[\r\ufeff]/g, '')
-        .split('\n')
-        .slice(0, -1) ?? [],
-    ),
-  )
+  ])
+  if (patch === null) return lead
+  const fence = fenceFor(patch, 3)
+  return `${lead}\n${fence}diff\n${patch}${fence}`
+}
 
 const findingSection = (review: Review, told: ToldFinding): readonly string[] => {
   const { title, story, finding, remedies, outages } = told
@@ -105,7 +103,7 @@ const daysOf = ({ own, days }: Review): readonly ProseBlock[] => {
   }
   return [
     paragraphBlock(
-      `${METHOD} A remedy is run as often on the days of its finding, and once on each other day. It is offered only if it removes the finding, and leaves no work newly repeated or half done beyond its stated price.`,
+      `${METHOD} A remedy is run as often on the days of its finding, and once on each other day. It is offered only if it removes the finding, and leaves no work newly repeated or half done beyond its stated price. Apply one patch, and then review the file again.`,
     ),
     tableOf([
       ['Day', 'What happens', 'Result', ...Object.keys(own.served), 'Promises'],

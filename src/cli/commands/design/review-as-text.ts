@@ -29,21 +29,22 @@ const formatDays = ({ own, days }: Review): string => {
   return formatTable(rows, ['left', 'left', ...requests.map(() => 'right' as const), 'left']).join('\n')
 }
 
+const paragraph = (text: string): readonly string[] => (text ? indented(sanitizeLine(text)) : [])
+
+/** A patch applies only if it is neither indented nor sanitized. */
 const formatFinding = (review: Review, { title, harm, explanation, finding, remedies, outages }: ToldFinding): string =>
   [
-    title,
-    ...indented(`${harm} ${explanation}`),
-    `        ${replayCommandOf(review, finding.replayed, finding.example.promise)}`,
-    ...remedies.flatMap(({ advice, difference, outcome }) => [
-      ...indented(advice),
-      ...difference.map(line => `        ${line}`),
-      ...(outcome ? indented(outcome) : []),
+    sanitizeLine(title),
+    ...paragraph(`${harm} ${explanation}`),
+    sanitizeLine(`        ${replayCommandOf(review, finding.replayed, finding.example.promise)}`),
+    ...remedies.flatMap(({ advice, patch, outcome }) => [
+      ...paragraph(advice),
+      ...(patch ? ['', patch] : []),
+      ...paragraph(outcome),
     ]),
-    ...outages.flatMap(outage => indented(describeOutage(outage))),
-    ...(outages.length > 0 ? indented(OUTAGE_ADVICE) : []),
-  ]
-    .map(line => sanitizeLine(line))
-    .join('\n')
+    ...outages.flatMap(outage => paragraph(describeOutage(outage))),
+    ...(outages.length > 0 ? paragraph(OUTAGE_ADVICE) : []),
+  ].join('\n')
 
 /** A terminal shows the end, so the verdict comes last. */
 export const formatReviewAsText = (review: Review): string => {

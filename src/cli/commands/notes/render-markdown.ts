@@ -9,7 +9,7 @@ const MARKUP = /[\\`*_[\]<>&~#$@]|:(?=\/\/)|(?<=www)\./gi
 const BLOCK_MARKUP = /^[-+]|(?<=^\d+)[.)](?= |$)/
 
 /** A run of backticks that is longer than any in the code. */
-const fenceFor = (code: string, minLength: number): string =>
+export const fenceFor = (code: string, minLength: number): string =>
   '`'.repeat(Math.max(minLength, ...(code.match(/`+/g) ?? []).map(run => run.length + 1)))
 
 const MARKS = { strong: '**', term: '**', highlight: '', emphasis: '*', code: '`', plain: '' } as const
