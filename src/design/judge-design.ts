@@ -51,6 +51,7 @@ const NO_AIMED_RUNS: DayResult = {
   queued: [],
   broken: [],
   excused: [],
+  tested: [],
   exempted: [],
   examples: [],
 }

@@ -75,6 +75,9 @@ export const MODEL_CAVEAT =
 
 export const numberOf = ({ promises }: Demands, promise: DataPromise): number => promises.indexOf(promise) + 1
 
+export const isUntested = (days: readonly ReviewedDay[], promise: DataPromise): boolean =>
+  !days.some(({ result }) => result.tested.includes(promise))
+
 export const describeKeptPromises = (own: OwnDesign, { broken, result }: ReviewedDay): string => {
   if (broken.length > 0) return `breaks ${broken.map(promise => numberOf(own, promise)).join(', ')}`
   if (result.excused.length > 0) return `accepts ${result.excused.map(promise => numberOf(own, promise)).join(', ')}`

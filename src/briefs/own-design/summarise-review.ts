@@ -1,5 +1,6 @@
 // The verdict, and what it may hide: a pass is worth only as much as was demanded.
 
+import { MIN_PER_S } from '../../design/reading/scale-load.ts'
 import { describeFirstFormat, unusedPartsOf } from '../../design/explaining/assumptions.ts'
 import { isUndecided } from '../../design/explaining/day-result.ts'
 import type { Share } from '../../design/judging/shares.ts'
@@ -10,7 +11,7 @@ import { sum } from '../../kernel/sum.ts'
 import { formatSeconds } from '../../kernel/time.ts'
 import { describeWhen, findingsOf, servesTooFew } from './findings.ts'
 import type { OwnDesign } from './own-design.ts'
-import type { ReviewedDay } from './review-design.ts'
+import { dayIdsOf, isUntested, type ReviewedDay } from './review-design.ts'
 
 export const describeVerdict = (own: OwnDesign, days: readonly ReviewedDay[]): string => {
   const broken = own.promises.filter(promise => days.some(day => day.broken.includes(promise)))
@@ -68,18 +69,11 @@ export const omissionsOf = ({ design, served, promises, accepted }: OwnDesign): 
 }
 
 /** Empty if the file is run as it is written. */
-export const describeScaling = ({ factor, rare }: OwnDesign): readonly string[] => [
-  ...(factor > 1
-    ? [
-        `The loads are scaled down to 1/${factor}, and the capacities with them, so that each part is as busy as in the file.`,
-      ]
-    : []),
-  ...(rare.length > 0
-    ? [
-        `A fault could miss a rare request (${joinWithAnd(rare)}), so one is sent each second, and the capacities are scaled to match.`,
-      ]
-    : []),
-]
+export const describeScaling = ({ factor, rare, design }: OwnDesign): readonly string[] => [
+  factor > 1 && `The loads are scaled down to 1/${factor}, and the capacities with them, so that each part is as busy as in the file.`,
+  rare.length > 0 && `A fault could miss a rare request (${joinWithAnd(rare)}), so one is sent each second, with each part about as busy as in the file.`,
+  Object.values(design.requests).some(({ perS }) => perS < MIN_PER_S) && 'Rare requests keep their rate, so a day has few of them. One of each kind is timed to meet the fault.',
+].filter(sentence => sentence !== false)
 
 /** Each is counted on the first day that has any. */
 const exemptionsOf = ({ promises }: OwnDesign, days: readonly ReviewedDay[]): readonly string[] =>
@@ -120,6 +114,12 @@ export const caveatsOf = (own: OwnDesign, days: readonly ReviewedDay[]): readonl
   )
   const degraded = days.filter(({ result }) => result.shares.some(share => share.degraded > 0)).map(({ id }) => id)
   return [
+    ...own.promises.map(
+      (promise, index) =>
+        days.length === dayIdsOf(own).length &&
+        isUntested(days, promise) &&
+        `Promise ${index + 1} was never tested, because no run came to the case that it is about.`,
+    ),
     ...exemptionsOf(own, days),
     describeDeadLetters(days),
     ...omissionsOf(own),

@@ -109,13 +109,8 @@ const dropEmptyJobs = (draft: Draft): void => {
   const wasEmpty = allWrittenSteps(draft.original).some(
     ({ verb, path }) => verb === 'enqueue' && handsOverNothing(draft.original, path),
   )
-  for (const { definition, verb, path } of allWrittenSteps(draft.design).toReversed()) {
+  for (const { definition, verb, path } of allWrittenSteps(draft.design).toReversed())
     if (verb === 'enqueue' && handsOverNothing(draft.design, path) && !wasEmpty) remove(draft, definition as Entry)
-    const steps = (definition as Entry).steps as Json[] | { [app: string]: Json[] } | undefined
-    if (verb !== 'enqueue' || steps === undefined) continue
-    if (!Array.isArray(steps)) for (const [app, job] of Object.entries(steps)) if (job.length === 0) delete steps[app]
-    if (Object.keys(steps).length === 0) remove(draft, definition as Entry)
-  }
 }
 
 const dissolveLoneParallels = (draft: Draft): void => {

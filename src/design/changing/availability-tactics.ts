@@ -142,17 +142,6 @@ export const AVAILABILITY_TACTICS = {
       ],
     }
   },
-  fallBackToDatabase: problem => {
-    const reads = stepsCallingPart(problem).filter(
-      ({ at, action, otherwise }) =>
-        at === problem.part && at.kind === 'cache' && action === 'read' && otherwise.length === 0,
-    )
-    const set = (step: Step): Settings => ({
-      ...quickFailureOf(problem, step),
-      otherwise: [{ read: step.name, at: step.target.name, ...(step.stopIfDone && { stopIfDone: true }) }],
-    })
-    return { says: `Read from the database while ${problem.part.called} fails`, changes: onSteps(reads, set) }
-  },
   goWithout: problem => {
     const calls = stepsCallingPart(problem).filter(
       ({ request }) => !requestOf(problem.plan, request).allSteps.some(leavesSomething),

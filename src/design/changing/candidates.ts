@@ -6,7 +6,6 @@ import { AVAILABILITY_TACTICS as serve } from './availability-tactics.ts'
 import { FRESHNESS_TACTICS as fresh, SAFETY_TACTICS as safe } from './data-tactics.ts'
 import type { Candidate, Case, Tactic } from './tactic.ts'
 
-const WITHOUT_PART = [serve.fallBackToDatabase, serve.goWithout, serve.useCache]
 const CAPACITY = [serve.moreWorkers, serve.muchMoreWorkers, serve.useCache, serve.useReplicas, serve.bigMachine]
 const PATIENCE = [serve.goWithout, serve.longerTimeouts]
 const CONTAINMENT = [serve.failInTime, serve.failFast, serve.muchMoreWorkers]
@@ -14,12 +13,16 @@ const DURABILITY = [safe.confirmWithReplica, safe.usePrimary, safe.raft]
 const DELIVERY = [safe.deliverSlower, safe.deliverMore]
 const ATOMICITY = [safe.commitTogether, safe.outbox]
 
-const TACTICS_BY_CAUSE: { readonly [mechanism in Mechanism]: readonly Tactic[] } = {
+const TACTICS_BY_CAUSE: { readonly [mechanism in Mechanism]?: readonly Tactic[] } = {
   'message-lost': [serve.addRetries, serve.retryAtClients],
-  'machine-down': [serve.checkHealth, serve.failOverAtCallers, ...WITHOUT_PART, serve.addRetries, serve.retryAtClients],
-  errors: WITHOUT_PART,
-  partitioned: [serve.readNearest, ...WITHOUT_PART],
-  'broken-server': [serve.retryAtClients, ...WITHOUT_PART],
+  'machine-down': [
+    serve.checkHealth,
+    serve.failOverAtCallers,
+    serve.goWithout,
+    serve.useCache,
+    serve.addRetries,
+    serve.retryAtClients,
+  ],
   'breaker-open': [serve.goWithout],
   'failed-health-checks': [serve.relaxChecks, serve.addMachine],
   'no-primary': [serve.failOverSooner],
@@ -40,7 +43,6 @@ const TACTICS_BY_CAUSE: { readonly [mechanism in Mechanism]: readonly Tactic[] }
   'slow-optional': CONTAINMENT,
   'long-timeout': [serve.failInTime, serve.failFast],
   'retry-storm': [serve.fewerRetries, ...CAPACITY],
-  'poison-job': [],
   'dead-letter': DELIVERY,
   'stuck-job': [problem => serve.longerTimeouts({ ...problem, part: problem.blamed[0]?.target ?? problem.part })],
   'stale-cache': [fresh.invalidate, fresh.shortTtl, fresh.readDatabase],
@@ -51,23 +53,17 @@ const TACTICS_BY_CAUSE: { readonly [mechanism in Mechanism]: readonly Tactic[] }
   'replica-lag': [fresh.readLatest, ...DURABILITY],
   'stale-copy': [fresh.readLatest, ...DURABILITY],
   'late-write': [fresh.writeOnce],
-  'write-in-queue': [],
-  'confirmed-too-early': [],
-  'answered-too-early': [],
   'retries-multiply': [serve.fewerRetries],
   'retry-without-key': [safe.sendKeys, serve.fewerRetries],
   'call-without-key': [safe.sendKeys, serve.fewerRetries],
   'check-then-record': [safe.sendKeys],
   'early-redelivery': [safe.longerVisibility, safe.sendKeys],
-  'fallback-repeats': [],
-  'repeated-step': [],
   'no-unique-constraint': [safe.unique],
   'gap-between-steps': ATOMICITY,
   'unknown-outcome': ATOMICITY,
   'skipped-check': [safe.sendKeys],
   'dual-write': [safe.outbox],
   'job-before-commit': [safe.outbox],
-  'undo-lost': [],
   'partial-undo': [safe.undoEarlier],
   'undone-too-soon': DELIVERY,
   'refused-halfway': [safe.undoEarlier],

@@ -366,7 +366,11 @@ const causeOfBlockage = (
   atUs: number,
   { computingUs, waits: [wait] }: Occupation,
 ): Diagnosis | undefined => {
-  if (wait === undefined || wait.us <= NOTABLE_WAIT * computingUs || examined.includes(machine)) return undefined
+  if (wait === undefined || wait.us <= NOTABLE_WAIT * computingUs) return undefined
+  if (examined.includes(machine)) {
+    const ending = (): string => `The workers of ${machine.id} wait for calls that themselves need one of its workers.`
+    return { mechanism: 'workers-blocked', part: machine.part, span, ending }
+  }
   const deeper = { run, examined: [...examined, machine] }
   const cause = blameWaitIfOptional(wait.call, blame(deeper, wait.call, Math.min(endUsOf(wait.call), run.endUs)))
   const background = cause.background ?? (cause.span?.trace === span.trace ? [] : tellOthersFailure(cause))

@@ -52,6 +52,7 @@ export interface DayResult extends Aftermath {
   readonly broken: readonly (Cause & { readonly says: string })[]
   /** The promises that were broken on a day on which their owner accepts that. */
   readonly excused: readonly DataPromise[]
+  readonly tested: readonly DataPromise[]
   readonly exempted: Verdict['exempted']
   /** One for each promise and cause, and one for each kind of request that fell short. The most telling comes first. */
   readonly examples: readonly Example[]
@@ -112,7 +113,7 @@ export const resultOf = (
   isTold: (key: string) => boolean = () => false,
 ): DayResult => {
   const { scenario } = run
-  const { passes, backlogs, aftermath, excused, exempted } = verdict
+  const { passes, backlogs, aftermath, excused, tested, exempted } = verdict
   const tallies = verdict.tallies.map(({ share, failures }) => ({ share, causes: groupByCause(run, failures) }))
   const breaches = verdict.broken.map(({ promise, breaches }) => ({ promise, causes: groupByCause(run, breaches) }))
   // A refusal is a symptom, so any other failure makes the better example.
@@ -149,6 +150,7 @@ export const resultOf = (
     queued: missed.length + backlogs.length === 0 ? peakBacklogsOf(run) : [],
     broken: breaches.flatMap(({ promise, causes }) => causes.map(group => ({ ...causeOf(group), says: promise.says }))),
     excused,
+    tested,
     exempted,
     examples: [...examples.values()],
   }
@@ -171,6 +173,7 @@ export const mergeResults = (earlier: DayResult | undefined, later: DayResult): 
     ...shown,
     runs: earlier.runs + later.runs,
     excused: [...new Set([...earlier.excused, ...later.excused])],
+    tested: [...new Set([...earlier.tested, ...later.tested])],
     examples: [...shown.examples, ...other.examples.filter(example => !keys.includes(keyOfExample(example)))],
   }
 }

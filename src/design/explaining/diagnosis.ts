@@ -20,6 +20,8 @@ export interface Diagnosis {
   readonly step?: Step | null | undefined
   /** What the mass of other requests did to bring this about. */
   readonly background?: readonly Moment[]
+  /** What is wrong in the end, in a sentence. By default, a story lists what the stores and providers hold. */
+  readonly ending?: (customer: string) => string
 }
 
 export interface DiagnosedHarm extends Diagnosis {
@@ -30,8 +32,6 @@ export interface DiagnosedHarm extends Diagnosis {
   readonly others?: () => readonly RequestTrace[]
   /** For a read that was out of date: the first write that it lacked, and for how long. */
   readonly stale?: { readonly missed: RequestTrace; readonly ms: number }
-  /** What is wrong in the end, in a sentence. By default, a story lists what the stores and providers hold. */
-  readonly ending?: (customer: string) => string
 }
 
 /** By name, in the order in which they are tried. A rule that does not apply gives no diagnosis. */

@@ -165,7 +165,14 @@ const gapEvidenceOf = (run: DesignRun, trace: RequestTrace, step: Step, triggers
 const GAP_RULES: Rules<ReturnType<typeof gapEvidenceOf>> = {
   stoppedByRecord: ({ run, trace, step, isInSameJob, lostJob }) => {
     const stop = notedSteps(run, trace, NOTE_TEXTS.stopsEarly).find(each => isInSameJob(each) && guards(each, step))
-    return stop && !lostJob && atStep('marked-too-early', stop)
+    if (stop === undefined || lostJob) return null
+    const savers = trace.request.allSteps.filter(
+      each => each.action === 'save' && each.name === stop.name && isDone(trace, each),
+    )
+    const other = savers.some(({ runner }) => runner === stop.runner) ? undefined : savers[0]?.runner
+    const ending = (): string =>
+      `The ${stop.name} was saved by ${other?.called}, but ${stop.runner.called} took it for its own, and skipped the ${step.name}.`
+    return { ...atStep('marked-too-early', stop), ...(other && { ending }) }
   },
   undoForgotten: ({ run, trace, triggers, isInSameJob, lostJob, isSkipped }) => {
     const forgotten = forgottenOf(run, trace, triggers)

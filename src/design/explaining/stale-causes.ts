@@ -86,8 +86,7 @@ const STALENESS_RULES: Rules<Evidence> = {
   notYetCommitted: ({ read, missed, step, target, write, writtenAt }) =>
     missed === read.trace &&
     write &&
-    carrierOf(write) !== write &&
-    ancestorsOf(step).includes(carrierOf(write).parent as Step) &&
+    (!step.isAwaited || (carrierOf(write) !== write && ancestorsOf(step).includes(carrierOf(write).parent as Step))) &&
     writtenAt > read.sent.index && { mechanism: 'job-before-commit', part: target },
   keptByCache: evidence => evidence.isFromCache && firstCause(CACHE_RULES, evidence),
   replicaBehind: ({ target, wasBehind }) => wasBehind && { mechanism: 'replica-lag', part: target },

@@ -8,11 +8,20 @@ import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { openingMsOf } from '../compiling/compile-plan.ts'
 import { type Day, type Demands, isAboutReads, type ReadPromise } from '../reading/demands.ts'
 import { isEffect } from '../reading/effects.ts'
-import { flatten, type Machine, type Plan, patienceMsOf, requestOf, type Step, stepsThat } from '../reading/plan.ts'
+import {
+  flatten,
+  hasNoPrimary,
+  type Machine,
+  type Plan,
+  patienceMsOf,
+  requestOf,
+  type Step,
+  stepsThat,
+} from '../reading/plan.ts'
 import { readsOf, writesOf } from '../reading/promised-steps.ts'
 import { longestMsOf } from '../reading/step-times.ts'
 import { type DesignRun, runScenario } from '../running/run-scenario.ts'
-import { callsFor, lineOf, noteOf, type RequestTrace, type Span } from '../running/spans.ts'
+import { callsFor, hasWorked, lineOf, noteOf, type RequestTrace, type Span } from '../running/spans.ts'
 import { raceScenarios } from './aimed-races.ts'
 import { lastReadsOf, readsAt, staleReadScenarios, timingOf } from './aimed-reads.ts'
 import { aimed, EMPTY_DAY, GAP_MS, readingDayOf, rehearse, STOCKED_DAY } from './aimed-scenario.ts'
@@ -48,11 +57,16 @@ const isCheck = ({ action, stopIfDone }: Step): boolean => action === 'read' && 
  */
 const lagsToMeet = (trace: RequestTrace, held: MessageId): readonly number[] =>
   trace.request.allSteps.filter(isCheck).flatMap(check => {
-    const calls = callsFor(trace, check)
+    // A call that is only redirected to the leader checks nothing.
+    const calls = callsFor(trace, check).filter(hasWorked)
     const isHeld = (call: Span): boolean => lineOf(call).some(({ message }) => message === held)
-    const [own, other] = [calls.find(isHeld)?.arrived, calls.find(call => !isHeld(call))?.arrived]
-    const lagMs = own && other ? (other.atUs - own.atUs) / 1000 : 0
-    return Math.abs(lagMs) < 1 ? [] : [lagMs, lagMs + GAP_MS / 2, lagMs - GAP_MS / 2]
+    const [own, other] = [calls.find(isHeld), calls.find(call => !isHeld(call))]
+    if (!own || !other) return []
+    const lagAt = (moment: 'arrived' | 'finished'): number =>
+      (Number(other[moment]?.atUs) - Number(own[moment]?.atUs)) / 1000
+    // A read from a quorum takes longer at some machines than at others, and can see a write until it ends.
+    const lagsMs = [lagAt('arrived'), ...(hasNoPrimary(check.target) ? [lagAt('finished')] : [])]
+    return lagsMs.flatMap(lagMs => (Math.abs(lagMs) >= 1 ? [lagMs, lagMs + GAP_MS / 2, lagMs - GAP_MS / 2] : []))
   })
 
 /** The first run has no fault but the target's detour. */

@@ -64,9 +64,12 @@ const isLater = (write: Write, source: Write | undefined): boolean =>
   (write.value > source.value && write.trace.sent.atUs >= source.endUs) ||
   (write !== source && write.calledUs >= source.answeredUs)
 
-/** Whether the file has one of the writes before the read, even if that write was only handed to a queue. */
-const isAfter = ({ trace: { request }, step }: Span, writes: readonly Step[]): boolean =>
-  writes.some(write => write.request === request.name && comesBefore(write, step as Step))
+/**
+ * Whether a request's read has to see its own write. It does if the file has the write first, even if that was only
+ * handed to a queue. And a job has to find the record that its request saves before the OK.
+ */
+const mustSee = (read: Step, write: Step): boolean =>
+  write.request === read.request && (comesBefore(write, read) || (read.record && !read.isAwaited && write.isAwaited))
 
 /** A value that was read in vain, for an answer that the client never got, does no harm. */
 const wasUsed = (read: Span): boolean =>
@@ -76,6 +79,22 @@ const wasUsed = (read: Span): boolean =>
       span =>
         span.returned !== null && span.returned.index <= (read.trace.ended?.index ?? 0) && answerOf(span) === 'ok',
     ))
+
+/** Whether some read came after a write that it had to see. */
+export const hasReadAfterWrite = (run: DesignRun, promise: ReadPromise): boolean =>
+  readsOf(run.plan, promise).some(step => {
+    const last = tracesOf(run, promise.request)
+      .flatMap(trace => callsFor(trace, step))
+      .findLast(wasUsed)
+    return (
+      last &&
+      writesOf(run.plan, step).some(write => {
+        const readsOwn = step.record ? write.request === step.request : 'seesOwn' in promise
+        const isEarlier = (trace: RequestTrace): boolean => writeOf(run, trace, [write]).confirmedUs <= last.sent.atUs
+        return (!readsOwn || mustSee(step, write)) && tracesOf(run, write.request).some(isEarlier)
+      })
+    )
+  })
 
 /** An answer is out of date from the moment a later write has been confirmed, to its client or by its database. */
 export const staleReadsOf = (run: DesignRun, promise: ReadPromise): readonly Breach[] =>
@@ -94,7 +113,7 @@ export const staleReadsOf = (run: DesignRun, promise: ReadPromise): readonly Bre
       const write = byOperation.get(step.record ? (idsInCall(read)[0]?.split('.')[0] ?? '') : read.trace.op.id)
       if (
         write === undefined ||
-        (write.trace === read.trace && write.answeredUs > read.sent.atUs && !isAfter(read, steps))
+        (write.trace === read.trace && write.answeredUs > read.sent.atUs && !steps.some(each => mustSee(step, each)))
       )
         return []
       return step.record && (outputOf(read) !== null || steps.some(save => wasUndone(run, write.trace, save)))

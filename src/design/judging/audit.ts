@@ -3,13 +3,13 @@
 import { CONFIRMED, type DataPromise, isAboutReads, isAboutStep } from '../reading/demands.ts'
 import { isEffect } from '../reading/effects.ts'
 import { flatten, jobsAround, requestOf, type Step } from '../reading/plan.ts'
-import { effectsNamed } from '../reading/promised-steps.ts'
+import { effectsNamed, namesIn } from '../reading/promised-steps.ts'
 import { countHeld } from '../running/holdings.ts'
 import { hasCrashedConsumer, tracesOf } from '../running/observations.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
-import { callsFor, isConfirmed, type Refusal, type RequestTrace, refusalsOf } from '../running/spans.ts'
+import { callsFor, hasWorked, isConfirmed, type Refusal, type RequestTrace, refusalsOf } from '../running/spans.ts'
 import { holdersOf, lostItems, oversoldItems } from './audit-lists.ts'
-import { staleReadsOf } from './audit-reads.ts'
+import { hasReadAfterWrite, staleReadsOf } from './audit-reads.ts'
 import { breachesAtStep } from './audit-steps.ts'
 import type { Breach } from './harm.ts'
 
@@ -79,6 +79,18 @@ const gapsOf = (
 /** How many requests would break a promise if they had not been declined. */
 export const countExempt = (run: DesignRun, promise: DataPromise): number =>
   'every' in promise ? gapsOf(run, promise).filter(({ isExempt }) => isExempt).length : 0
+
+/** Whether a request got to all the steps that a promise is about. Unless one did, keeping it shows nothing. */
+export const wasTested = (run: DesignRun, promise: DataPromise): boolean => {
+  if (isAboutReads(promise)) return hasReadAfterWrite(run, promise)
+  const steps = requestOf(run.plan, promise.request).allSteps.filter(({ action }) => action !== 'read')
+  const has = (trace: RequestTrace, name: string): boolean =>
+    name === CONFIRMED
+      ? isConfirmed(trace.op)
+      : steps.some(step => step.name === name && callsFor(trace, step).some(hasWorked))
+  const names = [...namesIn(run.plan, promise), ...('keeps' in promise || 'withinStock' in promise ? [CONFIRMED] : [])]
+  return tracesOf(run, promise.request).some(trace => names.every(name => has(trace, name)))
+}
 
 /** In a run that was cut short, something that is missing might still have come. */
 export const breachesOf = (run: DesignRun, promise: DataPromise): readonly Breach[] => {

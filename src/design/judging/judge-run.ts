@@ -2,7 +2,7 @@ import type { Scenario } from '../faults/scenario.ts'
 import { type DataPromise, type Demands, servedOn } from '../reading/demands.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
 import { type Aftermath, aftermathOf } from './aftermath.ts'
-import { breachesOf, countExempt } from './audit.ts'
+import { breachesOf, countExempt, wasTested } from './audit.ts'
 import { backlogsOf } from './backlogs.ts'
 import type { Breach, Shortfall } from './harm.ts'
 import { shareOf } from './shares.ts'
@@ -13,6 +13,7 @@ export interface Verdict {
   readonly broken: readonly { readonly promise: DataPromise; readonly breaches: readonly Breach[] }[]
   /** The promises that were broken on a day on which their owner accepts that. */
   readonly excused: readonly DataPromise[]
+  readonly tested: readonly DataPromise[]
   /** The requests that a decline has exempted from a promise. */
   readonly exempted: readonly { readonly promise: DataPromise; readonly count: number }[]
   readonly backlogs: ReturnType<typeof backlogsOf>
@@ -49,6 +50,7 @@ export const judgeRun = (run: DesignRun, { served, promises }: Pick<Demands, 'se
     tallies,
     broken,
     excused: audits.flatMap(({ promise }) => (isAccepted(scenario, promise) ? promise : [])),
+    tested: promises.filter(promise => audits.some(each => each.promise === promise) || wasTested(run, promise)),
     exempted: (tallies.some(({ share }) => share.declined > 0) ? promises : [])
       .map(promise => ({ promise, count: countExempt(run, promise) }))
       .filter(({ count }) => count > 0),

@@ -1,12 +1,14 @@
 // Which parts a request cannot do without. One request is followed, and only what it has called is made to fail, so
 // this takes tens of runs instead of one for each combination.
+
 import type { Sliced } from '../../kernel/sliced.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { ERRING, openingMsOf } from '../compiling/compile-plan.ts'
 import { aimed } from '../faults/aimed-scenario.ts'
 import { type Act, after, type Cue, send } from '../faults/scenario.ts'
-import type { Machine, Part, Plan } from '../reading/plan.ts'
+import { isGroup, type Machine, type Part, type Plan, type Step } from '../reading/plan.ts'
 import { runScenario } from '../running/run-scenario.ts'
-import { isInJob, type RequestTrace, type Span } from '../running/spans.ts'
+import { callsFor, hasWorked, isInJob, noteOf, type RequestTrace, type Span } from '../running/spans.ts'
 
 const MAX_SET_SIZE = 3
 
@@ -23,6 +25,18 @@ type Trouble = (machine: Machine, isOn: boolean) => Act
 const err: Trouble = ({ id }, isOn) => ({ act: 'byzantine', node: id, strategy: isOn ? ERRING : null })
 const hang: Trouble = ({ id }, isOn) => ({ act: isOn ? 'pause' : 'resume', node: id })
 
+/** A retry that stops at the record of a failed try gets an OK, although the rest of the work was never done. */
+const isEmptyOk = (trace: RequestTrace): boolean => {
+  const isInTime = (call: Span): boolean => hasWorked(call) && Number(call.finished?.index) < Number(trace.ended?.index)
+  const isDone = (step: Step): boolean =>
+    step.optional ||
+    !step.isAwaited ||
+    ((isGroup(step) || callsFor(trace, step).some(isInTime)) && step.steps.every(isDone)) ||
+    (step.otherwise.length > 0 && step.otherwise.every(isDone))
+  const hasStopped = noteOf(trace, NOTE_TEXTS.stopsEarly) !== undefined && trace.spans.some(({ retry }) => retry > 0)
+  return hasStopped && !trace.request.steps.every(isDone)
+}
+
 /** Null if the request fails. Otherwise the calls for which its client may have waited. */
 function* callsDespite(
   plan: Plan,
@@ -37,8 +51,8 @@ function* callsDespite(
     acts: acts(false),
   }
   const run = yield* runScenario(plan, aimed([after(openingMsOf(plan), ...acts(true), send(plan, request)), end]))
-  const [{ op, spans }] = run.traces.values() as Iterable<RequestTrace> as [RequestTrace]
-  return op.outcome === 'ok' ? spans.filter(span => !isInJob(span)) : null
+  const [trace] = run.traces.values() as Iterable<RequestTrace> as [RequestTrace]
+  return trace.op.outcome === 'ok' && !isEmptyOk(trace) ? trace.spans.filter(span => !isInJob(span)) : null
 }
 
 const alphabetical = (a: string, b: string): number => (a.toLowerCase() < b.toLowerCase() ? -1 : 1)

@@ -3,7 +3,7 @@
 import { sum } from '../../kernel/sum.ts'
 import { LabError } from '../../lab/definition/lab-error.ts'
 import { missRateOf, offeredLoadsOf } from './offered-load.ts'
-import { type App, type Database, type Part, type Plan, partOf, partsOfKind } from './plan.ts'
+import { type App, ancestorsOf, type Database, isGroup, type Part, type Plan, partOf, partsOfKind } from './plan.ts'
 import { planOf } from './resolve-plan.ts'
 import type { Design, PartDefinition } from './schema.ts'
 
@@ -15,7 +15,7 @@ export interface ScaledDesign {
   readonly rare: readonly string[]
 }
 
-const MIN_PER_S = 1
+export const MIN_PER_S = 1
 /** The most that is simulated as it is written. */
 const LIMITS = { requests: 100, calls: 400, peakAttempts: 1000 }
 /** A load that has to be scaled is brought down to this share of the limits, or as near as its parts allow. */
@@ -39,6 +39,17 @@ const excessOf = (plan: Plan, peak: number): number => {
 
 const busyOf = (plan: Plan, { name }: Part): number => offeredLoadsOf(plan).get(partOf(plan, name))?.busy ?? 0
 
+/** Whether one request can queue behind its own calls at a part. More capacity there would hide that. */
+const isBottleneck = ({ requests }: Plan, part: Part): boolean =>
+  [...requests.values()].some(request => {
+    const calls = request.allSteps.filter(step => step.target.name === part.name && !isGroup(step))
+    const callsItself = calls
+      .flatMap(step => [step, ...ancestorsOf(step)])
+      .some(({ runner }) => runner.name === part.name)
+    if (part.kind === 'app') return calls.length + Number(callsItself) > part.workers
+    return calls.filter(step => ancestorsOf(step).some(({ action }) => action === 'parallel')).length > 1
+  })
+
 const withParts = (design: Design, change: (part: Part) => Partial<PartDefinition>): Design => ({
   ...design,
   parts: Object.fromEntries(
@@ -58,6 +69,7 @@ const scaleDatabase = (real: Design, scaled: Design, part: Database): Partial<Pa
   const [cold, coldNow] = [real, scaled].map(design => busyOf(withColdCaches(design), part)) as [number, number]
   const busiest = busy + Math.min(SCALING_TOLERANCE / 2, busy)
   const share = Math.min(busyNow / busy, Math.max(coldNow / cold, busyNow / busiest))
+  if (share > 1 && isBottleneck(planOf(real), part)) return {}
   return { [part.capacity.counts === 'queries' ? 'queriesPerS' : 'messagesPerS']: share * part.capacity.perS }
 }
 
@@ -69,7 +81,7 @@ const scaleApp = (
   rests: boolean,
 ): { readonly set: Partial<PartDefinition>; readonly restMs: number } => {
   const [busy, busyNow] = [busyOf(real, app), busyOf(scaled, app)]
-  if (busy === 0) return { set: {}, restMs: 0 }
+  if (busy === 0 || (busyNow > busy && isBottleneck(real, app))) return { set: {}, restMs: 0 }
   const ideal = (app.workers * busyNow) / busy
   // With a single worker no two requests would overlap, which hides every race.
   const workers = Math.max(Math.min(2, app.workers), (rests ? Math.ceil : Math.round)(ideal))
@@ -84,10 +96,10 @@ const scaleApp = (
   }
 }
 
-const scaleBy = (design: Design, factor: number, rests: boolean): Design => {
+const scaleBy = (design: Design, factor: number, rests: boolean, minPerS: number): Design => {
   const requests = Object.entries(design.requests).map(([name, request]) => [
     name,
-    { ...request, perS: Math.max(MIN_PER_S, Number((request.perS / factor).toPrecision(3))) },
+    { ...request, perS: Math.max(minPerS, Number((request.perS / factor).toPrecision(3))) },
   ])
   const queryTimes = Object.fromEntries(
     partsOfKind(planOf(design), 'database').flatMap(({ name, capacity }) =>
@@ -137,16 +149,20 @@ export const scaleLoad = (design: Design, peak: number): ScaledDesign => {
   for (const factor of factors)
     if (factor > Math.max(1, excess / MAX_SHARE)) factors.add(Math.floor(factor / STEP) || 1)
   let refusal: LabError | undefined
-  for (const rests of [false, true])
-    for (const factor of [...factors].filter(each => rests || each >= excess)) {
-      const scaled = scaleBy(design, factor, rests)
-      const distortion = distortionOf(plan, planOf(scaled), peak)
-      if (distortion === undefined) return { design: scaled, factor, rare: rareAt(factor) }
-      const { part, how } = distortion
-      refusal = new LabError(
-        ['parts', part.name],
-        `the load has to be scaled to be simulated, and "${part.name}" cannot be scaled with it, because ${how}; describe a smaller share of the system, with at most ${LIMITS.requests} requests a second and at least ${MIN_PER_S} of each kind.`,
-      )
-    }
+  // A bottleneck cannot grow with the load, so rare requests may have to stay rare.
+  const hasBottleneck = [...plan.parts.values()].some(part => isBottleneck(plan, part))
+  for (const minPerS of hasBottleneck ? [MIN_PER_S, 0] : [MIN_PER_S])
+    for (const rests of [false, true])
+      for (const factor of [...factors].filter(each => rests || each >= excess)) {
+        const scaled = scaleBy(design, factor, rests, minPerS)
+        const distortion = distortionOf(plan, planOf(scaled), peak)
+        if (distortion === undefined)
+          return { design: scaled, factor, rare: minPerS === MIN_PER_S ? rareAt(factor) : [] }
+        const { part, how } = distortion
+        refusal = new LabError(
+          ['parts', part.name],
+          `the load has to be scaled to be simulated, and "${part.name}" cannot be scaled with it, because ${how}; describe a smaller share of the system, with at most ${LIMITS.requests} requests a second and at least ${MIN_PER_S} of each kind.`,
+        )
+      }
   throw refusal
 }

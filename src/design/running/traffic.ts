@@ -4,9 +4,11 @@ import { lookup } from '../../kernel/lookup.ts'
 import { msToUs } from '../../kernel/time.ts'
 import { startWorkloads } from '../../lab/run/workloads.ts'
 import { openingMsOf } from '../compiling/compile-plan.ts'
+import { BEFORE_FAULT_MS } from '../faults/derived-days.ts'
 import type { Act } from '../faults/scenario.ts'
 import type { Day } from '../reading/demands.ts'
 import { idsOf, type Plan } from '../reading/plan.ts'
+import { MIN_PER_S } from '../reading/scale-load.ts'
 import type { RequestTrace } from './spans.ts'
 
 /** Recovery is judged by the requests of this stretch. */
@@ -47,10 +49,13 @@ export class Traffic {
       const ratePerS = perS / clients.length
       const load = { type: 'open', ratePerS, even: true } as const
       const workload = { name, clients, load, mix: [], keys: [], startUs, endUs: Infinity, maxOperationsPerClient: 1 }
+      const intervalUs = Math.max(1, msToUs(1000 / ratePerS))
+      // A rare request could miss the whole day, so one is timed to meet the fault.
+      const timedUs = day.derived && perS < MIN_PER_S ? startUs + (msToUs(BEFORE_FAULT_MS + 1) % intervalUs) : null
       return startWorkloads(perS === 0 ? [] : [workload], clients, seed).map(({ client, nextUs }) => ({
         send: { act: 'send', request: name, client, counted: true } as const,
-        intervalUs: Math.max(1, msToUs(1000 / ratePerS)),
-        nextUs: nextUs as number,
+        intervalUs,
+        nextUs: client === clients[0] && timedUs !== null ? timedUs : (nextUs as number),
       }))
     })
     this.#findNext()

@@ -1,8 +1,9 @@
-import { execFileSync } from 'node:child_process'
+import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
+import { parse } from 'yaml'
 import { findRemedies } from '../../../src/briefs/own-design/find-remedies.ts'
 import { findingsOf } from '../../../src/briefs/own-design/findings.ts'
 import { readOwnDesign } from '../../../src/briefs/own-design/read-own-design.ts'
@@ -17,8 +18,10 @@ import { designErrorsOf } from '../../../src/design/reading/validate-design.ts'
 import { memoizeWeakly } from '../../../src/kernel/memoize-last.ts'
 import { runToCompletion } from '../../../src/kernel/sliced.ts'
 import { LabError } from '../../../src/lab/definition/lab-error.ts'
+import { netsplit } from '../../cli/session.ts'
 import { diceOf, generateDesign } from '../../design/properties/generate-design.ts'
 import { breachesIn } from '../../design/properties/review.ts'
+import { smallDesign } from '../../design/properties/small-design.ts'
 import { sweepsAreWhole } from '../../support/sample.ts'
 import { STYLES } from './yaml-styles.ts'
 
@@ -32,12 +35,12 @@ const save = (text: string) => {
   const path = join(cwd, 'our café.yaml')
   mkdirSync(cwd)
   writeFileSync(path, text)
-  const apply = (patch: string) => {
+  const apply = (patch: string, [tool, ...args] = ['git', 'apply']) => {
     writeFileSync(path, text)
-    execFileSync('git', ['apply'], { cwd, env, input: patch, stdio: 'pipe' })
+    execFileSync(tool, args, { cwd, env, input: patch, stdio: 'pipe' })
     return { own: readOwnDesign(path), text: readFileSync(path, 'utf8') }
   }
-  return { own: readOwnDesign(path), apply }
+  return { own: readOwnDesign(path), path, apply }
 }
 
 /** One for each tactic that applies somewhere. */
@@ -65,7 +68,7 @@ const revisionsOf = ({ written, promises }) => {
 
 const commentsIn = (text: string) => (text.match(/#.*/g) ?? []).sort()
 
-it.each(Object.keys(STYLES).map((style, index) => [style, 2 * index + 1]))(
+it.each(Object.keys(STYLES).map((style, index) => [style, 2 * (index % 7) + 1]))(
   'a change to a file in the style "%s" is a patch that keeps the rest (seed %i)',
   (style, seed) => {
     const text = STYLES[style]({ ...generateDesign(seed), promises: [] })
@@ -77,13 +80,117 @@ it.each(Object.keys(STYLES).map((style, index) => [style, 2 * index + 1]))(
       const mended = apply(patch)
       expect(mended.own.written, patch).toEqual(design)
       expect(commentsIn(mended.text), patch).toEqual(commentsIn(text))
-      expect(/(?<!\r)\n/.test(mended.text), patch).toBe(style !== 'Windows')
+      expect(/(?<!\r)\n/.test(mended.text), patch).toBe(/(?<!\r)\n/.test(text))
       if (style === 'JSON') expect(JSON.parse(mended.text)).toMatchObject(design)
-      if (style !== 'flow, folded' && changes.every(({ set }) => set && !('otherwise' in set)))
+      if (changes.every(({ set }) => set))
         expect(difference.filter(line => line.startsWith('-')).length, patch).toBeLessThanOrEqual(
           changes.flatMap(({ set }) => Object.keys(set)).length + changes.length,
         )
     }
+  },
+)
+
+const step = (...path) => ['requests', 'order', 'steps', ...path]
+const outboxAt = (...path) => ({ step: step(...path), defer: 'outbox', withRest: false })
+const MAIL = '{ call: mail, at: smtp }'
+
+const REARRANGED = [
+  [
+    `{ save: order, at: db, timeoutMs: 2s }, { enqueue: jobs, retries: 1 }, ${MAIL}, { save: log, at: db }`,
+    outboxAt(1),
+  ],
+  [
+    `{ transaction: [{ save: order, at: db }] }, { enqueue: events, steps: { mailer: [${MAIL}], indexer: [${MAIL}] } }`,
+    outboxAt(1),
+  ],
+  ['{ save: order, at: db }, { retries: 1, save: line, at: db }', { step: step(1), commitWith: step(0) }],
+  [
+    `{ save: seen, at: db, stopIfDone: true }, { read: price, at: db }, ${MAIL}`,
+    { step: step(0), moveTo: 'after', other: step(2) },
+  ],
+]
+
+it.each(Object.keys(STYLES))('steps that move keep their comments in the style "%s"', style => {
+  for (const [steps, change] of REARRANGED) {
+    const { written } = smallDesign(steps)
+    const text = STYLES[style]({
+      title: 'Small',
+      ...written,
+      requests: { order: { from: 'phones', perS: 1, steps: parse(`[${steps}]`) } },
+    })
+    const { own, apply } = save(text)
+    const { design, origins } = revise(own.written, [change])
+    const { patch } = own.patchedTo({ ...own.file, ...design }, origins)
+    const mended = apply(patch)
+    expect(mended.own.written, patch).toEqual(design)
+    expect(commentsIn(mended.text), patch).toEqual(commentsIn(text))
+  }
+})
+
+const HEAD = `format: 2
+title: Small
+served: 0
+parts:
+    web: { kind: clients, to: api }
+    api: { kind: app }
+    db: { kind: database }
+    jobs: { kind: queue, to: api }
+    smtp: { kind: provider }
+requests:
+  order:
+    from: web
+    perS: 1
+    steps:
+`
+const fileWith = (steps: string) => `${HEAD}${steps.replace(/^/gm, '      ')}\n`
+const set = settings => ({ step: step(0), set: settings })
+
+it.each([
+  [
+    '-   call:  mail\n    at: "smtp" # ours',
+    set({ key: true, retries: 2 }),
+    '-   call:  mail\n    at: "smtp" # ours\n    key: true\n    retries: 2',
+  ],
+  [
+    '- {call: mail,   at: smtp, key: no,}',
+    set({ key: true, retries: 2 }),
+    '- {call: mail,   at: smtp, key: true, retries: 2,}',
+  ],
+  [
+    '- { save: a,\n    at: db # ours\n  }',
+    set({ retries: 2 }),
+    '- { save: a,\n    at: db, # ours\n    retries: 2\n  }',
+  ],
+  ['- unique: false\n  save: a\n  at: db', set({ unique: null }), '- save: a\n  at: db'],
+  ['- save: a\n  unique: false # why?\n  at: db', set({ unique: null }), '- save: a\n  # why?\n  at: db'],
+  ['- { save: a, at: db,\n    unique: false }', set({ unique: null }), '- { save: a, at: db\n    }'],
+  [`[enqueue: jobs, ${MAIL}]`, set({ retries: 2 }), `[{ enqueue: jobs, retries: 2 }, ${MAIL}]`],
+  [
+    `- transaction: [{ save: a, at: db }] # one\n# two\n- { enqueue: jobs } # three\n- ${MAIL} # four`,
+    outboxAt(1),
+    `- transaction: # one\n    - { save: a, at: db }\n    # two\n    - enqueue: jobs # three\n      outbox: true\n      steps:\n        - ${MAIL} # four`,
+  ],
+])('an edit of %j leaves the rest as it is written', (before, change, after) => {
+  const { own, apply } = save(fileWith(before))
+  const { design, origins } = revise(own.written, [change])
+  expect(apply(own.patchedTo({ ...own.file, ...design }, origins).patch).text).toBe(fileWith(after))
+})
+
+const TOOLS = [
+  ['git', 'apply'],
+  ...(spawnSync('patch', ['--version']).status === 0 ? [['patch', '-p1', '-F0', '-f']] : []),
+]
+
+it.each(['text', 'markdown', 'json'])(
+  'the patch in %s applies as printed to a file with CRLF and tabs',
+  async format => {
+    const promises = 'promises:\n  - { says: Once., request: order, once: mail }'
+    const text = (fileWith('- { call: mail, at: smtp, retries: 1 }\t# ``` é ') + promises).replaceAll('\n', '\r\n')
+    const { path, apply } = save(text)
+    const { out } = await netsplit(['design', path, '--format', format])
+    const patch = format === 'json' ? JSON.parse(out).findings[0].remedy.patch : out
+    expect(patch).toContain('@@ -12,6 +12,6 @@')
+    for (const tool of TOOLS) expect(apply(patch, tool).text).toBe(text.replace('retries: 1', 'retries: 1, key: true'))
   },
 )
 
@@ -100,10 +207,10 @@ const SHORT_SEEDS = Array.from({ length: 200 }, (_, index) => index + 1)
     const { requests, parts, promises } = generateDesign(seed)
     const isSmall = JSON.stringify(requests).length < 300 && Object.keys(parts).length < 7
     return (
-      isSmall && !('distances' in generateDesign(seed)) && promises.some(({ every }) => every && every !== 'confirmed')
+      isSmall && !('distances' in generateDesign(seed)) && promises.some(({ once }) => once)
     )
   })
-  .slice(0, 5)
+  .slice(0, 8)
 
 it('the remedies of generated designs apply, and break nothing that could have been promised', () => {
   let cures = 0

@@ -22,16 +22,11 @@ it.each([
     'every: order, has: charge',
     'outbox: true',
   ],
-  [
-    'undo-lost',
-    '{ call: charge, at: bank, key: true, undo: refund }, { call: room, at: hotel, key: true }',
-    'every: charge, has: room',
-    'enqueue:',
-  ],
+  ['gap-between-steps', '{ save: order, at: db }, { save: line, at: db }', 'every: order, has: line', 'transaction:'],
   ['lost-update', '{ add: cart, at: db, atomic: false }', 'keeps: cart', '{ add: cart, at: db }'],
   [
     'marked-too-early',
-    `{ save: receipt, at: db, stopIfDone: true }, ${CHARGE}`,
+    `{ enqueue: jobs }, { save: receipt, at: db, stopIfDone: true }, ${CHARGE}`,
     'every: confirmed, has: charge',
     'save: receipt',
   ],
@@ -50,38 +45,74 @@ const toldOf = own => {
 }
 
 it('a remedy names its price in its first sentence, and then what it needs of real products', () => {
-  const own = smallDesign(
-    '{ call: charge, at: bank }, { call: mail, at: smtp }',
-    'every: charge, has: mail',
-    'perS: 1, phones: { retries: 0 }',
-  )
+  const own = smallDesign('{ save: order, at: db }', 'every: confirmed, has: order, accepted: []', 'perS: 1')
   const [price, needs] = toldOf(own)[0].remedies[0].advice.split('. ')
-  expect(price).toMatch(/the OK then comes before the charge and the mail; orders go unserved on crash:charge-queue/)
-  expect(needs).toBe('This needs bank and smtp to honour idempotency keys.')
+  expect(price).toMatch(/at a price: orders go unserved on/)
+  expect(needs).toBe('This needs a database that waits for a replica.')
 })
 
 it.each([
-  ['a room', `${CHARGE}, { call: room, at: hotel, key: true }`, 'every: charge, has: room', 'Begin with the step'],
-  ['a ticket', `${CHARGE}, { save: ticket, at: db }`, 'every: charge, has: ticket', 'Save the ticket first'],
-])('no remedy gives away %s', (_, steps, rule, gift) => {
-  const review = reviewOf(smallDesign(steps, rule, NOTHING_SERVED))
-  const cures = runToCompletion(findRemedies(review)).flatMap(({ cure }) => cure ?? [])
-  expect(cures.map(({ says }) => says)).toEqual([expect.stringContaining('as a job')])
-  expect(cures[0].says).not.toContain(gift)
+  ['a saga', `${CHARGE}, { call: room, at: hotel, key: true }`, 'every: charge, has: room'],
+  ['a saga', `${CHARGE}, { save: ticket, at: db }`, 'every: charge, has: ticket'],
+  ['a saga', `{ save: order, at: db }, ${CHARGE}, { save: ticket, at: db }`, 'every: order, has: ticket'],
+  [
+    'a transactional outbox',
+    `{ save: order, at: db }, ${CHARGE}, { enqueue: jobs }, { call: mail, at: smtp }`,
+    'every: order, has: mail',
+  ],
+  ['an idempotent consumer', `{ save: receipt, at: db, stopIfDone: true }, ${CHARGE}`, 'every: confirmed, has: charge'],
+  ['a "pending" status', '{ enqueue: jobs }, { call: room, at: hotel, key: true }', 'every: confirmed, has: room'],
+  [
+    'to retry',
+    '{ call: charge, at: bank, key: true, otherwise: [{ call: charge, at: spare, key: true }] }',
+    'once: charge',
+  ],
+])('the owner gets the pattern "%s" and no patch for %s', (pattern, steps, rule) => {
+  const remedies = toldOf(smallDesign(steps, rule, NOTHING_SERVED)).flatMap(({ remedies }) => remedies)
+  expect(remedies.flatMap(({ patch }) => patch ?? [])).toEqual([])
+  expect(remedies[0]).toMatchObject({
+    advice: expect.stringContaining(`The usual pattern is ${pattern}`),
+    outcome: expect.stringMatching(/^Decide .*netsplit learn/),
+    difference: [],
+  })
 })
 
-it('an outbox is not traded for a dual write', () => {
-  const own = smallDesign(
-    '{ transaction: [{ save: order, at: db }, { enqueue: jobs, outbox: true, steps: [{ save: entry, at: archive }] }] }',
-    'request: list, seesOwn: entry',
-    `${NOTHING_SERVED}, other: { list: [{ read: entry, at: archive }] }`,
-  )
-  const [{ cure }] = runToCompletion(findRemedies(reviewOf(own)))
-  expect(cure.own.written.requests.order.steps).toEqual([
-    ...own.written.requests.order.steps,
-    { save: 'entry', at: 'archive' },
-  ])
+it('a change that is turned down names its harm', () => {
+  const own = smallDesign(`{ save: receipt, at: db, stopIfDone: true }, ${CHARGE}`, 'every: confirmed, has: charge', NOTHING_SERVED)
+  expect(toldOf(own)[0].remedies[0].outcome).toContain('was turned down, because an order could then end with its charge but no receipt.')
 })
+
+const curesOf = own => runToCompletion(findRemedies(reviewOf(own))).flatMap(({ cure }) => cure?.own.written ?? [])
+
+it('dead letters get slower deliveries, and keep their limit', () => {
+  const own = smallDesign(
+    `{ enqueue: jobs }, ${CHARGE}`,
+    'every: confirmed, has: charge',
+    `${NOTHING_SERVED}, jobs: { redeliverMs: 1s, maxDeliveries: 3 }`,
+  )
+  expect(curesOf(own)).toMatchObject([{ parts: { jobs: { redeliverMs: 30_000, maxDeliveries: 3 } } }])
+})
+
+it.each([300, 3000])('a visibility timeout that a job of %i ms can outlast is raised', ms => {
+  const own = smallDesign(
+    '{ enqueue: jobs }, { call: mail, at: smtp, timeoutMs: 10s }',
+    'once: mail',
+    `${NOTHING_SERVED}, smtp: { takesMs: ${ms} }`,
+  )
+  expect(curesOf(own).map(({ parts }) => parts.jobs.redeliverMs)).toContain(30_000)
+})
+
+it.each(['multi-primary', 'leaderless'])(
+  'a %s database that oversells gets a primary, and not consensus',
+  replication => {
+    const own = smallDesign(
+      '{ take: item, at: db, stock: 5 }',
+      'withinStock: item',
+      `${NOTHING_SERVED}, api: { count: 2 }, db: { count: 3, replication: ${replication} }`,
+    )
+    expect(curesOf(own).map(({ parts }) => parts.db.replication)).toEqual(['semi-synchronous'])
+  },
+)
 
 it('parts that merely can be down make one finding, and get no search', () => {
   const own = smallDesign(CHARGE, '', 'perS: 1, phones: { retries: 0 }')
@@ -105,27 +136,21 @@ it('a candidate that does not work is named, and not offered', () => {
   const review = reviewOf(own)
   const findings = review.findings.filter(({ example }) => example.mechanism === 'late-write')
   expect(runToCompletion(findRemedies({ ...review, findings }))).toEqual([
-    { outcome: 'none', tried: ['Never repeat the write'], harmful: [] },
+    { outcome: 'none', tried: [{ says: 'Never repeat the write', damage: null }] },
   ])
 })
 
 it('the remedy of a later finding is offered for an earlier one that it removes too', () => {
   const own = smallDesign(
-    '{ enqueue: jobs, steps: [{ write: price, at: db }] }',
-    'request: page, freshMs: 1s',
-    `${NOTHING_SERVED}, other: { page: [{ read: price, at: db }] }`,
+    '{ add: cart, at: db, atomic: false, retries: 0 }',
+    'keeps: cart',
+    'perS: 5, phones: { retries: 0 }',
   )
   const review = reviewOf(own)
-  const findings = ['late-write', 'write-in-queue'].map(cause =>
-    review.findings.find(({ example }) => example.mechanism === cause),
-  )
-  const remedies = runToCompletion(findRemedies({ ...review, findings }))
+  const update = review.findings.find(({ example }) => example.mechanism === 'lost-update')
+  const withoutTactic = { ...update, example: { ...update.example, mechanism: 'repeated-step' } }
+  const remedies = runToCompletion(findRemedies({ ...review, findings: [withoutTactic, update] }))
   expect(remedies).toMatchObject([{ outcome: 'shared', finding: 1 }, { outcome: 'found' }])
-  expect(Object.keys(remedies[1].cure.own.written.parts), 'the queue goes with its job').toEqual([
-    'phones',
-    'db',
-    'api',
-  ])
 })
 
 it('no remedy breaks a promise on further days', () => {
@@ -148,7 +173,7 @@ it('a job that is delivered again gets a unique constraint, and a finding that s
     `${NOTHING_SERVED}, phones: { retries: 0 }, jobs: { maxDeliveries: 1 }`,
   )
   const [deadLetter, onlyCopy] = toldOf(own).map(({ remedies }) => remedies[0])
-  expect(deadLetter.advice).toMatch(/needs a unique constraint on the vote, a consumer that acknowledges/)
+  expect(deadLetter.advice).toMatch(/needs a unique constraint on the vote, and a consumer that acknowledges/)
   expect(onlyCopy.outcome).toContain('Mend finding 1 first')
 })
 
@@ -158,7 +183,7 @@ it('a standby is preferred to another kind of database, and a lost redirect is a
     'every: confirmed, has: order, accepted: []',
     'perS: 2',
   )
-  expect(toldOf(own)[0].remedies[0].advice).toMatch(/^Remedy: confirm a write once one of two replicas has it/)
+  expect(toldOf(own)[0].remedies[0].advice).toMatch(/^Remedy: confirm a write once one of the replicas has it/)
   const raft = smallDesign(
     '{ save: order, at: db, retries: 0 }',
     '',

@@ -30,4 +30,8 @@ export const STYLES = {
   Windows: file => `\ufeff${byHand(file).replaceAll('\n', '\r\n').trimEnd()}`,
   'from a chat': file => `\`\`\`yaml\n${byHand(file).replaceAll(': ', ':\u00a0')}\`\`\`\n`,
   JSON: file => JSON.stringify(file, null, 2),
+  'wide dashes': file =>
+    STYLES['blocks only'](file).replace(/^( *)(- )?/gm, (_, indent, dash) => indent + indent + (dash ? '-   ' : '')),
+  tabs: file => byHand(file).replaceAll(' # beside', '\t# beside').replaceAll(', ', ',\t'),
+  'JSON on one line': file => `\ufeff${JSON.stringify(file)}`,
 }

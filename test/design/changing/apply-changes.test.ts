@@ -62,7 +62,28 @@ it('a parallel that is left with one step goes', () => {
   expect(moved.requests.order.steps).toEqual(parse('[{ call: charge, at: bank }, { call: mail, at: smtp }]'))
 })
 
-it.each([1, 2, 3, 4, 5, 6])('no candidate for any cause skips or loses a step that has an effect (seed %i)', seed => {
+/** A remedy may move a marker, so those count as safeguards and not as the business. */
+const businessOf = design => {
+  const { requests, parts } = planOf(design)
+  const steps = [...requests.values()].flatMap(({ allSteps }) => allSteps)
+  const markers = steps.flatMap(({ name, stopIfDone }) => (stopIfDone ? name : []))
+  return {
+    order: allWrittenSteps(design).flatMap(({ verb, name, at }) =>
+      at === '' || markers.includes(name) ? [] : `${verb} ${name}`,
+    ),
+    afterOk: steps
+      .flatMap(({ action, name, isAwaited }) =>
+        !isAwaited && ['save', 'write', 'add', 'take', 'call'].includes(action) ? name : [],
+      )
+      .sort(),
+    queues: [...parts.values()].flatMap(({ kind, name, maxDeliveries }) =>
+      kind === 'queue' ? { name, isLimited: maxDeliveries !== null } : [],
+    ),
+    markers: markers.sort(),
+  }
+}
+
+it.each([1, 2, 3, 4, 5, 6])('no candidate for any cause changes the business or drops a safeguard (seed %i)', seed => {
   const { written, promises } = open(generateDesign(seed))
   const plan = planOf(written)
   const effectsOf = design =>
@@ -86,8 +107,9 @@ it.each([1, 2, 3, 4, 5, 6])('no candidate for any cause skips or loses a step th
       })) {
         if (tried.size === tried.add(JSON.stringify(changes)).size) continue
         try {
-          const [before, after] = [written, applyChanges(written, changes)].map(effectsOf)
-          expect(after.map(({ name }) => name).sort()).toEqual(before.map(({ name }) => name).sort())
+ const design = applyChanges(written, changes)
+          const [before, after] = [written, design].map(effectsOf)
+          expect(businessOf(design)).toEqual(businessOf(written))
           expect(after.filter(({ optional }) => optional).length).toBeLessThanOrEqual(
             before.filter(({ optional }) => optional).length,
           )

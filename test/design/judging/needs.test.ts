@@ -30,6 +30,11 @@ it.each([
     '{ call: tip, at: spare, otherwise: [{ read: price, at: db }] }, { save: order, at: db }',
     ['api', 'db'],
   ],
+  [
+    'what a retry skips with an empty OK',
+    '{ save: event, at: db, stopIfDone: true }, { call: tip, at: search, optional: true }, { enqueue: jobs }',
+    ['api', 'db', 'jobs'],
+  ],
   ['a queue, but not its job', '{ enqueue: jobs, steps: [{ call: mail, at: smtp }] }', ['api', 'jobs']],
   [
     'not even the queue with an outbox',

@@ -86,6 +86,7 @@ export const meetsPrecondition = (run, harm: DiagnosedHarm): boolean => {
     'unknown-outcome': () => calledHere.some(({ timedOut, answer }) => timedOut && answer?.result.outcome === 'ok'),
     'dual-write': () => part.kind === 'queue' && noted(NOTE_TEXTS.applied),
     'job-before-commit': () =>
+      allSteps.some(({ record, isAwaited, target }) => record && !isAwaited && target === part) ||
       everyStep.some(({ action, parent, at }) => action === 'commit' && at === part && parent.steps.length > 1),
     'undo-lost': () =>
       'every' in promise &&

@@ -8,7 +8,7 @@ import { sweepSize } from '../../support/sample.ts'
 import { expectedVerdictOf } from './expected-verdicts.ts'
 import { generateDesign } from './generate-design.ts'
 import { aimedScenariosOf, breachesIn, open, resultIn, run, scenarioOf } from './review.ts'
-import { smallDesign } from './small-design.ts'
+import { judge, smallDesign } from './small-design.ts'
 import {
   ample,
   morePatient,
@@ -82,10 +82,10 @@ it.each(CALM_SEEDS)('design %i serves all of its calm day with ample capacity', 
 describe('a race between a try and its retry', () => {
   const CHECK = '{ read: receipt, at: db, stopIfDone: true }'
   const SAVE = '{ save: receipt, at: db, unique: false, retries: 0 }'
-  const places = (api: string, db: string, ms: number) =>
-    `distances: { eu|us: ${ms} }, phones: { in: [eu], timeoutMs: 30s }, api: { count: 2, in: [${api}] }, db: { in: [${db}] }`
-  const racesIn = (steps: string, changes: string) => {
-    const own = smallDesign(steps, 'once: receipt', changes)
+  const places = (api: string, db: string, ms: number, replicas = '') =>
+    `distances: { eu|us: ${ms} }, phones: { in: [eu], timeoutMs: 30s }, api: { count: 2, in: [${api}] }, db: { in: [${db}], ${replicas} }`
+  const racesIn = (steps: string, changes: string, name = 'receipt') => {
+    const own = smallDesign(steps, `once: ${name}`, changes)
     const delays = aimedScenariosOf(own).filter(({ risks }) => risks[0] === 'freeze:api')
     return delays.some(scenario => breachesOf(run(own, scenario), own.promises[0]).length > 0)
   }
@@ -100,6 +100,52 @@ describe('a race between a try and its retry', () => {
       ...[5, 45, 400].flatMap(ms => ['eu', 'us'].map(db => places('eu, us', db, ms))),
     ]
     expect(layouts.filter(changes => !racesIn(steps, changes))).toEqual([])
+  })
+
+  it.each(['asynchronous', 'semi-synchronous', 'synchronous', 'majority', 'leaderless', 'multi-primary'])(
+    'is hidden by no distant replica: %s',
+    replication => {
+      const layouts = [5, 45, 150].flatMap(ms =>
+        ['eu, us', 'us, eu'].map(db => places('eu, us', db, ms, `count: 3, replication: ${replication}`)),
+      )
+      const steps = `${CHECK}, { save: receipt, at: db }, { call: mail, at: smtp }`
+      expect(layouts.filter(changes => !racesIn(steps, changes, 'mail'))).toEqual([])
+    },
+  )
+})
+
+describe('a request that fails all alone', () => {
+  const call = (at: string, steps = '{ read: price, at: db }') =>
+    `{ call: ${at}-task, at: ${at}, timeoutMs: 1s, steps: [${steps}] }`
+  const thrice = (step: string) => `{ parallel: [${step}, ${step}, ${step}] }`
+  const CIRCLES = [
+    [call('api'), 'api: { workers: 1 }'],
+    [call('api', call('api')), 'api: { workers: 2, takesMs: 200 }'],
+    [call('billing', call('api')), 'api: { workers: 1 }'],
+  ]
+  const calmAt = (perS: number, steps: string, changes: string) =>
+    judge(smallDesign(steps, '', `perS: ${perS}, phones: { retries: 0 }, ${changes}`), 'calm')
+
+  it.each([
+    ...CIRCLES,
+    [thrice(call('billing')), 'billing: { workers: 1, takesMs: 400 }'],
+    [thrice(call('billing')), 'billing: { workers: 1, shedAbove: 1 }'],
+    [thrice('{ read: price, at: db, timeoutMs: 250, retries: 0 }'), 'db: { queriesPerS: 10 }'],
+    [call('billing'), 'billing: { takesMs: 2s }'],
+  ])('is not mended by being sent less often: %s with %s', (steps, changes) => {
+    expect([1, 0.5, 0.1, 0.01, 0.0001].filter(perS => calmAt(perS, steps, changes).passes)).toEqual([])
+  })
+
+  it.each(CIRCLES)('is not called overload if it waits for its own worker: %s with %s', (steps, changes) => {
+    for (const perS of [1, 0.1])
+      expect(calmAt(perS, steps, changes).examples).toMatchObject([
+        { mechanism: 'workers-blocked', part: 'api', story: { ending: expect.stringContaining('themselves need') } },
+      ])
+  })
+
+  it('passes once it fits, and still meets the fault of a day', () => {
+    const own = smallDesign(thrice(call('billing')), '', 'perS: 0.01, billing: { workers: 2, takesMs: 400 }')
+    expect(['calm', 'peak', 'error:billing'].map(day => judge(own, day).passes)).toEqual([true, true, false])
   })
 })
 

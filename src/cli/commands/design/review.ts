@@ -1,7 +1,7 @@
 // What the formats of a review share.
 
 import type { OwnDesign } from '../../../briefs/own-design/own-design.ts'
-import { numberOf, type ReviewedDay } from '../../../briefs/own-design/review-design.ts'
+import { isUntested, numberOf, type ReviewedDay } from '../../../briefs/own-design/review-design.ts'
 import type { ToldFinding } from '../../../briefs/own-design/tell-findings.ts'
 import type { ExplainedShare } from '../../../design/explaining/day-result.ts'
 import { isUndecided } from '../../../design/explaining/day-result.ts'
@@ -42,6 +42,7 @@ export const shareCellsOf = (
 export const describeFate = ({ days }: Review, promise: DataPromise): string => {
   if (days.some(({ broken }) => broken.includes(promise))) return 'is broken'
   if (days.some(({ result }) => isUndecided(result))) return 'is undecided'
+  if (isUntested(days, promise)) return 'was never tested'
   return days.some(({ result }) => result.excused.includes(promise))
     ? 'held, except where you accept the risk'
     : 'held in every run'

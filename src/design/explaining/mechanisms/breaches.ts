@@ -150,10 +150,10 @@ export const BREACH_MECHANISMS = {
     lesson: 'onward/transactions',
   },
   'job-before-commit': {
-    cause: 'work left the transaction before {part} had committed',
+    cause: 'work left before {part} had committed',
     name: 'Work that left before the commit',
     explanation:
-      'A transaction covers only its writes to {part}. A job or a call inside it leaves at once, and stays done if the commit never comes.',
+      'A job or a call leaves at once, even from inside a transaction. It can overtake the write to {part}, and stays done if the commit never comes.',
     question: 'How could the job wait for the commit, and still be sure to leave after it?',
     lesson: 'onward/transactions',
   },
@@ -182,10 +182,10 @@ export const BREACH_MECHANISMS = {
     lesson: 'onward/transactions',
   },
   'marked-too-early': {
-    cause: 'a repeat found its record in {part}, and skipped work that was never done',
+    cause: 'a record in {part} stood for work that was never done',
     name: 'Marked as done too early',
     explanation:
-      'The record that says "done" was saved before the rest of the work. The first attempt stopped in between, and the repeat took the record at its word.',
+      'The record that says "done" was there before all the work was. A repeat, or another consumer that looks for the same record, takes it at its word and skips the rest.',
     question: 'Which steps come after the record? Could they be committed with it, or be safe to repeat?',
     lesson: 'scaling/queues',
   },
