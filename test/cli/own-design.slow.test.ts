@@ -82,7 +82,8 @@ it('the review of the starter is short, and passes once its remedies have been a
   const file = freshPath()
   await netsplit(['design', 'new', file])
   const [review = ''] = (await netsplit(['design', file, '--format', 'markdown'])).out.split('<details>')
-  expect(review.split(/\s+/).length).toBeLessThanOrEqual(600)
+  const withoutContext = review.replace(/^```diff$.*?^```$/gms, patch => patch.replace(/^ .*/gm, ''))
+  expect(withoutContext.split(/\s+/).length).toBeLessThanOrEqual(570)
   const changes = [...review.matchAll(/^- +(.*\})\n\+ +(.*)$/gm)]
   expect(changes).toHaveLength(2)
   writeFileSync(

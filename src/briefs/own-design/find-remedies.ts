@@ -2,7 +2,7 @@
 
 import { revise } from '../../design/changing/apply-changes.ts'
 import { candidatesFor } from '../../design/changing/candidates.ts'
-import { needsOfChange, twinsOf } from '../../design/changing/compare-plans.ts'
+import { needsOfChange } from '../../design/changing/compare-plans.ts'
 import type { Candidate } from '../../design/changing/tactic.ts'
 import { type Example, isUndecided } from '../../design/explaining/day-result.ts'
 import { struckRequestsOf } from '../../design/faults/aimed-faults.ts'
@@ -13,7 +13,6 @@ import { type Plan, partOf } from '../../design/reading/plan.ts'
 import { planOf } from '../../design/reading/resolve-plan.ts'
 import { designErrorsOf } from '../../design/reading/validate-design.ts'
 import { ContentError } from '../../files/content-error.ts'
-import { valueAt } from '../../kernel/fields-of.ts'
 import { isSameJson, type Json } from '../../kernel/json.ts'
 import type { Sliced } from '../../kernel/sliced.ts'
 import { LabError } from '../../lab/definition/lab-error.ts'
@@ -49,14 +48,7 @@ export interface Rest {
 }
 
 /** Why a change was turned down. `known` is the finding that has this breach already, on other days. */
-export type Damage =
-  | Lapse
-  | {
-      readonly kind: 'breach'
-      readonly promise: DataPromise
-      readonly day: string
-      readonly known: Finding | undefined
-    }
+export type Damage = Lapse | { readonly kind: 'breach'; readonly example: Example; readonly known: Finding | undefined }
 
 export type Remedy =
   | { readonly outcome: 'found'; readonly cure: Cure; readonly rest: Rest }
@@ -96,14 +88,13 @@ const touchedRequestsOf = (before: Plan, after: Plan): readonly string[] => {
   })
 }
 
-/** Null if the changes do nothing, or leave a design that is not legal. */
+/** Null if the changes do nothing, are not legal, or do not read back from the patched file. */
 const trialOf = (own: OwnDesign, { says, changes, isLastResort = false }: Candidate): Trial | null => {
   const { file, peak, written } = own
   try {
     const { design, origins } = revise(written, changes)
     if (isSameJson(written as Json, design as Json) || designErrorsOf(design).length > 0) return null
     const [before, after] = [planOf(written), planOf(design)]
-    const twins = twinsOf(before, after, ({ path }) => origins.get(valueAt(design, path)))
     // A file may not accept a day that it no longer has.
     const titles = [...after.parts.keys(), ...deriveDays(after, peak).map(day => day.title)]
     const tidied = <Owner extends { readonly accepted?: readonly string[] }>(owner: Owner): Owner =>
@@ -116,7 +107,7 @@ const trialOf = (own: OwnDesign, { says, changes, isLastResort = false }: Candid
       own: { ...patched.own, promises: own.promises },
       says,
       isLastResort,
-      needs: needsOfChange(before, after, twins),
+      needs: needsOfChange(before, after),
       losses: new Set(),
       days: new Map(),
       unstruck: touchedRequestsOf(before, after).filter(request => !struck.includes(request)),
@@ -153,7 +144,7 @@ const noteNewBreaches = ({ days, findings }: Review, trial: Trial, { id, result 
       ({ key, promises }) => key === keyOfFinding(trial.own, example) && promises.includes(promise),
     )
     if (known && (before?.broken.includes(promise) ?? true)) continue
-    trial.damage ??= { kind: 'breach', promise, day: id, known }
+    trial.damage ??= { kind: 'breach', example, known }
   }
 }
 

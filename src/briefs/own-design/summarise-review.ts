@@ -1,10 +1,10 @@
 // The verdict, and what it may hide: a pass is worth only as much as was demanded.
 
-import { MIN_PER_S } from '../../design/reading/scale-load.ts'
 import { describeFirstFormat, unusedPartsOf } from '../../design/explaining/assumptions.ts'
 import { isUndecided } from '../../design/explaining/day-result.ts'
 import type { Share } from '../../design/judging/shares.ts'
 import { planOf } from '../../design/reading/resolve-plan.ts'
+import { MIN_PER_S } from '../../design/reading/scale-load.ts'
 import { joinWithAnd } from '../../kernel/join-words.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { sum } from '../../kernel/sum.ts'
@@ -69,11 +69,15 @@ export const omissionsOf = ({ design, served, promises, accepted }: OwnDesign): 
 }
 
 /** Empty if the file is run as it is written. */
-export const describeScaling = ({ factor, rare, design }: OwnDesign): readonly string[] => [
-  factor > 1 && `The loads are scaled down to 1/${factor}, and the capacities with them, so that each part is as busy as in the file.`,
-  rare.length > 0 && `A fault could miss a rare request (${joinWithAnd(rare)}), so one is sent each second, with each part about as busy as in the file.`,
-  Object.values(design.requests).some(({ perS }) => perS < MIN_PER_S) && 'Rare requests keep their rate, so a day has few of them. One of each kind is timed to meet the fault.',
-].filter(sentence => sentence !== false)
+export const describeScaling = ({ factor, rare, design }: OwnDesign): readonly string[] =>
+  [
+    factor > 1 &&
+      `The loads are scaled down to 1/${factor}, and the capacities with them, so that each part is as busy as in the file.`,
+    rare.length > 0 &&
+      `A fault could miss a rare request (${joinWithAnd(rare)}), so one is sent each second, with each part about as busy as in the file.`,
+    Object.values(design.requests).some(({ perS }) => perS < MIN_PER_S) &&
+      'Rare requests keep their rate, so a day has few of them. One of each kind is timed to meet the fault.',
+  ].filter(sentence => sentence !== false)
 
 /** Each is counted on the first day that has any. */
 const exemptionsOf = ({ promises }: OwnDesign, days: readonly ReviewedDay[]): readonly string[] =>

@@ -1,7 +1,8 @@
 // The findings in words, for the review, the command line and the screen alike.
 
 import { type ExampleExplanation, explainExample } from '../../design/explaining/explain-day.ts'
-import { mechanismTextsOf } from '../../design/explaining/mechanisms.ts'
+import { MECHANISMS, mechanismTextsOf } from '../../design/explaining/mechanisms.ts'
+import type { DataPromise } from '../../design/reading/demands.ts'
 import { leavesSomething } from '../../design/reading/effects.ts'
 import { flatten, isGroup, type Plan, partOf, requestOf } from '../../design/reading/plan.ts'
 import { planOf } from '../../design/reading/resolve-plan.ts'
@@ -92,7 +93,7 @@ const withoutPatch = (advice: string, outcome = ''): ToldRemedy => ({ advice, di
 
 const describeDamage = (own: OwnDesign, damage: Damage): string =>
   damage.kind === 'breach'
-    ? `${listPromises(own, [damage.promise])} would break in a new way ${describeWhen([damage.day])}`
+    ? `${listPromises(own, [damage.example.promise as DataPromise])} would break in further cases (${lowerFirst(MECHANISMS[damage.example.mechanism].name)})`
     : `${withArticle(damage.request)} could then ${damage.says}`
 
 const tellDecision = (

@@ -1,9 +1,6 @@
 // What a change means for the real system, as far as the two plans show it without a run.
 import { joinWithAnd } from '../../kernel/join-words.ts'
-import type { Part, Plan, Step } from '../reading/plan.ts'
-
-/** Each step of the changed plan that the original has too. */
-type Twins = readonly { readonly step: Step; readonly was: Step }[]
+import type { Part, Plan } from '../reading/plan.ts'
 
 const needsOfPart = (part: Part, was: Part | undefined): readonly (string | false)[] => {
   if (part.kind === 'relay') return [was === undefined && 'a relay that sends the jobs from the outbox']
@@ -24,8 +21,9 @@ const needsOfPart = (part: Part, was: Part | undefined): readonly (string | fals
 }
 
 /** What real products have to offer for the change to work as it does here. Each phrase follows "This needs". */
-export const needsOfChange = (before: Plan, after: Plan, twins: Twins): readonly string[] => {
-  const reliesOnKey = ({ step, was }: Twins[number]): boolean =>
+export const needsOfChange = (before: Plan, after: Plan): readonly string[] => {
+  const twins = [...after.steps.values()].map(step => ({ step, was: before.steps.get(step.id) ?? step }))
+  const reliesOnKey = ({ step, was }: (typeof twins)[number]): boolean =>
     step.key && step.steps.length === 0 && (!was.key || step.retries > was.retries)
   const keyed = [...new Set(twins.filter(reliesOnKey).map(({ step }) => step.target.called))]
   const undone = twins.filter(({ step, was }) => step.undo && !was.undo).map(({ step }) => `the ${step.name}`)
@@ -37,15 +35,3 @@ export const needsOfChange = (before: Plan, after: Plan, twins: Twins): readonly
     ...new Set([...after.parts.values()].flatMap(part => needsOfPart(part, before.parts.get(part.name)))),
   ].filter(need => need !== false)
 }
-
-/** `pathBefore` says where the original has the step that the changed design has at a path. */
-export const twinsOf = (before: Plan, after: Plan, pathBefore: (step: Step) => Step['path'] | undefined): Twins =>
-  [...after.steps.values()].flatMap(step => {
-    const path = step.undoes === null ? pathBefore(step)?.join() : undefined
-    const was = [...before.steps.values()].filter(
-      each => each.path.join() === path && each.action === step.action && each.undoes === null,
-    )
-    // Each app of a topic has a copy of a job's steps.
-    const twin = was.find(({ runner }) => runner.name === step.runner.name) ?? was[0]
-    return twin ? { step, was: twin } : []
-  })

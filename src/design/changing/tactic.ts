@@ -72,12 +72,9 @@ const isCall = ({ action }: Step): boolean => action === 'call' || action === 'i
 export const keysFor = (steps: readonly Step[]): readonly Change[] =>
   onSteps(steps.flatMap(step => [...flatten([step]), ...ancestorsOf(step)]).filter(isCall), { key: true })
 
-const constraintsFor = (steps: readonly Step[]): readonly Change[] =>
-  onSteps(
-    flatten(steps).filter(({ action, unique }) => action === 'save' && !unique),
-    { unique: null },
-  )
-
-export const repeatable = (steps: readonly Step[]): readonly Change[] => [...keysFor(steps), ...constraintsFor(steps)]
+export const repeatable = (steps: readonly Step[]): readonly Change[] => {
+  const unconstrained = flatten(steps).filter(({ action, unique }) => action === 'save' && !unique)
+  return [...keysFor(steps), ...onSteps(unconstrained, { unique: null })]
+}
 
 export const withAncestors = (step: Step): readonly Step[] => [step, ...ancestorsOf(step)]

@@ -206,9 +206,7 @@ const SHORT_SEEDS = Array.from({ length: 200 }, (_, index) => index + 1)
   .filter(seed => {
     const { requests, parts, promises } = generateDesign(seed)
     const isSmall = JSON.stringify(requests).length < 300 && Object.keys(parts).length < 7
-    return (
-      isSmall && !('distances' in generateDesign(seed)) && promises.some(({ once }) => once)
-    )
+    return isSmall && !('distances' in generateDesign(seed)) && promises.some(({ once }) => once)
   })
   .slice(0, 8)
 

@@ -78,8 +78,14 @@ it.each([
 })
 
 it('a change that is turned down names its harm', () => {
-  const own = smallDesign(`{ save: receipt, at: db, stopIfDone: true }, ${CHARGE}`, 'every: confirmed, has: charge', NOTHING_SERVED)
-  expect(toldOf(own)[0].remedies[0].outcome).toContain('was turned down, because an order could then end with its charge but no receipt.')
+  const own = smallDesign(
+    `{ save: receipt, at: db, stopIfDone: true }, ${CHARGE}`,
+    'every: confirmed, has: charge',
+    NOTHING_SERVED,
+  )
+  expect(toldOf(own)[0].remedies[0].outcome).toContain(
+    'was turned down, because an order could then end with its charge but no receipt.',
+  )
 })
 
 const curesOf = own => runToCompletion(findRemedies(reviewOf(own))).flatMap(({ cure }) => cure?.own.written ?? [])

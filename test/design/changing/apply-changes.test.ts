@@ -107,7 +107,7 @@ it.each([1, 2, 3, 4, 5, 6])('no candidate for any cause changes the business or 
       })) {
         if (tried.size === tried.add(JSON.stringify(changes)).size) continue
         try {
- const design = applyChanges(written, changes)
+          const design = applyChanges(written, changes)
           const [before, after] = [written, design].map(effectsOf)
           expect(businessOf(design)).toEqual(businessOf(written))
           expect(after.filter(({ optional }) => optional).length).toBeLessThanOrEqual(

@@ -28,17 +28,10 @@ const listOf = (items: readonly string[], ordered = false): ProseBlock => ({
   items: items.map(text => [{ text }]),
 })
 
-const codeOf = (language: string, lines: readonly string[]): readonly ProseBlock[] =>
-  lines.length > 0 ? [{ kind: 'code', language, lines }] : []
-
 const section = (level: number, heading: string, ...blocks: readonly ProseBlock[]): readonly string[] => [
   renderMarkdownHeading(level, heading),
   ...blocks.map(block => renderMarkdown([block])),
 ]
-
-/** A block of code stands right below the paragraph that introduces it. */
-const introduced = (paragraph: ProseBlock, code: readonly ProseBlock[]): string =>
-  [paragraph, ...code].map(block => renderMarkdown([block])).join('\n')
 
 /** A patch has to keep its file's tabs and line endings. A file with other control characters is never read. */
 const remedyBlock = ({ advice, patch, outcome }: ToldRemedy): string => {
@@ -70,17 +63,10 @@ const findingSection = (review: Review, told: ToldFinding): readonly string[] =>
       ]),
     )
   const command = replayCommandOf(review, finding.replayed, finding.example.promise)
-  return [
-    ...section(3, title),
-    introduced(
-      paragraphBlock(`${lead} Replay: `, { text: command, style: 'code' }),
-      codeOf('text', [
-        ...story.moments.map(({ time, text }) => `${time}  ${text}`),
-        ...(story.ending ? [story.ending] : []),
-      ]),
-    ),
-    ...remedies.map(remedyBlock),
-  ]
+  const lines = [...story.moments.map(({ time, text }) => `${time}  ${text}`), ...(story.ending ? [story.ending] : [])]
+  const introduction = renderMarkdown([paragraphBlock(`${lead} Replay: `, { text: command, style: 'code' })])
+  const code = renderMarkdown([{ kind: 'code', language: 'text', lines }])
+  return [...section(3, title), `${introduction}\n${code}`, ...remedies.map(remedyBlock)]
 }
 
 const describeNeeds = ({ request, errors, hangs }: Needs): string => {
