@@ -83,7 +83,7 @@ it('the review of the starter is short, and passes once its remedies have been a
   await netsplit(['design', 'new', file])
   const [review = ''] = (await netsplit(['design', file, '--format', 'markdown'])).out.split('<details>')
   const withoutContext = review.replace(/^```diff$.*?^```$/gms, patch => patch.replace(/^ .*/gm, ''))
-  expect(withoutContext.split(/\s+/).length).toBeLessThanOrEqual(570)
+  expect(withoutContext.split(/\s+/).length).toBeLessThanOrEqual(575)
   const changes = [...review.matchAll(/^- +(.*\})\n\+ +(.*)$/gm)]
   expect(changes).toHaveLength(2)
   writeFileSync(

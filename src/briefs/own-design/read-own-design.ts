@@ -36,9 +36,9 @@ const patchOf = ({ file, text, saved = text }: DesignText, changed: string): Pat
   const isApplicable = !saved.includes('\0') && !/\r(?!\n)/.test(saved)
   const [before, after] = isApplicable ? [saved, savedLike(saved, text, changed)] : [text, changed]
   const name = basename(file)
-  // `patch` takes a space for the end of the name, unless a tab follows it. An empty header gives that tab.
-  const header = name.includes(' ') ? '' : undefined
-  const patch = createTwoFilesPatch(`a/${name}`, `b/${name}`, before, after, header, header, PATCH_OPTIONS)
+  const diff = createTwoFilesPatch(`a/${name}`, `b/${name}`, before, after, undefined, undefined, PATCH_OPTIONS)
+  // The command `patch` ends a name at its first space, unless a tab follows the name.
+  const patch = name.includes(' ') ? diff.replace(/^(.*)\n(.*)/, '$1\t\n$2\t') : diff
   const lines = patch.replace(/[\r\ufeff]/g, '').split('\n')
   return { own: parseOwnDesign({ file, text: changed }), patch, difference: lines.slice(2, -1), isApplicable }
 }

@@ -26,13 +26,13 @@ import { sweepsAreWhole } from '../../support/sample.ts'
 import { STYLES } from './yaml-styles.ts'
 
 /** In a subfolder of a repository, where people keep such files. */
-const save = (text: string) => {
+const save = (text: string, name = 'our café.yaml') => {
   const repository = mkdtempSync(join(tmpdir(), 'patches-'))
   onTestFinished(() => rmSync(repository, { recursive: true, force: true }))
   const env = { PATH: process.env.PATH, GIT_CONFIG_NOSYSTEM: '1' }
   execFileSync('git', ['init', '-q', repository], { env })
   const cwd = join(repository, 'docs')
-  const path = join(cwd, 'our café.yaml')
+  const path = join(cwd, name)
   mkdirSync(cwd)
   writeFileSync(path, text)
   const apply = (patch: string, [tool, ...args] = ['git', 'apply']) => {
@@ -181,12 +181,12 @@ const TOOLS = [
   ...(spawnSync('patch', ['--version']).status === 0 ? [['patch', '-p1', '-F0', '-f']] : []),
 ]
 
-it.each(['text', 'markdown', 'json'])(
-  'the patch in %s applies as printed to a file with CRLF and tabs',
-  async format => {
+it.each([['text', 'our shop.yaml'], ['markdown', 'our café.yaml'], ['json', 'shop.yaml']])(
+  'the patch in %s applies as printed to %s, with CRLF and tabs',
+  async (format, name) => {
     const promises = 'promises:\n  - { says: Once., request: order, once: mail }'
     const text = (fileWith('- { call: mail, at: smtp, retries: 1 }\t# ``` é ') + promises).replaceAll('\n', '\r\n')
-    const { path, apply } = save(text)
+    const { path, apply } = save(text, name)
     const { out } = await netsplit(['design', path, '--format', format])
     const patch = format === 'json' ? JSON.parse(out).findings[0].remedy.patch : out
     expect(patch).toContain('@@ -12,6 +12,6 @@')
@@ -208,6 +208,7 @@ const SHORT_SEEDS = Array.from({ length: 200 }, (_, index) => index + 1)
     const isSmall = JSON.stringify(requests).length < 300 && Object.keys(parts).length < 7
     return isSmall && !('distances' in generateDesign(seed)) && promises.some(({ once }) => once)
   })
+  .sort((a, b) => planOf(generateDesign(a)).machines.size - planOf(generateDesign(b)).machines.size)
   .slice(0, 8)
 
 it('the remedies of generated designs apply, and break nothing that could have been promised', () => {

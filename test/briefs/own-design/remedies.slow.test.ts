@@ -28,7 +28,7 @@ it.each([
     'marked-too-early',
     `{ enqueue: jobs }, { save: receipt, at: db, stopIfDone: true }, ${CHARGE}`,
     'every: confirmed, has: charge',
-    'save: receipt',
+    'call: charge',
   ],
 ])('a review of the file with the remedy for %s finds no fault', (_, steps, rule, words) => {
   const review = reviewOf(smallDesign(steps, rule, NOTHING_SERVED))
@@ -89,6 +89,12 @@ it('a change that is turned down names its harm', () => {
 })
 
 const curesOf = own => runToCompletion(findRemedies(reviewOf(own))).flatMap(({ cure }) => cure?.own.written ?? [])
+
+it('a job saves its marker last, and keeps stopIfDone', () => {
+  const own = smallDesign(`{ enqueue: jobs }, { save: receipt, at: db, stopIfDone: true }, ${CHARGE}`, 'every: confirmed, has: charge', NOTHING_SERVED)
+  const [enqueue, marker, charge] = own.written.requests.order.steps
+  expect(curesOf(own)[0].requests.order.steps).toEqual([enqueue, charge, marker])
+})
 
 it('dead letters get slower deliveries, and keep their limit', () => {
   const own = smallDesign(
