@@ -21,6 +21,9 @@ const describeWait = ({ running, error }: OwnDesignState): string => {
   return running ? 'Remedies are tried once all days have been run.' : 'Trying remedies on every day.'
 }
 
+const isNearChange = (_: string, index: number, rows: readonly string[]): boolean =>
+  rows.slice(Math.max(0, index - 1), index + 2).some(row => /^[-+]/.test(row))
+
 export const drawFinding = (
   state: OwnDesignState,
   told: ToldFinding,
@@ -40,8 +43,7 @@ export const drawFinding = (
     outages.flatMap(outage => paragraph(describeOutage(outage))),
     ...remedies.map(({ advice, difference, outcome }) => [
       ...paragraph(advice, 'strong'),
-      // The context could push the change itself out of a brief view.
-      ...difference.filter(row => length !== 'brief' || /^[-+]/.test(row)).flatMap(drawChange),
+      ...(length === 'brief' ? difference.filter(isNearChange) : difference).flatMap(drawChange),
       ...paragraph(outcome),
     ]),
     remedies.length > 0 ? [] : paragraph(outages.length > 0 ? OUTAGE_ADVICE : describeWait(state), 'dim'),

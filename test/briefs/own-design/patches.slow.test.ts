@@ -181,18 +181,19 @@ const TOOLS = [
   ...(spawnSync('patch', ['--version']).status === 0 ? [['patch', '-p1', '-F0', '-f']] : []),
 ]
 
-it.each([['text', 'our shop.yaml'], ['markdown', 'our café.yaml'], ['json', 'shop.yaml']])(
-  'the patch in %s applies as printed to %s, with CRLF and tabs',
-  async (format, name) => {
-    const promises = 'promises:\n  - { says: Once., request: order, once: mail }'
-    const text = (fileWith('- { call: mail, at: smtp, retries: 1 }\t# ``` é ') + promises).replaceAll('\n', '\r\n')
-    const { path, apply } = save(text, name)
-    const { out } = await netsplit(['design', path, '--format', format])
-    const patch = format === 'json' ? JSON.parse(out).findings[0].remedy.patch : out
-    expect(patch).toContain('@@ -12,6 +12,6 @@')
-    for (const tool of TOOLS) expect(apply(patch, tool).text).toBe(text.replace('retries: 1', 'retries: 1, key: true'))
-  },
-)
+it.each([
+  ['text', 'our shop.yaml'],
+  ['markdown', 'our café.yaml'],
+  ['json', 'shop.yaml'],
+])('the patch in %s applies as printed to %s, with CRLF and tabs', async (format, name) => {
+  const promises = 'promises:\n  - { says: Once., request: order, once: mail }'
+  const text = (fileWith('- { call: mail, at: smtp, retries: 1 }\t# ``` é ') + promises).replaceAll('\n', '\r\n')
+  const { path, apply } = save(text, name)
+  const { out } = await netsplit(['design', path, '--format', format])
+  const patch = format === 'json' ? JSON.parse(out).findings[0].remedy.patch : out
+  expect(patch).toContain('@@ -12,6 +12,6 @@')
+  for (const tool of TOOLS) expect(apply(patch, tool).text).toBe(text.replace('retries: 1', 'retries: 1, key: true'))
+})
 
 /** Every `once` and `every` that could be promised about the purchase. */
 const unspokenIn = own => {

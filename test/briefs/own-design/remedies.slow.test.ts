@@ -91,7 +91,11 @@ it('a change that is turned down names its harm', () => {
 const curesOf = own => runToCompletion(findRemedies(reviewOf(own))).flatMap(({ cure }) => cure?.own.written ?? [])
 
 it('a job saves its marker last, and keeps stopIfDone', () => {
-  const own = smallDesign(`{ enqueue: jobs }, { save: receipt, at: db, stopIfDone: true }, ${CHARGE}`, 'every: confirmed, has: charge', NOTHING_SERVED)
+  const own = smallDesign(
+    `{ enqueue: jobs }, { save: receipt, at: db, stopIfDone: true }, ${CHARGE}`,
+    'every: confirmed, has: charge',
+    NOTHING_SERVED,
+  )
   const [enqueue, marker, charge] = own.written.requests.order.steps
   expect(curesOf(own)[0].requests.order.steps).toEqual([enqueue, charge, marker])
 })
