@@ -13,6 +13,8 @@ const fromBothEnds = (lines: readonly StoryLine[]): readonly StoryLine[] =>
 const rarestFirst = (lines: readonly StoryLine[]): readonly StoryLine[] =>
   [...groupBy(lines, repeatKeyOf).values()].sort((a, b) => a.length - b.length).flat()
 
+const LEAD_UP_LINES = 2
+
 /** The change and its result come first. Then the kinds of line take turns, so that no kind crowds out the others. */
 const byImportance = (
   { lines: all, newLines, goneLines }: StoryView,
@@ -36,15 +38,20 @@ const byImportance = (
   const kinds = [
     fromBothEnds(fresh.filter(isResult)),
     rarestFirst(fromBothEnds(fresh.filter(one => !isResult(one)))),
-    fromBothEnds(gone),
+    // What does happen matters more than what does not, and so does what has led up to the difference.
+    [...gone.filter(({ kind }) => kind === 'action'), ...gone.filter(isResult).slice(-1)],
+    old
+      .filter(({ atUs }) => kept[0] && atUs <= kept[0].atUs)
+      .slice(-LEAD_UP_LINES)
+      .reverse(),
     old.filter(({ kind }) => kind === 'action').reverse(),
     fromBothEnds(old.filter(isResult)),
   ].map(some => some.filter(one => !essentials.includes(one)))
   const inTurns = all.flatMap((_, turn) => kinds.map(some => some[turn]))
   const rest = groupBy(fromBothEnds(old), ({ kind }) => kind === 'invocation')
-  return [...new Set([...essentials, ...inTurns, ...(rest.get(true) ?? []), ...(rest.get(false) ?? [])])].filter(
-    one => one !== undefined,
-  )
+  return [
+    ...new Set([...essentials, ...inTurns, ...(rest.get(true) ?? []), ...(rest.get(false) ?? []), ...gone]),
+  ].filter(one => one !== undefined)
 }
 
 /** The order of a few other events may be the point of the story. */

@@ -93,6 +93,8 @@ const onEnterInAnswer = (state: OpenWhatIf, place: AnswerPlace, context: ScreenC
   if (stop === 'time') return play(state)
   if (stop === 'also') return goInto(state, { kind: 'menu', kept: draftsOf(place), question, cursor: 0 })
   if (stop === 'next') {
+    // An impatient enter must not pass an answer that is still being simulated.
+    if (state.nextAnswer) return { state }
     const next = nextQuestionOf(state)
     return next
       ? ask(state, next, context)

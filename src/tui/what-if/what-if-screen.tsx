@@ -63,11 +63,17 @@ const keyHintsOf = (state: OpenWhatIf, context: ScreenContext): readonly KeyHint
   ]
 }
 
-const readingHintsOf = (state: OpenWhatIf): readonly KeyHint[] => {
-  if (state.field) return []
-  if (typingTargetOf(state)) return [{ key: '0-9', label: 'type any value' }]
-  const hasSkippedMenu = (state.trail[0] ?? state.place).kind !== 'menu'
-  return hasSkippedMenu ? [{ key: '&', label: 'other what-ifs' }] : []
+const readingHintsOf = (state: OpenWhatIf, { size }: ScreenContext): readonly KeyHint[] => {
+  const { field, trail, place, view } = state
+  if (field) return []
+  const { isLow, isSideBySide, sideColumns } = layoutOf(size)
+  const hasSkippedMenu = (trail[0] ?? place).kind !== 'menu'
+  return [
+    typingTargetOf(state) !== null && { key: '0-9', label: 'type any value' },
+    place.kept.length > 0 && { key: 'u', label: 'undo' },
+    hasSkippedMenu && { key: '&', label: 'other what-ifs' },
+    isLow && isSideBySide && sideColumns === 0 && view === 'picture' && { key: 'tab', label: 'story' },
+  ].filter(hint => hint !== false)
 }
 
 const frameOf = (state: OpenWhatIf, { size, theme, focus }: ScreenContext) => {
@@ -128,7 +134,7 @@ export const WhatIfScreen = ({ context, state }: ScreenComponentProps<WhatIfStat
       stage={rows => stage.draw(stageTopOf(text, context)).slice(0, theme.screenReader ? undefined : rows)}
       screenReaderGetsFullStage
       readsOn={!state.field && readsOn(text, context)}
-      readingHints={readingHintsOf(state)}
+      readingHints={readingHintsOf(state, context)}
       commonKeyHints={keyHintsOf(state, context)}
     />
   )

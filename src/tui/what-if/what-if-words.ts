@@ -76,8 +76,13 @@ const listWords = (state: OpenWhatIf, place: ListPlace, { columns, rows }: Size,
   const runs = runsOf(state)
   const results = listedResultsOf(runs, place).map(({ result }) => result)
   const { header, entries } = choiceEntries(place, results, columns, theme)
+  const titles = place.choices.map((_, cursor) =>
+    paragraph(place.title ?? `What if ${clausesOf({ ...place, question: null, cursor })}?`, columns, 'strong'),
+  )
+  // The list stays where it is, although the title follows the cursor.
+  const titleRows = Math.max(...titles.map(({ length }) => length))
   const head = [
-    ...paragraph(place.title ?? `What if ${clausesOf({ ...place, question: null })}?`, columns, 'strong'),
+    ...Array.from({ length: titleRows }, (_, row) => titles[place.cursor]![row] ?? blankLine),
     ...dayLines(state, columns),
   ]
   const reason = whileCurrent(

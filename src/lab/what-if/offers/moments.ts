@@ -94,12 +94,18 @@ export const momentOfStory = memoizeWeakly((before: Replay): Parameter => {
         ]
       : []
   const values = [...new Set([...named.keys(), ...roundTimes])].sort((a, b) => a - b)
-  const duringCrowd = roundTimes.filter(ms => crowd[0] && msToUs(ms) > crowd[0].invokedUs)
+  const served = crowd.filter(isServed)
+  const middleUs = middleOf(
+    (served.length > 0 ? served : crowd).map(({ invokedUs, returnedUs }) => returnedUs ?? invokedUs),
+  )
   return {
     row: 'when',
     kind: 'moment',
     values,
-    initial: middleOf(duringCrowd) ?? middleOfWork(before, values),
+    initial:
+      middleUs === undefined
+        ? middleOfWork(before, values)
+        : (values.findLast(ms => msToUs(ms) < middleUs) ?? values[0]!),
     unit: 'ms',
     whyRefused: ms =>
       msToUs(ms) < setupEndUs ? `the story begins ${atTime(setupEndUs / 1000)}` : whyTimeIsRefused(ms),

@@ -20,7 +20,8 @@ export const numberAction = (
   const values = [...new Set([...(hasZero ? [0] : []), ...roundValuesAround(around, unit), around, current])]
     .filter(value => whyRefused(value) === null)
     .sort((a, b) => a - b)
-  const twice = values.find(value => value >= 2 * current && value > 0)
+  // More retries seldom show anything, because a story uses few of them.
+  const step = name === 'retries' ? 0 : values.find(value => value >= 2 * current && value > 0)
   return {
     parameters: [
       {
@@ -32,7 +33,7 @@ export const numberAction = (
             ? unit === 'count'
               ? 1
               : around
-            : (twice ?? values.findLast(value => value !== current) ?? current),
+            : (step ?? values.findLast(value => value !== current) ?? current),
         ...(isUniform && { original: formatNumber(number, number.value) }),
         unit,
         whyRefused,

@@ -171,7 +171,8 @@ export const pageFaultSubjects = (before: Replay): readonly Subject[] => {
   return faults.map((fault, index) => {
     const { do: command } = fault[0].command
     const isOnlyOfItsKind = faults.filter(([step]) => step.command.do.verb === command.verb).length === 1
-    const name = (isOnlyOfItsKind && NOUNS[command.verb]) || `"${names[index]}"`
+    const noun = command.verb === 'message' && command.do === 'drop' ? 'the loss' : NOUNS[command.verb]
+    const name = (isOnlyOfItsKind && noun) || `"${names[index]}"`
     const never: Action = {
       label: 'never happens',
       parameters: [],
