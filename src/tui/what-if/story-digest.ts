@@ -103,7 +103,11 @@ export const digestOf = (
   const lines = byImportance(story, kept)
     .slice(0, 2 * rows)
     .reduce<readonly StoryLine[]>((chosen, next) => {
-      const more = story.lines.filter(one => one === next || chosen.includes(one))
+      // By itself, a second charge that no longer happens would read as no charge at all.
+      const twin =
+        story.goneLines?.has(next) &&
+        story.lines.find(one => !story.goneLines?.has(one) && repeatKeyOf(one) === repeatKeyOf(next))
+      const more = story.lines.filter(one => one === next || one === twin || chosen.includes(one))
       return countStoryRows(more, columns) <= rows ? more : chosen
     }, [])
   return { ...story, lines }

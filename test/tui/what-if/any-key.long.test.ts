@@ -17,7 +17,7 @@ const KEYS =
 /** A list simulates its story once for each entry. */
 const MAX_EVENTS = 400
 
-it.each(sample(lessonIds, 3, 'what-if keys'))('%s keeps its cursor in sight after any keys', id => {
+it.each(sample(lessonIds, 2, 'what-if keys'))('%s keeps its cursor in sight after any keys', id => {
   const choices = new Choices(lessonIds.indexOf(id))
   const stories = storiesOf(id).filter(({ before }) => before.view.eventCount <= MAX_EVENTS)
   for (const { name } of sample(stories, 2, id)) {

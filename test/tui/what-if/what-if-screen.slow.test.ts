@@ -107,6 +107,7 @@ describe('a question', () => {
     expect(trial.press('enter').words).not.toContain('Alice pays')
     expect(trial.play().words).toMatch(/Alice pays:? \$60 (→ )?\$30/)
     expect(trial.words).toContain(why)
+    expect(text(trial)).toContain('  0.01 The bank takes $30')
     expect(text(trial)).toMatch(/- +1\.0\d (The bank takes|No answer|◆ Alice paid)/)
   })
 
