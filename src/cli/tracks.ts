@@ -2,6 +2,7 @@ import { askedQuestionIds } from '../course/catalogue/course.ts'
 import { foldProgress, type LessonStatus, lessonProgress } from '../course/learner/progress.ts'
 import { configDirectory } from '../progress/config-directory.ts'
 import { loadJournal } from '../progress/load-journal.ts'
+import { hasSeenOnlyAfterword } from '../tui/screen/progress-marks.ts'
 import type { CommandContext } from './context.ts'
 
 /** Scripts read these fields from `netsplit list --json`, so fields may be added, but never changed. */
@@ -44,7 +45,7 @@ export const loadTrackRows = async (context: CommandContext): Promise<readonly T
       quizItems: askedQuestionIds(lesson).length,
       predictions: lesson.predictionCount,
       claims: lesson.claimIds.length,
-      status: lessonProgress(progress, lesson.id).status,
+      status: hasSeenOnlyAfterword(lesson, progress) ? 'new' : lessonProgress(progress, lesson.id).status,
       teaches: lesson.teaches,
       puzzles: Number(lesson.hasPuzzle),
     })),

@@ -48,6 +48,7 @@ export type AppStartOptions = {
   /** With `--fresh` or `--projector`, saved progress is ignored, and neither progress nor settings are saved. */
   readonly fresh?: boolean
   readonly role?: WorkshopRole
+  readonly notice?: string | null
   /** Whether somebody who has lately left this workshop goes back to where they were instead. */
   readonly rejoins?: boolean
   /** Handed in, because nothing of the tutor may import the packages that parse files. */
@@ -61,7 +62,7 @@ export type AppStartOptions = {
   /** `id` is the date of a daily incident or the number of a fixed one. Null opens their list. */
   | { readonly kind: 'incident'; readonly id: string | null }
   | { readonly kind: 'lab'; readonly opened: Extract<AppMessage, { type: 'lab-opened' }> }
-  | { readonly kind: 'what-if'; readonly state: WhatIfState; readonly notice: string | null }
+  | { readonly kind: 'what-if'; readonly state: WhatIfState }
   | PageMenuState
   /** A null `id` opens the list of briefs. */
   | { readonly kind: 'design'; readonly id: string | null }
@@ -81,7 +82,7 @@ export const startApp = async (
   watchCourse?: CourseWatcher,
 ): Promise<RunningApp> => {
   const directory = configDirectory(process.env)
-  const notices: string[] = []
+  const notices = start.notice ? [start.notice] : []
   const settings = await readUserSettings(directory, notice => notices.push(notice))
   const isFresh = start.fresh === true
   const saved = await loadSavedProgress(directory, Date.now())
@@ -223,7 +224,7 @@ const openStartScreen = (home: AppModel, start: AppStartOptions): AppUpdateResul
     case 'own-design':
       return [openOwnDesign(home, start.own), []]
     case 'what-if':
-      return [{ ...pushScreen(home, { kind: 'what-if', state: start.state }), notice: start.notice ?? home.notice }, []]
+      return [pushScreen(home, { kind: 'what-if', state: start.state }), []]
     case 'what-if-pages':
       return [pushScreen(home, start), []]
     case 'lab':

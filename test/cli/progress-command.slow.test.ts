@@ -34,7 +34,7 @@ describe('progress show', () => {
     const { lesson, page } = pagesOfRoute(route)[1]
     await new ProgressStore({ directory }).append([{ kind: 'position', lesson, page, route: route.id }])
     const { out } = await netsplit(['progress', '--all'], at(directory))
-    expect(out).toMatch(/Routes: 0 of 3 done\n +The essentials +page 2 of \d+\n/)
+    expect(out).toMatch(/Routes: 0 of 4 done\n +The essentials +page 2 of \d+\n/)
     expect(out).toContain('Continue with  essentials')
     expect(out).not.toContain(other.title)
   })
@@ -106,7 +106,7 @@ describe('progress show', () => {
     )
     const { out } = await netsplit(['progress'], at(directory))
     expect(out).toMatch(
-      /^ +lessons +your answers\n +Start here +□ □ +✗ .*What to practise\n.*\n\d+ to review tomorrow: netsplit review\n.*What you got wrong \([12] of \d+\)/s,
+      /^ +lessons +last 8 answers\n +Start here +□ □ +✗ .*What to practise\n.*\n\d+ to review tomorrow: netsplit review\n.*What you got wrong \([12] of \d+\)/s,
     )
     expect(out).toMatch(/Lessons: \d+ to read.*Add --all/s)
     expect(out.trimEnd().split('\n').length).toBeLessThanOrEqual(60)

@@ -2,9 +2,17 @@ import { allLessons, NO_PRECEDING_LESSON_ID } from '../../course/catalogue/cours
 import type { Course } from '../../course/catalogue/course-content.ts'
 import { nameOfPresentEdition, routeEditionsByName } from '../../course/learner/route-editions.ts'
 import { nearestShownPage } from '../../course/lesson/excerpt.ts'
-import { findPage, formatPageList, type Lesson } from '../../course/lesson/lesson.ts'
+import { findPage, type Lesson } from '../../course/lesson/lesson.ts'
 import { hasAliases } from '../../course/lesson/page-aliases.ts'
-import { findRoute, hasStopAt } from '../../course/route/route.ts'
+import {
+  displayedRoutePageCount,
+  findRoute,
+  hasStopAt,
+  pagesOfRoute,
+  positionOnRoute,
+  type Route,
+  type RoutePageRef,
+} from '../../course/route/route.ts'
 import { openCompiledCourse } from '../../loading/compiled-course.ts'
 import { compiledCourseFolder } from '../../loading/compiled-course-folder.ts'
 import { type CourseWatcher, createCourseFolderWatcher } from '../../loading/course-watcher.ts'
@@ -16,6 +24,14 @@ import { commandLineForNotes } from '../command-lines.ts'
 import { requireTerminal } from '../context.ts'
 import { isTrackRouteOrLesson, redirectRetiredLessonId, requireLearnTarget } from '../names.ts'
 import { flagOption, parsePositiveInteger, requiredPositional, stringOption } from '../options.ts'
+import {
+  describeMismatchInLesson,
+  describeNumberMismatch,
+  describePageChoices,
+  findPageByArgument,
+  formatHeaderNumber,
+  isHeaderNumber,
+} from '../page-argument.ts'
 import { UsageError } from '../usage-error.ts'
 import { throwIfTooShort } from '../workshop/too-short.ts'
 
@@ -30,7 +46,7 @@ export const learnCommand = defineCommand({
   options: {
     from: stringOption('Start at this lesson (id or number) or exercise (id)'),
     // An author can fix a page's `number:`, so that it survives when pages are inserted or reordered.
-    page: stringOption('Start at this page (id or permanent number)'),
+    page: stringOption('Start at this page (id, permanent number, or 4/9 as in its header)'),
     minutes: stringOption('Join the workshop that "teach" plans for this many minutes'),
     fresh: flagOption('Ignore your saved progress, and save nothing'),
     workshop: flagOption('Vote twice on each prediction before its run starts'),
@@ -111,7 +127,7 @@ export const resolveLearnTarget = async (
   const onRoute = isWorkshop ? undefined : requestOnPresentRoute(request, course)
   if (onRoute !== undefined) {
     const routeCourse = resolveChosenCourse(nameOfPresentEdition(course.index, onRoute.name), course)
-    return { course, start: startOnRoute(routeCourse, onRoute) }
+    return { course, start: startOnRoute(findRoute(course.index, onRoute.name)!, routeCourse, onRoute) }
   }
   const chosen = resolveChosenCourse(name, course)
   return {
@@ -152,14 +168,30 @@ const requestOnPresentRoute = (request: LearnRequest, course: Course): LearnRequ
   return wasDropped ? undefined : { ...request, name: route.id, from: lesson }
 }
 
-const startOnRoute = (routeCourse: ChosenCourse, request: LearnRequest): AppStartOptions => {
+const withNotice = (notice: string | null): Pick<AppStartOptions, 'notice'> => (notice === null ? {} : { notice })
+
+/** On a route, the header counts the pages of all its lessons. */
+const requirePageHeaded = (route: Route, header: string): RoutePageRef => {
+  const page = pagesOfRoute(route).find(candidate => formatHeaderNumber(positionOnRoute(route, candidate)) === header)
+  if (page !== undefined) return page
+  const count = displayedRoutePageCount(route)
+  throw new UsageError(`${route.id} has no page ${header}; its pages are 1/${count} to ${count}/${count}`)
+}
+
+const startOnRoute = (route: Route, routeCourse: ChosenCourse, request: LearnRequest): AppStartOptions => {
   const { name: id, from, pageIdOrNumber } = request
   if (from === undefined && pageIdOrNumber === undefined) return { kind: 'route', id }
+  if (pageIdOrNumber !== undefined && isHeaderNumber(pageIdOrNumber))
+    return { kind: 'route', id, from: requirePageHeaded(route, pageIdOrNumber) }
   const start = startInCourse(routeCourse, request)
   if (start.kind !== 'lesson') return start
   const { lesson, page = 1 } = start
   const first = routeCourse.lesson(lesson).pages.find(({ skipped }, index) => !skipped && index >= page - 1)
-  return { kind: 'route', id, ...(first && { from: { lesson, page: first.id } }) }
+  if (first === undefined) return { kind: 'route', id }
+  const place = { lesson, page: first.id }
+  const header = formatHeaderNumber(positionOnRoute(route, place))
+  const notice = describeNumberMismatch(pageIdOrNumber ?? '', header, displayedRoutePageCount(route))
+  return { kind: 'route', id, from: place, ...withNotice(notice) }
 }
 
 const FIRST_LESSON_NUMBER = '1'
@@ -186,11 +218,15 @@ const startInCourse = (course: ChosenCourse, { from, pageIdOrNumber }: LearnRequ
 }
 
 const startAtPage = (lesson: Lesson, pageIdOrNumber: string): AppStartOptions => {
-  const named = findPage(lesson, pageIdOrNumber)
+  const named = findPageByArgument(lesson, pageIdOrNumber)
   // The route or core of a rebuilt lesson may have shown this page when the command was written.
   const page = named && lesson.isRenumbered && hasAliases(lesson) ? nearestShownPage(lesson, named) : named
   if (page !== undefined && !page.skipped)
-    return { kind: 'lesson', lesson: lesson.id, page: lesson.pages.indexOf(page) + 1 }
-  const choices = formatPageList(lesson.pages.filter(({ skipped }) => !skipped))
-  throw new UsageError(`${lesson.id} has no page ${pageIdOrNumber}; --page takes one of ${choices}`)
+    return {
+      kind: 'lesson',
+      lesson: lesson.id,
+      page: lesson.pages.indexOf(page) + 1,
+      ...withNotice(describeMismatchInLesson(lesson, page, pageIdOrNumber)),
+    }
+  throw new UsageError(`${lesson.id} has no page ${pageIdOrNumber}; ${describePageChoices(lesson)}`)
 }

@@ -71,6 +71,7 @@ export interface LessonSummary extends QuestionSet {
   readonly mainPageCount: number
   /** The numbered pages of the main path, without those that a workshop leaves out. */
   readonly mainPages: readonly Pick<OptionalPageSummary, 'id' | 'aliases'>[]
+  readonly afterwordIds: readonly string[]
   readonly optionalPages: readonly OptionalPageSummary[]
   /** For each page number on the screen, the position at which it begins. With `[1, 2, 4]`, page 3 is the fourth. */
   readonly numberedPagePositions: readonly number[]

@@ -3,6 +3,7 @@ import type { Lesson } from '../lesson/lesson.ts'
 import { mainPath } from '../lesson/main-path.ts'
 import { hasAliases, idsOfPage } from '../lesson/page-aliases.ts'
 import { goalIdsInUse, predictionIdsInUse } from '../lesson/tasks-in-use.ts'
+import { afterwordIdsOf } from '../lesson/to-remember-page.ts'
 import type { LessonSummary, OptionalPageSummary } from './course.ts'
 import { teachingPagesOf } from './question-pages.ts'
 import { traitsByQuestionOf } from './question-traits.ts'
@@ -18,6 +19,7 @@ export const lessonSummaryOf = (lesson: Lesson): LessonSummary => ({
   teaches: lesson.teaches,
   mainPageCount: mainPath(lesson.pages).length,
   mainPages: mainPath(numberedPages(lesson)).flatMap(({ id, aliases, skipped }) => (skipped ? [] : { id, aliases })),
+  afterwordIds: afterwordIdsOf(lesson.pages),
   optionalPages: lesson.pages.flatMap(
     ({ id, aliases, title, task, optional, skipped }, index): OptionalPageSummary | [] =>
       optional && !skipped

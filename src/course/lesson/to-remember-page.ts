@@ -18,3 +18,11 @@ export const isFullWidthPage = (page: Page): boolean => {
 
 /** Questions and full-width pages hide the run, and hand it on to the next page. */
 export const showsRun = (page: Page): boolean => page.task.kind !== 'questions' && !isFullWidthPage(page)
+
+/** The main path's pages of plain text after "To remember". They are about the course, and not about their lesson. */
+export const afterwordIdsOf = (pages: readonly Page[]): readonly string[] => {
+  const summary = pages.findIndex(isToRememberPage)
+  return summary < 0
+    ? []
+    : pages.slice(summary + 1).flatMap(page => (!page.optional && isFullWidthPage(page) ? page.id : []))
+}

@@ -21,6 +21,8 @@ export interface TopicRecord {
   readonly answeredAt: string
   /** The newest first. */
   readonly openMisses: readonly Miss[]
+  /** How many of `openMisses` are older than `latestAnswers`. */
+  readonly olderMissCount: number
   readonly correctedMisses: readonly Miss[]
 }
 
@@ -54,6 +56,8 @@ const topicRecordOf = (
     latestAnswers: latest.map(outcomeOf),
     answeredAt: latest.at(-1)?.at ?? '',
     openMisses: misses.filter(({ status }) => status === 'open'),
+    olderMissCount: misses.filter(({ status, attempt }) => status === 'open' && attempt.at < (latest[0]?.at ?? ''))
+      .length,
     correctedMisses: misses.filter(({ status }) => status === 'corrected'),
   }
 }
@@ -85,11 +89,22 @@ export const trackRecordsOf = memoizeLast((course: CourseIndex, progress: Progre
 const shareRight = ({ latestAnswers }: TopicRecord): number =>
   latestAnswers.filter(outcome => outcome === 'right').length / Math.max(1, latestAnswers.length)
 
+const compareWeakness = (a: TopicRecord, b: TopicRecord): number =>
+  shareRight(a) - shareRight(b) || b.openMisses.length - a.openMisses.length
+
 /** The topics with a mistake that has not been put right, the weakest first. */
 export const weakestFirst = (topics: readonly TopicRecord[]): readonly TopicRecord[] =>
-  topics
-    .filter(({ openMisses }) => openMisses.length > 0)
-    .sort((a, b) => shareRight(a) - shareRight(b) || b.openMisses.length - a.openMisses.length)
+  topics.filter(({ openMisses }) => openMisses.length > 0).sort(compareWeakness)
+
+const MIN_ANSWERS_TO_JUDGE = 2
+
+/** Undefined unless one topic has gone worse than all others that were asked about, and on more than one answer. */
+export const clearlyWeakestOf = (topics: readonly TopicRecord[]): TopicRecord | undefined => {
+  const [weakest, next] = weakestFirst(topics)
+  if (weakest === undefined || weakest.latestAnswers.length < MIN_ANSWERS_TO_JUDGE) return undefined
+  const hasOthers = topics.some(topic => topic !== weakest && topic.latestAnswers.length > 0)
+  return hasOthers && (next === undefined || compareWeakness(weakest, next) < 0) ? weakest : undefined
+}
 
 export const topicsToPractise = (course: CourseIndex, progress: Progress): readonly TopicRecord[] =>
   weakestFirst(trackRecordsOf(course, progress).flatMap(({ topics }) => topics))

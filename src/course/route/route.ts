@@ -5,6 +5,7 @@ import { excerptOf } from '../lesson/excerpt.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { PageAlias } from '../lesson/page-aliases.ts'
 import type { SelectedPage } from '../lesson/selected-page.ts'
+import { afterwordIdsOf } from '../lesson/to-remember-page.ts'
 
 export const PRACTICE_KINDS = ['exercise', 'design', 'incident', 'quiz'] as const
 
@@ -24,7 +25,7 @@ export interface RoutePage extends SelectedPage {
 /** A stop on a route: one lesson that the route visits, and which of its pages are shown. */
 export interface RouteStop {
   readonly lesson: string
-  /** The chapter's name in the route's list and in a workshop. Its pages are headed by their lesson's own title. */
+  /** The chapter's name in the route's list and in a workshop. Only an afterword's pages are headed by it. */
   readonly title: string
   readonly about: string
   /** An estimate, not rounded. */
@@ -125,5 +126,7 @@ export const lessonOnRoute = (route: Route | undefined, lesson: Lesson, passedOv
   const stop = route?.stops.find(candidate => candidate.lesson === lesson.id)
   if (route === undefined || stop === undefined) return lesson
   const shownPages = stop.shownPages.filter(({ pageId }) => !passedOver.includes(pageId))
-  return { ...excerptOf(lesson, shownPages), route: route.id }
+  const isAfterword = stop.shownPages.every(({ pageId }) => afterwordIdsOf(lesson.pages).includes(pageId))
+  const excerpt = isAfterword ? excerptForRouteStop({ ...stop, shownPages }, lesson) : excerptOf(lesson, shownPages)
+  return { ...excerpt, route: route.id }
 }

@@ -2,12 +2,14 @@ import MiniSearch, { type AsPlainObject, type Options, type SearchResult } from 
 import { memoizeWeakly } from '../../kernel/memoize-last.ts'
 import { isLikelyTypo, sortBySimilarity } from '../../kernel/suggestion.ts'
 import type { Course } from '../catalogue/course-content.ts'
-import { isLooseTextMatch, stemOf, wordsOf } from '../glossary/find-entries.ts'
+import { findGlossaryEntries, isLooseTextMatch, stemOf, wordsOf } from '../glossary/find-entries.ts'
+import type { GlossaryEntry } from '../glossary/glossary.ts'
+import { withNamesRespaced } from './name-spacing.ts'
 import { type SearchEntry, searchEntriesOf } from './search-entries.ts'
 
 export interface SearchHit {
   readonly entry: SearchEntry
-  /** Whether the title or another name has every word of the query. */
+  /** Whether the title or another name has every word of the query, or the query mentions this real system. */
   readonly isByName: boolean
   /** The words around the match, or the beginning of the entry's text. */
   readonly excerpt: string
@@ -34,7 +36,9 @@ interface StoredSearch {
   readonly index: AsPlainObject
 }
 
-const STOP_WORDS = new Set('a an and are as at be by do does for how in is it of on or the to what why with'.split(' '))
+const STOP_WORDS = new Set(
+  'a an and are as at be by can do does for how i in is it my of on or should the to what why with'.split(' '),
+)
 const MAX_QUERY_WORDS = 12
 const MAX_WORD_LENGTH = 40
 /** One edit turns a shorter word into too many others. */
@@ -132,11 +136,11 @@ const KINDS_IN_ORDER: readonly SearchEntry['kind'][] = [
 ]
 
 /** How much of an entry is the query, from the best to the worst. */
-const RANKS = { title: 0, otherName: 1, wordsOfNames: 2, allWords: 3, someWords: 4 } as const
+const RANKS = { title: 0, otherName: 1, wordsOfNames: 2, allWords: 3, mentioned: 4, someWords: 5 } as const
 
 interface Match {
   readonly entry: SearchEntry
-  readonly result: SearchResult
+  readonly result: Pick<SearchResult, 'score' | 'terms'>
   readonly rank: number
 }
 
@@ -153,12 +157,60 @@ const compareMatches = (a: Match, b: Match): number =>
   (a.rank <= RANKS.wordsOfNames ? KINDS_IN_ORDER.indexOf(a.entry.kind) - KINDS_IN_ORDER.indexOf(b.entry.kind) : 0) ||
   b.result.score - a.result.score
 
-const find = (shelves: readonly Shelf[], request: SearchRequest): ReturnType<CourseSearch['find']> => {
+/** "postgres" and "mongo" are enough to name a system. */
+const MIN_SHORTENED_NAME_LENGTH = 5
+
+const mentionsSystem = (words: readonly string[], { kind, names = [] }: SearchEntry): boolean =>
+  kind === 'system' &&
+  names
+    .map(name => wordsOf(name).join(''))
+    .some(name => words.some(word => (word.length < MIN_SHORTENED_NAME_LENGTH ? name === word : name.startsWith(word))))
+
+/** What the index can miss: the term that `explain` prints, a system within a question, and a key such as &. */
+const matchesByName = (
+  shelves: readonly Shelf[],
+  glossary: readonly GlossaryEntry[],
+  query: string,
+): readonly Match[] => {
+  const words = wordsOf(query)
+  const [term] = words.length === 0 ? [] : findGlossaryEntries(query, glossary)
+  const rankByName = (entry: SearchEntry): number | undefined => {
+    if (entry.kind === 'shortcut' && words.length === 0 && entry.title.split(' ').includes(query.trim()))
+      return RANKS.title
+    if (entry.kind === 'glossary' && entry.id === term?.id)
+      return isLooseTextMatch(entry.title, query) ? RANKS.title : RANKS.otherName
+    return mentionsSystem(words, entry) ? RANKS.mentioned : undefined
+  }
+  return shelves
+    .flatMap(({ entries }) => entries)
+    .flatMap(entry => {
+      const rank = rankByName(entry)
+      return rank === undefined ? [] : { entry, rank, result: { score: Number.MAX_VALUE, terms: words.map(stemOf) } }
+    })
+}
+
+const correctedWordsOf = (
+  typed: readonly string[],
+  isTyping: boolean,
+  shelves: readonly Shelf[],
+): readonly string[] => {
+  const isKnown = (word: string): boolean =>
+    shelves.some(({ index }) => index.search(stemOf(word), { prefix: isTyping && word === typed.at(-1) }).length > 0)
+  return withNamesRespaced(typed, { shelves, isKnown, isTyping }).map((word, at, { length }) =>
+    withoutTypo(word, isTyping && at === length - 1, shelves),
+  )
+}
+
+const find = (
+  shelves: readonly Shelf[],
+  glossary: readonly GlossaryEntry[],
+  request: SearchRequest,
+): ReturnType<CourseSearch['find']> => {
   const { query, isTyping = false, accepts = () => true, limit } = request
   const typed = wordsOf(query)
     .slice(0, MAX_QUERY_WORDS)
     .map(word => word.slice(0, MAX_WORD_LENGTH))
-  const words = typed.map((word, at) => withoutTypo(word, isTyping && at === typed.length - 1, shelves))
+  const words = correctedWordsOf(typed, isTyping, shelves)
   const telling = words.filter(word => !STOP_WORDS.has(word))
   const stems = [...new Set((telling.length > 0 ? telling : words).map(stemOf))]
   const isOneLetter = stems.join('').length < MIN_LENGTH_FOR_TEXT
@@ -166,18 +218,18 @@ const find = (shelves: readonly Shelf[], request: SearchRequest): ReturnType<Cou
     isTyping && term === stemOf(words.at(-1)!) && (isOneLetter || term.length >= MIN_LENGTH_FOR_TEXT)
   const phrase = words.join(' ')
   const fields = isOneLetter ? ['name'] : INDEX_OPTIONS.fields
-  const matches = shelves
-    .flatMap(({ entries, index }) =>
-      index.search(stems.join(' '), { prefix, fields }).flatMap(result => {
-        const entry = entries[result.id]!
-        const counts = accepts(entry) && 2 * result.queryTerms.length >= stems.length
-        return counts ? { entry, result, rank: rankOf(entry, result, phrase, stems) } : []
-      }),
-    )
-    .sort(compareMatches)
-  const complete = matches.filter(({ rank }) => rank < RANKS.someWords)
+  const named = matchesByName(shelves, glossary, typed.join(' ') || query).filter(({ entry }) => accepts(entry))
+  const indexed = shelves.flatMap(({ entries, index }): readonly Match[] =>
+    index.search(stems.join(' '), { prefix, fields }).flatMap(result => {
+      const entry = entries[result.id]!
+      const counts = accepts(entry) && 2 * result.queryTerms.length >= stems.length
+      return counts ? { entry, result, rank: rankOf(entry, result, phrase, stems) } : []
+    }),
+  )
+  const hasEnough = indexed.filter(({ rank }) => rank < RANKS.someWords).length >= ENOUGH_COMPLETE_HITS
+  const matches = [...named, ...indexed.filter(({ rank }) => !hasEnough || rank < RANKS.someWords)]
   const best = new Map<string, Match>()
-  for (const match of complete.length >= ENOUGH_COMPLETE_HITS ? complete : matches) {
+  for (const match of matches.sort(compareMatches)) {
     const { kind, id, title, page } = match.entry
     const key = `${kind} ${id}`
     // A prediction and its answer are two entries, but one page with one name.
@@ -190,7 +242,7 @@ const find = (shelves: readonly Shelf[], request: SearchRequest): ReturnType<Cou
   }
   const hits = [...best.values()].map(({ entry, result, rank }) => ({
     entry,
-    isByName: rank <= RANKS.wordsOfNames,
+    isByName: rank <= RANKS.wordsOfNames || named.some(match => match.entry === entry),
     // A getter, because a screen shows the excerpt of only one hit.
     get excerpt() {
       return excerptOf(entry, result.terms)
@@ -208,7 +260,7 @@ export const searchOf = memoizeWeakly((course: Course): CourseSearch => {
     entries,
     find: request => {
       const { extraEntries = [] } = request
-      return find([{ entries: extraEntries, index: indexOf(extraEntries) }, shelf], request)
+      return find([{ entries: extraEntries, index: indexOf(extraEntries) }, shelf], course.glossary(), request)
     },
   }
 })

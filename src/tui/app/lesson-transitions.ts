@@ -15,7 +15,7 @@ import { openPage } from '../lesson/open-page.ts'
 import { resumeLessonQuiz } from '../lesson/resume-quiz.ts'
 import { progressEventForCurrentPage } from '../lesson/turn-page.ts'
 import { findTrackToRecap } from '../review/track-recap.ts'
-import { WHOLE_COURSE_MENU_VALUE } from '../route/route-entries.ts'
+import { menuValueOfFirstRoute } from '../route/route-entries.ts'
 import { indexOfEntry, routeListOf } from '../route/route-list.ts'
 import { effectToContinueLesson } from '../screen/continue-lesson.ts'
 import { lessonBeforeExercise, nextPlannedExercise } from '../workshop/plan-order.ts'
@@ -58,7 +58,7 @@ const withWayOnOffered = (model: AppModel, { page, lesson }: LessonState, before
   model.offersWayOn && before.kind === 'lesson' && page > 0 && !lesson.isLookUp && lesson.route === undefined
     ? pushScreen(
         { ...model, offersWayOn: false },
-        { kind: 'way-on', from: before.state, highlighted: WHOLE_COURSE_MENU_VALUE },
+        { kind: 'way-on', from: before.state, highlighted: menuValueOfFirstRoute(model, lesson.id) },
       )
     : model
 

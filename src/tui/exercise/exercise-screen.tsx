@@ -40,9 +40,7 @@ export const ExerciseScreen = ({ context, state, nextOnRoute }: PracticeScreenPr
     title: sanitizeLine(mode === 'solution' ? `${title}: our solution` : title),
     indicator: (
       <StyledText style="dim">
-        {warmUp
-          ? 'before exercise 1'
-          : `exercise ${exercises.findIndex(exercise => exercise.id === id) + 1} of ${exercises.findLastIndex(exercise => !exercise.warmUp) + 1}`}
+        {warmUp ? 'before exercise 1' : `exercise ${exercises.findIndex(exercise => exercise.id === id) + 1}`}
       </StyledText>
     ),
   }

@@ -7,8 +7,15 @@ import type { Route } from '../../course/route/route.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { alignLeftAndRight, line } from '../line.ts'
 import { joinWithBlankRows, type LineBlock } from '../prose/line-blocks.ts'
-import { indexOfEntry, type RouteList } from '../route/route-list.ts'
-import { countPagesOfList, drawRouteEntry, formatPagesRead, formatTimeLeft } from '../route/route-list-lines.ts'
+import type { RouteList } from '../route/route-list.ts'
+import {
+  countPagesOfList,
+  drawInChapters,
+  drawRouteEntry,
+  entriesInView,
+  formatPagesRead,
+  formatTimeLeft,
+} from '../route/route-list-lines.ts'
 import { formatRoutePosition } from '../route/route-position.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
@@ -91,13 +98,12 @@ export const drawContinuePreview = (
   const header = drawHeader(list, columns, theme)
   if (entry === undefined) return joinWithBlankRows([finished, header, description])
   const room = rows - joinWithBlankRows([finished, header, description]).length - 1
-  const count = theme.screenReader ? ENTRIES_FOR_SCREEN_READER : Math.max(1, room)
+  const count = theme.screenReader ? ENTRIES_FOR_SCREEN_READER + Number(entry.chapter !== undefined) : Math.max(1, room)
   const behind = theme.screenReader ? 0 : Math.min(ENTRIES_BEHIND, count >> 1)
-  const first = Math.max(0, indexOfEntry(list, entry) - behind)
   const here = theme.screenReader || stringWidth(`  ${entry.title} you are here`) <= columns ? 'you are here' : 'here'
   const remark = (sideLesson ?? suggestion) ? 'next' : here
-  const entries = list.entries
-    .slice(first, first + count)
-    .map(shown => drawRouteEntry(shown, columns, theme, shown === entry ? { remark, isLit: true } : {}))
+  const entries = drawInChapters(entriesInView(list, entry, { rows: count, behind }), shown =>
+    drawRouteEntry(shown, columns, theme, shown === entry ? { remark, isLit: true } : {}),
+  ).slice(-count)
   return joinWithBlankRows([finished, header, entries, description])
 }

@@ -1,3 +1,4 @@
+import { isLooseTextMatch } from '../../course/glossary/find-entries.ts'
 import { proseLinkTargetsOf } from '../../course/lesson/prose.ts'
 import type { CourseSearch, SearchHit } from '../../course/search/course-search.ts'
 import type { SearchEntry } from '../../course/search/search-entries.ts'
@@ -32,7 +33,8 @@ const KIND_LABELS: { readonly [Kind in SearchEntry['kind']]: string } = {
 const keyEntries = (): readonly SearchEntry[] =>
   [...groupBy(keymap, ({ keys }) => keys.map(formatKeyboardKey).join(' '))].map(([title, bindings]) => {
     const about = [...new Set(bindings.map(({ description }) => description))].join('\n')
-    return { kind: 'shortcut', id: title, title, keywords: about, about }
+    const names = bindings.some(({ action }) => action === 'what-if') ? ['what if'] : []
+    return { kind: 'shortcut', id: title, title, names, keywords: about, about }
   })
 
 /** A screen's description is not searched, so that "MongoDB" finds the system and not the menu that lists it. */
@@ -62,15 +64,25 @@ const describeHit = ({ entry, excerpt }: SearchHit, context: ScreenContext): str
     .join('\n\n')
 }
 
-const menuEntryOf = (hit: SearchHit, context: ScreenContext): DescribedMenuEntries[number] => {
+const sharesTitle = ({ entry }: SearchHit, hits: readonly SearchHit[]): boolean =>
+  hits.some(
+    ({ entry: other }) => other !== entry && other.kind === entry.kind && isLooseTextMatch(other.title, entry.title),
+  )
+
+const menuEntryOf = (
+  hit: SearchHit,
+  hits: readonly SearchHit[],
+  context: ScreenContext,
+): DescribedMenuEntries[number] => {
   const { kind, id, title, page } = hit.entry
   const suffix = KIND_LABELS[kind]
   const columns = layoutOf(context.size).proseColumns - 2 - suffix.length
-  // Pages may share a title, and a screen reader has room for their lessons.
+  // The lesson comes first, because the end of a row may be cut off. A screen reader has room for both.
+  const name = kind === 'page' && sharesTitle(hit, hits) ? `${page?.lessonTitle}: ${title}` : title
   const label =
     context.theme.screenReader && kind === 'page'
       ? sanitizeLine(`${title} (${page?.lessonTitle})`)
-      : plainText(fitToWidth(line(sanitizeLine(title)), columns, context.theme))
+      : plainText(fitToWidth(line(sanitizeLine(name)), columns, context.theme))
   return { value: menuValueOf(kind, id), label, title, suffix, about: '' }
 }
 
@@ -103,7 +115,7 @@ export const searchResultsOf = (
     query.trim() === ''
       ? { hits: hitsWithoutQuery(search.entries, lesson), corrected: null }
       : hitsFor(search, query, entriesBesideCourse(context))
-  const entries = hits.map(hit => menuEntryOf(hit, context))
+  const entries = hits.map(hit => menuEntryOf(hit, hits, context))
   const lit = Math.max(
     0,
     entries.findIndex(({ value }) => value === highlighted),

@@ -43,16 +43,22 @@ const lessonsDone = ({ course, progress }: AchievementSource): Achievement => ({
   }),
 })
 
-const routesDone = ({ course, progress }: AchievementSource): Achievement => ({
-  id: 'routes',
-  title: 'Routes',
-  done: course.routes.filter(route => statusOfRoute(route, progress) === 'finished').length,
-  total: course.routes.length,
-  verb: 'done',
-  items: course.routes
-    .filter(route => statusOfRoute(route, progress) !== 'new')
-    .map(route => ({ id: route.id, title: route.title, summary: summariseRouteProgress(route, course, progress) })),
-})
+const routesDone = ({ course, progress }: AchievementSource): Achievement => {
+  const done = course.routes.filter(route => statusOfRoute(route, progress) === 'finished').length
+  const isCourseDone = allLessons(course).every(lesson => statusInCourse(lesson, progress) === 'finished')
+  return {
+    id: 'routes',
+    title: 'Routes',
+    done,
+    total: course.routes.length,
+    verb: 'done',
+    // The menu of routes lists the whole course too.
+    headline: `Routes: ${done + Number(isCourseDone)} of ${course.routes.length + 1} done`,
+    items: course.routes
+      .filter(route => statusOfRoute(route, progress) !== 'new')
+      .map(route => ({ id: route.id, title: route.title, summary: summariseRouteProgress(route, course, progress) })),
+  }
+}
 
 const puzzlesSolved = ({ course, progress }: AchievementSource): Achievement => {
   const lessons = allLessons(course).filter(({ hasPuzzle }) => hasPuzzle)

@@ -1,3 +1,4 @@
+import { allLessons } from '../../course/catalogue/course.ts'
 import { hasFinishedRoute, unreadPagesOf } from '../../course/learner/route-progress.ts'
 import { INCIDENT_COUNT } from '../../incidents/incident.ts'
 import { joinWithAnd } from '../../kernel/join-words.ts'
@@ -29,7 +30,14 @@ const drawFinishedRoutes = ({ course, progress, theme }: ScreenContext): LineBlo
   const [first, second] = routes
   if (first === undefined) return []
   const titles = joinWithAnd(routes.map(({ title }) => sanitizeLine(title)))
-  const lessonCount = first.stops.filter(stop => unreadPagesOf(stop, progress).length === 0).length
+  const lessonCount = allLessons(course).filter(({ id, afterwordIds }) =>
+    first.stops.some(
+      stop =>
+        stop.lesson === id &&
+        unreadPagesOf(stop, progress).length === 0 &&
+        stop.numberedPageIds.some(page => !afterwordIds.includes(page)),
+    ),
+  ).length
   const rest = second ? ' are done.' : ` is done: the main pages of ${formatCount(lessonCount, 'lesson')}.`
   return [[...line(theme.screenReader ? titles : `${theme.glyph.ok} ${titles}`, 'ok'), ...line(rest)]]
 }

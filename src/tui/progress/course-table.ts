@@ -82,7 +82,7 @@ export const drawCourseTable = (
   ].join('  ')
   const indent = (width: number): string => ' '.repeat(Math.max(0, Math.min(2 + titleColumns, columns - width)))
   return {
-    header: `${indent(0)}${'lessons'.padEnd(lessonColumns)}your answers`,
+    header: `${indent(0)}${'lessons'.padEnd(lessonColumns)}last ${LATEST_ANSWERS} answers`,
     rows,
     legend: indent(legend.length) + legend,
   }

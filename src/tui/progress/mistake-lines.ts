@@ -87,5 +87,6 @@ export const drawLastMistake = (view: ProgressView, subject: string, size: Size,
   if (miss === undefined) return wrapToWidth(describeNoMistake(view), wrapWidthOf(columns, theme))
   const { length } = topic.openMisses
   const lines = mistake === undefined ? [] : drawMistakeInBrief(mistake, { columns, rows: rows - 1 }, theme)
-  return [drawHeading(length > 1 ? `${subject}, of ${length} to put right` : subject, columns, theme), ...lines]
+  const older = topic.olderMissCount > 0 ? ` (${topic.olderMissCount} from earlier)` : ''
+  return [drawHeading(length > 1 ? `${subject}, of ${length} to put right${older}` : subject, columns, theme), ...lines]
 }

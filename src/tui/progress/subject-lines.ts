@@ -1,6 +1,6 @@
 import { latestQuizScore } from '../../course/quiz/latest-quiz.ts'
 import { quizTopicOfTrack } from '../../course/quiz/quiz-topic.ts'
-import { LATEST_ANSWERS, type TopicRecord, weakestFirst } from '../../course/review/topic-records.ts'
+import { clearlyWeakestOf, LATEST_ANSWERS, type TopicRecord } from '../../course/review/topic-records.ts'
 import { fitToWidth, line, lineWidth } from '../line.ts'
 import { joinWithBlankRows, type LineBlock } from '../prose/line-blocks.ts'
 import { sanitizeLine } from '../sanitize.ts'
@@ -22,19 +22,15 @@ const MARKS_COLUMNS = 2 * LATEST_ANSWERS
 /** With its heading. A track with more topics than leave this much room scrolls. */
 const MIN_MISTAKE_ROWS = 4
 
-/** With one topic answered there is nothing to compare. */
-const weakestOf = ({ record: { topics } }: ProgressView): TopicRecord | undefined =>
-  topics.filter(({ latestAnswers }) => latestAnswers.length > 0).length > 1 ? weakestFirst(topics)[0] : undefined
-
 const describeTopic = (topic: TopicRecord, view: ProgressView): string =>
-  `${sanitizeLine(titleOfTopic(topic))}: ${describeLatestAnswers(topic)}${topic === weakestOf(view) ? `, ${WEAKEST}` : ''}`
+  `${sanitizeLine(titleOfTopic(topic))}: ${describeLatestAnswers(topic)}${topic === clearlyWeakestOf(view.record.topics) ? `, ${WEAKEST}` : ''}`
 
 const drawTopics = (view: ProgressView, { columns, rows }: Size, theme: Theme): LineBlock => {
   const { topics } = view.record
   if (theme.screenReader) return topics.map(topic => line(describeTopic(topic, view)))
   const longest = Math.max(...topics.map(topic => stringWidth(sanitizeLine(titleOfTopic(topic)))))
   const titleColumns = Math.min(longest + 2, columns - 2 - MARKS_COLUMNS)
-  const weakest = weakestOf(view)
+  const weakest = clearlyWeakestOf(view.record.topics)
   const first = Math.max(0, topics.indexOf(view.topic) - rows + 1)
   return topics.slice(first, first + rows).map(topic => {
     const isLit = topic === view.topic

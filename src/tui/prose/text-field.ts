@@ -1,6 +1,8 @@
 import { graphemesOf } from '../../kernel/graphemes.ts'
 
-export const isErasingKey = (key: string): boolean => ['backspace', 'ctrl+u', 'ctrl+w'].includes(key)
+const WORD_ERASING_KEYS = ['ctrl+w', 'alt+backspace', 'ctrl+backspace']
+
+export const isErasingKey = (key: string): boolean => ['backspace', 'ctrl+u', ...WORD_ERASING_KEYS].includes(key)
 
 /** Where backspace erases, it cannot also turn the page, because a held key would run on through the lesson. */
 export const BACK_FROM_FIELD_KEY = 'left'
@@ -9,5 +11,5 @@ export const BACK_FROM_FIELD_NOTICE = 'For the previous page, press the left arr
 /** As in a shell, ctrl+u erases everything and ctrl+w the last word. */
 export const textAfterErasing = (text: string, key: string): string => {
   if (key === 'ctrl+u') return ''
-  return key === 'ctrl+w' ? text.replace(/\S*\s*$/, '') : [...graphemesOf(text)].slice(0, -1).join('')
+  return WORD_ERASING_KEYS.includes(key) ? text.replace(/\S*\s*$/, '') : [...graphemesOf(text)].slice(0, -1).join('')
 }

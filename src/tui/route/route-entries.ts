@@ -17,6 +17,12 @@ export const WHOLE_COURSE_MENU_VALUE = 'course'
 export const allRouteLists = (context: ScreenContext): readonly RouteList[] =>
   [null, ...context.course.routes.map(({ id }) => id)].map(id => routeListOf(id, context))
 
+/** A newcomer is offered the shortest route that begins with the lesson they are in, or else the whole course. */
+export const menuValueOfFirstRoute = ({ course }: ScreenContext, lesson: string): string => {
+  const [route] = course.routes.filter(({ stops }) => stops[0]?.lesson === lesson).sort((a, b) => a.minutes - b.minutes)
+  return route === undefined ? WHOLE_COURSE_MENU_VALUE : menuValueOf('route', route.id)
+}
+
 export const formatRouteLength = ({ entries }: RouteList): string =>
   formatStudyTime(entries.filter(entry => !isPractice(entry)))
 

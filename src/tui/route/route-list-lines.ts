@@ -3,7 +3,7 @@ import { alignLeftAndRight, type Line, line } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import { formatStudyTime, type PageCount, sumPageCounts } from '../screen/progress-marks.ts'
 import type { Theme } from '../theme.ts'
-import { isPractice, type RouteEntry, type RouteList } from './route-list.ts'
+import { indexOfEntry, isPractice, type RouteEntry, type RouteList } from './route-list.ts'
 
 export const countPagesOfList = ({ entries }: RouteList): PageCount =>
   sumPageCounts(entries.flatMap(({ pages }) => pages ?? []))
@@ -61,4 +61,27 @@ export const drawRouteEntry = (
     columns,
     theme,
   )
+}
+
+/** Puts a heading above the first entry of each chapter. */
+export const drawInChapters = (entries: readonly RouteEntry[], draw: (entry: RouteEntry) => Line): readonly Line[] =>
+  entries.flatMap((entry, at) =>
+    entry.chapter === undefined || entry.chapter === entries[at - 1]?.chapter
+      ? [draw(entry)]
+      : [line(sanitizeLine(entry.chapter), 'dim'), draw(entry)],
+  )
+
+/** The entries around `current` that fit into `rows` with their headings. At most `behind` of them come before it. */
+export const entriesInView = (
+  list: RouteList,
+  current: RouteEntry,
+  { rows, behind }: { readonly rows: number; readonly behind: number },
+): readonly RouteEntry[] => {
+  const { entries } = list
+  const fits = (from: number, to: number): boolean => drawInChapters(entries.slice(from, to), () => []).length <= rows
+  const index = indexOfEntry(list, current)
+  let [from, to] = [index, index + 1]
+  while (from > Math.max(0, index - behind) && fits(from - 1, to)) from--
+  while (to < entries.length && fits(from, to + 1)) to++
+  return entries.slice(from, to)
 }

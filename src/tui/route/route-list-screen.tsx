@@ -11,7 +11,7 @@ import { Screen } from '../screen/screen.tsx'
 import type { Size } from '../size.ts'
 import { wrapText, wrapToWidth } from '../wrap-text.ts'
 import { isPractice, type RouteEntry, type RouteList } from './route-list.ts'
-import { describeTimeLeft, drawRouteEntry, formatPagesRead } from './route-list-lines.ts'
+import { describeTimeLeft, drawInChapters, drawRouteEntry, entriesInView, formatPagesRead } from './route-list-lines.ts'
 
 export const SKIP_PRACTICE_KEY = 's'
 
@@ -29,18 +29,23 @@ const DESCRIPTION_ROWS = 4
 /** The list scrolls once the cursor has reached its middle. */
 const drawEntries = ({ list, highlighted }: RouteListView, { columns, rows }: Size, context: ScreenContext) => {
   const { theme } = context
-  const lines = list.entries.map(
-    (entry): Line => [
-      ...line(entry === highlighted ? `${theme.glyph.pointer} ` : '  ', 'accent'),
-      ...drawRouteEntry(entry, columns - 2, theme, { isLit: entry === highlighted }),
-    ],
-  )
+  const draw = (entry: RouteEntry): Line => [
+    ...line(entry === highlighted ? `${theme.glyph.pointer} ` : '  ', 'accent'),
+    ...drawRouteEntry(entry, columns - 2, theme, { isLit: entry === highlighted }),
+  ]
+  const lines = drawInChapters(list.entries, draw)
   if (lines.length <= rows) return lines
   const room = rows - 1
-  const top = Math.max(0, Math.min(list.entries.indexOf(highlighted) - (room >> 1), lines.length - room))
-  const below = lines.length - room - top
+  const rowsToEnd = drawInChapters(list.entries.slice(list.entries.indexOf(highlighted)), draw).length
+  const shown =
+    rowsToEnd <= room >> 1
+      ? entriesInView(list, list.entries.at(-1)!, { rows: room, behind: room })
+      : entriesInView(list, highlighted, { rows: room, behind: room >> 1 })
+  const top = list.entries.indexOf(shown[0]!)
+  const below = list.entries.length - shown.length - top
   const more = [top > 0 && `↑ ${top} more`, below > 0 && `↓ ${below} more`].filter(Boolean).join('   ')
-  return [...lines.slice(top, top + room), line(`    ${more}`, 'dim')]
+  const inView = drawInChapters(shown, draw).slice(-room)
+  return [...inView, ...Array(Math.max(0, room - inView.length)).fill(blankLine), line(`    ${more}`, 'dim')]
 }
 
 const describeEntry = ({ list, highlighted }: RouteListView, context: ScreenContext): readonly string[] => {
@@ -69,7 +74,7 @@ const drawBody = (view: RouteListView, context: ScreenContext): LineBlock => {
   if (theme.screenReader)
     return [
       line(summary),
-      ...list.entries.map(entry => drawRouteEntry(entry, columns, theme)),
+      ...drawInChapters(list.entries, entry => drawRouteEntry(entry, columns, theme)),
       [...line(`${theme.glyph.pointer} `), ...drawRouteEntry(highlighted, columns, theme)],
       ...texts.map(text => line(text)),
     ]

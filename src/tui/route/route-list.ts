@@ -1,4 +1,4 @@
-import { allLessons } from '../../course/catalogue/course.ts'
+import type { Track } from '../../course/catalogue/course.ts'
 import {
   countQuizAnswers,
   isQuizDone,
@@ -33,6 +33,8 @@ export interface RouteEntry {
   readonly isDone: boolean
   /** Only a stop or a lesson has pages. */
   readonly pages?: PageCount
+  /** The title of its track. Set only in a whole course of several tracks. */
+  readonly chapter?: string
 }
 
 /** A learner's plan: a route, or the whole course, as one list. */
@@ -128,8 +130,8 @@ const practiceAfterLesson = (lesson: string, { course }: Source): readonly Pract
         ...course.practice.filter(({ after }) => after === lesson),
       ]
 
-const entriesOfWholeCourse = (source: Source): readonly RouteEntry[] =>
-  allLessons(source.course).flatMap((lesson): readonly RouteEntry[] => [
+const entriesOfTrack = ({ lessons }: Track, source: Source): readonly RouteEntry[] =>
+  lessons.flatMap((lesson): readonly RouteEntry[] => [
     {
       kind: 'lesson',
       id: lesson.id,
@@ -141,6 +143,11 @@ const entriesOfWholeCourse = (source: Source): readonly RouteEntry[] =>
     },
     ...practiceAfterLesson(lesson.id, source).flatMap(practice => practiceEntries(practice, source)),
   ])
+
+const entriesOfWholeCourse = (source: Source): readonly RouteEntry[] =>
+  source.course.tracks.flatMap((track, _, { length }) =>
+    entriesOfTrack(track, source).map(entry => (length > 1 ? { ...entry, chapter: track.title } : entry)),
+  )
 
 export const WHOLE_COURSE_TITLE = 'The whole course'
 

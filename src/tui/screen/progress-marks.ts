@@ -45,9 +45,16 @@ export const statusInCourse = (lesson: LessonInCourse, progress: Progress): Less
   return isSeenOnlyOnRoute(lesson.id, progress) ? 'new' : lessonProgress(progress, lesson.id).status
 }
 
+/** Somebody whose route ended with a lesson's afterword has not begun that lesson. */
+export const hasSeenOnlyAfterword = ({ id, afterwordIds }: LessonSummary, progress: Progress): boolean => {
+  if (afterwordIds.length === 0 || !isSeenOnlyOnRoute(id, progress)) return false
+  const visited = progress.routeVisits.flatMap(({ lesson, page }) => (lesson === id ? page : []))
+  return [...visited, ...lessonProgress(progress, id).pagesRead].every(page => afterwordIds.includes(page))
+}
+
 const markOf = (lesson: LessonSummary, progress: Progress): keyof ProgressGlyphs => {
   const { status, puzzleMoves, solvedUnaided } = lessonProgress(progress, lesson.id)
-  if (isSeenOnlyOnRoute(lesson.id, progress)) return 'started'
+  if (isSeenOnlyOnRoute(lesson.id, progress)) return hasSeenOnlyAfterword(lesson, progress) ? 'new' : 'started'
   if (status !== 'finished' || puzzleMoves === null) return statusInCourse(lesson, progress)
   return solvedUnaided ? 'solved' : 'solvedAfterWatching'
 }
@@ -64,7 +71,9 @@ const MARKS_IN_WORDS: ProgressGlyphs = {
 }
 
 export const describeLessonProgress = (lesson: LessonSummary, progress: Progress): string =>
-  isSeenOnlyOnRoute(lesson.id, progress) ? 'seen in part on a route' : MARKS_IN_WORDS[markOf(lesson, progress)]
+  isSeenOnlyOnRoute(lesson.id, progress) && !hasSeenOnlyAfterword(lesson, progress)
+    ? 'seen in part on a route'
+    : MARKS_IN_WORDS[markOf(lesson, progress)]
 
 export const countFinishedLessons = (lessons: readonly LessonSummary[], progress: Progress): number =>
   lessons.filter(lesson => statusInCourse(lesson, progress) === 'finished').length

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { findGlossaryEntries } from '../../../src/course/glossary/find-entries.ts'
 import { currentPageOf } from '../../../src/course/play/page-position.ts'
 import { searchOf } from '../../../src/course/search/course-search.ts'
 import { resolveChosenCourse } from '../../../src/loading/resolve-chosen-course.ts'
@@ -40,6 +41,48 @@ describe('the search', () => {
     const trial = searched(query)
     expect(trial.rows.join()).not.toMatch(/Nothing found/)
     expect(trial.rows.map(row => row.slice(34).trim()).join(' ')).toMatch(words)
+  })
+
+  // cspell:ignore splitbrain splitbr loadbalancer whatif gameday
+  const hitsOf = query =>
+    searched(query)
+      .rows.map(row => row.slice(0, 33).trim())
+      .filter(row => / (term|lesson|page|key|system)$/.test(row))
+
+  test.each([
+    ['splitbrain', /split.brain/i],
+    ['splitbr', /split.brain/i],
+    ['loadbalancer', /load balanc/],
+    ['gameday', /Game day/],
+    ['whatif', /& +key/],
+    ['&', /& +key/],
+    ['heart beat', /heartbeat/],
+    ['fail over', /failover/],
+    ['is postgres CP or AP', /PostgreSQL.*system/],
+    ['is mongo consistent', /MongoDB.*system/],
+  ])('has what "%s" means among its first three hits', (query, hit) => {
+    expect(hitsOf(query).slice(0, 3).join('\n')).toMatch(hit)
+  })
+
+  test.each(['how long should a timeout be', 'to remember', 'your turn'])('has no two equal rows for "%s"', query => {
+    const rows = hitsOf(query).map(row => row.replace('› ', ''))
+    expect(rows.length).toBeGreaterThan(3)
+    expect(rows).toEqual([...new Set(rows)])
+  })
+
+  test('puts first among the terms the one that explain prints, however its name is spaced', () => {
+    const glossary = course.glossary()
+    for (const { term } of glossary)
+      for (const query of [term.replace(/[ -]/g, ''), `${term.slice(0, 4)} ${term.slice(4)}`]) {
+        const { hits } = searchOf(course).find({ query, isTyping: true, limit: 5 })
+        expect
+          .soft(hits.find(({ entry }) => entry.kind === 'glossary')?.entry.id, query)
+          .toBe(findGlossaryEntries(query, glossary)[0].id)
+      }
+  })
+
+  test.each(['alt+backspace', 'ctrl+backspace'])('%s erases a word', key => {
+    expect(searched('split brain').press(key).screen.query).toBe('split ')
   })
 
   test('finds a word at every letter while it is typed', () => {

@@ -9,6 +9,7 @@ import { openDefaultStartScreen } from '../../../src/tui/app/default-startup.ts'
 import { updateApp } from '../../../src/tui/app/update.ts'
 import { homeEntries } from '../../../src/tui/home/home-entries.ts'
 import { allRouteLists, formatRouteLength } from '../../../src/tui/route/route-entries.ts'
+import { routeListOf } from '../../../src/tui/route/route-list.ts'
 import { progressGlyphsOf } from '../../../src/tui/screen/progress-marks.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 import { netsplit } from '../../cli/session.ts'
@@ -242,14 +243,38 @@ test('enter opens a review that is due, and after it goes on with the course', (
   expect(text(trial.press('escape'))).toContain('› Next: A tour of the fallacies')
 })
 
-test('a finished route is ticked, and its lessons count as begun', () => {
+test('a finished route is ticked, and its lessons count as begun, except the one that lent its afterword', () => {
   const [route] = course.index.routes
   const trial = withEvents(new Trial(course), takingRoute(route))
   const count = route.questions.length
   expect(text(trial)).toMatch(new RegExp(`Routes +1 done.*Quiz +${count - 1} right of ${count}`, 's'))
   expect(text(trial.choose('routes'))).toMatch(/The essentials +1 hour +done/)
-  expect(text(trial.press('escape'))).toMatch(new RegExp(`Lessons +parts of ${route.stops.length} read`))
+  expect(text(trial.press('escape'))).toMatch(new RegExp(`Lessons +parts of ${route.stops.length - 1} read`))
   expect(text(trial.choose('tracks'))).toContain('◐ One click')
+})
+
+test("a route's afterword is headed as its list says", () => {
+  const route = { id: 'essentials', page: 'seven-things-to-take-away' }
+  const { lesson, lab } = new Trial(course).openLesson('onward/game-day').lesson
+  const trial = new Trial(course).send({ type: 'lesson-loaded', lesson, lab, shouldShow: true, route })
+  expect(trial.rows[0]).toContain('To take with you')
+})
+
+test.each([
+  [80, 24],
+  [60, 18],
+])('at %ix%i, the whole course always shows the cursor under its chapter', (columns, rows) => {
+  const trial = new Trial(course, { columns, rows }).choose('course')
+  for (const { chapter, title } of routeListOf(null, trial.model).entries) {
+    const cursor = trial.rows.findIndex(row => row.startsWith(' ›'))
+    expect(trial.rows[cursor]).toContain(title.slice(0, 20))
+    expect(trial.rows.slice(0, cursor).findLast(row => /^ \S/.test(row))).toContain(chapter)
+    trial.press('down')
+  }
+})
+
+test('home shows the whole course in chapters', () => {
+  expect(text(new Trial(course))).toMatch(/Start here *\n.*One click[\s\S]* CAP *\n/)
 })
 
 describe('the search', () => {
@@ -316,6 +341,10 @@ describe('a first-time user', () => {
     }
     expect(trial.choose('course').lesson.page).toBe(1)
     expect(trial.press('backspace enter enter').screen.kind).toBe('lesson')
+  })
+
+  test('finds the cursor on the route for newcomers', () => {
+    expect(text(started().press('enter enter'))).toMatch(/› The essentials.*\n +You are new to this/)
   })
 
   test('is not interrupted by that offer on a page that they look up, and gets it afterwards', () => {

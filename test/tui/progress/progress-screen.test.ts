@@ -184,3 +184,21 @@ test('it names the route, has a mark for each lesson, and starts on the track wi
   expect(text(trial).match(/practise/g)).toHaveLength(1)
   expect(text(trial.press('r'))).toContain('question 1 of 2')
 })
+
+const answersIn = (lesson, ...rights) =>
+  rights.map((right, at) => answered(lesson, course.lesson(lesson).quiz[at].id, right))
+
+test.each([
+  ['one answer', [false], [true]],
+  ['a tie', [true, false], [false, true]],
+])('no topic is called the weakest after %s', (_, first, second) => {
+  const screen = text(open([...answersIn(LESSON, ...first), ...answersIn('cap/cp-or-ap', ...second)]))
+  expect(screen).toContain('Your last mistake here')
+  expect(screen).not.toContain('weakest')
+})
+
+test('the count of mistakes says how many are older than the marks', () => {
+  const right = Array(7).fill(answersIn('cap/availability', true)).flat()
+  const screen = text(overview([...answersIn(LESSON, false, false), ...right, ...answersIn('cap/cp-or-ap', false)]))
+  expect(screen).toMatch(/last 8 answers.*(● ){7}✗.*of 3 to put right \(2 from earlier\)/s)
+})

@@ -39,9 +39,13 @@ export const searchInstead = (
   const terms = search
     .find({ query, accepts: ({ kind }) => kind === 'glossary', limit: MAX_HITS })
     .hits.flatMap(({ entry, isByName }) => (isByName ? quoted(entry.title) : []))
+  const mentioned = search
+    .find({ query, accepts: ({ kind }) => kind === 'system', limit: MAX_HITS })
+    .hits.find(({ isByName }) => isByName)?.entry
   const advice = [
     system !== undefined && `it is a real system, so try "netsplit atlas ${system}"`,
     terms.length > 0 && `did you mean ${joinWithOr(terms)}? "netsplit explain" lists them all`,
+    mentioned && `for ${sanitizeLine(mentioned.title)}, try "netsplit atlas ${mentioned.id}"`,
     pages.length > 0 && 'the pages above come closest',
   ].find(Boolean)
   return new UsageError(`the glossary has no term ${quoted(query)}; ${advice || '"netsplit explain" lists them all'}`)

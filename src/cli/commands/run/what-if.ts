@@ -1,6 +1,6 @@
 import { allLessons } from '../../../course/catalogue/course.ts'
 import type { Course } from '../../../course/catalogue/course-content.ts'
-import { findPage, formatPageList, puzzleLabId } from '../../../course/lesson/lesson.ts'
+import { puzzleLabId } from '../../../course/lesson/lesson.ts'
 import { expectedPageAt } from '../../../course/play/expected-run.ts'
 import type { OpenedPage } from '../../../course/play/opened-page.ts'
 import { baselineOfLab, expectedBaselineOf } from '../../../course/play/page-baseline.ts'
@@ -17,6 +17,7 @@ import { missedStepsOf } from '../../../lab/what-if/remarks.ts'
 import { type Replay, replayBaseline, replayWithChange } from '../../../lab/what-if/replay.ts'
 import { formatWhatIfCode } from '../../../lab/what-if/what-if-code.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
+import { describePageChoices, findPageByArgument } from '../../page-argument.ts'
 import type { ResolvedRunArguments } from '../../resolve-run.ts'
 import { quoted, UsageError } from '../../usage-error.ts'
 import type { WhatIfReport } from './format-what-if.ts'
@@ -31,11 +32,9 @@ const openPage = (course: Course, labId: string, name: string): OpenedPage => {
   const summary = allLessons(course.index).find(({ id }) => id === labId || puzzleLabId(id) === labId)
   if (summary === undefined) throw new UsageError(`${quoted(labId)} is no lesson, so it has no pages; leave out --page`)
   const lesson = course.lesson(summary.id)
-  const page = findPage(lesson, name)
+  const page = findPageByArgument(lesson, name)
   if (page === undefined)
-    throw new UsageError(
-      `${lesson.id} has no page ${quoted(name)}; --page takes one of ${formatPageList(lesson.pages)}`,
-    )
+    throw new UsageError(`${lesson.id} has no page ${quoted(name)}; ${describePageChoices(lesson)}`)
   return expectedPageAt(lesson, resolveLabWithBuiltIns(lesson.lab), lesson.pages.indexOf(page))
 }
 
