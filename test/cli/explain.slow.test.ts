@@ -224,3 +224,11 @@ test('a course of its own adds its terms, and each command names the course that
     err: expect.stringContaining('there is no page "trial/again#misspelt"'),
   })
 })
+
+test.each([
+  ['&', 'replays the page'],
+  ['what-if', 'replays the page'],
+  ['is postgres CP or AP', 'netsplit atlas postgresql'],
+])('explain "%s" points to what the search finds', async (query, advice) => {
+  expect(await netsplit(['explain', query])).toMatchObject({ exit: 2, err: expect.stringContaining(advice) })
+})

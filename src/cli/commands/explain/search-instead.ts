@@ -1,4 +1,5 @@
 import type { Course } from '../../../course/catalogue/course-content.ts'
+import { isLooseTextMatch } from '../../../course/glossary/find-entries.ts'
 import { type SearchHit, searchOf } from '../../../course/search/course-search.ts'
 import { joinWithOr } from '../../../kernel/join-words.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
@@ -43,6 +44,8 @@ export const searchInstead = (
     .find({ query, accepts: ({ kind }) => kind === 'system', limit: MAX_HITS })
     .hits.find(({ isByName }) => isByName)?.entry
   const advice = [
+    (query === '&' || isLooseTextMatch(query, 'what if')) &&
+      'in a lesson, & asks "what if?", and replays the page with one thing changed',
     system !== undefined && `it is a real system, so try "netsplit atlas ${system}"`,
     terms.length > 0 && `did you mean ${joinWithOr(terms)}? "netsplit explain" lists them all`,
     mentioned && `for ${sanitizeLine(mentioned.title)}, try "netsplit atlas ${mentioned.id}"`,
