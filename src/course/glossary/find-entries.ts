@@ -1,16 +1,17 @@
+import { memoizeWeakly } from '../../kernel/memoize-last.ts'
 import type { GlossaryEntry } from './glossary.ts'
 
 /**
  * All names of an entry, in the order in which matches are ranked. `time to live (TTL)` also stands for `time to live`
  * and `TTL`.
  */
-export const namesOf = ({ id, term, aliases = [] }: GlossaryEntry): readonly string[] => [
+export const namesOf = memoizeWeakly(({ id, term, aliases = [] }: GlossaryEntry): readonly string[] => [
   term.replace(/ \(.*\)/, ''),
   term,
   id,
   ...aliases,
   ...(/\((.*)\)/.exec(term)?.[1]?.split(', ') ?? []),
-]
+])
 
 export const wordsOf = (text: string): readonly string[] =>
   text

@@ -181,12 +181,12 @@ const matchesByName = (
       return isLooseTextMatch(entry.title, query) ? RANKS.title : RANKS.otherName
     return mentionsSystem(words, entry) ? RANKS.mentioned : undefined
   }
-  return shelves
-    .flatMap(({ entries }) => entries)
-    .flatMap(entry => {
-      const rank = rankByName(entry)
-      return rank === undefined ? [] : { entry, rank, result: { score: Number.MAX_VALUE, terms: words.map(stemOf) } }
-    })
+  const result = { score: Number.MAX_VALUE, terms: words.map(stemOf) }
+  return shelves.flatMap(({ entries }) =>
+    entries
+      .filter(entry => rankByName(entry) !== undefined)
+      .map(entry => ({ entry, rank: rankByName(entry)!, result })),
+  )
 }
 
 const correctedWordsOf = (

@@ -43,7 +43,6 @@ describe('the search', () => {
     expect(trial.rows.map(row => row.slice(34).trim()).join(' ')).toMatch(words)
   })
 
-  // cspell:ignore splitbrain splitbr loadbalancer whatif gameday
   const hitsOf = query =>
     searched(query)
       .rows.map(row => row.slice(0, 33).trim())
