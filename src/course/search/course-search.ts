@@ -4,7 +4,7 @@ import { isLikelyTypo, sortBySimilarity } from '../../kernel/suggestion.ts'
 import type { Course } from '../catalogue/course-content.ts'
 import { findGlossaryEntries, isLooseTextMatch, stemOf, wordsOf } from '../glossary/find-entries.ts'
 import type { GlossaryEntry } from '../glossary/glossary.ts'
-import { withNamesRespaced } from './name-spacing.ts'
+import { withUsualSpacing } from './name-spacing.ts'
 import { type SearchEntry, searchEntriesOf } from './search-entries.ts'
 
 export interface SearchHit {
@@ -196,7 +196,7 @@ const correctedWordsOf = (
 ): readonly string[] => {
   const isKnown = (word: string): boolean =>
     shelves.some(({ index }) => index.search(stemOf(word), { prefix: isTyping && word === typed.at(-1) }).length > 0)
-  return withNamesRespaced(typed, { shelves, isKnown, isTyping }).map((word, at, { length }) =>
+  return withUsualSpacing(typed, { shelves, isKnown, isTyping }).map((word, at, { length }) =>
     withoutTypo(word, isTyping && at === length - 1, shelves),
   )
 }

@@ -38,7 +38,7 @@ const nameBeginningWith = (word: string, { shelves }: Vocabulary): Words | undef
 
 // cspell:ignore splitbrain
 /** Spaces the names in a query as the course does: "heart beat" becomes one word, and "splitbrain" two. */
-export const withNamesRespaced = (words: Words, vocabulary: Vocabulary): Words => {
+export const withUsualSpacing = (words: Words, vocabulary: Vocabulary): Words => {
   const [first, ...rest] = words
   if (first === undefined) return []
   for (let count = Math.min(MAX_NAME_WORDS, words.length); count > 0; count--) {
@@ -46,7 +46,7 @@ export const withNamesRespaced = (words: Words, vocabulary: Vocabulary): Words =
     if (phrase.join('').length < MIN_NAME_LETTERS || (count === 1 && vocabulary.isKnown(first))) break
     const isIncomplete = vocabulary.isTyping && rest.length === 0
     const name = spacedAsName(phrase, vocabulary) ?? (isIncomplete ? nameBeginningWith(first, vocabulary) : undefined)
-    if (name !== undefined) return [...name, ...withNamesRespaced(words.slice(count), vocabulary)]
+    if (name !== undefined) return [...name, ...withUsualSpacing(words.slice(count), vocabulary)]
   }
-  return [first, ...withNamesRespaced(rest, vocabulary)]
+  return [first, ...withUsualSpacing(rest, vocabulary)]
 }
