@@ -48,13 +48,13 @@ const addedEventsOf = memoizeWeakly(({ change, view: { commandLog } }: Replay): 
   )
 })
 
-/** Some labs tell a request only through the note that its client makes. */
-const isRequest = ({ view }: Replay, index: number): boolean => view.trace[index]?.cause.type === 'invoke'
-
-const isAdded = ({ kind, index, end }: StoryLine, after: Replay): boolean =>
-  (kind === 'action' || kind === 'invocation' || (kind === 'machine' && isRequest(after, index))) &&
-  !end &&
-  addedEventsOf(after).includes(index)
+const isAdded = ({ kind, index, atUs, end }: StoryLine, after: Replay): boolean => {
+  const event = after.view.trace[index]
+  // A command that causes no event at once has the index of the next one.
+  if (end || event?.atUs !== atUs || !addedEventsOf(after).includes(index)) return false
+  // Some labs tell a request only through the note that its client makes.
+  return event.cause.type === 'invoke' ? kind === 'invocation' || kind === 'machine' : kind === 'action'
+}
 
 /** A very long story has lost its beginning, and a run that was cut off lacks its end. */
 const covers = ({ view: { storyEntries, nowUs }, end }: Replay, { atUs }: StoryLine): boolean =>

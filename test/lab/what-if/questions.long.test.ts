@@ -10,9 +10,9 @@ import { sample } from '../../support/sample.ts'
 import { problemsOnOtherSeeds } from './other-seeds.ts'
 
 const ids = allLessons(bundledCourse.index).map(({ id }) => id)
+const idsForOtherSeeds = sample(ids, 4)
 
-// `lesson check` plays the questions of all lessons on their own seeds.
-it.each(sample(ids, 4))('the reasons of %s hold, on other seeds too', id => {
+it.each(ids)('the reasons of %s hold', id => {
   const lesson = bundledCourse.lesson(id)
   const labs = [lesson.lab, lesson.puzzle ?? []].flat().map(lab => resolveLabWithBuiltIns(lab))
   expect(labs.flatMap(lab => whatIfErrors(lesson, lab))).toEqual([])
@@ -20,6 +20,6 @@ it.each(sample(ids, 4))('the reasons of %s hold, on other seeds too', id => {
     const before = runToCompletion(replayBaseline(expectedBaselineOf(page)))
     expect(before.readings, 'a page with questions names its results').not.toEqual([])
     expect(before.baseline.whatIfs.filter(({ ask }) => ask.length > 50)).toEqual([])
-    expect(problemsOnOtherSeeds(before)).toEqual([])
+    if (idsForOtherSeeds.includes(id)) expect(problemsOnOtherSeeds(before)).toEqual([])
   }
 })
