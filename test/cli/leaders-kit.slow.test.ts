@@ -19,6 +19,7 @@ test.each([...tracks, ...routes].map(({ id }) => id))(
     const WHAT_IF = /^ {2}Then .*\n( {12}.*\n)*/gm
     const [maxWhatIfs, linesPerWhatIf] = [9, 6]
     expect(notes).toContain('1:25  Closing')
+    expect(notes).not.toContain('""')
     expect(lineCount(notes)).toBeLessThanOrEqual(400)
     expect([...notes.matchAll(WHAT_IF)].length).toBeLessThanOrEqual(maxWhatIfs)
     expect(lineCount(notes.replace(WHAT_IF, ''))).toBeLessThanOrEqual(400 - maxWhatIfs * linesPerWhatIf)

@@ -3,6 +3,7 @@ import type { Lab } from '../../../lab/definition/lab.ts'
 import { settingsForEveryKnob } from '../../../lab/definition/lab-spec.ts'
 import type { Goal, ResolvedRunDefinition } from '../../../lab/definition/tasks.ts'
 import type { ScheduledCommand } from '../../../lab/language/command.ts'
+import { describeSetting } from '../../../player/controls.ts'
 import { labKeyHints } from '../../../tui/stage/lab-key-hints.ts'
 
 const describePause = ({ when: before }: ScheduledCommand, { when }: ScheduledCommand): string =>
@@ -18,13 +19,16 @@ const pressesOf = (page: Page, { commands }: ResolvedRunDefinition): readonly Sc
 /** The knob settings and then the key presses, as in "p (partition), then w (write)". */
 export const describeHowToReproduce = (lab: Lab, page: Page, run: ResolvedRunDefinition): string => {
   const hints = labKeyHints(lab, page.offeredKeys, settingsForEveryKnob(lab, run.settings))
-  const knobs = hints.flatMap(({ label, current: value }) => (value === undefined ? [] : `"${label}: ${value}"`))
+  const knobs = hints.flatMap(({ label, current: value }) =>
+    value === undefined ? [] : describeSetting({ label }, { label: value }),
+  )
   const keys = pressesOf(page, run).map((press, index, presses) => {
     const previous = presses[index - 1]
     const name = `${keyOf(press)} (${hints.find(({ key }) => key === keyOf(press))?.label})`
     return previous ? `${describePause(previous, press)} ${name}` : name
   })
-  return [...knobs, ...keys].join(', ') || 'Just letting it run'
+  const settings = knobs.length === 0 ? [] : [`Setting ${knobs.join(', ')}`]
+  return [...settings, ...keys].join(', ') || 'Just letting it run'
 }
 
 /** An attempt is possible if it differs from the solution only in knobs for which the page offers a key. */

@@ -48,7 +48,7 @@ const goalNotes = (lab: Lab, page: Page, goal: Goal, solutionKeys: string | null
 /** A page without a goal has no solution to show, so the notes name the keys that it offers. */
 const demonstrationNotes = (lesson: Lesson, lab: Lab, page: Page): readonly InstructorNote[] => {
   const keys = labKeyHints(lab, page.offeredKeys, settingsForEveryKnob(lab, {})).map(({ key, label, current }) =>
-    current === undefined ? `${key} (${label})` : `the switch "${label}"`,
+    current === undefined ? `${key} (${label})` : `the switch "${label.replaceAll('"', '')}"`,
   )
   if (keys.length === 0) return []
   return page === breakPageOf(lesson)
