@@ -45,11 +45,13 @@ const REASONS = {
       "A traveller's request to the app was lost",
   },
   full: {
+    'challenges/containing-failure it-is-only-the-reviews shop.queueLimit=5': "The shop's queue of 5 was full",
     'challenges/containing-failure a-bookshop cut(reviews|shop)@6800':
       "All 4 of the shop's workers were waiting for reviews",
     'failures/too-late your-turn server.workers=2': "Before, the server's queue of 8 was full",
   },
   'ran out': {
+    'start/one-click lose-the-request bank.processingMs=2000': 'answer came 3.02 s after the first try',
     'fallacies/reliable graceful-degradation crash(bank)@200 restart(bank)@300': "Before, orders' timeout was 200 ms",
     'fallacies/reliable who-should-ask-again without(pause(bank 800)@0)': "Before, orders' timeout was",
     'challenges/releasing-safely blue-green-deployment n1,n2,n3,n4.processingMs=1000':
@@ -59,6 +61,7 @@ const REASONS = {
     'failures/symmetric-partition one-leader pause(n1)@5400 resume(n1)@5900': 'n2 heard nothing from n1 for 300 ms',
   },
   'too few': {
+    'cap/cp-or-ap who-gets-the-room cut(n5|others)@1030': "n5 needed 3 nodes for Bob's request and had only 1",
     'cap/cp-or-ap who-gets-the-room crash(n3)@900':
       "n5 needed 3 nodes for Bob's request and had only 2. n1 and n2 were cut off, and n3 was dead.",
     'start/why-distribute your-turn pause(front)@300 resume(front)@800': 'n2 and n3 were up, but still taken for dead',

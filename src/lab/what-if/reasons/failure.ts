@@ -201,7 +201,9 @@ const failureOfExchange = (exchange: Exchange, run: Traffic): Failure | undefine
   const isAllOver = open.length === 0 && arrived.every(one => one.loss || handled.includes(one))
   const loss =
     (isAllOver && stopped(lastLosses, exchange, run)) || ((isAllOver || !answer) && stopped(sentInTime, exchange, run))
-  if (loss) return loss
+  // What a node sends to its peers is no answer, even if one of them passed the request on.
+  const isPeerTraffic = loss && sentInTime.includes(loss.message) && !isAnswer(loss.message)
+  if (loss) return (isPeerTraffic && handled[0] && tooFew(handled[0], undefined, endUs, run)) || loss
   const message = open[0] ?? handled.at(-1)
   if (message === undefined) return ranOut(exchange, answer, run)
   const hasCrashed = faultsOf(run).some(

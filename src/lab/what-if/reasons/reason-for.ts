@@ -34,9 +34,10 @@ const hasFailed = (op: Operation): boolean => op.outcome !== 'ok' && !isAwaiting
 const failedRequestsOf = (run: Traffic): readonly Operation[] => requestsAfterSetup(run).filter(hasFailed)
 
 /** Replicas behind one balancer fail alike, and so do the members of a crowd. */
-const wayOf = ({ kind, message: { from, to, loss } }: Failure, { lab }: Traffic): string => {
+const wayOf = (failure: Failure, { lab }: Traffic): string => {
+  const { from, to, loss } = failure.message
   const roles = [from, to].map(node => isCrowd(node, lab) || lab.nodes.find(({ id }) => id === node)?.role)
-  return [kind, loss?.reason, ...roles].join()
+  return [failure.kind === 'full' ? failure.need.kind : failure.kind, loss?.reason, ...roles].join()
 }
 
 /** The key is undefined for those that no rule explains. */
@@ -81,7 +82,12 @@ const changedFailuresOf = (now: Difference, before: Difference): Parameters<type
   const gone = before.requests.flatMap(([op, twin]) => (hasFailed(op) && twin?.outcome === 'ok' ? op : []))
   if (fresh.length + gone.length === 0) return undefined
   const hasFewer = failedRequestsOf(now.run).length < failedRequestsOf(before.run).length
-  return !fresh.some(isPersonal) && (gone.some(isPersonal) || hasFewer) ? [gone, before, 'before'] : [fresh, now, 'now']
+  if (fresh.some(isPersonal) || !(gone.some(isPersonal) || hasFewer)) return [fresh, now, 'now']
+  // If most of a crowd merely fails in another way, the old way's end would pass for a cure.
+  const shifted = [...failedRequestsByWay(now.run)].flatMap(([way, ops]) =>
+    way === undefined || failedRequestsByWay(before.run).has(way) ? [] : ops,
+  )
+  return shifted.length > gone.length && !gone.some(isPersonal) ? [shifted, now, 'now'] : [gone, before, 'before']
 }
 
 const heldMessagesOf = ({ view }: Traffic): readonly string[] =>

@@ -158,7 +158,7 @@ const tellStopped = (facts: Stopped, lab: Lab): Sentences => {
 
 const tellFull = ({ message, need }: Full, lab: Lab): Sentences => {
   const [owner, when] = [whose(message.to, lab), `when ${requestOf(message, lab)} came`]
-  if (need.kind === 'room') return [`${owner} queue of ${need.count} was full ${when}`]
+  if (need.kind === 'room') return [`${owner} queue of ${need.count} was full ${when}, so it was not let in`]
   const workers =
     need.count === 1
       ? `${owner} only worker was`
@@ -185,7 +185,11 @@ const tellRanOut = (facts: RanOut, lab: Lab): Sentences => {
   const wait = `${waits[limit]} ${formatUs(limitUs)}`
   if (tookUs === undefined)
     return [`${wait}, and no answer came from ${nameOf(to, lab)} by then`, tellHoldup(holdup, lab)]
-  const took = formatUs(tookUs) === formatUs(limitUs) ? 'came just too late' : `took ${formatUs(tookUs)}`
+  const delay =
+    limit === 'tries' || facts.message.loss
+      ? `came ${formatUs(tookUs)} after the first try`
+      : `took ${formatUs(tookUs)}`
+  const took = formatUs(tookUs) === formatUs(limitUs) ? 'came just too late' : delay
   return [`${wait}, and ${whose(to, lab)} answer ${took}`, tellHoldup(holdup, lab)]
 }
 
