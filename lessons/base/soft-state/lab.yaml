@@ -121,7 +121,7 @@ words:
     unanswered: no taxi,
   }
 called:
-  { office: the office, phone: Alice's phone, diary: the diary, north: North, east: East, south: South, west: West }
+  { office: the office, phone: Alice's phone, diary: the booking app, north: North, east: East, south: South, west: West }
 story:
   asks: ""
   asks put: "{client} books a taxi for {value}"
@@ -435,22 +435,28 @@ goals:
         because: Gossip refills the empty list, and restarts even a short TTL.
 
 results:
-  - say: t3 wrongly listed for
+  - say: t3 wrongly listed
     on: [a-list-of-free-taxis]
     duration: t3 is down and (office shows taxi="t1 t2 t3" or office shows taxi="t1 t3" or office shows taxi="t2 t3" or office shows taxi=t3)
   - { say: Taxis for Alice, served: alice, on: [a-list-of-free-taxis, the-office-stays-closed] }
   - { say: Her longest wait, wait: alice, on: [a-list-of-free-taxis] }
-  - { say: No list for, duration: office is down or office shows list=empty, on: [a-new-computer] }
-  - { say: Listed in the end, is: ["{office.taxi}", nobody], on: [a-new-computer] }
+  - { say: Time without a list, duration: office is down or office shows list=empty, on: [a-new-computer] }
+  - say: The list
+    on: [a-new-computer]
+    is:
+      - text: drops live taxis at times
+        when: ever (did restart and office notes expired and t1,t2 is up and t1,t2 reaches office)
+      - "{office.taxi}"
+      - empty
   - say: Bob's booking
     on: [a-new-computer]
     is: [{ text: kept, when: 'diary has booking="6:00"' }, missing]
   # This page freezes the office at 47 s.
-  - say: t1 unlisted for
+  - say: t1 off the list
     on: [how-long-a-ttl]
     atMs: 47000
     duration: not (office shows taxi="t1 t2 t3" or office shows taxi="t1 t2" or office shows taxi="t1 t3" or office shows taxi=t1)
-  - say: t3 wrongly listed for
+  - say: t3 wrongly listed
     on: [how-long-a-ttl]
     atMs: 47000
     duration: t3 is down and (office shows taxi="t1 t2 t3" or office shows taxi="t1 t3" or office shows taxi="t2 t3" or office shows taxi=t3)
@@ -473,7 +479,7 @@ whatIf:
       change: t1,t2,t3.heartbeatMs=12000
       why: The new computer cannot ask taxis that it does not know, so it waits for their next heartbeats. That can take a whole interval, so fewer heartbeats mean a slower recovery.
       truth: not (did restart and office notes registered) before 36000 and office shows taxi="t1 t2"
-    - ask: What if t2 goes home during the outage?
+    - ask: What if t2 fails during the outage?
       change: crash(t2)@24000
       why: Only heartbeats fill the new list, and t2 sends no more. So the rebuilt list is right at once, whereas a restored backup would still offer t2.
       truth: office shows taxi=t1 and not ever (did restart and (office shows taxi="t1 t2" or office shows taxi=t2))

@@ -152,6 +152,7 @@ story:
   asks read: ""
   answered read: ""
   leaves out: ""
+  queue full: "A full queue drops a request // A full queue drops {times} requests"
   asks add: ""
   answered add: ""
   unanswered read: "A reader gives up // {times} readers give up"

@@ -60,6 +60,7 @@ story:
   duplicate recognised: The bank recognises the key // The bank recognises {times} retries
   key expired: The bank forgets the key
   refused-at-live-node: ""
+  out-of-order: ""
   duplicate-applied: Alice paid again for the same click
 keys:
   s:

@@ -86,11 +86,16 @@ const isStoppedSilently = (run: RunView, node: NodeId): boolean =>
   troubleOf(run, node) === 'frozen' &&
   !run.story.some(({ kind, statuses }) => kind === 'action' && statuses?.[node] === 'paused')
 
+const hasLeftInSetup = ({ story, lab }: RunView, node: NodeId): boolean => {
+  const last = story.findLastIndex(({ atUs }) => atUs < lab.openAtMs * 1000)
+  return lab.isWhatIf === true && last >= 0 && story.slice(last).every(({ statuses }) => statuses?.[node] === 'down')
+}
+
 /** Clauses about the present crashes, freezes and cuts, without the trouble of the machines in `drawn`. */
 export const describeTroubles = (run: RunView, drawn: readonly NodeId[]): readonly string[] => {
   const nodes = [...run.servers, ...run.clients]
   const troubled = nodes.filter(node => troubleOf(run, node) !== undefined)
-  const undrawn = troubled.filter(node => !drawn.includes(node) && !isStoppedSilently(run, node))
+  const undrawn = troubled.filter(node => !drawn.includes(node) && !isStoppedSilently(run, node) && !hasLeftInSetup(run, node))
   const describe = (trouble: Trouble, some: readonly NodeId[]): string => {
     if (trouble !== 'cut off') return trouble
     if (run.servers.length === 1)

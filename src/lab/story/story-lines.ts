@@ -82,7 +82,8 @@ export const lineOfEvents = (events: readonly [ToldEvent, ...ToldEvent[]]): Stor
   const times = Math.min(...events.map(event => event.times))
   const values = { ...entry.values, ...(list && { [list]: events.map(({ details }) => details.get(list)!) }) }
   const crowd = entry.crowd && { ...entry.crowd, members: entry.crowd.members.slice(0, times * events.length) }
-  const part = { ...line, text: formatRepeatedSentence(template, values, times, crowd, pluralName) }
+  const end = times * events.length > 1 ? line.end : undefined
+  const part = { ...line, end, text: formatRepeatedSentence(template, values, times, crowd, pluralName) }
   entryByLine.set(part, { ...entry, values, times, crowd })
   return part
 }

@@ -48,11 +48,14 @@ export const patienceFor = (
     TIMER_ROUNDS * delayUs,
     hasNoRequests(before) && change.some(({ kind }) => kind === 'remove') ? nowUs : 0,
   )
+  // An entry that is no longer refreshed has to expire, and then to be cleared out.
+  const ttlsUs = hasNoRequests(before) && change.some(({ kind }) => kind === 'add') ? before.view.servers.flatMap(node => before.view.details(node).ttlEntries ?? []).map(({ ttlUs }) => ttlUs).filter(Number.isFinite) : []
+  const expiryUs = Math.min(nowUs, 2 * Math.max(0, ...ttlsUs))
   return {
     awaitsLeader: leadersOf(before.view).length > 0,
     minEndUs: extraUs && nowUs + Math.min(extraUs, MAX_AFTERMATH * nowUs),
     // A fault or repair that comes later gets as much time to take effect as the story's last one had.
-    tailUs: nowUs - (trace.findLast(({ cause }) => cause.type === 'act')?.atUs ?? nowUs),
+    tailUs: Math.max(expiryUs, nowUs - (trace.findLast(({ cause }) => cause.type === 'act')?.atUs ?? nowUs)),
     // A run that goes like the unchanged one has to end with it.
     workUs: Math.min(2 * longestWorkUsOf(before), nowUs - before.lastNewsUs),
   }

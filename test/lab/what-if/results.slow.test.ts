@@ -137,10 +137,14 @@ describe('the story', () => {
 
   it.each([
     ['cap/cp-or-ap only-if-it-is-still-free', 'clock(n1 stepMs=1)@7000'],
-    ['cap/misconceptions one-step-down', 'clock(n2 stepMs=1)@509'],
+    ['cap/misconceptions one-step-down', 'clock(n3 stepMs=1)@509'],
     ['fallacies/backoff exponential-backoff', 'clock(api stepMs=1)@12000'],
   ])('of %s differs in nothing else after the harmless %s', (place, change) => {
     expect(differences(place, change)).toEqual([expect.stringContaining('clock')])
+  })
+
+  it('outlasts the TTL that a late fault lets run out', () => {
+    expect(differences('base/soft-state a-new-computer', 'cut(t1|office)@31000')).toContain('new: The office clears out t1')
   })
 
   it('never drops a new finding', () => {

@@ -111,3 +111,9 @@ it('keeps a price in the title, and shows a changed timeout whole', () => {
   const screen = answeredScreen('start/one-click', 'alice-pays', 'shop.retries=0 shop.timeoutMs=250')
   expect(screen).toMatch(/a ticket for \$30.*╰ ?waits 250 ms/s)
 })
+
+it('does not report a machine that the hidden set-up has removed', () => {
+  const screen = answeredScreen('base/soft-state', 'a-new-computer', 'crash(t2)@24000')
+  expect(screen).toContain('t2 is dead.')
+  expect(screen).not.toContain('t3')
+})
