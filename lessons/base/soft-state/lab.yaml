@@ -121,7 +121,15 @@ words:
     unanswered: no taxi,
   }
 called:
-  { office: the office, phone: Alice's phone, diary: the booking app, north: North, east: East, south: South, west: West }
+  {
+    office: the office,
+    phone: Alice's phone,
+    diary: the booking app,
+    north: North,
+    east: East,
+    south: South,
+    west: West,
+  }
 story:
   asks: ""
   asks put: "{client} books a taxi for {value}"

@@ -76,6 +76,8 @@ const FIELD_WITH_CONDITIONS =
   /^(?:when|expect|truth|at|stopped|knows|do|script|solution|who|howMany|time|since|duration|count)$/
 
 const referencesIn = (text: string, path: DefinitionPath, lab: Lab): readonly RuntimeNameReference[] => {
+  // A question is checked in its own run, which may have names that no other has.
+  if (path.includes('whatIf')) return []
   const placeholders = splitPlaceholders(text).filter((_, index) => index % 2 === 1)
   const withoutFormats = placeholders.map(placeholder => placeholder.replace(/\|.*/, ''))
   if (path[0] === 'cards' || path[0] === 'cardSets') return withoutFormats.map(name => ({ kind: 'card', name, path }))

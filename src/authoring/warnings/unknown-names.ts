@@ -1,6 +1,7 @@
 import { OPERATION_KINDS } from '../../kernel/operation.ts'
 import { isLikelyTypo, sortBySimilarity } from '../../kernel/suggestion.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { possibleProtocols } from '../../lab/definition/possible-protocols.ts'
 import type { RunInputs } from '../../lab/run/run-state.ts'
@@ -78,6 +79,8 @@ const storyKeysOf = (lab: Lab, { notes, faults }: ObservedNames): readonly strin
   const narrated = narratedNotesOf(lab)
   return [
     ...Object.keys({ ...DEFAULT_SENTENCE_TEMPLATES, ...FINDING_SENTENCE_TEMPLATES }),
+    // A what-if can limit any queue.
+    NOTE_TEXTS.queueFull,
     ...[...faults].map(kind => `after ${kind}`),
     ...[...REQUEST_EVENTS, ...narrated, ...notes].flatMap(key => [key, ...nodes.map(({ id }) => `${id} ${key}`)]),
   ]

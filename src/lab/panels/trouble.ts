@@ -95,7 +95,9 @@ const hasLeftInSetup = ({ story, lab }: RunView, node: NodeId): boolean => {
 export const describeTroubles = (run: RunView, drawn: readonly NodeId[]): readonly string[] => {
   const nodes = [...run.servers, ...run.clients]
   const troubled = nodes.filter(node => troubleOf(run, node) !== undefined)
-  const undrawn = troubled.filter(node => !drawn.includes(node) && !isStoppedSilently(run, node) && !hasLeftInSetup(run, node))
+  const undrawn = troubled.filter(
+    node => !drawn.includes(node) && !isStoppedSilently(run, node) && !hasLeftInSetup(run, node),
+  )
   const describe = (trouble: Trouble, some: readonly NodeId[]): string => {
     if (trouble !== 'cut off') return trouble
     if (run.servers.length === 1)

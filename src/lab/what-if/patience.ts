@@ -49,7 +49,13 @@ export const patienceFor = (
     hasNoRequests(before) && change.some(({ kind }) => kind === 'remove') ? nowUs : 0,
   )
   // An entry that is no longer refreshed has to expire, and then to be cleared out.
-  const ttlsUs = hasNoRequests(before) && change.some(({ kind }) => kind === 'add') ? before.view.servers.flatMap(node => before.view.details(node).ttlEntries ?? []).map(({ ttlUs }) => ttlUs).filter(Number.isFinite) : []
+  const ttlsUs =
+    hasNoRequests(before) && change.some(({ kind }) => kind === 'add')
+      ? before.view.servers
+          .flatMap(node => before.view.details(node).ttlEntries ?? [])
+          .map(({ ttlUs }) => ttlUs)
+          .filter(Number.isFinite)
+      : []
   const expiryUs = Math.min(nowUs, 2 * Math.max(0, ...ttlsUs))
   return {
     awaitsLeader: leadersOf(before.view).length > 0,

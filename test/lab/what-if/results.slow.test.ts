@@ -144,7 +144,9 @@ describe('the story', () => {
   })
 
   it('outlasts the TTL that a late fault lets run out', () => {
-    expect(differences('base/soft-state a-new-computer', 'cut(t1|office)@31000')).toContain('new: The office clears out t1')
+    expect(differences('base/soft-state a-new-computer', 'cut(t1|office)@31000')).toContain(
+      'new: The office clears out t1',
+    )
   })
 
   it('never drops a new finding', () => {
