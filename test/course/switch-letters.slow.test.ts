@@ -24,7 +24,7 @@ const pages = allLessons(bundledCourse.index).flatMap(({ id }) => {
 const namesLetter = (text, letter) => {
   const alone = `(?<![\\w'/.=-]|[\\d}]\\s)${letter}(?![\\w'=@-])`
   if (letter === 'a') return /\ba([,.]| (once|twice|until|and|to|for)\b)/.test(text)
-  return new RegExp(/[A-Z]/.test(letter) ? `[Pp]ress\\b[^.]*${alone}|with ${letter}[,.]` : alone).test(text)
+  return new RegExp(/[A-Z]/.test(letter) ? `(Press|press)\\b[^.]*${alone}|with ${letter}[,.]` : alone).test(text)
 }
 
 it.each([

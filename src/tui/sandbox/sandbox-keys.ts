@@ -59,7 +59,7 @@ const takeOver = ({ run, experiments }: SandboxState): StageRun =>
 
 const MOVED_AT_STOP = 'That move came at the next stop. To act earlier, first step back with ←.'
 
-export const pressSandboxLabKey = (state: SandboxState, letter: string): SandboxTransition => {
+const pressSandboxLabKey = (state: SandboxState, letter: string): SandboxTransition => {
   const run = takeOver(state)
   const pressed = onLabKey(run, letter)
   if (pressed.run === run && pressed.notice === undefined) return { state }
