@@ -106,12 +106,9 @@ knobs:
 `
 const openKnob = () => openToy('## Turn\nkeys: c\n\nTurn it.\n', undefined, KNOB_LAB)
 
-it.each(['w', 'W', '2'])(
-  'pressing %s, which appears in the row of a switch, says how to change that switch',
-  key => {
-    expect(text(openKnob().press(key))).toContain('To change "W", press ← or →.')
-  },
-)
+it.each(['w', 'W', '2'])('pressing %s, which appears in the row of a switch, says how to change that switch', key => {
+  expect(text(openKnob().press(key))).toContain('To change "W", press ← or →.')
+})
 
 it("the arrows follow the order on the screen, and the letter that of the lab's file", () => {
   expect(text(openKnob().press('right'))).toContain('1 s [2 s] 3 s  1 min')
