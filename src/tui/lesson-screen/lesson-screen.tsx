@@ -34,6 +34,7 @@ import type { KeyHint } from '../screen/keys.tsx'
 import { type PagedText, readsOn, stageTopOf, wordsInView } from '../screen/pager.ts'
 import { Screen } from '../screen/screen.tsx'
 import { formatTimeOf } from '../stage/time-bar.ts'
+import type { Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import type { NextActivity } from '../workshop/plan-order.ts'
 import { answerExplanationFooter, instructorNotice } from '../workshop/projector.ts'
@@ -158,9 +159,14 @@ const keyHintsOf = (
 }
 
 /** Stands in for a time bar that has no room. */
-const timeInWords = (state: LessonState, { hasControlsOnStage = true }: PageView): readonly KeyHint[] => {
+const timeInWords = (
+  state: LessonState,
+  { hasControlsOnStage = true }: PageView,
+  { glyph }: Theme,
+): readonly KeyHint[] => {
   if (hasControlsOnStage || !hasTimeBar(state) || unplayedPredictionOf(state)) return []
-  const short = `time ${formatTimeOf(state.run)}`
+  const isChosen = state.chosenRow > 0 && state.chosenRow === state.controls.switches.length
+  const short = `${isChosen ? `${glyph.pointer} ` : ''}time ${formatTimeOf(state.run)}`
   return [{ key: '', label: describeDone(state) === null ? `${short}  ${pageStatusOf(state)}` : short, short }]
 }
 
@@ -190,7 +196,7 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
       verdictLines={view.verdictLines ?? []}
       controls={view.controlsAcross ?? []}
       notice={noticeOf(state, context)}
-      readingHints={[...hints, ...timeInWords(state, view)]}
+      readingHints={[...hints, ...timeInWords(state, view, theme)]}
       readsOn={readsOn(text, context)}
       commonKeyHints={keyHintsOf(state, context, view)}
     />

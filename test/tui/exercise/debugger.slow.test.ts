@@ -5,7 +5,7 @@ import { SolutionRunner } from '../../../src/exercise/judge/solution-runner.ts'
 import { toExerciseScenario } from '../../../src/exercise/run/scenario.ts'
 import { starterText } from '../../../src/exercise/workspace.ts'
 import { drawExerciseStage } from '../../../src/tui/exercise/exercise-stage.ts'
-import { fullWidthTextLines } from '../../../src/tui/exercise/full-width-text.ts'
+import { fullWidthTextOf } from '../../../src/tui/exercise/full-width-text.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
@@ -133,7 +133,7 @@ it('sets code in the task, the tips and the reasons as code, and never breaks it
   const own = { ...exercise, task: words, reasons: words, tips: ['Use `key` here.', 'b', 'c'] }
   const trial = await opened({ own })
   for (const mode of ['task', 'solution']) {
-    const [, second] = fullWidthTextLines({ ...trial.screen.state, mode }, trial.model)
+    const [, second] = fullWidthTextOf({ ...trial.screen.state, mode }, trial.model).lines
     expect(second.flatMap(({ text, style }) => (style === 'accent' ? text : [])).join('')).toBe('buy { order, amount }')
   }
   expect(textOf(trial.press('t'))).toContain('Use key here.')

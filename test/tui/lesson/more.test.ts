@@ -29,7 +29,11 @@ it('a long "More" scrolls beside the picture', () => {
     shouldShow: true,
   })
   const stage = (): readonly string[] => trial.rows.slice(2, -3).map(row => row.slice(34).trimEnd())
-  const words = (): string => trial.rows.map(row => row.slice(0, 32).trim()).join(' ')
+  const words = (): string =>
+    trial.rows
+      .slice(0, -1)
+      .map(row => row.slice(0, 32).trim())
+      .join(' ')
   const picture = stage()
   trial.press('>')
   const top = words()

@@ -119,7 +119,7 @@ it('tab shows the table of tries when a tall panel leaves no room for it', () =>
   expect(text(trial.press('tab right'))).toMatch(/far, 1 s.*middle, 1 s.*▸ near, 1 s/s)
 })
 
-it('a picture that needs every row leaves its switches to the footer, where the arrows still turn them', () => {
+it('a picture that needs every row has its switches across the screen, where the arrows still turn them', () => {
   const trial = openToy(PLAY.replace('panel=waits', 'panel=tallest')).press('right')
   expect(trial.rows.at(-3)).toContain('› d distance far [middle] near')
   expect(trial.rows.filter(row => row.endsWith(' x'))).toHaveLength(18)

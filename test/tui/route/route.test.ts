@@ -124,7 +124,7 @@ it('ends with a remedy for each fallacy, which a small screen scrolls, and turns
   for (let steps = 0; steps < 3 && trial.screen.kind === 'lesson'; steps++) trial.press('enter')
   trial.press('s')
   expect(tour.stops.filter(({ advice }) => advice)).toHaveLength(8)
-  expect(text(trial)).toMatch(/Fallacy 1.*more below/s)
+  expect(text(trial)).toMatch(/Fallacy 1.*enter for the rest/s)
   expect(text(trial.press('down down'))).toContain('Fallacy 8')
   expect(place(trial.press('backspace'))).toEqual(last)
 })
