@@ -38,7 +38,7 @@ const headingOf = (listed: readonly (ListedResult | undefined)[]): string => {
 const resultLine = (results: ListedResult | undefined, heading: string, isBrief: boolean): Line => {
   if (typeof results !== 'object') return line(results ?? '...', 'dim')
   const result = results.find(({ label }) => label === heading) ?? results.find(({ differs }) => differs)
-  if (!result?.differs) return words(isBrief || !result ? 'same' : `${result.now}, as before`, 'dim')
+  if (!result?.differs) return words(isBrief || !result ? 'as before' : `${result.now}, as before`, 'dim')
   return words(result.label === heading ? result.now : `${result.label}: ${result.now}`, 'highlight')
 }
 

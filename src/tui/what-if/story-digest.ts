@@ -28,12 +28,13 @@ const byImportance = (
   const essentials = [
     ...kept.filter(({ kind }) => kind === 'finding'),
     changes[0] ?? fresh[0],
-    ...kept,
+    ...kept.filter(one => !gone.includes(one)),
     fresh.findLast(isResult) ?? old.findLast(isResult),
     ...changes,
     // A lost write takes back an OK that the comparison still shows.
     lines.findLast(({ isBelated }) => isBelated),
     lines.at(-1),
+    ...kept,
   ]
   const kinds = [
     fromBothEnds(fresh.filter(isResult)),
