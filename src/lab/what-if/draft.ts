@@ -1,6 +1,5 @@
 import type { Change } from '../language/change.ts'
 import type { Action, Parameter, Subject } from './offers/offer.ts'
-import { FOR_EVER } from './offers/parameters.ts'
 
 /** A change as the learner puts it together. */
 export interface Draft {
@@ -45,10 +44,17 @@ export const withValue = (draft: Draft, parameter: Parameter, value: number): Dr
 })
 
 /** Completes "What if". It leaves a fault's start to the rows and the story. */
-export const describeDraft = ({ action: { clause, parameters }, values }: Draft): string => {
-  const ends = parameters.some(({ row }, index) => row === 'until' && values[index] !== FOR_EVER)
-  return clause(parameters.map(({ describe }, index) => describe(values[index]!))) + (ends ? ' for a while' : '')
-}
+export const describeDraft = ({ action: { clause, parameters }, values }: Draft): string =>
+  clause(
+    parameters.map(({ describe }, index) => describe(values[index]!)),
+    values,
+  )
+
+/** A subject's entries in its verb's list. */
+export const choicesOf = (subject: Subject): readonly Choice[] =>
+  subject.listedActions
+    ?.map(action => draftOf(subject, action))
+    .map(draft => ({ label: describeDraft(draft), draft })) ?? [{ label: subject.label, draft: draftOf(subject) }]
 
 const actionRow = (draft: Draft): Row => {
   const { subject, action } = draft

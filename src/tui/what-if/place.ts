@@ -1,6 +1,7 @@
 import type { WhatIfQuestion } from '../../lab/definition/tasks.ts'
 import { type Change, formatChange } from '../../lab/language/change.ts'
 import { type Choice, changeOf, type Draft, type Row, rowsOf } from '../../lab/what-if/draft.ts'
+import type { Verb } from '../../lab/what-if/offers/subjects.ts'
 
 const MAX_CHANGES = 3
 
@@ -21,8 +22,8 @@ export interface MenuPlace extends PlaceBase {
 /** A verb's objects or a row's values, each with its result. */
 export interface ListPlace extends PlaceBase {
   readonly kind: 'objects' | 'values'
-  /** By default, the change under the cursor is the title. */
-  readonly title?: string
+  /** Set for a verb's objects. */
+  readonly verb?: Verb
   readonly choices: readonly Choice[]
 }
 

@@ -39,13 +39,13 @@ const byImportance = (
   const kinds = [
     fromBothEnds(fresh.filter(isResult)),
     rarestFirst(fromBothEnds(fresh.filter(one => !isResult(one)))),
-    // What does happen matters more than what does not, and so does what has led up to the difference.
+    // The other lines that are gone come last, because what does happen matters more.
     [...gone.filter(({ kind }) => kind === 'action'), ...gone.filter(isResult).slice(-1)],
+    old.filter(({ kind }) => kind === 'action').reverse(),
     old
       .filter(({ atUs }) => kept[0] && atUs <= kept[0].atUs)
       .slice(-LEAD_UP_LINES)
       .reverse(),
-    old.filter(({ kind }) => kind === 'action').reverse(),
     fromBothEnds(old.filter(isResult)),
   ].map(some => some.filter(one => !essentials.includes(one)))
   const inTurns = all.flatMap((_, turn) => kinds.map(some => some[turn]))

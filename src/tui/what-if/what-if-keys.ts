@@ -39,6 +39,7 @@ const goInto = (state: OpenWhatIf, place: Place): WhatIfTransition => ({
 })
 
 const goBack = (state: OpenWhatIf): WhatIfTransition => {
+  if (state.view !== 'picture') return { state: { ...state, view: 'picture' } }
   const previous = state.trail.at(-1)
   return previous ? { state: goTo(state, previous, state.trail.slice(0, -1)) } : { state, leaves: 'back' }
 }

@@ -15,12 +15,12 @@ import { type PagedText, readsOn, stageTopOf, wordsInView } from '../screen/page
 import { Screen } from '../screen/screen.tsx'
 import { wrapWidthOf } from '../wrap-text.ts'
 import { dotsOf, nextLabelOf } from './answer-lines.ts'
-import { changesOf, chosenRowOf, chosenStopOf, draftsOf } from './place.ts'
+import { changesOf, chosenRowOf, chosenStopOf, draftsOf, isList } from './place.ts'
 import { typingTargetOf } from './typed-value.ts'
 import { nextViewOf } from './what-if-keys.ts'
 import { drawOpeningStage, layOutWhatIfStage } from './what-if-stage.ts'
 import { menuEntriesOf, type OpenWhatIf, type WhatIfOrigin, type WhatIfState } from './what-if-state.ts'
-import { whatIfWords } from './what-if-words.ts'
+import { whatIfWords, whileCurrent } from './what-if-words.ts'
 
 const enterLabelOf = (state: OpenWhatIf): string => {
   const { place } = state
@@ -53,13 +53,14 @@ const keyHintsOf = (state: OpenWhatIf, context: ScreenContext): readonly KeyHint
     chosenRowOf(place) || isOnTime
       ? { key: '← →', label: isOnTime ? 'step' : 'change', priority: 4 }
       : { key: 'space', label: isPlaying(run) ? 'pause' : 'play', priority: 1 }
+  const back = trail.length === 0 && origin.page ? 'back to the page' : 'back'
   const needsTab = !layoutOf(context.size).isSideBySide || view !== 'picture'
   return [
     { key: 'enter', label: enterLabelOf(state), priority: 6 },
     ...(place.kind === 'watching' ? [] : [{ key: '↑ ↓', label: 'choose', priority: 2 }]),
     ...(place.kind === 'menu' ? [] : [onRun]),
     ...(needsTab ? [{ key: 'tab', label: nextViewOf(state, context).label, priority: 5 }] : []),
-    { key: 'esc', label: trail.length === 0 && origin.page ? 'back to the page' : 'back', short: 'back', priority: 3 },
+    { key: 'esc', label: view === 'picture' ? back : 'picture', short: 'back', priority: 3 },
   ]
 }
 
@@ -74,6 +75,12 @@ const readingHintsOf = (state: OpenWhatIf, { size }: ScreenContext): readonly Ke
     hasSkippedMenu && { key: '&', label: 'other what-ifs' },
     isLow && isSideBySide && sideColumns === 0 && view === 'picture' && { key: 'tab', label: 'story' },
   ].filter(hint => hint !== false)
+}
+
+const aboutVerbOf = (state: OpenWhatIf): string | null => {
+  const { place } = state
+  const entry = place.kind === 'menu' ? menuEntriesOf(state, place)[place.cursor] : isList(place) && place.verb
+  return entry && 'about' in entry ? entry.about : null
 }
 
 const frameOf = (state: OpenWhatIf, { size, theme, focus }: ScreenContext) => {
@@ -131,7 +138,13 @@ export const WhatIfScreen = ({ context, state }: ScreenComponentProps<WhatIfStat
     <Screen
       {...common}
       prose={<Lines lines={wordsInView(text, context)} />}
-      stage={rows => stage.draw(stageTopOf(text, context)).slice(0, theme.screenReader ? undefined : rows)}
+      stage={rows =>
+        whileCurrent(state, stage.draw(stageTopOf(text, context)), theme).slice(
+          0,
+          theme.screenReader ? undefined : rows,
+        )
+      }
+      aside={context.notice === null ? aboutVerbOf(state) : null}
       screenReaderGetsFullStage
       readsOn={!state.field && readsOn(text, context)}
       readingHints={readingHintsOf(state, context)}

@@ -153,6 +153,9 @@ export const layOutWhatIfStage = (state: OpenWhatIf, layout: Layout, theme: Them
   const showList = view === 'map' ? ['map' as const, ...pictures.filter(entry => entry.startsWith('cards='))] : pictures
   const timeBar = timeBarOf(state, sideColumns || stageColumns, theme)
   const story = storyOf(answer, run)
+  // The last run's story would contradict the question.
+  if (state.nextAnswer && state.place.kind === 'watching' && !theme.screenReader)
+    return scrolling([...drawPicture(origin, showList, run, run, layout, theme), timeBar])
   if (theme.screenReader) {
     const described = [...panelsOf(run, showList, layout), storyPanel(story, null)].flatMap(one => one.describe(theme))
     return { height: 0, draw: () => [...described, timeBar] }

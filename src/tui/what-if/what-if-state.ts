@@ -7,9 +7,9 @@ import type { WhatIfQuestion } from '../../lab/definition/tasks.ts'
 import { type Change, formatChange } from '../../lab/language/change.ts'
 import { isSameStory } from '../../lab/what-if/answer.ts'
 import type { Baseline } from '../../lab/what-if/baseline.ts'
-import { type Choice, changeOf, type Draft, draftOf } from '../../lab/what-if/draft.ts'
+import { type Choice, changeOf, choicesOf, type Draft } from '../../lab/what-if/draft.ts'
 import { draftOfChange, draftOfUnlistedChange } from '../../lab/what-if/find-draft.ts'
-import type { PageContents } from '../../lab/what-if/offers/offer.ts'
+import type { PageContents, Subject } from '../../lab/what-if/offers/offer.ts'
 import { subjectsOnPage, VERBS, type Verb } from '../../lab/what-if/offers/subjects.ts'
 import { type Replay, replayBaseline } from '../../lab/what-if/replay.ts'
 import { formatWhatIfCode } from '../../lab/what-if/what-if-code.ts'
@@ -100,14 +100,14 @@ const storyFor = (verb: Verb, state: OpenWhatIf, menu: Place): Replay =>
 
 export const objectsOf = (verb: Verb, state: OpenWhatIf, menu: Place): readonly Choice[] => {
   const made = menu.kept.map(draft => formatChange(changeOf(draft)))
-  return subjectsOnPage(verb, storyFor(verb, state, menu), state.origin.contents)
-    .filter(
-      subject =>
-        !menu.kept.some(
-          draft => draft.subject.label === subject.label && draft.action.label === subject.actions[0]!.label,
-        ),
+  // A fault of the story can be changed only once, whereas a machine can first be slow and then crash.
+  const isTaken = ({ label, actions, listedActions }: Subject): boolean =>
+    menu.kept.some(
+      ({ subject, action }) => subject.label === label && (listedActions || action.label === actions[0]!.label),
     )
-    .map(subject => ({ label: subject.label, draft: draftOf(subject) }))
+  return subjectsOnPage(verb, storyFor(verb, state, menu), state.origin.contents)
+    .filter(subject => !isTaken(subject))
+    .flatMap(choicesOf)
     .filter(({ draft }) => !made.includes(formatChange(changeOf(draft))))
 }
 
@@ -123,7 +123,7 @@ export const openVerb = (state: OpenWhatIf, verb: Verb): WhatIfTransition => {
   if (choices.length === 0)
     return { state, notice: menu.kept.length > 0 ? 'There is nothing more of that kind to change.' : verb.whyEmpty }
   const trail = index < 0 ? [] : [...way.slice(0, index), { ...menu, cursor: menuEntriesOf(state, menu).indexOf(verb) }]
-  return { state: goTo(state, { ...menu, kind: 'objects', title: verb.question, choices, cursor: 0 }, trail) }
+  return { state: goTo(state, { ...menu, kind: 'objects', verb, choices, cursor: 0 }, trail) }
 }
 
 const draftAt = (state: OpenWhatIf, menu: Place, change: Change): Draft => {

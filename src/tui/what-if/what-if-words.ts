@@ -42,7 +42,7 @@ const dayLines = (state: OpenWhatIf, columns: number): LineBlock => {
 }
 
 /** The last answer stays in place, dimmed, so that nothing jumps while the next is simulated. */
-const whileCurrent = ({ nextAnswer }: OpenWhatIf, block: LineBlock, theme: Theme): LineBlock => {
+export const whileCurrent = ({ nextAnswer }: OpenWhatIf, block: LineBlock, theme: Theme): LineBlock => {
   if (nextAnswer === null) return block
   return theme.screenReader ? [] : block.map(row => row.map(span => ({ ...span, style: 'dim' })))
 }
@@ -77,7 +77,7 @@ const listWords = (state: OpenWhatIf, place: ListPlace, { columns, rows }: Size,
   const results = listedResultsOf(runs, place).map(({ result }) => result)
   const { header, entries } = choiceEntries(place, results, columns, theme)
   const titles = place.choices.map((_, cursor) =>
-    paragraph(place.title ?? `What if ${clausesOf({ ...place, question: null, cursor })}?`, columns, 'strong'),
+    paragraph(place.verb?.question ?? `What if ${clausesOf({ ...place, question: null, cursor })}?`, columns, 'strong'),
   )
   // The list stays where it is, although the title follows the cursor.
   const titleRows = Math.max(...titles.map(({ length }) => length))

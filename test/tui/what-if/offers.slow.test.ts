@@ -7,6 +7,12 @@ const open = (page, change = '') => answeredTrial(...page.split(' '), change)
 const labelsIn = trial => trial.screen.state.place.choices.map(({ label }) => label)
 const changeIn = trial => formatChange(trial.screen.state.answer.after.change)
 
+const faultsOf = page =>
+  open(page)
+    .press('h')
+    .screen.state.place.choices.map(({ draft }) => draft.subject.label)
+    .join()
+
 const choose = (page, verb, label) => {
   const trial = open(page).press(verb)
   const index = labelsIn(trial).findIndex(one => one.includes(label))
@@ -21,8 +27,8 @@ it.each([
   ['pacelc/latency-or-consistency one-nil', 'p', 'Berlin – Chicago', 'left down 5 enter', /^n1\|n3.latencyMs=5$/],
   ['base/conflict-resolution the-newest-cart', 'h', 'clock', 'right right down 1 s enter', /stepMs=1000\)/],
   ['challenges/physical-clocks the-older-write-wins', 'h', 'n1', 'right right down 1 h enter', /stepMs=3600000\)/],
-  ['failures/too-late which-platform', 'h', 'freezes', 'right down 2 s enter', /pause\(trains 2000\)/],
-  ['fallacies/backoff exponential-backoff', 'h', 'goes down', 'right down 3 0 s enter', /restart\(api\)@30000/],
+  ['failures/too-late which-platform', 'h', 'freeze is healed', 'down 2 s enter', /pause\(trains 2000\)/],
+  ['fallacies/backoff exponential-backoff', 'h', 'crash is healed', 'down 3 0 s enter', /restart\(api\)@30000/],
   ['challenges/crashed-or-slow how-long-to-wait', 'n', 'heartbeats', '. 2 s enter', /Ms=200$/],
   ['cap/partition-tolerance the-line-is-repaired', 'a', 'Alice: $20', 'left', /^\w@/],
   ['onward/transactions one-step-at-a-time', 'd', '"cancel"', 'down', /^drop\(agency>airline#2\)/],
@@ -81,11 +87,11 @@ it('a list shows the result that its choices change', () => {
 })
 
 it('does not name a fault after the requests that its key also makes', () => {
-  expect(listOf('fallacies/secure', 'stop-the-copies', 'h')).toContain('The clock of Alice')
+  expect(faultsOf('fallacies/secure stop-the-copies')).toContain('The clock of Alice')
 })
 
 it('names only the machines of the page in its faults', () => {
-  expect(listOf('failures/crash', 'pull-the-plug', 'h')).toContain('n1, n2 and n3 crash')
+  expect(faultsOf('failures/crash pull-the-plug')).toContain('n1, n2 and n3 crash')
 })
 
 it('gives the unused rows of a tall path to the story', () => {

@@ -56,7 +56,7 @@ describe('opening', () => {
     ['k', 'Which machine crashes?'],
     ['p', 'What is cut off?'],
     ['d', 'Which message is lost?'],
-    ['h', 'What never happens?'],
+    ['h', '› the partition is healed'],
   ])('goes straight from a page to the list of %s, and back', (key, title) => {
     const trial = answered().press(key)
     expect(trial.words).toContain(title)
@@ -180,6 +180,20 @@ describe("one's own change", () => {
     const other = new Trial(bundledCourse)
     other.model = pushScreen(other.model, opened[0])
     expect(other.press('down up').words.split('|')[0]).toBe(words.replace('& other what-ifs ', '').split('|')[0])
+  })
+
+  it('says what else a verb can do, and returns from the story to the picture with escape', () => {
+    const trial = paid().press('k')
+    expect(text(trial)).toContain('wrong clock')
+    expect(text(trial.press('tab'))).not.toContain('╭ shop')
+    expect(text(trial.press('escape'))).toMatch(/Which machine[\s\S]*╭ shop/)
+  })
+
+  it("shows no line of the last story while a question's run is simulated", () => {
+    const trial = paid().press('&')
+    ;[trial.model] = updateApp(trial.model, keyMessage('1'))
+    expect(text(trial)).toContain('simulating')
+    expect(text(trial)).not.toContain('asks again')
   })
 
   it('steps through the run on the time bar', () => {

@@ -24,7 +24,7 @@ export const faultAction = (
 ): Action => ({
   label,
   parameters: [...(amount ? [amount] : []), moment, lengthParameter(FOR_EVER, typicalMsOf(before))],
-  clause: () => `${name} ${label}`,
+  clause: (texts, values) => `${name} ${label}${values.at(-1) === FOR_EVER ? '' : ` for ${texts.at(-1)}`}`,
   change: values => {
     const [size = 0, atMs = 0, lengthMs = FOR_EVER] = amount ? values : [0, ...values]
     const fault = command(size)

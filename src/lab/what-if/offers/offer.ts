@@ -25,7 +25,7 @@ export interface Action {
   readonly label: string
   readonly parameters: readonly Parameter[]
   /** Completes "What if". `texts` describe the parameters' values. */
-  clause(texts: readonly string[]): string
+  clause(texts: readonly string[], values: readonly number[]): string
   /**
    * `values` has one number for each parameter. A run code holds only the change, and `find-draft.ts` finds its rows
    * again if each value is one of the parameter's own, one of the first six numbers in the change, or a positive
@@ -49,6 +49,8 @@ export interface Subject {
   /** The name of the row that chooses among the actions (default `how`). */
   readonly actionRow?: string
   readonly actions: readonly Action[]
+  /** If set, each of these actions has an entry in the list, under its own clause. */
+  readonly listedActions?: readonly Action[]
   /** A higher rank comes earlier in the list, and null leaves the subject out (default 0). */
   rankOn?(page: PageContents): number | null
 }

@@ -1,6 +1,6 @@
 import { nodeId } from '../../../kernel/ids.ts'
 import { msToUs } from '../../../kernel/time.ts'
-import { formatInUnit, type Unit } from '../../../kernel/units.ts'
+import type { Unit } from '../../../kernel/units.ts'
 import { labKeyBindingOf } from '../../definition/key-press.ts'
 import { added, removed } from '../../language/change.ts'
 import type { Command } from '../../language/command.ts'
@@ -45,13 +45,12 @@ const lengthActions = (before: Replay, [step, end]: PageFault, name: string): re
   const ownMs = command.verb === 'pause' ? command.forMs : undefined
   const lengthMs = ownMs ?? (end ? (end.atUs - step.atUs) / 1000 : FOR_EVER)
   const around = lengthMs === FOR_EVER || lengthMs === 0 ? typicalMsOf(before) : lengthMs
-  const describe = (ms: number): string => (ms === FOR_EVER ? 'to the end' : formatInUnit(ms, 'ms'))
-  const length = { ...lengthParameter(around, around), row: 'lasts', describe }
+  const length = lengthParameter(around, around)
   const initial = lengthMs === FOR_EVER ? around : (length.values.findLast(ms => ms <= around / 2) ?? around)
   return [
     {
-      label: lengthMs === FOR_EVER ? 'is healed' : 'ends sooner or later',
-      clause: ([time]) => `${name} lasts ${time}`,
+      label: 'is healed',
+      clause: ([time], [ms]) => `${name} ${ms === FOR_EVER ? 'is never healed' : `is healed after ${time}`}`,
       parameters: [{ ...length, initial, original: length.describe(lengthMs) }],
       change: ([ms = 0]) => {
         if (ms === lengthMs) return []
@@ -147,6 +146,7 @@ const victimActions = (before: Replay, fault: PageFault, name: string): readonly
 const NOUNS: { readonly [Verb in Command['verb']]?: string } = {
   crash: 'the crash',
   cut: 'the partition',
+  heal: 'the repair',
   pause: 'the freeze',
   slow: 'the slowdown',
   clock: "the clock's error",
@@ -179,16 +179,13 @@ export const pageFaultSubjects = (before: Replay): readonly Subject[] => {
       clause: () => `${name} never happens`,
       change: () => fault.map(step => removed(step.command)),
     }
+    const healed = lengthActions(before, fault, name)
+    // A message's fault is bound to that message, which no other moment has.
+    const moved = command.verb === 'message' ? [] : movingActions(before, fault, `${name} comes`, momentOfStory(before))
     return {
       label: names[index]!,
-      actions: [
-        never,
-        ...lengthActions(before, fault, name),
-        ...amountActions(fault, name),
-        // A message's fault is bound to that message, which no other moment has.
-        ...(command.verb === 'message' ? [] : movingActions(before, fault, `${name} comes`, momentOfStory(before))),
-        ...victimActions(before, fault, name),
-      ],
+      actions: [...healed, never, ...amountActions(fault, name), ...moved, ...victimActions(before, fault, name)],
+      listedActions: [...healed, never, ...moved.slice(0, 1)],
     }
   })
 }

@@ -39,12 +39,12 @@ export const FOR_EVER = Number.POSITIVE_INFINITY
 
 /** How long a fault lasts, in ms. */
 export const lengthParameter = (initialMs: number, aroundMs: number): Parameter => {
-  const amount = amountParameter('until', 'ms', initialMs, aroundMs)
+  const amount = amountParameter('lasts', 'ms', initialMs, aroundMs)
   return {
     ...amount,
     kind: 'length',
     values: [...new Set([...amount.values, FOR_EVER])],
-    describe: ms => (ms === FOR_EVER ? 'the end' : `${formatInUnit(ms, 'ms')} later`),
+    describe: ms => (ms === FOR_EVER ? 'to the end' : formatInUnit(ms, 'ms')),
     whyRefused: ms => (ms === FOR_EVER ? null : ms > 0 ? whyTimeIsRefused(ms) : 'a fault has to last longer than 0 ms'),
   }
 }

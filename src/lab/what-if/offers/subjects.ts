@@ -12,6 +12,8 @@ import { settingSubjects } from './settings.ts'
 export interface Verb {
   readonly key: string
   readonly label: string
+  /** What its label and its list leave unsaid. */
+  readonly about: string
   /** The heading of its list. */
   readonly question: string
   readonly whyEmpty: string
@@ -24,6 +26,7 @@ export const VERBS: readonly Verb[] = [
   {
     key: 'k',
     label: 'kill or freeze a machine',
+    about: 'A machine can also be slow, or have a wrong clock.',
     question: 'Which machine crashes?',
     whyEmpty: 'No machine takes part in this story.',
     addsFaults: true,
@@ -32,6 +35,7 @@ export const VERBS: readonly Verb[] = [
   {
     key: 'p',
     label: 'partition the network',
+    about: 'A link can also be lossy, or longer.',
     question: 'What is cut off?',
     whyEmpty: 'This story has no network.',
     addsFaults: true,
@@ -40,6 +44,7 @@ export const VERBS: readonly Verb[] = [
   {
     key: 'd',
     label: 'drop or delay a message',
+    about: 'A message can be lost, be late, or arrive twice.',
     question: 'Which message is lost?',
     whyEmpty: 'This story shows no single message that arrives.',
     addsFaults: true,
@@ -48,13 +53,15 @@ export const VERBS: readonly Verb[] = [
   {
     key: 'h',
     label: 'heal or move the fault',
-    question: 'What never happens?',
+    about: 'A fault can also be milder, or strike elsewhere.',
+    question: 'What becomes of the fault?',
     whyEmpty: 'This story has no fault of its own to heal.',
     subjects: memoizeWeakly(pageFaultSubjects),
   },
   {
     key: 'n',
     label: 'change a number',
+    about: 'Timeouts, limits, loads and switches.',
     question: 'Which number changes?',
     whyEmpty: 'This story has no number to change.',
     subjects: memoizeWeakly(settingSubjects),
@@ -62,6 +69,7 @@ export const VERBS: readonly Verb[] = [
   {
     key: 'a',
     label: 'have somebody act',
+    about: 'A request can come again, later or not at all.',
     question: 'Who does what?',
     whyEmpty: 'Nobody makes single requests in this story.',
     subjects: memoizeWeakly(peopleSubjects),
