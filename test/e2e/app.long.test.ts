@@ -214,14 +214,14 @@ describe('what the terminal can do', () => {
   it('too small for netsplit: says so, and goes on when it is larger', async () => {
     const terminal = await openLesson()
     terminal.resize(50, 12)
-    await terminal.runUntil('netsplit needs 60 columns and 18 rows.')
+    await terminal.runUntil('needs 60 columns and 18 rows')
     terminal.resize(100, 30)
     await terminal.runUntil('1/10')
   })
 
   it('a terminal that is too small at the start gets a notice, and the lesson once it is larger', async () => {
     const terminal = launch({ args: [], cols: 40, rows: 10 })
-    await terminal.runUntil('netsplit needs 60 columns')
+    await terminal.runUntil('needs 60 columns')
     expect(terminal.raw).not.toContain('Alice')
     terminal.resize(80, 24)
     await terminal.runUntil('Alice pays')

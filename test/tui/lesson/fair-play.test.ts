@@ -85,17 +85,16 @@ it.each([
   expect(rows[rows.findIndex(row => row.includes('✓ only one')) + 2]).toContain('Ids make a retry safe.')
 })
 
-it('a verdict that has no room below the goal stands above the footer, and moves nothing', () => {
+it('a verdict that has no room below the goal takes the rows of the setting, which page up brings back', () => {
   const lab = { ...files.lab, text: LAB.replace('Ids make a retry safe.', 'Ids make a retry safe. '.repeat(5)) }
   const lesson = lessonWith(`## Goal\ngoal: once\nkeys: w r i\n\n${'A line that fills its row up. '.repeat(13)}\n\n`, {
     lab,
   })
   const trial = new Trial({ ...course, lesson: () => lesson }).openLesson(ID)
-  const places = () =>
-    ['Goal', 'One write', 'only one', ' time '].map(text => trial.rows.findIndex(row => row.includes(text)))
-  const before = places()
-  expect(trial.press('r i w space').play().rows.at(-4)).toMatch(/^ Ids make a retry safe/)
-  expect(places()).toEqual(before)
+  expect(trial.press('r i w space').play().words).toMatch(
+    /^↑ page up.*One write.*only one.*(Ids make a retry safe. ){5}/,
+  )
+  expect(trial.press('pageup').words).toMatch(/^Goal A line.*(Ids make a retry safe. ){5}/)
   const { rows } = trial
   expect(trial.press('~').rows.slice(0, -2)).toEqual(rows.slice(0, -2))
   expect(trial.rows.at(-2)).toContain('does nothing here')

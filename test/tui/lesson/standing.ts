@@ -2,14 +2,19 @@ import { isPlaying } from '../../../src/player/playback-state.ts'
 import { triesTableOf } from '../../../src/tui/lesson/page-run.ts'
 import { drawTries } from '../../../src/tui/lesson/tries.ts'
 import { plainText } from '../../../src/tui/line.ts'
-import { layoutOf } from '../../../src/tui/screen/layout.ts'
+import { layoutOf, stageStartColumn } from '../../../src/tui/screen/layout.ts'
 
 export const footerOf = ({ rows }) => rows.findLast(row => row.trim() !== '')
 
 export const enterLabelOf = trial => /enter (.*?) {2}/.exec(footerOf(trial))?.[1]
 
+/** Where time plays no part, the status stands alone in the time bar's row. */
+const isBareDone = (row, { model }) =>
+  /^ {2}(day \d, )?done( before)? *$/.test(row.slice(stageStartColumn(layoutOf(model.size))))
+
 export const saysDone = trial =>
-  /^ *done\b/.test(footerOf(trial)) || trial.rows.some(row => /(time .*\d [sh] +| {4})(day \d, )?done\b/.test(row))
+  /^ *done\b/.test(footerOf(trial)) ||
+  trial.rows.some(row => /time .*\d [sh] +(day \d, )?done\b/.test(row) || isBareDone(row, trial))
 
 const TURNS_PAGE = /^(next page|next$|next: |your turn|home|explain)/
 

@@ -34,7 +34,7 @@ export const askingParagraphOf = ({ title, blocks, askingParagraph }: Page): Lin
  */
 const answerLines = (state: PageState<AnswerTask>, { proseColumns, rows, isLow }: Layout, theme: Theme): LineBlock => {
   const page = currentPageOf(state)
-  const { question = page } = predictionPagesOf(state.lesson, page) ?? {}
+  const { question = page, sharesPicture } = predictionPagesOf(state.lesson, page) ?? {}
   const { task } = state
   const columns = wrapWidthOf(proseColumns, theme)
   const wrap = (text: Line): LineBlock => wrapToWidth(text, columns)
@@ -47,11 +47,13 @@ const answerLines = (state: PageState<AnswerTask>, { proseColumns, rows, isLow }
   const endings = clearQuestionEndings(askingParagraphOf(question)).map(wrap)
   const [paragraph = []] = endings
   const formOf = (...blocks: LineBlock[]): LineBlock => joinWithBlankRows([...blocks, reply, answer])
+  // An answer with a picture of its own has a title of its own too, which the learner has not read yet.
+  const titles = sharesPicture ? [title, []] : [title]
   const forms = [
     formOf([...title, ...proseLines(question.blocks, columns, theme.screenReader)], all),
     formOf([...title, ...paragraph], all),
     formOf([...title, ...paragraph, ...all]),
-    ...endings.flatMap(text => [formOf([...title, ...text, ...marked]), formOf([...text, ...marked])]),
+    ...endings.flatMap(text => titles.map(heading => formOf([...heading, ...text, ...marked]))),
   ]
   return forms.find(({ length }) => theme.screenReader || length <= rows) ?? formOf([...title, ...paragraph, ...marked])
 }

@@ -19,11 +19,10 @@ const reasonsOf = ({ feedback, input }) =>
 
 const textsOf = trial => {
   const { lesson, model } = trial
-  const { quiz, phase, kind } = lesson.task
+  const { quiz, phase } = lesson.task
   const verdict = phase === 'explained' ? null : pageMessageOf(lesson, model.theme)
   return [
-    // An answer's title repeats that of its question.
-    ...saidBy(trial).filter(text => kind !== 'answer' || text !== currentPageOf(lesson).title),
+    ...saidBy(trial),
     ...(quiz ? (quiz.feedback ? reasonsOf(quiz) : codeOf(quiz)) : []),
     ...(verdict === null ? [] : [plainText(verdict)]),
   ]
