@@ -15,7 +15,7 @@ interface PlaceBase {
 }
 
 /** The teacher's questions and the verbs. */
-export interface MenuPlace extends PlaceBase {
+interface MenuPlace extends PlaceBase {
   readonly kind: 'menu'
 }
 

@@ -38,7 +38,8 @@ describe('opening', () => {
     const trial = new Trial(bundledCourse).openPage('start/one-click', 'alice-pays').press('&')
     expect(trial.words).toContain('Try the goal first')
     trial.press('w').play()
-    expect(trial.rows.join('\n')).toContain('& What if')
+    expect(text(trial.press('?'))).toMatch(/& +what if/)
+    trial.press('escape')
     expect(text(trial.press('&'))).toMatch(/What if…[\s\S]*Alice clicks Pay/)
   })
 
