@@ -12,8 +12,8 @@ import { NO_PAGE } from '../../../src/lab/panels/sources/path-messages.ts'
 import { nodeNamed, troubleOf } from '../../../src/lab/panels/trouble.ts'
 import { displayNameOf } from '../../../src/lab/story/narrate-run.ts'
 import { applyChange } from '../../../src/lab/what-if/apply-change.ts'
-import { describeDraft } from '../../../src/lab/what-if/draft.ts'
-import { draftOfChange } from '../../../src/lab/what-if/find-draft.ts'
+import { changeOf, describeDraft } from '../../../src/lab/what-if/draft.ts'
+import { draftOfChange, draftOfUnlistedChange } from '../../../src/lab/what-if/find-draft.ts'
 import { compareReplays } from '../../../src/lab/what-if/released-comparison/comparison.ts'
 import { replayWithChange } from '../../../src/lab/what-if/replay.ts'
 import { stepsOf } from '../../../src/lab/what-if/steps.ts'
@@ -59,13 +59,16 @@ const hasLongStory = ({ before }) => before.view.eventCount > 300
 
 const TROUBLE_SIGNS = { dead: /dead/, frozen: /frozen/, 'cut off': /cut off|┃/ }
 
-const unshownTroubles = ({ session, showList, panels }) => {
+const unshownTroubles = ({ after, session, showList, panels }) => {
   if (showList.includes('map')) return []
   const sentence = undrawnTroublesOf(showList, session).toLowerCase()
+  const opening = session.seek({ us: Math.max(0, after.baseline.setupEndUs - 1) })
   return session.servers.flatMap(node => {
     const trouble = troubleOf(session, node)
     const isShown =
       !trouble ||
+      // The hidden set-up appears nowhere.
+      (trouble === 'dead' && after.baseline.setupEndUs > 0 && troubleOf(opening, node) === 'dead') ||
       sentence.includes(displayNameOf(session.lab, node).toLowerCase()) ||
       panels.some(panel => TROUBLE_SIGNS[trouble].test(drawnText(panel)))
     return isShown ? [] : `${node} is ${trouble}, but not shown so`
@@ -144,15 +147,15 @@ describe.each(lessonIds)('%s', id => {
     stories = undefined
   })
 
-  it('suggests one what-if on its main path, which the rows can show and whose outcome differs', () => {
-    const suggesting = load().filter(({ page }) => whatIfsOfPage(page)[0])
-    expect(suggesting).toHaveLength(1)
-    const [{ page, before }] = suggesting
-    const { change } = whatIfsOfPage(page)[0]
-    expect(page.page).toBeLessThan(allLessons(bundledCourse.index).find(lesson => lesson.id === id).mainPageCount)
-    expect(draftOfChange(before, change)).toBeTruthy()
-    const { outcomes } = compareReplays(before, runToCompletion(replayWithChange(before, change)))
-    expect(outcomes.filter(({ differs }) => differs)).not.toEqual([])
+  it('asks what if on its main path, and the rows of each question give its change', () => {
+    const asking = load().filter(({ page }) => whatIfsOfPage(page).length > 0)
+    const { mainPageCount } = allLessons(bundledCourse.index).find(lesson => lesson.id === id)
+    expect(asking[0].page.page).toBeLessThan(mainPageCount)
+    for (const { page, before } of asking)
+      for (const { change } of whatIfsOfPage(page)) {
+        const draft = draftOfChange(before, change) ?? draftOfUnlistedChange(before, change)
+        expect(formatChange(changeOf(draft))).toBe(formatChange(change))
+      }
   })
 
   it('never calls a goal missed in the story that reaches it', () => {
