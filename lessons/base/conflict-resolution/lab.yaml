@@ -358,9 +358,55 @@ goals:
       - knobs: { rule: both, alice: removes }
         do: p@290 clock(oslo stepMs=5000)@when(knob clock=fast and did cut) d@1000 write(bob cart ["TV","mug"])@3000 h@4000
         because: Both carts are kept, but neither says who changed what.
-    whatIf:
-      ask: What if the replicas never compare carts?
-      change: oslo,rome.antiEntropyMs=0
+
+results:
+  - say: Final cart
+    on: [two-changes, the-newest-cart, how-the-store-knew, the-shop-decides, keep-the-tv-out, what-a-crdt-stores]
+    stored: cart
+    of: servers
+    is:
+      - text: two siblings
+        when: servers is up and servers has cart=["TV","pan"] and servers has cart=["TV","mug"]
+  - say: Confirmed to
+    who: "*.write ok"
+    of: "alice,bob"
+    on: [two-changes, the-newest-cart, how-the-store-knew, the-shop-decides, keep-the-tv-out, what-a-crdt-stores]
+  - say: Sold to
+    on: [one-ticket-left]
+    who: "*.add ok"
+    of: alice,bob
+    is:
+      - text: both; the script ignores the 0
+        when: >-
+          alice.add ok and bob.add ok
+          and ever (rome has tickets=0 and not bob.add invoked or oslo has tickets=0 and not alice.add invoked)
+  - { say: Tickets left, stored: tickets, of: servers, on: [one-ticket-left] }
+
+whatIf:
+  the-newest-cart:
+    - ask: What if it heals, and Bob sees the pan first?
+      change: without(h@4000) h@1500 without(write(bob cart ["TV","mug"])@3000) m@2900
+      why: Bob adds his mug to Alice's cart, so nothing conflicts. But hers is stamped 6 s and his 3 s. Until Rome's clock passes her timestamp, every write there is confirmed and dropped.
+      truth: bob.read#2 ok =["TV","pan"] and bob.write ok and servers has cart=["TV","pan"] and not ever (rome has cart=["TV","pan","mug"])
+  how-the-store-knew:
+    - ask: What if there is no partition?
+      change: without(p@290) without(h@2000)
+      why: The pan reaches Rome in time, but Bob edits the cart that he read earlier. Two writes conflict whenever neither writer has seen the other's change, even on a healthy network.
+      truth: ever (rome has cart=["TV","pan"] and not bob.write invoked) and servers has cart=["TV","pan"] and servers has cart=["TV","mug"]
+    - ask: What if Bob reads both siblings and merges them?
+      change: m@3000
+      why: His new cart includes the writes of both siblings, so neither is ahead of it in any count. It replaces them both, and the conflict is over.
+      truth: ever (rome has cart=["TV","pan"] and rome has cart=["TV","mug"]) and servers has cart=["TV","pan","mug"] and not rome has cart=["TV","pan"] and not rome has cart=["TV","mug"]
+  the-shop-decides:
+    - ask: What if Bob leaves the cart alone?
+      change: without(write(bob cart ["TV","mug"])@1500)
+      why: Rome still holds the TV, but the vectors show that Alice's empty cart was made from that one, and so replaces it. Without siblings, there is no union to bring the TV back.
+      truth: ever (did heal and rome has cart=["TV"]) and servers has cart=[] and not rome has cart=["TV"]
+  what-a-crdt-stores:
+    - ask: What if Bob removes the TV and puts it back?
+      change: write(bob cart [])@1200
+      why: Putting it back is a new addition with a new ID. Alice's tombstone cancels only the addition that she saw, so Bob's TV stays.
+      truth: ever (rome has cart=[] and faulty) and servers has cart=["TV","mug"]
 
 claims:
   - id: newest-loses-one

@@ -58,6 +58,11 @@ keys:
   p: { do: cut(oslo|rome), label: partition, tells: The network is partitioned }
   h: { do: heal, label: heal, tells: The partition heals }
 
+results:
+  - { say: TVs ordered, stored: tvs, of: servers }
+  - { say: Alice sees, answer: alice.read }
+  - { say: Bob sees, answer: bob.read }
+
 puzzle:
   say: Beat the limit
   steps:

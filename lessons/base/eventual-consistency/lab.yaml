@@ -297,9 +297,47 @@ goals:
       - knobs: { bound: tight, pace: tenth }
         do: r@3100 r@3700 r@4300 p@4500 w@4600 r@7000
         because: Every sync costs a message, and half as many would do.
-    whatIf:
-      ask: What if the replicas gossip only every 2 s?
-      change: n1,n2,n3,n4,n5.antiEntropyMs=2000
+
+results:
+  - { say: Bob's read, answer: bob, on: [how-late-can-it-get, what-a-limit-costs, a-limit-please] }
+  - say: 8pm on all five
+    on: [the-concert-moves, how-late-can-it-get, after-the-repair]
+    time: servers has begins="8pm"
+    since: alice.write#2 invoked
+    is: after {value}
+  - say: Replicas say
+    stored: begins
+    of: servers
+    on: [the-concert-moves, after-the-repair, agreed-but-on-what, what-a-limit-costs, a-limit-please]
+  - { say: Still say 7pm, howMany: '* has begins="7pm"', of: servers, on: [how-late-can-it-get] }
+  - { say: Alice gets, answer: alice, on: [agreed-but-on-what] }
+  - { say: Bob's read, answer: bob, on: [the-concert-moves, after-the-repair] }
+
+whatIf:
+  how-late-can-it-get:
+    - ask: What if n5 can still reach n4?
+      change: without(p@3200) cut(n5|n1,n2,n3)@3200
+      why: n5 does not need to hear from n1. Every replica passes on the newest value that it has, so one working link is enough.
+      truth: not n1 reaches n5 and ever (n4 has begins="8pm" and n5 has begins="7pm") and bob.read ok ="8pm"
+    - ask: What if Alice's replica is isolated instead?
+      change: without(p@3200) cut(n1)@3200
+      why: n1 confirms without asking anybody, so Alice notices nothing. Now four of the five replicas are stale, although they sync every second and agree with each other.
+      truth: alice.write#2 ok and n1 has begins="8pm" and n2..n5 has begins="7pm"
+  after-the-repair:
+    - ask: What if n5 is down for 5 s and misses the write?
+      change: crash(n5)@3400 restart(n5)@8400
+      why: Nobody has to keep a list of what n5 missed. It comes back with 7pm, and its next sync with any other replica finds the difference.
+      truth: ever (did restart and n5 has begins="7pm" and n1..n4 has begins="8pm") and servers has begins="8pm" before 10000
+  agreed-but-on-what:
+    - ask: What if the disk breaks 2 s later?
+      change: without(k@3900) without(K@4500) k@5900 K@6500
+      why: By then a sync has copied 8pm to other replicas, and n1 gets it back from them. The write was at risk only between Alice's OK and that first sync.
+      truth: ever (n1 is down) and servers has begins="8pm" and not see acked-write-lost
+  what-a-limit-costs:
+    - ask: What if the concert never moves?
+      change: without(w@4600)
+      why: 7pm is still right, but n5 refuses anyway. It can only measure how long its peers have been silent, and not whether it has missed anything.
+      truth: servers has begins="7pm" and bob.read#1 ok and bob.read#2 fail
 
 claims:
   - id: few-seconds

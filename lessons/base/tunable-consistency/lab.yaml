@@ -309,9 +309,46 @@ goals:
       - knobs: { who: three, writes: three, reads: two }
         do: w@1015 read(carol ticket)@1027 read(bob ticket)@when(carol.read ok)+1
         because: A larger W delays Alice's OK, but n3 shows her write just as early.
-    whatIf:
-      ask: What if a read asks only one replica?
-      change: n1,n2,n3,n4,n5.r=1
+
+results:
+  - say: Bob sees
+    answer: bob.read
+    on:
+      - an-ok-from-one-copy
+      - turn-the-numbers
+      - they-share-a-copy
+      - on-its-way
+      - repair-what-you-meet
+      - if-he-waits-a-little
+      - others-may-count
+  - say: Alice waits
+    wait: alice
+    on: [an-ok-from-one-copy, turn-the-numbers, they-share-a-copy, if-he-waits-a-little, others-may-count]
+  - { say: Bob waits, wait: bob.read, on: [turn-the-numbers, they-share-a-copy, on-its-way] }
+  - { say: Carol sees, answer: carol.read, on: [repair-what-you-meet] }
+  - { say: Carol waits, wait: carol, on: [repair-what-you-meet] }
+  - { say: Stored in the end, stored: ticket, of: n3..n5, on: [an-ok-from-one-copy, others-may-count] }
+
+whatIf:
+  an-ok-from-one-copy:
+    - ask: What if Bob looks again a second later?
+      change: read(bob ticket)@2030
+      why: W = 1 does not mean one copy. The write is sent to all three replicas, and W only says how many of them Alice waits for. By now it has reached n5.
+      truth: bob.read#1 ok =Friday and bob.read#2 ok =Sunday and n3..n5 has ticket=Sunday before 2030
+  they-share-a-copy:
+    - ask: What if all five nodes hold a replica?
+      change: copies=five
+      why: 2 + 2 is not more than 5, so there is room for two separate quorums. Alice's is n1 and n3, and Bob's is n4 and n5. More replicas need larger quorums.
+      truth: ever (alice.write ok and n1,n3 has ticket=Sunday and n4,n5 has ticket=Friday) and see stale-read by bob
+    - ask: What if n3 and n4 both die after Alice's OK?
+      change: crash(n3,n4)@1263
+      why: Sunday still reaches n5, but one replica is not a quorum. n5 cannot know whether the other two confirmed something newer, so Bob gets no answer.
+      truth: alice.write ok and n5 has ticket=Sunday and bob.read unknown
+  on-its-way:
+    - ask: What if Bob asks all three replicas?
+      change: n5.r=3
+      why: His quorum now includes n3, so he finds whatever Carol found. The price is that he waits for his farthest replica, and needs all three to be up.
+      truth: bob.read ok =Sunday and not bob.read ok before 1120
 
 claims:
   - id: fast-clock

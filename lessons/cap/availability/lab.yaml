@@ -42,7 +42,7 @@ words: { nothing: for sale }
 called: { front: the load balancer }
 story:
   asks write: "{client} wants to sell the bike"
-  answered write: "The sale counts"
+  answered write: "{client} gets an OK"
   refused write: "n1 says: not now, try later"
   asks read: ""
   answered read: ""
@@ -216,9 +216,6 @@ predictions:
       - say: Nobody
         why: Alice's till asks n1 directly, and n1 cannot confirm a sale.
         truth: measure ok of customers >= 500 and not see refused-at-live-node
-    whatIf:
-      ask: What if n2 crashes as well?
-      change: crash(n2)@1000
   - id: second-server
     ask: A web server is up 99 % of the time, and the load balancer in front of it 99.9 %. You buy a second web server. How long is the shop down in a year?
     run: { knobs: { who: visitors, servers: two }, untilMs: 400 }
@@ -337,6 +334,39 @@ goals:
     solution: k@500 w@500
     wrong:
       - { do: j@500 w@500, because: "n1 was running and refused, whatever happened to the others." }
+
+results:
+  - { say: Shoppers served, served: customers, on: [who-notices] }
+  - { say: Alice gets, answer: alice, on: [the-shop-is-open, who-notices, let-her-sell, cap-has-no-clock, a-loophole] }
+  - say: Live nodes say
+    stored: bike
+    of: n1..n3
+    on: [the-shop-is-open, let-her-sell, cap-has-no-clock, a-loophole]
+
+whatIf:
+  the-shop-is-open:
+    - ask: What if n1 can still reach n3?
+      change: without(p@500) cut(n1|n2)@500
+      why: A sale needs any two replicas, so n1 and n3 are enough. n1 has to refuse only when it can reach neither of the others.
+      truth: alice.write ok and n1,n3 has bike=sold and not n1 reaches n2
+    - ask: What if the partition begins just as she sells?
+      change: without(p@500) p@1290
+      why: n1 has not noticed the partition yet, so it stores the sale and waits for a second replica. That is worse than a refusal, because Alice cannot tell whether the sale will count.
+      truth: alice.write unknown and n1 has bike=sold and not n2 has bike=sold and not n3 has bike=sold
+  who-notices:
+    - ask: What if n2 crashes as well?
+      change: crash(n2)@900
+      why: Two nodes still run, but they cannot reach each other, and even a read needs two replicas. The load balancer has no node left that can serve a shopper.
+      truth: n1,n3 is up and measure ok of customers = 0 and alice.write fail
+    - ask: What if the load balancer never retries?
+      change: front.retries=0
+      why: The balancer needs half a second to notice that n1 is silent. Until then, every third request goes there and fails. After that it leaves n1 out, and serves everybody.
+      truth: measure unserved of customers >= 32 and measure unserved of customers <= 35 and not customers fail before 1500 and measure unserved of customers >= 32 before 2100
+  cap-has-no-clock:
+    - ask: What if the till gives up after 5 s?
+      change: alice.timeoutMs=5000
+      why: n1 sells the bike and answers, which is all that CAP asks. But the OK arrives a second after the till has given up, so to Alice the shop is down.
+      truth: ever (alice.write unknown and delivered reply to alice) and n1 has bike=sold
 
 claims:
   - id: at-once

@@ -204,9 +204,6 @@ predictions:
         say: Nothing yet
         why: Only Alice waits. A node that answers from its local data waits for nobody.
         truth: not carol.read ok
-    whatIf:
-      ask: What if a read asks all three?
-      change: n1,n2,n3.r=3
 
 goals:
   - id: spread
@@ -369,6 +366,53 @@ goals:
           because: "n3 answered from its local data, and that was the old gate.",
         }
       - { do: w@650 s@690, because: "Without the partition n3 can ask n1." }
+
+results:
+  - say: Carol reads
+    answer: carol.read
+    is:
+      - { text: "{value} (stale)", when: see stale-read by carol and measure operations of carol = 1 }
+      - text: gate 1 (asked before the OK)
+        when: carol.read ok =1 and alice.write#2 ok and measure operations of carol = 1
+  - { say: Bob reads, answer: bob.read, on: [waiting-for-all-three, the-other-way-round, tell-the-others-first] }
+  - say: Carol waits
+    wait: carol
+    on: [a-careful-store, checked-or-local, the-price-of-checking, waiting-for-all-three]
+  - say: Alice waits
+    wait: alice
+    on: [the-wrong-gate, a-careful-store, checked-or-local, the-price-of-checking, the-c-of-cap, the-other-way-round]
+  - { say: Bob waits, wait: bob, on: [tell-the-others-first] }
+
+whatIf:
+  the-wrong-gate:
+    - ask: What if n3 is cut off, and Carol asks 5 s later?
+      change: cut(n3)@645 without(s@690) s@5690
+      why: A local read asks nobody, so n3 keeps answering although no news reaches it. Waiting does not help Carol, and nothing in the answer tells her how old it is.
+      truth: see stale-read by carol and n3 has gate=1 and measure latency of carol max <= 5
+  a-careful-store:
+    - ask: What if the flight never moves?
+      change: without(write(alice gate 2)@650)
+      why: n3 has the right gate, but cannot know that without asking the leader. Every read pays for the check, even when nothing has changed.
+      truth: carol.read ok =1 and measure latency of carol min >= 300 and not alice.write#2 invoked
+    - ask: What if n1 dies after the OK, and Carol retries?
+      change: crash(n1)@680 s@4000
+      why: Her first read goes to the dead leader. But n2 stored gate 2 before Alice got her OK, so the new gate survives the change of leader.
+      truth: alice.write#2 ok and carol.read#1 unknown and carol.read#2 ok =2 and n2 shows "gate?"=2 before 680 and leader has gate=2
+  checked-or-local:
+    - ask: What if n2 crashes?
+      change: crash(n2)@645
+      why: The leader still needs a second replica to agree, and only the distant n3 is left. Alice's write now makes that long round trip, and Carol's read makes it twice.
+      truth: alice.write#2 ok and measure latency of alice max >= 300 and measure latency of carol min >= 600
+  waiting-for-all-three:
+    - ask: What if a read asks all three?
+      change: n1,n2,n3.r=3
+      why: Carol's read now also hears from n1 and n2, and takes their newer gate. In return, every read waits for its farthest replica.
+      truth: bob.read ok =2 and carol.read ok =2 and measure latency of carol min >= 300 and measure latency of bob min >= 220
+  the-c-of-cap:
+    - ask: What if n1 and n2 crash instead?
+      change: without(p@640) crash(n1,n2)@700
+      why: To n3, dead nodes and a partition look the same, because nobody replies. For all it knows, the other two are still changing the gate, so it must not answer alone.
+      truth: n3 is up and n3 reaches n1 and n1,n2 is down and carol.read unknown
 
 claims:
   - id: copies-lag

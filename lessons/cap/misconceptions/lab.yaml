@@ -80,7 +80,10 @@ panels:
     above:
       n1:
         - Alice
-        - - { text: "posts in {latency of alice max|ms}", when: alice.write ok, tint: plain }
+        - - text: "OK in {latency of alice max|ms}"
+            when: alice.write ok and measure latency of alice max >= 100
+            tint: plain
+          - { text: "posts in {latency of alice max|ms}", when: alice.write ok, tint: plain }
           - { text: waits, when: alice open }
           - { text: ✗ no answer, latest: alice.write unknown, tint: bad }
       n2:
@@ -312,9 +315,6 @@ predictions:
         why: Only the reply has to wait. n3 responds to Carol at once with what it has.
         misconceptions: [consistent-stores-stop]
         truth: not carol.read ok
-    whatIf:
-      ask: What if n3 crashes before Carol looks?
-      change: crash(n3)@700
   - id: lease
     ask: The network works, and the database is linearizable. The leader n1 holds a lease. Alice posts at n1 and then reads there. Which request waits for another node?
     run: { knobs: { store: log }, do: 'write(alice news "new job!")@600 read(alice news)@900', untilMs: 1200 }
@@ -472,6 +472,66 @@ goals:
       - knobs: { accounts: "on", board: linearizable, sign-up: CP }
         do: e@500
         because: Both features need a majority, so Carol cannot even read the board.
+
+results:
+  - say: Carol finds
+    on:
+      - congratulations-for-what
+      - ap-stores-guarantee-nothing
+      - causal-but-stale
+      - without-a-cut-it-is-free
+      - available-means-99-99
+    is:
+      - { text: both posts, when: 'carol.read ok =congrats and carol.read ok ="new job!"' }
+      - { text: only the reply, when: carol.read ok =congrats }
+      - { text: only the news, when: 'carol.read ok ="new job!"' }
+      - { text: no post, when: carol.read ok }
+      - { text: no answer, when: carol.read invoked }
+      - she does not look
+  - say: Bob replies
+    on: [congratulations-for-what, ap-stores-guarantee-nothing, causal-but-stale, without-a-cut-it-is-free]
+    is:
+      - { text: never, when: not bob.write invoked }
+      - { text: without an OK, when: not bob.write ok }
+      - { text: to the news, when: 'ever (bob.read ok ="new job!" and not bob.write invoked)' }
+      - without seeing the news
+  - say: Reply held back
+    duration: 'n3 shows reply="held: congrats"'
+    is: [{ text: to the end, when: 'n3 shows reply="held: congrats"' }]
+    on: [ap-stores-guarantee-nothing, causal-but-stale]
+  - { say: Alice waits, wait: alice, on: [without-a-cut-it-is-free] }
+  - { say: Alice's sign-up, answer: alice2, on: [available-means-99-99] }
+  - say: Carol's sign-up
+    on: [available-means-99-99]
+    answer: carol2
+    is: [{ text: "OK; the name is not checked", when: alice2.write ok and carol2.write ok }]
+
+whatIf:
+  congratulations-for-what:
+    - ask: What if the link is only slow?
+      change: without(p@500) link(n1|n3 latencyMs=600)@500
+      why: The reply travels by another link and overtakes the news. It takes no partition and no lost message to confuse Carol.
+      truth: measure lost = 0 and carol.read ok =congrats and carol.read ok =null key news and n3 has news="new job!"
+  ap-stores-guarantee-nothing:
+    - ask: What if Bob's link to n3 is cut instead?
+      change: without(p@500) cut(n2|n3)@500
+      why: The news depends on no other post, so n3 shows it at once. Causal consistency allows a cause without its effect, and forbids only the reverse.
+      truth: carol.read ok ="new job!" and carol.read ok =null key reply and causal holds
+  causal-but-stale:
+    - ask: What if n1 dies before the link heals?
+      change: crash(n1)@1200 h@1300
+      why: On this board, only n1 sends out Alice's news. While it is down, n3 has to keep hiding Bob's reply too. One missing post blocks every post that depends on it.
+      truth: 'n2 has news="new job!" and n3 shows reply="held: congrats" and carol.read ok =null min 4'
+  without-a-cut-it-is-free:
+    - ask: What if n1 is an ocean away from the others?
+      change: link(n1|n2,n3 latencyMs=120)@450
+      why: Alice's post waits for a round trip to a second replica, which now takes 240 ms. Everybody still gets a correct answer, so CAP sees no difference.
+      truth: measure latency of alice min >= 240 and measure latency of alice max <= 245 and measure ok = 5 and linearizable holds
+  available-means-99-99:
+    - ask: What if nobody else wants the name @kit?
+      change: without(write(alice2 kit Alice)@1100)
+      why: The name is free, but n3 cannot know that without asking the others. A CP feature stops on the isolated side even when there would have been no conflict.
+      truth: not alice2 invoked and carol2.write unknown and carol.read ok
 
 claims:
   - id: per-feature

@@ -280,9 +280,6 @@ goals:
       - knobs: { notes: "on" }
         do: p@200 w@800 b@900
         because: Both get an OK. Anti-entropy cannot cross the partition either.
-    whatIf:
-      ask: What if one replica is enough for an OK?
-      change: n1,n2,n3.w=1
   - id: together
     say: One price again
     needs: [notes]
@@ -354,6 +351,48 @@ goals:
     solution: { knobs: { notes: "on" }, do: p@140 b@200 w@600 h@700 }
     wrong:
       - { knobs: { notes: "on" }, do: p@140 w@200 b@600 h@700, because: "Bob wrote later, so his price won." }
+
+results:
+  - say: Alice's write
+    answer: alice.write
+    on: [refuse-or-answer, it-refused-and-kept-its-promise, nobody-picks-the-p]
+  - { say: Bob's write, answer: bob.write, on: [refuse-or-answer, it-refused-and-kept-its-promise, nobody-picks-the-p] }
+  - { say: Alice's read, answer: alice.read, on: [it-refused-and-kept-its-promise, nobody-picks-the-p] }
+  - say: Offices say
+    stored: price
+    of: servers
+    on: [two-prices, the-line-is-repaired, compare-the-lists, refuse-or-answer, which-price-survives]
+  - { say: Confirmed to, who: "*.write ok", of: "alice,bob", on: [two-prices, which-price-survives] }
+  - say: All three agree
+    time: servers has price=20 or servers has price=30
+    is: "at {value}"
+    on: [compare-the-lists]
+
+whatIf:
+  two-prices:
+    - ask: What if only the link from n1 to n3 fails?
+      change: without(p@300) cut(n1|n3)@300
+      why: One broken link is enough. n2 hears both prices, but an office sends out only the prices that were set there, so Bob's $30 never gets to n1.
+      truth: ever (n2 has price=20) and n2,n3 has price=30 and n1 has price=20 and n2 reaches n1
+  compare-the-lists:
+    - ask: What if the message that repairs n1 is lost?
+      change: drop(newest repair to n1)@when(sent repair to n1 and did heal)
+      why: A lost message spoils only one comparison. The next one finds the same difference, so $30 gets through although nobody remembers what was lost.
+      truth: servers has price=30 and ever (did heal and lost repair to n1 and n1 has price=20)
+  refuse-or-answer:
+    - ask: What if all three offices are cut off?
+      change: cut(n2|n3)@200
+      why: Every office is running, but none can reach a second one, so each refuses. A partition need not leave any side large enough to carry on.
+      truth: servers is up and alice.write fail and bob.write fail
+  it-refused-and-kept-its-promise:
+    - ask: What if it heals before Alice reads?
+      change: heal@1000
+      why: Her read asks two offices, so it finds Bob's $30. Her own $20 was refused, so this time no confirmed price has to be thrown away.
+      truth: alice.write fail and alice.read ok =30 and not ever (n1 has price=20) and not see acked-write-lost
+    - ask: What if the network works, but n2 and n3 freeze?
+      change: without(p@200) pause(n2,n3)@200
+      why: n1 hears nothing from the others, exactly as in a partition, so it refuses Alice. Even a perfect network would not spare the database this choice.
+      truth: not did cut and alice.write fail and alice.read fail
 
 claims:
   - id: refuse-or-answer

@@ -56,6 +56,10 @@ keys:
   h: { do: heal set(network=whole) read(bob price)@1000, label: heal, tells: The partition heals }
   k: { do: crash(n1), label: kill n1, tells: n1 dies }
 
+results:
+  - { say: Live offices say, stored: price, of: servers }
+  - { say: Bob sees, answer: bob.read }
+
 puzzle:
   say: Make them differ for good
   steps:

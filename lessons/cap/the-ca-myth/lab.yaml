@@ -290,9 +290,6 @@ goals:
       - knobs: { store: everyone, outage: brief }
         do: p@500 w@600 read(alice ferry)@when(alice.write#2 ok)+1400 heal@when(did cut and knob outage=brief)+2000
         because: Alice had her OK before the island knew of 8:00.
-    whatIf:
-      ask: What if Alice never asks again?
-      change: alice.retries=0
   - id: keep-c
     say: A consistent run
     needs: [store]
@@ -386,6 +383,44 @@ goals:
     wrong:
       - { knobs: { store: log }, do: p@500 w@600 h@5000, because: "Alice gave up before the partition healed." }
       - { knobs: { store: log }, do: w@600 p@1000 h@1800, because: "Alice had her OK before the partition." }
+
+results:
+  - say: Alice's write
+    answer: alice.write
+    on: [the-offer, an-anchor-cuts-the-cable, why-no-store-keeps-both, one-machine, just-a-matter-of-tuning]
+  - { say: Alice waits, wait: alice.write, on: [rig-the-demo] }
+  - say: Bob reads
+    answer: bob.read
+    is: [{ text: "{value} (stale)", when: see stale-read by bob and measure operations of bob = 1 }]
+  - { say: Alice reads, answer: alice.read, on: [yes-at-once-copies-later] }
+  - { say: Nodes hold, stored: ferry, of: servers, on: [yes-at-once-copies-later] }
+  - { say: Bob waits, wait: bob, on: [the-offer, rig-the-demo, just-a-matter-of-tuning] }
+
+whatIf:
+  an-anchor-cuts-the-cable:
+    - ask: What if the cable holds, but n2 crashes?
+      change: without(p@500) crash(n2)@500
+      why: A write needs all three nodes, so one dead node stops it just as a partition does. Bob's read needs only the primary, which still gives the last confirmed time.
+      truth: not did cut and alice.write#2 unknown and bob.read ok =9 and linearizable holds
+  yes-at-once-copies-later:
+    - ask: What if the partition heals after the failover?
+      change: h@1800
+      why: Healing does not bring 8:00 back. n1 finds that n2 has taken over, and replaces its own data with n2's. That erases the only copy of Alice's confirmed write.
+      truth: n2 is primary and servers has ferry=9 and see acked-write-lost by alice and alice.read ok =9
+    - ask: What if n1 keeps answering while it is isolated?
+      change: n1.selfDemoteMs=60000
+      why: n2 takes over anyway, so each side has a primary with its own timetable. Everybody gets an answer, but the answers differ. That is available, and not consistent.
+      truth: n1,n2 is primary and alice.read ok =8 and bob.read ok =9 and not see refused-at-live-node
+  rig-the-demo:
+    - ask: What if Alice never asks again?
+      change: alice.retries=0
+      why: Her only attempt times out during the partition. It never reached a majority, so n1 drops it afterwards. The demo looked available only because she kept retrying.
+      truth: alice.write#2 unknown and ever (n1 shows "ferry?"=8) and servers has ferry=9
+  why-no-store-keeps-both:
+    - ask: What if Alice never moves the ferry?
+      change: without(write(alice ferry 8)@600)
+      why: Now 9:00 is right. But n3 hears nothing from n1 in either run, so it cannot tell the two apart. Whichever time it gives Bob is wrong in one of them.
+      truth: bob.read ok =9 and linearizable holds and not n1 reaches n3
 
 claims:
   - id: brief-partition

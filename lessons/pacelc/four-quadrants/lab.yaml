@@ -370,9 +370,48 @@ goals:
     wrong:
       - { do: p@1600 w@2000 a@3000, because: "Both writes need only one replica, and Frankfurt is one." }
       - { do: w@2000 i@3000 w@3100, because: "Without a partition, QUORUM succeeds too. It only takes longer." }
-    whatIf:
-      ask: What if a write needs all three replicas?
-      change: n1,n2,n3.w=3
+
+results:
+  - say: Bob's price
+    on: [one-bike-two-cities, only-n1-may-change-it, always-fresh]
+    answer: bob.read
+    is: [{ text: "{value} (stale)", when: see stale-read by bob and not bob.read#2 invoked }]
+  - say: Alice's write
+    answer: alice.write
+    on: [one-bike-two-cities, and-when-the-cable-is-cut, only-n1-may-change-it, always-fresh]
+  - { say: Alice's writes, answer: alice.write, on: [pc-ec-always-a-majority, one-store-two-answers] }
+  - say: Bob's write
+    answer: bob.write
+    on: [and-when-the-cable-is-cut, only-n1-may-change-it, pc-ec-always-a-majority]
+  - { say: Bob's read takes, wait: bob.read, on: [one-bike-two-cities, pc-ec-always-a-majority] }
+  - { say: Longest wait, wait: alice, on: [one-store-two-answers] }
+  - { say: Final price, stored: price, of: servers, on: [and-when-the-cable-is-cut, one-store-two-answers] }
+
+whatIf:
+  and-when-the-cable-is-cut:
+    - ask: What if Alice writes after Bob?
+      change: without(w@2300) w@4000
+      why: Her price is newer, but is still thrown away. After healing, the old leader copies the new leader's data, and nobody compares the times of the writes.
+      truth: ever (bob.write ok and not alice.write#2 invoked) and see acked-write-lost by alice and n2 is primary and servers has price=400
+    - ask: What if Frankfurt has really crashed?
+      change: crash(n1)@1500
+      why: Sydney hears the same silence, and takes over as before. But a dead leader confirms nothing, so no prices conflict. The trouble is that Sydney cannot tell the two cases apart.
+      truth: n2 is primary and alice.write#2 unknown and bob.write ok and not see split-brain
+  only-n1-may-change-it:
+    - ask: What if Frankfurt crashes?
+      change: crash(n1)@2000
+      why: Without failover, nobody replaces the leader, so no price can change although two replicas are healthy. Bob can still sell, because his read needs only the nearest replica.
+      truth: n2,n3 is up and not n2 is primary and alice.write#2 unknown and bob.write unknown and bob.read ok =200
+  pc-ec-always-a-majority:
+    - ask: What if Sydney 1 moves to Frankfurt?
+      change: n1|n2.latencyMs=5 n2|n3.latencyMs=100 without(p@2600) cut(n1,n2|n3)@2600
+      why: The leader's check with a second replica now stays within Frankfurt, which halves Bob's wait for a price. But the majority has moved too, so the partition stops Bob instead of Alice.
+      truth: bob.read ok =300 and measure latency of bob max <= 220 and alice.write ok =350 and bob.write unknown
+  one-store-two-answers:
+    - ask: What if there is no partition?
+      change: without(p@1600)
+      why: Both writes succeed, but ONE takes 1 ms, while QUORUM waits for a round trip to Sydney. The level that chooses A or C in a partition also sets the everyday latency.
+      truth: alice.write#2 ok before 2002 and not alice.write#3 ok before 3300 and alice.write#3 ok
 
 claims:
   - id: old-at-once

@@ -215,9 +215,38 @@ goals:
           because: "With W = 2 and R = 2 no bet is stale, but each waits for a second city.",
         }
       - { do: w@500, untilMs: 800, because: "The bets are fast, but stale." }
-    whatIf:
-      ask: What if Chicago is down?
+
+results:
+  - { say: Alice waits, wait: alice, on: [all-three-first, something-in-between, a-thousand-bets-for-each-goal] }
+  - { say: Bob's payout, answer: bob }
+  - { say: Carol's payout, answer: carol }
+  - { say: Slowest bet, wait: "bob,carol", on: [now-the-others-wait] }
+
+whatIf:
+  one-nil:
+    - ask: What if the link to Lisbon is ten times as fast?
+      change: n1|n2.latencyMs=2
+      why: The new payout now reaches Lisbon before Bob bets. A faster link shortens the time in which a bet gets the old payout, but Alice's OK still comes before Lisbon knows.
+      truth: bob.read ok =2 and carol.read ok =5 and ever (alice.write#2 ok and n2 has odds=5)
+  all-three-first:
+    - ask: What if you buy a faster link to Lisbon?
+      change: n1|n2.latencyMs=2
+      why: Berlin asks both cities at once, and waits for the last answer. That still comes from Chicago, so the faster link saves Alice nothing.
+      truth: n2 has odds=2 before 505 and not alice.write#2 ok before 580 and alice.write#2 ok
+    - ask: What if Chicago is down?
+      change: crash(n3)@500 without(read(bob odds)@500+0&when(alice.write#2 ok)+15) without(read(carol odds)@500+0&when(alice.write#2 ok)+15) read(bob odds)@640 read(carol odds)@640
+      why: Berlin and Lisbon store $2, but the write needs all three, so Alice never gets her OK. Any one replica can now block every write.
+      truth: n1,n2 has odds=2 and alice.write#2 unknown
+  something-in-between:
+    - ask: What if the link to Lisbon is congested?
+      change: link(n1|n2 latencyMs=300)@500
+      why: W = 2 says how many replicas must answer, but not which. Chicago now answers before Lisbon, so Alice waits longer, and it is Bob who gets the stale payout.
+      truth: ever (alice.write#2 ok and n3 has odds=2 and n2 has odds=5) and bob.read ok =5 and carol.read ok =2
+  now-the-others-wait:
+    - ask: What if Chicago is down?
       change: crash(n3)@500
+      why: Bob's read finds $2 in Berlin, but has to wait for all three replicas. With W = 1, an even newer payout could be in Chicago alone.
+      truth: alice.write#2 ok and n1,n2 has odds=2 and bob.read unknown
 
 claims:
   - id: one-copy

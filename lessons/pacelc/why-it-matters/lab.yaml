@@ -84,13 +84,17 @@ panels:
   shop:
     kind: replicas
     title: who waits for whom
-    aside: [{ text: Chicago is cut off, when: faulty }, { text: Chicago was cut off, when: did heal }]
+    aside:
+      - { text: Chicago is cut off, when: not (n3 reaches n1 or n3 reaches n2) }
+      - { text: Chicago was cut off, when: did heal and ever (not (n3 reaches n1 or n3 reaches n2)) }
     nodes: n1..n3
     holds:
       - { text: 1 like, when: knob traffic=likes and * has likes=1 }
       - { text: "{*.likes} likes", when: knob traffic=likes }
       - { text: 0 likes, when: knob traffic=likes }
-      - { text: cut off, when: "faulty and not * reaches n2", tint: bad }
+      - text: cut off
+        when: not (* reaches n1 and * reaches n2 or * reaches n1 and * reaches n3 or * reaches n2 and * reaches n3)
+        tint: bad
       - { text: replica, tint: old }
     requests:
       - { of: eu1, kind: write, label: like }
@@ -123,7 +127,9 @@ panels:
   likes:
     kind: replicas
     title: who waits for whom
-    aside: [{ text: Chicago is cut off, when: faulty }, { text: Chicago was cut off, when: did heal }]
+    aside:
+      - { text: Chicago is cut off, when: not (n3 reaches n1 or n3 reaches n2) }
+      - { text: Chicago was cut off, when: did heal and ever (not (n3 reaches n1 or n3 reaches n2)) }
     nodes: n1..n3
     holds: [{ text: 1 like, when: "* has likes=1" }, "{*.likes} likes", 0 likes]
     requests:
@@ -145,10 +151,14 @@ panels:
   logins:
     kind: replicas
     title: who waits for whom
-    aside: [{ text: Chicago is cut off, when: faulty }, { text: Chicago was cut off, when: did heal }]
+    aside:
+      - { text: Chicago is cut off, when: not (n3 reaches n1 or n3 reaches n2) }
+      - { text: Chicago was cut off, when: did heal and ever (not (n3 reaches n1 or n3 reaches n2)) }
     nodes: n1..n3
     holds:
-      - { text: cut off, when: "faulty and not * reaches n2", tint: bad }
+      - text: cut off
+        when: not (* reaches n1 and * reaches n2 or * reaches n1 and * reaches n3 or * reaches n2 and * reaches n3)
+        tint: bad
       - { text: replica, tint: old }
     requests:
       - { of: eu2, kind: write, label: log in }
@@ -165,10 +175,14 @@ panels:
   billing:
     kind: replicas
     title: who waits for whom
-    aside: [{ text: Chicago is cut off, when: faulty }, { text: Chicago was cut off, when: did heal }]
+    aside:
+      - { text: Chicago is cut off, when: not (n3 reaches n1 or n3 reaches n2) }
+      - { text: Chicago was cut off, when: did heal and ever (not (n3 reaches n1 or n3 reaches n2)) }
     nodes: n1..n3
     holds:
-      - { text: cut off, when: "faulty and not * reaches n2", tint: bad }
+      - text: cut off
+        when: not (* reaches n1 and * reaches n2 or * reaches n1 and * reaches n3 or * reaches n2 and * reaches n3)
+        tint: bad
       - { text: replica, tint: old }
     requests:
       - { of: eu3, kind: write, label: add item }
@@ -267,9 +281,6 @@ predictions:
         say: They see confirmed logins
         why: A confirmed write is on all three replicas, and none is confirmed during the partition.
         truth: measure unserved of us2 = 0 and not see stale-read by us2
-    whatIf:
-      ask: What if Lisbon crashes too?
-      change: crash(n2)@1500
   - id: balances
     ask: Berlin, Lisbon and Chicago each have a replica. Changing an address waits for one, and reading it for all three. While Chicago is isolated, what can people in Europe do with an address?
     run: { knobs: { carts: one-all, balances: one-all }, untilMs: 3400 }
@@ -449,6 +460,40 @@ goals:
           knobs: { likes: one-one, logins: all-one, carts: one-all, balances: one-all },
           because: "During the partition nobody can read an address.",
         }
+
+results:
+  - { say: Reads served, served: us1, on: [a-day-in-the-shop, to-be-safe, an-old-like-harms-nobody] }
+  - { say: Slowest like, wait: eu1, on: [a-day-in-the-shop, to-be-safe, an-old-like-harms-nobody] }
+  - { say: Stale reads, is: ["{stale-reads of us1}", "0"], on: [to-be-safe, an-old-like-harms-nobody] }
+  - { say: Logins served, served: eu2, on: [checked-at-every-click] }
+  - { say: Checks served, served: us2, on: [checked-at-every-click] }
+  - { say: Stale checks, is: ["{stale-reads of us2}", "0"], on: [checked-at-every-click] }
+  - { say: Items added, served: eu3, on: [everybody-gets-what-they-need] }
+  - { say: Checkouts, served: us3, on: [everybody-gets-what-they-need] }
+  - { say: Billing served, served: "eu4,pia", on: [everybody-gets-what-they-need] }
+  - { say: Bills sent, served: pia, on: [the-same-for-the-balance] }
+  - { say: Bills edited, served: eu4, on: [the-same-for-the-balance] }
+
+whatIf:
+  a-day-in-the-shop:
+    - ask: What if Lisbon is cut off instead?
+      change: without(p@1500) without(h@3500) cut(n2)@1500 heal(n2)@3500
+      why: Berlin and Chicago are still two replicas, so nothing fails. But a like now waits for Chicago instead of nearby Lisbon, which takes three times as long.
+      truth: measure unserved of likes = 0 and measure latency of eu1 max >= 110 and measure latency of eu1 min <= 45
+  checked-at-every-click:
+    - ask: What if Lisbon goes down, with no partition?
+      change: without(p@1500) without(h@3500) crash(n2)@1500
+      why: No login is checked in Lisbon, but W3 needs every replica. Taking any one of them down, even for a planned upgrade, stops all logins.
+      truth: not did cut and not eu2.write ok after crash and measure unserved of eu2 >= 1 and measure unserved of us2 = 0
+    - ask: What if a login waits for only two replicas?
+      change: eu2.w=2
+      why: Berlin and Lisbon now confirm logins without Chicago, whose checks miss them. They would miss a logout too, and let in somebody who should be locked out.
+      truth: measure unserved of eu2 = 0 and ever (faulty and see stale-read by us2)
+  everybody-gets-what-they-need:
+    - ask: What if Berlin is cut off instead?
+      change: without(p@1500) without(h@3500) cut(n1)@1500 heal(n1)@3500
+      why: Bills are edited in Berlin, which now reaches no second replica. W2 R2 keeps only the larger side working. Adding an item needs one replica, so it works wherever the partition falls.
+      truth: measure unserved of eu4 >= 1 and measure unserved of pia = 0 and measure unserved of eu3 = 0
 
 claims:
   - id: one-setting
