@@ -346,9 +346,53 @@ goals:
           do: e@390 b@3000,
           because: "Without PreVote, machines that cannot win call elections, too.",
         }
-    whatIf:
-      ask: What if n2 crashes as well?
-      change: crash(n2)@1000
+
+results:
+  - say: Ticket confirmed to
+    who: "*.write ok"
+    of: alice,bob
+    on: [a-theatre, the-leader-goes-deaf, give-up-when-nobody-answers, both-together, deaf-in-one-ear]
+  - say: A sale takes effect
+    time: servers notes applied
+    is: at {value}
+    on: [the-leader-goes-deaf]
+  - say: Another machine leads
+    time: n2 is leader or n3 is leader or n4 is leader or n5 is leader
+    is: at {value}
+    on: [give-up-when-nobody-answers]
+  - say: Who thinks that it leads
+    who: "* is leader"
+    of: servers
+    on: [a-theatre, the-leader-goes-deaf, both-together, deaf-in-one-ear]
+  - { say: n1 stops leading, time: not n1 is leader, is: "at {value}", on: [ask-first] }
+  - say: Time without a leader
+    duration: not (n1 is leader or n2 is leader or n3 is leader or n4 is leader or n5 is leader)
+    on: [ask-first, both-together]
+
+whatIf:
+  the-leader-goes-deaf:
+    - ask: What if n1's links fail in both directions?
+      change: cut(n1>others)@500
+      why: The bigger fault does less harm. The followers now miss n1's heartbeats, so they elect a new leader, who serves Bob. Alice still asks only n1.
+      truth: bob ok and alice unknown and measure term of n3 >= 2
+    - ask: What if it heals after Alice has given up?
+      change: heal@4100
+      why: The followers stored her sale long ago, because they could hear n1. Now n1 hears their answers, and the sale takes effect. Alice has bought a ticket without knowing it.
+      truth: alice unknown and servers has seat=1 and measure fact lastCommand of n2 >= 1 before 2000 and not n1 has seat=1 before 4100
+  give-up-when-nobody-answers:
+    - ask: What if n1 crashes instead of going deaf?
+      change: without(cut(others>n1)@1900) crash(n1)@1900
+      why: "A crash stops the heartbeats at once, so the followers wait for only one timeout. A deaf leader costs two: its own before it steps down, and then theirs."
+      truth: measure term >= 2 before 2900 and bob ok
+  ask-first:
+    - ask: What if n3 is cut off in both directions?
+      change: cut(n3>others)@500 heal(n3>others)@2500
+      why: Nobody hears n3's elections, so all is quiet. But without PreVote each one raises its term. When the links heal, that higher term unseats a healthy leader.
+      truth: (measure term of n3 >= 3 and n1 is leader) before 2500 and not measure term of n1 >= 2 before 2500 and measure term of n1 >= 3
+    - ask: What if n3 can hear, but is not heard?
+      change: without(o@500) cut(n3>others)@500 heal(n3>others)@2500
+      why: n1's heartbeats keep refilling n3's timer, so it calls no election. n1 misses its answers, but has a majority without them. In this direction the fault is harmless.
+      truth: n1 is leader and measure term = 1 and measure lost of n3 >= 10
 
 claims:
   - id: flapping-link

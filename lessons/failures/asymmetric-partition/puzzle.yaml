@@ -54,6 +54,9 @@ knobs:
   n3-n1: { values: { whole: {}, broken: {} } }
   n3-n2: { values: { whole: {}, broken: {} } }
 
+results:
+  - { say: Who thinks that it leads, who: "* is leader", of: servers }
+
 puzzle:
   say: Stop the cluster unnoticed
   steps:

@@ -352,9 +352,6 @@ predictions:
       - say: s2 and s3 disagree
         why: Each version would need two honest votes, and only three replicas are honest.
         truth: see disagreement
-    whatIf:
-      ask: What if s4 crashes too?
-      change: crash(s4)@0
 
 goals:
   - id: split
@@ -483,6 +480,78 @@ goals:
     wrong:
       - { knobs: { generals: four }, do: c@0, because: "One liar is outvoted." }
       - { knobs: { generals: four }, do: x@0 c@0, because: "The honest generals are n2 and n3, and they both retreat." }
+
+results:
+  - say: Honest generals who attack
+    who: '* has order="attack" and not * is lying'
+    of: n1..n4
+    on: [three-generals, one-liar, believe-the-commander, collusion]
+  - say: Honest generals who retreat
+    who: '* has order="retreat" and not * is lying'
+    of: n1..n4
+    on: [three-generals, one-liar, believe-the-commander, collusion]
+  - say: Honest ones split, battle 1
+    is: [{ text: "yes", when: see disagreement }, "no"]
+    atMs: 1100
+    on: [a-fourth-general]
+  # The checker ignores a general that has ever lied, so this compares the decisions itself.
+  - say: Honest ones split, battle 2
+    is:
+      - text: "yes"
+        when: >-
+          (n1 has order="attack" and not (n1 is lying or n1 is down)
+          or n2 has order="attack" and not (n2 is lying or n2 is down)
+          or n3 has order="attack" and not (n3 is lying or n3 is down)
+          or n4 has order="attack" and not (n4 is lying or n4 is down))
+          and (n1 has order="retreat" and not (n1 is lying or n1 is down)
+          or n2 has order="retreat" and not (n2 is lying or n2 is down)
+          or n3 has order="retreat" and not (n3 is lying or n3 is down)
+          or n4 has order="retreat" and not (n4 is lying or n4 is down))
+      - "no"
+    atMs: 2600
+    on: [a-fourth-general]
+  - say: Honest replicas disagree
+    is: [{ text: "yes", when: see disagreement }, "no"]
+    on: [replicas-vote, sign-everything, a-fourth-replica, how-many-replicas]
+  - say: Writes confirmed
+    served: "alice,bob"
+    on: [replicas-vote, sign-everything, a-fourth-replica, how-many-replicas]
+  - { say: Longest wait, wait: "alice,bob", on: [replicas-vote, sign-everything, a-fourth-replica, how-many-replicas] }
+  - { say: Bob reads, answer: bob.read, on: [no-liar-at-all] }
+  - { say: Price on the replicas, stored: price, of: s1..s3, on: [no-liar-at-all] }
+  - { say: Alice believes, answer: alice.read, on: [let-them-vote] }
+  - { say: She waits, wait: alice.read, on: [let-them-vote] }
+
+whatIf:
+  believe-the-commander:
+    - ask: What if n3 is the liar under this rule?
+      change: without(x@0) z@0
+      why: 'n2 hears exactly what it heard before: "attack" from n1, and "retreat" from n3. So it attacks again. This time that is right, but n2 has no way of knowing it.'
+      truth: n2 shows n1=attack and n2 shows n3=retreat and n1,n2 has order="attack" and not see disagreement
+  a-fourth-general:
+    - ask: What if n4 crashes before the first battle?
+      change: crash(n4)@100
+      why: Without n4's report, n2 cannot outvote n3's lie, so n1 attacks alone. Four generals survive one faulty general, and a crashed one counts as faulty too.
+      truth: (n2 shows n3=retreat and n2 has order="retreat" and n1 has order="attack") before 1200
+  sign-everything:
+    - ask: What if s1 crashes instead of lying?
+      change: without(L@0) crash(s1)@0
+      why: A dead replica cannot vote twice. s2 and s3 time out, replace the leader, and form the only possible quorum. Three replicas are enough for a crash, but not for a lie.
+      truth: alice ok and bob ok and not see disagreement and measure fact view of s2 >= 1
+  a-fourth-replica:
+    - ask: What if s4 crashes too?
+      change: crash(s4)@0
+      why: A quorum now needs all three that are left, so the liar can block it. No write is accepted, but nobody disagrees either. Four replicas keep working through one fault, but not two.
+      truth: not see disagreement and measure ok = 0 and s2,s3 shows executed=0
+    - ask: What if the liar just says nothing?
+      change: without(L@0) lie(s1 silent)@0
+      why: Without a proposal there is nothing to vote on. The other three time out, and since they are a quorum, they replace s1 as leader. A silent leader can only cause a delay.
+      truth: alice ok and bob ok and not see disagreement and s2,s3,s4 shows view=1
+  let-them-vote:
+    - ask: What if the same bit flips in s2 as well?
+      change: flip(s2 disk/machine/values/price/value 6)@when(s2 has price=100)
+      why: Two wrong replies now match, and they arrive before s4 can back up s3. Voting assumes independent faults, so it is no defence against a bug that several replicas share.
+      truth: s1,s2 has price=36 and s3,s4 has price=100 and alice.read ok =36
 
 claims:
   - id: commander-colludes

@@ -75,6 +75,10 @@ keys:
   d: { do: link(n4>n2 latencyMs=600), label: delay n4 to n2, tells: n4's report to n2 will be late }
   e: { do: link(n4>n3 latencyMs=600), label: delay n4 to n3, tells: n4's report to n3 will be late }
 
+results:
+  - { say: Honest generals who attack, who: '* has order="attack" and not * is lying', of: n1..n4 }
+  - { say: Honest generals who retreat, who: '* has order="retreat" and not * is lying', of: n1..n4 }
+
 puzzle:
   say: Split the honest generals
   steps:

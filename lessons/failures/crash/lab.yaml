@@ -459,9 +459,59 @@ goals:
       - knobs: { kitchen: any, second: b, third: b }
         do: write(alice allergy nuts)@0 f@500
         because: That survives A, but now B takes two replicas with it. The third is no quorum.
-    whatIf:
-      ask: What if a read needs all three replicas?
+
+results:
+  - { say: Alice gets, answer: alice, on: [nuts, pull-the-plug] }
+  - say: Bob reads
+    answer: bob
+    on: [nuts, two-crashes-in-a-row, pull-the-plug, a-new-disk, copy-first, two-machines, two-crashes]
+  - say: Running with the note
+    who: '* has allergy="nuts"'
+    of: servers
+    on: [nuts, a-new-disk, copy-first, two-machines, two-crashes]
+  - { say: Alice waits, wait: alice, on: [pull-the-plug] }
+  - { say: Bob's reads answered, served: bob, on: [a-shared-dependency] }
+  - say: Time with two or more down
+    duration: n1,n2 is down or n1,n3 is down or n2,n3 is down
+    on: [two-crashes-in-a-row, a-shared-dependency]
+  - say: n2 first suspects n1
+    time: n2 shows suspects=n1 or n2 shows suspects="n1 n3"
+    is: at {value}
+    on: [who-is-dead]
+  - say: In the end n2 suspects
+    is: [{ text: n1 and n3, when: n2 shows suspects="n1 n3" }, "{n2.suspects}", nobody]
+    on: [who-is-dead]
+
+whatIf:
+  nuts:
+    - ask: What if n2 is down when Alice writes?
+      change: crash(n2)@300
+      why: n3 misses the note, so only n1 saves it, and one of three is no quorum. Nothing removes n1's copy, so a write that was never confirmed may still turn up later.
+      truth: alice unknown and n1 has allergy="nuts" and not n3 has allergy="nuts"
+  who-is-dead:
+    - ask: What if n1 only freezes for two seconds?
+      change: without(crash(n1)@500) pause(n1 2000)@500
+      why: A frozen machine sends no heartbeats either, so n2 suspects it just as quickly, until it wakes. n1 has heard nothing meanwhile, so for a moment it suspects n2 in turn.
+      truth: (n1 is paused and n2 shows suspects=n1) before 1000 and ever (n1 shows suspects="n2 n3") and n1,n2 shows suspects=n3
+  two-crashes-in-a-row:
+    - ask: What if n1 crashes while n2 is still down?
+      change: without(crash(n1)@2200) crash(n1)@1200
+      why: "For a moment there is no quorum, and no running machine has the note. But it is only unavailable, not lost: n2 finds it on its disk before Bob asks."
+      truth: ever (n1,n2 is down and not n3 has allergy="nuts") and bob.read ok ="nuts"
+  pull-the-plug:
+    - ask: What if Alice does not try again?
+      change: alice.retries=0
+      why: The power fails before any disk has the note, so it is gone. Waiting for the disk only spared Alice a false "saved". It was her retry that rescued the note.
+      truth: alice unknown and bob.read ok =null and not see stale-read
+  a-shared-dependency:
+    - ask: What if nobody restarts n1 after A fails?
+      change: without(restart(n1)@2000)
+      why: Three replicas survive one failure at a time. Bob does not notice the first, but while n1 stays down, each later failure leaves a single replica, which is no quorum.
+      truth: bob.read#1 ok and bob.read#2 unknown and bob.read#3 unknown and ever (n1,n2 is down) and n1,n3 is down
+    - ask: What if a read needs all three replicas?
       change: n1,n2,n3.r=3
+      why: Any one failure now blocks every read. With the disks on three storage services, Bob depends on all three, so he suffers every outage of each.
+      truth: measure unserved of bob = 3 and not ever (n1,n2,n3 is down)
 
 claims:
   - id: power-cut

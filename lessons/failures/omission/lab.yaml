@@ -334,9 +334,6 @@ goals:
           do: o@250,
           because: "An ack takes 60 ms, so every sale is retried at least once.",
         }
-    whatIf:
-      ask: What if the office crashes halfway?
-      change: crash(office)@2000
   - id: twice
     say: Book one sale twice
     why: To the till, a lost ack looks like a lost sale. So at-least-once delivery sometimes delivers twice.
@@ -357,6 +354,45 @@ goals:
           do: d@300 w@400,
           because: "The first attempt never arrived, so the retry is not a duplicate.",
         }
+
+results:
+  - say: Sales booked
+    is: "{fact kept of office} ({operations} sold)"
+    outlivesCrash: true
+  - say: The monitor says
+    is: [{ text: up, when: monitor shows office=up }, { text: down, when: monitor shows office=silent }, nothing yet]
+    on: [a-busy-day, a-till-and-an-office]
+  - { say: Gaps noticed, count: office notes misses, on: [number-the-sales, count-at-both-ends] }
+  - { say: Known to be missing, is: "{fact missing of office}", on: [number-the-sales, count-at-both-ends] }
+  - { say: Retries, count: till notes resends, on: [ack-and-retry, one-too-many] }
+  - { say: Retries, count: tills notes resends, on: [keep-every-sale] }
+  - { say: Slowest ack, wait: tills, on: [keep-every-sale] }
+
+whatIf:
+  a-busy-day:
+    - ask: What if the office loses every sale?
+      change: without(omit(office receive 0.3)@250) omit(office receive)@250
+      why: The office sends its heartbeats on a timer, whether or not anything arrives. So a machine that does no useful work at all still passes this check.
+      truth: office shows kept=0 and monitor shows office=up and not ever (monitor shows office=silent)
+    - ask: What if the office crashes halfway?
+      change: crash(office)@2000
+      why: "A crash stops the heartbeats too, so the monitor notices it. That makes a crash the easier failure: somebody can be called at once, whereas omissions may go on for weeks."
+      truth: monitor shows office=silent and not monitor shows office=silent before 2000
+  number-the-sales:
+    - ask: What if sale 2 is overtaken by sale 3?
+      change: hold(replicate from till)@401 release(all)@560
+      why: The office sees a gap, which closes when sale 2 arrives. So a gap may mean late rather than lost. Sale 5, which really is lost, still goes unnoticed.
+      truth: ever (office shows missing=1) and office shows missing=0 and office shows kept=4
+  one-too-many:
+    - ask: What if every ack is lost for a second?
+      change: cut(office>till)@500 heal@1400
+      why: 'The till retries every 0.2 s, and the office books each copy. "At least once" has no upper limit: the duplicates stop only when an ack gets through.'
+      truth: office shows kept=6 and measure messages of till = 6 and till ok
+  keep-every-sale:
+    - ask: What if the office drops everything for 2 s?
+      change: omit(office receive)@1000 omit(office receive 0.3)@3000
+      why: The tills keep each sale until it is acked, so the outage only delays it. But every waiting sale is resent ten times a second, so the traffic grows while the outage lasts.
+      truth: office shows kept=40 and not see duplicate-applied and measure messages of tills >= 280 and measure latency of tills max >= 1900
 
 claims:
   - id: unlucky

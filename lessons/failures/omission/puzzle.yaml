@@ -55,6 +55,10 @@ keys:
   k: { do: crash(office) restart(office), label: reboot the office, tells: The office reboots with its disk }
   w: { do: add(till log 1), label: sell }
 
+results:
+  - { say: Sales booked, is: "{fact kept of office} ({operations} sold)", outlivesCrash: true }
+  - { say: Sales acked, served: till }
+
 puzzle:
   say: Lose a sale anyway
   steps:

@@ -296,9 +296,46 @@ goals:
           do: W@14000,
           because: "Honest customers would not wait that long.",
         }
-    whatIf:
-      ask: What if the honest miners have less power?
-      change: m2.power=20
+results:
+  - say: The shop's chain pays
+    is:
+      - { text: the shop, when: shop has coin="shop" }
+      - { text: the hotel, when: shop has coin="hotel" }
+      - { text: Mallory, when: shop has coin="m1" }
+      - nobody
+    on: [who-has-the-coin, mining-in-secret, a-secret-chain, safer-never-final, weak-attacker]
+  # Any merchant confirms any payment, so an OK does not say who has delivered.
+  - { say: Bicycle handed over, time: shop notes delivers and shop has coin="shop", is: "at {value}" }
+  - say: Room handed over
+    time: hotel notes delivers and hotel has coin="hotel"
+    is: at {value}
+    on: [two-shops-one-coin, who-has-the-coin]
+  - say: Chain after a minute
+    is: "{fact height of shop} blocks"
+    atMs: 60000
+    on: [a-bicycle-for-a-coin, who-writes-the-next-block]
+
+whatIf:
+  who-writes-the-next-block:
+    - ask: What if the bigger miner, m2, switches off?
+      change: crash(m2)@0
+      why: Mining needs no quorum, so m1 carries on alone. But it makes only 30 % of the guesses, so blocks take about three times as long. Bitcoin would eventually make the guessing easier.
+      truth: mallory ok and measure fact height of shop >= 15 and measure fact height of shop <= 42
+  two-shops-one-coin:
+    - ask: What if the partition starts after Mallory pays?
+      change: without(p@500) p@1100
+      why: Her payment has already reached m2, and a miner takes the first payment that it hears of for a coin. The chain still forks, but both branches pay the shop.
+      truth: servers has coin="shop" and not eve ok and not m1 reaches m2
+  who-has-the-coin:
+    - ask: What if the shop waits for 10 confirmations?
+      change: shop.confirmations=10
+      why: The shop's side mines too slowly to reach ten before the partition heals. The reorg still undoes the payment, but the bicycle has not left the shop.
+      truth: ever (shop has coin="shop") and shop has coin="hotel" and not mallory ok
+    - ask: What if it waits for 10, in a longer partition?
+      change: shop.confirmations=10 without(h@15000) h@60000
+      why: In a minute, even the weaker side mines ten blocks. Confirmations count only the branch that the shop can see, so a long enough partition beats any number of them.
+      truth: mallory ok before 60000 and shop has coin="hotel" and measure fact re-org of shop >= 10
+
 claims:
   - id: one-payment
     say: A payment lies three blocks deep after a while, and the shop delivers.

@@ -40,6 +40,11 @@ keys:
   p: { do: "cut(shop,m2|m1,m3)", label: cut off all but m2, tells: The shop and m2 are cut off together }
   h: { do: heal, label: heal, tells: The partition heals }
 
+results:
+  - say: The shop's chain pays
+    is: [{ text: the shop, when: shop has coin="shop" }, { text: Eve, when: shop has coin="Eve" }, nobody]
+  - { say: Bicycle handed over, time: shop notes delivers and shop has coin="shop", is: "at {value}" }
+
 puzzle:
   say: Double-spend without mining
   steps:

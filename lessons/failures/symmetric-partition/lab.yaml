@@ -262,9 +262,53 @@ goals:
         do: p@500 w@1500 b@1520
         because: That works, but it takes a fifth machine. Would a smaller cluster do?
       - { knobs: { size: four }, do: p@500 w@1500 b@1520, because: "Both cities sell, but one will lose its orders." }
-    whatIf:
-      ask: What if n4 crashes during the partition?
+
+results:
+  - { say: Confirmed to, who: "*.write ok", of: "alice,bob" }
+  - say: Live copies of Alice's order
+    howMany: '* has a="A" or * shows "a?"=A'
+    of: servers
+    on: [one-leader, the-cable-is-repaired, it-heals-again, no-cable-is-cut]
+  - say: Live copies of Bob's order
+    howMany: '* has b="B" or * shows "b?"=B'
+    of: servers
+    on: [the-cable-is-repaired, it-heals-again]
+  - say: Who thinks that it leads
+    who: "* is primary or * is leader"
+    of: servers
+    on: [one-leader, two-leaders, let-them-vote, buy-one-or-sell-one, no-cable-is-cut]
+  - { say: n3 takes over, time: n3 is primary, is: "at {value}", on: [two-leaders] }
+
+whatIf:
+  one-leader:
+    - ask: What if n1 dies before its copies get out?
+      change: drop(all replicate from n1)@402 crash(n1)@402
+      why: n1 confirmed the order while it had the only copy. n2 takes over without ever having heard of it. A failover brings back the service, but not the data.
+      truth: alice ok and n2 is primary and not ever (n2 has a="A")
+  two-leaders:
+    - ask: What if Berlin really goes down?
+      change: without(p@500) crash(n1,n2)@500
+      why: Rome hears the same silence, so n3 takes over at the same moment. This time that is the right move, but nothing that n3 can see tells the two cases apart.
+      truth: n3 is primary before 1150 and not n3 is primary before 1000 and bob ok and not see split-brain
+    - ask: What if timers are longer, and orders come later?
+      change: n1,n2,n3,n4,n5.electMs=900 without(w@1500) without(b@1520) w@2500 b@2520
+      why: The timers run three times as long, but the partition outlasts them too. Waiting longer only postpones split brain, and it slows down the failover after every real crash.
+      truth: not n3 is primary before 2200 and see split-brain
+  the-cable-is-repaired:
+    - ask: What if Bob orders nothing?
+      change: without(b@1520)
+      why: "Alice's order is lost even though nothing conflicts with it. Nobody compares the lists: n1 steps down and copies the newer leader's list, which is empty."
+      truth: not bob invoked and n3 is primary and n1 is backup and see acked-write-lost by alice
+  let-them-vote:
+    - ask: What if only n4 and n5 are cut off?
+      change: without(p@500) cut(n1,n2,n3|n4,n5)@500
+      why: n1 still has three of the five machines on its side, so it goes on confirming. n4 and n5 keep calling elections, but two votes never make a leader.
+      truth: alice ok and bob ok and n1 is leader and not see two-leaders and measure term of n4 >= 3
+  buy-one-or-sell-one:
+    - ask: What if n4 crashes during the partition?
       change: crash(n4)@1400
+      why: A quorum is counted out of all three machines, dead or alive. n1 and n3 would be enough, but they cannot reach each other, so both cities stop.
+      truth: n1,n3 is up and not n1 reaches n3 and alice unknown and bob unknown
 
 claims:
   - id: failover-loses

@@ -335,9 +335,38 @@ goals:
       - knobs: { term: two }
         do: x@0 w@0 b@0
         because: This lease outlasts this delay, but n2 has to wait, and the next delay may be longer.
-    whatIf:
-      ask: What if the lock service is down?
-      change: crash(locks)@0
+results:
+  - { say: Count in the database, is: ["{store.visitors}", "0"], outlivesCrash: true }
+  - { say: Visitors confirmed, served: "alice,bob.add" }
+  - { say: Bob waits, wait: bob, on: [two-doors, a-clock-that-is-ahead, how-long-a-lease] }
+  - { say: Refused by the database, count: store notes "fenced off", on: [numbers-for-locks, reading-counts-too] }
+
+whatIf:
+  two-doors:
+    - ask: What if n1 dies before it writes?
+      change: crash(n1)@400
+      why: Nobody tells the lock service, so n2 has to wait until the lease expires. Alice's visitor is not counted, but she gets no confirmation either, so she knows to check.
+      truth: ever (locks notes "lease ran out") and bob ok and alice unknown and store has visitors=1
+  a-door-falls-asleep:
+    - ask: What if the freeze outlasts three visitors at n2?
+      change: without(z@50) pause(n1 3500)@350 b@1900 b@2700
+      why: n2 brings the count up to 3. Then n1 wakes, adds one to the 0 that it read, and writes 1. A single late write erases everything that happened during the pause.
+      truth: ever (store has visitors=3) and store has visitors=1 and measure ok = 4
+  numbers-for-locks:
+    - ask: What if nobody comes to n2?
+      change: without(b@0)
+      why: n1's lease has expired, yet its write is accepted, because the database compares tokens and never looks at the time. Nobody has read the count since, so that does no harm.
+      truth: locks notes "lease ran out" before 1200 and store has visitors=1 and store shows fence=1 and not ever (store notes "fenced off")
+    - ask: What if the lock service crashes midway?
+      change: crash(locks)@1300
+      why: The database checks tokens by itself, so it still refuses n1 and accepts n2. But n1 cannot get a new lease for its retry, so all counting stops there.
+      truth: ever (locks is down and store notes "fenced off") and bob ok and alice unknown and store has visitors=1
+  reading-counts-too:
+    - ask: What if the lock service forgets its last token?
+      change: without(b@0) crash(locks)@1050 restart(locks disk-lost)@1060 b@1100
+      why: It loses its disk before Bob comes, so n2 gets token 1 as well. The database cannot tell the holders apart, and accepts both writes. Tokens must keep rising, even after a crash.
+      truth: ever (n1,n2 shows token=1) and alice ok and bob ok and store has visitors=1
+
 claims:
   - id: pause
     say: A pause that is longer than the lease makes two owners, and one visitor is missing.

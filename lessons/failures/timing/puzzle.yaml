@@ -124,6 +124,11 @@ knobs:
       "off": {}
       "on": { set: { store.fence: all } }
 
+results:
+  - { say: Count in the database, is: ["{db.visitors}", "0"], outlivesCrash: true }
+  - { say: Visitors confirmed, served: "alice,bob" }
+  - { say: Bob waits, wait: bob }
+
 puzzle:
   say: Keep the count right
   days:

@@ -52,7 +52,7 @@ panels:
   work:
     kind: gauges
     title: what the workers have done
-    aside: 16 workers
+    aside: "{option trains.workers} workers"
     gauges:
       - label: answers
         max: 200
@@ -292,9 +292,6 @@ goals:
         because: The server rejects people whom it could have served in time.
       - knobs: { who: crowds, speed: slow, limit: thirty }
         because: A queue of 30 takes 2.5 s, and the work itself comes on top.
-    whatIf:
-      ask: What if the queue holds 50 requests?
-      change: trains.queueLimit=50
   - id: old-platform
     needs: [memory]
     say: Alice runs to the wrong platform
@@ -315,6 +312,47 @@ goals:
           do: w@500 b@1500 w@2700,
           untilMs: 7000,
         }
+results:
+  - { say: Alice gets, answer: alice, is: "platform {value}", on: [which-platform] }
+  - { say: People served, served: crowd, on: [how-bad-was-it, the-slow-end, a-slow-day, how-long-should-it-wait] }
+  - { say: People served, served: crowds, on: [a-server-that-says-no] }
+  - { say: Average answer time, is: ["{latency mean|ms}", no answers], on: [how-bad-was-it, the-slow-end] }
+  - { say: p99 of the answers, is: ["{latency p99|ms}", no answers], on: [the-slow-end] }
+  - { say: Requests at the server, is: "{calls of trains}", on: [which-platform, a-slow-day, how-long-should-it-wait] }
+  - { say: Turned away, is: "{fail}", on: [a-server-that-says-no] }
+  - { say: Longest wait, wait: crowds, on: [a-server-that-says-no] }
+
+whatIf:
+  which-platform:
+    - ask: What if the app asks again every second?
+      change: app.timeoutMs=1000 app.retries=2
+      why: Asking again helps when a message was lost. Here the requests only pile up at the same frozen server, which answers all three after Alice has left.
+      truth: alice unknown and measure messages of trains = 4 and measure lost = 0
+  how-bad-was-it:
+    - ask: What if the server crashes for good instead?
+      change: without(z@4000) crash(trains)@4000
+      why: Only answers count towards the average, and a dead server gives no slow ones. So the figure improves, although most people now get nothing.
+      truth: measure ok of crowd <= 30 and measure latency of crowd mean <= 260
+  a-slow-day:
+    - ask: What if the server has twice the workers?
+      change: trains.workers=32
+      why: The server now keeps up with the doubled load, so first answers arrive while the app still waits. But every request is still sent twice, so half of the work is wasted.
+      truth: measure ok of crowd = 100 and measure calls of trains = 200
+  how-long-should-it-wait:
+    - ask: What if the server gets 0.3 s slower?
+      change: trains.processingMs=1400 trains.processingMaxMs=1800
+      why: The server could still answer 10 requests a second, and only 8 people ask. But most answers now outlast the fixed timeout, and the retries overload it. This timeout had no margin.
+      truth: measure calls of trains >= 180 and measure ok of crowd <= 60
+  a-server-that-says-no:
+    - ask: What if twice as many come in the same time?
+      change: more.ratePerS=48 more.count=400
+      why: The queue cannot grow, so whoever gets in is still served in time, at 12 a second. The extra people are turned away at once, which takes no worker.
+      truth: measure ok of crowds >= 110 and measure ok of crowds <= 135 and measure fail >= 260 and measure unknown <= 2
+    - ask: What if the server loses half its workers?
+      change: trains.workers=8
+      why: The same queue of 12 now takes two seconds, and the work comes on top, so people leave before their answer. A queue limit has to match the server's speed.
+      truth: measure unknown >= 25 and measure ok of crowds <= 40
+
 claims:
   - id: old-at-once
     say: Alice is told an old platform, also when the change, the freeze and her question come at once.

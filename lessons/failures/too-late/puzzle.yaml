@@ -54,6 +54,11 @@ knobs:
       two: { label: 2 s, set: { app.timeoutMs: 2000 } }
       four: { label: 4 s, set: { app.timeoutMs: 4000 } }
 
+results:
+  - { say: People served, is: "{ok} of {operations}" }
+  - { say: Turned away, is: "{fail}" }
+  - { say: Left without an answer, is: "{unknown}" }
+
 puzzle:
   say: Survive a burst and a rush
   days:

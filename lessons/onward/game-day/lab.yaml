@@ -244,9 +244,43 @@ goals:
       - knobs: { copies: three }
         do: p@0 w@100 r@1500
         because: Now every request needs db2, so the partition stops all three dbs.
-    whatIf:
-      ask: What if db1 crashes too?
+
+results:
+  - say: Ann sees
+    answer: ann.read
+    is: [{ text: an error, when: ann.read fail and not ann.read ok }]
+    on: [you-break-it-first, plan-for-failure, why-two-of-three-works]
+  - { say: The live dbs have, stored: cart, of: db1..db3, on: [what-was-the-damage] }
+  - { say: Failed requests, is: "{unserved of ann} of {operations of ann}" }
+  - say: Longest wait
+    wait: ann
+    is: [{ text: never served, when: ann invoked and not ann ok }]
+    on: [plan-for-failure, why-two-of-three-works]
+
+whatIf:
+  you-break-it-first:
+    - ask: What if Ann reloads the page?
+      change: r@1200
+      why: web asks the dbs in turn, so the reload goes to db3, which has her cart. Only every third request meets the stale db2, which makes her complaint hard to reproduce.
+      truth: ann.read#1 ok =null and ann.read#2 ok =1 and measure calls of db3 = 1 and not db2 has cart=1
+  plan-for-failure:
+    - ask: What if db1 crashes too?
       change: crash(db1)@1000
+      why: db3 has her cart, but cannot know that it is the latest without hearing from a second db. Three dbs can spare one, and the partition has already taken that one.
+      truth: db3 has cart=1 and ever (delivered request from web to db3) and ann.read fail
+  why-two-of-three-works:
+    - ask: What if reads wait for only one db?
+      change: db1,db2,db3.r=1
+      why: "The write is on db1 and db3, and db2 now answers alone. Two dbs for a write and one for a read need not overlap: together they must be more than three."
+      truth: db1,db3 has cart=1 and ann.read ok =null and measure calls of db2 = 1
+    - ask: What if web waits only 100 ms?
+      change: web.timeoutMs=100
+      why: A healthy db answers in 40 ms, so most of the 600 ms were wasted on one that never would. web now turns to db3 sooner, and still leaves healthy dbs enough time.
+      truth: ann.read ok =1 and measure latency of ann max <= 145 and measure latency of ann min <= 42 and measure calls of db3 = 1
+    - ask: What if web waits only 15 ms?
+      change: web.timeoutMs=15
+      why: Even a healthy db needs 40 ms, so web gives up before any answer can arrive. The dbs do save the cart, but Ann never hears of it. The timeout itself causes this outage.
+      truth: measure ok of ann = 0 and db1,db3 has cart=1
 
 claims:
   - id: good-day

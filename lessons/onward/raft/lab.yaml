@@ -302,9 +302,6 @@ goals:
           untilMs: 5000,
           because: "The entry was committed before the partition, so the new leader has it, too.",
         }
-    whatIf:
-      ask: What if n2 crashes as well?
-      change: crash(n2)@3100
   - id: saved
     say: Save Alice's entry
     why: n2 got an entry from n1's current term. That committed Alice's entry too, and put n2's log ahead of n3's.
@@ -334,6 +331,77 @@ goals:
       - do: cut(n1)@1300 write(alice a A)@1310 cut(n3)@1843 drop(replicate to n2)@1843 write(bob b B)@1860 heal(n1|n2)@2100 cut(n1)@2805 drop(replicate to n2)@2805 a@3001 c@3001 k@3001
         untilMs: 4500
         because: Without entry 3, n2 votes for n3. Let n1 live until Alice has her OK.
+
+results:
+  - say: Alice gets
+    answer: alice
+    on: [consensus, written-in-pencil, two-of-three-have-it, the-trap-part-one, get-out-of-the-trap]
+  - { say: She waits, wait: alice, on: [consensus] }
+  - say: Who thinks that it leads
+    who: "* is leader"
+    of: servers
+    on:
+      - electing-a-leader
+      - written-in-pencil
+      - the-highest-term
+      - majorities-overlap
+      - who-gets-a-vote
+      - the-trap-part-one
+      - two-of-three-have-it
+      - the-commit-rule
+      - without-that-rule
+      - get-out-of-the-trap
+  - say: Alice's entry committed on
+    howMany: "* has a=A"
+    outlivesCrash: true
+    of: servers
+    on:
+      - consensus
+      - written-in-pencil
+      - the-highest-term
+      - majorities-overlap
+      - who-gets-a-vote
+      - the-trap-part-one
+      - two-of-three-have-it
+      - the-commit-rule
+      - without-that-rule
+      - get-out-of-the-trap
+  - say: Time without a leader
+    duration: not (n1 is leader or n2 is leader or n3 is leader)
+    on: [electing-a-leader]
+  - { say: Term after 7 s, is: "{term}", atMs: 7000, outlivesCrash: true, on: [electing-a-leader, how-long-to-wait] }
+  - { say: Bob waits, wait: bob, on: [how-long-to-wait] }
+
+whatIf:
+  consensus:
+    - ask: What if messages to and from n3 take 250 ms?
+      change: link(n1|n3 latencyMs=250)@3000
+      why: The leader needs a majority, not everybody. Its own copy and n2's are enough, so Alice never waits for the slowest node. n3 catches up later.
+      truth: ever (alice ok and n3 shows lastCommand=0) and measure latency of alice max <= 45 and n3 has a=A and measure term = 1
+    - ask: What if n1 dies just before it can say OK?
+      change: crash(n1)@3030
+      why: "Both followers have already stored her entry. One of them becomes the leader and commits it. Alice is on the list although she never hears so: no answer does not mean no."
+      truth: alice unknown and n2,n3 has a=A and not ever (n1 has a=A)
+  electing-a-leader:
+    - ask: What if n1 comes back after the election?
+      change: restart(n1)@4500
+      why: A node always restarts as a follower. n3's next message tells n1 of term 2 and refills its timer, so n1 has no reason to call an election. It just catches up.
+      truth: n1 is follower and n3 is leader and n1 shows currentTerm=2 and n1 shows commitIndex=3
+  how-long-to-wait:
+    - ask: What if n1 lives, but heartbeats are 1 s apart?
+      change: without(F@3300) n1,n2,n3.heartbeatMs=1000
+      why: The timers now run out between two heartbeats, so followers keep deposing healthy leaders. The timeout should cover several heartbeats, so that even a lost one starts no election.
+      truth: measure term >= 3 before 3300 and measure term >= 7
+  written-in-pencil:
+    - ask: What if the partition heals before any election?
+      change: without(h@5000) h@3400
+      why: "n1 still leads, so it sends the entry again, and a majority stores it. A pencilled entry is not doomed: only a newer leader can overwrite it."
+      truth: alice ok and servers has a=A and measure term = 1 and not alice ok before 3400
+  the-highest-term:
+    - ask: What if Alice had never signed up?
+      change: without(w@2000)
+      why: n3 has then missed nothing, so n2 grants its first request for a vote. It was the missing entry that kept n3 from leading, and not its time away.
+      truth: n3 is leader and n2 shows votedFor=n3 and not ever (n3 notes "is denied a vote")
 
 claims:
   - id: head-start

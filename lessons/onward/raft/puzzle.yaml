@@ -40,6 +40,11 @@ keys:
   o: { do: cut(n3), label: cut off n3, tells: n3 is cut off }
   h: { do: heal, label: heal, tells: The partition heals }
 
+results:
+  - { say: Live logs with her entry, howMany: measure fact lastCommand of * >= 1, of: servers }
+  - { say: Alice gets, answer: alice }
+  - { say: Who thinks that it leads, who: "* is leader", of: servers }
+
 puzzle:
   say: Erase a committed entry
   steps:

@@ -381,9 +381,67 @@ goals:
           do: c@100 w@600 r@2000,
           because: "Bob looked before the seat was booked, or after it was cancelled.",
         }
-    whatIf:
-      ask: What if the agency crashes midway?
-      change: crash(agency)@900
+
+results:
+  - say: Bob finds the seat
+    answer: bob
+    is:
+      - { text: once free and once taken, when: bob.read ok =Alice and bob.read ok =null }
+      - { text: taken, when: bob.read ok =Alice }
+      - { text: free, when: bob.read ok =null }
+    on: [a-trip-that-never-was, locks-or-no-locks]
+  - say: Seat in the end
+    is: [{ text: locked, when: airline shows lock=locked }, { text: Alice's, when: airline has trip=Alice }, free]
+    outlivesCrash: true
+  - say: Room in the end
+    is: [{ text: locked, when: hotel shows lock=locked }, { text: Alice's, when: hotel has trip=Alice }, free]
+    outlivesCrash: true
+    on: [both-or-neither, how-long-will-it-wait, kill-it-yourself, the-airline-crashes]
+  - say: Answer to Alice
+    answer: alice
+    on:
+      - both-or-neither
+      - one-step-at-a-time
+      - a-trip-that-never-was
+      - finish-what-you-began
+      - how-long-to-wait
+      - the-airline-crashes
+  - say: Time that she holds the seat
+    duration: airline has trip=Alice
+    outlivesCrash: true
+    on: [one-step-at-a-time]
+  - { say: Bob waits, wait: bob, on: [how-long-will-it-wait, locks-or-no-locks, kill-it-yourself, how-long-to-wait] }
+
+whatIf:
+  both-or-neither:
+    - ask: What if the hotel's yes is lost?
+      change: drop(hotel>agency#1)@750
+      why: The agency may commit only when it has heard every yes. After 0.5 s it aborts, although both were willing. That is safe, because nobody has been told to commit.
+      truth: ever (airline,hotel shows lock=locked) and agency shows decided=abort and alice fail and not alice fail before 1100
+  how-long-will-it-wait:
+    - ask: What if the agency and the link come back?
+      change: heal@3000 restart(agency)@3000
+      why: The agency wrote its decision to disk before it told anybody, so it can repeat it. The airline commits and unlocks. Bob's wait lasts as long as the repair.
+      truth: agency shows decided=commit and airline,hotel has trip=Alice and bob ok and not bob ok before 3000
+  one-step-at-a-time:
+    - ask: What if the cancellation is lost?
+      change: drop(agency>airline#2)@950
+      why: To the airline the booking is final, so it never frees the seat by itself. The agency has to repeat the cancellation until it is confirmed, which takes another second here.
+      truth: measure lost = 1 and alice fail and not alice fail before 2000 and not airline has trip=Alice
+    - ask: What if the hotel never answers?
+      change: crash(hotel)@600
+      why: "Silence is not a no: for all the agency knows, the room is booked. So it keeps asking, and the seat stays taken. To give up, it would have to cancel both."
+      truth: agency shows saga="step 2" and airline has trip=Alice and measure messages of agency >= 4
+  finish-what-you-began:
+    - ask: What if the agency has lost its log?
+      change: without(restart(agency)@500.001) restart(agency disk-lost)@500.001
+      why: Only the log said that a trip was half done. To the airline, the seat is an ordinary booking, so nobody ever cancels it.
+      truth: agency shows saga=idle and airline has trip=Alice and alice unknown
+  the-airline-crashes:
+    - ask: What if the airline loses its disk too?
+      change: without(X@1510) restart(airline disk-lost)@1510
+      why: The airline has forgotten its promise, so it has nothing to commit. The hotel has committed already, which leaves Alice with an OK and half a trip.
+      truth: alice ok and hotel has trip=Alice and airline is up and not airline has trip=Alice
 
 claims:
   - id: both

@@ -108,6 +108,15 @@ keys:
   a: { do: pause(airline 2000), label: freeze airline, tells: The airline freezes for 2 s }
   h: { do: pause(hotel 2000), label: freeze hotel, tells: The hotel freezes for 2 s }
 
+results:
+  - { say: Trip confirmed to, who: "*.write ok", of: "alice,bob" }
+  - say: Seat in the end
+    is: [{ text: Alice's, when: airline has trip=Alice }, { text: Bob's, when: airline has trip=Bob }, free]
+    outlivesCrash: true
+  - say: Room in the end
+    is: [{ text: Alice's, when: hotel has trip=Alice }, { text: Bob's, when: hotel has trip=Bob }, free]
+    outlivesCrash: true
+
 puzzle:
   say: Leave the last trip unsold
   steps:
