@@ -85,11 +85,13 @@ const layOutFooter = ({
       : theme.screenReader
         ? [controls]
         : shortenAndWrapKeyHints(controls, size.columns, MAX_CONTROL_ROWS)
-  // A row is reserved even without a notice, so that the layout does not jump when one appears.
-  const noticeRows = Math.max(1, noticeLines.length)
-  const rowsLeft = layout.rows - verdictLines.length - controlRows.length - (noticeRows - 1)
+  const rowsWithNotice = layout.rows + 1 - verdictLines.length - controlRows.length
+  // Unless the panes need it, a row is reserved even without a notice, so that nothing jumps when one appears.
+  const noticeRows = Math.max(Number(rowsWithNotice > (keptRows ?? 0)), noticeLines.length)
+  const rowsLeft = rowsWithNotice - noticeRows
+  const missingRows = keptRows === undefined ? noticeRows - 1 : Math.min(noticeLines.length, keptRows - rowsLeft)
   const rowsAbove = keptRows === undefined || theme.screenReader ? layout.paneTopRow - TITLE_ROWS : layout.paneTopRow
-  const rowsMovedUp = Math.max(0, Math.min(rowsAbove, noticeRows - 1, (keptRows ?? layout.rows) - rowsLeft))
+  const rowsMovedUp = Math.max(0, Math.min(rowsAbove, missingRows))
   return {
     noticeLines,
     noticeRows,
