@@ -84,6 +84,9 @@ knobs:
       late: { set: { bank.expandH: 68, bank.presentH: 116, bank.retireH: 188 } }
       early: { set: { cdn.retireH: 92 } }
 
+results:
+  - { say: Purchases paid, served: customers }
+
 puzzle:
   say: Pick the shop's dates
   days:

@@ -267,9 +267,32 @@ goals:
       - knobs: { who: phones, retries: twenty, backoff: "on", jitter: "on", cap: fifth }
         do: k@0
         because: With such short waits, the phones keep hitting the dead API.
-    whatIf:
-      ask: What if the phones retry only three times?
+
+results:
+  - { say: Served in 9 s, served: phones }
+  - { say: Requests in 9 s, count: sent request from phones, atMs: 9100 }
+  - { say: Longest wait, wait: phones }
+
+whatIf:
+  gone-in-a-second:
+    - ask: What if twice as many phones get the alert?
+      change: alert.count=64 alert.ratePerS=20000
+      why: Each wave still serves only four, so the waves are both larger and more numerous. Twice the phones send over three times the requests, and 20 of them run out of retries.
+      truth: measure ok = 44 and measure unserved = 20 and measure attempts max = 11 and measure messages of phones >= 433
+  jitter:
+    - ask: What if the alerts are spread over a second?
+      change: alert.ratePerS=32
+      why: The API can serve 40 requests a second, as long as they do not all come at once. No herd forms, so nothing is dropped and nobody has to retry.
+      truth: measure ok = 32 and measure attempts max = 1
+  the-worst-moment:
+    - ask: What if the phones retry only three times?
       change: phones.retries=3
+      why: Four timeouts and three waits add up to 1.5 s at most. Every phone has given up long before the API returns, and no wait ever reaches the cap.
+      truth: measure unserved = 32 before 1610 and measure messages of phones = 128
+    - ask: What if you keep the cap, but drop the jitter?
+      change: jitter=off
+      why: The phones stay in step all through the outage, and return as a herd. The API serves four from each wave, and then stands idle for about a second.
+      truth: measure ok = 4 before 3800 and not measure ok >= 5 before 4700 and measure unserved >= 1
 
 claims:
   - id: patient

@@ -39,6 +39,11 @@ knobs:
       "off": {}
       "on": { set: { client.backoff: exponential, client.jitter: full } }
 
+results:
+  - { say: Readers served, served: phones }
+  - { say: Requests sent, count: sent request from phones }
+  - { say: Longest wait, wait: phones }
+
 puzzle:
   say: Be quick, patient and polite
   days:

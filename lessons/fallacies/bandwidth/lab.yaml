@@ -329,9 +329,6 @@ goals:
         knobs: { speed: low, pack: "on" }
         do: n@1000
         untilMs: 3000
-    whatIf:
-      ask: What if the backup is five times as large?
-      change: backup.totalBytes=80000000
   - id: in-a-second
     say: Fill the screen in 1 s
     why: Compression removes repetition, and JPEG photos have hardly any left. So only sending fewer of them helps.
@@ -403,6 +400,43 @@ goals:
         do: n@500
         untilMs: 2500
         because: After every 64 kB, the link idles while the backup waits for a reply.
+
+results:
+  - say: n1 is replaced
+    is: [{ text: "yes", when: ever (n2 is leader or n3 is leader) }, "no"]
+    outlivesCrash: true
+    on: [two-in-the-morning, small-messages-wait-too, choose-a-window, a-rate-limit, a-calm-night]
+  - say: Backup takes
+    wait: backup
+    on: [two-in-the-morning, small-messages-wait-too, choose-a-window, a-rate-limit, a-calm-night]
+  - { say: Slowest order, wait: customers, on: [a-rate-limit, a-calm-night] }
+
+whatIf:
+  two-in-the-morning:
+    - ask: What if n1 sends five times as many heartbeats?
+      change: n1.heartbeatMs=10
+      why: The heartbeats are not lost, but stuck behind the backup. The extra ones join the same queue, so the others still hear nothing for too long.
+      truth: measure lost = 0 and (n2 is leader or n3 is leader) before 720
+  small-messages-wait-too:
+    - ask: What if the link is four times as fast?
+      change: link(here>there bandwidth=50000000)@400
+      why: The backup still fills the link, but 4 MB now drain in 80 ms. The heartbeats behind them arrive before anybody calls an election.
+      truth: ever (measure fact "on the way" of backup >= 3500) and measure term = 1 and measure latency of backup <= 340
+  choose-a-window:
+    - ask: What if the backup goes to another continent?
+      change: backup|vault.latencyMs=100
+      why: A reply now takes 0.2 s, and the backup can send only one window in that time. That is 5 MB a second, on a link that could carry 12.5.
+      truth: not ever (measure fact "on the way" of backup >= 1100) and measure latency of backup >= 3100 and measure latency of backup <= 3700
+  a-rate-limit:
+    - ask: What if the limit is 110 % of the bandwidth?
+      change: backup.rateBytesPerS=13750000
+      why: The extra 10 % piles up, so orders wait longer and longer. n1 stays the leader because the queue grows gradually. Its heartbeats are late, but there is no long gap between them.
+      truth: ever (measure fact "on the way" of backup >= 1300) and measure latency of customers max >= 90 and measure term = 1
+  a-calm-night:
+    - ask: What if the backup is five times as large?
+      change: backup.totalBytes=80000000
+      why: It takes five times as long, and the orders do not notice. The backup still uses only 40 % of the link, so no queue builds up, however long it runs.
+      truth: measure latency of backup >= 3900 and not ever (measure fact "on the way" of backup >= 200) and measure latency of customers max <= 20
 
 claims:
   - id: voted-out

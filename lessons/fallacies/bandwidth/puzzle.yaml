@@ -76,6 +76,10 @@ knobs:
       fitting: { label: 0.5 MB, set: { sender.windowBytes: 512000 } }
       small: { label: 0.2 MB, set: { sender.windowBytes: 200000 } }
 
+results:
+  - { say: Slowest call, wait: alice }
+  - { say: Upload takes, wait: upload }
+
 puzzle:
   say: Share a link that changes
   days:

@@ -358,9 +358,6 @@ predictions:
       - say: All three
         why: A valid key is useless if your packets never arrive.
         truth: measure ok of program = 3
-    whatIf:
-      ask: What if the firewalls are never set up?
-      change: without(cut(web|payroll,refunds)@when(calm))
 
 goals:
   - id: own-room
@@ -446,6 +443,50 @@ goals:
     wrong:
       - { do: p@0 h@100 s@200, because: "Without certificates they answer everybody." }
       - { knobs: { certificates: web }, do: p@0 s@200, because: "The firewall drops the messages." }
+
+results:
+  - { say: Calls that work, is: [{ text: none made, when: not you invoked }, "{ok of you} of {operations of you}"], on: [nobody-gets-in, without-the-firewall] }
+  - say: Data stolen
+    is:
+      - { text: "orders, salaries", when: program.read ok key orders and program.read ok key payroll }
+      - { text: orders, when: program.read ok key orders }
+      - { text: salaries, when: program.read ok key payroll }
+      - none
+    on: [one-way-in, who-is-asking, network-segmentation]
+  - { say: Calls that work, served: program, on: [only-what-web-needs] }
+  - say: Refund paid
+    is: [{ text: "yes", when: measure applied of refunds >= 1 }, "no"]
+    outlivesCrash: true
+    on: [nobody-gets-in, without-the-firewall, one-way-in, who-is-asking, only-what-web-needs, network-segmentation]
+  - { say: Alice's orders, is: [{ text: stolen, when: program.get ok key alice }, not stolen], on: [for-whom] }
+  - { say: Bob's orders, is: [{ text: stolen, when: program.get ok key bob }, not stolen], on: [only-what-web-needs, for-whom] }
+  - { say: Carol's orders, is: [{ text: stolen, when: program.get ok key carol }, not stolen], on: [for-whom] }
+
+whatIf:
+  one-way-in:
+    - ask: What if the shop has no firewall at all?
+      change: without(cut(laptop|web,orders,payroll,refunds)@0)
+      why: It makes no difference to this attack. Your calls begin and end inside the shop, so the firewall never saw them. A stricter one would not have seen them either.
+      truth: measure ok of program = 3 and measure messages of laptop = 0 and measure calls of laptop = 0
+  only-what-web-needs:
+    - ask: What if the intruder asks for Bob's orders?
+      change: get(program bob)@500
+      why: The policy lets web read orders, and does not say whose. To the orders service, this theft looks like any of web's 90,000 normal reads.
+      truth: program.get ok key bob and measure fact refused of orders = 0
+  for-whom:
+    - ask: What if tokens are required, but hers is old?
+      change: token=yes without(get(program alice)@1500) get(program alice)@360000
+      why: The intruder tries Alice's token after 6 minutes, and it expired after 5. A short lifetime does not keep a token from being stolen, but limits how long it is useful.
+      truth: program shows holds="a token of alice" and program.get fail key alice
+    - ask: What if you require tokens, then shut login down?
+      change: token=yes crash(login)@450
+      why: That stops new tokens, but the intruder already has Alice's. The orders service checks its signature without asking login, so it works until it expires.
+      truth: login is down and program.get ok key alice and program.get fail key bob and measure lost = 0
+  network-segmentation:
+    - ask: What if the firewall lets web look up refunds?
+      change: heal(web|refunds)@100
+      why: This firewall decides only who may connect. A lookup and a $500 refund use the same kind of connection, so both get through. Only a policy can tell them apart.
+      truth: program.write ok and not program.read ok key payroll
 
 claims:
   - id: outside

@@ -76,6 +76,9 @@ keys:
   d: { do: clock(login stepMs=-3600000), label: login -1h, tells: You set login's clock back }
   f: { do: clock(login stepMs=3600000), label: login +1h, tells: You set login's clock ahead }
 
+results:
+  - { say: Alice's orders, is: [{ text: stolen, when: web.get ok }, not stolen] }
+
 puzzle:
   say: Make a token last longer
   steps:

@@ -481,9 +481,6 @@ goals:
       - because: The server stores the right name, but sends Bob UTF-8.
         knobs: { scene: letters, app: negotiates, encoding: new }
         do: n@500
-    whatIf:
-      ask: What if the firewall drops out?
-      change: crash(firewall)@0
   - id: black-hole
     say: Break a path that works
     why: The tunnel drops the large packets, and your firewall drops its warnings. Such a black hole never shows in the office.
@@ -505,6 +502,46 @@ goals:
         do: r@500
         untilMs: 4000
         because: The server hears "too big", and sends smaller packets.
+
+results:
+  - { say: Reports loaded, served: "alice,bob.read", on: [it-works-in-the-office, at-home, make-it-fit, make-a-black-hole, mend-the-black-hole, a-coffee-break] }
+  - { say: Packets lost, count: lost reply to alice, on: [at-home, make-it-fit, make-a-black-hole, mend-the-black-hole] }
+  - { say: Longest wait, wait: "alice,bob", on: [it-works-in-the-office, at-home, make-it-fit, make-a-black-hole, mend-the-black-hole, a-coffee-break] }
+  - { say: Bob reads, answer: bob.get, on: [m-ller, a-name-for-bob] }
+  - { say: Alice's request, answer: alice.put, on: [m-ller, a-name-for-bob] }
+  - { say: Orders confirmed, served: alice.write, on: [version-skew, half-new-half-old, taken-but-not-understood] }
+  - { say: Gifts wrapped, is: "{fact gifts of s1,s2 sum}", outlivesCrash: true, on: [version-skew, half-new-half-old, taken-but-not-understood] }
+
+whatIf:
+  at-home:
+    - ask: What if the report has only 1,000 bytes?
+      change: s1.largeBytes=800
+      why: Like the ping, it fits into one packet that the tunnel can carry. That is how you recognise an MTU black hole. Small pages load, while large ones hang.
+      truth: alice.read ok and measure fact dropped of tunnel = 0
+    - ask: What if Alice simply tries again?
+      change: read(alice report)@3600
+      why: A retry helps when a packet is lost by chance. These are lost because of their size, and the server never hears the warning, so it sends the same size again.
+      truth: alice.read#2 unknown and s1 shows payload=1460 and measure fact dropped of firewall >= 12
+  make-it-fit:
+    - ask: What if her next VPN takes only 1,380 bytes?
+      change: tunnel.linkMtu=1380 link(alice|tunnel mtu=1380)@0
+      why: The black hole is back. A fixed size suits only the paths that you know about, and the firewall still drops the warnings from any narrower one.
+      truth: alice.read unknown and s1 shows payload=1360 and measure fact dropped of firewall >= 6
+  m-ller:
+    - ask: What if you test it with the name Miller?
+      change: without(put(alice name "Müller")@500) put(alice name "Miller")@500
+      why: The test passes, because UTF-8 and Latin-1 use the same bytes for the letters A to Z. The mismatch stays hidden until somebody's name has another letter.
+      truth: s1 has name="Miller" and bob.get ok ="Miller"
+  a-name-for-bob:
+    - ask: What if the name is Dvořák?
+      change: without(put(alice name "Müller")@0) put(alice name "Dvořák")@0
+      why: The server accepts only Latin-1, which has no ř, so the app cannot resend the name. Negotiation finds an encoding that both ends know, but that may not be able to hold the text.
+      truth: alice.put fail and measure fact refused of s1 = 1 and measure applied = 0
+  a-coffee-break:
+    - ask: What if the app pings during her break?
+      change: append(alice ping)@40000
+      why: The ping uses the same connection, and every packet restarts the firewall's timer, so it never reaches 60 s. A packet sent for this purpose is called a keep-alive.
+      truth: alice.read#3 ok and measure fact opened of alice = 1
 
 claims:
   - id: hangs

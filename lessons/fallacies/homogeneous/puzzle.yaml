@@ -52,6 +52,11 @@ knobs:
       old: {}
       new: { set: { web.charset: utf-8, web.reads: [utf-8] } }
 
+results:
+  - { say: Her first read, answer: alice.get#1 }
+  - { say: Her second read, answer: alice.get#2 }
+  - { say: The server has, is: ["{server.name}", no name] }
+
 puzzle:
   say: Prove the vendor wrong
   steps:

@@ -313,9 +313,6 @@ goals:
         do: 'write(bob page "$3")@0 w@100 v@400'
         untilMs: 900
         because: The cache was empty, so the CDN fetched the new price. That is a miss.
-    whatIf:
-      ask: What if the CDN keeps a copy for 100 ms?
-      change: cdn.ttlMs=100
   - id: fast-page
     needs: [batch]
     say: The page opens in 0.2 s
@@ -474,6 +471,47 @@ goals:
     solution: { knobs: { place: ocean }, do: r@0, untilMs: 151000 }
     wrong:
       - { knobs: { place: city }, do: r@0, untilMs: 11000, because: "1,000 round trips of 10 ms take only 10 s." }
+
+results:
+  - say: Alice waits
+    wait: alice.read
+    on: [move-the-shop, a-thousand-prices, buy-a-faster-line, two-and-a-half-minutes, how-big-a-batch, one-leads-to-the-next, request-coalescing]
+  - { say: Carol waits, wait: carol.read, on: [next-door] }
+  - { say: Dave sees, answer: dave.read, on: [an-old-price] }
+  - { say: Dave waits, wait: dave.read, on: [an-old-price, request-coalescing] }
+  - say: Calls to shop
+    count: delivered request to shop
+    on: [move-the-shop, a-thousand-prices, buy-a-faster-line, two-and-a-half-minutes, how-big-a-batch, one-leads-to-the-next, request-coalescing, next-door]
+
+whatIf:
+  a-thousand-prices:
+    - ask: What if you test it with only five products?
+      change: alice.items=5
+      why: Five calls take under a second, so the test passes. The loop adds a call for every product, which is why an N+1 problem often shows only with real data.
+      truth: measure calls of shop = 5 and measure latency of alice <= 800
+  buy-a-faster-line:
+    - ask: What if the shop moves to Alice's continent?
+      change: alice|shop.latencyMs=15
+      why: A round trip now takes 30 ms instead of 150. Moving closer helps where bandwidth did not, but the page still waits for 1,000 trips in a row.
+      truth: measure calls of shop = 1000 and measure latency of alice >= 30000 and measure latency of alice <= 30100
+  how-big-a-batch:
+    - ask: What if the shop handles one call at a time?
+      change: shop.cores=1
+      why: The ten calls cross the ocean together, and then queue up for 100 ms of work each. The page is as slow as it was with one big call.
+      truth: ever (measure fact queue of shop >= 9) and measure latency of alice >= 1150 and measure latency of alice <= 1160
+    - ask: What if the browser allows six calls at once?
+      change: alice.callsInFlight=6
+      why: Four of the ten calls cannot start until the first answers are back, so the page needs two rounds of 250 ms. Browsers have such a limit with HTTP/1.1.
+      truth: not measure calls of shop >= 7 before 300 and measure calls of shop = 10 and measure latency of alice <= 510
+    - ask: What if one of the ten answers is 1 s late?
+      change: hold(reply from shop)@200 release(all)@1250
+      why: Nine answers arrive on time, but the page needs all ten, so the slowest call decides. The more calls a page makes, the more likely it is to meet a slow one.
+      truth: measure fact items of alice = 900 before 300 and measure latency of alice >= 1200
+  an-old-price:
+    - ask: What if the shop goes down before Dave asks?
+      change: crash(shop)@500
+      why: Dave notices nothing, because the CDN does not ask the shop until the TTL runs out. A cache hides an outage for the same reason that it hides a new price.
+      truth: shop is down and measure fact hits of cdn = 1 and measure lost = 0 and dave.read ok ="$3"
 
 claims:
   - id: distance

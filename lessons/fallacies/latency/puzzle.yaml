@@ -72,6 +72,10 @@ knobs:
       "off": { label: "1" }
       "on": { label: "5", set: { visitor.itemsPerCall: 0 } }
 
+results:
+  - { say: Longest wait, wait: "alice,dave" }
+  - { say: Stale prices, is: "{stale-reads}" }
+
 puzzle:
   say: Fast and never stale
   days:

@@ -265,9 +265,6 @@ predictions:
       - say: Almost none
         why: Every answer comes too late, which causes more retries.
         truth: measure ok of shoppers <= 12
-    whatIf:
-      ask: What if the gateway does not retry?
-      change: gateway.retries=0
   - id: one-click
     exact: true
     ask: The bank freezes for 8 s. Alice clicks once. Her browser, the gateway and the order service each make up to three attempts. How many calls reach the bank?
@@ -507,6 +504,47 @@ goals:
       - knobs: { numbers: "on", patience: long, retrier: orders }
         do: pause(bank 800)@0 w@0
         because: Orders uses up its attempts in 0.6 s, before the bank wakes.
+
+results:
+  - say: Alice pays
+    is: ["${bank.charged}", $0]
+    outlivesCrash: true
+    on: [one-click-three-machines, the-bank-freezes, charge-her-once, who-should-ask-again]
+  - say: She gets
+    answer: alice.add
+    on: [one-click-three-machines, the-bank-freezes, charge-her-once, who-should-ask-again]
+  - { say: Customers served, served: shoppers, on: [the-crowd, let-it-recover] }
+  - { say: Her reload shows, answer: alice.read#2, is: "${value}", on: [graceful-degradation] }
+  - { say: She waits, wait: alice.read#2, on: [graceful-degradation] }
+  - { say: Calls to bank, count: sent request to bank }
+
+whatIf:
+  one-click-three-machines:
+    - ask: What if nothing is lost, but the bank is slow?
+      change: without(drop(reply from bank)@when(sent reply from bank)) bank.processingMs=300
+      why: The bank takes 0.3 s, and orders waits only 0.2 s. It cannot tell a late answer from a lost one, so it retries. A timeout does not cancel the charge.
+      truth: measure lost = 0 and measure calls of bank = 2 and bank has charged=60
+  the-bank-freezes:
+    - ask: What if the bank crashes instead of freezing?
+      change: without(pause(bank 8000)@100) crash(bank)@100 restart(bank)@8100
+      why: Calls to a frozen bank wait in its queue, but calls to a dead one are lost. Alice gets no answer either way, so she cannot tell whether she has paid $810 or nothing.
+      truth: measure lost = 27 and measure applied of bank = 0 and alice unknown
+  charge-her-once:
+    - ask: What if the key is on, but she clicks again?
+      change: numbers=on add(alice charged 30)@8500
+      why: The first click's 27 calls share a key, and are charged once. But the browser picks a new key for her second click. To prevent that, tie the key to the order.
+      truth: measure calls of bank = 28 and bank has charged=60 and not see duplicate-applied
+  who-should-ask-again:
+    - ask: What if the bank freezes for 2 s?
+      change: without(pause(bank 800)@0) pause(bank 2000)@0
+      why: Orders gives up after 0.9 s, but its calls still wait at the bank, which wakes up and charges her once. When the retries run out, a payment may still go through.
+      truth: not bank has charged=30 before 1900 and bank has charged=30 and measure calls of bank = 3 and alice unknown
+  the-crowd:
+    - ask: What if the gateway does not retry?
+      change: gateway.retries=0
+      why: The bank gets 5 calls a second and handles 10, so it clears its queue about 3 s after it wakes up. It was the retries that kept the overload going.
+      truth: measure calls of bank = 50 and measure ok of shoppers >= 15 and not measure ok of shoppers >= 7 before 6500
+
 claims:
   - id: tripled
     say: After a freeze of 3 s, each customer sends three calls, and the queue grows.

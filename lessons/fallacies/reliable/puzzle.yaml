@@ -75,6 +75,11 @@ knobs:
       one: { label: "1", set: { orders.retries: 1 } }
       two: { label: "2", set: { orders.retries: 2 } }
 
+results:
+  - { say: Calls to bank, count: sent request to bank }
+  - { say: Alice gets, answer: alice.add }
+  - { say: She waits, wait: alice }
+
 puzzle:
   say: Retry where it helps
   days:

@@ -491,9 +491,42 @@ goals:
         because: Both copies are inside the window, and the bank ignores nonces.
       - when: measure applied of bank >= 3
         because: The bank checks only the signature, which is valid on every copy.
-    whatIf:
-      ask: What if the bank accepts a stamp for an hour?
-      change: bank.windowMs=3600000
+
+results:
+  - say: The bank pays
+    is: ["${bank.kiosk}", $0]
+    outlivesCrash: true
+    on: [somebody-else-s-wi-fi, now-it-is-encrypted, check-who-answers, why-the-checks-work, signed-but-readable, encrypted-and-signed, stop-the-copies]
+  - say: The bank pays
+    is: [{ text: -$400, when: bank has shop=-400 }, "{bank.shop} dollars", $0]
+    outlivesCrash: true
+    on: [genuine-but-wrong]
+  - { say: Her payment, answer: alice.add }
+  - say: Attacker reads it
+    is: [{ text: "yes", when: ever (you notes "reads" or you notes "changes") }, "no"]
+    outlivesCrash: true
+    on: [somebody-else-s-wi-fi, now-it-is-encrypted, check-who-answers, why-the-checks-work, signed-but-readable]
+
+whatIf:
+  now-it-is-encrypted:
+    - ask: What if the app is tested on an honest network?
+      change: address(pay bank)@0
+      why: The test passes. The real bank answers with its real certificate, so the missing check makes no difference. Only a test with a forged certificate can find this bug.
+      truth: bank has kiosk=20 and alice.add ok and you shows reads="nothing yet"
+  check-who-answers:
+    - ask: What if Alice tries again on mobile data?
+      change: address(pay bank)@2500 add(alice kiosk 20)@2600
+      why: Her phone now reaches the real bank, and both checks pass. The checks keep an attacker from reading or changing a payment, but only another network keeps him from blocking it.
+      truth: alice.add#1 fail and alice.add#2 ok and bank has kiosk=20 and you shows reads="nothing yet"
+  stop-the-copies:
+    - ask: What if the bank keeps nonces for only a minute?
+      change: bank.rememberMs=60000 append(you replay 1)@90000
+      why: The attacker sends a copy after 90 s. Its nonce is forgotten, and its timestamp is still inside the window. The bank has to keep a nonce for as long as the timestamp is valid.
+      truth: not bank has kiosk=40 before 90000 and bank has kiosk=40 before 91000 and measure fact repeated of bank = 1
+    - ask: What if the bank's clock is 3 minutes fast?
+      change: clock(bank stepMs=180000)@0
+      why: Alice's clock is 3 minutes slow, so her new payment looks 6 minutes old, and the window is 5. It has to cover the errors of both clocks together.
+      truth: alice.add fail and measure fact old of bank = 3 and measure applied of bank = 0
 
 claims:
   - id: negative

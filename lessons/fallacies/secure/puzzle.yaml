@@ -111,6 +111,10 @@ keys:
   s: { do: append(you replay 1), label: replay last try }
   x: { do: write(you change 900), label: alter next try }
 
+results:
+  - { say: The bank pays, is: ["${bank.kiosk}", $0], outlivesCrash: true }
+  - { say: Her tries, answer: alice.add }
+
 puzzle:
   say: Make her pay twice
   steps:

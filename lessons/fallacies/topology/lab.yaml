@@ -222,9 +222,6 @@ predictions:
         say: Every third, from now on
         why: A machine that no longer reports is taken off the list. Nobody has to do it by hand.
         truth: measure fail >= 13
-    whatIf:
-      ask: What if the shop retries once?
-      change: shop.retries=1
   - id: another
     ask: A registry lists a dead machine for 15 s. A shop sends an order every 2 s, and tries the next address whenever it cannot connect. One of three machines dies between orders. What happens?
     run: { knobs: { finds: registry, again: "yes" }, do: k@21000, untilMs: 61000 }
@@ -400,6 +397,41 @@ goals:
       - knobs: { finds: reused, again: "yes" }
         do: address(n2 test)@0
         because: The test kitchen says OK, so the shop sees no reason to retry.
+
+results:
+  - { say: Orders gone astray, is: "{applied of test}", outlivesCrash: true, atMs: 360000, on: [the-next-tenant, look-who-answers, machines-come-and-go] }
+  - { say: Orders confirmed, served: shop }
+  - { say: DNS lookups, count: sent request to dns, on: [ask-for-the-name, a-shorter-memory] }
+
+whatIf:
+  two-addresses-in-a-file:
+    - ask: What if n3 takes over n2's address after 20 s?
+      change: address(n2 n3)@21000
+      why: The shop calls the same two addresses as ever, and the second now leads to n3. If you cannot change the callers, you can sometimes move the address.
+      truth: shop shows knows="n1 n2" and measure applied of n3 >= 80 and measure unserved <= 6
+  ask-for-the-name:
+    - ask: What if you correct DNS the moment n2 dies?
+      change: without(set(record=after)@70000) set(record=after)@60000
+      why: Being quick saves no order. The shop's cached answer is valid for four more minutes, and until then it does not ask DNS at all.
+      truth: not measure calls of dns >= 2 before 300000 and measure unserved >= 59
+    - ask: What if you restart the shop after fixing DNS?
+      change: crash(shop)@75000 restart(shop)@75500
+      why: The restart empties the shop's cache, so it asks DNS again and learns of n3. That works only for caches that you control, and not for those of your customers.
+      truth: shop shows knows="n1 n3" before 80000 and measure unserved <= 6
+  a-shorter-memory:
+    - ask: What if DNS goes down after two minutes?
+      change: crash(dns)@120000
+      why: The shop's cached answer expires within 30 s, and it cannot get a new one. Every later order fails, although n3 is healthy. A shorter TTL makes you depend more on DNS.
+      truth: n3 is up and shop ok after crash and not measure unserved >= 1 before 125000 and measure unserved >= 105
+  a-list-that-keeps-itself:
+    - ask: What if no heartbeats reach the registry?
+      change: cut(registry|n1,n2,n3)@90000
+      why: The registry cannot tell a broken link from a dead machine. It drops the healthy n1 and n3 too, and the shop believes the empty list, although it could still reach both.
+      truth: n1,n3 is up and shop reaches n1 and measure unserved >= 20
+    - ask: What if the registry dies before n2 does?
+      change: crash(registry)@30000
+      why: The shop keeps its last list, so at first nothing fails. But nobody is left to take n2 off that list, and once n2 is dead, every third order fails.
+      truth: not measure unserved >= 1 before 60000 and shop shows knows="n1 n2 n3" and measure unserved >= 14 and measure unserved <= 16
 
 claims:
   - id: believed

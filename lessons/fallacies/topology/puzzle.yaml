@@ -71,6 +71,9 @@ knobs:
       long: { label: 60 s }
       short: { label: 5 s, set: { directory.ttlMs: 5000 } }
 
+results:
+  - { say: Orders confirmed, served: "shop,kiosk" }
+
 puzzle:
   say: Move without downtime
   steps:

@@ -526,9 +526,6 @@ goals:
       - knobs: { copies: asked }
         do: write(bob u1)@250
         because: Each user still needs both versions, at full size.
-    whatIf:
-      ask: What if each reply has 10 kB of headers?
-      change: api.headBytes=10000
   - id: big-bill
     say: Run up a bill of $700
     why: Each 20-byte name now arrives in a profile of 351 kB. No test fails, and only the bill shows the waste.
@@ -549,6 +546,45 @@ goals:
     solution: { knobs: { fields: all, format: json } }
     wrong:
       - { knobs: { fields: all, format: binary }, because: The binary format still packs the profile tightly. }
+
+results:
+  - say: Monthly bill
+    is: "{cost|usd}"
+    outlivesCrash: true
+    on: [a-name-under-each-comment, run-up-the-bill, send-less, or-make-it-smaller, the-same-profile-again, next-door]
+  - { say: Longest wait, wait: app, on: [or-make-it-smaller] }
+  - { say: The API sends, is: "{bytes of api|bytes}", outlivesCrash: true, on: [do-not-send-it-twice] }
+  - { say: CPU time, is: "{fact cpu of api|ms}", on: [send-less, the-same-profile-again] }
+  - { say: Stale views, is: "{stale-reads}", outlivesCrash: true, on: [the-same-profile-again] }
+  - say: Views loaded
+    served: clients.read
+    on: [a-name-under-each-comment, run-up-the-bill, send-less, or-make-it-smaller, do-not-send-it-twice, next-door]
+
+whatIf:
+  a-name-under-each-comment:
+    - ask: What if you shrink the headers by 90 %?
+      change: api.headBytes=100
+      why: That saves 900 bytes of a response of 352,000. Before you optimise, measure where the bytes are.
+      truth: measure cost >= 789 and measure cost <= 791
+  send-less:
+    - ask: What if you also compress it, with gzip?
+      change: gzip=each
+      why: Nearly all that is left is the picture, and pictures are compressed already. The API spends CPU time on every response, and finds nothing to save.
+      truth: measure cost >= 168
+    - ask: What if you keep JSON, but compress it?
+      change: format=json gzip=each
+      why: JSON spells the picture out as text, which adds a third, and compression takes that out again. The bill is about the same as in binary, but you pay in CPU time.
+      truth: measure cost >= 168 and measure cost <= 180
+  or-make-it-smaller:
+    - ask: What if the API has eight cores?
+      change: api.cores=8
+      why: A request every millisecond, at 6 ms each, keeps about six cores busy. With eight, the queue stays short. But this bill covers only traffic, and cores cost money too.
+      truth: not ever (measure fact queue of api >= 25) and measure latency max <= 50
+  the-same-profile-again:
+    - ask: What if Bob edits the profile all the time?
+      change: write(bob u1)@50 write(bob u1)@150 write(bob u1)@350
+      why: An ETag saves bytes only while the profile stays the same. Now it changes between most views, so the API has to send it again, and the bill more than doubles.
+      truth: measure cost >= 215 and measure stale-reads = 0
 
 claims:
   - id: further-views

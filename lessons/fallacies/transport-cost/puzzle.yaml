@@ -70,6 +70,11 @@ knobs:
       "on": {}
       "off": { without: [editor] }
 
+results:
+  - { say: The day's bill, is: "{cost|usd}", outlivesCrash: true }
+  - { say: Polls answered, served: fans }
+  - { say: Stale scores, is: "{stale-reads}" }
+
 puzzle:
   say: Live scores on a budget
   days:

@@ -187,9 +187,6 @@ predictions:
       - say: About 20
         why: Even if no two nodes missed the same request, 40 would get a page.
         truth: measure ok <= 30
-    whatIf:
-      ask: What if n1 crashes as well?
-      change: crash(n1)@2000
   - id: all-busy
     ask: One overloaded node served about 220 of 300 customers. Now front sends every request to three such nodes, and waits for the whole page from each. How many get one?
     run: { knobs: { machines: three, crowd: busy, needs: all }, untilMs: 6000 }
@@ -354,6 +351,40 @@ goals:
           because: "As long as all three are needed, there is no spare node.",
         }
       - { knobs: { flaky: fifth, machines: three }, because: "Nobody asks a second node, so one in five gets nothing." }
+
+results:
+  - { say: Pages served, served: clients }
+  - { say: Longest wait, wait: clients }
+
+whatIf:
+  a-shop-on-television:
+    - ask: What if the ad brings twice the traffic?
+      change: rush.ratePerS=150 rush.count=200
+      why: Two nodes make 100 pages a second, but customers now want 150. The queues absorb the difference for a moment. Once they are full, about every third request fails.
+      truth: ever (measure fact queue of n1,n2 min >= 8) and measure unserved >= 45 and measure unserved <= 67
+    - ask: What if you keep one node, with a longer queue?
+      change: machines=one n1.queueLimit=100
+      why: A queue adds no capacity. It grows by 25 requests a second, until the wait is longer than the 0.6 s that front allows. After that, n1 makes pages that nobody receives.
+      truth: ever (measure fact queue of n1 >= 30) and measure messages of n1 = 100 and measure unserved >= 5
+  nobody-notices:
+    - ask: What if n2 dies as well?
+      change: crash(n2)@300
+      why: One spare covers one failure. Retries take every request to n3, which can handle 50 a second and gets 75. Its queue overflows.
+      truth: ever (measure fact queue of n3 >= 8) and measure calls of n3 >= 85 and measure unserved >= 1
+    - ask: What if front dies instead of n1?
+      change: without(crash(n1)@300) crash(front)@300
+      why: "All three nodes are healthy, but every request has to pass through front, which has no spare. It is a single point of failure."
+      truth: n1..n3 is up and measure calls of n1..n3 <= 16 and measure unserved >= 84
+  all-of-them:
+    - ask: What if n1 dies halfway through?
+      change: crash(n1)@2000
+      why: From then on, every page lacks the part that n1 makes. n2 and n3 keep making theirs, in vain. Nodes that split a job are not spares for each other.
+      truth: not customers ok after crash and measure calls of n2,n3 min >= 65
+  what-you-have-built:
+    - ask: What if front retries after only 20 ms?
+      change: front.timeoutMs=20
+      why: A healthy node needs about 25 ms to answer, so front abandons requests that were about to succeed. Its retries then overload n2 and n3.
+      truth: ever (measure fact queue of n2,n3 min >= 8) and measure calls of n2,n3 >= 180 and measure unserved >= 51
 
 claims:
   - id: rush-shares

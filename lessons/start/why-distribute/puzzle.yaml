@@ -73,6 +73,10 @@ knobs:
       "off": {}
       "on": { set: { front.retries: 1 } }
 
+results:
+  - { say: Pages served, served: customers }
+  - { say: Longest wait, wait: customers }
+
 puzzle:
   say: Size the cluster
   days:
