@@ -518,16 +518,18 @@ goals:
 
 results:
   - { say: Her purchase, answer: alice.put, on: [four-owners, somebody-else-s-setting] }
-  - { say: Purchases paid, served: customers, on: [sunday-2-am, the-bank-is-late, independent-deployment, twelve-hours, it-is-in-the-contract] }
+  - say: Purchases paid
+    served: customers
+    on: [sunday-2-am, the-bank-is-late, independent-deployment, twelve-hours, it-is-in-the-contract]
   - { say: Purchases paid, served: buyers, on: [change-without-a-gap, old-and-new-side-by-side] }
-  - say: Done in 96 h
+  - say: Owners finished
     howMany: '* shows trusts="new"'
     of: owners
     atMs: 96000
     on: [change-without-a-gap, old-and-new-side-by-side]
   - { say: Dashboard, is: "{shop.dashboard}", atMs: 24000, on: [twelve-hours] }
   # The certificates expire after 90 h, which is another outage.
-  - { say: Failed in 3 days, is: "{unserved of customers}", atMs: 72000, on: [the-next-outage] }
+  - { say: Sales lost by 72 h, is: "{unserved of customers}", atMs: 72000, on: [the-next-outage] }
 
 whatIf:
   sunday-2-am:
@@ -541,10 +543,6 @@ whatIf:
       why: Everybody trusts the new certificates by then, but still shows an old one. Purchases fail until the last owner shows the new, at 57 h. A safe rotation is slow, so start early.
       truth: not measure fail >= 1 before 40000 and not owners shows shows="new" before 56900 and measure fail >= 4 and measure fail <= 5
   old-and-new-side-by-side:
-    - ask: What if the bank is three days late?
-      change: bank.expandH=78
-      why: The depot keeps to the planned dates, and shows the new certificate at 53 h. The bank does not trust it until 81 h. Any fixed gap covers only a limited delay.
-      truth: depot shows shows="new" before 53100 and not bank shows trusts="old+new" before 80900 and not measure fail >= 1 before 53000 and measure fail >= 7
     - ask: What if the bank forgets the last step?
       change: bank.retireH=1000
       why: No purchase fails, so nothing reminds it. But the bank still trusts the old authority, and would accept a stolen old certificate until it expires. Somebody has to check the last step.
@@ -552,13 +550,8 @@ whatIf:
   twelve-hours:
     - ask: What if the bank fails instead of the CDN?
       change: without(set(setting=new)@12000) crash(bank)@12000
-      why: Just as many purchases fail, but now they reach the shop, which passes the error on. Its dashboard shows faults behind the shop, and misses those in front of it.
+      why: Just as many purchases fail, but now they reach the shop, which counts them as errors. Its dashboard shows faults behind the shop, and misses those in front of it.
       truth: shop shows dashboard="red" and measure unserved of customers >= 11
-  the-next-outage:
-    - ask: What if the CDN fails at 2 pm instead?
-      change: without(set(setting=new)@12000) set(setting=new)@14000
-      why: The team is just as quick, but the fix takes three hours, and support leaves at 5 pm. The rest waits until morning. Your recovery depends on somebody else's working hours.
-      truth: team shows ticket="sent" before 17000 and not cdn shows default="not for us" before 33000 and cdn shows default="not for us" before 36000
 
 claims:
   - id: local

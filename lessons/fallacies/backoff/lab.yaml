@@ -270,7 +270,10 @@ goals:
 
 results:
   - { say: Served in 9 s, served: phones }
-  - { say: Requests in 9 s, count: sent request from phones, atMs: 9100 }
+  - say: Requests sent
+    count: sent request from phones
+    on: [gone-in-a-second, will-backoff-help, jitter, the-worst-moment, the-api-stays-down]
+  - { say: Requests in 9 s, count: sent request from phones, atMs: 9000, on: [exponential-backoff] }
   - { say: Longest wait, wait: phones }
 
 whatIf:
@@ -291,7 +294,7 @@ whatIf:
       truth: measure unserved = 32 before 1610 and measure messages of phones = 128
     - ask: What if you keep the cap, but drop the jitter?
       change: jitter=off
-      why: The phones stay in step all through the outage, and return as a herd. The API serves four from each wave, and then stands idle for about a second.
+      why: The phones stay in step, and return as a herd. The API serves four from each wave, and then stands idle for a second. After 9 s, the remaining users give up.
       truth: measure ok = 4 before 3800 and not measure ok >= 5 before 4700 and measure unserved >= 1
 
 claims:

@@ -408,7 +408,7 @@ results:
     on: [two-in-the-morning, small-messages-wait-too, choose-a-window, a-rate-limit, a-calm-night]
   - say: Backup takes
     wait: backup
-    on: [two-in-the-morning, small-messages-wait-too, choose-a-window, a-rate-limit, a-calm-night]
+    on: [two-in-the-morning, small-messages-wait-too, choose-a-window, a-calm-night]
   - { say: Slowest order, wait: customers, on: [a-rate-limit, a-calm-night] }
 
 whatIf:

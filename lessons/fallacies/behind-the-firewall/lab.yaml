@@ -136,7 +136,7 @@ panels:
           to: firewall
           label: { text: $500, when: program.write invoked }
           stopped: ever (lost control to refunds or lost request to refunds)
-called: { program: your program, orders: orders, payroll: payroll, refunds: refunds }
+called: { program: your program, web: web, login: login, orders: orders, payroll: payroll, refunds: refunds }
 words:
   {
     nothing: "",
@@ -445,7 +445,9 @@ goals:
       - { knobs: { certificates: web }, do: p@0 s@200, because: "The firewall drops the messages." }
 
 results:
-  - { say: Calls that work, is: [{ text: none made, when: not you invoked }, "{ok of you} of {operations of you}"], on: [nobody-gets-in, without-the-firewall] }
+  - say: Calls that work
+    is: [{ text: none made, when: not you invoked }, "{ok of you} of {operations of you}"]
+    on: [nobody-gets-in, without-the-firewall]
   - say: Data stolen
     is:
       - { text: "orders, salaries", when: program.read ok key orders and program.read ok key payroll }
@@ -459,7 +461,9 @@ results:
     outlivesCrash: true
     on: [nobody-gets-in, without-the-firewall, one-way-in, who-is-asking, only-what-web-needs, network-segmentation]
   - { say: Alice's orders, is: [{ text: stolen, when: program.get ok key alice }, not stolen], on: [for-whom] }
-  - { say: Bob's orders, is: [{ text: stolen, when: program.get ok key bob }, not stolen], on: [only-what-web-needs, for-whom] }
+  - say: Bob's orders
+    is: [{ text: stolen, when: program.get ok key bob }, not stolen]
+    on: [only-what-web-needs, for-whom]
   - { say: Carol's orders, is: [{ text: stolen, when: program.get ok key carol }, not stolen], on: [for-whom] }
 
 whatIf:
@@ -474,7 +478,7 @@ whatIf:
       why: The policy lets web read orders, and does not say whose. To the orders service, this theft looks like any of web's 90,000 normal reads.
       truth: program.get ok key bob and measure fact refused of orders = 0
   for-whom:
-    - ask: What if tokens are required, but hers is old?
+    - ask: What if you require tokens, and Alice's is old?
       change: token=yes without(get(program alice)@1500) get(program alice)@360000
       why: The intruder tries Alice's token after 6 minutes, and it expired after 5. A short lifetime does not keep a token from being stolen, but limits how long it is useful.
       truth: program shows holds="a token of alice" and program.get fail key alice

@@ -83,7 +83,8 @@ panels:
             - { text: ping OK, when: alice.append ok, tint: ok }
       - name: tunnel
         lines:
-          ["max 1,400", { text: "{fact dropped of tunnel} lost", when: measure fact dropped of tunnel >= 1, tint: bad }]
+          - ["max 1,400", "{option tunnel.linkMtu}"]
+          - { text: "{fact dropped of tunnel} lost", when: measure fact dropped of tunnel >= 1, tint: bad }
       - { name: firewall, lines: ["max 1,500", { text: for Bob, when: bob.read invoked and not alice.read invoked }] }
       - { name: server, lines: ["max 1,500"] }
     arrows:
@@ -504,18 +505,28 @@ goals:
         because: The server hears "too big", and sends smaller packets.
 
 results:
-  - { say: Reports loaded, served: "alice,bob.read", on: [it-works-in-the-office, at-home, make-it-fit, make-a-black-hole, mend-the-black-hole, a-coffee-break] }
-  - { say: Packets lost, count: lost reply to alice, on: [at-home, make-it-fit, make-a-black-hole, mend-the-black-hole] }
-  - { say: Longest wait, wait: "alice,bob", on: [it-works-in-the-office, at-home, make-it-fit, make-a-black-hole, mend-the-black-hole, a-coffee-break] }
+  - say: Reports loaded
+    served: "alice,bob.read"
+    on: [it-works-in-the-office, at-home, make-it-fit, make-a-black-hole, mend-the-black-hole, a-coffee-break]
+  - say: Packets too big
+    is: "{fact dropped of tunnel}"
+    outlivesCrash: true
+    on: [at-home, make-it-fit, make-a-black-hole, mend-the-black-hole]
+  - say: Longest wait
+    wait: "alice,bob"
+    on: [it-works-in-the-office, at-home, make-it-fit, make-a-black-hole, mend-the-black-hole, a-coffee-break]
   - { say: Bob reads, answer: bob.get, on: [m-ller, a-name-for-bob] }
   - { say: Alice's request, answer: alice.put, on: [m-ller, a-name-for-bob] }
   - { say: Orders confirmed, served: alice.write, on: [version-skew, half-new-half-old, taken-but-not-understood] }
-  - { say: Gifts wrapped, is: "{fact gifts of s1,s2 sum}", outlivesCrash: true, on: [version-skew, half-new-half-old, taken-but-not-understood] }
+  - say: Gifts wrapped
+    is: "{fact gifts of s1,s2 sum}"
+    outlivesCrash: true
+    on: [version-skew, half-new-half-old, taken-but-not-understood]
 
 whatIf:
   at-home:
     - ask: What if the report has only 1,000 bytes?
-      change: s1.largeBytes=800
+      change: s1.largeBytes=1000
       why: Like the ping, it fits into one packet that the tunnel can carry. That is how you recognise an MTU black hole. Small pages load, while large ones hang.
       truth: alice.read ok and measure fact dropped of tunnel = 0
     - ask: What if Alice simply tries again?

@@ -475,13 +475,28 @@ goals:
 results:
   - say: Alice waits
     wait: alice.read
-    on: [move-the-shop, a-thousand-prices, buy-a-faster-line, two-and-a-half-minutes, how-big-a-batch, one-leads-to-the-next, request-coalescing]
+    on:
+      - move-the-shop
+      - a-thousand-prices
+      - buy-a-faster-line
+      - two-and-a-half-minutes
+      - how-big-a-batch
+      - one-leads-to-the-next
+      - request-coalescing
   - { say: Carol waits, wait: carol.read, on: [next-door] }
   - { say: Dave sees, answer: dave.read, on: [an-old-price] }
   - { say: Dave waits, wait: dave.read, on: [an-old-price, request-coalescing] }
   - say: Calls to shop
     count: delivered request to shop
-    on: [move-the-shop, a-thousand-prices, buy-a-faster-line, two-and-a-half-minutes, how-big-a-batch, one-leads-to-the-next, request-coalescing, next-door]
+    on:
+      - move-the-shop
+      - a-thousand-prices
+      - buy-a-faster-line
+      - two-and-a-half-minutes
+      - how-big-a-batch
+      - one-leads-to-the-next
+      - request-coalescing
+      - next-door
 
 whatIf:
   a-thousand-prices:
@@ -504,7 +519,7 @@ whatIf:
       why: Four of the ten calls cannot start until the first answers are back, so the page needs two rounds of 250 ms. Browsers have such a limit with HTTP/1.1.
       truth: not measure calls of shop >= 7 before 300 and measure calls of shop = 10 and measure latency of alice <= 510
     - ask: What if one of the ten answers is 1 s late?
-      change: hold(reply from shop)@200 release(all)@1250
+      change: hold(reply from shop)@200 release(all)@1200
       why: Nine answers arrive on time, but the page needs all ten, so the slowest call decides. The more calls a page makes, the more likely it is to meet a slow one.
       truth: measure fact items of alice = 900 before 300 and measure latency of alice >= 1200
   an-old-price:

@@ -66,11 +66,11 @@ panels:
     applied: ${input}
     user:
       - { text: "Alice sees: paid", latest: alice ok and not alice open, tint: ok }
-      - text: "Alice gets no answer (key #1)"
+      - text: "Alice gets no answer (key #{operations of alice})"
         when: knob numbers=on and measure operations of alice = 1 and alice unknown
         tint: bad
       - { text: Alice's browser gave up, latest: alice unknown and not alice open, tint: bad }
-      - { text: "Alice clicks Pay (key #1)", when: knob numbers=on and measure operations of alice = 1 }
+      - { text: "Alice clicks Pay (key #{operations of alice})", when: knob numbers=on and measure operations of alice = 1 }
       - { text: Alice clicks Pay, when: alice invoked }
       - Alice has not clicked yet
     caption:

@@ -42,7 +42,7 @@ panels:
     boxes:
       - name: Alice
         lines:
-          - [{ text: pays $20, when: alice.add invoked and not knob certificate=checked }, owes $20]
+          - [{ text: pays $20, when: alice.add ok or (alice.add invoked and knob certificate=ignored) }, owes $20]
           - - { text: hangs up, when: alice shows met=you and knob certificate=checked, tint: ok }
             - { text: sees "paid", latest: alice.add ok }
             - { text: sees "error", latest: alice.add fail }
@@ -496,7 +496,14 @@ results:
   - say: The bank pays
     is: ["${bank.kiosk}", $0]
     outlivesCrash: true
-    on: [somebody-else-s-wi-fi, now-it-is-encrypted, check-who-answers, why-the-checks-work, signed-but-readable, encrypted-and-signed, stop-the-copies]
+    on:
+      - somebody-else-s-wi-fi
+      - now-it-is-encrypted
+      - check-who-answers
+      - why-the-checks-work
+      - signed-but-readable
+      - encrypted-and-signed
+      - stop-the-copies
   - say: The bank pays
     is: [{ text: -$400, when: bank has shop=-400 }, "{bank.shop} dollars", $0]
     outlivesCrash: true
@@ -516,7 +523,7 @@ whatIf:
   check-who-answers:
     - ask: What if Alice tries again on mobile data?
       change: address(pay bank)@2500 add(alice kiosk 20)@2600
-      why: Her phone now reaches the real bank, and both checks pass. The checks keep an attacker from reading or changing a payment, but only another network keeps him from blocking it.
+      why: Her phone now reaches the real bank, and both checks pass. They keep an attacker from reading or changing a payment, but not from blocking it. For that, she needs another network.
       truth: alice.add#1 fail and alice.add#2 ok and bank has kiosk=20 and you shows reads="nothing yet"
   stop-the-copies:
     - ask: What if the bank keeps nonces for only a minute?

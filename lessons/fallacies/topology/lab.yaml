@@ -101,6 +101,10 @@ panels:
           - { text: stale, when: shop shows knows="n1 n2 n3" and measure lost >= 1 and n2 is down, tint: bad }
           - { text: n1 n2 n3, when: shop shows knows="n1 n2 n3", tint: cyan }
           - { text: n1 n2, when: knob finds=dns and knob record=before, tint: cyan }
+          - { text: nothing, when: shop shows knows=none, tint: bad }
+          - text: expired
+            when: knob finds=dns and dns is down and shop ok and shop shows knows="nothing yet"
+            tint: bad
           - { text: n1 n3, when: shop shows knows="n1 n3" or measure applied of n3 >= 1, tint: magenta }
           - { text: stale, when: knob finds=dns, tint: bad }
           - "{shop.knows}"
@@ -399,9 +403,13 @@ goals:
         because: The test kitchen says OK, so the shop sees no reason to retry.
 
 results:
-  - { say: Orders gone astray, is: "{applied of test}", outlivesCrash: true, atMs: 360000, on: [the-next-tenant, look-who-answers, machines-come-and-go] }
+  - say: Orders gone astray
+    is: "{applied of test}"
+    outlivesCrash: true
+    atMs: 360000
+    on: [the-next-tenant, look-who-answers, machines-come-and-go]
   - { say: Orders confirmed, served: shop }
-  - { say: DNS lookups, count: sent request to dns, on: [ask-for-the-name, a-shorter-memory] }
+  - { say: DNS lookups, count: sent request to dns, on: [a-shorter-memory] }
 
 whatIf:
   two-addresses-in-a-file:
@@ -427,7 +435,7 @@ whatIf:
     - ask: What if no heartbeats reach the registry?
       change: cut(registry|n1,n2,n3)@90000
       why: The registry cannot tell a broken link from a dead machine. It drops the healthy n1 and n3 too, and the shop believes the empty list, although it could still reach both.
-      truth: n1,n3 is up and shop reaches n1 and measure unserved >= 20
+      truth: n1,n3 is up and shop reaches n1 and shop shows knows=none and measure unserved >= 20
     - ask: What if the registry dies before n2 does?
       change: crash(registry)@30000
       why: The shop keeps its last list, so at first nothing fails. But nobody is left to take n2 off that list, and once n2 is dead, every third order fails.

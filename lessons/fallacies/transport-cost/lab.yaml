@@ -62,8 +62,8 @@ panels:
             - { text: "cache: v0", when: alice.read ok }
             - { text: "cache: empty", when: knob who=alice, tint: old }
             - { text: "{ok of p1..p10} views", when: knob who=popular }
-            - { text: shows profiles, when: not knob gzip=no }
             - { text: shows comments, when: knob who=comments }
+            - { text: shows profiles, when: not knob gzip=no }
             - shows names
           - - { text: "{stale-reads} stale", when: measure stale-reads >= 1, tint: bad }
             - { text: no pictures, when: knob who=comments and knob fields=name and measure ok >= 1, tint: bad }
@@ -561,20 +561,15 @@ results:
     on: [a-name-under-each-comment, run-up-the-bill, send-less, or-make-it-smaller, do-not-send-it-twice, next-door]
 
 whatIf:
-  a-name-under-each-comment:
-    - ask: What if you shrink the headers by 90 %?
-      change: api.headBytes=100
-      why: That saves 900 bytes of a response of 352,000. Before you optimise, measure where the bytes are.
-      truth: measure cost >= 789 and measure cost <= 791
   send-less:
     - ask: What if you also compress it, with gzip?
       change: gzip=each
       why: Nearly all that is left is the picture, and pictures are compressed already. The API spends CPU time on every response, and finds nothing to save.
-      truth: measure cost >= 168
+      truth: measure cost >= 171 and measure fact cpu of api >= 50
     - ask: What if you keep JSON, but compress it?
       change: format=json gzip=each
       why: JSON spells the picture out as text, which adds a third, and compression takes that out again. The bill is about the same as in binary, but you pay in CPU time.
-      truth: measure cost >= 168 and measure cost <= 180
+      truth: measure cost >= 168 and measure cost <= 180 and measure fact cpu of api >= 50
   or-make-it-smaller:
     - ask: What if the API has eight cores?
       change: api.cores=8
