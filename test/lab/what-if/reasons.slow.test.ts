@@ -38,7 +38,7 @@ const REASONS = {
       "n3 got Carol's request, but crashed before answering it.",
     'cap/partition-tolerance two-prices without(cut(n1)@300)':
       "Before, n3's message to n1 was lost at the cut, so n1 never stored Bob's write.",
-    'fallacies/backoff the-api-stays-down phones.retries=10': "Even so, a phone's request found the API dead",
+    'fallacies/backoff the-api-stays-down phones.timeoutMs=400': "Even so, a phone's request found the API dead",
     'fallacies/backoff will-backoff-help cut(phones|api)@834.83':
       'retry to the API was lost at the cut 5 times. In all, 23 requests',
     'failures/too-late a-server-that-says-no drop(crowds>app#3)@when(sent crowds>app#3)':
@@ -91,6 +91,10 @@ describe.each(Object.entries(REASONS))('the rule "%s"', (rule, cases) => {
 
 it.each([
   ['an answer that only comes sooner', 'fallacies/latency a-thousand-prices alice|shop.latencyMs=10'],
+  [
+    'a result that changes while every request fails as before',
+    'fallacies/backoff the-api-stays-down phones.retries=10',
+  ],
   [
     'an election that another node wins by chance',
     'pacelc/four-quadrants pc-ec-always-a-majority duplicate(n3>n1#17)@when(sent n3>n1#17)',
