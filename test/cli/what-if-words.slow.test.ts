@@ -9,7 +9,7 @@ it("tells of a lost request once, blames no machine for it, and compares the per
   const out = await whatIf('challenges/non-determinism', 'who-goes-first', 'drop(alice>n1#2)@when(sent alice>n1#2)')
   expect(out.match(/message from Alice to n1/gi)).toHaveLength(1)
   expect(out).not.toContain('does not serve')
-  expect(out).toMatch(/Alice +gets an answer +gives up/)
+  expect(out).toMatch(/Coffees confirmed +2 of 2 +1 of 2/)
 })
 
 it('does not call a goal met once a request fails that it takes for granted', async () => {

@@ -63,7 +63,9 @@ panels:
         for: alice
         marks:
           - { note: reads, text: "reads {city.account}" }
-          - { note: writes, text: { text: writes $40, tint: magenta } }
+          - note: writes
+            text: { text: writes $40, when: knob isolation=committed or city has account=100, tint: magenta }
+          - { note: begins again, text: aborted, sign: bad }
       - label: Bob
         thin: true
         bar:
@@ -77,9 +79,12 @@ panels:
           - note: reads
             text:
               { text: "reads {city.account}", when: knob isolation=committed or knob lag=long or city has account=100 }
-          - { note: writes, text: { text: writes $40, when: knob isolation=committed, tint: magenta } }
+          - note: writes
+            text: { text: writes $40, when: knob isolation=committed or city has account=100, tint: magenta }
           - { note: begins again, text: aborted, sign: bad }
-      - label: { text: retry, when: knob isolation=serializable and not knob lag=long and city has account=40 }
+      - label:
+          text: retry
+          when: knob isolation=serializable and not knob lag=long and city has account=40 and not bob.txn ok
         for: bob
         when: knob isolation=serializable
         marks:
@@ -515,9 +520,51 @@ goals:
       - knobs: { scene: limits, isolation: serializable, decides: each, city-limit: forty, airport-limit: forty }
         do: p@100 d@400 h@2600 read(alice account)@3300
         because: The city stops paying Alice at its limit, although $20 is left in the account.
-    whatIf:
-      ask: What if the airport crashes?
-      change: crash(airport)@399
+
+results:
+  - { say: Bob sees, answer: bob.read, on: [committed-but-where] }
+  - { say: Balance, stored: account, of: city, on: [one-account-two-cards, one-after-the-other, what-acid-promises] }
+  - say: Balance
+    stored: account
+    of: city,airport
+    is:
+      - { text: set to $0, when: bob.write ok and servers is up and servers has account=0 }
+      - { text: $0, when: servers is up and servers has account=0 }
+    on:
+      - each-site-decides-alone
+      - what-does-an-apology-cost
+      - how-much-may-a-site-risk
+      - committed-but-where
+      - the-price-of-the-invariant
+      - scaling-up-and-out
+  - { say: Withdrawals paid, served: "alice,bob.txn" }
+  - { say: Cash goes to, who: "*.txn ok", of: "alice,bob", on: [one-after-the-other, what-acid-promises] }
+
+whatIf:
+  one-account-two-cards:
+    - ask: What if the withdrawals run four times as fast?
+      change: alice,bob.workMs=50
+      why: Both still read $100 before either writes. Faster code makes an accidental overlap rarer, but a thief can send two requests at the same moment on purpose.
+      truth: ever (sent reply like "account=100" to bob) and see lost-update and measure latency of alice max <= 55
+  one-after-the-other:
+    - ask: What if Alice's cash machine stalls for 0.3 s?
+      change: pause(alice 300)@400
+      why: Bob commits first, so Alice is aborted, and her retry finds only $40. Serializable transactions appear to run one at a time, but not necessarily in the order in which they began.
+      truth: ever (alice notes "begins again") and alice.txn fail and bob.txn ok and city has account=40
+  each-site-decides-alone:
+    - ask: What if there is no partition?
+      change: without(p@100) without(h@2000)
+      why: The account is still overdrawn. Neither site asks the other before it pays, and the news takes 0.3 s. A partition only lengthens the time in which this can happen.
+      truth: measure lost = 0 and servers has account=-20 and not (airport notes merges before 1500)
+    - ask: What if Bob comes after the partition heals?
+      change: without(b@1020) b@2500
+      why: The airport has heard of Alice's withdrawal by then, and refuses him. This is the usual case, and the bank bets on it. Few accounts are emptied at two sites at once.
+      truth: ever (airport has account=40 and not bob invoked) and bob.txn fail and servers has account=40
+  how-much-may-a-site-risk:
+    - ask: What if the airport crashes before it pays?
+      change: crash(airport)@350
+      why: Alice is still refused at $60, although $40 is left. The city cannot tell a dead airport from one that is paying Bob, so it must leave that share alone.
+      truth: measure fail of alice = 1 and alice.txn ok min 3 and not bob ok and city has account=40
 
 claims:
   - id: escrow

@@ -85,6 +85,10 @@ keys:
     label: Bob takes one
   p: { do: cut(oslo|rome), label: partition, tells: The network is partitioned }
 
+results:
+  - { say: Sales confirmed, served: "alice,bob.add" }
+  - { say: Alice's share, stored: hers, of: "oslo,rome" }
+
 puzzle:
   say: Oversell anyway
   steps:

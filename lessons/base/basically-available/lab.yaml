@@ -39,6 +39,7 @@ words:
   server: ads
   'cartB="ink"': ink
   ink+pen: pen, ink
+  pen ink: pen, ink
   refused: no page
   unanswered: no answer
 called: { shop: the shop, ads: the ad server }
@@ -202,9 +203,6 @@ predictions:
         say: An error message
         why: n3 stands in for n2, and answers with what it has.
         truth: not jo.read ok
-    whatIf:
-      ask: What if the shop does not ask another node?
-      change: shop.retries=0
   - id: two-failures
     ask: Ads are optional. n1 holds Ann's cart. The ad server dies, and so do the shards n2 and n3. What does Ann get?
     run: { knobs: { extras: optional }, do: "x@1100 k@1100 crash(n3)@1100 read(ann cartA)@1500", untilMs: 2500 }
@@ -342,6 +340,44 @@ goals:
           do: w@1100 d@2500,
           because: "n2 was up, so it stored the ink itself.",
         }
+
+results:
+  - say: Pages served
+    served: "ann,jo,mia.read"
+    on: [a-page-of-two-parts, sell-without-adverts, one-customer-of-three]
+  - say: Ann's page
+    wait: ann.read
+    is: "in {value}"
+    on: [a-page-of-two-parts, sell-without-adverts, one-customer-of-three]
+  - { say: Jo sees, answer: jo.read, on: [jo-looks-again, n2-comes-back, basically-available] }
+  - { say: Jo's write, answer: jo.write, on: [how-safe-is-that-ok] }
+  - { say: Her cart on n2, is: ["{n2.cartB}", empty], on: [n2-comes-back, basically-available, how-safe-is-that-ok] }
+
+whatIf:
+  a-page-of-two-parts:
+    - ask: What if the ad server is only slow?
+      change: without(x@1100) link(shop|ads latencyMs=250)@1100
+      why: Every server is up, and still nobody sees a cart. The ads take 500 ms, and the shop gives up after 300. A page is as slow as the slowest part that it needs.
+      truth: servers is up and measure lost = 0 and ann.read fail and jo.read fail and mia.read fail
+  sell-without-adverts:
+    - ask: What if the shop waits 1 s for the ads?
+      change: shop.timeoutMs=1000
+      why: Ann leaves after 0.8 s, while the shop is still waiting for ads that it could do without. A part is optional only if you give up on it before your customer does.
+      truth: ann.read unknown and ever (shop notes "leaves out" and ann.read unknown)
+  one-customer-of-three:
+    - ask: What if Mia's shard dies as well?
+      change: crash(n3)@1000
+      why: Two of the three shards are dead, and Ann notices no difference. Shards hold different carts and need no majority, so each failure affects only that shard's customers.
+      truth: n2,n3 is down and ann.read ok =tea and not jo.read ok and not mia.read ok
+    - ask: What if the shop's own server dies?
+      change: crash(shop)@1000
+      why: Two shards are healthy, but every page goes through this one server. Splitting the carts does not help here. A part that everybody needs must run on several machines.
+      truth: n1,n3 is up and not ann.read ok and not jo.read ok and not mia.read ok
+  n2-comes-back:
+    - ask: What if n2 comes back with an empty disk?
+      change: without(K@1200) restart(n2 disk-lost)@1200
+      why: n3 hands over the ink, but it never had the pen. A hint covers only the writes that a node missed while it was down. It is no substitute for a replica.
+      truth: n2 has cartB=ink and not n2 has cartB=pen and jo.read ok =ink
 
 claims:
   - id: adverts-close-the-shop

@@ -75,6 +75,10 @@ knobs:
       one: { label: "1", set: { shop.retries: 1 } }
       two: { label: "2", set: { shop.retries: 2 } }
 
+results:
+  - { say: Ann sees, answer: ann.read }
+  - { say: She waits, wait: ann.read }
+
 puzzle:
   say: Degrade only if you must
   days:

@@ -216,9 +216,6 @@ predictions:
         say: Both the same
         why: The average is the same, but the gaps on Wi-Fi vary more.
         truth: measure fact silence max <= 1.2
-    whatIf:
-      ask: What if m2 gets a steady cable too?
-      change: f2|m2.latencyMs=100
   - id: steady-delay
     ask: A fridge sends a heartbeat every second. From the start, each takes exactly 1.8 s to arrive. The monitor's timeout is 2 s. How many false alarms are there?
     run: { knobs: { distance: far }, untilMs: 7000 }
@@ -321,6 +318,54 @@ goals:
     solution: { knobs: { detector: phi, line: cable, timeout: long }, do: d@600, untilMs: 16000 }
     wrong:
       - { knobs: { detector: phi, line: wifi, timeout: long }, do: d@600, because: On Wi-Fi m1 is used to long gaps. }
+results:
+  - say: Time to the alarm
+    time: m1 shows seems=dead
+    since: f1 is down
+    is:
+      - { text: no alarm, when: not ever (m1 notes suspect) and (f1 is up or m1 is down) }
+    on: [the-night-shift]
+  - say: False alarms
+    count: m1 notes suspect and not f1 is down
+    on: [the-night-shift, how-long-to-wait, one-in-a-hundred-million]
+  - { say: False alarms in 30 s, count: m1 notes suspect and not f1 is down, atMs: 30000, on: [how-suspicious] }
+  - say: Real alarm
+    time: m1 shows seems=dead
+    since: f1 is down
+    is: "after {value}"
+    on: [how-long-to-wait, how-suspicious, one-in-a-hundred-million]
+  - { say: Alarms, who: ever (* notes suspect), of: m1..m3, on: [three-fridges] }
+  - say: Time to m1's alarm
+    time: m1 shows seems=dead
+    since: f1 is down
+    on: [three-fridges, let-the-monitor-learn]
+  - { say: Time to m2's alarm, time: m2 shows seems=dead, since: f2 is down, on: [let-the-monitor-learn] }
+
+whatIf:
+  the-night-shift:
+    - ask: What if f1 sends five heartbeats a second?
+      change: f1.heartbeatMs=200
+      why: The alarm comes no sooner, because m1 still waits for 2 s of silence. More heartbeats speed it up only if you also shorten the timeout.
+      truth: measure fact heard of m1 >= 15 and m1 shows seems=dead and measure fact silence of m1 = 2
+    - ask: What if the power is back after 1 s?
+      change: restart(f1)@4100.001
+      why: The next heartbeat arrives before the 2 s are up, so m1 notices nothing. A machine can crash and restart without ever being suspected.
+      truth: f1 is up and measure fact heard of m1 >= 10 and not ever (m1 notes suspect)
+    - ask: What if the monitor loses power too?
+      change: crash(m1)@3200
+      why: Alice sleeps on, because a dead monitor is as quiet as one with nothing to report. Something has to watch the monitor too, and must not share its power supply.
+      truth: f1,m1 is down and not ever (m1 notes suspect)
+  three-fridges:
+    - ask: What if the monitors wait 7 s?
+      change: m1,m2,m3.timeoutMs=7000
+      why: f2's late heartbeats now arrive in time, but the real alarm comes 5 s later. And no timeout, however long, can tell f3's pulled cable from a dead fridge.
+      truth: not ever (m2 notes suspect) and m1,m3 shows seems=dead and f3 is up and measure fact silence of m1 = 7
+  how-long-to-wait:
+    - ask: What if the Wi-Fi drops out for 2 s?
+      change: cut(f1|m1)@4500 heal(f1|m1)@6500
+      why: Two heartbeats are lost, and Alice is woken for nothing. The timeout of 2 s allows for late heartbeats, but not for lost ones. Real detectors usually let several go missing.
+      truth: measure lost = 2 and see false-suspicion before 8000
+
 claims:
   - id: one-lost
     say: On the cable, one lost heartbeat fools an adaptive timeout.

@@ -78,6 +78,10 @@ knobs:
       eight: { label: 8 s, set: { standby.timeoutMs: 8000 } }
       adaptive: { set: { standby.detector: adaptive } }
 
+results:
+  - { say: Standby's alarms, count: standby notes suspect }
+  - { say: Proxy's alarms, count: proxy notes suspect }
+
 puzzle:
   say: Choose both timeouts
   days:

@@ -212,9 +212,6 @@ predictions:
       - say: West read before East was done.
         why: West's clock is ahead, so its lines are sorted too late.
         truth: see lost-update
-    whatIf:
-      ask: What if West is further from the database?
-      change: db|west.latencyMs=1000
   - id: logging
     ask: Messages take 0.1 s. West sells 0.07 s after East, and a sale is lost. Now debug logging delays each message from West by 0.3 s. What does the same test show?
     run: { knobs: { logging: debug }, do: a@200 b@270, untilMs: 1400 }
@@ -308,6 +305,33 @@ goals:
     wrong:
       - { do: r@1000, because: "Without a fix the test fails, as it should." }
       - { knobs: { fix: faster }, do: r@1000, because: "East is still slow, so the sales still overlap." }
+
+results:
+  - { say: DB says, is: "{db.tickets} left" }
+  - { say: Sales confirmed, served: clients }
+  - { say: West waits, wait: west, on: [shrink-it, try-every-order] }
+
+whatIf:
+  the-logs:
+    - ask: What if all three clocks are right?
+      change: clock(west stepMs=-400)@0 clock(db stepMs=130)@0
+      why: The logs would now show the real order, but the sale is still lost. Both servers read 10 before either writes. The wrong clocks only made that hard to see.
+      truth: measure clock max = 0 and measure clock min = 0 and see lost-update and db has tickets=9
+  two-traces:
+    - ask: What if you test it on a much faster network?
+      change: db|east.latencyMs=10 db|west.latencyMs=10
+      why: East is done in 40 ms, before West starts, so the test passes. The bug is still there, but two sales rarely overlap. Such bugs seldom show on a laptop.
+      truth: measure latency of east max = 40 and ever (east ok and not west invoked) and db has tickets=8
+  bring-it-back:
+    - ask: What if you turn the logging off again?
+      change: logging=normal
+      why: Now the bug vanishes without the logging, because West is done before East starts. Logging neither causes nor cures it. It only changes which sales overlap.
+      truth: ever (west ok and not east invoked) and db has tickets=8
+  shrink-it:
+    - ask: What if each sale locks the count first?
+      change: fix=lock
+      why: West cannot read until East has written and released the lock, so it gets 9. The test passes although East is still slow. In return, East's slowness now delays West too.
+      truth: ever (delivered reply like "tickets=9" to west) and db has tickets=8 and measure latency of west max >= 1000
 
 claims:
   - { id: fixed, run: { knobs: { fix: lock }, do: a b }, orders: true, expect: see lost-update, in: never }

@@ -58,6 +58,10 @@ keys:
     tells: The refund starts
   o: { do: resume(refund), label: finish refund, tells: The bank confirms the refund }
 
+results:
+  - { say: DB says, is: "{db.tickets} left" }
+  - { say: Updates confirmed, served: clients }
+
 puzzle:
   say: Reproduce the incident
   steps:

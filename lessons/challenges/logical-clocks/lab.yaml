@@ -151,9 +151,6 @@ goals:
           because: "Both picks have stamp 1. Bob's phone has to keep one, and drops pizza.",
         }
       - { knobs: { moment: after }, do: P@10100, because: "Sushi came later, but Alice's wall clock is ahead." }
-    whatIf:
-      ask: What if Alice's message never arrives?
-      change: cut(alice|bob)@10100
   - id: overrule
     say: Let Carol overrule Alice
     why: A message lifts the receiver's counter above the stamp that it carries. So a new pick beats every pick that the phone has heard of.
@@ -238,6 +235,64 @@ goals:
           because: A vector needs a number for every phone.,
         }
       - { knobs: { clock: hybrid }, do: a@1000 A@2000 b@4000 B@10100, because: A hybrid stamp has two numbers. }
+
+results:
+  - say: Path from Alice to tacos
+    is:
+      - { text: no tacos, when: not measure fact knew-carol of carol >= 1 }
+      - { text: "yes", when: measure fact knew-alice of carol >= 1 }
+      - "no"
+    on: [before-after-or-neither]
+  - say: Bob keeps
+    is:
+      - { text: pizza and sushi, when: bob shows keeps="pizza sushi" }
+      - "{bob.keeps}"
+    on:
+      - dinner-for-three
+      - count-instead
+      - alice-cannot-decide
+      - one-counter-each
+      - time-and-a-counter
+      - which-clock
+      - start-an-argument
+  - say: Alice keeps
+    is:
+      - { text: pizza and sushi, when: alice shows keeps="pizza sushi" }
+      - "{alice.keeps}"
+    on: [dinner-for-three, count-instead, which-clock, overrule-alice]
+  - say: Carol keeps
+    is:
+      - { text: pizza and sushi, when: carol shows keeps="pizza sushi" }
+      - "{carol.keeps}"
+    on: [overrule-alice, start-an-argument]
+  - { say: Bob's stamp, is: ["{bob.stamp}", none], on: [count-instead, one-counter-each, time-and-a-counter] }
+  - { say: Carol's stamp, is: ["{carol.stamp}", none], on: [one-counter-each] }
+
+whatIf:
+  before-after-or-neither:
+    - ask: What if Bob writes to Carol 1 s later?
+      change: without(B@2500) B@3500
+      why: Bob has now heard of pizza when he writes, so a path leads through him to Carol. Pizza happened before tacos, yet still wins, because Alice's clock is ahead.
+      truth: measure fact knew-alice of carol >= 1 and measure messages of alice = 1 and carol shows keeps=pizza
+  alice-cannot-decide:
+    - ask: What if Bob picks sushi three more times?
+      change: b@10300 b@10500 b@10700
+      why: Each pick adds 1, so sushi reaches stamp 4 and beats pizza's 3. Between phones that have not heard from each other, the busier one wins.
+      truth: bob shows wrote-lamport=4 and alice shows wrote-lamport=3 and bob shows knew-alice=0 and bob shows keeps=sushi
+  one-counter-each:
+    - ask: What if Bob then tells Carol?
+      change: B@12000
+      why: Carol learns of Alice's four events without ever hearing from her. Bob's message carries his whole vector, and so passes on every count that he has heard.
+      truth: carol shows stamp="[4,3,1]" and measure messages of alice = 1
+  time-and-a-counter:
+    - ask: What if Alice's clock jumps an hour ahead?
+      change: clock(alice stepMs=3600000)@10050
+      why: Sushi still wins, but Bob has adopted Alice's time, and will pass it on. One bad clock drags all the stamps along, so real systems reject those that are too far ahead.
+      truth: bob shows wrote-hybrid="(3670s,2)" and bob shows keeps=sushi
+    - ask: What if Alice's message takes 3 s?
+      change: alice|bob.latencyMs=3000
+      why: Bob picks before he has seen her time, so sushi gets his own 12 s and loses. For concurrent picks, a hybrid clock is no better than a wall clock.
+      truth: bob shows wrote-hybrid="(12s,0)" and bob shows knew-alice=0 and bob shows keeps=pizza
 
 claims:
   - id: wall-loses

@@ -25,6 +25,10 @@ keys:
   B: { do: write(bob to carol), label: Bob tells Carol, tells: "" }
   C: { do: write(carol to alice), label: Carol tells Alice, tells: "" }
 
+results:
+  - { say: Phones with only Fri, howMany: "* shows keeps=Fri", of: "alice,bob,carol" }
+  - { say: Messages, is: "{messages}" }
+
 puzzle:
   say: Settle on Friday
   steps:

@@ -84,6 +84,7 @@ panels:
           - { when: n1 has points=100, text: { text: "100", tint: blue } }
           - { when: n1 has points=101 and not knob setup=office, text: { text: "101", tint: blue } }
           - { when: n1 has points=102 and not knob setup=office, text: { text: "102", tint: blue } }
+          - { when: n1 has points=103 and not knob setup=office, text: { text: "103", tint: blue } }
           - { when: n1 has points=110, text: { text: "110", tint: blue } }
           - { when: n1 has points=120, text: { text: "120", tint: blue } }
     gauges:
@@ -381,9 +382,6 @@ predictions:
       - say: Much longer
         why: Most attempts fail, and each one takes up the server's time.
         truth: measure latency max >= 500
-    whatIf:
-      ask: What if there are only five colleagues?
-      change: office.clients=5
   - id: both-sides
     ask: A CRDT counter stands at 100. During a partition, Alice adds a point at one replica and Bob at the other, so each says 101. What do they say after it heals?
     run: { knobs: { setup: crdt }, do: p@0 w@100 h@800, untilMs: 1500 }
@@ -534,6 +532,52 @@ goals:
       - Press p, s and space. When Bob has written, press h.
     solution: p@100 s@200 h@2000
     wrong: [{ do: s@200, because: "n2 heard of Alice's cake in time, so Bob had too few points." }]
+
+results:
+  - say: The card says
+    is: "{n1.points}"
+    on: [two-coffees, nothing-broke, who-goes-first, two-guards, without-a-network]
+  - say: Coffees confirmed
+    served: "alice,bob"
+    on: [two-coffees, nothing-broke, who-goes-first, two-guards, without-a-network]
+  - { say: Retries, count: clients notes "begins again", on: [two-guards, the-whole-office] }
+  - { say: Longest wait, wait: c1..c20, on: [the-whole-office] }
+  - say: The card says
+    stored: points
+    of: n1..n3
+    is:
+      - { text: nothing yet, when: not ever (n1 has points=100 or n2 has points=100 or n3 has points=100) }
+    on: [add-up-the-changes, agree-on-one-order]
+  - { say: Alice's cake, answer: alice, on: [add-up-the-changes, agree-on-one-order] }
+  - { say: Bob's cake, answer: bob.txn, on: [add-up-the-changes] }
+  - { say: Bob's cake, answer: bob.cas, on: [agree-on-one-order] }
+
+whatIf:
+  nothing-broke:
+    - ask: What if Bob pays 50 ms later?
+      change: without(b@250) b@300
+      why: Alice's write now reaches n1 just before Bob's read, so he adds to 101. The code is as wrong as before, but this run would pass any test.
+      truth: ever (sent reply like "points=101" to bob) and n1 has points=102
+  two-guards:
+    - ask: What if Bob buys again during Alice's retry?
+      change: b@1100
+      why: The card changes again between her read and her write, so she needs a third attempt. Compare-and-set loses no point, but an unlucky app can be overtaken again and again.
+      truth: ever (alice notes "begins again" and n1 has points=102) and n1 has points=103
+  the-whole-office:
+    - ask: What if there are only ten colleagues?
+      change: office.clients=10
+      why: Half as many people need about a quarter of the retries. Each successful write sends everybody else back to the start, so the wasted work grows with the square of the crowd.
+      truth: measure ok = 10 and measure calls of n1 = 110
+  add-up-the-changes:
+    - ask: What if Bob pays half a second later?
+      change: without(txn(bob [{"f":"add","key":"points","value":-70}])@150) txn(bob [{"f":"add","key":"points","value":-70}])@650
+      why: n2 has heard of Alice's cake by then, so Bob finds only 30 points. The limit holds only when the news happens to arrive before the next customer.
+      truth: ever (n2 has points=30 and not bob invoked) and bob fail and n1..n3 has points=30
+  agree-on-one-order:
+    - ask: What if n2 and n3 crash before the purchases?
+      change: crash(n2,n3)@750
+      why: n1 is up and the card has enough points, but one of three is no majority. For all n1 knows, the other two are only cut off, and are selling Bob his cake.
+      truth: n1 has points=100 and not alice ok and not bob.cas ok
 
 claims:
   - { id: orders, run: { do: a b }, orders: true, expect: see lost-update, in: [0.66, 0.67] }

@@ -55,6 +55,13 @@ keys:
     label: lose her next reply
     tells: Alice's next reply will be lost
 
+results:
+  - say: A sale counts twice
+    is:
+      - { text: "yes", when: see duplicate-applied }
+      - "no"
+  - { say: Mugs in db, is: "{db.mugs}" }
+
 puzzle:
   say: Prove the colleague wrong
   steps:

@@ -246,9 +246,6 @@ goals:
       - knobs: { ntp: on, quartz: bad, asks: often }
         do: f@0 W@29000
         because: Even 4 s after a sync, n1 is 40 ms ahead.
-    whatIf:
-      ask: What if the GPS clock fails at once?
-      change: crash(gps)@0
   - id: drift
     say: Prevent the flood
     why: In 15 s the clock gains 150 ms, less than the 200 ms between the writes. Writes that are closer together would need more syncs.
@@ -311,6 +308,37 @@ goals:
       - knobs: { ntp: on, quartz: bad, wait: on, line: short, asks: enough }
         do: f@0 w@29000
         because: The last sync was 14 s ago, so n1 had to allow for 140 ms of drift.
+
+results:
+  - { say: Replicas keep, stored: tap, of: "n1,n2" }
+  - { say: Writes confirmed, served: "alice,bob", on: [open-then-shut, the-older-write-wins, one-clock-two-stamps] }
+  - { say: Alice waits, wait: alice, on: [wait-until-it-is-past, a-clock-that-runs-fast, the-price-of-doubt] }
+
+whatIf:
+  the-older-write-wins:
+    - ask: What if Bob immediately tries again?
+      change: write(bob tap shut)@1260
+      why: He gets another OK, and is ignored again. Until n2's clock has passed Alice's timestamp of 1.15, every write to the tap at n2 looks older than hers.
+      truth: bob.write#2 ok and measure fact stamp-shut of n2 <= 1.14 and n1,n2 has tap="open"
+    - ask: What if the replicas have a faster link?
+      change: n1|n2.latencyMs=0.1
+      why: The link was never the problem. n2 already has "open" when Bob comes, but it compares only the timestamps, and ignores which write arrived first.
+      truth: ever (n2 has tap="open" and not bob invoked) and n2 shows dropped=shut
+  one-clock-two-stamps:
+    - ask: What if Alice tries again a second later?
+      change: write(alice tap shut)@3200
+      why: By then the clock has passed 1.80 again, so the same request works. The fault goes away by itself and leaves no error behind, which makes it hard to track down.
+      truth: ever (n1 shows dropped=shut) and measure fact stamp of n1 >= 1.81 and n1,n2 has tap="shut"
+  wait-until-it-is-past:
+    - ask: What if the replicas do not wait?
+      change: wait=off
+      why: Alice has her OK at once, while her timestamp is still 300 ms in the future. Bob comes 200 ms later and gets a lower one, although both clocks have just been synchronised.
+      truth: n1 shows correction=300 and measure latency of alice max <= 5 and n1 shows dropped=shut
+  a-clock-that-runs-fast:
+    - ask: What if gps dies after the first sync?
+      change: crash(gps)@1000
+      why: n1 must now allow for 29 s of drift instead of 14, so Alice waits twice as long. The order stays right, but writes get slower for as long as gps is down.
+      truth: measure latency of alice max >= 580 and measure latency of alice max <= 620 and n1,n2 has tap="shut"
 
 claims:
   - id: ruler

@@ -52,6 +52,10 @@ keys:
   b: { do: cut(n2|gps), label: n2 loses gps, tells: n2 is cut off from gps }
   g: { do: clock(gps stepMs=500), label: gps +500 ms, tells: A fault adds 500 ms to gps }
 
+results:
+  - { say: Replicas keep, stored: door, of: "n1,n2" }
+  - { say: Alice waits, wait: alice }
+
 puzzle:
   say: Prove the vendor wrong
   steps:

@@ -425,9 +425,44 @@ goals:
       - knobs: { deployed: hidden, setting: good, undo: setting }
         do: n@0
         because: That undid the typo, but until then it broke all four servers.
-    whatIf:
-      ask: What if the load balancer retries once?
+
+results:
+  - say: Failed requests
+    is: "{unserved of users}"
+    on: [it-passed-every-test, canary-deployment, gradual-rollout, blue-green-deployment, only-a-setting]
+  - { say: Requests served, served: users, on: [the-canary-is-fine, feature-flags, two-versions-at-once] }
+  - say: Servers left on v2
+    howMany: "* shows version=v2"
+    of: n1..n4
+    on: [it-passed-every-test, canary-deployment, gradual-rollout]
+  - { say: Longest queue, peak: fact queue of recs, on: [the-canary-is-fine, gradual-rollout, feature-flags] }
+  - { say: Servers with the typo, howMany: '* shows version="3 ms"', of: n1..n4, on: [only-a-setting] }
+
+whatIf:
+  it-passed-every-test:
+    - ask: What if the rollback takes 6 s?
+      change: without(set(deployed=none)@0.001+0&when(users fail)+2000) set(deployed=none)@when(users fail)+6000
+      why: The bug is the same, but every second on v2 fails eight more requests. The damage depends on how long it takes to go back, so practise that before you need it.
+      truth: measure fail >= 50 and measure fail <= 52 and n1..n4 shows version=v1
+  the-canary-is-fine:
+    - ask: What if the servers wait 450 ms for recs?
+      change: n1,n2,n3,n4.timeoutMs=450
+      why: That only puts off the first failure. The queue still grows by three calls a second, so the wait soon exceeds any timeout.
+      truth: not users fail before 1800 and measure fail >= 70 and ever (measure fact queue of recs >= 28)
+    - ask: What if recs skips calls that waited 80 ms?
+      change: recs.expireMs=80
+      why: recs is no faster, but it stops working on answers that would come too late anyway. The skipped calls fail, the queue stays short, and the rest are answered in time.
+      truth: not ever (measure fact queue of recs >= 3) and measure ok >= 50 and users fail
+  gradual-rollout:
+    - ask: What if recs can serve 7 calls a second?
+      change: recs.processingMs=143
+      why: Three servers send 6 calls a second, so every step so far passes. But the fourth would make it 8. The last step of a rollout needs watching as much as the first.
+      truth: measure unserved = 0 and n1..n3 shows version=v2 and n4 shows version=v1
+  only-a-setting:
+    - ask: What if the load balancer retries once?
       change: lb.retries=1
+      why: Another server answers each retry, so no user sees an error, and nothing triggers the rollback. Retries can hide a broken canary. So count each server's errors too.
+      truth: measure unserved = 0 and n1 shows version="3 ms" and measure latency max >= 500
 
 claims:
   - id: code-rollback

@@ -122,6 +122,10 @@ script: >-
   or (knob watch=medium and measure operations >= 49)
   or (knob watch=long and measure operations >= 81)))
 
+results:
+  - { say: Requests served, served: users }
+  - { say: Servers on v2, howMany: "* shows version=v2", of: n1..n4 }
+
 puzzle:
   say: Tune the pipeline
   days:

@@ -22,7 +22,10 @@ panels:
   songs:
     kind: stream
     title: three songs
-    aside: [{ text: over TCP, when: knob transport=connection }, "timeout {knob timeout}"]
+    aside:
+      - { text: over TCP, when: knob transport=connection }
+      - timeout {knob timeout}
+      - timeout {option alice.timeoutMs}
     sender: alice
     receiver: speaker
     applied: queues
@@ -193,9 +196,6 @@ predictions:
       - say: ABCABC
         why: The phone knew that A and B had arrived. Only C had no ack.
         truth: speaker has songs=["A","B","C","A","B","C"]
-    whatIf:
-      ask: What if the phone gives up only after 2 s?
-      change: alice.giveUpMs=2000
   - id: gap
     ask: A speaker deduplicates songs and keeps them in order. A is lost, and B and C arrive long before its retry. What is in the queue in the end?
     run: { knobs: { memory: "on", order: "on" }, do: x@100 w@200, untilMs: 1200 }
@@ -359,6 +359,43 @@ goals:
     wrong:
       - { do: d@100 w@200, because: "The lost ack was A's, so A came twice." }
       - { do: x@100 w@200, because: "A is in the right place, but the phone had no reason to retry B." }
+
+results:
+  - { say: The queue, is: ["{speaker.songs}", empty] }
+  - { say: Songs acked, served: alice }
+  - say: Songs sent
+    is: "{messages of alice}"
+    on: [three-songs, only-late, when-to-send-again, get-the-queue-right, a-bug-report, backing-off]
+
+whatIf:
+  three-songs:
+    - ask: What if the phone never retries?
+      change: alice.retries=0
+      why: Nothing is repeated, but A is gone for good. The phone has no ack for A or B, and cannot tell that B was queued while A was not.
+      truth: speaker has songs=BC and alice.append#1 unknown and alice.append#2 unknown
+  only-late:
+    - ask: What if the phone waits 2 s for an ack?
+      change: alice.timeoutMs=2000
+      why: A's ack now comes in time, so there is no duplicate. But B and C still overtake A, and a song that is really lost would wait 2 s for its retry.
+      truth: speaker has songs=BCA and measure attempts of alice max = 1
+  when-to-send-again:
+    - ask: What if the speaker forgets numbers after 0.2 s?
+      change: speaker.keyTtlMs=200
+      why: "The retry comes after 0.4 s, when #1 looks new again. A receiver has to remember each number for as long as a copy can still arrive."
+      truth: see duplicate-applied and not ever (speaker notes "duplicate recognised") and speaker has songs=ABCA
+    - ask: What if you get impatient and tap A again?
+      change: append(alice songs A)@330
+      why: "Your tap is a new request, so it gets #4 and is queued. The speaker compares numbers, not songs. It catches the phone's retry, but cannot know that you wanted A only once."
+      truth: speaker has songs=ABCA and ever (speaker notes "duplicate recognised") and not see duplicate-applied
+    - ask: What if every ack is lost?
+      change: cut(speaker>alice)@100
+      why: The phone sends each song three times and gives up, yet the queue is right. The numbers make retries harmless, but only an ack can tell the phone that a song has arrived.
+      truth: speaker has songs=ABC and measure calls of speaker = 9 and measure ok = 0
+  tcp-takes-care-of-that:
+    - ask: What if the network is back after 0.2 s?
+      change: without(h@2000) h@1020
+      why: The connection survives such a short outage. TCP resends C with the same number, so the speaker's side drops the copy. Only on a new connection would C look new.
+      truth: not ever (alice notes "connection broken") and measure lost >= 1 and speaker has songs=["A","B","C"] and measure ok = 3
 
 claims:
   - id: both-results

@@ -62,6 +62,11 @@ knobs:
       medium: { label: 0.5 s, set: { receiver.gapMs: 500 } }
       short: { label: 0.2 s, set: { receiver.gapMs: 200 } }
 
+results:
+  - { say: The TV shows, is: ["{tv.captions}", nothing] }
+  - { say: Slowest ack, wait: studio }
+  - { say: Captions sent, is: "{messages of studio}" }
+
 puzzle:
   say: Keep the captions live
   days:

@@ -70,6 +70,11 @@ keys:
   s: { do: link(replica>cache latencyMs=3000), label: slow replies, tells: The replica's replies now take 3 s }
   l: { do: link(primary>replica latencyMs=3000), label: slow replication, tells: Replication now takes 3 s }
 
+results:
+  - { say: The cache has, is: ["{cache.price}", nothing] }
+  - { say: The database has, stored: price, of: "primary,replica" }
+  - { say: Bob sees, answer: bob.read }
+
 puzzle:
   say: Keep $10 in the cache for good
   steps:

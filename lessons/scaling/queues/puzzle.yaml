@@ -68,6 +68,11 @@ knobs:
       three: { label: 3 s, set: { broker.timeoutMs: 3000 } }
       eight: { label: 8 s, set: { broker.timeoutMs: 8000 } }
 
+results:
+  - { say: Labels printed, count: printer notes applied }
+  - { say: Set aside, count: queue notes "dead letter" }
+  - { say: Time until label 4, time: printer has d=4 }
+
 puzzle:
   say: Keep the labels coming
   days:

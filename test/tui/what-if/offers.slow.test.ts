@@ -83,7 +83,7 @@ const wide = { columns: 120, rows: 40 }
 const listOf = (lesson, page, verb) => answeredTrial(lesson, page, '', wide).press(verb).words
 
 it('a list shows the result that its choices change', () => {
-  expect(listOf('challenges/non-determinism', 'nothing-broke', 'k')).toMatch(/Alice.* n1 gives up/)
+  expect(listOf('challenges/unreliable-network', 'get-the-queue-right', 'd')).toMatch(/Songs sent ›.* 5 /)
 })
 
 it('does not name a fault after the requests that its key also makes', () => {
