@@ -1,6 +1,8 @@
 # How each piece of advice was checked, by file and passage. A paragraph goes by its first five words, and a question by its id.
 #   tried      the version on which it was run
 #   read       the document that was read, for what could not be run
+#   live       for a change to a running system, what happened when it was made under light traffic
+#              on one machine, or that this was not tried
 #   test       the file of test/course/takeaways/ that runs it
 #   hash       of the wording that was checked
 #   notAdvice  why a passage with code needs no check
@@ -16,14 +18,16 @@ atlas/systems/consul.yaml:
   consistent: { tried: Consul 1.7.3, read: "Consul API documentation, Consistency Modes", hash: "80619d9b" }
   stale: { tried: Consul 1.7.3, read: "Consul API documentation, Consistency Modes", hash: "874639e8" }
   raft_multiplier:
-    {
-      read: "Consul documentation, Server resource requirements (an excerpt); Consul source, config.go",
-      hash: "7a39fe7d",
-    }
+    read: "Consul documentation, Server resource requirements (an excerpt); Consul source, config.go"
+    live: "Consul 1.7.3: on the way from 5 to 1, writes failed briefly during one of the three restarts"
+    hash: "7a39fe7d"
   check: { tried: Consul 1.7.3, hash: "646fea6a" }
 atlas/systems/couchbase.yaml:
-  durability level: { read: "Couchbase Server 7.6 documentation, Durability", hash: "425b0dc9" }
-  XDCR: { read: "Couchbase Server 7.6 documentation, XDCR overview and Conflict Resolution", hash: "32e21d4a" }
+  durability level: { read: "Couchbase Server 7.6 documentation, Durability", live: not tried, hash: "425b0dc9" }
+  XDCR:
+    read: "Couchbase Server 7.6 documentation, XDCR overview and Conflict Resolution"
+    live: not tried
+    hash: "32e21d4a"
   auto-failover timeout:
     { read: "Couchbase Server 7.0 documentation, Enabling and Disabling Auto-Failover", hash: "a78cc8b1" }
   scan_consistency: { read: "Couchbase Java SDK 3.2 reference, QueryScanConsistency", hash: "36f2b5d0" }
@@ -34,8 +38,14 @@ atlas/systems/couchdb.yaml:
   "conflicts=true": { tried: CouchDB 3.3.1, hash: "eea2b9ff" }
   check: { tried: CouchDB 3.3.1, hash: "0885ef76" }
 atlas/systems/dns.yaml:
-  TTL: { tried: BIND 9.20.30, hash: "70a477d8" }
-  serve-stale: { tried: BIND 9.20.30, hash: "3ce9f88f" }
+  TTL:
+    tried: BIND 9.20.30
+    live: "BIND 9.18.49: a record whose address and TTL changed together kept its old address for the rest of the old TTL"
+    hash: "5f28a1f9"
+  serve-stale:
+    tried: BIND 9.20.30
+    live: "BIND 9.18.49: no query failed during the reload, or in an outage after it, where the slowest answer took 10 s"
+    hash: "3ce9f88f"
   negative TTL: { read: "RFC 2308, section 3 (an excerpt)", hash: "7220ff57" }
   check: { tried: BIND 9.20.30, hash: "6854c6d6" }
 atlas/systems/dynamo.yaml:
@@ -66,44 +76,71 @@ atlas/systems/dynamodb.yaml:
 atlas/systems/etcd.yaml:
   "--consistency=s": { tried: etcd 3.5.30, hash: "96fc6c0b" }
   "--election-timeout":
-    { tried: etcd 3.5.30, read: "etcd 3.5 and 3.6 documentation, Configuration options", hash: "a3f3d088" }
-  "--pre-vote": { read: "etcd documentation, Configuration options", hash: "c0608271" }
+    tried: etcd 3.5.30
+    read: "etcd 3.5 and 3.6 documentation, Configuration options"
+    live: "etcd 3.4.16: one of 68 writes timed out during the rolling restart that set it"
+    hash: "a3f3d088"
+  "--pre-vote":
+    read: "etcd documentation, Configuration options"
+    live: "etcd 3.4.16: one of 68 writes timed out during the rolling restart that set it"
+    hash: "c0608271"
   check: { tried: etcd 3.5.30, hash: "c4f8dbd7" }
 atlas/systems/hbase.yaml:
   Consistency.TIMELINE: { read: "HBase source, Consistency", hash: "d170a4e7" }
-  Durability: { read: "HBase source, Durability", hash: "9107ff55" }
+  Durability: { read: "HBase source, Durability", live: not tried, hash: "9107ff55" }
   zookeeper.session.timeout: { read: "HBase reference guide, Default Configuration", hash: "986030c9" }
   check: { read: "HBase source, the shell's describe and the table descriptor's keys", hash: "78831535" }
 atlas/systems/mongodb.yaml:
-  writeConcern: { tried: MongoDB 8.3.7, hash: "aac64445" }
+  writeConcern:
+    tried: MongoDB 8.3.7
+    live: "MongoDB 8.3.7: no write failed as majority became the default; with an arbiter and the secondary down, all timed out"
+    hash: "cec11fec"
   readConcern: { tried: MongoDB 8.3.7, read: "MongoDB manual, Read Concern linearizable", hash: "7e978ea5" }
   readPreference: { tried: MongoDB 8.3.7, hash: "af302853" }
   electionTimeoutMillis: { read: "MongoDB manual, Replica Set Configuration", hash: "db2b8fbc" }
   check: { tried: "MongoDB 8.3.7, as the commands that these send, from the Node driver", hash: "47ac5ad1" }
 atlas/systems/mysql.yaml:
-  rpl_semi_sync_source_enabled: { tried: MySQL 9.6.0, hash: "a5f66ad2" }
-  rpl_semi_sync_source_timeout: { tried: MySQL 9.6.0, hash: "07652357" }
-  group_replication_consistency: { tried: MySQL 9.6.0, hash: "bb24e488" }
-  check: { tried: MySQL 9.6.0, hash: "105d12d3" }
+  rpl_semi_sync_source_enabled:
+    tried: MySQL 9.6.0
+    live: "MySQL 9.6.0: without the restart, the status was ON with 0 clients, a commit stalled for 10 s, and the status went OFF; with it, the replica acknowledged every commit"
+    hash: "f0fa2bf7"
+  rpl_semi_sync_source_timeout:
+    tried: MySQL 9.6.0
+    live: "MySQL 9.6.0: set to 1000, it held one commit for 1 s when the replica stopped"
+    hash: "07652357"
+  group_replication_consistency: { tried: MySQL 9.6.0, live: not tried, hash: "bb24e488" }
+  check:
+    tried: MySQL 9.6.0
+    live: "MySQL 9.6.0: without the restart, the status was ON with 0 clients, a commit stalled for 10 s, and the status went OFF; with it, the replica acknowledged every commit"
+    hash: "7e99b9e8"
 atlas/systems/pnuts.yaml:
   read-any: { read: "A reader's notes on Cooper et al. PNUTS, not the paper itself", hash: "876a2f16" }
   read-latest: { read: "A reader's notes on Cooper et al. PNUTS, not the paper itself", hash: "b33047f0" }
   read-critical: { read: "Cooper et al. PNUTS, the list of API calls (as quoted in readers' notes)", hash: "3ee519ba" }
 atlas/systems/postgresql.yaml:
-  synchronous_standby_names: { tried: PostgreSQL 18.6, hash: "f0c180ef" }
-  synchronous_commit: { tried: PostgreSQL 18.6, hash: "cdd9d108" }
+  synchronous_standby_names:
+    tried: PostgreSQL 18.6
+    live: "PostgreSQL 15.18: commits hung while no standby had the name, waited 0.7 s for one that was 99 MB behind, and otherwise went on"
+    hash: "feda81d1"
+  synchronous_commit:
+    tried: PostgreSQL 18.6
+    live: "PostgreSQL 15.18: no write failed or stalled through all five values"
+    hash: "cdd9d108"
   hot_standby: { read: "PostgreSQL manual, Server Configuration, Replication", hash: "c4d422a7" }
   check: { tried: PostgreSQL 18.6, hash: "9a587038" }
 atlas/systems/redis-cluster.yaml:
   cluster-node-timeout: { tried: Redis 8.8.0, hash: "c259d371" }
-  min-replicas-to-write: { tried: Redis 8.8.0, hash: "28fc5461" }
+  min-replicas-to-write:
+    tried: Redis 8.8.0
+    live: "Redis 8.8.0: writes were refused while the only replica was copying a million keys, and none once it was online"
+    hash: "d7e682e3"
   WAIT: { tried: Redis 8.8.0, hash: "8535a9d5" }
   READONLY: { read: "Redis command reference, READONLY (as quoted by client libraries)", hash: "39451e1d" }
   check: { tried: Redis 8.8.0, hash: "2799a61e" }
 atlas/systems/riak.yaml:
   "r, w": { read: "Riak KV 2.2.3 documentation, Replication Properties", hash: "f3009dad" }
   "pr, pw": { read: "Riak KV 2.2.3 documentation, Replication Properties", hash: "56f1ddd6" }
-  allow_mult: { read: "Riak KV 2.2.3 documentation, Conflict Resolution", hash: "0184e4b0" }
+  allow_mult: { read: "Riak KV 2.2.3 documentation, Conflict Resolution", live: not tried, hash: "0184e4b0" }
   check: { read: "Riak KV 2.2.3 documentation, Bucket Types", hash: "7f9e72ac" }
 atlas/systems/single-machine.yaml:
   fsync: { tried: "PostgreSQL 18.6, with unsynced writes discarded", hash: "3a012f68" }
@@ -114,8 +151,10 @@ atlas/systems/spanner.yaml:
   staleness:
     { read: "Spanner API (2025), TransactionOptions; Spanner Node.js client 8.13, TimestampBounds", hash: "7ad75667" }
   leader region:
-    { read: "Spanner database admin API, Database; Spanner documentation, Region types (an excerpt)", hash: "7b0e2e3b" }
-  read leases: { read: "Spanner documentation, Read leases", hash: "1adf0ad4" }
+    read: "Spanner database admin API, Database; Spanner documentation, Region types (an excerpt)"
+    live: not tried
+    hash: "7b0e2e3b"
+  read leases: { read: "Spanner documentation, Read leases", live: not tried, hash: "1adf0ad4" }
   check:
     {
       read: "Spanner database admin API, Database; gcloud reference, spanner databases describe (an excerpt)",
@@ -136,13 +175,23 @@ atlas/systems/voltdb.yaml:
   check: { read: "VoltDB source, SystemInformation", hash: "a65b0483" }
 atlas/systems/zookeeper.yaml:
   sync(): { tried: ZooKeeper 3.9.6, read: "ZooKeeper Internals (2026), Consistency Guarantees", hash: "da86320a" }
-  readonlymode.enabled: { tried: ZooKeeper 3.9.6, hash: "1f383e1d" }
+  readonlymode.enabled:
+    tried: ZooKeeper 3.9.6
+    live: "ZooKeeper 3.8.0: after a rolling restart, a client could create ephemeral nodes only with upgrading on; the restart itself had no traffic"
+    hash: "19f755a3"
   "tickTime, syncLimit": { tried: ZooKeeper 3.9.6, hash: "d8aa19e6" }
   check: { tried: ZooKeeper 3.9.6, hash: "51c3efa7" }
 base/acid-or-base/lesson.md:
   That was a lost update: { tried: PostgreSQL 18.6, hash: "6389b71b" }
-  PostgreSQL reports such an abort: { tried: PostgreSQL 18.6, hash: "15724f41" }
-  For a single row read: { tried: PostgreSQL 18.6, test: acid-or-base.slow, hash: "92fc8918" }
+  PostgreSQL reports such an abort:
+    tried: PostgreSQL 18.6
+    live: "PostgreSQL 15.18: three serializable writers with retries lost none of 146 updates, and 41 of 162 if one was read committed"
+    hash: "15724f41"
+  For a single row read:
+    tried: PostgreSQL 18.6
+    live: "PostgreSQL 15.18: three writers lost none of 173 updates with the lock, and 57 of 179 if one read without it"
+    test: acid-or-base.slow
+    hash: "16428042"
 base/acid-or-base/quiz.yaml:
   sold-twice: { tried: PostgreSQL 18.6, hash: "d113c3aa" }
   last-ticket: { tried: PostgreSQL 18.6, hash: "a64a3fe1" }
@@ -195,20 +244,43 @@ challenges/non-determinism/lesson.md:
   SQL's points points 1 is: { tried: PostgreSQL 18.6, hash: "313dad6b" }
   snippet 1: { tried: PostgreSQL 18.6, test: non-determinism.slow, hash: "8d8607d1" }
   If the database can do: { tried: PostgreSQL 18.6, test: non-determinism.slow, hash: "07405735" }
+  In an existing table add:
+    tried: PostgreSQL 15.18
+    live: "PostgreSQL 15.18: adding the column to a million rows stalled no write; 47 of 193 updates were lost beside a writer that did not raise it, and otherwise none"
+    hash: "a70d1116"
 challenges/physical-clocks/lesson.md:
   Timestamps show which write came:
     { tried: Node 20.20.2 and 26.10.0, read: The README of ClockBound, test: physical-clocks, hash: "57dfa482" }
   snippet 1: { tried: Node 20.20.2 and 26.10.0, test: physical-clocks, hash: "0a130c9f" }
 challenges/releasing-safely/lesson.md:
   This is called expand and: { tried: PostgreSQL 15.18 and MySQL 9.6.0, hash: "4c0edbaf" }
-  snippet 1: { tried: PostgreSQL 15.18 and MySQL 9.6.0, test: releasing-safely.slow, hash: "0dab317a" }
-  Commit each batch A deadlock: { tried: PostgreSQL 15.18 and MySQL 9.6.0, hash: "9696cfce" }
+  snippet 1:
+    tried: PostgreSQL 15.18 and MySQL 9.6.0
+    live: "PostgreSQL 15.18 and MySQL 9.6.0: on a million rows, the slowest write took 0.2 s and 0.3 s, against 17 s and 51 s beside a single UPDATE"
+    test: releasing-safely.slow
+    hash: "0dab317a"
+  Commit each batch A deadlock: { tried: PostgreSQL 15.18 and MySQL 9.6.0, hash: "3949ba76" }
   hash flagName userId 100 percent: { tried: Node 20.20.2 and 26.10.0, test: releasing-safely.slow, hash: "de61b9e8" }
+  Adding or dropping a column:
+    tried: PostgreSQL 15.18 and MySQL 9.6.0
+    live: "PostgreSQL 15.18 and MySQL 9.6.0: on a million rows with an open transaction, each ALTER blocked reads until that ended (3.7 s), or for 1 s with the timeout"
+    hash: "5fa39113"
+  Before you stop writing an:
+    tried: PostgreSQL 15.18 and MySQL 9.6.0
+    live: "PostgreSQL 15.18 and MySQL 9.6.0: an INSERT failed until NULL was allowed, which on a million rows took MySQL 12 s and delayed no write by more than 0.4 s"
+    hash: "8f581068"
+  In PostgreSQL adding a unique:
+    tried: PostgreSQL 15.18
+    live: "PostgreSQL 15.18: on a million rows, the slowest write took 8.6 s beside ADD CONSTRAINT, and 0.4 s beside CONCURRENTLY; duplicates left an invalid index"
+    hash: "ae841d54"
 challenges/unreliable-network/lesson.md:
   Number your messages and retry: { notAdvice: It names a part of the lesson's own code or picture }
   snippet 1: { tried: PostgreSQL 18.6, test: unreliable-network.slow, hash: "8aec6d22" }
 failures/crash/lesson.md:
-  So acks from the old: { tried: etcd 3.5.30, hash: "73e41d4d" }
+  So acks from the old:
+    tried: etcd 3.5.30
+    live: "etcd 3.4.16: no write failed while a dead member was removed and a new one added"
+    hash: "73e41d4d"
   snippet 1: { tried: "Node 20.20.2 and 26.10.0, also with unsynced writes discarded", test: crash, hash: "c5c1bfc7" }
 failures/omission/lesson.md:
   snippet 1: { tried: PostgreSQL 18.6, test: omission.slow, hash: "923ea56c" }
@@ -223,7 +295,7 @@ failures/timing/lesson.md:
   Lease IDs do not rise: { tried: etcd 3.5.30, hash: "9064510d" }
   Once you have the lock: { tried: etcd 3.5.30, hash: "30a6634b" }
   Restoring a snapshot takes the:
-    { tried: etcd 3.5.30, read: "etcd 3.6 documentation, Disaster recovery", hash: "5aecdd62" }
+    { tried: etcd 3.5.30, read: "etcd 3.6 documentation, Disaster recovery", live: not tried, hash: "5aecdd62" }
 failures/too-late/lesson.md:
   snippet 1:
     {
@@ -234,7 +306,11 @@ failures/too-late/lesson.md:
   work must stop at the: { notAdvice: It names a part of the lesson's own code or picture }
   Cockatiel's bulkhead 16 12 runs: { tried: Cockatiel 3.2.1 and 4.0.0, test: too-late, hash: "1f11d358" }
 fallacies/administrator/lesson.md:
-  snippet 1: { tried: Node 20.20.2 and 26.10.0, test: administrator, hash: "eb927321" }
+  snippet 1:
+    tried: Node 20.20.2 and 26.10.0
+    live: "nginx 1.31.1: none of 221 requests failed through the three steps, made as reloads for a server's certificate"
+    test: administrator
+    hash: "eb927321"
 fallacies/backoff/lesson.md:
   snippet 1:
     {
@@ -294,7 +370,9 @@ fallacies/topology/lesson.md:
     { tried: Consul 1.7.3, read: "Consul API documentation, Consistency Modes", hash: "f61ab48c" }
   snippet 1: { tried: Node 20.20.2 and 26.10.0, test: topology, hash: "1be14341" }
   This code assumes that send:
-    { read: "Envoy API v3 (January 2026), CertificateValidationContext; the router filter", hash: "8246c8fb" }
+    read: "Envoy API v3 (January 2026), CertificateValidationContext; the router filter; Envoy documentation, Retry plugin configuration (an older version); the comment on host_selection_retry_max_attempts in generated bindings"
+    live: not tried
+    hash: "3d5b0c4d"
 fallacies/transport-cost/lesson.md:
   In HTTP the app sends: { tried: Node 20.20.2 and 26.10.0, test: transport-cost, hash: "43f21268" }
   Cache-Control private max-age 60 sets: { tried: nginx 1.31.1, hash: "b5b9e7ad" }
@@ -334,18 +412,32 @@ scaling/caching/lesson.md:
   snippet 2: { tried: "Valkey 9.1.0 with ioredis 6.2.0, and Redis 8.8.0", test: caching, hash: "5ecf4206" }
   If a reader dies or: { tried: Valkey 9.1.0 with ioredis 6.2.0, hash: "e612dadb" }
   Choose a lease that is: { tried: Valkey 9.1.0 with ioredis 6.2.0, hash: "779cb607" }
+  Older code that shares the:
+    tried: Redis 8.8.0
+    live: "Redis 8.8.0: a reader that expected JSON failed on leases, and one that skipped them did not"
+    hash: "a21029ff"
 scaling/queues/lesson.md:
   Saving an order and queueing: { notAdvice: It names an exercise }
   Amazon SQS calls this wait: { read: "SQS Developer Guide (2023), Visibility timeout", hash: "49cf46ba" }
   Kafka is a log rather:
     { read: "Kafka 4.0 in development (October 2024), KafkaConsumer, ConsumerConfig and Design", hash: "9c2652c3" }
-  Products differ in what a: { tried: RabbitMQ 4.2.5 and 4.3.6, hash: "4e5dc63c" }
+  Once you set a limit:
+    tried: RabbitMQ 4.2.5 and 4.3.6
+    live: "RabbitMQ 4.2.5: resending 50 messages to a full queue left 202 (classic) or 188 (quorum) in a second queue of the exchange"
+    hash: "49a3e912"
   Use a quorum queue which:
     { tried: RabbitMQ 4.2.5 and 4.3.6, read: "RabbitMQ 4.3 documentation, Quorum Queues", hash: "ba786f72" }
   Give the queue a dead-letter:
-    { tried: RabbitMQ 4.2.5 and 4.3.6, read: "RabbitMQ 4.3 documentation, Quorum Queues", hash: "c867499c" }
+    tried: RabbitMQ 4.2.5 and 4.3.6
+    read: "RabbitMQ 4.3 documentation, Quorum Queues"
+    live: "RabbitMQ 4.2.5: the new policy made a poison message a dead letter on a quorum queue, but not on a classic one"
+    hash: "c867499c"
   snippet 1: { tried: PostgreSQL 18.6, test: queues.slow, hash: "aade3140" }
   After an error on RabbitMQ: { tried: "RabbitMQ 4.2.5, the pause and the reject", hash: "1821498c" }
+  A queue cannot change its:
+    tried: RabbitMQ 4.2.5
+    live: "RabbitMQ 4.2.5: a change of type was refused; moving the binding lost none of 47 messages, and 28 reached both queues"
+    hash: "56eb738d"
 scaling/sharding/lesson.md:
   Many stores have no ring: { tried: Redis 8.8.0, hash: "a802e72b" }
   snippet 1: { tried: Node 20.20.2 and 26.10.0, test: sharding, hash: "e4399f52" }
@@ -355,64 +447,103 @@ start/one-click/lesson.md:
   Payment APIs such as Stripe's: { read: "Stripe API reference, Idempotent requests", hash: "0d6b0c0b" }
 tools.yaml:
   Kafka scaling/queues ack:
-    { read: "Kafka 4.0 in development (October 2024), KafkaConsumer, ConsumerConfig and Design", hash: "c8709bfd" }
+    read: "Kafka 4.0 in development (October 2024), KafkaConsumer, ConsumerConfig and Design"
+    live: not tried
+    hash: "c8709bfd"
   Kafka scaling/queues keys: { read: "Kafka 4.0 in development (October 2024), ProducerConfig", hash: "70ecb665" }
   Kafka scaling/queues order:
     { read: "Kafka 4.0 in development (October 2024), ProducerConfig and BuiltInPartitioner", hash: "e06d9c64" }
   Kafka scaling/queues puzzle.timeout:
     { read: "Kafka 4.0 in development (October 2024), ConsumerConfig and CommonClientConfigs", hash: "34bf0f71" }
   Kafka failures/crash size:
-    { read: "Kafka 4.0 in development (October 2024), the default of default.replication.factor", hash: "6704303c" }
+    read: "Kafka 4.0 in development (October 2024), the default of default.replication.factor"
+    live: not tried
+    hash: "6704303c"
   Kafka failures/crash copies:
-    { read: "Kafka 4.0 in development (October 2024), TopicConfig, ProducerConfig and Design", hash: "28240d3f" }
+    read: "Kafka 4.0 in development (October 2024), TopicConfig, ProducerConfig and Design"
+    live: not tried
+    hash: "28240d3f"
   Kafka failures/crash saved:
     { read: "Kafka 4.0 in development (October 2024), TopicConfig, ProducerConfig and Design", hash: "64a0912b" }
   RabbitMQ scaling/queues ack: { tried: RabbitMQ 4.2.5 and 4.3.6, hash: "eb873d5b" }
-  RabbitMQ scaling/queues order: { tried: RabbitMQ 4.2.5 and 4.3.6, hash: "b28ab086" }
-  RabbitMQ scaling/queues limit: { tried: RabbitMQ 4.2.5 and 4.3.6, hash: "3f164937" }
-  RabbitMQ scaling/queues full: { tried: RabbitMQ 4.2.5 and 4.3.6, hash: "ebcdd4d3" }
+  RabbitMQ scaling/queues order:
+    tried: RabbitMQ 4.2.5 and 4.3.6
+    live: "RabbitMQ 4.2.5: refused for an existing queue, both as an argument and in a policy"
+    hash: "219d860b"
+  RabbitMQ scaling/queues limit:
+    tried: RabbitMQ 4.2.5 and 4.3.6
+    live: "RabbitMQ 4.2.5: a limit of 100 cut a backlog of 2,000 to 100, on a classic queue even with reject-publish in the same change; with reject-publish first, both types kept all"
+    hash: "890b2e5b"
+  RabbitMQ scaling/queues full:
+    tried: RabbitMQ 4.2.5 and 4.3.6
+    live: "RabbitMQ 4.2.5: resending 50 messages to a full queue left 202 (classic) or 188 (quorum) in a second queue of the exchange"
+    hash: "d893b9e0"
   RabbitMQ scaling/queues puzzle.tries:
-    { tried: RabbitMQ 4.2.5 and 4.3.6, read: "RabbitMQ 4.3 documentation, Quorum Queues", hash: "749ddadb" }
+    tried: RabbitMQ 4.2.5 and 4.3.6
+    read: "RabbitMQ 4.3 documentation, Quorum Queues"
+    live: "RabbitMQ 4.2.5: the new policy made a poison message a dead letter on a quorum queue, but not on a classic one"
+    hash: "930251a1"
   SQS scaling/queues ack: { read: "SQS Developer Guide (2023), Visibility timeout", hash: "62b76484" }
   SQS scaling/queues keys:
     { read: "SQS Developer Guide (2023), FIFO key terms and Visibility timeout", hash: "aecaf4c1" }
   SQS scaling/queues order:
     { read: "SQS Developer Guide (2023), FIFO key terms and Dead-letter queues", hash: "4cf14707" }
-  SQS scaling/queues puzzle.tries: { read: "SQS Developer Guide (2023), Dead-letter queues", hash: "276fa6f3" }
-  SQS scaling/queues puzzle.timeout: { read: "SQS Developer Guide (2023), Visibility timeout", hash: "f2581703" }
+  SQS scaling/queues puzzle.tries:
+    { read: "SQS Developer Guide (2023), Dead-letter queues", live: not tried, hash: "276fa6f3" }
+  SQS scaling/queues puzzle.timeout:
+    { read: "SQS Developer Guide (2023), Visibility timeout", live: not tried, hash: "f2581703" }
   Redis scaling/caching ttl: { tried: Redis 8.8.0, hash: "1743c9c4" }
   Redis failures/crash copies: { tried: Redis 8.8.0, hash: "5f7e6201" }
-  Redis failures/crash saved: { tried: "Redis 8.8.0, with unsynced writes discarded", hash: "9c98c0ee" }
+  Redis failures/crash saved:
+    tried: "Redis 8.8.0, with unsynced writes discarded"
+    live: "Redis 8.8.0: with a million keys, CONFIG SET stalled no write, and all survived killing the server once the log was written"
+    hash: "9c98c0ee"
   Redis failures/timing term: { tried: "Redis 8.8.0, also with unsynced writes discarded", hash: "5b3bd039" }
   Redis failures/timing fence: { notAdvice: It names no setting }
-  Kubernetes start/why-distribute machines: { tried: "Kubernetes 1.34.3, control plane only", hash: "f65fa66a" }
+  Kubernetes start/why-distribute machines:
+    { tried: "Kubernetes 1.34.3, control plane only", live: not tried, hash: "f65fa66a" }
   Kubernetes start/why-distribute checks:
-    {
-      read: "Kubernetes 1.34 API reference, readinessProbe; Kubernetes documentation, Liveness, Readiness, and Startup Probes",
-      hash: "03c062b8",
-    }
+    read: "Kubernetes 1.34 API reference, readinessProbe; Kubernetes documentation, Liveness, Readiness, and Startup Probes"
+    live: not tried
+    hash: "03c062b8"
   Kubernetes challenges/crashed-or-slow timeout:
-    {
-      tried: "Kubernetes 1.34.3, control plane only, the defaults",
-      read: "Kubernetes 1.34 API reference, livenessProbe and startupProbe",
-      hash: "c20b4e5b",
-    }
-  Kubernetes challenges/releasing-safely canaries: { tried: "Kubernetes 1.34.3, control plane only", hash: "6e452487" }
+    tried: "Kubernetes 1.34.3, control plane only, the defaults"
+    read: "Kubernetes 1.34 API reference, livenessProbe and startupProbe"
+    live: not tried
+    hash: "c20b4e5b"
+  Kubernetes challenges/releasing-safely canaries:
+    { tried: "Kubernetes 1.34.3, control plane only", live: not tried, hash: "6e452487" }
   Kubernetes challenges/releasing-safely watch:
-    {
-      tried: "Kubernetes 1.34.3, control plane only",
-      read: "Kubernetes 1.34 API reference, minReadySeconds",
-      hash: "4e11a621",
-    }
-  Kubernetes challenges/releasing-safely back: { tried: "Kubernetes 1.34.3, control plane only", hash: "08370826" }
-  PostgreSQL base/acid-or-base isolation: { tried: PostgreSQL 18.6, hash: "91ea4495" }
-  PostgreSQL challenges/non-determinism guard: { tried: PostgreSQL 18.6, hash: "274e212a" }
-  PostgreSQL failures/crash copies: { tried: PostgreSQL 18.6, hash: "c6a00ace" }
-  PostgreSQL failures/crash saved: { tried: "PostgreSQL 18.6, with unsynced writes discarded", hash: "05ae96f0" }
+    tried: "Kubernetes 1.34.3, control plane only"
+    read: "Kubernetes 1.34 API reference, minReadySeconds"
+    live: not tried
+    hash: "4e11a621"
+  Kubernetes challenges/releasing-safely back:
+    { tried: "Kubernetes 1.34.3, control plane only", live: not tried, hash: "08370826" }
+  PostgreSQL base/acid-or-base isolation:
+    tried: PostgreSQL 18.6
+    live: "PostgreSQL 15.18: three serializable writers with retries lost none of 146 updates, and 41 of 162 if one was read committed"
+    hash: "91ea4495"
+  PostgreSQL challenges/non-determinism guard:
+    tried: PostgreSQL 18.6
+    live: "PostgreSQL 15.18: three writers lost none of 173 updates with the lock, and 57 of 179 if one read without it"
+    hash: "b6bcdd98"
+  PostgreSQL failures/crash copies:
+    tried: PostgreSQL 18.6
+    live: "PostgreSQL 15.18: commits hung while no standby had the name, waited 0.7 s for one that was 99 MB behind, and otherwise went on"
+    hash: "8cef52c6"
+  PostgreSQL failures/crash saved:
+    tried: "PostgreSQL 18.6, with unsynced writes discarded"
+    live: "PostgreSQL 15.18: no write failed or stalled through all five values"
+    hash: "05ae96f0"
   PostgreSQL failures/too-late wait: { tried: PostgreSQL 18.6 and PgBouncer 1.26.1, hash: "1f37193a" }
-  MongoDB failures/crash copies: { tried: MongoDB 8.3.7, hash: "c6e3130e" }
+  MongoDB failures/crash copies:
+    tried: MongoDB 8.3.7
+    live: "MongoDB 8.3.7: no write failed as majority became the default; with an arbiter and the secondary down, all timed out"
+    hash: "523891ac"
   MongoDB pacelc/four-quadrants reads: { tried: MongoDB 8.3.7, hash: "787b50da" }
-  Cassandra base/tunable-consistency copies: { read: "Cassandra 5.0 documentation, FAQ", hash: "0f56ee11" }
+  Cassandra base/tunable-consistency copies:
+    { read: "Cassandra 5.0 documentation, FAQ", live: not tried, hash: "0f56ee11" }
   Cassandra base/tunable-consistency writes: { read: "Cassandra 5.0 documentation, Dynamo", hash: "cb2007d0" }
   Cassandra base/tunable-consistency reads: { read: "Cassandra 5.0 documentation, Dynamo", hash: "846be80f" }
   Cassandra base/tunable-consistency repair: { read: "Cassandra 5.0 documentation, Read repair", hash: "44125195" }
@@ -421,33 +552,70 @@ tools.yaml:
   DynamoDB start/one-click numbers: { read: "DynamoDB Developer Guide (2023), Transactions", hash: "048c9322" }
   DynamoDB cap/consistency reads: { read: "DynamoDB Developer Guide (2023), Read consistency", hash: "bd6839d0" }
   etcd onward/raft timeout:
-    { tried: etcd 3.5.30, read: "etcd 3.5 and 3.6 documentation, Configuration options", hash: "418251b7" }
+    tried: etcd 3.5.30
+    read: "etcd 3.5 and 3.6 documentation, Configuration options"
+    live: "etcd 3.4.16: one of 68 writes timed out during the rolling restart that set it"
+    hash: "418251b7"
   etcd cap/consistency reads: { tried: etcd 3.5.30, hash: "91d6aa9b" }
   etcd failures/asymmetric-partition ask:
-    { tried: etcd 3.5.30, read: "etcd 3.5 and 3.6 documentation, Configuration options", hash: "806a6684" }
+    tried: etcd 3.5.30
+    read: "etcd 3.5 and 3.6 documentation, Configuration options"
+    live: "etcd 3.4.16: one of 68 writes timed out during the rolling restart that set it"
+    hash: "806a6684"
   etcd failures/timing term: { tried: etcd 3.5.30, hash: "9f33f779" }
   etcd failures/timing fence: { tried: etcd 3.5.30, hash: "92fa5602" }
   etcd failures/timing puzzle.renew: { tried: etcd 3.5.30, hash: "918311aa" }
   etcd challenges/non-determinism guard: { tried: etcd 3.5.30, hash: "5084ad7a" }
-  nginx start/why-distribute again: { tried: "nginx 1.31.1, also over HTTP/2", hash: "edd96699" }
-  nginx start/why-distribute checks: { tried: nginx 1.31.1, hash: "ea33000c" }
+  nginx start/why-distribute again:
+    tried: "nginx 1.31.1, also over HTTP/2"
+    live: "nginx 1.31.1: no GET failed after a reload that added a dead server"
+    hash: "edd96699"
+  nginx start/why-distribute checks:
+    tried: nginx 1.31.1
+    live: "nginx 1.31.1: no GET failed after a reload that added a dead server"
+    hash: "ea33000c"
   nginx failures/too-late wait: { tried: nginx 1.31.1, hash: "c9532f82" }
-  nginx scaling/caching ttl: { tried: "nginx 1.31.1, also over HTTP/2", hash: "8ac6b4f0" }
-  nginx scaling/caching coalesce: { tried: nginx 1.31.1, hash: "7db027b1" }
-  nginx fallacies/topology keeps: { tried: nginx 1.31.1, hash: "a69430f8" }
-  nginx fallacies/topology names: { tried: nginx 1.31.1, hash: "cf4fa2e6" }
+  nginx scaling/caching ttl:
+    tried: "nginx 1.31.1, also over HTTP/2"
+    live: "nginx 1.31.1: no request failed as the cache was turned on; the upstream got 3 requests with coalescing, and 18 without"
+    hash: "8ac6b4f0"
+  nginx scaling/caching coalesce:
+    tried: nginx 1.31.1
+    live: "nginx 1.31.1: no request failed as the cache was turned on; the upstream got 3 requests with coalescing, and 18 without"
+    hash: "7db027b1"
+  nginx fallacies/topology keeps:
+    tried: nginx 1.31.1
+    live: "nginx 1.31.1: with a resolver that took 0.3 s, 11 requests got a 502 after the first reload, and none after the next"
+    hash: "bf0dad1c"
+  nginx fallacies/topology names:
+    tried: nginx 1.31.1
+    live: "nginx 1.31.1: no request failed, unless the upstream had two certificates and proxy_ssl_server_name was off"
+    hash: "d67b25ac"
   Envoy challenges/containing-failure breaker:
-    { read: "Envoy API v3 (January 2026), OutlierDetection; the overview of outlier detection", hash: "09ca9e1f" }
+    read: "Envoy API v3 (January 2026), OutlierDetection; the overview of outlier detection"
+    live: not tried
+    hash: "09ca9e1f"
   Envoy challenges/containing-failure bulkhead:
-    { read: "Envoy API v3 (January 2026), CircuitBreakers; the overview of circuit breaking", hash: "d2fbea31" }
-  Envoy failures/too-late wait: { read: "Envoy API v3 (January 2026), route components", hash: "459b9f55" }
+    read: "Envoy API v3 (January 2026), CircuitBreakers; the overview of circuit breaking"
+    live: not tried
+    hash: "d2fbea31"
+  Envoy failures/too-late wait:
+    { read: "Envoy API v3 (January 2026), route components", live: not tried, hash: "459b9f55" }
   Envoy failures/too-late limit:
-    { read: "Envoy API v3 (January 2026), CircuitBreakers; the overview of circuit breaking", hash: "5cca6e3f" }
-  Envoy fallacies/reliable budget: { read: "Envoy API v3 (January 2026), CircuitBreakers", hash: "a83e13dd" }
+    read: "Envoy API v3 (January 2026), CircuitBreakers; the overview of circuit breaking"
+    live: not tried
+    hash: "5cca6e3f"
+  Envoy fallacies/reliable budget:
+    { read: "Envoy API v3 (January 2026), CircuitBreakers", live: not tried, hash: "a83e13dd" }
   Envoy fallacies/backoff retries:
-    { read: "Envoy API v3 (January 2026), RetryPolicy; the router filter", hash: "ae258be3" }
+    read: "Envoy API v3 (January 2026), RetryPolicy; the router filter; Envoy documentation, Retry plugin configuration (an older version); the comment on host_selection_retry_max_attempts in generated bindings"
+    live: not tried
+    hash: "f1bbb66f"
   gRPC failures/too-late wait: { tried: "grpc-js 1.14.7, also behind nginx 1.31.1", hash: "6e4365b4" }
   gRPC fallacies/backoff retries:
-    { tried: "grpc-js 1.14.7, also behind nginx 1.31.1", read: "gRFC A6, Client retries", hash: "d7076972" }
+    tried: "grpc-js 1.14.7, also behind nginx 1.31.1"
+    read: "gRFC A6, Client retries"
+    live: not tried
+    hash: "d7076972"
   gRPC fallacies/backoff backoff: { tried: grpc-js 1.14.7, read: "gRFC A6, Client retries", hash: "d9191833" }
   gRPC fallacies/backoff cap: { tried: grpc-js 1.14.7, read: "gRFC A6, Client retries", hash: "c12cb0c5" }

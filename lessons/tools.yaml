@@ -21,10 +21,10 @@ RabbitMQ:
   lessons:
     scaling/queues:
       ack: "With automatic acknowledgement (`noAck: true`), a message counts as done once it is sent, so a crash can lose it. To ack last, set `noAck: false`, and send `basic.ack` after the work."
-      order: "`x-single-active-consumer` gives a queue to one worker. Use prefetch 1, and keep a quorum queue's delivery limit, or a rejected message can be overtaken."
-      limit: "`x-max-length`, or `max-length` in a policy, of which only one applies to a queue. There is no limit by default. It counts only waiting messages, so it limits nothing unless each worker sets a prefetch."
-      full: "`x-overflow`, or `overflow` in a policy, is `drop-head` by default, which drops the oldest message. `reject-publish` refuses new ones, which are then lost unless the sender uses publisher confirms and sends them again."
-      puzzle.tries: "`delivery-limit` in a quorum queue's policy, 20 by default since 4.0. Without a `dead-letter-exchange` in the same policy, the message is then dropped. A rejected message comes back at once, so pause first, or a short outage uses up its deliveries. A crash counts against every message that the worker holds, so use prefetch 1."
+      order: "`x-single-active-consumer` gives a queue to one worker, but cannot be added to a queue that exists. Use prefetch 1, and keep a quorum queue's delivery limit, or a rejected message can be overtaken."
+      limit: "`x-max-length`, or `max-length` in a policy, of which only one applies to a queue. There is no limit by default. It counts only waiting messages, so it limits nothing unless each worker sets a prefetch. A new limit drops any backlog above it at once. To keep that, set `overflow` to `reject-publish` first, and add the limit in a second change."
+      full: "`x-overflow`, or `overflow` in a policy, is `drop-head` by default, which drops the oldest message. `reject-publish` refuses new ones, which are then lost unless the sender uses publisher confirms and sends them again. The exchange's other queues get a copy of every attempt, so their workers need an idempotency key."
+      puzzle.tries: "`delivery-limit` in a quorum queue's policy, 20 by default since 4.0. Without a `dead-letter-exchange` in the same policy, the message is then dropped. A rejected message comes back at once, so pause first, or a short outage uses up its deliveries. A classic queue has no such limit. A crash counts against every message that the worker holds, so use prefetch 1."
 SQS:
   aliases: [Amazon SQS, AWS SQS, Simple Queue Service]
   about: Amazon's hosted message queue. It hides a message while a worker has it, and shows it again unless the worker deletes it in time.
@@ -71,9 +71,9 @@ PostgreSQL:
     base/acid-or-base:
       isolation: "`default_transaction_isolation` is `read committed`. `BEGIN ISOLATION LEVEL SERIALIZABLE` protects you only if the other transactions use it too. Be ready to retry."
     challenges/non-determinism:
-      guard: "`SELECT ... FOR UPDATE` locks a row until the transaction ends. For a compare-and-set, have every write raise a version, even under a lock; put the version that you read into the `WHERE` of the `UPDATE`, and check that it changed a row."
+      guard: "`SELECT ... FOR UPDATE` locks a row until the transaction ends, but does not stop a writer that read it without the lock from overwriting you afterwards. For a compare-and-set, have every write raise a version, even under a lock; put the version that you read into the `WHERE` of the `UPDATE`, and check that it changed a row."
     failures/crash:
-      copies: "`synchronous_standby_names` is empty by default, so one copy is enough. With `'ANY 1 (s1, s2)'`, a commit waits until a standby with such an `application_name` has it, so set that first, and promote only the one that is further ahead. A cancelled wait commits with one copy, and `*` also matches logical subscribers."
+      copies: "`synchronous_standby_names` is empty by default, so one copy is enough. With `'ANY 1 (s1, s2)'`, a commit waits until a standby with such an `application_name` has it, so set that name first, and let the standby catch up. Promote only the one that is further ahead. A cancelled wait commits with one copy, and `*` also matches logical subscribers."
       saved: With `synchronous_commit` set to `on`, the default, a commit waits for the disk. With `off` it waits for neither the disk nor a standby.
     failures/too-late:
       wait: "`statement_timeout` and `lock_timeout`, both unlimited by default. Behind a pooler, use `SET LOCAL` in a transaction, or other clients inherit them. They do not help if the server hangs or waits for a standby, so give the client a timeout too."
@@ -83,7 +83,7 @@ MongoDB:
   source: MongoDB manual. getDefaultRWConcern; Default read concerns and write concerns
   lessons:
     failures/crash:
-      copies: 'The `writeConcern`: `w: 1`, or `w: "majority"`, the usual default, which waits without limit unless you set `wtimeout`. A write that times out is not undone.'
+      copies: 'The `writeConcern`: `w: 1`, or `w: "majority"`, the usual default, which waits without limit unless you set `wtimeout`. A write that times out is not undone. If one of three members is an arbiter, majority writes need both of the others.'
     pacelc/four-quadrants:
       reads: The `readPreference`, which is `primary` by default. With `nearest`, a secondary may answer with old data.
 Cassandra:
@@ -137,11 +137,11 @@ nginx:
       ttl: "`proxy_cache_valid`, but only for public pages: unless a response says `Cache-Control: private`, nginx gives one user's page to the next."
       coalesce: "`proxy_cache_lock on` for new entries, if they arrive within 5 s, and `proxy_cache_use_stale updating` for expired ones. Both are off by default."
     fallacies/topology:
-      keeps: nginx follows changes to the DNS name of an upstream `server` only with `resolve`, a `resolver` and a `zone`. It then keeps to the TTL.
-      names: "`proxy_ssl_verify` is off by default, so nginx accepts any certificate from an upstream server. Turn it on together with `proxy_ssl_trusted_certificate` and `proxy_ssl_name`, or requests can fail with 502."
+      keeps: nginx follows changes to the DNS name of an upstream `server` only with `resolve`, a `resolver` and a `zone`. It then keeps to the TTL. When you turn that on, requests get a 502 until the first DNS answer arrives.
+      names: "`proxy_ssl_verify` is off by default, so nginx accepts any certificate from an upstream server. Turn it on together with `proxy_ssl_trusted_certificate` and `proxy_ssl_name`, or requests can fail with 502. If the upstream has several certificates, you also need `proxy_ssl_server_name on`."
 Envoy:
   about: A proxy that runs beside services, and takes care of their timeouts, retries and load balancing.
-  source: Envoy API reference. Route components; Circuit breakers; Outlier detection; Cluster
+  source: Envoy API reference. Route components; Circuit breakers; Outlier detection; Cluster. Envoy documentation. Retry plugin configuration
   lessons:
     challenges/containing-failure:
       breaker: "`outlier_detection`. Once configured, it ejects a host after `consecutive_5xx` errors (5 by default), but no more than `max_ejection_percent` of the hosts (10). With fewer than ten hosts it therefore ejects none, unless you raise that or set `always_eject_one_host`."
@@ -152,7 +152,7 @@ Envoy:
     fallacies/reliable:
       budget: "`retry_budget` limits retries to `budget_percent` of the active requests, 20 by default, but always allows 3."
     fallacies/backoff:
-      retries: "`num_retries` in a route's `retry_policy`, 1 by default. Envoy retries the failures that you list in `retry_on`. Unless a route is safe to repeat, list only `connect-failure` and `refused-stream`."
+      retries: "`num_retries` in a route's `retry_policy`, 1 by default. Envoy retries the failures that you list in `retry_on`. Unless a route is safe to repeat, list only `connect-failure` and `refused-stream`. A retry can pick the same host again. To make that unlikely, add `previous_hosts` as a `retry_host_predicate`, and raise `host_selection_retry_max_attempts` from 1."
 gRPC:
   about: A framework for remote procedure calls. Its clients take their retry policy from a service config.
   source: gRPC guides. Deadlines; Retry. gRFC A6, Client retries

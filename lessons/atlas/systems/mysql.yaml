@@ -13,8 +13,9 @@ withoutPartition: >-
   Replication waits for a majority. In all three a read at a replica may be out of date.
 settings:
   rpl_semi_sync_source_enabled: >-
-    `OFF` by default, and needs a plugin. With `ON`, a commit waits until a replica has received it, but only replicas
-    with `rpl_semi_sync_replica_enabled` count.
+    `OFF` by default, and needs a plugin. With `ON`, a commit waits until a replica has received it. First turn on
+    `rpl_semi_sync_replica_enabled` at a replica, and run `STOP REPLICA IO_THREAD` and `START REPLICA IO_THREAD` there.
+    Otherwise commits stall for 10 s, and then go on without waiting for a copy.
   rpl_semi_sync_source_timeout: How long the primary waits before it goes on alone, 10000 ms by default.
   group_replication_consistency: >-
     With `BEFORE`, a read waits until its member has caught up. With `EVENTUAL` it never waits.
@@ -24,9 +25,11 @@ check:
   commands: |-
     SHOW VARIABLES LIKE 'rpl_semi_sync%';
     SHOW STATUS LIKE 'Rpl_semi_sync%status';
+    SHOW STATUS LIKE 'Rpl_semi_sync%clients';
   says: >-
     No rows mean that the plugin is not installed. If it is enabled but its status is `OFF`, the primary has stopped
-    waiting for replicas, and a failover can lose confirmed writes.
+    waiting for replicas, and a failover can lose confirmed writes. With 0 clients no replica counts, even if the
+    status is still `ON`.
 failure:
   says: >-
     On 21 October 2018 a data centre of GitHub was cut off for 43 s. Orchestrator promoted replicas on the other

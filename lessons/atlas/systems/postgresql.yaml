@@ -14,7 +14,8 @@ withoutPartition: >-
 settings:
   synchronous_standby_names: >-
     Empty by default, so a commit waits for no standby. With `'ANY 1 (s1, s2)'` it waits until a standby with such an
-    `application_name` has it, so set that first, and promote only the one that is further ahead. A cancelled wait
+    `application_name` has it, so set that name first, and let the standby catch up. Promote only the one that is
+    further ahead. A cancelled wait
     commits with one copy, and `*` also matches logical subscribers.
   synchronous_commit: >-
     What that standby must have done: written the commit (`remote_write`), flushed it to disk (`on`, the default) or
@@ -38,10 +39,10 @@ failure:
     disagree on the order of two commits. The primary and its standbys can make commits visible in different orders.
   source: Kingsbury. Jepsen, Amazon RDS for PostgreSQL 17.4. jepsen.io/analyses/amazon-rds-for-postgresql-17.4
 leftOut: >-
-  A demoted primary can answer reads for a moment before it is rewound, which a real one cannot.
   The failover is a naive script. It promotes n2 after 30 s of silence, asks nobody and does not stop n1. Patroni
   would demote n1, and in synchronous_mode it promotes only a synchronous standby. The model rewinds n1 by itself,
-  where you would run pg_rewind. Standbys apply changes at once, and pass writes on like a proxy.
+  where you would stop it and run pg_rewind. Until then, n1 passes reads on to n2.
+  Standbys apply changes at once, and pass writes on like a proxy.
 comparedWith:
   version: "18.6"
   says: >-
@@ -74,7 +75,7 @@ presets:
     setting: async, naive failover script
     label: split brain
     says: A script promotes n2 while n1 goes on. Rewinding n1 loses Alice's write. Patroni can lose it, too.
-    set: { failover: automatic, electMs: 31000, heartbeatMs: 500 }
+    set: { failover: automatic, electMs: 31000, heartbeatMs: 500, rewindsOffline: true }
     question:
       id: lost-write
       answer: Yes. A commit waits for no standby. After a failover, rewinding the old primary drops what only it had.
@@ -84,7 +85,7 @@ presets:
     exception: >-
       A commit waits for either standby, but the script always promotes n2. If only n3 had the commit, it is lost.
     says: A commit waits for either standby, so n1 confirms nothing. Promoting the wrong standby can still lose a confirmed write.
-    set: { failover: automatic, electMs: 31000, heartbeatMs: 500, mode: semi-synchronous }
+    set: { failover: automatic, electMs: 31000, heartbeatMs: 500, rewindsOffline: true, mode: semi-synchronous }
     question:
       id: cut-off-write
       answer: No. The commit waits for a standby, without a time limit. It still counts, unless a failover rewinds n1.

@@ -65,7 +65,7 @@ presets:
   - id: riak-strict
     setting: pr=2, pw=2
     label: almost PC/EC
-    exception: A write that is refused is not undone, so it may appear later.
+    exception: A write that times out is not undone, so it may appear later.
     says: Alice gets no OK. But n1 has stored her write, and it comes back as a sibling.
     set: { sloppy: false, minorityAnswer: error }
     question:

@@ -52,7 +52,7 @@ model:
   words: { follower: replica, stepped down: stopped, vote?: failover }
   story: { completes the majority: "" }
   picture: { tentative: not known here to be on every copy }
-  leavesOut: reads by the leader alone, and rejoining. The timeout is 10 s, not 90.
+  leavesOut: reads by the leader alone; rejoining. The timeout is 10 s, not 90.
 presets:
   - id: voltdb
     setting: detection on

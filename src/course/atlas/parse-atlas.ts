@@ -23,8 +23,8 @@ const tellingSchema = z.strictObject({
   story: labSchema.shape.story,
   /** Options of the panel `copies`. Without them, the protocol's default panel is drawn. */
   picture: copiesPanelSchema.omit({ kind: true, key: true }).optional(),
-  /** At most 68 characters, which follow "Left out:". */
-  leavesOut: z.string().optional(),
+  /** Follows "Left out:", in one row of an 80-column screen. */
+  leavesOut: z.string().max(68).optional(),
 })
 
 const modelSchema = tellingSchema.extend({
@@ -35,7 +35,8 @@ const modelSchema = tellingSchema.extend({
   roles: labSchema.shape.roles,
   /**
    * False if a split vote never makes the real system wait out its timeout again. Each server then gets a fixed
-   * election timeout: n1 steps down at the lower end of the range, and n2 takes over at the upper end.
+   * election timeout: n1 steps down at the lower end of the range, and n2 takes over at the upper end. A
+   * restart can still make two timers expire together, so the servers also break ties.
    */
   splitsVotes: z.boolean().default(true),
   /** Bob retries after each tenth of `waitMs`, and his last try has to come after the failover. */
@@ -98,7 +99,10 @@ const threeServers = (store: RoleDefinition | undefined, splitsVotes: boolean): 
   const range = store?.config?.electionTimeoutMs
   if (!Array.isArray(range)) return { 'n1..n3': { role: 'store' } }
   const [min, max] = range
-  const server = (fromMs: number, toMs = fromMs) => ({ role: 'store', config: { electionTimeoutMs: [fromMs, toMs] } })
+  const server = (fromMs: number, toMs = fromMs) => ({
+    role: 'store',
+    config: { electionTimeoutMs: [fromMs, toMs], ...(!splitsVotes && { breaksTies: true }) },
+  })
   return splitsVotes
     ? { n1: server(min), 'n2..n3': server(min + HEAD_START_MS, max) }
     : { n1: server(min), n2: server(max), n3: server(min + HEAD_START_MS) }

@@ -291,7 +291,9 @@ export const labSchema = z.strictObject({
     .describe(
       'Pictures by name, for `show: panel=NAME`. The sandbox shows the first that is not a `still`. See [Panels](panels.md).',
     ),
-  leavesOut: text.exactOptional().describe('What the model leaves out, in one line that the sandbox shows.'),
+  leavesOut: text
+    .exactOptional()
+    .describe('What the model leaves out, in one line that the sandbox shows. Only 78 characters fit.'),
   colours: z
     .record(z.string(), z.enum(CATEGORICAL_COLOURS))
     .exactOptional()

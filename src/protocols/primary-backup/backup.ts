@@ -54,6 +54,7 @@ export const receiveReplicateRequest = (
     out.send(from, { t: 'behind', epoch: m.epoch, index: disk.lastLogIndex, lastEpoch: lastLogEpoch(disk) })
     return
   }
+  if (disk.needsRewind) delete disk.needsRewind
   for (const { index, epoch, command } of m.entries)
     if (index > disk.lastLogIndex) appendAndApply(state, epoch, command, out)
   const index = m.prevIndex + m.entries.length
@@ -91,6 +92,7 @@ export const receiveSnapshotFromPrimary = (
     disk.epochStarts = [...epochStarts]
     disk.commitIndex = m.committed
     disk.machine = copyJson(m.machine)
+    if (disk.needsRewind) delete disk.needsRewind
     disk.log = [...uncommittedEntries]
     memory.diskSync.dirty = true
     out.note('takes a snapshot', { index: m.index })

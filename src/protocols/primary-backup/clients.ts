@@ -15,7 +15,7 @@ import {
   replicateToBackups,
   stopServingIfIsolated,
 } from './primary.ts'
-import { isServingPrimary, type PrimaryBackupOutbox, type PrimaryBackupState } from './state.ts'
+import { answersReadsAsBackup, isServingPrimary, type PrimaryBackupOutbox, type PrimaryBackupState } from './state.ts'
 
 export const receivePrimaryBackupCall = (
   state: PrimaryBackupState,
@@ -27,7 +27,7 @@ export const receivePrimaryBackupCall = (
   const { memory } = state
   stopServingIfIsolated(state, now, out)
   const isPrimary = isServingPrimary(state)
-  if (isRead(call) && (isPrimary || (memory.config.reads === 'local' && !call.needsPrimary))) {
+  if (isRead(call) && (isPrimary || (answersReadsAsBackup(state) && !call.needsPrimary))) {
     // Nodes apply writes before the writes are committed. The primary can hide uncommitted writes from reads
     // (`readSees: committed`), but a backup always returns the latest applied value.
     const output = readLocalValue(state, call.key, isPrimary ? memory.config.readSees : 'applied')

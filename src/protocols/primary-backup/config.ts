@@ -53,6 +53,10 @@ export const primaryBackupOptions = defineOptions({
   reads: enumOption(['primary', 'local'], {
     doc: 'Who answers a read: the primary, or any node from its own copy, which may be stale.',
   }),
+  rewindsOffline: booleanOption({
+    default: false,
+    doc: 'A deposed primary answers no read from its own copy until it has dropped the writes that the new primary lacks, as with `pg_rewind`.',
+  }),
   readSees: enumOption(['committed', 'applied'], {
     doc: 'What a read at the primary sees: only writes that are replicated as the mode requires, or also those that may still be lost.',
   }),

@@ -2,7 +2,7 @@ import type { CopyDetails } from '../../kernel/details.ts'
 import { isSameJson } from '../../kernel/json.ts'
 import { readHandlingOfFollower } from '../shared/forwarding.ts'
 import { readLocalValue } from './log.ts'
-import { isServingPrimary, type PrimaryBackupState } from './state.ts'
+import { answersReadsAsBackup, isServingPrimary, type PrimaryBackupState } from './state.ts'
 
 export const primaryBackupCopyDetails = (state: PrimaryBackupState): CopyDetails => {
   const { config, peers, primary, hasFallenBackToAsync } = state.memory
@@ -14,7 +14,7 @@ export const primaryBackupCopyDetails = (state: PrimaryBackupState): CopyDetails
       return { value, isTentative: isPrimary && !isSameJson(value, readLocalValue(state, key, 'committed')) }
     },
     onRead: key =>
-      isPrimary || config.reads === 'local'
+      isPrimary || answersReadsAsBackup(state)
         ? { kind: 'answers', value: readLocalValue(state, key, isPrimary ? config.readSees : 'applied') }
         : readHandlingOfFollower(state.memory, primary),
     onWrite: () => (isPrimary ? { count: hasFallenBackToAsync ? 0 : countByMode[config.mode], among: peers } : null),

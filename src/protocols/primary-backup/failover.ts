@@ -97,6 +97,7 @@ const demote = (state: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
   if (!disk.isPrimary) return
   const wasActive = memory.hasStartedLeading && !memory.isIsolated
   disk.isPrimary = false
+  if (memory.config.rewindsOffline) disk.needsRewind = true
   memory.hasStartedLeading = false
   memory.isIsolated = false
   memory.hasFallenBackToAsync = false

@@ -20,6 +20,8 @@ export type PrimaryBackupDisk = {
   epoch: Epoch
   /** After a demotion by hand, this is false even while `epoch` still names this node as its primary. */
   isPrimary: boolean
+  /** With `rewindsOffline`, from a demotion until the log matches the new primary's. */
+  needsRewind?: true
   /** The highest epoch number that this node has seen, so that it never reuses one. */
   maxEpochNumber: number
   /** Indices count from the first entry ever written, so trimming `log` does not change them. */
@@ -154,3 +156,6 @@ export const isServingPrimary = ({ disk, memory }: PrimaryBackupState): boolean 
 
 export const lastIndexTreatedAsDurable = ({ disk, memory }: PrimaryBackupState): number =>
   memory.config.awaitSync ? Math.min(memory.diskSync.durablePosition.index, disk.lastLogIndex) : disk.lastLogIndex
+
+export const answersReadsAsBackup = ({ disk, memory }: PrimaryBackupState): boolean =>
+  memory.config.reads === 'local' && !disk.needsRewind

@@ -81,6 +81,10 @@ export const raftOptions = defineOptions({
     default: false,
     doc: 'A leader that restarts before it is replaced is elected again at once (not Raft, but Redis Cluster).',
   }),
+  breaksTies: booleanOption({
+    default: false,
+    doc: 'After a split vote, the candidate with the better log, or else the earlier name, stands again after one heartbeat instead of a whole timeout (not Raft).',
+  }),
   compactAfter: numberOrNullOption({
     integer: true,
     min: 1,

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { msToUs } from '../../kernel/time.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
+import { msToTimerRange } from '../shared/timer.ts'
 import { handleCallsQueuedForLeader, redirectPendingReads } from './clients.ts'
 import { minElectionTimeoutUs } from './config.ts'
 import { propose, sendHeartbeats } from './leader.ts'
@@ -149,6 +150,14 @@ const answerPreVote = (state: RaftState, from: NodeId, m: RequestVote, now: numb
   out.send(from, createVoteReply(state, m, !sticksToLeader(state, from, now)))
 }
 
+/** If the rival wins after all, its first AppendEntries restores the full timeout. */
+const breakTie = ({ disk, memory }: RaftState, rival: RequestVote, out: RaftOutbox): void => {
+  if (memory.role !== 'candidate' || rival.term !== disk.currentTerm) return
+  const lead = lastLogTerm(disk) - rival.lastLogTerm || lastLogIndex(disk) - rival.lastLogIndex
+  if (lead > 0 || (lead === 0 && memory.self < rival.candidateId))
+    out.setTimer('election', msToTimerRange(memory.config.heartbeatMs))
+}
+
 /** RequestVote RPC, receiver implementation (Figure 2), and PreVote. Call it after `adoptHigherTerm`. */
 export const receiveRequestVote = (
   state: RaftState,
@@ -163,7 +172,8 @@ export const receiveRequestVote = (
     return
   }
   const { disk, memory } = state
-  const { breakRule } = memory.config
+  const { breakRule, breaksTies } = memory.config
+  if (breaksTies) breakTie(state, m, out)
   // Figure 2, step 1: reply false if term < currentTerm (5.1). Step 2: if votedFor is null or candidateId, and
   // candidate's log is at least as up-to-date as receiver's log, grant vote (5.2, 5.4).
   //

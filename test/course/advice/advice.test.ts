@@ -13,6 +13,7 @@ const recordSchema = z.union([
         .regex(/\d+\.\d+/, 'name the version')
         .optional(),
       read: z.string().min(1).optional(),
+      live: z.string().min(1).optional(),
       test: z.string().optional(),
       hash: z.string(),
     })

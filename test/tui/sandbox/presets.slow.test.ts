@@ -20,7 +20,7 @@ test.each(presetsOf(course.atlas()).map(({ lab }) => [lab.id, lab]))(
   '%s says what it leaves out, and the keys of its last tip settle its question',
   (id, { leavesOut, goals: [question] }) => {
     const trial = open(id)
-    expect(trial.rows[1]).toContain(leavesOut)
+    expect(trial.rows[1].slice(0, 80)).toContain(leavesOut)
     expect(trial.words).toContain(question.say)
     for (const key of keysIn(question.tips.at(-1))) {
       expect(trial.sandbox.experiments.doneIds).toEqual([])
@@ -42,12 +42,22 @@ describe('the copies', () => {
     ['mongodb-w1', 'w', /oplog.*n1 primary ★.*waits for no other copy/s],
     ['etcd', 'w', /Raft log.*n1 leader ★.*asks the others.*waits for a majority/s],
     ['postgresql-sync', 'p w', /n1 primary ★ +╎\$300\?╎ answers \$200.*n2 standby.*waits for n2 or n3/s],
+    ['postgresql-sync', 'p w b h', /n1 standby +\[\$300 ?\] +asks n2/],
+    ['postgresql-sync', 'p w b h r', /n1 standby +\[\$400 ?\] +answers \$400.*Alice reads \$400/s],
+    ['postgresql-failover', 'p w b h r', /Alice reads \$400/],
     ['mysql-semi-sync', 'p', /waits for n2\./],
     ['mysql-semi-sync', 'p w', /waits for no other copy/],
     ['dns', 'b', /n1 resolver.*answers \$200.*60 s left.*n2 authoritative.*answers \$400/s],
   ])('of %s after "%s"', (id, keys, expected) => {
     expect(stageAfter(id, keys)).toMatch(expected)
   })
+})
+
+test.each(['cassandra-quorum', 'cassandra-all', 'riak-strict'])('%s tells a timeout from a refusal', id => {
+  const timedOut = stageAfter(id, 'p r')
+  expect(timedOut).toMatch(/n2 +cut off.*Alice gets a timeout error/s)
+  expect(timedOut).not.toContain('refused')
+  expect(stageAfter(id, 'p r r')).toContain('Alice is refused')
 })
 
 test('a node that makes up a quorum alone is drawn as a stand-in', () => {

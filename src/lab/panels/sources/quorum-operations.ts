@@ -39,6 +39,8 @@ export interface ObservedQuorumOperation {
   readonly repaired: readonly NodeId[]
   /** Once this is true, further replies from replicas do not count towards the quorum. */
   readonly hasRepliedToClient: boolean
+  /** Whether the coordinator asked the replicas and gave up waiting, as opposed to refusing at once. */
+  readonly hasTimedOut: boolean
 }
 
 /** Only the latest operations are kept, because a `RewindableRun` holds many past states of each panel. */
@@ -61,6 +63,11 @@ export const latestRequestIfFailed = ({ history }: RunView, client: NodeId | und
   const op = history.findLast(candidate => candidate.client === client)
   return op === undefined || op.outcome === 'ok' || isAwaitingReply(op) ? undefined : op
 }
+
+const hasNoteAbout = (effects: TraceEvent['effects'], text: string, op: RequestId): boolean =>
+  effects.some(
+    effect => effect.type === 'note' && effect.text === text && (effect.data as { op?: RequestId }).op === op,
+  )
 
 const withLosses = (operation: ObservedQuorumOperation, { effects }: TraceEvent): ObservedQuorumOperation => {
   const ends = effects.flatMap(effect =>
@@ -95,6 +102,7 @@ const afterCoordinatorEvent = (
     asked,
     quorumMembers: [...new Set(repliers)].slice(0, requiredReplies),
     unreachableReasons: { ...operation.unreachableReasons, ...Object.fromEntries(faults) },
+    hasTimedOut: operation.hasTimedOut || hasNoteAbout(effects, NOTE_TEXTS.gaveUp, clientOp.id),
     hasRepliedToClient: effects.some(
       effect =>
         effect.type === 'sent' && effect.message.to === clientOp.client && effect.message.info.op === clientOp.id,
@@ -126,6 +134,7 @@ const startOperation = (op: RequestId, coordinator: NodeId, run: RunView): Obser
     lostAt: [],
     repaired: [],
     hasRepliedToClient: false,
+    hasTimedOut: false,
   }
 }
 
@@ -141,12 +150,7 @@ const operationAfterEvent = (
   if (cause.type !== 'deliver') return operation
   const { node, message } = cause
   if (message.info.op !== clientOp.id) {
-    const isRepair = effects.some(
-      effect =>
-        effect.type === 'note' &&
-        effect.text === NOTE_TEXTS.applied &&
-        (effect.data as { op?: RequestId }).op === clientOp.id,
-    )
+    const isRepair = hasNoteAbout(effects, NOTE_TEXTS.applied, clientOp.id)
     return isRepair ? { ...operation, repaired: [...new Set([...operation.repaired, node])] } : operation
   }
   if (hasRepliedToClient) return operation

@@ -117,15 +117,19 @@ const reasonNotInQuorum = ({ run, reads }: QuorumContext, operation: ObservedQuo
   if (messages.some(({ from, to }) => to === node || (showsReply && from === node)))
     return isNarrow ? 'en route' : 'in flight'
   if (node !== coordinator && operation.lostAt.includes(node)) return 'no reply'
+  if (operation.hasTimedOut) return 'no reply'
   return operation.hasRepliedToClient || quorumMembers.length >= requiredReplies ? 'too late' : 'no reply'
 }
+
+const isRefused = (operation: ObservedQuorumOperation | undefined): boolean =>
+  operation?.clientOp.outcome === 'fail' && !operation.hasTimedOut
 
 const cellOf = (
   context: QuorumContext,
   operation: ObservedQuorumOperation | undefined,
   node: NodeId,
 ): GridCell | undefined => {
-  if (operation === undefined || operation.clientOp.outcome === 'fail') return undefined
+  if (operation === undefined || isRefused(operation)) return undefined
   const { clientOp, quorumMembers, storedValues, timestampUs } = operation
   if (!quorumMembers.includes(node)) return { text: reasonNotInQuorum(context, operation, node), tint: 'dim' }
   const shown: StampedValue | undefined = isRead(clientOp) ? storedValues[node] : { value: clientOp.input, timestampUs }
@@ -146,9 +150,7 @@ const coordinatorRowOf = ({ write, reads, colourOf }: QuorumContext, node: NodeI
   head: { text: node, tint: colourOf(node) ?? 'strong' },
   cells: [
     ...[write, ...reads].map((operation): GridCell | undefined =>
-      operation?.coordinator === node && operation.clientOp.outcome !== 'fail'
-        ? { text: 'relays', tint: 'dim' }
-        : undefined,
+      operation?.coordinator === node && !isRefused(operation) ? { text: 'relays', tint: 'dim' } : undefined,
     ),
     { text: reads.length > 1 ? 'none' : 'no copy', tint: 'dim' },
   ],
@@ -180,10 +182,7 @@ const headOf = (
 ): GridCell => ({
   text: operation === undefined ? `next ${kind}` : `${formatNodeId(operation.clientOp.client)} ${kind}s`,
   detail: {
-    text:
-      operation?.clientOp.outcome === 'fail'
-        ? 'refused'
-        : `needs ${operation?.requiredReplies ?? defaultRequiredReplies}`,
+    text: isRefused(operation) ? 'refused' : `needs ${operation?.requiredReplies ?? defaultRequiredReplies}`,
     tint: 'dim',
   },
 })
@@ -194,7 +193,7 @@ const gridOf = (context: QuorumContext, { r, w, replicasOf }: QuorumDetails): Gr
   const standIns = run.servers.filter(
     node =>
       !replicas.includes(node) &&
-      [write, ...reads].some(operation => operation?.clientOp.outcome !== 'fail' && operation?.asked.includes(node)),
+      [write, ...reads].some(operation => !isRefused(operation) && operation?.asked.includes(node)),
   )
   const holders = [...replicas.toSorted(), ...standIns]
   const coordinators = run.servers.filter(
@@ -239,7 +238,8 @@ const resultOf = (context: QuorumContext, operation: ObservedQuorumOperation | u
   if (operation === undefined) return [{ text: '' }]
   const { clientOp } = operation
   const client = formatNodeId(clientOp.client)
-  if (clientOp.outcome === 'fail') return [{ text: `${client} is refused`, tint: 'bad' }]
+  if (clientOp.outcome === 'fail')
+    return [{ text: `${client} ${isRefused(operation) ? 'is refused' : 'gets a timeout error'}`, tint: 'bad' }]
   if (clientOp.returnedUs === null) {
     // The story may just have told of the answer to an earlier request.
     const hasAskedBefore = context.run.history.some(
