@@ -193,7 +193,7 @@ base/acid-or-base/lesson.md:
     test: acid-or-base.slow
     hash: "16428042"
 base/acid-or-base/quiz.yaml:
-  sold-twice: { tried: PostgreSQL 18.6, hash: "d113c3aa" }
+  sold-twice: { tried: PostgreSQL 18.6, hash: "81387d5a" }
   last-ticket: { tried: PostgreSQL 18.6, hash: "a64a3fe1" }
 base/basically-available/lesson.md:
   snippet 1:
@@ -219,7 +219,7 @@ base/tunable-consistency/lesson.md:
 cap/consistency/lesson.md:
   Ordinary read repair only updates: { read: "Cassandra 5.0 documentation, Read repair", hash: "a15a1207" }
 cap/consistency/quiz.yaml:
-  which-switch-cures: { read: "Cassandra 5.0 documentation, Read repair", hash: "b71aff7b" }
+  which-switch-cures: { read: "Cassandra 5.0 documentation, Read repair", hash: "ff090d57" }
 cap/misconceptions/lesson.md:
   DynamoDB a read may be:
     {
@@ -343,7 +343,7 @@ fallacies/homogeneous/lesson.md:
   This code assumes an https:
     { tried: "Node 26.10.0 behind HAProxy 3.2.26 and nginx 1.31.1, over HTTP/2", hash: "747b5303" }
 fallacies/homogeneous/quiz.yaml:
-  rounded-id: { tried: Node 20.20.2, hash: "51251800" }
+  rounded-id: { tried: Node 20.20.2, hash: "4e7bbccb" }
 fallacies/latency/lesson.md:
   snippet 1: { notAdvice: It is the mistake that the lesson corrects }
   api.price is a remote procedure: { notAdvice: It names a part of the lesson's own code or picture }
@@ -363,7 +363,7 @@ fallacies/reliable/lesson.md:
 fallacies/secure/lesson.md:
   snippet 1: { tried: Node 20.20.2 and 26.10.0, test: secure, hash: "6b958d01" }
 fallacies/secure/quiz.yaml:
-  which-line: { tried: Requests 2.34.2, read: "Go's crypto/tls, InsecureSkipVerify", hash: "be11af61" }
+  which-line: { tried: Requests 2.34.2, read: "Go's crypto/tls, InsecureSkipVerify", hash: "24974430" }
 fallacies/topology/lesson.md:
   Now the shop looks up: { notAdvice: It names a part of the lesson's own code or picture }
   etcd ZooKeeper Consul and Kubernetes:
@@ -391,7 +391,7 @@ onward/transactions/lesson.md:
 pacelc/four-quadrants/lesson.md:
   Cassandra has no leader Each: { read: "Cassandra 5.0 documentation, Dynamo", hash: "1394ae90" }
 pacelc/four-quadrants/quiz.yaml:
-  both-levels: { read: "Cassandra 5.0 documentation, Dynamo", hash: "b3346ea5" }
+  both-levels: { read: "Cassandra 5.0 documentation, Dynamo", hash: "cf421caa" }
 pacelc/latency-or-consistency/lesson.md:
   Fresh reads cost latency and: { notAdvice: It names a part of the lesson's own code or picture }
   snippet 1: { tried: Node 20.20.2 and 26.10.0, test: latency-or-consistency, hash: "66b7acb9" }
