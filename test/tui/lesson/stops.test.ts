@@ -62,8 +62,8 @@ describe('a guided run', () => {
 
   it.each(['space', 'enter'])('%s leads from stop to stop', key => {
     const trial = openToy(GUIDED)
-    expect(trial.press(key).play().words).toMatch(/^Watch Words\. First\. & What if\? \|/)
-    expect(trial.press(key).play().words).toMatch(/^Watch Words\. Second\. & What if\? \|/)
+    expect(trial.press(key).play().words).toMatch(/^Watch Words\. First\. \|/)
+    expect(trial.press(key).play().words).toMatch(/^Watch Words\. Second\. \|/)
     expect(trial.press('enter').words).toMatch(/^Next/)
   })
 
