@@ -19,6 +19,7 @@ items:
         why: Only a linearizable database promises that. Here the next reader may ask a replica that is behind.
   - id: lagging-follower
     page: a-careful-store
+    explainedIn: none
     reasoning: true
     kind: single
     stem: A replica checks with the leader before every read. Today it lags 200 writes behind. What do its users notice?

@@ -20,6 +20,8 @@ items:
         why: That would be an AP database. Here the single node has no majority, so it has to refuse.
   - id: configuration
     page: how-much-can-it-take
+    explainedIn: failures/symmetric-partition/alice-s-order-is-gone
+    underMore: true
     reasoning: true
     kind: line
     stem: During a partition, both sides confirmed a booking of the same room. Which line allowed it?

@@ -18,6 +18,7 @@ items:
         why: Less can be enough. With 45 % of the power, Mallory succeeds more often than not.
   - id: most-power
     page: safer-never-final
+    underMore: true
     optional: true
     reasoning: true
     kind: multiple

@@ -1,6 +1,7 @@
 items:
   - id: jitter-shortens
     page: the-worst-moment
+    explainedIn: none
     difficulty: hard
     assumed: The team assumed that the service would be back before the retries ran out.
     reasoning: true

@@ -111,6 +111,7 @@ items:
     high: The time on a copy is signed, so once it is 3 minutes behind, the server refuses it anyway.
   - id: bolts
     page: to-remember
+    explainedIn: none
     assumed: A bank that pays first assumes that nobody forges or copies a message.
     optional: true
     reasoning: true
