@@ -1,4 +1,5 @@
 import type { Sliced } from '../../kernel/sliced.ts'
+import { expandKeyPress } from '../../lab/definition/key-press.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { settingsForEveryKnob } from '../../lab/definition/lab-spec.ts'
 import type { ResolvedRunDefinition, WhatIfQuestion } from '../../lab/definition/tasks.ts'
@@ -138,9 +139,21 @@ export const expectedBaselineOf = (page: OpenedPage): Baseline => {
   return { ...opening, question: solved.question, settings: settingsForEveryKnob(lab, goal.solution.settings) }
 }
 
-export const hasStory = (page: OpenedPage): boolean =>
-  showsRun(currentPageOf(page)) &&
-  (hasCommandAfterSetup(expectedBaselineOf(page)) || workloadEndUsOf(page.openingRun.session) > 0)
+/** A command of the set-up can bring about what a prediction asks for, and a key can have later steps. */
+const outlastsSetup = ({ lab, commands, setupEndUs, question }: Baseline): boolean =>
+  commands.some(
+    command =>
+      question?.kind === 'prediction' ||
+      expandKeyPress(lab, command.do).some(
+        ({ when }) => when.type === 'at' && when.atUs > 0 && when.atUs >= setupEndUs,
+      ),
+  )
+
+export const hasStory = (page: OpenedPage): boolean => {
+  if (!showsRun(currentPageOf(page))) return false
+  const baseline = expectedBaselineOf(page)
+  return hasCommandAfterSetup(baseline) || outlastsSetup(baseline) || workloadEndUsOf(page.openingRun.session) > 0
+}
 
 /** The pages on which something happens. An answer has the story of its question, and is left out. */
 export const pagesWithStory = (lesson: Lesson, lab: Lab): readonly OpenedPage[] =>

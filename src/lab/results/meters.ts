@@ -70,9 +70,12 @@ const served = ofRequests(ops => ({
 
 /** A request without an answer counts too, or a service would look faster once its slow answers time out. */
 const wait = ofRequests((ops, { nowUs, lab }) => {
-  if (ops.every(({ outcome }) => outcome !== 'ok')) return answerTo(ops.at(-1)!, lab)
   const waitUsOf = (op: Operation): number => (op.returnedUs ?? op.gaveUpUs ?? nowUs) - op.invokedUs
   const longest = durationReading(ops.reduce((max, op) => Math.max(max, waitUsOf(op)), 0))
+  if (ops.every(({ outcome }) => outcome === 'fail'))
+    return { ...longest, text: `${longest.text}, in vain`, gap: 'refused' }
+  if (ops.every(({ outcome }) => outcome !== 'ok'))
+    return answerTo(ops.findLast(({ outcome }) => outcome !== 'fail')!, lab)
   return ops.some(({ outcome }) => outcome === 'unknown') ? { text: `over ${longest.text}` } : longest
 })
 
@@ -131,10 +134,10 @@ const time: MeterCompiler = ({ text, lab, path, definition: { since } }) => {
         if (startUs === undefined && (start === null || conditionHolds(start, view))) startUs = start ? view.nowUs : 0
         if (startUs !== undefined && endUs === undefined && conditionHolds(end, view)) endUs = view.nowUs
       },
-      read: ({ nowUs }) => {
+      read: () => {
         if (startUs === undefined) return { text: 'does not apply', gap: 'not asked' }
         if (endUs !== undefined) return { ...durationReading(endUs - startUs), isFinal: true }
-        return { text: `not ${start ? 'in' : 'by'} ${durationReading(nowUs - startUs).text}`, gap: 'not yet' }
+        return { text: 'not by the end', gap: 'not yet' }
       },
     }
   }

@@ -9,7 +9,7 @@ export interface Reading {
   readonly text: string
   /** For a time, so that noise can be told from a difference. */
   readonly us?: number
-  /** Why there is no value. Two readings with the same gap do not differ, however long their runs were. */
+  /** Why there is no value. Two readings with the same gap can differ only in `us`. */
   readonly gap?: 'cut off' | 'down' | 'unknown' | 'not asked' | 'unanswered' | 'refused' | 'not yet' | 'ongoing'
   /** Whether nothing that comes later in the run can alter it. */
   readonly isFinal?: boolean

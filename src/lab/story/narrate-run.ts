@@ -1,6 +1,8 @@
 import type { Finding } from '../../check/finding.ts'
 import { formatNodeId } from '../../check/format.ts'
 import { messageId, type NodeId } from '../../kernel/ids.ts'
+import { type History, isRead } from '../../kernel/operation.ts'
+import { msToUs } from '../../kernel/time.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { isLinkCut } from '../../sim/simulator.ts'
 import { hasWorkload } from '../definition/has-workload.ts'
@@ -195,6 +197,17 @@ const hasSameNarration = (a: Finding, b: Finding | undefined): boolean =>
     a.key === b.key &&
     `${a.nodes}` === `${b.nodes}`)
 
+/** The detectors take an overwrite that arrives late for a conflict, but the set-up's value is there to be replaced. */
+const isAboutReplacedSetup = ({ name, ops, key }: Finding, history: History, lab: Lab): boolean => {
+  if (name !== 'acked-write-lost' && name !== 'dirty-read') return false
+  const writes = history.filter(op => op.key === key && !isRead(op) && op.outcome !== 'fail')
+  const setupEndUs = msToUs(lab.openAtMs)
+  return (
+    writes.some(({ id, returnedUs }) => ops.includes(id) && (returnedUs ?? Infinity) <= setupEndUs) &&
+    writes.some(({ invokedUs }) => invokedUs >= setupEndUs)
+  )
+}
+
 export const storyLinesOfRun = (
   { constants, story, world }: RunState,
   findings: readonly Finding[],
@@ -206,7 +219,9 @@ export const storyLinesOfRun = (
     cached.findings.length === findings.length &&
     findings.every((finding, index) => hasSameNarration(finding, cached.findings[index]))
   if (isCacheValid) return cached.lines
-  const lines = storyLinesWithFindings(story, findings, storyContextOf(constants, world.history))
+  const { lab } = constants
+  const told = lab.isWhatIf ? findings.filter(finding => !isAboutReplacedSetup(finding, world.history, lab)) : findings
+  const lines = storyLinesWithFindings(story, told, storyContextOf(constants, world.history))
   linesCache.set(constants, { story, findings, lines })
   return lines
 }

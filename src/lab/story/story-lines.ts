@@ -3,7 +3,7 @@ import { lookup } from '../../kernel/lookup.ts'
 import { memoizeWeakly } from '../../kernel/memoize-last.ts'
 import { sum } from '../../kernel/sum.ts'
 import { FINDING_SENTENCE_TEMPLATES } from './default-sentences.ts'
-import { allowsList, formatRepeatedSentence, placeholdersIn, toPlaceholderValues } from './sentence.ts'
+import { allowsList, capitalise, formatRepeatedSentence, placeholdersIn, toPlaceholderValues } from './sentence.ts'
 import {
   crowdNamedIn,
   differingPlaceholders,
@@ -31,13 +31,15 @@ const lineOf = (entry: StoryEntry, { network }: Story): StoryLine => {
   return line
 }
 
+const singleValuesOf = ({ values, mergedPlaceholder: list }: StoryEntry): readonly StoryEntry['values'][] =>
+  list === undefined ? [values] : values[list]!.map(word => ({ ...values, [list]: [word] }))
+
 /** One sentence for each event that the line sums up, so that "n1 and n2 refuse twice" gives four. */
 export const singleSentencesOf = (line: StoryLine): readonly string[] => {
   const entry = entryByLine.get(line)
   if (entry === undefined || line.end === undefined) return [line.text]
-  const { template, values, times, pluralName, mergedPlaceholder: list } = entry
-  const singles = list === undefined ? [values] : values[list]!.map(word => ({ ...values, [list]: [word] }))
-  return singles.flatMap(single =>
+  const { template, times, pluralName } = entry
+  return singleValuesOf(entry).flatMap(single =>
     Array(times).fill(formatRepeatedSentence(template, single, 1, undefined, pluralName)),
   )
 }
@@ -63,9 +65,8 @@ const ACTORS: { readonly [Kind in StoryLine['kind']]?: readonly string[] } = {
 export const eventsOfLine = memoizeWeakly((line: StoryLine): readonly ToldEvent[] => {
   const entry = entryByLine.get(line)
   if (entry === undefined) return []
-  const { kind, name, template, values, times, mergedPlaceholder: list } = entry
-  const singles = list === undefined ? [values] : values[list]!.map(word => ({ ...values, [list]: [word] }))
-  return singles.map(single => ({
+  const { kind, name, template, times } = entry
+  return singleValuesOf(entry).map(single => ({
     line,
     name,
     key: JSON.stringify([kind, name, ACTORS[kind]?.map(actor => single[actor])]),
@@ -112,7 +113,11 @@ const BELATED_FINDINGS: readonly FindingName[] = ['acked-write-lost', 'unacked-b
 
 const findingEntry = (finding: Finding, context: StoryContext): StoryEntry => {
   const nodes = [...new Set(finding.nodes)].map(node => context.nameOf(node))
-  const by = finding.by === undefined ? [] : [context.nameOf(finding.by)]
+  // A label such as `Customers` is no proper name.
+  const by = [finding.by ?? []].flat().map(client => {
+    const name = context.nameOf(client)
+    return context.isWhatIf && context.isGroupOfPeople(client) && name === capitalise(client) ? client : name
+  })
   const entry: StoryEntry = {
     atUs: finding.atUs,
     index: finding.atIndex,

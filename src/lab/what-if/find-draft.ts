@@ -58,7 +58,7 @@ const clauseOf = (before: Replay, edit: Edit): string => {
   if (edit.kind === 'number') return formatChange([edit])
   if (edit.kind === 'switch') return `you choose "${tellCommand(lab, { verb: 'set', ...edit })}"`
   const sentence = tellCommand(lab, edit.command.do)
-  return edit.kind === 'add' ? asClause(sentence) : `"${sentence}" never happens`
+  return edit.kind === 'add' ? asClause(sentence) : `you leave out "${sentence}"`
 }
 
 /** Null if the run lacks the number, which the change's answer then says. */

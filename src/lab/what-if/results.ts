@@ -30,7 +30,7 @@ const noiseUsOf = memoizeWeakly(({ view: { contacts, spec } }: Replay): number =
 )
 
 const differ = (a: Reading, b: Reading, noiseUs: number): boolean => {
-  if (a.gap || b.gap) return a.gap !== b.gap
+  if (a.gap || b.gap) return a.gap !== b.gap || Math.abs((a.us ?? 0) - (b.us ?? 0)) > noiseUs
   return areDifferent(a, b) && (a.us === undefined || b.us === undefined || Math.abs(a.us - b.us) > noiseUs)
 }
 

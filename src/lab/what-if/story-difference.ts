@@ -1,10 +1,12 @@
 import { groupBy } from '../../kernel/group-by.ts'
 import { memoizeWeakly } from '../../kernel/memoize-last.ts'
 import { sum } from '../../kernel/sum.ts'
+import { formatCommand } from '../language/command-text.ts'
 import { formatScheduledCommand } from '../language/script-text.ts'
 import { MAX_STORY_ENTRIES, type StoryLine } from '../story/story.ts'
 import { eventsOfLine, lineOfEvents, repeatKeyOf, sumUpRepeats, type ToldEvent } from '../story/story-lines.ts'
 import { linesAfterSetup, type Replay, storyOf } from './replay.ts'
+import { type Step, stepsOf } from './steps.ts'
 
 export interface ComparedLine {
   /** A line that is `gone` comes from the unchanged run, and has its time and its index there. */
@@ -60,6 +62,16 @@ const isAdded = ({ kind, index, atUs, end }: StoryLine, after: Replay): boolean 
 const covers = ({ view: { storyEntries, nowUs }, end }: Replay, { atUs }: StoryLine): boolean =>
   (storyEntries.length < MAX_STORY_ENTRIES || atUs >= storyEntries[0]!.atUs) && (end !== 'huge' || atUs <= nowUs)
 
+/** The steps of `run` that `other` carries out too. Once a change has split up a key, the two tell them differently. */
+const sharedStepsOf = memoizeWeakly((run: Replay) =>
+  memoizeWeakly((other: Replay): readonly Step[] => {
+    const doneIn = ({ view }: Replay): readonly Step[] =>
+      stepsOf(view).filter(({ state, command }) => state === 'done' && command.do.verb !== 'request')
+    const known = new Set(doneIn(other).map(({ command }) => formatScheduledCommand(command)))
+    return doneIn(run).filter(({ command }) => known.has(formatScheduledCommand(command)))
+  }),
+)
+
 const newLinesOf = (lines: readonly StoryLine[], before: Replay, after: Replay): ReadonlySet<StoryLine> => {
   const others = lines.filter(line => !isAdded(line, after))
   const oldEvents = groupBy(storyOf(before).flatMap(eventsOfLine), ({ key }) => key)
@@ -71,7 +83,9 @@ const newLinesOf = (lines: readonly StoryLine[], before: Replay, after: Replay):
     line.kind === 'machine' &&
     (line.end ?? line).atUs > before.view.nowUs &&
     sum(oldEvents.get(key)?.map(({ times }) => times) ?? []) > 2
-  const events = unmatchedEvents(others, [...storyOf(before), ...dueAnyway])
+  const isOldStep = ({ kind, atUs, index }: StoryLine): boolean =>
+    kind === 'action' && sharedStepsOf(after)(before).some(step => step.atUs === atUs && step.events.includes(index))
+  const events = unmatchedEvents(others, [...storyOf(before), ...dueAnyway]).filter(({ line }) => !isOldStep(line))
   return new Set([
     ...lines.filter(line => isAdded(line, after)),
     ...events.flatMap(event => (covers(before, event.line) && !merelyGoesOn(event) ? event.line : [])),
@@ -85,7 +99,14 @@ const goneLinesOf = memoizeWeakly((before: Replay) =>
     const mayBeUntold = ({ name, line }: ToldEvent): boolean =>
       after.lab.story[name] === '' ||
       silenced.some(key => key === name || key.endsWith(` ${name}`)) ||
-      (after.view.faulty && (line.isBelated ? !after.view.areOnlyClocksFaulty : line.good || name === 'diverged'))
+      // A write that no detector calls lost may have been overwritten, and is then gone all the same.
+      line.isBelated ||
+      (line.kind === 'action' &&
+        sharedStepsOf(before)(after).some(
+          ({ issued }) =>
+            formatCommand(issued.do) === name && issued.when.type === 'at' && issued.when.atUs === line.atUs,
+        )) ||
+      (after.view.faulty && (line.good || name === 'diverged'))
     const events = unmatchedEvents(
       storyOf(before),
       storyOf(after).filter(line => !isAdded(line, after)),

@@ -68,7 +68,11 @@ const formatMs = (ms: number): string => formatInUnit(ms, 'ms')
 const describeWay = (lab: Lab, { sides, oneWay }: LinkSides): string => {
   const [from, ...others] = sides.map(side => joinWithAnd(namesOf(lab, side)))
   if (others.length === 0) return `to and from ${from}`
-  return oneWay ? `from ${from} to ${joinWithAnd(others)}` : `between ${from} and ${joinWithAnd(others)}`
+  // A client joins each side that its server is on, so its own link is affected too.
+  if (others.includes(from!)) return `among ${joinWithAnd([...namesOf(lab, sides[0]!), 'their local clients'])}`
+  if (oneWay) return `from ${from} to ${joinWithAnd(others)}`
+  const ends = sides.map(side => namesOf(lab, side)).sort((a, b) => a.length - b.length)
+  return `between ${joinWithAnd(ends.map(names => `${names.length > 1 ? 'each of ' : ''}${joinWithAnd(names)}`))}`
 }
 
 const MAX_NAMED = 3

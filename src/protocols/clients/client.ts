@@ -76,14 +76,14 @@ export const storeClientOptions = defineOptions({
     min: 0,
     default: 0,
     doc: "With a quorum store: how many copies each of the client's reads waits for; 0 for the store's setting.",
-    whatIf: { label: 'copies per read (R)', unit: 'count', atMost: 'n' },
+    whatIf: { label: 'copies per read (R)', unit: 'count', atMost: 'n', zero: "the store's" },
   }),
   w: numberOption({
     integer: true,
     min: 0,
     default: 0,
     doc: "With a quorum store: how many copies must acknowledge each of the client's writes; 0 for the store's setting.",
-    whatIf: { label: 'copies per write (W)', unit: 'count', atMost: 'n' },
+    whatIf: { label: 'copies per write (W)', unit: 'count', atMost: 'n', zero: "the store's" },
   }),
   ...retryOptions.declared,
 })

@@ -44,7 +44,7 @@ export const nameRegistryOptions = defineOptions({
     min: 0,
     default: 300_000,
     doc: 'How long an answer may be cached.',
-    whatIf: { label: 'TTL of an answer', unit: 'ms' },
+    whatIf: { label: 'cache time for lookups', unit: 'ms' },
   }),
   expireMs: numberOption({
     min: 1,

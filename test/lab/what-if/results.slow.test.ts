@@ -62,13 +62,7 @@ describe('a named result', () => {
     ['prediction: who-gets-it', 'crash(n5)@450', HOTEL, 'Only Bob', 'Neither of them'],
     ['served: alice', 'crash(phone)@20600', TAXIS, '3 of 3', '0 of 3'],
     ['is: "{ok of alice}, {messages of t3}"', 'crash(phone)@20600', TAXIS, '3, 0', '0, 0'],
-    [
-      'time: office notes expired, since: t3 is down',
-      'crash(office)@20600',
-      TAXIS,
-      '15.3 s',
-      expect.stringMatching(/^not in /),
-    ],
+    ['time: office notes expired, since: t3 is down', 'crash(office)@20600', TAXIS, '15.3 s', 'not by the end'],
     ['time: office notes expired, since: t3 is down', 'without(k@20700)', TAXIS, '15.3 s', 'does not apply'],
     ['duration: not leader is up', 'crash(n1)@500', HOTEL, '0 s', '268 ms'],
     ['duration: bank is down', 'crash(bank)@0', SHOP, '0 s', 'over 6 s'],
@@ -79,11 +73,20 @@ describe('a named result', () => {
     expect(listed()).toEqual(results[0])
   })
 
-  it.each([
-    ['a wait within the noise of its links', 'without(p@500)', 'wait: bob'],
-    ['an event that neither run has, however long they are', 'crash(n2)@9000', 'time: alice ok'],
-  ])('does not differ for %s', (_, change, result) => {
-    const [{ before, now, differs }] = ask(HOTEL, change, result).results
+  it('reads the same for an event that neither run has, however long they are', () => {
+    expect(ask(HOTEL, 'crash(n2)@9000', 'time: alice ok').results).toMatchObject([
+      { before: 'not by the end', now: 'not by the end', differs: false },
+    ])
+  })
+
+  it('times the wait for a refusal', () => {
+    expect(
+      ask('onward/transactions one-step-at-a-time', 'hotel.processingMs=100', 'wait: alice').results,
+    ).toMatchObject([{ before: '601 ms, in vain', now: '701 ms, in vain', differs: true }])
+  })
+
+  it('does not differ for a wait within the noise of its links', () => {
+    const [{ before, now, differs }] = ask(HOTEL, 'without(p@500)', 'wait: bob').results
     expect([before === now, differs]).toEqual([false, false])
   })
 })
@@ -141,6 +144,44 @@ describe('the story', () => {
     ['fallacies/backoff exponential-backoff', 'clock(api stepMs=1)@12000'],
   ])('of %s differs in nothing else after the harmless %s', (place, change) => {
     expect(differences(place, change)).toEqual([expect.stringContaining('clock')])
+  })
+
+  it.each([
+    [
+      'a replaced value of the set-up',
+      'base/tunable-consistency others-may-count',
+      'h@1700 read(bob ticket)@3700',
+      /is gone|rolled back/,
+    ],
+    [
+      'a lost write that is now overwritten',
+      'base/conflict-resolution two-changes',
+      'without(cut(oslo|rome)@290)',
+      /is gone/,
+    ],
+    [
+      'an untold step of a split key',
+      'cap/misconceptions available-means-99-99',
+      'without(write(alice2 kit Alice)@1100)',
+      /cut off/,
+    ],
+    [
+      'the first step of a split key',
+      'failures/crash a-shared-dependency',
+      'without(restart(n1)@2000)',
+      /n1 crashes|services fail/,
+    ],
+  ])('does not mark %s', (_, place, change, unchanged) => {
+    const lines = differences(place, change)
+    expect(lines).not.toEqual([])
+    expect(lines.join('\n')).not.toMatch(unchanged)
+  })
+
+  it.each([
+    ['n2,n3|n1', 'between n1 and each of n2 and n3'],
+    ['n1,n2|n1,n2', 'among n1, n2 and their local clients'],
+  ])('names the ends of %s', (link, words) => {
+    expect(differences(HOTEL, `link(${link} latencyMs=20)@600`)).toContain(`new: Messages ${words} take 20 ms`)
   })
 
   it('outlasts the TTL that a late fault lets run out', () => {

@@ -265,7 +265,7 @@ const failuresWithoutColumn = ({ run, write, reads, setupEndUs }: QuorumContext)
 export const createQuorumDataSource: PanelDataSourceFactory<
   PanelDefinitionOf<'quorum'>,
   readonly ObservedQuorumOperation[]
-> = ({ title = 'who answered', versions: hasVersions = false }, lab, path) => {
+> = ({ title = 'who answered', versions = false }, lab, path) => {
   requireProtocolInLab('quorum', lab, path)
   return {
     observe: quorumOperationsAfterEvent,
@@ -277,6 +277,8 @@ export const createQuorumDataSource: PanelDataSourceFactory<
       const [quorum] = quorums
       if (quorum === undefined)
         return { title, shapes: [{ kind: 'text', lines: [[{ text: 'No node uses quorums with these switches.' }]] }] }
+      // Versions count the writes in their true order, which a wrong clock does not follow.
+      const hasVersions = versions && !run.lab.departures?.verbs.includes('clock')
       const context = createContext(run, pageContext, operations, hasVersions)
       const lines = [context.write, ...context.reads].map(operation => resultOf(context, operation))
       const { length } = quorum.replicasOf(context.key)

@@ -40,7 +40,7 @@ export const castOf = memoizeWeakly((before: Replay): Cast => {
   }
 })
 
-/** A machine, a person, or all the members of a crowd. */
+/** A machine, a person, or all the members of a crowd. Nodes that are shown under one name are one party. */
 export interface Party {
   readonly name: string
   readonly nodes: readonly [NodeSpec, ...NodeSpec[]]
@@ -49,7 +49,9 @@ export interface Party {
 
 export const partiesOf = (before: Replay): readonly Party[] => {
   const nameOf = ({ id, kind }: NodeSpec): string => (kind === 'client' ? partyOf : displayNameOf)(before.lab, id)
-  return [...groupBy(castOf(before).nodes, node => (node.kind === 'client' ? nameOf(node) : node)).values()].map(
-    nodes => ({ name: nameOf(nodes[0]), nodes, ids: nodes.map(({ id }) => id) }),
-  )
+  return [...groupBy(castOf(before).nodes, node => `${node.kind} ${nameOf(node)}`).values()].map(nodes => ({
+    name: nameOf(nodes[0]),
+    nodes,
+    ids: nodes.map(({ id }) => id),
+  }))
 }

@@ -1,10 +1,8 @@
-import type { NodeSpec } from '../../../sim/spec.ts'
 import { added } from '../../language/change.ts'
 import type { Command } from '../../language/command.ts'
-import { displayNameOf } from '../../story/narrate-run.ts'
 import { repairOf } from '../repairs.ts'
 import type { Replay } from '../replay.ts'
-import { castOf } from './cast.ts'
+import { type Party, partiesOf } from './cast.ts'
 import { momentToStrike } from './moments.ts'
 import type { Action, Parameter, Subject } from './offer.ts'
 import { amountParameter, commandAt, FOR_EVER, lengthParameter, typicalMsOf } from './parameters.ts'
@@ -33,9 +31,9 @@ export const faultAction = (
   },
 })
 
-const faultsOf = (before: Replay, { id, protocol, config }: NodeSpec): readonly OfferedFault[] => {
-  const nodes = [id]
-  const moment = momentToStrike(before, ({ from, to }) => from === id || to === id)
+const faultsOf = (before: Replay, party: Party): readonly OfferedFault[] => {
+  const nodes = party.ids
+  const moment = momentToStrike(before, ({ from, to }) => nodes.includes(from) || nodes.includes(to))
   const clock = amountParameter('it is', 'ms', 1000)
   const wrongClock: OfferedFault = {
     label: 'has a wrong clock',
@@ -59,14 +57,14 @@ const faultsOf = (before: Replay, { id, protocol, config }: NodeSpec): readonly 
       amount: { ...cost, describe: ms => `${cost.describe(ms)} per event` },
       command: costMs => ({ verb: 'slow', nodes, costMs }),
     },
-    ...(protocol.ignoresClock?.(config) ? [] : [wrongClock]),
+    ...(party.nodes.every(({ protocol, config }) => protocol.ignoresClock?.(config)) ? [] : [wrongClock]),
   ]
 }
 
 export const machineSubjects = (before: Replay): readonly Subject[] =>
-  castOf(before)
-    .nodes.filter(({ kind }) => kind === 'server')
-    .map(node => {
-      const label = displayNameOf(before.lab, node.id)
-      return { label, actions: faultsOf(before, node).map(fault => faultAction(before, label, fault)) }
-    })
+  partiesOf(before)
+    .filter(({ nodes }) => nodes[0].kind === 'server')
+    .map(party => ({
+      label: party.name,
+      actions: faultsOf(before, party).map(fault => faultAction(before, party.name, fault)),
+    }))

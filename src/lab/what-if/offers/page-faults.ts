@@ -49,7 +49,7 @@ const lengthActions = (before: Replay, [step, end]: PageFault, name: string): re
   const initial = lengthMs === FOR_EVER ? around : (length.values.findLast(ms => ms <= around / 2) ?? around)
   return [
     {
-      label: 'is healed',
+      label: 'is shorter or longer',
       clause: ([time], [ms]) => `${name} ${ms === FOR_EVER ? 'is never healed' : `is healed after ${time}`}`,
       parameters: [{ ...length, initial, original: length.describe(lengthMs) }],
       change: ([ms = 0]) => {
@@ -176,7 +176,7 @@ export const pageFaultSubjects = (before: Replay): readonly Subject[] => {
     const never: Action = {
       label: 'never happens',
       parameters: [],
-      clause: () => `${name} never happens`,
+      clause: () => (name === noun ? `${name} never happens` : `you leave out ${name}`),
       change: () => fault.map(step => removed(step.command)),
     }
     const healed = lengthActions(before, fault, name)

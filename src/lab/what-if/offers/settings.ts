@@ -45,7 +45,7 @@ export const settingAction = (owners: readonly string[], target: string, number:
     ...numberAction(target, number),
     label: owner,
     clause: ([value]) =>
-      owners.length === 1
+      owners.length === 1 && !owner.includes(' of ')
         ? `you set ${possessiveOf(owner)} ${number.label} to ${value}`
         : `you set the ${number.label} of ${owner} to ${value}`,
   }

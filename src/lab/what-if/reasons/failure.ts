@@ -183,6 +183,9 @@ const failureBehind = (
     // One peer is to blame only if it alone makes the difference.
     if (silent.size > 1 || need.count < need.among.length) return undefined
   } else if (awaited.every(({ info, timeout }) => info.purpose === 'replicate' && !timeout)) return undefined
+  // A node that tells several others and sets no timer waits for none of them in particular.
+  if (!need && awaited.every(({ timeout }) => !timeout) && new Set(awaited.map(({ to }) => to)).size > 1)
+    return undefined
   const exchange = lastExchangeOf(awaited, untilUs, run)
   return exchange && failureOfExchange(exchange, run)
 }

@@ -11,7 +11,7 @@ import type { Occasion } from '../../../protocols/options.ts'
 import type { Lab } from '../../definition/lab.ts'
 import { isCopy } from '../../panels/message-content.ts'
 import { capitalise } from '../../story/sentence.ts'
-import { nameOfEnd, namesOf } from '../tell-command.ts'
+import { nameOfEnd, namesOf, possessiveOf } from '../tell-command.ts'
 import { isCrowd } from './difference.ts'
 import type {
   Absorbed,
@@ -35,9 +35,10 @@ type Sentences = readonly [string, (string | undefined)?]
 /** An address that leads nowhere is no node of the lab. */
 const nameOf = (node: NodeId, lab: Lab): string => nameOfEnd(lab, [node]) || node
 
+/** A name such as `a read of the likes` has no possessive. */
 const whose = (node: NodeId, lab: Lab): string => {
   const name = nameOf(node, lab)
-  return name === 'you' ? 'your' : `${name}'${name.endsWith('s') ? '' : 's'}`
+  return isCrowd(node, lab) && name.includes(' of ') ? "a client's" : possessiveOf(name)
 }
 
 const whoWas = (nodes: readonly NodeId[], lab: Lab): string => {

@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest'
+import { machineSubjects } from '../../../src/lab/what-if/offers/machines.ts'
+import { answeredScreen, storiesOf } from './stories.ts'
+
+it.each([
+  [
+    'base/tunable-consistency',
+    'they-share-a-copy',
+    'clock(n1 stepMs=-2000)@1050',
+    "n1's clock is 2 s behind",
+    /newest wins| v2/,
+  ],
+  ['failures/proof-of-work', 'who-has-the-coin', 'crash(shop)@0', 'not by the end', /m1's message/],
+  ['failures/crash', 'a-shared-dependency', 'without(restart(n1)@2000)', 'is shorter or longer', /is healed/],
+  ['pacelc/why-it-matters', 'to-be-safe', 'us1.r=1', "the store's", /was 0/],
+  ['pacelc/why-it-matters', 'to-be-safe', 'cut(us1|servers)@0', "client's request", /likes' request/],
+])('%s, %s, after %s, says "%s"', (id, page, change, right, wrong) => {
+  const screen = answeredScreen(id, page, change)
+  expect(screen).toContain(right)
+  expect(screen).not.toMatch(wrong)
+})
+
+it('kills all the nodes that are shown as one machine', () => {
+  const { before } = storiesOf('cap/misconceptions').find(({ name }) => name.endsWith('available-means-99-99'))
+  const subjects = machineSubjects(before)
+  expect(subjects.map(({ label }) => label)).toEqual(['n1', 'n2', 'n3'])
+  expect(subjects[0].actions[0].change([500])).toMatchObject([
+    { command: { do: { verb: 'crash', nodes: ['n1', 's1'] } } },
+  ])
+})
+
+it.each([
+  ['failures/asymmetric-partition', 'somebody-else-goes-deaf'],
+  ['onward/transactions', 'locks-or-no-locks'],
+])('%s has a story on %s, although its key is pressed in the set-up', (id, page) => {
+  expect(storiesOf(id).map(({ name }) => name)).toContain(`${id} ${page}`)
+})
