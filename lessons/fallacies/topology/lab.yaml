@@ -46,7 +46,7 @@ story:
   lost request: "{from} calls {to}. Nobody answers."
   hears: "{node} now uses {addresses}"
   turned away from: "{node} sees the wrong certificate"
-  tries another: "{node} retries at the next address"
+  tries another: "{node} tries again"
   first call: "{node} takes its first order"
   expired: "{node} takes {address} off its list"
   refused-at-live-node: ""

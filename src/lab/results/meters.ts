@@ -13,7 +13,7 @@ import { Scanner } from '../language/scanner.ts'
 import { formatQuantity } from '../panels/format-quantity.ts'
 import { formatStoredValue, formatValueOrSiblings } from '../panels/value-text.ts'
 import { replaceWildcardWithNode } from '../panels/wildcard.ts'
-import { conditionHolds, matchingOperations } from '../run/condition-holds.ts'
+import { conditionHolds, countMatchingMessages, matchingOperations } from '../run/condition-holds.ts'
 import { outcomeNameOf } from '../story/default-sentences.ts'
 import { displayNameOf } from '../story/narrate-run.ts'
 import { durationReading, type Meter, type Reading, UNKNOWN } from './reading.ts'
@@ -61,7 +61,9 @@ const answerTo = (op: Operation, lab: Lab): Reading => {
 
 const answer = ofRequests((ops, { lab }) => {
   const answers = ops.map(op => answerTo(op, lab)).filter(({ text }, index, all) => text !== all[index - 1]?.text)
-  return answers.length === 1 ? answers[0]! : { text: answers.map(({ text }) => text).join(', then ') }
+  return answers.length === 1
+    ? answers[0]!
+    : { text: answers.map(({ text }) => text).join(', then '), hasGaps: answers.some(({ gap }) => gap) }
 })
 
 const served = ofRequests(ops => ({
@@ -167,7 +169,8 @@ const count: MeterCompiler = ({ text, lab, path }) => {
     let total = 0
     return {
       observe: view => {
-        if (view.event !== null && conditionHolds(condition, view)) total++
+        if (condition.type === 'message') total += countMatchingMessages(condition, view)
+        else if (view.event !== null && conditionHolds(condition, view)) total++
       },
       read: () => ({ text: formatQuantity(total, 'count') }),
     }

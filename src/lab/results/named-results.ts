@@ -55,6 +55,7 @@ const compileWording = (choice: { text: string; when?: string }, lab: Lab, path:
   return (view, value) => {
     const applies = condition === null || decide(condition, view)
     if (applies !== true) return applies === false ? undefined : downReading(lab, applies)
+    if (value.hasGaps && only === 'value') return value
     const { value: texts, deadNode } = view.attempt(() => parts.map(part => part(view, value)))
     if (deadNode !== undefined) return downReading(lab, deadNode)
     if (texts.includes(undefined)) return undefined

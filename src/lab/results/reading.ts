@@ -11,6 +11,8 @@ export interface Reading {
   readonly us?: number
   /** Why there is no value. Two readings with the same gap can differ only in `us`. */
   readonly gap?: 'cut off' | 'down' | 'unknown' | 'not asked' | 'unanswered' | 'refused' | 'not yet' | 'ongoing'
+  /** For several answers of which some are no values, so that a wording such as `platform {value}` does not fit. */
+  readonly hasGaps?: boolean
   /** Whether nothing that comes later in the run can alter it. */
   readonly isFinal?: boolean
 }

@@ -152,6 +152,13 @@ const messagesOf = (
   return messages
 }
 
+export const countMatchingMessages = (c: ConditionOf<'message'>, context: ConditionContext): number => {
+  const lookUpKind = createKindAndOrdinalLookup(context.history)
+  return messagesOf(context.event, c.happened).filter(message =>
+    matchesMessage(c.selector, message, context, lookUpKind),
+  ).length
+}
+
 const satisfiesComparison = (c: ConditionOf<'measure'>, value: number | null): boolean => {
   if (value === null) return false
   switch (c.compare) {
@@ -188,12 +195,8 @@ export const conditionHolds = (c: Condition, context: ConditionContext): boolean
       )
     case 'reaches':
       return reaches(c, context)
-    case 'message': {
-      const lookUpKind = createKindAndOrdinalLookup(context.history)
-      return messagesOf(context.event, c.happened).some(message =>
-        matchesMessage(c.selector, message, context, lookUpKind),
-      )
-    }
+    case 'message':
+      return countMatchingMessages(c, context) > 0
     case 'verdict':
       return context.verdict(c.consistency).answer === c.answer
     case 'knob':

@@ -23,7 +23,7 @@ const resultsOrEventOf = (before: Replay, after: Replay): readonly ComparedResul
 export const answerOf = (before: Replay, after: Replay, question?: WhatIfQuestion): Answer => ({
   results: resultsOrEventOf(before, after),
   why: question?.why ?? reasonFor(before, after)?.text ?? null,
-  remarks: remarksOn(before, after),
+  remarks: question?.why && after.end === before.end ? [] : remarksOn(before, after),
   story: compareStories(before, after),
 })
 

@@ -166,7 +166,10 @@ const keptCommandsOf = (
 ): readonly ScheduledCommand[] => {
   const repairsOfStory = additions.filter(later => !additions.some(fault => isRepairOf(fault.do, later.do)))
   const isAltered = (step: Step): boolean =>
-    removedSteps.includes(step) || repairsOfStory.some(later => isRepairOf(step.command.do, later.do))
+    removedSteps.includes(step) ||
+    // A step back sets a clock right only after the same step ahead.
+    (step.command.do.verb === 'clock' && removedSteps.some(({ command }) => isRepairOf(command.do, step.command.do))) ||
+    repairsOfStory.some(later => isRepairOf(step.command.do, later.do))
   // What is left of a key press gets new sentences, because the author's may tell of the part that is gone.
   return [...lab.script, ...commands]
     .map(toldCommandsOf(lab))

@@ -220,7 +220,12 @@ const describeRequestLimit = ({ view, lab, change }: Replay): readonly string[] 
 /** A learner who gives a crowd more requests expects more load. */
 const describeLongerRun = (before: Replay, { view, change }: Replay): readonly string[] => {
   const names = change.flatMap(edit => (edit.kind === 'number' ? edit.name : []))
-  return names.includes('count') && !names.includes('ratePerS') && view.history.length > before.view.history.length
+  // A burst that is over before its first answer does get busier.
+  const isBurst = view.history.every(({ returnedUs }) => (returnedUs ?? Infinity) > view.history.at(-1)!.invokedUs)
+  return names.includes('count') &&
+    !names.includes('ratePerS') &&
+    !isBurst &&
+    view.history.length > before.view.history.length
     ? ['The extra requests come at the same rate, so they make the run longer rather than busier.']
     : []
 }

@@ -29,10 +29,17 @@ const noiseUsOf = memoizeWeakly(({ view: { contacts, spec } }: Replay): number =
   }, 0),
 )
 
+/** The noisiest link may have nothing to do with a result, so a larger share of a time always counts. */
+const MAX_NOISE_SHARE = 0.25
+
 const differ = (a: Reading, b: Reading, noiseUs: number): boolean => {
-  if (a.gap || b.gap) return a.gap !== b.gap || Math.abs((a.us ?? 0) - (b.us ?? 0)) > noiseUs
-  return areDifferent(a, b) && (a.us === undefined || b.us === undefined || Math.abs(a.us - b.us) > noiseUs)
+  if (a.gap !== b.gap) return true
+  if (a.us === undefined || b.us === undefined) return !a.gap && areDifferent(a, b)
+  return areDifferent(a, b) && Math.abs(a.us - b.us) > Math.min(noiseUs, MAX_NOISE_SHARE * Math.max(a.us, b.us))
 }
+
+export const formatUnchanged = ({ before, now }: ComparedResult): string =>
+  `${now}, ${now === before ? '' : 'about '}as before`
 
 type Row = readonly [label: string, before: Reading, now: Reading]
 

@@ -20,7 +20,9 @@ const resultSentence = ({ label, before, now, differs }: ComparedResult, columns
   const name = words(label.endsWith('?') ? `${label} ` : `${label}: `)
   const old = words(theme.screenReader ? `${before} before, ` : `${before} `, 'dim')
   const fresh = [...line(theme.screenReader ? 'now ' : '→\u00a0', 'dim'), ...words(now, 'highlight')]
-  const values = differs ? [...old, ...fresh] : [...words(now), ...line(', as\u00a0before', 'dim')]
+  const values = differs
+    ? [...old, ...fresh]
+    : [...words(now), ...line(`, ${now === before ? '' : 'about '}as\u00a0before`, 'dim')]
   const together = wrapAfterPrefix([], [...name, ...values], columns, 2)
   const apart = [...wrapToWidth(name, columns), ...indentLines(wrapToWidth(values, columns - 2), 2)]
   return together.length < apart.length ? together : apart

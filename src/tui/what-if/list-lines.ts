@@ -1,3 +1,4 @@
+import { formatUnchanged } from '../../lab/what-if/results.ts'
 import type { ListedResult } from '../../player/what-if-runs.ts'
 import { fitToWidth, type Line, line, lineWidth } from '../line.ts'
 import type { LineBlock } from '../prose/line-blocks.ts'
@@ -38,7 +39,7 @@ const headingOf = (listed: readonly (ListedResult | undefined)[]): string => {
 const resultLine = (results: ListedResult | undefined, heading: string, isBrief: boolean): Line => {
   if (typeof results !== 'object') return line(results ?? '...', 'dim')
   const result = results.find(({ label }) => label === heading) ?? results.find(({ differs }) => differs)
-  if (!result?.differs) return words(isBrief || !result ? 'as before' : `${result.now}, as before`, 'dim')
+  if (!result?.differs) return words(isBrief || !result ? 'as before' : formatUnchanged(result), 'dim')
   return words(result.label === heading ? result.now : `${result.label}: ${result.now}`, 'highlight')
 }
 

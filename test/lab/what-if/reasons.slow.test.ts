@@ -117,6 +117,7 @@ it.each([
     ['Your change "f1 freezes" has no effect, because f1 is down.'],
   ],
   ['cap/cp-or-ap who-gets-the-room alice.retries=0', []],
+  ['fallacies/backoff gone-in-a-second alert.count=64', []],
   ['start/why-distribute a-shop-on-television rush.count=200', [expect.stringContaining('longer rather than busier')]],
 ])('remarks on %s', (question, remarks) => {
   expect(remarksOn(...replaysOf(question))).toEqual(remarks)

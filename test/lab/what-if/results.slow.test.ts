@@ -52,6 +52,9 @@ describe('a named result', () => {
     ['is: "{capacity n1}"', 'n1.workers=3', 'start/why-distribute a-shop-on-television', '50', '150'],
     ['answer: alice, is: "an {value}"', 'shop.retries=0', SHOP, 'an OK', 'no answer'],
     ['answer: alice', 'shop.retries=0 w@6000', SHOP, 'OK', 'no answer, then OK'],
+    ['answer: alice, is: "an {value}"', 'shop.retries=0 w@6000', SHOP, 'an OK', 'no answer, then OK'],
+    ['count: sent replicate from n1', 'crash(n1)@400', 'pacelc/latency-or-consistency all-three-first', '2', '0'],
+    ['wait: alice', 'n1|n3.latencyMs=10', 'pacelc/latency-or-consistency something-in-between', '44.3 ms', '21 ms'],
     ['answer: bob', 'without(b@1020)', HOTEL, 'OK', 'no request'],
     ['count: sent request to bank', 'crash(shop)@500 restart(shop)@600', SHOP, '2', '1'],
     ['wait: buyers', 'shop.workers=16', BOOKS, 'over 3 s', '40 ms'],
@@ -182,6 +185,11 @@ describe('the story', () => {
     ['n1,n2|n1,n2', 'among n1, n2 and their local clients'],
   ])('names the ends of %s', (link, words) => {
     expect(differences(HOTEL, `link(${link} latencyMs=20)@600`)).toContain(`new: Messages ${words} take 20 ms`)
+  })
+
+  it('does not call a clock right after a correction that no longer fits', () => {
+    const { story } = ask('base/conflict-resolution the-newest-cart', 'without(i@300) clock(oslo stepMs=1000)@300')
+    expect(story.map(({ line }) => line.text)).toContain('The clock of Oslo jumps 5 s back')
   })
 
   it('outlasts the TTL that a late fault lets run out', () => {

@@ -1,5 +1,9 @@
 import { expect, it } from 'vitest'
+import { runToCompletion } from '../../../src/kernel/sliced.ts'
+import { parseChange } from '../../../src/lab/language/change.ts'
+import { answerOf } from '../../../src/lab/what-if/answer.ts'
 import { machineSubjects } from '../../../src/lab/what-if/offers/machines.ts'
+import { replayWithChange } from '../../../src/lab/what-if/replay.ts'
 import { answeredScreen, storiesOf } from './stories.ts'
 
 it.each([
@@ -34,4 +38,11 @@ it.each([
   ['onward/transactions', 'locks-or-no-locks'],
 ])('%s has a story on %s, although its key is pressed in the set-up', (id, page) => {
   expect(storiesOf(id).map(({ name }) => name)).toContain(`${id} ${page}`)
+})
+
+it("adds no remark to a teacher's reason", () => {
+  const { before } = storiesOf('base/conflict-resolution')[0]
+  const after = runToCompletion(replayWithChange(before, parseChange('without(p@290)', before.lab.names), true))
+  expect(answerOf(before, after).remarks).toHaveLength(1)
+  expect(answerOf(before, after, { why: 'Because.' }).remarks).toEqual([])
 })

@@ -6,6 +6,7 @@ import { type Change, formatChange } from '../../../lab/language/change.ts'
 import { type Answer, answerOf } from '../../../lab/what-if/answer.ts'
 import { compareReplays } from '../../../lab/what-if/released-comparison/comparison.ts'
 import type { Replay } from '../../../lab/what-if/replay.ts'
+import { formatUnchanged } from '../../../lab/what-if/results.ts'
 import { compareStories } from '../../../lab/what-if/story-difference.ts'
 import { ASCII_GLYPHS, UNICODE_GLYPHS } from '../../../tui/glyphs.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
@@ -51,7 +52,7 @@ const formatWhatIf = (report: WhatIfReport, unicode: boolean): string => {
   const { day } = before.baseline
   const question = questionOf(report)
   const { results, why, remarks, story } = answerOf(before, after, question)
-  const rows = results.map(({ label, before, now, differs }) => [label, before, differs ? now : `${now}, as before`])
+  const rows = results.map(row => [row.label, row.before, row.differs ? row.now : formatUnchanged(row)])
   const { line, status } = story.find(({ isFirstDifference }) => isFirstDifference) ?? {}
   const pointer =
     line &&

@@ -73,7 +73,13 @@ const entryLines = (
   const value: PathLine = { text, tint: colourOf(text) }
   if (entry.untilUs === null) return [value, { text: 'no TTL' }]
   const leftUs = Math.max(0, run.timeLeftUs(entry, node))
-  return [value, { text: `${Math.ceil(leftUs / 1e6)} s left`, share: Math.min(1, leftUs / entry.ttlUs) }]
+  return [
+    value,
+    {
+      text: `${Math.min(entry.ttlUs / 1e6, Math.ceil(leftUs / 1e6))} s left`,
+      share: Math.min(1, leftUs / entry.ttlUs),
+    },
+  ]
 }
 
 type Definition = PanelDefinitionOf<'path'>

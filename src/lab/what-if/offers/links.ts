@@ -48,7 +48,7 @@ const distanceActions = (before: Replay, [left, right]: Sides, clause: Action['c
 }
 
 const subjectOfMachine = (before: Replay, { name, ids, nodes: [{ id, peers }] }: Party): Subject => {
-  const others = castOf(before).nodes.filter(other => other.id !== id)
+  const others = castOf(before).nodes.filter(other => !ids.includes(other.id))
   // A replica keeps its own clients, as in the partitions of the lessons. Any other machine loses everybody.
   const isReplica = isUsed(before, [ids, peers.filter(peer => peer !== id)])
   const far = others.flatMap(other => (isReplica && other.kind === 'client' ? [] : other.id))
