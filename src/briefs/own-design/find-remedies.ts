@@ -32,7 +32,10 @@ export interface SideEffect {
 
 export interface Cure extends Patched {
   readonly says: string
-  /** What it takes of real products. */
+  readonly price: string | undefined
+  /** As in its candidate. */
+  readonly marker: string | undefined
+  /** What it takes of real products, in sentences. */
   readonly needs: readonly string[]
   /** The days of lost disks that the file puts up with, and that can now leave more half done. */
   readonly losses: Set<string>
@@ -89,7 +92,10 @@ const touchedRequestsOf = (before: Plan, after: Plan): readonly string[] => {
 }
 
 /** Null if the changes do nothing, are not legal, or do not read back from the patched file. */
-const trialOf = (own: OwnDesign, { says, changes, isLastResort = false }: Candidate): Trial | null => {
+const trialOf = (
+  own: OwnDesign,
+  { says, changes, price, marker, repeats = [], isLastResort = false }: Candidate,
+): Trial | null => {
   const { file, peak, written } = own
   try {
     const { design, origins } = revise(written, changes)
@@ -106,8 +112,10 @@ const trialOf = (own: OwnDesign, { says, changes, isLastResort = false }: Candid
       ...patched,
       own: { ...patched.own, promises: own.promises },
       says,
+      price,
+      marker,
       isLastResort,
-      needs: needsOfChange(before, after),
+      needs: needsOfChange(before, after, repeats),
       losses: new Set(),
       days: new Map(),
       unstruck: touchedRequestsOf(before, after).filter(request => !struck.includes(request)),
@@ -154,6 +162,7 @@ function* weigh({ own, days, baseline }: Search, trial: Trial, lapses: Lapses, d
     own.promises.some(({ accepted }) => accepted?.includes(loss)) ||
     days.some(({ id, broken }) => id === loss && broken.length > 0)
   for (const [key, lapse] of lapses) {
+    if (trial.marker && lapse.missing === trial.marker) continue
     if (trial.damage || (yield* baseline.has(key, lapse, dayId))) continue
     if (lapse.kind === 'repeat' || lapse.losses.length === 0 || !lapse.losses.every(isPutUpWith)) trial.damage = lapse
     for (const loss of lapse.losses) trial.losses.add(loss)
@@ -287,7 +296,10 @@ export function* findRemedies(
     const suited = trialsFor(own, [finding]).map(intern)
     // One patch for the same flaw at several parts is less to read, and less to run.
     const [first, ...others] = findings.filter(other => topicOf(other) === topicOf(finding))
-    const joint = first === finding && others.length > 0 ? trialsFor(own, [finding, ...others]).map(intern) : []
+    const open: Finding[] = []
+    for (const other of first === finding ? others : [])
+      if (!(yield* bestOf(search, [...owners.keys()], other))) open.push(other)
+    const joint = open.length > 0 ? trialsFor(own, [finding, ...open]).map(intern) : []
     const akin = [...owners].flatMap(([trial, owner]) =>
       findings.some(other => topicOf(other) === topicOf(findings[owner] as Finding) && isAkin(finding, other))
         ? trial
@@ -301,11 +313,11 @@ export function* findRemedies(
     else if (owners.has(best))
       remedies.push({ outcome: 'shared', finding: owners.get(best) as number, rest: restOf(best, finding) })
     else {
-      const { says, own, patch, difference, isApplicable, needs, losses } = best
+      const { isLastResort, days, unstruck, damage, ...cure } = best
       remedies.push({
         outcome: 'found',
         rest: restOf(best, finding),
-        cure: { says, own, patch, difference, isApplicable, needs, losses, sideEffects: sideEffectsOf(review, best) },
+        cure: { ...cure, sideEffects: sideEffectsOf(review, best) },
       })
       owners.set(best, index)
     }

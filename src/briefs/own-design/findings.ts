@@ -89,7 +89,11 @@ const MAX_PARTS_NAMED = 3
 /** `findings` have one topic. */
 export const titleOf = ({ design }: OwnDesign, findings: readonly [Finding, ...Finding[]]): string => {
   const [{ kind, example }] = findings
-  const parts = findings.map(finding => partOf(planOf(design), finding.example.part).called)
+  const plan = planOf(design)
+  // The part that a request never reached is not to blame for the gap.
+  const parts = findings.map(({ example: { mechanism, part, step } }) =>
+    mechanism === 'gap-between-steps' ? `no ${plan.steps.get(step ?? '')?.name}` : partOf(plan, part).called,
+  )
   const named = parts.length <= MAX_PARTS_NAMED ? joinWithAnd(parts) : `${parts.length} parts`
   return kind === 'dependency' ? `Requests depend on ${named}` : `${mechanismTextsOf(design, example).name} (${named})`
 }

@@ -18,7 +18,14 @@ export const PATTERNS: readonly Pattern[] = [
     lesson: 'onward/transactions',
   },
   {
-    causes: ['dual-write', 'job-before-commit', 'skipped-step'],
+    causes: ['skipped-step'],
+    name: 'a reconciliation job',
+    decision:
+      'Decide who makes up for the step later. Failing instead invites a retry, which repeats the steps before it.',
+    lesson: 'onward/transactions',
+  },
+  {
+    causes: ['dual-write', 'job-before-commit'],
     name: 'a transactional outbox',
     decision:
       'Decide which steps must have succeeded before this work may start, and whether it may come after the OK.',

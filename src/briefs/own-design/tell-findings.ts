@@ -57,10 +57,6 @@ export interface ToldFinding {
 
 const lowerFirst = (text: string): string => text.replace(/^./, first => first.toLowerCase())
 
-/** A need can have an "and" of its own, so the last one gets a comma. */
-const listNeeds = (needs: readonly string[]): string =>
-  needs.map((need, index) => (index > 0 && index === needs.length - 1 ? `and ${need}` : need)).join(', ')
-
 const tellRest = ({ failing, lingers }: Rest): string =>
   (lingers ? ' A few requests still fail in this way.' : '') +
   (failing.length > 0 ? ` For another reason, too few are still served ${describeWhen(failing)}.` : '')
@@ -68,7 +64,7 @@ const tellRest = ({ failing, lingers }: Rest): string =>
 /** Whoever reads only the first sentence has to learn the price. */
 const tellCure = (
   own: OwnDesign,
-  { says, isApplicable, needs, losses, sideEffects, difference, patch }: Cure,
+  { says, price, marker, isApplicable, needs, losses, sideEffects, difference, patch }: Cure,
   rest: Rest,
 ): ToldRemedy => {
   const costs = [
@@ -78,14 +74,15 @@ const tellCure = (
       return `${promise ? `${listPromises(own, [promise])} also breaks` : `${requests} go unserved`} ${days}`
     }),
     ...(losses.size > 0 ? [`a lost disk (${[...losses].join(', ')}) can leave a request half done in new ways`] : []),
+    ...(price ? [price] : []),
   ]
-  const price = costs.length > 0 ? `, at a price: ${costs.join('; ')}` : ''
+  const atPrice = costs.length > 0 ? `, at a price: ${costs.join('; ')}` : ''
   const obstacle = isApplicable ? '' : ' To apply the patch, first save the file as UTF-8 with LF line endings.'
   return {
-    advice: `Remedy: ${lowerFirst(says)}${price}.${needs.length > 0 ? ` This needs ${listNeeds(needs)}.` : ''}${tellRest(rest)}${obstacle}`,
+    advice: `Remedy: ${lowerFirst(says)}${atPrice}.${needs.map(need => ` ${need}`).join('')}${tellRest(rest)}${obstacle}`,
     difference,
     patch,
-    outcome: `Run on every day, this removes the finding, and ${losses.size > 0 ? 'otherwise ' : ''}leaves no work newly repeated or half done.`,
+    outcome: `Run on every day, this removes the finding, and ${losses.size > 0 || marker ? 'otherwise ' : ''}leaves no work newly repeated or half done.`,
   }
 }
 

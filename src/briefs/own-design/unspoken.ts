@@ -29,13 +29,13 @@ export class Baseline {
   }
 
   /** Whether the design has this lapse too, with no more provocation. `dayId` is where it was seen. */
-  *has(key: string, { request, provocation }: Lapse, dayId?: string): Sliced<boolean> {
+  *has(key: string, { request, provocation, losses }: Lapse, dayId?: string): Sliced<boolean> {
     const own = this.#own
     const plan = planOf(own.design)
     const isKnown = (): boolean => (this.#lapses.get(key)?.provocation ?? Infinity) <= provocation
     if (!isKnown() && this.#isFirst(request)) yield* noteAimedLapses(own, request, this.#lapses)
     for (const seed of SEEDS)
-      for (const day of own.days.filter(({ title }, index) => index === 0 || title === dayId))
+      for (const day of own.days.filter(({ title }, index) => index === 0 || [dayId, ...losses].includes(title)))
         if (!isKnown() && this.#isFirst(`${day.title} ${seed}`))
           noteLapses(yield* runScenario(plan, { day, seed, cues: probesOf(plan, day, own.promises) }), this.#lapses)
     return isKnown()

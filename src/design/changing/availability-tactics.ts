@@ -1,23 +1,22 @@
 // Remedies for requests that go unserved.
 
 import { joinWithAnd } from '../../kernel/join-words.ts'
-import { sum } from '../../kernel/sum.ts'
 import { formatDuration } from '../../kernel/time.ts'
 import { leavesSomething } from '../reading/effects.ts'
 import { offeredLoadsOf } from '../reading/offered-load.ts'
-import { type App, partsOfKind, requestOf, type Step } from '../reading/plan.ts'
-import { usualMsOf } from '../reading/step-times.ts'
+import { type App, ancestorsOf, partsOfKind, requestOf, type Step } from '../reading/plan.ts'
+import { callsOf, usualMsOf } from '../reading/step-times.ts'
 import type { Settings } from './apply-changes.ts'
 
 import {
   type Case,
   clientsOf,
   databasesOf,
-  keysFor,
   namesOf,
   ofKind,
   onParts,
   onSteps,
+  repeatable,
   roundUp,
   stepsCallingPart,
   stepsOf,
@@ -57,6 +56,8 @@ const quickFailureOf = (problem: Case, step: Step): Settings => ({
   breaker: true,
 })
 
+const isRetried = ({ retries }: { readonly retries: number }): boolean => retries > 0
+
 export const AVAILABILITY_TACTICS = {
   addMachine: ({ part }) => ({
     says: `Run a second machine of ${part.called}`,
@@ -66,23 +67,19 @@ export const AVAILABILITY_TACTICS = {
     const { plan, part, requests } = problem
     const calls = stepsCallingPart(problem)
     const served = requests.map(name => requestOf(plan, name)).filter(({ entry }) => entry === part)
-    const longestMs = Math.max(0, ...served.map(({ steps }) => sum(steps.map(step => usualMsOf(plan, step)))))
-    const patienceMs = roundUp(Math.max(1000, SLOW_FACTOR * longestMs))
+    const repeats = [...calls, ...served.flatMap(({ allSteps }) => allSteps.filter(leavesSomething))]
     const changes = [
       ...onParts([part], { count: Math.max(2, part.machines.length) }),
       ...onSteps(calls, ({ retries }) => ({ retries: Math.max(1, retries) })),
       ...onParts(
         served.map(({ clients }) => clients),
-        ({ timeoutMs, retries }) => ({
-          timeoutMs: Math.min(timeoutMs, patienceMs),
-          retries: Math.max(1, retries),
-          keys: true,
-        }),
+        ({ retries }) => ({ retries: Math.max(1, retries), keys: true }),
       ),
-      ...keysFor([...calls, ...served.flatMap(({ allSteps }) => allSteps.filter(leavesSomething))]),
+      ...repeatable(repeats),
     ]
     return {
       says: `Run at least two machines of ${part.called}, and let callers retry at another, with idempotency keys`,
+      repeats,
       changes: part.kind === 'app' ? changes : [],
     }
   },
@@ -115,18 +112,27 @@ export const AVAILABILITY_TACTICS = {
       timeoutMs: Math.min(step.timeoutMs, 2 * quickTimeoutOf(problem, step)),
       retries: Math.max(2, step.retries),
     })
+    // A short timeout would cut off the steps within a call, and a late write-back overwrites what others have added.
+    const isOneOperation = (step: Step): boolean =>
+      callsOf(step) === 1 && (step.action !== 'invoke' || step.steps.length === 0)
+    const wouldMultiply = [...calls.flatMap(ancestorsOf), ...clientsOf(problem)].some(isRetried)
     return {
-      says: `Retry the calls to ${problem.part.called} soon`,
-      changes: [...onSteps(calls, set), ...keysFor(calls)],
+      says: `Retry the calls to ${problem.part.called} after a short timeout`,
+      repeats: calls,
+      changes: calls.every(isOneOperation) && !wouldMultiply ? [...onSteps(calls, set), ...repeatable(calls)] : [],
     }
   },
-  retryAtClients: problem => ({
-    says: 'Let the clients retry, with idempotency keys',
-    changes: [
-      ...onParts(clientsOf(problem), ({ retries }) => ({ retries: retries + 2, backoff: true, keys: true })),
-      ...keysFor(stepsOf(problem).filter(leavesSomething)),
-    ],
-  }),
+  retryAtClients: problem => {
+    const [clients, repeats] = [clientsOf(problem), stepsOf(problem).filter(leavesSomething)]
+    const wouldMultiply = [...clients, ...stepsOf(problem).filter(({ action }) => action === 'invoke')].some(isRetried)
+    return {
+      says: 'Let the clients retry, with idempotency keys',
+      repeats,
+      changes: wouldMultiply
+        ? []
+        : [...onParts(clients, { retries: 2, backoff: true, keys: true }), ...repeatable(repeats)],
+    }
+  },
   fewerRetries: problem => {
     const repeating = stepsCallingPart(problem)
       .flatMap(withAncestors)
@@ -135,10 +141,7 @@ export const AVAILABILITY_TACTICS = {
       says: `Stop retrying on the way to ${problem.part.called}`,
       changes: [
         ...onSteps(repeating, { retries: 0 }),
-        ...onParts(
-          clientsOf(problem).filter(({ retries }) => retries > 0),
-          { retries: 0 },
-        ),
+        ...onParts(clientsOf(problem).filter(isRetried), { retries: 0 }),
       ],
     }
   },

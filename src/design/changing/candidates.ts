@@ -67,7 +67,7 @@ const TACTICS_BY_CAUSE: { readonly [mechanism in Mechanism]?: readonly Tactic[] 
   'partial-undo': [safe.undoEarlier],
   'undone-too-soon': DELIVERY,
   'refused-halfway': [safe.undoEarlier],
-  'skipped-step': [safe.outbox, safe.insist],
+  'skipped-step': [problem => (problem.part.kind === 'queue' ? safe.outbox : safe.failJob)(problem), safe.failJob],
   'marked-too-early': [...ATOMICITY, safe.recordLast],
   'write-missing': DURABILITY,
   'only-copy': DURABILITY,
@@ -93,6 +93,7 @@ export const candidatesFor = (mechanism: Mechanism, ...problems: readonly Case[]
       says: others.every(({ says }) => says === first.says)
         ? first.says
         : `${first.says}, and do the same for ${elsewhere}`,
+      repeats: [first, ...others].flatMap(({ repeats = [] }) => repeats),
       changes: [...new Map(changes.map(change => [JSON.stringify(change), change])).values()],
     }
   })

@@ -1,6 +1,7 @@
 // What a change means for the real system, as far as the two plans show it without a run.
 import { joinWithAnd } from '../../kernel/join-words.ts'
-import type { Part, Plan } from '../reading/plan.ts'
+import { flatten, isListStep, type Part, type Plan, requestOf, type Step } from '../reading/plan.ts'
+import { namesOf, withAncestors } from './tactic.ts'
 
 const needsOfPart = (part: Part, was: Part | undefined): readonly (string | false)[] => {
   if (part.kind === 'relay') return [was === undefined && 'a relay that sends the jobs from the outbox']
@@ -20,18 +21,31 @@ const needsOfPart = (part: Part, was: Part | undefined): readonly (string | fals
   ]
 }
 
-/** What real products have to offer for the change to work as it does here. Each phrase follows "This needs". */
-export const needsOfChange = (before: Plan, after: Plan): readonly string[] => {
-  const twins = [...after.steps.values()].map(step => ({ step, was: before.steps.get(step.id) ?? step }))
-  const reliesOnKey = ({ step, was }: (typeof twins)[number]): boolean =>
-    step.key && step.steps.length === 0 && (!was.key || step.retries > was.retries)
-  const keyed = [...new Set(twins.filter(reliesOnKey).map(({ step }) => step.target.called))]
-  const undone = twins.filter(({ step, was }) => step.undo && !was.undo).map(({ step }) => `the ${step.name}`)
-  const constrained = twins.filter(({ step, was }) => step.unique && !was.unique).map(({ step }) => `the ${step.name}`)
+/** What real products have to offer for the change to work as it does here, in sentences. */
+export const needsOfChange = (before: Plan, after: Plan, repeats: readonly Step[]): readonly string[] => {
+  const steps = [...after.steps.values()]
+  const gains = (step: Step, option: 'key' | 'unique' | 'undo'): boolean =>
+    !!step[option] && !(before.steps.get(step.id) ?? step)[option]
+  const reliesOnId = (step: Step): boolean =>
+    flatten(repeats).some(({ id }) => id === step.id) ||
+    withAncestors(step).some(each => gains(each, 'key') || gains(each, 'unique')) ||
+    requestOf(after, step.request).clients.keys !== requestOf(before, step.request).clients.keys
+  const repeated = steps.filter(step => !step.undoes && reliesOnId(step))
+  const saves = namesOf(repeated.filter(({ action, unique }) => action === 'save' && unique))
+  const lists = namesOf(repeated.filter(isListStep))
+  const calls = repeated.filter(({ key, steps }) => key && steps.length === 0)
+  const providers = joinWithAnd([...new Set(calls.map(({ target }) => target.called))])
+  const undone = namesOf(steps.filter(step => gains(step, 'undo')))
+  const products = [...after.parts.values()].flatMap(part => needsOfPart(part, before.parts.get(part.name)))
+  const needs = joinWithAnd([
+    ...new Set([undone && `a way to take back ${undone}`, ...products].flatMap(need => need || [])),
+  ])
   return [
-    constrained.length > 0 && `a unique constraint on ${joinWithAnd([...new Set(constrained)])}`,
-    keyed.length > 0 && `${joinWithAnd(keyed)} to honour idempotency keys`,
-    undone.length > 0 && `a way to take back ${joinWithAnd([...new Set(undone)])}`,
-    ...new Set([...after.parts.values()].flatMap(part => needsOfPart(part, before.parts.get(part.name)))),
-  ].filter(need => need !== false)
+    needs && `This needs ${needs}.`,
+    saves &&
+      `Store the request's key with ${saves} under a unique constraint, and answer a duplicate with the first OK.`,
+    lists && `Changing ${lists} must be safe to repeat, which a plain append or decrement is not.`,
+    providers &&
+      `The keys have to be honoured by ${providers}. Otherwise ${namesOf(calls)} can happen twice, and you have to choose between a repeat and a loss.`,
+  ].filter(Boolean)
 }

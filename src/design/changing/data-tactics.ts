@@ -2,7 +2,16 @@ import { valueAt } from '../../kernel/fields-of.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 import { sum } from '../../kernel/sum.ts'
 import { type DataPromise, isAboutReads } from '../reading/demands.ts'
-import { carrierOf, comesBefore, hasNoPrimary, isListStep, requestOf, type Step } from '../reading/plan.ts'
+import {
+  carrierOf,
+  comesBefore,
+  flatten,
+  hasNoPrimary,
+  isListStep,
+  jobsAround,
+  requestOf,
+  type Step,
+} from '../reading/plan.ts'
 import { effectsNamed, readsOf, writesOf } from '../reading/promised-steps.ts'
 import { longestWorkMsOf, usualMsOf } from '../reading/step-times.ts'
 import type { Change } from './apply-changes.ts'
@@ -60,6 +69,20 @@ const markerOf = (problem: Case): Step | undefined =>
 const canRefuse = ({ action, at }: Step): boolean =>
   action === 'take' || (at.kind === 'provider' && at.declinesEvery !== null)
 
+/**
+ * Whether `work` may happen without the record. That takes one which locks nothing and is read only to stop a repeat.
+ * The request's real record has to be in another database by then, and nothing may be left to refuse.
+ */
+const isMereMarker = (problem: Case, marker: Step, work: readonly Step[]): boolean =>
+  !marker.stopIfDone &&
+  !marker.undo &&
+  [...problem.plan.steps.values()].every(step => step === marker || step.name !== marker.name || step.stopIfDone) &&
+  stepsOf(problem).some(
+    step => step.action === 'save' && step.target !== marker.target && areNeighbours(step, marker),
+  ) &&
+  work.every(({ action }) => action === 'enqueue') &&
+  !flatten(work).some(canRefuse)
+
 /** A queue's usual default, which lets a few deliveries outlast a restart or a failover. */
 const PATIENT_REDELIVERY_MS = 30_000
 
@@ -91,6 +114,8 @@ const withLongerVisibility = (problem: Case, candidate: Candidate): Candidate =>
     ? candidate
     : { says: `${candidate.says}, and raise the visibility timeout`, changes: [...candidate.changes, ...changes] }
 }
+
+const REPLICATION_PRICE = 'writes wait for another machine, and fail while there is no primary'
 
 const semiSynchronous = (problem: Case): readonly Change[] =>
   onParts(databasesOf(problem), ({ machines }) => ({
@@ -184,6 +209,7 @@ export const SAFETY_TACTICS = {
   }),
   deliverMore: problem => ({
     says: 'Allow a few more deliveries, and make the job safe to repeat',
+    repeats: limitedQueuesOf(problem).flatMap(queue => stepsOf(problem).filter(({ at }) => at === queue)),
     changes: limitedQueuesOf(problem).flatMap(queue => [
       ...onParts([queue], {
         maxDeliveries: Number(queue.maxDeliveries) + 4,
@@ -192,15 +218,18 @@ export const SAFETY_TACTICS = {
       ...repeatable(stepsOf(problem).filter(({ at }) => at === queue)),
     ]),
   }),
-  insist: problem => ({
-    says: `Fail the request if ${namesOf(wantedOf(problem))} fails`,
-    changes: onSteps(
-      wantedOf(problem)
-        .flatMap(withAncestors)
-        .filter(({ optional }) => optional),
-      { optional: null },
-    ),
-  }),
+  // A customer who got the error instead might pay again, so a step that a request waits for stays optional.
+  failJob: problem => {
+    const skipped = problem.blamed.flatMap(withAncestors).filter(({ optional, isAwaited }) => optional && !isAwaited)
+    const repeats = stepsOf(problem).filter(step =>
+      skipped.some(each => jobsAround(each)[0] === jobsAround(step)[0] && !comesBefore(each, step)),
+    )
+    return {
+      says: `Fail the job if ${namesOf(skipped)} fails, so that it is delivered again`,
+      repeats,
+      changes: [...onSteps(skipped, { optional: null }), ...repeatable(repeats)],
+    }
+  },
   commitTogether: problem => {
     const pair = [triggersOf(problem)[0] ?? markerOf(problem), wantedOf(problem)[0]].filter(step => step !== undefined)
     const [first, second] = pair.map(carrierOf).sort((a, b) => (comesBefore(a, b) ? -1 : 1))
@@ -231,6 +260,7 @@ export const SAFETY_TACTICS = {
       .find(step => step.path.at(-2) === 'transaction' || followsWrite(step))
     return {
       says: 'Store the job in an outbox, in the transaction of the write, and make it safe to repeat',
+      repeats: enqueue?.steps ?? [],
       changes: enqueue ? [...repeatable([enqueue]), { step: enqueue.path, defer: 'outbox', withRest: false }] : [],
     }
   },
@@ -251,24 +281,39 @@ export const SAFETY_TACTICS = {
     const last = work.at(-1)
     // Whatever follows an `enqueue` without steps is its job, and so comes after the OK.
     const handsOver = last?.action === 'enqueue' && valueAt(problem.plan.design, [...last.path, 'steps']) === undefined
+    const repeats = [
+      ...stepsOf(problem).filter(
+        step => marker && comesBefore(step, marker) && problem.blamed.some(check => comesBefore(check, step)),
+      ),
+      ...work,
+    ]
     return {
       says: `If the ${marker?.name} only marks the work as done, save it last, and make the work safe to repeat`,
+      repeats,
+      ...(marker &&
+        isMereMarker(problem, marker, work) && {
+          marker: marker.name,
+          price: `a request that fails can leave its work done without the ${marker.name}`,
+        }),
       changes:
         marker && last && !handsOver
-          ? [...repeatable(work), { step: marker.path, moveTo: 'after', other: last.path }]
+          ? [...repeatable(repeats), { step: marker.path, moveTo: 'after', other: last.path }]
           : [],
     }
   },
   confirmWithReplica: problem => ({
     says: `Confirm a write once ${hasNoPrimary(problem.part) ? 'a single primary and one of its replicas have' : 'one of the replicas has'} it`,
+    price: REPLICATION_PRICE,
     changes: semiSynchronous(problem),
   }),
   usePrimary: problem => ({
     says: 'Read and write at one primary, which confirms a write once a replica has it',
+    price: REPLICATION_PRICE,
     changes: [...semiSynchronous(problem), ...onParts(databasesOf(problem), { reads: null })],
   }),
   raft: problem => ({
     says: 'Let a majority agree on each write',
+    price: REPLICATION_PRICE,
     isLastResort: true,
     changes: onParts(databasesOf(problem), ({ machines, capacity }) => ({
       count: Math.max(3, machines.length | 1),

@@ -21,6 +21,12 @@ export interface Candidate {
   /** What to do, as an imperative without a full stop. */
   readonly says: string
   readonly changes: readonly Change[]
+  /** What it costs, whether or not a day fails for it. */
+  readonly price?: string
+  /** The steps that can run more often with it. */
+  readonly repeats?: readonly Step[]
+  /** The name of a record that an unconfirmed request may then lack. */
+  readonly marker?: string
   /** It is offered only if nothing more modest works, whatever that costs. */
   readonly isLastResort?: boolean
 }
@@ -69,8 +75,15 @@ export const databasesOf = ({ plan, part }: Case) => ofKind('database', [behind(
 
 const isCall = ({ action }: Step): boolean => action === 'call' || action === 'invoke'
 
+/** A read of a shared value has no use for the request's id. */
 export const keysFor = (steps: readonly Step[]): readonly Change[] =>
-  onSteps(steps.flatMap(step => [...flatten([step]), ...ancestorsOf(step)]).filter(isCall), { key: true })
+  onSteps(
+    flatten(steps)
+      .filter(({ action, record }) => action !== 'read' || record)
+      .flatMap(withAncestors)
+      .filter(isCall),
+    { key: true },
+  )
 
 export const repeatable = (steps: readonly Step[]): readonly Change[] => {
   const unconstrained = flatten(steps).filter(({ action, unique }) => action === 'save' && !unique)

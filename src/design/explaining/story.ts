@@ -7,7 +7,7 @@ import { isEffect } from '../reading/effects.ts'
 import { type Plan, type Step, undosOf } from '../reading/plan.ts'
 import { countHeld, staysUndone } from '../running/holdings.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
-import { idsInCall, jobsOf } from '../running/spans.ts'
+import { idsInCall, jobsOf, type Span } from '../running/spans.ts'
 import type { Moment } from './diagnosis.ts'
 import { namesOf, type Scene, sceneOf } from './scene.ts'
 import { tellCalls } from './tell-calls.ts'
@@ -77,7 +77,14 @@ export const asSentence = ({ parts }: Plan, text: string): string => {
 
 /** The ids that app servers gave its requests, which words and pictures call A, B and so on. */
 export const idsOfScene = ({ roles }: Scene): readonly string[] => {
-  const spans = roles.flatMap(role => role.spans).sort((a, b) => a.sent.index - b.sent.index)
+  // The tries that a story skips use up letters too, so that the sixth record is F.
+  const liesAmong = (told: readonly Span[], { step, sent }: Span): boolean => {
+    const indexes = told.filter(span => span.step === step).map(span => span.sent.index)
+    return Math.min(...indexes) <= sent.index && sent.index <= Math.max(...indexes)
+  }
+  const spans = roles
+    .flatMap(({ spans, trace }) => [...spans, ...trace.spans.filter(span => liesAmong(spans, span))])
+    .sort((a, b) => a.sent.index - b.sent.index)
   return [...new Set(spans.flatMap(span => (span.step?.action === 'invoke' && !span.step.key ? [] : idsInCall(span))))]
 }
 

@@ -4,7 +4,7 @@ import { groupBy } from '../../kernel/group-by.ts'
 import type { Scenario } from '../faults/scenario.ts'
 import { CONFIRMED } from '../reading/demands.ts'
 import { isEffect } from '../reading/effects.ts'
-import { isListStep, type Request, type Step } from '../reading/plan.ts'
+import { flatten, isListStep, type Request, type Step } from '../reading/plan.ts'
 import { countHeld } from '../running/holdings.ts'
 import { tracesOf } from '../running/observations.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
@@ -19,6 +19,8 @@ export interface Lapse {
   readonly kind: 'repeat' | 'gap'
   /** Follows "a request could". */
   readonly says: string
+  /** The name of the effect that another one was left without. */
+  readonly missing: string | undefined
   readonly provocation: number
   /** The days of the disks whose loss it took, such as `destroy:db`. */
   readonly losses: readonly string[]
@@ -47,10 +49,16 @@ const counterOf = (run: DesignRun, steps: readonly [Step, ...Step[]]): ((trace: 
 /** Adds those of a run to `lapses`. */
 export const noteLapses = (run: DesignRun, lapses: Lapses): void => {
   const circumstances = circumstancesOf(run.scenario)
-  const note = ({ name: request }: Request, kind: Lapse['kind'], what: string, says: string): void => {
+  const note = (
+    { name: request }: Request,
+    kind: Lapse['kind'],
+    what: string,
+    says: string,
+    missing?: string,
+  ): void => {
     const key = `${request}: ${what}`
     if (circumstances.provocation < (lapses.get(key)?.provocation ?? Infinity))
-      lapses.set(key, { request, kind, says, ...circumstances })
+      lapses.set(key, { request, kind, says, missing, ...circumstances })
   }
   for (const request of run.ending === 'cut-short' ? [] : run.plan.requests.values()) {
     const traces = tracesOf(run, request.name)
@@ -73,8 +81,15 @@ export const noteLapses = (run: DesignRun, lapses: Lapses): void => {
         if (count > 1) note(request, 'repeat', `${name} twice`, `get its ${step.name} twice`)
         if (count > 0) continue
         if (isOwed) note(request, 'gap', `${CONFIRMED} without ${name}`, `be confirmed without its ${step.name}`)
-        for (const other of triggers)
-          note(request, 'gap', `${other.name} without ${name}`, `end with its ${other.step.name} but no ${step.name}`)
+        // A call can always be cut off after one of its own steps. What that leaves undone is counted step by step.
+        for (const other of triggers.filter(each => !flatten(step.steps).includes(each.step)))
+          note(
+            request,
+            'gap',
+            `${other.name} without ${name}`,
+            `end with its ${other.step.name} but no ${step.name}`,
+            step.name,
+          )
       }
     }
   }

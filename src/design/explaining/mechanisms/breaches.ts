@@ -137,7 +137,7 @@ export const BREACH_MECHANISMS = {
     cause: 'a step at {part} took effect, but its caller never heard so',
     name: 'A timeout taken for a failure',
     explanation:
-      'The step took effect at {part}, but its answer did not come in time, so the request stopped there. Nothing took the step back, because an undo runs only for a step that is known to have worked.',
+      'The step took effect at {part}, but its answer did not come in time. The caller cannot know that it worked, and so neither goes on nor takes it back.',
     question: 'What does the caller know about {part} when the time runs out? Who could ask again, with the same key?',
     lesson: 'start/one-click',
   },
