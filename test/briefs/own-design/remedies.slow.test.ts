@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { findRemedies } from '../../../src/briefs/own-design/find-remedies.ts'
 import { findingsOf } from '../../../src/briefs/own-design/findings.ts'
+import { parseOwnDesign } from '../../../src/briefs/own-design/read-own-design.ts'
 import { dayIdsOf, reviewFurther } from '../../../src/briefs/own-design/review-design.ts'
 import { tellFindings } from '../../../src/briefs/own-design/tell-findings.ts'
 import { runToCompletion } from '../../../src/kernel/sliced.ts'
@@ -47,7 +48,7 @@ const toldOf = own => {
 it('a remedy names its price in its first sentence, and then what it needs of real products', () => {
   const own = smallDesign('{ save: order, at: db }', 'every: confirmed, has: order, accepted: []', 'perS: 1')
   const [price, needs] = toldOf(own)[0].remedies[0].advice.split('. ')
-  expect(price).toMatch(/at a price: orders go unserved on/)
+  expect(price).toMatch(/at a price: orders go unserved on .*fail while there is no primary$/)
   expect(needs).toBe('This needs a database that waits for a replica.')
 })
 
@@ -189,7 +190,9 @@ it('a job that is delivered again gets a unique constraint, and a finding that s
     `${NOTHING_SERVED}, phones: { retries: 0 }, jobs: { maxDeliveries: 1 }`,
   )
   const [deadLetter, onlyCopy] = toldOf(own).map(({ remedies }) => remedies[0])
-  expect(deadLetter.advice).toMatch(/needs a unique constraint on the vote, and a consumer that acknowledges/)
+  expect(deadLetter.advice).toMatch(
+    /needs a consumer that acknowledges.*key with the vote under a unique constraint.*the same OK/,
+  )
   expect(onlyCopy.outcome).toContain('Mend finding 1 first')
 })
 
@@ -216,4 +219,100 @@ it('a remedy that only lifts a day over the mark says so', () => {
   )
   const { remedies } = toldOf(own).find(({ title }) => title.includes('Lost messages'))
   expect(remedies.map(({ advice }) => advice).join()).toMatch(/finding 1 eases this one too. A few requests still fail/)
+})
+
+const findingOf = (own, mechanism) => toldOf(own).find(({ finding }) => finding.example.mechanism === mechanism)
+const OPTIONAL_MAIL = '{ call: mail, at: smtp, optional: true }'
+
+it('an optional step after a charge is left to the owner', () => {
+  const own = smallDesign(`${CHARGE}, ${OPTIONAL_MAIL}`, 'every: confirmed, has: mail', NOTHING_SERVED)
+  expect(findingOf(own, 'skipped-step').remedies).toMatchObject([
+    { patch: null, advice: expect.stringContaining('a reconciliation job') },
+  ])
+})
+
+it('a job that swallows errors is made to fail, with a warning about providers without keys', () => {
+  const own = smallDesign(`{ enqueue: jobs }, ${OPTIONAL_MAIL}`, 'every: confirmed, has: mail', NOTHING_SERVED)
+  expect(findingOf(own, 'skipped-step').remedies[0].advice).toMatch(
+    /^Remedy: fail the job if the mail fails.*Otherwise the mail can happen twice/,
+  )
+})
+
+it('a remedy that repeats an append says that it must be safe to repeat', () => {
+  const own = smallDesign(
+    '{ enqueue: jobs }, { add: cart, at: db, retries: 0 }',
+    'keeps: cart',
+    `${NOTHING_SERVED}, jobs: { maxDeliveries: 1 }`,
+  )
+  expect(findingOf(own, 'dead-letter').remedies[0].advice).toContain('Changing the cart must be safe to repeat')
+})
+
+const registration = (options = '') =>
+  `{ call: registration, at: billing, retries: 5, steps: [{ save: customer, at: db, retries: 0 }, { enqueue: jobs, steps: [{ save: copy, at: db, retries: 0, ${options} }] }] }`
+
+it.each([
+  ['dual-write', '', 'store the job in an outbox'],
+  ['skipped-step', 'optional: true', 'fail the job'],
+])('a %s within a call gets its remedy', (mechanism, options, words) => {
+  const own = smallDesign(
+    registration(options),
+    'every: customer, has: copy',
+    `${NOTHING_SERVED}, phones: { retries: 0, timeoutMs: 30s }`,
+  )
+  expect(findingOf(own, mechanism).remedies[0].advice).toContain(`Remedy: ${words}`)
+})
+
+it('the record of the sixth try is F, although the story skips some tries', () => {
+  const own = smallDesign(
+    registration(),
+    'every: customer, has: copy',
+    `${NOTHING_SERVED}, phones: { retries: 0, timeoutMs: 30s }`,
+  )
+  const story = judge(own, 'error:jobs')
+    .examples[0].story.moments.map(({ text }) => text)
+    .join()
+  expect(story).toMatch(/try 6 of 6.*customer F/)
+  expect(story).not.toContain('customer C')
+})
+
+const MARKED =
+  '{ read: marker, at: archive, stopIfDone: true }, { save: post, at: db, unique: false, retries: 0 }, { save: marker, at: archive }'
+
+it('a request saves a mere marker after its two enqueues, and makes the steps before it safe to repeat', () => {
+  const own = smallDesign(
+    `${MARKED}, { enqueue: jobs, steps: [{ save: entry, at: db }] }, { enqueue: jobs, steps: [{ call: mail, at: smtp, key: true }] }`,
+    'every: confirmed, has: mail',
+    NOTHING_SERVED,
+  )
+  expect(findingOf(own, 'marked-too-early').remedies[0].advice).toMatch(
+    /^Remedy: .*save it last.*at a price: .*without the marker.*key with the post/,
+  )
+})
+
+it.each([
+  `${MARKED}, ${CHARGE}`,
+  `{ read: ticket, at: db, stopIfDone: true }, { save: ticket, at: db }, { enqueue: jobs, steps: [${CHARGE}] }`,
+])('a record that may be more than a marker stays before the charge in %s', steps => {
+  const own = smallDesign(steps, 'every: confirmed, has: charge', NOTHING_SERVED)
+  expect(findingOf(own, 'marked-too-early').remedies[0].advice).not.toContain('save it last')
+})
+
+it('a patch leaves out a part that an earlier remedy covers', () => {
+  const { file } = smallDesign(
+    MARKED.replace('retries: 0', 'retries: 0, timeoutMs: 60s'),
+    'once: post, accepted: []',
+    `${NOTHING_SERVED}, phones: { timeoutMs: 30s }`,
+  )
+  const promises = [...file.promises, { says: 'Posts are kept.', request: 'order', every: 'confirmed', has: 'post' }]
+  const own = parseOwnDesign({ file: 'small.yaml', text: JSON.stringify({ ...file, promises }, null, 2) })
+  const { title, remedies } = findingOf(own, 'only-copy')
+  expect(title).toContain('db and archive')
+  const added = remedies.flatMap(({ difference }) => difference).filter(line => /^\+.*replication/.test(line))
+  expect(added, JSON.stringify(remedies)).toHaveLength(1)
+})
+
+it('a gap is named after the missing step, and a file without an undo hears of none', () => {
+  const told = toldOf(smallDesign(`${CHARGE}, { save: ticket, at: db }`, 'every: charge, has: ticket', NOTHING_SERVED))
+  expect(told.map(({ title }) => title).join()).toContain('A gap between two steps (no ticket)')
+  expect(told.find(({ title }) => title.includes('A timeout')).explanation).not.toContain('undo')
 })
