@@ -45,7 +45,7 @@ export const needsOfChange = (before: Plan, after: Plan, repeats: readonly Step[
     saves &&
       `Store the request's key with ${saves} under a unique constraint. Treat a duplicate as saved, so that a retry goes on and gets the same OK.`,
     lists && `Changing ${lists} must be safe to repeat, which a plain append or decrement is not.`,
-    providers &&
-      `The keys have to be honoured by ${providers}. Otherwise ${namesOf(calls)} can happen twice, and you have to choose between a repeat and a loss.`,
+    providers && `If keys are ignored by ${providers}, ${namesOf(calls)} can repeat.`,
+    providers && repeats.length > 0 ? 'In that case, apply this only if a repeat is better than a loss.' : '',
   ].filter(Boolean)
 }

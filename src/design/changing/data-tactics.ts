@@ -115,7 +115,10 @@ const withLongerVisibility = (problem: Case, candidate: Candidate): Candidate =>
     : { says: `${candidate.says}, and raise the visibility timeout`, changes: [...candidate.changes, ...changes] }
 }
 
-const REPLICATION_PRICE = 'writes wait for another machine, and fail while there is no primary'
+const priceOfPrimary = (problem: Case): string | undefined =>
+  databasesOf(problem).some(part => part.machines.length === 1 || hasNoPrimary(part))
+    ? 'writes wait for another machine, and fail while there is no primary'
+    : undefined
 
 const semiSynchronous = (problem: Case): readonly Change[] =>
   onParts(databasesOf(problem), ({ machines }) => ({
@@ -303,17 +306,17 @@ export const SAFETY_TACTICS = {
   },
   confirmWithReplica: problem => ({
     says: `Confirm a write once ${hasNoPrimary(problem.part) ? 'a single primary and one of its replicas have' : 'one of the replicas has'} it`,
-    price: REPLICATION_PRICE,
+    price: priceOfPrimary(problem),
     changes: semiSynchronous(problem),
   }),
   usePrimary: problem => ({
     says: 'Read and write at one primary, which confirms a write once a replica has it',
-    price: REPLICATION_PRICE,
+    price: priceOfPrimary(problem),
     changes: [...semiSynchronous(problem), ...onParts(databasesOf(problem), { reads: null })],
   }),
   raft: problem => ({
     says: 'Let a majority agree on each write',
-    price: REPLICATION_PRICE,
+    price: priceOfPrimary(problem),
     isLastResort: true,
     changes: onParts(databasesOf(problem), ({ machines, capacity }) => ({
       count: Math.max(3, machines.length | 1),

@@ -22,7 +22,7 @@ export interface Candidate {
   readonly says: string
   readonly changes: readonly Change[]
   /** What it costs, whether or not a day fails for it. */
-  readonly price?: string
+  readonly price?: string | undefined
   /** The steps that can run more often with it. */
   readonly repeats?: readonly Step[]
   /** The name of a record that an unconfirmed request may then lack. */
