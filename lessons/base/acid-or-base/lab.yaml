@@ -549,17 +549,8 @@ whatIf:
   one-after-the-other:
     - ask: What if Alice's cash machine stalls for 0.3 s?
       change: pause(alice 300)@400
-      why: Bob commits first, so Alice is aborted, and her retry finds only $40. Serializable transactions appear to run one at a time, but not necessarily in the order in which they began.
+      why: Alice reads first, but Bob commits first. She is aborted, and her retry finds only $40. Serializable transactions appear to run one at a time, though not always in the order of their first reads.
       truth: ever (alice notes "begins again") and alice.txn fail and bob.txn ok and city has account=40
-  each-site-decides-alone:
-    - ask: What if there is no partition?
-      change: without(p@100) without(h@2000)
-      why: The account is still overdrawn. Neither site asks the other before it pays, and the news takes 0.3 s. A partition only lengthens the time in which this can happen.
-      truth: measure lost = 0 and servers has account=-20 and not (airport notes merges before 1500)
-    - ask: What if Bob comes after the partition heals?
-      change: without(b@1020) b@2500
-      why: The airport has heard of Alice's withdrawal by then, and refuses him. This is the usual case, and the bank bets on it. Few accounts are emptied at two sites at once.
-      truth: ever (airport has account=40 and not bob invoked) and bob.txn fail and servers has account=40
   how-much-may-a-site-risk:
     - ask: What if the airport crashes before it pays?
       change: crash(airport)@350

@@ -369,10 +369,6 @@ whatIf:
       change: crash(n3)@1000
       why: Two of the three shards are dead, and Ann notices no difference. Shards hold different carts and need no majority, so each failure affects only that shard's customers.
       truth: n2,n3 is down and ann.read ok =tea and not jo.read ok and not mia.read ok
-    - ask: What if the shop's own server dies?
-      change: crash(shop)@1000
-      why: Two shards are healthy, but every page goes through this one server. Splitting the carts does not help here. A part that everybody needs must run on several machines.
-      truth: n1,n3 is up and not ann.read ok and not jo.read ok and not mia.read ok
   n2-comes-back:
     - ask: What if n2 comes back with an empty disk?
       change: without(K@1200) restart(n2 disk-lost)@1200

@@ -485,7 +485,7 @@ whatIf:
   a-new-computer:
     - ask: What if heartbeats come only every 12 s?
       change: t1,t2,t3.heartbeatMs=12000
-      why: The new computer cannot ask taxis that it does not know, so it waits for their next heartbeats. That can take a whole interval, so fewer heartbeats mean a slower recovery.
+      why: The new computer cannot ask taxis that it does not know, so it waits for their next heartbeats. That can take a whole interval, so fewer heartbeats mean a slower recovery on average.
       truth: not (did restart and office notes registered) before 36000 and office shows taxi="t1 t2"
     - ask: What if t2 fails during the outage?
       change: crash(t2)@24000

@@ -384,11 +384,6 @@ results:
   - { say: Bob waits, wait: bob, on: [tell-the-others-first] }
 
 whatIf:
-  the-wrong-gate:
-    - ask: What if n3 is cut off, and Carol asks 5 s later?
-      change: cut(n3)@645 without(s@690) s@5690
-      why: A local read asks nobody, so n3 keeps answering although no news reaches it. Waiting does not help Carol, and nothing in the answer tells her how old it is.
-      truth: see stale-read by carol and n3 has gate=1 and measure latency of carol max <= 5
   a-careful-store:
     - ask: What if the flight never moves?
       change: without(write(alice gate 2)@650)

@@ -386,7 +386,7 @@ whatIf:
       truth: alice ok and bob ok and servers has room=Bob and linearizable holds
     - ask: What if it heals while Alice is still waiting?
       change: heal@1500
-      why: n1 hears of the newer leader, steps down and copies that leader's log. Alice's booking never reached a majority, so it is dropped, and she would have to ask again.
+      why: n1 hears of the newer leader, steps down and copies that leader's log. That log lacks Alice's unconfirmed booking, so it is dropped, and she would have to ask again.
       truth: ever (n1 shows "room?"=Alice) and n1 is follower and servers has room=Bob and not ever (n1 has room=Alice) and not alice ok
     - ask: What if Bob's side waits 5 s before an election?
       change: n3,n4,n5.electionTimeoutMs=5000
@@ -397,10 +397,6 @@ whatIf:
       change: clock(n1 stepMs=1000)@450
       why: '"Last" means the highest timestamp, and each node uses its own clock. Alice books first, but n1 gives her booking the later time, so it replaces Bob''s.'
       truth: alice ok and bob ok and servers has room=Alice and see acked-write-lost by bob
-    - ask: What if the partition never heals?
-      change: without(h@2000)
-      why: Each side keeps its own guest, and no node sees a conflict. Replicas can only find and resolve one once they reach each other again.
-      truth: n1,n2 has room=Alice and n3,n4,n5 has room=Bob and alice ok and bob ok
 
 claims:
   - id: only-if-free

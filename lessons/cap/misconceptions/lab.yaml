@@ -522,11 +522,6 @@ whatIf:
       change: crash(n1)@1200 h@1300
       why: On this board, only n1 sends out Alice's news. While it is down, n3 has to keep hiding Bob's reply too. One missing post blocks every post that depends on it.
       truth: 'n2 has news="new job!" and n3 shows reply="held: congrats" and carol.read ok =null min 4'
-  without-a-cut-it-is-free:
-    - ask: What if n1 is an ocean away from the others?
-      change: link(n1|n2,n3 latencyMs=120)@450
-      why: Alice's post waits for a round trip to a second replica, which now takes 240 ms. Everybody still gets a correct answer, so CAP sees no difference.
-      truth: measure latency of alice min >= 240 and measure latency of alice max <= 245 and measure ok = 5 and linearizable holds
   available-means-99-99:
     - ask: What if nobody else wants the name @kit?
       change: without(write(alice2 kit Alice)@1100)

@@ -369,11 +369,6 @@ results:
     on: [compare-the-lists]
 
 whatIf:
-  two-prices:
-    - ask: What if only the link from n1 to n3 fails?
-      change: without(p@300) cut(n1|n3)@300
-      why: One broken link is enough. n2 hears both prices, but an office sends out only the prices that were set there, so Bob's $30 never gets to n1.
-      truth: ever (n2 has price=20) and n2,n3 has price=30 and n1 has price=20 and n2 reaches n1
   compare-the-lists:
     - ask: What if the message that repairs n1 is lost?
       change: drop(newest repair to n1)@when(sent repair to n1 and did heal)

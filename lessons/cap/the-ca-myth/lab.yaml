@@ -414,7 +414,7 @@ whatIf:
   rig-the-demo:
     - ask: What if Alice never asks again?
       change: alice.retries=0
-      why: Her only attempt times out during the partition. It never reached a majority, so n1 drops it afterwards. The demo looked available only because she kept retrying.
+      why: Her only attempt times out during the partition. The new leader's log lacks it, so n1 drops it afterwards. The demo looked available only because she kept retrying.
       truth: alice.write#2 unknown and ever (n1 shows "ferry?"=8) and servers has ferry=9
   why-no-store-keeps-both:
     - ask: What if Alice never moves the ferry?

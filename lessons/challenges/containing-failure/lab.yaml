@@ -394,7 +394,7 @@ results:
   - say: Calls to reviews
     count: sent request to reviews
     atMs: 13500
-    on: [stop-asking, beat-the-breaker, keep-a-worker-free]
+    on: [stop-asking, beat-the-breaker]
   - { say: Sales counted, stored: sold, of: ledger, on: [a-spare-takes-over, fence-off-the-old-one] }
   - { say: Sales confirmed, served: "alice,bob", on: [a-spare-takes-over, fence-off-the-old-one] }
   - { say: Bob waits, wait: bob, on: [a-spare-takes-over, fence-off-the-old-one] }

@@ -553,11 +553,6 @@ results:
   - { say: Bob's cake, answer: bob.cas, on: [agree-on-one-order] }
 
 whatIf:
-  nothing-broke:
-    - ask: What if Bob pays 50 ms later?
-      change: without(b@250) b@300
-      why: Alice's write now reaches n1 just before Bob's read, so he adds to 101. The code is as wrong as before, but this run would pass any test.
-      truth: ever (sent reply like "points=101" to bob) and n1 has points=102
   two-guards:
     - ask: What if Bob buys again during Alice's retry?
       change: b@1100

@@ -439,11 +439,6 @@ results:
   - { say: Servers with the typo, howMany: '* shows version="3 ms"', of: n1..n4, on: [only-a-setting] }
 
 whatIf:
-  it-passed-every-test:
-    - ask: What if the rollback takes 6 s?
-      change: without(set(deployed=none)@0.001+0&when(users fail)+2000) set(deployed=none)@when(users fail)+6000
-      why: The bug is the same, but every second on v2 fails eight more requests. The damage depends on how long it takes to go back, so practise that before you need it.
-      truth: measure fail >= 50 and measure fail <= 52 and n1..n4 shows version=v1
   the-canary-is-fine:
     - ask: What if the servers wait 450 ms for recs?
       change: n1,n2,n3,n4.timeoutMs=450

@@ -389,10 +389,6 @@ whatIf:
       change: cut(n3>others)@500 heal(n3>others)@2500
       why: Nobody hears n3's elections, so all is quiet. But without PreVote each one raises its term. When the links heal, that higher term unseats a healthy leader.
       truth: (measure term of n3 >= 3 and n1 is leader) before 2500 and not measure term of n1 >= 2 before 2500 and measure term of n1 >= 3
-    - ask: What if n3 can hear, but is not heard?
-      change: without(o@500) cut(n3>others)@500 heal(n3>others)@2500
-      why: n1's heartbeats keep refilling n3's timer, so it calls no election. n1 misses its answers, but has a majority without them. In this direction the fault is harmless.
-      truth: n1 is leader and measure term = 1 and measure lost of n3 >= 10
 
 claims:
   - id: flapping-link

@@ -528,11 +528,6 @@ whatIf:
       change: without(x@0) z@0
       why: 'n2 hears exactly what it heard before: "attack" from n1, and "retreat" from n3. So it attacks again. This time that is right, but n2 has no way of knowing it.'
       truth: n2 shows n1=attack and n2 shows n3=retreat and n1,n2 has order="attack" and not see disagreement
-  a-fourth-general:
-    - ask: What if n4 crashes before the first battle?
-      change: crash(n4)@100
-      why: Without n4's report, n2 cannot outvote n3's lie, so n1 attacks alone. Four generals survive one faulty general, and a crashed one counts as faulty too.
-      truth: (n2 shows n3=retreat and n2 has order="retreat" and n1 has order="attack") before 1200
   sign-everything:
     - ask: What if s1 crashes instead of lying?
       change: without(L@0) crash(s1)@0

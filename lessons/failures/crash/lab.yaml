@@ -484,9 +484,9 @@ results:
 
 whatIf:
   nuts:
-    - ask: What if n2 is down when Alice writes?
+    - ask: What if n2 is down, and n3 misses the note too?
       change: crash(n2)@300
-      why: n3 misses the note, so only n1 saves it, and one of three is no quorum. Nothing removes n1's copy, so a write that was never confirmed may still turn up later.
+      why: Three replicas survive one of these faults, but not both. Only n1 saves the note, which is no quorum. Nothing removes that copy, so the unconfirmed write may still turn up later.
       truth: alice unknown and n1 has allergy="nuts" and not n3 has allergy="nuts"
   who-is-dead:
     - ask: What if n1 only freezes for two seconds?

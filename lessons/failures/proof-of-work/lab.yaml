@@ -319,7 +319,7 @@ whatIf:
   who-writes-the-next-block:
     - ask: What if the bigger miner, m2, switches off?
       change: crash(m2)@0
-      why: Mining needs no quorum, so m1 carries on alone. But it makes only 30 % of the guesses, so blocks take about three times as long. Bitcoin would eventually make the guessing easier.
+      why: Mining needs no quorum, so m1 carries on alone. But it makes only 30 % of the guesses, so blocks take three times as long on average. Any single wait is luck.
       truth: mallory ok and measure fact height of shop >= 15 and measure fact height of shop <= 42
   two-shops-one-coin:
     - ask: What if the partition starts after Mallory pays?

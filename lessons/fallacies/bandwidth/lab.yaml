@@ -412,11 +412,6 @@ results:
   - { say: Slowest order, wait: customers, on: [a-rate-limit, a-calm-night] }
 
 whatIf:
-  two-in-the-morning:
-    - ask: What if n1 sends five times as many heartbeats?
-      change: n1.heartbeatMs=10
-      why: The heartbeats are not lost, but stuck behind the backup. The extra ones join the same queue, so the others still hear nothing for too long.
-      truth: measure lost = 0 and (n2 is leader or n3 is leader) before 720
   small-messages-wait-too:
     - ask: What if the link is four times as fast?
       change: link(here>there bandwidth=50000000)@400
@@ -432,11 +427,6 @@ whatIf:
       change: backup.rateBytesPerS=13750000
       why: The extra 10 % piles up, so orders wait longer and longer. n1 stays the leader because the queue grows gradually. Its heartbeats are late, but there is no long gap between them.
       truth: ever (measure fact "on the way" of backup >= 1300) and measure latency of customers max >= 90 and measure term = 1
-  a-calm-night:
-    - ask: What if the backup is five times as large?
-      change: backup.totalBytes=80000000
-      why: It takes five times as long, and the orders do not notice. The backup still uses only 40 % of the link, so no queue builds up, however long it runs.
-      truth: measure latency of backup >= 3900 and not ever (measure fact "on the way" of backup >= 200) and measure latency of customers max <= 20
 
 claims:
   - id: voted-out

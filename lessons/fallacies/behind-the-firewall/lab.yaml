@@ -467,16 +467,6 @@ results:
   - { say: Carol's orders, is: [{ text: stolen, when: program.get ok key carol }, not stolen], on: [for-whom] }
 
 whatIf:
-  one-way-in:
-    - ask: What if the shop has no firewall at all?
-      change: without(cut(laptop|web,orders,payroll,refunds)@0)
-      why: It makes no difference to this attack. Your calls begin and end inside the shop, so the firewall never saw them. A stricter one would not have seen them either.
-      truth: measure ok of program = 3 and measure messages of laptop = 0 and measure calls of laptop = 0
-  only-what-web-needs:
-    - ask: What if the intruder asks for Bob's orders?
-      change: get(program bob)@500
-      why: The policy lets web read orders, and does not say whose. To the orders service, this theft looks like any of web's 90,000 normal reads.
-      truth: program.get ok key bob and measure fact refused of orders = 0
   for-whom:
     - ask: What if you require tokens, and Alice's is old?
       change: token=yes without(get(program alice)@1500) get(program alice)@360000

@@ -548,11 +548,6 @@ whatIf:
       change: without(put(alice name "Müller")@0) put(alice name "Dvořák")@0
       why: The server accepts only Latin-1, which has no ř, so the app cannot resend the name. Negotiation finds an encoding that both ends know, but that may not be able to hold the text.
       truth: alice.put fail and measure fact refused of s1 = 1 and measure applied = 0
-  a-coffee-break:
-    - ask: What if the app pings during her break?
-      change: append(alice ping)@40000
-      why: The ping uses the same connection, and every packet restarts the firewall's timer, so it never reaches 60 s. A packet sent for this purpose is called a keep-alive.
-      truth: alice.read#3 ok and measure fact opened of alice = 1
 
 claims:
   - id: hangs

@@ -504,11 +504,6 @@ whatIf:
       change: alice.items=5
       why: Five calls take under a second, so the test passes. The loop adds a call for every product, which is why an N+1 problem often shows only with real data.
       truth: measure calls of shop = 5 and measure latency of alice <= 800
-  buy-a-faster-line:
-    - ask: What if the shop moves to Alice's continent?
-      change: alice|shop.latencyMs=15
-      why: A round trip now takes 30 ms instead of 150. Moving closer helps where bandwidth did not, but the page still waits for 1,000 trips in a row.
-      truth: measure calls of shop = 1000 and measure latency of alice >= 30000 and measure latency of alice <= 30100
   how-big-a-batch:
     - ask: What if the shop handles one call at a time?
       change: shop.cores=1
@@ -522,11 +517,6 @@ whatIf:
       change: hold(reply from shop)@200 release(all)@1200
       why: Nine answers arrive on time, but the page needs all ten, so the slowest call decides. The more calls a page makes, the more likely it is to meet a slow one.
       truth: measure fact items of alice = 900 before 300 and measure latency of alice >= 1200
-  an-old-price:
-    - ask: What if the shop goes down before Dave asks?
-      change: crash(shop)@500
-      why: Dave notices nothing, because the CDN does not ask the shop until the TTL runs out. A cache hides an outage for the same reason that it hides a new price.
-      truth: shop is down and measure fact hits of cdn = 1 and measure lost = 0 and dave.read ok ="$3"
 
 claims:
   - id: distance

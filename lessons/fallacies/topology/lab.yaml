@@ -420,7 +420,7 @@ whatIf:
   ask-for-the-name:
     - ask: What if you correct DNS the moment n2 dies?
       change: without(set(record=after)@70000) set(record=after)@60000
-      why: Being quick saves no order. The shop's cached answer is valid for four more minutes, and until then it does not ask DNS at all.
+      why: Being quick saves no order here. The shop's cached answer is valid for four more minutes, and until then it does not ask DNS at all.
       truth: not measure calls of dns >= 2 before 300000 and measure unserved >= 59
     - ask: What if you restart the shop after fixing DNS?
       change: crash(shop)@75000 restart(shop)@75500

@@ -570,11 +570,6 @@ whatIf:
       change: format=json gzip=each
       why: JSON spells the picture out as text, which adds a third, and compression takes that out again. The bill is about the same as in binary, but you pay in CPU time.
       truth: measure cost >= 168 and measure cost <= 180 and measure fact cpu of api >= 50
-  or-make-it-smaller:
-    - ask: What if the API has eight cores?
-      change: api.cores=8
-      why: A request every millisecond, at 6 ms each, keeps about six cores busy. With eight, the queue stays short. But this bill covers only traffic, and cores cost money too.
-      truth: not ever (measure fact queue of api >= 25) and measure latency max <= 50
   the-same-profile-again:
     - ask: What if Bob edits the profile all the time?
       change: write(bob u1)@50 write(bob u1)@150 write(bob u1)@350

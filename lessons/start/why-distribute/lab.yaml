@@ -369,7 +369,7 @@ whatIf:
   nobody-notices:
     - ask: What if n2 dies as well?
       change: crash(n2)@300
-      why: One spare covers one failure. Retries take every request to n3, which can handle 50 a second and gets 75. Its queue overflows.
+      why: One spare covers one failure. Retries take every request to n3, which can handle 50 a second and gets 75. Its queue overflows, and in a longer rush far more requests would fail.
       truth: ever (measure fact queue of n3 >= 8) and measure calls of n3 >= 85 and measure unserved >= 1
     - ask: What if front dies instead of n1?
       change: without(crash(n1)@300) crash(front)@300
@@ -383,7 +383,7 @@ whatIf:
   what-you-have-built:
     - ask: What if front retries after only 20 ms?
       change: front.timeoutMs=20
-      why: A healthy node needs about 25 ms to answer, so front abandons requests that were about to succeed. Its retries then overload n2 and n3.
+      why: A healthy node needs about 25 ms to answer, so front sends nearly every request again. The copies overload n2 and n3, until their answers come too late.
       truth: ever (measure fact queue of n2,n3 min >= 8) and measure calls of n2,n3 >= 180 and measure unserved >= 51
 
 claims:

@@ -16,7 +16,9 @@ it.each(ids)('the reasons of %s hold', id => {
   const lesson = bundledCourse.lesson(id)
   const labs = [lesson.lab, lesson.puzzle ?? []].flat().map(lab => resolveLabWithBuiltIns(lab))
   expect(labs.flatMap(lab => whatIfErrors(lesson, lab))).toEqual([])
-  for (const page of pagesWithStory(lesson, labs[0]).filter(one => whatIfsOfPage(one).some(({ truth }) => truth))) {
+  const pages = pagesWithStory(lesson, labs[0])
+  expect([3, 4, 5, 6]).toContain(pages.flatMap(page => whatIfsOfPage(page)).length)
+  for (const page of pages.filter(one => whatIfsOfPage(one).some(({ truth }) => truth))) {
     const before = runToCompletion(replayBaseline(expectedBaselineOf(page)))
     expect(before.readings, 'a page with questions names its results').not.toEqual([])
     expect(before.baseline.whatIfs.filter(({ ask }) => ask.length > 50)).toEqual([])
