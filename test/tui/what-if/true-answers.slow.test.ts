@@ -14,6 +14,8 @@ it.each([
     "n1's clock is 2 s behind",
     /newest wins| v2/,
   ],
+  ['fallacies/latency', 'how-big-a-batch', 'shop.cores=1', 'travelling', /travelling \d/],
+  ['scaling/caching', 'a-slow-read', 'cache.ttlMs=500', '0.5 s', /1 s left/],
   ['failures/proof-of-work', 'who-has-the-coin', 'crash(shop)@0', 'not by the end', /m1's message/],
   ['failures/crash', 'a-shared-dependency', 'without(restart(n1)@2000)', 'is shorter or longer', /is healed/],
   ['pacelc/why-it-matters', 'to-be-safe', 'us1.r=1', "the store's", /was 0/],

@@ -225,7 +225,7 @@ const legendOf = (
   requests: readonly TracedRequest[],
   rows: readonly SpanRow[],
   processingLabel: string,
-  nowUs: number,
+  { nowUs, lab }: RunView,
 ): readonly TintedLabel[] => {
   if (requests.length === 0) return [{ text: ' ' }]
   // The wait for an answer that never comes is neither travel nor work.
@@ -233,7 +233,13 @@ const legendOf = (
     !hasGivenUp(request) &&
     request.omittedLossCount === 0 &&
     request.calls.every(({ isLost, endedUs }) => !isLost && (endedUs !== undefined || !request.isDone))
-  const [soleRequest] = requests.length === 1 ? requests.filter(hasAllAnswers) : []
+  // While one call travels, another may be queueing, so the time cannot be divided between the two.
+  const hasParallelCalls = ({ calls }: TracedRequest): boolean =>
+    calls.some(({ parent, message }, index) =>
+      calls.slice(0, index).some(other => other.parent === parent && (other.endedUs ?? Infinity) > message.sentUs),
+    )
+  const hasTotals = requests.length === 1 && !(lab.departures && requests.some(hasParallelCalls))
+  const [soleRequest] = hasTotals ? requests.filter(hasAllAnswers) : []
   const networkUs = soleRequest && networkWaitSoFarUs(soleRequest, nowUs)
   const machineUs =
     soleRequest && soleRequest.endUs - soleRequest.operation.invokedUs - networkWaitSoFarUs(soleRequest, nowUs)
@@ -338,7 +344,7 @@ export const createWaterfallDataSource: PanelDataSourceFactory<Definition, reado
             kind: 'text',
             lines: [
               // In a what-if, a call may be held there for another reason, such as a freeze.
-              legendOf(tracedRequests, rows, departures ? 'at a server' : processingLabel, run.nowUs),
+              legendOf(tracedRequests, rows, departures ? 'at a server' : processingLabel, run),
               ...notes(run, pageContext).flatMap(({ lines }) => lines),
             ],
           },
