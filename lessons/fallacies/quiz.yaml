@@ -979,7 +979,7 @@ items:
     unit: dollars
     answer: 1000
     within: 1.1
-    why: That is 10,000 GB at ten cents each. Send only the fields that callers use.
+    why: 10 million × 1 MB is 10,000 GB, at ten cents each. Send only the fields that callers use.
     low: Every thousand replies make a gigabyte.
     high: A gigabyte holds a thousand replies, and costs only ten cents.
   - id: compress-once
