@@ -198,6 +198,7 @@ export const keymap: readonly KeyBinding[] = [
   bind('lesson', '>', 'read-more', 'More, with the sources'),
   bind('lesson', 'V', 'vote-banner', 'a big sign, in a workshop'),
   bind('lesson', '#', 'status-banner', 'a big sign, in a workshop'),
+  bind('quiz', '#', 'status-banner', 'a big sign, in a workshop'),
   bind('sandbox', '>', 'next-experiment', 'another experiment'),
   bind('sandbox', '<', 'previous-experiment', 'another experiment'),
   bind('sandbox', 'l', 'toggle-causes', 'causes and effects of this moment'),

@@ -24,7 +24,15 @@ import type { AppMessage, AppUpdateResult } from '../tui/app/app-message.ts'
 import type { AppPorts } from '../tui/app/app-ports.ts'
 import { openDefaultStartScreen } from '../tui/app/default-startup.ts'
 import { type AppModel, createAppModel, pushScreen, withWorkshopRole } from '../tui/app/model.ts'
-import { openDesigns, openFullQuiz, openIncident, openIncidentList, openOwnDesign, openQuiz } from '../tui/app/open.ts'
+import {
+  openDesigns,
+  openFullQuiz,
+  openGroupQuiz,
+  openIncident,
+  openIncidentList,
+  openOwnDesign,
+  openQuiz,
+} from '../tui/app/open.ts'
 import { continueRoute } from '../tui/app/route-list-transitions.ts'
 import { type RunningApp, runApp } from '../tui/app/run-app.tsx'
 import { updateApp } from '../tui/app/update.ts'
@@ -35,7 +43,8 @@ import type { Terminal } from '../tui/terminal/open-terminal.ts'
 import { createTheme } from '../tui/theme.ts'
 import type { PageMenuState } from '../tui/what-if/page-menu.ts'
 import type { WhatIfState } from '../tui/what-if/what-if-state.ts'
-import { placeToRejoin } from '../workshop/rejoin.ts'
+import { placeToRejoin, type WorkshopPlace } from '../workshop/rejoin.ts'
+import { CASES_TOPIC } from '../workshop/stand-in-cases.ts'
 import type { ExerciseEffectContext } from './exercise-effects.ts'
 import type { ExerciseLaunchOptions } from './exercise-launch-options.ts'
 import { loadMistakes, loadQuestionInSlices, loadTrackRecap } from './load-question.ts'
@@ -205,12 +214,16 @@ const openQuizByTopicId = (model: AppModel, id: string | null, all = false): App
   return all ? openFullQuiz(model, topic) : openQuiz(model, topic)
 }
 
-const placeOf = (start: AppStartOptions, course: Course, { journal }: SavedProgress): AppStartOptions => {
+const placeOf = (
+  start: AppStartOptions,
+  course: Course,
+  { journal }: SavedProgress,
+): AppStartOptions | WorkshopPlace => {
   if (!start.rejoins || start.fresh) return start
   return placeToRejoin(course, toSortedProgressEvents(journal().events, Date.now()), Date.now()) ?? start
 }
 
-const openStartScreen = (home: AppModel, start: AppStartOptions): AppUpdateResult => {
+const openStartScreen = (home: AppModel, start: AppStartOptions | WorkshopPlace): AppUpdateResult => {
   switch (start.kind) {
     case 'lesson':
       return [home, [{ type: 'open-lesson', id: start.lesson, page: start.page }]]
@@ -231,6 +244,10 @@ const openStartScreen = (home: AppModel, start: AppStartOptions): AppUpdateResul
       return updateApp(home, start.opened)
     case 'review':
       return updateApp(home, { type: 'chosen', value: 'review' })
+    case 'closing-quiz':
+      return openGroupQuiz(home, start.topic)
+    case 'cases':
+      return openQuiz(home, CASES_TOPIC, start.questionRefs)
     case 'quiz':
       return openQuizByTopicId(home, start.topic, start.all)
     case 'exercise': {

@@ -28,6 +28,7 @@ export const closingQuizOf = ({ closingQuestions = [] }: CourseIndex): QuizTopic
     handWrittenSets: [set],
     generatedKinds: [],
     hasFixedOrder: true,
+    hasFixedVariant: true,
   }
 }
 

@@ -21,6 +21,7 @@ export const CASES_TOPIC: QuizTopic = {
   about: '',
   handWrittenSets: [],
   generatedKinds: [],
+  hasFixedVariant: true,
 }
 
 /** The cases of the later fallacies follow, because a plan drops lessons from the end. */

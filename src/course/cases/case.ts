@@ -16,6 +16,6 @@ export interface Case extends CaseEntry {
   readonly variants: readonly CaseVariant[]
 }
 
-/** Each attempt gets the next variant, so a saved answer's `attempt` says which numbers it was about. */
+/** Each attempt gets the next variant, except in a workshop. `variantAnswered` tells which one an answer had. */
 export const variantOfCase = ({ variants }: Case, timesAsked: number): CaseVariant =>
   variants[Math.max(0, timesAsked) % variants.length]!

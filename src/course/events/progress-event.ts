@@ -16,6 +16,8 @@ export type NewProgressEvent =
       readonly certainty: Certainty
       /** Counted from 1. */
       readonly attempt: number
+      /** Which numbers a case had, counted from 0 (default `attempt - 1`). */
+      readonly variant?: number
       /**
        * Where the question was asked; absent if it was asked within a lesson. The value is one of:
        *
@@ -167,6 +169,7 @@ const FIELD_CHECKS: ChecksByKind = {
     right: isBoolean,
     certainty: isCertainty,
     attempt: isCount,
+    variant: value => value === undefined || isCount(value),
     quiz: value => value === undefined || isText(value),
   },
   predicted: {

@@ -38,6 +38,8 @@ export interface QuizTopic {
   readonly hasRounds?: boolean
   /** Earlier answers do not change the order, so that a group can talk about "question 4". */
   readonly hasFixedOrder?: boolean
+  /** Every attempt has the numbers and the order of options of a first one, so that all screens in a room agree. */
+  readonly hasFixedVariant?: boolean
 }
 
 /** A long quiz on a track or on the whole course is asked in batches, called rounds. */

@@ -12,6 +12,7 @@ export interface DatedAnswer {
   /** Absent for a prediction that was made on its page, which has `firstChoice` and `truth` instead. */
   readonly answer?: QuizAnswer
   readonly attempt?: number
+  readonly variant?: number
   readonly quiz?: string
   /** The ids of the chosen option and of the one that came true. */
   readonly firstChoice?: string
@@ -58,3 +59,6 @@ export const isRetry = ({ quiz }: DatedAnswer): boolean => quiz === RETRY_QUIZ_I
 /** For the review, a lucky guess counts like a mistake. */
 export const wasEverMissedOrGuessed = ({ attempts }: QuestionHistory): boolean =>
   attempts.some(({ right, certainty }) => !right || certainty === CERTAINTY_GUESSED)
+
+export const variantAnswered = ({ variant, attempt = 1 }: Pick<DatedAnswer, 'variant' | 'attempt'>): number =>
+  Math.max(0, variant ?? attempt - 1)

@@ -7,7 +7,7 @@ import { gradeAnswer, type QuizAnswer } from '../questions/grade.ts'
 import { predictionQuestionId } from '../questions/prediction-question-id.ts'
 import type { SelfContainedQuestion } from '../questions/quiz-question.ts'
 import type { HandWrittenQuestionRef, QuestionRef } from '../quiz/quiz-topic.ts'
-import type { DatedAnswer } from './question-history.ts'
+import { type DatedAnswer, variantAnswered } from './question-history.ts'
 
 export interface WrongAnswer {
   readonly question: string
@@ -127,7 +127,7 @@ export function* describeWrongAttempt(
 ): Sliced<WrongAnswer> {
   if (attempt.answer !== undefined || ref.kind === 'generated') {
     const answer = attempt.answer ?? { kind: 'choices', choices: [] }
-    return describeWrongAnswer(yield* load(ref, Math.max(0, (attempt.attempt ?? 1) - 1)), answer)
+    return describeWrongAnswer(yield* load(ref, variantAnswered(attempt)), answer)
   }
   const { question, choice } = predictionAsObserved(course, ref, attempt)
   return describeWrongAnswer(question ?? (yield* load(ref, 0)), { kind: 'choices', choices: [choice] })

@@ -20,7 +20,7 @@ import { SandboxScreen } from '../sandbox/sandbox-screen.tsx'
 import { HelpScreen } from '../screen/help-screen.tsx'
 import { ShareDialogue } from '../share/share-dialogue.tsx'
 import { WhatIfScreen } from '../what-if/what-if-screen.tsx'
-import { BannerScreen } from '../workshop/banner-screen.tsx'
+import { BannerScreen, QuizBannerScreen } from '../workshop/banner-screen.tsx'
 import { GoToScreen } from '../workshop/go-to-screen.tsx'
 import { requiredUnlockCode } from '../workshop/workshop.ts'
 import type { AppMessage } from './app-message.ts'
@@ -73,6 +73,8 @@ const CurrentScreen = ({ model, send }: AppProps): ReactNode => {
     case 'comparison':
       return <ComparisonScreen context={model} state={screen.state} />
     case 'quiz':
+      if (model.workshop.banner === 'done' || model.workshop.banner === 'help')
+        return <QuizBannerScreen context={model} state={model.workshop.banner} />
       return <TopicQuizScreen context={model} state={screen.state} nextOnRoute={labelAfterPractice(model)} />
   }
   const origin = menuOriginOf(model)

@@ -31,7 +31,7 @@ import {
   pushScreen,
   withWorkshopChanges,
 } from './model.ts'
-import { openIncident, openQuiz } from './open.ts'
+import { openGroupQuiz, openIncident, openQuiz } from './open.ts'
 import { openExplanation } from './open-explanation.ts'
 import { openRouteList } from './route-list-transitions.ts'
 import { openAfterStop, openPreviousRoutePage } from './route-transitions.ts'
@@ -102,7 +102,7 @@ export const advanceAfterLesson = (model: AppModel, lesson: string, finishedExer
       casesFrom(standIn, model.course),
     )
   const quiz = quizAfterLesson(model.course, lesson)
-  if (quiz !== undefined) return openQuiz({ ...model, lastLesson: null, screens: [HOME_SCREEN] }, quiz)
+  if (quiz !== undefined) return openGroupQuiz({ ...model, lastLesson: null, screens: [HOME_SCREEN] }, quiz)
   const list = listAfterLesson(model, lesson)
   const next = list === undefined ? lessonToOpenAfter(model, lesson) : undefined
   const nextModel = list === undefined ? withResetHomeScreen(model) : showListAfterLesson(model, list)

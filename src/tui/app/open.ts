@@ -13,6 +13,7 @@ import { initialIncidentState } from '../incident/levels.ts'
 import {
   effectsToLoadQuestion,
   initialTopicQuizState,
+  resumeGroupQuiz,
   startOrResumeFullQuiz,
   startOrResumeTopicQuiz,
   type TopicQuizState,
@@ -93,7 +94,8 @@ export const openGoToScreen = (model: AppModel): AppModel =>
   pushScreen(withWorkshopChanges(model, { banner: null, typedUnlockDigits: '' }), { kind: 'go-to', state: '' })
 
 const showQuiz = (model: AppModel, state: TopicQuizState): AppUpdateResult => {
-  const notice = state.questionIndex > 0 ? 'The quiz continues where you left it.' : model.notice
+  const notice =
+    state.questionIndex > 0 && state.currentRef !== null ? 'The quiz continues where you left it.' : model.notice
   return [pushScreen({ ...model, notice }, { kind: 'quiz', state }), effectsToLoadQuestion(state)]
 }
 
@@ -105,6 +107,9 @@ export const openQuiz = (model: AppModel, topic: QuizTopic, questionRefs?: reado
       ? initialTopicQuizState(topic, model.progress, questionRefs)
       : startOrResumeTopicQuiz(topic, model.course, model.progress),
   )
+
+export const openGroupQuiz = (model: AppModel, topic: QuizTopic): AppUpdateResult =>
+  showQuiz(model, resumeGroupQuiz(topic, model))
 
 export const openFullQuiz = (model: AppModel, topic: QuizTopic): AppUpdateResult =>
   showQuiz(model, startOrResumeFullQuiz(topic, model.progress))

@@ -11,9 +11,10 @@ import { type AppModel, currentScreen } from './model.ts'
 
 export const numberedOptionsOf = (model: AppModel): NumberedOptions | null => {
   const screen = currentScreen(model)
+  if (model.workshop.banner !== null) return null
   switch (screen.kind) {
     case 'lesson': {
-      if (model.workshop.banner !== null || requiredUnlockCode(screen.state, model.workshop) !== null) return null
+      if (requiredUnlockCode(screen.state, model.workshop) !== null) return null
       return kindOf(screen.state).options?.(screen.state) ?? null
     }
     case 'quiz': {

@@ -292,7 +292,11 @@ const offerKeyToOptionCursor = (model: AppModel, screen: AppScreen, { id }: Pres
 
 const offerKeyToWorkshop = (model: AppModel, screen: AppScreen, key: PressedKey): AppUpdateResult | null => {
   if (key.id === '@' && model.workshop.role !== 'alone') return [openGoToScreen(model), []]
-  const transition = screen.kind === 'lesson' ? onWorkshopKey(screen.state, key, model) : null
+  const { banner } = model.workshop
+  if (key.action === 'status-banner' && (banner === null || banner === 'done'))
+    return [withWorkshopChanges(model, { banner: banner === null ? 'done' : 'help' }), []]
+  if (screen.kind !== 'lesson') return banner === null ? null : [withWorkshopChanges(model, { banner: null }), []]
+  const transition = onWorkshopKey(screen.state, key, model)
   return transition === null ? null : applyLessonTransition(model, transition)
 }
 

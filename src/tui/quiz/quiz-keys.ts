@@ -106,7 +106,10 @@ export const onTopicQuizKey = (
     const next = onCurrentQuestionKey(currentQuestionState, id, ownerIdOfQuestion(currentRef), progress)
     const { input } = currentQuestionState
     if (next.quiz.input === input && input.phase === 'answer') return idle
-    return { state: { ...state, currentQuestionState: next.quiz }, events: next.events }
+    const events = next.events.map(event =>
+      event.kind === 'answered' && state.topic.hasFixedVariant ? { ...event, variant: state.timesAsked } : event,
+    )
+    return { state: { ...state, currentQuestionState: next.quiz }, events }
   }
   if (id === 'space') return { state: playRun(state) }
   if (id === 'left' || id === 'right') return { state: watchNeighbouringRepair(state, id === 'left' ? -1 : 1) }

@@ -27,7 +27,13 @@ import { paginateMissedQuestions } from './missed-questions.ts'
 import { type PredictionRun, predictionStageOf } from './prediction-run.ts'
 import { nextQuestionsOfReview, QUIZ_ROUND_KEY } from './quiz-keys.ts'
 import { repairCaption, repairLines } from './repair-lines.ts'
-import { canStartQuizRound, firstTryResults, mistakesOf, type TopicQuizState } from './topic-quiz.ts'
+import {
+  canStartQuizRound,
+  firstTryResults,
+  mistakesOf,
+  nextQuestionIndexOf,
+  type TopicQuizState,
+} from './topic-quiz.ts'
 import { drawTopicQuizResult } from './topic-result.ts'
 import { enterActionAfterAnswer, showsWordsBesideRun, watchedRepairOf } from './watch-case.ts'
 
@@ -108,7 +114,7 @@ const ENTER_LABELS = {
 const enterLabelAfterAnswer = (state: TopicQuizState, context: ScreenContext): string => {
   const action = enterActionAfterAnswer(state, context)
   if (action !== 'move-on') return ENTER_LABELS[action]
-  return state.questionIndex + 1 === state.questionRefs.length ? 'your score' : 'next question'
+  return nextQuestionIndexOf(state) === state.questionRefs.length ? 'your score' : 'next question'
 }
 
 const commonKeyHintsOf = (

@@ -13,7 +13,9 @@ import {
 } from '../../course/quiz/quiz-topic.ts'
 import { currentOrNextQuizRound, roundNumberOf } from '../../course/quiz/round.ts'
 import { RETRY_QUIZ_ID, type ScorableAnswer, toScorableAnswer } from '../../course/quiz/scores.ts'
+import { variantAnswered } from '../../course/review/question-history.ts'
 import { misconceptionBehind } from '../../course/review/wrong-answer.ts'
+import { isFromAnotherOccasion } from '../../workshop/rejoin.ts'
 import { editState } from '../edit-state.ts'
 import { isAnswerInputEmpty } from '../question/answer-input.ts'
 import { countQuestionAttempts, type QuizState, startQuiz } from '../question/quiz-state.ts'
@@ -40,7 +42,7 @@ export interface TopicQuizState {
   readonly questionIndex: number
   /** Null once the quiz is over. */
   readonly currentRef: QuestionRef | null
-  /** How often the learner had answered the current question before. */
+  /** How often the learner had answered the current question before. Always 0 if the topic has a fixed variant. */
   readonly timesAsked: number
   /** A quiz of one question, to reuse the code of a lesson's quiz. Null while loading, and on the result screen. */
   readonly currentQuestionState: QuizState | null
@@ -79,7 +81,9 @@ const questionAt = (
 ): Pick<TopicQuizState, 'currentRef' | 'timesAsked'> => {
   const ref = questionRefs.length > 0 ? questionRefs[index] : nextGeneratedQuestionRef(topic, index, progress)
   const timesAsked =
-    ref?.kind === 'hand-written' ? countQuestionAttempts(progress, ref.ownerId, { id: ref.questionId }) : 0
+    ref?.kind === 'hand-written' && !topic.hasFixedVariant
+      ? countQuestionAttempts(progress, ref.ownerId, { id: ref.questionId })
+      : 0
   return { currentRef: ref ?? null, timesAsked }
 }
 
@@ -102,13 +106,48 @@ export const initialTopicQuizState = (
   results: [],
 })
 
+const resultOfSavedAnswer = (answer: AnswerEvent): TopicAnswerResult => ({
+  ...toScorableAnswer(answer),
+  timesAsked: variantAnswered(answer),
+})
+
+const isAnswered = (ref: QuestionRef, results: readonly TopicAnswerResult[]): boolean =>
+  results.some(({ questionRef }) => isDeepStrictEqual(questionRef, ref))
+
+/** A group jumps about in its quiz, so the questions that were passed over follow the last one. */
+export const nextQuestionIndexOf = ({ topic, questionRefs, questionIndex, results }: TopicQuizState): number => {
+  if (!topic.hasFixedOrder) return questionIndex + 1
+  const open = questionRefs.flatMap((ref, index) => (index === questionIndex || isAnswered(ref, results) ? [] : index))
+  return open.find(index => index > questionIndex) ?? open[0] ?? questionRefs.length
+}
+
+/** Opens the first unanswered question by default, or else the score. A quiz finished on another occasion restarts. */
+export const resumeGroupQuiz = (
+  topic: QuizTopic,
+  { progress, nowMs }: { readonly progress: Progress; readonly nowMs: number },
+  wantedIndex?: number,
+): TopicQuizState => {
+  const questionRefs = remainingTopicQuestions(topic, progress)
+  const answers = answersSinceQuizRestart(topic.handWrittenSets, topic.id, progress)
+  const restarts =
+    answers.length === questionRefs.length && answers.every(answer => isFromAnotherOccasion(answer, nowMs))
+  const results = restarts ? [] : answers.map(resultOfSavedAnswer)
+  const state = { ...initialTopicQuizState(topic, progress, questionRefs), results }
+  const questionIndex = wantedIndex ?? nextQuestionIndexOf({ ...state, questionIndex: -1 })
+  return { ...state, questionIndex, ...questionAt(topic, questionRefs, questionIndex, progress) }
+}
+
+/** Going through an answered question with the group changes neither the score nor the review. */
+const isRevisiting = ({ topic, currentRef, results }: TopicQuizState): boolean =>
+  topic.hasFixedOrder === true && currentRef !== null && isAnswered(currentRef, results)
+
 const resumeWithAnswers = (
   topic: QuizTopic,
   progress: Progress,
   done: readonly AnswerEvent[],
   remaining: readonly QuestionRef[],
 ): TopicQuizState => {
-  const results = done.map(answer => ({ ...toScorableAnswer(answer), timesAsked: answer.attempt - 1 }))
+  const results = done.map(resultOfSavedAnswer)
   const questionRefs = [...results.map(({ questionRef: ref }) => ref), ...remaining]
   return { ...initialTopicQuizState(topic, progress, remaining), questionRefs, questionIndex: done.length, results }
 }
@@ -173,8 +212,9 @@ export const withLoadedQuestion = (
     })
   }
   const asked = { ...question, isGenerated: ref.kind === 'generated' }
-  const timesAsked = countQuestionAttempts(progress, ownerIdOfQuestion(ref), question)
-  const currentQuestionState = startQuiz([asked], { id: state.id, timesAsked: [timesAsked] }) ?? null
+  const timesAsked = state.topic.hasFixedVariant ? 0 : countQuestionAttempts(progress, ownerIdOfQuestion(ref), question)
+  const id = isRevisiting(state) ? RETRY_QUIZ_ID : state.id
+  const currentQuestionState = startQuiz([asked], { id, timesAsked: [timesAsked] }) ?? null
   return { ...state, currentQuestionState, predictionRun, caseRuns }
 }
 
@@ -182,7 +222,7 @@ export const withLoadedQuestion = (
 export const advanceTopicQuiz = (state: TopicQuizState, progress: Progress): TopicQuizState => {
   const { topic, questionRefs, currentRef, currentQuestionState } = state
   if (currentRef === null || currentQuestionState === null) return state
-  const questionIndex = state.questionIndex + 1
+  const questionIndex = nextQuestionIndexOf(state)
   const newResults = currentQuestionState.results.map(result => ({
     ...result,
     questionRef: currentRef,
@@ -195,7 +235,7 @@ export const advanceTopicQuiz = (state: TopicQuizState, progress: Progress): Top
   return {
     ...state,
     questionIndex,
-    results: [...state.results, ...newResults],
+    results: isRevisiting(state) ? state.results : [...state.results, ...newResults],
     ...questionAt(topic, questionRefs, questionIndex, progress),
     currentQuestionState: null,
     predictionRun: undefined,
@@ -221,8 +261,12 @@ export const mistakesOf = ({ resultsBeforeRetry, questionRefs, results }: TopicQ
   return results.flatMap(({ questionRef: ref, right }) => (right ? [] : ref))
 }
 
+/** People retry their mistakes alone, and would remember the answer to the same numbers. */
+const withoutFixedVariant = (topic: QuizTopic): QuizTopic =>
+  topic.hasFixedVariant ? { ...topic, hasFixedVariant: false } : topic
+
 export const retryMistakes = (state: TopicQuizState, progress: Progress): TopicQuizState => ({
-  ...initialTopicQuizState(state.topic, progress, mistakesOf(state)),
+  ...initialTopicQuizState(withoutFixedVariant(state.topic), progress, mistakesOf(state)),
   id: RETRY_QUIZ_ID,
   resultsBeforeRetry: firstTryResults(state),
 })

@@ -29,17 +29,15 @@ const VOTE_SHAPES = '■◣◆×+='
 
 const BACK_HINT: KeyHint = { key: 'enter', label: 'back to the page' }
 
+const statusContentOf = (status: 'done' | 'help', back: KeyHint): BannerContent =>
+  status === 'done'
+    ? { largeText: 'DONE', tone: 'ok', caption: 'I am done.', keys: [{ key: '#', label: 'I need help' }, back] }
+    : { largeText: 'HELP', tone: 'bad', caption: 'I need help.', keys: [back] }
+
 const bannerContentOf = ({ workshop }: ScreenContext, state: LessonState): BannerContent => {
   const { task } = state
   const { banner, role, typedUnlockDigits } = workshop
-  if (banner === 'done')
-    return {
-      largeText: 'DONE',
-      tone: 'ok',
-      caption: 'I am done.',
-      keys: [{ key: '#', label: 'I need help' }, BACK_HINT],
-    }
-  if (banner === 'help') return { largeText: 'HELP', tone: 'bad', caption: 'I need help.', keys: [BACK_HINT] }
+  if (banner === 'done' || banner === 'help') return statusContentOf(banner, BACK_HINT)
   if (banner !== null) {
     const { digit, optionText } = banner
     const playHints = footerDuringVote(state, role)?.keys.filter(({ key }) => key === 'space') ?? []
@@ -73,15 +71,20 @@ const bannerContentOf = ({ workshop }: ScreenContext, state: LessonState): Banne
   }
 }
 
+interface BannerProps extends BannerContent {
+  readonly context: ScreenContext
+  readonly title: string
+  readonly position?: string
+}
+
 /** Large letters that can be read from across the room: a vote, "DONE", "HELP", or the code of a locked page. */
-export const BannerScreen = ({ context, state }: ScreenComponentProps<LessonState>): ReactNode => {
+const Banner = ({ context, title, position = '', largeText, tone, caption, keys }: BannerProps): ReactNode => {
   const { size, theme, notice } = context
-  const { largeText, tone, caption, keys } = bannerContentOf(context, state)
   return (
     <Screen
       context={context}
-      title={headingOf(state.lesson)}
-      indicator={<StyledText>{`page ${displayedPageNumber(state.lesson, currentPageOf(state))}`}</StyledText>}
+      title={title}
+      indicator={<StyledText>{position}</StyledText>}
       fullWidthLines={drawLargeText(
         largeText,
         tone,
@@ -94,3 +97,16 @@ export const BannerScreen = ({ context, state }: ScreenComponentProps<LessonStat
     />
   )
 }
+
+export const BannerScreen = ({ context, state }: ScreenComponentProps<LessonState>): ReactNode => (
+  <Banner
+    context={context}
+    title={headingOf(state.lesson)}
+    position={`page ${displayedPageNumber(state.lesson, currentPageOf(state))}`}
+    {...bannerContentOf(context, state)}
+  />
+)
+
+export const QuizBannerScreen = ({ context, state }: ScreenComponentProps<'done' | 'help'>): ReactNode => (
+  <Banner context={context} title="Quiz" {...statusContentOf(state, { key: 'enter', label: 'back to the quiz' })} />
+)

@@ -6,7 +6,7 @@ import type { PressedKey } from '../keymap.ts'
 import {
   effectsToLoadQuestion,
   initialTopicQuizState,
-  startOrResumeFullQuiz,
+  resumeGroupQuiz,
   type TopicQuizState,
 } from '../quiz/topic-quiz.ts'
 import type { ScreenContext } from '../screen/context.ts'
@@ -34,14 +34,13 @@ const goToCase = (typed: string, { course, progress }: ScreenContext): GoToTrans
   return openingQuiz(typed, initialTopicQuizState(CASES_TOPIC, progress, casesFrom(standIn, course)))
 }
 
-const goToQuiz = (typed: string, quiz: QuizTopic, { progress }: ScreenContext): GoToTransition => {
-  if (typed === 'q') return openingQuiz(typed, startOrResumeFullQuiz(quiz, progress))
-  const questionRefs = remainingTopicQuestions(quiz, progress)
+const goToQuiz = (typed: string, quiz: QuizTopic, context: ScreenContext): GoToTransition => {
+  if (typed === 'q') return openingQuiz(typed, resumeGroupQuiz(quiz, context))
+  const questionRefs = remainingTopicQuestions(quiz, context.progress)
   const questionIndex = Number(typed.slice(1)) - 1
   if (questionRefs[questionIndex] === undefined)
     return { state: 'q', notice: `The quiz has questions 1 to ${questionRefs.length}.` }
-  const fromThere = initialTopicQuizState(quiz, progress, questionRefs.slice(questionIndex))
-  return openingQuiz(typed, { ...fromThere, questionRefs, questionIndex })
+  return openingQuiz(typed, resumeGroupQuiz(quiz, context, questionIndex))
 }
 
 /**

@@ -77,7 +77,6 @@ const onVoteKeyIgnoringDoubleTap = (
 
 const onBannerKey = (state: LessonState, key: PressedKey, context: ScreenContext): LessonScreenTransition => {
   const { banner } = context.workshop
-  if (banner === 'done' && key.action === 'status-banner') return { state, workshop: { banner: 'help' } }
   const isVoteKey = /^\d$/.test(key.id) || key.action === 'toggle-playback'
   const transition = typeof banner === 'object' && isVoteKey ? onVoteKeyIgnoringDoubleTap(state, key, context) : null
   return { state, ...transition, workshop: { ...transition?.workshop, banner: null } }
@@ -91,7 +90,6 @@ export const onWorkshopKey = (
 ): LessonScreenTransition | null => {
   const { workshop, progress } = context
   if (workshop.banner !== null) return onBannerKey(state, key, context)
-  if (key.action === 'status-banner') return { state, workshop: { banner: 'done' } }
   const code = requiredUnlockCode(state, workshop)
   if (code !== null) return onLockedPageKey(state, key, code, context)
   if (key.action === 'vote-banner' || (key.id === 'v' && state.task.kind === 'predict')) return onVoteBannerKey(state)

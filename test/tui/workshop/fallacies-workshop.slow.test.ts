@@ -1,6 +1,7 @@
 import { beforeAll, expect, it } from 'vitest'
 import { recapOfShownPages } from '../../../src/course/lesson/core-pages.ts'
 import { whereQuestionIsTaught } from '../../../src/course/quiz/scores.ts'
+import { variantAnswered } from '../../../src/course/review/question-history.ts'
 import { parseCondition } from '../../../src/lab/language/condition-text.ts'
 import { conditionHolds } from '../../../src/lab/run/condition-holds.ts'
 import { resolveChosenCourse } from '../../../src/loading/resolve-chosen-course.ts'
@@ -8,6 +9,7 @@ import { withWorkshopRole } from '../../../src/tui/app/model.ts'
 import { breakPageOf } from '../../../src/workshop/break-pages.ts'
 import { closingQuestionsInOrder } from '../../../src/workshop/closing-quiz.ts'
 import { planWorkshop } from '../../../src/workshop/plan.ts'
+import { placeToRejoin } from '../../../src/workshop/rejoin.ts'
 import { WORDS_ALOUD_PER_MINUTE } from '../../../src/workshop/times.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { shareRuns } from '../../support/shared-runs.ts'
@@ -122,4 +124,58 @@ it('the rotation of certificates counts time only in hours', () => {
   )
   expect(text).toMatch(/time \S+ [\d.]+ h/)
   expect(text).not.toMatch(/\d s\b|second|Sun|Mon|Tue/)
+})
+
+const goToQuestion = (trial, number) => trial.press(`@ q ${number} enter`)
+const answerAndMoveOn = trial => {
+  const { questionIndex, currentQuestionState } = trial.screen.state
+  trial.press('1')
+  if (currentQuestionState.input.format === 'number') trial.press('enter')
+  for (let presses = 0; presses < 20 && trial.screen.state.questionIndex === questionIndex; presses++)
+    trial.press('enter')
+  return trial
+}
+const rejoined = ({ journal, model }) => placeToRejoin(course, journal, model.nowMs)
+
+it.each(['q 1', 'q 4', 'f 5'])('# shows DONE and HELP at @ %s, and the key that closes them answers nothing', place => {
+  const trial = joinedAs('participant').press(`@ ${place} enter`)
+  const question = textOf(trial)
+  for (const key of ['1', 'enter', 'down', 'q', 'escape']) {
+    expect(textOf(trial.press('#'))).toContain('I am done.')
+    expect(textOf(trial.press('#'))).toContain('I need help.')
+    expect(textOf(trial.press(key))).toBe(question)
+  }
+})
+
+it.each([1, 4])('question %i looks as on the projector after an answer, and is saved with those numbers', number => {
+  const trial = answerAndMoveOn(goToQuestion(joinedAs('participant'), number))
+  const asked = ({ screen: { state } }) => [state.currentQuestionState.questions, state.currentQuestionState.input]
+  expect(asked(goToQuestion(trial, number))).toEqual(asked(goToQuestion(joinedAs('instructor'), number)))
+  expect(
+    answerAndMoveOn(trial)
+      .journal.filter(({ kind }) => kind === 'answered')
+      .map(variantAnswered),
+  ).toEqual([0, 0])
+})
+
+it('jumping about in the quiz skips no question and keeps the score', () => {
+  const trial = goToQuestion(joinedAs('participant'), 7)
+  for (const number of [7, 8, 1, 2, 3, 4, 5, 6]) {
+    expect(textOf(trial)).toContain(`question ${number} of 8`)
+    answerAndMoveOn(trial)
+  }
+  const [score] = /\d of 8 right/.exec(textOf(trial))
+  expect(textOf(answerAndMoveOn(goToQuestion(trial, 4)))).toContain(score)
+  expect(textOf(trial.press('@ q enter'))).toContain(score)
+  trial.model = { ...trial.model, nowMs: trial.model.nowMs + 24 * 3_600_000 }
+  expect(textOf(trial.press('@ q enter'))).toContain('question 1 of 8')
+})
+
+it('somebody who quits in the quiz or in a case rejoins there', () => {
+  const trial = joinedAs('participant').openPage(lessons.at(-1).id, shownPagesOf(lessons.at(-1)).at(-1).id)
+  expect(rejoined(solveByKeys(trial).play().press('enter')).kind).toBe('closing-quiz')
+  expect(rejoined(trial.press('@ 2 . 2 enter')).kind).toBe('lesson')
+  expect(rejoined(trial.press('@ q enter 1')).kind).toBe('closing-quiz')
+  const { questionRefs } = trial.press('@ f 5 enter').screen.state
+  expect(rejoined(answerAndMoveOn(trial))).toEqual({ kind: 'cases', questionRefs })
 })

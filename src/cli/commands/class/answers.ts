@@ -7,13 +7,14 @@ import type { Lesson } from '../../../course/lesson/lesson.ts'
 import { type GradableQuestion, toGradableQuestions } from '../../../course/play/gradable-question.ts'
 import { predictionQuestionId } from '../../../course/questions/prediction-question-id.ts'
 import { RETRY_QUIZ_ID, REVIEW_QUIZ_ID } from '../../../course/quiz/scores.ts'
+import { variantAnswered } from '../../../course/review/question-history.ts'
 import { runToCompletion } from '../../../kernel/sliced.ts'
 import { indexOfStoredId } from '../../../kernel/stable-ids.ts'
 import { resolveLabWithBuiltIns } from '../../../lab/tasks/lab-evaluator.ts'
 
 /**
  * Quiz questions and predictions, each under the key "LESSON-ID QUESTION-ID". A track's own questions are under
- * "TRACK-ID QUESTION-ID ATTEMPT", because a case has other numbers at each attempt.
+ * "TRACK-ID QUESTION-ID VARIANT", because a case has other numbers at each attempt.
  */
 export type QuestionsByLessonAndId = ReadonlyMap<string, GradableQuestion>
 
@@ -57,9 +58,9 @@ export const buildTrackQuestionMap = (
   events: readonly ProgressEvent[],
 ): QuestionsByLessonAndId => {
   const solved = new Map<CaseVariant, GradableQuestion>()
-  const asAsked = (question: TrackQuestion, attempt: number): GradableQuestion => {
+  const asAsked = (question: TrackQuestion, variantIndex: number): GradableQuestion => {
     if (question.kind !== 'case') return question
-    const variant = variantOfCase(question, attempt - 1)
+    const variant = variantOfCase(question, variantIndex)
     const gradable =
       solved.get(variant) ?? runToCompletion(solveCase(question, variant.question, resolveLabWithBuiltIns(variant.lab)))
     solved.set(variant, gradable)
@@ -70,7 +71,12 @@ export const buildTrackQuestionMap = (
       if (event.kind !== 'answered') return []
       const found = questions.find(({ track, question }) => track === event.lesson && question.id === event.item)
       return found
-        ? [[`${event.lesson} ${event.item} ${event.attempt}`, asAsked(found.question, event.attempt)] as const]
+        ? [
+            [
+              `${event.lesson} ${event.item} ${variantAnswered(event)}`,
+              asAsked(found.question, variantAnswered(event)),
+            ] as const,
+          ]
         : []
     }),
   )
@@ -102,7 +108,7 @@ export const participantAnswersOf = (
     const { lesson } = event
     if (event.kind === 'answered') {
       const question =
-        questions.get(`${lesson} ${event.item} ${event.attempt}`) ?? questions.get(`${lesson} ${event.item}`)
+        questions.get(`${lesson} ${event.item} ${variantAnswered(event)}`) ?? questions.get(`${lesson} ${event.item}`)
       const choices = event.answer.kind === 'choices' ? event.answer.choices : []
       const isFromQuiz = event.quiz !== undefined && event.quiz !== REVIEW_QUIZ_ID && event.quiz !== RETRY_QUIZ_ID
       return question ? { lesson, question, right: event.right, choices, isSecondVote: false, isFromQuiz } : []
