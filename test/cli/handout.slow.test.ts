@@ -21,16 +21,14 @@ test.each([
   expect(out.replace(/\s+/g, ' ')).toMatch(advice)
 })
 
-test('the notes say what to cut in each activity, from what time, and name only what it has', async () => {
+test('the notes say what to cut in each activity, from what delay, and name only what it has', async () => {
   const { out } = await netsplit(['teach', 'fallacies:1c.3cq.e11', '--minutes', '70', '--only', 'notes'])
   const text = out.replace(/\s+/g, ' ')
-  const [first, quick, exercise, ...others] = [...text.matchAll(/ Late (After .*?last resort.*?min\))/g)].map(
+  const [first, quick, exercise, ...others] = [...text.matchAll(/ Late (If .*?last resort.*?min\))/g)].map(
     ([, advice]) => advice,
   )
   const spare = Number(/has (\d+) minutes to spare.*closing at 1:05/.exec(text)[1])
-  expect(first).toContain(
-    `After 0:${`${5 + spare}`.padStart(2, '0')}, solve 1.1 and 1.4 together at once (saves 4 min)`,
-  )
+  expect(first).toContain(`If over ${spare} min behind, solve 1.1 and 1.4 together at once (saves 4 min)`)
   expect(first).toMatch(/second vote of 1\.2 without a discussion \(saves 2 min\).*go on with @ 2\.1/)
   expect(quick).toMatch(/solve 2\.4 yourself.*go on with @ e1/)
   expect(quick).not.toMatch(/vote|questions/)

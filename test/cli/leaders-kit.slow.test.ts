@@ -20,6 +20,7 @@ test.each([...tracks, ...routes].map(({ id }) => id))(
     const [maxWhatIfs, linesPerWhatIf] = [9, 6]
     expect(notes).toContain('1:25  Closing')
     expect(notes).not.toContain('""')
+    expect(notes).not.toMatch(/\(read, \d+ min\)\n(?! )/)
     expect(lineCount(notes)).toBeLessThanOrEqual(400)
     expect([...notes.matchAll(WHAT_IF)].length).toBeLessThanOrEqual(maxWhatIfs)
     expect(lineCount(notes.replace(WHAT_IF, ''))).toBeLessThanOrEqual(400 - maxWhatIfs * linesPerWhatIf)
@@ -44,4 +45,20 @@ test('the page, the plan and the notes agree on the commands, on installing and 
 test('the plan for the route on the fallacies points to the plan for groups', async () => {
   expect(await teach('eight-fallacies', 'plan')).toContain('netsplit teach fallacies --minutes 90\n')
   expect(await teach('essentials', 'plan')).not.toContain('teach fallacies')
+})
+
+test('the page and the notes explain tab, the arrows and how to go through the hardest question', async () => {
+  for (const text of [GUIDE, await teach('fallacies', 'notes')].map(wrapped => wrapped.replace(/\s+/g, ' '))) {
+    expect(text).toContain('text, picture, map and timeline')
+    expect(text).toMatch(/up and down choose a switch.{2,6}left and right change it/i)
+    expect(text).toMatch(/Open the hardest.*answer it.*replay/i)
+  }
+})
+
+test('the notes have the questions of the quiz, their working, and what the author tells the leader', async () => {
+  const notes = (await teach('fallacies', 'notes')).replace(/\s+/g, ' ')
+  expect(notes.match(/@ q\d [^@]+\? \(Fallacy \d\)/g)).toHaveLength(8)
+  expect(notes).toMatch(/@ q4 [^@]+at 20 h[^@]+from 25 h[^@]+at 40 h[^@]+until 45 h/)
+  expect(notes).toMatch(/Page 1\.3.*\$30 instead of \$810.*Page 2\.1/)
+  expect(notes).toMatch(/Page 6\.2.*maintenance window.*Page 6\.3/)
 })

@@ -151,9 +151,10 @@ panels:
       - label: failed
         marks: [{ outcome: fail, text: "", sign: bad }, { outcome: unknown, text: "", sign: bad }]
     notes:
-      - - { text: Owners act only at fixed times of day., when: knob plan=overlap and knob delay=day }
+      - - { text: Each step waits for a daily window., when: knob plan=overlap and knob delay=day }
         - { text: "trust both, show the new, drop the old", when: knob plan=overlap }
         - { text: "One swap each, at 2 am by its own clock.", when: knob plan=local }
+        - { text: The late bank also waits for its window., when: knob plan=utc and knob delay=day }
         - { text: All aim to swap at the same moment., when: knob plan=utc }
         - { text: Each swaps at its own fixed time of day., when: knob plan=windows }
         - { text: The old certificates expire after 90 h., when: knob scene=rotation }
@@ -473,7 +474,7 @@ goals:
         untilMs: 20000
   - id: no-gap
     say: Rotate without an outage
-    why: Somebody can always be late, so no common moment is safe. While all trust both, it does not matter who moves first, if the gap outlasts the slowest.
+    why: Somebody can always be late, so no common moment is safe. With this gap, nobody takes a step before its neighbours have taken the previous one.
     needs: [plan, gap]
     tradeoff: true
     steps:
@@ -490,7 +491,7 @@ goals:
       - { say: all done within 96 h, when: owners shows trusts="new", column: in time }
     tips:
       - While some have changed and others have not, each must accept what the other shows.
-      - Go side by side, and leave more time between the steps than the bank is late.
+      - Go side by side, and plan a gap that lets the bank catch up.
       - Set "plan" to "side by side" and "planned gap" to 30 h.
     solution: { knobs: { scene: rotation, delay: day, plan: overlap, gap: medium } }
     wrong:

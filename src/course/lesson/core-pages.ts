@@ -34,8 +34,9 @@ export const validateCorePages = (
   pages: readonly Page[],
   frontMatterYaml: YamlFile,
 ): void => {
-  for (const key of ['short', 'break'] as const)
-    for (const { pageId } of [workshop[key] ?? []].flat().map(toSelectedPage)) {
+  for (const key of ['short', 'break', 'notes'] as const) {
+    const named = key === 'notes' ? Object.keys(workshop.notes ?? {}) : [workshop[key] ?? []].flat()
+    for (const { pageId } of named.map(toSelectedPage)) {
       const ids = pages.flatMap(({ id, task }) => (task.kind === 'puzzle' ? [] : id))
       if (ids.includes(findPageById(pages, pageId)?.id ?? '')) continue
       throw new ContentError(
@@ -43,6 +44,7 @@ export const validateCorePages = (
         `"${pageId}" is no page that a short workshop can show; ${formatSuggestion(pageId, ids)}`,
       )
     }
+  }
   const known = mainPathWithoutPuzzle(pages).map(({ id }) => id)
   const pageIds = core.map(toSelectedPage).map(({ pageId }) => pageId)
   for (const [at, id] of pageIds.entries()) {

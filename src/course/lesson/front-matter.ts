@@ -38,6 +38,10 @@ const workshop = z.strictObject({
   short: pageList.optional().describe('For a fallacy, fewer pages than `core`.'),
   break: z.string().min(1).optional().describe('The page on which everybody breaks it.'),
   question: z.string().min(1).optional().describe("Its question in the track's quiz."),
+  notes: z
+    .record(z.string(), z.string().min(1))
+    .optional()
+    .describe("By page id, what the leader needs to know beyond the page's text."),
 })
 
 export const frontMatterSchema = z.strictObject({

@@ -30,7 +30,7 @@ import {
 const KEY_TABLE = [
   ['enter', 'go to the next page; backspace goes back'],
   ['letters', 'make a move, as listed under the picture'],
-  ['arrows', 'choose a switch and change it, or step through time'],
+  ['arrows', 'up/down choose a switch; left/right change it, or step in time'],
   ['space', 'play the run to its next stop'],
   ['t  u  !', 'get a tip, undo, restart the run'],
   ['#', 'show DONE; press it twice for HELP'],

@@ -10,7 +10,12 @@ import type { ScheduledActivity, WorkshopPlan } from '../../../workshop/plan.ts'
 import { WORKSHOP_PLANNING_MINUTES } from '../../../workshop/times.ts'
 import { underlinedHeading, wrapParagraph } from '../../plain-text.ts'
 import type { InstructorNote } from './instructor-note.ts'
-import { instructorNotesForCase, instructorNotesForPage, instructorNotesForQuizQuestion } from './page-notes.ts'
+import {
+  authorsNotes,
+  instructorNotesForCase,
+  instructorNotesForPage,
+  instructorNotesForQuizQuestion,
+} from './page-notes.ts'
 import { formatPassage, joinPassages } from './plain-prose.ts'
 import { adviceOnRunningLate, lateNotesFor } from './running-late.ts'
 import { instructorNotesForExercise, instructorNotesForIncident } from './task-notes.ts'
@@ -30,7 +35,7 @@ import {
 } from './workshop-context.ts'
 
 const HOW_TO_SOLVE =
-  'The solution is under "Show". The arrows set a switch, and each value on the way plays too. t gives tips.'
+  'The solution is under "Show". Up and down choose a switch, and left and right change it. Each value on the way plays too. t gives tips.'
 const HOW_TO_VOTE =
   'Read the question out, and show its picture. Everybody presses a number, then V, and holds up the screen.'
 const HOW_TO_REVEAL = 'Then you all press space, and the run shows the answer.'
@@ -123,13 +128,17 @@ const notesOnPages = (
     const notes = [
       ...lockNotes(page, pages[index - 1]?.page),
       ...instructorNotesForPage(lesson, lab, page, misconceptions),
+      ...authorsNotes(lesson, page),
       ...whatIfs,
     ]
-    return joinPassages([...(hasFullNotes ? [''] : []), heading, formatNotes(notes, workshop)])
+    const body = formatNotes(notes, workshop)
+    // The notes on a vote already have its answer.
+    if (body === '' && !hasOwnNumber(page)) return ''
+    return joinPassages([...(hasFullNotes ? [''] : []), heading, body])
   })
 }
 
-const HOW_TO_QUIZ = `Pairs discuss each question, and both enter the answer. Keep the last ${WORKSHOP_PLANNING_MINUTES.walkthrough} minutes for the hardest one, which you open with @. Anybody who has answered a question before may get other numbers.`
+const HOW_TO_QUIZ = `Pairs discuss each question, and both enter the answer. With ${WORKSHOP_PLANNING_MINUTES.walkthrough} minutes left, ask for a show of hands on who missed each. Open the hardest with @, and answer it on the projector: only then do its explanation and any replay appear.`
 
 const activityNotes = (activity: ScheduledActivity, workshop: WorkshopContext): readonly string[] => {
   const format = (...notes: readonly InstructorNote[]): string => formatNotes(notes, workshop)
@@ -142,7 +151,12 @@ const activityNotes = (activity: ScheduledActivity, workshop: WorkshopContext): 
       return [
         format(
           [`Lesson ${activity.number}`, `[${activity.lesson.id}]`, 'full'],
-          ['The point', recapOfShownPages(activity.lesson)],
+          // The closing repeats the point of every whole lesson.
+          [
+            'The point',
+            recapOfShownPages(activity.lesson),
+            activity.lesson.isQuick && !activity.isPartialLesson ? 'full' : undefined,
+          ],
         ),
         ...notesOnPages(activity, workshop),
       ]
@@ -175,7 +189,7 @@ const activityNotes = (activity: ScheduledActivity, workshop: WorkshopContext): 
       return [
         format(['Do', HOW_TO_QUIZ]),
         ...workshop.quizQuestions.map((asked, index) =>
-          format(...instructorNotesForQuizQuestion(asked.question, index, headingOf(asked))),
+          format(...instructorNotesForQuizQuestion(asked.question, index, asked.fallacy)),
         ),
       ]
     case 'break':
@@ -254,7 +268,7 @@ export const renderInstructorNotes = (workshop: WorkshopContext): readonly strin
       ),
       projectorCommand(workshop),
       wrapParagraph(
-        'Tab switches between the text and the picture. Enter turns the page, and backspace turns it back. Everybody turns their own pages.',
+        'Tab cycles through the text, picture, map and timeline. Everybody turns their own pages, forward with enter and back with backspace.',
       ),
     ].join('\n'),
     [

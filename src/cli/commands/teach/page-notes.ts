@@ -4,6 +4,7 @@ import type { TrackQuestion } from '../../../course/catalogue/course-content.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import { questionsOnPage } from '../../../course/lesson/main-path.ts'
 import type { Page } from '../../../course/lesson/page.ts'
+import { findPageById } from '../../../course/lesson/page-aliases.ts'
 import { textOfStops } from '../../../course/lesson/page-text.ts'
 import { type GradableQuestion, toGradableQuestions } from '../../../course/play/gradable-question.ts'
 import { predictionPagesOf } from '../../../course/play/prediction-page.ts'
@@ -33,16 +34,23 @@ import { describeKeysToGoal } from './keys-to-goal.ts'
 import { passagesOf } from './plain-prose.ts'
 import { instructorNotesForIncident } from './task-notes.ts'
 
-const goalNotes = (lab: Lab, page: Page, goal: Goal, solutionKeys: string | null): readonly InstructorNote[] => [
+const goalNotes = (lesson: Lesson, lab: Lab, page: Page, goal: Goal): readonly InstructorNote[] => [
   [
     'Goal',
     goal.parts.length > 0
       ? `${goal.description}: ${goal.parts.map(({ description }) => description).join('; ')}.`
       : goal.description,
   ],
-  ...instructorNotesForTips(goal.tips),
+  // A quick goal is solved on the projector, which shows the tips.
+  ...(lesson.isQuick && page.task.kind === 'goal'
+    ? onlyInFull(instructorNotesForTips(goal.tips))
+    : instructorNotesForTips(goal.tips)),
   ...restOnlyInFull(describeWrongAttempts(lab, page, goal).map(text => ['Mistake', text])),
-  ['Show', solutionKeys ?? `Press t ${formatCount(goal.tips.length + 1, 'time')}, and the solution plays by itself.`],
+  [
+    'Show',
+    describeKeysToGoal(lesson, lab, page, goal) ??
+      `Press t ${formatCount(goal.tips.length + 1, 'time')}, and the solution plays by itself.`,
+  ],
 ]
 
 /** A page without a goal has no solution to show, so the notes name the keys that it offers. */
@@ -67,7 +75,7 @@ const puzzleNotes = (lesson: Lesson, page: Page): readonly InstructorNote[] => {
   if (!lab?.puzzle) return []
   const { explanation } = lab.puzzle
   return [
-    ...goalNotes(lab, page, lab.puzzle, describeKeysToGoal(lesson, lab, page, lab.puzzle)),
+    ...goalNotes(lesson, lab, page, lab.puzzle),
     ...instructorNotesUnderLabel(
       'Why',
       explanation ? [explanation.works, explanation.tempting, explanation.production] : [],
@@ -121,6 +129,11 @@ const answerNotes = (question: GradableQuestion, { withWrongOptions = false } = 
     )
 }
 
+export const authorsNotes = ({ workshop, pages }: Lesson, page: Page): readonly InstructorNote[] =>
+  Object.entries(workshop?.notes ?? {})
+    .filter(([id]) => findPageById(pages, id)?.id === page.id)
+    .map(([, text]) => ['Explain', text])
+
 export const instructorNotesForPage = (
   lesson: Lesson,
   lab: Lab,
@@ -128,11 +141,15 @@ export const instructorNotesForPage = (
   misconceptions: Misconceptions,
 ): readonly InstructorNote[] => {
   const { task } = page
-  const say = onlyInFull(instructorNotesUnderLabel('Say', passagesOf(page.blocks)))
+  const text = instructorNotesUnderLabel('Say', passagesOf(page.blocks))
+  const say = onlyInFull(text)
   const stops = passagesOf(textOfStops(page)).map((text): InstructorNote => ['Stop', text])
   switch (task.kind) {
-    case 'read':
-      return [...say, ...demonstrationNotes(lesson, lab, page), ...stops]
+    case 'read': {
+      const steps = [...demonstrationNotes(lesson, lab, page), ...stops]
+      const hasOnlyItsText = stops.length === 0 && authorsNotes(lesson, page).length === 0
+      return [...(hasOnlyItsText ? text : say), ...steps]
+    }
     case 'answer':
       return [...notesOnReachingAnswer(lesson, page), ...say, ...stops, ...demonstrationNotes(lesson, lab, page)]
     case 'goal':
@@ -142,7 +159,7 @@ export const instructorNotesForPage = (
         ...lab.goals
           .filter(({ id }) => task.goals.includes(id))
           .flatMap(goal => [
-            ...goalNotes(lab, page, goal, describeKeysToGoal(lesson, lab, page, goal)),
+            ...goalNotes(lesson, lab, page, goal),
             ...instructorNotesUnderLabel('Why', goal.successExplanation === null ? [] : [goal.successExplanation]),
           ]),
       ]
@@ -172,16 +189,14 @@ const asFirstAsked = (subject: TrackQuestion): GradableQuestion => {
   return runToCompletion(solveCase(subject, question, resolveLabWithBuiltIns(lab)))
 }
 
-/** `heading` says which fallacy the question is about. */
 export const instructorNotesForQuizQuestion = (
   subject: TrackQuestion,
   index: number,
-  heading: string,
+  fallacy: number,
 ): readonly InstructorNote[] => {
   const question = asFirstAsked(subject)
   return [
-    [`@ q${index + 1}`, heading],
-    ['Ask', question.stem, 'full'],
+    [`@ q${index + 1}`, `${question.stem} (Fallacy ${fallacy})`],
     ...answerNotes(question, { withWrongOptions: true }),
   ]
 }

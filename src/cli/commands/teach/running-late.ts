@@ -17,8 +17,12 @@ export const describeSpareTime = (plan: WorkshopPlan): string =>
 export const adviceOnRunningLate = (plan: WorkshopPlan): string =>
   [
     describeSpareTime(plan),
-    'If you reach an activity after the time under its "Late", make those cuts until you have caught up.',
+    ...(quizInReserveOf(plan) ? [`Together, that covers ${slackMinutesOf(plan)} minutes.`] : []),
+    'Beyond that, make the cuts under "Late" until you have caught up.',
     ...(plan.schedule.some(({ isOptional }) => isOptional) ? ['Give up the extras before you cut anything else.'] : []),
+    ...(plan.schedule.some(activity => activity.kind === 'lesson' && activity.lesson.isQuick)
+      ? ['The lessons\' points are under "Closing".']
+      : []),
     `Begin the closing at ${formatWorkshopTime(plan.minutes - WORKSHOP_PLANNING_MINUTES.closing)} in any case.`,
   ].join(' ')
 
@@ -78,7 +82,7 @@ export const lateNotesFor = (activity: ScheduledActivity, plan: WorkshopPlan): r
   const cuts = cutsIn(activity, plan)
   if (cuts.length === 0) return []
   const slack = activity.kind === 'quiz' ? plan.spareMinutes : slackMinutesOf(plan)
-  const opening = `After ${formatWorkshopTime(activity.at + slack)}`
+  const opening = `If ${slack === 0 ? '' : `over ${slack} min `}behind`
   const advice = cuts.length === 1 ? cuts[0] : `${cuts.slice(0, -1).join(', then ')}. As a last resort, ${cuts.at(-1)}`
   return [['Late', `${opening}, ${advice}.`]]
 }
