@@ -4,6 +4,8 @@ import { whereQuestionIsTaught } from '../../../src/course/quiz/scores.ts'
 import { variantAnswered } from '../../../src/course/review/question-history.ts'
 import { parseCondition } from '../../../src/lab/language/condition-text.ts'
 import { conditionHolds } from '../../../src/lab/run/condition-holds.ts'
+import { runLab } from '../../../src/lab/run/run-lab.ts'
+import { resolveLabWithBuiltIns } from '../../../src/lab/tasks/lab-evaluator.ts'
 import { resolveChosenCourse } from '../../../src/loading/resolve-chosen-course.ts'
 import { withWorkshopRole } from '../../../src/tui/app/model.ts'
 import { breakPageOf } from '../../../src/workshop/break-pages.ts'
@@ -178,4 +180,24 @@ it('somebody who quits in the quiz or in a case rejoins there', () => {
   expect(rejoined(trial.press('@ q enter 1')).kind).toBe('closing-quiz')
   const { questionRefs } = trial.press('@ f 5 enter').screen.state
   expect(rejoined(answerAndMoveOn(trial))).toEqual({ kind: 'cases', questionRefs })
+})
+
+it.each([
+  ['utc', 'cdn shows shows="new"', 26],
+  ['utc', 'bank shows shows="new"', 57],
+  ['overlap', 'not cdn shows trusts="old"', 26],
+  ['overlap', 'cdn shows shows="new"', 50],
+  ['overlap', 'cdn shows trusts="new"', 74],
+  ['overlap', 'not bank shows trusts="old"', 33],
+  ['overlap', 'depot shows shows="new"', 53],
+  ['overlap', 'bank shows shows="new"', 57],
+  ['overlap', 'depot shows trusts="new"', 77],
+])("the leader's note on the rotation is true: with plan=%s, %s from %i h", (plan, condition, hour) => {
+  const lesson = course.lesson('fallacies/administrator')
+  const lab = resolveLabWithBuiltIns(lesson.lab)
+  const settings = { scene: 'rotation', delay: 'day', gap: 'medium', plan }
+  const holdsAt = hours =>
+    conditionHolds(parseCondition(condition, lab.names), runLab(lab, { settings, untilUs: hours * 1e6 }))
+  expect([hour - 0.5, hour + 0.5].map(holdsAt)).toEqual([false, true])
+  expect(lesson.workshop.notes['change-without-a-gap']).toContain(`${hour}`)
 })
