@@ -1,4 +1,4 @@
-import { baselineOfPage, whatIfsOfPage } from '../../course/play/page-baseline.ts'
+import { baselineOfPage, hasStory, whatIfsOfPage } from '../../course/play/page-baseline.ts'
 import type { WhatIfQuestion } from '../../lab/definition/tasks.ts'
 import { showsResult } from '../../player/playback-state.ts'
 import { sanitizeLine } from '../sanitize.ts'
@@ -9,6 +9,7 @@ import { type LessonState, offeredKeyFor } from './lesson-state.ts'
 import { hasUnplayedScript, isPageLive } from './run-status.ts'
 import { kindOf } from './tasks/kinds.ts'
 
+const NO_RUN = 'This page has no run to change.'
 const ANSWER_FIRST = 'Answer first, then ask what if.'
 
 const whyTaskComesFirst = (state: LessonState): string | null => {
@@ -29,10 +30,13 @@ const whyTaskComesFirst = (state: LessonState): string | null => {
 /** Null if `&` opens a what-if. */
 export const whyWhatIfIsClosed = (state: LessonState): string | null => {
   const { run, controls } = state
-  if (!isPageLive({ ...state, stageMode: 'default' })) return 'This page has no run to change.'
+  if (!isPageLive({ ...state, stageMode: 'default' })) return NO_RUN
   const reason = whyTaskComesFirst(state)
   const hasHappened = run.story.length > 0 || run.session.nowUs > run.setupEndUs || showsResult(run)
-  if (reason !== null || hasHappened) return reason
+  if (reason !== null) return reason
+  // Such an answer comes from a calculation, which no fault in the idle run would alter.
+  if (state.task.kind === 'answer' && run.story.length === 0 && !hasStory(state)) return NO_RUN
+  if (hasHappened) return null
   if (hasUnplayedScript(state)) return 'Nothing has happened yet. Press space to play the run.'
   return controls.moves.length > 0
     ? 'Nothing has happened yet. Make a move first.'

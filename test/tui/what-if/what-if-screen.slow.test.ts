@@ -64,6 +64,13 @@ describe('opening', () => {
     expect(trial.press('escape').screen.kind).toBe('lesson')
   })
 
+  it.each(['k', '&'])('is closed to %s on an answer whose run is idle', key => {
+    const trial = new Trial(bundledCourse).openPage('cap/availability', 'a-second-server').press('1 space')
+    for (let stops = 0; stops < 10 && trial.play().lesson.task.kind === 'predict'; stops++) trial.press('enter')
+    expect(trial.lesson.task.kind).toBe('answer')
+    expect(trial.press(key).words).toContain('This page has no run to change.')
+  })
+
   it('leaves a letter to the page that shows it', () => {
     expect(paid().press('d').screen.kind).toBe('lesson')
   })
