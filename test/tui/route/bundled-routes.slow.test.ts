@@ -79,7 +79,7 @@ describe.each(course.index.routes)('the route $id', route => {
         while (isMidRun(trial.lesson)) trial.press('enter')
       }
       expect(trial.rows[0]?.includes(`chapter ${chapter} done`), page.id).toBe(endsChapter)
-      trial.press('enter')
+      trial.readOn().press('enter')
       const { ask, advice, practice } = route.stops[chapter - 1]!
       if (endsChapter && ask !== undefined) {
         expect(textOn(trial)).toContain(ask)

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { isBelowMinTerminalSize } from '../../../src/tui/screen/layout.ts'
+import { isAtLeast, MIN_TERMINAL_SIZE } from '../../../src/tui/screen/layout.ts'
 import { FrameStream } from '../../../src/tui/terminal/frame-stream.ts'
 import { painted } from '../../support/painted.ts'
 
@@ -90,7 +90,7 @@ describe('a terminal', () => {
   it('of Windows is large enough at 60x18', () => {
     const { size } = new FrameStream(Object.assign(new Sink(), { columns: 60, rows: 18 }), 'win32')
     expect(size).toEqual({ columns: 60, rows: 18 })
-    expect(isBelowMinTerminalSize(size)).toBe(false)
+    expect(isAtLeast(size, MIN_TERMINAL_SIZE)).toBe(true)
   })
 
   it('of Windows gets a full last row without a write to its last cell', () => {

@@ -139,7 +139,7 @@ describe('in the room', () => {
     expect(screen(trial.press('enter 0 0 0 enter'))).toContain('Wait here')
     trial.press([...(course.lesson(LESSON).pages[6]?.unlockCode ?? '')].join(' '))
     expect(trial.press('1 V 1 space').play().press('enter').lesson.page).toBe(7)
-    expect(trial.press('enter').screen.kind).toBe('track-recap')
+    expect(trial.readOn().press('enter').screen.kind).toBe('track-recap')
     expect(() => workshop('pages: [30]')).toThrow(/monday.yaml:3:\d+: .* has no page 30/)
   })
 })
