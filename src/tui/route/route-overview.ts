@@ -30,21 +30,23 @@ export const labelOfNextOnRoute = (route: Route | undefined, next: RouteEntry | 
   return next === undefined ? 'where to go' : sanitizeLine(labelOfEntry(next))
 }
 
-const drawSummary = ({ stops }: Route, columns: number): readonly Line[] => [
-  line(
+const drawSummary = ({ stops }: Route, columns: number, rows: number): readonly Line[] => {
+  const title = line(
     stops.some(({ ask }) => ask !== undefined) ? 'The questions, and an answer to each' : 'What to do about each',
     'title',
-  ),
-  blankLine,
-  ...stops.flatMap(({ title, ask = title, advice }) =>
+  )
+  const entries = stops.map(({ title, ask = title, advice }) =>
     advice === undefined
       ? []
       : [
           ...wrapText(line(sanitizeLine(ask), 'strong'), columns),
           ...wrapAfterPrefix(line('  '), line(sanitizeLine(advice)), columns),
         ],
-  ),
-]
+  )
+  const compact = [title, blankLine, ...entries.flat()]
+  // The pager turns at blank rows, so these keep each answer with its question.
+  return compact.length <= rows ? compact : joinWithBlankRows([[title], ...entries])
+}
 
 const drawQuestion = ({ ask = '', advice = '' }: RouteStop, isAnswered: boolean, columns: number): readonly Line[] =>
   joinWithBlankRows([
@@ -55,7 +57,10 @@ const drawQuestion = ({ ask = '', advice = '' }: RouteStop, isAnswered: boolean,
 
 export const pagedTextOfRouteOverview = (state: RouteOverviewState, context: ScreenContext): PagedText => {
   const columns = Math.min(bodyColumnsOf(context.size), MAX_COLUMNS)
+  const { rows } = layoutOf(context.size)
   const lines =
-    'stop' in state ? drawQuestion(state.stop, state.part === 'answer', columns) : drawSummary(state.route, columns)
-  return { id: `${state.route.id} ${state.part}`, lines, rows: layoutOf(context.size).rows, use: 'article' }
+    'stop' in state
+      ? drawQuestion(state.stop, state.part === 'answer', columns)
+      : drawSummary(state.route, columns, rows)
+  return { id: `${state.route.id} ${state.part}`, lines, rows, use: 'article' }
 }
