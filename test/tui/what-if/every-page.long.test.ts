@@ -59,6 +59,11 @@ const hasLongStory = ({ before }) => before.view.eventCount > 300
 
 const TROUBLE_SIGNS = { dead: /dead/, frozen: /frozen/, 'cut off': /cut off|┃/ }
 
+/** A lab may end its scene with a freeze that is no part of the story. The learner's own is never excused. */
+const onlyEndsScene = ({ lab, story }, node) =>
+  !lab.departures.verbs.includes('pause') &&
+  story.every(({ kind, statuses }) => kind !== 'action' || statuses?.[node] !== 'paused')
+
 const unshownTroubles = ({ after, session, showList, panels }) => {
   if (showList.includes('map')) return []
   const sentence = undrawnTroublesOf(showList, session).toLowerCase()
@@ -69,6 +74,7 @@ const unshownTroubles = ({ after, session, showList, panels }) => {
       !trouble ||
       // The hidden set-up appears nowhere.
       (trouble === 'dead' && after.baseline.setupEndUs > 0 && troubleOf(opening, node) === 'dead') ||
+      (trouble === 'frozen' && onlyEndsScene(session, node)) ||
       sentence.includes(displayNameOf(session.lab, node).toLowerCase()) ||
       panels.some(panel => TROUBLE_SIGNS[trouble].test(drawnText(panel)))
     return isShown ? [] : `${node} is ${trouble}, but not shown so`
