@@ -1,5 +1,6 @@
 import { currentPageOf } from '../../course/play/page-position.ts'
 import { groupBy } from '../../kernel/group-by.ts'
+import { tabKeyDestinationInExercise } from '../exercise/exercise-stage.ts'
 import { formatKeyboardKey, type KeyBinding, keymap } from '../keymap.ts'
 import { exerciseOffersOf } from '../lesson/exercise-offer.ts'
 import { isActionAvailable } from '../lesson/page-actions.ts'
@@ -28,7 +29,6 @@ const SCREENS_WITH_PAGES: readonly AppScreen['kind'][] = ['lesson', 'lesson-end'
 const SCREENS_WITH_VIEWS: readonly AppScreen['kind'][] = [
   'sandbox',
   'what-if',
-  'exercise',
   'design',
   'own-design',
   'progress',
@@ -37,6 +37,7 @@ const SCREENS_WITH_VIEWS: readonly AppScreen['kind'][] = [
 const isUseful = (model: AppModel, { action }: KeyBinding): boolean => {
   const screen = currentScreen(model)
   if (action === undefined) return true
+  if (action === 'next-mode' && screen.kind === 'exercise') return tabKeyDestinationInExercise(screen.state, model) !== null
   if (action === 'next-mode' && !layoutOf(model.size).isSideBySide) return true
   if (screen.kind === 'lesson') return isActionAvailable(screen.state, action)
   if (action === 'previous') return SCREENS_WITH_PAGES.includes(screen.kind)

@@ -10,7 +10,6 @@ import {
   type ExerciseState,
   hasPassedExercise,
   isUnedited,
-  NOTICES_UNTIL_PASS,
   showsFullWidthText,
   startReplay,
   toggleSearch,
@@ -113,7 +112,7 @@ export const exerciseHandlesEscape = (state: ExerciseState): boolean => {
   return showsFullWidthText(state) && !showsOpeningInstructions
 }
 
-export const onExerciseKey = (before: ExerciseState, key: PressedKey, context: ScreenContext): ExerciseTransition => {
+const transitionOnKey = (before: ExerciseState, key: PressedKey, context: ScreenContext): ExerciseTransition => {
   const state = { ...before, awaitsResetConfirmation: false }
   const { judgingSetup, attempt, playback, mode, tipIndex } = state
   switch (key.action) {
@@ -133,10 +132,10 @@ export const onExerciseKey = (before: ExerciseState, key: PressedKey, context: S
     case 'show-solution':
       if (context.workshop.role === 'instructor' || hasPassedExercise(state, context.progress))
         return switchMode(state, mode === 'solution' ? 'run' : 'solution')
-      return { state, notice: NOTICES_UNTIL_PASS.solution }
+      return { state, notice: 'Our solution opens once yours passes. Press t for a tip.' }
     case 'toggle-search':
       if (canSearchOn(state)) return switchMode(toggleSearch(state), 'run')
-      return { state, notice: NOTICES_UNTIL_PASS.search }
+      return { state, notice: 'Once your file passes, * searches on for a run that breaks it.' }
     case 'restart':
       if (before.awaitsResetConfirmation) return { state, effects: [{ type: 'reset-exercise', judgingSetup }] }
       return { state: { ...state, awaitsResetConfirmation: true }, notice: resetNotice(state) }
@@ -148,4 +147,10 @@ export const onExerciseKey = (before: ExerciseState, key: PressedKey, context: S
   return playback === null
     ? { state, notice: 'There is no run to watch yet. Press e to edit your file.' }
     : onReplayKey(state, playback, key)
+}
+
+export const onExerciseKey = (before: ExerciseState, key: PressedKey, context: ScreenContext): ExerciseTransition => {
+  const transition = transitionOnKey(before, key, context)
+  const { state, notice } = transition
+  return notice && !state.awaitsResetConfirmation ? { ...transition, state: { ...state, replyToKey: notice } } : transition
 }

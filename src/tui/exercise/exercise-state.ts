@@ -28,6 +28,8 @@ export interface ExerciseState {
   /** Which of `currentExerciseTips` is shown, if any. */
   readonly tipIndex: number | null
   readonly awaitsResetConfirmation: boolean
+  /** The last notice that a key has left. A new verdict takes it off the screen. */
+  readonly replyToKey?: string
   /** Whether the learner starts from their own solution to the project's previous exercise, not the starter code. */
   readonly inheritsPreviousFile: boolean
 }
@@ -143,10 +145,4 @@ export const progressEventForAttempt = (
   const lastBrokenRule = recorded?.stoppedBy
   const shouldRecord = rule === null ? hasEnoughRunsToPass(judgingSetup) : rule !== lastBrokenRule
   return shouldRecord ? { kind: 'exercise-judged', exercise: exercise.id, rule } : null
-}
-
-/** The replies to keys that need a passing file. A pass takes them off the screen. */
-export const NOTICES_UNTIL_PASS = {
-  solution: 'Our solution opens once yours passes. Press t for a tip.',
-  search: 'Once your file passes, * searches on for a run that breaks it.',
 }

@@ -66,7 +66,7 @@ const remarkOf = (state: ExerciseState): readonly [Style, string] => {
     return ['plain', 'That is too few to count. Open the exercise without --runs.']
   if (state.attempt.search?.status === 'running')
     return ['plain', 'The judge tries new runs until one breaks a rule. Press * to stop.']
-  return ['plain', 'That is good evidence, though not a proof. Press enter to compare your code with ours.']
+  return ['plain', 'That is good evidence, though not a proof. Press enter to read our solution.']
 }
 
 const remarkLines = (state: ExerciseState, columns: number): Line[] => {

@@ -5,7 +5,7 @@ import type { StageRun } from '../../player/stage-run.ts'
 import { blankLine, type Line } from '../line.ts'
 import { countUsedRows } from '../prose/line-blocks.ts'
 import type { Layout } from '../screen/layout.ts'
-import { pictureColumnsOf, withSideColumn } from '../screen/layout.ts'
+import { isPanel, pictureColumnsOf, withSideColumn } from '../screen/layout.ts'
 import { stageInView } from '../screen/pager.ts'
 import { storyForShowList } from '../stage/logs.ts'
 import type { HeightRange, Panel } from '../stage/panel.ts'
@@ -130,15 +130,14 @@ const computePlan = (stage: PageStage, layout: Layout): StagePlan => {
   )
   const heights = { minPictureRows: min, idealPictureRows: ideal }
   if (layout.sideColumns > 0) return { ...heights, pictureRows: Math.min(rows, max), ...planSideColumn(stage, layout) }
-  const isPanel = layout.isLow && layout.isSideBySide
   const isStoryOnly = panels.every(({ section }) => section === 'story')
-  const storyMin = !isStoryOnly && showList.includes('story') && !isPanel ? MIN_STORY_ROWS - 1 : 0
+  const storyMin = !isStoryOnly && showList.includes('story') && !isPanel(layout) ? MIN_STORY_ROWS - 1 : 0
   const controlLayouts = (layout.isSideBySide ? (['rows', 'packed'] as const) : []).map(controls => ({
     controls,
     controlRows: stage.drawControls(columns, controls === 'packed', PLAIN_THEME).length,
   }))
   // In a panel the controls can go under the words, so the picture need not shrink for them.
-  const layouts = (isPanel ? [ideal] : [ideal, min]).flatMap(pictureRows =>
+  const layouts = (isPanel(layout) ? [ideal] : [ideal, min]).flatMap(pictureRows =>
     controlLayouts.flatMap(({ controls, controlRows }) =>
       (table ? [MIN_TRIES_ROWS, MIN_TRIES_ROWS - 1, 0] : [0]).flatMap(triesRows =>
         ([1, 0] as const).map(gap => {

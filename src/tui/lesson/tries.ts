@@ -110,28 +110,12 @@ export interface TriesTable {
 
 const MIN_CELL_COLUMNS = 10
 const MAX_CELL_COLUMNS = 24
-const MIN_SETTING_COLUMNS = 20
+const MIN_SETTING_COLUMNS = 15
 const GAP = 2
 
 /** Cuts a heading at a space, and not between a number and its unit. */
 const shorten = (text: string, columns: number): string =>
   stringWidth(text) <= columns ? text : text.slice(0, columns + 1).replace(/[,:]?( [\d.]+)? \S*$/, '')
-
-/** Leaves `count` columns, in their order. Those that the latest try has failed stay, and then those that any has. */
-const withDecidingColumns = (table: TriesTable, count: number): TriesTable => {
-  const { headings, tries } = table
-  const rank = (column: number): number => {
-    const latestFailure = tries.findLastIndex(({ cells }) => cells[column]?.holds === false)
-    return latestFailure < 0 ? 2 : latestFailure < tries.length - 1 ? 1 : 0
-  }
-  const kept = [...headings.keys()].sort((a, b) => rank(a) - rank(b)).slice(0, count)
-  const isKept = (_: unknown, column: number): boolean => kept.includes(column)
-  return {
-    ...table,
-    headings: headings.filter(isKept),
-    tries: tries.map(one => ({ ...one, cells: one.cells.filter(isKept) })),
-  }
-}
 
 interface ColumnLayout {
   readonly detail: Detail
@@ -174,11 +158,11 @@ const layOutColumns = ({ switches, headings, tries }: TriesTable, columns: numbe
   return { detail, first, widths }
 }
 
-export const drawTries = (all: TriesTable, { columns, rows }: Size, theme: Theme): readonly Line[] => {
+/** The columns depend on the width alone. A failed measure that has no column stands under its try. */
+export const drawTries = (table: TriesTable, { columns, rows }: Size, theme: Theme): readonly Line[] => {
   const count = Math.max(1, Math.floor((columns - MIN_SETTING_COLUMNS) / (MIN_CELL_COLUMNS + GAP)))
-  const table = withDecidingColumns(all, count)
   const { switches, tries, settings } = table
-  const headings = table.headings.map(sanitizeLine)
+  const headings = table.headings.slice(0, count).map(sanitizeLine)
   const { detail, widths, first } = layOutColumns({ ...table, headings }, columns)
   const row = (label: Line, cells: readonly Line[]): Line => {
     const parts = [...(theme.screenReader ? label : fitToWidth(label, first, theme))]
@@ -198,9 +182,14 @@ export const drawTries = (all: TriesTable, { columns, rows }: Size, theme: Theme
     const marked = (holds: boolean, text: string): Line => [...conditionMark(holds, theme), ...line(sanitizeLine(text))]
     const results = row(
       label,
-      cells.map(({ holds, text }) => marked(holds, text)),
+      cells.slice(0, count).map(({ holds, text }) => marked(holds, text)),
     )
-    if (isReached || cells.some(({ holds }) => !holds)) return [results]
+    const showsFailure = cells.slice(0, count).some(({ holds }) => !holds)
+    const otherFailures = cells.flatMap(({ holds, text }, column) =>
+      holds || column < count ? [] : [...line('  '), ...marked(false, [table.headings[column], text].filter(Boolean).join(': '))],
+    )
+    if (otherFailures.length > 0 && (isCurrent || !showsFailure)) return [results, [...line('  '), ...otherFailures]]
+    if (isReached || showsFailure) return [results]
     // Ticks alone would look like a success, so the step that failed takes their place, or a second line.
     const miss = marked(false, `not met: ${missedStep}`)
     const forms = [row(label, [miss]), [...label, ...line(' '.repeat(GAP)), ...miss]]

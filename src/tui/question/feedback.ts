@@ -76,12 +76,21 @@ export const drawOptionExplanations = (quiz: QuizState, { columns, rows }: Size,
   return joinWithBlankRows(blocks).length <= rows ? joinWithBlankRows(blocks) : blocks.flat()
 }
 
-/** With too few rows, drops the blank rows and then the unexplained options. The result may still be too tall. */
+export const verdictOf = ({ feedback }: QuizState, { glyph }: Theme): TextSpan =>
+  feedback?.grade.right
+    ? { text: `${glyph.ok} Right answer`, style: 'ok' }
+    : { text: `${glyph.bad} Wrong answer`, style: 'bad' }
+
+/**
+ * With too few rows, drops the blank rows and then the unexplained options. If that is still too tall, the verdict and
+ * the learner's mistakes come first, and the question last, unless the caller `offersQuestion` on a key.
+ */
 export const drawAnsweredQuestion = (
   quiz: QuizState,
   parts: 'options' | 'explanations' | 'both',
   { columns, rows }: Size,
   theme: Theme,
+  offersQuestion = false,
 ): LineBlock => {
   const stem = line(sanitizeLine(currentQuizQuestion(quiz).stem))
   const question = wrapAfterPrefix([], stem, columns)
@@ -97,17 +106,19 @@ export const drawAnsweredQuestion = (
   }
   const graded = gradedOptionsOf(quiz, theme)
   const allOptions = parts === 'explanations' ? explanationBlocks(quiz, columns, theme) : graded.map(blockOf)
-  const explainedOptions =
-    parts === 'explanations' ? allOptions : graded.filter(({ showsExplanation }) => showsExplanation).map(blockOf)
+  const explained = (options: readonly GradedOption[]): readonly LineBlock[] =>
+    parts === 'explanations' ? allOptions : options.filter(({ showsExplanation }) => showsExplanation).map(blockOf)
   const reviewNotice = parts === 'options' ? [] : drawReviewNotice(quiz, columns)
   const layouts = [
     joinWithBlankRows([question, ...allOptions, reviewNotice]),
     joinWithBlankRows([question, allOptions.flat(), reviewNotice]),
     [question, ...allOptions, reviewNotice].flat(),
-    [question, ...explainedOptions, reviewNotice].flat(),
+    [question, ...explained(graded), reviewNotice].flat(),
   ]
+  const mistakesFirst = graded.toSorted((a, b) => Number(a.right) - Number(b.right) || Number(a.chosen) - Number(b.chosen))
+  const answer = [[verdictOf(quiz, theme)], ...explained(mistakesFirst).flat(), ...reviewNotice]
   return (
     layouts.find(lines => theme.screenReader || lines.length <= rows) ??
-    joinWithBlankRows([question, ...explainedOptions, reviewNotice])
+    joinWithBlankRows([answer, offersQuestion ? [] : question])
   )
 }

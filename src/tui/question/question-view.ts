@@ -33,7 +33,8 @@ export const questionViewOf = (
 
   const above = heading === undefined ? [] : layout.isLow ? [heading] : [heading, blankLine]
   const below = remark ? [blankLine, ...wrapToWidth(remark, wrapWidthOf(columns, theme))] : []
-  const wordsLayout = { ...layout, proseColumns: columns, rows: rows - above.length - below.length }
+  const pagerMarkRows = Number(!hasStage && minSubjectRows > 0)
+  const wordsLayout = { ...layout, proseColumns: columns, rows: rows - above.length - below.length - pagerMarkRows }
   const words = [...questionLines(quiz, wordsLayout, theme, explainsOnStage), ...below]
   const id = `${quiz.questionIndex} ${question.stem}`
   const text: PagedText = {

@@ -34,5 +34,6 @@ export const repairLines = (
   const question = wrapAfterPrefix([], line(sanitizeLine(stem)), columns)
   const blocks = [question, choice, hasEnded ? reason : []]
   const hasRoomForGaps = theme.screenReader || joinWithBlankRows([question, choice, reason]).length <= rows
+  if (!hasRoomForGaps && [question, choice, reason].flat().length > rows) return joinWithBlankRows(blocks.slice(1))
   return hasRoomForGaps ? joinWithBlankRows(blocks) : blocks.flat()
 }

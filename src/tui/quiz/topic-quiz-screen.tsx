@@ -7,11 +7,11 @@ import { RETRY_QUIZ_ID, whereQuestionIsTaught } from '../../course/quiz/scores.t
 import { findRoute } from '../../course/route/route.ts'
 import { CASES_TOPIC } from '../../workshop/stand-in-cases.ts'
 import { layOutPageStage } from '../lesson/page-stage.ts'
-import type { Line } from '../line.ts'
+import { type Line, line } from '../line.ts'
 import { Lines } from '../prose/lines.tsx'
 import { withOptionCursor } from '../prose/numbered-options.ts'
 import { StyledText } from '../prose/styled-text.tsx'
-import { drawAnsweredQuestion } from '../question/feedback.ts'
+import { drawAnsweredQuestion, verdictOf } from '../question/feedback.ts'
 import { QUIZ_RETRY_KEY } from '../question/question-keys.ts'
 import { keyHintsForSubmitting, questionKeyHints, questionLines } from '../question/question-lines.ts'
 import { questionViewOf } from '../question/question-view.ts'
@@ -20,7 +20,7 @@ import { NextReview } from '../review/next-review.tsx'
 import { sanitizeLine } from '../sanitize.ts'
 import type { PracticeScreenProps, ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
-import { type Layout, layoutOf } from '../screen/layout.ts'
+import { isPanel, type Layout, layoutOf } from '../screen/layout.ts'
 import { type PagedText, type PagedView, readsOn, stageTopOf, wordsInView } from '../screen/pager.ts'
 import { paneRowsOf, Screen } from '../screen/screen.tsx'
 import { paginateMissedQuestions } from './missed-questions.ts'
@@ -63,7 +63,8 @@ const describeTeachingLesson = (
 const describeOrigin = (state: TopicQuizState, context: ScreenContext): string | null => {
   const { currentQuestionState: quiz } = state
   const assumed = quiz?.feedback ? currentQuizQuestion(quiz).assumed : undefined
-  return [describeTeachingLesson(state, context), assumed && sanitizeLine(assumed)].filter(Boolean).join('\n') || null
+  const separator = isPanel(layoutOf(context.size)) ? '  ' : '\n'
+  return [describeTeachingLesson(state, context), assumed && sanitizeLine(assumed)].filter(Boolean).join(separator) || null
 }
 
 /** Only in a quiz on a track or the whole course. It does not name the lesson, whose title may give the answer away. */
@@ -159,7 +160,7 @@ const wordsBesideRun = (
   const room = { columns: layout.proseColumns, rows: layout.rows }
   const repair = watchedRepairOf(state)
   if (repair !== undefined) return repairLines(currentQuizQuestion(quiz).stem, repair, hasSeenEnd, room, theme)
-  if (state.caseRuns !== undefined && hasSeenEnd) return drawAnsweredQuestion(quiz, 'both', room, theme)
+  if (state.caseRuns !== undefined && hasSeenEnd) return drawAnsweredQuestion(quiz, 'both', room, theme, true)
   return questionLines(hasSeenEnd ? quiz : { ...quiz, feedback: null }, layout, theme, true)
 }
 
@@ -184,7 +185,7 @@ const viewOf = (state: TopicQuizState, quiz: QuizState, context: ScreenContext):
     lines: wordsBesideRun(state, quiz, shown, layout, context),
     rows,
     isHidden: !layout.isSideBySide && context.focus === 'stage',
-    stage: { id, height, rows },
+    stage: { id, height, rows, mustBeRead: shown.hasSeenEnd && isPanel(layout) },
     ...((isPreliminary || !showsWordsBesideRun(context)) && { use: 'commentary' }),
     ...(quiz.feedback === null && { use: 'question' }),
   }
@@ -233,9 +234,11 @@ export const TopicQuizScreen = ({ context, state, nextOnRoute }: PracticeScreenP
   const otherRepairs = watchedRepairOf(state) ? [{ key: '← →', label: 'other choices' }] : []
   const wholeQuestion = state.caseRuns ? [{ key: 'backspace', label: 'the whole question', short: 'question' }] : []
   const runKeys = predictionRun ? [{ key: 'space', label: 'play' }, ...otherRepairs, ...wholeQuestion] : replay
+  const verdict = predictionRun?.hasSeenEnd && !showsWordsBesideRun(context) && !watchedRepairOf(state) ? verdictOf(quiz, context.theme) : null
   return (
     <Screen
       {...common}
+      {...(quiz.feedback && verdict && { indicator: <Lines lines={[[verdict, ...line(`  ${position}`, 'dim')]]} /> })}
       prose={<Lines lines={withOptionCursor(wordsInView(text, context), context)} />}
       proseColumns={columns}
       aside={context.notice === null ? asideOf(state, context) : null}

@@ -48,6 +48,8 @@ export interface Layout {
   readonly isTall: boolean
 }
 
+export const isPanel = ({ isLow, isSideBySide }: Layout): boolean => isLow && isSideBySide
+
 /** One row for a notice, and one for the keys. */
 const FOOTER_ROWS = 2
 export const MARGIN_COLUMNS = 1

@@ -44,6 +44,8 @@ export interface Reading {
   readonly id: string
   /** Counts what is below the window. Unlike a row's number, this still holds after the text is wrapped anew. */
   readonly charactersLeft: number
+  /** Counts from the first line that the last turn forward brought into view. */
+  readonly charactersAtTurn: number
   readonly hasReadWords: boolean
   readonly stageId: string | undefined
   readonly stageTop: number
@@ -89,6 +91,14 @@ const endOfWindowFrom = ({ lines, rows }: PagedText, start: number): number => {
   return gap >= top + rows / 2 ? gap : Math.max(top + 1, limit - 1)
 }
 
+/** Moves `top` past the tail of a paragraph, unless the learner has turned the page in order to read that tail. */
+const paragraphTopOf = ({ lines, use }: PagedText, top: number, end: number, charactersAtTurn: number): number => {
+  const start = lines.findIndex((row, index) => index >= top && !isBlank(row) && isBlank(lines[index - 1]!))
+  if (use === 'question' || start < 0 || start >= end) return top
+  const charactersFrom = (index: number): number => sum(lines.slice(index).map(countCharacters))
+  return charactersFrom(start) < charactersAtTurn && charactersAtTurn <= charactersFrom(top) ? top : start
+}
+
 /** The window holds on to its last line, so that the start of the text gives way when a verdict needs rows. */
 const windowOf = (whole: PagedText, { theme, reading }: Reader) => {
   const text = withRoomToPage(
@@ -103,7 +113,9 @@ const windowOf = (whole: PagedText, { theme, reading }: Reader) => {
   if (end < lines.length) end = countUsedRows(lines.slice(0, end))
   const room = rows - Number(end < lines.length)
   const hasReadWords = known?.hasReadWords || lines.length === 0 || (end === lines.length && !text.isHidden)
-  return { text, top: end <= room ? 0 : end - room + 1, end, hasReadWords }
+  const charactersAtTurn = known?.charactersAtTurn ?? 0
+  const top = end <= room ? 0 : paragraphTopOf(text, end - room + 1, end, charactersAtTurn)
+  return { text, top, end, hasReadWords, charactersAtTurn }
 }
 
 const mark = (arrow: string, key: string, label: string): Line => [
@@ -143,7 +155,7 @@ export const stageInView = (lines: readonly Line[], rows: number, scrolledRows: 
 
 /** Notes what is in view as read, and then turns both panes by a window. */
 export const readingOf = (whole: PagedText, reader: Reader, turn: -1 | 0 | 1 = 0): Reading => {
-  const { text, top, end, hasReadWords } = windowOf(whole, reader)
+  const { text, top, end, hasReadWords, charactersAtTurn } = windowOf(whole, reader)
   const { id, lines, stage, isHidden } = text
   const nextEnd =
     turn === 0 || isHidden ? end : turn > 0 ? endOfWindowFrom(text, end) : Math.max(top, endOfWindowFrom(text, 0))
@@ -152,6 +164,7 @@ export const readingOf = (whole: PagedText, reader: Reader, turn: -1 | 0 | 1 = 0
   return {
     id,
     charactersLeft: sum(lines.slice(nextEnd).map(countCharacters)),
+    charactersAtTurn: nextEnd > end ? sum(lines.slice(end).map(countCharacters)) : charactersAtTurn,
     hasReadWords,
     stageId: stage?.id,
     stageTop: stage ? Math.max(0, Math.min(lastTop, stageTop + turn * (stage.rows - 1))) : 0,

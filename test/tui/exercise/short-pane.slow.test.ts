@@ -66,8 +66,17 @@ describe.each([
 
   it('a pass says so, and enter opens our solution', () => {
     const trial = judged(passed, solution)
-    expect(verdictOf(trial)).toMatch(/Passed in 40 runs.*Press enter to compare your code with ours\./)
+    expect(verdictOf(trial)).toMatch(/Passed in 40 runs.*Press enter to read our solution\./)
     expect(textOf(trial.press('enter'))).toContain('our solution')
+  })
+
+  it('help does not offer tab, and a new verdict removes the reply to an idle key', () => {
+    const trial = judged(failed)
+    expect(textOf(trial.press('?'))).not.toContain('the next view')
+    expect(trial.press('escape z').model.notice).not.toBeNull()
+    const attempt = { version: 2, text: solution.text, isStarter: false, verdict: passed }
+    trial.send({ type: 'judging-progress', judgingSetup: trial.screen.state.judgingSetup, attempt })
+    expect(trial.model.notice).toBeNull()
   })
 
   it('a syntax error shows its line', () => {

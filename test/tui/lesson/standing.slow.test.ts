@@ -72,10 +72,10 @@ it('a failed try names the step that it missed, if the table of tries has no col
   expect(plainText(drawTries(table, { columns: 46, rows: 4 }, plainTheme)[1])).toContain('✗ not met: it is cheap')
 })
 
-it('a table of tries that has no room for every measure keeps those that fail', () => {
+it('a table of tries that has no room for every measure keeps its columns, and names the others that fail', () => {
   const trial = new Trial(bundledCourse).openLesson('fallacies/transport-cost', 7)
   expect(trial.rows.join('\n')).toMatch(/your tries +bill +CPU time/)
-  expect(trial.press('i').rows.join('\n')).toMatch(/your tries +bill +stale\s.*▸ no, TTL +✗ \$158 +✗ 22/s)
+  expect(trial.press('i').rows.join('\n')).toMatch(/your tries +bill +CPU time\s.*▸ no, TTL +✗ \$158 .*✗ stale: 22/s)
 })
 
 it.each(['space', 'space x'])('the verdict is shown again after a replay, whatever notice "%s" has left', keys => {
