@@ -75,7 +75,9 @@ export const describeCommand = (command: Command): string => {
         '_',
         'id' in command.selector
           ? describeMessageId(command.selector.id)
-          : formatCommand(command).replace(/^[a-z]+\(|\)$/g, '').replace(/^all$/, command.do === 'release' ? 'the delayed messages' : 'all messages'),
+          : formatCommand(command)
+              .replace(/^[a-z]+\(|\)$/g, '')
+              .replace(/^all$/, command.do === 'release' ? 'the delayed messages' : 'all messages'),
       )
     case 'link':
       return describeLinkChange(command.sides.map(formatNodes).join(command.oneWay ? ' > ' : ' | '), command.set)

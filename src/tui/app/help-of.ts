@@ -26,18 +26,13 @@ const lettersOf = (screen: AppScreen): readonly KeyHint[] => {
 }
 
 const SCREENS_WITH_PAGES: readonly AppScreen['kind'][] = ['lesson', 'lesson-end', 'route-overview', 'atlas-system']
-const SCREENS_WITH_VIEWS: readonly AppScreen['kind'][] = [
-  'sandbox',
-  'what-if',
-  'design',
-  'own-design',
-  'progress',
-]
+const SCREENS_WITH_VIEWS: readonly AppScreen['kind'][] = ['sandbox', 'what-if', 'design', 'own-design', 'progress']
 
 const isUseful = (model: AppModel, { action }: KeyBinding): boolean => {
   const screen = currentScreen(model)
   if (action === undefined) return true
-  if (action === 'next-mode' && screen.kind === 'exercise') return tabKeyDestinationInExercise(screen.state, model) !== null
+  if (action === 'next-mode' && screen.kind === 'exercise')
+    return tabKeyDestinationInExercise(screen.state, model) !== null
   if (action === 'next-mode' && !layoutOf(model.size).isSideBySide) return true
   if (screen.kind === 'lesson') return isActionAvailable(screen.state, action)
   if (action === 'previous') return SCREENS_WITH_PAGES.includes(screen.kind)

@@ -152,5 +152,7 @@ const transitionOnKey = (before: ExerciseState, key: PressedKey, context: Screen
 export const onExerciseKey = (before: ExerciseState, key: PressedKey, context: ScreenContext): ExerciseTransition => {
   const transition = transitionOnKey(before, key, context)
   const { state, notice } = transition
-  return notice && !state.awaitsResetConfirmation ? { ...transition, state: { ...state, replyToKey: notice } } : transition
+  return notice && !state.awaitsResetConfirmation
+    ? { ...transition, state: { ...state, replyToKey: notice } }
+    : transition
 }

@@ -9,7 +9,7 @@ import { isPanel, pictureColumnsOf, withSideColumn } from '../screen/layout.ts'
 import { stageInView } from '../screen/pager.ts'
 import { storyForShowList } from '../stage/logs.ts'
 import type { HeightRange, Panel } from '../stage/panel.ts'
-import { drawPanelStack, resolvedHeightRange } from '../stage/stack.ts'
+import { drawPanelStack, resolvedHeightRange, rowsToUnfoldStack } from '../stage/stack.ts'
 import { redrawDependenciesOf, type StageOptions, stageContextOf } from '../stage/stage.ts'
 import { createStagePanels, type PanelWithSection, type StageContext } from '../stage/stage-panels.ts'
 import { MIN_STORY_ROWS, storyPanel } from '../stage/story-panel.ts'
@@ -268,8 +268,11 @@ export const layOutPageStage = (
   }
   const plan = planStage(stage, layout)
   const { panels } = currentPicturesOf(stage, layout)
+  // No key opens a folded row, so in a panel the picture scrolls instead.
+  const rowsToUnfold = isPanel(layout) ? rowsToUnfoldStack(panels.filter(({ isOptional }) => !isOptional)) : 0
   const pictureRows = Math.max(
     plan.minPictureRows,
+    Math.min(plan.idealPictureRows, plan.minPictureRows + rowsToUnfold),
     visibleRows > rows ? visibleRows : Math.min(plan.pictureRows, visibleRows),
   )
   const picture = padded(drawPictures(panels, pictureColumnsOf(layout), pictureRows, theme), pictureRows)

@@ -186,7 +186,9 @@ export const drawTries = (table: TriesTable, { columns, rows }: Size, theme: The
     )
     const showsFailure = cells.slice(0, count).some(({ holds }) => !holds)
     const otherFailures = cells.flatMap(({ holds, text }, column) =>
-      holds || column < count ? [] : [...line('  '), ...marked(false, [table.headings[column], text].filter(Boolean).join(': '))],
+      holds || column < count
+        ? []
+        : [...line('  '), ...marked(false, [table.headings[column], text].filter(Boolean).join(': '))],
     )
     if (otherFailures.length > 0 && (isCurrent || !showsFailure)) return [results, [...line('  '), ...otherFailures]]
     if (isReached || showsFailure) return [results]

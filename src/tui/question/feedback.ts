@@ -115,7 +115,9 @@ export const drawAnsweredQuestion = (
     [question, ...allOptions, reviewNotice].flat(),
     [question, ...explained(graded), reviewNotice].flat(),
   ]
-  const mistakesFirst = graded.toSorted((a, b) => Number(a.right) - Number(b.right) || Number(a.chosen) - Number(b.chosen))
+  const mistakesFirst = graded.toSorted(
+    (a, b) => Number(a.right) - Number(b.right) || Number(a.chosen) - Number(b.chosen),
+  )
   const answer = [[verdictOf(quiz, theme)], ...explained(mistakesFirst).flat(), ...reviewNotice]
   return (
     layouts.find(lines => theme.screenReader || lines.length <= rows) ??

@@ -63,8 +63,10 @@ const describeTeachingLesson = (
 const describeOrigin = (state: TopicQuizState, context: ScreenContext): string | null => {
   const { currentQuestionState: quiz } = state
   const assumed = quiz?.feedback ? currentQuizQuestion(quiz).assumed : undefined
-  const separator = isPanel(layoutOf(context.size)) ? '  ' : '\n'
-  return [describeTeachingLesson(state, context), assumed && sanitizeLine(assumed)].filter(Boolean).join(separator) || null
+  const separator = isPanel(layoutOf(context.size)) ? '. ' : '\n'
+  return (
+    [describeTeachingLesson(state, context), assumed && sanitizeLine(assumed)].filter(Boolean).join(separator) || null
+  )
 }
 
 /** Only in a quiz on a track or the whole course. It does not name the lesson, whose title may give the answer away. */
@@ -234,7 +236,10 @@ export const TopicQuizScreen = ({ context, state, nextOnRoute }: PracticeScreenP
   const otherRepairs = watchedRepairOf(state) ? [{ key: '← →', label: 'other choices' }] : []
   const wholeQuestion = state.caseRuns ? [{ key: 'backspace', label: 'the whole question', short: 'question' }] : []
   const runKeys = predictionRun ? [{ key: 'space', label: 'play' }, ...otherRepairs, ...wholeQuestion] : replay
-  const verdict = predictionRun?.hasSeenEnd && !showsWordsBesideRun(context) && !watchedRepairOf(state) ? verdictOf(quiz, context.theme) : null
+  const verdict =
+    predictionRun?.hasSeenEnd && !showsWordsBesideRun(context) && !watchedRepairOf(state)
+      ? verdictOf(quiz, context.theme)
+      : null
   return (
     <Screen
       {...common}

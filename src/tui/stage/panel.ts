@@ -24,6 +24,8 @@ export interface Panel {
   readonly isOptional?: boolean
   /** When height is shared out, the lowest number is served first, and among equals the upper panel. Default 0. */
   readonly allocationOrder?: number
+  /** How many rows beyond its minimum the panel needs in order to fold none of its rows away. Default 0. */
+  readonly rowsToUnfold?: number
   heightRange(width: number): HeightRange
   /** Returns at most `height` lines of at most `width` columns, even if that is less than the panel asked for. */
   draw(width: number, height: number, theme: Theme): readonly Line[]

@@ -24,7 +24,7 @@ import { stateDiagramPanel } from './shapes/states.ts'
 import { textPanel } from './shapes/text.ts'
 import { treePanel } from './shapes/tree.ts'
 import { waitsPanel } from './shapes/waits.ts'
-import { drawPanelStack, panelStackHeightRange } from './stack.ts'
+import { drawPanelStack, panelStackHeightRange, rowsToUnfoldStack } from './stack.ts'
 import { drawPanelHeading } from './story-rows.ts'
 
 const SHAPE_RENDERERS: { readonly [Kind in Shape['kind']]: (shape: Extract<Shape, { readonly kind: Kind }>) => Panel } =
@@ -59,6 +59,7 @@ export const panelFromPicture = (picture: PanelPicture): Panel => {
   const [title, aside] = [sanitizeLine(picture.title), sanitizeLine(picture.aside ?? '')]
   const shapes = picture.shapes.map(shapePanel)
   return {
+    rowsToUnfold: rowsToUnfoldStack(shapes),
     heightRange: width => {
       const { min, max } = panelStackHeightRange(shapes, width)
       return { min: min + 1, max: max + 1 }

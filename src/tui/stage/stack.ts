@@ -19,6 +19,12 @@ export const panelStackHeightRange = (panels: readonly Panel[], width: number): 
   }
 }
 
+/** Includes the blank rows between the panels, because those are given out before any panel grows. */
+export const rowsToUnfoldStack = (panels: readonly Panel[]): number => {
+  const rows = sum(panels.map(({ rowsToUnfold = 0 }) => rowsToUnfold))
+  return rows === 0 ? 0 : rows + panels.length - 1
+}
+
 /** The height of the stage in an 80x24 terminal. The lessons' diagrams are designed to fit it. */
 const DEFAULT_ROWS = PICTURE_LAYOUT.rows
 

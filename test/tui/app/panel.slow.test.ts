@@ -4,6 +4,7 @@ import { currentQuizQuestion } from '../../../src/tui/question/quiz-state.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { sample } from '../../support/sample.ts'
 import { keysToAnswer } from '../lesson/solve-by-keys.ts'
+import { keysFor, quizOf } from '../quiz/answering.ts'
 import { Reader, SIZES } from './reader.ts'
 import { Trial } from './trial.ts'
 
@@ -81,5 +82,19 @@ test.each(sample(ROUNDS, 2))('a quiz on $id shows every question and reason at $
     while (isAsked(trial.screen)) reader.look().trial.press('enter')
     const explained = question.kind === 'order' ? [] : grade.options.filter(({ chosen, right }) => chosen || right)
     expect(reader.unseen(explained.map(({ why }) => why))).toEqual([])
+  }
+})
+
+test.each([
+  { columns: 140, rows: 14 },
+  { columns: 60, rows: 18 },
+])('a wrong answer is marked without another key at $columns x $rows', size => {
+  const trial = inPanel(size).choose('quiz').choose('fallacies')
+  while (quizOf(trial)) {
+    trial.readOn().press(keysFor(quizOf(trial), false))
+    if (textOf(trial).includes('enter skip ahead')) trial.press('enter')
+    expect(textOf(trial)).toMatch(/Wrong answer|Your choice fails|^ (\d\)? )?✗/m)
+    if (size.rows === 14) expect(textOf(trial)).not.toMatch(/hidden rows|Release all/)
+    while (quizOf(trial)?.feedback) trial.press('enter')
   }
 })

@@ -56,3 +56,9 @@ test('hidden words do not count as read', () => {
   const text = { id: 'page', lines: rowsOf(['short']), rows: 5, isHidden: true }
   expect(hasUnread(text, { theme, reading: readingOf(text, { theme }, 1) })).toBe(true)
 })
+
+test('words that give way to a verdict begin at a paragraph', () => {
+  const text = { id: 'page', lines: rowsOf(['a0', 'a1', 'a2', '', 'b0', 'b1']), rows: 7 }
+  const shown = wordsInView({ ...text, pinned: rowsOf(['v0', 'v1']) }, { theme, reading: readingOf(text, { theme }) })
+  expect(shown.map(plainText)).toEqual(['↑ page up for the start', 'b0', 'b1', 'v0', 'v1'])
+})

@@ -314,6 +314,10 @@ const heightRangeOf = (shape: SpansShape, width: number): HeightRange => {
 }
 
 export const timeSpansPanel = (shape: SpansShape): Panel => ({
+  rowsToUnfold:
+    shape.axis.kind === 'time' && !shape.fitsContent
+      ? Math.max(0, shape.rows.filter(row => !isBlank(row)).length - MAX_REQUIRED_BAR_LINES)
+      : 0,
   heightRange: width => heightRangeOf(shape, width),
   draw: (width, height, theme) => drawSpans(shape, width, height, theme),
   describe: () => describeSpans(shape),
