@@ -3,6 +3,7 @@ import { withSavedDesign } from '../design/own-design-state.ts'
 import { editState } from '../edit-state.ts'
 import {
   initialExerciseState,
+  NOTICES_UNTIL_PASS,
   onExerciseAttemptUpdated,
   playReplayWithAddedFault,
   progressEventForAttempt,
@@ -141,12 +142,14 @@ const onJudgingProgress = (
   { judgingSetup, attempt }: AppMessageOf<'judging-progress'>,
 ): AppUpdateResult => {
   const event = progressEventForAttempt(judgingSetup, attempt, model.progress)
-  const isOutdated = model.screens.some(
-    screen =>
-      screen.kind === 'exercise' &&
-      screen.state.replyToKey === model.notice &&
-      screen.state.attempt.verdict.status !== attempt.verdict.status,
-  )
+  const isOutdated =
+    (attempt.verdict.status === 'passed' && Object.values(NOTICES_UNTIL_PASS).includes(model.notice ?? '')) ||
+    model.screens.some(
+      screen =>
+        screen.kind === 'exercise' &&
+        screen.state.replyToKey === model.notice &&
+        screen.state.attempt.verdict.status !== attempt.verdict.status,
+    )
   const next = updateScreen(isOutdated ? { ...model, notice: null } : model, 'exercise', state =>
     onExerciseAttemptUpdated(state, attempt),
   )

@@ -10,6 +10,7 @@ import {
   type ExerciseState,
   hasPassedExercise,
   isUnedited,
+  NOTICES_UNTIL_PASS,
   showsFullWidthText,
   startReplay,
   toggleSearch,
@@ -132,10 +133,10 @@ const transitionOnKey = (before: ExerciseState, key: PressedKey, context: Screen
     case 'show-solution':
       if (context.workshop.role === 'instructor' || hasPassedExercise(state, context.progress))
         return switchMode(state, mode === 'solution' ? 'run' : 'solution')
-      return { state, notice: 'Our solution opens once yours passes. Press t for a tip.' }
+      return { state, notice: NOTICES_UNTIL_PASS.solution }
     case 'toggle-search':
       if (canSearchOn(state)) return switchMode(toggleSearch(state), 'run')
-      return { state, notice: 'Once your file passes, * searches on for a run that breaks it.' }
+      return { state, notice: NOTICES_UNTIL_PASS.search }
     case 'restart':
       if (before.awaitsResetConfirmation) return { state, effects: [{ type: 'reset-exercise', judgingSetup }] }
       return { state: { ...state, awaitsResetConfirmation: true }, notice: resetNotice(state) }

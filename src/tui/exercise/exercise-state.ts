@@ -146,3 +146,9 @@ export const progressEventForAttempt = (
   const shouldRecord = rule === null ? hasEnoughRunsToPass(judgingSetup) : rule !== lastBrokenRule
   return shouldRecord ? { kind: 'exercise-judged', exercise: exercise.id, rule } : null
 }
+
+/** The replies to keys that need a passing file. A pass takes them off the screen. */
+export const NOTICES_UNTIL_PASS = {
+  solution: 'Our solution opens once yours passes. Press t for a tip.',
+  search: 'Once your file passes, * searches on for a run that breaks it.',
+}

@@ -91,10 +91,15 @@ const endOfWindowFrom = ({ lines, rows }: PagedText, start: number): number => {
   return gap >= top + rows / 2 ? gap : Math.max(top + 1, limit - 1)
 }
 
-/** Moves `top` past the tail of a paragraph, unless the learner has turned the page in order to read that tail. */
-const paragraphTopOf = ({ lines, use }: PagedText, top: number, end: number, charactersAtTurn: number): number => {
+/** Moves `top` past the short tail of a paragraph, unless the learner has turned the page in order to read it. */
+const paragraphTopOf = (
+  { lines, rows, use }: PagedText,
+  top: number,
+  end: number,
+  charactersAtTurn: number,
+): number => {
   const start = lines.findIndex((row, index) => index >= top && !isBlank(row) && isBlank(lines[index - 1]!))
-  if (use === 'question' || start < 0 || start >= end) return top
+  if (use === 'question' || start < 0 || start >= end || start - top > Math.max(rows / 2, MIN_WINDOW_ROWS)) return top
   const charactersFrom = (index: number): number => sum(lines.slice(index).map(countCharacters))
   return charactersFrom(start) < charactersAtTurn && charactersAtTurn <= charactersFrom(top) ? top : start
 }
