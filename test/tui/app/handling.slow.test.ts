@@ -86,7 +86,7 @@ it("a route's last page of a lesson offers no exercise", () => {
 })
 
 it('a prediction offers what-ifs only after its answer', () => {
-  const trial = open('a-second-server')
+  const trial = new Trial(bundledCourse).openLesson('failures/omission')
   expect(trial.press('&').model.notice).toContain('Answer first, then ask what if.')
   expect(textOf(trial.press('?'))).not.toContain('kill')
   trial.press('escape 1').play()
