@@ -85,6 +85,9 @@ it('"More" stays folded under the words, even on a large terminal', () => {
 
 it('/ begins with the term that the page offers to look up', () => {
   const trial = new Trial(bundledCourse).openPage('scaling/caching', 'a-stale-set')
+  // At 80 columns the hint shares a row with two others, and takes its short form.
+  expect(trial.words).toContain('/ look up')
+  trial.send({ type: 'resize', size: { columns: 100, rows: 24 } })
   expect(trial.words).toContain('/ look up stale set')
   expect(trial.press('/').rows.join('\n')).toMatch(/› stale set +term/)
 })
