@@ -84,7 +84,8 @@ panels:
           - { when: n1 has points=100, text: { text: "100", tint: blue } }
           - { when: n1 has points=101 and not knob setup=office, text: { text: "101", tint: blue } }
           - { when: n1 has points=102 and not knob setup=office, text: { text: "102", tint: blue } }
-          - { when: n1 has points=103 and not knob setup=office, text: { text: "103", tint: blue } }
+          - when: sent reply like committed and not (n1 has points=101 or n1 has points=102 or knob setup=office)
+            text: { text: "{n1.points}", tint: blue }
           - { when: n1 has points=110, text: { text: "110", tint: blue } }
           - { when: n1 has points=120, text: { text: "120", tint: blue } }
     gauges:

@@ -63,7 +63,7 @@ story:
   asks append: Alice logs in
   answered append: ""
   gets a token: You steal her token in web
-  asks get: 10 minutes later, you use it
+  asks get: You use her token
   answered get: orders accepts the token
   refused: "{node} says: token expired"
   refused get: ""

@@ -133,6 +133,7 @@ panels:
         amount: latency max
         unit: ms
         max: 500
+        value: { text: timed out, when: measure unknown >= 1, tint: bad }
         tint: bad
       - label: { text: 1st view, when: knob who=alice }
         value:
@@ -162,7 +163,7 @@ panels:
         amount: { bytes: delivered reply to alice }
         unit: bytes
         max: 353000
-      - label: { text: profiles sent, when: knob who=popular }
+      - label: { text: downloads, when: knob who=popular }
         amount: { events: 'delivered reply like "200" to p1..p10' }
         max: 50
         tint: magenta

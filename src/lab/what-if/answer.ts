@@ -1,6 +1,6 @@
 import type { WhatIfQuestion } from '../definition/tasks.ts'
 import { reasonFor } from './reasons/reason-for.ts'
-import { remarksOn } from './remarks.ts'
+import { describeTimeScale, remarksOn } from './remarks.ts'
 import type { Replay } from './replay.ts'
 import { type ComparedResult, eventResultOf, resultsOf } from './results.ts'
 import { type ComparedLine, compareStories } from './story-difference.ts'
@@ -23,7 +23,7 @@ const resultsOrEventOf = (before: Replay, after: Replay): readonly ComparedResul
 export const answerOf = (before: Replay, after: Replay, question?: WhatIfQuestion): Answer => ({
   results: resultsOrEventOf(before, after),
   why: question?.why ?? reasonFor(before, after)?.text ?? null,
-  remarks: question?.why && after.end === before.end ? [] : remarksOn(before, after),
+  remarks: question?.why && after.end === before.end ? [] : [...describeTimeScale(after), ...remarksOn(before, after)],
   story: compareStories(before, after),
 })
 

@@ -1,3 +1,4 @@
+import { groupBy } from '../../kernel/group-by.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { joinWithAnd } from '../../kernel/join-words.ts'
 import { textOf } from '../../kernel/json.ts'
@@ -19,14 +20,14 @@ import { describeOverrides } from './overrides.ts'
 import { differenceOf, hasSameAnswers, isCrowd } from './reasons/difference.ts'
 import { failureOf } from './reasons/failure.ts'
 import { trafficOf } from './reasons/traffic.ts'
-import { areOverlapping, endsFault, repairOf, targetsOf } from './repairs.ts'
+import { areOverlapping, endsFault, isRepairOf, repairOf, targetsOf } from './repairs.ts'
 import type { Replay } from './replay.ts'
 import { type Step, stepsOf } from './steps.ts'
 import { namesOf, sceneOf, tellCommand } from './tell-command.ts'
 
 const AWAITED_FATES: { readonly [Status in OperationStatusFilter]: string } = {
   ok: "{who}'s OK",
-  fail: 'a request by {who} to fail',
+  fail: '{who} to get an error reply',
   unknown: '{who} to give up',
   returned: 'an answer to {who}',
   invoked: 'a request by {who}',
@@ -86,7 +87,16 @@ const describeCause = (cause: RefusalCause | undefined, lab: Lab): string | unde
   }
 }
 
-const describeMissedStep = (step: Step, before: Replay, after: Replay): string => {
+/** Requests that wait for the same thing share a sentence. */
+const groupMissedSteps = (steps: readonly Step[], { lab, view }: Replay): readonly (readonly [Step, ...Step[]])[] => [
+  ...groupBy(steps, step => {
+    const { do: command, when } = step.command
+    const isWaiting = command.verb === 'request' && when.type === 'when' && !describeCause(step.refusal?.cause, lab)
+    return (isWaiting && describeAwaited(when.condition, lab, view)) || step
+  }).values(),
+]
+
+const describeMissedSteps = ([step, ...alike]: readonly [Step, ...Step[]], before: Replay, after: Replay): string => {
   const lab = sceneOf(after.lab, after.view.spec)
   const {
     command: { do: command, when },
@@ -95,8 +105,13 @@ const describeMissedStep = (step: Step, before: Replay, after: Replay): string =
   const awaited = when.type === 'when' && describeAwaited(when.condition, lab, after.view)
   const reason = describeCause(refusal?.cause, lab) ?? (awaited && `it waits for ${awaited}`)
   const because = reason ? `, because ${reason}` : ''
-  if (command.verb === 'request')
-    return `A request by ${joinWithAnd(namesOf(lab, command.clients))} is never made${because}.`
+  if (command.verb === 'request') {
+    const clients = [step, ...alike].flatMap(({ command: { do: one } }) => (one.verb === 'request' ? one.clients : []))
+    const who = joinWithAnd(namesOf(lab, clients))
+    return alike.length > 0
+      ? `Requests by ${who} are never made, because they wait for ${awaited}.`
+      : `A request by ${who} is never made${because}.`
+  }
   const text = formatScheduledCommand(step.command)
   if (stepsOf(before.view).some(own => formatScheduledCommand(own.command) === text))
     return `The step "${tellCommand(lab, command)}" is skipped${because}.`
@@ -161,7 +176,8 @@ const describeEndedFaults = (before: Replay, after: Replay): readonly string[] =
     const replacesOwn = after.change.some(
       edit => edit.kind === 'remove' && areOverlapping(edit.command.do, fault.command.do, after.view),
     )
-    if (end === undefined || replacesOwn) return []
+    const isRepair = isRepairOf(fault.command.do, fault.command.do)
+    if (end === undefined || replacesOwn || isRepair) return []
     if (own.includes(end)) return `${timeOf(end)}, the story's own repair also ends the fault that you added.`
     const isAlsoEnded = (other: Step): boolean =>
       other.atUs! < end.atUs! &&
@@ -244,14 +260,21 @@ const describeAmnesia = (before: Replay, after: Replay): readonly string[] => {
   return nodes.length > 0 ? [formatSentence(template, { nodes: namesOf(after.lab, nodes) })] : []
 }
 
+/** A change and its story are timed in the run's seconds, whatever the pictures call them. */
+export const describeTimeScale = ({ lab }: Replay): readonly string[] =>
+  [...lab.panels.values()].some(panel => panel.kind === 'timeline' && panel.axisUnit === 'h')
+    ? ['Here, 1 s stands for an hour.']
+    : []
+
 export const remarksOn = (before: Replay, after: Replay): readonly string[] => {
   const time = `${formatUsAsSeconds(after.view.nowUs)} s`
   if (after.end === 'huge') return [`This run is too large to simulate, so it is cut off at ${time}.`]
   const implies = ({ command: { do: first } }: Step, { command: { do: later } }: Step): boolean =>
     endsFault(first, later, after.lab) || tellCommand(after.lab, first) === tellCommand(after.lab, later)
-  const missed = missedStepsOf(before, after)
-    .filter((step, index, all) => !all.slice(0, index).some(earlier => implies(earlier, step)))
-    .map(step => describeMissedStep(step, before, after))
+  const steps = missedStepsOf(before, after).filter(
+    (step, index, all) => !all.slice(0, index).some(earlier => implies(earlier, step)),
+  )
+  const missed = groupMissedSteps(steps, after).map(group => describeMissedSteps(group, before, after))
   const isEndless = after.end === 'endless' && before.end !== 'endless'
   return [
     ...(isEndless ? [`This run does not come to rest, so it is cut off at ${time}.`] : []),

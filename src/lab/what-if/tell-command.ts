@@ -65,6 +65,14 @@ export const asClause = (text: string): string => {
 
 const formatMs = (ms: number): string => formatInUnit(ms, 'ms')
 
+const MAX_NAMED = 3
+
+const describeEnd = (lab: Lab, names: readonly string[], isFirst: boolean): string => {
+  if (names.length <= 1) return joinWithAnd(names)
+  const isUnwieldy = names.length > MAX_NAMED || names.some(name => takesPlural(lab, name))
+  return isUnwieldy && !isFirst ? 'several others' : `each of ${joinWithAnd(names)}`
+}
+
 const describeWay = (lab: Lab, { sides, oneWay }: LinkSides): string => {
   const [from, ...others] = sides.map(side => joinWithAnd(namesOf(lab, side)))
   if (others.length === 0) return `to and from ${from}`
@@ -72,10 +80,8 @@ const describeWay = (lab: Lab, { sides, oneWay }: LinkSides): string => {
   if (others.includes(from!)) return `among ${joinWithAnd([...namesOf(lab, sides[0]!), 'their local clients'])}`
   if (oneWay) return `from ${from} to ${joinWithAnd(others)}`
   const ends = sides.map(side => namesOf(lab, side)).sort((a, b) => a.length - b.length)
-  return `between ${joinWithAnd(ends.map(names => `${names.length > 1 ? 'each of ' : ''}${joinWithAnd(names)}`))}`
+  return `between ${joinWithAnd(ends.map((names, index) => describeEnd(lab, names, index === 0)))}`
 }
-
-const MAX_NAMED = 3
 
 const tellCut = (lab: Lab, { sides: [first = [], second, third], oneWay }: LinkSides): string => {
   const others = namesOf(lab, second ?? [])
@@ -109,7 +115,7 @@ const tellLink = (lab: Lab, command: CommandOf<'link'>): string => {
   if (set === 'default') return `Messages ${way} travel normally again`
   if (set.loss === 0) return `Messages ${way} are no longer lost`
   if (set.loss !== undefined)
-    return `The link ${way} starts to lose ${set.loss === 1 ? 'all' : `${formatPercent(set.loss)} of its`} messages`
+    return `The network starts to lose ${set.loss === 1 ? 'all' : `${formatPercent(set.loss)} of the`} messages ${way}`
   if (set.duplicate !== undefined) return `${formatPercent(set.duplicate)} of the messages ${way} arrive twice`
   return typeof set.latencyMs === 'number'
     ? `Messages ${way} take ${formatMs(set.latencyMs)}`

@@ -32,6 +32,7 @@ const REASONS = {
     'failures/symmetric-partition the-cable-is-repaired n5.heartbeatMs=200': 'n5 never led',
   },
   stopped: {
+    'fallacies/administrator sunday-2-am link(cdn loss=0.2)@8999': '16 requests failed in this way here or elsewhere.',
     'base/tunable-consistency turn-the-numbers cut(alice|n1)@1179.5':
       "n1's answer to Alice was lost at the cut, and Alice did not retry.",
     'cap/consistency a-careful-store crash(n3)@690.5 restart(n3)@1190.5':
@@ -51,11 +52,12 @@ const REASONS = {
     'failures/too-late your-turn server.workers=2': "Before, the server's queue of 8 was full",
   },
   'ran out': {
+    'scaling/sharding your-turn slow(router 1000)@1001 slow(router 0)@1101': 'the exchange with C took 1.01 s',
     'start/one-click lose-the-request bank.processingMs=2000': 'answer came 3.02 s after the first try',
     'fallacies/reliable graceful-degradation crash(bank)@200 restart(bank)@300': "Before, orders' timeout was 200 ms",
     'fallacies/reliable who-should-ask-again without(pause(bank 800)@0)': "Before, orders' timeout was",
     'challenges/releasing-safely blue-green-deployment n1,n2,n3,n4.processingMs=1000':
-      "timeout was 500 ms, and n1's answer took 1.04 s. In all, 88 requests",
+      'timeout was 500 ms, and the exchange with n1 took 1.04 s. In all, 88 requests',
     'onward/transactions both-or-neither slow(agency 2000)@600 slow(agency 0)@800': "The agency's timeout was 500 ms",
     'start/one-click one-payment-one-number pause(bank)@109.5 resume(bank)@2109.5': 'The bank was frozen at the time.',
     'failures/symmetric-partition one-leader pause(n1)@5400 resume(n1)@5900': 'n2 heard nothing from n1 for 300 ms',
@@ -73,6 +75,8 @@ const REASONS = {
     'failures/asymmetric-partition both-together slow(n4 10)@1189.475': 'so it answered without waiting for n4',
   },
   twice: {
+    'challenges/non-determinism two-guards txn(bob [{"f":"add","key":"points","value":1}])@2200':
+      "Bob's extra request counted as a new one",
     'fallacies/reliable the-bank-freezes orders.retries=1': '27 times instead of 18',
     'start/one-click one-payment-one-number add(alice charged 30)@1500': "Alice's repeated request had a new key",
     'start/one-click a-slow-answer shop.timeoutMs=2000': "Before, the shop's timeout was 1 s",
@@ -115,6 +119,15 @@ it.each([
   [
     'challenges/crashed-or-slow the-night-shift pause(f1)@15000 resume(f1)@75000',
     ['Your change "f1 freezes" has no effect, because f1 is down.'],
+  ],
+  [
+    'pacelc/latency-or-consistency one-nil hold(alice>n1#2)@when(sent alice>n1#2)',
+    ["Requests by Bob and Carol are never made, because they wait for Alice's OK."],
+  ],
+  ['pacelc/latency-or-consistency your-turn link(n1|n3 default)@650', []],
+  [
+    'challenges/releasing-safely it-passed-every-test crash(lb)@500',
+    expect.arrayContaining([expect.stringContaining('the users to get an error reply')]),
   ],
   ['cap/cp-or-ap who-gets-the-room alice.retries=0', []],
   ['fallacies/backoff gone-in-a-second alert.count=64', []],

@@ -24,9 +24,30 @@ it.each([
   ],
   ['failures/too-late', 'a-server-that-says-no', 'link(app|trains loss=0.3)@2000', /useful: 86.*wasted: 30/s],
   ['challenges/releasing-safely', 'canary-deployment', 'crash(n1)@500', /Servers on v2: none/],
+  ['failures/crash', 'a-shared-dependency', 'read(bob allergy)@3801', /What if Bob asks again\?/],
+  ['fallacies/administrator', 'four-owners', 'cut(bank)@171.202 heal(bank)@120171.202', /1 s stands for an hour/],
+  ['fallacies/transport-cost', 'or-make-it-smaller', 'hold(api>app#4)@when(sent api>app#4)', /slowest .* timed out/],
+  ['fallacies/transport-cost', 'the-same-profile-again', 'cut(api|p1..p10)@100', /downloads .* 8/],
+  [
+    'challenges/non-determinism',
+    'two-guards',
+    [1200, 2200].map(ms => `txn(bob [{"f":"add","key":"points","value":1}])@${ms}`).join(' '),
+    /card on n1.*104/,
+  ],
+  ['failures/asymmetric-partition', 'your-turn', 'n2.electionTimeoutMs=5000', /ranges from 5 s to/],
+  ['pacelc/latency-or-consistency', 'your-turn', 'link(n1|n3 default)@650', /What if the fault .*\n "Berlin/],
+  ['failures/too-late', 'the-slow-end', 'link(app|crowd,trains loss=0.1)@3999', /the app and several/],
+  ['fallacies/behind-the-firewall', 'your-turn', 'without(clock(login stepMs=3600000)@0)', /You use her token/],
+  ['challenges/physical-clocks', 'the-older-write-wins', 'write(bob tap shut)@1250', /―shut 1.10― +open 1.15/],
   ['challenges/unreliable-network', 'backing-off', '', /Phone ─/],
 ])('%s %s shows all that came of "%s"', (lesson, page, change, expected) => {
   expect(answeredScreen(lesson, page, change)).toMatch(expected)
+})
+
+it("drops a gauge with a fixed part once a machine's number changes", () => {
+  const screen = change => answeredScreen('fallacies/transport-cost', 'a-name-under-each-comment', change)
+  expect(screen('')).toContain('headers: 1 kB')
+  expect(screen('api.headBytes=5000')).not.toContain('headers: 1 kB')
 })
 
 it('bills an answer that the link loses', () => {

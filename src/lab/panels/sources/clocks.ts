@@ -58,7 +58,10 @@ const observe = (before: readonly Write[], event: TraceEvent, run: RunView): rea
         committedUs: undefined,
         isDropped: false,
       }
-      writes = [...writes.slice(-1), write]
+      // The ruler has room for two writes, and the one that still wins keeps its place.
+      const [oldest, ...newer] = [...writes, write]
+      const stillWins = newer.every(({ stampUs }) => stampUs < oldest!.stampUs)
+      writes = [...(stillWins ? writes.slice(0, 1) : writes.slice(-1)), write]
     } else {
       // A call that arrives twice is stamped twice, and the second timestamp may still win.
       const hasLost = ({ op, stampUs }: Write): boolean => {

@@ -75,6 +75,13 @@ const markExcess = (parts: readonly GaugePart[], limit: number): readonly GaugeP
 const hasFixedAmount = ({ amount, parts }: GaugeDefinition): boolean =>
   (parts ?? [{ amount }]).every(part => typeof part.amount === 'number')
 
+/** A single fixed part may stand for an option of a machine, such as the size of its headers. */
+const isOutdated = (definition: GaugeDefinition, { departures }: Lab): boolean => {
+  if (departures === undefined) return false
+  const hasFixedPart = definition.parts?.some(({ amount }) => typeof amount === 'number') ?? false
+  return hasFixedAmount(definition) || (hasFixedPart && departures.figures === 'all' && departures.nodes.length > 0)
+}
+
 const isMeasured = ({ amount, parts }: GaugeDefinition): boolean =>
   (parts ?? [{ amount }])
     .flatMap(part => part.amount ?? [])
@@ -97,7 +104,7 @@ const compileGauge = (
   const limitOf = compileGaugeLimit(definition.limit, context, [...path, 'limit'])
   return (run, pageContext, totals) => {
     const label = labelOf(run, pageContext)
-    if (label === undefined || (run.lab.departures && hasFixedAmount(definition))) return undefined
+    if (label === undefined || isOutdated(definition, run.lab)) return undefined
     const [parts, max, limit] = [partsOf(run, pageContext, totals) ?? [], maxOf(run, totals), limitOf(run, totals)]
     const total = sum(parts.map(({ amount }) => amount))
     const isOver = limit !== null && total > limit

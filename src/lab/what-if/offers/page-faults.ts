@@ -179,7 +179,7 @@ export const pageFaultSubjects = (before: Replay): readonly Subject[] => {
       clause: () => (name === noun ? `${name} never happens` : `you leave out ${name}`),
       change: () => fault.map(step => removed(step.command)),
     }
-    const healed = lengthActions(before, fault, name)
+    const healed = lengthActions(before, fault, name === noun ? name : `the fault ${name}`)
     // A message's fault is bound to that message, which no other moment has.
     const moved = command.verb === 'message' ? [] : movingActions(before, fault, `${name} comes`, momentOfStory(before))
     return {

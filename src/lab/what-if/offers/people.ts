@@ -97,6 +97,11 @@ const amountActions = ({ step, request }: MadeRequest): readonly Action[] => {
   ]
 }
 
+const plainDeedOf = (before: Replay, request: Request): string => {
+  const who = nameOfEnd(before.lab, request.clients)
+  return `${who} ${clientsOf(before, request).length > 1 || takesPlural(before.lab, who) ? 'ask' : 'asks'}`
+}
+
 const deedOf = (before: Replay, { atUs }: DoneStep, request: Request, isAlone: boolean): string => {
   const clients = clientsOf(before, request)
   const lines = storyOf(before).filter(line => line.atUs === atUs && !line.end)
@@ -107,8 +112,7 @@ const deedOf = (before: Replay, { atUs }: DoneStep, request: Request, isAlone: b
   const acted = lines.filter(({ kind }) => kind === 'invocation' || (kind === 'machine' && hasNoRequests(before)))
   const [line, other] = asked.length > 0 || !isAlone ? asked : acted
   if (line && !other && !asClause(line.text).startsWith('"')) return asClause(line.text)
-  const who = nameOfEnd(before.lab, request.clients)
-  return `${who} ${clients.length > 1 || takesPlural(before.lab, who) ? 'ask' : 'asks'}`
+  return plainDeedOf(before, request)
 }
 
 const requestsOfStory = (before: Replay): readonly MadeRequest[] => {
@@ -169,7 +173,11 @@ export const peopleSubjects = (before: Replay): readonly Subject[] => {
       change: () => [removed(step.command)],
     }
     const moved = movingActions(before, [step], deed, momentToAsk(before, step.atUs))
-    const [again, ...repeats] = repeatActions(before, one)
+    // If the story has several wordings for one request, as when it goes to another server, none need fit a repeat.
+    const varies = made.some(
+      other => other.deed !== deed && formatCommand(other.request) === formatCommand(one.request),
+    )
+    const [again, ...repeats] = repeatActions(before, varies ? { ...one, deed: plainDeedOf(before, one.request) } : one)
     return { label: `${names[index]} again`, actions: [again!, ...moved, never, ...repeats, ...amountActions(one)] }
   })
   return [...ofStory, ...before.lab.keys.flatMap(key => subjectOfKey(before, key, made))]

@@ -3,7 +3,7 @@ import { joinWithAnd } from '../../../kernel/join-words.ts'
 import { canonicalJson, type JsonObject } from '../../../kernel/json.ts'
 import type { NodeSpec } from '../../../sim/spec.ts'
 import type { Workload } from '../../definition/lab.ts'
-import { numbersOfNode, numbersOfWorkload, type RunNumber, setsNumber } from '../numbers.ts'
+import { inFormOf, numbersOfNode, numbersOfWorkload, type RunNumber, setsNumber } from '../numbers.ts'
 import { isOverridden } from '../overrides.ts'
 import type { Replay } from '../replay.ts'
 import { namesOf, possessiveOf } from '../tell-command.ts'
@@ -41,13 +41,16 @@ const MAX_NAMED_OWNERS = 3
 /** `target` is as in `NumberEdit`. */
 export const settingAction = (owners: readonly string[], target: string, number: RunNumber): Action => {
   const owner = owners.length > MAX_NAMED_OWNERS ? `${owners[0]} and ${owners.length - 1} others` : joinWithAnd(owners)
+  const setting =
+    owners.length === 1 && !owner.includes(' of ')
+      ? `${possessiveOf(owner)} ${number.label}`
+      : `the ${number.label} of ${owner}`
+  const isRange = (value: number): boolean => new Set([inFormOf(number, value)].flat()).size > 1
   return {
     ...numberAction(target, number),
     label: owner,
-    clause: ([value]) =>
-      owners.length === 1 && !owner.includes(' of ')
-        ? `you set ${possessiveOf(owner)} ${number.label} to ${value}`
-        : `you set the ${number.label} of ${owner} to ${value}`,
+    clause: ([text], [value = 0]) =>
+      isRange(value) ? `${setting} ranges from ${text}` : `you set ${setting} to ${text}`,
   }
 }
 

@@ -117,5 +117,7 @@ export interface Explanation<Of extends Facts = Facts> {
   readonly run: 'now' | 'still' | 'before'
   /** In a crowd, all the requests that failed in this way. The facts are those of one of them. */
   readonly alike?: readonly Operation[]
+  /** Whether some of `alike` failed between other machines than the example did. */
+  readonly isSpread?: boolean
   readonly alikeInOtherRun?: readonly Operation[]
 }

@@ -40,6 +40,9 @@ const wayOf = (failure: Failure, { lab }: Traffic): string => {
   return [failure.kind === 'full' ? failure.need.kind : failure.kind, loss?.reason, ...roles].join()
 }
 
+const placeOf = ({ message: { from, to } }: Failure, { lab }: Traffic): string =>
+  [from, to].map(node => isCrowd(node, lab) || node).join()
+
 /** The key is undefined for those that no rule explains. */
 const failedRequestsByWay = memoizeWeakly((run: Traffic) =>
   groupBy(failedRequestsOf(run), op => {
@@ -69,8 +72,11 @@ const explainFailures = (
       return example && gain > 0 ? { facts: failureOf(example, run), alike, alikeInOtherRun, gain } : []
     })
     .sort((a, b) => b.gain - a.gain)
-  if (first?.facts)
-    return { run: which, facts: first.facts, alike: first.alike, alikeInOtherRun: first.alikeInOtherRun }
+  if (first?.facts) {
+    const { facts, alike, alikeInOtherRun } = first
+    const isSpread = alike.some(op => placeOf(failureOf(op, run)!, run) !== placeOf(facts, run))
+    return { run: which, facts, alike, alikeInOtherRun, isSpread }
+  }
   // A few failures of a new kind can set off many that no rule explains, as when they open a breaker.
   return second?.alikeInOtherRun.length === 0 ? about(which, second.facts) : undefined
 }

@@ -186,12 +186,14 @@ const tellRanOut = (facts: RanOut, lab: Lab): Sentences => {
   const wait = `${waits[limit]} ${formatUs(limitUs)}`
   if (tookUs === undefined)
     return [`${wait}, and no answer came from ${nameOf(to, lab)} by then`, tellHoldup(holdup, lab)]
+  const answer = `${whose(to, lab)} answer`
+  // The time may have been lost on either way or at either end.
   const delay =
     limit === 'tries' || facts.message.loss
-      ? `came ${formatUs(tookUs)} after the first try`
-      : `took ${formatUs(tookUs)}`
-  const took = formatUs(tookUs) === formatUs(limitUs) ? 'came just too late' : delay
-  return [`${wait}, and ${whose(to, lab)} answer ${took}`, tellHoldup(holdup, lab)]
+      ? `${answer} came ${formatUs(tookUs)} after the first try`
+      : `the exchange with ${nameOf(to, lab)} took ${formatUs(tookUs)}`
+  const took = formatUs(tookUs) === formatUs(limitUs) ? `${answer} came just too late` : delay
+  return [`${wait}, and ${took}`, tellHoldup(holdup, lab)]
 }
 
 const tellTooFew = ({ message, needed, had, absences }: TooFew, lab: Lab): Sentences => [
@@ -245,9 +247,11 @@ const tellAbsorbed = (facts: Absorbed, lab: Lab): Sentences => {
 
 const tellTwice = (facts: Twice, lab: Lab): Sentences => {
   if (facts.kind === 'new request') {
-    const request = `${whose(facts.op.client, lab)} repeated request`
+    const [owner, node] = [whose(facts.op.client, lab), nameOf(facts.node, lab)]
     return [
-      `${facts.hasKey ? `${request} had a new key` : `${request} looked like any other`}, so ${nameOf(facts.node, lab)} took it for a new one and carried it out too`,
+      facts.hasKey
+        ? `${owner} repeated request had a new key, so ${node} took it for a new one and carried it out too`
+        : `${owner} extra request counted as a new one, so ${node} carried it out too`,
     ]
   }
   const { message, times, timesInOtherRun, hasKeyExpired, cause } = facts
@@ -278,12 +282,15 @@ const tellFacts = (facts: Facts, lab: Lab): Sentences => {
 
 const OPENINGS = { now: '', still: 'even so, ', before: 'before, ' } as const
 
-export const tellExplanation = ({ facts, run, alike = [], alikeInOtherRun = [] }: Explanation, lab: Lab): string => {
+export const tellExplanation = (
+  { facts, run, alike = [], alikeInOtherRun = [], isSpread }: Explanation,
+  lab: Lab,
+): string => {
   const [first, second] = tellFacts(facts, lab)
   const others = alikeInOtherRun.length
   const contrast =
     run === 'still' || others === 0 ? '' : `, against ${formatWithCommas(others)} ${run === 'now' ? 'before' : 'now'}`
-  const count = `in all, ${formatWithCommas(alike.length)} requests failed in this way${contrast}`
+  const count = `in all, ${formatWithCommas(alike.length)} requests failed in this way${isSpread ? ' here or elsewhere' : ''}${contrast}`
   // What held up one request of a crowd need not have held up the others.
   const example = second && facts.kind !== 'late' ? `${first}; ${second}` : first
   const sentences = alike.length > 1 ? [example, count] : [first, second]
