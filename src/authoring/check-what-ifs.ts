@@ -51,7 +51,7 @@ const resultErrors = (before: Replay): readonly LabError[] => {
     if (gap === 'cut off')
       return error(`is read after the story has ended; lower "atMs" to ${before.baseline.untilUs / 1000}.`)
     const sequel = runToCompletion(sharedSequelOf(before).wait())
-    const { before: old, now, differs } = resultsOf(before, sequel)[index]!
+    const { before: old, now, differs } = resultsOf(before, sequel).find(({ label }) => label === say)!
     return differs && sequel.end === 'settled'
       ? error(
           `goes from "${old}" to "${now}" if the story merely runs past ${nowUs / 1000} ms; read it at a fixed time with "atMs".`,

@@ -83,10 +83,26 @@ export const lineOfEvents = (events: readonly [ToldEvent, ...ToldEvent[]]): Stor
   const times = Math.min(...events.map(event => event.times))
   const values = { ...entry.values, ...(list && { [list]: events.map(({ details }) => details.get(list)!) }) }
   const crowd = entry.crowd && { ...entry.crowd, members: entry.crowd.members.slice(0, times * events.length) }
-  const end = times * events.length > 1 ? line.end : undefined
+  // A line does not record when each of its repeats happened, so even one of them keeps the whole span.
+  const end = entry.times * events.length > 1 ? line.end : undefined
   const part = { ...line, end, text: formatRepeatedSentence(template, values, times, crowd, pluralName) }
   entryByLine.set(part, { ...entry, values, times, crowd })
   return part
+}
+
+/** Both parts keep the span of the line, and the second tells `count` of its repeats. Null if it is indivisible. */
+export const splitRepeats = (line: StoryLine, count: number): readonly [StoryLine, StoryLine] | null => {
+  const entry = entryByLine.get(line)
+  if (entry === undefined || entry.mergedPlaceholder || count >= entry.times) return null
+  // "3 phones give up (10 times)" does not say how often each of them does.
+  if (entry.crowd && entry.crowd.members.length !== entry.times) return null
+  const partOf = (from: number, times: number): StoryLine => {
+    const crowd = entry.crowd && { ...entry.crowd, members: entry.crowd.members.slice(from, from + times) }
+    const part = { ...line, text: formatRepeatedSentence(entry.template, entry.values, times, crowd, entry.pluralName) }
+    entryByLine.set(part, { ...entry, times, crowd })
+    return part
+  }
+  return [partOf(0, entry.times - count), partOf(entry.times - count, count)]
 }
 
 /** Lines with the same key differ only in their time and their count. */

@@ -1,4 +1,6 @@
+import { groupBy } from '../../kernel/group-by.ts'
 import type { NodeId } from '../../kernel/ids.ts'
+import { canonicalJson } from '../../kernel/json.ts'
 import { memoizeWeakly } from '../../kernel/memoize-last.ts'
 import type { RunView } from '../run/run-view.ts'
 import type { ChangedRun } from './apply-change.ts'
@@ -13,6 +15,14 @@ const TIMER_ROUNDS = 4
 export const leadersOf = (view: RunView): readonly NodeId[] =>
   view.servers.filter(node => view.status(node) === 'up' && ['leader', 'primary'].includes(view.view(node).role ?? ''))
 
+/** Whether no two machines hold different values under one key. */
+export const copiesAgree = (view: RunView): boolean => {
+  const copies = view.servers.flatMap(node => Object.entries(view.view(node).values))
+  return [...groupBy(copies, ([key]) => key).values()].every(
+    some => new Set(some.map(([, { value }]) => canonicalJson(value))).size === 1,
+  )
+}
+
 /** For how long a run goes on at least. */
 export interface Patience {
   readonly minEndUs?: number
@@ -22,6 +32,8 @@ export interface Patience {
   readonly workUs?: number
   /** Whether an election gets extra time. */
   readonly awaitsLeader?: boolean
+  /** Whether copies that differ get extra time, as long as there is no fault and messages are on their way. */
+  readonly awaitsAgreement?: boolean
 }
 
 /** The longest time for which a machine has kept quiet about a request before it sent something for it. */
@@ -59,6 +71,7 @@ export const patienceFor = (
   const expiryUs = Math.min(nowUs, 2 * Math.max(0, ...ttlsUs))
   return {
     awaitsLeader: leadersOf(before.view).length > 0,
+    awaitsAgreement: copiesAgree(before.view),
     minEndUs: extraUs && nowUs + Math.min(extraUs, MAX_AFTERMATH * nowUs),
     // A fault or repair that comes later gets as much time to take effect as the story's last one had.
     tailUs: Math.max(expiryUs, nowUs - (trace.findLast(({ cause }) => cause.type === 'act')?.atUs ?? nowUs)),

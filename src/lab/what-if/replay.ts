@@ -23,7 +23,7 @@ import type { StoryLine } from '../story/story.ts'
 import { findRightOptionInSlices, optionHoldsIn } from '../tasks/prediction.ts'
 import { applyChange, type ChangedRun } from './apply-change.ts'
 import type { Baseline } from './baseline.ts'
-import { leadersOf, MAX_AFTERMATH, type Patience, patienceFor } from './patience.ts'
+import { copiesAgree, leadersOf, MAX_AFTERMATH, type Patience, patienceFor } from './patience.ts'
 import { nextEnvelopeOf, recordNeed } from './reasons/needs.ts'
 import { hasNoRequests, isMereOrder, isUntoldOk, requestsAfterSetup } from './requests.ts'
 import { stepsOf } from './steps.ts'
@@ -93,6 +93,9 @@ const isMidRound = ({ constants, world }: RunState): boolean =>
     return status === 'up' && state !== null && protocol.isMidRound?.(state)
   })
 
+const mayYetAgree = (view: RunView): boolean =>
+  !view.faulty && view.messagesInFlight.some(({ arrivesUs }) => arrivesUs !== null) && !copiesAgree(view)
+
 /** The machines' roles and values. */
 export const describeState = (view: RunView): string =>
   canonicalJson(
@@ -114,7 +117,7 @@ const nextLimitOf = (
   { untilUs: storyUs }: Baseline,
   untilUs: number,
   { outsideUs, appliedUs, deliveredUs, faultUs }: Activity,
-  { tailUs = 0, minEndUs = 0, workUs = 0, awaitsLeader = false }: Patience,
+  { tailUs = 0, minEndUs = 0, workUs = 0, awaitsLeader = false, awaitsAgreement = false }: Patience,
 ): number | Replay['end'] => {
   const { lab } = run.constants
   const quietUs = Math.max(lab.settlingUs, 1000)
@@ -131,6 +134,7 @@ const nextLimitOf = (
     if (untilUs < deliveredUs + workUs) return deliveredUs + workUs
     if (awaitsLeader && leadersOf(new RunView(run)).length === 0) return plannedUs + storyUs
     if (isMidRound(run)) return untilUs + Math.ceil(storyUs / 100)
+    if (awaitsAgreement && mayYetAgree(new RunView(run))) return untilUs + Math.max(quietUs, Math.ceil(storyUs / 8))
   }
   if (untilUs >= busyUs) return 'settled'
   return untilUs >= plannedUs + MAX_AFTERMATH * storyUs ? 'endless' : busyUs

@@ -43,12 +43,12 @@ export const formatUnchanged = ({ before, now }: ComparedResult): string =>
 
 type Row = readonly [label: string, before: Reading, now: Reading]
 
+/** A result is left out if the unchanged story ends before its moment, as a learner's own story may. */
 const namedRows = (before: Replay, after: Replay): readonly Row[] =>
-  resultsOnPage(before.baseline.lab, before.baseline.pageIds).map(({ definition }, index) => [
-    definition.say,
-    before.readings[index] ?? CUT_OFF,
-    after.readings[index] ?? CUT_OFF,
-  ])
+  resultsOnPage(before.baseline.lab, before.baseline.pageIds).flatMap(({ definition }, index): readonly Row[] => {
+    const old = before.readings[index] ?? CUT_OFF
+    return old.gap === 'cut off' ? [] : [[definition.say, old, after.readings[index] ?? CUT_OFF]]
+  })
 
 const peopleRows = (before: Replay, after: Replay): readonly Row[] =>
   peopleOutcomes([before, after]).flatMap(({ kind, label, results: [old, now] }): readonly Row[] =>

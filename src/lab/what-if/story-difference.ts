@@ -4,13 +4,22 @@ import { sum } from '../../kernel/sum.ts'
 import { formatCommand } from '../language/command-text.ts'
 import { formatScheduledCommand } from '../language/script-text.ts'
 import { MAX_STORY_ENTRIES, type StoryLine } from '../story/story.ts'
-import { eventsOfLine, lineOfEvents, repeatKeyOf, sumUpRepeats, type ToldEvent } from '../story/story-lines.ts'
+import {
+  eventsOfLine,
+  lineOfEvents,
+  repeatKeyOf,
+  splitRepeats,
+  sumUpRepeats,
+  type ToldEvent,
+} from '../story/story-lines.ts'
 import { linesAfterSetup, type Replay, storyOf } from './replay.ts'
 import { type Step, stepsOf } from './steps.ts'
 
 export interface ComparedLine {
   /** A line that is `gone` comes from the unchanged run, and has its time and its index there. */
   readonly line: StoryLine
+  /** The same as `line`, unless a line has been split because only some of its repeats are new. */
+  readonly whole: StoryLine
   readonly status: 'same' | 'new' | 'gone'
   /** The first consequence of the change, at which the screen points if it has no reason to give. */
   readonly isFirstDifference: boolean
@@ -22,6 +31,12 @@ const overlap = (a: StoryLine, b: StoryLine): boolean => a.atUs <= (b.end ?? b).
 
 const haveSameDetails = (a: ToldEvent, b: ToldEvent): boolean =>
   [...a.details].every(([name, value]) => (b.details.get(name) ?? value) === value)
+
+/** Whether `others` tell all that the line does, at any time and however often. */
+const isToldIn = (line: StoryLine, others: readonly StoryLine[]): boolean =>
+  eventsOfLine(line).every(event =>
+    others.flatMap(eventsOfLine).some(other => other.key === event.key && haveSameDetails(event, other)),
+  )
 
 /** The events of `lines` that `others` lack or have less often, however the two stories have grouped them. */
 const unmatchedEvents = (lines: readonly StoryLine[], others: readonly StoryLine[]): readonly ToldEvent[] => {
@@ -41,6 +56,15 @@ const unmatchedEvents = (lines: readonly StoryLine[], others: readonly StoryLine
       }
   return events.filter(({ times }) => times > 0)
 }
+
+const setupOf = (run: Replay): readonly StoryLine[] => {
+  const shown = new Set(storyOf(run))
+  return run.view.story.filter(line => !shown.has(line) && line.kind !== 'lost')
+}
+
+/** What only the set-up of `run` has. A change can move an event into the set-up or out of it. */
+const extraSetupOf = (run: Replay, other: Replay): readonly StoryLine[] =>
+  unmatchedEvents(setupOf(run), setupOf(other)).map(event => lineOfEvents([event]))
 
 /** The indexes of the events that the change's own commands are. */
 const addedEventsOf = memoizeWeakly(({ change, view: { commandLog } }: Replay): readonly number[] => {
@@ -72,7 +96,8 @@ const sharedStepsOf = memoizeWeakly((run: Replay) =>
   }),
 )
 
-const newLinesOf = (lines: readonly StoryLine[], before: Replay, after: Replay): ReadonlySet<StoryLine> => {
+/** For each line that tells something new, how many of its repeats are new. */
+const newLinesOf = (lines: readonly StoryLine[], before: Replay, after: Replay): ReadonlyMap<StoryLine, number> => {
   const others = lines.filter(line => !isAdded(line, after))
   const oldEvents = groupBy(storyOf(before).flatMap(eventsOfLine), ({ key }) => key)
   // A longer run has more lines for that reason alone.
@@ -85,10 +110,14 @@ const newLinesOf = (lines: readonly StoryLine[], before: Replay, after: Replay):
     sum(oldEvents.get(key)?.map(({ times }) => times) ?? []) > 2
   const isOldStep = ({ kind, atUs, index }: StoryLine): boolean =>
     kind === 'action' && sharedStepsOf(after)(before).some(step => step.atUs === atUs && step.events.includes(index))
-  const events = unmatchedEvents(others, [...storyOf(before), ...dueAnyway]).filter(({ line }) => !isOldStep(line))
-  return new Set([
-    ...lines.filter(line => isAdded(line, after)),
-    ...events.flatMap(event => (covers(before, event.line) && !merelyGoesOn(event) ? event.line : [])),
+  const events = unmatchedEvents(others, [...storyOf(before), ...dueAnyway, ...extraSetupOf(before, after)]).filter(
+    ({ line }) => !isOldStep(line),
+  )
+  return new Map([
+    ...lines.filter(line => isAdded(line, after)).map(line => [line, 1] as const),
+    ...events
+      .filter(event => covers(before, event.line) && !merelyGoesOn(event))
+      .map(({ line, times }) => [line, times] as const),
   ])
 }
 
@@ -107,10 +136,10 @@ const goneLinesOf = memoizeWeakly((before: Replay) =>
             formatCommand(issued.do) === name && issued.when.type === 'at' && issued.when.atUs === line.atUs,
         )) ||
       (after.view.faulty && (line.good || name === 'diverged'))
-    const events = unmatchedEvents(
-      storyOf(before),
-      storyOf(after).filter(line => !isAdded(line, after)),
-    )
+    const events = unmatchedEvents(storyOf(before), [
+      ...storyOf(after).filter(line => !isAdded(line, after)),
+      ...extraSetupOf(after, before),
+    ])
     const gone = events.filter(event => covers(after, event.line) && !mayBeUntold(event))
     const lines = [...groupBy(gone, ({ line }) => line).values()].map(lineOfEvents)
     return [...groupBy(lines, repeatKeyOf).values()]
@@ -128,20 +157,33 @@ export const compareStories = (
   const lines = linesAfterSetup(played.story, after.baseline)
   const fresh = newLinesOf(lines, before, after)
   const isOver = played.nowUs >= (storyOf(after).at(-1)?.atUs ?? 0)
-  const all: Pick<ComparedLine, 'line' | 'status'>[] = lines.map(line => ({
-    line,
-    status: fresh.has(line) ? 'new' : 'same',
-  }))
+  const all = lines.flatMap((whole): Pick<ComparedLine, 'line' | 'whole' | 'status'>[] => {
+    const count = fresh.get(whole)
+    if (count === undefined) return [{ line: whole, whole, status: 'same' }]
+    const parts = splitRepeats(whole, count) ?? [whole]
+    return parts.map(line => ({ line, whole, status: line === parts.at(-1) ? 'new' : 'same' }))
+  })
   for (const line of goneLinesOf(before)(after).filter(({ atUs }) => isOver || atUs <= played.nowUs))
-    all.splice(all.findLastIndex(other => other.line.atUs <= line.atUs) + 1, 0, { line, status: 'gone' })
+    all.splice(all.findLastIndex(other => other.line.atUs <= line.atUs) + 1, 0, { line, whole: line, status: 'gone' })
+  // A request that the change has moved is no consequence of it, at either of its times.
+  const added = lines.filter(line => isAdded(line, after))
   const first = all.find(
-    ({ line, status }) => status !== 'same' && line.kind !== 'action' && !(status === 'new' && isAdded(line, after)),
+    ({ line, status }) =>
+      status !== 'same' && line.kind !== 'action' && !(status === 'new' ? added.includes(line) : isToldIn(line, added)),
   )
   return all.map(one => ({
     ...one,
     isFirstDifference: one === first,
     isEssential: one === first || (one.status === 'new' && one.line.kind === 'finding'),
   }))
+}
+
+/** The sentence of an event that both runs have, but not equally often. Null for any other line that differs. */
+export const recurringSentenceOf = ({ line, status }: ComparedLine, before: Replay, after: Replay): string | null => {
+  const [event, other] = eventsOfLine(line)
+  if (event === undefined || other) return null
+  const single = lineOfEvents([{ ...event, times: 1 }])
+  return isToldIn(single, storyOf(status === 'new' ? before : after)) ? single.text : null
 }
 
 /** A time is null in the run that lacks the event. */

@@ -1,6 +1,7 @@
 import { capitalise } from '../../lab/story/sentence.ts'
 import type { Row } from '../../lab/what-if/draft.ts'
 import type { ComparedResult } from '../../lab/what-if/results.ts'
+import { recurringSentenceOf } from '../../lab/what-if/story-difference.ts'
 import { asClause } from '../../lab/what-if/tell-command.ts'
 import { joinColumns, type Line, line, lineWidth } from '../line.ts'
 import type { LineBlock } from '../prose/line-blocks.ts'
@@ -43,7 +44,7 @@ export const resultLines = (results: readonly ComparedResult[], columns: number,
 
 /** Without a reason, it points at the first line of the story that differs. */
 export const reasonLines = ({ answer }: OpenWhatIf, columns: number): LineBlock => {
-  const { refusal, why, story, after } = answer
+  const { refusal, why, story, before, after } = answer
   if (refusal !== null) return wrapToWidth(words(`${capitalise(refusal)}.`, 'bad'), columns)
   if (after.change.length === 0) return wrapToWidth(line('That is how the story already goes.', 'dim'), columns)
   if (why !== null) return wrapToWidth(words(why), columns)
@@ -52,8 +53,14 @@ export const reasonLines = ({ answer }: OpenWhatIf, columns: number): LineBlock 
     return answer.results.some(({ differs }) => differs) || after.end === 'huge'
       ? []
       : wrapToWidth(line('The rest of the story has the same events as before.', 'dim'), columns)
-  const lead = first.status === 'gone' ? 'What no longer happens: ' : 'The first difference: '
-  return wrapToWidth([...line(lead, 'dim'), ...words(`${asClause(first.line.text)}.`)], columns)
+  const recurring = recurringSentenceOf(first, before, after)
+  const [ifGone, ifNew] = recurring
+    ? ['What happens less often: ', 'What happens more often: ']
+    : ['What no longer happens: ', 'The first difference: ']
+  const text = recurring ?? first.line.text
+  // The difference may lie in a line's second sentence, which a clause leaves out.
+  const told = text.includes('. ') ? `"${text}"` : `${asClause(text)}.`
+  return wrapToWidth([...line(first.status === 'gone' ? ifGone : ifNew, 'dim'), ...words(told)], columns)
 }
 
 const MAX_ALIGNED_NAME = 8

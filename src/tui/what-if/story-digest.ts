@@ -71,13 +71,14 @@ const withRepeatsSummedUp = (story: StoryView): StoryView => {
   )
   const [newLines, goneLines] = [new Set(story.newLines), new Set(story.goneLines)]
   const lines = story.lines.flatMap(one => {
-    const repeats = groups.get(keyOf(one))!
-    if (repeats.length < minRepeatsOf(one) || one.kind === 'action' || one.kind === 'aside') return one
+    const alike = groups.get(keyOf(one))!
+    if (alike.length < minRepeatsOf(one) || one.kind === 'action' || one.kind === 'aside') return one
     if (eventsOfLine(one).some(({ key }) => joined.has(key))) return one
-    if (one !== repeats[0]) return []
+    const [first, ...later] = alike.filter(other => newLines.has(other) === newLines.has(one))
+    if (one !== first) return []
     // The story tells a loss only now and then, so its lines cannot be counted.
-    const sum = one.kind === 'lost' ? one : sumUpRepeats(repeats)
-    if (repeats.some(repeat => newLines.has(repeat))) newLines.add(sum)
+    const sum = one.kind === 'lost' || later.length === 0 ? one : sumUpRepeats([one, ...later])
+    if (newLines.has(one)) newLines.add(sum)
     if (goneLines.has(one)) goneLines.add(sum)
     return sum
   })

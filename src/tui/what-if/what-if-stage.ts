@@ -41,11 +41,8 @@ const storyOf = memoizeLast((answer: StagedAnswer, run: StageRun): StoryView => 
   if (run === answer.run) return { ...viewOf(answer.story, answer), isAtRest: true }
   const { lines, current } = shownStoryOf(run)
   const compared = compareStories(answer.before, answer.after, { story: lines, nowUs: run.session.nowUs })
-  const view = viewOf(
-    compared.filter(({ status }) => status !== 'gone'),
-    answer,
-  )
-  return { ...view, current: current - (lines.length - view.lines.length) }
+  const shown = compared.filter(({ status }) => status !== 'gone')
+  return { ...viewOf(shown, answer), current: shown.findLastIndex(({ whole }) => whole === lines[current]) }
 })
 
 const drawStory = memoizeLast(

@@ -14,6 +14,7 @@ const SHOP = 'start/one-click alice-pays'
 const HOTEL = 'cap/cp-or-ap who-gets-the-room'
 const AP_HOTEL = 'cap/cp-or-ap the-other-way'
 const BOOKS = 'challenges/containing-failure it-is-only-the-reviews'
+const CABLE = 'pacelc/four-quadrants and-when-the-cable-is-cut'
 const TAXIS = 'base/soft-state a-list-of-free-taxis'
 
 /** A bundled lesson whose results and questions are those of `yaml`. */
@@ -82,6 +83,14 @@ describe('a named result', () => {
     ])
   })
 
+  it('is left out if the story ends before its moment', () => {
+    expect(ask(HOTEL, 'crash(n2)@900', 'served: bob, atMs: 99000').results).toEqual(ask(HOTEL, 'crash(n2)@900').results)
+  })
+
+  it('waits for replicas that are still comparing their values', () => {
+    expect(ask(CABLE, 'n1|n2,n3.latencyMs=1000', 'stored: price, of: servers').listed()).toMatchObject({ now: '$300' })
+  })
+
   it('times the wait for a refusal', () => {
     expect(
       ask('onward/transactions one-step-at-a-time', 'hotel.processingMs=100', 'wait: alice').results,
@@ -133,6 +142,12 @@ describe('the story', () => {
     ])
   })
 
+  it('does not date one missing repeat to the first of them', () => {
+    const { story } = ask('scaling/sharding three-servers', 'drop(router>A#5)@when(sent router>A#5)')
+    const [gone, loss] = ['gone', 'new'].map(wanted => story.find(({ status }) => status === wanted).line)
+    expect(gone.end.atUs).toBeGreaterThan(loss.atUs)
+  })
+
   it("sums up a crowd's vanished failures", () => {
     expect(differences(BOOKS, 'shop.workers=16')).toEqual(['gone: 56 readers give up', 'gone: 17 buyers give up'])
   })
@@ -150,6 +165,8 @@ describe('the story', () => {
   })
 
   it.each([
+    ['an event that moves into the set-up', CABLE, 'n1|n2,n3.latencyMs=1000', /takes over/],
+    ['an event that moves out of the set-up', 'cap/the-ca-myth rig-the-demo', 'n1.electionTimeoutMs=500', /has an OK/],
     [
       'a replaced value of the set-up',
       'base/tunable-consistency others-may-count',

@@ -7,7 +7,7 @@ import { type Answer, answerOf } from '../../../lab/what-if/answer.ts'
 import { compareReplays } from '../../../lab/what-if/released-comparison/comparison.ts'
 import type { Replay } from '../../../lab/what-if/replay.ts'
 import { formatUnchanged } from '../../../lab/what-if/results.ts'
-import { compareStories } from '../../../lab/what-if/story-difference.ts'
+import { type ComparedLine, compareStories, recurringSentenceOf } from '../../../lab/what-if/story-difference.ts'
 import { ASCII_GLYPHS, UNICODE_GLYPHS } from '../../../tui/glyphs.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
 import { formatTable } from '../../format-table.ts'
@@ -47,16 +47,22 @@ const formatRows = (rows: readonly (readonly string[])[]): readonly string[] =>
     '',
   )
 
+const formatFirstDifference = (first: ComparedLine, { before, after }: WhatIfReport): string => {
+  const { line, status } = first
+  const recurring = recurringSentenceOf(first, before, after)
+  return recurring
+    ? `"${recurring}" happens ${status === 'new' ? 'more' : 'less'} often.`
+    : `The first difference is at ${formatUsSpan(line.atUs, undefined, 3)} s: "${line.text}" ${status === 'new' ? 'is new' : 'no longer happens'}.`
+}
+
 const formatWhatIf = (report: WhatIfReport, unicode: boolean): string => {
   const { code, changes, before, after } = report
   const { day } = before.baseline
   const question = questionOf(report)
   const { results, why, remarks, story } = answerOf(before, after, question)
   const rows = results.map(row => [row.label, row.before, row.differs ? row.now : formatUnchanged(row)])
-  const { line, status } = story.find(({ isFirstDifference }) => isFirstDifference) ?? {}
-  const pointer =
-    line &&
-    `The first difference is at ${formatUsSpan(line.atUs, undefined, 3)} s: "${line.text}" ${status === 'new' ? 'is new' : 'no longer happens'}.`
+  const first = story.find(({ isFirstDifference }) => isFirstDifference)
+  const pointer = first && formatFirstDifference(first, report)
   return [
     formatRows([
       ...changes.map(change => ['what if', formatChange(change)]),
@@ -72,8 +78,11 @@ const formatWhatIf = (report: WhatIfReport, unicode: boolean): string => {
     .join('\n\n')
 }
 
-/** Scripts take each line of `--format story` and of the JSON's story for something that happened. */
-const withoutGoneLines = (story: Answer['story']): Answer['story'] => story.filter(({ status }) => status !== 'gone')
+/** Scripts take each line of `--format story` and of the JSON's story for something that happened, and get it whole. */
+const withoutGoneLines = (story: Answer['story']): Answer['story'] =>
+  story
+    .filter(({ status, whole }, index) => status !== 'gone' && whole !== story[index + 1]?.whole)
+    .map(one => ({ ...one, line: one.whole }))
 
 /** Unlike the comparison, this counts the set-up too. */
 const countsOf = ({ view }: Replay) =>
