@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { answeredScreen } from './stories.ts'
+import { whatIfScreen } from './stories.ts'
 
 const atSending = (verb, message) => `${verb}(${message})@when(sent ${message})`
 
 const shows = (what, place, change, ...patterns) =>
   it(what, () => {
-    const screen = answeredScreen(...place.split(' '), change)
+    const screen = whatIfScreen(...place.split(' '), change)
     for (const pattern of patterns) expect(screen).toMatch(pattern)
   })
 

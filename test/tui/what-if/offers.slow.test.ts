@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { formatChange } from '../../../src/lab/language/change.ts'
 import { chosenRowOf } from '../../../src/tui/what-if/place.ts'
-import { answeredScreen, answeredTrial } from './stories.ts'
+import { answeredTrial, whatIfScreen } from './stories.ts'
 
 const open = (page, change = '') => answeredTrial(...page.split(' '), change)
 const labelsIn = trial => trial.screen.state.place.choices.map(({ label }) => label)
@@ -95,7 +95,7 @@ it('names only the machines of the page in its faults', () => {
 })
 
 it('gives the unused rows of a tall path to the story', () => {
-  const screen = answeredScreen('scaling/caching', 'delete-the-entry', 'drop(bob>cache#2)@when(sent bob>cache#2)')
+  const screen = whatIfScreen('scaling/caching', 'delete-the-entry', 'drop(bob>cache#2)@when(sent bob>cache#2)')
   expect(screen).toContain('+ new')
 })
 

@@ -1,49 +1,47 @@
 import { describe, expect, it } from 'vitest'
-import { answeredScreen } from './stories.ts'
+import { whatIfScreen } from './stories.ts'
 
 describe('replicas', () => {
   it('says that its times are round trips beside a one-way delay', () => {
-    const screen = change => answeredScreen('cap/misconceptions', 'without-a-cut-it-is-free', change)
+    const screen = change => whatIfScreen('cap/misconceptions', 'without-a-cut-it-is-free', change)
     expect(screen('n1|n2.latencyMs=500')).toMatch(/─ 1 s ─.*are round trips/s)
     expect(screen('n3.heartbeatMs=20')).not.toContain('are round trips')
   })
 
   it('marks the replica that did answer, although another is nearer', () => {
-    expect(answeredScreen('pacelc/latency-or-consistency', 'something-in-between', 'slow(n2 1000)@499')).toMatch(
+    expect(whatIfScreen('pacelc/latency-or-consistency', 'something-in-between', 'slow(n2 1000)@499')).toMatch(
       /Alice ━{15,}● .*OK/,
     )
   })
 
   it('does not cross out a request that was served before the cut', () => {
-    expect(answeredScreen('pacelc/latency-or-consistency', 'all-three-first', 'cut(n3)@700')).toMatch(
-      /Alice ━+●━+● .*OK/,
-    )
+    expect(whatIfScreen('pacelc/latency-or-consistency', 'all-three-first', 'cut(n3)@700')).toMatch(/Alice ━+●━+● .*OK/)
   })
 
   it('calls an old value wrong only if it is stale', () => {
     expect(
-      answeredScreen('pacelc/latency-or-consistency', 'all-three-first', 'read(carol odds)@501 crash(n1)@502'),
+      whatIfScreen('pacelc/latency-or-consistency', 'all-three-first', 'read(carol odds)@501 crash(n1)@502'),
     ).toMatch(/Carol +1 ms +\$5 *\n/)
   })
 
   it('counts the failures of a workload', () => {
-    expect(answeredScreen('pacelc/why-it-matters', 'to-be-safe', 'n2.antiEntropyMs=2000')).toMatch(
+    expect(whatIfScreen('pacelc/why-it-matters', 'to-be-safe', 'n2.antiEntropyMs=2000')).toMatch(
       /●━+ see likes +11 failed/,
     )
   })
 
   it('stops a message at the cut', () => {
-    expect(answeredScreen('cap/misconceptions', 'causal-but-stale', 'alice.timeoutMs=10000')).toContain('new job! ✗╳')
+    expect(whatIfScreen('cap/misconceptions', 'causal-but-stale', 'alice.timeoutMs=10000')).toContain('new job! ✗╳')
   })
 
   it('does not take a read repair for a write of nothing', () => {
     expect(
-      answeredScreen('cap/partition-tolerance', 'it-refused-and-kept-its-promise', 'without(cut(n1)@200) cut(n3)@200'),
+      whatIfScreen('cap/partition-tolerance', 'it-refused-and-kept-its-promise', 'without(cut(n1)@200) cut(n3)@200'),
     ).toContain('repair ✗')
   })
 
   it('leaves no idle sync on the wire', () => {
-    expect(answeredScreen('cap/partition-tolerance', 'which-price-survives', 'n1.requestTimeoutMs=2000')).not.toMatch(
+    expect(whatIfScreen('cap/partition-tolerance', 'which-price-survives', 'n1.requestTimeoutMs=2000')).not.toMatch(
       /◀ compare|compare ▶/,
     )
   })
@@ -51,74 +49,74 @@ describe('replicas', () => {
 
 describe('cluster', () => {
   it('explains its count and its question marks', () => {
-    expect(answeredScreen('cap/cp-or-ap', 'who-gets-the-room', 'n3.heartbeatMs=20')).toContain('"Alice?": stored')
-    expect(answeredScreen('failures/symmetric-partition', 'one-leader', 'pause(n2)@2100')).toContain('4 of 5 running')
+    expect(whatIfScreen('cap/cp-or-ap', 'who-gets-the-room', 'n3.heartbeatMs=20')).toContain('"Alice?": stored')
+    expect(whatIfScreen('failures/symmetric-partition', 'one-leader', 'pause(n2)@2100')).toContain('4 of 5 running')
   })
 
   it('gives a lost booking no tick', () => {
-    expect(answeredScreen('cap/cp-or-ap', 'the-other-way', 'n2.requestTimeoutMs=1000')).toMatch(/OK, lost +✓ booked/)
-    expect(answeredScreen('cap/cp-or-ap', 'move-the-partition', 'heal@10500')).toMatch(/replaced +gave up/)
-    expect(answeredScreen('cap/cp-or-ap', 'lose-nothing', 'n4.requestTimeoutMs=5000')).toMatch(/✓ booked +✓ booked/)
+    expect(whatIfScreen('cap/cp-or-ap', 'the-other-way', 'n2.requestTimeoutMs=1000')).toMatch(/OK, lost +✓ booked/)
+    expect(whatIfScreen('cap/cp-or-ap', 'move-the-partition', 'heal@10500')).toMatch(/replaced +gave up/)
+    expect(whatIfScreen('cap/cp-or-ap', 'lose-nothing', 'n4.requestTimeoutMs=5000')).toMatch(/✓ booked +✓ booked/)
   })
 
   it('keeps the box of a machine that is cut off whole', () => {
-    expect(answeredScreen('cap/cp-or-ap', 'one-room-left', 'cut(n3)@401')).toMatch(/╰───✗──╯.*\n.*\n.* cut off/)
+    expect(whatIfScreen('cap/cp-or-ap', 'one-room-left', 'cut(n3)@401')).toMatch(/╰───✗──╯.*\n.*\n.* cut off/)
   })
 })
 
 describe('quorums', () => {
   it('shows no value for a reader who gave up', () => {
-    expect(answeredScreen('failures/crash', 'two-machines', 'n1.suspectMs=50')).toMatch(/Bob +gave up/)
+    expect(whatIfScreen('failures/crash', 'two-machines', 'n1.suspectMs=50')).toMatch(/Bob +gave up/)
   })
 
   it('has room for a long silence, and gives a dead listener no opinion', () => {
-    expect(answeredScreen('failures/crash', 'who-is-dead', 'without(crash(n1)@500) crash(n1)@20500')).toMatch(
+    expect(whatIfScreen('failures/crash', 'who-is-dead', 'without(crash(n1)@500) crash(n1)@20500')).toMatch(
       / 2\d s ago/,
     )
-    expect(answeredScreen('failures/crash', 'who-is-dead', 'crash(n2)@900')).toMatch(/n2 thinks *\n/)
+    expect(whatIfScreen('failures/crash', 'who-is-dead', 'crash(n2)@900')).toMatch(/n2 thinks *\n/)
   })
 
   it('tells of a request that reached no replica', () => {
-    expect(answeredScreen('base/tunable-consistency', 'on-its-way', 'drop(bob>n5#2)@when(sent bob>n5#2)')).toContain(
+    expect(whatIfScreen('base/tunable-consistency', 'on-its-way', 'drop(bob>n5#2)@when(sent bob>n5#2)')).toContain(
       "Bob's last read gets no answer",
     )
   })
 
   it('does not call a lost reply late', () => {
-    expect(
-      answeredScreen('base/tunable-consistency', 'an-ok-from-one-copy', 'cut(n1|n5)@1026 heal(n1|n5)@3026'),
-    ).toMatch(/n5 +no reply/)
+    expect(whatIfScreen('base/tunable-consistency', 'an-ok-from-one-copy', 'cut(n1|n5)@1026 heal(n1|n5)@3026')).toMatch(
+      /n5 +no reply/,
+    )
   })
 })
 
 describe('the map', () => {
   it("uses the story's names, and no more rows than its cards need", () => {
-    expect(answeredScreen('base/conflict-resolution', 'what-a-crdt-stores', 'alice.timeoutMs=500')).toMatch(
+    expect(whatIfScreen('base/conflict-resolution', 'what-a-crdt-stores', 'alice.timeoutMs=500')).toMatch(
       /╭ Oslo (.*\n){4}.*╰─+╯/,
     )
   })
 
   it('counts the failures that the comparison counts', () => {
-    const screen = answeredScreen('challenges/releasing-safely', 'two-versions-at-once', 'pause(n3)@0 resume(n3)@1000')
+    const screen = whatIfScreen('challenges/releasing-safely', 'two-versions-at-once', 'pause(n3)@0 resume(n3)@1000')
     expect(screen).toContain('81 of 88')
     expect(screen).toContain('7 failed')
   })
 
   it('fits in a value and a status that are too wide', () => {
-    expect(answeredScreen('base/basically-available', 'n2-comes-back', 'crash(n1)@1199')).toMatch(
+    expect(whatIfScreen('base/basically-available', 'n2-comes-back', 'crash(n1)@1199')).toMatch(
       /Jo ┴.*\n.*pen, ink.*(\n.*)+Jo: pen, │\n.*│ ink/,
     )
   })
 
   it('keeps a status below its name, and the link of a client whose home is absent', () => {
     expect(
-      answeredScreen('base/acid-or-base', 'what-acid-promises', 'drop(city>alice#2)@when(sent city>alice#2)'),
+      whatIfScreen('base/acid-or-base', 'what-acid-promises', 'drop(city>alice#2)@when(sent city>alice#2)'),
     ).toMatch(/─ Bob.*\n.*gave up/)
   })
 
   it('draws no segments without their cut', () => {
     expect(
-      answeredScreen(
+      whatIfScreen(
         'fallacies/behind-the-firewall',
         'network-segmentation',
         'without(cut(web|payroll,refunds)@when(calm))',

@@ -52,6 +52,4 @@ export const answeredTrial = (id, pageId, change, size = undefined) => {
   return trial
 }
 
-export const answeredScreen = (...options) => answeredTrial(...options).rows.join('\n')
-
-export const whatIfScreen = answeredScreen
+export const whatIfScreen = (...options) => answeredTrial(...options).rows.join('\n')

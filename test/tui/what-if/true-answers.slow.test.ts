@@ -4,7 +4,7 @@ import { parseChange } from '../../../src/lab/language/change.ts'
 import { answerOf } from '../../../src/lab/what-if/answer.ts'
 import { machineSubjects } from '../../../src/lab/what-if/offers/machines.ts'
 import { replayWithChange } from '../../../src/lab/what-if/replay.ts'
-import { answeredScreen, storiesOf } from './stories.ts'
+import { storiesOf, whatIfScreen } from './stories.ts'
 
 it.each([
   [
@@ -21,7 +21,7 @@ it.each([
   ['pacelc/why-it-matters', 'to-be-safe', 'us1.r=1', "the store's", /was 0/],
   ['pacelc/why-it-matters', 'to-be-safe', 'cut(us1|servers)@0', "client's request", /likes' request/],
 ])('%s, %s, after %s, says "%s"', (id, page, change, right, wrong) => {
-  const screen = answeredScreen(id, page, change)
+  const screen = whatIfScreen(id, page, change)
   expect(screen).toContain(right)
   expect(screen).not.toMatch(wrong)
 })

@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest'
 import { compared } from '../../cli/compared.ts'
-import { answeredScreen, answeredTrial } from './stories.ts'
+import { answeredTrial, whatIfScreen } from './stories.ts'
 
 it("a run does not grow with a monitor's probes", () => {
-  const screen = answeredScreen('fallacies/administrator', 'twelve-hours', 'slow(cdn 10)@0')
+  const screen = whatIfScreen('fallacies/administrator', 'twelve-hours', 'slow(cdn 10)@0')
   expect(screen).toContain(' green ')
   expect(screen).not.toContain('alarm')
 })
 
 it("a shortened story sums up all of a crowd's failures", () => {
-  expect(answeredScreen('fallacies/backoff', 'the-api-stays-down', 'alert.count=8')).toContain('8 phones give up')
+  expect(whatIfScreen('fallacies/backoff', 'the-api-stays-down', 'alert.count=8')).toContain('8 phones give up')
 })
 
 it.each([
@@ -41,34 +41,34 @@ it.each([
   ['challenges/physical-clocks', 'the-older-write-wins', 'write(bob tap shut)@1250', /―shut 1.10― +open 1.15/],
   ['challenges/unreliable-network', 'backing-off', '', /Phone ─/],
 ])('%s %s shows all that came of "%s"', (lesson, page, change, expected) => {
-  expect(answeredScreen(lesson, page, change)).toMatch(expected)
+  expect(whatIfScreen(lesson, page, change)).toMatch(expected)
 })
 
 it("drops a gauge with a fixed part once a machine's number changes", () => {
-  const screen = change => answeredScreen('fallacies/transport-cost', 'a-name-under-each-comment', change)
+  const screen = change => whatIfScreen('fallacies/transport-cost', 'a-name-under-each-comment', change)
   expect(screen('')).toContain('headers: 1 kB')
   expect(screen('api.headBytes=5000')).not.toContain('headers: 1 kB')
 })
 
 it('bills an answer that the link loses', () => {
-  const screen = change => answeredScreen('fallacies/transport-cost', 'send-less', change)
+  const screen = change => whatIfScreen('fallacies/transport-cost', 'send-less', change)
   const billAfter = change => /the bill.*(\$[\d.]+)/.exec(screen(change))[1]
   expect(billAfter('link(api>p1..p10 loss=0.3)@0')).toBe(billAfter(''))
 })
 
 it('does not count a dead office among those that know', () => {
-  const screen = answeredScreen('base/soft-state', 'five-offices', 'crash(office)@23500')
+  const screen = whatIfScreen('base/soft-state', 'five-offices', 'crash(office)@23500')
   expect(screen.match(/\d(?= know)/g)).toEqual(['1', '2', '2', '3', '4'])
 })
 
 it('adds up the cost of more views than the page has', () => {
-  expect(answeredScreen('fallacies/transport-cost', 'do-not-send-it-twice', 'read(alice u1)@500')).toMatch(
+  expect(whatIfScreen('fallacies/transport-cost', 'do-not-send-it-twice', 'read(alice u1)@500')).toMatch(
     /all views.*355 kB/,
   )
 })
 
 it('does not count the answers to probes among those to purchases', () => {
-  const screen = answeredScreen('fallacies/administrator', 'twelve-hours', 'crash(team)@20000')
+  const screen = whatIfScreen('fallacies/administrator', 'twelve-hours', 'crash(team)@20000')
   expect(screen.match(/(buy|OK) ×\d+/g)).toEqual([...Array(3).fill('buy ×12'), ...Array(3).fill('OK ×12')])
 })
 
@@ -129,12 +129,12 @@ it.each([
 })
 
 it('keeps a price in the title, and shows a changed timeout whole', () => {
-  const screen = answeredScreen('start/one-click', 'alice-pays', 'shop.retries=0 shop.timeoutMs=250')
+  const screen = whatIfScreen('start/one-click', 'alice-pays', 'shop.retries=0 shop.timeoutMs=250')
   expect(screen).toMatch(/a ticket for \$30.*╰ ?waits 250 ms/s)
 })
 
 it('does not report a machine that the hidden set-up has removed', () => {
-  const screen = answeredScreen('base/soft-state', 'a-new-computer', 'crash(t2)@24000')
+  const screen = whatIfScreen('base/soft-state', 'a-new-computer', 'crash(t2)@24000')
   expect(screen).toContain('t2 is dead.')
   expect(screen).not.toContain('t3')
 })
