@@ -70,7 +70,10 @@ panels:
         when: knob numbers=on and measure operations of alice = 1 and alice unknown
         tint: bad
       - { text: Alice's browser gave up, latest: alice unknown and not alice open, tint: bad }
-      - { text: "Alice clicks Pay (key #{operations of alice})", when: knob numbers=on and measure operations of alice = 1 }
+      - {
+          text: "Alice clicks Pay (key #{operations of alice})",
+          when: knob numbers=on and measure operations of alice = 1,
+        }
       - { text: Alice clicks Pay, when: alice invoked }
       - Alice has not clicked yet
     caption:

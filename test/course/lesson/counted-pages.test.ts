@@ -75,7 +75,7 @@ it('@ refuses a number that no page ever had, and offers no optional page that a
 })
 
 it('the plan, the notes and the handout print the numbers that @ takes', async () => {
-  const materials = (await printed('teach', ID)).replace(/\s+/g, ' ')
+  const materials = (await printed('teach', ID, '--full')).replace(/\s+/g, ' ')
   for (const place of [
     'optional pages begin at 1.4',
     'Page 1.2: What will she hear?',
