@@ -14,6 +14,7 @@ import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
 import type { DescribedMenuEntries } from '../screen/menu.tsx'
 import { menuValueOf } from '../screen/menu-value.ts'
+import { stringWidth } from '../width.ts'
 import { entriesOfScreens } from './home-entries.ts'
 
 const MAX_HITS = 40
@@ -77,8 +78,10 @@ const menuEntryOf = (
   const { kind, id, title, page } = hit.entry
   const suffix = KIND_LABELS[kind]
   const columns = layoutOf(context.size).proseColumns - 2 - suffix.length
-  // The lesson comes first, because the end of a row may be cut off. A screen reader has room for both.
-  const name = kind === 'page' && sharesTitle(hit, hits) ? `${page?.lessonTitle}: ${title}` : title
+  const both = `${page?.lessonTitle}: ${title}`
+  // The details show the page's title, so a narrow row keeps the lesson. A screen reader has room for both.
+  const distinct = stringWidth(both) <= columns ? both : `in ${page?.lessonTitle}`
+  const name = kind === 'page' && sharesTitle(hit, hits) ? distinct : title
   const label =
     context.theme.screenReader && kind === 'page'
       ? sanitizeLine(`${title} (${page?.lessonTitle})`)
