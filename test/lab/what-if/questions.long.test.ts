@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest'
-import { whatIfErrors } from '../../../src/authoring/check-what-ifs.ts'
 import { allLessons } from '../../../src/course/catalogue/course.ts'
 import { expectedBaselineOf, pagesWithStory, whatIfsOfPage } from '../../../src/course/play/page-baseline.ts'
 import { runToCompletion } from '../../../src/kernel/sliced.ts'
@@ -12,11 +11,10 @@ import { problemsOnOtherSeeds } from './other-seeds.ts'
 const ids = allLessons(bundledCourse.index).map(({ id }) => id)
 const idsForOtherSeeds = sample(ids, 4)
 
-it.each(ids)('the reasons of %s hold', id => {
+// `lessons.long` plays every question on its own seed, as a part of `lesson check`.
+it.each(ids)('the questions of %s are short, have results and need no luck', id => {
   const lesson = bundledCourse.lesson(id)
-  const labs = [lesson.lab, lesson.puzzle ?? []].flat().map(lab => resolveLabWithBuiltIns(lab))
-  expect(labs.flatMap(lab => whatIfErrors(lesson, lab))).toEqual([])
-  const pages = pagesWithStory(lesson, labs[0])
+  const pages = pagesWithStory(lesson, resolveLabWithBuiltIns(lesson.lab))
   expect([3, 4, 5, 6]).toContain(pages.flatMap(page => whatIfsOfPage(page)).length)
   for (const page of pages.filter(one => whatIfsOfPage(one).some(({ truth }) => truth))) {
     const before = runToCompletion(replayBaseline(expectedBaselineOf(page)))
