@@ -544,7 +544,7 @@ whatIf:
       why: The test passes, because UTF-8 and Latin-1 use the same bytes for the letters A to Z. The mismatch stays hidden until somebody's name has another letter.
       truth: s1 has name="Miller" and bob.get ok ="Miller"
   a-name-for-bob:
-    - ask: What if the name is Dvořák?
+    - ask: What if the name is Czech?
       change: without(put(alice name "Müller")@0) put(alice name "Dvořák")@0
       why: The server accepts only Latin-1, which has no ř, so the app cannot resend the name. Negotiation finds an encoding that both ends know, but that may not be able to hold the text.
       truth: alice.put fail and measure fact refused of s1 = 1 and measure applied = 0
