@@ -108,7 +108,9 @@ export const splitRepeats = (line: StoryLine, count: number): readonly [StoryLin
 /** Lines with the same key differ only in their time and their count. */
 export const repeatKeyOf = (line: StoryLine): string => {
   const entry = entryByLine.get(line)
-  return JSON.stringify([line.kind, entry?.name, ...eventsOfLine(line).map(({ details }) => [...details])])
+  // A line that `sumUpRepeats` made has no entry, and cannot be summed up again.
+  if (entry === undefined) return JSON.stringify([line.kind, line.index, line.text])
+  return JSON.stringify([line.kind, entry.name, ...eventsOfLine(line).map(({ details }) => [...details])])
 }
 
 /** `lines` come from one story, and have the same `repeatKeyOf`. */
