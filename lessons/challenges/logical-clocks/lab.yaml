@@ -252,6 +252,7 @@ results:
       - count-instead
       - alice-cannot-decide
       - one-counter-each
+      - compare-the-counts
       - time-and-a-counter
       - which-clock
       - start-an-argument

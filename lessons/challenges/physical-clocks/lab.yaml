@@ -310,7 +310,22 @@ goals:
         because: The last sync was 14 s ago, so n1 had to allow for 140 ms of drift.
 
 results:
-  - { say: Replicas keep, stored: tap, of: "n1,n2" }
+  - say: n1 moves its clock
+    is: [{ text: "by {n1.correction} ms", when: measure fact trip of n1 >= 0 }, not at all]
+    on: [slow-there-quick-back]
+  - say: Round trip
+    is: ["{fact trip of n1} ms", no response]
+    on: [slow-there-quick-back]
+  - say: Replicas keep
+    stored: tap
+    of: n1,n2
+    on:
+      - open-then-shut
+      - the-older-write-wins
+      - one-clock-two-stamps
+      - wait-until-it-is-past
+      - a-clock-that-runs-fast
+      - the-price-of-doubt
   - { say: Writes confirmed, served: "alice,bob", on: [open-then-shut, the-older-write-wins, one-clock-two-stamps] }
   - { say: Alice waits, wait: alice, on: [wait-until-it-is-past, a-clock-that-runs-fast, the-price-of-doubt] }
 

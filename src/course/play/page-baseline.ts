@@ -96,19 +96,22 @@ const baselineOfDeclaredRun = (
     switches: page.controls.switches,
   })
 
-/** `run` is the one on the screen. */
-export const baselineOfPage = (page: OpenedPage, run: StageRun): Baseline => {
-  const { task, lab, controls } = page
-  return task.kind === 'predict' || task.kind === 'answer'
-    ? baselineOfDeclaredRun(lab, task.prediction.run, { kind: 'prediction', prediction: task.prediction }, page)
-    : onPage(page, baselineOfRun(run, controls.switches))
-}
-
 /** A command that waits for a request sets nothing going by itself. */
 const hasCommandAfterSetup = ({ lab, commands, setupEndUs }: Baseline): boolean =>
   [...lab.script, ...commands].some(({ when }) =>
     when.type === 'at' ? when.atUs >= setupEndUs : when.type !== 'when' || when.condition.type !== 'operation',
   )
+
+/** `run` is the one on the screen. */
+export const baselineOfPage = (page: OpenedPage, run: StageRun): Baseline => {
+  const { task, lab, controls } = page
+  if (task.kind === 'predict' || task.kind === 'answer')
+    return baselineOfDeclaredRun(lab, task.prediction.run, { kind: 'prediction', prediction: task.prediction }, page)
+  const baseline = onPage(page, baselineOfRun(run, controls.switches))
+  // If a page draws its set-up and nothing can follow, the set-up is its story.
+  const looksBack = currentPageOf(page).showList.includes('past') && controls.moves.length === 0
+  return looksBack && !hasCommandAfterSetup(baseline) ? { ...baseline, setupEndUs: 0 } : baseline
+}
 
 /** A page that only waits for the learner's keys gets those that its text names, or else its first. */
 const demonstratedRunOf = (page: OpenedPage): StageRun => {
@@ -152,7 +155,10 @@ const outlastsSetup = ({ lab, commands, setupEndUs, question }: Baseline): boole
 export const hasStory = (page: OpenedPage): boolean => {
   if (!showsRun(currentPageOf(page))) return false
   const baseline = expectedBaselineOf(page)
-  return hasCommandAfterSetup(baseline) || outlastsSetup(baseline) || workloadEndUsOf(page.openingRun.session) > 0
+  const { session } = page.openingRun
+  const startsByItself =
+    workloadEndUsOf(session) > 0 || (baseline.question?.kind === 'prediction' && session.messagesInFlight.length > 0)
+  return startsByItself || hasCommandAfterSetup(baseline) || outlastsSetup(baseline)
 }
 
 /** The pages on which something happens. An answer has the story of its question, and is left out. */
