@@ -115,6 +115,7 @@ test('the main documents have examples', () => {
       'docs/exercises.md',
       'docs/tutorial.md',
       'docs/workshop.md',
+      'docs/writing-exercises.md',
     ]),
   )
 })
