@@ -1,11 +1,10 @@
-import { spawnSync } from 'node:child_process'
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { checkHistoryText } from '../src/check/check-history.ts'
 import { HistoryFileError } from '../src/check/history/history-file-error.ts'
 import { decodeTextOrThrow } from '../src/files/read-file.ts'
 import { longHistories } from '../test/check/jepsen-forms.ts'
-import { median } from '../test/support/median.ts'
+import { medianBareNodeMs } from './support/ratios.ts'
 
 const memoryLimitMb = 500
 
@@ -62,9 +61,7 @@ export const main = ([folder]: readonly string[]): void => {
   }
   const peakMb = process.resourceUsage().maxRSS / 1024
   if (peakMb > memoryLimitMb) process.exitCode = 1
-  const floorMs = median(
-    Array.from({ length: 7 }, () => timed(() => spawnSync(process.execPath, ['-e', '0'], { env: {} }))),
-  )
+  const floorMs = medianBareNodeMs()
   const lines = [
     `peak memory: ${peakMb.toFixed(0)} MB resident (at most ${memoryLimitMb})`,
     `node -e 0: ${floorMs.toFixed(0)} ms; the ${samples.length} histories take ${(totalMs / floorMs).toFixed(1)} x that`,

@@ -10,7 +10,7 @@ import { sampleUniform } from '../src/sim/random.ts'
 import { processTree } from '../test/e2e/processes.ts'
 import { startTerminal } from '../test/e2e/terminal.ts'
 import { measureFiles, measureReviews } from './support/design-files.ts'
-import { bareNodeMs, type Figure, quantile } from './support/ratios.ts'
+import { bareNodeMs, type Figure, medianBareNodeMs, quantile } from './support/ratios.ts'
 
 const RANDOM_DESIGNS = 10
 /** With a random value for each of its hundred decisions, an open brief would get a queue at almost every step. */
@@ -19,7 +19,6 @@ const READING_MS = 2000
 /** As fast as one presses the arrows to compare values. */
 const KEY_GAP_MS = 200
 const MAX_MEMORY_MB = 400
-const MAX_REDRAW_MS = 16
 const [RIGHT, LEFT, DOWN] = ['\x1b[C', '\x1b[D', '\x1b[B']
 
 interface Timing {
@@ -149,8 +148,8 @@ const measureBriefs = async (
     { name: 'week, 90th percentile', value: ratio('weekMs', 0.9), limit: 40, unit: 'x node' },
     { name: 'confirmed pass, slowest', value: ratio('passMs', 1), limit: 100, unit: 'x node' },
     { name: 'key during the week, median', value: ratio('keyMs', 0.5), limit: 1.5, unit: 'x node' },
-    { name: 'key on the board, median', value: ratio('boardMs', 0.5) * nodeMs, limit: MAX_REDRAW_MS, unit: 'ms' },
-    { name: 'key in a report, median', value: ratio('replayMs', 0.5) * nodeMs, limit: MAX_REDRAW_MS, unit: 'ms' },
+    { name: 'key on the board, median', value: ratio('boardMs', 0.5), limit: 0.32, unit: 'x node' },
+    { name: 'key in a report, median', value: ratio('replayMs', 0.5), limit: 0.32, unit: 'x node' },
     { name: 'memory after the week, most', value: ratio('memoryMb', 1) * nodeMs, limit: MAX_MEMORY_MB, unit: 'MB' },
   ]
 }
@@ -176,8 +175,8 @@ export const main = async ([first, second, brief]: readonly string[]): Promise<v
   const rows = figures.map(figure => {
     const { name, value, limit, unit } = figure
     const verdict = limit === undefined ? '' : `  ${isWithin(figure) ? 'within' : 'OVER'} ${limit}`
-    return `${name.padEnd(30)}${value.toFixed(1).padStart(7)} ${unit}${verdict}`
+    return `${name.padEnd(30)}${value.toFixed(2).padStart(7)} ${unit}${verdict}`
   })
-  process.stdout.write(`node -e 0 takes ${bareNodeMs().toFixed(0)} ms\n${rows.join('\n')}\n`)
+  process.stdout.write(`node -e 0 takes ${medianBareNodeMs().toFixed(0)} ms\n${rows.join('\n')}\n`)
   process.exitCode = figures.every(isWithin) ? 0 : 1
 }

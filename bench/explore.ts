@@ -7,11 +7,12 @@ import { StateSpaceSearch } from '../src/lab/explore/state-space-search.ts'
 import type { StateSpaceOptions } from '../src/lab/explore/transitions.ts'
 import type { VisitedStates } from '../src/lab/explore/visited-states.ts'
 import { protocolsByName } from '../src/protocols/registry.ts'
+import { medianBareNodeMs } from './support/ratios.ts'
 
 interface Case {
   readonly name: string
-  /** States a second, at least. */
-  readonly atLeast: number
+  /** For 100,000 states, in multiples of `node -e 0`. */
+  readonly limit: number
   readonly lab: Omit<LabDefinition, 'id' | 'title'>
   /** How often each client reads the key and writes it back. */
   readonly rounds: number
@@ -20,7 +21,7 @@ interface Case {
 const cases: readonly Case[] = [
   {
     name: 'two clients that read and write back',
-    atLeast: 100_000,
+    limit: 20,
     lab: {
       nodes: { alice: { role: 'client' }, bob: { role: 'client' }, n1: { role: 'server' } },
       roles: { client: { protocol: 'client', config: { timeoutMs: 5000 } }, server: { protocol: 'server' } },
@@ -30,7 +31,7 @@ const cases: readonly Case[] = [
   },
   {
     name: 'three Raft servers',
-    atLeast: 30_000,
+    limit: 66,
     lab: {
       nodes: { 'n1..n3': { role: 'store' }, alice: { role: 'client', at: 'n1' }, bob: { role: 'client', at: 'n2' } },
       roles: {
@@ -46,7 +47,7 @@ const cases: readonly Case[] = [
 const states = 500_000
 
 /** What a search does in a second of processor time: others may be at work on the machine. */
-const measure = ({ name, atLeast, lab, rounds }: Case): boolean => {
+const measure = ({ name, limit, lab, rounds }: Case): boolean => {
   const ask = (client: string, kind: 'read' | 'write', input: number | null) => ({
     client: nodeId(client),
     request: { kind, key: 'x', input },
@@ -68,9 +69,10 @@ const measure = ({ name, atLeast, lab, rounds }: Case): boolean => {
   while (count < states) count += search().size
   const { user, system } = process.cpuUsage(start)
   const rate = Math.round(count / ((user + system) / 1e6))
-  const verdict = rate >= atLeast ? 'ok' : `too slow, at least ${atLeast}`
+  const ratio = 1e8 / rate / medianBareNodeMs()
+  const verdict = `100,000 take ${ratio.toFixed(1)} x node, ${ratio <= limit ? 'within' : 'OVER'} ${limit}`
   console.log(`${name}: ${size} states, ${rate} a second (${verdict}), ${Math.round(bytes / size)} bytes each`)
-  return rate >= atLeast
+  return ratio <= limit
 }
 
 /** `npm run bench explore`: how many states a search looks at in a second, and the memory for each. */

@@ -7,10 +7,11 @@ import type { Page } from '../src/course/lesson/page.ts'
 import { namesInShowList } from '../src/course/lesson/show-list.ts'
 import { openCompiledCourse } from '../src/loading/compiled-course.ts'
 import { PROGRAM, type RunningTerminal, startTerminal } from '../test/e2e/terminal.ts'
+import { medianBareNodeMs, quantile } from './support/ratios.ts'
 import { sandboxArgs } from './support/sandbox.ts'
 
-/** Held to: a lab playing at 120x40. Milliseconds, bytes, and parts of one core. */
-const LIMITS = { medianMs: 5, ratio: 1.5, p99Ms: 16, panelKeyMs: 50, bytes: 4096, processor: 0.3 } as const
+/** Times are in multiples of `node -e 0`. `processor` is the CPU time for each second that a lab plays. */
+const LIMITS = { median: 0.1, ratio: 1.5, p99: 0.32, panelKey: 1, bytes: 4096, processor: 6 } as const
 const SIZE = { cols: 120, rows: 40 } as const
 const KEYS = 400
 const WATCH_MS = 20_000
@@ -23,11 +24,6 @@ const END = '\x1b[?2026l'
 const TICKS_PER_S = 100
 
 const pause = (ms: number): Promise<void> => new Promise(resolve => setTimeout(resolve, ms))
-
-const quantile = (values: readonly number[], part: number): number => {
-  const sorted = [...values].sort((a, b) => a - b)
-  return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * part))] ?? Number.NaN
-}
 
 /** Seconds of processor that a process has used (Linux). */
 const processorSeconds = (pid: number): number => {
@@ -94,6 +90,9 @@ const tell = (what: string, value: string, good: boolean | null): boolean => {
   return good ?? true
 }
 
+const tellTime = (what: string, ms: number, nodeMs: number, limit: number): boolean =>
+  tell(what, `${(ms / nodeMs).toFixed(2)} x node (${ms.toFixed(1)} ms), limit ${limit}`, ms / nodeMs <= limit)
+
 /**
  * `npm run bench frame [LAB] [LETTERS]`: the lab plays at 120x40 in a pseudo-terminal. Time from key to changed frame,
  * bytes a frame, processor, and what a paused screen writes. The terminal that reads along takes its part of the
@@ -116,16 +115,17 @@ const measureLab = async ([lab = 'cap/cp-or-ap', letters = 'wbph']: readonly str
     const before = terminal.bytes
     await pause(STILL_MS)
     const still = terminal.bytes - before
+    const nodeMs = medianBareNodeMs()
     const bytes = quantile(frames, 0.5)
     const [median, p99] = [quantile(times, 0.5), quantile(times, 0.99)]
     process.stdout.write(`${lab} at ${SIZE.cols}x${SIZE.rows}, ${KEYS} keys\n`)
     const verdicts = [
-      tell('key to changed frame, median', `${median.toFixed(1)} ms`, median <= LIMITS.medianMs),
-      tell('key to changed frame, 99th percentile', `${p99.toFixed(1)} ms`, p99 <= LIMITS.p99Ms),
+      tellTime('key to changed frame, median', median, nodeMs, LIMITS.median),
+      tellTime('key to changed frame, 99th percentile', p99, nodeMs, LIMITS.p99),
       tell('frames a second', (frames.length / (WATCH_MS / 1000)).toFixed(1), null),
       tell('bytes a frame, median', `${bytes}`, bytes <= LIMITS.bytes),
       tell('bytes a frame, 99th percentile', `${quantile(frames, 0.99)}`, null),
-      tell('processor, of one core', `${(processor * 100).toFixed(1)} %`, processor <= LIMITS.processor),
+      tellTime('CPU time for a second of play', processor * 1000, nodeMs, LIMITS.processor),
       tell('resident at the end', `${resident.toFixed(0)} MB`, null),
       tell(`bytes written in ${STILL_MS / 1000} s while paused`, `${still}`, still === 0),
     ]
@@ -218,7 +218,7 @@ const compare = async (checkout: string, names: readonly string[], keys: number)
   const verdicts = [
     tell('the busiest page', worst('median').name, null),
     tell('highest ratio of medians', ratio.toFixed(2), ratio <= LIMITS.ratio),
-    tell('slowest key', `${slowest.toFixed(1)} ms`, slowest <= LIMITS.panelKeyMs),
+    tellTime('slowest key', slowest, medianBareNodeMs(), LIMITS.panelKey),
   ]
   process.exitCode = verdicts.every(Boolean) ? 0 : 1
 }

@@ -1,7 +1,9 @@
 import { openCompiledCourse } from '../src/loading/compiled-course.ts'
 import { Trial } from '../test/tui/app/trial.ts'
+import { medianBareNodeMs } from './support/ratios.ts'
 
-const LIMIT_MS = 50
+/** In multiples of `node -e 0`. */
+const LIMIT = 1
 /** Each key counts with its fastest run, because other work on the machine only ever adds time. */
 const RUNS = 5
 const QUERIES = ['partial failures', 'the cost of a serialisation', 'idempotancy keys', 'a', 'split brain in postgres']
@@ -25,7 +27,8 @@ export const main = (): void => {
     const runs = Array.from({ length: RUNS }, () => typeOut(query))
     return [...query].map((_, at) => Math.min(...runs.map(run => run[at]!)))
   }).sort((a, b) => a - b)
-  const [median, slowest] = [times[times.length >> 1]!, times.at(-1)!]
-  process.stdout.write(`a key: median ${median.toFixed(0)} ms, slowest ${slowest.toFixed(0)} ms, limit ${LIMIT_MS}\n`)
-  if (slowest > LIMIT_MS) process.exitCode = 1
+  const nodeMs = medianBareNodeMs()
+  const [median, slowest] = [times[times.length >> 1]! / nodeMs, times.at(-1)! / nodeMs]
+  process.stdout.write(`a key: median ${median.toFixed(2)} x node, slowest ${slowest.toFixed(2)}, limit ${LIMIT}\n`)
+  if (slowest > LIMIT) process.exitCode = 1
 }

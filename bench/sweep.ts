@@ -3,8 +3,10 @@ import { resolve } from 'node:path'
 import { warsModelOfProfile } from '../src/lab/staleness/latency-profiles.ts'
 import { runStalenessTrials } from '../src/lab/staleness/wars.ts'
 import { estimateStalenessInParallel } from '../src/tutor/parallel-sweep.ts'
+import { medianBareNodeMs } from './support/ratios.ts'
 
-const TRIALS_A_SECOND = 1_000_000
+/** For a million trials, in multiples of `node -e 0`. */
+const LIMIT = 20
 /** What a further core has to add, as a share of the first one. */
 const SHARE_OF_A_CORE = 0.5
 const ROUNDS = 7
@@ -51,8 +53,8 @@ const shown = (rate: number): string => Math.round(rate).toLocaleString('en-US')
  */
 export const main = async (): Promise<void> => {
   const one = onOneCore()
-  const isFast = one >= TRIALS_A_SECOND
-  console.log(`one core: ${shown(one)} trials a second (at least ${shown(TRIALS_A_SECOND)})`)
+  const ratio = 1e9 / one / medianBareNodeMs()
+  console.log(`one core: ${shown(one)} trials a second; a million take ${ratio.toFixed(1)} x node (at most ${LIMIT})`)
   const cores = availableParallelism()
   // They take turns, so that a busy machine slows both alike.
   let [alone, together] = [0, 0]
@@ -63,5 +65,5 @@ export const main = async (): Promise<void> => {
   const least = 1 + (cores - 1) * SHARE_OF_A_CORE
   const times = together / alone
   console.log(`${cores} cores: ${shown(together)}, ${times.toFixed(2)} times one thread (at least ${least.toFixed(2)})`)
-  if (!isFast || times < least) process.exitCode = 1
+  if (ratio > LIMIT || times < least) process.exitCode = 1
 }

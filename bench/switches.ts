@@ -9,8 +9,8 @@ import { startTerminal } from '../test/e2e/terminal.ts'
 import { Trial } from '../test/tui/app/trial.ts'
 import { bareNodeMs, quantile } from './support/ratios.ts'
 
-/** The result in multiples of `node -e 0`, and the key in ms. */
-const LIMITS = { median: 1.5, p90: 5, keyMedianMs: 16, keyP99Ms: 50 } as const
+/** In multiples of `node -e 0`. */
+const LIMITS = { median: 1.5, p90: 5, keyMedian: 0.32, keyP99: 1 } as const
 const SIZE = { columns: 120, rows: 40 } as const
 const OPEN_MS = 200
 const RIGHT = '\x1b[C'
@@ -83,19 +83,19 @@ export const main = async (names: readonly string[]): Promise<void> => {
   times.shift()
   rmSync(home, { recursive: true, force: true })
   const nodeMs = quantile(bare, 0.5)
-  const [results, keys] = [times.map(({ resultMs }) => resultMs / nodeMs), times.map(({ keyMs }) => keyMs)]
+  const [results, keys] = [times.map(({ resultMs }) => resultMs / nodeMs), times.map(({ keyMs }) => keyMs / nodeMs)]
   const figures = [
-    ['result, median', quantile(results, 0.5), LIMITS.median, 'x node'],
-    ['result, 90th percentile', quantile(results, 0.9), LIMITS.p90, 'x node'],
-    ['key, median', quantile(keys, 0.5), LIMITS.keyMedianMs, 'ms'],
-    ['key, 99th percentile', quantile(keys, 0.99), LIMITS.keyP99Ms, 'ms'],
+    ['result, median', quantile(results, 0.5), LIMITS.median],
+    ['result, 90th percentile', quantile(results, 0.9), LIMITS.p90],
+    ['key, median', quantile(keys, 0.5), LIMITS.keyMedian],
+    ['key, 99th percentile', quantile(keys, 0.99), LIMITS.keyP99],
   ] as const
   const slowest = times.toSorted((a, b) => b.resultMs - a.resultMs).slice(0, 12)
   const rows = [
     `${times.length} pages; node -e 0 takes ${nodeMs.toFixed(0)} ms`,
     ...figures.map(
-      ([name, value, limit, unit]) =>
-        `${name.padEnd(26)}${value.toFixed(2).padStart(7)} ${unit}  ${value <= limit ? 'within' : 'OVER'} ${limit}`,
+      ([name, value, limit]) =>
+        `${name.padEnd(26)}${value.toFixed(2).padStart(7)} x node  ${value <= limit ? 'within' : 'OVER'} ${limit}`,
     ),
     ...slowest.map(
       ({ name, keyMs, resultMs }) => `  ${name.padEnd(40)}key ${keyMs.toFixed(0)} ms, result ${resultMs.toFixed(0)} ms`,

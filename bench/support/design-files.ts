@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { startTerminal } from '../../test/e2e/terminal.ts'
 import { environmentIn } from '../../test/support/environment.ts'
-import { bareNodeMs, type Figure, quantile } from './ratios.ts'
+import { type Figure, medianBareNodeMs, quantile } from './ratios.ts'
 
 const LARGEST_EXAMPLE = resolve('lessons/designs/online-boutique.yaml')
 const TEN_PARTS = resolve('bench/support/ten-parts.yaml')
@@ -88,7 +88,7 @@ export const measureReviews = (home: string): readonly Figure[] => {
 
 /** With `against`, another built checkout judges the same file of ten parts, with the same days and seeds. */
 export const measureFiles = async (home: string, against?: string): Promise<readonly Figure[]> => {
-  const nodeMs = quantile(Array.from({ length: 11 }, bareNodeMs), 0.5)
+  const nodeMs = medianBareNodeMs()
   const run = (...args: readonly string[]) => runDesign('.', home, ...args)
   const timeOf = (name: string, ms: number, limit?: number): Figure => ({
     name,
