@@ -21,13 +21,21 @@ export const canonicalJson = (value: Json | undefined): string => {
 }
 
 /** The order of keys does not matter, and an `undefined` argument counts as null. */
-export const isSameJson = (a: Json = null, b: Json = null): boolean =>
-  a === b || (typeof a === 'object' && typeof b === 'object' && canonicalJson(a) === canonicalJson(b))
+export const isSameJson = (a: Json = null, b: Json = null): boolean => {
+  if (a === b) return true
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false
+  // Most values that differ do so in a string or a number, which is much cheaper to compare than their whole text.
+  for (const key in a) {
+    const field = (a as JsonObject)[key]
+    if ((typeof field === 'string' || Number.isFinite(field)) && field !== (b as JsonObject)[key]) return false
+  }
+  return canonicalJson(a) === canonicalJson(b)
+}
 
 /** `copyJson` shares frozen values, so it pays to freeze long-lived data that never changes, such as log entries. */
 export const freezeJson = <T>(value: T): T => {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value
-  for (const field of Object.values(value)) freezeJson(field)
+  for (const field of Array.isArray(value) ? value : Object.values(value)) freezeJson(field)
   return Object.freeze(value)
 }
 
@@ -56,14 +64,13 @@ export const toAppendableString = (value: Json): string =>
 /**
  * The value of a key after an `add`. A numeric input is added to a counter, and a null input adds 1. Any other input is
  * added to a set, which is kept as a list in order of arrival. If the old value is a set already, every input is added
- * to that set.
+ * to that set. A set is returned frozen, because a long one is copied at every later write.
  */
 export const valueAfterAdd = (old: Json, input: Json): Json => {
   const amount = input ?? 1
   if (typeof amount === 'number' && !Array.isArray(old)) return (typeof old === 'number' ? old : 0) + amount
   const set: readonly Json[] = Array.isArray(old) ? old : []
-  const text = canonicalJson(input)
-  return set.some(element => canonicalJson(element) === text) ? copyJson(old) : copyJson([...set, input])
+  return freezeJson(copyJson(set.some(element => isSameJson(element, input)) ? set : [...set, input]))
 }
 
 /** Like `String`, but writes an object as JSON. `String` loses its fields, and throws if one is called `toString`. */

@@ -82,7 +82,12 @@ class Lookout {
     const isVisible = sentence !== null || isEventVisibleOnMap(event, showsBackgroundTraffic)
     this.#storyEntries = run.storyEntries
     if (isVisible && this.beats.at(-1)?.count !== run.eventCount)
-      this.beats.push({ ...momentOf(run), sentence, sentUs: sentUsOf(event, showsBackgroundTraffic) })
+      this.beats.push({
+        us: run.nowUs,
+        count: run.eventCount,
+        sentence,
+        sentUs: sentUsOf(event, showsBackgroundTraffic),
+      })
     this.#noteConditions(run)
     const isRoutine = !isVisible && onlySendsAndSetsTimers(event) && !this.#unmetGoals.some(({ id }) => id in run.goals)
     if (!isRoutine) this.#judge(run)

@@ -89,14 +89,14 @@ export const defineOptions = <const Table extends OptionTable>(
     Object.entries(declared).map(([name, option]) => [name, option.default]),
   ) as Config
   // Lists are copied because a node's config is part of its state, which the `corrupt` fault changes in place.
-  const copyIfList = (value: unknown): unknown => (Array.isArray(value) ? [...value] : value)
   return {
     declared,
     defaults,
-    withDefaults: config =>
-      Object.fromEntries(
-        Object.entries({ ...defaults, ...config }).map(([name, value]) => [name, copyIfList(value)]),
-      ) as Config,
+    withDefaults: config => {
+      const options: Record<string, unknown> = { ...defaults, ...config }
+      for (const name in options) if (Array.isArray(options[name])) options[name] = [...options[name]]
+      return options as Config
+    },
     validate: config => {
       for (const [name, value] of Object.entries(config)) {
         const option = lookup(declared, name)

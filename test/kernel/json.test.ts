@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { canonicalJson, type Json } from '../../src/kernel/json.ts'
+import { canonicalJson, isSameJson, type Json, valueAfterAdd } from '../../src/kernel/json.ts'
 
 const json = fc.jsonValue() as fc.Arbitrary<Json>
 
@@ -39,4 +39,22 @@ describe('canonical JSON', () => {
       '{"aa":{"c":true,"d":null},"b":[1,"x y"]}',
     )
   })
+})
+
+it('two values are the same exactly if their canonical texts are', () => {
+  fc.assert(
+    fc.property(json, json, (a, b) => {
+      expect(isSameJson(a, turned(a))).toBe(true)
+      expect(isSameJson({ id: 1, a }, { id: 1, a: b })).toBe(canonicalJson(a) === canonicalJson(b))
+    }),
+    { seed: 1 },
+  )
+})
+
+it("adding to a set leaves the caller's values its own", () => {
+  const [old, input] = [[{ id: 1 }], { id: 2 }]
+  const set = valueAfterAdd(valueAfterAdd(old, input), { id: 1 })
+  old[0].id = 3
+  input.id = 4
+  expect(set).toEqual([{ id: 1 }, { id: 2 }])
 })

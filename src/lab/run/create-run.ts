@@ -43,6 +43,7 @@ const runConstantsOf = (lab: Lab, inputs: RunInputs, options: AnalysisOptions): 
     detectors: detectorsOf(lab, inputs, options),
     tracksGoalsAndLinearizability: options.tracksGoalsAndLinearizability ?? true,
     collectsDisplayData: options.collectsDisplayData ?? false,
+    observesPanels: options.observesPanels ?? options.collectsDisplayData ?? false,
   }
 }
 

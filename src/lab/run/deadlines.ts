@@ -23,7 +23,9 @@ export const recordMetDeadlines = (run: RunState, view: RunView): void => {
  */
 export const recordDeadlinesMetByWaiting = (run: RunState, toUs: number, reason: 'step' | 'pause'): void => {
   if (run.constants.deadlines.size === 0) return
-  record(run, ({ ms }) => {
+  record(run, ({ ms, of }) => {
+    // Only an event can meet these.
+    if (of.type === 'message' || of.type === 'notes') return null
     if (reason === 'pause' && toUs < msToUs(ms)) return null
     return new RunView({ ...run, event: null, world: { ...run.world, nowUs: Math.min(toUs, msToUs(ms) - 1) } })
   })

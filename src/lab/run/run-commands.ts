@@ -174,8 +174,7 @@ const queueActions = (run: RunState, id: string, command: Command): void => {
     return
   }
   logDone(run, id, null)
-  if (run.constants.collectsDisplayData)
-    run.panelStates = panelStatesAfterEvent(run.panelStates, null, new RunView(run))
+  if (run.constants.observesPanels) run.panelStates = panelStatesAfterEvent(run.panelStates, null, new RunView(run))
 }
 
 /** `run.commandSteps` must not be empty. Returns null if the step produces no event. */

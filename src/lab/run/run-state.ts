@@ -45,6 +45,8 @@ export interface AnalysisOptions {
   readonly tracksGoalsAndLinearizability?: boolean
   /** Whether to collect what only the screen needs: the story and the panels' states (default false). */
   readonly collectsDisplayData?: boolean
+  /** False leaves the panels out of that data, for a run that is told but never drawn. */
+  readonly observesPanels?: boolean
 }
 
 export interface RunConstants {
@@ -64,6 +66,7 @@ export interface RunConstants {
   readonly detectors: readonly Detector[]
   readonly tracksGoalsAndLinearizability: boolean
   readonly collectsDisplayData: boolean
+  readonly observesPanels: boolean
 }
 
 export interface CommandLogEntry {
@@ -162,7 +165,7 @@ export interface RunState {
   /** Keyed by a command's verb, such as `crash`. */
   lastExecutedUs: { readonly [verb: string]: number }
   readonly counters: RunCounters
-  /** This and the next two fields are empty unless `constants.collectsDisplayData` is on. */
+  /** Empty without `constants.collectsDisplayData`, as the next two are without `observesPanels`. */
   story: Story
   rateChartCounts: RateChartCounts
   panelStates: PanelStates

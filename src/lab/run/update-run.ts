@@ -94,8 +94,8 @@ export const updateRunAfterEvent = (run: RunState, event: TraceEvent): TraceEven
     run.stores,
   )
   recordMetDeadlines(run, view)
-  if (run.constants.collectsDisplayData) {
-    run.story = storyAfterEvent(run, event)
+  if (run.constants.collectsDisplayData) run.story = storyAfterEvent(run, event)
+  if (run.constants.observesPanels) {
     run.rateChartCounts = countEventInRateCharts(run.rateChartCounts, lab.charts, event)
     run.panelStates = panelStatesAfterEvent(run.panelStates, event, view)
   }

@@ -135,12 +135,12 @@ const noteEntries = (
   const op = operationOf(context, fieldValues.get('op')?.[0])
   // A what-if plays on past the lab's deadline, after which a client's protocol may still retry.
   if (context.isWhatIf && op?.client === node && typeof op.gaveUpUs === 'number') return []
-  const displayValues = [...fieldValues].map(
-    ([name, value]) => [name, value.map(word => context.nameOf(word as NodeId))] as const,
-  )
-  const noteValues = { ...Object.fromEntries(displayValues), ...(op ? valuesOf(op, context) : {}) }
+  const values: Record<string, readonly string[]> = {}
+  for (const [name, words] of fieldValues) values[name] = words.map(word => context.nameOf(word as NodeId))
+  if (op) Object.assign(values, valuesOf(op, context))
   // `{node}` is always the note's author, so a field `node` in its data, such as a suspected peer, becomes `{whom}`.
-  const values = { ...noteValues, whom: noteValues.node ?? [], node: [context.nameOf(node)] }
+  values.whom = values.node ?? []
+  values.node = [context.nameOf(node)]
   return [
     withCrowd(
       { kind: 'machine', name: text, template, values, arrows: arrowsOfEvent(event) },

@@ -1,5 +1,6 @@
 import { joinWithAnd } from '../../kernel/join-words.ts'
 import type { Json } from '../../kernel/json.ts'
+import { createKeyedCache } from '../../kernel/keyed-cache.ts'
 import { lookup } from '../../kernel/lookup.ts'
 
 /** One placeholder can stand for a list, such as `n3 and n5`. */
@@ -101,6 +102,8 @@ export const allowsList = (template: string, name: string): boolean => {
   return !/(message|messages\}) from $/i.test(before) && !(isSubject && /^( [a-z]+s\b|'s [^|]*$)/.test(after))
 }
 
+const placeholdersByTemplate = createKeyedCache<readonly string[]>()
+
 /** A choice such as `{is|are}` is not a placeholder. */
 export const placeholdersIn = (template: string): readonly string[] =>
-  [...template.matchAll(/\{#?([^{}|]*)\}/g)].map(match => match[1] ?? '')
+  placeholdersByTemplate(template, () => [...template.matchAll(/\{#?([^{}|]*)\}/g)].map(match => match[1] ?? ''))

@@ -148,7 +148,11 @@ function* playUntilSettled(
   patience: Patience = {},
 ): Sliced<Replay> {
   const { lab, inputs } = changed
-  const options = { collectsDisplayData: keepsStory, tracksGoalsAndLinearizability: lab.goals.length > 0 }
+  const options = {
+    collectsDisplayData: keepsStory,
+    observesPanels: false,
+    tracksGoalsAndLinearizability: lab.goals.length > 0,
+  }
   const run = createRun(lab, inputs, options)
   const trace: TraceEvent[] = []
   const needs = new Map<MessageId, Need>()

@@ -1,5 +1,5 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
-import { copyJson, isSameJson, type Json, toAppendableString, valueAfterAdd } from '../../kernel/json.ts'
+import { copyJson, freezeJson, isSameJson, type Json, toAppendableString, valueAfterAdd } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import type { Call, IdempotencyKey } from './call.ts'
 
@@ -182,7 +182,8 @@ export const executeKvCommandWithoutDedup = (
           set(step.key, value)
           return { f: 'add', key: step.key, from, value }
         }
-        const rest = step.f === 'remove' && [from ?? []].flat().filter(item => !isSameJson(item, step.value))
+        const rest =
+          step.f === 'remove' && freezeJson([from ?? []].flat().filter(item => !isSameJson(item, step.value)))
         set(step.key, rest || copyJson(step.value ?? null))
         return { f: step.f, key: step.key, value: step.value ?? null }
       })

@@ -36,7 +36,7 @@ const entryAfterEvent = (
   run: RunView,
 ): RememberedTtlEntry | undefined => {
   if (!('node' in event.cause) || event.cause.node !== node || run.status(node) === 'down') return before
-  return ttlEntriesAfterEvent(before ? [before] : [], node, event, run).find(({ name }) => name === key)
+  return ttlEntriesAfterEvent(before ? [before] : [], node, event, run, key)[0]
 }
 
 const leaseLines = (

@@ -90,8 +90,10 @@ const append = (
 const thinnedOut = (series: Series): Series => {
   const { entries } = series
   if (entries.length < MAX_SERIES_ENTRIES) return series
-  const gapsUs = entries.slice(2).map(({ atUs }, index) => atUs - entries[index]!.atUs)
-  return { ...series, entries: entries.toSpliced(gapsUs.indexOf(Math.min(...gapsUs)) + 1, 1) }
+  const gapUsAt = (index: number): number => entries[index + 1]!.atUs - entries[index - 1]!.atUs
+  let closest = 1
+  for (let index = 2; index < entries.length - 1; index++) if (gapUsAt(index) < gapUsAt(closest)) closest = index
+  return { ...series, entries: entries.toSpliced(closest, 1) }
 }
 
 /** Only the lab file's colours apply, because the page that will show the label is not known yet. */

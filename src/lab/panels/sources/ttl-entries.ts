@@ -21,8 +21,10 @@ export const ttlEntriesAfterEvent = (
   node: NodeId,
   { cause, atUs }: TraceEvent,
   run: RunView,
+  onlyName?: string,
 ): readonly RememberedTtlEntry[] => {
-  const present = (run.details(node).ttlEntries ?? []).map((entry): RememberedTtlEntry => {
+  const entries = (run.details(node).ttlEntries ?? []).filter(({ name }) => name === (onlyName ?? name))
+  const present = entries.map((entry): RememberedTtlEntry => {
     const last = before.find(({ name }) => name === entry.name)
     const isRefreshed = cause.type === 'deliver' && last?.untilUs !== entry.untilUs
     return { ...entry, status: 'present', refresh: isRefreshed ? { from: cause.message.from, atUs } : last?.refresh }
