@@ -15,6 +15,8 @@ export const SCALES = {
   count: scales({ '': 1 }),
   us: scales({ microseconds: 1, ms: 1000 }),
   ms: scales({ ms: 1, s: SECOND_MS, min: MINUTE_MS, h: HOUR_MS }),
+  /** The milliseconds of a run in which a second stands for an hour. */
+  timeLapseMs: scales({ h: SECOND_MS }),
   hours: scales({ h: 1 }),
   bytes: scales({ bytes: 1, kB: 1e3, MB: 1e6 }),
   bytesPerS: scales({ 'bytes/s': 1, 'kB/s': 1e3, 'MB/s': 1e6 }),

@@ -527,7 +527,14 @@ results:
     howMany: '* shows trusts="new"'
     of: owners
     atMs: 96000
+    outlivesCrash: true
     on: [change-without-a-gap, old-and-new-side-by-side]
+  - say: New cert by 84 h
+    howMany: '* shows shows="new"'
+    of: owners
+    atMs: 84000
+    outlivesCrash: true
+    on: [the-bank-is-late]
   - { say: Dashboard, is: "{shop.dashboard}", atMs: 24000, on: [twelve-hours] }
   # The certificates expire after 90 h, which is another outage.
   - { say: Sales lost by 72 h, is: "{unserved of customers}", atMs: 72000, on: [the-next-outage] }

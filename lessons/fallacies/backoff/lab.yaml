@@ -270,10 +270,7 @@ goals:
 
 results:
   - { say: Served in 9 s, served: phones }
-  - say: Requests sent
-    count: sent request from phones
-    on: [gone-in-a-second, will-backoff-help, jitter, the-worst-moment, the-api-stays-down]
-  - { say: Requests in 9 s, count: sent request from phones, atMs: 9000, on: [exponential-backoff] }
+  - { say: Requests in 9 s, count: sent request from phones, atMs: 9000 }
   - { say: Longest wait, wait: phones }
 
 whatIf:

@@ -42,6 +42,7 @@ cards:
   phone: ["{items}"]
   shop: [products]
 words: { nothing: "", no on the way: 0 kB, leader: leads, follower: follows, candidate: votes }
+called: { backup: the backup, phone: the phone }
 story:
   agrees: ""
   completes the majority: ""
@@ -402,14 +403,24 @@ goals:
         because: After every 64 kB, the link idles while the backup waits for a reply.
 
 results:
-  - say: n1 is replaced
-    is: [{ text: "yes", when: ever (n2 is leader or n3 is leader) }, "no"]
+  - say: n1 stays leader
+    is:
+      - {
+          text: "yes",
+          when: n1 is up and n1 is leader and measure term of n1 = 1 and not ever (n2 is leader or n3 is leader),
+        }
+      - "no"
     outlivesCrash: true
     on: [two-in-the-morning, small-messages-wait-too, choose-a-window, a-rate-limit, a-calm-night]
   - say: Backup takes
     wait: backup
     on: [two-in-the-morning, small-messages-wait-too, choose-a-window, a-calm-night]
-  - { say: Slowest order, wait: customers, on: [a-rate-limit, a-calm-night] }
+  - { say: Slowest order, wait: customers, on: [a-rate-limit] }
+  - { say: The phone waits, wait: phone, on: [send-what-is-shown, photos-do-not-shrink] }
+  - say: The shop sends
+    is: "{bytes of shop|bytes}"
+    outlivesCrash: true
+    on: [send-what-is-shown, photos-do-not-shrink]
 
 whatIf:
   small-messages-wait-too:
@@ -427,6 +438,11 @@ whatIf:
       change: backup.rateBytesPerS=13750000
       why: The extra 10 % piles up, so orders wait longer and longer. n1 stays the leader because the queue grows gradually. Its heartbeats are late, but there is no long gap between them.
       truth: ever (measure fact "on the way" of backup >= 1300) and measure latency of customers max >= 90 and measure term = 1
+  send-what-is-shown:
+    - ask: What if you send all 200 from a nearby server?
+      change: items=all phone|shop.latencyMs=1
+      why: The shorter trip saves only 38 ms. All 5 MB still have to pass through the phone's own link, at 625 kB a second.
+      truth: measure bytes of shop >= 5000000 and measure latency of phone >= 8000 and measure latency of phone <= 8010
 
 claims:
   - id: voted-out

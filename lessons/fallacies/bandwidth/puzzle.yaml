@@ -32,6 +32,7 @@ cards:
   api: ["calls {calls}"]
   receiver: ["{received}"]
 words: { nothing: "", no on the way: 0 kB }
+called: { upload: the upload }
 story:
   asks read: ""
   answered read: Alice gets an answer // Alice gets {times} answers

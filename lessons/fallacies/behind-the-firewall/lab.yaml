@@ -136,6 +136,7 @@ panels:
           to: firewall
           label: { text: $500, when: program.write invoked }
           stopped: ever (lost control to refunds or lost request to refunds)
+hosts: { web: program, laptop: you }
 called: { program: your program, web: web, login: login, orders: orders, payroll: payroll, refunds: refunds }
 words:
   {
@@ -182,6 +183,7 @@ keys:
   e:
     do: get(program carol)@500 get(program bob)@1000 get(program alice)@1500
     label: read all orders
+    tells: You try to read all orders
   a:
     do: >-
       read(program orders) put(program basket tea) read(program payroll)
@@ -448,6 +450,7 @@ results:
   - say: Calls that work
     is: [{ text: none made, when: not you invoked }, "{ok of you} of {operations of you}"]
     on: [nobody-gets-in, without-the-firewall]
+  - { say: Calls refused, count: 'orders,payroll,refunds notes "refused"', on: [without-the-firewall] }
   - say: Data stolen
     is:
       - { text: "orders, salaries", when: program.read ok key orders and program.read ok key payroll }
@@ -457,13 +460,13 @@ results:
     on: [one-way-in, who-is-asking, network-segmentation]
   - { say: Calls that work, served: program, on: [only-what-web-needs] }
   - say: Refund paid
-    is: [{ text: "yes", when: measure applied of refunds >= 1 }, "no"]
+    is:
+      [{ text: "yes", when: measure applied of refunds >= 1 }, { text: "no", when: clients.write invoked }, not ordered]
     outlivesCrash: true
     on: [nobody-gets-in, without-the-firewall, one-way-in, who-is-asking, only-what-web-needs, network-segmentation]
+  - { say: Salaries, is: [{ text: stolen, when: program.read ok key payroll }, not stolen], on: [only-what-web-needs] }
   - { say: Alice's orders, is: [{ text: stolen, when: program.get ok key alice }, not stolen], on: [for-whom] }
-  - say: Bob's orders
-    is: [{ text: stolen, when: program.get ok key bob }, not stolen]
-    on: [only-what-web-needs, for-whom]
+  - { say: Bob's orders, is: [{ text: stolen, when: program.get ok key bob }, not stolen], on: [for-whom] }
   - { say: Carol's orders, is: [{ text: stolen, when: program.get ok key carol }, not stolen], on: [for-whom] }
 
 whatIf:

@@ -63,9 +63,9 @@ story:
   asks append: Alice logs in
   answered append: ""
   gets a token: You steal her token in web
-  asks get: You use her token
+  asks get: You ask for her orders
   answered get: orders accepts the token
-  refused: "{node} says: token expired"
+  refused: "{node} says: no valid token"
   refused get: ""
   refused-at-live-node: ""
   dirty-read: ""
@@ -78,6 +78,8 @@ keys:
 
 results:
   - { say: Alice's orders, is: [{ text: stolen, when: web.get ok }, not stolen] }
+  - say: Token expires
+    is: [{ text: in the past, when: measure fact expiry of web <= 0 }, "minute {web.expiry}", no token]
 
 puzzle:
   say: Make a token last longer

@@ -508,16 +508,17 @@ results:
   - say: Reports loaded
     served: "alice,bob.read"
     on: [it-works-in-the-office, at-home, make-it-fit, make-a-black-hole, mend-the-black-hole, a-coffee-break]
+  - { say: Alice's ping, answer: alice.append, on: [it-works-in-the-office] }
   - say: Packets too big
-    is: "{fact dropped of tunnel}"
-    outlivesCrash: true
+    count: tunnel notes "too big"
     on: [at-home, make-it-fit, make-a-black-hole, mend-the-black-hole]
   - say: Longest wait
     wait: "alice,bob"
     on: [it-works-in-the-office, at-home, make-it-fit, make-a-black-hole, mend-the-black-hole, a-coffee-break]
   - { say: Bob reads, answer: bob.get, on: [m-ller, a-name-for-bob] }
   - { say: Alice's request, answer: alice.put, on: [m-ller, a-name-for-bob] }
-  - { say: Orders confirmed, served: alice.write, on: [version-skew, half-new-half-old, taken-but-not-understood] }
+  - { say: Her order, answer: alice.write, on: [version-skew] }
+  - { say: Orders confirmed, served: alice.write, on: [half-new-half-old, taken-but-not-understood] }
   - say: Gifts wrapped
     is: "{fact gifts of s1,s2 sum}"
     outlivesCrash: true
@@ -544,9 +545,9 @@ whatIf:
       why: The test passes, because UTF-8 and Latin-1 use the same bytes for the letters A to Z. The mismatch stays hidden until somebody's name has another letter.
       truth: s1 has name="Miller" and bob.get ok ="Miller"
   a-name-for-bob:
-    - ask: What if the name is Czech?
+    - ask: What if the name has a letter that Latin-1 lacks?
       change: without(put(alice name "Müller")@0) put(alice name "Dvořák")@0
-      why: The server accepts only Latin-1, which has no ř, so the app cannot resend the name. Negotiation finds an encoding that both ends know, but that may not be able to hold the text.
+      why: The server accepts only Latin-1, which has no ř, so the app cannot resend Dvořák. Negotiation finds an encoding that both ends know, but that may not be able to hold the text.
       truth: alice.put fail and measure fact refused of s1 = 1 and measure applied = 0
 
 claims:

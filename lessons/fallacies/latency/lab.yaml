@@ -485,6 +485,7 @@ results:
       - request-coalescing
   - { say: Carol waits, wait: carol.read, on: [next-door] }
   - { say: Dave sees, answer: dave.read, on: [an-old-price] }
+  - { say: The shop has, is: ["{shop.page}", no price], on: [an-old-price] }
   - { say: Dave waits, wait: dave.read, on: [an-old-price, request-coalescing] }
   - say: Calls to shop
     count: delivered request to shop

@@ -74,7 +74,7 @@ knobs:
 
 results:
   - { say: Longest wait, wait: "alice,dave" }
-  - { say: Stale prices, is: "{stale-reads}" }
+  - { say: Stale pages, is: [{ text: "{stale-reads}", when: "alice,dave.read ok" }, none loaded] }
 
 puzzle:
   say: Fast and never stale

@@ -515,8 +515,10 @@ results:
     on: [one-click-three-machines, the-bank-freezes, charge-her-once, who-should-ask-again]
   - say: She gets
     answer: alice.add
-    on: [one-click-three-machines, the-bank-freezes, charge-her-once, who-should-ask-again]
+    on: [one-click-three-machines, the-bank-freezes, charge-her-once]
+  - { say: She waits, wait: alice.add, on: [who-should-ask-again] }
   - { say: Customers served, served: shoppers, on: [the-crowd, let-it-recover] }
+  - { say: Timed out, is: "{unknown of shoppers}", on: [let-it-recover] }
   - { say: Her reload shows, answer: alice.read#2, is: "${value}", on: [graceful-degradation] }
   - { say: She waits, wait: alice.read#2, on: [graceful-degradation] }
   - { say: Calls to bank, count: sent request to bank }
@@ -528,7 +530,7 @@ whatIf:
       why: The bank takes 0.3 s, and orders waits only 0.2 s. It cannot tell a late answer from a lost one, so it retries. A timeout does not cancel the charge.
       truth: measure lost = 0 and measure calls of bank = 2 and bank has charged=60
   the-bank-freezes:
-    - ask: What if the bank crashes instead of freezing?
+    - ask: What if the bank is dead, not frozen, for 8 s?
       change: without(pause(bank 8000)@100) crash(bank)@100 restart(bank)@8100
       why: Calls to a frozen bank wait in its queue, but calls to a dead one are lost. Alice gets no answer either way, so she cannot tell whether she has paid $810 or nothing.
       truth: measure lost = 27 and measure applied of bank = 0 and alice unknown

@@ -509,6 +509,7 @@ results:
     outlivesCrash: true
     on: [genuine-but-wrong]
   - { say: Her payment, answer: alice.add }
+  - { say: Messages refused, count: bank notes "refused", on: [encrypted-and-signed, stop-the-copies] }
   - say: Attacker reads it
     is: [{ text: "yes", when: ever (you notes "reads" or you notes "changes") }, "no"]
     outlivesCrash: true
@@ -526,9 +527,9 @@ whatIf:
       why: Her phone now reaches the real bank, and both checks pass. They keep an attacker from reading or changing a payment, but not from blocking it. For that, she needs another network.
       truth: alice.add#1 fail and alice.add#2 ok and bank has kiosk=20 and you shows reads="nothing yet"
   stop-the-copies:
-    - ask: What if the bank keeps nonces for only a minute?
+    - ask: What if nonces last 60 s and a copy comes at 90 s?
       change: bank.rememberMs=60000 append(you replay 1)@90000
-      why: The attacker sends a copy after 90 s. Its nonce is forgotten, and its timestamp is still inside the window. The bank has to keep a nonce for as long as the timestamp is valid.
+      why: The copy's nonce is forgotten, and it looks 4.5 minutes old, which is still inside the window. The bank has to keep a nonce for as long as the timestamp is valid.
       truth: not bank has kiosk=40 before 90000 and bank has kiosk=40 before 91000 and measure fact repeated of bank = 1
     - ask: What if the bank's clock is 3 minutes fast?
       change: clock(bank stepMs=180000)@0

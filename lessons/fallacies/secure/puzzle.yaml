@@ -113,7 +113,7 @@ keys:
 
 results:
   - { say: The bank pays, is: ["${bank.kiosk}", $0], outlivesCrash: true }
-  - { say: Her tries, answer: alice.add }
+  - { say: Tries confirmed, served: alice.add }
 
 puzzle:
   say: Make her pay twice

@@ -555,19 +555,26 @@ results:
     on: [a-name-under-each-comment, run-up-the-bill, send-less, or-make-it-smaller, the-same-profile-again, next-door]
   - { say: Longest wait, wait: app, on: [or-make-it-smaller] }
   - { say: The API sends, is: "{bytes of api|bytes}", outlivesCrash: true, on: [do-not-send-it-twice] }
-  - { say: CPU time, is: "{fact cpu of api|ms}", on: [send-less, the-same-profile-again] }
-  - { say: Stale views, is: "{stale-reads}", outlivesCrash: true, on: [the-same-profile-again] }
+  - say: CPU time
+    is: [{ text: count was reset, when: api is up and ever (api is down and did crash) }, "{fact cpu of api|ms}"]
+    on: [send-less, the-same-profile-again]
+  - {
+      say: Stale views,
+      is: [{ text: "{stale-reads} of {ok of p1..p10}", when: p1..p10 ok }, none loaded],
+      outlivesCrash: true,
+      on: [the-same-profile-again],
+    }
   - say: Views loaded
     served: clients.read
     on: [a-name-under-each-comment, run-up-the-bill, send-less, or-make-it-smaller, do-not-send-it-twice, next-door]
 
 whatIf:
   send-less:
-    - ask: What if you also compress it, with gzip?
+    - ask: What if you also gzip each response?
       change: gzip=each
       why: Nearly all that is left is the picture, and pictures are compressed already. The API spends CPU time on every response, and finds nothing to save.
       truth: measure cost >= 171 and measure fact cpu of api >= 50
-    - ask: What if you keep JSON, but compress it?
+    - ask: What if you keep JSON, but gzip each response?
       change: format=json gzip=each
       why: JSON spells the picture out as text, which adds a third, and compression takes that out again. The bill is about the same as in binary, but you pay in CPU time.
       truth: measure cost >= 168 and measure cost <= 180 and measure fact cpu of api >= 50

@@ -41,6 +41,7 @@ cards:
   writer: [" "]
   scores: ["edit {board}"]
 words: { nothing: "0" }
+called: { api: the API, editor: the editor }
 story:
   asks read: ""
   asks write: ""
@@ -73,7 +74,7 @@ knobs:
 results:
   - { say: The day's bill, is: "{cost|usd}", outlivesCrash: true }
   - { say: Polls answered, served: fans }
-  - { say: Stale scores, is: "{stale-reads}" }
+  - { say: Stale scores, is: [{ text: "{stale-reads}", when: fans ok }, none loaded] }
 
 puzzle:
   say: Live scores on a budget

@@ -108,8 +108,11 @@ export const baselineOfPage = (page: OpenedPage, run: StageRun): Baseline => {
   if (task.kind === 'predict' || task.kind === 'answer')
     return baselineOfDeclaredRun(lab, task.prediction.run, { kind: 'prediction', prediction: task.prediction }, page)
   const baseline = onPage(page, baselineOfRun(run, controls.switches))
-  // If a page draws its set-up and nothing can follow, the set-up is its story.
-  const looksBack = currentPageOf(page).showList.includes('past') && controls.moves.length === 0
+  // If a page draws its set-up or only reads during it, and nothing can follow, the set-up is its story.
+  const { commands } = baseline
+  const onlyReads =
+    commands.length > 0 && commands.every(({ do: one }) => one.verb === 'request' && one.kind === 'read')
+  const looksBack = (onlyReads || currentPageOf(page).showList.includes('past')) && controls.moves.length === 0
   return looksBack && !hasCommandAfterSetup(baseline) ? { ...baseline, setupEndUs: 0 } : baseline
 }
 

@@ -262,6 +262,12 @@ export const labSchema = z.strictObject({
     .describe(
       'What the story calls one and several members of a crowd: `{phones: [a phone, phones]}`. See [the story](#the-story).',
     ),
+  hosts: z
+    .record(z.string(), z.string())
+    .exactOptional()
+    .describe(
+      'The client that runs as a program on each machine: `{web: intruder}`. A what-if that crashes, freezes or slows the machine, or sets its clock, does the same to that client.',
+    ),
   refusals: z
     .record(
       z.string(),

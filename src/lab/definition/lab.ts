@@ -204,6 +204,8 @@ export interface Lab extends FieldsCopiedFromDefinition {
   readonly displayNames: { readonly [node: string]: string }
   /** The crowd of each client that is in one. If a crowd is one node, each of its requests is another member's. */
   readonly crowds: ReadonlyMap<NodeId, { readonly one: string; readonly many: string; readonly isOneNode: boolean }>
+  /** The client that runs on a machine, and so shares its faults in a what-if. */
+  readonly clientByHost: ReadonlyMap<NodeId, NodeId>
   /** Replacements for the texts of values, roles and states on the screen, as in `{ringing: 'ALARM'}`. */
   readonly valueLabels: { readonly [value: string]: string }
   /** When a non-interactive run ends. */

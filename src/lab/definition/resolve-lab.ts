@@ -126,6 +126,14 @@ const resolveCrowds = ({ crowds = {} }: LabDefinition, names: NodeNames): Lab['c
     }),
   )
 
+const resolveHosts = ({ hosts = {} }: LabDefinition, nodes: Lab['nodes']): Lab['clientByHost'] =>
+  new Map(
+    Object.entries(hosts).map(([host, client]) => [
+      requireNode(host, nodes, ['hosts', host]),
+      requireNode(client, nodes, ['hosts', host]),
+    ]),
+  )
+
 const resolveAddresses = ({ addresses = {} }: LabDefinition, nodes: Lab['nodes']): Lab['addresses'] =>
   Object.fromEntries(
     Object.entries(addresses).map(([name, node]) => [name, requireNode(node, nodes, ['addresses', name])]),
@@ -178,6 +186,7 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     placeNames: definition.titles ?? [],
     displayNames: definition.called ?? {},
     crowds: resolveCrowds(definition, names),
+    clientByHost: resolveHosts(definition, nodes),
     // Without a prototype, or a client that writes the value "constructor" would find a function as its label.
     valueLabels: Object.assign(Object.create(null), definition.words),
     addresses: resolveAddresses(definition, nodes),

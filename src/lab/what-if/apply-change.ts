@@ -6,8 +6,9 @@ import { expandKeyPress, labKeyBindingOf } from '../definition/key-press.ts'
 import type { Departures, Knob, KnobValue, Lab, Workload } from '../definition/lab.ts'
 import { buildSimSpec } from '../definition/lab-spec.ts'
 import { type Change, ChangeError } from '../language/change.ts'
-import { type ScheduledCommand, verbOf } from '../language/command.ts'
+import { type Command, type ScheduledCommand, verbOf } from '../language/command.ts'
 import { formatCommand } from '../language/command-text.ts'
+import { resolveStaticEntry } from '../language/node-set.ts'
 import { formatScheduledCommand } from '../language/script-text.ts'
 import { isImmediate } from '../run/run-commands.ts'
 import type { RunInputs } from '../run/run-state.ts'
@@ -153,6 +154,18 @@ const tellMovedSwitch = (
   return (key?.commands.length === 1 && isImmediate(key.commands[0]!) && key.storyTextOverride) || undefined
 }
 
+const SHARED_WITH_HOST: readonly Command['verb'][] = ['crash', 'restart', 'pause', 'resume', 'slow', 'clock']
+
+const withHostedClients = (scene: Lab, scheduled: ScheduledCommand): ScheduledCommand => {
+  const { do: command } = scheduled
+  if (!('nodes' in command && SHARED_WITH_HOST.includes(command.verb))) return scheduled
+  const struck = command.nodes.flatMap(entry => resolveStaticEntry(entry, scene.names) ?? [])
+  const clients = struck
+    .flatMap(node => scene.clientByHost.get(node) ?? [])
+    .filter(client => !struck.includes(client) && scene.nodes.some(({ id }) => id === client))
+  return { ...scheduled, do: { ...command, nodes: [...command.nodes, ...clients] } }
+}
+
 interface EditedSteps {
   readonly steps: readonly Step[]
   readonly removedSteps: readonly Step[]
@@ -196,7 +209,9 @@ export const applyChange = (baseline: Baseline, steps: readonly Step[], change: 
     additions.length === change.length
       ? tellRepairBriefly(command, additions)
       : tellMovedSwitch(lab, command, removedSteps)
-  const addedCommands = additions.map(command => withSentence(scene, command, sentenceOf(command)))
+  const addedCommands = additions.map(command =>
+    withHostedClients(scene, withSentence(scene, command, sentenceOf(command))),
+  )
   const kept = keptCommandsOf(baseline, scene, { steps, removedSteps, additions })
   const touched = [...addedCommands, ...removedSteps.map(({ command }) => command)]
   const departures = {

@@ -7,6 +7,7 @@ import { formatInUnit } from '../../kernel/units.ts'
 import type { RefusalCause } from '../../sim/refusal.ts'
 import { mentionsKnob } from '../definition/departures.ts'
 import type { Lab, Workload } from '../definition/lab.ts'
+import { countsHours } from '../definition/time-unit.ts'
 import { formatCommand } from '../language/command-text.ts'
 import type { Condition, OperationStatusFilter } from '../language/condition.ts'
 import type { NodeSetExpression } from '../language/node-set.ts'
@@ -260,11 +261,9 @@ const describeAmnesia = (before: Replay, after: Replay): readonly string[] => {
   return nodes.length > 0 ? [formatSentence(template, { nodes: namesOf(after.lab, nodes) })] : []
 }
 
-/** A change and its story are timed in the run's seconds, whatever the pictures call them. */
+/** Timeouts, delays and typed commands are in the run's seconds, whatever the pictures call them. */
 export const describeTimeScale = ({ lab }: Replay): readonly string[] =>
-  [...lab.panels.values()].some(panel => panel.kind === 'timeline' && panel.axisUnit === 'h')
-    ? ['Here, 1 s stands for an hour.']
-    : []
+  countsHours(lab) ? ['Here, 1 s stands for an hour.'] : []
 
 export const remarksOn = (before: Replay, after: Replay): readonly string[] => {
   const time = `${formatUsAsSeconds(after.view.nowUs)} s`

@@ -5,6 +5,7 @@ import { joinWithAnd } from '../../kernel/join-words.ts'
 import { formatInUnit } from '../../kernel/units.ts'
 import type { SimSpec } from '../../sim/spec.ts'
 import type { KnobValue, Lab } from '../definition/lab.ts'
+import { type TimeUnit, timeUnitOf } from '../definition/time-unit.ts'
 import type { Command, ScheduledCommand } from '../language/command.ts'
 import type { LinkSides } from '../language/link-text.ts'
 import type { MessageSelector } from '../language/message-selector.ts'
@@ -144,22 +145,22 @@ const MESSAGE_FATES: { readonly [Act in CommandOf<'message'>['do']]: string } = 
   garble: 'is corrupted',
 }
 
-const clockTemplate = ({ stepMs = 0, ratePpm }: CommandOf<'clock'>): string => {
+const clockTemplate = (unit: TimeUnit, { stepMs = 0, ratePpm }: CommandOf<'clock'>): string => {
   const clock = 'The {clock|clocks} of {nodes}'
   if (ratePpm === undefined)
-    return `${clock} {jumps|jump} ${formatMs(Math.abs(stepMs))} ${stepMs < 0 ? 'back' : 'ahead'}`
+    return `${clock} {jumps|jump} ${formatInUnit(Math.abs(stepMs), unit)} ${stepMs < 0 ? 'back' : 'ahead'}`
   if (ratePpm === 0) return `${clock} {runs|run} at normal speed`
   return `${clock} {runs|run} ${formatInUnit(Math.abs(ratePpm), 'ppm')} ${ratePpm > 0 ? 'fast' : 'slow'}`
 }
 
-const nodeTemplate = (command: Extract<Command, { readonly nodes: NodeSetExpression }>): string => {
+const nodeTemplate = (unit: TimeUnit, command: Extract<Command, { readonly nodes: NodeSetExpression }>): string => {
   switch (command.verb) {
     case 'crash':
       return '{nodes} {crashes|crash}'
     case 'restart':
       return `{nodes} {restarts|restart}${command.disk === 'lost' ? ' with an empty disk' : ''}`
     case 'pause':
-      return `{nodes} {freezes|freeze}${command.forMs === undefined ? '' : ` for ${formatMs(command.forMs)}`}`
+      return `{nodes} {freezes|freeze}${command.forMs === undefined ? '' : ` for ${formatInUnit(command.forMs, unit)}`}`
     case 'resume':
       return '{nodes} {wakes|wake} up'
     case 'slow':
@@ -173,7 +174,7 @@ const nodeTemplate = (command: Extract<Command, { readonly nodes: NodeSetExpress
         : `{nodes} {loses|lose} ${formatPercent(command.probability)} of ${messages}`
     }
     case 'clock':
-      return clockTemplate(command)
+      return clockTemplate(unit, command)
     case 'corrupt':
     case 'flip':
       return `The ${command.path[0] === 'disk' ? 'disk' : 'memory'} of {nodes} is corrupted`
@@ -241,6 +242,6 @@ export const tellCommand = (lab: Lab, command: Command): string => {
       return knob ? `The switch for ${knob.label} is turned` : capitalise(describeCommandOrKeyPress(lab, command))
     }
     default:
-      return formatSentence(nodeTemplate(command), { nodes: namesOf(lab, command.nodes) })
+      return formatSentence(nodeTemplate(timeUnitOf(lab), command), { nodes: namesOf(lab, command.nodes) })
   }
 }

@@ -1,4 +1,5 @@
 import { formatUsAsSeconds } from '../../kernel/time.ts'
+import { countsHours } from '../../lab/definition/time-unit.ts'
 import { currentForecastOf } from '../../player/playback.ts'
 import { isPlaying } from '../../player/playback-state.ts'
 import { frameAt } from '../../player/schedule.ts'
@@ -21,8 +22,7 @@ const endUsOf = (run: StageRun): number => {
 }
 
 /** Where a second stands for an hour, the bar counts as the pictures do. */
-const unitOfTime = ({ session }: StageRun): string =>
-  [...session.lab.panels.values()].some(panel => panel.kind === 'timeline' && panel.axisUnit === 'h') ? 'h' : 's'
+const unitOfTime = ({ session }: StageRun): string => (countsHours(session.lab) ? 'h' : 's')
 
 export const formatTimeOf = (run: StageRun): string => `${formatUsAsSeconds(run.session.nowUs)} ${unitOfTime(run)}`
 

@@ -29,6 +29,7 @@ it.each([
   ['challenges/physical-clocks the-older-write-wins', 'h', 'n1', 'right right down 1 h enter', /stepMs=3600000\)/],
   ['failures/too-late which-platform', 'h', 'freeze is healed', 'down 2 s enter', /pause\(trains 2000\)/],
   ['fallacies/backoff exponential-backoff', 'h', 'crash is healed', 'down 3 0 s enter', /restart\(api\)@30000/],
+  ['fallacies/administrator twelve-hours', 'k', 'bank', 'down 3 h enter down 2 h enter', /@3000 restart\(bank\)@5000$/],
   ['challenges/crashed-or-slow how-long-to-wait', 'n', 'heartbeats', '. 2 s enter', /Ms=200$/],
   ['cap/partition-tolerance the-line-is-repaired', 'a', 'Alice: $20', 'left', /^\w@/],
   ['onward/transactions one-step-at-a-time', 'd', '"cancel"', 'down', /^drop\(agency>airline#2\)/],

@@ -37,7 +37,7 @@ it.each([
   ['failures/asymmetric-partition', 'your-turn', 'n2.electionTimeoutMs=5000', /ranges from 5 s to/],
   ['pacelc/latency-or-consistency', 'your-turn', 'link(n1|n3 default)@650', /What if the fault .*\n "Berlin/],
   ['failures/too-late', 'the-slow-end', 'link(app|crowd,trains loss=0.1)@3999', /the app and several/],
-  ['fallacies/behind-the-firewall', 'your-turn', 'without(clock(login stepMs=3600000)@0)', /You use her token/],
+  ['fallacies/behind-the-firewall', 'your-turn', 'without(clock(login stepMs=3600000)@0)', /You ask for her orders/],
   ['challenges/physical-clocks', 'the-older-write-wins', 'write(bob tap shut)@1250', /―shut 1.10― +open 1.15/],
   ['challenges/unreliable-network', 'backing-off', '', /Phone ─/],
 ])('%s %s shows all that came of "%s"', (lesson, page, change, expected) => {

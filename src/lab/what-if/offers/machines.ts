@@ -1,3 +1,4 @@
+import { timeUnitOf } from '../../definition/time-unit.ts'
 import { added } from '../../language/change.ts'
 import type { Command } from '../../language/command.ts'
 import { repairOf } from '../repairs.ts'
@@ -21,7 +22,11 @@ export const faultAction = (
   { label, moment, amount, command }: OfferedFault,
 ): Action => ({
   label,
-  parameters: [...(amount ? [amount] : []), moment, lengthParameter(FOR_EVER, typicalMsOf(before))],
+  parameters: [
+    ...(amount ? [amount] : []),
+    moment,
+    lengthParameter(FOR_EVER, typicalMsOf(before), timeUnitOf(before.lab)),
+  ],
   clause: (texts, values) => `${name} ${label}${values.at(-1) === FOR_EVER ? '' : ` for ${texts.at(-1)}`}`,
   change: values => {
     const [size = 0, atMs = 0, lengthMs = FOR_EVER] = amount ? values : [0, ...values]
@@ -34,7 +39,7 @@ export const faultAction = (
 const faultsOf = (before: Replay, party: Party): readonly OfferedFault[] => {
   const nodes = party.ids
   const moment = momentToStrike(before, ({ from, to }) => nodes.includes(from) || nodes.includes(to))
-  const clock = amountParameter('it is', 'ms', 1000)
+  const clock = amountParameter('it is', timeUnitOf(before.lab), 1000)
   const wrongClock: OfferedFault = {
     label: 'has a wrong clock',
     // A clock does its harm when it stamps a request, which is too early for the middle of the work.

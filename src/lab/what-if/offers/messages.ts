@@ -2,6 +2,7 @@ import type { MessagePurpose } from '../../../kernel/protocol.ts'
 import { msToUs } from '../../../kernel/time.ts'
 import type { MessageRecord } from '../../../kernel/trace.ts'
 import { hasWorkload } from '../../definition/has-workload.ts'
+import { timeUnitOf } from '../../definition/time-unit.ts'
 import { added, type Edit } from '../../language/change.ts'
 import { type Command, RUN_START } from '../../language/command.ts'
 import { textOf } from '../../panels/sources/path-messages.ts'
@@ -97,7 +98,7 @@ const namedMessagesOf = (before: Replay): readonly { readonly message: MessageRe
 }
 
 export const messageSubjects = (before: Replay): readonly Subject[] => {
-  const delay = amountParameter('by', 'ms', typicalMsOf(before))
+  const delay = amountParameter('by', timeUnitOf(before.lab), typicalMsOf(before))
   const messages = namedMessagesOf(before).slice(0, MAX_MESSAGES)
   return messages.map(({ message, name }) => {
     return {

@@ -4,6 +4,7 @@ import { formatUsAsSeconds, msToUs } from '../../../kernel/time.ts'
 import type { MessageRecord } from '../../../kernel/trace.ts'
 import { formatInUnit, roundValuesAround } from '../../../kernel/units.ts'
 import { hasWorkload } from '../../definition/has-workload.ts'
+import { timeUnitOf } from '../../definition/time-unit.ts'
 import type { StoryLine } from '../../story/story.ts'
 import { type Replay, storyOf } from '../replay.ts'
 import { isServed, requestsAfterSetup } from '../requests.ts'
@@ -24,8 +25,6 @@ const spread = <Item>(items: readonly Item[], count: number): readonly Item[] =>
     : Array.from({ length: count }, (_, k) => items[Math.round((k * (items.length - 1)) / (count - 1))]!)
 
 const middleOf = (values: readonly number[]): number | undefined => values[(values.length - 1) >> 1]
-
-const atTime = (ms: number): string => `at ${formatInUnit(ms, 'ms')}`
 
 export const endUsOf = ({ returnedUs, gaveUpUs, invokedUs }: Operation): number => returnedUs ?? gaveUpUs ?? invokedUs
 
@@ -84,6 +83,8 @@ const middleOfWork = (before: Replay, moments: readonly number[]): number => {
 /** Its values are in ms. */
 export const momentOfStory = memoizeWeakly((before: Replay): Parameter => {
   const { setupEndUs, untilUs } = before.baseline
+  const unit = timeUnitOf(before.lab)
+  const atTime = (ms: number): string => `at ${formatInUnit(ms, unit)}`
   const named = namedMomentsOf(before)
   const crowd = crowdRequestsOf(before)
   const roundTimes =
@@ -106,9 +107,9 @@ export const momentOfStory = memoizeWeakly((before: Replay): Parameter => {
       middleUs === undefined
         ? middleOfWork(before, values)
         : (values.findLast(ms => msToUs(ms) < middleUs) ?? values[0]!),
-    unit: 'ms',
+    unit,
     whyRefused: ms =>
-      msToUs(ms) < setupEndUs ? `the story begins ${atTime(setupEndUs / 1000)}` : whyTimeIsRefused(ms),
+      msToUs(ms) < setupEndUs ? `the story begins ${atTime(setupEndUs / 1000)}` : whyTimeIsRefused(ms, unit),
     describe: ms => named.get(ms) ?? (msToUs(ms) === setupEndUs ? 'at the start' : atTime(ms)),
   }
 })

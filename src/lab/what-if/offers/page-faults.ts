@@ -2,6 +2,7 @@ import { nodeId } from '../../../kernel/ids.ts'
 import { msToUs } from '../../../kernel/time.ts'
 import type { Unit } from '../../../kernel/units.ts'
 import { labKeyBindingOf } from '../../definition/key-press.ts'
+import { timeUnitOf } from '../../definition/time-unit.ts'
 import { added, removed } from '../../language/change.ts'
 import type { Command } from '../../language/command.ts'
 import { displayNameOf } from '../../story/narrate-run.ts'
@@ -45,7 +46,7 @@ const lengthActions = (before: Replay, [step, end]: PageFault, name: string): re
   const ownMs = command.verb === 'pause' ? command.forMs : undefined
   const lengthMs = ownMs ?? (end ? (end.atUs - step.atUs) / 1000 : FOR_EVER)
   const around = lengthMs === FOR_EVER || lengthMs === 0 ? typicalMsOf(before) : lengthMs
-  const length = lengthParameter(around, around)
+  const length = lengthParameter(around, around, timeUnitOf(before.lab))
   const initial = lengthMs === FOR_EVER ? around : (length.values.findLast(ms => ms <= around / 2) ?? around)
   return [
     {

@@ -1,5 +1,6 @@
 import { HOUR_MS, msToUs } from '../../../kernel/time.ts'
 import { formatInUnit, roundValuesAround, type Unit } from '../../../kernel/units.ts'
+import type { TimeUnit } from '../../definition/time-unit.ts'
 import type { Command, ScheduledCommand } from '../../language/command.ts'
 import type { Replay } from '../replay.ts'
 import type { Parameter } from './offer.ts'
@@ -15,8 +16,8 @@ const MAX_TIME_MS = 1000 * HOUR_MS
 export const toldApart = (names: readonly string[], suffixOf: (index: number) => string): readonly string[] =>
   names.map((name, index) => (names.indexOf(name) === names.lastIndexOf(name) ? name : name + suffixOf(index)))
 
-export const whyTimeIsRefused = (ms: number): string | null =>
-  ms > MAX_TIME_MS ? `a time can be simulated only up to ${formatInUnit(MAX_TIME_MS, 'ms')}` : null
+export const whyTimeIsRefused = (ms: number, unit: TimeUnit): string | null =>
+  ms > MAX_TIME_MS ? `a time can be simulated only up to ${formatInUnit(MAX_TIME_MS, unit)}` : null
 
 export const amountParameter = (row: string, unit: Unit, initial: number, around = initial): Parameter => ({
   row,
@@ -27,7 +28,7 @@ export const amountParameter = (row: string, unit: Unit, initial: number, around
   describe: value => formatInUnit(value, unit),
   whyRefused: value => {
     if (unit === 'share' && value > 1) return 'a share cannot be more than 100 %'
-    return unit === 'ms' ? whyTimeIsRefused(Math.abs(value)) : null
+    return unit === 'ms' || unit === 'timeLapseMs' ? whyTimeIsRefused(Math.abs(value), unit) : null
   },
 })
 
@@ -38,13 +39,14 @@ export const typicalMsOf = ({ baseline: { setupEndUs, untilUs } }: Replay): numb
 export const FOR_EVER = Number.POSITIVE_INFINITY
 
 /** How long a fault lasts, in ms. */
-export const lengthParameter = (initialMs: number, aroundMs: number): Parameter => {
-  const amount = amountParameter('lasts', 'ms', initialMs, aroundMs)
+export const lengthParameter = (initialMs: number, aroundMs: number, unit: TimeUnit): Parameter => {
+  const amount = amountParameter('lasts', unit, initialMs, aroundMs)
   return {
     ...amount,
     kind: 'length',
     values: [...new Set([...amount.values, FOR_EVER])],
-    describe: ms => (ms === FOR_EVER ? 'to the end' : formatInUnit(ms, 'ms')),
-    whyRefused: ms => (ms === FOR_EVER ? null : ms > 0 ? whyTimeIsRefused(ms) : 'a fault has to last longer than 0 ms'),
+    describe: ms => (ms === FOR_EVER ? 'to the end' : amount.describe(ms)),
+    whyRefused: ms =>
+      ms === FOR_EVER ? null : ms > 0 ? whyTimeIsRefused(ms, unit) : 'a fault has to last longer than 0 ms',
   }
 }

@@ -1,4 +1,5 @@
 import { formatUsAsSeconds, msToUs } from '../../../kernel/time.ts'
+import { timeUnitOf } from '../../definition/time-unit.ts'
 import { added, type Change, removed } from '../../language/change.ts'
 import type { Command, ScheduledCommand } from '../../language/command.ts'
 import { resolveStaticEntry } from '../../language/node-set.ts'
@@ -47,7 +48,7 @@ export const movingActions = (
   moment: Parameter,
 ): readonly Action[] => {
   const [{ atUs }] = steps
-  const delay = amountParameter('by', 'ms', typicalMsOf(before))
+  const delay = amountParameter('by', timeUnitOf(before.lab), typicalMsOf(before))
   // A step that waits for something goes on waiting for it.
   const delayed = (step: DoneStep, byUs: number): Change => {
     const { when } = step.command
