@@ -58,7 +58,7 @@ panels:
           stopped: web.get fail
     notes: [{ text: "With true clocks, it would expire at minute 5.", when: measure fact expiry of web >= 61 }]
 called: { orders: orders, web: web, login: login }
-words: { nothing: "", answered: got it ✓, refused: no ✗, a token of alice: her token, for orders: her token }
+words: { nothing: "", answered: got it ✓, refused: no ✗, a token of alice: her token, for orders: request }
 story:
   asks append: Alice logs in
   answered append: ""
