@@ -2,14 +2,14 @@
 
 import { revise } from '../../design/changing/apply-changes.ts'
 import { candidatesFor } from '../../design/changing/candidates.ts'
-import { needsOfChange } from '../../design/changing/compare-plans.ts'
+import { findStackedRetries, needsOfChange, pricesOfChange } from '../../design/changing/compare-plans.ts'
 import type { Candidate } from '../../design/changing/tactic.ts'
 import { type Example, isUndecided } from '../../design/explaining/day-result.ts'
 import { struckRequestsOf } from '../../design/faults/aimed-faults.ts'
 import { deriveDays } from '../../design/faults/derived-days.ts'
 import { type Lapse, type Lapses, noteLapses } from '../../design/judging/lapses.ts'
 import type { DataPromise } from '../../design/reading/demands.ts'
-import { type Plan, partOf } from '../../design/reading/plan.ts'
+import { type Plan, partOf, type Step } from '../../design/reading/plan.ts'
 import { planOf } from '../../design/reading/resolve-plan.ts'
 import { designErrorsOf } from '../../design/reading/validate-design.ts'
 import { ContentError } from '../../files/content-error.ts'
@@ -30,11 +30,8 @@ export interface SideEffect {
   readonly request: string
 }
 
-export interface Cure extends Patched {
-  readonly says: string
-  readonly price: string | undefined
-  /** As in its candidate. */
-  readonly marker: string | undefined
+export interface Cure extends Patched, Candidate {
+  readonly prices: readonly string[]
   /** What it takes of real products, in sentences. */
   readonly needs: readonly string[]
   /** The days of lost disks that the file puts up with, and that can now leave more half done. */
@@ -51,7 +48,10 @@ export interface Rest {
 }
 
 /** Why a change was turned down. `known` is the finding that has this breach already, on other days. */
-export type Damage = Lapse | { readonly kind: 'breach'; readonly example: Example; readonly known: Finding | undefined }
+export type Damage =
+  | Lapse
+  | { readonly kind: 'stacked-retries'; readonly step: Step }
+  | { readonly kind: 'breach'; readonly example: Example; readonly known: Finding | undefined }
 
 export type Remedy =
   | { readonly outcome: 'found'; readonly cure: Cure; readonly rest: Rest }
@@ -61,7 +61,6 @@ export type Remedy =
 
 /** A changed design, with as much of its review as has been needed so far. */
 interface Trial extends Omit<Cure, 'sideEffects'> {
-  readonly isLastResort: boolean
   readonly days: Map<string, ReviewedDay>
   /** The kinds of request that no promise has faults aimed at, and that the change touches. */
   readonly unstruck: string[]
@@ -92,13 +91,10 @@ const touchedRequestsOf = (before: Plan, after: Plan): readonly string[] => {
 }
 
 /** Null if the changes do nothing, are not legal, or do not read back from the patched file. */
-const trialOf = (
-  own: OwnDesign,
-  { says, changes, price, marker, repeats = [], isLastResort = false }: Candidate,
-): Trial | null => {
+const trialOf = (own: OwnDesign, candidate: Candidate): Trial | null => {
   const { file, peak, written } = own
   try {
-    const { design, origins } = revise(written, changes)
+    const { design, origins } = revise(written, candidate.changes)
     if (isSameJson(written as Json, design as Json) || designErrorsOf(design).length > 0) return null
     const [before, after] = [planOf(written), planOf(design)]
     // A file may not accept a day that it no longer has.
@@ -107,19 +103,18 @@ const trialOf = (
       owner.accepted ? { ...owner, accepted: owner.accepted.filter(day => titles.includes(day)) } : owner
     const patched = own.patchedTo(tidied({ ...file, ...design, promises: own.promises.map(tidied) }), origins)
     if (!isSameJson(patched.own.written as Json, design as Json)) return null
+    const stacked = findStackedRetries(before, after)
     const struck = struckRequestsOf(after, own.promises)
     return {
+      ...candidate,
       ...patched,
       own: { ...patched.own, promises: own.promises },
-      says,
-      price,
-      marker,
-      isLastResort,
-      needs: needsOfChange(before, after, repeats),
+      prices: pricesOfChange(before, after),
+      needs: needsOfChange(before, after, candidate.repeats ?? []),
       losses: new Set(),
       days: new Map(),
       unstruck: touchedRequestsOf(before, after).filter(request => !struck.includes(request)),
-      damage: null,
+      damage: stacked ? { kind: 'stacked-retries', step: stacked } : null,
     }
   } catch (error) {
     if (error instanceof LabError || error instanceof ContentError) return null
@@ -136,7 +131,8 @@ const trialsFor = (own: OwnDesign, findings: readonly [Finding, ...Finding[]]): 
   })
   const trials = new Map<string, Trial>()
   for (const candidate of candidatesFor(findings[0].example.mechanism, ...problems)) {
-    const trial = trials.size < MAX_CANDIDATES || candidate.isLastResort ? trialOf(own, candidate) : null
+    const viable = [...trials.values()].filter(({ damage }) => damage === null)
+    const trial = viable.length < MAX_CANDIDATES || candidate.isLastResort ? trialOf(own, candidate) : null
     if (trial && !trials.has(trial.patch)) trials.set(trial.patch, trial)
   }
   return [...trials.values()]
@@ -230,18 +226,14 @@ function* removesSafely(search: Search, trial: Trial, finding: Finding): Sliced<
 }
 
 const sideEffectsOf = ({ days }: Review, trial: Trial): readonly SideEffect[] => {
-  const harmsOn = ({ id, result: { examples, shares } }: ReviewedDay) =>
-    [...examples, ...shares.filter(({ passes }) => !passes)].map(harm => {
-      const promise = 'promise' in harm ? harm.promise : null
-      return {
-        key: JSON.stringify([id, promise?.says, harm.request]),
-        effect: { day: id, promise, request: harm.request },
-      }
-    })
-  const old = new Set(days.flatMap(harmsOn).map(({ key }) => key))
+  const harmsOn = ({ id, result: { examples, shares } }: ReviewedDay): readonly SideEffect[] => [
+    ...examples.map(({ promise, request }) => ({ day: id, promise, request })),
+    ...shares.flatMap(({ passes, request }) => (passes ? [] : { day: id, promise: null, request })),
+  ]
+  const old = new Set(days.flatMap(harmsOn).map(harm => JSON.stringify(harm)))
   return dayIdsOf(trial.own)
     .flatMap(id => harmsOn(trial.days.get(id) as ReviewedDay))
-    .flatMap(({ key, effect }) => (old.has(key) ? [] : effect))
+    .filter(harm => !old.has(JSON.stringify(harm)))
 }
 
 const restOf = (trial: Trial, { kind, days, example: { mechanism, part } }: Finding): Rest => {
@@ -261,7 +253,7 @@ const costOf = (review: Review, trial: Trial): number =>
 /** The first that has no side effects, or else the one with the fewest. */
 function* bestOf(search: Search, trials: readonly Trial[], finding: Finding): Sliced<Trial | undefined> {
   let best: Trial | undefined
-  for (const trial of trials.toSorted((a, b) => Number(a.isLastResort) - Number(b.isLastResort))) {
+  for (const trial of trials.toSorted((a, b) => Number(a.isLastResort ?? false) - Number(b.isLastResort ?? false))) {
     if ((best && trial.isLastResort) || !(yield* removesSafely(search, trial, finding))) continue
     if (best === undefined || costOf(search, trial) < costOf(search, best)) best = trial
     if (costOf(search, best) === 0) break
@@ -289,10 +281,17 @@ export function* findRemedies(
   const owners = new Map<Trial, number>()
   const known = new Map<string, Trial>()
   const intern = (trial: Trial): Trial => {
-    const key = trial.patch
-    return known.get(key) ?? (known.set(key, trial).get(key) as Trial)
+    if (!known.has(trial.patch)) known.set(trial.patch, trial)
+    return known.get(trial.patch) as Trial
   }
-  for (const [index, finding] of findings.entries()) {
+  const adopt = (trial: Trial, finding: Finding): Remedy => {
+    const [owner, rest] = [owners.get(trial), restOf(trial, finding)]
+    if (owner !== undefined) return { outcome: 'shared', finding: owner, rest }
+    owners.set(trial, findings.indexOf(finding))
+    const { days, unstruck, damage, ...cure } = trial
+    return { outcome: 'found', rest, cure: { ...cure, sideEffects: sideEffectsOf(review, trial) } }
+  }
+  for (const finding of findings) {
     const suited = trialsFor(own, [finding]).map(intern)
     // One patch for the same flaw at several parts is less to read, and less to run.
     const [first, ...others] = findings.filter(other => topicOf(other) === topicOf(finding))
@@ -308,25 +307,14 @@ export function* findRemedies(
     // The key from another remedy would make an early redelivery harmless, but leave the timeout too short.
     const preferred = finding.example.mechanism === 'early-redelivery' ? [] : akin
     const best = yield* bestOf(search, [...new Set([...preferred, ...joint, ...suited, ...owners.keys()])], finding)
-    if (best === undefined)
-      remedies.push({ outcome: 'none', tried: suited.map(({ says, damage }) => ({ says, damage })) })
-    else if (owners.has(best))
-      remedies.push({ outcome: 'shared', finding: owners.get(best) as number, rest: restOf(best, finding) })
-    else {
-      const { isLastResort, days, unstruck, damage, ...cure } = best
-      remedies.push({
-        outcome: 'found',
-        rest: restOf(best, finding),
-        cure: { ...cure, sideEffects: sideEffectsOf(review, best) },
-      })
-      owners.set(best, index)
-    }
+    const tried = suited.map(({ says, damage }) => ({ says, damage }))
+    remedies.push(best ? adopt(best, finding) : { outcome: 'none', tried })
     onProgress([...remedies])
   }
   for (const [index, finding] of findings.entries()) {
     const later = [...owners].flatMap(([trial, owner]) => (owner > index ? trial : []))
     const best = remedies[index]?.outcome === 'none' ? yield* bestOf(search, later, finding) : undefined
-    if (best) remedies[index] = { outcome: 'shared', finding: owners.get(best) as number, rest: restOf(best, finding) }
+    if (best) remedies[index] = adopt(best, finding)
   }
   return remedies
 }

@@ -1,8 +1,7 @@
 // Many days show the same flaw. A finding is one cause, with all the harm that it did.
 
 import type { Example } from '../../design/explaining/day-result.ts'
-import type { Mechanism } from '../../design/explaining/mechanisms.ts'
-import { mechanismTextsOf } from '../../design/explaining/mechanisms.ts'
+import { type Mechanism, mechanismTextsOf } from '../../design/explaining/mechanisms.ts'
 import type { DataPromise } from '../../design/reading/demands.ts'
 import { partOf } from '../../design/reading/plan.ts'
 import { planOf } from '../../design/reading/resolve-plan.ts'

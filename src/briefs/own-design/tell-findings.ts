@@ -64,7 +64,7 @@ const tellRest = ({ failing, lingers }: Rest): string =>
 /** Whoever reads only the first sentence has to learn the price. */
 const tellCure = (
   own: OwnDesign,
-  { says, price, marker, isApplicable, needs, losses, sideEffects, difference, patch }: Cure,
+  { says, prices, marker, isApplicable, needs, losses, sideEffects, difference, patch }: Cure,
   rest: Rest,
 ): ToldRemedy => {
   const costs = [
@@ -74,7 +74,8 @@ const tellCure = (
       return `${promise ? `${listPromises(own, [promise])} also breaks` : `${requests} go unserved`} ${days}`
     }),
     ...(losses.size > 0 ? [`a lost disk (${[...losses].join(', ')}) can leave a request half done in new ways`] : []),
-    ...(price ? [price] : []),
+    ...(marker ? [`a request that fails can leave its work done without the ${marker}`] : []),
+    ...prices,
   ]
   const atPrice = costs.length > 0 ? `, at a price: ${costs.join('; ')}` : ''
   const obstacle = isApplicable ? '' : ' To apply the patch, first save the file as UTF-8 with LF line endings.'
@@ -88,10 +89,13 @@ const tellCure = (
 
 const withoutPatch = (advice: string, outcome = ''): ToldRemedy => ({ advice, difference: [], patch: null, outcome })
 
-const describeDamage = (own: OwnDesign, damage: Damage): string =>
-  damage.kind === 'breach'
+const describeDamage = (own: OwnDesign, damage: Damage): string => {
+  if (damage.kind === 'stacked-retries')
+    return `retries in several layers would multiply the calls to ${damage.step.target.called}`
+  return damage.kind === 'breach'
     ? `${listPromises(own, [damage.example.promise as DataPromise])} would break in further cases (${lowerFirst(MECHANISMS[damage.example.mechanism].name)})`
     : `${withArticle(damage.request)} could then ${damage.says}`
+}
 
 const tellDecision = (
   own: OwnDesign,

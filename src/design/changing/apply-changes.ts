@@ -1,10 +1,10 @@
 // The changes that the review tries as remedies, and that the board of an open brief offers as decisions.
 import { valueAt } from '../../kernel/fields-of.ts'
-import { copyJson, isSameJson, type Json } from '../../kernel/json.ts'
+import { copyJson, type Json } from '../../kernel/json.ts'
 import { type DefinitionPath, LabError } from '../../lab/definition/lab-error.ts'
 import { planOf } from '../reading/resolve-plan.ts'
 import type { Design } from '../reading/schema.ts'
-import { allWrittenSteps, CALL_OPTIONS, WRITE_VERBS } from '../reading/written-steps.ts'
+import { allWrittenSteps, CALL_OPTIONS, WRITE_VERBS, type WrittenStep } from '../reading/written-steps.ts'
 
 /** Null removes a key, so that its default applies. */
 export type Settings = { readonly [key: string]: Json }
@@ -38,8 +38,7 @@ const assign = (entry: Entry | undefined, settings: Settings): void => {
 
 /** Where a step stands by now. */
 const placeOf = ({ design }: Draft, step: Entry) => {
-  const written = allWrittenSteps(design).find(({ definition }) => (definition as object) === step)
-  if (written === undefined) throw new LabError([], 'a step cannot move into itself.')
+  const written = allWrittenSteps(design).find(({ definition }) => (definition as object) === step) as WrittenStep
   const list = valueAt(design, written.path.slice(0, -1)) as Entry[]
   return { ...written, list, index: list.indexOf(step) }
 }
@@ -70,9 +69,9 @@ const placesFor = ({ original }: Draft, path: DefinitionPath): Settings => {
 }
 
 const defer = (draft: Draft, step: Entry, change: Extract<Change, { defer: string }>): void => {
-  const { list, index, name, verb, path, at } = placeOf(draft, step)
+  const { list, index, name, verb, path } = placeOf(draft, step)
   if (verb !== 'enqueue') {
-    const { queue, workers } = addedPartsFor(at === '' ? String(path[1]) : name)
+    const { queue, workers } = addedPartsFor(name)
     const places = placesFor(draft, change.step)
     draft.parts[queue] ??= { kind: 'queue', to: workers, ...places }
     draft.parts[workers] ??= { kind: 'app', ...places }
@@ -100,32 +99,6 @@ const addCache = (draft: Draft, step: Entry, change: Extract<Change, { cacheMs: 
     assign(user, { at: cache, primary: null })
 }
 
-const handsOverNothing = (design: Design, path: DefinitionPath): boolean =>
-  valueAt(design, [...path, 'steps']) === undefined &&
-  valueAt(design, [...path.slice(0, -1), Number(path.at(-1)) + 1]) === undefined
-
-/** A job that has lost its last step goes too. */
-const dropEmptyJobs = (draft: Draft): void => {
-  const wasEmpty = allWrittenSteps(draft.original).some(
-    ({ verb, path }) => verb === 'enqueue' && handsOverNothing(draft.original, path),
-  )
-  for (const { definition, verb, path } of allWrittenSteps(draft.design).toReversed())
-    if (verb === 'enqueue' && handsOverNothing(draft.design, path) && !wasEmpty) remove(draft, definition as Entry)
-}
-
-const dissolveLoneParallels = (draft: Draft): void => {
-  for (const { definition } of allWrittenSteps(draft.design).toReversed()) {
-    const { parallel: members, ...options } = definition as Entry
-    if (!Array.isArray(members) || members.length !== 1) continue
-    const { list, index } = placeOf(draft, definition as Entry)
-    const [member] = members as [Entry]
-    const wasWritten = allWrittenSteps(draft.original).some(each =>
-      isSameJson(each.definition as Json, definition as Json),
-    )
-    if (!wasWritten && !Object.keys(options).some(key => key in member)) list[index] = Object.assign(member, options)
-  }
-}
-
 export interface Revision {
   readonly design: Design
   /** Where the original has each step that is not new. */
@@ -151,8 +124,6 @@ export const revise = (original: Design, changes: readonly Change[]): Revision =
       list.splice(index + Number(change.moveTo === 'after'), 0, step)
     }
   }
-  dropEmptyJobs(draft)
-  dissolveLoneParallels(draft)
   return { design, origins: new Map(steps.map(({ definition, path }) => [definition, path])) }
 }
 

@@ -2,12 +2,12 @@
 
 import { joinWithAnd } from '../../kernel/join-words.ts'
 import { formatDuration } from '../../kernel/time.ts'
+import { DEFAULTS } from '../reading/defaults.ts'
 import { leavesSomething } from '../reading/effects.ts'
 import { offeredLoadsOf } from '../reading/offered-load.ts'
-import { type App, ancestorsOf, partsOfKind, requestOf, type Step } from '../reading/plan.ts'
-import { callsOf, usualMsOf } from '../reading/step-times.ts'
+import { type App, flatten, layersAbove, partsOfKind, requestOf, type Step, withAncestors } from '../reading/plan.ts'
+import { callsOf, longestWorkMsOf, usualMsOf } from '../reading/step-times.ts'
 import type { Settings } from './apply-changes.ts'
-
 import {
   type Case,
   clientsOf,
@@ -21,7 +21,6 @@ import {
   stepsCallingPart,
   stepsOf,
   type Tactic,
-  withAncestors,
 } from './tactic.ts'
 
 /** As on the day `slow:PART`, with a fifth to spare. */
@@ -30,6 +29,7 @@ const SLOW_FACTOR = 12
 const MIN_FAILOVER_MS = 20_000
 /** The shortest interval of an AWS ALB. */
 const MIN_CHECK_MS = 5000
+const MIN_TIMEOUT_MS = 200
 
 const workersTimes =
   (factor: number): Tactic =>
@@ -47,29 +47,39 @@ const workersTimes =
     }
   }
 
-const quickTimeoutOf = ({ plan }: Case, step: Step): number =>
-  Math.min(step.timeoutMs, roundUp(Math.max(100, 3 * usualMsOf(plan, step))))
+/**
+ * Every tactic shortens a timeout through this, to `factor` times the call's usual time at the least. The steps within
+ * the call keep all their time. A long timeout may allow for slow cases that the file does not describe, so a tenth of
+ * it stays, unless that is more than half of what a caller waits.
+ */
+const shorterTimeout = ({ plan }: Case, step: Step, factor: number): Settings => {
+  const { target, steps } = step
+  const innerMs =
+    target.kind === 'app' && steps.length > 0 ? longestWorkMsOf(target, steps) + DEFAULTS.step.timeoutMs : 0
+  const keptMs = Math.min(step.timeoutMs / 10, ...layersAbove(plan, step).map(layer => layer.timeoutMs / 2))
+  const timeoutMs = roundUp(Math.max(MIN_TIMEOUT_MS, factor * usualMsOf(plan, step), innerMs, keptMs))
+  return timeoutMs < step.timeoutMs ? { timeoutMs } : {}
+}
 
 const quickFailureOf = (problem: Case, step: Step): Settings => ({
-  timeoutMs: quickTimeoutOf(problem, step),
+  ...shorterTimeout(problem, step, 3),
   ...(step.retries > 0 && { retries: 0 }),
   breaker: true,
 })
 
-const isRetried = ({ retries }: { readonly retries: number }): boolean => retries > 0
+const balancersOf = ({ plan, part }: Case) => partsOfKind(plan, 'balancer').filter(({ to }) => to === part.name)
+
+const twoMachines = ({ part }: Case) => (part.machines.length === 1 ? onParts(ofKind('app', [part]), { count: 2 }) : [])
 
 export const AVAILABILITY_TACTICS = {
-  addMachine: ({ part }) => ({
-    says: `Run a second machine of ${part.called}`,
-    changes: part.machines.length === 1 ? onParts(ofKind('app', [part]), { count: 2 }) : [],
-  }),
+  addMachine: problem => ({ says: `Run a second machine of ${problem.part.called}`, changes: twoMachines(problem) }),
   failOverAtCallers: problem => {
     const { plan, part, requests } = problem
     const calls = stepsCallingPart(problem)
     const served = requests.map(name => requestOf(plan, name)).filter(({ entry }) => entry === part)
     const repeats = [...calls, ...served.flatMap(({ allSteps }) => allSteps.filter(leavesSomething))]
     const changes = [
-      ...onParts([part], { count: Math.max(2, part.machines.length) }),
+      ...twoMachines(problem),
       ...onSteps(calls, ({ retries }) => ({ retries: Math.max(1, retries) })),
       ...onParts(
         served.map(({ clients }) => clients),
@@ -83,21 +93,16 @@ export const AVAILABILITY_TACTICS = {
       changes: part.kind === 'app' ? changes : [],
     }
   },
-  checkHealth: ({ plan, part }) => ({
-    says: `Run at least two machines of ${part.called}, with health checks`,
-    changes: partsOfKind(plan, 'balancer')
-      .filter(({ to }) => to === part.name)
-      .flatMap(balancer => [
-        ...onParts([balancer], { checkMs: Math.min(balancer.checkMs || Infinity, MIN_CHECK_MS) }),
-        ...onParts([part], { count: Math.max(2, part.machines.length) }),
-      ]),
+  checkHealth: problem => ({
+    says: `Run at least two machines of ${problem.part.called}, with health checks`,
+    changes: balancersOf(problem).flatMap(balancer => [
+      ...onParts([balancer], { checkMs: Math.min(balancer.checkMs || Infinity, MIN_CHECK_MS) }),
+      ...twoMachines(problem),
+    ]),
   }),
-  relaxChecks: ({ plan, part }) => ({
+  relaxChecks: problem => ({
     says: 'Give the health checks more time',
-    changes: onParts(
-      partsOfKind(plan, 'balancer').filter(({ to }) => to === part.name),
-      ({ checkMs }) => ({ checkMs: 4 * checkMs }),
-    ),
+    changes: onParts(balancersOf(problem), ({ checkMs }) => ({ checkMs: 4 * checkMs })),
   }),
   failOverSooner: problem => ({
     says: 'Fail over sooner',
@@ -108,30 +113,20 @@ export const AVAILABILITY_TACTICS = {
   }),
   addRetries: problem => {
     const calls = stepsCallingPart(problem)
-    const set = (step: Step): Settings => ({
-      timeoutMs: Math.min(step.timeoutMs, 2 * quickTimeoutOf(problem, step)),
-      retries: Math.max(2, step.retries),
-    })
-    // A short timeout would cut off the steps within a call, and a late write-back overwrites what others have added.
-    const isOneOperation = (step: Step): boolean =>
-      callsOf(step) === 1 && (step.action !== 'invoke' || step.steps.length === 0)
-    const wouldMultiply = [...calls.flatMap(ancestorsOf), ...clientsOf(problem)].some(isRetried)
+    const set = (step: Step): Settings => ({ ...shorterTimeout(problem, step, 6), retries: Math.max(2, step.retries) })
+    // A late write-back would overwrite what others have added.
+    const writesBack = flatten(calls).some(step => callsOf(step) > 1)
     return {
-      says: `Retry the calls to ${problem.part.called} after a short timeout`,
+      says: `Retry the calls to ${problem.part.called}`,
       repeats: calls,
-      changes: calls.every(isOneOperation) && !wouldMultiply ? [...onSteps(calls, set), ...repeatable(calls)] : [],
+      changes: writesBack ? [] : [...onSteps(calls, set), ...repeatable(calls)],
     }
   },
   retryAtClients: problem => {
-    const [clients, repeats] = [clientsOf(problem), stepsOf(problem).filter(leavesSomething)]
-    const wouldMultiply = [...clients, ...stepsOf(problem).filter(({ action }) => action === 'invoke')].some(isRetried)
-    return {
-      says: 'Let the clients retry, with idempotency keys',
-      repeats,
-      changes: wouldMultiply
-        ? []
-        : [...onParts(clients, { retries: 2, backoff: true, keys: true }), ...repeatable(repeats)],
-    }
+    const clients = clientsOf(problem).filter(({ retries }) => retries === 0)
+    const repeats = stepsOf(problem).filter(leavesSomething)
+    const changes = [...onParts(clients, { retries: 2, backoff: true, keys: true }), ...repeatable(repeats)]
+    return { says: 'Let the clients retry, with idempotency keys', repeats, changes: clients.length > 0 ? changes : [] }
   },
   fewerRetries: problem => {
     const repeating = stepsCallingPart(problem)
@@ -141,7 +136,10 @@ export const AVAILABILITY_TACTICS = {
       says: `Stop retrying on the way to ${problem.part.called}`,
       changes: [
         ...onSteps(repeating, { retries: 0 }),
-        ...onParts(clientsOf(problem).filter(isRetried), { retries: 0 }),
+        ...onParts(
+          clientsOf(problem).filter(({ retries }) => retries > 0),
+          { retries: 0 },
+        ),
       ],
     }
   },
@@ -166,26 +164,20 @@ export const AVAILABILITY_TACTICS = {
     says: `Give up on ${problem.part.called} sooner, behind a breaker`,
     changes: onSteps(
       stepsCallingPart(problem).filter(({ optional, otherwise }) => !optional && otherwise.length === 0),
-      step => ({
-        timeoutMs: Math.min(step.timeoutMs, roundUp(Math.max(100, SLOW_FACTOR * usualMsOf(problem.plan, step)))),
-        breaker: true,
-      }),
+      step => ({ ...shorterTimeout(problem, step, SLOW_FACTOR), breaker: true }),
     ),
   }),
   longerTimeouts: problem => {
     const calls = stepsCallingPart(problem)
     const extraMs = SLOW_FACTOR * Math.max(0, ...calls.map(step => usualMsOf(problem.plan, step)))
     const around = calls.flatMap(withAncestors).filter(step => calls.includes(step) || step.action === 'invoke')
-    const longer = (ms: number): Settings => ({ timeoutMs: roundUp(ms + extraMs) })
+    const longer = ({ timeoutMs }: Pick<Step, 'timeoutMs'>): Settings => ({ timeoutMs: roundUp(timeoutMs + extraMs) })
     const waiting = clientsOf(problem).filter(
       ({ timeoutMs }) => calls.some(({ isAwaited }) => isAwaited) && timeoutMs < 2 * extraMs,
     )
     return {
       says: `Wait longer for ${problem.part.called}`,
-      changes: [
-        ...onSteps(around, ({ timeoutMs }) => longer(timeoutMs)),
-        ...onParts(waiting, ({ timeoutMs }) => longer(timeoutMs)),
-      ],
+      changes: [...onSteps(around, longer), ...onParts(waiting, longer)],
     }
   },
   moreWorkers: workersTimes(4),

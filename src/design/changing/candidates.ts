@@ -93,7 +93,6 @@ export const candidatesFor = (mechanism: Mechanism, ...problems: readonly Case[]
       says: others.every(({ says }) => says === first.says)
         ? first.says
         : `${first.says}, and do the same for ${elsewhere}`,
-      price: [first, ...others].find(({ price }) => price)?.price,
       repeats: [first, ...others].flatMap(({ repeats = [] }) => repeats),
       changes: [...new Map(changes.map(change => [JSON.stringify(change), change])).values()],
     }

@@ -1,7 +1,63 @@
 // What a change means for the real system, as far as the two plans show it without a run.
-import { joinWithAnd } from '../../kernel/join-words.ts'
-import { flatten, isListStep, type Part, type Plan, requestOf, type Step } from '../reading/plan.ts'
-import { namesOf, withAncestors } from './tactic.ts'
+import { valueAt } from '../../kernel/fields-of.ts'
+import { groupBy } from '../../kernel/group-by.ts'
+import { joinWithAnd, joinWithOr } from '../../kernel/join-words.ts'
+import { formatDuration } from '../../kernel/time.ts'
+import {
+  type Clients,
+  failsOver,
+  flatten,
+  isListStep,
+  layersAbove,
+  makesCalls,
+  type Part,
+  type Plan,
+  partOf,
+  partsOfKind,
+  requestOf,
+  type Step,
+  withAncestors,
+} from '../reading/plan.ts'
+import { replicationMs } from '../reading/step-times.ts'
+import { namesOf } from './tactic.ts'
+
+const callsIn = ({ steps }: Plan): readonly Step[] => [...steps.values()].filter(makesCalls)
+
+/** A layer as it was before the change. A step that is new, or has moved, counts as unchanged. */
+const formerOf = (before: Plan, layer: Step | Clients): Step | Clients =>
+  'kind' in layer
+    ? (partOf(before, layer.name) as Clients)
+    : (callsIn(before).find(({ id, path }) => id === layer.id && path.join() === layer.path.join()) ?? layer)
+
+/** A step for which the change adds retries in one layer although another has some, so that they multiply. */
+export const findStackedRetries = (before: Plan, after: Plan): Step | undefined =>
+  callsIn(after).find(step => {
+    const retrying = [step, ...layersAbove(after, step)].filter(({ retries }) => retries > 0)
+    return retrying.length > 1 && retrying.some(layer => layer.retries > formerOf(before, layer).retries)
+  })
+
+/** What the change costs even if no day fails for it, in clauses. */
+export const pricesOfChange = (before: Plan, after: Plan): readonly string[] => {
+  const shortened = callsIn(after).filter(
+    step => Number(valueAt(after.design, [...step.path, 'timeoutMs'])) < formerOf(before, step).timeoutMs,
+  )
+  const timeouts = [...groupBy(shortened, ({ at }) => at)].map(([{ called }, steps]) => {
+    const limits = new Set(steps.map(({ timeoutMs }) => formatDuration(timeoutMs)))
+    return `slow calls to ${called} now time out after ${joinWithOr([...limits])}`
+  })
+  const writes = partsOfKind(after, 'database').flatMap(part => {
+    const was = partOf(before, part.name)
+    const usualMs = replicationMs(after, part)
+    const longestMs = replicationMs(after, { ...part, replication: 'synchronous' })
+    const farthest = longestMs > usualMs ? `, or ${formatDuration(longestMs)} to the farthest replica` : ''
+    return [
+      usualMs > replicationMs(before, was) &&
+        `writes take another round trip (${formatDuration(usualMs)} here${farthest})`,
+      failsOver(part) && !failsOver(was) && 'writes go to one machine, and fail while there is no primary',
+    ]
+  })
+  return [...new Set([...timeouts, ...writes])].filter(price => price !== false)
+}
 
 const needsOfPart = (part: Part, was: Part | undefined): readonly (string | false)[] => {
   if (part.kind === 'relay') return [was === undefined && 'a relay that sends the jobs from the outbox']
@@ -16,7 +72,7 @@ const needsOfPart = (part: Part, was: Part | undefined): readonly (string | fals
   if (part.replication === 'majority')
     return [isNew && 'a database that replicates by consensus, which may mean another product']
   return [
-    isNew && part.replication === 'semi-synchronous' && 'a database that waits for a replica',
+    isNew && part.replication === 'semi-synchronous' && 'semi-synchronous replication',
     part.merges && !was.merges && 'a database that merges concurrent writes',
   ]
 }
@@ -44,6 +100,8 @@ export const needsOfChange = (before: Plan, after: Plan, repeats: readonly Step[
     needs && `This needs ${needs}.`,
     saves &&
       `Store the request's key with ${saves} under a unique constraint. Treat a duplicate as saved, so that a retry goes on and gets the same OK.`,
+    saves &&
+      'To add the constraint in PostgreSQL without blocking writes, use CREATE UNIQUE INDEX CONCURRENTLY. If that finds duplicates, resolve them, drop the invalid index and try again.',
     lists && `Changing ${lists} must be safe to repeat, which a plain append or decrement is not.`,
     providers && `If keys are ignored by ${providers}, ${namesOf(calls)} can repeat.`,
     providers && repeats.length > 0 ? 'In that case, apply this only if a repeat is better than a loss.' : '',

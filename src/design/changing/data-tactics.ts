@@ -11,11 +11,11 @@ import {
   jobsAround,
   requestOf,
   type Step,
+  withAncestors,
 } from '../reading/plan.ts'
 import { effectsNamed, readsOf, writesOf } from '../reading/promised-steps.ts'
 import { longestWorkMsOf, usualMsOf } from '../reading/step-times.ts'
 import type { Change } from './apply-changes.ts'
-
 import {
   type Candidate,
   type Case,
@@ -31,7 +31,6 @@ import {
   stepsCallingPart,
   stepsOf,
   type Tactic,
-  withAncestors,
 } from './tactic.ts'
 
 const promisedSteps = (problem: Case, pick: (promise: DataPromise) => readonly string[]): readonly Step[] =>
@@ -49,9 +48,10 @@ const wantedOf = (problem: Case) => [
       ['has', 'keeps', 'withinStock'].includes(key) ? String(name) : [],
     ),
   ),
-  ...promisedReadsOf(problem).flatMap(read => writesOf(problem.plan, read)),
+  ...promisedWritesOf(problem),
 ]
 const promisedReadsOf = ({ plan, promises }: Case) => promises.filter(isAboutReads).flatMap(each => readsOf(plan, each))
+const promisedWritesOf = (problem: Case) => promisedReadsOf(problem).flatMap(read => writesOf(problem.plan, read))
 
 /** Whether the file has one right after the other, so that no step of the business lies between them. */
 const areNeighbours = (first: Step, second: Step): boolean =>
@@ -59,6 +59,12 @@ const areNeighbours = (first: Step, second: Step): boolean =>
 
 /** A transaction fails as a whole, so a step that joins one would lose these, or impose them on the others. */
 const handlesFailure = ({ optional, otherwise }: Step): boolean => optional || otherwise.length > 0
+
+/** The transaction gets the options of the first write, but must not cut the timeout of the second. */
+const joinWrites = (first: Step, { path, timeoutMs }: Step): readonly Change[] => [
+  ...onSteps(timeoutMs > first.timeoutMs ? [first] : [], { timeoutMs }),
+  { step: path, commitWith: first.path },
+]
 
 /** The save of the record at which a repeat has stopped. */
 const markerOf = (problem: Case): Step | undefined =>
@@ -115,11 +121,6 @@ const withLongerVisibility = (problem: Case, candidate: Candidate): Candidate =>
     : { says: `${candidate.says}, and raise the visibility timeout`, changes: [...candidate.changes, ...changes] }
 }
 
-const priceOfPrimary = (problem: Case): string | undefined =>
-  databasesOf(problem).some(part => part.machines.length === 1 || hasNoPrimary(part))
-    ? 'writes wait for another machine, and fail while there is no primary'
-    : undefined
-
 const semiSynchronous = (problem: Case): readonly Change[] =>
   onParts(databasesOf(problem), ({ machines }) => ({
     count: Math.max(3, machines.length),
@@ -130,10 +131,7 @@ const semiSynchronous = (problem: Case): readonly Change[] =>
 export const FRESHNESS_TACTICS = {
   invalidate: problem => ({
     says: `Delete the entry in ${problem.part.called} after each write`,
-    changes: onSteps(
-      promisedReadsOf(problem).flatMap(read => writesOf(problem.plan, read)),
-      { at: problem.part.name },
-    ),
+    changes: onSteps(promisedWritesOf(problem), { at: problem.part.name }),
   }),
   shortTtl: ({ part, promises }) => {
     const limitMs = Math.min(...promises.map(promise => ('freshMs' in promise ? promise.freshMs : 0)))
@@ -163,7 +161,7 @@ export const FRESHNESS_TACTICS = {
     }
   },
   writeOnce: problem => {
-    const writes = promisedReadsOf(problem).flatMap(read => writesOf(problem.plan, read))
+    const writes = promisedWritesOf(problem)
     return {
       says: 'Never repeat the write',
       changes: [
@@ -247,7 +245,7 @@ export const SAFETY_TACTICS = {
       !second.breaker
     return {
       says: 'Make both writes in one transaction',
-      changes: fits ? [{ step: second.path, commitWith: first.path }] : [],
+      changes: fits ? joinWrites(first, second) : [],
     }
   },
   outbox: problem => {
@@ -293,11 +291,7 @@ export const SAFETY_TACTICS = {
     return {
       says: `If the ${marker?.name} only marks the work as done, save it last, and make the work safe to repeat`,
       repeats,
-      ...(marker &&
-        isMereMarker(problem, marker, work) && {
-          marker: marker.name,
-          price: `a request that fails can leave its work done without the ${marker.name}`,
-        }),
+      ...(marker && isMereMarker(problem, marker, work) && { marker: marker.name }),
       changes:
         marker && last && !handsOver
           ? [...repeatable(repeats), { step: marker.path, moveTo: 'after', other: last.path }]
@@ -305,18 +299,15 @@ export const SAFETY_TACTICS = {
     }
   },
   confirmWithReplica: problem => ({
-    says: `Confirm a write once ${hasNoPrimary(problem.part) ? 'a single primary and one of its replicas have' : 'one of the replicas has'} it`,
-    price: priceOfPrimary(problem),
+    says: `Confirm writes once ${hasNoPrimary(problem.part) ? 'a single primary and one of its replicas have' : 'a replica has'} them`,
     changes: semiSynchronous(problem),
   }),
   usePrimary: problem => ({
     says: 'Read and write at one primary, which confirms a write once a replica has it',
-    price: priceOfPrimary(problem),
     changes: [...semiSynchronous(problem), ...onParts(databasesOf(problem), { reads: null })],
   }),
   raft: problem => ({
     says: 'Let a majority agree on each write',
-    price: priceOfPrimary(problem),
     isLastResort: true,
     changes: onParts(databasesOf(problem), ({ machines, capacity }) => ({
       count: Math.max(3, machines.length | 1),

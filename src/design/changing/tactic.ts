@@ -3,7 +3,16 @@
 // safeguard or lowers a demand, because a file does not say enough about the business to show that this is safe.
 import { joinWithAnd } from '../../kernel/join-words.ts'
 import type { DataPromise } from '../reading/demands.ts'
-import { ancestorsOf, behind, flatten, type Part, type Plan, requestOf, type Step } from '../reading/plan.ts'
+import {
+  behind,
+  flatten,
+  makesCalls,
+  type Part,
+  type Plan,
+  requestOf,
+  type Step,
+  withAncestors,
+} from '../reading/plan.ts'
 import type { Change, Settings } from './apply-changes.ts'
 
 /** What a remedy has to go by. */
@@ -21,8 +30,6 @@ export interface Candidate {
   /** What to do, as an imperative without a full stop. */
   readonly says: string
   readonly changes: readonly Change[]
-  /** What it costs, whether or not a day fails for it. */
-  readonly price?: string | undefined
   /** The steps that can run more often with it. */
   readonly repeats?: readonly Step[]
   /** The name of a record that an unconfirmed request may then lack. */
@@ -64,11 +71,7 @@ export const stepsCallingPart = (
   steps: readonly Step[] = [...stepsOf(problem), ...problem.blamed],
 ): readonly Step[] =>
   [...new Set(steps)].filter(
-    ({ at, target, parent, runner, undoes }) =>
-      (at === problem.part || target === problem.part) &&
-      at !== runner &&
-      parent?.action !== 'commit' &&
-      undoes === null,
+    step => makesCalls(step) && step.at !== step.runner && [step.at, step.target].includes(problem.part),
   )
 
 export const databasesOf = ({ plan, part }: Case) => ofKind('database', [behind(plan, part)])
@@ -89,5 +92,3 @@ export const repeatable = (steps: readonly Step[]): readonly Change[] => {
   const unconstrained = flatten(steps).filter(({ action, unique }) => action === 'save' && !unique)
   return [...keysFor(steps), ...onSteps(unconstrained, { unique: null })]
 }
-
-export const withAncestors = (step: Step): readonly Step[] => [step, ...ancestorsOf(step)]

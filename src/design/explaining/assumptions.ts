@@ -77,7 +77,7 @@ export const assumptionsOf = (plan: Plan, { promises }: Pick<Demands, 'promises'
     ...about(
       withPrimary,
       names =>
-        `In ${names}, ${plan.model.promotes === 'by-name' ? 'the next replica by name takes over, not the one that is furthest ahead' : 'the replica that is furthest ahead takes over'}, and a primary that is cut off goes on serving.`,
+        `In ${names}, ${plan.model.promotes === 'by-name' ? 'the next replica by name takes over, not the one that is furthest ahead' : 'the replica that is furthest ahead takes over'}, and an isolated primary goes on serving.`,
     ),
     ...about(
       withPrimary.filter(({ replication }) => replication !== 'asynchronous'),

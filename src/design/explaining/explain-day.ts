@@ -16,8 +16,7 @@ import { callsOf } from '../reading/step-times.ts'
 import { MAX_EVENTS_PER_RUN } from '../running/run-scenario.ts'
 import { type Cause, type DayResult, type Example, isUndecided } from './day-result.ts'
 import { describePatience, describeShare } from './facts.ts'
-import type { Mechanism } from './mechanisms.ts'
-import { mechanismTextsOf } from './mechanisms.ts'
+import { type Mechanism, mechanismTextsOf } from './mechanisms.ts'
 
 export interface ExampleExplanation {
   readonly heading: string

@@ -3,7 +3,6 @@
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { OUTBOX_KEY } from '../../protocols/queues/relay.ts'
 import {
-  ancestorsOf,
   carrierOf,
   comesBefore,
   failuresBefore,
@@ -12,6 +11,7 @@ import {
   jobsAround,
   type Step,
   undosOf,
+  withAncestors,
 } from '../reading/plan.ts'
 import { staysUndone, wasUndone } from '../running/holdings.ts'
 import { isPoisonJob, wasOutAt } from '../running/observations.ts'
@@ -89,7 +89,7 @@ export const wasSkipped = (
   step: Step,
   triggers: readonly Step[] = [],
 ): boolean => {
-  const around = [step, ...ancestorsOf(step)]
+  const around = withAncestors(step)
   const forks = failuresBefore(step)
   const isBegun = (fork: Step): boolean => triggers.some(each => failuresBefore(each).includes(fork))
   const replaced = notedSteps(run, trace, NOTE_TEXTS.fallsBack)
@@ -104,7 +104,7 @@ export const wasSkipped = (
 const forgottenOf = ({ plan }: DesignRun, trace: RequestTrace, triggers: readonly Step[]): Step | undefined =>
   triggers
     .flatMap(step => undosOf(plan, step))
-    .flatMap(undo => [undo, ...ancestorsOf(undo)].find(each => each.parent?.undo === each)?.parent ?? [])
+    .flatMap(undo => withAncestors(undo).find(each => each.parent?.undo === each)?.parent ?? [])
     .find(step => {
       const served = callsFor(trace, step).findLast(wasAccepted)?.parent
       const wasDue = served && (answerOf(served) !== 'ok' || served.children.some(call => call.step?.undoes))
@@ -131,7 +131,7 @@ const causeOfLostJob = (run: DesignRun, trace: RequestTrace, { parent, runner }:
 
 /** Whether a `stopIfDone` ends a call or a job that would have gone on to the step. */
 export const guards = (guard: Step, step: Step): boolean => {
-  const scope = ancestorsOf(guard).find(each => each.action === 'invoke' && flatten(each.steps).includes(guard))
+  const scope = withAncestors(guard).find(each => each.action === 'invoke' && flatten(each.steps).includes(guard))
   const [job] = jobsAround(guard)
   return (
     (comesBefore(guard, step) || carrierOf(guard) === carrierOf(step)) &&

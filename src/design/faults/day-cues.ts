@@ -8,8 +8,8 @@ import { burstOf, eventCostMsOf, setupOf } from '../compiling/machine-setup.ts'
 import { contentOf } from '../compiling/traced-protocol.ts'
 import { type Day, type Fault, subjectsOf } from '../reading/demands.ts'
 import { offeredLoadsOf } from '../reading/offered-load.ts'
-import type { App } from '../reading/plan.ts'
 import {
+  type App,
   hasPrimaryAndReplicas,
   type Machine,
   machinesIn,
@@ -22,6 +22,7 @@ import {
 import {
   type Act,
   after,
+  behave,
   type Cue,
   crash,
   cutAndHeal,
@@ -138,12 +139,7 @@ const switchOf = (plan: Plan, day: Day, fault: Exclude<Fault, { poison: string }
   if ('destroy' in fault) return [first.map(powerOff), first.map(victim => restart(victim, 'lost'))]
   if ('freeze' in fault)
     return both<'pause' | 'resume'>(act => first.map(({ id }) => ({ act, node: id })), 'pause', 'resume')
-  if ('error' in fault)
-    return both<string | null>(
-      strategy => machines.map(({ id }) => ({ act: 'byzantine', node: id, strategy })),
-      ERRING,
-      null,
-    )
+  if ('error' in fault) return [behave({ machines }, ERRING), behave({ machines }, null)]
   if ('slow' in fault)
     return both<number | null>(ms => slowActs(plan, day, partOf(plan, fault.slow), ms), fault.takesMs, null)
   if ('loses' in fault)

@@ -4,19 +4,16 @@ import type { TraceEvent } from '../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { decliningOf, failingOf } from '../compiling/compile-plan.ts'
 import type { Day } from '../reading/demands.ts'
-import { failuresBefore, type Part, type Step, stepsToFail } from '../reading/plan.ts'
+import { failuresBefore, type Step, stepsToFail } from '../reading/plan.ts'
 import type { RequestTrace, Span } from '../running/spans.ts'
 import { EMPTY_DAY } from './aimed-scenario.ts'
-import { type Act, after, afterEvent, type Cue, linksBetween } from './scenario.ts'
+import { type Act, after, afterEvent, behave, type Cue, linksBetween } from './scenario.ts'
 import type { Aim, Strike } from './strikes.ts'
 
 export interface Opening extends Strike {
   /** If it needs another day than the rehearsal's. */
   readonly day?: Day
 }
-
-const behave = ({ machines }: Part, strategy: string | null): readonly Act[] =>
-  machines.map(({ id }) => ({ act: 'byzantine', node: id, strategy }))
 
 const fail = (step: Step): readonly Act[] =>
   [...new Set(stepsToFail(step).map(({ at }) => at))].flatMap(part => behave(part, failingOf(step.id)))

@@ -4,7 +4,7 @@ import { msToUs } from '../../kernel/time.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { SimAction } from '../../sim/spec.ts'
 import type { Day } from '../reading/demands.ts'
-import { type Machine, type Plan, requestOf } from '../reading/plan.ts'
+import { type Machine, type Part, type Plan, requestOf } from '../reading/plan.ts'
 
 export type Act =
   | SimAction
@@ -75,3 +75,6 @@ export const sidesAround = ({ machines }: Plan, place: string): readonly [readon
   [...machines.values()].filter(machine => machine.place === place),
   [...machines.values()].filter(machine => machine.place !== place && machine.place !== undefined),
 ]
+
+export const behave = ({ machines }: Pick<Part, 'machines'>, strategy: string | null): readonly Act[] =>
+  machines.map(({ id }) => ({ act: 'byzantine', node: id, strategy }))

@@ -49,18 +49,12 @@ const counterOf = (run: DesignRun, steps: readonly [Step, ...Step[]]): ((trace: 
 /** Adds those of a run to `lapses`. */
 export const noteLapses = (run: DesignRun, lapses: Lapses): void => {
   const circumstances = circumstancesOf(run.scenario)
-  const note = (
-    { name: request }: Request,
-    kind: Lapse['kind'],
-    what: string,
-    says: string,
-    missing?: string,
-  ): void => {
-    const key = `${request}: ${what}`
-    if (circumstances.provocation < (lapses.get(key)?.provocation ?? Infinity))
-      lapses.set(key, { request, kind, says, missing, ...circumstances })
-  }
   for (const request of run.ending === 'cut-short' ? [] : run.plan.requests.values()) {
+    const note = (kind: Lapse['kind'], what: string, says: string, missing?: string): void => {
+      const key = `${request.name}: ${what}`
+      if (circumstances.provocation < (lapses.get(key)?.provocation ?? Infinity))
+        lapses.set(key, { request: request.name, kind, says, missing, ...circumstances })
+    }
     const traces = tracesOf(run, request.name)
     const groups = groupBy(traces.length > 0 ? countedStepsOf(request) : [], ({ action, name }) => `${action} ${name}`)
     const effects = [...groups].map(([name, steps]) => ({ name, step: steps[0], countIn: counterOf(run, steps) }))
@@ -78,18 +72,12 @@ export const noteLapses = (run: DesignRun, lapses: Lapses): void => {
       const triggers = effects.filter(({ step }, index) => counts[index] && !(isDeclined && step.action === 'save'))
       for (const [index, { name, step }] of effects.entries()) {
         const count = counts[index] as number
-        if (count > 1) note(request, 'repeat', `${name} twice`, `get its ${step.name} twice`)
+        if (count > 1) note('repeat', `${name} twice`, `get its ${step.name} twice`)
         if (count > 0) continue
-        if (isOwed) note(request, 'gap', `${CONFIRMED} without ${name}`, `be confirmed without its ${step.name}`)
+        if (isOwed) note('gap', `${CONFIRMED} without ${name}`, `be confirmed without its ${step.name}`)
         // A call can always be cut off after one of its own steps. What that leaves undone is counted step by step.
         for (const other of triggers.filter(each => !flatten(step.steps).includes(each.step)))
-          note(
-            request,
-            'gap',
-            `${other.name} without ${name}`,
-            `end with its ${other.step.name} but no ${step.name}`,
-            step.name,
-          )
+          note('gap', `${other.name} without ${name}`, `end with its ${other.step.name} but no ${step.name}`, step.name)
       }
     }
   }

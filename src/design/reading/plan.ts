@@ -211,9 +211,19 @@ export const flatten = (steps: readonly Step[]): readonly Step[] =>
 
 export const ancestorsOf = ({ parent }: Step): readonly Step[] => (parent ? [parent, ...ancestorsOf(parent)] : [])
 
+export const withAncestors = (step: Step): readonly Step[] => [step, ...ancestorsOf(step)]
+
+/** The calls that wait for a step, and its clients unless it is part of a job. */
+export const layersAbove = (plan: Plan, step: Step): readonly (Step | Clients)[] => {
+  const { parent } = step
+  if (parent === null) return [requestOf(plan, step.request).clients]
+  if (isGroup(parent) || parent.otherwise.includes(step)) return layersAbove(plan, parent)
+  return parent.action === 'enqueue' ? [] : [parent, ...layersAbove(plan, parent)]
+}
+
 /** The steps whose fallbacks hold this one, the nearest first. */
 export const failuresBefore = (step: Step): readonly Step[] =>
-  [step, ...ancestorsOf(step)].flatMap(each => (each.parent?.otherwise.includes(each) ? each.parent : []))
+  withAncestors(step).flatMap(each => (each.parent?.otherwise.includes(each) ? each.parent : []))
 
 const callersIn = (step: Step): readonly Step[] =>
   isGroup(step) ? step.steps.flatMap(member => [member, ...flatten(member.otherwise)].flatMap(callersIn)) : [step]
@@ -231,7 +241,7 @@ export const comesBefore = ({ path }: Step, later: Step): boolean => {
 
 /** The jobs that a step is part of, the innermost first. Each is named by its first step. */
 export const jobsAround = (step: Step): readonly Step[] =>
-  [step, ...ancestorsOf(step)].flatMap(each =>
+  withAncestors(step).flatMap(each =>
     each.parent?.action === 'enqueue' && each.parent.steps.includes(each)
       ? (each.parent.steps.find(({ runner }) => runner === each.runner) as Step)
       : [],
@@ -240,6 +250,9 @@ export const jobsAround = (step: Step): readonly Step[] =>
 /** The step whose calls carry this one: its transaction's commit, or else itself. */
 export const carrierOf = (step: Step): Step =>
   step.parent?.action === 'commit' && step.parent.steps.includes(step) ? step.parent : step
+
+/** Whether it makes calls of its own, with its own timeout and retries. An undo does not count. */
+export const makesCalls = (step: Step): boolean => !isGroup(step) && carrierOf(step) === step && step.undoes === null
 
 /** The steps that take this one back, whether the file asks for that here or at a step around it. */
 export const undosOf = ({ steps }: Plan, step: Step): readonly Step[] =>

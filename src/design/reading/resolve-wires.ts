@@ -1,5 +1,15 @@
 import { groupBy } from '../../kernel/group-by.ts'
-import { ancestorsOf, carrierOf, isGroup, type Part, type Plan, partOf, type Step, type Wire } from './plan.ts'
+import {
+  ancestorsOf,
+  carrierOf,
+  isGroup,
+  makesCalls,
+  type Part,
+  type Plan,
+  partOf,
+  type Step,
+  type Wire,
+} from './plan.ts'
 
 /** The step, and the groups and fallbacks around it on its own server. */
 const surroundingsOf = (step: Step): readonly Step[] => {
@@ -22,9 +32,7 @@ export const wiresFrom = (plan: Pick<Plan, 'parts'>, steps: readonly Step[], fro
     const sent = steps.filter(step => step.action === 'enqueue' && carrierOf(step).at.name === from.database)
     return [partOf(plan, from.database), ...new Set(sent.map(({ at }) => at))].map(to => ({ from, to, kind: 'outbox' }))
   }
-  const own = steps.filter(
-    step => step.runner === from && !isGroup(step) && carrierOf(step) === step && step.undoes === null,
-  )
+  const own = steps.filter(step => step.runner === from && makesCalls(step))
   return [...groupBy(own, ({ at }) => at)].map(([to, users]) => {
     const kinds = users.map(wireKindOf)
     return { from, to, kind: (['call', 'optional'] as const).find(kind => kinds.includes(kind)) ?? 'fallback' }

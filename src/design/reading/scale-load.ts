@@ -3,7 +3,7 @@
 import { sum } from '../../kernel/sum.ts'
 import { LabError } from '../../lab/definition/lab-error.ts'
 import { missRateOf, offeredLoadsOf } from './offered-load.ts'
-import { type App, ancestorsOf, type Database, isGroup, type Part, type Plan, partOf, partsOfKind } from './plan.ts'
+import { type App, type Database, isGroup, type Part, type Plan, partOf, partsOfKind, withAncestors } from './plan.ts'
 import { planOf } from './resolve-plan.ts'
 import type { Design, PartDefinition } from './schema.ts'
 
@@ -43,11 +43,9 @@ const busyOf = (plan: Plan, { name }: Part): number => offeredLoadsOf(plan).get(
 const isBottleneck = ({ requests }: Plan, part: Part): boolean =>
   [...requests.values()].some(request => {
     const calls = request.allSteps.filter(step => step.target.name === part.name && !isGroup(step))
-    const callsItself = calls
-      .flatMap(step => [step, ...ancestorsOf(step)])
-      .some(({ runner }) => runner.name === part.name)
+    const callsItself = calls.flatMap(withAncestors).some(({ runner }) => runner.name === part.name)
     if (part.kind === 'app') return calls.length + Number(callsItself) > part.workers
-    return calls.filter(step => ancestorsOf(step).some(({ action }) => action === 'parallel')).length > 1
+    return calls.filter(step => withAncestors(step).some(({ action }) => action === 'parallel')).length > 1
   })
 
 const withParts = (design: Design, change: (part: Part) => Partial<PartDefinition>): Design => ({

@@ -16,7 +16,7 @@ const roundTripMs = (plan: Geography, from: Part, to: Part): number => {
   return 2 * Math.max(HOP_MS, ...distances)
 }
 
-const replicationMs = (plan: Geography, part: Part): number => {
+export const replicationMs = (plan: Geography, part: Part): number => {
   const [first, ...others] = part.machines
   if (part.kind !== 'database' || first === undefined) return 0
   const distances = others.map(other => Math.max(HOP_MS, distanceMsOf(plan, first, other))).sort((a, b) => a - b)

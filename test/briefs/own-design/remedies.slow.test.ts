@@ -4,6 +4,7 @@ import { findingsOf } from '../../../src/briefs/own-design/findings.ts'
 import { parseOwnDesign } from '../../../src/briefs/own-design/read-own-design.ts'
 import { dayIdsOf, reviewFurther } from '../../../src/briefs/own-design/review-design.ts'
 import { tellFindings } from '../../../src/briefs/own-design/tell-findings.ts'
+import { Baseline } from '../../../src/briefs/own-design/unspoken.ts'
 import { runToCompletion } from '../../../src/kernel/sliced.ts'
 import { judge, smallDesign } from '../../design/properties/small-design.ts'
 
@@ -49,7 +50,7 @@ it('a remedy names its price in its first sentence, and then what it needs of re
   const own = smallDesign('{ save: order, at: db }', 'every: confirmed, has: order, accepted: []', 'perS: 1')
   const [price, needs] = toldOf(own)[0].remedies[0].advice.split('. ')
   expect(price).toMatch(/at a price: orders go unserved on .*fail while there is no primary$/)
-  expect(needs).toBe('This needs a database that waits for a replica.')
+  expect(needs).toBe('This needs semi-synchronous replication.')
 })
 
 it.each([
@@ -202,7 +203,7 @@ it('a standby is preferred to another kind of database, and a lost redirect is a
     'every: confirmed, has: order, accepted: []',
     'perS: 2',
   )
-  expect(toldOf(own)[0].remedies[0].advice).toMatch(/^Remedy: confirm a write once one of the replicas has it/)
+  expect(toldOf(own)[0].remedies[0].advice).toMatch(/^Remedy: confirm writes once a replica has them/)
   const raft = smallDesign(
     '{ save: order, at: db, retries: 0 }',
     '',
@@ -315,4 +316,31 @@ it('a gap is named after the missing step, and a file without an undo hears of n
   const told = toldOf(smallDesign(`${CHARGE}, { save: ticket, at: db }`, 'every: charge, has: ticket', NOTHING_SERVED))
   expect(told.map(({ title }) => title).join()).toContain('A gap between two steps (no ticket)')
   expect(told.find(({ title }) => title.includes('A timeout')).explanation).not.toContain('undo')
+})
+
+it('retries on top of those of another layer are turned down, with the reason', () => {
+  const own = smallDesign(
+    '{ call: check, at: billing, steps: [{ read: price, at: db, retries: 2 }] }',
+    '',
+    'perS: 5, phones: { retries: 0 }, billing: { count: 2 }',
+  )
+  const [{ patch, outcome }] = findingOf(own, 'machine-down').remedies
+  expect(patch).toBeNull()
+  expect(outcome).toMatch(/retry at another[^.]*because retries in several layers would multiply the calls to db/)
+})
+
+it('a lapse after a lost disk is looked for on the day on which the old design loses that disk', () => {
+  // Only a job that waits behind others outlasts the outage, and an aimed run has a single request.
+  const own = smallDesign(
+    '{ save: order, at: db }, { enqueue: jobs }, { save: copy, at: db, retries: 0, timeoutMs: 5s, optional: true }',
+    '',
+    'phones: { retries: 0 }, jobs: { redeliverMs: 60s }, worker: { workers: 1, takesMs: 900 }',
+  )
+  const isKnown = (losses, provocation = 2) =>
+    runToCompletion(
+      new Baseline(own).has('order: save copy without save order', { request: 'order', provocation, losses }),
+    )
+  expect(isKnown([]), 'the aimed faults alone').toBe(false)
+  expect(isKnown(['destroy:db'])).toBe(true)
+  expect(isKnown(['destroy:db'], 1), 'after a lesser fault').toBe(false)
 })

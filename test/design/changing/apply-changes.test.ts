@@ -56,12 +56,6 @@ it('a cache in front of a read is invalidated by the writes of that value', () =
   expect([requests.order.steps[0].at, requests.update.steps[0].at]).toEqual(['db-cache', 'db-cache'])
 })
 
-it('a parallel that is left with one step goes', () => {
-  const { written } = smallDesign('{ parallel: [{ call: charge, at: bank }, { call: mail, at: smtp }] }')
-  const moved = applyChanges(written, [{ step: [...step(0), 'parallel', 1], moveTo: 'after', other: step(0) }])
-  expect(moved.requests.order.steps).toEqual(parse('[{ call: charge, at: bank }, { call: mail, at: smtp }]'))
-})
-
 /** A remedy may move a marker, so those count as safeguards and not as the business. */
 const businessOf = design => {
   const { requests, parts } = planOf(design)

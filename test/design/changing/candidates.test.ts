@@ -1,29 +1,107 @@
 import { expect, it } from 'vitest'
+import { applyChanges } from '../../../src/design/changing/apply-changes.ts'
 import { candidatesFor } from '../../../src/design/changing/candidates.ts'
+import { findStackedRetries, needsOfChange, pricesOfChange } from '../../../src/design/changing/compare-plans.ts'
 import { planOf } from '../../../src/design/reading/resolve-plan.ts'
 import { smallDesign } from '../properties/small-design.ts'
 
-const retriesFor = (steps: string, part: string, retries = 0) => {
-  const plan = planOf(smallDesign(steps, '', `phones: { retries: ${retries} }`).written)
-  const problem = { plan, part: plan.parts.get(part), requests: ['order'], blamed: [], promises: [] }
-  return candidatesFor('message-lost', problem)
+const PATIENT = 'phones: { retries: 0, timeoutMs: 2min }'
+
+/** The candidate that has these words, with what it does to the design. */
+const tryOut = (words, mechanism, part, steps, settings = PATIENT, rule = '') => {
+  const { written, promises } = smallDesign(steps, rule, settings)
+  const plan = planOf(written)
+  const problem = { plan, part: plan.parts.get(part), requests: ['order'], blamed: [], promises }
+  const candidate = candidatesFor(mechanism, problem).find(({ says }) => says.includes(words))
+  if (candidate === undefined) return undefined
+  const after = planOf(applyChanges(written, candidate.changes))
+  return {
+    settings: candidate.changes.map(({ set }) => set),
+    timeoutOf: name => after.steps.get(`order.${name}`).timeoutMs,
+    stacked: findStackedRetries(plan, after)?.name,
+    prices: pricesOfChange(plan, after),
+    needs: needsOfChange(plan, after, candidate.repeats ?? []).join(' '),
+  }
 }
 
-const check = (retries: number) =>
-  `{ call: check, at: billing, retries: ${retries}, steps: [{ read: price, at: db, retries: 0 }] }`
+const read = (retries = 0) => `{ read: price, at: db, retries: ${retries} }`
+const check = (retries = 0, inner = read()) => `{ call: check, at: billing, retries: ${retries}, steps: [${inner}] }`
 
 it('a read is retried without a key on the call around it', () => {
-  expect(retriesFor(check(0), 'db')[0].changes.map(({ set }) => set)).toEqual([{ retries: 2, timeoutMs: 200 }])
+  expect(tryOut('Retry', 'message-lost', 'db', check()).settings).toEqual([{ retries: 2, timeoutMs: 200 }])
+})
+
+it.each(['db', 'billing'])('a read and its write-back get no retries at %s', part => {
+  const steps = check(0, '{ add: cart, at: db, atomic: false, retries: 0 }')
+  expect(tryOut('Retry', 'message-lost', part, steps)).toBeUndefined()
 })
 
 it.each([
-  ['a call with steps of its own', check(0), 'billing'],
-  ['a read and its write-back', '{ add: cart, at: db, atomic: false, retries: 0 }', 'db'],
-])('%s gets no quick retries', (_, steps, part) => {
-  expect(retriesFor(steps, part).map(({ says }) => says)).toEqual(['Let the clients retry, with idempotency keys'])
+  ['retry at another', 'billing', check(), 2, 'check'],
+  ['retry at another', 'billing', check(0, read(1)), 0, 'price'],
+  ['retry at another', 'api', check(1), 0, 'check'],
+  ['Retry', 'db', check(2), 0, 'price'],
+  ['Retry', 'db', check(), 2, 'price'],
+  ['Retry', 'db', check(1, read(1)), 0, 'price'],
+  ['clients retry', 'db', check(2), 0, 'check'],
+  ['clients retry', 'bank', '{ call: charge, at: bank, retries: 1 }', 0, 'charge'],
+  ['clients retry', 'db', '{ transaction: [{ save: order, at: db }] }', 0, 'commit'],
+])('"%s" for %s stacks retries in %s, with %i at the client', (words, part, steps, retries, name) => {
+  expect(tryOut(words, 'machine-down', part, steps, `phones: { retries: ${retries} }`).stacked).toBe(name)
 })
 
-it('no retries are added where a caller or the client has some', () => {
-  expect(retriesFor(check(2), 'db')).toEqual([])
-  expect(retriesFor(check(0), 'db', 2)).toEqual([])
+it.each([
+  ['retry at another', 'billing', `${check()}, ${read(2)}`],
+  ['retry at another', 'billing', check(1, read(1))],
+  ['clients retry', 'api', `{ enqueue: jobs }, ${read(2)}`],
+  ['clients retry', 'db', '{ transaction: [{ save: order, at: db }], retries: 0 }'],
+  ['Retry', 'db', `{ call: query, at: search, retries: 2, otherwise: [${read()}] }`],
+])('"%s" for %s adds no layer of retries to another in %s', (words, part, steps) => {
+  expect(tryOut(words, 'machine-down', part, steps).stacked).toBeUndefined()
+})
+
+it.each([
+  ['Retry', 'message-lost'],
+  ['of use without', 'no-answer'],
+  ['quickly', 'long-timeout'],
+  ['sooner', 'long-timeout'],
+])('"%s" leaves a tenth of a timeout and all the time of inner steps, and names the new one', (words, mechanism) => {
+  const around = (inner, settings = PATIENT) => {
+    const call = `{ call: check, at: billing, timeoutMs: 60s, steps: [{ read: price, at: db, ${inner} }] }`
+    return tryOut(words, mechanism, 'billing', `{ read: name, at: archive }, ${call}`, settings)
+  }
+  expect(around('retries: 0').timeoutOf('check')).toBe(6000)
+  expect(around('retries: 0').prices).toEqual(['slow calls to billing now time out after 6 s'])
+  expect(around('retries: 0', 'phones: { timeoutMs: 4s }').timeoutOf('check')).toBe(2000)
+  expect(around('timeoutMs: 5s, retries: 3').timeoutOf('check')).toBeGreaterThan(20_000)
+  expect(around('timeoutMs: 60s').timeoutOf('check')).toBe(60_000)
+  expect(around('timeoutMs: 60s').prices).toEqual([])
+})
+
+it('a write that joins a transaction keeps its long timeout', () => {
+  const steps = '{ save: order, at: db }, { save: line, at: db, timeoutMs: 60s }'
+  const joined = tryOut('one transaction', 'gap-between-steps', 'db', steps, PATIENT, 'every: order, has: line')
+  expect(joined.timeoutOf('commit')).toBe(60_000)
+})
+
+const spread = places =>
+  `phones: { in: [eu] }, api: { in: [eu] }, db: { count: 3, in: [${places}] }, distances: { eu|us: 40 }`
+
+it.each([
+  ['db: { count: 2 }', '3 ms here'],
+  [spread('eu, us, us'), '80 ms here'],
+  [spread('eu, eu, us'), '3 ms here, or 80 ms to the farthest replica'],
+])('waiting for a replica with %s costs %s', (settings, latency) => {
+  for (const words of ['Confirm writes', 'one primary', 'a majority'])
+    expect(tryOut(words, 'lost-in-failover', 'db', '{ save: order, at: db }', settings).prices).toEqual([
+      `writes take another round trip (${latency})`,
+    ])
+})
+
+it.each([
+  ['refuse a second', 'no-unique-constraint'],
+  ['Retry', 'message-lost'],
+])('"%s" says how to add its unique constraint to a live table', (words, mechanism) => {
+  const { needs } = tryOut(words, mechanism, 'db', '{ save: order, at: db, unique: false, retries: 0 }')
+  expect(needs).toMatch(/CREATE UNIQUE INDEX CONCURRENTLY.*drop the invalid index/)
 })
