@@ -217,7 +217,8 @@ keys:
       ((knob watch=one and measure operations >= 9)
       or (knob watch=two and measure operations >= 17)
       or (knob watch=three and measure operations >= 25)
-      or (knob watch=five and measure operations >= 41)))
+      or (knob watch=five and measure operations >= 41))
+      and not (users unknown or measure ok = 0))
       set(deployed=all)@when(knob verdict=passed)
       set(deployed=none)@when(users fail)+2000
     label: start the canary
@@ -434,6 +435,7 @@ results:
   - say: Servers left on v2
     howMany: "* shows version=v2"
     of: n1..n4
+    is: [{ text: "{value}; lb reports no error", when: users unknown and not users fail }]
     on: [it-passed-every-test, canary-deployment, gradual-rollout]
   - { say: Longest queue, peak: fact queue of recs, on: [the-canary-is-fine, gradual-rollout, feature-flags] }
   - { say: Servers with the typo, howMany: '* shows version="3 ms"', of: n1..n4, on: [only-a-setting] }
@@ -446,8 +448,8 @@ whatIf:
       truth: not users fail before 1800 and measure fail >= 70 and ever (measure fact queue of recs >= 28)
     - ask: What if recs skips calls that waited 80 ms?
       change: recs.expireMs=80
-      why: recs is no faster, but it stops working on answers that would come too late anyway. The skipped calls fail, the queue stays short, and the rest are answered in time.
-      truth: not ever (measure fact queue of recs >= 3) and measure ok >= 50 and users fail
+      why: The skipped calls fail, but the rest are in time, because 80 ms of waiting and 200 ms of work fit into the timeout. With a much higher limit, answers would be late again.
+      truth: not ever (measure fact queue of recs >= 3) and measure ok >= 45 and users fail and not ever (n1..n4 notes "late answer")
   gradual-rollout:
     - ask: What if recs can serve 7 calls a second?
       change: recs.processingMs=143
@@ -470,7 +472,8 @@ claims:
     expect: measure fail = 0
   - id: gate
     say: A gradual rollout meets the overload at the third server and rolls back.
-    run: { do: c@0 h@1500 m@3000 b@when(users fail), untilMs: 7000 }
+    run:
+      { do: c@0 h@1500&when(measure unserved = 0) m@3000&when(measure unserved = 0) b@when(users fail), untilMs: 7000 }
     expect: knob deployed=none and measure fail >= 1 and measure fail <= 15
   - id: slow-way-back
     say: With v2 everywhere, 19 requests fail until v1 has been deployed again.

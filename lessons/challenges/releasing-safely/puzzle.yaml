@@ -124,7 +124,10 @@ script: >-
 
 results:
   - { say: Requests served, served: users }
-  - { say: Servers on v2, howMany: "* shows version=v2", of: n1..n4 }
+  - say: Servers on v2
+    howMany: "* shows version=v2"
+    of: n1..n4
+    is: [{ text: "{value}; lb reports no error", when: users unknown and not users fail }]
 
 puzzle:
   say: Tune the pipeline

@@ -304,7 +304,6 @@ results:
       - { text: Mallory, when: shop has coin="m1" }
       - nobody
     on: [who-has-the-coin, mining-in-secret, a-secret-chain, safer-never-final, weak-attacker]
-  # Any merchant confirms any payment, so an OK does not say who has delivered.
   - { say: Bicycle handed over, time: shop notes delivers and shop has coin="shop", is: "at {value}" }
   - say: Room handed over
     time: hotel notes delivers and hotel has coin="hotel"

@@ -114,16 +114,31 @@ const toldCommandsOf = memoizeWeakly((lab: Lab) =>
   }),
 )
 
+/** Turns `@when(a and b)` into `@when(a)`, and `@500&when(a)` into `@500`. */
+const withoutGuard = (command: ScheduledCommand): ScheduledCommand => {
+  const { when } = command
+  if (when.type !== 'when') return command
+  const { condition, from, delayUs } = when
+  if (condition.type === 'all')
+    return { ...command, when: { ...when, condition: { ...condition, of: condition.of.slice(0, -1) } } }
+  return delayUs === 0 && from.eventsBefore === undefined ? { ...command, when: { type: 'at', ...from } } : command
+}
+
+/** A step also answers to its text without a guard, so that a lab can add one without breaking `without(…)`. */
 const findRemovedSteps = (change: Change, steps: readonly Step[]): readonly Step[] => {
   const found: Step[] = []
   for (const edit of change) {
     if (edit.kind !== 'remove') continue
     const text = formatScheduledCommand(edit.command)
     const left = steps.filter(step => !found.includes(step))
-    const whole = left.find(({ issued }) => formatScheduledCommand(issued) === text)?.issued
-    const matching = whole
-      ? left.filter(({ issued }) => issued === whole)
-      : left.filter(({ command }) => formatScheduledCommand(command) === text).slice(0, 1)
+    const namedBy = (nameOf: (command: ScheduledCommand) => string): readonly Step[] => {
+      const whole = left.find(({ issued }) => nameOf(issued) === text)?.issued
+      return whole
+        ? left.filter(({ issued }) => issued === whole)
+        : left.filter(({ command }) => nameOf(command) === text).slice(0, 1)
+    }
+    const exact = namedBy(formatScheduledCommand)
+    const matching = exact.length > 0 ? exact : namedBy(command => formatScheduledCommand(withoutGuard(command)))
     if (matching.length === 0) throw new ChangeError(`the story has no ${text} to leave out`)
     found.push(...matching)
   }

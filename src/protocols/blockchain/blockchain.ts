@@ -108,12 +108,16 @@ const addToMempool = ({ mempool }: BlockchainMemory, payment: Payment): void => 
   if (mempool.length < MAX_MEMPOOL_PAYMENTS) mempool.push(payment)
 }
 
-/** A merchant (a node without hash power) delivers the goods by replying to the payer. */
+/**
+ * A merchant (a node without hash power) delivers the goods by replying to the payer. A payment's value is its payee.
+ * If that is no node, any merchant confirms the payment, because the payer would otherwise never get an answer.
+ */
 const deliverGoods = ({ disk, memory }: BlockchainNodeState, out: Out): void => {
-  const { config, delivered } = memory
+  const { config, delivered, peers } = memory
   if (config.power > 0) return
   for (const [coin, { payment }] of Object.entries(disk.chain.spent)) {
-    const { payer, op } = payment
+    const { payer, op, value: payee } = payment
+    if (peers.some(peer => peer === payee)) continue
     if (payer === null || delivered.includes(op) || confirmationsOf(disk.chain, coin) < config.confirmations) continue
     delivered.push(op)
     out.note(NOTE_TEXTS.deliversGoods, { coin })
@@ -335,7 +339,7 @@ const describe = (m: BlockchainMessage): MessageInfo => {
 
 export const blockchain: Protocol<BlockchainDisk, BlockchainMemory, BlockchainMessage, Timer, BlockchainConfig> = {
   name: 'chain',
-  revision: 2,
+  revision: 3,
   boot: (self, peers, disk, config) => ({
     disk: disk ?? { chain: { blocks: {}, tip: genesisId, height: 0, spent: {} }, mined: 0, deepestReorg: 0 },
     memory: {

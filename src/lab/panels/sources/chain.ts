@@ -152,7 +152,7 @@ const paymentStatusLabel = (
   return { text: `wants ${formatCount(requiredConfirmations, 'confirmation')}` }
 }
 
-/** The simplified protocol has every merchant fulfil every confirmed payment, even a payment to somebody else. */
+/** A merchant also confirms a payment whose payee is no node, but hands nothing over for it. */
 const wasPaidForLatestDelivery = ({ id, blocks, fulfilledPayments }: Peer): boolean =>
   blocks.some(({ payments }) =>
     payments.some(({ op, value: payee }) => op === fulfilledPayments.at(-1) && payee === id),
