@@ -394,8 +394,18 @@ results:
   - say: Calls to reviews
     count: sent request to reviews
     atMs: 13500
-    on: [stop-asking, beat-the-breaker]
-  - { say: Sales counted, stored: sold, of: ledger, on: [a-spare-takes-over, fence-off-the-old-one] }
+    on: [stop-asking, beat-the-breaker, keep-a-worker-free]
+  - say: The gate takes out
+    is: [{ text: both, when: gate shows out="shop shop2" }, "{gate.out}", none]
+    on: [add-a-second-shop]
+  - say: Sales counted
+    is:
+      - text: "{ledger.sold}, which is too few"
+        when: see acked-write-lost or (alice ok and bob ok and ledger has sold=1)
+      - "{ledger.sold}"
+      - "0"
+    outlivesCrash: true
+    on: [a-spare-takes-over, fence-off-the-old-one]
   - { say: Sales confirmed, served: "alice,bob", on: [a-spare-takes-over, fence-off-the-old-one] }
   - { say: Bob waits, wait: bob, on: [a-spare-takes-over, fence-off-the-old-one] }
 

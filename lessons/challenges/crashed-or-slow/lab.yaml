@@ -323,23 +323,46 @@ results:
     time: m1 shows seems=dead
     since: f1 is down
     is:
-      - { text: no alarm, when: not ever (m1 notes suspect) and (f1 is up or m1 is down) }
+      - text: already ringing
+        when: ever (f1 is down) and not ever (f1 is down and not m1 shows seems=dead)
+      - { text: "none; m1 is down", when: m1 is down and not ever (f1 is down and m1 shows seems=dead) }
+      - { text: no alarm, when: f1 is up and not ever (m1 notes suspect) }
     on: [the-night-shift]
   - say: False alarms
     count: m1 notes suspect and not f1 is down
+    is: [{ text: "{value}, but m1 is down", when: m1 is down }]
     on: [the-night-shift, how-long-to-wait, one-in-a-hundred-million]
-  - { say: False alarms in 30 s, count: m1 notes suspect and not f1 is down, atMs: 30000, on: [how-suspicious] }
+  - say: False alarms in 30 s
+    count: m1 notes suspect and not f1 is down
+    is: [{ text: "{value}, but m1 is down", when: m1 is down }]
+    atMs: 30000
+    on: [how-suspicious]
   - say: Real alarm
     time: m1 shows seems=dead
     since: f1 is down
-    is: "after {value}"
+    is:
+      - text: already ringing
+        when: ever (f1 is down) and not ever (f1 is down and not m1 shows seems=dead)
+      - { text: "none; m1 is down", when: m1 is down and not ever (f1 is down and m1 shows seems=dead) }
+      - "after {value}"
     on: [how-long-to-wait, how-suspicious, one-in-a-hundred-million]
   - { say: Alarms, who: ever (* notes suspect), of: m1..m3, on: [three-fridges] }
   - say: Time to m1's alarm
     time: m1 shows seems=dead
     since: f1 is down
+    is:
+      - text: already ringing
+        when: ever (f1 is down) and not ever (f1 is down and not m1 shows seems=dead)
+      - { text: "none; m1 is down", when: m1 is down and not ever (f1 is down and m1 shows seems=dead) }
     on: [three-fridges, let-the-monitor-learn]
-  - { say: Time to m2's alarm, time: m2 shows seems=dead, since: f2 is down, on: [let-the-monitor-learn] }
+  - say: Time to m2's alarm
+    time: m2 shows seems=dead
+    since: f2 is down
+    is:
+      - text: already ringing
+        when: ever (f2 is down) and not ever (f2 is down and not m2 shows seems=dead)
+      - { text: "none; m2 is down", when: m2 is down and not ever (f2 is down and m2 shows seems=dead) }
+    on: [let-the-monitor-learn]
 
 whatIf:
   the-night-shift:

@@ -79,8 +79,12 @@ knobs:
       adaptive: { set: { standby.detector: adaptive } }
 
 results:
-  - { say: Standby's alarms, count: standby notes suspect }
-  - { say: Proxy's alarms, count: proxy notes suspect }
+  - say: Standby's alarms
+    count: standby notes suspect
+    is: [{ text: "{value}, but it is down", when: standby is down }]
+  - say: Proxy's alarms
+    count: proxy notes suspect
+    is: [{ text: "{value}, but it is down", when: proxy is down }]
 
 puzzle:
   say: Choose both timeouts

@@ -307,7 +307,8 @@ goals:
       - { knobs: { fix: faster }, do: r@1000, because: "East is still slow, so the sales still overlap." }
 
 results:
-  - { say: DB says, is: "{db.tickets} left" }
+  - say: DB says
+    is: [{ text: "{db.tickets} left, which is wrong", when: see lost-update }, "{db.tickets} left"]
   - { say: Sales confirmed, served: clients }
   - { say: West waits, wait: west, on: [shrink-it, try-every-order] }
 

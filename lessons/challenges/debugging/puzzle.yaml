@@ -59,7 +59,8 @@ keys:
   o: { do: resume(refund), label: finish refund, tells: The bank confirms the refund }
 
 results:
-  - { say: DB says, is: "{db.tickets} left" }
+  - say: DB says
+    is: [{ text: "{db.tickets} left, which is wrong", when: see lost-update }, "{db.tickets} left"]
   - { say: Updates confirmed, served: clients }
 
 puzzle:

@@ -252,7 +252,7 @@ story:
   asks txn: "{client} pays"
   asks add: ""
   asks cas: "{client} wants a cake"
-  asks write: The card starts at 100
+  asks write: "{client} asks for a card with 100 points"
   answered: "{client} {is|are} done"
   answered write: ""
   answered txn: ""
@@ -536,7 +536,7 @@ goals:
 
 results:
   - say: The card says
-    is: "{n1.points}"
+    is: [{ text: "{n1.points}, which is too few", when: see lost-update }, "{n1.points}"]
     on: [two-coffees, nothing-broke, who-goes-first, two-guards, without-a-network]
   - say: Coffees confirmed
     served: "alice,bob"
@@ -547,7 +547,7 @@ results:
     stored: points
     of: n1..n3
     is:
-      - { text: nothing yet, when: not ever (n1 has points=100 or n2 has points=100 or n3 has points=100) }
+      - { text: no card was issued, when: not ever (n1 has points=100 or n2 has points=100 or n3 has points=100) }
     on: [add-up-the-changes, agree-on-one-order]
   - { say: Alice's cake, answer: alice, on: [add-up-the-changes, agree-on-one-order] }
   - { say: Bob's cake, answer: bob.txn, on: [add-up-the-changes] }
@@ -555,7 +555,7 @@ results:
 
 whatIf:
   two-guards:
-    - ask: What if Bob buys again during Alice's retry?
+    - ask: What if Bob buys again just before Alice retries?
       change: b@1100
       why: The card changes again between her read and her write, so she needs a third attempt. Compare-and-set loses no point, but an unlucky app can be overtaken again and again.
       truth: ever (alice notes "begins again" and n1 has points=102) and n1 has points=103

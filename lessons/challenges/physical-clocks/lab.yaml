@@ -326,12 +326,23 @@ results:
       - wait-until-it-is-past
       - a-clock-that-runs-fast
       - the-price-of-doubt
-  - { say: Writes confirmed, served: "alice,bob", on: [open-then-shut, the-older-write-wins, one-clock-two-stamps] }
-  - { say: Alice waits, wait: alice, on: [wait-until-it-is-past, a-clock-that-runs-fast, the-price-of-doubt] }
+  - say: Writes confirmed
+    served: "alice,bob"
+    on:
+      - open-then-shut
+      - the-older-write-wins
+      - one-clock-two-stamps
+      - wait-until-it-is-past
+      - a-clock-that-runs-fast
+      - the-price-of-doubt
+  - say: Alice waits
+    wait: alice
+    is: [{ text: refused; n1 has not synced, when: alice.write fail and not alice ok }]
+    on: [wait-until-it-is-past, a-clock-that-runs-fast, the-price-of-doubt]
 
 whatIf:
   the-older-write-wins:
-    - ask: What if Bob immediately tries again?
+    - ask: What if Bob tries again 60 ms later?
       change: write(bob tap shut)@1260
       why: He gets another OK, and is ignored again. Until n2's clock has passed Alice's timestamp of 1.15, every write to the tap at n2 looks older than hers.
       truth: bob.write#2 ok and measure fact stamp-shut of n2 <= 1.14 and n1,n2 has tap="open"

@@ -54,6 +54,7 @@ keys:
 
 results:
   - { say: Replicas keep, stored: door, of: "n1,n2" }
+  - { say: Writes confirmed, served: "alice,bob" }
   - { say: Alice waits, wait: alice }
 
 puzzle:

@@ -60,12 +60,11 @@ panels:
     axisMs: 3000
     dense: true
     rows:
-      - label: n1 is deaf
+      - label: n1 is
         when: knob top=n1
         bar:
-          - { text: hiccup, when: not (n2 reaches n1 or n3 reaches n1) and not did heal, tint: blue }
-          - { text: for good, when: not (n2 reaches n1 or n3 reaches n1) and did heal, tint: blue }
-          - { text: "", when: not (n2 reaches n1 or n3 reaches n1), tint: blue }
+          - { text: deaf for good, when: not (n2 reaches n1 or n3 reaches n1) and did heal, tint: blue }
+          - { text: deaf, when: not (n2 reaches n1 or n3 reaches n1), tint: blue }
       - label: leader
         bar:
           - { text: n1, when: n1 is leader, tint: lit }
@@ -368,6 +367,12 @@ results:
   - say: Time without a leader
     duration: not (n1 is leader or n2 is leader or n3 is leader or n4 is leader or n5 is leader)
     on: [ask-first, both-together]
+  - say: Time without a leader
+    duration: not (n1 is leader or n2 is leader or n3 is leader or n4 is leader or n5 is leader)
+    is: "{value} of 5 s"
+    atMs: 5400
+    on: [somebody-else-goes-deaf]
+  - { say: n3's elections in 5 s, count: n3 notes "starts an election", atMs: 5400, on: [somebody-else-goes-deaf] }
 
 whatIf:
   the-leader-goes-deaf:

@@ -511,7 +511,10 @@ results:
     atMs: 2600
     on: [a-fourth-general]
   - say: Honest replicas disagree
-    is: [{ text: "yes", when: see disagreement }, "no"]
+    is:
+      - { text: "yes", when: see disagreement }
+      - { text: "no, but nothing is confirmed", when: measure ok = 0 }
+      - "no"
     on: [replicas-vote, sign-everything, a-fourth-replica, how-many-replicas]
   - say: Writes confirmed
     served: "alice,bob"
@@ -536,7 +539,7 @@ whatIf:
   a-fourth-replica:
     - ask: What if s4 crashes too?
       change: crash(s4)@0
-      why: A quorum now needs all three that are left, so the liar can block it. No write is accepted, but nobody disagrees either. Four replicas keep working through one fault, but not two.
+      why: A quorum now needs all three that are left, so the liar can block it. No write is accepted, but nobody disagrees either. Four replicas are only guaranteed to survive one fault.
       truth: not see disagreement and measure ok = 0 and s2,s3 shows executed=0
     - ask: What if the liar just says nothing?
       change: without(L@0) lie(s1 silent)@0

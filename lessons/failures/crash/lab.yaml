@@ -464,6 +464,9 @@ results:
   - { say: Alice gets, answer: alice, on: [nuts, pull-the-plug] }
   - say: Bob reads
     answer: bob
+    is:
+      - text: nothing; Alice had no OK
+        when: alice.write unknown and not alice.write ok and bob.read ok =null and measure operations of bob = 1
     on: [nuts, two-crashes-in-a-row, pull-the-plug, a-new-disk, copy-first, two-machines, two-crashes]
   - say: Running with the note
     who: '* has allergy="nuts"'

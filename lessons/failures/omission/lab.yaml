@@ -364,7 +364,10 @@ results:
     on: [a-busy-day, a-till-and-an-office]
   - { say: Gaps noticed, count: office notes misses, on: [number-the-sales, count-at-both-ends] }
   - { say: Known to be missing, is: "{fact missing of office}", on: [number-the-sales, count-at-both-ends] }
-  - { say: Retries, count: till notes resends, on: [ack-and-retry, one-too-many] }
+  - say: Retries
+    count: till notes resends
+    is: [{ text: "{value} so far", when: not till is down and measure fact unconfirmed of till >= 1 }]
+    on: [ack-and-retry, one-too-many]
   - { say: Retries, count: tills notes resends, on: [keep-every-sale] }
   - { say: Slowest ack, wait: tills, on: [keep-every-sale] }
 

@@ -277,7 +277,7 @@ results:
     who: "* is primary or * is leader"
     of: servers
     on: [one-leader, two-leaders, let-them-vote, buy-one-or-sell-one, no-cable-is-cut]
-  - { say: n3 takes over, time: n3 is primary, is: "at {value}", on: [two-leaders] }
+  - { say: Rome takes over, time: n3 is primary or n4 is primary or n5 is primary, is: "at {value}", on: [two-leaders] }
 
 whatIf:
   one-leader:
@@ -292,7 +292,7 @@ whatIf:
       truth: n3 is primary before 1150 and not n3 is primary before 1000 and bob ok and not see split-brain
     - ask: What if timers are longer, and orders come later?
       change: n1,n2,n3,n4,n5.electMs=900 without(w@1500) without(b@1520) w@2500 b@2520
-      why: The timers run three times as long, but the partition outlasts them too. Waiting longer only postpones split brain, and it slows down the failover after every real crash.
+      why: The timers run three times as long, but the partition outlasts them too. Waiting longer rides out only short partitions, and it slows down the failover after every real crash.
       truth: not n3 is primary before 2200 and see split-brain
   the-cable-is-repaired:
     - ask: What if Bob orders nothing?

@@ -336,7 +336,13 @@ goals:
         do: x@0 w@0 b@0
         because: This lease outlasts this delay, but n2 has to wait, and the next delay may be longer.
 results:
-  - { say: Count in the database, is: ["{store.visitors}", "0"], outlivesCrash: true }
+  - say: Count in the database
+    is:
+      - text: "{store.visitors}, which is too few"
+        when: see acked-write-lost or (alice.add ok and bob.add ok and store has visitors=1)
+      - "{store.visitors}"
+      - "0"
+    outlivesCrash: true
   - { say: Visitors confirmed, served: "alice,bob.add" }
   - { say: Bob waits, wait: bob, on: [two-doors, a-clock-that-is-ahead, how-long-a-lease] }
   - { say: Refused by the database, count: store notes "fenced off", on: [numbers-for-locks, reading-counts-too] }
@@ -357,7 +363,7 @@ whatIf:
       change: without(b@0)
       why: n1's lease has expired, yet its write is accepted, because the database compares tokens and never looks at the time. Nobody has read the count since, so that does no harm.
       truth: locks notes "lease ran out" before 1200 and store has visitors=1 and store shows fence=1 and not ever (store notes "fenced off")
-    - ask: What if the lock service crashes midway?
+    - ask: What if the lock service dies while n2 counts?
       change: crash(locks)@1300
       why: The database checks tokens by itself, so it still refuses n1 and accepts n2. But n1 cannot get a new lease for its retry, so all counting stops there.
       truth: ever (locks is down and store notes "fenced off") and bob ok and alice unknown and store has visitors=1

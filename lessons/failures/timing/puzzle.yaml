@@ -125,7 +125,13 @@ knobs:
       "on": { set: { store.fence: all } }
 
 results:
-  - { say: Count in the database, is: ["{db.visitors}", "0"], outlivesCrash: true }
+  - say: Count in the database
+    is:
+      - text: "{db.visitors}, which is too few"
+        when: see acked-write-lost or (alice.add ok and bob.add ok and db has visitors=1)
+      - "{db.visitors}"
+      - "0"
+    outlivesCrash: true
   - { say: Visitors confirmed, served: "alice,bob" }
   - { say: Bob waits, wait: bob }
 

@@ -1,0 +1,77 @@
+import { describe, expect, it } from 'vitest'
+import { expectedPageAt } from '../../../src/course/play/expected-run.ts'
+import { expectedBaselineOf } from '../../../src/course/play/page-baseline.ts'
+import { runToCompletion } from '../../../src/kernel/sliced.ts'
+import { parseChange } from '../../../src/lab/language/change.ts'
+import { resolveLabWithBuiltIns } from '../../../src/lab/tasks/lab-evaluator.ts'
+import { answerOf } from '../../../src/lab/what-if/answer.ts'
+import { replayBaseline, replayWithChange } from '../../../src/lab/what-if/replay.ts'
+import { bundledCourse } from '../../support/bundled-course.ts'
+
+const CANARY = 'challenges/releasing-safely canary-deployment'
+const ROLLOUT = 'challenges/releasing-safely gradual-rollout'
+const FRIDGE = 'challenges/crashed-or-slow how-long-to-wait'
+
+const ask = (place, change) => {
+  const [id, pageId] = place.split(' ')
+  const lesson = bundledCourse.lesson(id)
+  const index = lesson.pages.findIndex(page => page.id === pageId)
+  const page = expectedPageAt(lesson, resolveLabWithBuiltIns(lesson.lab), index)
+  const before = runToCompletion(replayBaseline(expectedBaselineOf(page)))
+  return answerOf(before, runToCompletion(replayWithChange(before, parseChange(change, before.lab.names), true)))
+}
+
+const rowsAfter = (place, change) => ask(place, change).results.map(({ label, now }) => `${label}: ${now}`)
+
+it.each([
+  [CANARY, 'crash(lb)@1000', 'Servers left on v2: 2 of 4; lb reports no error'],
+  [CANARY, 'watch=one crash(lb)@0', 'Servers left on v2: 2 of 4; lb reports no error'],
+  [ROLLOUT, 'crash(recs)@0', 'Servers left on v2: 0 of 4'],
+  [FRIDGE, 'crash(m1)@500', 'False alarms: 0, but m1 is down'],
+  [FRIDGE, 'crash(m1)@500', 'Real alarm: none; m1 is down'],
+  [FRIDGE, 'crash(m1)@14000', 'Real alarm: after 2.14 s'],
+  [FRIDGE, 'cut(f1|m1)@5000', 'Real alarm: already ringing'],
+  ['challenges/containing-failure add-a-second-shop', 'crash(shop2)@0', 'The gate takes out: shop2'],
+  ['challenges/non-determinism agree-on-one-order', 'crash(n2)@0', 'The card says: no card was issued'],
+  ['challenges/physical-clocks wait-until-it-is-past', 'crash(gps)@0', 'Alice waits: refused; n1 has not synced'],
+  ['challenges/physical-clocks wait-until-it-is-past', 'crash(n2)@0', 'Writes confirmed: 1 of 2'],
+  ['failures/asymmetric-partition somebody-else-goes-deaf', 'crash(n3)@400', 'Time without a leader: 0 s of 5 s'],
+  ['failures/byzantine a-fourth-replica', 'crash(s2)@0', 'Honest replicas disagree: no, but nothing is confirmed'],
+  ['failures/crash two-crashes', 'crash(n1)@300', 'Bob reads: nothing; Alice had no OK'],
+  ['failures/omission ack-and-retry', 'crash(office)@200', expect.stringMatching(/^Retries: \d+ so far$/)],
+  ['failures/symmetric-partition two-leaders', 'crash(n3)@400', 'Rome takes over: at 1.41 s'],
+])('%s, after %s, shows %s', (place, change, row) => {
+  expect(rowsAfter(place, change)).toContainEqual(row)
+})
+
+it.each([
+  ['challenges/containing-failure a-spare-takes-over', 'crash(n1)@0', '1, which is too few', '1'],
+  ['challenges/debugging the-logs', 'crash(west)@0', '9 left, which is wrong', '9 left'],
+  ['challenges/non-determinism two-coffees', 'crash(bob)@0', '101, which is too few', '101'],
+  ['failures/timing a-door-falls-asleep', 'crash(n2)@0', '1, which is too few', '1'],
+])('%s tells a lost update from one that was never made', (place, change, before, now) => {
+  expect(ask(place, change).results[0]).toMatchObject({ before, now, differs: true })
+})
+
+it('the shop does not confirm a payment to the dead hotel', () => {
+  const { story } = ask('failures/proof-of-work who-has-the-coin', 'crash(hotel)@499')
+  expect(story.filter(({ line }) => line.text === "Eve's payment is confirmed")).toMatchObject([{ status: 'gone' }])
+})
+
+describe('a step with a guard', () => {
+  it.each(['m@3000', 'set(deployed=three)@3000'])('can be left out as %s', step => {
+    expect(rowsAfter(ROLLOUT, `without(${step})`)).toContain('Servers left on v2: 2 of 4')
+  })
+
+  it('can be left out by its released condition', () => {
+    const watched = Object.entries({ one: 9, two: 17, three: 25, five: 41 })
+      .map(([watch, requests]) => `(knob watch=${watch} and measure operations >= ${requests})`)
+      .join(' or ')
+    const change = `watch=one without(set(verdict=passed)@when(measure fail = 0 and (${watched})))`
+    expect(rowsAfter(CANARY, change)).toContain('Failed requests: 10')
+  })
+
+  it('does not answer to another time', () => {
+    expect(() => ask(ROLLOUT, 'without(m@2000)')).toThrow('the story has no m@2000')
+  })
+})
