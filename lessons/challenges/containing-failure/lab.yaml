@@ -400,7 +400,7 @@ results:
     on: [add-a-second-shop]
   - say: Sales counted
     is:
-      - text: "{ledger.sold}, which is too few"
+      - text: "{ledger.sold} (too few)"
         when: see acked-write-lost or (alice ok and bob ok and ledger has sold=1)
       - "{ledger.sold}"
       - "0"

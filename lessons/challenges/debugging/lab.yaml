@@ -308,7 +308,7 @@ goals:
 
 results:
   - say: DB says
-    is: [{ text: "{db.tickets} left, which is wrong", when: see lost-update }, "{db.tickets} left"]
+    is: [{ text: "{db.tickets} left (wrong)", when: see lost-update }, "{db.tickets} left"]
   - { say: Sales confirmed, served: clients }
   - { say: West waits, wait: west, on: [shrink-it, try-every-order] }
 

@@ -60,7 +60,7 @@ keys:
 
 results:
   - say: DB says
-    is: [{ text: "{db.tickets} left, which is wrong", when: see lost-update }, "{db.tickets} left"]
+    is: [{ text: "{db.tickets} left (wrong)", when: see lost-update }, "{db.tickets} left"]
   - { say: Updates confirmed, served: clients }
 
 puzzle:

@@ -536,7 +536,7 @@ goals:
 
 results:
   - say: The card says
-    is: [{ text: "{n1.points}, which is too few", when: see lost-update }, "{n1.points}"]
+    is: [{ text: "{n1.points} (too few)", when: see lost-update }, "{n1.points}"]
     on: [two-coffees, nothing-broke, who-goes-first, two-guards, without-a-network]
   - say: Coffees confirmed
     served: "alice,bob"

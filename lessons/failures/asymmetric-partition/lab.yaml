@@ -369,7 +369,6 @@ results:
     on: [ask-first, both-together]
   - say: Time without a leader
     duration: not (n1 is leader or n2 is leader or n3 is leader or n4 is leader or n5 is leader)
-    is: "{value} of 5 s"
     atMs: 5400
     on: [somebody-else-goes-deaf]
   - { say: n3's elections in 5 s, count: n3 notes "starts an election", atMs: 5400, on: [somebody-else-goes-deaf] }

@@ -338,7 +338,7 @@ goals:
 results:
   - say: Count in the database
     is:
-      - text: "{store.visitors}, which is too few"
+      - text: "{store.visitors} (too few)"
         when: see acked-write-lost or (alice.add ok and bob.add ok and store has visitors=1)
       - "{store.visitors}"
       - "0"

@@ -127,7 +127,7 @@ knobs:
 results:
   - say: Count in the database
     is:
-      - text: "{db.visitors}, which is too few"
+      - text: "{db.visitors} (too few)"
         when: see acked-write-lost or (alice.add ok and bob.add ok and db has visitors=1)
       - "{db.visitors}"
       - "0"

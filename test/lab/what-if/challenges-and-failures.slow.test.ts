@@ -35,7 +35,7 @@ it.each([
   ['challenges/non-determinism agree-on-one-order', 'crash(n2)@0', 'The card says: no card was issued'],
   ['challenges/physical-clocks wait-until-it-is-past', 'crash(gps)@0', 'Alice waits: refused; n1 has not synced'],
   ['challenges/physical-clocks wait-until-it-is-past', 'crash(n2)@0', 'Writes confirmed: 1 of 2'],
-  ['failures/asymmetric-partition somebody-else-goes-deaf', 'crash(n3)@400', 'Time without a leader: 0 s of 5 s'],
+  ['failures/asymmetric-partition somebody-else-goes-deaf', 'crash(n3)@400', 'Time without a leader: 0 s'],
   ['failures/byzantine a-fourth-replica', 'crash(s2)@0', 'Honest replicas disagree: no, but nothing is confirmed'],
   ['failures/crash two-crashes', 'crash(n1)@300', 'Bob reads: nothing; Alice had no OK'],
   ['failures/omission ack-and-retry', 'crash(office)@200', expect.stringMatching(/^Retries: \d+ so far$/)],
@@ -45,10 +45,10 @@ it.each([
 })
 
 it.each([
-  ['challenges/containing-failure a-spare-takes-over', 'crash(n1)@0', '1, which is too few', '1'],
-  ['challenges/debugging the-logs', 'crash(west)@0', '9 left, which is wrong', '9 left'],
-  ['challenges/non-determinism two-coffees', 'crash(bob)@0', '101, which is too few', '101'],
-  ['failures/timing a-door-falls-asleep', 'crash(n2)@0', '1, which is too few', '1'],
+  ['challenges/containing-failure a-spare-takes-over', 'crash(n1)@0', '1 (too few)', '1'],
+  ['challenges/debugging the-logs', 'crash(west)@0', '9 left (wrong)', '9 left'],
+  ['challenges/non-determinism two-coffees', 'crash(bob)@0', '101 (too few)', '101'],
+  ['failures/timing a-door-falls-asleep', 'crash(n2)@0', '1 (too few)', '1'],
 ])('%s tells a lost update from one that was never made', (place, change, before, now) => {
   expect(ask(place, change).results[0]).toMatchObject({ before, now, differs: true })
 })
