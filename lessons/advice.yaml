@@ -12,7 +12,9 @@ atlas/systems/cassandra.yaml:
   "IF NOT EXISTS, IF":
     { read: "Cassandra 5.0 documentation, Guarantees, Data Manipulation and cqlsh", hash: "9e2c096b" }
   replication factor:
-    { read: "DataStax documentation, Keyspace concepts and Data replication (excerpts)", hash: "76686920" }
+    read: "DataStax documentation, Keyspace concepts and Data replication (excerpts); Cassandra documentation, FAQ"
+    live: not tried
+    hash: "2115a07a"
   check: { read: "Cassandra 5.0 documentation, cqlsh; cqlsh's source, the help of CONSISTENCY", hash: "6fb39170" }
 atlas/systems/consul.yaml:
   consistent: { tried: Consul 1.7.3, read: "Consul API documentation, Consistency Modes", hash: "80619d9b" }
@@ -23,7 +25,10 @@ atlas/systems/consul.yaml:
     hash: "7a39fe7d"
   check: { tried: Consul 1.7.3, hash: "646fea6a" }
 atlas/systems/couchbase.yaml:
-  durability level: { read: "Couchbase Server 7.6 documentation, Durability", live: not tried, hash: "425b0dc9" }
+  durability level:
+    read: "Couchbase Server 7.6 documentation, Durability; the page on editing a bucket"
+    live: not tried
+    hash: "3035cda5"
   XDCR:
     read: "Couchbase Server 7.6 documentation, XDCR overview and Conflict Resolution"
     live: not tried
@@ -87,7 +92,7 @@ atlas/systems/etcd.yaml:
   check: { tried: etcd 3.5.30, hash: "c4f8dbd7" }
 atlas/systems/hbase.yaml:
   Consistency.TIMELINE: { read: "HBase source, Consistency", hash: "d170a4e7" }
-  Durability: { read: "HBase source, Durability", live: not tried, hash: "9107ff55" }
+  Durability: { read: "HBase source, Durability; ModifyTableProcedure", live: not tried, hash: "a8319bb9" }
   zookeeper.session.timeout: { read: "HBase reference guide, Default Configuration", hash: "986030c9" }
   check: { read: "HBase source, the shell's describe and the table descriptor's keys", hash: "78831535" }
 atlas/systems/mongodb.yaml:
@@ -108,7 +113,10 @@ atlas/systems/mysql.yaml:
     tried: MySQL 9.6.0
     live: "MySQL 9.6.0: set to 1000, it held one commit for 1 s when the replica stopped"
     hash: "07652357"
-  group_replication_consistency: { tried: MySQL 9.6.0, live: not tried, hash: "bb24e488" }
+  group_replication_consistency:
+    tried: MySQL 9.6.0
+    live: "MySQL 9.6.0: after SET GLOBAL, 92 of 214 reads were stale on an open connection, and none on a new one or after SET SESSION; BEFORE held a read for 52 s behind an update of a million rows, and without a majority until the client gave up after 90 s"
+    hash: "73e0d72d"
   check:
     tried: MySQL 9.6.0
     live: "MySQL 9.6.0: without the restart, the status was ON with 0 clients, a commit stalled for 10 s, and the status went OFF; with it, the replica acknowledged every commit"
@@ -140,7 +148,10 @@ atlas/systems/redis-cluster.yaml:
 atlas/systems/riak.yaml:
   "r, w": { read: "Riak KV 2.2.3 documentation, Replication Properties", hash: "f3009dad" }
   "pr, pw": { read: "Riak KV 2.2.3 documentation, Replication Properties", hash: "56f1ddd6" }
-  allow_mult: { read: "Riak KV 2.2.3 documentation, Conflict Resolution", live: not tried, hash: "0184e4b0" }
+  allow_mult:
+    read: "Riak KV 2.2.3 documentation, Conflict Resolution; the HTTP API for fetching an object"
+    live: not tried
+    hash: "24ff1b62"
   check: { read: "Riak KV 2.2.3 documentation, Bucket Types", hash: "7f9e72ac" }
 atlas/systems/single-machine.yaml:
   fsync: { tried: "PostgreSQL 18.6, with unsynced writes discarded", hash: "3a012f68" }
@@ -151,9 +162,9 @@ atlas/systems/spanner.yaml:
   staleness:
     { read: "Spanner API (2025), TransactionOptions; Spanner Node.js client 8.13, TimestampBounds", hash: "7ad75667" }
   leader region:
-    read: "Spanner database admin API, Database; Spanner documentation, Region types (an excerpt)"
+    read: "Spanner database admin API, Database; Spanner documentation, Region types (an excerpt); Modify the leader region of a database (an excerpt)"
     live: not tried
-    hash: "7b0e2e3b"
+    hash: "c4e44f88"
   read leases: { read: "Spanner documentation, Read leases", live: not tried, hash: "1adf0ad4" }
   check:
     {
@@ -295,7 +306,10 @@ failures/timing/lesson.md:
   Lease IDs do not rise: { tried: etcd 3.5.30, hash: "9064510d" }
   Once you have the lock: { tried: etcd 3.5.30, hash: "30a6634b" }
   Restoring a snapshot takes the:
-    { tried: etcd 3.5.30, read: "etcd 3.6 documentation, Disaster recovery", live: not tried, hash: "5aecdd62" }
+    tried: etcd 3.5.30
+    read: "etcd 3.6 documentation, Disaster recovery"
+    live: "etcd 3.5.16: tokens repeated and a watcher fell silent after a plain restore, and after a second restore with the same bump; with a higher bump, none repeated and the watch was cancelled; a lock taken after the snapshot was granted again"
+    hash: "b0319d5b"
 failures/too-late/lesson.md:
   snippet 1:
     {
@@ -372,7 +386,7 @@ fallacies/topology/lesson.md:
   This code assumes that send:
     read: "Envoy API v3 (January 2026), CertificateValidationContext; the router filter; Envoy documentation, Retry plugin configuration (an older version); the comment on host_selection_retry_max_attempts in generated bindings"
     live: not tried
-    hash: "3d5b0c4d"
+    hash: "7ee68872"
 fallacies/transport-cost/lesson.md:
   In HTTP the app sends: { tried: Node 20.20.2 and 26.10.0, test: transport-cost, hash: "43f21268" }
   Cache-Control private max-age 60 sets: { tried: nginx 1.31.1, hash: "b5b9e7ad" }
@@ -456,13 +470,13 @@ tools.yaml:
   Kafka scaling/queues puzzle.timeout:
     { read: "Kafka 4.0 in development (October 2024), ConsumerConfig and CommonClientConfigs", hash: "34bf0f71" }
   Kafka failures/crash size:
-    read: "Kafka 4.0 in development (October 2024), the default of default.replication.factor"
+    read: "Kafka 4.0 in development (October 2024), the default of default.replication.factor; Operations, on raising the replication factor and on throttling"
     live: not tried
-    hash: "6704303c"
+    hash: "89545fbd"
   Kafka failures/crash copies:
-    read: "Kafka 4.0 in development (October 2024), TopicConfig, ProducerConfig and Design"
+    read: "Kafka 4.0 in development (October 2024), TopicConfig, ProducerConfig and Design; the source of Partition"
     live: not tried
-    hash: "28240d3f"
+    hash: "6d2a9aaf"
   Kafka failures/crash saved:
     { read: "Kafka 4.0 in development (October 2024), TopicConfig, ProducerConfig and Design", hash: "64a0912b" }
   RabbitMQ scaling/queues ack: { tried: RabbitMQ 4.2.5 and 4.3.6, hash: "eb873d5b" }
@@ -501,25 +515,32 @@ tools.yaml:
   Redis failures/timing term: { tried: "Redis 8.8.0, also with unsynced writes discarded", hash: "5b3bd039" }
   Redis failures/timing fence: { notAdvice: It names no setting }
   Kubernetes start/why-distribute machines:
-    { tried: "Kubernetes 1.34.3, control plane only", live: not tried, hash: "f65fa66a" }
+    tried: Kubernetes 1.34.3
+    live: "Kubernetes 1.34.3 with real pods: 34 of 471 requests failed while scaling up without a probe, and 24 of 308 while scaling down without preStop; none failed with them, but some did in the rollouts that added them"
+    hash: "c0430bc3"
   Kubernetes start/why-distribute checks:
+    tried: Kubernetes 1.34.3
     read: "Kubernetes 1.34 API reference, readinessProbe; Kubernetes documentation, Liveness, Readiness, and Startup Probes"
-    live: not tried
+    live: "Kubernetes 1.34.3 with real pods: with the probe, no request failed while slow pods started; with a probe of a shared dependency that was down, all failed"
     hash: "03c062b8"
   Kubernetes challenges/crashed-or-slow timeout:
-    tried: "Kubernetes 1.34.3, control plane only, the defaults"
+    tried: Kubernetes 1.34.3
     read: "Kubernetes 1.34 API reference, livenessProbe and startupProbe"
-    live: not tried
-    hash: "c20b4e5b"
+    live: "Kubernetes 1.34.3 with real pods: the probe kept restarting slow starters until they had a startupProbe; a probe of a shared dependency restarted all four containers, and requests still failed after it was back"
+    hash: "2de1a93a"
   Kubernetes challenges/releasing-safely canaries:
-    { tried: "Kubernetes 1.34.3, control plane only", live: not tried, hash: "6e452487" }
+    tried: Kubernetes 1.34.3
+    live: "Kubernetes 1.34.3 with real pods: 36 of 476 requests failed in a rolling update, and none of 655 with a preStop sleep of 5 s; a bad canary beside four pods failed 84 of 386"
+    hash: "b2ce0da0"
   Kubernetes challenges/releasing-safely watch:
-    tried: "Kubernetes 1.34.3, control plane only"
+    tried: Kubernetes 1.34.3
     read: "Kubernetes 1.34 API reference, minReadySeconds"
-    live: not tried
-    hash: "4e11a621"
+    live: "Kubernetes 1.34.3 with real pods: setting it failed no request; a release that answered 500 still reached every pod; an undo took 67 s with a value of 25, and 19 s with 0"
+    hash: "c1655727"
   Kubernetes challenges/releasing-safely back:
-    { tried: "Kubernetes 1.34.3, control plane only", live: not tried, hash: "08370826" }
+    tried: Kubernetes 1.34.3
+    live: "Kubernetes 1.34.3 with real pods: after a restart and a plain undo, every request still failed, and after an undo to a good revision none did; a paused Deployment refused the undo"
+    hash: "9e07a170"
   PostgreSQL base/acid-or-base isolation:
     tried: PostgreSQL 18.6
     live: "PostgreSQL 15.18: three serializable writers with retries lost none of 146 updates, and 41 of 162 if one was read committed"
@@ -543,7 +564,7 @@ tools.yaml:
     hash: "523891ac"
   MongoDB pacelc/four-quadrants reads: { tried: MongoDB 8.3.7, hash: "787b50da" }
   Cassandra base/tunable-consistency copies:
-    { read: "Cassandra 5.0 documentation, FAQ", live: not tried, hash: "0f56ee11" }
+    { read: "Cassandra 5.0 documentation, FAQ", live: not tried, hash: "38157143" }
   Cassandra base/tunable-consistency writes: { read: "Cassandra 5.0 documentation, Dynamo", hash: "cb2007d0" }
   Cassandra base/tunable-consistency reads: { read: "Cassandra 5.0 documentation, Dynamo", hash: "846be80f" }
   Cassandra base/tunable-consistency repair: { read: "Cassandra 5.0 documentation, Read repair", hash: "44125195" }
@@ -594,28 +615,33 @@ tools.yaml:
   Envoy challenges/containing-failure breaker:
     read: "Envoy API v3 (January 2026), OutlierDetection; the overview of outlier detection"
     live: not tried
-    hash: "09ca9e1f"
+    hash: "5f87aae6"
   Envoy challenges/containing-failure bulkhead:
     read: "Envoy API v3 (January 2026), CircuitBreakers; the overview of circuit breaking"
     live: not tried
-    hash: "d2fbea31"
+    hash: "43364d5d"
   Envoy failures/too-late wait:
-    { read: "Envoy API v3 (January 2026), route components", live: not tried, hash: "459b9f55" }
+    read: "Envoy API v3 (January 2026), route components; Envoy FAQ, How do I configure timeouts?"
+    live: not tried
+    hash: "5cb0a612"
   Envoy failures/too-late limit:
     read: "Envoy API v3 (January 2026), CircuitBreakers; the overview of circuit breaking"
     live: not tried
-    hash: "5cca6e3f"
+    hash: "a10263ee"
   Envoy fallacies/reliable budget:
-    { read: "Envoy API v3 (January 2026), CircuitBreakers", live: not tried, hash: "a83e13dd" }
+    { read: "Envoy API v3 (January 2026), CircuitBreakers", live: not tried, hash: "1220f2eb" }
   Envoy fallacies/backoff retries:
     read: "Envoy API v3 (January 2026), RetryPolicy; the router filter; Envoy documentation, Retry plugin configuration (an older version); the comment on host_selection_retry_max_attempts in generated bindings"
     live: not tried
     hash: "f1bbb66f"
-  gRPC failures/too-late wait: { tried: "grpc-js 1.14.7, also behind nginx 1.31.1", hash: "6e4365b4" }
+  gRPC failures/too-late wait:
+    tried: "grpc-js 1.14.7, also behind nginx 1.31.1"
+    live: "grpc-js 1.14.7: the server completed all of 200 calls that had timed out, and none if it checked for cancellation; a healthy stream ended at its deadline"
+    hash: "1cb0b4de"
   gRPC fallacies/backoff retries:
     tried: "grpc-js 1.14.7, also behind nginx 1.31.1"
     read: "gRFC A6, Client retries"
-    live: not tried
-    hash: "d7076972"
+    live: "grpc-js 1.14.7: no call failed during the change to a client with a policy; 200 calls reached a failing server 1,000 times, or 201 times with retryThrottling, which still retried occasional failures"
+    hash: "5683e0c9"
   gRPC fallacies/backoff backoff: { tried: grpc-js 1.14.7, read: "gRFC A6, Client retries", hash: "d9191833" }
   gRPC fallacies/backoff cap: { tried: grpc-js 1.14.7, read: "gRFC A6, Client retries", hash: "c12cb0c5" }

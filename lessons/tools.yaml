@@ -11,8 +11,8 @@ Kafka:
       order: Per partition. Messages with the same key go to the same partition, until you add partitions.
       puzzle.timeout: A consumer loses its partitions after `session.timeout.ms` without a heartbeat (45 s by default), or `max.poll.interval.ms` without a poll (5 minutes).
     failures/crash:
-      size: The topic's replication factor, 1 by default.
-      copies: With `acks=all`, the default, a write waits for all in-sync replicas, which may be the leader alone. With `min.insync.replicas=2`, a lone leader refuses the write, which is then lost unless the producer checks the result of `send()`. That does not apply with `acks=1`, and needs three replicas, or one failure stops all writes.
+      size: The topic's replication factor, 1 by default. To raise it for an existing topic, use `kafka-reassign-partitions.sh` with a `--throttle` above the rate of writes. When it is done, `--verify` removes the throttle.
+      copies: With `acks=all`, the default, a write waits for all in-sync replicas, which may be the leader alone. With `min.insync.replicas=2`, a lone leader refuses the write, which is then lost unless the producer checks the result of `send()`. That does not apply with `acks=1`, and needs three replicas, or one failure stops all writes. Add the replicas first, and wait until they are in sync.
       saved: Kafka does not wait for the disk, and relies on its replicas.
 RabbitMQ:
   aliases: [Rabbit, AMQP]
@@ -55,14 +55,14 @@ Kubernetes:
   source: Kubernetes API reference. Pod; Deployment
   lessons:
     start/why-distribute:
-      machines: A Deployment's `replicas`.
+      machines: A Deployment's `replicas`. Before you change it, give the pods a `readinessProbe` and a `preStop` sleep of a few seconds, or requests reach pods that are starting or have stopped. Adding them replaces every pod, which can itself fail some requests.
       checks: A pod that fails its `readinessProbe` gets no requests, so probe only the pod itself, not a database that all pods share. By default there is no probe.
     challenges/crashed-or-slow:
-      timeout: A `livenessProbe` restarts a container after `failureThreshold` failures in a row (3 by default). It runs every `periodSeconds` (10), and waits `timeoutSeconds` (1), so a slow container counts as dead, as does a slow start without a `startupProbe`.
+      timeout: A `livenessProbe` restarts a container after `failureThreshold` failures in a row (3 by default). It runs every `periodSeconds` (10), and waits `timeoutSeconds` (1), so a slow container counts as dead, as does a slow start without a `startupProbe`. Do not probe a shared database, or its outage restarts every container.
     challenges/releasing-safely:
-      canaries: A rolling update is not a canary. `maxSurge` and `maxUnavailable` (25 % each by default) set its pace, and it goes on as long as the new pods are ready. For a canary, run a second, small Deployment.
-      watch: "`minReadySeconds`, 0 by default. It watches only whether a pod stays ready, not its error rate."
-      back: "`kubectl rollout undo --to-revision=N`, with a good revision from `kubectl rollout history`. A plain undo goes back one revision, which is the bad one after a `rollout restart` or another undo."
+      canaries: A rolling update is not a canary. `maxSurge` and `maxUnavailable` (25 % each by default) set its pace, and it goes on as long as the new pods are ready. Without a `preStop` sleep, requests can fail as the old pods stop. For a canary, run a second, small Deployment.
+      watch: "`minReadySeconds`, 0 by default. It watches only whether a pod stays ready, not its error rate. It slows a rollback too, so set it to 0 for that."
+      back: "`kubectl rollout undo --to-revision=N`, with a good revision from `kubectl rollout history`. A plain undo goes back one revision, which is the bad one after a `rollout restart` or another undo. A paused Deployment refuses an undo until you resume it."
 PostgreSQL:
   aliases: [Postgres, psql]
   about: A SQL database with one primary, which streams its log to standbys.
@@ -92,7 +92,7 @@ Cassandra:
   source: Apache Cassandra documentation. Dynamo; Read repair; FAQ
   lessons:
     base/tunable-consistency:
-      copies: The keyspace's `replication_factor`. If you raise it, reads at any level but `ALL` can miss old data until you have run `nodetool repair -full` on each node in turn.
+      copies: The keyspace's `replication_factor`. If you raise it, reads at any level but `ALL` can miss old data until you have run `nodetool repair -full` on each node in turn. Switch reads to `ALL` first, and expect them to fail while a replica is down.
       writes: "The write's consistency level: `ONE`, `TWO`, `QUORUM` or `ALL`. `LOCAL_QUORUM` counts only one data centre."
       reads: The read's consistency level, with the same names.
       repair: The table's `read_repair`, which is `blocking` by default. With `none`, a quorum read can return older data than the one before it.
@@ -144,13 +144,13 @@ Envoy:
   source: Envoy API reference. Route components; Circuit breakers; Outlier detection; Cluster. Envoy documentation. Retry plugin configuration
   lessons:
     challenges/containing-failure:
-      breaker: "`outlier_detection`. Once configured, it ejects a host after `consecutive_5xx` errors (5 by default), but no more than `max_ejection_percent` of the hosts (10). With fewer than ten hosts it therefore ejects none, unless you raise that or set `always_eject_one_host`."
-      bulkhead: "What Envoy calls `circuit_breakers` are bulkheads: `max_requests` limits one Envoy's HTTP requests in flight to a cluster, to 1024 by default."
+      breaker: "`outlier_detection`. Once configured, it ejects a host after `consecutive_5xx` errors (5 by default), but no more than `max_ejection_percent` of the hosts (10). With fewer than ten hosts it therefore ejects none, unless you raise that or set `always_eject_one_host`. Keep the limit low enough that the other hosts can carry the load."
+      bulkhead: "What Envoy calls `circuit_breakers` are bulkheads: `max_requests` limits one Envoy's HTTP requests in flight to a cluster, to 1024 by default. Further requests fail at once, so measure your peak before you lower it."
     failures/too-late:
-      wait: A route's `timeout`, 15 s by default, includes all retries. `per_try_timeout` limits each attempt.
-      limit: "`max_requests`, 1024 by default for each Envoy. `max_pending_requests` counts only requests that wait for a connection, so alone it does not limit the server's queue."
+      wait: A route's `timeout`, 15 s by default, includes all retries. `per_try_timeout` limits each attempt. The `timeout` also cuts off a streaming response, so for such a route set it to 0, and use `idle_timeout`.
+      limit: "`max_requests`, 1024 by default for each Envoy. Further requests fail at once, so measure your peak before you lower it. `max_pending_requests` counts only requests that wait for a connection, so alone it does not limit the server's queue."
     fallacies/reliable:
-      budget: "`retry_budget` limits retries to `budget_percent` of the active requests, 20 by default, but always allows 3."
+      budget: "`retry_budget` limits retries to `budget_percent` of the active requests, 20 by default, but always allows 3. It replaces `max_retries`, by default 3 at a time, so on a busy cluster it allows more retries than before."
     fallacies/backoff:
       retries: "`num_retries` in a route's `retry_policy`, 1 by default. Envoy retries the failures that you list in `retry_on`. Unless a route is safe to repeat, list only `connect-failure` and `refused-stream`. A retry can pick the same host again. To make that unlikely, add `previous_hosts` as a `retry_host_predicate`, and raise `host_selection_retry_max_attempts` from 1."
 gRPC:
@@ -158,8 +158,8 @@ gRPC:
   source: gRPC guides. Deadlines; Retry. gRFC A6, Client retries
   lessons:
     failures/too-late:
-      wait: The call's `deadline`. By default there is none, so a client can wait for ever.
+      wait: The call's `deadline`. By default there is none, so a client can wait for ever. The server goes on working after the deadline unless it checks for cancellation, so a call that timed out may still take effect. A deadline also ends a healthy stream.
     fallacies/backoff:
-      retries: "`maxAttempts` in a `retryPolicy`, only for methods that are safe to repeat. It counts the first attempt too, and by default is capped at 5. Without a policy, gRPC retries only calls that the server cannot have processed."
+      retries: "`maxAttempts` in a `retryPolicy`, only for methods that are safe to repeat. It counts the first attempt too, and by default is capped at 5. Without a policy, gRPC retries only calls that the server cannot have processed. Add `retryThrottling` too, or a failing server gets up to `maxAttempts` times as many calls."
       backoff: "`initialBackoff` and `backoffMultiplier`."
       cap: "`maxBackoff`."

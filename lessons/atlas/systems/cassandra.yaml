@@ -19,6 +19,7 @@ settings:
     A lightweight transaction, with Paxos. It is linearizable if all writes to the data use it, and reads use `SERIAL`.
   replication factor: >-
     How many nodes keep a copy of each row. You set it per keyspace, and with `NetworkTopologyStrategy` per data centre.
+    After you raise it, reads at any level but `ALL` can miss old data until a full repair has finished.
 check:
   where: >-
     In cqlsh, with the name of your keyspace:

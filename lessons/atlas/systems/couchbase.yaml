@@ -14,7 +14,7 @@ settings:
   durability level: >-
     `none` by default. With `majority`, a write waits until most copies have it in memory, and with `persistToMajority`
     on disk. Give the bucket two replicas: with one, a failed node stops such writes, and version 7.6 refuses them with
-    three. A write that times out may have happened.
+    three. A new replica needs a rebalance. A write that times out may have happened.
   XDCR: >-
     Copies writes to another cluster. If both accept writes, set it up in each direction, and expect to lose one of two
     conflicting writes.

@@ -16,7 +16,8 @@ settings:
   Consistency.TIMELINE: Lets region replicas answer, perhaps with old data. With the default, `STRONG`, only the owner does.
   Durability: >-
     With `SYNC_WAL`, the default, a write waits for the log. With `FSYNC_WAL` it also waits for the disks, in versions
-    that support it. A client's write can override the table's setting.
+    that support it. A client's write can override the table's setting. Altering a table reopens all its regions, so do
+    it at a quiet time.
   zookeeper.session.timeout: >-
     How long a region server may be silent before it counts as dead, 90000 ms by default. A separately managed ZooKeeper
     caps this at its `maxSessionTimeout`, usually 40 s.

@@ -18,7 +18,9 @@ settings:
     Otherwise commits stall for 10 s, and then go on without waiting for a copy.
   rpl_semi_sync_source_timeout: How long the primary waits before it goes on alone, 10000 ms by default.
   group_replication_consistency: >-
-    With `BEFORE`, a read waits until its member has caught up. With `EVENTUAL` it never waits.
+    With `BEFORE`, a read waits until its member has caught up. With `EVENTUAL` it never waits. Set `BEFORE` only in
+    the sessions that need it, and give the client a timeout: their reads stall behind a large write, and hang without a
+    majority. `SET GLOBAL` does not affect open connections.
 check:
   where: >-
     In mysql, on the primary:

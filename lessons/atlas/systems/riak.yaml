@@ -18,7 +18,8 @@ settings:
   pr, pw: How many of them must come from the real replicas. The default is 0. A write that fails is not undone.
   allow_mult: >-
     With `true`, Riak keeps siblings, which pile up unless clients merge them and send the causal context with each
-    update. It is `true` for bucket types that you create, and `false` for the default type.
+    update. Update all clients before you turn it on, and keep `last_write_wins` off. `allow_mult` is `true` for bucket
+    types that you create, and `false` for the default type.
 check:
   where: >-
     In a shell on a node, with your bucket type:

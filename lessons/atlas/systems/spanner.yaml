@@ -14,7 +14,7 @@ withoutPartition: >-
 settings:
   staleness: >-
     Reads are strong by default. With a staleness such as 15 s, a replica nearby answers with the data as it was then.
-  leader region: Where writes are fastest. The option `default_leader` sets it.
+  leader region: Where writes are fastest. The option `default_leader` picks one of the two read-write regions.
   read leases: >-
     Let the regions that you name answer strong reads without asking the leader, at the cost of slower writes. By
     default there are none.
