@@ -51,7 +51,13 @@ panels:
         tint: bad
         limit: { of: fact trip of n1, per: 2 }
         limitLabel: "at worst"
-        value: { text: "320 - 20 = {n1.correction} ms ahead", tint: bad }
+        value:
+          - {
+              text: "320 - 20 = {n1.correction} ms ahead",
+              when: n1 shows correction=300 and n1 shows trip=640,
+              tint: bad,
+            }
+          - "moved by {n1.correction} ms"
   price:
     kind: gauges
     title: Alice waits twice the uncertainty

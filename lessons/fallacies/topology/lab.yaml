@@ -118,7 +118,7 @@ panels:
         marks:
           - { when: delivered reply from *, text: "", sign: ok }
           - { when: lost control from shop to * or lost request from shop to *, text: "", sign: bad }
-    notes: ["Orders: {ok} taken, {fail} failed."]
+    notes: ["Failed orders: {fail}."]
   pool:
     kind: still
     title: connections that stay open for ever

@@ -96,10 +96,12 @@ const baselineOfDeclaredRun = (
     switches: page.controls.switches,
   })
 
-/** A command that waits for a request sets nothing going by itself. */
+/** A command that waits for a request or a stored value sets nothing going by itself. */
 const hasCommandAfterSetup = ({ lab, commands, setupEndUs }: Baseline): boolean =>
   [...lab.script, ...commands].some(({ when }) =>
-    when.type === 'at' ? when.atUs >= setupEndUs : when.type !== 'when' || when.condition.type !== 'operation',
+    when.type === 'at'
+      ? when.atUs >= setupEndUs
+      : when.type !== 'when' || !['operation', 'has'].includes(when.condition.type),
   )
 
 /** `run` is the one on the screen. */

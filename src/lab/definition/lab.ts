@@ -238,5 +238,7 @@ export interface Lab extends FieldsCopiedFromDefinition {
   readonly departures?: Departures
   /** Unlike `departures`, it is also set if a what-if changes nothing, or only the page's switches. */
   readonly isWhatIf?: true
+  /** The requests that end within the set-up of the unchanged run. They stay hidden if a what-if delays them. */
+  readonly setupRequests?: ReadonlySet<string>
   hash(): string
 }

@@ -30,8 +30,9 @@ export class SceneView extends RunView {
   }
 
   /** A request that the set-up leaves waiting belongs to the scene. */
-  includes({ invokedUs, returnedUs, gaveUpUs }: Operation): boolean {
-    return invokedUs >= this.setup.endUs || (returnedUs ?? gaveUpUs ?? Infinity) > this.setup.endUs
+  includes({ id, invokedUs, returnedUs, gaveUpUs }: Operation): boolean {
+    if (invokedUs >= this.setup.endUs) return true
+    return (returnedUs ?? gaveUpUs ?? Infinity) > this.setup.endUs && !this.lab.setupRequests?.has(id)
   }
 
   /** Also names a dead machine that `read` has looked at, whose silence must not pass for a value. */

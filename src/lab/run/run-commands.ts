@@ -148,7 +148,9 @@ export const assignDueTimes = (run: RunState): void => {
   run.waitingCommands = run.waitingCommands.map(waiting => {
     const { command, isCheckingCondition, dueUs } = waiting
     const { when } = command
-    if (dueUs !== null) return waiting
+    // The steps of a key that a what-if has taken apart no longer wait for its press, and would find their nodes down.
+    const needsNodes = view.lab.departures && ('clients' in command.do || 'nodes' in command.do)
+    if (dueUs !== null || (needsNodes && !haveAllNodesStarted)) return waiting
     if (when.type === 'when' && isCheckingCondition && conditionHolds(when.condition, view))
       return { ...waiting, dueUs: nowUs + when.delayUs }
     return when.type === 'soon' && haveAllNodesStarted && canStartNow(command.do, view)

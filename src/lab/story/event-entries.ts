@@ -9,17 +9,21 @@ import { crowdNamedIn, type StoryContext, type StoryEntry } from './story.ts'
 
 export type NewStoryEntry = Pick<
   StoryEntry,
-  'kind' | 'name' | 'template' | 'values' | 'arrows' | 'crowd' | 'pluralName'
+  'kind' | 'name' | 'template' | 'values' | 'arrows' | 'crowd' | 'pluralName' | 'isSetup'
 >
 
-const withCrowd = (
+const setupMarkOf = (op: Operation | undefined, context: StoryContext): Pick<StoryEntry, 'isSetup'> =>
+  op && context.isSetup(op) ? { isSetup: true } : {}
+
+const withClient = (
   entry: NewStoryEntry,
   client: NodeId,
-  request: string | undefined,
+  op: Operation | undefined,
   context: StoryContext,
 ): NewStoryEntry => ({
   ...entry,
-  crowd: crowdNamedIn(entry, context.crowdMemberOf(client, request)),
+  ...setupMarkOf(op, context),
+  crowd: crowdNamedIn(entry, context.crowdMemberOf(client, op?.id)),
   ...(context.isGroupOfPeople(client) && { pluralName: context.nameOf(client) }),
 })
 
@@ -75,9 +79,7 @@ const invocationEntries = (event: TraceEvent, context: StoryContext): readonly N
     at: server === null ? [] : [context.nameOf(server)],
   }
   const arrows = sent.slice(0, 1).map(message => createStoryArrow(message))
-  return [
-    withCrowd({ kind: 'invocation', name: `asks ${op.kind}`, template, values, arrows }, op.client, op.id, context),
-  ]
+  return [withClient({ kind: 'invocation', name: `asks ${op.kind}`, template, values, arrows }, op.client, op, context)]
 }
 
 const completionEntries = (
@@ -94,10 +96,10 @@ const completionEntries = (
   const reason = effect.reason === undefined ? [] : [effect.reason]
   const values = { ...valuesOf(op, context), reason }
   return [
-    withCrowd(
+    withClient(
       { kind: 'completion', name: `${verb} ${op.kind}`, template, values, arrows: arrowsOfEvent(event) },
       op.client,
-      op.id,
+      op,
       context,
     ),
   ]
@@ -116,7 +118,8 @@ const lossEntries = (
   // Omit `value` unless the sentence shows it, so that `isRepeatedLoss` treats identical sentences as repeats.
   const valueField = placeholdersIn(template).includes('value') ? { value: toPlaceholderValues(op.input) } : {}
   const values = { ...valueField, from: [context.nameOf(message.from)], to: [context.nameOf(message.to)] }
-  return [{ kind: 'lost', name: 'lost', template, values, arrows: [createStoryArrow(message, true)] }]
+  const arrows = [createStoryArrow(message, true)]
+  return [{ kind: 'lost', name: 'lost', template, values, arrows, ...setupMarkOf(op, context) }]
 }
 
 /** A note is narrated only if the protocol or the lab has a template for its text. */
@@ -142,10 +145,10 @@ const noteEntries = (
   values.whom = values.node ?? []
   values.node = [context.nameOf(node)]
   return [
-    withCrowd(
+    withClient(
       { kind: 'machine', name: text, template, values, arrows: arrowsOfEvent(event) },
       op?.client ?? node,
-      op?.id,
+      op,
       context,
     ),
   ]
@@ -156,11 +159,12 @@ const forwardingEntries = ({ cause, effects }: TraceEvent, context: StoryContext
   const template = context.templateFor('passes on', null)
   if (!template) return []
   const { op } = cause.message.info
+  const mark = setupMarkOf(operationOf(context, op), context)
   return effects.flatMap((effect): readonly NewStoryEntry[] => {
     if (effect.type !== 'sent' || effect.message.info.purpose !== 'request' || effect.message.info.op !== op) return []
     const { message } = effect
     const values = { from: [context.nameOf(message.from)], to: [context.nameOf(message.to)] }
-    return [{ kind: 'machine', name: 'passes on', template, values, arrows: [createStoryArrow(message)] }]
+    return [{ kind: 'machine', name: 'passes on', template, values, arrows: [createStoryArrow(message)], ...mark }]
   })
 }
 

@@ -36,7 +36,7 @@ const overwrites = ({ values }: NewStoryEntry, last: StoryEntry): boolean =>
 const mergeEntries = (last: StoryEntry, entry: NewStoryEntry, event: TraceEvent): StoryEntry | null => {
   if (last.template !== entry.template || last.kind === 'action' || last.kind === 'finding') return null
   const crowd = mergeCrowds(last.crowd, entry.crowd)
-  if (crowd === null) return null
+  if (crowd === null || last.isSetup !== entry.isSetup) return null
   const different = differingPlaceholders(last, entry)
   const [name] = different
   const arrows = [...last.arrows, ...entry.arrows].slice(0, MAX_ARROWS_PER_LINE)
@@ -65,6 +65,7 @@ const isRepeatedLoss = (entries: readonly StoryEntry[], entry: NewStoryEntry): b
     .some(
       earlier =>
         earlier.template === entry.template &&
+        earlier.isSetup === entry.isSetup &&
         Object.entries(entry.values).every(([name, value]) =>
           value.every(word => earlier.values[name]?.includes(word)),
         ),

@@ -67,6 +67,7 @@ const storyContextOf = (
 ): StoryContext => ({
   history,
   isWhatIf: lab.isWhatIf === true,
+  isSetup: ({ id, invokedUs }) => invokedUs < msToUs(lab.openAtMs) && lab.setupRequests?.has(id) === true,
   nameOf: node => storyNameOf(lab, node),
   crowdMemberOf: (client, request) => {
     const crowd = lab.crowds.get(client)

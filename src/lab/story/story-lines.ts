@@ -34,14 +34,13 @@ const lineOf = (entry: StoryEntry, { network }: Story): StoryLine => {
 const singleValuesOf = ({ values, mergedPlaceholder: list }: StoryEntry): readonly StoryEntry['values'][] =>
   list === undefined ? [values] : values[list]!.map(word => ({ ...values, [list]: [word] }))
 
-/** One sentence for each event that the line sums up, so that "n1 and n2 refuse twice" gives four. */
-export const singleSentencesOf = (line: StoryLine): readonly string[] => {
-  const entry = entryByLine.get(line)
-  if (entry === undefined || line.end === undefined) return [line.text]
-  const { template, times, pluralName } = entry
-  return singleValuesOf(entry).flatMap(single =>
-    Array(times).fill(formatRepeatedSentence(template, single, 1, undefined, pluralName)),
-  )
+/** A part or a sum of lines, which can be compared and summed up like any other. */
+const retell = (line: StoryLine, change: Partial<StoryEntry>, end: StoryLine['end']): StoryLine => {
+  const entry = { ...entryByLine.get(line)!, ...change }
+  const { template, values, times, crowd, pluralName } = entry
+  const retold = { ...line, end, text: formatRepeatedSentence(template, values, times, crowd, pluralName) }
+  entryByLine.set(retold, entry)
+  return retold
 }
 
 /** One of the things that a line tells, so "n1 and n2 refuse twice" has two, each with `times` 2. */
@@ -79,15 +78,12 @@ export const eventsOfLine = memoizeWeakly((line: StoryLine): readonly ToldEvent[
 export const lineOfEvents = (events: readonly [ToldEvent, ...ToldEvent[]]): StoryLine => {
   const [{ line }] = events
   const entry = entryByLine.get(line)!
-  const { template, pluralName, mergedPlaceholder: list } = entry
+  const list = entry.mergedPlaceholder
   const times = Math.min(...events.map(event => event.times))
   const values = { ...entry.values, ...(list && { [list]: events.map(({ details }) => details.get(list)!) }) }
   const crowd = entry.crowd && { ...entry.crowd, members: entry.crowd.members.slice(0, times * events.length) }
   // A line does not record when each of its repeats happened, so even one of them keeps the whole span.
-  const end = entry.times * events.length > 1 ? line.end : undefined
-  const part = { ...line, end, text: formatRepeatedSentence(template, values, times, crowd, pluralName) }
-  entryByLine.set(part, { ...entry, values, times, crowd })
-  return part
+  return retell(line, { values, times, crowd }, entry.times * events.length > 1 ? line.end : undefined)
 }
 
 /** Both parts keep the span of the line, and the second tells `count` of its repeats. Null if it is indivisible. */
@@ -98,33 +94,22 @@ export const splitRepeats = (line: StoryLine, count: number): readonly [StoryLin
   if (entry.crowd && entry.crowd.members.length !== entry.times) return null
   const partOf = (from: number, times: number): StoryLine => {
     const crowd = entry.crowd && { ...entry.crowd, members: entry.crowd.members.slice(from, from + times) }
-    const part = { ...line, text: formatRepeatedSentence(entry.template, entry.values, times, crowd, entry.pluralName) }
-    entryByLine.set(part, { ...entry, times, crowd })
-    return part
+    return retell(line, { times, crowd }, line.end)
   }
   return [partOf(0, entry.times - count), partOf(entry.times - count, count)]
 }
 
 /** Lines with the same key differ only in their time and their count. */
-export const repeatKeyOf = (line: StoryLine): string => {
-  const entry = entryByLine.get(line)
-  // A line that `sumUpRepeats` made has no entry, and cannot be summed up again.
-  if (entry === undefined) return JSON.stringify([line.kind, line.index, line.text])
-  return JSON.stringify([line.kind, entry.name, ...eventsOfLine(line).map(({ details }) => [...details])])
-}
+export const repeatKeyOf = (line: StoryLine): string =>
+  JSON.stringify([line.kind, ...eventsOfLine(line).map(({ name, details }) => [name, ...details])])
 
 /** `lines` come from one story, and have the same `repeatKeyOf`. */
 export const sumUpRepeats = (lines: readonly [StoryLine, ...StoryLine[]]): StoryLine => {
   const entries = lines.map(line => entryByLine.get(line)!)
-  const { template, values, pluralName } = entries[0]!
   const times = sum(entries.map(entry => entry.times))
   const crowd = entries.map(entry => entry.crowd).reduce((a, b) => mergeCrowds(a, b) ?? undefined)
   const last = lines.at(-1)!
-  return {
-    ...lines[0],
-    end: last.end ?? last,
-    text: formatRepeatedSentence(template, values, times, crowd, pluralName),
-  }
+  return retell(lines[0], { times, crowd }, last.end ?? last)
 }
 
 const BELATED_FINDINGS: readonly FindingName[] = ['acked-write-lost', 'unacked-but-kept', 'dirty-read']

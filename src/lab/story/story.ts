@@ -1,6 +1,6 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { lookup } from '../../kernel/lookup.ts'
-import type { History } from '../../kernel/operation.ts'
+import type { History, Operation } from '../../kernel/operation.ts'
 import type { NodeStatus } from '../../kernel/trace.ts'
 import type { RelayedReply, StoryArrow } from './arrows.ts'
 import { type CrowdMembers, placeholdersIn, type TemplateValues } from './sentence.ts'
@@ -26,6 +26,8 @@ export interface StoryLine {
   readonly good?: boolean
   /** True for a finding that waits for the end of all faults, and so is dated later than what it tells. */
   readonly isBelated?: boolean
+  /** True if it is about one of the lab's `setupRequests`. */
+  readonly isSetup?: boolean
   readonly text: string
   readonly arrows: readonly StoryArrow[]
   readonly cuts: CutLinkSet
@@ -77,6 +79,7 @@ export const EMPTY_STORY: Story = {
 export interface StoryContext {
   readonly history: History
   readonly isWhatIf: boolean
+  isSetup(op: Operation): boolean
   /**
    * Looks up a sentence template, preferring the lab's own. Undefined if there is none of that name. A lab gives an
    * empty template to keep something out of the story.

@@ -26,13 +26,12 @@ import type { Replay } from './replay.ts'
 import { type Step, stepsOf } from './steps.ts'
 import { namesOf, sceneOf, tellCommand } from './tell-command.ts'
 
-const AWAITED_FATES: { readonly [Status in OperationStatusFilter]: string } = {
+const AWAITED_FATES: { readonly [Status in OperationStatusFilter]?: string } = {
   ok: "{who}'s OK",
   fail: '{who} to get an error reply',
   unknown: '{who} to give up',
   returned: 'an answer to {who}',
   invoked: 'a request by {who}',
-  open: 'a request by {who}',
 }
 
 /** Completes "waits for". */
@@ -40,7 +39,7 @@ const describeAwaited = (condition: Condition, lab: Lab, view: RunView): string 
   const nameOf = (set: NodeSetExpression): string => joinWithAnd(namesOf(lab, set))
   switch (condition.type) {
     case 'operation':
-      return AWAITED_FATES[condition.is].replace('{who}', () => nameOf(condition.selector.clients))
+      return AWAITED_FATES[condition.is]?.replace('{who}', () => nameOf(condition.selector.clients))
     case 'message':
       return `a message that is never ${condition.happened}`
     case 'see':
@@ -152,12 +151,14 @@ const hasOtherSettings = (before: Replay, after: Replay): boolean =>
 
 /** The steps that were carried out, oldest first. One that the learner has only moved is still the story's own. */
 export const stepsByOwner = (before: Replay, after: Replay): { own: readonly Step[]; added: readonly Step[] } => {
-  const spare = new Set(stepsOf(before.view))
   const done = stepsOf(after.view)
     .filter(({ state }) => state === 'done')
     .sort((a, b) => a.atUs! - b.atUs!)
+  const spare = new Set(stepsOf(before.view))
+  const formats = [formatScheduledCommand]
+  if (after.change.some(({ kind }) => kind === 'remove')) formats.push(command => formatCommand(command.do))
   let added = done
-  for (const format of [formatScheduledCommand, (command: Step['command']) => formatCommand(command.do)])
+  for (const format of formats)
     added = added.filter(({ command }) => {
       const own = [...spare].find(step => format(step.command) === format(command))
       return !(own && spare.delete(own))

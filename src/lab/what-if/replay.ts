@@ -244,12 +244,13 @@ const mayLackResults = (before: Replay): boolean =>
 
 /** Throws ChangeError. Without `keepsStory` it is quicker, and its view has neither a story nor a trace. */
 export function* replayWithChange(before: Replay, change: Change, keepsStory = mayLackResults(before)): Sliced<Replay> {
-  const { baseline, view } = before
+  const { baseline, view, scene } = before
+  const setupRequests = new Set(view.history.filter(op => !scene.includes(op)).map(({ id }) => id))
   try {
     const changed = applyChange(baseline, stepsOf(view), change)
     const after = yield* playUntilSettled(
       baseline,
-      changed,
+      { ...changed, lab: { ...changed.lab, setupRequests } },
       maxEventsAfter(before),
       keepsStory,
       patienceFor(before, changed),
@@ -265,7 +266,9 @@ export function* replayWithChange(before: Replay, change: Change, keepsStory = m
 
 /** A set-up may end with the answer to its last write, whereas a command at that instant already opens the story. */
 export const linesAfterSetup = (lines: readonly StoryLine[], { setupEndUs }: Baseline): readonly StoryLine[] =>
-  lines.filter(({ atUs, kind }) => atUs > setupEndUs || (atUs === setupEndUs && kind !== 'completion'))
+  lines.filter(
+    ({ atUs, kind, isSetup }) => !isSetup && (kind === 'completion' ? atUs > setupEndUs : atUs >= setupEndUs),
+  )
 
 /** Empty unless the replay has kept its story. */
 export const storyOf = ({ view, baseline }: Replay): readonly StoryLine[] => linesAfterSetup(view.story, baseline)

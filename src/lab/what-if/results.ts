@@ -4,11 +4,10 @@ import { sampleDistributionMs } from '../../sim/distribution.ts'
 import { isMisleading } from '../definition/departures.ts'
 import { linkSpecOf } from '../definition/lab-spec.ts'
 import type { GoalPart } from '../definition/tasks.ts'
-import { resultsOnPage } from '../results/named-results.ts'
+import { type NamedResult, resultsOnPage } from '../results/named-results.ts'
 import { CUT_OFF, downReading, type Reading, UNKNOWN } from '../results/reading.ts'
 import { capitalise } from '../story/sentence.ts'
 import { progressTextOf } from '../tasks/goal-parts.ts'
-import { areDifferent } from './outcome.ts'
 import { peopleOutcomes } from './people-outcomes.ts'
 import type { Replay } from './replay.ts'
 import { firstDifferenceOf } from './story-difference.ts'
@@ -29,13 +28,16 @@ const noiseUsOf = memoizeWeakly(({ view: { contacts, spec } }: Replay): number =
   }, 0),
 )
 
-/** The noisiest link may have nothing to do with a result, so a larger share of a time always counts. */
-const MAX_NOISE_SHARE = 0.25
+/** As shares of a time. Timers vary a little even on steady links, and the noisiest link may not bear on a result. */
+const NOISE_SHARE = { min: 0.05, max: 0.2 }
+const MIN_DIFFERENCE_US = 2000
 
 const differ = (a: Reading, b: Reading, noiseUs: number): boolean => {
   if (a.gap !== b.gap) return true
-  if (a.us === undefined || b.us === undefined) return !a.gap && areDifferent(a, b)
-  return areDifferent(a, b) && Math.abs(a.us - b.us) > Math.min(noiseUs, MAX_NOISE_SHARE * Math.max(a.us, b.us))
+  if (a.us === undefined || b.us === undefined) return !a.gap && a.text !== b.text
+  const longerUs = Math.max(a.us, b.us)
+  const limitUs = Math.max(MIN_DIFFERENCE_US, NOISE_SHARE.min * longerUs, Math.min(noiseUs, NOISE_SHARE.max * longerUs))
+  return a.text !== b.text && Math.abs(a.us - b.us) >= limitUs
 }
 
 export const formatUnchanged = ({ before, now }: ComparedResult): string =>
@@ -43,11 +45,18 @@ export const formatUnchanged = ({ before, now }: ComparedResult): string =>
 
 type Row = readonly [label: string, before: Reading, now: Reading]
 
+/** Such as `bob.read`. Undefined if the result is read from the machines. */
+export const requestsNamedBy = ({ definition: { answer, served, wait } }: NamedResult): string | undefined =>
+  answer ?? served ?? wait
+
 /** A result is left out if the unchanged story ends before its moment, as a learner's own story may. */
 const namedRows = (before: Replay, after: Replay): readonly Row[] =>
-  resultsOnPage(before.baseline.lab, before.baseline.pageIds).flatMap(({ definition }, index): readonly Row[] => {
+  resultsOnPage(before.baseline.lab, before.baseline.pageIds).flatMap((result, index): readonly Row[] => {
     const old = before.readings[index] ?? CUT_OFF
-    return old.gap === 'cut off' ? [] : [[definition.say, old, after.readings[index] ?? CUT_OFF]]
+    const now = after.readings[index] ?? CUT_OFF
+    // In a run that never comes to rest, every request has still had its outcome.
+    const isFinal = now.isFinal || (after.end === 'endless' && requestsNamedBy(result) !== undefined)
+    return old.gap === 'cut off' ? [] : [[result.definition.say, old, { ...now, isFinal }]]
   })
 
 const peopleRows = (before: Replay, after: Replay): readonly Row[] =>

@@ -22,9 +22,9 @@ const explainsOwnLoss = (name: string, template: string): boolean =>
   template !== '' &&
   placeholdersIn(template).length === 0
 
-/** The detector waits until the replicas have settled, so its line comes some time after the loss. */
-const lostWriteTemplateOf = ({ story }: Lab): string =>
-  (story['acked-write-lost'] ?? FINDING_SENTENCE_TEMPLATES['acked-write-lost'])
+/** These detectors wait until the replicas have settled, so their lines come some time after the event. */
+const inHindsight = (name: 'acked-write-lost' | 'converged', { story }: Lab): string =>
+  (story[name] ?? FINDING_SENTENCE_TEMPLATES[name])
     .split(' // ')
     .map(form => form && `${form}, it turns out`)
     .join(' // ')
@@ -52,7 +52,7 @@ export const storyTemplatesOf = (lab: Lab, departures: Departures): Lab['story']
     'after restart': '{node} {restarts|restart}',
     ...failureTemplatesOf(lab),
     ...Object.fromEntries(own),
-    'acked-write-lost': lostWriteTemplateOf(lab),
+    'acked-write-lost': inHindsight('acked-write-lost', lab),
     // No change makes a message too big, so that loss is still the one that the author meant.
     ...Object.fromEntries(
       Object.entries(lab.story).flatMap(([name, template]) =>
@@ -62,7 +62,7 @@ export const storyTemplatesOf = (lab: Lab, departures: Departures): Lab['story']
     // The author's sentence may be about the one machine that the page freezes.
     ...(departures.verbs.includes('pause') && { 'after resume': '{node} {wakes|wake} up' }),
     // This finding would wait for the end of the new fault, and so blame it for a delay that it need not cause.
-    ...(departures.verbs.some(verb => LASTING_FAULTS.includes(verb)) && { converged: '' }),
+    converged: departures.verbs.some(verb => LASTING_FAULTS.includes(verb)) ? '' : inHindsight('converged', lab),
     // This finding would blame a machine for a request that never reached it.
     ...(losesMessages && { 'refused-at-live-node': '' }),
   }

@@ -32,6 +32,9 @@ const REASONS = {
     'failures/symmetric-partition the-cable-is-repaired n5.heartbeatMs=200': 'n5 never led',
   },
   stopped: {
+    'fallacies/reliable the-bank-freezes crash(gateway)@0': "Alice's request found the gateway dead",
+    'start/one-click lose-the-request crash(bank)@0': "The shop's retry found the bank dead twice.",
+    'fallacies/bandwidth two-in-the-morning crash(vault)@400': 'message found the vault dead.',
     'fallacies/administrator sunday-2-am link(cdn loss=0.2)@8999': '16 requests failed in this way here or elsewhere.',
     'base/tunable-consistency turn-the-numbers cut(alice|n1)@1179.5':
       "n1's answer to Alice was lost at the cut, and Alice did not retry.",
@@ -54,7 +57,6 @@ const REASONS = {
   'ran out': {
     'scaling/sharding your-turn slow(router 1000)@1001 slow(router 0)@1101': 'the exchange with C took 1.01 s',
     'start/one-click lose-the-request bank.processingMs=2000': 'answer came 3.02 s after the first try',
-    'fallacies/reliable graceful-degradation crash(bank)@200 restart(bank)@300': "Before, orders' timeout was 200 ms",
     'fallacies/reliable who-should-ask-again without(pause(bank 800)@0)': "Before, orders' timeout was",
     'challenges/releasing-safely blue-green-deployment n1,n2,n3,n4.processingMs=1000':
       'timeout was 500 ms, and the exchange with n1 took 1.04 s. In all, 88 requests',
@@ -63,12 +65,16 @@ const REASONS = {
     'failures/symmetric-partition one-leader pause(n1)@5400 resume(n1)@5900': 'n2 heard nothing from n1 for 300 ms',
   },
   'too few': {
+    'failures/crash a-shared-dependency crash(n3)@300': "n2 needed 2 nodes for Bob's request",
+    'pacelc/why-it-matters checked-at-every-click without(p@1500) without(h@3500)': 'Before, Berlin needed 3 nodes',
     'cap/cp-or-ap who-gets-the-room cut(n5|others)@1030': "n5 needed 3 nodes for Bob's request and had only 1",
     'cap/cp-or-ap who-gets-the-room crash(n3)@900':
       "n5 needed 3 nodes for Bob's request and had only 2. n1 and n2 were cut off, and n3 was dead.",
-    'start/why-distribute your-turn pause(front)@300 resume(front)@800': 'n2 and n3 were up, but still taken for dead',
+    'start/why-distribute your-turn pause(front)@300 resume(front)@800': 'n2 and n3 were taken for dead',
   },
   absorbed: {
+    'start/one-click keys-expire without(drop(reply from bank)@when(not knob lost=request and sent reply from bank)) without(drop(reply from bank)@when(knob lost=both and sent reply from bank and measure calls of bank >= 2))':
+      'tried again at 2.00 s, and got an answer',
     'start/why-distribute a-shop-on-television duplicate(shoppers>front#3)@when(sent shoppers>front#3)':
       'recognised the second copy',
     'cap/misconceptions causal-but-stale drop(n1>n2#2)@when(sent n1>n2#2)': 'n2 tried again at 0.95 s',
@@ -94,6 +100,17 @@ describe.each(Object.entries(REASONS))('the rule "%s"', (rule, cases) => {
 })
 
 it.each([
+  ['a failure that a new fault prevents', 'fallacies/reliable graceful-degradation crash(bank)@200 restart(bank)@300'],
+  ['an alarm that a dead monitor no longer raises', 'challenges/crashed-or-slow the-night-shift crash(m1)@500'],
+  ['a crash that the story has at the same moment', 'fallacies/backoff exponential-backoff crash(api)@0'],
+  [
+    'a queue that overflows either way',
+    'fallacies/backoff exponential-backoff without(crash(api)@0) without(restart(api)@3000)',
+  ],
+  ['a suspicion on which nobody acts', 'failures/omission number-the-sales crash(office)@200'],
+  ['a second death, by naming the first', 'onward/raft how-long-to-wait crash(n2)@3000'],
+  ['a lost call that is followed by one to another service', 'base/basically-available your-turn crash(ads)@300'],
+  ['a result, by the fate of somebody whom it does not name', 'fallacies/latency an-old-price crash(shop)@0'],
   ['an answer that only comes sooner', 'fallacies/latency a-thousand-prices alice|shop.latencyMs=10'],
   [
     'a result that changes while every request fails as before',
@@ -128,6 +145,14 @@ it.each([
   [
     'challenges/releasing-safely it-passed-every-test crash(lb)@500',
     expect.arrayContaining([expect.stringContaining('the users to get an error reply')]),
+  ],
+  [
+    'failures/crash a-shared-dependency crash(n2)@300',
+    expect.arrayContaining([expect.stringContaining('also ends the fault that you added')]),
+  ],
+  [
+    'onward/transactions locks-or-no-locks without(crash(agency)@when(knob dies=midway and alice.write invoked)+150) without(restart(agency)@when(did crash)+3000)',
+    [],
   ],
   ['cap/cp-or-ap who-gets-the-room alice.retries=0', []],
   ['fallacies/backoff gone-in-a-second alert.count=64', []],

@@ -112,9 +112,13 @@ export const summaryRowsOf = (summary: Summary, count: number, pageContext: Pane
     })
     .filter(one => one.count > 0)
     .sort((a, b) => Math.min(...a.sentUs) - Math.min(...b.sentUs))
-  const all = rowsOf(shown)
+  const main = shown.filter(one => !(one.isOverhead || one.isProbe) || one.fate !== 'arrived')
+  // A call that never got past its handshake would otherwise have no arrow at all.
+  const isAlone = ({ from, to }: Bundle): boolean => !main.some(one => one.from === from && one.to === to)
   const rows =
-    all.length > count ? rowsOf(shown.filter(one => !(one.isOverhead || one.isProbe) || one.fate !== 'arrived')) : all
+    [shown, shown.filter(one => main.includes(one) || isAlone(one))]
+      .map(rowsOf)
+      .find(({ length }) => length <= count) ?? rowsOf(main)
   return Array.from({ length: count }, (_, index) => ({
     isTall: false,
     arrows: (rows.slice(-count)[index] ?? []).map(one => ({ ...arrowOf(one, pageContext), times: one.count })),

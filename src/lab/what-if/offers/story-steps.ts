@@ -12,7 +12,10 @@ export interface DoneStep extends Step {
   readonly atUs: number
 }
 
-/** The steps that the learner has seen happen, oldest first. A key may also name nodes of other pages. */
+/**
+ * The steps that the learner has seen happen, and a partition with which the page opens, oldest first. A key may also
+ * name nodes of other pages.
+ */
 export const visibleStepsOf = ({ view, baseline }: Replay): readonly DoneStep[] => {
   const isInRun = (command: Command): boolean => {
     const set = 'nodes' in command ? command.nodes : 'clients' in command ? command.clients : []
@@ -21,12 +24,12 @@ export const visibleStepsOf = ({ view, baseline }: Replay): readonly DoneStep[] 
       set.some(entry => resolveStaticEntry(entry, view.lab.names)?.some(node => node in view.world.nodes) ?? true)
     )
   }
-  return stepsOf(view)
-    .filter(
-      (step): step is DoneStep =>
-        step.state === 'done' && step.atUs! >= baseline.setupEndUs && isInRun(step.command.do),
-    )
+  const done = stepsOf(view)
+    .filter((step): step is DoneStep => step.state === 'done' && isInRun(step.command.do))
     .sort((a, b) => a.atUs - b.atUs)
+  const setup = done.filter(({ atUs }) => atUs < baseline.setupEndUs)
+  const lastHeal = setup.findLastIndex(({ command }) => command.do.verb === 'heal')
+  return done.filter(({ command }, index) => index >= setup.length || (command.do.verb === 'cut' && index > lastHeal))
 }
 
 export const toldApartByTime = (names: readonly string[], steps: readonly DoneStep[]): readonly string[] =>

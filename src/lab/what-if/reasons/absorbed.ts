@@ -6,7 +6,7 @@ import { isCopy, originalOf } from '../../panels/message-content.ts'
 import type { Difference } from './difference.ts'
 import type { Absorbed } from './facts.ts'
 import { holdupOf } from './failure.ts'
-import { type Flight, isAnswer, isHandledBy, type Traffic } from './traffic.ts'
+import { type Flight, isAnswer, isHandledBy, roleOf, type Traffic } from './traffic.ts'
 
 const rule = 'absorbed'
 
@@ -31,11 +31,13 @@ export const resent = (message: Flight, { run, other }: Difference): Absorbed | 
   }
   const next = repeats.find(
     one =>
+      roleOf(one.to, run) === roleOf(to, run) &&
       one.info.word === info.word &&
       one.info.bytes === info.bytes &&
       (info.purpose === 'request' ? run.firings.has(one.sentAt) : one.to === to && one.info.label === info.label) &&
       ((ask === message && info.purpose !== 'request') ||
-        later.some(reply => reply.from === one.to && reply.to === from && reply.sentAt > one.sentAt)),
+        run.flightsOf(op).find(reply => reply.from === one.to && reply.to === from && reply.sentAt > one.sentAt)
+          ?.handled),
   )
   return next && { rule, kind: 'resent', message, next }
 }

@@ -7,7 +7,7 @@ import { NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
 import { isCopy } from '../../panels/message-content.ts'
 import type { Absence, Failure, Full, Holdup, RanOut, Stopped, TooFew } from './facts.ts'
 import { faultsOf } from './faults.ts'
-import { awaitsAnswer, type Flight, isAnswer, isHandledBy, type Traffic } from './traffic.ts'
+import { awaitsAnswer, type Flight, isAnswer, isHandledBy, roleOf, type Traffic } from './traffic.ts'
 
 /** One node's tries to get an answer from another, which it stopped waiting for at `endUs`. */
 interface Exchange {
@@ -72,16 +72,16 @@ const tooFew = (message: Flight, answer: Flight | undefined, endUs: number, run:
   return { rule: 'too few', kind: 'too few', message, needed: need.count, had, absences, atUs }
 }
 
-/** Undefined unless every one of `flights` was lost in time to matter. */
+/** Undefined unless every one of `flights` was lost in time to matter. It tells how the last ones were. */
 const stopped = (flights: readonly Flight[], { tries, endUs }: Exchange, run: Traffic): Stopped | undefined => {
-  const [message] = flights
+  const alike = flights.filter(({ loss }) => loss?.reason === flights.at(-1)?.loss?.reason)
+  const [message] = alike
   if (!message || !flights.every(({ loss }) => loss && loss.atUs <= endUs)) return undefined
   const [{ from, op, sentAt, info }] = tries
   const asks = run.flightsOf(op).filter(one => one.from === from && !isAnswer(one))
   const isOnlyTry = asks.every(one => one.sentAt === sentAt || (one.sentAt < sentAt && !one.timeout?.fired))
-  const times = flights.filter(({ loss }) => loss?.reason === message.loss?.reason).length
   const quitter = isOnlyTry && info.purpose === 'request' ? from : undefined
-  return { rule: 'stopped', kind: 'lost', message, times, isRetry: tries.indexOf(message) > 0, quitter }
+  return { rule: 'stopped', kind: 'lost', message, times: alike.length, isRetry: tries.indexOf(message) > 0, quitter }
 }
 
 /** The queue is to blame only if the request was still in it at the end, or would have been in time without it. */
@@ -239,5 +239,10 @@ export const failureOf = (op: Operation, run: Traffic): Failure | undefined => {
     .flightsOf(op.id)
     .filter(one => one.from === op.client && !isAnswer(one) && !isCopy(one) && one.sentUs < endUs)
   const exchange = lastExchangeOf(asks, endUs, run)
-  return exchange && failureOfExchange(exchange, run)
+  const failure = exchange && failureOfExchange(exchange, run)
+  if (failure?.kind !== 'lost' || !asks.includes(failure.message)) return failure
+  // One replica that is out of reach is not to blame if the request got through to another.
+  const { to: lostTo } = failure.message
+  const other = asks.findLast(({ to, handled }) => handled && to !== lostTo && roleOf(to, run) === roleOf(lostTo, run))
+  return other ? failureOfExchange(exchangeUpTo(other, endUs, run), run) : failure
 }

@@ -24,6 +24,7 @@ export const faultsOf = memoizeWeakly(({ view, lab }: Traffic): readonly Fault[]
       return cause.type === 'act' && cause.kind === verb ? cause : []
     })
     const [nodes, links] = [acts.flatMap(act => act.nodes), acts.flatMap(act => act.links)]
+    if (nodes.length + links.length === 0) return []
     const struck = 'nodes' in command ? { ...command, nodes } : command
     const repair = steps.slice(index + 1).find(later => endsFault(struck, later.command.do, lab))
     if (repair) repairs.add(repair)

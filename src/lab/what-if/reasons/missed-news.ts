@@ -4,7 +4,7 @@ import { groupBy } from '../../../kernel/group-by.ts'
 import { isSameJson } from '../../../kernel/json.ts'
 import { isRead } from '../../../kernel/operation.ts'
 import { NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
-import { hasNoRequests } from '../requests.ts'
+import { requestsAfterSetup } from '../requests.ts'
 import { type Difference, newLossesOf } from './difference.ts'
 import type { RanOut, Stopped } from './facts.ts'
 import { faultsOf, faultsOnlyIn } from './faults.ts'
@@ -90,14 +90,18 @@ const TOLERANCE = 0.1
 
 /**
  * About a node that nobody misses in the other run, because who notices first is a matter of chance. In a story
- * without requests, a suspicion also counts if it follows another fault, or a silence of another length.
+ * without requests, a suspicion also counts if it follows another fault, or a silence of another length. In one with
+ * requests, a silence counts only if the change brings it about, and an election or a failover follows.
  */
 export const silence = ({ run, other }: Difference): RanOut | undefined => {
   if (run.opening !== other.opening) return undefined
   const known = silencesIn(other)
-  const isTimed = hasNoRequests(run)
+  const isTimed = requestsAfterSetup(run).length === 0
   const hasOwnFault = faultsOnlyIn(run, other).length > 0
   const first = silencesIn(run).find(one => {
+    const isActedOn =
+      one.reaction === 'election' || run.notesOf(NOTE_TEXTS.becomesPrimary).some(({ event }) => event.atUs >= one.atUs)
+    if (!isTimed && !(isActedOn && run.change.length > 0)) return false
     const twins = known.filter(({ message }) => message.from === one.message.from)
     // The longer run may merely have had time for it.
     if (twins.length === 0) return hasOwnFault || one.atUs <= other.view.nowUs

@@ -4,12 +4,18 @@
 import { groupBy } from '../../../kernel/group-by.ts'
 import { memoizeWeakly } from '../../../kernel/memoize-last.ts'
 import { isAwaitingReply, type Operation } from '../../../kernel/operation.ts'
+import type { Command } from '../../language/command.ts'
+import { scanOperationSelector } from '../../language/operation-selector.ts'
+import { Scanner } from '../../language/scanner.ts'
 import { isCopy } from '../../panels/message-content.ts'
+import { resultsOnPage } from '../../results/named-results.ts'
+import { matchingOperations } from '../../run/condition-holds.ts'
 import { resolveNumber } from '../numbers.ts'
 import { missedStepsOf } from '../remarks.ts'
+import { isRepairOf, repairOf } from '../repairs.ts'
 import type { Replay } from '../replay.ts'
 import { hasNoRequests, requestsAfterSetup } from '../requests.ts'
-import { resultsOf } from '../results.ts'
+import { requestsNamedBy, resultsOf } from '../results.ts'
 import { enough, harmlessCopy, inTime, resent } from './absorbed.ts'
 import { type Difference, differenceOf, hasSameAnswers, hasSameOutcome, isCrowd, newLossesOf } from './difference.ts'
 import type { Explanation, Facts, Failure } from './facts.ts'
@@ -18,7 +24,7 @@ import { faultsOnlyIn, isOnWayOf, meets } from './faults.ts'
 import { missedWrite, silence, staleRead } from './missed-news.ts'
 import { idleFault, unusedNumber } from './nothing-touched.ts'
 import { tellExplanation } from './tell-facts.ts'
-import { type Flight, isAnswer, type Traffic, trafficOf } from './traffic.ts'
+import { type Flight, isAnswer, roleOf, type Traffic, trafficOf } from './traffic.ts'
 import { newRequest, repeatedRequest } from './twice.ts'
 
 export interface Reason extends Explanation {
@@ -34,9 +40,9 @@ const hasFailed = (op: Operation): boolean => op.outcome !== 'ok' && !isAwaiting
 const failedRequestsOf = (run: Traffic): readonly Operation[] => requestsAfterSetup(run).filter(hasFailed)
 
 /** Replicas behind one balancer fail alike, and so do the members of a crowd. */
-const wayOf = (failure: Failure, { lab }: Traffic): string => {
+const wayOf = (failure: Failure, run: Traffic): string => {
   const { from, to, loss } = failure.message
-  const roles = [from, to].map(node => isCrowd(node, lab) || lab.nodes.find(({ id }) => id === node)?.role)
+  const roles = [from, to].map(node => isCrowd(node, run.lab) || roleOf(node, run))
   return [failure.kind === 'full' ? failure.need.kind : failure.kind, loss?.reason, ...roles].join()
 }
 
@@ -81,11 +87,23 @@ const explainFailures = (
   return second?.alikeInOtherRun.length === 0 ? about(which, second.facts) : undefined
 }
 
+/** The requests that the page's results name. */
+const namedRequestsOf = ({ baseline: { lab, pageIds }, view }: Traffic): readonly Operation[] =>
+  resultsOnPage(lab, pageIds)
+    .flatMap(result => requestsNamedBy(result) ?? [])
+    .map(text => scanOperationSelector(new Scanner(text, lab.names)))
+    .flatMap(selector => matchingOperations({ type: 'operation', selector, is: 'invoked' }, view))
+
 /** The failures that are new, or those that have vanished. A crowd is judged by which of the two prevail. */
 const changedFailuresOf = (now: Difference, before: Difference): Parameters<typeof explainFailures> | undefined => {
   const isPersonal = ({ client }: Operation): boolean => !isCrowd(client, now.run.lab)
-  const fresh = now.requests.flatMap(([op, twin]) => (hasFailed(op) && op.outcome !== twin?.outcome ? op : []))
-  const gone = before.requests.flatMap(([op, twin]) => (hasFailed(op) && twin?.outcome === 'ok' ? op : []))
+  const all = [
+    now.requests.flatMap(([op, twin]) => (hasFailed(op) && op.outcome !== twin?.outcome ? op : [])),
+    before.requests.flatMap(([op, twin]) => (hasFailed(op) && twin?.outcome === 'ok' ? op : [])),
+  ]
+  const wanted = new Set([now.run, before.run].flatMap(namedRequestsOf))
+  const named = all.map(ops => ops.filter(op => wanted.has(op)))
+  const [fresh = [], gone = []] = named.flat().length > 0 ? named : all
   if (fresh.length + gone.length === 0) return undefined
   const hasFewer = failedRequestsOf(now.run).length < failedRequestsOf(before.run).length
   if (fresh.some(isPersonal) || !(gone.some(isPersonal) || hasFewer)) return [fresh, now, 'now']
@@ -175,11 +193,10 @@ const explainSameOutcome = (now: Difference, before: Difference): Explanation | 
   if (!change.every(one => 'command' in one && one.command.do.verb !== 'request')) return undefined
   if (change.some(({ kind }) => kind === 'add')) return about('now', harmlessnessOf(now))
   const facts = harmlessnessOf(before)
-  return facts?.kind === 'in time' ? undefined : about('before', facts)
+  return facts?.kind === 'in time' || facts?.kind === 'enough' ? undefined : about('before', facts)
 }
 
-const explain = (old: Replay, changed: Replay): Explanation | undefined => {
-  const now = differenceOf(trafficOf(changed), trafficOf(old))
+const explain = (old: Replay, changed: Replay, now: Difference): Explanation | undefined => {
   const before = differenceOf(now.other, now.run)
   const inEither = (rule: (difference: Difference) => Facts | undefined): Explanation | undefined =>
     about('now', rule(now)) ?? about('before', rule(before))
@@ -187,7 +204,7 @@ const explain = (old: Replay, changed: Replay): Explanation | undefined => {
   if (failures) return explainFailures(...failures)
   const effect = inEither(repeatedRequest) ?? about('now', newRequest(now)) ?? inEither(staleRead)
   if (effect || !hasSameAnswers(now)) return effect
-  if (!hasSameOutcome(now)) return inEither(silence) ?? inEither(missedWrite)
+  if (!hasSameOutcome(now)) return inEither(missedWrite) ?? inEither(silence)
   const alarm = hasNoRequests(changed) && inEither(silence)
   if (alarm) return alarm
   const explanation = explainSameOutcome(now, before)
@@ -197,9 +214,41 @@ const explain = (old: Replay, changed: Replay): Explanation | undefined => {
   return isDelay || resultsOf(old, changed).every(({ differs }) => !differs) ? explanation : undefined
 }
 
+const doesHarm = (command: Command): boolean =>
+  command.verb === 'message' ? command.do !== 'release' : repairOf(command) !== null && !isRepairOf(command, command)
+
+const onlyAddsFaults = ({ change }: Replay): boolean =>
+  change.some(edit => edit.kind === 'add' && doesHarm(edit.command.do)) && change.every(({ kind }) => kind === 'add')
+
+/**
+ * What went wrong before is a reason only if the change has taken it away. A new fault merely cuts the old story short,
+ * and a queue can overflow with or without the fault that is gone.
+ */
+const withoutFalseCure = (explanation: Explanation | undefined, now: Difference): Explanation | undefined => {
+  if (explanation?.run !== 'before') return explanation
+  const { run, other } = now
+  if (onlyAddsFaults(run)) {
+    const lasting = hasSameAnswers(now) ? explainLastingFailure(now) : undefined
+    return lasting?.run === 'now' ? lasting : undefined
+  }
+  const isStillFull = explanation.facts.kind === 'full' && [...run.needs.values()].some(({ kind }) => kind === 'room')
+  return isStillFull && faultsOnlyIn(other, run).length > 0 ? undefined : explanation
+}
+
+/** If the change kills one machine, the death of another, which the story always had, is at most half of the cause. */
+const blamesOldDeath = ({ facts, run: which }: Explanation, { run, other }: Difference): boolean => {
+  if (facts.kind !== 'crashed' && !(facts.kind === 'lost' && facts.message.loss?.reason === 'receiver-down'))
+    return false
+  const killed = faultsOnlyIn(run, other).flatMap(({ verb, nodes }) => (verb === 'crash' ? nodes : []))
+  const { to } = facts.message
+  return which === 'now' && killed.length > 0 && run.view.servers.includes(to) && !killed.includes(to)
+}
+
 /** Null if no rule fits. `after` must have kept its story. */
 export const reasonFor = (before: Replay, after: Replay): Reason | null => {
   if (after.change.length === 0 || before.end === 'huge' || after.end === 'huge') return null
-  const explanation = explain(before, after)
-  return explanation ? { ...explanation, text: tellExplanation(explanation, after.lab) } : null
+  const now = differenceOf(trafficOf(after), trafficOf(before))
+  const explanation = withoutFalseCure(explain(before, after, now), now)
+  if (explanation === undefined || blamesOldDeath(explanation, now)) return null
+  return { ...explanation, text: tellExplanation(explanation, after.lab) }
 }

@@ -136,7 +136,7 @@ const tellNothingTouched = (facts: NothingTouched, lab: Lab): Sentences => {
         underWay,
       ]
     case 'no request':
-      return [`no request needed ${place} ${during}`, underWay]
+      return [`no request went through ${place} ${during}`, underWay]
   }
 }
 
@@ -149,8 +149,10 @@ const tellStopped = (facts: Stopped, lab: Lab): Sentences => {
     const lack = facts.read ? 'answered a read without' : 'never stored'
     return [`${loss}, so ${receiver} ${lack} ${requestOf(message, lab, 'write')}`]
   }
-  if (facts.isRetry) return [`${tellLoss(message, lab, 'retry')}${facts.times > 1 ? ` ${often(facts.times)}` : ''}`]
-  if (facts.times > 1) return [`${loss} ${often(facts.times)}`]
+  // Other messages may be the parts of one transfer, rather than tries.
+  const count = facts.times > 1 && nounOf(message) !== 'message' ? ` ${often(facts.times)}` : ''
+  if (facts.isRetry) return [`${tellLoss(message, lab, 'retry')}${count}`]
+  if (facts.times > 1) return [`${loss}${count}`]
   if (facts.quitter === undefined) return [loss]
   return [
     `${loss}, and ${lab.crowds.has(facts.quitter) ? 'there was no' : `${nameOf(facts.quitter, lab)} did not`} retry`,
@@ -203,7 +205,7 @@ const tellTooFew = ({ message, needed, had, absences }: TooFew, lab: Lab): Sente
   [...groupBy(absences, ({ state }) => state)]
     .map(
       ([state, group]) =>
-        `${whoWas(group.map(({ node }) => node).sort(), lab)} ${state === 'suspected' ? 'up, but still taken for dead' : state}`,
+        `${whoWas(group.map(({ node }) => node).sort(), lab)} ${state === 'suspected' ? 'taken for dead' : state}`,
     )
     .join(', and '),
 ]

@@ -56,6 +56,9 @@ export const awaitsAnswer = ({ purpose }: Countdown): boolean =>
 
 export const isHandledBy = ({ handled }: Flight, atUs: number): boolean => handled !== undefined && handled.atUs <= atUs
 
+export const roleOf = (node: NodeId, { lab }: Traffic): string | undefined =>
+  lab.nodes.find(({ id }) => id === node)?.role
+
 export const trafficOf = memoizeWeakly((replay: Replay): Traffic => {
   const flightsById = new Map<MessageId, Flight>()
   const running = new Map<string, Countdown>()

@@ -66,7 +66,7 @@ const placeLabel = (
     space.takeFirst(around, box => isClear(box) && space.isFree(expandBox(box, 1, 0))) ??
     space.takeFirst(around, isClear) ??
     space.takeFirst([...inline, ...around], box => isApart(box) && isClearOfLinks(context, box, placedLink)) ??
-    space.takeFirst([...placesForLabel(head, width, 2), ...placesForLabel(head, width, 3)], isClear)
+    space.takeFirst(placesForLabel(head, width, 2), isClear)
   )
 }
 

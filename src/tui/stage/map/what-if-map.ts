@@ -7,7 +7,7 @@ import { capitalise } from '../../../lab/story/sentence.ts'
 import type { DrawableRun } from '../../../player/stage-run.ts'
 import { sanitizeLine } from '../../sanitize.ts'
 import { estimateCardLines } from './map-card-text.ts'
-import type { ClientOnMap, MapCard, MapView } from './map-view.ts'
+import type { ClientOnMap, LinkEnds, MapCard, MapView } from './map-view.ts'
 import { countRowsOfCards } from './place-cards.ts'
 
 /** The story's name for a node, unless another node has it too. */
@@ -50,8 +50,15 @@ export const adaptMapToWhatIf = (view: MapView, run: DrawableRun, cardTemplates:
     cardTemplates,
   )
   const usualLines = Math.min(estimate, countRowsOfCards(view) === 1 ? 3 : 2)
+  // A client's lines to the servers that it never asks would cross those between the servers.
+  const isSpare = ({ from, to }: LinkEnds): boolean => {
+    const { kind, homeServer } = lab.nodes.find(({ id }) => id === from)!
+    const used = view.wiring.added.flatMap(link => (link.from === from ? link.to : link.to === from ? link.from : []))
+    return kind === 'client' && to !== homeServer && used.length > 0 && !used.includes(to)
+  }
   return {
     ...view,
+    uncutLinks: view.uncutLinks.filter(link => !isSpare(link)),
     cards: view.cards.map(card => adaptCard(card, run)),
     clients: view.clients.map(client => ({
       ...client,
