@@ -14,7 +14,7 @@ import { formatQuantity } from '../panels/format-quantity.ts'
 import { formatStoredValue, formatValueOrSiblings } from '../panels/value-text.ts'
 import { replaceWildcardWithNode } from '../panels/wildcard.ts'
 import { conditionHolds, countMatchingMessages, matchingOperations } from '../run/condition-holds.ts'
-import { outcomeNameOf } from '../story/default-sentences.ts'
+import { failureTextOf, outcomeNameOf } from '../story/default-sentences.ts'
 import { displayNameOf } from '../story/narrate-run.ts'
 import { durationReading, type Meter, type Reading, UNKNOWN } from './reading.ts'
 import type { SceneView } from './scene-view.ts'
@@ -53,8 +53,7 @@ const ofRequests =
 
 const answerTo = (op: Operation, lab: Lab): Reading => {
   const outcome = outcomeNameOf(op)
-  // Without a server, it is the client itself that has ended the request.
-  if (outcome === 'refused') return { text: op.servedBy ? 'refused' : 'an error', gap: 'refused' }
+  if (outcome === 'refused') return { text: failureTextOf(op), gap: 'refused' }
   if (outcome === 'unanswered') return { text: isAwaitingReply(op) ? 'no answer yet' : 'no answer', gap: 'unanswered' }
   return { text: isRead(op) ? labelOf(lab, formatStoredValue(op.output)) : 'OK' }
 }

@@ -1,5 +1,6 @@
 import type { FindingName } from '../../check/finding.ts'
 import type { Operation, Outcome } from '../../kernel/operation.ts'
+import { SILENT_NODES_REASON_PREFIX } from '../../kernel/trace-texts.ts'
 
 /**
  * The default templates for the story's sentences, by template name. A lab file can override any template, and an empty
@@ -90,3 +91,7 @@ type OutcomeName = (typeof OUTCOME_NAMES)[Outcome]
 /** The word on the screen, which also names the outcome's sentence template. */
 export const outcomeNameOf = ({ kind, outcome, output }: Operation): OutcomeName =>
   kind === 'cas' && output === false ? 'refused' : OUTCOME_NAMES[outcome]
+
+/** Nobody has refused a request that its own client ended, or whose server waited in vain for another. */
+export const failureTextOf = ({ servedBy, reason }: Operation): string =>
+  servedBy === undefined || reason?.startsWith(SILENT_NODES_REASON_PREFIX) ? 'an error' : 'refused'

@@ -7,6 +7,7 @@ import type { TraceEvent } from '../../../kernel/trace.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { requireNode } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
+import { failureTextOf } from '../../story/default-sentences.ts'
 import { compileCaption } from '../caption.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import { BLANK, struckLabel, type TintedLabel } from '../label.ts'
@@ -159,7 +160,7 @@ const clientRemark = (run: RunView, client: NodeId | undefined, replyOf: Remark[
   const failed = run.lab.departures && latestRequestIfFailed(run, client)
   if (!failed) return { name, of: replyOf }
   const home = run.lab.nodes.find(({ id }) => id === client)?.homeServer ?? run.servers[0]
-  const text = failed.outcome === 'fail' ? 'refused' : 'gave up'
+  const text = failed.outcome === 'fail' ? failureTextOf(failed) : 'gave up'
   return { name, of: node => (node === home ? { text, tint: 'bad' } : undefined) }
 }
 
