@@ -530,6 +530,10 @@ results:
     is:
       - { text: set to $0, when: bob.write ok and servers is up and servers has account=0 }
       - { text: $0, when: servers is up and servers has account=0 }
+      - { text: $0, when: city is down and airport is up and airport has account=0 }
+      - { text: $0, when: airport is down and city is up and city has account=0 }
+      - text: each site thinks $40
+        when: servers is up and servers has account=40 and alice.txn ok and bob.txn ok and not city reaches airport
     on:
       - each-site-decides-alone
       - what-does-an-apology-cost
@@ -544,7 +548,7 @@ whatIf:
   one-account-two-cards:
     - ask: What if the withdrawals run four times as fast?
       change: alice,bob.workMs=50
-      why: Both still read $100 before either writes. Faster code makes an accidental overlap rarer, but a thief can send two requests at the same moment on purpose.
+      why: Both still read $100 before either writes. Faster code makes an accidental overlap rarer, but a thief can time two requests so that they overlap.
       truth: ever (sent reply like "account=100" to bob) and see lost-update and measure latency of alice max <= 55
   one-after-the-other:
     - ask: What if Alice's cash machine stalls for 0.3 s?

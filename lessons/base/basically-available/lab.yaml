@@ -349,6 +349,7 @@ results:
     wait: ann.read
     is: "in {value}"
     on: [a-page-of-two-parts, sell-without-adverts, one-customer-of-three]
+  - { say: Ads left out, count: shop notes "leaves out", on: [sell-without-adverts] }
   - { say: Jo sees, answer: jo.read, on: [jo-looks-again, n2-comes-back, basically-available] }
   - { say: Jo's write, answer: jo.write, on: [how-safe-is-that-ok] }
   - { say: Her cart on n2, is: ["{n2.cartB}", empty], on: [n2-comes-back, basically-available, how-safe-is-that-ok] }

@@ -380,7 +380,11 @@ results:
         when: >-
           alice.add ok and bob.add ok
           and ever (rome has tickets=0 and not bob.add invoked or oslo has tickets=0 and not alice.add invoked)
-  - { say: Tickets left, stored: tickets, of: servers, on: [one-ticket-left] }
+  - say: Tickets left
+    stored: tickets
+    of: servers
+    is: [{ text: each city thinks 0, when: servers is up and servers has tickets=0 and alice.add ok and bob.add ok }]
+    on: [one-ticket-left]
 
 whatIf:
   the-newest-cart:
@@ -394,7 +398,7 @@ whatIf:
       why: The pan reaches Rome in time, but Bob edits the cart that he read earlier. Two writes conflict whenever neither writer has seen the other's change, even on a healthy network.
       truth: ever (rome has cart=["TV","pan"] and not bob.write invoked) and servers has cart=["TV","pan"] and servers has cart=["TV","mug"]
     - ask: What if Bob reads both siblings and merges them?
-      change: m@3000
+      change: j@2600
       why: His new cart includes the writes of both siblings, so neither is ahead of it in any count. It replaces them both, and the conflict is over.
       truth: ever (rome has cart=["TV","pan"] and rome has cart=["TV","mug"]) and servers has cart=["TV","pan","mug"] and not rome has cart=["TV","pan"] and not rome has cart=["TV","mug"]
   the-shop-decides:

@@ -304,14 +304,30 @@ results:
     on: [the-concert-moves, how-late-can-it-get, after-the-repair]
     time: servers has begins="8pm"
     since: alice.write#2 invoked
-    is: after {value}
+    is:
+      - after {value}
+      - text: on all that are up
+        when: >-
+          not servers is down
+          and (n1 is down or n1 has begins="8pm")
+          and (n2 is down or n2 has begins="8pm")
+          and (n3 is down or n3 has begins="8pm")
+          and (n4 is down or n4 has begins="8pm")
+          and (n5 is down or n5 has begins="8pm")
   - say: Replicas say
     stored: begins
     of: servers
     on: [the-concert-moves, after-the-repair, agreed-but-on-what, what-a-limit-costs, a-limit-please]
   - { say: Still say 7pm, howMany: '* has begins="7pm"', of: servers, on: [how-late-can-it-get] }
   - { say: Alice gets, answer: alice, on: [agreed-but-on-what] }
-  - { say: Bob's read, answer: bob, on: [the-concert-moves, after-the-repair] }
+  - { say: Bob's read, answer: bob, on: [the-concert-moves] }
+  - say: Bob's read
+    answer: bob
+    is: [{ text: he waits for all five, when: not bob invoked and not ever (servers has begins="8pm") }]
+    on: [after-the-repair]
+  - { say: Reads served, served: bob, on: [a-tighter-bound] }
+  - { say: Stale reads, is: ["{stale-reads of bob}", "0"], on: [a-tighter-bound] }
+  - { say: Messages in 4 s, is: "{messages}", atMs: 7000, on: [a-tighter-bound] }
 
 whatIf:
   how-late-can-it-get:

@@ -446,6 +446,7 @@ results:
   - say: t3 wrongly listed
     on: [a-list-of-free-taxis]
     duration: t3 is down and (office shows taxi="t1 t2 t3" or office shows taxi="t1 t3" or office shows taxi="t2 t3" or office shows taxi=t3)
+    is: [{ text: the office is down, when: office is down and not ever (office notes expired) }]
   - { say: Taxis for Alice, served: alice, on: [a-list-of-free-taxis, the-office-stays-closed] }
   - { say: Her longest wait, wait: alice, on: [a-list-of-free-taxis] }
   - { say: Time without a list, duration: office is down or office shows list=empty, on: [a-new-computer] }
@@ -460,20 +461,42 @@ results:
     on: [a-new-computer]
     is: [{ text: kept, when: 'diary has booking="6:00"' }, missing]
   # This page freezes the office at 47 s.
-  - say: t1 off the list
+  - say: t1 wrongly missing
     on: [how-long-a-ttl]
     atMs: 47000
-    duration: not (office shows taxi="t1 t2 t3" or office shows taxi="t1 t2" or office shows taxi="t1 t3" or office shows taxi=t1)
+    duration: not (t1 is down or office shows taxi="t1 t2 t3" or office shows taxi="t1 t2" or office shows taxi="t1 t3" or office shows taxi=t1)
   - say: t3 wrongly listed
     on: [how-long-a-ttl]
     atMs: 47000
     duration: t3 is down and (office shows taxi="t1 t2 t3" or office shows taxi="t1 t3" or office shows taxi="t2 t3" or office shows taxi=t3)
+    is: [{ text: the office is down, when: office is down and not ever (office notes expired) }]
   - { say: All five know after, time: offices shows taxi="t1 t2", since: did heal, on: [five-offices] }
-  - { say: Offices that know, howMany: '* shows taxi="t1 t2"', of: offices, on: [five-offices] }
+  - say: Offices that know
+    on: [five-offices]
+    howMany: '* shows taxi="t1 t2"'
+    of: offices
+    is:
+      - text: all that are up
+        when: >-
+          not offices is up and not offices is down
+          and (office is down or office shows taxi="t1 t2")
+          and (north is down or north shows taxi="t1 t2")
+          and (east is down or east shows taxi="t1 t2")
+          and (south is down or south shows taxi="t1 t2")
+          and (west is down or west shows taxi="t1 t2")
   - say: Offices listing t1
     on: [t1-goes-home, let-t1-rest]
     howMany: '* shows taxi="t1 t2" or * shows taxi=t1'
     of: offices
+    is:
+      - text: all that are up
+        when: >-
+          not offices is up and not offices is down
+          and (office is down or office shows taxi="t1 t2")
+          and (north is down or north shows taxi="t1 t2")
+          and (east is down or east shows taxi="t1 t2")
+          and (south is down or south shows taxi="t1 t2")
+          and (west is down or west shows taxi="t1 t2")
   - { say: Offices listing t2, howMany: '* shows taxi="t1 t2" or * shows taxi=t2', of: offices, on: [let-t1-rest] }
 
 whatIf:
@@ -483,10 +506,6 @@ whatIf:
       why: t3's last heartbeat still buys it the whole TTL of 15 s. More heartbeats do not clear out a silent taxi any sooner, unless you also shorten the TTL.
       truth: measure messages of t3 >= 20 and not (office notes expired) before 35000 and office shows taxi="t1 t2"
   a-new-computer:
-    - ask: What if heartbeats come only every 12 s?
-      change: t1,t2,t3.heartbeatMs=12000
-      why: The new computer cannot ask taxis that it does not know, so it waits for their next heartbeats. That can take a whole interval, so fewer heartbeats mean a slower recovery on average.
-      truth: not (did restart and office notes registered) before 36000 and office shows taxi="t1 t2"
     - ask: What if t2 fails during the outage?
       change: crash(t2)@24000
       why: Only heartbeats fill the new list, and t2 sends no more. So the rebuilt list is right at once, whereas a restored backup would still offer t2.

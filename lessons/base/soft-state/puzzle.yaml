@@ -135,3 +135,4 @@ puzzle:
 
 results:
   - { say: Taxis for Alice, served: alice }
+  - { say: The phone drops t1, time: phone shows knows=t2, since: t1 is down, is: "after {value}" }

@@ -314,6 +314,7 @@ results:
   - say: Bob sees
     answer: bob.read
     on:
+      - the-wrong-day
       - an-ok-from-one-copy
       - turn-the-numbers
       - they-share-a-copy
@@ -323,11 +324,19 @@ results:
       - others-may-count
   - say: Alice waits
     wait: alice
-    on: [an-ok-from-one-copy, turn-the-numbers, they-share-a-copy, if-he-waits-a-little, others-may-count]
+    on: [the-wrong-day, an-ok-from-one-copy, turn-the-numbers, they-share-a-copy, if-he-waits-a-little]
   - { say: Bob waits, wait: bob.read, on: [turn-the-numbers, they-share-a-copy, on-its-way] }
   - { say: Carol sees, answer: carol.read, on: [repair-what-you-meet] }
   - { say: Carol waits, wait: carol, on: [repair-what-you-meet] }
-  - { say: Stored in the end, stored: ticket, of: n3..n5, on: [an-ok-from-one-copy, others-may-count] }
+  - { say: Stored in the end, stored: ticket, of: n3..n5, on: [the-wrong-day, an-ok-from-one-copy] }
+  - { say: The replicas hold, stored: ticket, of: n3..n5, on: [others-may-count] }
+  - say: Sunday waits on
+    who: >-
+      * shows "hint for n3"="ticket=\"Sunday\"" or * shows "hint for n4"="ticket=\"Sunday\""
+      or * shows "hint for n5"="ticket=\"Sunday\""
+    of: servers
+    outlivesCrash: true
+    on: [others-may-count]
 
 whatIf:
   an-ok-from-one-copy:
@@ -340,7 +349,7 @@ whatIf:
       change: copies=five
       why: 2 + 2 is not more than 5, so there is room for two separate quorums. Alice's is n1 and n3, and Bob's is n4 and n5. More replicas need larger quorums.
       truth: ever (alice.write ok and n1,n3 has ticket=Sunday and n4,n5 has ticket=Friday) and see stale-read by bob
-    - ask: What if n3 and n4 both die after Alice's OK?
+    - ask: What if n3 and n4 die just before Bob looks?
       change: crash(n3,n4)@1263
       why: Sunday still reaches n5, but one replica is not a quorum. n5 cannot know whether the other two confirmed something newer, so Bob gets no answer.
       truth: alice.write ok and n5 has ticket=Sunday and bob.read unknown

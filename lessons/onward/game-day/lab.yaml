@@ -248,7 +248,6 @@ goals:
 results:
   - say: Ann sees
     answer: ann.read
-    is: [{ text: an error, when: ann.read fail and not ann.read ok }]
     on: [you-break-it-first, plan-for-failure, why-two-of-three-works]
   - { say: The live dbs have, stored: cart, of: db1..db3, on: [what-was-the-damage] }
   - { say: Failed requests, is: "{unserved of ann} of {operations of ann}" }
@@ -279,8 +278,8 @@ whatIf:
       truth: ann.read ok =1 and measure latency of ann max <= 145 and measure latency of ann min <= 42 and measure calls of db3 = 1
     - ask: What if web waits only 15 ms?
       change: web.timeoutMs=15
-      why: Even a healthy db needs 40 ms, so web gives up before any answer can arrive. The dbs do save the cart, but Ann never hears of it. The timeout itself causes this outage.
-      truth: measure ok of ann = 0 and db1,db3 has cart=1
+      why: web's two tries are over after 30 ms, and even a healthy db needs 40. The dbs do save the cart, but Ann never hears of it. The timeout itself causes this outage.
+      truth: ann.read fail before 535 and measure ok of ann = 0 and db1,db3 has cart=1
 
 claims:
   - id: good-day

@@ -333,9 +333,14 @@ goals:
         because: Without entry 3, n2 votes for n3. Let n1 live until Alice has her OK.
 
 results:
+  - say: Who has Alice's entry
+    who: '* has a=A or * shows "a?"=A'
+    of: servers
+    outlivesCrash: true
+    on: [the-trap-part-one, two-of-three-have-it, without-that-rule]
   - say: Alice gets
     answer: alice
-    on: [consensus, written-in-pencil, two-of-three-have-it, the-trap-part-one, get-out-of-the-trap]
+    on: [consensus, written-in-pencil, get-out-of-the-trap]
   - { say: She waits, wait: alice, on: [consensus] }
   - say: Who thinks that it leads
     who: "* is leader"
@@ -393,9 +398,9 @@ whatIf:
       why: The timers now run out between two heartbeats, so followers keep deposing healthy leaders. The timeout should cover several heartbeats, so that even a lost one starts no election.
       truth: measure term >= 3 before 3300 and measure term >= 7
   written-in-pencil:
-    - ask: What if the partition heals before any election?
+    - ask: What if the partition heals after 0.3 s?
       change: without(h@5000) h@3400
-      why: "n1 still leads, so it sends the entry again, and a majority stores it. A pencilled entry is not doomed: only a newer leader can overwrite it."
+      why: "n1's next heartbeat arrives before any timer runs out. So n1 still leads, and sends the entry again. A pencilled entry is not doomed: only a newer leader can overwrite it."
       truth: alice ok and servers has a=A and measure term = 1 and not alice ok before 3400
   the-highest-term:
     - ask: What if Alice had never signed up?

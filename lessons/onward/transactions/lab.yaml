@@ -391,7 +391,12 @@ results:
       - { text: free, when: bob.read ok =null }
     on: [a-trip-that-never-was, locks-or-no-locks]
   - say: Seat in the end
-    is: [{ text: locked, when: airline shows lock=locked }, { text: Alice's, when: airline has trip=Alice }, free]
+    is:
+      - { text: locked, when: airline shows lock=locked }
+      - text: Alice's, without a room
+        when: airline has trip=Alice and not hotel has trip=Alice and not hotel shows lock=locked
+      - { text: Alice's, when: airline has trip=Alice }
+      - free
     outlivesCrash: true
   - say: Room in the end
     is: [{ text: locked, when: hotel shows lock=locked }, { text: Alice's, when: hotel has trip=Alice }, free]

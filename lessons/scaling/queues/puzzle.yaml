@@ -70,7 +70,9 @@ knobs:
 
 results:
   - { say: Labels printed, count: printer notes applied }
-  - { say: Set aside, count: queue notes "dead letter" }
+  - say: Set aside
+    count: queue notes "dead letter"
+    is: [{ text: "{value} so far", when: queue is up and not queue shows unacked=0 }]
   - { say: Time until label 4, time: printer has d=4 }
 
 puzzle:

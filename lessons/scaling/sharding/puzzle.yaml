@@ -84,3 +84,12 @@ puzzle:
   wrong:
     - { do: b@100 a@1000 r@7000, because: "Bob wrote before the copy, so it included his new address." }
     - { do: a@100 w@1000 r@7000, because: "Alice's key stays on A." }
+results:
+  - { say: Bob reads, answer: bob.read }
+  - { say: His save, answer: bob.write }
+  - say: The move
+    is:
+      - { text: done, when: router shows moves=1 }
+      - { text: never begins, when: router shows phase=routing }
+      - { text: stuck in this lab, when: "D is up and not A,B,C is up" }
+      - stuck
