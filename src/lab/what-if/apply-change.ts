@@ -114,14 +114,15 @@ const toldCommandsOf = memoizeWeakly((lab: Lab) =>
   }),
 )
 
-/** Turns `@when(a and b)` into `@when(a)`, and `@500&when(a)` into `@500`. */
+/** Turns `@when(a and b)` into `@when(a)`, and `@500&when(a)+1` into its earliest time, `@501`. */
 const withoutGuard = (command: ScheduledCommand): ScheduledCommand => {
   const { when } = command
   if (when.type !== 'when') return command
   const { condition, from, delayUs } = when
   if (condition.type === 'all')
     return { ...command, when: { ...when, condition: { ...condition, of: condition.of.slice(0, -1) } } }
-  return delayUs === 0 && from.eventsBefore === undefined ? { ...command, when: { type: 'at', ...from } } : command
+  const hasTime = from.atUs > 0 || from.eventsBefore === undefined
+  return hasTime ? { ...command, when: { type: 'at', atUs: from.atUs + delayUs } } : command
 }
 
 /** A step also answers to its text without a guard, so that a lab can add one without breaking `without(…)`. */

@@ -37,6 +37,8 @@ const AWAITED_FATES: { readonly [Status in OperationStatusFilter]?: string } = {
 /** Completes "waits for". */
 const describeAwaited = (condition: Condition, lab: Lab, view: RunView): string | undefined => {
   const nameOf = (set: NodeSetExpression): string => joinWithAnd(namesOf(lab, set))
+  if (condition.type === 'operation' && condition.selector.kind === 'read' && condition.value !== undefined)
+    return `${nameOf(condition.selector.clients)} to read "${textOf(condition.value)}"`
   switch (condition.type) {
     case 'operation':
       return AWAITED_FATES[condition.is]?.replace('{who}', () => nameOf(condition.selector.clients))
