@@ -6,7 +6,7 @@ nodes:
   customers: { role: crowd }
   visitors: { role: crowd, config: { servers: [balancer] } }
   balancer: { role: door }
-  spare: { role: door } # takes over the address of the first, so it gets no requests as long as that one works
+  spare: { role: door } # gets no requests as long as the first balancer works
   web1..web3: { role: web }
 roles:
   # Alice asks the machine beside her and no other. The crowd asks whom the balancer picks.
@@ -40,6 +40,7 @@ cards:
   web: [running]
 words: { nothing: for sale }
 called: { front: the load balancer }
+crowds: { visitors: [a visitor, visitors] }
 story:
   asks write: "{client} wants to sell the bike"
   answered write: "{client} gets an OK"
@@ -168,6 +169,11 @@ knobs:
       one: { label: "1", without: [web2, web3] }
       two: { label: "2", without: [web3], set: { door.backends: [web1, web2] } }
       three: { label: "3", set: { door.backends: [web1..web3] } }
+  # The yearly downtime assumes that requests find a spare. With `on` they do so in the run too.
+  failover:
+    values:
+      "off": {}
+      "on": { set: { door.retries: 2, visitors.servers: [balancer, spare], visitors.retries: 1 } }
   grade:
     key: b
     values:
@@ -177,7 +183,13 @@ knobs:
     key: i
     label: balancer
     values:
-      one: { label: alone, without: [spare], links: { visitors>balancer: { loss: 0.001 } } }
+      one:
+        {
+          label: alone,
+          without: [spare],
+          set: { visitors.servers: [balancer] },
+          links: { visitors>balancer: { loss: 0.001 } },
+        }
       two: { label: a pair, links: { visitors>balancer: { loss: 0.000001 } } }
 
 predictions:
@@ -269,7 +281,7 @@ goals:
     why: Three basic servers are all down for 1 % of 1 % of 1 % of the time. That matches two premium ones, if they fail independently.
     needs: [servers, balancers]
     tradeoff: true
-    knobs: { who: visitors }
+    knobs: { who: visitors, failover: "on" }
     steps:
       - say: down at most 5 min a year
         when: visitors invoked and measure downtime of visitors <= 315576
@@ -338,6 +350,9 @@ goals:
 results:
   - { say: Shoppers served, served: customers, on: [who-notices] }
   - { say: Alice gets, answer: alice, on: [the-shop-is-open, who-notices, let-her-sell, cap-has-no-clock, a-loophole] }
+  - { say: She waits, wait: alice, on: [cap-has-no-clock] }
+  - { say: Pages served, served: visitors, on: [less-than-an-hour] }
+  - { say: Longest wait, wait: visitors, on: [less-than-an-hour] }
   - say: Live nodes say
     stored: bike
     of: n1..n3
@@ -349,7 +364,7 @@ whatIf:
       change: without(p@500) cut(n1|n2)@500
       why: A sale needs any two replicas, so n1 and n3 are enough. n1 has to refuse only when it can reach neither of the others.
       truth: alice.write ok and n1,n3 has bike=sold and not n1 reaches n2
-    - ask: What if the partition begins just as she sells?
+    - ask: What if n1 is cut off just before she sells?
       change: without(p@500) p@1290
       why: n1 has not noticed the partition yet, so it stores the sale and waits for a second replica. That is worse than a refusal, because Alice cannot tell whether the sale will count.
       truth: alice.write unknown and n1 has bike=sold and not n2 has bike=sold and not n3 has bike=sold

@@ -113,3 +113,10 @@ puzzle:
       }
     - { knobs: { needs: two, failover: fast }, because: "A sale takes 200 ms, so the till gave up on n2 as well." }
     - { knobs: { needs: two, failover: slow }, because: "After 900 ms of waiting, the sale itself still takes 200 ms." }
+
+results:
+  - { say: Alice gets, answer: alice }
+  - { say: She waits, wait: alice }
+  - say: Bob reads
+    answer: bob.read
+    is: [{ text: "{value} (stale)", when: see stale-read by bob and not bob.read#2 invoked }]

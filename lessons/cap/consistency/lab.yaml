@@ -172,7 +172,7 @@ knobs:
 predictions:
   - id: behind
     ask: This database promises that no read is stale. Alice has her OK for gate 2, but n3 still has gate 1. Carol asks n3. What happens?
-    run: { do: "write(alice gate 2)@650 s@690", untilMs: 1150 }
+    run: { do: "write(alice gate 2)@650 s@689&when(not alice.write open)+1", untilMs: 1150 }
     options:
       - id: she-hears-gate-1-n3-knows-nothing-else
         say: She gets gate 1
@@ -189,7 +189,8 @@ predictions:
         truth: not carol.read ok
   - id: second-reader
     ask: A write waits for all three replicas, and a read asks one. Gate 2 is still on its way to n3. Bob reads it at n2, then Carol asks n3. What does she get?
-    run: { knobs: { store: all-one }, do: "write(alice gate 2)@650 r@710 s@750", untilMs: 790 }
+    run:
+      { knobs: { store: all-one }, do: "write(alice gate 2)@650 r@710 s@749&when(not bob.read open)+1", untilMs: 790 }
     options:
       - id: gate-2-all-must-have-it
         say: Gate 2, like Bob
@@ -235,7 +236,7 @@ goals:
       - For how long after Alice's OK does n3 still show gate 1?
       - Let Carol ask as soon as Alice has her OK.
       - Press w. When Alice has her OK, press s.
-    solution: { knobs: { reads: local }, do: w@650 s@690 }
+    solution: { knobs: { reads: local }, do: w@650 s@689&when(not alice.write open)+1 }
     wrong:
       - { do: w@650 s@690, because: "n3 asked n1 first, and Carol heard gate 2." }
       - {
@@ -372,6 +373,7 @@ results:
     answer: carol.read
     is:
       - { text: "{value} (stale)", when: see stale-read by carol and measure operations of carol = 1 }
+      - { text: "{value} (new, then old)", when: see new-then-old by carol and measure operations of carol = 1 }
       - text: gate 1 (asked before the OK)
         when: carol.read ok =1 and alice.write#2 ok and measure operations of carol = 1
   - { say: Bob reads, answer: bob.read, on: [waiting-for-all-three, the-other-way-round, tell-the-others-first] }
@@ -401,8 +403,8 @@ whatIf:
   waiting-for-all-three:
     - ask: What if a read asks all three?
       change: n1,n2,n3.r=3
-      why: Carol's read now also hears from n1 and n2, and takes their newer gate. In return, every read waits for its farthest replica.
-      truth: bob.read ok =2 and carol.read ok =2 and measure latency of carol min >= 300 and measure latency of bob min >= 220
+      why: Carol's read now hears from every replica that Bob's did, so it cannot return an older gate. In return, every read waits for its farthest replica.
+      truth: ever (bob.read ok =2 and not carol invoked) and carol.read ok =2 and measure latency of carol min >= 300 and measure latency of bob min >= 220
   the-c-of-cap:
     - ask: What if n1 and n2 crash instead?
       change: without(p@640) crash(n1,n2)@700

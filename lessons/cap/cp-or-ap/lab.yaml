@@ -390,8 +390,8 @@ whatIf:
       truth: ever (n1 shows "room?"=Alice) and n1 is follower and servers has room=Bob and not ever (n1 has room=Alice) and not alice ok
     - ask: What if Bob's side waits 5 s before an election?
       change: n3,n4,n5.electionTimeoutMs=5000
-      why: A majority can confirm nothing without a leader. Bob gives up before his side has elected one, so even the majority side is unavailable until the election is over.
-      truth: ever (bob unknown and n3,n4,n5 is follower and measure term = 1) and not alice ok
+      why: n4 still takes n1 for the leader, so it sends Bob's booking there, and the partition stops it. Even the majority side can confirm nothing until it has elected its own leader.
+      truth: ever (lost request from n4 to n1) and ever (bob unknown and n3,n4,n5 is follower and measure term = 1) and not alice ok
   the-other-way:
     - ask: What if n1's clock is a second ahead?
       change: clock(n1 stepMs=1000)@450

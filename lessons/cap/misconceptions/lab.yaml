@@ -171,7 +171,10 @@ refusals:
   a: { when: alice.write ok key news or alice.write open key news, because: Alice has already posted her news. }
 keys:
   w:
-    do: write(alice news "new job!") read(bob news)@150 write(bob reply congrats)@200 read(carol reply)@400 read(carol news)@450
+    do: >-
+      write(alice news "new job!") read(bob news)@150
+      write(bob reply congrats)@200&when(knob bob-replies=always or bob.read ok ="new job!")
+      read(carol reply)@400 read(carol news)@450
     label: Alice posts
   p: { do: cut(n1|n3), label: cut n1 from n3, tells: n1 and n3 cannot reach each other }
   h:
@@ -235,7 +238,8 @@ keys:
   # The news reaches only n2, and Bob's reply just gets through to n3 before that is isolated.
   e:
     do: >-
-      cut(n1|n3) write(alice news "new job!")@100 read(bob news)@250 write(bob reply congrats)@300
+      cut(n1|n3) write(alice news "new job!")@100 read(bob news)@250
+      write(bob reply congrats)@300&when(knob bob-replies=always or bob.read ok ="new job!")
       cut(n3,s3|n1,n2,s1,s2)@400 read(carol reply)@500 read(carol news)@550
       write(alice2 kit Alice)@600 write(carol2 kit Carol)@700
     label: a bad evening
@@ -247,6 +251,9 @@ knobs:
   o-or-b: { label: typed first, values: { open: {}, o: {}, b: {} } }
   o-or-d: { label: typed first, values: { open: {}, o: {}, d: {} } }
   b-or-d: { label: typed first, values: { open: {}, b: {}, d: {} } }
+  # Released run codes rely on `always`. On the pages, Bob replies only to news that he has seen.
+  bob-replies:
+    values: { always: {}, to-news: {} }
   people:
     values:
       three: {}
@@ -296,7 +303,9 @@ predictions:
     ask: A post names all that its author had written or seen, and a node shows it only after those posts. The link from Alice's node to Carol's is cut. What does Carol find?
     run:
       knobs: { replies: after }
-      do: p@500 write(alice news "new job!")@600 read(bob news)@750 write(bob reply congrats)@800 read(carol reply)@1000 read(carol news)@1050
+      do: >-
+        p@500 write(alice news "new job!")@600 read(bob news)@750
+        write(bob reply congrats)@800&when(bob.read ok ="new job!") read(carol reply)@1000 read(carol news)@1050
       untilMs: 1300
     options:
       - say: The reply without the news
@@ -334,6 +343,7 @@ predictions:
 goals:
   - id: uncaused
     say: Confuse Carol
+    knobs: { bob-replies: to-news }
     why: Only the reply reached n3. Eventual consistency says nothing about the order of posts.
     steps:
       - { say: she finds Bob's reply, when: 'bob.read ok ="new job!" and carol.read ok =congrats' }
@@ -433,6 +443,7 @@ goals:
     say: Get through the partition
     tradeoff: true
     needs: [board, sign-up]
+    knobs: { bob-replies: to-news }
     why: n3 can hold a reply back by itself, but must ask whether a name is free. So only sign-up stops. That is graceful degradation.
     steps:
       - say: at most one feature stops
@@ -483,6 +494,7 @@ results:
       - available-means-99-99
     is:
       - { text: both posts, when: 'carol.read ok =congrats and carol.read ok ="new job!"' }
+      - { text: a read gets no answer, when: carol.read ok and carol.read unknown }
       - { text: only the reply, when: carol.read ok =congrats }
       - { text: only the news, when: 'carol.read ok ="new job!"' }
       - { text: no post, when: carol.read ok }
@@ -505,10 +517,25 @@ results:
     on: [available-means-99-99]
     answer: carol2
     is: [{ text: "OK; the name is not checked", when: alice2.write ok and carol2.write ok }]
+  - say: Alice finds
+    on: [cap-is-about-one-promise, one-step-down, no-order-fits]
+    answer: alice.read
+    is: [{ text: no photo, when: alice.read ok =null key photo and not alice.read#2 invoked }]
+  - say: Carol finds
+    on: [myth-ap-means-always-up, one-step-down, no-order-fits]
+    answer: carol.read
+    is: [{ text: no news, when: carol.read ok =null key news and not carol.read#2 invoked }]
+  - say: This run is
+    on: [cap-is-about-one-promise, one-step-down, no-order-fits]
+    is:
+      - { text: not sequential, when: sequential violated }
+      - { text: only sequential, when: sequential holds and linearizable violated }
+      - { text: missing an answer, when: measure unserved >= 1 }
+      - { text: linearizable, when: linearizable holds }
 
 whatIf:
   congratulations-for-what:
-    - ask: What if the link is only slow?
+    - ask: What if the link works, but takes 0.6 s?
       change: without(p@500) link(n1|n3 latencyMs=600)@500
       why: The reply travels by another link and overtakes the news. It takes no partition and no lost message to confuse Carol.
       truth: measure lost = 0 and carol.read ok =congrats and carol.read ok =null key news and n3 has news="new job!"

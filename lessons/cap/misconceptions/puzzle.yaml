@@ -102,3 +102,12 @@ puzzle:
         because: "Moving Carol is the right idea, but let her find the reply on n2 first.",
       }
     - { do: p@0 w@0 r@500 n@1000, because: "n2 shows the reply only because it has the news." }
+
+results:
+  - { say: Carol finds, answer: carol.read }
+  - say: Bob replies
+    is:
+      - { text: never, when: not bob.write invoked }
+      - { text: without an OK, when: not bob.write ok }
+      - { text: to the news, when: 'ever (bob.read ok ="new job!" and not bob.write invoked)' }
+      - on a timer, without the news

@@ -358,15 +358,19 @@ results:
     on: [refuse-or-answer, it-refused-and-kept-its-promise, nobody-picks-the-p]
   - { say: Bob's write, answer: bob.write, on: [refuse-or-answer, it-refused-and-kept-its-promise, nobody-picks-the-p] }
   - { say: Alice's read, answer: alice.read, on: [it-refused-and-kept-its-promise, nobody-picks-the-p] }
-  - say: Offices say
+  - say: Live offices say
     stored: price
     of: servers
     on: [two-prices, the-line-is-repaired, compare-the-lists, refuse-or-answer, which-price-survives]
   - { say: Confirmed to, who: "*.write ok", of: "alice,bob", on: [two-prices, which-price-survives] }
   - say: All three agree
     time: servers has price=20 or servers has price=30
-    is: "at {value}"
+    is:
+      - "at {value}"
+      - { text: an office is down, when: not servers is up }
     on: [compare-the-lists]
+  - { say: Alice sees, answer: alice.read, on: [how-often-to-compare] }
+  - { say: Messages in 3 s, is: "{messages of servers}", atMs: 3001, on: [how-often-to-compare] }
 
 whatIf:
   compare-the-lists:
@@ -380,9 +384,9 @@ whatIf:
       why: Every office is running, but none can reach a second one, so each refuses. A partition need not leave any side large enough to carry on.
       truth: servers is up and alice.write fail and bob.write fail
   it-refused-and-kept-its-promise:
-    - ask: What if it heals before Alice reads?
+    - ask: What if it heals 0.2 s before Alice reads?
       change: heal@1000
-      why: Her read asks two offices, so it finds Bob's $30. Her own $20 was refused, so this time no confirmed price has to be thrown away.
+      why: By then n1 has heard from the others. Her read asks two offices, so it finds Bob's $30. Her own $20 was refused, so this time no confirmed price has to be thrown away.
       truth: alice.write fail and alice.read ok =30 and not ever (n1 has price=20) and not see acked-write-lost
     - ask: What if the network works, but n2 and n3 freeze?
       change: without(p@200) pause(n2,n3)@200

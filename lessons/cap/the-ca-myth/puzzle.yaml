@@ -86,3 +86,10 @@ puzzle:
   wrong:
     - { do: w@400 k@2100 r@2100, because: "n1 waited for n2 before it confirmed, so the failover lost nothing." }
     - { do: p@400 w@400 r@2100, because: "Bob's read cannot reach n1. That breaks availability, but it is not stale." }
+
+results:
+  - say: Bob reads
+    answer: bob.read
+    is: [{ text: "{value} (stale)", when: see stale-read by bob and not bob.read#2 invoked }]
+  - { say: Alice's write, answer: alice.write }
+  - { say: She waits, wait: alice.write }

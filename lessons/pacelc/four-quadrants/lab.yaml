@@ -379,6 +379,11 @@ results:
   - say: Alice's write
     answer: alice.write
     on: [one-bike-two-cities, and-when-the-cable-is-cut, only-n1-may-change-it, always-fresh]
+    is:
+      - text: OK from the old leader
+        when: >-
+          alice.write#2 ok and not alice.write#3 invoked and
+          ever (sent reply from n1 to alice and n1 is primary and (n2 is primary or n3 is primary))
   - { say: Alice's writes, answer: alice.write, on: [pc-ec-always-a-majority, one-store-two-answers] }
   - say: Bob's write
     answer: bob.write

@@ -130,3 +130,10 @@ puzzle:
     - { knobs: { leader: n3 }, because: "Bob is served well, but Carol's read travels to Sydney." }
     - knobs: { leader: n3, reads: nearest }
       because: A second leader took Alice's write, and Sydney never heard of it.
+
+results:
+  - say: Bob's price
+    answer: bob.read
+    is: [{ text: "{value} (stale)", when: see stale-read by bob and not bob.read#2 invoked }]
+  - { say: Slowest read, wait: "bob,carol" }
+  - { say: Alice's write, answer: alice.write }

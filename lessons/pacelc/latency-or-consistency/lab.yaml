@@ -238,7 +238,7 @@ whatIf:
       why: Berlin and Lisbon store $2, but the write needs all three, so Alice never gets her OK. Any one replica can now block every write.
       truth: n1,n2 has odds=2 and alice.write#2 unknown
   something-in-between:
-    - ask: What if the link to Lisbon is congested?
+    - ask: What if a message to Lisbon takes 300 ms?
       change: link(n1|n2 latencyMs=300)@500
       why: W = 2 says how many replicas must answer, but not which. Chicago now answers before Lisbon, so Alice waits longer, and it is Bob who gets the stale payout.
       truth: ever (alice.write#2 ok and n3 has odds=2 and n2 has odds=5) and bob.read ok =5 and carol.read ok =2

@@ -114,3 +114,10 @@ puzzle:
     - { knobs: { write: two, read: two }, because: "They meet in Lisbon, but that is 100 ms from Carol." }
     - knobs: { write: two, city: boston }
       because: The write never waited for Chicago. Day 1 was luck.
+
+results:
+  - { say: Alice waits, wait: alice }
+  - { say: Carol waits, wait: carol }
+  - say: Carol's payout
+    answer: carol.read
+    is: [{ text: "{value} (stale)", when: see stale-read by carol and not carol.read#2 invoked }]

@@ -464,12 +464,25 @@ goals:
 results:
   - { say: Reads served, served: us1, on: [a-day-in-the-shop, to-be-safe, an-old-like-harms-nobody] }
   - { say: Slowest like, wait: eu1, on: [a-day-in-the-shop, to-be-safe, an-old-like-harms-nobody] }
-  - { say: Stale reads, is: ["{stale-reads of us1}", "0"], on: [to-be-safe, an-old-like-harms-nobody] }
-  - { say: Logins served, served: eu2, on: [checked-at-every-click] }
+  - say: Stale reads
+    on: [to-be-safe, an-old-like-harms-nobody]
+    is:
+      - { text: no read is served, when: not us1 ok }
+      - { text: no like is confirmed, when: not eu1 ok }
+      - "{stale-reads of us1}"
+      - "0"
+  - { say: Logins served, served: eu2, on: [checked-at-every-click, three-questions] }
   - { say: Checks served, served: us2, on: [checked-at-every-click] }
-  - { say: Stale checks, is: ["{stale-reads of us2}", "0"], on: [checked-at-every-click] }
+  - say: Stale checks
+    on: [checked-at-every-click]
+    is:
+      - { text: no check is served, when: not us2 ok }
+      - { text: no login is confirmed, when: not eu2 ok }
+      - "{stale-reads of us2}"
+      - "0"
   - { say: Items added, served: eu3, on: [everybody-gets-what-they-need] }
-  - { say: Checkouts, served: us3, on: [everybody-gets-what-they-need] }
+  - { say: Checkouts, served: us3, on: [everybody-gets-what-they-need, three-questions] }
+  - { say: All the rest, served: "eu1,eu3,eu4,us1,us2,pia", on: [three-questions] }
   - { say: Billing served, served: "eu4,pia", on: [everybody-gets-what-they-need] }
   - { say: Bills sent, served: pia, on: [the-same-for-the-balance] }
   - { say: Bills edited, served: eu4, on: [the-same-for-the-balance] }

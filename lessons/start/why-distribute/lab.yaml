@@ -362,7 +362,7 @@ whatIf:
       change: rush.ratePerS=150 rush.count=200
       why: Two nodes make 100 pages a second, but customers now want 150. The queues absorb the difference for a moment. Once they are full, about every third request fails.
       truth: ever (measure fact queue of n1,n2 min >= 8) and measure unserved >= 45 and measure unserved <= 67
-    - ask: What if you keep one node, with a longer queue?
+    - ask: What if you keep one node, with a queue of 100?
       change: machines=one n1.queueLimit=100
       why: A queue adds no capacity. It grows by 25 requests a second, until the wait is longer than the 0.6 s that front allows. After that, n1 makes pages that nobody receives.
       truth: ever (measure fact queue of n1 >= 30) and measure messages of n1 = 100 and measure unserved >= 5
