@@ -33,7 +33,7 @@ import { listRouteFiles, type RouteContext, routeIdOfFile } from '../loading/rea
 import { caseErrors } from './check-case.ts'
 import { checkLesson, claimErrors, type LessonCheckResult, type LessonUiChecks } from './check-lesson.ts'
 import { checkRoute } from './check-route.ts'
-import { labWarnings, lessonWarnings } from './warnings/content-warnings.ts'
+import { labWarnings, lessonWarnings, resultWarnings } from './warnings/content-warnings.ts'
 
 /** A part of a course that is checked separately: a lesson, a track's cases, a route, or the folder of sandbox labs. */
 export interface CoursePart {
@@ -206,7 +206,7 @@ const lessonPart = (
     return {
       lesson,
       errors: [...sharedContentErrors, ...trackQuizErrors, ...linkErrors, ...errors],
-      warnings: [...warnings, ...playWarnings],
+      warnings: [...warnings, ...playWarnings, ...(lesson && errors.length === 0 ? resultWarnings(lesson, files) : [])],
     }
   }),
 })

@@ -74,10 +74,17 @@ const pageErrors = (unopened: OpenedPage, lab: Lab): readonly LabError[] => {
   return [...resultErrors(before), ...questions.flatMap(question => questionErrors(before, question))]
 }
 
+const pagesOfLab = (lesson: Lesson, lab: Lab): readonly OpenedPage[] =>
+  lesson.pages.flatMap(({ task }, index) =>
+    (task.kind === 'puzzle') === (lab.puzzle !== null)
+      ? unopenedPageAt(lesson, resolveLabWithBuiltIns(lesson.lab), index)
+      : [],
+  )
+
 /** Plays each question, and reads each result. `lab` is the lesson's own, or that of its puzzle. */
 export const whatIfErrors = (lesson: Lesson, lab: Lab): readonly LabError[] => {
-  const pages = lesson.pages.filter(({ task }) => (task.kind === 'puzzle') === (lab.puzzle !== null))
-  const ids = pages.map(({ id }) => id)
+  const pages = pagesOfLab(lesson, lab)
+  const ids = pages.map(page => currentPageOf(page).id)
   const references = [
     ...[...lab.whatIfsByPage.keys()].map(id => ({ id, path: ['whatIf', id] })),
     ...namedResultsOf(lab).flatMap(({ definition: { on = [] }, path }) =>
@@ -88,8 +95,38 @@ export const whatIfErrors = (lesson: Lesson, lab: Lab): readonly LabError[] => {
     ...references.flatMap(({ id, path }) =>
       ids.includes(id) ? [] : new LabError(path, `no page "${id}" runs this lab; ${formatSuggestion(id, ids)}`),
     ),
-    ...pages.flatMap(page =>
-      pageErrors(unopenedPageAt(lesson, resolveLabWithBuiltIns(lesson.lab), lesson.pages.indexOf(page)), lab),
-    ),
+    ...pages.flatMap(page => pageErrors(page, lab)),
   ]
+}
+
+/** Finds results about a request that nobody makes. The lab must be free of `whatIfErrors`. */
+export const missingRequestWarnings = (lesson: Lesson, lab: Lab): readonly LabError[] =>
+  namedResultsOf(lab).flatMap(result => {
+    const { say, answer, served, wait } = result.definition
+    const requests = answer ?? served ?? wait
+    const isRequestedOn = (unopened: OpenedPage): boolean => {
+      const index = resultsOnPage(lab, pageIdsOf(unopened)).indexOf(result)
+      if (index < 0) return false
+      const page = expectedPageAt(lesson, unopened.lab, unopened.page)
+      if (!hasStory(page)) return false
+      const before = runToCompletion(replayBaseline(expectedBaselineOf(page)))
+      const hasRequest = ({ readings }: Replay): boolean => readings[index]?.gap !== 'not asked'
+      return (
+        hasRequest(before) ||
+        whatIfsOfPage(page).some(
+          ({ change, truth }) => truth && hasRequest(runToCompletion(replayWithChange(before, change))),
+        )
+      )
+    }
+    if (requests === undefined || pagesOfLab(lesson, lab).some(isRequestedOn)) return []
+    return new LabError(
+      result.path,
+      `"${say}" reads "no request" on each of its pages and in each question with a truth, because nothing after the set-up matches ${requests}; name a request of the story.`,
+    )
+  })
+
+export const countWhatIfs = (lesson: Lesson): number => {
+  const lab = resolveLabWithBuiltIns(lesson.lab)
+  // A prediction and its answer share their questions.
+  return new Set(lesson.pages.flatMap((_, index) => whatIfsOfPage(unopenedPageAt(lesson, lab, index)))).size
 }

@@ -17,6 +17,7 @@ import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
 import { resolveLabWithBuiltIns } from '../../lab/tasks/lab-evaluator.ts'
 import { parseAndMigrateLabYaml } from '../../loading/load-lab.ts'
+import { missingRequestWarnings } from '../check-what-ifs.ts'
 import { emptyTextWarnings } from './empty-texts.ts'
 import { findMismatchByRunning } from './mismatch-warning.ts'
 import { whyMomentIsMissing } from './missing-moment.ts'
@@ -151,3 +152,13 @@ export const lessonWarnings = (
     ...placeholderWarnings(files, claimIds),
   ]
 }
+
+/** Only for a lesson without errors, because it plays the questions. */
+export const resultWarnings = (lesson: Lesson, files: LessonFiles): readonly ContentError[] =>
+  (['lab', 'puzzle'] as const).flatMap(name => {
+    const [definition, file] = [lesson[name], files[name]]
+    if (!definition || !file) return []
+    return missingRequestWarnings(lesson, resolveLabWithBuiltIns(definition)).map(({ path, message }) =>
+      warning(parseAndMigrateLabYaml(file).yaml.locate(path), message),
+    )
+  })

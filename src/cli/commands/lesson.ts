@@ -132,7 +132,7 @@ const checkFolder = async (folder: string, outcomes: OutcomeOptions | null, cont
     show('')
     for (const { message } of warnings) context.warn(message)
     for (const { message } of problems) print(message)
-    if (problems.length === 0) print(`ok  ${part.name}${lesson === null ? '' : `: ${describeContents(lesson)}`}`)
+    if (problems.length === 0) print(`ok  ${part.name}${lesson === null ? '' : `: ${await describeContents(lesson)}`}`)
     problemCount += problems.length
     // Lets the output be flushed before the next lesson runs.
     await setImmediate()
@@ -175,10 +175,14 @@ const loadPartsToCheck = async (folder: string): Promise<readonly CoursePart[] |
   }
 }
 
-const describeContents = (lesson: Lesson): string =>
-  [
+const describeContents = async (lesson: Lesson): Promise<string> => {
+  const whatIfs = (await import('../../authoring/check-what-ifs.ts')).countWhatIfs(lesson)
+  const results = (lesson.lab.results?.length ?? 0) + (lesson.puzzle?.results?.length ?? 0)
+  return [
     formatCount(goalIdsInUse(lesson).length, 'goal'),
     formatCount(predictionIdsInUse(lesson).length, 'prediction'),
     formatCount(lesson.lab.claims?.length ?? 0, 'claim'),
     formatCount(lesson.quiz.filter(({ retired }) => !retired).length, 'question'),
+    ...(results + whatIfs > 0 ? [formatCount(results, 'result'), formatCount(whatIfs, 'what-if')] : []),
   ].join(', ')
+}

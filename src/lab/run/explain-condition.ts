@@ -1,18 +1,37 @@
 import type { FindingName } from '../../check/finding.ts'
 import { assertNever } from '../../kernel/assert-never.ts'
 import { joinWithAnd } from '../../kernel/join-words.ts'
-import type { Operation } from '../../kernel/operation.ts'
+import { lookup } from '../../kernel/lookup.ts'
+import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { Condition, ConditionOf } from '../language/condition.ts'
 import { formatCondition } from '../language/condition-text.ts'
+import { resolveNodeSetLeniently } from '../language/node-set.ts'
 import { formatOperationSelector, matchesOperation } from '../language/operation-selector.ts'
+import { formatScriptValue } from '../language/scanner.ts'
 import { conditionHolds, createKindAndOrdinalLookup, matchingFindings } from './condition-holds.ts'
 import type { RunView } from './run-view.ts'
 
-const describeOperation = (op: Operation): string => {
+const listFirstThree = (texts: readonly string[]): string =>
+  `${texts.slice(0, 3).join(', ')}${texts.length > 3 ? `, and ${texts.length - 3} more` : ''}`
+
+const describeOperation = (op: Operation, c: ConditionOf<'operation'>): string => {
   const gaveUp = op.gaveUpUs !== null && op.gaveUpUs !== undefined
   const status =
     op.outcome === 'unknown' ? (gaveUp ? 'has no answer and gave up' : 'has no answer yet') : `ended ${op.outcome}`
-  return `${op.id} (${op.kind} ${op.key}) ${status}`
+  const showsValue = c.value !== undefined && (op.outcome === 'ok' || !isRead(op))
+  const value = showsValue ? ` with the value ${formatScriptValue(isRead(op) ? op.output : op.input)}` : ''
+  const server = c.servedBy && op.servedBy ? ` at ${op.servedBy}` : ''
+  return `${op.id} (${op.kind} ${op.key}) ${status}${value}${server}`
+}
+
+const explainOtherValue = (c: ConditionOf<'has' | 'shows'>, run: RunView): string => {
+  const actual = resolveNodeSetLeniently(c.nodes, run).map(node => {
+    const { values, facts } = run.view(node)
+    const name = c.type === 'has' ? c.key : c.fact
+    const found = c.type === 'has' ? lookup(values, name) : facts.find(({ label }) => label === name)
+    return `${node} ${c.type} ${found ? `${name}=${formatScriptValue(found.value)}` : `no ${name}`}`
+  })
+  return `${formatCondition(c)} did not hold${actual.length > 0 ? ` (${listFirstThree(actual)})` : ''}`
 }
 
 /** What a finding that is not reported at once may still be waiting for in this run. */
@@ -59,7 +78,7 @@ const explainMissingOperation = (c: ConditionOf<'operation'>, run: RunView): str
   const lookUpKind = createKindAndOrdinalLookup(run.history)
   const selected = run.history.filter(op => matchesOperation(c.selector, op.id, run, lookUpKind))
   if (selected.length === 0) return `there was no ${formatOperationSelector(c.selector)}`
-  return `${selected.slice(0, 3).map(describeOperation).join(', ')}${selected.length > 3 ? `, and ${selected.length - 3} more` : ''}, not ${formatCondition(c)}`
+  return `${listFirstThree(selected.map(op => describeOperation(op, c)))}, not ${formatCondition(c)}`
 }
 
 /**
@@ -92,9 +111,10 @@ export const explainUnmetCondition = (c: Condition, run: RunView): string => {
       return `the knob ${c.knob} is set to ${run.settings[c.knob] ?? 'nothing'}, not ${c.value}`
     case 'did':
       return `no ${c.verb} was carried out`
-    case 'is':
     case 'has':
     case 'shows':
+      return explainOtherValue(c, run)
+    case 'is':
     case 'notes':
     case 'reaches':
     case 'message':
