@@ -10,7 +10,7 @@ import { withViKeys } from '../prose/list.ts'
 import { pagedTextOfQuiz } from '../quiz/topic-quiz-screen.tsx'
 import { pagedTextOfTrackRecap } from '../review/track-recap-screen.tsx'
 import { pagedTextOfRouteOverview } from '../route/route-overview.ts'
-import { hasUnread, type PagedText, readingOf, readsOn } from '../screen/pager.ts'
+import { advanceReading, hasUnread, type PagedText, readsOn } from '../screen/pager.ts'
 import { pagedTextOfWhatIf } from '../what-if/what-if-screen.tsx'
 import { requiredUnlockCode } from '../workshop/workshop.ts'
 import { updateScreen } from './background-messages.ts'
@@ -45,7 +45,7 @@ const pagedTextOf = (model: AppModel): PagedText | null => {
 export const withShownWordsRead = (model: AppModel): AppModel => {
   if (isCovered(model)) return model
   const text = pagedTextOf(model)
-  if (text !== null) return { ...model, reading: readingOf(text, model) }
+  if (text !== null) return { ...model, reading: advanceReading(text, model) }
   return isMenu(currentScreen(model)) ? model : { ...model, reading: undefined }
 }
 
@@ -59,7 +59,7 @@ export const withReadingOfTopScreen = (before: AppModel, next: AppModel): AppMod
 const readOn = (model: AppModel, text: PagedText): AppModel =>
   text.isHidden
     ? updateScreen({ ...model, focus: 'prose' }, 'lesson', state => ({ ...state, stageMode: 'default' }))
-    : { ...model, reading: readingOf(text, model, 1) }
+    : { ...model, reading: advanceReading(text, model, 1) }
 
 /** Only the page keys ask for this, because it takes all the work of drawing the menu. */
 const menuDescriptionOf = (model: AppModel): PagedText | null => {
@@ -84,7 +84,7 @@ export const onPagingKey = (model: AppModel, key: PressedKey): AppModel | null =
     return { ...readOn(model, text), notice: 'Read the rest of the question first, and then answer.' }
   const turn = lookup(PAGE_KEYS, id) ?? (text.use === 'article' ? lookup(ARROW_KEYS, id) : undefined)
   if (turn === undefined) return null
-  const turned = { ...model, reading: readingOf(text, model, turn) }
-  if (isDeepStrictEqual(turned.reading, readingOf(text, model))) return null
+  const turned = { ...model, reading: advanceReading(text, model, turn) }
+  if (isDeepStrictEqual(turned.reading, advanceReading(text, model))) return null
   return id === 'home' || id === 'end' ? (onPagingKey(turned, key) ?? turned) : turned
 }

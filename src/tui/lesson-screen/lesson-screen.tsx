@@ -158,7 +158,7 @@ const keyHintsOf = (
   )
 }
 
-/** Stands in for a time bar that has no room. */
+/** The run's time as a hint in the footer, for a stage that has no room for the time bar. */
 const timeInWords = (
   state: LessonState,
   { hasControlsOnStage = true }: PageView,
@@ -188,7 +188,7 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
       indicator={<LessonProgressIndicator context={context} state={state} title={title} />}
       prose={<Lines lines={withOptionCursor(words, context)} />}
       proseColumns={view.columns}
-      stage={rows => (theme.screenReader || view.hasTallStage ? stage : stage.slice(0, rows))}
+      stage={stage}
       {...(timeline && { fullWidthLines: timeline })}
       hasTallStage={view.hasTallStage ?? false}
       screenReaderGetsFullStage

@@ -20,9 +20,9 @@ import { questionViewOf } from '../question/question-view.ts'
 import { drawLessonQuizResult } from '../question/result.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
-import { bodyColumnsOf, type Layout, layoutOf } from '../screen/layout.ts'
+import { bodyColumnsOf, isPanel, type Layout, layoutOf } from '../screen/layout.ts'
 import type { PagedText, PagedView } from '../screen/pager.ts'
-import { paneRowsOf } from '../screen/screen.tsx'
+import { paneLayoutOf } from '../screen/screen.tsx'
 import { sequenceDiagramViewOfRun } from '../stage/diagrams-of-run.ts'
 import { labKeyHints } from '../stage/lab-key-hints.ts'
 import { storyViewOf } from '../stage/stage.ts'
@@ -70,82 +70,107 @@ const placeControls = (state: LessonState, context: ScreenContext, showsTimeline
   if (!showsTimeline && stagePlanOf(state, context).controls !== 'elsewhere') return onStage
   const across = { ...onStage, controlsAcross: controlsAcrossOf(state, context), hasControlsOnStage: false }
   if (showsTimeline || !isSideBySide || !isLow || across.controlsAcross.length === 0) return across
-  // The words need the time bar's row.
+  // The time bar is left out under the words, because a low screen cannot spare its row. The footer shows the time.
   const controlsUnderWords = drawControls(state, proseColumns, true, theme)
   return rows - controlsUnderWords.length >= MIN_ROWS_ABOVE_CONTROLS
     ? { ...across, controlsAcross: [], controlsUnderWords }
     : across
 }
 
-/** Where the panes take turns, a prediction has its picture under its options, if that fits. */
+/** A screen that shows one pane at a time repeats a prediction's picture under the options, if it fits there. */
 const pictureUnderQuestion = (state: LessonState, layout: Layout, { theme }: ScreenContext): readonly Line[] => {
   if (layout.isSideBySide || theme.screenReader || layout.rows < 1 || unplayedPredictionOf(state) === null) return []
   const { height, draw } = layOutPageStage(pageStageOf(state), layout, theme)
   return height > 0 && height <= layout.rows ? [blankLine, ...draw(0).slice(0, height)] : []
 }
 
-const viewOfRun = (state: LessonState, context: ScreenContext, notice: string | null): PageView => {
-  const { size, theme, focus } = context
-  const { run, lesson, task, page } = state
-  const pane = layoutOf(size)
-  const stage = pageStageOf(state)
-  const showsStage = pane.isSideBySide || focus === 'stage'
-  const showsTimeline = state.stageMode === 'timeline' && showsStage && !theme.screenReader
-  const showsWords =
-    !showsTimeline && (pane.isSideBySide || !showsStage || theme.screenReader || stage.showList.length === 0)
-  const controls = placeControls(state, context, showsTimeline)
-  const rows = paneRowsOf({ context, notice, controls: controls.controlsAcross })
-  const goalLines = showsTimeline ? [] : projectedGoalLines(state, context)
-  const caption = [...goalLines, ...projectedAnswerLines(state, context)]
-  const layout = { ...pane, rows: (controls.hasControlsOnStage ? pane.rows : rows) - caption.length }
-  const plan = planStage(stage, layout)
-
-  const spareRows = showsTimeline ? rows - MIN_TIMELINE_ROWS : layout.rows - plan.minPictureRows
-  const verdictRoom = { columns: bodyColumnsOf(size), rows: Math.max(1, spareRows) }
-  const verdict =
-    showsWords || goalLines.length > 0 ? { lines: [], isCut: false } : wideVerdictOf(state, verdictRoom, theme)
-  const wordRows = rows - controls.controlsUnderWords.length
-  const { lines, pinned } = pageWordsOf(state, context, wordRows)
-  const picture = showsStage ? [] : pictureUnderQuestion(state, { ...pane, rows: rows - lines.length - 1 }, context)
-  const text: PagedText = {
+const textOfRun = (state: LessonState, context: ScreenContext, layout: Layout): PagedText => {
+  const { rows } = layout
+  const { lines, pinned } = pageWordsOf(state, context, rows)
+  const below = { ...layout, rows: rows - lines.length - 1 }
+  return {
     id: textIdOf(state),
-    lines: !showsTimeline && projectsWholeAnswer(state, context) ? [] : [...lines, ...picture],
+    lines: context.focus === 'prose' ? [...lines, ...pictureUnderQuestion(state, below, context)] : lines,
     pinned,
-    rows: wordRows,
-    isHidden: !showsWords,
-    hidesNews: verdict.isCut,
+    rows,
     ...(unplayedPredictionOf(state) && { use: 'question' }),
-    ...(isPlaying(run) && isMidRun(state) && { use: 'commentary' }),
+    ...(isPlaying(state.run) && isMidRun(state) && { use: 'commentary' }),
   }
-  const view = { ...controls, columns: pane.proseColumns, verdictLines: verdict.lines }
-  if (showsTimeline) {
-    const panel = storyPanel(storyViewOf(run), sequenceDiagramViewOfRun(run))
-    const timeline = panel.draw(bodyColumnsOf(size), rows - verdict.lines.length, theme)
-    return { ...view, text, timeline, keptStageRows: countUsedRows(timeline) }
-  }
+}
 
-  const hasColumnToItself =
-    pane.sideColumns > 0 || (plan.controls === 'elsewhere' && controls.controlsAcross.length === 0)
-  const hasTallStage =
-    pane.isLow && pane.isSideBySide && notice === null && hasColumnToItself && plan.idealPictureRows > rows
-  const stageRows = rows - verdict.lines.length - caption.length + Number(hasTallStage)
-  const { height, draw } = layOutPageStage(stage, layout, theme, stageRows)
-  // An answer goes on with the picture of its question.
+/** Hides the words, and repeats their verdict in the `spareRows` of the view that replaces them. */
+const withVerdictOnly = (view: PageView, state: LessonState, context: ScreenContext, spareRows: number): PageView => {
+  const room = { columns: bodyColumnsOf(context.size), rows: Math.max(1, spareRows) }
+  const { lines, isCut } = wideVerdictOf(state, room, context.theme)
+  return { ...view, text: { ...view.text, isHidden: true, isPinnedCut: isCut }, verdictLines: lines }
+}
+
+const withTimeline = (words: PageView, state: LessonState, context: ScreenContext, { rows }: Layout): PageView => {
+  const view = withVerdictOnly(words, state, context, rows - MIN_TIMELINE_ROWS)
+  const panel = storyPanel(storyViewOf(state.run), sequenceDiagramViewOfRun(state.run))
+  const timeline = panel.draw(bodyColumnsOf(context.size), rows - (view.verdictLines?.length ?? 0), context.theme)
+  return { ...view, timeline, keptStageRows: countUsedRows(timeline) }
+}
+
+/** From the top, the stage's pane holds the stage, a projector's caption, and the verdict if the words are hidden. */
+const withStage = (
+  words: PageView,
+  state: LessonState,
+  context: ScreenContext,
+  pane: Layout,
+  hasNotice: boolean,
+): PageView => {
+  const { size, theme, focus } = context
+  const { lesson, task, page } = state
+  const stage = pageStageOf(state)
+  const goalLines = projectedGoalLines(state, context)
+  const caption = [...goalLines, ...projectedAnswerLines(state, context)]
+  // A stage with controls is planned for the full height, because `placeControls` found room for them in that plan.
+  const planned = { ...pane, rows: (words.hasControlsOnStage ? layoutOf(size) : pane).rows - caption.length }
+  const plan = planStage(stage, planned)
+
+  const showsStage = pane.isSideBySide || focus === 'stage'
+  const isHidden = showsStage && !pane.isSideBySide && !theme.screenReader && stage.showList.length > 0
+  const view =
+    isHidden && goalLines.length === 0
+      ? withVerdictOnly(words, state, context, planned.rows - plan.minPictureRows)
+      : words
+  const text = { ...view.text, isHidden, ...(projectsWholeAnswer(state, context) && { lines: [] }) }
+
+  const hasColumnToItself = pane.sideColumns > 0 || (plan.controls === 'elsewhere' && !view.controlsAcross?.length)
+  const hasTallStage = isPanel(pane) && !hasNotice && hasColumnToItself && plan.idealPictureRows > pane.rows
+  const rows = pane.rows - caption.length - (view.verdictLines?.length ?? 0) + (hasTallStage ? 1 : 0)
+  const { height, draw } = layOutPageStage(stage, planned, theme, rows)
+  // An answer's stage has the id of its question's, so that the picture stays scrolled to the same place.
   const id = `${lesson.id} ${task.kind === 'answer' ? page - 1 : page} ${state.stageMode}`
   return {
     ...view,
-    text: showsStage ? { ...text, stage: { id, height, rows: stageRows } } : text,
-    drawStage: top => (caption.length === 0 ? draw(top) : [...padded(draw(top), stageRows), ...caption]),
+    text: showsStage ? { ...text, stage: { id, height, rows } } : text,
+    drawStage: top => (caption.length === 0 ? draw(top) : [...padded(draw(top), rows), ...caption]),
     hasTallStage,
-    keptStageRows: showsStage ? Math.min(stageRows, rowsAboveStory(plan)) + caption.length : 0,
+    keptStageRows: showsStage ? Math.min(rows, rowsAboveStory(plan)) + caption.length : 0,
   }
+}
+
+/** The controls are placed first, because they decide how many rows the words and the stage have left. */
+const viewOfRun = (state: LessonState, context: ScreenContext, notice: string | null): PageView => {
+  const { size, theme, focus } = context
+  const showsTimeline =
+    state.stageMode === 'timeline' && (layoutOf(size).isSideBySide || focus === 'stage') && !theme.screenReader
+  const controls = placeControls(state, context, showsTimeline)
+  const pane = paneLayoutOf({ context, notice, controls: controls.controlsAcross })
+  const text = textOfRun(state, context, { ...pane, rows: pane.rows - controls.controlsUnderWords.length })
+  const words = { ...controls, text, columns: pane.proseColumns }
+  return showsTimeline
+    ? withTimeline(words, state, context, pane)
+    : withStage(words, state, context, pane, notice !== null)
 }
 
 const computeView = (state: LessonState, context: ScreenContext, notice: string | null): PageView => {
   const { size, theme, focus } = context
   const { task } = state
   const page = currentPageOf(state)
-  const layout = { ...layoutOf(size), rows: paneRowsOf({ context, notice }) }
+  const layout = paneLayoutOf({ context, notice })
   const text = { id: textIdOf(state), rows: layout.rows }
   if (isFullWidthPage(page))
     return { text: { ...text, lines: fullWidthPageLines(page, context), use: 'article' }, columns: bodyColumnsOf(size) }
@@ -171,8 +196,8 @@ const dependenciesOf = (
 ): readonly unknown[] => [state, size, theme, focus, hasTurnedSwitch, notice, searchForTip(state)?.result]
 
 /**
- * `notice` is the one that stands on the page while no key has left another. The view is cached, because a key asks
- * for the one that was drawn last.
+ * `notice` is the page's lasting notice, not the reply to a key. The last view is cached, because the pager needs it
+ * again at the next key press.
  */
 export const pageViewOf = (state: LessonState, context: ScreenContext, notice: string | null): PageView =>
   cachedView(dependenciesOf(state, context, notice), () => computeView(state, context, notice))

@@ -111,7 +111,7 @@ export const drawControls = (state: LessonState, columns: number, isPacked: bool
 }
 
 export const drawTimeRow = (state: LessonState, run: StageRun, columns: number, theme: Theme): Line => {
-  // The row is kept free, so that nothing moves when the run starts.
+  // The time bar's row stays blank, so that nothing moves when the run starts.
   if (unplayedPredictionOf(state)) return blankLine
   const { length } = state.controls.switches
   const status = pageStatusOf(state)

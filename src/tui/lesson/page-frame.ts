@@ -75,7 +75,7 @@ export const pageWordsOf = (
   return { lines, pinned: hasGap ? [blankLine, ...message] : message }
 }
 
-/** The room that a page keeps free for a verdict, so that what stands below holds still when one comes. */
+/** Rows reserved for a verdict, so that the keys for further reading do not move when one appears. */
 const VERDICT_ROWS = 5
 
 /**

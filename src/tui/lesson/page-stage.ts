@@ -108,7 +108,7 @@ const currentPicturesOf = memoizeLast(
   (a, b) => areShallowEqual(pictureDependencies(...a), pictureDependencies(...b)),
 )
 
-/** With a third column, the picture has its own to itself. */
+/** The controls and the tries go in the third column, so they take no rows from the picture. */
 const planSideColumn = (
   stage: PageStage,
   { rows, sideColumns }: Layout,
@@ -179,7 +179,7 @@ const computePlan = (stage: PageStage, layout: Layout): StagePlan => {
 
 const plans = new WeakMap<PageStage, Map<string, StagePlan>>()
 
-/** Cached, because the stage, the words and the footer of one frame all ask, for two different heights. */
+/** Plans are cached by layout, because drawing one frame needs them several times, for two different heights. */
 export const planStage = (stage: PageStage, layout: Layout): StagePlan => {
   const known = plans.get(stage) ?? new Map<string, StagePlan>()
   const key = `${Object.values(layout)}`
@@ -204,7 +204,7 @@ const drawStoryIn = (stage: PageStage, columns: number, rows: number, theme: The
     : storyRows(story, columns, rows, theme).map(({ text }) => text)
 }
 
-/** A switch's result is read out without its story, which space then tells. */
+/** After a switch is turned, a screen reader gets the result without the story. Space plays the story. */
 const describeStage = (stage: PageStage, layout: Layout, theme: Theme): readonly Line[] => {
   const panels = createStagePanels(stageContextOf(stage.run, layout, stageOptionsOf(stage, theme)), true)
   const isStoryLeftOut = showsResult(stage.run) && panels.length > 1

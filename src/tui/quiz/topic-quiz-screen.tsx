@@ -22,7 +22,7 @@ import type { PracticeScreenProps, ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { isPanel, type Layout, layoutOf } from '../screen/layout.ts'
 import { type PagedText, type PagedView, readsOn, stageTopOf, wordsInView } from '../screen/pager.ts'
-import { paneRowsOf, Screen } from '../screen/screen.tsx'
+import { paneLayoutOf, Screen } from '../screen/screen.tsx'
 import { paginateMissedQuestions } from './missed-questions.ts'
 import { type PredictionRun, predictionStageOf } from './prediction-run.ts'
 import { nextQuestionsOfReview, QUIZ_ROUND_KEY } from './quiz-keys.ts'
@@ -176,8 +176,8 @@ const asideOf = (state: TopicQuizState, context: ScreenContext): string | null =
 
 const viewOf = (state: TopicQuizState, quiz: QuizState, context: ScreenContext): PagedView => {
   const { predictionRun: shown, questionIndex } = state
-  const rows = paneRowsOf({ context, aside: asideOf(state, context), notice: null })
-  const layout = { ...layoutOf(context.size), rows }
+  const layout = paneLayoutOf({ context, aside: asideOf(state, context), notice: null })
+  const { rows } = layout
   if (shown === undefined) return questionViewOf(quiz, layout, context)
   const { height, draw } = layOutPageStage(predictionStageOf(shown), layout, context.theme)
   const id = `${questionIndex} ${shown.prediction.id}`

@@ -12,7 +12,7 @@ export interface KeyHint {
   readonly short?: string
   /** In a full bottom row, the lowest priority is dropped first, and among equals the rightmost. Default 0. */
   readonly priority?: number
-  /** Stands first in the footer. By default that is enter, or else the first key. */
+  /** Puts this hint first in the footer. If no hint has it, enter comes first, or else the first key. */
   readonly isWayOn?: boolean
   /** For a knob's key, the knob's current value. */
   readonly current?: string

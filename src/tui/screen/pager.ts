@@ -1,3 +1,10 @@
+// Paging shows every word of a text, however the terminal is resized on the way.
+//
+// The window is the range of lines in view. A mark takes its first row if there is more above, and its last row if
+// there is more below. Line numbers change when the text is wrapped again, so a position is stored as the number of
+// non-space characters from there to the end of the text. `Reading` stores where the window ends, and `windowOf` fills
+// the window upwards from there. So a window that shrinks, as it does for a verdict, loses only lines already shown.
+
 import { sum } from '../../kernel/sum.ts'
 import { type Line, line, plainText } from '../line.ts'
 import { countUsedRows } from '../prose/line-blocks.ts'
@@ -13,8 +20,8 @@ export interface PagedText {
   readonly rows: number
   /** Set while another view, such as the picture on a small screen, has the words' place. */
   readonly isHidden?: boolean
-  /** Set if that view has room for only the start of what is pinned. */
-  readonly hidesNews?: boolean
+  /** Set if the view that hides the words repeats only part of `pinned`. The text then counts as unread. */
+  readonly isPinnedCut?: boolean
   /**
    * A `question` takes no answer until it has been read. An `article` also scrolls with the arrows. A `commentary`
    * stands beside a run that is playing, and leaves enter to that.
@@ -42,9 +49,11 @@ interface ScrolledStage {
 /** How far the learner has come in a `PagedText`. */
 export interface Reading {
   readonly id: string
-  /** Counts what is below the window. Unlike a row's number, this still holds after the text is wrapped anew. */
+  /** The length of a verdict that is paged with the text. If it changes, reading starts again from the top. */
+  readonly verdictCharacters: number
+  /** The position of the window's end. */
   readonly charactersLeft: number
-  /** Counts from the first line that the last turn forward brought into view. */
+  /** The position at which the new lines began after the last turn forward. `paragraphTopOf` must not skip it. */
   readonly charactersAtTurn: number
   readonly hasReadWords: boolean
   readonly stageId: string | undefined
@@ -57,38 +66,34 @@ interface Reader {
   readonly reading?: Reading | undefined
 }
 
-/** One line between the marks for more above and more below. */
-const MIN_WINDOW_ROWS = 3
+const MARK_ROWS = 1
+const MIN_WINDOW_ROWS = 1 + 2 * MARK_ROWS
 
 const countCharacters = (row: Line): number => plainText(row).replace(/\s/g, '').length
 
 const isBlank = (row: Line): boolean => countCharacters(row) === 0
 
-const withRoomToPage = (text: PagedText): PagedText & { readonly pinned: readonly Line[] } => {
-  const { id, pinned = [], rows } = text
+const positionOf = (lines: readonly Line[], index: number): number => sum(lines.slice(index).map(countCharacters))
+
+/** Takes the pinned lines' rows from the window. If that would leave too few, it appends those lines to the text. */
+const withRoomToPage = (text: PagedText) => {
+  const { pinned = [], rows } = text
   const lines = text.lines.length + pinned.length <= rows ? text.lines : text.lines.slice(0, countUsedRows(text.lines))
-  return rows - pinned.length >= Math.min(MIN_WINDOW_ROWS, lines.length)
-    ? { ...text, lines, pinned, rows: rows - pinned.length }
-    : {
-        ...text,
-        id: text.use === 'question' ? id : `${id} ${sum(pinned.map(countCharacters))}`,
-        lines: [...lines, ...pinned],
-        pinned: [],
-      }
+  if (rows - pinned.length >= Math.min(MIN_WINDOW_ROWS, lines.length))
+    return { ...text, lines, pinned, rows: rows - pinned.length, verdictCharacters: 0 }
+  // A question stays read when its pinned lines change, because an unread question takes no answer.
+  const verdictCharacters = text.use === 'question' ? 0 : sum(pinned.map(countCharacters))
+  return { ...text, lines: [...lines, ...pinned], pinned: [], verdictCharacters }
 }
 
-/** The index after the last line of a window that begins at `start`. It ends with a paragraph, if one ends in it. */
+/** The index after the last line of a window from `start`. The window stops at a paragraph break in its lower half. */
 const endOfWindowFrom = ({ lines, rows }: PagedText, start: number): number => {
-  const top =
-    start &&
-    Math.max(
-      start,
-      lines.findIndex((row, index) => index >= start && !isBlank(row)),
-    )
-  const limit = top + rows - Number(top > 0)
+  const firstWithWords = lines.findIndex((row, index) => index >= start && !isBlank(row))
+  const top = start === 0 ? 0 : Math.max(start, firstWithWords)
+  const limit = top + rows - (top > 0 ? MARK_ROWS : 0)
   if (limit >= lines.length) return lines.length
   const gap = lines.slice(0, limit).findLastIndex(isBlank)
-  return gap >= top + rows / 2 ? gap : Math.max(top + 1, limit - 1)
+  return gap >= top + rows / 2 ? gap : Math.max(top + 1, limit - MARK_ROWS)
 }
 
 /** Moves `top` past the short tail of a paragraph, unless the learner has turned the page in order to read it. */
@@ -100,27 +105,25 @@ const paragraphTopOf = (
 ): number => {
   const start = lines.findIndex((row, index) => index >= top && !isBlank(row) && isBlank(lines[index - 1]!))
   if (use === 'question' || start < 0 || start >= end || start - top > Math.max(rows / 2, MIN_WINDOW_ROWS)) return top
-  const charactersFrom = (index: number): number => sum(lines.slice(index).map(countCharacters))
-  return charactersFrom(start) < charactersAtTurn && charactersAtTurn <= charactersFrom(top) ? top : start
+  return positionOf(lines, start) < charactersAtTurn && charactersAtTurn <= positionOf(lines, top) ? top : start
 }
 
-/** The window holds on to its last line, so that the start of the text gives way when a verdict needs rows. */
 const windowOf = (whole: PagedText, { theme, reading }: Reader) => {
   const text = withRoomToPage(
     theme.screenReader ? { ...whole, rows: Number.POSITIVE_INFINITY, isHidden: false } : whole,
   )
   const { id, lines, rows } = text
-  const known = reading?.id === id ? reading : undefined
+  const known = reading?.id === id && reading.verdictCharacters === text.verdictCharacters ? reading : undefined
   const firstEnd = endOfWindowFrom(text, 0)
   let end = known ? lines.length : firstEnd
   for (let left = known?.charactersLeft ?? 0; left > 0 && end > firstEnd; end--)
     left -= countCharacters(lines[end - 1]!)
   if (end < lines.length) end = countUsedRows(lines.slice(0, end))
-  const room = rows - Number(end < lines.length)
+  const room = rows - (end < lines.length ? MARK_ROWS : 0)
   const hasReadWords = known?.hasReadWords || lines.length === 0 || (end === lines.length && !text.isHidden)
   const charactersAtTurn = known?.charactersAtTurn ?? 0
-  const top = end <= room ? 0 : paragraphTopOf(text, end - room + 1, end, charactersAtTurn)
-  return { text, top, end, hasReadWords, charactersAtTurn }
+  const top = end <= room ? 0 : paragraphTopOf(text, end - room + MARK_ROWS, end, charactersAtTurn)
+  return { text, top, end, hasReadWords, hasReadStage: known?.hasReadStage ?? false, charactersAtTurn }
 }
 
 const mark = (arrow: string, key: string, label: string): Line => [
@@ -141,8 +144,8 @@ export const wordsInView = (whole: PagedText, reader: Reader): readonly Line[] =
   ]
 }
 
-/** A stage that scrolls gives its last row to saying so. */
-const lastTopOf = (height: number, rows: number): number => (height > rows ? height - rows + 1 : 0)
+/** How far a stage can scroll. Its last row always holds a mark, which points down or up. */
+const lastTopOf = (height: number, rows: number): number => (height > rows ? height - rows + MARK_ROWS : 0)
 
 export const stageTopOf = ({ stage }: PagedText, { reading }: Reader): number =>
   stage && reading?.stageId === stage.id ? Math.min(reading.stageTop, lastTopOf(stage.height, stage.rows)) : 0
@@ -153,14 +156,14 @@ export const stageInView = (lines: readonly Line[], rows: number, scrolledRows: 
   const lastTop = lastTopOf(height, rows)
   const top = Math.min(scrolledRows, lastTop)
   return [
-    ...lines.slice(top, top + rows - 1),
+    ...lines.slice(top, top + rows - MARK_ROWS),
     top < lastTop ? mark('↓', 'page down', 'for the rest') : mark('↑', 'page up', 'for the top'),
   ]
 }
 
 /** Notes what is in view as read, and then turns both panes by a window. */
-export const readingOf = (whole: PagedText, reader: Reader, turn: -1 | 0 | 1 = 0): Reading => {
-  const { text, top, end, hasReadWords, charactersAtTurn } = windowOf(whole, reader)
+export const advanceReading = (whole: PagedText, reader: Reader, turn: -1 | 0 | 1 = 0): Reading => {
+  const { text, top, end, hasReadWords, hasReadStage, charactersAtTurn } = windowOf(whole, reader)
   const { id, lines, stage, isHidden } = text
   const nextEnd =
     turn === 0 || isHidden ? end : turn > 0 ? endOfWindowFrom(text, end) : Math.max(top, endOfWindowFrom(text, 0))
@@ -168,19 +171,23 @@ export const readingOf = (whole: PagedText, reader: Reader, turn: -1 | 0 | 1 = 0
   const lastTop = stage && !reader.theme.screenReader ? lastTopOf(stage.height, stage.rows) : 0
   return {
     id,
-    charactersLeft: sum(lines.slice(nextEnd).map(countCharacters)),
-    charactersAtTurn: nextEnd > end ? sum(lines.slice(end).map(countCharacters)) : charactersAtTurn,
+    verdictCharacters: text.verdictCharacters,
+    charactersLeft: positionOf(lines, nextEnd),
+    charactersAtTurn: nextEnd > end ? positionOf(lines, end) : charactersAtTurn,
     hasReadWords,
     stageId: stage?.id,
-    stageTop: stage ? Math.max(0, Math.min(lastTop, stageTop + turn * (stage.rows - 1))) : 0,
-    hasReadStage:
-      !stage?.mustBeRead || stageTop >= lastTop || (reader.reading?.id === id && reader.reading.hasReadStage),
+    stageTop: stage ? Math.max(0, Math.min(lastTop, stageTop + turn * (stage.rows - MARK_ROWS))) : 0,
+    hasReadStage: !stage?.mustBeRead || stageTop >= lastTop || hasReadStage,
   }
 }
 
+/** The window while a notice covers part of it. It keeps its end, so that its marks still say what the keys do. */
+export const wordsInFewerRows = (text: PagedText, reader: Reader, rows: number): readonly Line[] =>
+  wordsInView({ ...text, rows }, { theme: reader.theme, reading: advanceReading(text, reader) })
+
 export const hasUnread = (text: PagedText, reader: Reader): boolean => {
-  const { hasReadWords, hasReadStage } = readingOf(text, reader)
-  return !hasReadWords || !hasReadStage || text.hidesNews === true
+  const { hasReadWords, hasReadStage } = advanceReading(text, reader)
+  return !hasReadWords || !hasReadStage || text.isPinnedCut === true
 }
 
 /** Whether enter shows more of the text, instead of what it usually does. */

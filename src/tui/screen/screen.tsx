@@ -7,7 +7,7 @@ import { PaintedRows } from '../terminal/rows.tsx'
 import { wrapText } from '../wrap-text.ts'
 import type { ScreenContext } from './context.ts'
 import { fitCommonKeyHints, type KeyHint, KeyHintRow, shortenAndWrapKeyHints } from './keys.tsx'
-import { bodyColumnsOf, layoutOf, MARGIN_COLUMNS, PANE_GAP_COLUMNS } from './layout.ts'
+import { bodyColumnsOf, type Layout, layoutOf, MARGIN_COLUMNS, PANE_GAP_COLUMNS } from './layout.ts'
 import { readingHintsAfter } from './reading-hints.ts'
 
 interface ScreenProps {
@@ -22,13 +22,13 @@ interface ScreenProps {
   readonly proseColumns?: number
   /** Omitted for a screen with prose only. */
   readonly stage?: readonly Line[] | ((rows: number) => readonly Line[])
-  /** Whether the stage reaches into the notice's row, which a notice then covers. */
+  /** Whether the stage has one extra row. It borrows the notice's row, so a notice hides the stage's last line. */
   readonly hasTallStage?: boolean
   /** By default a screen reader gets only the rows that would be visible. */
   readonly screenReaderGetsFullStage?: boolean
   /** Replaces both the prose and the stage. */
   readonly fullWidthLines?: readonly Line[]
-  /** Stands in the blank row under the title, as long as the footer leaves that row. */
+  /** Shown in the blank row under the title. A low screen has no such row, and a long notice takes it. */
   readonly subtitle?: Line | undefined
   readonly edgeToEdge?: boolean
   /** Defaults to the context's notice. Null shows none. */
@@ -38,8 +38,8 @@ interface ScreenProps {
   /** Rows between the panes and the notice, for a verdict that has no place among the prose. */
   readonly verdictLines?: readonly Line[]
   /**
-   * For a screen that holds still: its panes keep this many rows. A notice that would need one of them gets the rows
-   * above the panes instead, and the title's last.
+   * How many rows of the panes, from the top, a notice must not cover. The panes move up to make room, over the title
+   * if necessary, so that their content need not be laid out again for a notice that lasts only until the next key.
    */
   readonly keptRows?: number
   /** A lab's switches and moves, across the screen, for when no column has room for them. */
@@ -61,11 +61,15 @@ type FooterProps = Pick<ScreenProps, 'context' | 'controls' | 'aside' | 'notice'
 const NO_STAGE: readonly Line[] = []
 
 const TITLE_ROWS = 1
+const RESERVED_NOTICE_ROWS = 1
 const MAX_CONTROL_ROWS = 2
 const MAX_ROWS_WITH_ASIDE = 2
 
-/** A long notice takes rows from the panes, which then move up into the blank row under the title. */
-const layOutFooter = ({
+/**
+ * Divides the screen's height among the title, the panes and the footer. A notice of several lines first takes the
+ * panes' rows below `keptRows`, then the rows above the panes, and only then the kept rows.
+ */
+const divideRows = ({
   context,
   controls = [],
   aside = null,
@@ -85,12 +89,14 @@ const layOutFooter = ({
       : theme.screenReader
         ? [controls]
         : shortenAndWrapKeyHints(controls, size.columns, MAX_CONTROL_ROWS)
-  const rowsWithNotice = layout.rows + 1 - verdictLines.length - controlRows.length
+  const usualPaneRows = layout.rows - verdictLines.length - controlRows.length
+  const neededRows = keptRows ?? usualPaneRows
   // Unless the panes need it, a row is reserved even without a notice, so that nothing jumps when one appears.
-  const noticeRows = Math.max(Number(rowsWithNotice > (keptRows ?? 0)), noticeLines.length)
-  const rowsLeft = rowsWithNotice - noticeRows
-  const missingRows = keptRows === undefined ? noticeRows - 1 : Math.min(noticeLines.length, keptRows - rowsLeft)
-  const rowsAbove = keptRows === undefined || theme.screenReader ? layout.paneTopRow - TITLE_ROWS : layout.paneTopRow
+  const noticeRows = Math.max(neededRows > usualPaneRows ? 0 : RESERVED_NOTICE_ROWS, noticeLines.length)
+  const rowsLeft = usualPaneRows + RESERVED_NOTICE_ROWS - noticeRows
+  const missingRows = Math.min(noticeLines.length, neededRows - rowsLeft)
+  const keepsTitle = keptRows === undefined || theme.screenReader
+  const rowsAbove = layout.paneTopRow - (keepsTitle ? TITLE_ROWS : 0)
   const rowsMovedUp = Math.max(0, Math.min(rowsAbove, missingRows))
   return {
     noticeLines,
@@ -101,15 +107,21 @@ const layOutFooter = ({
   }
 }
 
-/** The rows that are left for the panes, with the title in its place. */
-export const paneRowsOf = (footer: Omit<FooterProps, 'keptRows'>): number => layOutFooter(footer).rows
+/**
+ * The layout for a screen's content, given its lasting footer. Leave out the context's notice: a key clears that before
+ * the pager sees the key, so the pager would turn other pages than those on the screen.
+ */
+export const paneLayoutOf = (footer: Omit<FooterProps, 'keptRows'> & { readonly notice: string | null }): Layout => ({
+  ...layoutOf(footer.context.size),
+  rows: divideRows(footer).rows,
+})
 
 /**
  * The screen row of the stage's first row, counting from 0. A long notice moves the stage up, and `Screen` hides
  * the top rows of a stage that is then too tall.
  */
 export const stageTopRow = (context: ScreenContext, stageHeight: number): number => {
-  const { paneTopRow, rows } = layOutFooter({ context })
+  const { paneTopRow, rows } = divideRows({ context })
   return paneTopRow - Math.max(0, stageHeight - rows)
 }
 
@@ -141,18 +153,19 @@ export const Screen = (props: ScreenProps): ReactNode => {
   const { context, fullWidthLines, edgeToEdge = false, readingHints = [], verdictLines = [] } = props
   const { size, theme, focus } = context
   const layout = layoutOf(size)
-  const { noticeLines, noticeRows, controlRows, paneTopRow, rows } = layOutFooter(props)
+  const { noticeLines, noticeRows, controlRows, paneTopRow, rows } = divideRows(props)
   const prose = typeof props.prose === 'function' ? props.prose(rows) : props.prose
   const stage = typeof props.stage === 'function' ? props.stage(rows) : (props.stage ?? NO_STAGE)
   const showsBothPanes = layout.isSideBySide || theme.screenReader
   const showsProse = fullWidthLines === undefined && (showsBothPanes || focus === 'prose' || stage.length === 0)
   const showsStage = stage.length > 0 && (showsBothPanes || focus === 'stage')
   const sharesNoticeRow = props.hasTallStage && noticeLines.length === 0
-  // A stage that is too tall keeps its last rows, which show the latest events.
   const stageRows = props.hasTallStage || (theme.screenReader && props.screenReaderGetsFullStage) ? stage.length : rows
+  // Without `keptRows`, a stage that is too tall loses its first rows, because its last ones show the latest events.
+  const stageTop = props.keptRows === undefined ? Math.max(0, stage.length - stageRows) : 0
   const painted = useMemo(
-    () => paintLines(fullWidthLines ?? stage.slice(-stageRows), theme),
-    [fullWidthLines, stage, stageRows, theme],
+    () => paintLines(fullWidthLines ?? stage.slice(stageTop, stageTop + stageRows), theme),
+    [fullWidthLines, stage, stageTop, stageRows, theme],
   )
   const paneHeight = props.keptRows === undefined ? Math.max(rows, layout.rows) : rows
   const footer = footerHintsOf(props, !showsBothPanes && fullWidthLines === undefined && stage.length > 0)

@@ -5,14 +5,15 @@ import { formatChange } from '../../lab/language/change.ts'
 import { rowsOf } from '../../lab/what-if/draft.ts'
 import { isPlaying } from '../../player/playback-state.ts'
 import { line } from '../line.ts'
+import { countUsedRows } from '../prose/line-blocks.ts'
 import { Lines } from '../prose/lines.tsx'
 import { StyledText } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf } from '../screen/layout.ts'
-import { type PagedText, readsOn, stageTopOf, wordsInView } from '../screen/pager.ts'
-import { Screen } from '../screen/screen.tsx'
+import { type PagedText, readsOn, stageTopOf, wordsInFewerRows, wordsInView } from '../screen/pager.ts'
+import { paneLayoutOf, Screen } from '../screen/screen.tsx'
 import { wrapWidthOf } from '../wrap-text.ts'
 import { dotsOf, nextLabelOf } from './answer-lines.ts'
 import { changesOf, chosenRowOf, chosenStopOf, draftsOf, isList } from './place.ts'
@@ -83,8 +84,9 @@ const aboutVerbOf = (state: OpenWhatIf): string | null => {
   return entry && 'about' in entry ? entry.about : null
 }
 
-const frameOf = (state: OpenWhatIf, { size, theme, focus }: ScreenContext) => {
-  const layout = layoutOf(size)
+const frameOf = (state: OpenWhatIf, context: ScreenContext) => {
+  const { theme, focus } = context
+  const layout = paneLayoutOf({ context, aside: aboutVerbOf(state), notice: null })
   const { rows } = layout
   const { place, nextAnswer, view } = state
   const room = {
@@ -134,16 +136,15 @@ export const WhatIfScreen = ({ context, state }: ScreenComponentProps<WhatIfStat
       />
     )
   const { text, stage } = frameOf(state, context)
+  const words = wordsInView(text, context)
+  const drawn = whileCurrent(state, stage.draw(stageTopOf(text, context)), theme)
+  const showsStage = text.isHidden || layoutOf(size).isSideBySide
   return (
     <Screen
       {...common}
-      prose={<Lines lines={wordsInView(text, context)} />}
-      stage={rows =>
-        whileCurrent(state, stage.draw(stageTopOf(text, context)), theme).slice(
-          0,
-          theme.screenReader ? undefined : rows,
-        )
-      }
+      prose={rows => <Lines lines={words.length <= rows ? words : wordsInFewerRows(text, context, rows)} />}
+      stage={drawn}
+      keptRows={Math.max(text.isHidden ? 0 : words.length, showsStage ? countUsedRows(drawn) : 0)}
       aside={context.notice === null ? aboutVerbOf(state) : null}
       screenReaderGetsFullStage
       readsOn={!state.field && readsOn(text, context)}

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { line, plainText } from '../../../src/tui/line.ts'
-import { hasUnread, readingOf, wordsInView } from '../../../src/tui/screen/pager.ts'
+import { advanceReading, hasUnread, wordsInView } from '../../../src/tui/screen/pager.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 import { wrapToWidth } from '../../../src/tui/wrap-text.ts'
 import { Choices } from '../../support/choices.ts'
@@ -28,7 +28,7 @@ test('paging shows every word, however the window is resized on the way', () => 
       seen.push(...shown.flatMap(row => plainText(row).split(' ')))
       if (!hasUnread(text, reader)) break
       const resizes = choices.below(4) === 0
-      reader.reading = readingOf(text, reader, resizes ? 0 : 1)
+      reader.reading = advanceReading(text, reader, resizes ? 0 : 1)
       if (resizes) text = textInSomeWindow()
     }
     expect(
@@ -40,7 +40,7 @@ test('paging shows every word, however the window is resized on the way', () => 
 
 test('a verdict takes its rows from the start of a text that has been read', () => {
   const text = { id: 'page', lines: rowsOf(numbered('row', 5)), rows: 5 }
-  const reader = { theme, reading: readingOf(text, { theme }) }
+  const reader = { theme, reading: advanceReading(text, { theme }) }
   const judged = { ...text, pinned: rowsOf(['verdict']) }
   expect(wordsInView(judged, reader).map(plainText)).toEqual([
     '↑ page up for the start',
@@ -54,11 +54,24 @@ test('a verdict takes its rows from the start of a text that has been read', () 
 
 test('hidden words do not count as read', () => {
   const text = { id: 'page', lines: rowsOf(['short']), rows: 5, isHidden: true }
-  expect(hasUnread(text, { theme, reading: readingOf(text, { theme }, 1) })).toBe(true)
+  expect(hasUnread(text, { theme, reading: advanceReading(text, { theme }, 1) })).toBe(true)
 })
 
 test('words that give way to a verdict begin at a paragraph', () => {
   const text = { id: 'page', lines: rowsOf(['a0', 'a1', 'a2', '', 'b0', 'b1']), rows: 7 }
-  const shown = wordsInView({ ...text, pinned: rowsOf(['v0', 'v1']) }, { theme, reading: readingOf(text, { theme }) })
+  const shown = wordsInView(
+    { ...text, pinned: rowsOf(['v0', 'v1']) },
+    { theme, reading: advanceReading(text, { theme }) },
+  )
   expect(shown.map(plainText)).toEqual(['↑ page up for the start', 'b0', 'b1', 'v0', 'v1'])
+})
+
+test.each([
+  [undefined, true],
+  ['question', false],
+])('a new verdict that is too tall to pin, with the use %s, is unread: %s', (use, isUnread) => {
+  const text = { id: 'page', lines: rowsOf(numbered('row', 3)), pinned: rowsOf(numbered('v', 4)), rows: 5, use }
+  const reader = { theme, reading: advanceReading(text, { theme }, 1) }
+  expect(hasUnread(text, reader)).toBe(false)
+  expect(hasUnread({ ...text, pinned: rowsOf(numbered('other', 4)) }, reader)).toBe(isUnread)
 })

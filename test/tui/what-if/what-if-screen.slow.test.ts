@@ -309,3 +309,24 @@ describe('other screens', () => {
     expect(trial.play().words).toContain('Confirmed to')
   })
 })
+
+describe('a long notice on a small screen', () => {
+  const crashed = () =>
+    answeredTrial('start/one-click', 'alice-pays', 'crash(shop)@900 restart(shop)@1000', { columns: 60, rows: 18 })
+      .play()
+      .readOn()
+  const notify = (trial, lines) => trial.send({ type: 'notice', sentence: 'word '.repeat(11 * lines).trim() })
+
+  it.each(['down', 'tab'])('hides no row of the full pane after %s', keys => {
+    const trial = crashed().press(keys)
+    const pane = trial.rows.slice(1, 16)
+    expect(pane.at(-1).trim()).not.toBe('')
+    expect(text(notify(trial, 2))).toContain(pane.join('\n'))
+  })
+
+  it('keeps the pinned rows, and marks the words for which there is no room', () => {
+    const trial = notify(crashed(), 4)
+    expect(text(trial)).toContain('and also…')
+    expect(text(trial)).toContain('↑ page up for the start')
+  })
+})
