@@ -3,12 +3,13 @@ import { expectedPageAt } from '../course/play/expected-run.ts'
 import { type OpenedPage, unopenedPageAt } from '../course/play/opened-page.ts'
 import { expectedBaselineOf, hasStory, pageIdsOf, whatIfsOfPage } from '../course/play/page-baseline.ts'
 import { currentPageOf } from '../course/play/page-position.ts'
+import { RunError } from '../kernel/run-error.ts'
 import { runToCompletion } from '../kernel/sliced.ts'
 import { formatSuggestion } from '../kernel/suggestion.ts'
 import type { Lab } from '../lab/definition/lab.ts'
 import { LabError } from '../lab/definition/lab-error.ts'
 import type { WhatIfQuestion } from '../lab/definition/tasks.ts'
-import { ChangeError } from '../lab/language/change.ts'
+import { ChangeError, parseChange } from '../lab/language/change.ts'
 import { formatScheduledCommand } from '../lab/language/script-text.ts'
 import { namedResultsOf, resultsOnPage } from '../lab/results/named-results.ts'
 import { explainUnmetCondition } from '../lab/run/explain-condition.ts'
@@ -99,31 +100,39 @@ export const whatIfErrors = (lesson: Lesson, lab: Lab): readonly LabError[] => {
   ]
 }
 
-/** Finds results about a request that nobody makes. The lab must be free of `whatIfErrors`. */
-export const missingRequestWarnings = (lesson: Lesson, lab: Lab): readonly LabError[] =>
-  namedResultsOf(lab).flatMap(result => {
-    const { say, answer, served, wait } = result.definition
-    const requests = answer ?? served ?? wait
-    const isRequestedOn = (unopened: OpenedPage): boolean => {
-      const index = resultsOnPage(lab, pageIdsOf(unopened)).indexOf(result)
-      if (index < 0) return false
-      const page = expectedPageAt(lesson, unopened.lab, unopened.page)
-      if (!hasStory(page)) return false
-      const before = runToCompletion(replayBaseline(expectedBaselineOf(page)))
-      const hasRequest = ({ readings }: Replay): boolean => readings[index]?.gap !== 'not asked'
-      return (
-        hasRequest(before) ||
-        whatIfsOfPage(page).some(
-          ({ change, truth }) => truth && hasRequest(runToCompletion(replayWithChange(before, change))),
-        )
-      )
+/** The page's story as it is, with each question's change, and with one more press of each key that the page offers. */
+function* variantsOfStory(page: OpenedPage): Generator<Replay> {
+  const before = runToCompletion(replayBaseline(expectedBaselineOf(page)))
+  yield before
+  const { lab, setupEndUs } = before.baseline
+  const presses = lab.keys
+    .filter(({ letter }) => currentPageOf(page).offeredKeys.includes(letter))
+    .map(({ letter }) => parseChange(`${letter}@${Math.ceil(setupEndUs / 1000) + 1}`, lab.names))
+  for (const change of [...whatIfsOfPage(page).map(({ change }) => change), ...presses])
+    try {
+      yield runToCompletion(replayWithChange(before, change))
+    } catch (error) {
+      if (!(error instanceof ChangeError || error instanceof RunError)) throw error
     }
-    if (requests === undefined || pagesOfLab(lesson, lab).some(isRequestedOn)) return []
-    return new LabError(
-      result.path,
-      `"${say}" reads "no request" on each of its pages and in each question with a truth, because nothing after the set-up matches ${requests}; name a request of the story.`,
-    )
-  })
+}
+
+export const missingRequestWarnings = (lesson: Lesson, lab: Lab): readonly LabError[] => {
+  const missing = new Set(
+    namedResultsOf(lab).filter(({ definition: { answer, served, wait } }) => answer ?? served ?? wait),
+  )
+  for (const page of pagesOfLab(lesson, lab)) {
+    const results = resultsOnPage(lab, pageIdsOf(page))
+    const areAllFound = (): boolean => !results.some(result => missing.has(result))
+    if (areAllFound()) continue
+    const opened = expectedPageAt(lesson, page.lab, page.page)
+    for (const { readings } of hasStory(opened) ? variantsOfStory(opened) : []) {
+      for (const [index, result] of results.entries()) if (readings[index]?.gap !== 'not asked') missing.delete(result)
+      if (areAllFound()) break
+    }
+  }
+  const problem = 'reads "no request" on all its pages and in their questions; name a request made after the set-up.'
+  return [...missing].map(({ definition: { say }, path }) => new LabError(path, `"${say}" ${problem}`))
+}
 
 export const countWhatIfs = (lesson: Lesson): number => {
   const lab = resolveLabWithBuiltIns(lesson.lab)

@@ -16,6 +16,7 @@ sources: [{ cite: A book }]
 
 ## Once
 start: r@1000
+keys: a
 
 Bob looks once.
 
@@ -43,7 +44,7 @@ roles:
 script: write(alice room 101)@0
 openAtMs: 500
 untilMs: 8000
-keys: { r: { do: read(bob room), label: Bob looks } }
+keys: { r: { do: read(bob room), label: Bob looks }, a: { do: read(alice room), label: Alice looks } }
 `,
   )
   return netsplit(['lesson', 'check', folder])
@@ -64,6 +65,7 @@ test.each(['answer: bob.read#7', 'wait: bob.write', 'served: alice.write#1', 'an
 
 test.each([
   ['page', 'answer: bob.read#2'],
+  ['key', 'answer: alice.read'],
   ['question', 'answer: bob.read#3'],
 ])('accepts a request that only one %s makes', async (_, result) => {
   expect(await check({ result })).toMatchObject({ exit: 0, err: '' })

@@ -310,23 +310,24 @@ describe('other screens', () => {
   })
 })
 
-describe('a long notice on a small screen', () => {
-  const crashed = () =>
-    answeredTrial('start/one-click', 'alice-pays', 'crash(shop)@900 restart(shop)@1000', { columns: 60, rows: 18 })
-      .play()
-      .readOn()
-  const notify = (trial, lines) => trial.send({ type: 'notice', sentence: 'word '.repeat(11 * lines).trim() })
+describe('a long notice on a low screen', () => {
+  const crashed = size =>
+    answeredTrial('start/one-click', 'alice-pays', 'crash(shop)@900 restart(shop)@1000', size).play().readOn()
+  const notify = (trial, lines) =>
+    trial.send({ type: 'notice', sentence: 'word '.repeat(((lines - 0.5) * trial.model.size.columns) / 5) })
 
-  it.each(['down', 'tab'])('hides no row of the full pane after %s', keys => {
-    const trial = crashed().press(keys)
-    const pane = trial.rows.slice(1, 16)
+  it.each([
+    [100, 14, 'down'],
+    [60, 18, 'tab'],
+  ])('hides no row of a full pane at %i x %i', (columns, rows, key) => {
+    const trial = crashed({ columns, rows }).press(key)
+    const pane = trial.rows.slice(1, rows - 2)
     expect(pane.at(-1).trim()).not.toBe('')
     expect(text(notify(trial, 2))).toContain(pane.join('\n'))
   })
 
   it('keeps the pinned rows, and marks the words for which there is no room', () => {
-    const trial = notify(crashed(), 4)
-    expect(text(trial)).toContain('and also…')
-    expect(text(trial)).toContain('↑ page up for the start')
+    const trial = notify(crashed({ columns: 100, rows: 14 }), 3)
+    expect(text(trial)).toMatch(/↑ page up for the start[\s\S]*and also…/)
   })
 })
