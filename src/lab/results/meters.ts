@@ -144,7 +144,7 @@ const time: MeterCompiler = ({ text, lab, path, definition: { since } }) => {
   }
 }
 
-const duration: MeterCompiler = ({ text, lab, path }) => {
+const duration: MeterCompiler = ({ text, lab, path, definition }) => {
   const condition = parseConditionAtPath(text, lab.names, path)
   return () => {
     let totalUs = 0
@@ -154,9 +154,12 @@ const duration: MeterCompiler = ({ text, lab, path }) => {
         totalUs += view.nowUs - (heldUs ?? view.nowUs)
         heldUs = conditionHolds(condition, view) ? view.nowUs : null
       },
-      read: ({ nowUs }) => {
-        if (heldUs !== null) return { text: `over ${durationReading(totalUs + nowUs - heldUs).text}`, gap: 'ongoing' }
-        return totalUs === 0 ? { text: '0 s' } : durationReading(totalUs)
+      read: ({ nowUs, setup }) => {
+        if (heldUs === null) return totalUs === 0 ? { text: '0 s' } : durationReading(totalUs)
+        const us = totalUs + nowUs - heldUs
+        const text = `over ${durationReading(us).text}`
+        // An open duration grows with the run, so runs are compared by the time for which it did not hold.
+        return definition.atMs === undefined ? { text, gap: 'ongoing', us: nowUs - setup.endUs - us } : { text, us }
       },
     }
   }

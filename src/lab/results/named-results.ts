@@ -20,7 +20,7 @@ export interface NamedResult {
   start(): Meter
 }
 
-/** Returns a dead machine if the answer depends on what that machine holds. */
+/** Three-valued logic: true, false, or the id of a dead machine whose unknown state leaves the condition open. */
 const decide = (condition: Condition, view: SceneView): boolean | NodeId => {
   if (condition.type === 'not') {
     const inner = decide(condition.of, view)

@@ -11,7 +11,7 @@ export interface Reading {
   readonly us?: number
   /** Why there is no value. Two readings with the same gap can differ only in `us`. */
   readonly gap?: 'cut off' | 'down' | 'unknown' | 'not asked' | 'unanswered' | 'refused' | 'not yet' | 'ongoing'
-  /** For several answers of which some are no values, so that a wording such as `platform {value}` does not fit. */
+  /** Set if the text lists answers and failures, which a wording such as `platform {value}` would not fit. */
   readonly hasGaps?: boolean
   /** Whether nothing that comes later in the run can alter it. */
   readonly isFinal?: boolean

@@ -35,7 +35,7 @@ export class SceneView extends RunView {
     return (returnedUs ?? gaveUpUs ?? Infinity) > this.setup.endUs && !this.lab.setupRequests?.has(id)
   }
 
-  /** Also names a dead machine that `read` has looked at, whose silence must not pass for a value. */
+  /** Calls `read`, and reports the first dead machine that it looked at, whose empty view is no real value. */
   attempt<T>(read: () => T): { readonly value: T; readonly deadNode: NodeId | undefined } {
     this.#deadNode = undefined
     const value = read()

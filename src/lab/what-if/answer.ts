@@ -7,7 +7,7 @@ import { type ComparedLine, compareStories } from './story-difference.ts'
 
 /** All that the screen and the printed form say about a change. */
 export interface Answer {
-  /** Changed or not. It is empty only if the lab names none, nobody asks for anything, and no event differs. */
+  /** Includes unchanged results. Empty only if the lab names none, nobody makes a request, and no event differs. */
   readonly results: readonly ComparedResult[]
   readonly why: string | null
   readonly remarks: readonly string[]

@@ -196,7 +196,7 @@ const keptCommandsOf = (
   const repairsOfStory = additions.filter(later => !additions.some(fault => isRepairOf(fault.do, later.do)))
   const isAltered = (step: Step): boolean =>
     removedSteps.includes(step) ||
-    // A step back sets a clock right only after the same step ahead.
+    // Without the clock's jump ahead, its jump back is no longer a repair, and needs a new sentence.
     (step.command.do.verb === 'clock' && removedSteps.some(({ command }) => isRepairOf(command.do, step.command.do))) ||
     repairsOfStory.some(later => isRepairOf(step.command.do, later.do))
   // What is left of a key press gets new sentences, because the author's may tell of the part that is gone.
@@ -256,7 +256,7 @@ export const applyChange = (baseline: Baseline, steps: readonly Step[], change: 
       goals: question?.kind === 'goal' ? [question.goal] : [],
       knobs: numbers.length === 0 ? lab.knobs : [...lab.knobs, knobThatSets(numbers)],
       workloads: lab.workloads.map(workload => changeWorkload(workload, numbers, spec, untilUs)),
-      // The page's own switches are the author's business.
+      // Turning a switch is no departure, because the author wrote the labels and captions for all its values.
       ...(change.some(({ kind }) => kind !== 'switch') && { departures }),
       story: storyTemplatesOf(lab, departures),
     },

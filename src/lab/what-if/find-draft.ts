@@ -17,13 +17,14 @@ const combinations = ([first, ...rest]: readonly (readonly number[])[]): readonl
   first === undefined ? [[]] : first.flatMap(value => combinations(rest).map(others => [value, ...others]))
 
 /**
- * The rows that give this change, or null if there are none. An action has no inverse, so this tries each with its
- * own values, the numbers in the change's text, and their differences, which a length of time is.
+ * Finds the draft that produces this change, or null. Actions cannot be inverted, so it tries each one with its usual
+ * values, with the numbers in the change's text, and with the lengths of time between those numbers.
  */
 export const draftOfChange = (before: Replay, change: Change, subjects = subjectsOf(before)): Draft | null => {
   const timesMs = visibleStepsOf(before).map(({ atUs }) => atUs / 1000)
   const text = formatChange(change)
   const all = [...new Set(text.match(/(?<![\w#.])-?\d+(\.\d+)?/g)?.map(Number))]
+  // The last numbers time a repair, and a request that is repeated n times has n edits, but no n in its text.
   const written = [...all.slice(0, MAX_NUMBERS_TRIED), ...all.map(Math.abs).slice(-2), change.length]
   const differences = written
     .flatMap(a => [...written, ...timesMs].map(b => Math.round(1000 * (a - b)) / 1000))

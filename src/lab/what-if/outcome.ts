@@ -1,10 +1,7 @@
 export interface Result {
   readonly text: string
-  /** For a list (default: `text`). */
+  /** A goal's verdict without its reason, for the released comparison. */
   readonly briefText?: string
-  readonly tone?: 'ok' | 'bad'
-  /** The share of a crowd that was served. */
-  readonly share?: number
   /** For a wait, so that a difference of a few percent can be passed over. */
   readonly us?: number
 }

@@ -37,10 +37,10 @@ const resultOfRequest = (lab: Lab, party: string, op: Operation | undefined, has
   if (op === undefined) return { text: said('{client} {does|do} not ask') }
   if (isAwaitingReply(op)) return { text: said('{client} still {waits|wait}') }
   const name = outcomeNameOf(op)
-  if (name === 'unanswered') return { text: said('{client} {gives|give} up'), tone: 'bad' }
+  if (name === 'unanswered') return { text: said('{client} {gives|give} up') }
   if (isUntoldOk(lab, op)) return { text: said('{client} {gets|get} an answer') }
   const own = ownTemplateOf(lab, op)
-  if (!own && name === 'refused' && !op.servedBy) return { text: said('{client} {gets|get} an error'), tone: 'bad' }
+  if (!own && name === 'refused' && !op.servedBy) return { text: said('{client} {gets|get} an error') }
   if (own && name === 'answered' && lacksValue(own, op)) return { text: 'reads nothing' }
   const fits = own?.startsWith('{client} ') && (name === 'refused' || !isRead(op) || own.includes('{value}'))
   if (own && !fits && name === 'answered' && isRead(op) && op.output === null)
@@ -50,9 +50,7 @@ const resultOfRequest = (lab: Lab, party: string, op: Operation | undefined, has
   const value = toPlaceholderValues(isRead(op) ? op.output : op.input).map(text =>
     fits ? text : quoteWords((lookup(lab.valueLabels, text) || text).replaceAll('\n', ' ')),
   )
-  const text = said(template, { value, key: [op.key], kind: [op.kind], reason: [op.reason ?? ''] })
-  // An answer to a read may be stale, so it is not marked as good.
-  return name === 'answered' && isRead(op) ? { text } : { text, tone: name === 'answered' ? 'ok' : 'bad' }
+  return { text: said(template, { value, key: [op.key], kind: [op.kind], reason: [op.reason ?? ''] }) }
 }
 
 const longestWaitOf = (ops: readonly Operation[]): Result | null => {
@@ -66,15 +64,9 @@ const crowdOutcomes = (
   period: string,
   opsByRun: readonly (readonly Operation[])[],
 ): readonly Outcome[] => {
-  const results = opsByRun.map((ops): Result => {
-    const served = ops.filter(isServed).length
-    if (ops.length === 0) return { text: 'no requests' }
-    return {
-      text: `${served} of ${ops.length}`,
-      tone: served === ops.length ? 'ok' : 'bad',
-      share: served / ops.length,
-    }
-  })
+  const results = opsByRun.map(ops => ({
+    text: ops.length === 0 ? 'no requests' : `${ops.filter(isServed).length} of ${ops.length}`,
+  }))
   const refusals = opsByRun.map((ops, run) =>
     results[run]!.text === results[0]!.text
       ? { text: `${ops.filter(op => outcomeNameOf(op) === 'refused').length}` }
@@ -171,7 +163,7 @@ const partyOutcomes = (
     const results = ops.map(op => resultOfRequest(lab, name, op, hasValue))
     const isEverLost = replays.some((replay, run) => isLostIn(replay, ops[run]))
     const withFate = (result: Result, run: number): Result => {
-      if (isLostIn(replays[run]!, ops[run])) return { text: `${result.text}, later lost`, tone: 'bad' }
+      if (isLostIn(replays[run]!, ops[run])) return { text: `${result.text}, later lost` }
       // The detector waits for the end of all faults.
       const isOpen = isEverLost && ops[run]?.outcome === 'ok' && replays[run]!.view.faulty
       return isOpen ? { text: `${result.text}, perhaps lost` } : result

@@ -21,7 +21,7 @@ import { describeOverrides } from './overrides.ts'
 import { differenceOf, hasSameAnswers, isCrowd } from './reasons/difference.ts'
 import { failureOf } from './reasons/failure.ts'
 import { trafficOf } from './reasons/traffic.ts'
-import { areOverlapping, endsFault, isRepairOf, repairOf, targetsOf } from './repairs.ts'
+import { areOverlapping, endsFault, repairOf, restoresDefault, targetsOf } from './repairs.ts'
 import type { Replay } from './replay.ts'
 import { type Step, stepsOf } from './steps.ts'
 import { namesOf, sceneOf, tellCommand } from './tell-command.ts'
@@ -130,7 +130,7 @@ const repairsNothing = ({ command: { do: command }, refusal }: Step, { view, lab
   return own.map(formatCommand).includes(formatCommand(command)) && !own.some(fault => endsFault(fault, command, lab))
 }
 
-/** The steps that were not carried out, unless they were not without the change either. */
+/** The steps that the change has kept from running, and those of its own that had no effect. */
 export const missedStepsOf = (before: Replay, after: Replay): readonly Step[] => {
   const isMissed = ({ state }: Step): boolean => state !== 'done'
   const expected = stepsOf(before.view)
@@ -180,8 +180,7 @@ const describeEndedFaults = (before: Replay, after: Replay): readonly string[] =
     const replacesOwn = after.change.some(
       edit => edit.kind === 'remove' && areOverlapping(edit.command.do, fault.command.do, after.view),
     )
-    const isRepair = isRepairOf(fault.command.do, fault.command.do)
-    if (end === undefined || replacesOwn || isRepair) return []
+    if (end === undefined || replacesOwn || restoresDefault(fault.command.do)) return []
     if (own.includes(end)) return `${timeOf(end)}, the story's own repair also ends the fault that you added.`
     const isAlsoEnded = (other: Step): boolean =>
       other.atUs! < end.atUs! &&
@@ -206,7 +205,7 @@ const describeDeadline = (after: Replay): readonly string[] => {
   return isRetriedInVain ? [`Nobody waits longer than ${limit}, so the retries after that come too late.`] : []
 }
 
-/** A refusal after a repair is a riddle, and the reason has no room for it if another request has changed. */
+/** Explains why a node still refuses after a repair, in case the reason is about another request. */
 const describeSuspicion = (before: Replay, after: Replay): readonly string[] => {
   const { lab } = after
   if (!lab.departures?.verbs.some(verb => verb === 'heal' || verb === 'restart')) return []

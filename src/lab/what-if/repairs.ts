@@ -41,6 +41,9 @@ export const isRepairOf = (fault: Command, later: Command): boolean => {
   return formatCommand(later.verb === 'restart' ? { ...later, disk: 'kept' } : later) === formatCommand(repair)
 }
 
+/** Some verbs both cause a fault and end it, as `slow(n1 0)` does. */
+export const restoresDefault = (command: Command): boolean => isRepairOf(command, command)
+
 /** The machines that a fault strikes, or its links, each as `n1>n2`. */
 export const targetsOf = (fault: Command, run: RunView): readonly string[] => {
   if (!('sides' in fault)) return 'nodes' in fault ? resolveNodeSetLeniently(fault.nodes, run) : []

@@ -109,7 +109,26 @@ export const countAppliedWrites = (view: RunView, node: NodeId): number =>
   view.measure({ name: 'applied', of: [node] }) ?? 0
 
 /** When each kind of event last happened. */
-type Activity = Readonly<Record<'outsideUs' | 'appliedUs' | 'deliveredUs' | 'faultUs', number>>
+class Activity {
+  outsideUs = 0
+  appliedUs = 0
+  deliveredUs = 0
+  faultUs = Number.NEGATIVE_INFINITY
+
+  observe(event: TraceEvent): void {
+    const { cause, atUs } = event
+    if (isFromOutside(event)) this.outsideUs = atUs
+    if (appliesWrite(event)) this.appliedUs = atUs
+    if (cause.type === 'deliver' && servesRequest(cause.message.info)) this.deliveredUs = atUs
+    if (cause.type === 'act') this.faultUs = atUs
+  }
+}
+
+/**
+ * A run that waits for something with no known time looks again after a step, which is its length divided by one of
+ * these. Steps are fine while a round is under way, because a coarse one could jump into the next round.
+ */
+const STEPS = { coarse: 8, fine: 100 }
 
 /** For a run that has reached `untilUs`: how far to play on, or why to stop. */
 const nextLimitOf = (
@@ -128,13 +147,14 @@ const nextLimitOf = (
   if (untilUs < plannedUs) return plannedUs
   // Then each request needs its outcome, which may come long before its deadline.
   if (openRequest && untilUs < openRequest.invokedUs + lab.deadlineUs)
-    return untilUs + Math.max(quietUs, Math.ceil(untilUs / 8))
+    return untilUs + Math.max(quietUs, Math.ceil(untilUs / STEPS.coarse))
   // Last, the machines have to stop writing and sending, which they may never do.
   if (untilUs < plannedUs + storyUs) {
     if (untilUs < deliveredUs + workUs) return deliveredUs + workUs
     if (awaitsLeader && leadersOf(new RunView(run)).length === 0) return plannedUs + storyUs
-    if (isMidRound(run)) return untilUs + Math.ceil(storyUs / 100)
-    if (awaitsAgreement && mayYetAgree(new RunView(run))) return untilUs + Math.max(quietUs, Math.ceil(storyUs / 8))
+    if (isMidRound(run)) return untilUs + Math.ceil(storyUs / STEPS.fine)
+    if (awaitsAgreement && mayYetAgree(new RunView(run)))
+      return untilUs + Math.max(quietUs, Math.ceil(storyUs / STEPS.coarse))
   }
   if (untilUs >= busyUs) return 'settled'
   return untilUs >= plannedUs + MAX_AFTERMATH * storyUs ? 'endless' : busyUs
@@ -156,64 +176,64 @@ function* playUntilSettled(
   const run = createRun(lab, inputs, options)
   const trace: TraceEvent[] = []
   const needs = new Map<MessageId, Need>()
-  let opening = baseline.setupEndUs === 0 ? '' : null
-  const appliedInSetup = new Map<NodeId, number>()
-  const startRecorder = (): ResultRecorder =>
-    new ResultRecorder(resultsOnPage(baseline.lab, baseline.pageIds), run, baseline.setupEndUs)
-  let recorder = startRecorder()
-  const finish = (end: Replay['end'], untilUs: number): Replay => {
-    // The end of a run would make findings out of the work that a cut has left undone.
-    if (end !== 'huge') {
-      letTimePassUntil(run, untilUs)
-      endRun(run)
-    }
-    const [view, lastNewsUs] = [new RunView(run, trace), Math.min(untilUs, Math.max(outsideUs, appliedUs, deliveredUs))]
-    return {
-      ...changed,
-      baseline,
-      inputs: { ...inputs, untilUs },
-      view,
-      scene: recorder.scene,
-      readings: recorder.finish(),
-      opening: opening ?? '',
-      appliedInSetup,
-      needs,
-      lastAppliedUs: appliedUs,
-      lastNewsUs,
-      end,
+  const activity = new Activity()
+  const isHuge = (): boolean => run.world.nextIndex >= maxEvents
+
+  function* playUpTo(limitUs: number, recorder?: ResultRecorder): Sliced<void> {
+    while (!isHuge()) {
+      const envelope = keepsStory ? nextEnvelopeOf(run) : undefined
+      const event = advanceRunByOneEvent(run, limitUs)
+      if (event === undefined) return
+      if (keepsStory) trace.push(event)
+      recorder?.observe()
+      recordNeed(needs, run, event, envelope)
+      activity.observe(event)
+      if (run.world.nextIndex % EVENTS_PER_SLICE === 0) yield
     }
   }
-  let [untilUs, outsideUs, appliedUs, deliveredUs, faultUs] = [baseline.untilUs, 0, 0, 0, Number.NEGATIVE_INFINITY]
-  for (;;) {
-    const envelope = keepsStory ? nextEnvelopeOf(run) : undefined
-    const pauseUs = opening === null ? baseline.setupEndUs - 1 : Math.min(untilUs, recorder.nextDueUs)
-    const event = advanceRunByOneEvent(run, pauseUs)
-    if (event !== undefined) {
-      if (keepsStory) trace.push(event)
-      if (opening !== null) recorder.observe()
-      recordNeed(needs, run, event, envelope)
-      if (event.cause.type === 'act') faultUs = event.atUs
-      if (appliesWrite(event)) appliedUs = event.atUs
-      if (isFromOutside(event)) outsideUs = event.atUs
-      if (event.cause.type === 'deliver' && servesRequest(event.cause.message.info)) deliveredUs = event.atUs
-      if (run.world.nextIndex >= maxEvents) return finish('huge', Math.max(1, event.atUs - 1))
-      if (run.world.nextIndex % EVENTS_PER_SLICE === 0) yield
-      continue
+
+  function* playSetup(): Sliced<Pick<Replay, 'opening' | 'appliedInSetup'>> {
+    if (baseline.setupEndUs === 0) return { opening: '', appliedInSetup: new Map() }
+    yield* playUpTo(baseline.setupEndUs - 1)
+    const view = new RunView(run)
+    const appliedInSetup = new Map(view.servers.map(node => [node, countAppliedWrites(view, node)]))
+    return { opening: describeState(view), appliedInSetup }
+  }
+
+  function* playStory(recorder: ResultRecorder): Sliced<{ end: Replay['end']; untilUs: number }> {
+    for (let { untilUs } = baseline; ; ) {
+      yield* playUpTo(Math.min(untilUs, recorder.nextDueUs), recorder)
+      if (isHuge()) return { end: 'huge', untilUs: Math.max(1, run.world.nowUs - 1) }
+      if (recorder.nextDueUs <= untilUs) {
+        recorder.readDue()
+        continue
+      }
+      const next = nextLimitOf(run, baseline, untilUs, activity, patience)
+      if (typeof next !== 'number') return { end: next, untilUs }
+      untilUs = next
     }
-    if (opening === null) {
-      const view = new RunView(run)
-      opening = describeState(view)
-      recorder = startRecorder()
-      for (const node of view.servers) appliedInSetup.set(node, countAppliedWrites(view, node))
-      continue
-    }
-    if (recorder.nextDueUs <= untilUs) {
-      recorder.readDue()
-      continue
-    }
-    const next = nextLimitOf(run, baseline, untilUs, { outsideUs, appliedUs, deliveredUs, faultUs }, patience)
-    if (typeof next !== 'number') return finish(next, untilUs)
-    untilUs = next
+  }
+
+  const setup = yield* playSetup()
+  const recorder = new ResultRecorder(resultsOnPage(baseline.lab, baseline.pageIds), run, baseline.setupEndUs)
+  const { end, untilUs } = yield* playStory(recorder)
+  // A run that was stopped early is left open, or the detectors would report its unfinished work as findings.
+  if (end !== 'huge') {
+    letTimePassUntil(run, untilUs)
+    endRun(run)
+  }
+  return {
+    ...changed,
+    ...setup,
+    baseline,
+    inputs: { ...inputs, untilUs },
+    view: new RunView(run, trace),
+    scene: recorder.scene,
+    readings: recorder.finish(),
+    needs,
+    lastAppliedUs: activity.appliedUs,
+    lastNewsUs: Math.min(untilUs, Math.max(activity.outsideUs, activity.appliedUs, activity.deliveredUs)),
+    end,
   }
 }
 
@@ -237,7 +257,7 @@ const playOn = (before: Replay, minEndUs: number): Sliced<Replay> =>
 
 export const sharedSequelOf = memoizeWeakly((before: Replay) => new SharedWork(playOn(before, 2 * before.view.nowUs)))
 
-/** Then two runs can only be compared by their stories. */
+/** Without results, runs are compared by their story lines, so a replay has to keep those. */
 const mayLackResults = (before: Replay): boolean =>
   before.readings.length === 0 &&
   requestsAfterSetup(before).every(op => isMereOrder(before.lab, op) || isUntoldOk(before.lab, op))

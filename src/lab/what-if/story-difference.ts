@@ -14,6 +14,7 @@ import {
 } from '../story/story-lines.ts'
 import { linesAfterSetup, type Replay, storyOf } from './replay.ts'
 import { type Step, stepsOf } from './steps.ts'
+import { asClause } from './tell-command.ts'
 
 export interface ComparedLine {
   /** A line that is `gone` comes from the unchanged run, and has its time and its index there. */
@@ -178,12 +179,20 @@ export const compareStories = (
   }))
 }
 
-/** The sentence of an event that both runs have, but not equally often. Null for any other line that differs. */
-export const recurringSentenceOf = ({ line, status }: ComparedLine, before: Replay, after: Replay): string | null => {
+/** What stands in for a reason, as a lead-in and the event. */
+export const tellDifference = (
+  { line, status }: ComparedLine,
+  before: Replay,
+  after: Replay,
+): readonly [string, string] => {
   const [event, other] = eventsOfLine(line)
-  if (event === undefined || other) return null
-  const single = lineOfEvents([{ ...event, times: 1 }])
-  return isToldIn(single, storyOf(status === 'new' ? before : after)) ? single.text : null
+  const single = event && !other ? lineOfEvents([{ ...event, times: 1 }]) : null
+  const [text, ifGone, ifNew] =
+    single && isToldIn(single, storyOf(status === 'new' ? before : after))
+      ? [single.text, 'What happens less often: ', 'What happens more often: ']
+      : [line.text, 'What no longer happens: ', 'The first difference: ']
+  // The difference may lie in a line's second sentence, which a clause leaves out.
+  return [status === 'gone' ? ifGone : ifNew, text.includes('. ') ? `"${text}"` : `${asClause(text)}.`]
 }
 
 /** A time is null in the run that lacks the event. */

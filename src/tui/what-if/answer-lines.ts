@@ -1,8 +1,7 @@
 import { capitalise } from '../../lab/story/sentence.ts'
 import type { Row } from '../../lab/what-if/draft.ts'
 import type { ComparedResult } from '../../lab/what-if/results.ts'
-import { recurringSentenceOf } from '../../lab/what-if/story-difference.ts'
-import { asClause } from '../../lab/what-if/tell-command.ts'
+import { tellDifference } from '../../lab/what-if/story-difference.ts'
 import { joinColumns, type Line, line, lineWidth } from '../line.ts'
 import type { LineBlock } from '../prose/line-blocks.ts'
 import { numberFieldLines } from '../question/question-lines.ts'
@@ -53,14 +52,8 @@ export const reasonLines = ({ answer }: OpenWhatIf, columns: number): LineBlock 
     return answer.results.some(({ differs }) => differs) || after.end === 'huge'
       ? []
       : wrapToWidth(line('The rest of the story has the same events as before.', 'dim'), columns)
-  const recurring = recurringSentenceOf(first, before, after)
-  const [ifGone, ifNew] = recurring
-    ? ['What happens less often: ', 'What happens more often: ']
-    : ['What no longer happens: ', 'The first difference: ']
-  const text = recurring ?? first.line.text
-  // The difference may lie in a line's second sentence, which a clause leaves out.
-  const told = text.includes('. ') ? `"${text}"` : `${asClause(text)}.`
-  return wrapToWidth([...line(first.status === 'gone' ? ifGone : ifNew, 'dim'), ...words(told)], columns)
+  const [leadIn, event] = tellDifference(first, before, after)
+  return wrapToWidth([...line(leadIn, 'dim'), ...words(event)], columns)
 }
 
 const MAX_ALIGNED_NAME = 8

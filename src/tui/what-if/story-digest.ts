@@ -55,7 +55,7 @@ const byImportance = (
   ].filter(one => one !== undefined)
 }
 
-/** The order of a few other events may be the point of the story. */
+/** Answers are summed up sooner than other events, whose order may be the point of the story. */
 const minRepeatsOf = ({ kind }: StoryLine): number => (kind === 'completion' ? 3 : 5)
 
 /** A few of a crowd's many lines would show only a part of its failures. */

@@ -14,7 +14,7 @@ interface Target {
   readonly place: AnswerPlace
   readonly trail: OpenWhatIf['trail']
   readonly parameter: Parameter
-  /** That of a number without a unit, which is the one that the row shows. */
+  /** The unit that the row shows. It applies if the learner types none. */
   readonly scale: Scale
   readonly asked: AskedQuantity
 }

@@ -9,7 +9,7 @@ import { isStillPicturePanel } from '../stage/requested-sections.ts'
 
 const STORY_ENTRIES: readonly ShowEntry[] = ['story', 'logs', 'ids', 'causes', 'tradeoff']
 
-/** The arrows of such a path sum up messages that take other ways, so it would stay empty with the real ones. */
+/** Whether no message passes directly between the path's boxes, so that a what-if would have no arrows to draw. */
 export const isSchematicPath = (panel: string, { lab, contacts }: RunView): boolean => {
   const machines = panelDataSourcesOf(lab).get(panel)?.machines ?? []
   const isBetweenBoxes = ({ from, to }: RunView['contacts'][number]): boolean =>

@@ -21,7 +21,7 @@ import { typingTargetOf } from './typed-value.ts'
 import { nextViewOf } from './what-if-keys.ts'
 import { drawOpeningStage, layOutWhatIfStage } from './what-if-stage.ts'
 import { menuEntriesOf, type OpenWhatIf, type WhatIfOrigin, type WhatIfState } from './what-if-state.ts'
-import { whatIfWords, whileCurrent } from './what-if-words.ts'
+import { dimIfOutdated, whatIfWords } from './what-if-words.ts'
 
 const enterLabelOf = (state: OpenWhatIf): string => {
   const { place } = state
@@ -137,7 +137,7 @@ export const WhatIfScreen = ({ context, state }: ScreenComponentProps<WhatIfStat
     )
   const { text, stage } = frameOf(state, context)
   const words = wordsInView(text, context)
-  const drawn = whileCurrent(state, stage.draw(stageTopOf(text, context)), theme)
+  const drawn = dimIfOutdated(state, stage.draw(stageTopOf(text, context)), theme)
   const showsStage = text.isHidden || layoutOf(size).isSideBySide
   return (
     <Screen

@@ -43,7 +43,7 @@ export interface OpenWhatIf {
   readonly phase: 'open'
   readonly origin: WhatIfOrigin
   readonly learnersRuns: WhatIfRuns
-  /** Those of the story that the questions are about. */
+  /** The runs of the page's own story, on which the questions are played. */
   readonly pagesRuns: WhatIfRuns
   readonly hasOtherStory: boolean
   readonly questions: readonly WhatIfQuestion[]
@@ -53,7 +53,7 @@ export interface OpenWhatIf {
   readonly trail: readonly Place[]
   /** Set while a value is being typed. `problem` is why enter did not take it. */
   readonly field: { readonly typed: string; readonly problem?: string } | null
-  /** The one on the screen. It is outdated while `nextAnswer` is set. */
+  /** The answer on the screen. It is outdated while `nextAnswer` is set. */
   readonly answer: StagedAnswer
   readonly nextAnswer: SharedWork<StagedAnswer> | null
   /** The answer's own run, unless the learner is playing it or stepping through it. */
@@ -164,16 +164,16 @@ function* withChangesMade(opened: OpenWhatIf, changes: readonly Change[]): Slice
 function* open(origin: WhatIfOrigin, baseline: Baseline, start: WhatIfStart): Sliced<WhatIfTransition> {
   const questions = baseline.whatIfs
   const learnersRuns = new WhatIfRuns(yield* replayBaseline(baseline), origin)
-  const own = origin.page && questions.length > 0 ? yield* ownBaselineOf(origin.page) : baseline
-  const isOwn = formatWhatIfCode(own, null, []) === formatWhatIfCode(baseline, null, [])
-  const pagesRuns = isOwn ? learnersRuns : new WhatIfRuns(yield* replayBaseline(own), origin)
+  const pagesStory = origin.page && questions.length > 0 ? yield* ownBaselineOf(origin.page) : baseline
+  const isPagesStory = formatWhatIfCode(pagesStory, null, []) === formatWhatIfCode(baseline, null, [])
+  const pagesRuns = isPagesStory ? learnersRuns : new WhatIfRuns(yield* replayBaseline(pagesStory), origin)
   const answer = yield* learnersRuns.answerTo([], null).wait()
   const state: OpenWhatIf = {
     phase: 'open',
     origin,
     learnersRuns,
     pagesRuns,
-    hasOtherStory: !isOwn && !isSameStory(learnersRuns.before, pagesRuns.before),
+    hasOtherStory: !isPagesStory && !isSameStory(learnersRuns.before, pagesRuns.before),
     questions,
     seenQuestions: [],
     place: FIRST_MENU,
@@ -247,5 +247,7 @@ export const tickWhatIf = (state: WhatIfState, elapsedMs: number): ScreenTransit
   const work = nextAnswer ?? nextResultOf(state)
   work?.advance()
   if (work?.result === undefined) return { state }
-  return { state: nextAnswer?.result ? withAnswer(state, nextAnswer.result) : { ...state } }
+  if (nextAnswer?.result) return { state: withAnswer(state, nextAnswer.result) }
+  // A list's results are kept outside the state, so it takes a new object to have the screen redrawn.
+  return { state: { ...state } }
 }

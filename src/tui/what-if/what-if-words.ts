@@ -42,7 +42,7 @@ const dayLines = (state: OpenWhatIf, columns: number): LineBlock => {
 }
 
 /** The last answer stays in place, dimmed, so that nothing jumps while the next is simulated. */
-export const whileCurrent = ({ nextAnswer }: OpenWhatIf, block: LineBlock, theme: Theme): LineBlock => {
+export const dimIfOutdated = ({ nextAnswer }: OpenWhatIf, block: LineBlock, theme: Theme): LineBlock => {
   if (nextAnswer === null) return block
   return theme.screenReader ? [] : block.map(row => row.map(span => ({ ...span, style: 'dim' })))
 }
@@ -85,7 +85,7 @@ const listWords = (state: OpenWhatIf, place: ListPlace, { columns, rows }: Size,
     ...Array.from({ length: titleRows }, (_, row) => titles[place.cursor]![row] ?? blankLine),
     ...dayLines(state, columns),
   ]
-  const reason = whileCurrent(
+  const reason = dimIfOutdated(
     state,
     state.nextAnswer && state.answer.after.change.length === 0 ? [] : reasonLines(state, columns),
     theme,
@@ -112,7 +112,7 @@ const answerWords = (state: OpenWhatIf, place: AnswerPlace, { columns, rows }: S
     answer.refusal === null ? resultLines(answer.results, columns, theme) : [],
     reasonLines(state, columns),
     answer.remarks.flatMap(remark => paragraph(remark, columns, 'dim')),
-  ].map(block => whileCurrent(state, block, theme))
+  ].map(block => dimIfOutdated(state, block, theme))
   const isUnrelated =
     nextAnswer !== null && (answer.after.change.length === 0 || stopsOf(place)[place.cursor] === 'next')
   const text = [head, ...(isUnrelated ? [[line('Simulating...', 'dim')]] : found)]

@@ -32,6 +32,7 @@ const REASONS = {
     'failures/symmetric-partition the-cable-is-repaired n5.heartbeatMs=200': 'n5 never led',
   },
   stopped: {
+    'challenges/debugging try-every-order crash(east)@1200': 'found East dead.',
     'fallacies/reliable the-bank-freezes crash(gateway)@0': "Alice's request found the gateway dead",
     'start/one-click lose-the-request crash(bank)@0': "The shop's retry found the bank dead twice.",
     'fallacies/bandwidth two-in-the-morning crash(vault)@400': 'message found the vault dead.',

@@ -97,6 +97,15 @@ describe('a named result', () => {
     ).toMatchObject([{ before: '601 ms, in vain', now: '701 ms, in vain', differs: true }])
   })
 
+  it.each([
+    ['bank has charged=60', 'shop.timeoutMs=2000', true],
+    ['bank has charged=60, atMs: 5000', 'shop.timeoutMs=2000', true],
+    ['bank has charged=60', 'crash(shop)@9000', false],
+  ])('compares the open duration of "%s" after %s', (condition, change, differs) => {
+    const over = expect.stringMatching(/^over /)
+    expect(ask(SHOP, change, `duration: ${condition}`).results).toMatchObject([{ before: over, now: over, differs }])
+  })
+
   it('does not differ for a wait within the noise of its links', () => {
     const [{ before, now, differs }] = ask(HOTEL, 'without(p@500)', 'wait: bob').results
     expect([before === now, differs]).toEqual([false, false])

@@ -7,7 +7,7 @@ import { type Answer, answerOf } from '../../../lab/what-if/answer.ts'
 import { compareReplays } from '../../../lab/what-if/released-comparison/comparison.ts'
 import type { Replay } from '../../../lab/what-if/replay.ts'
 import { formatUnchanged } from '../../../lab/what-if/results.ts'
-import { type ComparedLine, compareStories, recurringSentenceOf } from '../../../lab/what-if/story-difference.ts'
+import { compareStories, tellDifference } from '../../../lab/what-if/story-difference.ts'
 import { ASCII_GLYPHS, UNICODE_GLYPHS } from '../../../tui/glyphs.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
 import { formatTable } from '../../format-table.ts'
@@ -47,14 +47,6 @@ const formatRows = (rows: readonly (readonly string[])[]): readonly string[] =>
     '',
   )
 
-const formatFirstDifference = (first: ComparedLine, { before, after }: WhatIfReport): string => {
-  const { line, status } = first
-  const recurring = recurringSentenceOf(first, before, after)
-  return recurring
-    ? `"${recurring}" happens ${status === 'new' ? 'more' : 'less'} often.`
-    : `The first difference is at ${formatUsSpan(line.atUs, undefined, 3)} s: "${line.text}" ${status === 'new' ? 'is new' : 'no longer happens'}.`
-}
-
 const formatWhatIf = (report: WhatIfReport, unicode: boolean): string => {
   const { code, changes, before, after } = report
   const { day } = before.baseline
@@ -62,7 +54,7 @@ const formatWhatIf = (report: WhatIfReport, unicode: boolean): string => {
   const { results, why, remarks, story } = answerOf(before, after, question)
   const rows = results.map(row => [row.label, row.before, row.differs ? row.now : formatUnchanged(row)])
   const first = story.find(({ isFirstDifference }) => isFirstDifference)
-  const pointer = first && formatFirstDifference(first, report)
+  const pointer = first && tellDifference(first, before, after).join('')
   return [
     formatRows([
       ...changes.map(change => ['what if', formatChange(change)]),

@@ -6,7 +6,7 @@ import type { Action } from './offer.ts'
 /** Where the steps of a number that is turned off begin. */
 const USUAL_VALUES: { readonly [Name in RunNumber['unit']]?: number } = { ms: 500, share: 0.2, bytesPerS: 1e6, us: 100 }
 
-/** `target` is as in `NumberEdit`. Unless `isUniform`, some of it has another value than `number`. */
+/** `target` is as in `NumberEdit`. `isUniform` is false if its nodes or links now have different values. */
 export const numberAction = (
   target: string,
   number: RunNumber,

@@ -181,7 +181,7 @@ export const pageFaultSubjects = (before: Replay): readonly Subject[] => {
       change: () => fault.map(step => removed(step.command)),
     }
     const healed = lengthActions(before, fault, name === noun ? name : `the fault ${name}`)
-    // A message's fault is bound to that message, which no other moment has.
+    // A lost or held message cannot be moved in time, because the message exists only at that moment.
     const moved = command.verb === 'message' ? [] : movingActions(before, fault, `${name} comes`, momentOfStory(before))
     return {
       label: names[index]!,

@@ -173,7 +173,7 @@ export const peopleSubjects = (before: Replay): readonly Subject[] => {
       change: () => [removed(step.command)],
     }
     const moved = movingActions(before, [step], deed, momentToAsk(before, step.atUs))
-    // If the story has several wordings for one request, as when it goes to another server, none need fit a repeat.
+    // A repeat gets plain words if the story words this request in several ways, as for different servers.
     const varies = made.some(
       other => other.deed !== deed && formatCommand(other.request) === formatCommand(one.request),
     )

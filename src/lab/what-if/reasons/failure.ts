@@ -80,7 +80,7 @@ const stopped = (flights: readonly Flight[], { tries, endUs }: Exchange, run: Tr
   const [{ from, op, sentAt, info }] = tries
   const asks = run.flightsOf(op).filter(one => one.from === from && !isAnswer(one))
   const isOnlyTry = asks.every(one => one.sentAt === sentAt || (one.sentAt < sentAt && !one.timeout?.fired))
-  const quitter = isOnlyTry && info.purpose === 'request' ? from : undefined
+  const quitter = isOnlyTry && info.purpose === 'request' && run.statusAt(from, endUs) === 'up' ? from : undefined
   return { rule: 'stopped', kind: 'lost', message, times: alike.length, isRetry: tries.indexOf(message) > 0, quitter }
 }
 

@@ -1,7 +1,7 @@
 import { memoizeWeakly } from '../../../kernel/memoize-last.ts'
 import { msToUs } from '../../../kernel/time.ts'
 import { formatCommand } from '../../language/command-text.ts'
-import { endsFault, isRepairOf } from '../repairs.ts'
+import { endsFault, restoresDefault } from '../repairs.ts'
 import { type Step, stepsOf } from '../steps.ts'
 import type { Fault } from './facts.ts'
 import type { Flight, Traffic } from './traffic.ts'
@@ -17,7 +17,7 @@ export const faultsOf = memoizeWeakly(({ view, lab }: Traffic): readonly Fault[]
   return steps.flatMap((step, index) => {
     const { do: command } = step.command
     const verb = VERBS.find(one => one === command.verb)
-    if (verb === undefined || repairs.has(step) || isRepairOf(command, command)) return []
+    if (verb === undefined || repairs.has(step) || restoresDefault(command)) return []
     // A role such as `leader` may have moved on since, so the targets come from the trace.
     const acts = step.events.flatMap(at => {
       const { cause } = view.trace[at]!

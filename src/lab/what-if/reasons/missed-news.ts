@@ -89,9 +89,9 @@ const isPlain = ({ message: { to, handled }, atUs }: Silence, run: Traffic): boo
 const TOLERANCE = 0.1
 
 /**
- * About a node that nobody misses in the other run, because who notices first is a matter of chance. In a story
- * without requests, a suspicion also counts if it follows another fault, or a silence of another length. In one with
- * requests, a silence counts only if the change brings it about, and an election or a failover follows.
+ * Finds the first silence of a node that nobody misses in the other run. Who notices it is ignored, as a matter of
+ * chance. In a story with requests, the silence must be new, and an election or a failover must follow. In one
+ * without, a known suspicion also counts if a new fault has moved it, or if the silence has another length.
  */
 export const silence = ({ run, other }: Difference): RanOut | undefined => {
   if (run.opening !== other.opening) return undefined

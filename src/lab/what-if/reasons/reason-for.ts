@@ -12,7 +12,7 @@ import { resultsOnPage } from '../../results/named-results.ts'
 import { matchingOperations } from '../../run/condition-holds.ts'
 import { resolveNumber } from '../numbers.ts'
 import { missedStepsOf } from '../remarks.ts'
-import { isRepairOf, repairOf } from '../repairs.ts'
+import { repairOf, restoresDefault } from '../repairs.ts'
 import type { Replay } from '../replay.ts'
 import { hasNoRequests, requestsAfterSetup } from '../requests.ts'
 import { requestsNamedBy, resultsOf } from '../results.ts'
@@ -107,7 +107,7 @@ const changedFailuresOf = (now: Difference, before: Difference): Parameters<type
   if (fresh.length + gone.length === 0) return undefined
   const hasFewer = failedRequestsOf(now.run).length < failedRequestsOf(before.run).length
   if (fresh.some(isPersonal) || !(gone.some(isPersonal) || hasFewer)) return [fresh, now, 'now']
-  // If most of a crowd merely fails in another way, the old way's end would pass for a cure.
+  // If more requests fail in a new way than are now served, explain the new failure, because little was cured.
   const shifted = [...failedRequestsByWay(now.run)].flatMap(([way, ops]) =>
     way === undefined || failedRequestsByWay(before.run).has(way) ? [] : ops,
   )
@@ -209,13 +209,14 @@ const explain = (old: Replay, changed: Replay, now: Difference): Explanation | u
   if (alarm) return alarm
   const explanation = explainSameOutcome(now, before)
   if (explanation === undefined) return about('now', setbackOf(now, before)) ?? about('before', setbackOf(before, now))
-  // Why nothing has changed is no reason for a result that has. Only a retry or a delay can account for both.
+  // These rules explain why nothing changed, so they stay silent if a result did. A retry or a delay is the exception,
+  // because it keeps the answers and still changes a wait.
   const isDelay = explanation.facts.kind === 'resent' || explanation.facts.kind === 'in time'
   return isDelay || resultsOf(old, changed).every(({ differs }) => !differs) ? explanation : undefined
 }
 
 const doesHarm = (command: Command): boolean =>
-  command.verb === 'message' ? command.do !== 'release' : repairOf(command) !== null && !isRepairOf(command, command)
+  command.verb === 'message' ? command.do !== 'release' : repairOf(command) !== null && !restoresDefault(command)
 
 const onlyAddsFaults = ({ change }: Replay): boolean =>
   change.some(edit => edit.kind === 'add' && doesHarm(edit.command.do)) && change.every(({ kind }) => kind === 'add')

@@ -103,13 +103,14 @@ const tellPlace = ({ verb, nodes, command }: Fault, lab: Lab): { place: string; 
     'sides' in command
       ? command.sides.length === 2 && command.sides.every(side => lab.nodes.some(({ id }) => id === side.join()))
       : nodes.length === 1
+  // A client may be a person, whom "it" would not suit.
+  const isClient = lab.nodes.some(({ id, kind }) => kind === 'client' && nodes.includes(id))
+  const subject = isClient ? '' : isOne ? 'it was ' : 'they were '
   const linkName = isOne ? 'that link' : 'those links'
   return {
     place: nodes.length > 0 ? joinWithAnd(namesOf(lab, nodes)) : linkName,
     during:
-      verb === 'clock'
-        ? 'while the clock was wrong'
-        : `while ${isOne ? 'it was' : 'they were'} ${isLossy(command) ? 'lossy' : STATES[verb]}`,
+      verb === 'clock' ? 'while the clock was wrong' : `while ${subject}${isLossy(command) ? 'lossy' : STATES[verb]}`,
   }
 }
 
