@@ -449,7 +449,7 @@ whatIf:
     - ask: What if recs skips calls that waited 80 ms?
       change: recs.expireMs=80
       why: The skipped calls fail, but the rest are in time, because 80 ms of waiting and 200 ms of work fit into the timeout. With a much higher limit, answers would be late again.
-      truth: not ever (measure fact queue of recs >= 3) and measure ok >= 45 and users fail and not ever (n1..n4 notes "late answer")
+      truth: not ever (measure fact queue of recs >= 3) and measure ok >= 50 and users fail and not ever (n1..n4 notes "late answer")
   gradual-rollout:
     - ask: What if recs can serve 7 calls a second?
       change: recs.processingMs=143
