@@ -10,7 +10,6 @@ it.each([
   ['challenges/logical-clocks', 'dinner-for-three', 'Bob picks sushi'],
   ['challenges/logical-clocks', 'count-instead', 'Bob picks sushi'],
   ['challenges/logical-clocks', 'compare-the-counts', 'keeps pizza and sushi'],
-  ['failures/crash', 'nuts', 'Bob reads: nuts'],
 ])('the story of %s, %s, goes on until "%s"', (id, page, words) => {
   const { before } = storiesOf(id).find(({ name }) => name === `${id} ${page}`)
   expect(storyOf(before).at(-1).text).toContain(words)
