@@ -16,20 +16,16 @@ const [RIGHT, DOWN, ESCAPE] = ['\x1b[C', '\x1b[B', '\x1b']
 
 export const PICTURE_SCRIPTS: { readonly [file: string]: PictureScript } = {
   'docs/what-if.svg': {
-    title: 'netsplit: a what-if crashes one more machine in a partitioned hotel, and compares the two runs',
-    args: ['lab', 'cap/cp-or-ap'],
-    play: async (terminal, show) => {
-      await terminal.runUntil('Who gets the room')
-      terminal.send(DOWN)
-      await terminal.runUntil(/›.*Who gets the room/)
+    title: 'netsplit: a what-if asks what happens if the shop never retries, plays the story again, and says why',
+    args: ['lab', 'start/one-click'],
+    play: async (terminal, show, isFilmed) => {
+      await terminal.runUntil(/›.*Alice pays/)
       terminal.send('\r')
-      await show(/Or try your own/, 3000)
-      terminal.send('k')
-      await show(/› n1 [\s\S]*n5 +nobody[\s\S]*n1 crashes/, 2500)
-      terminal.send(DOWN)
-      await show(/› n2 [\s\S]*n2 crashes/, 2000)
-      terminal.send(DOWN)
-      await show(/› n3 [\s\S]*n3 crashes/, 2000)
+      await show(/Or try your own/, 4000)
+      terminal.send('\r')
+      await terminal.runUntil('skip ahead')
+      if (!isFilmed) terminal.send('\r')
+      await show(/never learns/, 8000)
     },
   },
   'docs/exercise.svg': {
