@@ -137,7 +137,16 @@ panels:
           label: { text: $500, when: program.write invoked }
           stopped: ever (lost control to refunds or lost request to refunds)
 hosts: { web: program, laptop: you }
-called: { program: your program, web: web, login: login, orders: orders, payroll: payroll, refunds: refunds }
+called:
+  {
+    you: your browser,
+    program: your program,
+    web: web,
+    login: login,
+    orders: orders,
+    payroll: payroll,
+    refunds: refunds,
+  }
 words:
   {
     nothing: "",

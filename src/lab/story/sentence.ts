@@ -37,12 +37,13 @@ export const capitalise = (text: string): string =>
 export const formatSentence = (template: string, values: TemplateValues, pluralValue?: string): string => {
   const [once = ''] = template.split(REPEATED_FORM_SEPARATOR)
   let isPlural = placeholdersIn(once).some(name => (lookup(values, name)?.length ?? 0) > 1)
-  const text = once.replace(/\{([^{}]*)\}/g, (_, inside: string) => {
+  const text = once.replace(/\{([^{}]*)\}('s)?/g, (_, inside: string, possessive = '') => {
     const [singular = '', plural] = inside.split('|')
-    if (plural !== undefined) return isPlural ? plural : singular
+    if (plural !== undefined) return (isPlural ? plural : singular) + possessive
     const found = lookup(values, inside.replace(/^#/, '')) ?? []
     isPlural = found.length > 1 || (pluralValue !== undefined && found[0] === pluralValue)
-    return inside.startsWith('#') ? (NUMBER_WORDS[Number(found[0])] ?? joinWithAnd(found)) : joinWithAnd(found)
+    const words = inside.startsWith('#') ? (NUMBER_WORDS[Number(found[0])] ?? joinWithAnd(found)) : joinWithAnd(found)
+    return words + (possessive && words.endsWith('s') ? "'" : possessive)
   })
   return capitalise(text)
 }
@@ -88,10 +89,7 @@ export const formatRepeatedSentence = (
     name,
     words.map(word => (word === crowd.one ? several : word)),
   ])
-  const text = formatSentence(template, Object.fromEntries(counted), several).replace(
-    `${several}'s`,
-    several.endsWith('s') ? `${several}'` : `${several}'s`,
-  )
+  const text = formatSentence(template, Object.fromEntries(counted), several)
   return times > crowd.members.length ? `${text}, ${times} times in all` : text
 }
 

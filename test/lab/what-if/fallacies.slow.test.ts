@@ -53,6 +53,8 @@ it.each([
 it.each([
   ['administrator four-owners', 'pause(bank 120000)@0', 'The bank freezes for 120 h'],
   ['behind-the-firewall your-turn', 'crash(login)@0', 'Orders says: no valid token'],
+  ['behind-the-firewall one-way-in', 'crash(program)@300', "Orders' answer is lost"],
+  ['behind-the-firewall without-the-firewall', 'crash(you)@400', 'Your browser crashes'],
 ])('%s with %s tells "%s"', (place, change, text) => {
   expect(ask(place, change).story.map(({ line }) => line.text)).toContain(text)
 })
