@@ -309,7 +309,7 @@ failures/timing/lesson.md:
     tried: etcd 3.5.30
     read: "etcd 3.6 documentation, Disaster recovery"
     live: "etcd 3.5.16: tokens repeated and a watcher fell silent after a plain restore, and after a second restore with the same bump; with a higher bump, none repeated and the watch was cancelled; a lock taken after the snapshot was granted again"
-    hash: "b0319d5b"
+    hash: "33a75355"
 failures/too-late/lesson.md:
   snippet 1:
     {

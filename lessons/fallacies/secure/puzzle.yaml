@@ -90,7 +90,7 @@ panels:
             - text: known nonce
               when: not alice.add#4 invoked and ever (bank notes "refused" and bank shows "used alice:3"=yes and not alice.add#4 invoked)
           stopped: not alice.add#3 fail
-called: { you: you, bank: the bank }
+called: { you: the attacker, bank: the bank }
 story:
   asks add: "{client} pays ${value}"
   asks write: You wait for the next payment

@@ -32,7 +32,8 @@ export const whyWhatIfIsClosed = (state: LessonState): string | null => {
   const { run, controls } = state
   if (!isPageLive({ ...state, stageMode: 'default' })) return NO_RUN
   const reason = whyTaskComesFirst(state)
-  const hasHappened = run.story.length > 0 || run.session.nowUs > baselineOfPage(state, run).setupEndUs || showsResult(run)
+  const hasHappened =
+    run.story.length > 0 || run.session.nowUs > baselineOfPage(state, run).setupEndUs || showsResult(run)
   if (reason !== null) return reason
   // Such an answer comes from a calculation, which no fault in the idle run would alter.
   if (state.task.kind === 'answer' && run.story.length === 0 && !hasStory(state)) return NO_RUN
