@@ -89,7 +89,7 @@ questions:
       - Does a follower know of a commit when the writer does?
       - Let Bob read right after Alice's OK.
       - Press w, then s.
-    solution: w@0 s@when(alice.write ok)+1
+    solution: w@0 s@0&when(alice.write ok)+1
   - id: cut-off-read
     say: Cut n1 off, and change the price. Does n1 answer with the old one?
     steps:

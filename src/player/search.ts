@@ -1,5 +1,6 @@
 import { memoizeWeakly } from '../kernel/memoize-last.ts'
 import type { Sliced } from '../kernel/sliced.ts'
+import { earliestUsOf } from '../lab/language/command.ts'
 import type { KnobSettings } from '../lab/language/knob-text.ts'
 import { timedKeyPressesIn } from '../lab/tasks/puzzle.ts'
 import { pressesBetween } from './controls.ts'
@@ -34,9 +35,9 @@ const MAX_EVENTS_BETWEEN_MOVES = 30
 /** The moves of the goal's solution, each with the time until the next. */
 const solutionMovesOf = ({ goal, controls }: Game): readonly { readonly key: string; readonly pauseUs: number }[] =>
   (goal?.solution.commands ?? [])
-    .flatMap(({ do: command, when }) =>
-      command.verb === 'key' && controls.moves.includes(command.key)
-        ? { key: command.key, atUs: when.type === 'at' ? when.atUs : 0 }
+    .flatMap(command =>
+      command.do.verb === 'key' && controls.moves.includes(command.do.key)
+        ? { key: command.do.key, atUs: earliestUsOf(command) ?? 0 }
         : [],
     )
     .map(({ key, atUs }, index, all) => ({ key, pauseUs: (all[index + 1]?.atUs ?? atUs) - atUs }))

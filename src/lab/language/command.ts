@@ -102,3 +102,11 @@ export interface ScheduledCommand {
 /** The verb by which a condition refers to a command, as in `did drop` or `did write`. */
 export const verbOf = (command: Command): string =>
   command.verb === 'message' ? command.do : command.verb === 'request' ? command.kind : command.verb
+
+/** The earliest time of `@500` or of `@500&when(…)`. Null for a command that names no time. */
+export const earliestUsOf = ({ when }: ScheduledCommand): number | null => {
+  if (when.type === 'at') return when.atUs
+  if (when.type !== 'when') return null
+  const { from, delayUs } = when
+  return from.atUs > 0 || from.eventsBefore === undefined ? from.atUs + delayUs : null
+}

@@ -1,6 +1,6 @@
 import type { Lab } from '../definition/lab.ts'
 import type { Puzzle, PuzzleScenario, ResolvedRunDefinition } from '../definition/tasks.ts'
-import type { ScheduledCommand } from '../language/command.ts'
+import { earliestUsOf, type ScheduledCommand } from '../language/command.ts'
 import type { KnobSettings } from '../language/knob-text.ts'
 import { attemptGoal, type GoalAttemptResult } from './unreachable-goal.ts'
 
@@ -10,9 +10,10 @@ export interface TimedLabKeyPress {
 }
 
 export const timedKeyPressesIn = (commands: readonly ScheduledCommand[]): readonly TimedLabKeyPress[] =>
-  commands.flatMap(({ do: command, when }) =>
-    command.verb === 'key' && when.type === 'at' ? { key: command.key, atUs: when.atUs } : [],
-  )
+  commands.flatMap(command => {
+    const atUs = earliestUsOf(command)
+    return command.do.verb === 'key' && atUs !== null ? { key: command.do.key, atUs } : []
+  })
 
 /** As in a live session, each press moves the clock on by 1 µs. */
 export const commandsOfKeyPresses = (presses: readonly TimedLabKeyPress[]): readonly ScheduledCommand[] =>

@@ -6,7 +6,7 @@ import { expandKeyPress, labKeyBindingOf } from '../definition/key-press.ts'
 import type { Departures, Knob, KnobValue, Lab, Workload } from '../definition/lab.ts'
 import { buildSimSpec } from '../definition/lab-spec.ts'
 import { type Change, ChangeError } from '../language/change.ts'
-import { type Command, type ScheduledCommand, verbOf } from '../language/command.ts'
+import { type Command, earliestUsOf, type ScheduledCommand, verbOf } from '../language/command.ts'
 import { formatCommand } from '../language/command-text.ts'
 import { resolveStaticEntry } from '../language/node-set.ts'
 import { formatScheduledCommand } from '../language/script-text.ts'
@@ -118,11 +118,11 @@ const toldCommandsOf = memoizeWeakly((lab: Lab) =>
 const withoutGuard = (command: ScheduledCommand): ScheduledCommand => {
   const { when } = command
   if (when.type !== 'when') return command
-  const { condition, from, delayUs } = when
+  const { condition } = when
   if (condition.type === 'all')
     return { ...command, when: { ...when, condition: { ...condition, of: condition.of.slice(0, -1) } } }
-  const hasTime = from.atUs > 0 || from.eventsBefore === undefined
-  return hasTime ? { ...command, when: { type: 'at', atUs: from.atUs + delayUs } } : command
+  const atUs = earliestUsOf(command)
+  return atUs === null ? command : { ...command, when: { type: 'at', atUs } }
 }
 
 /** A step also answers to its text without a guard, so that a lab can add one without breaking `without(…)`. */
