@@ -113,7 +113,7 @@ puzzle:
           text: Steady heartbeats taught the standby a short timeout, and gave no warning of the pause.
         - text: The pause made a gap of 3.9 s, so the standby took db for dead.
   tips:
-    - Which problem can a monitor predict from past gaps, and which comes without warning?
+    - Can past gaps predict varying delays? And a pause?
     - The proxy needs a timeout for each network. The standby must wait out the pause plus one usual gap.
     - Set "proxy" to "adaptive" and "standby" to 5 s. Then press space.
   why:

@@ -25,13 +25,14 @@ const readTrace = ({ trace }) => {
   }
 }
 
-const checkFacts = (facts, view, otherView) => {
+/** The cause of a repeat has to precede `repeatUs`. For a queued job, that is long after its request has ended. */
+const checkFacts = (facts, view, otherView, repeatUs) => {
   const { trace, history, spec } = view
   const { effects, messages, deliveryOf, lossOf, between, notes, statusAt, isCutAt } = readTrace(view)
   const { message, fault, holdup } = facts
   const { from, to, op: id } = message ?? {}
   const op = history.find(one => one.id === id)
-  const endUs = op?.returnedUs ?? op?.gaveUpUs ?? view.nowUs
+  const endUs = repeatUs ?? op?.returnedUs ?? op?.gaveUpUs ?? view.nowUs
   const ofRequest = list => list.filter(({ info }) => info.op === id)
   const executions = (node, op) => notes(node, 'applied').filter(({ data }) => data.op === op)
   const nodeOf = node => spec.nodes.find(({ id }) => id === node)
@@ -199,7 +200,7 @@ const checkFacts = (facts, view, otherView) => {
       expect(executions(to, id)).toHaveLength(facts.times)
       expect(facts.timesInOtherRun).toBeLessThan(facts.times)
       if (facts.hasKeyExpired) expect(notes(to, 'key expired')[0].index).toBeLessThan(executions(to, id)[1].index)
-      if (facts.cause) checkFacts(facts.cause, view, otherView)
+      if (facts.cause) checkFacts(facts.cause, view, otherView, executions(to, id).at(-1).atUs)
     },
     'new request': () => {
       const { client, kind, key, input } = facts.op
