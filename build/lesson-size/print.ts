@@ -17,14 +17,22 @@ const DEFAULT_COMMIT = '167e87bd'
 const load = (files: LessonFiles): Lesson => loadLesson(files, { ...createLabEvaluator(), measureFigure: () => 7 })
 
 const filesAtCommit = (id: string, commit: string): LessonFiles | undefined => {
-  const [lesson, lab, quiz, puzzle] = ['lesson.md', 'lab.yaml', 'quiz.yaml', 'puzzle.yaml'].map(
-    (name): TextFile | undefined => {
-      const file = `${commit}:lessons/${id}/${name}`
-      const { status, stdout } = spawnSync('git', ['show', file], { encoding: 'utf8' })
-      return status === 0 ? { file, text: stdout } : undefined
-    },
+  const [lesson, lab, quiz, puzzle, retired] = [
+    'lesson.md',
+    'lab.yaml',
+    'quiz.yaml',
+    'puzzle.yaml',
+    'retired.yaml',
+  ].map((name): TextFile | undefined => {
+    const file = `${commit}:lessons/${id}/${name}`
+    const { status, stdout } = spawnSync('git', ['show', file], { encoding: 'utf8' })
+    return status === 0 ? { file, text: stdout } : undefined
+  })
+  return (
+    lesson &&
+    lab &&
+    quiz && { id, lesson, lab: { ...lab, ...(retired && { retired }) }, quiz, ...(puzzle && { puzzle }) }
   )
-  return lesson && lab && quiz && { id, lesson, lab, quiz, ...(puzzle && { puzzle }) }
 }
 
 const pageTable = (lesson: Lesson): readonly string[] =>

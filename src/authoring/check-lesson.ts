@@ -5,7 +5,7 @@ import type { LessonFiles } from '../course/lesson/lesson-files.ts'
 import { mainPath } from '../course/lesson/main-path.ts'
 import type { Page } from '../course/lesson/page.ts'
 import { hasAliases } from '../course/lesson/page-aliases.ts'
-import { goalIdsInUse, pageOfGoal, predictionIdsInUse } from '../course/lesson/tasks-in-use.ts'
+import { pageOfGoal } from '../course/lesson/tasks-in-use.ts'
 import { isMigratedLesson } from '../course/migrations/detect-format.ts'
 import { removedFeatureErrors } from '../course/migrations/notices.ts'
 import { ContentError, catchContentError } from '../files/content-error.ts'
@@ -19,6 +19,7 @@ import { parseAndMigrateLabYaml } from '../loading/load-lab.ts'
 import { loadLesson } from '../loading/load-lesson.ts'
 import { errorsForBypassableGoals } from './bypassable-goals.ts'
 import { whatIfErrors } from './check-what-ifs.ts'
+import { misplacedTaskErrors } from './misplaced-tasks.ts'
 import { missingExpectErrors, mistypedPlaceholderErrors } from './placeholder-errors.ts'
 
 export interface LessonCheckResult {
@@ -63,7 +64,8 @@ export const checkLesson = (
   const labErrors = [
     ...reservedKeyErrors(lab, reservedKeys),
     ...duplicateOptionErrors(lab),
-    ...unusedTaskErrors(lesson, lab),
+    // Before there was `retired.yaml`, a lesson kept the tasks of its former pages in `lab.yaml`.
+    ...(hasAliases(lesson) && !lesson.lab.retiredIds ? [] : misplacedTaskErrors(lesson)),
     ...lab.goals.flatMap(goal => goalErrors(lab, goal, pageOfGoal(lesson.pages, goal.id)?.startScript ?? null)),
     ...errorsForBypassableGoals(lesson.pages, lab),
     ...lab.predictions.flatMap(prediction => predictionDefinitionErrors(lab, prediction)),
@@ -151,26 +153,6 @@ const duplicateOptionErrors = ({ predictions }: Lab): readonly LabError[] =>
 const duplicateIndexes = <T>(list: readonly T[], idOf: (item: T) => string): readonly number[] => {
   const ids = list.map(idOf)
   return ids.flatMap((id, index) => (ids.indexOf(id) < index ? index : []))
-}
-
-/** A lesson with aliases is exempt, because it keeps the tasks of its former pages for scripts and saved progress. */
-const unusedTaskErrors = (lesson: Lesson, lab: Lab): readonly LabError[] => {
-  if (hasAliases(lesson)) return []
-  return [
-    ...lab.goals.flatMap(({ id }, index) =>
-      goalIdsInUse(lesson).includes(id)
-        ? []
-        : new LabError(['goals', index], `no page sets the goal ${id}; write "goal: ${id}" below the title of one.`),
-    ),
-    ...lab.predictions.flatMap(({ id }, index) =>
-      predictionIdsInUse(lesson).includes(id)
-        ? []
-        : new LabError(
-            ['predictions', index],
-            `no page asks for the prediction ${id}; write "predict: ${id}" below the title of one.`,
-          ),
-    ),
-  ]
 }
 
 const pageErrors = ({ pages, quiz: questions }: Lesson, { lesson, quiz }: LessonFiles): readonly ContentError[] => [

@@ -18,11 +18,13 @@ import { labSchema } from '../lab/definition/lab-schema.ts'
 import { createLabEvaluator } from '../lab/tasks/lab-evaluator.ts'
 import { COMPILED_COURSE_FILES } from './compiled-course.ts'
 import { loadCourseFolder } from './load-course-folder.ts'
+import { retiredSchema } from './retired-tasks.ts'
 
 const schemas = {
   course: courseSchema,
   lesson: frontMatterSchema,
   lab: labSchema,
+  retired: retiredSchema,
   exercise: exerciseSchema,
   quiz: quizSchema,
   route: routeSchema,

@@ -6,13 +6,10 @@ import { createLabEvaluator, resolveLabWithBuiltIns } from '../lab/tasks/lab-eva
 
 /** The file's path becomes the lab's id, which is how run codes refer to it. */
 const loadLabFile = async (file: string): Promise<Lab> => {
-  const [{ readContentFile }, { loadLabDefinition }] = await Promise.all([
-    import('../files/read-content-file.ts'),
-    import('./load-lab.ts'),
-  ])
+  const { loadLabDefinition, readLabFile } = await import('./load-lab.ts')
   return resolveLabWithBuiltIns(
     loadLabDefinition(
-      readContentFile(dirname(file), basename(file)),
+      readLabFile(dirname(file), basename(file)),
       { id: file, title: basename(file) },
       createLabEvaluator(),
     ),

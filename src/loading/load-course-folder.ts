@@ -38,7 +38,7 @@ import { type Memoizer, passThroughMemoizer } from '../kernel/memoize.ts'
 import { formatSuggestion } from '../kernel/suggestion.ts'
 import { labSchema } from '../lab/definition/lab-schema.ts'
 import type { LabEvaluator } from '../lab/tasks/lab-evaluator.ts'
-import { parseAndMigrateLabYaml, toValidatedDefinition } from './load-lab.ts'
+import { parseAndMigrateLabYaml, readLabFile, toValidatedDefinition } from './load-lab.ts'
 import { loadLesson } from './load-lesson.ts'
 import { readRoutes } from './read-route.ts'
 
@@ -91,7 +91,7 @@ export const readCourseFile = (folder: string): CourseDefinition => {
 export const readLessonFiles = (id: string, folder: string): LessonFiles => ({
   id,
   lesson: readContentFile(folder, 'lesson.md'),
-  lab: readContentFile(folder, 'lab.yaml'),
+  lab: readLabFile(folder),
   quiz: findFile(folder, 'quiz.yaml')
     ? readContentFile(folder, 'quiz.yaml')
     : { file: join(folder, 'quiz.yaml'), text: '' },
@@ -340,7 +340,13 @@ export const validateLessonReferences = (
   { glossary, misconceptions }: CourseWideContent,
 ): void => {
   validateGlossaryLinks(lesson, glossary, files.lesson.file)
-  validateMisconceptions(files.lab, 'predictions', lesson.lab.predictions ?? [], misconceptions)
+  validateMisconceptions(
+    files.lab,
+    'predictions',
+    lesson.lab.predictions ?? [],
+    misconceptions,
+    () => parseAndMigrateLabYaml(files.lab).yaml,
+  )
   validateMisconceptions(files.quiz, 'items', lesson.quiz, misconceptions)
 }
 

@@ -57,7 +57,7 @@ it.each(samplesOf('generated-questions'))('the kind %s of %s keeps its question 
     expectSameQuestions([generateQuizQuestion(kind, seed)], { [id]: question })
 })
 
-// `lesson check` cannot tell a retired task from one that its author forgot to put on a page.
+// A task that no release had can simply be deleted.
 it.each(allLessons(bundledCourse.index))(
   'the lesson $id leaves only released goals and predictions unused',
   ({ id }) => {

@@ -171,7 +171,7 @@ describe('the bundled course and the template leave nothing to the guess', () =>
   })
 
   it("about a tip's keys, a cause's advice or a step's number", () => {
-    for (const file of files(/(lab|puzzle|^labs.*)\.yaml$/)) {
+    for (const file of files(/(lab|retired|puzzle|^labs.*)\.yaml$/)) {
       const written = parse(read(file))
       expect(labWithGuesses(written), file).toEqual(written)
     }

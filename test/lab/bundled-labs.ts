@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readdirSync } from 'node:fs'
+import { basename, dirname } from 'node:path'
 import { createLabEvaluator, resolveLabWithBuiltIns } from '../../src/lab/tasks/lab-evaluator.ts'
-import { loadLabDefinition } from '../../src/loading/load-lab.ts'
+import { loadLabDefinition, readLabFile } from '../../src/loading/load-lab.ts'
 
 const FILES = new Map(
   readdirSync('lessons', { recursive: true, encoding: 'utf8' })
@@ -20,7 +21,7 @@ const loaded = new Map()
 export const bundledLab = name => {
   if (!loaded.has(name)) {
     const file = FILES.get(name)
-    const source = { file, text: readFileSync(file, 'utf8') }
+    const source = readLabFile(dirname(file), basename(file))
     loaded.set(name, resolveLabWithBuiltIns(loadLabDefinition(source, { id: name, title: name }, createLabEvaluator())))
   }
   return loaded.get(name)

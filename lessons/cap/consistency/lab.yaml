@@ -207,20 +207,6 @@ predictions:
         truth: not carol.read ok
 
 goals:
-  - id: spread
-    say: Move the flight
-    why: Alice had her OK while n2 and n3 still showed gate 1, because the news of the commit reached them later.
-    steps:
-      - { say: all three show gate 2, when: servers has gate=2 }
-    lost:
-      - { when: alice.write#3 invoked, because: "That moves the flight again, to gate 3. Move it only once." }
-    tips:
-      - Alice's write has to travel from n1 to the other two.
-      - Time stands still until you let it run.
-      - Press w, then space.
-    solution: w@650
-    wrong:
-      - { do: w@650 w@650, because: "That moves the flight again, to gate 3. Move it only once." }
   - id: stale
     say: Carol goes to the wrong gate
     why: Carol asked after Alice had her OK, but n3 answered before the news reached it.
@@ -277,19 +263,6 @@ goals:
       - knobs: { leader: n2, reads: local }
         do: write(alice gate 2)@1300 read(carol gate)@when(alice.write ok =2)+1
         because: n3 answered at once, but with the old gate.
-  - id: isolated
-    say: Leave Carol waiting
-    why: n3 cannot know whether the gate has changed, so it stays silent. This database keeps C and gives up A.
-    knobs: { patience: short }
-    steps:
-      - { say: she gets no answer, when: did cut and carol.read unknown }
-    tips:
-      - Which node does n3 have to ask before it can answer?
-      - Cut n3 off before Carol asks.
-      - Press p, then s, then space.
-    solution: { knobs: { patience: short }, do: p@640 s@650 }
-    wrong:
-      - { knobs: { patience: short }, do: s@650, because: "n3 could still reach the leader, so Carol got her answer." }
   - id: legal
     say: Two answers, both legal
     why: One read takes effect (▲) before the write, and the other after it. A single copy could have given the same answers.
@@ -342,31 +315,6 @@ goals:
       - knobs: { store: all-one }
         do: x@600 w@650 r@700 read(carol gate)@when(bob.read ok)+1
         because: Without read repair, Bob got his answer while n3 still had gate 1.
-  - id: refused
-    say: No stale read in a partition
-    why: n3 could not reach the leader, so it did not answer. That keeps the database linearizable, but leaves Carol without a gate.
-    needs: [reads]
-    lost:
-      - {
-          when: faulty and alice.write#2 ok and carol.read ok =1,
-          because: "n3 answered on its own, and sent Carol to the old gate.",
-        }
-    steps:
-      - { say: Alice moves the flight, when: alice.write ok after cut }
-      - { say: Carol is not misled, when: carol.read unknown }
-    tips:
-      - n3 cannot learn of the new gate. What can it do instead of giving the old one?
-      - Make n3 check with n1. It cannot, so Carol gets no answer.
-      - Press l, then space.
-    solution:
-      { knobs: { reads: confirmed, patience: short }, do: p@640 w@650 read(carol gate)@when(alice.write#2 ok)+1 }
-    wrong:
-      - {
-          knobs: { reads: local },
-          do: p@640 w@650 s@690,
-          because: "n3 answered from its local data, and that was the old gate.",
-        }
-      - { do: w@650 s@690, because: "Without the partition n3 can ask n1." }
 
 results:
   - say: Carol reads

@@ -160,7 +160,7 @@ keys:
   i: { do: set(search=west-id), label: id=7f3 }
   j: { do: set(search=east-id), label: id=a41 }
 knobs:
-  # This knob, its keys and the goals `search` and `fix` stay for scripts and run codes.
+  # This knob and its keys stay for scripts and run codes.
   search:
     values: { none: {}, host: { label: host=west }, west-id: { label: id=7f3 }, east-id: { label: id=a41 } }
   setup:
@@ -212,36 +212,8 @@ predictions:
       - say: West read before East was done.
         why: West's clock is ahead, so its lines are sorted too late.
         truth: see lost-update
-  - id: logging
-    ask: Messages take 0.1 s. West sells 0.07 s after East, and a sale is lost. Now debug logging delays each message from West by 0.3 s. What does the same test show?
-    run: { knobs: { logging: debug }, do: a@200 b@270, untilMs: 1400 }
-    options:
-      - id: 9-left-the-same-bug
-        say: 9 tickets are left
-        why: Logging takes time, so it changes the order of the messages.
-        truth: db has tickets=9
-        misconceptions: [same-input-same-result]
-      - id: 8-left-no-bug
-        say: 8 tickets are left
-        why: West's read now arrives after East's write.
-        truth: db has tickets=8
-      - say: West's sale fails
-        why: West is slower, but it gets its answers.
-        truth: not west ok
 
 goals:
-  - id: search
-    say: Find every line of West's sale
-    why: West passed the id on to DB, so one search finds the lines on both machines, however wrong their clocks are.
-    when: knob search=west-id
-    tips:
-      - Which machines take part in a sale?
-      - One field has the same value in West's lines and in DB's line about that sale.
-      - Press i.
-    solution: a@200 b@270 i@1000
-    wrong:
-      - { do: a@200 b@270 h@1000, because: "DB logs its part of the sale under its own host name." }
-      - { do: a@200 b@270 j@1000, because: "That id belongs to East's sale." }
   - id: back
     say: Lose a sale with logging on
     why: Both read before either write arrived. The logging did not fix the race, but only moved the moment at which two sales collide.
@@ -287,24 +259,6 @@ goals:
       - knobs: { east-lag: "on", west-lag: "on" }
         do: r@0
         because: The test still fails, but does it need both of these faults?
-  - id: fix
-    say: Make the test pass
-    needs: [fix]
-    why: With the lock, West cannot read until East has written, however slow East is. The price is that West waits.
-    knobs: { east-lag: "on" }
-    steps:
-      - { say: both servers sell a ticket, when: east ok and west ok and measure operations = 2 }
-      - { say: DB says 8 left, when: db has tickets=8 }
-    lost:
-      - { when: see lost-update, because: "The sales still overlap, so the test fails." }
-    tips:
-      - West must not read between East's read and East's write.
-      - A faster network changes the timing, but the sales can still overlap.
-      - Press g until it says lock, then r and space.
-    solution: { knobs: { fix: lock }, do: r@1000 }
-    wrong:
-      - { do: r@1000, because: "Without a fix the test fails, as it should." }
-      - { knobs: { fix: faster }, do: r@1000, because: "East is still slow, so the sales still overlap." }
 
 results:
   - say: DB says

@@ -231,47 +231,6 @@ predictions:
         truth: not alice.add ok
 
 goals:
-  - id: fenced
-    say: Lose no visitor
-    why: n2's read showed the database a higher token, so it refused n1's late write. n1 started over under a new lease.
-    needs: [fence]
-    steps:
-      - { say: the late write is refused, when: did release and measure fact refused of store >= 1 }
-      - { say: both doors are done, when: alice.add ok and bob.add ok and not alice.add open and not bob.add open }
-    lost:
-      - when: knob fence=off and alice.add ok and bob.add ok and store has visitors=1
-        because: The database checks nothing, so both doors write 1.
-      - when: alice.add ok and bob.add ok and store has visitors=1
-        because: n2 had only read, so the database did not know its token and accepted n1's late write.
-    tips:
-      - The database must know that n2 has been there, although n2 has only read so far.
-      - Let the database check the tokens of reads, too.
-      - Press e twice, then x, w, b and space.
-    solution: { knobs: { fence: all }, do: x@100 w@100 b@100 }
-    wrong:
-      - { do: x@50 w@100 b@600, because: "The database checks nothing, so both doors write 1." }
-      - {
-          knobs: { fence: writes },
-          do: x@50 w@100 b@600,
-          because: "n2 had only read, so the database did not know its token yet.",
-        }
-  - id: no-end
-    say: Bring n2 to a standstill
-    why: A dead holder never gives the lock back, and the lock service cannot tell dead from slow. That is why leases expire.
-    steps:
-      - {
-          say: n2 has waited for 3 s,
-          when: measure waiting of bob >= 3 and n1 is down,
-          now: "so far: {waiting of bob} s",
-        }
-    tips:
-      - Who gives the lease back if its holder is dead?
-      - n1 has to die while it has the lease. Then somebody has to come to n2.
-      - Press k, w, b and space.
-    solution: { knobs: { term: endless }, do: k@100 w@100 b@100 }
-    wrong:
-      - { knobs: { term: endless }, do: z@50 w@100 b@200, because: "n1 woke up and gave the lease back." }
-      - { knobs: { term: endless }, do: w@100 b@200, because: "n1 gave the lease back when it was done." }
   - id: length
     say: Recover from the crash
     why: n2 sits out the dead door's lease, and then needs 0.6 s of its own. A longer lease allows for slower work, but delays recovery.

@@ -136,7 +136,7 @@ knobs:
       twelve: { label: "12", set: { trains.queueLimit: 12, trains.loadShedding: true } }
       thirty: { label: "30", set: { trains.queueLimit: 30, trains.loadShedding: true } }
       sixty: { label: "60", set: { trains.queueLimit: 60, trains.loadShedding: true } }
-  # `queue` and `memory` stay for scripts and run codes, as do the tasks that use them.
+  # `queue` and `memory` stay for scripts and run codes.
   queue:
     values:
       endless: { label: everybody may wait }
@@ -188,34 +188,6 @@ predictions:
         truth: measure ok of crowd >= 40 and measure ok of crowd <= 89
       - say: About a quarter
         why: The app retries while the server still works on the first request, so the server has twice the work.
-        truth: measure ok of crowd <= 39
-  - id: refused
-    ask: 200 people ask a server that is too slow for them, and about 50 learn their platform. How many will it be if the server rejects requests once twelve are waiting?
-    run: { knobs: { who: crowds, speed: slow, queue: short }, untilMs: 16500 }
-    options:
-      - id: fewer-than-before-because-some-get-a-no
-        say: Fewer than 40
-        why: Some are rejected, but that keeps the queue short, so the others are served in time.
-        truth: measure ok of crowds <= 39
-      - id: as-many-as-before-the-server-is-no-faster
-        say: About 50 again
-        why: The server is no faster. But without the limit, most of its answers came after people had left.
-        truth: measure ok of crowds >= 40 and measure ok of crowds <= 60
-      - say: More than 100
-        why: Nobody waits for long, so almost every answer finds somebody who still wants it.
-        truth: measure ok of crowds >= 101
-  - id: adaptive
-    ask: A server needs 1.1 to 1.5 s. With a fixed timeout of 1 s, retries overload it. Now the timeout starts at 1 s and follows the measured latency. How many of 100 people are served?
-    run: { knobs: { who: crowd, speed: slow, wait: one, adapt: "on" }, untilMs: 16500 }
-    options:
-      - say: Nearly all of them
-        why: The first answers raise the timeout, and the needless retries stop.
-        truth: measure ok of crowd >= 90
-      - say: About half
-        why: Only the first few requests are retried, and the server has room for those.
-        truth: measure ok of crowd >= 40 and measure ok of crowd <= 89
-      - say: About a quarter
-        why: The timeout rises, so the retries that overloaded the server stop.
         truth: measure ok of crowd <= 39
 
 goals:
@@ -292,26 +264,6 @@ goals:
         because: The server rejects people whom it could have served in time.
       - knobs: { who: crowds, speed: slow, limit: thirty }
         because: A queue of 30 takes 2.5 s, and the work itself comes on top.
-  - id: old-platform
-    needs: [memory]
-    say: Alice runs to the wrong platform
-    why: The app passed off an old answer as the current one. A fallback should say how old it is.
-    steps:
-      - { say: the platform has changed, when: not trains has platform=1 }
-      - { say: Alice is told the old one, when: see stale-read by alice }
-    tips:
-      - The app can only show what it has seen before, so Alice has to ask twice.
-      - Between her two requests the platform has to change, and then the server has to freeze.
-      - "Press a, w and space. After the answer press b, then z, then w."
-    solution: { knobs: { wait: one, memory: "on" }, do: w@500 b@1500 z@1500 w@1500, untilMs: 7000 }
-    wrong:
-      - { because: "Without a fallback the app says nothing.", do: w@500 b@1500 z@2500 w@2700, untilMs: 7000 }
-      - {
-          because: "The server answers, so the app does not need its fallback.",
-          knobs: { wait: one, memory: "on" },
-          do: w@500 b@1500 w@2700,
-          untilMs: 7000,
-        }
 results:
   - { say: Alice gets, answer: alice, is: "platform {value}", on: [which-platform] }
   - { say: People served, served: crowd, on: [how-bad-was-it, the-slow-end, a-slow-day, how-long-should-it-wait] }

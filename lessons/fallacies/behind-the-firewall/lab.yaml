@@ -332,24 +332,6 @@ predictions:
         say: All three
         why: They know now that web is asking. Nobody has told them to refuse web.
         truth: measure ok of program = 3
-  - id: whose
-    ask: You control the web service, whose policy lets it read orders. Alice is logged in, Bob and Carol are not. Whose orders can you read?
-    run:
-      {
-        knobs: { place: inside, certificates: web, rule: least },
-        do: "get(program alice)@200 get(program bob)@700 get(program carol)@1200",
-        untilMs: 1800,
-      }
-    options:
-      - say: Nobody's
-        why: web has to read orders to show them to customers.
-        truth: measure ok of program = 0
-      - say: Only Alice's
-        why: The policy knows only web, not who is logged in.
-        truth: measure ok of program = 1
-      - say: Everybody's
-        why: The policy says that web may read orders. It does not say whose.
-        truth: measure ok of program = 3
   - id: segmented
     ask: You hold the key of the web service, and the policy allows everything. Firewalls separate two segments, one with web and orders, one with payroll and refunds. Which services accept your calls?
     # The cut waits for a condition, because a cut at a fixed time would be drawn before the learner has answered.
@@ -409,33 +391,6 @@ goals:
       - knobs: { place: inside, certificates: "yes", payroll-rights: read, refunds-rights: read }
         do: a@200
         because: web never needs payroll, and reading is enough to steal the salaries.
-  - id: token
-    say: Limit the damage
-    knobs: { place: shopping }
-    needs: [token]
-    why: web needs Alice's token to serve her, so the intruder has it too. Bob and Carol have not logged in, so there is no token to steal.
-    steps:
-      - { say: web can still serve Alice, when: program.get ok key alice }
-      - { say: "Bob's and Carol's are safe", when: program.get fail key bob and program.get fail key carol }
-    lost:
-      - when: program.get ok key bob and program.get returned key alice
-        because: orders asks only for web's certificate, so the attacker can read every customer's orders.
-    tips:
-      - web's certificate says nothing about customers. What could?
-      - Make orders demand a token. Only Alice has one, once she has logged in.
-      - Press i, b, e and space.
-    solution: { knobs: { place: shopping, certificates: "yes", rule: least, token: "yes" }, do: b@200 e@200 }
-    wrong:
-      - {
-          knobs: { place: shopping, certificates: "yes", rule: least },
-          do: b@200 e@1200,
-          because: "orders does not look at the token.",
-        }
-      - {
-          knobs: { place: shopping, certificates: "yes", rule: least, token: "yes" },
-          do: e@200,
-          because: "Without a login there is no token, and nobody gets anything.",
-        }
   - id: no-wall
     say: No firewall, and you get nothing
     why: Your laptop has no certificate that the shop accepts, so each service refuses it without any help from the firewall.

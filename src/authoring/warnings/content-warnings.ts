@@ -7,11 +7,10 @@ import { LOOSE_CLAIM_PLACEHOLDER } from '../../course/lesson/claim-placeholders.
 import { splitFrontMatter } from '../../course/lesson/front-matter.ts'
 import { describeBrokenGlossaryLinks } from '../../course/lesson/glossary-links.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
-import type { LessonFiles } from '../../course/lesson/lesson-files.ts'
+import type { LabFile, LessonFiles } from '../../course/lesson/lesson-files.ts'
 import type { Page } from '../../course/lesson/page.ts'
 import { isFullWidthPage } from '../../course/lesson/to-remember-page.ts'
 import { ContentError } from '../../files/content-error.ts'
-import type { TextFile } from '../../files/read-content-file.ts'
 import { type DefinitionPath, LabError } from '../../lab/definition/lab-error.ts'
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
@@ -46,7 +45,7 @@ const ignoredMeasureWarnings = ({ claims = [] }: LabDefinition): readonly LabErr
 /** Can be slow, because it simulates the lab. With `lesson`, the names in the pages' settings are checked too. */
 export const labWarnings = (
   definition: LabDefinition,
-  labFile: TextFile,
+  labFile: LabFile,
   lesson?: { readonly pages: readonly Page[]; readonly markdownPath: string },
 ): readonly ContentError[] => {
   const lab = resolveLabWithBuiltIns(definition)
@@ -72,6 +71,14 @@ export const labWarnings = (
   const emptyTexts = migration === undefined ? emptyTextWarnings(lab, parsedStartScripts, isReported) : []
   const mismatch = findMismatchByRunning(lab, parsedStartScripts)
   return [
+    ...(labFile.retired && !definition.retiredIds
+      ? [
+          warning(
+            { file: labFile.retired.file },
+            'this file is ignored; it needs "goals:" or "predictions:", and a lab in the current format',
+          ),
+        ]
+      : []),
     ...(mismatch ? [warning(mismatch.place, mismatch.sentence)] : []),
     ...[
       ...unknownNodeWarnings(lab),

@@ -56,7 +56,7 @@ const yamlOf = (path: string): string => {
 const CONTENT_DEPTH = 2
 
 /** These files are optional, so nothing else notices that one has the wrong extension. */
-const MISNAMED_FILE = /^(quiz|puzzle|glossary|misconceptions)\.(?:yml|yaml\.txt)$/i
+const MISNAMED_FILE = /^(quiz|puzzle|retired|glossary|misconceptions)\.(?:yml|yaml\.txt)$/i
 
 /** Warns of text that is never read or that can be cut short, in all files of a course, a lesson or an exercise. */
 export const lostTextWarnings = (folder: string): readonly ContentError[] =>

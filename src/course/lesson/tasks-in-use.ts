@@ -4,7 +4,6 @@ import type { Page } from './page.ts'
 export const pageOfGoal = (pages: readonly Page[], id: string): Page | undefined =>
   pages.find(({ task }) => task.kind === 'goal' && task.goals.includes(id))
 
-/** Goals that no page sets stay in the lab for scripts and saved run codes. */
 export const goalIdsInUse = ({ lab, pages }: Lesson): readonly string[] =>
   (lab.goals ?? []).map(({ id }) => id).filter(id => pageOfGoal(pages, id))
 

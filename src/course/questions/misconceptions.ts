@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { ContentError } from '../../files/content-error.ts'
 import type { TextFile } from '../../files/read-content-file.ts'
-import { parseYamlFile } from '../../files/yaml-file.ts'
+import { parseYamlFile, type YamlFile } from '../../files/yaml-file.ts'
 import { sortBySimilarity } from '../../kernel/suggestion.ts'
 
 export const misconceptionsSchema = z.record(
@@ -39,12 +39,13 @@ export const validateMisconceptions = (
   key: 'items' | 'predictions' | 'question.options',
   questions: readonly QuestionOrOption[],
   known: Misconceptions,
+  parse = (): YamlFile => parseYamlFile(file, text),
 ): void => {
   const unknown = misconceptionReferences(questions, key.split('.')).find(({ name }) => !Object.hasOwn(known, name))
   if (unknown === undefined) return
   const similar = sortBySimilarity(unknown.name, Object.keys(known)).slice(0, 3)
   throw new ContentError(
-    parseYamlFile(file, text).locate(unknown.path),
+    parse().locate(unknown.path),
     `there is no misconception "${unknown.name}"; use one of misconceptions.yaml or add it there${similar.length === 0 ? '' : ` (similar: ${similar.join(', ')})`}`,
   )
 }

@@ -331,6 +331,8 @@ export type LabDefinition = DeepReadonly<Omit<z.infer<typeof labSchema>, 'title'
   readonly title: string
   /** The conditions on a lesson's pages that have a deadline, which the lab's runs have to watch too. */
   readonly pageDeadlines?: readonly string[]
+  /** The tasks that come from `retired.yaml`. */
+  readonly retiredIds?: { readonly goals: readonly string[]; readonly predictions: readonly string[] }
   /** For mistakes that only a run reveals: the lab's file, and the line that gives each role each of its protocols. */
   readonly source?: {
     readonly file: string

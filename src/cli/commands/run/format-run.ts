@@ -77,7 +77,8 @@ const section = (heading: string, lines: readonly string[], placeholder: string)
 
 export const formatRunReport = (report: RunReport, unicode: boolean): string => {
   const glyphs = unicode ? UNICODE_GLYPHS : ASCII_GLYPHS
-  const { code, lab, seed, nowUs, trace, history, findings, verdicts, goals, skippedCommands } = report
+  const { code, lab, seed, nowUs, trace, history, findings, verdicts, skippedCommands } = report
+  const goals = report.goals.filter(({ isRetired, isReached }) => isReached || !isRetired)
   const head = formatTable(
     [
       ['lab', sanitizeLine(lab)],

@@ -13,7 +13,8 @@ export const simulateRun = ({ lab, seed, settings, commands, endUs }: ResolvedRu
 export const buildRunReport = ({ lab, seed, settings, commands, endUs }: ResolvedRunArguments, run: RunView) => {
   const goals = lab.goals.map(({ id, description }) => {
     const reached = run.goals[id] ?? null
-    return { id, description, isReached: reached !== null, atUs: reached?.atUs ?? null }
+    const isRetired = lab.definition.retiredIds?.goals.includes(id) ?? false
+    return { id, description, isRetired, isReached: reached !== null, atUs: reached?.atUs ?? null }
   })
   return {
     code: formatRunCode(lab, { seed, settings, commands, endUs }),

@@ -22,7 +22,7 @@ export interface LabMigrationReport {
 export type LabDefinitionWithMigrationReport = LabDefinition & { readonly migration?: LabMigrationReport }
 
 /** Parsed as YAML and migrated if necessary, but not yet checked against the current schema. */
-export interface UnvalidatedLab {
+export interface UnvalidatedLab extends Pick<LabDefinition, 'retiredIds'> {
   /** Even after a migration, `locate` returns lines of the file as its author wrote it. */
   readonly yaml: YamlFile
   /** Absent if the lab was already in the current format. */
