@@ -221,6 +221,12 @@ export const labSchema = z.strictObject({
     .record(letter, key)
     .exactOptional()
     .describe('What letters do: `{k: {do: crash(n1), label: kill n1}}`. Times in the commands count from the press.'),
+  screenLetters: z
+    .record(letter, letter)
+    .exactOptional()
+    .describe(
+      "Other letters for keys and knobs on the screen. With `{p: c}`, the learner presses `c`, while scripts, run codes and a page's settings still say `p`.",
+    ),
   script: z.string().exactOptional().describe('Commands that are part of every run: `crash(n3)@2000`.'),
   workloads: z
     .record(z.string(), workload)

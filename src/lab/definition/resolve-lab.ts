@@ -27,6 +27,7 @@ import {
 import { resolvePuzzle } from './resolve-puzzle.ts'
 import { resolveRoles } from './resolve-roles.ts'
 import { resolvePredictionsGoalsAndClaims } from './resolve-tasks.ts'
+import { screenLetterOf } from './screen-letter.ts'
 
 const loadOf = ({ ratePerS, every, thinkMs }: WorkloadDefinition): Workload['load'] =>
   ratePerS === undefined
@@ -88,6 +89,16 @@ const resolveKeys = (definition: LabDefinition, names: LabNames): readonly LabKe
     return { letter, label, storyTextOverride: tells, refusal: resolveRefusal(definition, letter, names), commands }
   })
 
+const validateScreenLetters = (definition: LabDefinition, letters: readonly string[]): void => {
+  for (const [letter, shown] of Object.entries(definition.screenLetters ?? {})) {
+    const path = ['screenLetters', letter]
+    if (!letters.includes(letter))
+      throw new LabError(path, `there is no key ${letter}; begin with a letter from "keys" or "knobs".`)
+    if (letters.some(other => other !== letter && screenLetterOf({ definition }, other) === shown))
+      throw new LabError(path, `the key ${shown} is taken; choose another letter.`)
+  }
+}
+
 const boundLettersOf = (definition: LabDefinition, knobs: readonly Knob[]): readonly string[] => {
   const letters = Object.keys(definition.keys ?? {})
   for (const letter of Object.keys(definition.refusals ?? {}))
@@ -99,6 +110,7 @@ const boundLettersOf = (definition: LabDefinition, knobs: readonly Knob[]): read
       throw new LabError(['knobs', name, 'key'], `the key ${key} is taken; choose another letter.`)
     letters.push(key)
   }
+  validateScreenLetters(definition, letters)
   return letters
 }
 

@@ -1,6 +1,5 @@
 import type { NewProgressEvent } from '../../course/events/progress-event.ts'
 import type { Progress } from '../../course/learner/progress.ts'
-import { currentPageOf } from '../../course/play/page-position.ts'
 import type { Knob } from '../../lab/definition/lab.ts'
 import { hasMoves } from '../../player/direction.ts'
 import { pressSwitch, takesMoves } from '../../player/game.ts'
@@ -11,7 +10,7 @@ import type { KeyAction, PressedKey } from '../keymap.ts'
 import type { WorkshopState } from '../screen/workshop-state.ts'
 import { applyGameAction } from '../stage/run-controls.ts'
 import { inShownOrder } from '../stage/value-order.ts'
-import { gameOf, type LessonState, offeredKeyFor } from './lesson-state.ts'
+import { gameOf, type LessonState, offeredKeyFor, offeredScreenLettersOf } from './lesson-state.ts'
 import { finishOpening } from './open-page.ts'
 import { resetSkipWarning, shownRunOf, withRun } from './page-state.ts'
 import { isMidRun } from './page-status.ts'
@@ -173,7 +172,7 @@ export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progr
 
 /** The app asks this before it treats a key as a typing slip, such as a letter typed with caps lock on. */
 export const isKeyBoundInLesson = (state: LessonState, id: string): boolean =>
-  kindOf(state).isKeyBound?.(state, id) ?? currentPageOf(state).offeredKeys.includes(id)
+  kindOf(state).isKeyBound?.(state, id) ?? offeredScreenLettersOf(state).includes(id)
 
 export const onLessonProgressSaved = (state: LessonState, events: readonly NewProgressEvent[]): LessonState =>
   kindOf(state).onSaved?.(state, events) ?? state

@@ -9,6 +9,7 @@ import { currentPageOf, pageAt } from '../../course/play/page-position.ts'
 import { runToCompletion } from '../../kernel/sliced.ts'
 import { indexOfStoredId } from '../../kernel/stable-ids.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
+import { screenLetterOf, scriptLetterOf } from '../../lab/definition/screen-letter.ts'
 import type { Game } from '../../player/game.ts'
 import type { StageRun } from '../../player/stage-run.ts'
 import type { PressedKey } from '../keymap.ts'
@@ -45,9 +46,15 @@ export const initialLessonStateAt = (
 /** The rules by which the page is played now. */
 export const gameOf = (state: LessonState): Game => gameOfPage(state, kindOf(state).goalInPlay?.(state))
 
-/** Shift is optional: typing `k` finds `K`, unless the page offers both. */
+/** The page's keys as the learner presses them. */
+export const offeredScreenLettersOf = (state: LessonState): readonly string[] =>
+  currentPageOf(state).offeredKeys.map(letter => screenLetterOf(state.run.session.lab, letter))
+
+/** Returns the letter that scripts use. Shift is optional: typing `k` finds `K`, unless the page offers both. */
 export const offeredKeyFor = (state: LessonState, typed: string): string | undefined =>
-  [typed, typed.toUpperCase()].find(letter => currentPageOf(state).offeredKeys.includes(letter))
+  [typed, typed.toUpperCase()]
+    .flatMap(shown => scriptLetterOf(state.run.session.lab, shown) ?? [])
+    .find(letter => currentPageOf(state).offeredKeys.includes(letter))
 
 export const isMoveKey = (state: LessonState, { id, action }: PressedKey): boolean => {
   const letter = action === undefined ? offeredKeyFor(state, id) : undefined
