@@ -24,6 +24,7 @@ for (const [release, commands] of Object.entries({
   f0ce26d7: readSample(released('f0ce26d7'), 'commands'),
   '3cfeb0f4': readSample(released('3cfeb0f4'), 'commands'),
   '59413c9b': readSample(released('59413c9b'), 'commands'),
+  '3e44a86b': readSample(released('3e44a86b'), 'commands'),
 }))
   describe(`a script for ${release}`, () => {
     // Every line runs, but only these start the built program.

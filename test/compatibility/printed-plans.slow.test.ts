@@ -9,6 +9,7 @@ import { findPage } from '../../src/course/lesson/lesson.ts'
 import { mainPath } from '../../src/course/lesson/main-path.ts'
 import { hasAliases } from '../../src/course/lesson/page-aliases.ts'
 import { resolveChosenCourse } from '../../src/loading/resolve-chosen-course.ts'
+import { netsplit } from '../cli/session.ts'
 import { temporary } from '../e2e/tutor.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 import { unlockCodesOf } from './built-course.ts'
@@ -34,6 +35,17 @@ describe.each(samplesOf('plans'))('the plan %s of %s', (name, release, before) =
       else expect(idsOf(shown), id).toEqual(expect.arrayContaining(pages))
     }
   })
+})
+
+const contentsOf = plan => ({
+  pages: allLessons(plan.index).map(({ id }) => [id, idsOf(plan.lesson(id).pages.filter(({ skipped }) => !skipped))]),
+  exercises: idsOf(plan.listedExercises),
+})
+
+it.each(samplesOf('default-plans'))('learn %s joins the plan that %s printed, %s', async (line, _release, name) => {
+  const opened = []
+  await netsplit(['learn', ...line.split(' ')], { terminal: true, openTutor: async course => void opened.push(course) })
+  expect(opened.map(contentsOf)).toEqual([contentsOf(resolveChosenCourse(name, bundledCourse))])
 })
 
 it.each(samplesOf('cores'))(

@@ -2,12 +2,13 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { foldProgress, lessonProgress } from '../../src/course/learner/progress.ts'
-import { routePageToContinue, statusOfRoute } from '../../src/course/learner/route-progress.ts'
+import { hasFinishedRoute, routePageToContinue, statusOfRoute } from '../../src/course/learner/route-progress.ts'
 import { findPage } from '../../src/course/lesson/lesson.ts'
 import { reviewScheduleOf } from '../../src/course/review/schedule.ts'
 import { findRoute } from '../../src/course/route/route.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 import { Trial } from '../tui/app/trial.ts'
+import { answer } from '../tui/quiz/answering.ts'
 import { titleOf } from './built-course.ts'
 import { readSample, released, samplesOf } from './samples.ts'
 import { userOf } from './user.ts'
@@ -91,11 +92,35 @@ describe.each(samplesOf('achievements'))('%s of %s', (file, release, before) => 
   })
 })
 
-it.each(['167e87bd', '094f188b'])('the journal of %s keeps its finished route', release => {
+it.each([
+  ['167e87bd', 'essentials'],
+  ['094f188b', 'essentials'],
+  ['3e44a86b', 'essentials'],
+  ['3e44a86b', 'eight-fallacies'],
+])('the journal of %s keeps its finished route %s', (release, id) => {
   const progress = foldProgress(linesOf(readFileSync(released(release, 'progress.jsonl'), 'utf8')))
-  const route = findRoute(bundledCourse.index, 'essentials')
+  const route = findRoute(bundledCourse.index, id)
   expect(statusOfRoute(route, progress)).toBe('finished')
   expect(routePageToContinue(route, progress)).toBeNull()
+  expect(hasFinishedRoute(route, progress)).toBe(true)
+})
+
+describe('a route that was half finished with 3e44a86b', () => {
+  const continued = file =>
+    new Trial(bundledCourse).withJournal(linesOf(readFileSync(released('3e44a86b', file), 'utf8'))).choose('continue')
+
+  it.each([
+    ['half-essentials.jsonl', { route: 'essentials', id: 'failures/symmetric-partition' }],
+    ['half-fallacies.jsonl', { route: 'eight-fallacies', id: 'fallacies/administrator' }],
+  ])('goes on in the same lesson (%s)', (file, lesson) => {
+    expect(continued(file).lesson.lesson).toMatchObject(lesson)
+  })
+
+  it('goes on in its closing quiz, and can be finished', () => {
+    const trial = continued('half-quiz.jsonl')
+    expect(trial.screen.kind).toBe('quiz')
+    expect(answer(trial, () => true).rows.join()).toContain('You have finished this route')
+  })
 })
 
 it.each([

@@ -57,3 +57,11 @@ it.each([
 ])('learn essentials with %j starts in the edition that has the page', async (request, start) => {
   expect(await resolveLearnTarget({ name: 'essentials', ...request }, bundledCourse)).toMatchObject({ start })
 })
+
+it.each(samplesOf('page-headers'))('learn %s --page N/M opens the page that it did in %s', async (name, _, pages) => {
+  for (const [header, page] of Object.entries(pages)) {
+    const { course, start } = await resolveLearnTarget({ name, pageIdOrNumber: header }, bundledCourse)
+    const opened = start.from ?? { lesson: start.lesson, page: course.lesson(start.lesson).pages[start.page - 1].id }
+    expect(`${opened.lesson} ${opened.page}`, header).toBe(page)
+  }
+})

@@ -20,6 +20,7 @@ export const RELEASES = [
   'f0ce26d7',
   '3cfeb0f4',
   '59413c9b',
+  '3e44a86b',
 ]
 
 const readJson = (file: string) => JSON.parse(readFileSync(file, 'utf8'))

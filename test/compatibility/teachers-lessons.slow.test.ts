@@ -160,6 +160,16 @@ it("a teacher's lesson of f0ce26d7 can be finished, and does not ask its retired
   expect(saved(trial, 'answered')).toMatchObject([{ item: 'how-to-be-sure' }])
 })
 
+it("a teacher's lesson of 3e44a86b asks its what-ifs, and answers with its results and its reason", () => {
+  const course = resolveChosenCourse(released('3e44a86b', 'course'), bundledCourse)
+  const trial = new Trial(course, { columns: 120, rows: 30 }).openPage('cafe/prices', 'bob-pays-too-little')
+  play(trial, 'p w r &')
+  expect(trial.words).toContain('the cable stays whole?')
+  play(trial, '2')
+  expect(trial.words).toContain('The copies hold')
+  expect(trial.words).toContain('The copy reaches the till before Bob does.')
+})
+
 /** The keys that reach each goal from the top of its page. */
 const SOLUTIONS = {
   'f186573/lessons/own/two-sites': { slow: 'm b space' },

@@ -1,0 +1,5 @@
+switchLetters: hidden
+tracks:
+  - id: cafe
+    title: Cafe
+    lessons: [prices]
