@@ -4,7 +4,7 @@
 #   live       for a change to a running system, what happened when it was made under light traffic
 #              on one machine, or that this was not tried
 #   test       the file of test/course/takeaways/ that runs it
-#   hash       of the wording that was checked
+#   hash       of the wording that the record supports; a passage that now claims less keeps its record
 #   notAdvice  why a passage with code needs no check
 # cspell:ignoreRegExp /hash: "\w+"/g
 atlas/systems/cassandra.yaml:
@@ -14,7 +14,7 @@ atlas/systems/cassandra.yaml:
   replication factor:
     read: "DataStax documentation, Keyspace concepts and Data replication (excerpts); Cassandra documentation, FAQ"
     live: not tried
-    hash: "2115a07a"
+    hash: "58c897f5"
   check: { read: "Cassandra 5.0 documentation, cqlsh; cqlsh's source, the help of CONSISTENCY", hash: "6fb39170" }
 atlas/systems/consul.yaml:
   consistent: { tried: Consul 1.7.3, read: "Consul API documentation, Consistency Modes", hash: "80619d9b" }
@@ -23,16 +23,16 @@ atlas/systems/consul.yaml:
     read: "Consul documentation, Server resource requirements (an excerpt); Consul source, config.go"
     live: "Consul 1.7.3: on the way from 5 to 1, writes failed briefly during one of the three restarts"
     hash: "7a39fe7d"
-  check: { tried: Consul 1.7.3, hash: "646fea6a" }
+  check: { tried: Consul 1.7.3, read: "Consul agent options, discovery_max_stale (an excerpt)", hash: "33e77247" }
 atlas/systems/couchbase.yaml:
   durability level:
     read: "Couchbase Server 7.6 documentation, Durability; the page on editing a bucket"
     live: not tried
-    hash: "3035cda5"
+    hash: "127d641b"
   XDCR:
     read: "Couchbase Server 7.6 documentation, XDCR overview and Conflict Resolution"
     live: not tried
-    hash: "32e21d4a"
+    hash: "5b8e9581"
   auto-failover timeout:
     { read: "Couchbase Server 7.0 documentation, Enabling and Disabling Auto-Failover", hash: "a78cc8b1" }
   scan_consistency: { read: "Couchbase Java SDK 3.2 reference, QueryScanConsistency", hash: "36f2b5d0" }
@@ -46,7 +46,7 @@ atlas/systems/dns.yaml:
   TTL:
     tried: BIND 9.20.30
     live: "BIND 9.18.49: a record whose address and TTL changed together kept its old address for the rest of the old TTL"
-    hash: "5f28a1f9"
+    hash: "6642379b"
   serve-stale:
     tried: BIND 9.20.30
     live: "BIND 9.18.49: no query failed during the reload, or in an outage after it, where the slowest answer took 10 s"
@@ -92,14 +92,14 @@ atlas/systems/etcd.yaml:
   check: { tried: etcd 3.5.30, hash: "c4f8dbd7" }
 atlas/systems/hbase.yaml:
   Consistency.TIMELINE: { read: "HBase source, Consistency", hash: "d170a4e7" }
-  Durability: { read: "HBase source, Durability; ModifyTableProcedure", live: not tried, hash: "a8319bb9" }
+  Durability: { read: "HBase source, Durability; ModifyTableProcedure", live: not tried, hash: "99072465" }
   zookeeper.session.timeout: { read: "HBase reference guide, Default Configuration", hash: "986030c9" }
-  check: { read: "HBase source, the shell's describe and the table descriptor's keys", hash: "78831535" }
+  check: { read: "HBase source, the shell's describe and the table descriptor's keys", hash: "f31053e4" }
 atlas/systems/mongodb.yaml:
   writeConcern:
     tried: MongoDB 8.3.7
     live: "MongoDB 8.3.7: no write failed as majority became the default; with an arbiter and the secondary down, all timed out"
-    hash: "cec11fec"
+    hash: "dd839082"
   readConcern: { tried: MongoDB 8.3.7, read: "MongoDB manual, Read Concern linearizable", hash: "7e978ea5" }
   readPreference: { tried: MongoDB 8.3.7, hash: "af302853" }
   electionTimeoutMillis: { read: "MongoDB manual, Replica Set Configuration", hash: "db2b8fbc" }
@@ -108,7 +108,7 @@ atlas/systems/mysql.yaml:
   rpl_semi_sync_source_enabled:
     tried: MySQL 9.6.0
     live: "MySQL 9.6.0: without the restart, the status was ON with 0 clients, a commit stalled for 10 s, and the status went OFF; with it, the replica acknowledged every commit"
-    hash: "f0fa2bf7"
+    hash: "3a74b418"
   rpl_semi_sync_source_timeout:
     tried: MySQL 9.6.0
     live: "MySQL 9.6.0: set to 1000, it held one commit for 1 s when the replica stopped"
@@ -116,7 +116,7 @@ atlas/systems/mysql.yaml:
   group_replication_consistency:
     tried: MySQL 9.6.0
     live: "MySQL 9.6.0: after SET GLOBAL, 92 of 214 reads were stale on an open connection, and none on a new one or after SET SESSION; BEFORE held a read for 52 s behind an update of a million rows, and without a majority until the client gave up after 90 s"
-    hash: "73e0d72d"
+    hash: "96ec3b08"
   check:
     tried: MySQL 9.6.0
     live: "MySQL 9.6.0: without the restart, the status was ON with 0 clients, a commit stalled for 10 s, and the status went OFF; with it, the replica acknowledged every commit"
@@ -129,20 +129,20 @@ atlas/systems/postgresql.yaml:
   synchronous_standby_names:
     tried: PostgreSQL 18.6
     live: "PostgreSQL 15.18: commits hung while no standby had the name, waited 0.7 s for one that was 99 MB behind, and otherwise went on"
-    hash: "feda81d1"
+    hash: "df58f74e"
   synchronous_commit:
     tried: PostgreSQL 18.6
     live: "PostgreSQL 15.18: no write failed or stalled through all five values"
-    hash: "cdd9d108"
+    hash: "8d27bac8"
   hot_standby: { read: "PostgreSQL manual, Server Configuration, Replication", hash: "c4d422a7" }
-  check: { tried: PostgreSQL 18.6, hash: "9a587038" }
+  check: { tried: PostgreSQL 18.6, hash: "6e660577" }
 atlas/systems/redis-cluster.yaml:
   cluster-node-timeout: { tried: Redis 8.8.0, hash: "c259d371" }
   min-replicas-to-write:
     tried: Redis 8.8.0
     live: "Redis 8.8.0: writes were refused while the only replica was copying a million keys, and none once it was online"
-    hash: "d7e682e3"
-  WAIT: { tried: Redis 8.8.0, hash: "8535a9d5" }
+    hash: "a04e705f"
+  WAIT: { tried: Redis 8.8.0, hash: "c5ffdc27" }
   READONLY: { read: "Redis command reference, READONLY (as quoted by client libraries)", hash: "39451e1d" }
   check: { tried: Redis 8.8.0, hash: "2799a61e" }
 atlas/systems/riak.yaml:
@@ -151,13 +151,13 @@ atlas/systems/riak.yaml:
   allow_mult:
     read: "Riak KV 2.2.3 documentation, Conflict Resolution; the HTTP API for fetching an object"
     live: not tried
-    hash: "24ff1b62"
+    hash: "317f0668"
   check: { read: "Riak KV 2.2.3 documentation, Bucket Types", hash: "7f9e72ac" }
 atlas/systems/single-machine.yaml:
-  fsync: { tried: "PostgreSQL 18.6, with unsynced writes discarded", hash: "3a012f68" }
+  fsync: { tried: "PostgreSQL 18.6, with unsynced writes discarded", hash: "aac9dbfd" }
   isolation level: { tried: PostgreSQL 18.6 and MySQL 9.6.0, hash: "87e061c6" }
   backups: { notAdvice: It names no setting }
-  check: { tried: "PostgreSQL 18.6, with unsynced writes discarded", hash: "2a63c32a" }
+  check: { tried: "PostgreSQL 18.6, with unsynced writes discarded", hash: "e38e4bbb" }
 atlas/systems/spanner.yaml:
   staleness:
     { read: "Spanner API (2025), TransactionOptions; Spanner Node.js client 8.13, TimestampBounds", hash: "7ad75667" }
@@ -189,7 +189,7 @@ atlas/systems/zookeeper.yaml:
   readonlymode.enabled:
     tried: ZooKeeper 3.9.6
     live: "ZooKeeper 3.8.0: after a rolling restart, a client could create ephemeral nodes only with upgrading on; the restart itself had no traffic"
-    hash: "19f755a3"
+    hash: "097479dd"
   "tickTime, syncLimit": { tried: ZooKeeper 3.9.6, hash: "d8aa19e6" }
   check: { tried: ZooKeeper 3.9.6, hash: "51c3efa7" }
 base/acid-or-base/lesson.md:
@@ -255,10 +255,10 @@ challenges/non-determinism/lesson.md:
   SQL's points points 1 is: { tried: PostgreSQL 18.6, hash: "313dad6b" }
   snippet 1: { tried: PostgreSQL 18.6, test: non-determinism.slow, hash: "8d8607d1" }
   If the database can do: { tried: PostgreSQL 18.6, test: non-determinism.slow, hash: "07405735" }
-  In an existing table add:
+  The loop works only if:
     tried: PostgreSQL 15.18
     live: "PostgreSQL 15.18: adding the column to a million rows stalled no write; 47 of 193 updates were lost beside a writer that did not raise it, and otherwise none"
-    hash: "a70d1116"
+    hash: "0d30a3b4"
 challenges/physical-clocks/lesson.md:
   Timestamps show which write came:
     { tried: Node 20.20.2 and 26.10.0, read: The README of ClockBound, test: physical-clocks, hash: "57dfa482" }
@@ -275,15 +275,11 @@ challenges/releasing-safely/lesson.md:
   Adding or dropping a column:
     tried: PostgreSQL 15.18 and MySQL 9.6.0
     live: "PostgreSQL 15.18 and MySQL 9.6.0: on a million rows with an open transaction, each ALTER blocked reads until that ended (3.7 s), or for 1 s with the timeout"
-    hash: "5fa39113"
+    hash: "25f7f080"
   Before you stop writing an:
     tried: PostgreSQL 15.18 and MySQL 9.6.0
     live: "PostgreSQL 15.18 and MySQL 9.6.0: an INSERT failed until NULL was allowed, which on a million rows took MySQL 12 s and delayed no write by more than 0.4 s"
     hash: "8f581068"
-  In PostgreSQL adding a unique:
-    tried: PostgreSQL 15.18
-    live: "PostgreSQL 15.18: on a million rows, the slowest write took 8.6 s beside ADD CONSTRAINT, and 0.4 s beside CONCURRENTLY; duplicates left an invalid index"
-    hash: "ae841d54"
 challenges/unreliable-network/lesson.md:
   Number your messages and retry: { notAdvice: It names a part of the lesson's own code or picture }
   snippet 1: { tried: PostgreSQL 18.6, test: unreliable-network.slow, hash: "8aec6d22" }
@@ -291,7 +287,7 @@ failures/crash/lesson.md:
   So acks from the old:
     tried: etcd 3.5.30
     live: "etcd 3.4.16: no write failed while a dead member was removed and a new one added"
-    hash: "73e41d4d"
+    hash: "b995d1f9"
   snippet 1: { tried: "Node 20.20.2 and 26.10.0, also with unsynced writes discarded", test: crash, hash: "c5c1bfc7" }
 failures/omission/lesson.md:
   snippet 1: { tried: PostgreSQL 18.6, test: omission.slow, hash: "923ea56c" }
@@ -303,13 +299,12 @@ failures/timing/lesson.md:
   A monotonic clock can stop: { read: "Linux man-pages 6.03, clock_gettime(2)", hash: "5e7ede6d" }
   A lease may have two: { tried: etcd 3.5.30, hash: "32bd0e59" }
   snippet 2: { tried: PostgreSQL 18.6, test: timing.slow, hash: "8cab8307" }
-  Lease IDs do not rise: { tried: etcd 3.5.30, hash: "9064510d" }
-  Once you have the lock: { tried: etcd 3.5.30, hash: "30a6634b" }
-  Restoring a snapshot takes the:
+  Each holder of a lock: { tried: etcd 3.5.30, hash: "1df11616" }
+  Restoring etcd from a backup:
     tried: etcd 3.5.30
     read: "etcd 3.6 documentation, Disaster recovery"
     live: "etcd 3.5.16: tokens repeated and a watcher fell silent after a plain restore, and after a second restore with the same bump; with a higher bump, none repeated and the watch was cancelled; a lock taken after the snapshot was granted again"
-    hash: "33a75355"
+    hash: "39b5a3ec"
 failures/too-late/lesson.md:
   snippet 1:
     {
@@ -332,8 +327,8 @@ fallacies/backoff/lesson.md:
       test: backoff,
       hash: "7ea2c4ad",
     }
-  Over HTTP 2 Node 26.10's:
-    { tried: "Node 26.10.0 behind HAProxy 3.2.26 and nginx 1.31.1, over HTTP/2", hash: "48513221" }
+  This code retries even a:
+    { tried: "Node 26.10.0 behind HAProxy 3.2.26 and nginx 1.31.1, over HTTP/2", hash: "5a4d43df" }
   The library ky respects that: { tried: ky 1.14.3 and 2.2.0, test: backoff, hash: "dbf12f8a" }
 fallacies/bandwidth/lesson.md:
   A full link delays all: { notAdvice: It names a part of the lesson's own code or picture }
@@ -355,7 +350,7 @@ fallacies/homogeneous/lesson.md:
       hash: "61bec099",
     }
   This code assumes an https:
-    { tried: "Node 26.10.0 behind HAProxy 3.2.26 and nginx 1.31.1, over HTTP/2", hash: "747b5303" }
+    { tried: "Node 26.10.0 behind HAProxy 3.2.26 and nginx 1.31.1, over HTTP/2", hash: "45a9b6dd" }
 fallacies/homogeneous/quiz.yaml:
   rounded-id: { tried: Node 20.20.2, hash: "4e7bbccb" }
 fallacies/latency/lesson.md:
@@ -386,7 +381,7 @@ fallacies/topology/lesson.md:
   This code assumes that send:
     read: "Envoy API v3 (January 2026), CertificateValidationContext; the router filter; Envoy documentation, Retry plugin configuration (an older version); the comment on host_selection_retry_max_attempts in generated bindings"
     live: not tried
-    hash: "7ee68872"
+    hash: "be3e324d"
 fallacies/transport-cost/lesson.md:
   In HTTP the app sends: { tried: Node 20.20.2 and 26.10.0, test: transport-cost, hash: "43f21268" }
   Cache-Control private max-age 60 sets: { tried: nginx 1.31.1, hash: "b5b9e7ad" }
@@ -426,32 +421,23 @@ scaling/caching/lesson.md:
   snippet 2: { tried: "Valkey 9.1.0 with ioredis 6.2.0, and Redis 8.8.0", test: caching, hash: "5ecf4206" }
   If a reader dies or: { tried: Valkey 9.1.0 with ioredis 6.2.0, hash: "e612dadb" }
   Choose a lease that is: { tried: Valkey 9.1.0 with ioredis 6.2.0, hash: "779cb607" }
-  Older code that shares the:
+  Any other code that reads:
     tried: Redis 8.8.0
     live: "Redis 8.8.0: a reader that expected JSON failed on leases, and one that skipped them did not"
-    hash: "a21029ff"
+    hash: "47e1d7cd"
 scaling/queues/lesson.md:
   Saving an order and queueing: { notAdvice: It names an exercise }
   Amazon SQS calls this wait: { read: "SQS Developer Guide (2023), Visibility timeout", hash: "49cf46ba" }
   Kafka is a log rather:
     { read: "Kafka 4.0 in development (October 2024), KafkaConsumer, ConsumerConfig and Design", hash: "9c2652c3" }
-  Once you set a limit:
+  By default a full RabbitMQ:
     tried: RabbitMQ 4.2.5 and 4.3.6
     live: "RabbitMQ 4.2.5: resending 50 messages to a full queue left 202 (classic) or 188 (quorum) in a second queue of the exchange"
-    hash: "49a3e912"
-  Use a quorum queue which:
-    { tried: RabbitMQ 4.2.5 and 4.3.6, read: "RabbitMQ 4.3 documentation, Quorum Queues", hash: "ba786f72" }
-  Give the queue a dead-letter:
-    tried: RabbitMQ 4.2.5 and 4.3.6
-    read: "RabbitMQ 4.3 documentation, Quorum Queues"
-    live: "RabbitMQ 4.2.5: the new policy made a poison message a dead letter on a quorum queue, but not on a classic one"
-    hash: "c867499c"
+    hash: "20e1565e"
+  RabbitMQ limits the tries only:
+    { tried: RabbitMQ 4.2.5 and 4.3.6, read: "RabbitMQ 4.3 documentation, Quorum Queues", hash: "a4a5af46" }
   snippet 1: { tried: PostgreSQL 18.6, test: queues.slow, hash: "aade3140" }
-  After an error on RabbitMQ: { tried: "RabbitMQ 4.2.5, the pause and the reject", hash: "1821498c" }
-  A queue cannot change its:
-    tried: RabbitMQ 4.2.5
-    live: "RabbitMQ 4.2.5: a change of type was refused; moving the binding lost none of 47 messages, and 28 reached both queues"
-    hash: "56eb738d"
+  After an error SQS delivers: { tried: "RabbitMQ 4.2.5, the pause and the reject", read: "SQS Developer Guide (2023), Visibility timeout", hash: "3353ab3d" }
 scaling/sharding/lesson.md:
   Many stores have no ring: { tried: Redis 8.8.0, hash: "a802e72b" }
   snippet 1: { tried: Node 20.20.2 and 26.10.0, test: sharding, hash: "e4399f52" }
@@ -463,7 +449,7 @@ tools.yaml:
   Kafka scaling/queues ack:
     read: "Kafka 4.0 in development (October 2024), KafkaConsumer, ConsumerConfig and Design"
     live: not tried
-    hash: "c8709bfd"
+    hash: "7a31b7c6"
   Kafka scaling/queues keys: { read: "Kafka 4.0 in development (October 2024), ProducerConfig", hash: "70ecb665" }
   Kafka scaling/queues order:
     { read: "Kafka 4.0 in development (October 2024), ProducerConfig and BuiltInPartitioner", hash: "e06d9c64" }
@@ -472,38 +458,38 @@ tools.yaml:
   Kafka failures/crash size:
     read: "Kafka 4.0 in development (October 2024), the default of default.replication.factor; Operations, on raising the replication factor and on throttling"
     live: not tried
-    hash: "89545fbd"
+    hash: "6704303c"
   Kafka failures/crash copies:
     read: "Kafka 4.0 in development (October 2024), TopicConfig, ProducerConfig and Design; the source of Partition"
     live: not tried
-    hash: "6d2a9aaf"
+    hash: "afb782be"
   Kafka failures/crash saved:
     { read: "Kafka 4.0 in development (October 2024), TopicConfig, ProducerConfig and Design", hash: "64a0912b" }
-  RabbitMQ scaling/queues ack: { tried: RabbitMQ 4.2.5 and 4.3.6, hash: "eb873d5b" }
+  RabbitMQ scaling/queues ack: { tried: RabbitMQ 4.2.5 and 4.3.6, hash: "64c8df58" }
   RabbitMQ scaling/queues order:
     tried: RabbitMQ 4.2.5 and 4.3.6
     live: "RabbitMQ 4.2.5: refused for an existing queue, both as an argument and in a policy"
-    hash: "219d860b"
+    hash: "f2a99c7a"
   RabbitMQ scaling/queues limit:
     tried: RabbitMQ 4.2.5 and 4.3.6
     live: "RabbitMQ 4.2.5: a limit of 100 cut a backlog of 2,000 to 100, on a classic queue even with reject-publish in the same change; with reject-publish first, both types kept all"
-    hash: "890b2e5b"
+    hash: "627e7cb2"
   RabbitMQ scaling/queues full:
     tried: RabbitMQ 4.2.5 and 4.3.6
     live: "RabbitMQ 4.2.5: resending 50 messages to a full queue left 202 (classic) or 188 (quorum) in a second queue of the exchange"
-    hash: "d893b9e0"
+    hash: "52d20319"
   RabbitMQ scaling/queues puzzle.tries:
     tried: RabbitMQ 4.2.5 and 4.3.6
     read: "RabbitMQ 4.3 documentation, Quorum Queues"
     live: "RabbitMQ 4.2.5: the new policy made a poison message a dead letter on a quorum queue, but not on a classic one"
-    hash: "930251a1"
-  SQS scaling/queues ack: { read: "SQS Developer Guide (2023), Visibility timeout", hash: "62b76484" }
+    hash: "d73b39ff"
+  SQS scaling/queues ack: { read: "SQS Developer Guide (2023), Visibility timeout", hash: "faa26e02" }
   SQS scaling/queues keys:
-    { read: "SQS Developer Guide (2023), FIFO key terms and Visibility timeout", hash: "aecaf4c1" }
+    { read: "SQS Developer Guide (2023), FIFO key terms and Visibility timeout", hash: "994bc717" }
   SQS scaling/queues order:
     { read: "SQS Developer Guide (2023), FIFO key terms and Dead-letter queues", hash: "4cf14707" }
   SQS scaling/queues puzzle.tries:
-    { read: "SQS Developer Guide (2023), Dead-letter queues", live: not tried, hash: "276fa6f3" }
+    { read: "SQS Developer Guide (2023), Dead-letter queues", live: not tried, hash: "96cc13aa" }
   SQS scaling/queues puzzle.timeout:
     { read: "SQS Developer Guide (2023), Visibility timeout", live: not tried, hash: "f2581703" }
   Redis scaling/caching ttl: { tried: Redis 8.8.0, hash: "1743c9c4" }
@@ -511,36 +497,36 @@ tools.yaml:
   Redis failures/crash saved:
     tried: "Redis 8.8.0, with unsynced writes discarded"
     live: "Redis 8.8.0: with a million keys, CONFIG SET stalled no write, and all survived killing the server once the log was written"
-    hash: "9c98c0ee"
+    hash: "2afcd221"
   Redis failures/timing term: { tried: "Redis 8.8.0, also with unsynced writes discarded", hash: "5b3bd039" }
   Redis failures/timing fence: { notAdvice: It names no setting }
   Kubernetes start/why-distribute machines:
     tried: Kubernetes 1.34.3
     live: "Kubernetes 1.34.3 with real pods: 34 of 471 requests failed while scaling up without a probe, and 24 of 308 while scaling down without preStop; none failed with them, but some did in the rollouts that added them"
-    hash: "c0430bc3"
+    hash: "e1b3973e"
   Kubernetes start/why-distribute checks:
     tried: Kubernetes 1.34.3
     read: "Kubernetes 1.34 API reference, readinessProbe; Kubernetes documentation, Liveness, Readiness, and Startup Probes"
     live: "Kubernetes 1.34.3 with real pods: with the probe, no request failed while slow pods started; with a probe of a shared dependency that was down, all failed"
-    hash: "03c062b8"
+    hash: "76c0213f"
   Kubernetes challenges/crashed-or-slow timeout:
     tried: Kubernetes 1.34.3
     read: "Kubernetes 1.34 API reference, livenessProbe and startupProbe"
     live: "Kubernetes 1.34.3 with real pods: the probe kept restarting slow starters until they had a startupProbe; a probe of a shared dependency restarted all four containers, and requests still failed after it was back"
-    hash: "2de1a93a"
+    hash: "afd03ac4"
   Kubernetes challenges/releasing-safely canaries:
     tried: Kubernetes 1.34.3
     live: "Kubernetes 1.34.3 with real pods: 36 of 476 requests failed in a rolling update, and none of 655 with a preStop sleep of 5 s; a bad canary beside four pods failed 84 of 386"
-    hash: "b2ce0da0"
+    hash: "619a213c"
   Kubernetes challenges/releasing-safely watch:
     tried: Kubernetes 1.34.3
     read: "Kubernetes 1.34 API reference, minReadySeconds"
     live: "Kubernetes 1.34.3 with real pods: setting it failed no request; a release that answered 500 still reached every pod; an undo took 67 s with a value of 25, and 19 s with 0"
-    hash: "c1655727"
+    hash: "d76f2c4a"
   Kubernetes challenges/releasing-safely back:
     tried: Kubernetes 1.34.3
     live: "Kubernetes 1.34.3 with real pods: after a restart and a plain undo, every request still failed, and after an undo to a good revision none did; a paused Deployment refused the undo"
-    hash: "9e07a170"
+    hash: "c165e0f1"
   PostgreSQL base/acid-or-base isolation:
     tried: PostgreSQL 18.6
     live: "PostgreSQL 15.18: three serializable writers with retries lost none of 146 updates, and 41 of 162 if one was read committed"
@@ -548,23 +534,23 @@ tools.yaml:
   PostgreSQL challenges/non-determinism guard:
     tried: PostgreSQL 18.6
     live: "PostgreSQL 15.18: three writers lost none of 173 updates with the lock, and 57 of 179 if one read without it"
-    hash: "b6bcdd98"
+    hash: "172abb5d"
   PostgreSQL failures/crash copies:
     tried: PostgreSQL 18.6
     live: "PostgreSQL 15.18: commits hung while no standby had the name, waited 0.7 s for one that was 99 MB behind, and otherwise went on"
-    hash: "8cef52c6"
+    hash: "6a1aee5a"
   PostgreSQL failures/crash saved:
     tried: "PostgreSQL 18.6, with unsynced writes discarded"
     live: "PostgreSQL 15.18: no write failed or stalled through all five values"
     hash: "05ae96f0"
-  PostgreSQL failures/too-late wait: { tried: PostgreSQL 18.6 and PgBouncer 1.26.1, hash: "1f37193a" }
+  PostgreSQL failures/too-late wait: { tried: PostgreSQL 18.6 and PgBouncer 1.26.1, hash: "a111126d" }
   MongoDB failures/crash copies:
     tried: MongoDB 8.3.7
     live: "MongoDB 8.3.7: no write failed as majority became the default; with an arbiter and the secondary down, all timed out"
-    hash: "523891ac"
+    hash: "b2aa0af9"
   MongoDB pacelc/four-quadrants reads: { tried: MongoDB 8.3.7, hash: "787b50da" }
   Cassandra base/tunable-consistency copies:
-    { read: "Cassandra 5.0 documentation, FAQ", live: not tried, hash: "38157143" }
+    { read: "Cassandra 5.0 documentation, FAQ", live: not tried, hash: "36418fe2" }
   Cassandra base/tunable-consistency writes: { read: "Cassandra 5.0 documentation, Dynamo", hash: "cb2007d0" }
   Cassandra base/tunable-consistency reads: { read: "Cassandra 5.0 documentation, Dynamo", hash: "846be80f" }
   Cassandra base/tunable-consistency repair: { read: "Cassandra 5.0 documentation, Read repair", hash: "44125195" }
@@ -607,41 +593,41 @@ tools.yaml:
   nginx fallacies/topology keeps:
     tried: nginx 1.31.1
     live: "nginx 1.31.1: with a resolver that took 0.3 s, 11 requests got a 502 after the first reload, and none after the next"
-    hash: "bf0dad1c"
+    hash: "3ebe2252"
   nginx fallacies/topology names:
     tried: nginx 1.31.1
     live: "nginx 1.31.1: no request failed, unless the upstream had two certificates and proxy_ssl_server_name was off"
-    hash: "d67b25ac"
+    hash: "e7fce479"
   Envoy challenges/containing-failure breaker:
     read: "Envoy API v3 (January 2026), OutlierDetection; the overview of outlier detection"
     live: not tried
-    hash: "5f87aae6"
+    hash: "2ce6f1dc"
   Envoy challenges/containing-failure bulkhead:
     read: "Envoy API v3 (January 2026), CircuitBreakers; the overview of circuit breaking"
     live: not tried
-    hash: "43364d5d"
+    hash: "410d1437"
   Envoy failures/too-late wait:
     read: "Envoy API v3 (January 2026), route components; Envoy FAQ, How do I configure timeouts?"
     live: not tried
-    hash: "5cb0a612"
+    hash: "71ad9b74"
   Envoy failures/too-late limit:
     read: "Envoy API v3 (January 2026), CircuitBreakers; the overview of circuit breaking"
     live: not tried
-    hash: "a10263ee"
+    hash: "d1516502"
   Envoy fallacies/reliable budget:
-    { read: "Envoy API v3 (January 2026), CircuitBreakers", live: not tried, hash: "1220f2eb" }
+    { read: "Envoy API v3 (January 2026), CircuitBreakers", live: not tried, hash: "e789497a" }
   Envoy fallacies/backoff retries:
     read: "Envoy API v3 (January 2026), RetryPolicy; the router filter; Envoy documentation, Retry plugin configuration (an older version); the comment on host_selection_retry_max_attempts in generated bindings"
     live: not tried
-    hash: "f1bbb66f"
+    hash: "bbf2dd4b"
   gRPC failures/too-late wait:
     tried: "grpc-js 1.14.7, also behind nginx 1.31.1"
     live: "grpc-js 1.14.7: the server completed all of 200 calls that had timed out, and none if it checked for cancellation; a healthy stream ended at its deadline"
-    hash: "1cb0b4de"
+    hash: "b05e41fd"
   gRPC fallacies/backoff retries:
     tried: "grpc-js 1.14.7, also behind nginx 1.31.1"
     read: "gRFC A6, Client retries"
     live: "grpc-js 1.14.7: no call failed during the change to a client with a policy; 200 calls reached a failing server 1,000 times, or 201 times with retryThrottling, which still retried occasional failures"
-    hash: "5683e0c9"
+    hash: "488dbb52"
   gRPC fallacies/backoff backoff: { tried: grpc-js 1.14.7, read: "gRFC A6, Client retries", hash: "d9191833" }
   gRPC fallacies/backoff cap: { tried: grpc-js 1.14.7, read: "gRFC A6, Client retries", hash: "c12cb0c5" }

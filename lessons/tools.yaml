@@ -1,18 +1,25 @@
 # What the lessons' switches are called in the tools that people have at work. Under each lesson, a key is the id of a
 # knob of its lab.yaml, or `puzzle.ID` for one of its puzzle.yaml. Backticks mark the names that can be searched for.
+# `keywords` find an entry too, but are not shown: `netsplit explain NAME` has to keep working for every released name.
 Kafka:
   aliases: [Apache Kafka]
   about: A replicated log of messages. A topic is split into partitions, and each consumer saves its position in them, the offset. The names below are those of the broker and the Java client.
-  source: Apache Kafka documentation. Design; Producer, consumer and topic configs; Javadoc of KafkaConsumer
+  source: Apache Kafka documentation. Design; Operations; Producer, consumer and topic configs; Javadoc of KafkaConsumer
   lessons:
     scaling/queues:
-      ack: Committing the offset is the ack. `enable.auto.commit` is `true` by default, so `poll()` and `close()` commit all that the last poll returned, even if an exception left some of it undone. Turn it off, and commit only when all of it is done. After an error, retry or `seek()` back, or the next commit skips the message.
+      ack:
+        says: Committing an offset acks all earlier messages of its partition. With `enable.auto.commit`, `true` by default, `poll()` and `close()` commit all that the last poll returned, even if the work failed.
+        keywords: [seek()]
       keys: "`enable.idempotence`, on by default with `acks=all`, only drops a producer's own retries. A consumer still needs an idempotency key."
       order: Per partition. Messages with the same key go to the same partition, until you add partitions.
       puzzle.timeout: A consumer loses its partitions after `session.timeout.ms` without a heartbeat (45 s by default), or `max.poll.interval.ms` without a poll (5 minutes).
     failures/crash:
-      size: The topic's replication factor, 1 by default. To raise it for an existing topic, use `kafka-reassign-partitions.sh` with a `--throttle` above the rate of writes. When it is done, `--verify` removes the throttle.
-      copies: With `acks=all`, the default, a write waits for all in-sync replicas, which may be the leader alone. With `min.insync.replicas=2`, a lone leader refuses the write, which is then lost unless the producer checks the result of `send()`. That does not apply with `acks=1`, and needs three replicas, or one failure stops all writes. Add the replicas first, and wait until they are in sync.
+      size:
+        says: The topic's replication factor, 1 by default.
+        keywords: [kafka-reassign-partitions.sh, --throttle, --verify]
+      copies:
+        says: With `acks=all`, the default, a write waits for all in-sync replicas, which may be the leader alone. If there are fewer than `min.insync.replicas` (1 by default), such a write fails, as the result of `send()` reports.
+        keywords: [min.insync.replicas=2, acks=1]
       saved: Kafka does not wait for the disk, and relies on its replicas.
 RabbitMQ:
   aliases: [Rabbit, AMQP]
@@ -20,21 +27,29 @@ RabbitMQ:
   source: RabbitMQ documentation. Consumer acknowledgements; Consumers; Queue length limit; Quorum queues
   lessons:
     scaling/queues:
-      ack: "With automatic acknowledgement (`noAck: true`), a message counts as done once it is sent, so a crash can lose it. To ack last, set `noAck: false`, and send `basic.ack` after the work."
-      order: "`x-single-active-consumer` gives a queue to one worker, but cannot be added to a queue that exists. Use prefetch 1, and keep a quorum queue's delivery limit, or a rejected message can be overtaken."
-      limit: "`x-max-length`, or `max-length` in a policy, of which only one applies to a queue. There is no limit by default. It counts only waiting messages, so it limits nothing unless each worker sets a prefetch. A new limit drops any backlog above it at once. To keep that, set `overflow` to `reject-publish` first, and add the limit in a second change."
-      full: "`x-overflow`, or `overflow` in a policy, is `drop-head` by default, which drops the oldest message. `reject-publish` refuses new ones, which are then lost unless the sender uses publisher confirms and sends them again. The exchange's other queues get a copy of every attempt, so their workers need an idempotency key."
-      puzzle.tries: "`delivery-limit` in a quorum queue's policy, 20 by default since 4.0. Without a `dead-letter-exchange` in the same policy, the message is then dropped. A rejected message comes back at once, so pause first, or a short outage uses up its deliveries. A classic queue has no such limit. A crash counts against every message that the worker holds, so use prefetch 1."
+      ack:
+        says: "`basic.ack`. With `noAck: true`, a message counts as done once it is sent, so a crash can lose it."
+        keywords: ["noAck: false"]
+      order: "`x-single-active-consumer` gives a queue to one worker at a time. A message that is retried can still be overtaken."
+      limit:
+        says: "`x-max-length`, unlimited by default, counts only messages that no worker has received. A new limit can drop an existing backlog."
+        keywords: [max-length, overflow, reject-publish]
+      full:
+        says: "`x-overflow` is `drop-head` by default, which drops the oldest message. `reject-publish` drops the new one, and tells the sender only if it has asked for confirmations."
+        keywords: [overflow]
+      puzzle.tries:
+        says: '`delivery-limit`, 20 by default, exists only for replicated ("quorum") queues. A short outage can use up these tries, and by default the message is then dropped.'
+        keywords: [dead-letter-exchange]
 SQS:
   aliases: [Amazon SQS, AWS SQS, Simple Queue Service]
   about: Amazon's hosted message queue. It hides a message while a worker has it, and shows it again unless the worker deletes it in time.
   source: Amazon SQS Developer Guide. Visibility timeout; FIFO queue key terms; Dead-letter queues
   lessons:
     scaling/queues:
-      ack: "`DeleteMessage` is the ack, so call it after the work."
-      keys: A FIFO queue silently drops a message that repeats a `MessageDeduplicationId` within 5 minutes, so reuse an ID only for a retry. It can still deliver one twice, so a worker needs an idempotency key too.
+      ack: "`DeleteMessage` is the ack."
+      keys: A FIFO queue silently drops any message that repeats a `MessageDeduplicationId` within 5 minutes. It can still deliver one twice, so a worker needs an idempotency key too.
       order: A standard queue keeps no order. A FIFO queue keeps it for each `MessageGroupId`, except for messages that become dead letters.
-      puzzle.tries: "`maxReceiveCount` in the queue's `RedrivePolicy`, which also names the dead-letter queue. An outage uses up receives too, so this count times the visibility timeout must outlast it. Dead letters expire too, so give their queue the longer retention."
+      puzzle.tries: "`maxReceiveCount` in the queue's `RedrivePolicy`. An outage can turn healthy messages into dead letters, and those expire too."
       puzzle.timeout: "`VisibilityTimeout`, 30 s by default. A slow worker can extend it with `ChangeMessageVisibility`, to 12 hours in all."
 Redis:
   aliases: [Redis Cluster]
@@ -45,7 +60,9 @@ Redis:
       ttl: "`SET key value EX 60`, or `EXPIRE`. By default a key never expires, and a plain `SET` removes its TTL."
     failures/crash:
       copies: A master confirms a write alone. `WAIT` on the same connection then returns how many replicas have it, which may be 0, and a failover can still lose it.
-      saved: By default Redis only saves snapshots. `appendonly yes` adds a log, but turn it on with `CONFIG SET` and let the log be written before you change the configuration file, or Redis restarts empty. Only `appendfsync always` waits for the disk.
+      saved:
+        says: By default Redis only saves snapshots. `appendonly` adds a log, which a write waits for only with `appendfsync always`. Turning it on in the configuration file alone makes an existing server restart empty.
+        keywords: [appendonly yes, CONFIG SET]
     failures/timing:
       term: "`SET lock value NX PX 30000` takes a lease of 30 s, but after a failover or a restart somebody else can take it too."
       fence: The lock's random value is not a fencing token, because it does not rise.
@@ -55,14 +72,22 @@ Kubernetes:
   source: Kubernetes API reference. Pod; Deployment
   lessons:
     start/why-distribute:
-      machines: A Deployment's `replicas`. Before you change it, give the pods a `readinessProbe` and a `preStop` sleep of a few seconds, or requests reach pods that are starting or have stopped. Adding them replaces every pod, which can itself fail some requests.
-      checks: A pod that fails its `readinessProbe` gets no requests, so probe only the pod itself, not a database that all pods share. By default there is no probe.
+      machines:
+        says: A Deployment's `replicas`. By default, requests can reach pods that are still starting or have just stopped.
+        keywords: [readinessProbe, preStop]
+      checks: A pod that fails its `readinessProbe` gets no requests. There is none by default. A probe of a shared database fails in all pods at once.
     challenges/crashed-or-slow:
-      timeout: A `livenessProbe` restarts a container after `failureThreshold` failures in a row (3 by default). It runs every `periodSeconds` (10), and waits `timeoutSeconds` (1), so a slow container counts as dead, as does a slow start without a `startupProbe`. Do not probe a shared database, or its outage restarts every container.
+      timeout:
+        says: A `livenessProbe` restarts a container after `failureThreshold` failures in a row (3 by default). It waits only `timeoutSeconds` (1), so a container that is busy, starting or waiting for a database can count as dead.
+        keywords: [periodSeconds, startupProbe]
     challenges/releasing-safely:
-      canaries: A rolling update is not a canary. `maxSurge` and `maxUnavailable` (25 % each by default) set its pace, and it goes on as long as the new pods are ready. Without a `preStop` sleep, requests can fail as the old pods stop. For a canary, run a second, small Deployment.
-      watch: "`minReadySeconds`, 0 by default. It watches only whether a pod stays ready, not its error rate. It slows a rollback too, so set it to 0 for that."
-      back: "`kubectl rollout undo --to-revision=N`, with a good revision from `kubectl rollout history`. A plain undo goes back one revision, which is the bad one after a `rollout restart` or another undo. A paused Deployment refuses an undo until you resume it."
+      canaries:
+        says: "A rolling update is not a canary: it goes on as long as the new pods are ready. `maxSurge` and `maxUnavailable` (25 % each by default) set its pace."
+        keywords: [preStop]
+      watch: "`minReadySeconds`, 0 by default, watches only whether a pod stays ready, not its error rate. It slows a rollback too."
+      back:
+        says: "`kubectl rollout undo`. By default it returns to the previous revision, which may be a bad one too."
+        keywords: [kubectl rollout undo --to-revision=N, kubectl rollout history, rollout restart]
 PostgreSQL:
   aliases: [Postgres, psql]
   about: A SQL database with one primary, which streams its log to standbys.
@@ -71,19 +96,27 @@ PostgreSQL:
     base/acid-or-base:
       isolation: "`default_transaction_isolation` is `read committed`. `BEGIN ISOLATION LEVEL SERIALIZABLE` protects you only if the other transactions use it too. Be ready to retry."
     challenges/non-determinism:
-      guard: "`SELECT ... FOR UPDATE` locks a row until the transaction ends, but does not stop a writer that read it without the lock from overwriting you afterwards. For a compare-and-set, have every write raise a version, even under a lock; put the version that you read into the `WHERE` of the `UPDATE`, and check that it changed a row."
+      guard:
+        says: "`SELECT ... FOR UPDATE` locks a row until the transaction ends. An `UPDATE` that checks and raises a version is a compare-and-set, and has failed if it changes no row. Either works only if every writer uses it."
+        keywords: [WHERE]
     failures/crash:
-      copies: "`synchronous_standby_names` is empty by default, so one copy is enough. With `'ANY 1 (s1, s2)'`, a commit waits until a standby with such an `application_name` has it, so set that name first, and let the standby catch up. Promote only the one that is further ahead. A cancelled wait commits with one copy, and `*` also matches logical subscribers."
+      copies:
+        says: "`synchronous_standby_names` is empty by default, so one copy is enough. Otherwise a commit waits for standbys, without a time limit. A failover to a standby that it did not wait for can still lose it."
+        keywords: ["'ANY 1 (s1, s2)'", application_name]
       saved: With `synchronous_commit` set to `on`, the default, a commit waits for the disk. With `off` it waits for neither the disk nor a standby.
     failures/too-late:
-      wait: "`statement_timeout` and `lock_timeout`, both unlimited by default. Behind a pooler, use `SET LOCAL` in a transaction, or other clients inherit them. They do not help if the server hangs or waits for a standby, so give the client a timeout too."
+      wait:
+        says: "`statement_timeout` and `lock_timeout`, both unlimited by default. On a pooled connection, the next client can inherit them. Unlike a timeout in the client, they do not help if the server hangs."
+        keywords: [SET LOCAL]
 MongoDB:
   aliases: [Mongo]
   about: A document database. The members of a replica set elect one primary, which takes all writes.
   source: MongoDB manual. getDefaultRWConcern; Default read concerns and write concerns
   lessons:
     failures/crash:
-      copies: 'The `writeConcern`: `w: 1`, or `w: "majority"`, the usual default, which waits without limit unless you set `wtimeout`. A write that times out is not undone. If one of three members is an arbiter, majority writes need both of the others.'
+      copies:
+        says: 'The `writeConcern`. The usual default, `w: "majority"`, waits without limit unless there is a `wtimeout`. A write that times out is not undone.'
+        keywords: ["w: 1"]
     pacelc/four-quadrants:
       reads: The `readPreference`, which is `primary` by default. With `nearest`, a secondary may answer with old data.
 Cassandra:
@@ -92,7 +125,9 @@ Cassandra:
   source: Apache Cassandra documentation. Dynamo; Read repair; FAQ
   lessons:
     base/tunable-consistency:
-      copies: The keyspace's `replication_factor`. If you raise it, reads at any level but `ALL` can miss old data until you have run `nodetool repair -full` on each node in turn. Switch reads to `ALL` first, and expect them to fail while a replica is down.
+      copies:
+        says: The keyspace's `replication_factor`. Raising it copies no data, so even quorum reads can then miss existing rows.
+        keywords: [ALL, nodetool repair -full]
       writes: "The write's consistency level: `ONE`, `TWO`, `QUORUM` or `ALL`. `LOCAL_QUORUM` counts only one data centre."
       reads: The read's consistency level, with the same names.
       repair: The table's `read_repair`, which is `blocking` by default. With `none`, a quorum read can return older data than the one before it.
@@ -137,29 +172,39 @@ nginx:
       ttl: "`proxy_cache_valid`, but only for public pages: unless a response says `Cache-Control: private`, nginx gives one user's page to the next."
       coalesce: "`proxy_cache_lock on` for new entries, if they arrive within 5 s, and `proxy_cache_use_stale updating` for expired ones. Both are off by default."
     fallacies/topology:
-      keeps: nginx follows changes to the DNS name of an upstream `server` only with `resolve`, a `resolver` and a `zone`. It then keeps to the TTL. When you turn that on, requests get a 502 until the first DNS answer arrives.
-      names: "`proxy_ssl_verify` is off by default, so nginx accepts any certificate from an upstream server. Turn it on together with `proxy_ssl_trusted_certificate` and `proxy_ssl_name`, or requests can fail with 502. If the upstream has several certificates, you also need `proxy_ssl_server_name on`."
+      keeps:
+        says: By default, nginx looks up the name of an upstream `server` only when it loads its configuration. With `resolve` it follows the TTL, but answers 502 until it has an address, including after each restart.
+        keywords: [resolver, zone]
+      names:
+        says: "`proxy_ssl_verify` is off by default, so nginx accepts any certificate from an upstream server. Turning on this setting alone can fail every request."
+        keywords: [proxy_ssl_trusted_certificate, proxy_ssl_name, proxy_ssl_server_name on]
 Envoy:
   about: A proxy that runs beside services, and takes care of their timeouts, retries and load balancing.
   source: Envoy API reference. Route components; Circuit breakers; Outlier detection; Cluster. Envoy documentation. Retry plugin configuration
   lessons:
     challenges/containing-failure:
-      breaker: "`outlier_detection`. Once configured, it ejects a host after `consecutive_5xx` errors (5 by default), but no more than `max_ejection_percent` of the hosts (10). With fewer than ten hosts it therefore ejects none, unless you raise that or set `always_eject_one_host`. Keep the limit low enough that the other hosts can carry the load."
-      bulkhead: "What Envoy calls `circuit_breakers` are bulkheads: `max_requests` limits one Envoy's HTTP requests in flight to a cluster, to 1024 by default. Further requests fail at once, so measure your peak before you lower it."
+      breaker:
+        says: "`outlier_detection`, once configured, ejects a host after `consecutive_5xx` errors (5 by default). `max_ejection_percent` (10) protects the others from overload, so with fewer than ten hosts it ejects none."
+        keywords: [always_eject_one_host]
+      bulkhead: What Envoy calls `circuit_breakers` are bulkheads. Beyond `max_requests` in flight to one service (1024 by default), requests fail at once.
     failures/too-late:
-      wait: A route's `timeout`, 15 s by default, includes all retries. `per_try_timeout` limits each attempt. The `timeout` also cuts off a streaming response, so for such a route set it to 0, and use `idle_timeout`.
-      limit: "`max_requests`, 1024 by default for each Envoy. Further requests fail at once, so measure your peak before you lower it. `max_pending_requests` counts only requests that wait for a connection, so alone it does not limit the server's queue."
+      wait:
+        says: A route's `timeout`, 15 s by default, includes all retries, and also cuts off a healthy stream. `per_try_timeout` limits each attempt.
+        keywords: [idle_timeout]
+      limit: Beyond `max_requests` (1024 by default for each Envoy), requests fail at once. `max_pending_requests` counts only those that wait for a connection, not the server's queue.
     fallacies/reliable:
-      budget: "`retry_budget` limits retries to `budget_percent` of the active requests, 20 by default, but always allows 3. It replaces `max_retries`, by default 3 at a time, so on a busy cluster it allows more retries than before."
+      budget: "`retry_budget` limits retries to `budget_percent` of the active requests, 20 by default. That can be more than the `max_retries` that it replaces (3 at a time)."
     fallacies/backoff:
-      retries: "`num_retries` in a route's `retry_policy`, 1 by default. Envoy retries the failures that you list in `retry_on`. Unless a route is safe to repeat, list only `connect-failure` and `refused-stream`. A retry can pick the same host again. To make that unlikely, add `previous_hosts` as a `retry_host_predicate`, and raise `host_selection_retry_max_attempts` from 1."
+      retries:
+        says: "`num_retries` in a route's `retry_policy`, 1 by default. Envoy retries the failures listed in `retry_on`, even if the request is not safe to repeat."
+        keywords: [connect-failure, refused-stream, previous_hosts, retry_host_predicate, host_selection_retry_max_attempts]
 gRPC:
   about: A framework for remote procedure calls. Its clients take their retry policy from a service config.
   source: gRPC guides. Deadlines; Retry. gRFC A6, Client retries
   lessons:
     failures/too-late:
-      wait: The call's `deadline`. By default there is none, so a client can wait for ever. The server goes on working after the deadline unless it checks for cancellation, so a call that timed out may still take effect. A deadline also ends a healthy stream.
+      wait: The call's `deadline`, which covers the whole of a stream. By default there is none. A call that timed out may still take effect.
     fallacies/backoff:
-      retries: "`maxAttempts` in a `retryPolicy`, only for methods that are safe to repeat. It counts the first attempt too, and by default is capped at 5. Without a policy, gRPC retries only calls that the server cannot have processed. Add `retryThrottling` too, or a failing server gets up to `maxAttempts` times as many calls."
+      retries: "`maxAttempts` in a `retryPolicy`, only for methods that are safe to repeat. By default, gRPC retries only calls that the server cannot have processed. `retryThrottling` is the retry budget."
       backoff: "`initialBackoff` and `backoffMultiplier`."
       cap: "`maxBackoff`."

@@ -20,7 +20,7 @@ test('a system is found by its name, and shows what the runs gave', async () => 
 
 test('a system has commands to check your own, and prints its sources only on request', async () => {
   const text = await printed('postgresql')
-  expect(text).toContain('\n    SHOW synchronous_commit;\n')
+  expect(text).toContain('\n    SHOW synchronous_standby_names;\n')
   expect(text).not.toContain('Kingsbury')
   expect(await printed('postgresql', '--sources')).toMatch(/PostgreSQL manual.*Kingsbury/s)
 })

@@ -159,6 +159,8 @@ test.each([
   ['kafka min.insync.replicas', 'Kafka', 'failures/crash', 'copies needed'],
   ['deletemessage', 'SQS', 'scaling/queues', 'acking'],
   ['noAck', 'RabbitMQ', 'scaling/queues', 'acking'],
+  ['max-length', 'RabbitMQ', 'scaling/queues', 'queue limit'],
+  ['kafka seek', 'Kafka', 'scaling/queues', 'acking'],
 ])('%s leads to its switch', async (query, name, lesson, label) => {
   expect((await explained(query)).tools).toMatchObject([{ name, lesson, switches: [{ label }] }])
 })

@@ -18,8 +18,8 @@ settings:
   IF NOT EXISTS, IF: >-
     A lightweight transaction, with Paxos. It is linearizable if all writes to the data use it, and reads use `SERIAL`.
   replication factor: >-
-    How many nodes keep a copy of each row. You set it per keyspace, and with `NetworkTopologyStrategy` per data centre.
-    After you raise it, reads at any level but `ALL` can miss old data until a full repair has finished.
+    How many nodes keep a copy of each row, set per keyspace. Raising it copies no data, so even quorum reads can then
+    miss existing rows.
 check:
   where: >-
     In cqlsh, with the name of your keyspace:

@@ -23,8 +23,8 @@ check:
   commands: |-
     consul operator raft list-peers
   says: >-
-    This lists the servers and says which one leads. Writes need a majority of the voters. The mode of a read is part
-    of each request, so search your clients for `stale` and `consistent`.
+    This lists the servers and says which one leads. It does not show whether reads can be stale, which depends on both
+    the request and the agent's configuration.
 failure:
   says: >-
     For a moment there can be two leaders. The old one cannot commit anything, but it may answer a read with an old

@@ -13,11 +13,9 @@ withoutPartition: >-
 settings:
   durability level: >-
     `none` by default. With `majority`, a write waits until most copies have it in memory, and with `persistToMajority`
-    on disk. Give the bucket two replicas: with one, a failed node stops such writes, and version 7.6 refuses them with
-    three. A new replica needs a rebalance. A write that times out may have happened.
+    on disk. With one replica, a failed node stops such writes, and with three they may be refused.
   XDCR: >-
-    Copies writes to another cluster. If both accept writes, set it up in each direction, and expect to lose one of two
-    conflicting writes.
+    Copies writes to another cluster, in one direction. Of two conflicting writes, one is lost.
   auto-failover timeout: How long a node may be unreachable before a failover, 120 s by default.
   scan_consistency: By default a query can miss recent writes. With `request_plus`, it waits for the index.
 check:

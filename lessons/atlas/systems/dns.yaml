@@ -13,9 +13,8 @@ withoutPartition: >-
   how stale an answer may be, even on a perfect network.
 settings:
   TTL: >-
-    How long a resolver may keep an answer. The owner sets it for each record, in seconds: with 3600, a change can
-    take an hour to arrive.
-    So before you move a record, lower its TTL and wait for the old TTL to pass.
+    How long a resolver may keep an answer, in seconds. With 3600, a change can take an hour to arrive, and so can a
+    lower TTL.
   serve-stale: A resolver that gets no new answer goes on with the expired one. In BIND it is off by default.
   negative TTL: How long a resolver may remember that a name or record does not exist. The zone's SOA record sets it.
 check:

@@ -15,9 +15,7 @@ withoutPartition: >-
 settings:
   Consistency.TIMELINE: Lets region replicas answer, perhaps with old data. With the default, `STRONG`, only the owner does.
   Durability: >-
-    With `SYNC_WAL`, the default, a write waits for the log. With `FSYNC_WAL` it also waits for the disks, in versions
-    that support it. A client's write can override the table's setting. Altering a table reopens all its regions, so do
-    it at a quiet time.
+    With `SYNC_WAL`, the default, a write waits for the log, but not for the disks.
   zookeeper.session.timeout: >-
     How long a region server may be silent before it counts as dead, 90000 ms by default. A separately managed ZooKeeper
     caps this at its `maxSessionTimeout`, usually 40 s.
@@ -28,7 +26,7 @@ check:
     describe 'TABLE'
   says: >-
     Look for `REGION_REPLICATION` and `DURABILITY`. If they are missing, the table has no region replicas, and the
-    default durability.
+    default durability, which each write can override.
 failure:
   says: >-
     By default a confirmed write is in the memory of three machines, and not yet on a disk. FSYNC_WAL is meant to

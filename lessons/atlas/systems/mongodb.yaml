@@ -13,9 +13,8 @@ withoutPartition: >-
   readConcern majority that cannot happen, but the answer can still be stale.
 settings:
   writeConcern: >-
-    How many members must have a write: `w: 1`, or `w: "majority"`, the usual default since 5.0, which waits without
-    limit unless you set `wtimeout`. A write that times out is not undone. If one of three members is an arbiter,
-    majority writes need both of the others.
+    How many members must have a write: `w: 1`, or `w: "majority"`, the usual default, which waits without limit unless
+    there is a `wtimeout`. A write that times out is not undone.
   readConcern: >-
     `local` by default. With `majority`, a read sees nothing that can be rolled back. With `linearizable`, a read of one
     document by a unique key sees every write that a majority has confirmed. It works only at the primary, and can wait

@@ -13,14 +13,12 @@ withoutPartition: >-
   Replication waits for a majority. In all three a read at a replica may be out of date.
 settings:
   rpl_semi_sync_source_enabled: >-
-    `OFF` by default, and needs a plugin. With `ON`, a commit waits until a replica has received it. First turn on
-    `rpl_semi_sync_replica_enabled` at a replica, and run `STOP REPLICA IO_THREAD` and `START REPLICA IO_THREAD` there.
-    Otherwise commits stall for 10 s, and then go on without waiting for a copy.
+    `OFF` by default, and needs a plugin. With `ON`, a commit waits until a replica has received it. Only replicas that
+    are set up for this count. Without one, commits stall, and then go on without a copy.
   rpl_semi_sync_source_timeout: How long the primary waits before it goes on alone, 10000 ms by default.
   group_replication_consistency: >-
-    With `BEFORE`, a read waits until its member has caught up. With `EVENTUAL` it never waits. Set `BEFORE` only in
-    the sessions that need it, and give the client a timeout: their reads stall behind a large write, and hang without a
-    majority. `SET GLOBAL` does not affect open connections.
+    With `EVENTUAL`, a read never waits. With `BEFORE`, it waits until its member has caught up, so it stalls behind a
+    large write, and hangs without a majority.
 check:
   where: >-
     In mysql, on the primary:

@@ -13,12 +13,10 @@ withoutPartition: >-
   trip more. Only with remote_apply is it sure to be visible at that standby.
 settings:
   synchronous_standby_names: >-
-    Empty by default, so a commit waits for no standby. With `'ANY 1 (s1, s2)'` it waits until a standby with such an
-    `application_name` has it, so set that name first, and let the standby catch up. Promote only the one that is
-    further ahead. A cancelled wait
-    commits with one copy, and `*` also matches logical subscribers.
+    The standbys that a commit waits for, without a time limit. It is empty by default. A failover to a standby that the
+    commit did not wait for can still lose it.
   synchronous_commit: >-
-    What that standby must have done: written the commit (`remote_write`), flushed it to disk (`on`, the default) or
+    What such a standby must have done: written the commit (`remote_write`), flushed it to disk (`on`, the default) or
     made it visible (`remote_apply`). With `local`, a commit waits only for the primary's disk, and with `off` not
     even for that.
   hot_standby: Whether a standby accepts connections and answers read-only queries. It is `on` by default.
@@ -27,12 +25,9 @@ check:
     In psql, on the primary:
   commands: |-
     SHOW synchronous_standby_names;
-    SHOW synchronous_commit;
-    SELECT application_name, sync_state
-      FROM pg_stat_replication;
   says: >-
-    If the first is empty, a failover can lose confirmed writes, even though the second says `on`. Commits wait only for
-    rows marked `sync` or `quorum`, so make sure that those are standbys, not logical subscribers.
+    If this is empty, a failover can lose confirmed writes. Any other answer does not prove them safe: for example, each
+    session can have its own `synchronous_commit`.
 failure:
   says: >-
     In 2025 Jepsen tested multi-AZ clusters of Amazon RDS for PostgreSQL. Without any fault, two readers could
@@ -41,7 +36,7 @@ failure:
 leftOut: >-
   The failover is a naive script. It promotes n2 after 30 s of silence, asks nobody and does not stop n1. Patroni
   would demote n1, and in synchronous_mode it promotes only a synchronous standby. The model rewinds n1 by itself,
-  where you would stop it and run pg_rewind. Until then, n1 passes reads on to n2.
+  which PostgreSQL does not. Until then, n1 passes reads on to n2.
   Standbys apply changes at once, and pass writes on like a proxy.
 comparedWith:
   version: "18.6"

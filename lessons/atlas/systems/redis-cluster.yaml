@@ -15,12 +15,11 @@ withoutPartition: >-
 settings:
   cluster-node-timeout: How long a master goes on alone, 15000 ms by default.
   min-replicas-to-write: >-
-    0 by default. With 1, a master refuses writes once it has heard from no replica for 10 s, so give it two replicas,
-    or its successor takes no writes after a failover. That limits the loss, but does not prevent it. Check every reply,
-    because a pipeline can hide a refusal. Turn it on only when `INFO replication` shows a replica as `online`.
+    0 by default. With 1, a master refuses writes once it has heard from no replica for 10 s, which only limits the
+    loss. A master without a replica refuses them too, even after a failover.
   WAIT: >-
-    `WAIT 1 100` waits up to 100 ms for one replica, and returns 0 if none has the write. Send it on the connection that
-    wrote, or it can return 1 although none has it. A failover can lose the write either way.
+    Waits for replicas to get the writes of this connection, and returns how many did, which may be 0. A failover can
+    still lose the writes.
   READONLY: Allows possibly stale reads from a replica.
 check:
   where: >-

@@ -11,8 +11,8 @@ withoutPartition: >-
   that are far away wait for the network. When the machine is down, nothing works.
 settings:
   fsync: >-
-    Whether data is forced to disk. In PostgreSQL, a commit waits for that unless `synchronous_commit` is `off`. Both
-    are `on` by default.
+    Whether data is forced to disk. In PostgreSQL, a commit waits for that unless its session has `synchronous_commit`
+    off, in which case a crash can lose it. Both are `on` by default.
   isolation level: >-
     What transactions may see of each other. The default is `read committed` in PostgreSQL, and `REPEATABLE READ` in
     MySQL.
@@ -22,12 +22,9 @@ check:
     For PostgreSQL, in psql:
   commands: |-
     SHOW fsync;
-    SHOW synchronous_commit;
-    SHOW default_transaction_isolation;
     SHOW archive_mode;
   says: >-
-    If `fsync` is `off`, a power cut can corrupt the database. If `synchronous_commit` is, a crash can lose confirmed
-    commits. If `archive_mode` is `off` and nothing streams the log
+    If `fsync` is `off`, a power cut can corrupt the database. If `archive_mode` is `off` and nothing streams the log
     elsewhere, a lost disk takes you back to your last backup.
 failure:
   says: >-

@@ -13,9 +13,8 @@ settings:
   sync(): >-
     Your server catches up with its leader. No majority is asked, so in rare cases the next read is still stale.
   readonlymode.enabled: >-
-    `false` by default. With `true` and `localSessionsEnabled`, a server that is cut off goes on answering reads, for
-    clients that allow read-only mode. Turn on `localSessionsUpgradingEnabled` at the same time, or clients can no longer
-    create ephemeral nodes, which locks need.
+    `false` by default. In read-only mode, which takes further settings, a server that is cut off goes on answering
+    reads from clients that allow it.
   tickTime, syncLimit: >-
     Their product is how long a server may be silent. The sample configuration has 2000 ms and 5, which makes 10 s.
 check:

@@ -7,6 +7,8 @@ import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { Lesson } from './lesson.ts'
 import type { ToolInLesson } from './tool.ts'
 
+const switchSchema = z.union([z.string().min(1), z.strictObject({ says: z.string(), keywords: z.array(z.string()) })])
+
 /** By tool, lesson and switch. */
 const toolsSchema = z.record(
   z.string(),
@@ -14,7 +16,7 @@ const toolsSchema = z.record(
     aliases: z.array(z.string()).default([]),
     about: z.string(),
     source: z.string(),
-    lessons: z.record(z.string(), z.record(z.string(), z.string().min(1))),
+    lessons: z.record(z.string(), z.record(z.string(), switchSchema)),
   }),
 )
 
@@ -49,9 +51,9 @@ export const readTools = ({ file, text }: TextFile, lessonIds: readonly string[]
   return lesson => {
     const labels = switchLabelsOf(lesson)
     const tools = entries.flatMap(([name, { lessons, ...tool }]): ToolInLesson | [] => {
-      const switches = Object.entries(lookup(lessons, lesson.id) ?? {}).map(([id, says]) => {
+      const switches = Object.entries(lookup(lessons, lesson.id) ?? {}).map(([id, entry]) => {
         const label = lookup(labels, id)
-        if (label !== undefined) return { label, says }
+        if (label !== undefined) return { label, ...(typeof entry === 'string' ? { says: entry } : entry) }
         throw new ContentError(
           yaml.locate([name, 'lessons', lesson.id, id]),
           `${lesson.id} has no switch "${id}"; ${formatSuggestion(id, Object.keys(labels))}`,

@@ -8,11 +8,17 @@ export interface Tool {
 
 /** What the switches of one lesson are called in a tool. */
 export interface ToolInLesson extends Tool {
-  /** `label` is the switch's name in the lesson. In `says`, backticks mark the tool's own names. */
-  readonly switches: readonly { readonly label: string; readonly says: string }[]
+  readonly switches: readonly {
+    /** The switch's name in the lesson. */
+    readonly label: string
+    /** Backticks mark the tool's own names. */
+    readonly says: string
+    /** Related settings that lead to this switch, although `says` does not mention them. */
+    readonly keywords?: readonly string[]
+  }[]
 }
 
 export const settingNamesOf = ({ switches }: ToolInLesson): readonly string[] =>
-  switches.flatMap(({ says }) => says.split('`').filter((_, at) => at % 2 === 1))
+  switches.flatMap(({ says, keywords = [] }) => [...says.split('`').filter((_, at) => at % 2 === 1), ...keywords])
 
 export const toolsOf = ({ tools = [] }: { readonly tools?: readonly ToolInLesson[] }): readonly ToolInLesson[] => tools

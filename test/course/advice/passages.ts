@@ -17,9 +17,13 @@ type Found = Omit<Passage, 'file'>
 const NAMING_WORDS = 5
 
 const inTools = (source: string): Found[] =>
-  Object.entries<{ lessons: Record<string, Record<string, string>> }>(parse(source)).flatMap(([tool, { lessons }]) =>
+  Object.entries(parse(source)).flatMap(([tool, { lessons }]) =>
     Object.entries(lessons).flatMap(([lesson, knobs]) =>
-      Object.entries(knobs).map(([knob, text]) => ({ name: `${tool} ${lesson} ${knob}`, text, kind: 'setting' })),
+      Object.entries(knobs).map(([knob, entry]) => ({
+        name: `${tool} ${lesson} ${knob}`,
+        text: entry.says ?? entry,
+        kind: 'setting',
+      })),
     ),
   )
 

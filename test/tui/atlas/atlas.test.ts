@@ -67,7 +67,7 @@ test('a page that names a system links to it, and escape leads back to the lesso
 test.each(SIZES)('the settings have values and a check, and s unfolds the sources, at $columns x $rows', size => {
   const trial = pageAbout('postgresql', size).press('right right right')
   expect(shown(trial)).toMatch(/synchronous_commit.*remote_write.*remote_apply/s)
-  expect(shown(trial.press('right'))).toMatch(/Check your own.*SHOW synchronous_commit;/s)
+  expect(shown(trial.press('right'))).toMatch(/Check your own.*SHOW synchronous_standby_names;/s)
   expect(shown(trial.press('right right'))).not.toContain('Kingsbury')
   expect(shown(trial.press('s'))).toMatch(/PostgreSQL manual.*Kingsbury/s)
   expect(shown(trial.press('escape'))).toMatch(/page 7 of 9.*In 2025/s)

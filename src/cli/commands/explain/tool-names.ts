@@ -41,7 +41,9 @@ export const lookUpTool = (query: string, course: Course): readonly ToolReferenc
       if (name === undefined) return []
       const words = wordsOf(phrase.slice(name.length))
       return narrowed(tool, ({ switches }) => {
-        const text = phraseOf(switches.map(({ label, says }) => `${label} ${says}`).join(' '))
+        const text = phraseOf(
+          switches.flatMap(({ label, says, keywords = [] }) => [label, says, ...keywords]).join(' '),
+        )
         return words.every(word => text.includes(` ${word}`))
       })
     })
