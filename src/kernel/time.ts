@@ -33,14 +33,14 @@ export const formatDuration = (ms: number): string => {
 }
 
 /** For measurements, which get two significant digits below 100: `0.25 ms`, `1.2 s`, `300 s`, `2.5 hours`. */
-export const formatDurationMs = (ms: number): string => {
+export const formatMeasuredDuration = (ms: number): string => {
   if (ms >= 2 * DAY_MS) return `${formatRounded(ms / DAY_MS)} days`
   if (ms >= 2 * HOUR_MS) return `${formatRounded(ms / HOUR_MS)} hours`
   if (ms >= 10 * MINUTE_MS) return `${formatRounded(ms / MINUTE_MS)} min`
   return ms >= SECOND_MS ? `${formatRounded(ms / SECOND_MS)} s` : `${formatRounded(ms)} ms`
 }
 
-export const formatDurationUs = (us: number): string => formatDurationMs(us / 1000)
+export const formatDurationUs = (us: number): string => formatMeasuredDuration(us / 1000)
 
 /** For example `250 ms`, `1.5 s` or `3 days`. */
 export const formatRoughDurationMs = (ms: number): string => {

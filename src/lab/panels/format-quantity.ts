@@ -1,5 +1,5 @@
 import { formatRounded } from '../../kernel/format-number.ts'
-import { formatDurationMs } from '../../kernel/time.ts'
+import { formatMeasuredDuration } from '../../kernel/time.ts'
 
 /** A `share` is a fraction, which is shown as a percentage. */
 export const QUANTITY_UNITS = ['ms', 'count', 'perSecond', 'bytes', 'share', 'usd'] as const
@@ -7,7 +7,7 @@ export const QUANTITY_UNITS = ['ms', 'count', 'perSecond', 'bytes', 'share', 'us
 export const formatQuantity = (value: number, unit: (typeof QUANTITY_UNITS)[number]): string => {
   switch (unit) {
     case 'ms':
-      return formatDurationMs(value)
+      return formatMeasuredDuration(value)
     case 'bytes':
       return value >= 1e6
         ? `${formatRounded(value / 1e6)} MB`
