@@ -20,6 +20,8 @@ export const bundle = (entry, outfile, { plugins = [patching(patches)], ...optio
     define: { 'process.env.NODE_ENV': '"production"', 'process.env.DEV': '"false"', 'import.meta.url': 'bundleUrl' },
     // yargs and conf ask where they lie.
     banner: { js: "const bundleUrl=require('node:url').pathToFileURL(__filename).href;" },
+    // Its default entry is UMD, whose calls of `require` a bundler cannot follow.
+    alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' },
     jsx: 'automatic',
     minifySyntax: true,
     minifyWhitespace: true,

@@ -2,7 +2,6 @@
 // `npm run bench patches` leaves out each in turn, and measures the CPU time of the main thread: for a warm start
 // with a settings file (median of 21), and per frame, simulation included, while a sandbox gets two moves a second at
 // 120x40.
-import { createRequire } from 'node:module'
 import { fileURLToPath } from 'node:url'
 
 // After an update, check that each patch of the package is still needed and still right, then change the version here.
@@ -57,24 +56,6 @@ const synchronousYoga = {
            loadYoga(bindings);
            const Yoga = wrapAssembly(bindings);`,
         ],
-      ],
-    },
-  ],
-}
-
-/**
- * When a component throws, Ink lays out the source lines around the error, which in a bundle can be hundreds of
- * kilobytes long. The terminal layer reports the error instead.
- */
-const noErrorOverview = {
-  name: 'no-error-overview',
-  edits: [
-    {
-      package: INK,
-      file: 'build/components/ErrorBoundary.js',
-      replace: [
-        ["import ErrorOverview from './ErrorOverview.js';", ''],
-        ['React.createElement(ErrorOverview, { error: this.state.error })', 'null'],
       ],
     },
   ],
@@ -200,22 +181,11 @@ const quietYaml = {
   ],
 }
 
-/** The default entry of jsonc-parser is UMD, whose calls of `require` a bundler cannot follow. */
-const jsoncParserEsm = {
-  name: 'jsonc-parser-esm',
-  edits: [],
-  redirect: {
-    imports: /^jsonc-parser$/,
-    to: () => createRequire(import.meta.url).resolve('jsonc-parser/lib/esm/main.js'),
-  },
-}
-
 /** Without these, the program cannot be bundled as CommonJS. */
-export const bundlingPatches = [noDevtools, synchronousYoga, jsoncParserEsm]
+export const bundlingPatches = [noDevtools, synchronousYoga]
 
 export const patches = [
   ...bundlingPatches,
-  noErrorOverview,
   noSignalExit,
   confWithoutSignals,
   quietYaml,

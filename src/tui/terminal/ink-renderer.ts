@@ -1,5 +1,6 @@
 import { type Instance, render } from 'ink'
-import type { ReactElement } from 'react'
+import { createElement, type ReactElement } from 'react'
+import { ErrorBoundary } from './error-boundary.ts'
 import { InkInput } from './ink-input.ts'
 import type { Terminal } from './open-terminal.ts'
 
@@ -30,7 +31,7 @@ export const createInkRenderer = (terminal: Terminal): TerminalRenderer => {
   return {
     render: element => {
       const scheduled = pending !== undefined
-      pending = element
+      pending = createElement(ErrorBoundary, { onError: terminal.crash }, element)
       if (!ink) draw()
       else if (!scheduled) setImmediate(draw)
     },

@@ -5,6 +5,7 @@ import { createElement } from 'react'
 import { App } from '../../../src/tui/app/app.tsx'
 import type { AppMessage } from '../../../src/tui/app/app-message.ts'
 import type { AppModel } from '../../../src/tui/app/model.ts'
+import { ErrorBoundary } from '../../../src/tui/terminal/error-boundary.ts'
 import { InkInput } from '../../../src/tui/terminal/ink-input.ts'
 
 /** What Ink takes for a terminal; it keeps the latest frame. */
@@ -27,7 +28,7 @@ class Frames extends EventEmitter {
 const mount = (model: AppModel, send: (message: AppMessage) => void = () => {}) => {
   const input = new InkInput()
   const frames = new Frames(model)
-  const ink = render(createElement(App, { model, send }), {
+  const ink = render(createElement(ErrorBoundary, { onError: console.error }, createElement(App, { model, send })), {
     stdout: frames as unknown as NodeJS.WriteStream,
     stdin: input as unknown as NodeJS.ReadStream,
     debug: true,
