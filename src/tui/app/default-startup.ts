@@ -1,6 +1,6 @@
+import { lessonToContinue } from '../../course/learner/next-to-learn.ts'
 import { sandboxPseudoLessonId } from '../../course/learner/progress.ts'
 import { routePageToContinue } from '../../course/learner/route-progress.ts'
-import { lessonToContinue } from '../home/next-lesson.ts'
 import { nextStepOf } from '../home/next-step.ts'
 import { effectToContinueLesson } from '../screen/continue-lesson.ts'
 import type { AppUpdateResult } from './app-message.ts'

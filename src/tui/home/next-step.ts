@@ -1,7 +1,8 @@
 import { allLessons, type LessonSummary } from '../../course/catalogue/course.ts'
-import { routeJustFinished, routeToContinue } from '../../course/learner/route-progress.ts'
+import { statusInCourse } from '../../course/learner/completion.ts'
+import { currentSuggestion, lessonToContinue } from '../../course/learner/next-to-learn.ts'
+import { routeToContinue } from '../../course/learner/route-progress.ts'
 import type { SuggestionAfterRoute } from '../../course/route/route.ts'
-import { suggestionsAfter } from '../route/route-entries.ts'
 import {
   entryAfter,
   entryOfLesson,
@@ -12,8 +13,6 @@ import {
   routeListOf,
 } from '../route/route-list.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import { statusInCourse } from '../screen/progress-marks.ts'
-import { lessonToContinue } from './next-lesson.ts'
 
 type Source = Pick<ScreenContext, 'course' | 'progress'>
 
@@ -39,8 +38,7 @@ export interface NextStep {
 
 export const nextStepOf = (source: Source): NextStep => {
   const { course, progress } = source
-  const finished = routeJustFinished(course, progress)
-  const [suggestion] = finished === undefined ? [] : suggestionsAfter(finished, source)
+  const suggestion = currentSuggestion(source)
   if (suggestion !== undefined) {
     const list = routeListOf(suggestion.kind === 'route' ? suggestion.id : null, source)
     return { list, entry: list.route && entryToContinue(list, source), sideLesson: undefined, suggestion }

@@ -1,5 +1,6 @@
 import { allLessons, questionSets } from '../../course/catalogue/course.ts'
 import { GENERATED_QUESTION_KINDS } from '../../course/generated/kinds.ts'
+import { isBriefSolved, statusInCourse } from '../../course/learner/completion.ts'
 import { type CertaintyTally, lessonProgress, sandboxPseudoLessonId } from '../../course/learner/progress.ts'
 import { statusOfRoute } from '../../course/learner/route-progress.ts'
 import { CERTAINTY_GUESSED, CERTAINTY_SURE } from '../../course/questions/grade.ts'
@@ -11,7 +12,7 @@ import { sum } from '../../kernel/sum.ts'
 import { INCIDENTS_PSEUDO_LESSON_ID } from '../incident/incident-state.ts'
 import { summariseRouteProgress } from '../route/route-position.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import { countFinishedLessons, describeLessonsRead, isBriefSolved, statusInCourse } from '../screen/progress-marks.ts'
+import { countFinishedLessons, describeLessonsRead } from '../screen/progress-marks.ts'
 
 type AchievementSource = Pick<ScreenContext, 'course' | 'labs' | 'progress'>
 

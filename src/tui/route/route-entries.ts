@@ -1,13 +1,14 @@
 import { allLessons } from '../../course/catalogue/course.ts'
+import { suggestionsAfter } from '../../course/learner/next-to-learn.ts'
 import { hasFinishedRoute, isQuizDone } from '../../course/learner/route-progress.ts'
-import { findRoute, type Route, type SuggestionAfterRoute } from '../../course/route/route.ts'
+import { findRoute } from '../../course/route/route.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { sum } from '../../kernel/sum.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { type DescribedMenuEntries, withAlignedSuffixes } from '../screen/menu.tsx'
 import { menuValueOf } from '../screen/menu-value.ts'
-import { formatStudyTime, isBriefSolved, statusInCourse } from '../screen/progress-marks.ts'
+import { formatStudyTime } from '../screen/progress-marks.ts'
 import { isPractice, type RouteList, routeListOf, WHOLE_COURSE_TITLE } from './route-list.ts'
 import { countPagesOfList, formatPagesRead } from './route-list-lines.ts'
 
@@ -63,28 +64,6 @@ const KIND_DESCRIPTIONS = {
   exercise: 'A coding exercise, which you solve in your own editor.',
   brief: 'A system to design.',
 }
-
-type Source = Pick<ScreenContext, 'course' | 'progress'>
-
-const isSuggestionDone = ({ kind, id }: SuggestionAfterRoute, { course, progress }: Source): boolean => {
-  switch (kind) {
-    case 'route':
-      return course.routes.some(route => route.id === id && hasFinishedRoute(route, progress))
-    case 'track':
-    case 'lesson':
-      return allLessons(course)
-        .filter(lesson => lesson.id === id || lesson.track === id)
-        .every(lesson => statusInCourse(lesson, progress) === 'finished')
-    case 'exercise':
-      return progress.exercises.get(id)?.passed === true
-    case 'brief':
-      return course.briefs.some(brief => brief.id === id && isBriefSolved(brief, progress))
-  }
-}
-
-/** What the route's author suggests next, without what the learner has done. */
-export const suggestionsAfter = (route: Route, source: Source): readonly SuggestionAfterRoute[] =>
-  route.next.filter(suggestion => !isSuggestionDone(suggestion, source))
 
 export const menuEntriesAtRouteEnd = (context: ScreenContext, id: string): DescribedMenuEntries => {
   const { course, progress } = context

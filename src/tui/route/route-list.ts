@@ -1,4 +1,5 @@
 import type { Track } from '../../course/catalogue/course.ts'
+import { isBriefSolved, statusInCourse } from '../../course/learner/completion.ts'
 import {
   countQuizAnswers,
   isQuizDone,
@@ -21,7 +22,7 @@ import { isHardIncidentNumber } from '../../incidents/incident.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { savedIncidentShareText } from '../incident/incident-state.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import { countPagesOfLesson, isBriefSolved, type PageCount, statusInCourse } from '../screen/progress-marks.ts'
+import { countPagesOfLesson, type PageCount } from '../screen/progress-marks.ts'
 
 /** A `stop` is the pages that a route shows of a lesson. The whole course has whole lessons instead. */
 export interface RouteEntry {

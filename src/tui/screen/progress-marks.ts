@@ -1,5 +1,5 @@
-import type { BriefSummary } from '../../briefs/brief-summary.ts'
 import type { LessonSummary, Track } from '../../course/catalogue/course.ts'
+import { isSeenOnlyOnRoute, statusInCourse } from '../../course/learner/completion.ts'
 import { type LessonStatus, lessonProgress, type Progress } from '../../course/learner/progress.ts'
 import { isPageRead } from '../../course/lesson/page-aliases.ts'
 import { formatCount } from '../../kernel/plural.ts'
@@ -22,27 +22,6 @@ export const progressGlyphsOf = ({ glyph, unicode }: Theme): ProgressGlyphs => {
     solved: star,
     solvedAfterWatching: hollowStar,
   }
-}
-
-const isSeenOnlyOnRoute = (id: string, progress: Progress): boolean => {
-  const { status, page, excerptPage } = lessonProgress(progress, id)
-  return status === 'started' && page === null && excerptPage === null && progress.routes.size > 0
-}
-
-type LessonInCourse = Pick<LessonSummary, 'id' | 'lastPageOfExcerpt'>
-
-/** A shortened lesson is finished, within its workshop only, once its last page is turned or left with `@`. */
-const isExcerptFinished = ({ id, lastPageOfExcerpt }: LessonInCourse, progress: Progress): boolean => {
-  if (lastPageOfExcerpt === undefined) return false
-  const { pagesRead, excerptPage } = lessonProgress(progress, id)
-  const hasMovedOn = excerptPage === lastPageOfExcerpt && progress.position?.lesson !== id
-  return hasMovedOn || (excerptPage !== null && pagesRead.includes(lastPageOfExcerpt))
-}
-
-/** A route borrows pages from many lessons. The course does not go on in the middle of those. */
-export const statusInCourse = (lesson: LessonInCourse, progress: Progress): LessonStatus => {
-  if (isExcerptFinished(lesson, progress)) return 'finished'
-  return isSeenOnlyOnRoute(lesson.id, progress) ? 'new' : lessonProgress(progress, lesson.id).status
 }
 
 /** Somebody whose route ended with a lesson's afterword has not begun that lesson. */
@@ -113,9 +92,6 @@ export const describeLessonsRead = (lessons: readonly LessonSummary[], progress:
 /** Such as "1 of 19 solved". */
 export const describePractice = (done: number, total: number, verb: string): string =>
   done === 0 ? `${total} to try` : `${done} of ${total} ${verb}`
-
-export const isBriefSolved = ({ id, roundIds }: BriefSummary, { designs }: Progress): boolean =>
-  roundIds.every(round => designs.get(id)?.solved.has(round))
 
 export const progressLegend = (theme: Theme): string => {
   const glyphs = progressGlyphsOf(theme)

@@ -1,9 +1,8 @@
 import type { CourseIndex } from '../../../course/catalogue/course.ts'
+import { currentSuggestion, lessonToContinue } from '../../../course/learner/next-to-learn.ts'
 import type { Progress } from '../../../course/learner/progress.ts'
 import { routeToContinue } from '../../../course/learner/route-progress.ts'
 import { latestLessonScores, weakLessonScores } from '../../../course/quiz/scores.ts'
-import { lessonToContinue } from '../../../tui/home/next-lesson.ts'
-import { nextStepOf } from '../../../tui/home/next-step.ts'
 
 /** Part of the output of `netsplit progress --json`. This format is stable: fields may be added, but never changed. */
 export interface ProgressRecommendations {
@@ -21,7 +20,7 @@ export interface ProgressRecommendations {
 }
 
 export const nextToLearn = (course: CourseIndex, progress: Progress): ProgressRecommendations['next'] => {
-  const { suggestion } = nextStepOf({ course, progress })
+  const suggestion = currentSuggestion({ course, progress })
   const suggested = suggestion?.kind === 'route' || suggestion?.kind === 'lesson' ? suggestion : undefined
   const next = routeToContinue(course, progress) ?? suggested ?? lessonToContinue(course, progress)
   return next === undefined ? null : { id: next.id, title: next.title }
