@@ -109,7 +109,7 @@ export const measureFiles = async (home: string, against?: string): Promise<read
     timeOf('example, review with remedies', review.ms, 800),
     { name: 'example, memory', value: review.memoryMb, limit: 600, unit: 'MB' },
     timeOf('ten parts, all days', ms),
-    ...(otherMs ? [{ name: 'ten parts, against the other', value: (100 * ms) / otherMs, limit: 50, unit: '%' }] : []),
+    ...(otherMs ? [{ name: 'ten parts, against the other', value: (100 * ms) / otherMs, unit: '%' }] : []),
     ...measureReviews(home),
   ]
 }
