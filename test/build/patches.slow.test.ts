@@ -22,7 +22,13 @@ describe.each(targets)('the patch $name of $edit.file', ({ name, edit }) => {
     writeFileSync(entry, source)
     writeFileSync(join(folder, 'package.json'), JSON.stringify({ version }))
     const plugins = [patching([{ name, edits: [edit] }])]
-    return bundle(entry, join(folder, 'out.js'), { plugins, bundle: false, format: 'esm', logLevel: 'silent' })
+    return bundle(entry, join(folder, 'out.js'), {
+      plugins,
+      bundle: false,
+      alias: {},
+      format: 'esm',
+      logLevel: 'silent',
+    })
   }
 
   it('applies to the installed file', async () => {
