@@ -5,6 +5,7 @@ import { allLessons } from '../src/course/catalogue/course.ts'
 import { loadLabByName } from '../src/course/labs/labs.ts'
 import type { Page } from '../src/course/lesson/page.ts'
 import { namesInShowList } from '../src/course/lesson/show-list.ts'
+import { screenLettersOf } from '../src/lab/definition/screen-letter.ts'
 import { openCompiledCourse } from '../src/loading/compiled-course.ts'
 import { PROGRAM, type RunningTerminal, startTerminal } from '../test/e2e/terminal.ts'
 import { medianBareNodeMs, quantile } from './support/ratios.ts'
@@ -167,8 +168,9 @@ const targetsOf = (names: readonly string[]): readonly Target[] => {
       tell(name, 'no such page with a panel', null)
       return []
     }
-    const { keys } = loadLabByName(course, lesson)
-    return { lesson, page, letters: page.offeredKeys.filter(key => keys.some(({ letter }) => letter === key)).join('') }
+    const lab = loadLabByName(course, lesson)
+    const moves = page.offeredKeys.filter(key => lab.keys.some(({ letter }) => letter === key))
+    return { lesson, page, letters: screenLettersOf(lab, moves).join('') }
   })
 }
 

@@ -39,7 +39,7 @@ const targetsOf = (names: readonly string[]): readonly Target[] => {
     course.lesson(id).pages.flatMap(({ task, number }, index) => {
       for (let draw = 0; draw < MAX_DRAWS && (task.kind === 'goal' || task.kind === 'puzzle'); draw++) {
         const trial = new Trial(course, SIZE).openLesson(id, index + 1)
-        const keys: readonly string[] = wanderingKeys(trial.lesson.controls, `${draw} ${id} ${number}`)
+        const keys: readonly string[] = wanderingKeys(trial.lesson, `${draw} ${id} ${number}`)
         for (const key of keys) trial.press(key)
         const stop = stopOf(trial.play().rows.join('\n'))
         const isWon = trial.events.some(({ kind }) => kind === 'goal-reached' || kind === 'puzzle-solved')

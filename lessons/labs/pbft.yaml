@@ -63,9 +63,9 @@ goals:
           (alice.write ok =3 and bob.read ok =3 after lie)
     remarks:
       - when: n1 is lying or n3 is lying or n4 is lying
-        text: This experiment needs n2 as the only liar. Press ! to start again.
+        text: This task needs n2 as the only liar. Press ! to start again.
       - when: clients.write invoked min 4 or bob.write ok =3
-        text: This experiment follows only the first three writes. Press ! to start again.
+        text: This task follows only the first three writes. Press ! to start again.
       - when: did lie and clients unknown
         text: Four replicas can tolerate only one that lies or is out of reach. Press ! to start again.
     why: Bob waited for two matching replies. With only one liar, one of the two has to be honest.
@@ -83,7 +83,7 @@ goals:
       - when: did lie and clients unknown
         text: Four replicas can tolerate only one that lies or is out of reach. Press ! to start again.
       - when: n1 is down
-        text: This experiment needs n1 alive but silent. Press ! to start again.
+        text: This task needs n1 alive but silent. Press ! to start again.
     why: The others waited in vain, and agreed on a new primary. That is a view change.
     tips:
       - Who notices that nothing happens?

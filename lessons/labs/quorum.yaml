@@ -97,11 +97,11 @@ goals:
           or (alice.write ok =3 and bob.read ok =3))
     remarks:
       - when: not knob quorum=n3r2w2
-        text: For this experiment, press m until it says "N=3 R=2 W=2".
+        text: For this task, press m until it says "N=3 R=2 W=2".
       - when: not n1 reaches n4
         text: Bob can reach at most one of the three replicas. Press h to heal the network.
       - when: clients.write invoked min 4 or bob.write ok =3
-        text: This experiment follows only the first three writes. Press ! to start again.
+        text: This task follows only the first three writes. Press ! to start again.
     why: Two groups of two out of three always share a replica. So the read found the confirmed write.
     tips:
       - Which replica takes part in both requests?

@@ -137,7 +137,7 @@ goals:
           (alice.write ok =3 and bob.read ok =3 after heal)
     remarks:
       - when: clients.write invoked min 4 or bob.write ok =3
-        text: This experiment follows only the first three writes. Press ! to start again.
+        text: This task follows only the first three writes. Press ! to start again.
       - when: alice.write unknown and not alice.write ok and not clients.write open
         text: Alice gave up without an OK. Press ! to start again, and cut off only the leader.
     why: The old leader reached no majority, so it confirmed nothing. It stepped down when it heard of the newer term.

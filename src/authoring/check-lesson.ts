@@ -127,10 +127,14 @@ export const claimErrors = (lab: Lab, { checkClaim }: LabEvaluator): readonly La
     return holds ? [] : new LabError(['claims', index], `${sentence} Correct the claim ${claim.id}, or the lab.`)
   })
 
-const reservedKeyErrors = ({ keys, knobs }: Lab, reservedKeys: readonly string[]): readonly LabError[] =>
+const reservedKeyErrors = ({ keys, knobs, definition }: Lab, reservedKeys: readonly string[]): readonly LabError[] =>
   [
     ...keys.map(({ letter }) => ({ letter, path: ['keys', letter] })),
     ...knobs.map(({ name, key }) => ({ letter: key ?? '', path: ['knobs', name, 'key'] })),
+    ...Object.entries(definition.screenLetters ?? {}).map(([key, letter]) => ({
+      letter,
+      path: ['screenLetters', key],
+    })),
   ]
     .filter(({ letter }) => reservedKeys.includes(letter))
     .map(

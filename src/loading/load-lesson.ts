@@ -30,5 +30,8 @@ const readLesson = (files: LessonFiles, labEvaluator: LabEvaluator): Lesson => {
 /** Accepts the current and the legacy format. Throws ContentError at the first error. */
 export const loadLesson = (files: LessonFiles, labEvaluator: LabEvaluator): Lesson => {
   const lesson = readLesson(files, labEvaluator)
-  return { ...lesson, pages: lesson.pages.map(pageWithGuesses) }
+  const pages = lesson.pages.map(page =>
+    pageWithGuesses(page, (page.task.kind === 'puzzle' ? lesson.puzzle : lesson.lab)?.screenLetters),
+  )
+  return { ...lesson, pages }
 }

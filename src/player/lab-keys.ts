@@ -1,5 +1,6 @@
 import type { Knob, Lab } from '../lab/definition/lab.ts'
 import { restartsRunWhenPressed } from '../lab/definition/restarts-run.ts'
+import { screenLetterOf } from '../lab/definition/screen-letter.ts'
 import type { Command } from '../lab/language/command.ts'
 import { repeatMoves } from '../lab/session/repeat-moves.ts'
 import type { LabSession } from '../lab/session/session.ts'
@@ -125,7 +126,8 @@ export const issueMove = (run: StageRun, move: Command): RunAfterKeyPress => {
   // Only the sandbox offers every key of its lab.
   const wantsRepair = logEntry.refusal.cause.kind === 'nothing-cut' && run.direction.kind === 'sandbox'
   const [repair] = wantsRepair ? linkRepairKeysOf(session) : []
-  return { run, notice: repair ? `${reason} For "${repair.label}", press ${repair.letter}.` : reason }
+  const wayOn = repair ? ` For "${repair.label}", press ${screenLetterOf(session.lab, repair.letter)}.` : ''
+  return { run, notice: reason + wayOn }
 }
 
 /** Makes a move at the run's next stop, so that the run is the same however quickly the key was pressed. */

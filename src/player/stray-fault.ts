@@ -34,5 +34,5 @@ export const describeStrayFault = ({ solution }: Goal, { lab, commands, nowUs }:
   const stray = pressed.findLast(
     (key, index) => !needed.includes(key.letter) && hasUnrepairedFault(key, pressed.slice(index + 1)),
   )
-  return stray && `This experiment does not need "${stray.label}". If that is in your way, press ! to start again.`
+  return stray && `This task does not need "${stray.label}". If that is in your way, press ! to start again.`
 }

@@ -1,3 +1,4 @@
+import { screenLetterOf } from '../lab/definition/screen-letter.ts'
 import type { Goal } from '../lab/definition/tasks.ts'
 import { goalHoldsNow } from '../lab/run/condition-holds.ts'
 import type { LabSession } from '../lab/session/session.ts'
@@ -94,7 +95,7 @@ const describeWrongKnob = ({ requiredSettings }: Goal, { lab, settings }: LabSes
       key !== null && Object.hasOwn(requiredSettings, name) && settings[name] !== requiredSettings[name],
   )
   const value = knob?.values.find(({ name }) => name === requiredSettings[knob.name])
-  return knob && value && `For this experiment, press ${knob.key} until it says "${value.label}".`
+  return knob && value && `For this task, press ${screenLetterOf(lab, knob.key!)} until it says "${value.label}".`
 }
 
 /** A sandbox only comments, and plays on. Many never come to rest, so a remark does not wait for that. */

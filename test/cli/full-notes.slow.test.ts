@@ -126,7 +126,7 @@ test('a solution that begins at time 0 reaches its goal', () => {
     createStageRun(lab),
   )
   expect(isGoalReached(goal, run.session)).toBe(true)
-  expect(actionPhrases).toContain('press b (Alice loads) and d (Dave loads) at 0.00 s')
+  expect(actionPhrases).toContain('press b (Alice loads) and e (Dave loads) at 0.00 s')
 })
 
 test('the outcome of a prediction follows its options', () => {

@@ -17,6 +17,9 @@ const check = (args, keys = 'w r k', goal = READ_GOAL) => {
   return netsplit(['lesson', 'check', folder, ...args])
 }
 
+const oneClickAfter = keys =>
+  netsplit([...'lesson check lessons/start/one-click --outcomes --page your-turn --keys'.split(' '), keys])
+
 it('--outcomes prints each group with its keys and its screen, and only warns', async () => {
   const { exit, out, err } = await check(['--outcomes'])
   expect(out).toMatch(
@@ -39,6 +42,12 @@ it('--keys prints only the screen after those keys', async () => {
   expect(out).not.toContain('positions')
 })
 
+it('--keys takes a move by its letter on the screen or in scripts', async () => {
+  const [shown, scripted] = [await oneClickAfter('w d z'), await oneClickAfter('w d p')]
+  expect(shown.out).toMatch(/^w d z$.*✓/ms)
+  expect(scripted.out).toBe(shown.out)
+})
+
 it('--outcomes plays the experiments of a sandbox, named by its course, its folder or its file', async () => {
   const folder = folderWith({
     'course.yaml': 'tracks: [{ id: trial, title: Trial, lessons: [tiny] }]',
@@ -48,7 +57,7 @@ it('--outcomes plays the experiments of a sandbox, named by its course, its fold
   })
   for (const path of ['.', 'labs', 'labs/toy.yaml']) {
     const { out } = await netsplit(['lesson', 'check', join(folder, path), '--outcomes', '--page=goal', '--limit=100'])
-    expect(out).toMatch(/sandbox toy, experiment goal.*won, .*That is why\..*Played 1 experiment/s)
+    expect(out).toMatch(/sandbox toy, task goal.*won, .*That is why\..*Played 1 task/s)
   }
 })
 

@@ -85,8 +85,8 @@ test("the track's own questions bring in the glossary's jargon in brackets", () 
 test('the layer that the summary recommends for retries is the one that wins', () => {
   const after = keys =>
     new Trial(course).openPage('fallacies/reliable', 'who-should-ask-again').press(keys).rows.join('\n')
-  expect(after('r r r p')).toContain('✓ Ride out the freeze')
-  expect(after('r r p')).toContain('✗ paid within 1 s')
+  expect(after('r r r n')).toContain('✓ Ride out the freeze')
+  expect(after('r r n')).toContain('✗ paid within 1 s')
 })
 
 test.each([

@@ -10,6 +10,7 @@ import { namesInShowList } from '../../src/course/lesson/show-list.ts'
 import { goalIdsInUse } from '../../src/course/lesson/tasks-in-use.ts'
 import { isFullWidthPage } from '../../src/course/lesson/to-remember-page.ts'
 import { misconceptionReferences } from '../../src/course/questions/misconceptions.ts'
+import { screenLettersOf } from '../../src/lab/definition/screen-letter.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 import { shareRuns } from '../support/shared-runs.ts'
 
@@ -127,7 +128,7 @@ describe('the course', () => {
   })
 
   it("names the lab's keys for no goal but the first of a lesson", () => {
-    const named = lessons.flatMap(({ id, pages }) =>
+    const named = lessons.flatMap(({ id, pages, lab: definition }) =>
       pages
         .filter(({ task }) => task.kind === 'goal')
         .slice(1)
@@ -135,7 +136,9 @@ describe('the course', () => {
           blocks
             .flatMap(inlinesOfBlock)
             .flat()
-            .filter(({ style, text }) => style !== undefined && offeredKeys.includes(text))
+            .filter(
+              ({ style, text }) => style !== undefined && screenLettersOf({ definition }, offeredKeys).includes(text),
+            )
             .map(({ text }) => `${id}, "${title}": ${text}`),
         ),
     )

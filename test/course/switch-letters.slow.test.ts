@@ -4,6 +4,7 @@ import { showsSwitchLetter } from '../../src/course/lesson/lesson.ts'
 import { textWithStops } from '../../src/course/lesson/page-text.ts'
 import { inlinesOfBlock } from '../../src/course/lesson/prose.ts'
 import { goalsOfTask, resolveTask } from '../../src/course/play/task.ts'
+import { screenLetterOf } from '../../src/lab/definition/screen-letter.ts'
 import { resolveLabWithBuiltIns } from '../../src/lab/tasks/lab-evaluator.ts'
 import { controlsOf, describeSetting } from '../../src/player/controls.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
@@ -16,7 +17,14 @@ const pages = allLessons(bundledCourse.index).flatMap(({ id }) => {
   return lesson.pages.map(page => {
     const task = resolveTask(page.task, lesson, lab)
     const goals = goalsOfTask(task)
-    return { name: `${id} ${page.id}`, lesson, page, goals, ...controlsOf(page.offeredKeys, task.lab ?? lab, goals) }
+    return {
+      name: `${id} ${page.id}`,
+      lesson,
+      lab: task.lab ?? lab,
+      page,
+      goals,
+      ...controlsOf(page.offeredKeys, task.lab ?? lab, goals),
+    }
   })
 })
 
@@ -37,12 +45,15 @@ it.each([
   expect(namesLetter(text, letter)).toBe(expected)
 })
 
-it("no page, tip or verdict names a switch's hidden letter", () => {
-  const named = pages.flatMap(({ name, lesson, page, goals, switches }) => {
-    const hidden = switches.filter(({ key }) => !showsSwitchLetter(lesson, key))
+it("no page, tip or verdict names a switch's hidden letter, or one that only scripts use", () => {
+  const named = pages.flatMap(({ name, lesson, lab, page, goals, switches }) => {
+    const hidden = [
+      ...switches.map(({ key }) => screenLetterOf(lab, key)).filter(letter => !showsSwitchLetter(lesson, letter)),
+      ...page.offeredKeys.filter(letter => screenLetterOf(lab, letter) !== letter),
+    ]
     const prose = [...textWithStops(page), ...page.more].flatMap(inlinesOfBlock)
     return [...prose.map(inlines => inlines.map(({ text }) => text).join('')), ...stringsIn(goals)]
-      .filter(text => text.includes(' ') && hidden.some(({ key }) => namesLetter(text, key)))
+      .filter(text => text.includes(' ') && hidden.some(letter => namesLetter(text, letter)))
       .map(text => `${name}: ${text}`)
   })
   expect(pages.every(({ lesson }) => lesson.hidesSwitchLetters)).toBe(true)
@@ -62,5 +73,22 @@ it("a last tip that sets switches has the page's labels and the solution's value
       return /" to ["\d+-]/.test(rest) ? `${name}: ${tips.at(-1)}` : []
     }),
   )
+  expect(wrong).toEqual([])
+})
+
+const FAULT_VERBS = { k: 'crash', p: 'cut', d: 'drop', h: 'heal' }
+
+const verbsOf = (lab, letter) =>
+  lab.keys.find(key => key.letter === letter)?.commands.map(({ do: command }) => command.do ?? command.verb) ?? []
+
+it('k, p, d and h only kill, partition, drop and heal, and their capitals are free', () => {
+  const wrong = pages.flatMap(({ name, lab, page }) => {
+    const isRequest = letter => `${[...new Set(verbsOf(lab, letter))].filter(verb => verb !== 'set')}` === 'request'
+    return [...page.offeredKeys, ...lab.names.keys.filter(isRequest)].flatMap(letter => {
+      const shown = screenLetterOf(lab, letter)
+      const [verb = 'switch'] = verbsOf(lab, letter)
+      return shown.toLowerCase() in FAULT_VERBS && FAULT_VERBS[shown] !== verb ? `${name}: ${shown} is a ${verb}` : []
+    })
+  })
   expect(wrong).toEqual([])
 })

@@ -29,7 +29,7 @@ describe('words agree with the picture', () => {
   })
 
   it('draws every point of a small ring, and moves none when a server joins', () => {
-    const screen = screenOf(played('scaling/sharding', 'add-a-server', 'p n'))
+    const screen = screenOf(played('scaling/sharding', 'add-a-server', 'm n'))
     const [before, now] = [/before {3}(\S+)/, /after {4}(\S+)/].map(row => screen.match(row)[1])
     expect(now.match(/[A-D]/g).sort().join('')).toMatch(/^A{4}B{4}C{4}D{4}$/)
     expect(now.replaceAll('D', '·')).toBe(before)
@@ -52,7 +52,7 @@ describe('words agree with the picture', () => {
     ['failures/too-late', 'a-server-that-says-no', 'l l l', 'wasted: 87'],
     ['onward/raft', 'electing-a-leader', 'enter', 'n3 needs 2 of 3 votes to lead'],
     ['onward/raft', 'two-of-three-have-it', '1', 'n2 erased "Alice", which was not committed'],
-    ['scaling/sharding', 'add-a-server', 'p n n', 'a stripe is many arcs'],
+    ['scaling/sharding', 'add-a-server', 'm n n', 'a stripe is many arcs'],
     ['start/why-distribute', 'nobody-notices', 'j', '✗ counts attempts'],
   ])('%s, page %s, after %s, says "%s"', (lesson, page, keys, text) => {
     expect(screenOf(played(lesson, page, keys))).toContain(text)

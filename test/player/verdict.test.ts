@@ -49,7 +49,7 @@ it.each([
 })
 
 it('a run is not at rest while repeated writes are still being replicated', () => {
-  const trial = play(new Trial(bundledCourse).openPage('base/conflict-resolution', 'your-turn'), 'd w d d space')
+  const trial = play(new Trial(bundledCourse).openPage('base/conflict-resolution', 'your-turn'), 'x w x x space')
   while (!isAtFinalMoment(trial.lesson.run)) play(trial, 'space')
   expect(trial.lesson.run.session.messagesInFlight.filter(({ message }) => message.info.op)).toEqual([])
 })

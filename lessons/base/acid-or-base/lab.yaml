@@ -225,6 +225,7 @@ story:
   stale-read: "{by} sees a stale balance"
   diverged: ""
   converged: ""
+screenLetters: { d: s }
 keys:
   w: { do: 'txn(alice [{"f":"add","key":"account","value":-60}])', label: Alice takes $60 }
   b: { do: 'txn(bob [{"f":"add","key":"account","value":-60}])', label: Bob takes $60 }

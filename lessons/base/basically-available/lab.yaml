@@ -136,6 +136,7 @@ story:
   suspect: "{node} suspects that {whom} is dead"
   handed over: "{from} {hands|hand} the ink to {node}"
   acked-write-lost: "{by} {has|have} lost a confirmed write"
+screenLetters: { K: v, d: e }
 keys:
   r: { do: read(ann cartA) read(jo cartB) read(mia cartC), label: everyone shops }
   w: { do: write(jo cartB ink), label: Jo adds ink }
@@ -257,7 +258,7 @@ goals:
     tips:
       - When does Jo get an OK for a write that n2 has never seen?
       - Until the handoff, the ink exists only on the stand-in.
-      - Press k and w, and space until Jo has her OK. Then press d and K.
+      - Press k and w, and space until Jo has her OK. Then press e and v.
     solution: { knobs: { extras: optional, sloppy: sloppy }, do: k@1100 w@1100 d@2500 K@2500 }
     wrong:
       - {

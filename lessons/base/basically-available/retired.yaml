@@ -78,7 +78,7 @@ goals:
     tips:
       - n3 has the ink and waits for n2.
       - Start n2 again, and let time pass.
-      - Press K, then space.
+      - Press v, then space.
     solution: { knobs: { extras: optional, sloppy: sloppy }, do: k@150 w@160 K@1200 }
     wrong:
       - { knobs: { extras: optional, sloppy: sloppy }, do: k@150 w@160, because: n2 is still dead. }

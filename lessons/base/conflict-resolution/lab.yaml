@@ -160,6 +160,7 @@ story:
   lost-update: ""
   false-suspicion: ""
   stale-read: ""
+screenLetters: { d: x }
 keys:
   w: { do: 'write(alice cart ["TV","pan"])', label: Alice adds a pan }
   # Half a second later, so that his cart is the newer one, also when both keys are pressed at once.

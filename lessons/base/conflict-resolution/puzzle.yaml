@@ -51,6 +51,7 @@ story:
   acked-write-lost: ""
   lost-update: ""
   stale-read: ""
+screenLetters: { d: x }
 keys:
   w: { do: read(alice tvs) write(alice tvs 1)@2, label: Alice wants 1, tells: Alice wants one TV }
   d: { do: read(alice tvs) write(alice tvs 0)@2, label: Alice wants 0, tells: Alice wants no TV }
@@ -84,7 +85,7 @@ puzzle:
   tips:
     - When does setting the quantity to 1 store a +1?
     - Both must see 0, and each must act before hearing of the other.
-    - Press d, and space until both replicas show 0. Then press w, b and space.
+    - Press x, and space until both replicas show 0. Then press w, b and space.
   solution: d@300 w@1300 b@1300
   wrong:
     - { do: w@300 b@300, because: "Both saw 1 already, so each added 0." }

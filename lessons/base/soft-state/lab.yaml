@@ -147,6 +147,7 @@ story:
   expired: "{node} {clears|clear} out {address}"
 workloads:
   rides: { clients: [alice], ratePerS: 0.1, every: even, mix: { add: 1 }, keys: [rides], startMs: 12000 }
+screenLetters: { h: s }
 knobs:
   scene:
     label: offices

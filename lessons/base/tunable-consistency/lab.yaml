@@ -66,6 +66,7 @@ story:
   converged: ""
 refusals:
   w: { when: alice.write ok =Sunday or alice.write open =Sunday, because: Alice has already chosen Sunday. }
+screenLetters: { d: x }
 keys:
   w: { do: write(alice ticket Sunday), label: Alice takes Sunday, tells: Alice prefers Sunday }
   # Bob looks once Alice has her OK, whichever key is pressed first.

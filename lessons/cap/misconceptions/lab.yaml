@@ -169,6 +169,7 @@ panels:
 refusals:
   w: { when: alice.write ok key news or alice.write open key news, because: Alice has already posted her news. }
   a: { when: alice.write ok key news or alice.write open key news, because: Alice has already posted her news. }
+screenLetters: { d: f }
 keys:
   w:
     do: >-

@@ -46,7 +46,7 @@ goals:
     tips:
       - Alice posts, and then finds nothing from Carol. Whose post must come first in the order?
       - Give each of them proof that her own post came first.
-      - Press n, o, b and d, then space.
+      - Press n, o, b and f, then space.
     solution: { knobs: { replies: after, people: pair }, do: i@440 n@450 o@450 b@450 d@450 }
     wrong:
       - knobs: { replies: after, people: pair }

@@ -55,6 +55,7 @@ words: { alive: "", dead: ALARM }
 story:
   after resume: The database carries on
   false-suspicion: "False alarm: db is running"
+screenLetters: { p: x }
 keys:
   k: { do: crash(db), label: crash, tells: The database crashes }
   z: { do: pause(db 3000), label: pause, tells: The database pauses just before a heartbeat }

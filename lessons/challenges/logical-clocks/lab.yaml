@@ -29,6 +29,7 @@ story:
   asks write: ""
   answered write: ""
   writes: "{node} picks {mark}, stamp {stamp}"
+screenLetters: { P: x }
 keys:
   a: { do: write(alice dinner pizza), label: Alice picks pizza, tells: "" }
   b: { do: write(bob dinner sushi), label: Bob picks sushi, tells: "" }

@@ -106,6 +106,8 @@ story:
   refused-at-live-node: ""
 workloads:
   visits: { clients: [users], ratePerS: 8, every: even, mix: { read: 1 }, keys: [page] }
+# Every small letter is taken, so two keys that no page offers make room.
+screenLetters: { d: s, k: c, s: S, c: C }
 knobs:
   deployed:
     label: servers on v2

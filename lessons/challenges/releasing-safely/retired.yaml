@@ -63,7 +63,7 @@ goals:
     tips:
       - What happens to a request for a server that is still starting?
       - Switch only once blue is up.
-      - Press s and space. When blue is up, press l.
+      - Press S and space. When blue is up, press l.
     solution: { knobs: { deployed: green, live: green }, do: "z@0 s@100 l@2000" }
     wrong:
       - knobs: { deployed: green, live: green }

@@ -36,6 +36,7 @@ story:
   steps down: "{node} {steps|step} down"
   two-leaders: ""
   false-suspicion: ""
+screenLetters: { d: f }
 keys:
   a: { do: cut(n1>n2) set(n1-n2=broken), label: cut n1 to n2, tells: n2 no longer hears n1 }
   b: { do: cut(n1>n3) set(n1-n3=broken), label: cut n1 to n3, tells: n3 no longer hears n1 }

@@ -68,6 +68,7 @@ panels:
     notes: [{ text: late = retreat, when: did link, tint: lit }]
 story:
   n1 decided: n1 gives its orders
+screenLetters: { d: f }
 keys:
   a: { do: link(n1>n4 latencyMs=600), label: delay n1 to n4, tells: n1's order to n4 will be late }
   b: { do: link(n2>n4 latencyMs=600), label: delay n2 to n4, tells: n2's report to n4 will be late }

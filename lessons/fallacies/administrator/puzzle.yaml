@@ -63,6 +63,7 @@ panels:
       - { text: Tue, atMs: 72000 }
       - { text: Wed, atMs: 96000 }
       - { text: Thu, atMs: 120000 }
+screenLetters: { d: o }
 knobs:
   show:
     key: s

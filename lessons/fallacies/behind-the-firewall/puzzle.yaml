@@ -69,6 +69,7 @@ story:
   refused get: ""
   refused-at-live-node: ""
   dirty-read: ""
+screenLetters: { d: l }
 keys:
   b: { do: append(alice login) get(web alice)@600000, label: Alice logs in }
   c: { do: clock(web stepMs=-3600000), label: web -1h, tells: You set web's clock back }

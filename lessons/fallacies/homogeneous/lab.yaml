@@ -232,6 +232,7 @@ panels:
           - [{ text: "[{s2.gifts}]", when: measure fact stored of s2 >= 1, tint: bad }, "{s2.gifts}"]
     notes:
       - { text: s2 said OK and dropped the field., when: measure fact stored of s2 >= 1, tint: bad }
+screenLetters: { d: x }
 knobs:
   scene:
     label: what it is about
@@ -392,7 +393,7 @@ goals:
     tips:
       - What does a packet carry besides its data?
       - Data and headers together can be 1,400 bytes. Use all of that room.
-      - Press d three times.
+      - Set "data" to 1,360.
     solution: { knobs: { data: exact }, do: r@500, untilMs: 4000 }
     wrong:
       - { because: "With its headers, the packet is 1,440 bytes.", knobs: { data: mtu }, do: r@500, untilMs: 4000 }

@@ -89,6 +89,7 @@ panels:
     processing: waiting for the other's call
 refusals:
   w: { when: 'shop has page="$4"', because: The price has already gone up to $4. }
+screenLetters: { d: e, p: s }
 keys:
   r: { do: read(alice page), label: Alice loads the page }
   w: { do: 'write(bob page "$4")', label: the shop raises the price, tells: The shopkeeper raises the price }
@@ -320,7 +321,7 @@ goals:
     tips:
       - For how long does the cache stay empty after the first request?
       - The second visitor has to ask before the shop has answered.
-      - Press b and d, and only then space.
+      - Press b and e, and only then space.
     solution: { knobs: { what: cdn }, do: b@0 d@0, untilMs: 400 }
     wrong:
       - because: The picture was already cached, so Dave's request was a hit.
@@ -340,7 +341,7 @@ goals:
     tips:
       - What does each of the 1,000 calls wait for?
       - A round trip grows with the distance.
-      - Press p twice.
+      - Set "the shop is" to "overseas".
     solution: { knobs: { place: ocean }, do: r@0, untilMs: 151000 }
     wrong:
       - { knobs: { place: city }, do: r@0, untilMs: 11000, because: "1,000 round trips of 10 ms take only 10 s." }

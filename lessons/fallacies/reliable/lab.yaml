@@ -167,6 +167,7 @@ charts:
     rates:
       - { say: paid, measure: ok of crowd }
       - { say: errors and timeouts, measure: unserved of crowd }
+screenLetters: { p: n }
 knobs:
   who:
     key: f

@@ -67,6 +67,7 @@ story:
   refused-at-live-node: ""
   diverged: ""
   converged: ""
+screenLetters: { K: x }
 keys:
   w: { do: write(alice a A), label: Alice signs up }
   b: { do: write(bob b B), label: Bob signs up }

@@ -33,6 +33,7 @@ story:
   refused-at-live-node: ""
   diverged: ""
   converged: ""
+screenLetters: { d: x }
 keys:
   w: { do: write(alice a A), label: Alice signs up }
   d: { do: crash(n2) restart(n2 disk-lost), label: wipe n2's disk, tells: n2 restarts with an empty disk }
@@ -78,7 +79,7 @@ puzzle:
   tips:
     - Who stops a node that lacks the entry from winning an election?
     - Commit it without n3. Then let n2 forget it before n3 asks for its vote.
-    - Press o and w. After the OK, press d and h.
+    - Press o and w. After the OK, press x and h.
   solution: o@1000 w@1000 d@2000 h@2000
   wrong:
     - { do: o@1000 w@1000 k@2000 h@2000, because: "n2 still had the entry, so it refused to vote for n3." }

@@ -102,6 +102,7 @@ story:
 refusals:
   a: { when: airline is paused, because: The airline is already frozen. }
   h: { when: hotel is paused, because: The hotel is already frozen. }
+screenLetters: { h: z }
 keys:
   w: { do: write(alice trip Alice), label: Alice books }
   b: { do: write(bob trip Bob), label: Bob books }
@@ -130,7 +131,7 @@ puzzle:
   tips:
     - What must each saga hold when the other takes its second step?
     - Bob compensates quickly, so Alice must reach the hotel right behind him. Make them queue there.
-    - Press h, w, b and space.
+    - Press z, w, b and space.
   why:
     works: Each saga held its first booking when the other asked for it. Both were refused, so both cancelled.
     tempting: Just starting both fails, because Bob's agency is done before Alice's first request arrives.

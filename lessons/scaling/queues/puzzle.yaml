@@ -45,6 +45,7 @@ story:
   duplicate-applied: A label is printed again
   lost request: The printer does not answer
   out-of-order: ""
+screenLetters: { d: m }
 knobs:
   day:
     values:

@@ -54,6 +54,7 @@ story:
   duplicate recognised: The bank recognises the key // The bank recognises {times} retries
   key expired: The bank forgets the key
   duplicate-applied: Alice paid again for the same click
+screenLetters: { p: z }
 keys:
   w: { do: add(alice charged 30), label: Alice clicks Pay }
   p: { do: pause(shop 90000), label: freeze the shop for 90 s, tells: The shop freezes for 90 s }
@@ -91,7 +92,7 @@ puzzle:
   tips:
     - What does the bank do with a retry whose key it no longer has?
     - Make the shop retry, but more than a minute after the first charge.
-    - Press w, then d. Once the answer is lost, press p.
+    - Press w, then d. Once the answer is lost, press z.
   solution: w@0 d@5 p@1000
   wrong:
     - { do: d@0 w@0, because: "The retry came after 20 s, and the bank still had the key." }

@@ -3,20 +3,28 @@
  * tip's `keys`, a cause's `advises`, and a step's `denies` and `total`. Where a file leaves them out, the same guesses
  * are made here, once, so that it plays as it did. Do not improve them: that would change how stored lessons play.
  */
+
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
+import { screenLetterOf } from '../../lab/definition/screen-letter.ts'
 import type { GoalDefinition } from '../../lab/definition/task-schema.ts'
 import { type Page, printableKeysOf } from '../lesson/page.ts'
 import type { PageStop } from '../lesson/page-stops.ts'
 import { inlinesOfBlock, proseLinkTargetsOf } from '../lesson/prose.ts'
 
-const stopWithKey = (stop: PageStop, { offeredKeys }: Page): PageStop => {
+/** An author's words name a key by its letter on the screen. */
+type ScreenLetters = LabDefinition['screenLetters']
+
+const keyShownAs = (text: string, keys: readonly string[], screenLetters: ScreenLetters): string | undefined =>
+  keys.find(key => (screenLetters?.[key] ?? key) === text)
+
+const stopWithKey = (stop: PageStop, { offeredKeys }: Page, screenLetters: ScreenLetters): PageStop => {
   const sentence = stop.blocks
     .flatMap(inlinesOfBlock)
     .flat()
     .map(({ text }) => text)
     .join('')
-  const key = /\bpress\s(\w)\b/i.exec(sentence)?.[1] ?? ''
-  return offeredKeys.includes(key) ? { key, ...stop } : stop
+  const key = keyShownAs(/\bpress\s(\w)\b/i.exec(sentence)?.[1] ?? '', offeredKeys, screenLetters)
+  return key === undefined ? stop : { key, ...stop }
 }
 
 /** As in "A quorum is a majority" or "which is called a retry". */
@@ -30,11 +38,11 @@ const explainsTerm = ({ blocks }: Page, id: string): boolean =>
     }),
   )
 
-const keysInBold = ({ blocks, offeredKeys }: Page): readonly string[] =>
+const keysInBold = ({ blocks, offeredKeys }: Page, screenLetters: ScreenLetters): readonly string[] =>
   blocks.flatMap(inlinesOfBlock).flatMap(inlines =>
     inlines.flatMap(({ text, style }, index) => {
-      const key = text === 'Space' ? 'space' : text
-      if (style !== 'strong' || !printableKeysOf(offeredKeys).includes(key)) return []
+      const key = keyShownAs(text === 'Space' ? 'space' : text, printableKeysOf(offeredKeys), screenLetters)
+      if (style !== 'strong' || key === undefined) return []
       return /^,? twice/.test(inlines[index + 1]?.text ?? '') ? [key, key] : key
     }),
   )
@@ -46,16 +54,16 @@ const lastParagraphWithQuestionMark = ({ blocks }: Page): number =>
     .filter(block => block.kind === 'paragraph')
     .findLastIndex(paragraph => paragraph.text.some(({ text }) => text.includes('?')))
 
-export const pageWithGuesses = (page: Page): Page => {
+export const pageWithGuesses = (page: Page, screenLetters?: ScreenLetters): Page => {
   const askingParagraph = page.task.kind === 'predict' ? lastParagraphWithQuestionMark(page) : 0
   const definedTerms = proseLinkTargetsOf(page.blocks).filter(id => explainsTerm(page, id))
-  const printedKeys = keysInBold(page)
+  const printedKeys = keysInBold(page, screenLetters)
   return {
     ...(askingParagraph > 0 && { askingParagraph }),
     ...(definedTerms.length > 0 && { definedTerms }),
     ...(printedKeys.length > 0 && { printedKeys }),
     ...page,
-    ...(page.stops && { stops: page.stops.map(stop => stopWithKey(stop, page)) }),
+    ...(page.stops && { stops: page.stops.map(stop => stopWithKey(stop, page, screenLetters)) }),
   }
 }
 
@@ -65,13 +73,18 @@ const mentionsKey = (text: string, key: string): boolean =>
     `(?<![\\w']|\\d )${key}(?![\\w'])${key === 'a' ? '(?=[,.]| and| then| once| twice| until| first| again)' : ''}`,
   ).test(text)
 
+const lettersOf = ({ keys = {}, knobs = {} }: LabDefinition): readonly string[] => [
+  ...Object.keys(keys),
+  ...Object.values(knobs).flatMap(({ key }) => key ?? []),
+]
+
 type Tips = NonNullable<GoalDefinition['tips']>
 
 /** The last tip's keys play no part, because any change to the page outdates it. */
-const tipsWithKeys = (tips: Tips, letters: readonly string[]): Tips =>
+const tipsWithKeys = (tips: Tips, definition: LabDefinition): Tips =>
   tips.map((text, index) => {
     if (typeof text !== 'string' || index === tips.length - 1) return text
-    const keys = letters.filter(letter => mentionsKey(text, letter))
+    const keys = lettersOf(definition).filter(letter => mentionsKey(text, screenLetterOf({ definition }, letter)))
     return keys.length > 0 ? { text, keys } : text
   })
 
@@ -100,20 +113,17 @@ const stepWithGuesses = (step: Step): Step => {
 
 const goalWithGuesses = <Goal extends Pick<GoalDefinition, 'tips' | 'steps' | 'lost' | 'wrong'>>(
   goal: Goal,
-  letters: readonly string[],
+  lab: LabDefinition,
 ): Goal => ({
   ...goal,
-  ...(goal.tips && { tips: tipsWithKeys(goal.tips, letters) }),
+  ...(goal.tips && { tips: tipsWithKeys(goal.tips, lab) }),
   ...(goal.steps && { steps: goal.steps.map(stepWithGuesses) }),
   ...(goal.lost && { lost: goal.lost.map(rule => withAdvises(rule, rule.because)) }),
   ...(goal.wrong && { wrong: goal.wrong.map(attempt => withAdvises(attempt, attempt.because)) }),
 })
 
-export const labWithGuesses = (lab: LabDefinition): LabDefinition => {
-  const letters = [...Object.keys(lab.keys ?? {}), ...Object.values(lab.knobs ?? {}).flatMap(({ key }) => key ?? [])]
-  return {
-    ...lab,
-    ...(lab.goals && { goals: lab.goals.map(goal => goalWithGuesses(goal, letters)) }),
-    ...(lab.puzzle && { puzzle: goalWithGuesses(lab.puzzle, letters) }),
-  }
-}
+export const labWithGuesses = (lab: LabDefinition): LabDefinition => ({
+  ...lab,
+  ...(lab.goals && { goals: lab.goals.map(goal => goalWithGuesses(goal, lab)) }),
+  ...(lab.puzzle && { puzzle: goalWithGuesses(lab.puzzle, lab) }),
+})

@@ -1,3 +1,4 @@
+import { screenLettersOf } from '../../lab/definition/screen-letter.ts'
 import type { KnobSettings } from '../../lab/language/knob-text.ts'
 import { type GoalPartState, goalPartStates } from '../../lab/tasks/goal-parts.ts'
 import { settingsOfSwitches } from '../controls.ts'
@@ -7,6 +8,7 @@ import { type Verdict, verdictOf } from '../verdict.ts'
 
 /** A position that a learner can reach, as far as an author has to know it. */
 export interface Outcome {
+  /** As the learner presses them. */
   readonly keys: readonly string[]
   /** Those of the page's switches. */
   readonly settings: KnobSettings
@@ -44,7 +46,7 @@ export const outcomeOf = (game: Game, path: Path): Outcome => {
   const { session } = path.run
   const findings = (): readonly string[] => [...new Set(session.findings.map(({ name }) => name))].sort()
   return {
-    keys: keysOf(path),
+    keys: screenLettersOf(session.lab, keysOf(path)),
     settings: settingsOfSwitches(game.controls.switches, session.initialSettings),
     verdict: verdictOf(game, path.run),
     steps: game.goal

@@ -5,7 +5,7 @@ import type { NumberedOptions } from '../prose/numbered-options.ts'
 import { openOptionsOf } from '../question/quiz-state.ts'
 import { missedOptionsOf } from '../quiz/missed-questions.ts'
 import { requiredUnlockCode } from '../workshop/workshop.ts'
-import { type AppModel, currentScreen } from './model.ts'
+import { type AppModel, type AppScreen, currentScreen } from './model.ts'
 
 // Wherever digits choose from a list, the arrows move a cursor through it, and enter stands for the cursor's digit.
 
@@ -31,6 +31,10 @@ export const numberedOptionsOf = (model: AppModel): NumberedOptions | null => {
   }
 }
 
+/** In a question, `g` marks a guess. Beside a prediction's run, `k` stands for killing a machine. */
+const hasOtherMeaning = (screen: AppScreen, key: string): boolean =>
+  key === 'g' || (key === 'k' && screen.kind === 'lesson' && screen.state.task.kind === 'predict')
+
 /** The model with its cursor moved, or the digit that the key stands for. Null if the key is not the cursor's. */
 export const onOptionCursorKey = (model: AppModel, key: string): AppModel | string | null => {
   const options = numberedOptionsOf(model)
@@ -39,8 +43,11 @@ export const onOptionCursorKey = (model: AppModel, key: string): AppModel | stri
   if (model.optionCursor !== undefined && (key === 'space' || (key === 'enter' && !marksSeveral)))
     return `${model.optionCursor}`
   const from = digits.indexOf(model.optionCursor ?? current ?? 0)
-  // In a question, `g` marks a guess.
-  const to = cursorAfterKey(key === 'g' ? key : withViKeys(key), from < 0 ? null : from, digits.length)
+  const to = cursorAfterKey(
+    hasOtherMeaning(currentScreen(model), key) ? key : withViKeys(key),
+    from < 0 ? null : from,
+    digits.length,
+  )
   if (to === null) return null
   return {
     ...model,

@@ -102,7 +102,7 @@ const LOOKING_AROUND: DescribedMenuEntries = [
   {
     value: 'sandbox',
     label: 'Sandbox',
-    about: 'A cluster of your choice, with experiments to try and every kind of fault.',
+    about: 'A cluster of your choice, with tasks to try and every kind of fault.',
   },
   {
     value: 'systems',

@@ -39,7 +39,7 @@ export const sandboxMenuEntries = (context: ScreenContext): DescribedMenuEntries
     const [done, count] = [countDone(lab, context), lab.experimentIds.length]
     const heading = GROUPS.find(({ names }) => names[0] === lab.name)?.heading
     const suffix = done > 0 ? `${done} of ${count}` : lab === suggested && (isNewcomer ? '(start here)' : '(next)')
-    const experiments = `It has ${formatCount(count, 'experiment')} to try${done > 0 ? `, and you have done ${done}` : ''}.`
+    const experiments = `It has ${formatCount(count, 'task')} to try${done > 0 ? `, and you have done ${done}` : ''}.`
     return {
       value: lab.name,
       label: lab.title,

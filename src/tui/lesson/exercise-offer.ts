@@ -1,10 +1,10 @@
 import type { ExerciseSummary } from '../../course/exercises/exercise.ts'
-import { currentPageOf, isLastPage } from '../../course/play/page-position.ts'
+import { isLastPage } from '../../course/play/page-position.ts'
 import { DEFAULT_WORKSPACE_NAME } from '../../exercise/judging-setup.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
-import type { LessonState } from './lesson-state.ts'
+import { type LessonState, offeredScreenLettersOf } from './lesson-state.ts'
 import { quizOfPage } from './tasks/kinds.ts'
 
 type ExerciseOffer = KeyHint & { readonly id: string }
@@ -20,7 +20,7 @@ export const exerciseOffersOf = (
   const firstUnsolvedOrFirst = (exercises: readonly ExerciseSummary[]): ExerciseSummary | undefined =>
     exercises.find(({ id }) => !progress.exercises.get(id)?.passed) ?? exercises[0]
   const keyFor = (letter: string): string =>
-    currentPageOf(state).offeredKeys.some(key => key.toLowerCase() === letter) ? `ctrl+${letter}` : letter
+    offeredScreenLettersOf(state).some(key => key.toLowerCase() === letter) ? `ctrl+${letter}` : letter
   const exercise = firstUnsolvedOrFirst(ofLesson.filter(({ project }) => !project))
   const projectExercise = firstUnsolvedOrFirst(ofLesson.filter(({ project }) => project))
   const where = ` (writes to ${hasExplicitExerciseFolder ? 'your --dir' : `${DEFAULT_WORKSPACE_NAME}/`})`

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { isFullWidthPage } from '../../course/lesson/to-remember-page.ts'
 import { currentPageOf } from '../../course/play/page-position.ts'
+import { screenLetterOf } from '../../lab/definition/screen-letter.ts'
 import { isPlaying } from '../../player/playback-state.ts'
 import { describeIdleKey, type PressedKey } from '../keymap.ts'
 import { describeIdleKeyInQuestion } from '../question/question-keys.ts'
@@ -24,7 +25,8 @@ const describeMeantSwitch = ({ controls, chosenRow, run }: LessonState, id: stri
     : knobs.find(({ label }) => label[0]?.toLowerCase() === id)
   if (knob === undefined) return undefined
   const arrows = knob === switches[chosenRow] ? 'press ← or →' : 'choose it with ↑ ↓, then press ← or →'
-  return `To change "${sanitizeLine(knob.label)}", ${switches.includes(knob) ? arrows : `press ${knob.key}`}.`
+  const how = switches.includes(knob) ? arrows : `press ${screenLetterOf(run.session.lab, knob.key!)}`
+  return `To change "${sanitizeLine(knob.label)}", ${how}.`
 }
 
 const replyTo = (state: LessonState, key: PressedKey): string => {

@@ -9,7 +9,7 @@ import { currentPageOf, pageAt } from '../../course/play/page-position.ts'
 import { runToCompletion } from '../../kernel/sliced.ts'
 import { indexOfStoredId } from '../../kernel/stable-ids.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
-import { screenLetterOf, scriptLetterOf } from '../../lab/definition/screen-letter.ts'
+import { screenLettersOf, scriptLetterOf } from '../../lab/definition/screen-letter.ts'
 import type { Game } from '../../player/game.ts'
 import type { StageRun } from '../../player/stage-run.ts'
 import type { PressedKey } from '../keymap.ts'
@@ -48,7 +48,7 @@ export const gameOf = (state: LessonState): Game => gameOfPage(state, kindOf(sta
 
 /** The page's keys as the learner presses them. */
 export const offeredScreenLettersOf = (state: LessonState): readonly string[] =>
-  currentPageOf(state).offeredKeys.map(letter => screenLetterOf(state.run.session.lab, letter))
+  screenLettersOf(state.run.session.lab, currentPageOf(state).offeredKeys)
 
 /** Returns the letter that scripts use. Shift is optional: typing `k` finds `K`, unless the page offers both. */
 export const offeredKeyFor = (state: LessonState, typed: string): string | undefined =>

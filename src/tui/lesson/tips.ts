@@ -1,5 +1,6 @@
 import type { SharedWork } from '../../kernel/sliced.ts'
 import { settingsForEveryKnob } from '../../lab/definition/lab-spec.ts'
+import { screenLetterOf } from '../../lab/definition/screen-letter.ts'
 import type { Goal } from '../../lab/definition/tasks.ts'
 import type { KnobSettings } from '../../lab/language/knob-text.ts'
 import type { LabSession } from '../../lab/session/session.ts'
@@ -34,7 +35,7 @@ export const describeNextStep = (keys: readonly string[], { controls, run }: Les
   if (key === RESTART) return 'It is easier from the beginning. Press ! to start again.'
   if (key === NEXT_EVENT) return `${controls.switches.length > 0 ? 'On the time row, press' : 'Press'} →${times}.`
   const knob = controls.switches.find(candidate => candidate.key === key)
-  if (knob === undefined) return `Press ${key}.`
+  if (knob === undefined) return `Press ${screenLetterOf(run.session.lab, key!)}.`
   const index = knob.values.findIndex(({ name }) => name === run.session.initialSettings[knob.name])
   return `Set ${describeSetting(knob, knob.values[(index + count) % knob.values.length]!)}.`
 }

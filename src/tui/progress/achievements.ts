@@ -20,6 +20,8 @@ type AchievementSource = Pick<ScreenContext, 'course' | 'labs' | 'progress'>
 export interface Achievement {
   readonly id: string
   readonly title: string
+  /** The title under which it was released, if the screen has another. */
+  readonly titleInJson?: string
   readonly done: number
   /** Null if there is no end to them. */
   readonly total: number | null
@@ -108,7 +110,8 @@ const experimentsDone = ({ labs, progress }: AchievementSource): Achievement => 
   })
   return {
     id: 'experiments',
-    title: 'Experiments',
+    title: 'Sandbox tasks',
+    titleInJson: 'Experiments',
     done: sum(counts.map(({ done }) => done)),
     total: sum(counts.map(({ total }) => total)),
     verb: 'done',

@@ -1,3 +1,4 @@
+import { scriptLetterOf } from '../../lab/definition/screen-letter.ts'
 import type { Goal } from '../../lab/definition/tasks.ts'
 import type { LabSession } from '../../lab/session/session.ts'
 import { goalPartStates, isGoalReached } from '../../lab/tasks/goal-parts.ts'
@@ -34,7 +35,7 @@ const shownItemsOf = (session: LabSession, goal: Goal | undefined): readonly Lis
     .filter(({ name, initial }) => settings[name] !== initial || goal?.requiredSettings[name])
     .map(({ key }) => key)
   const letters = [...offeredLettersOf(lab, goal), ...turned, ...repairKeysOf(session).map(({ letter }) => letter)]
-  return labItemsOf(session).filter(({ key = '' }) => letters.includes(key))
+  return labItemsOf(session).filter(({ key = '' }) => letters.includes(scriptLetterOf(lab, key)!))
 }
 
 const checklistOf = (goal: Goal, session: LabSession, columns: number, theme: Theme): LineBlock =>

@@ -1,4 +1,5 @@
 import type { SharedWork } from '../../kernel/sliced.ts'
+import { screenLettersOf } from '../../lab/definition/screen-letter.ts'
 import type { Goal } from '../../lab/definition/tasks.ts'
 import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
 import { gameOfExperiment } from '../../player/experiment-game.ts'
@@ -49,7 +50,8 @@ export const experimentTipOf = (state: SandboxState, goal: Goal): string | undef
   if (isPlaying(run)) return isSteady(run) ? 'Watch, or pause with space to see the next keys.' : undefined
   const keys = searchForExperimentTip(state)?.result
   if (keys === undefined) return 'Looking for a way from here.'
-  if (keys === null) return `From the start of the experiment: ${tip}`
+  if (keys === null) return `From the start of the task: ${tip}`
   const hasLoad = isSteady(gameOfExperiment(run.session.lab, goal).opening)
-  return `Press ${describePresses(hasLoad ? withoutPauses(keys) : keys).join(', then ')}.`
+  const presses = screenLettersOf(run.session.lab, hasLoad ? withoutPauses(keys) : keys)
+  return `Press ${describePresses(presses).join(', then ')}.`
 }

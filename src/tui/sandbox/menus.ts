@@ -1,4 +1,5 @@
 import type { Lab } from '../../lab/definition/lab.ts'
+import { screenLetterOf, scriptLetterOf } from '../../lab/definition/screen-letter.ts'
 import { possibleFindingsOf } from '../../lab/run/possible-findings.ts'
 import { commandMenuItemsFor } from '../../lab/session/command-menu.ts'
 import type { LabSession } from '../../lab/session/session.ts'
@@ -14,11 +15,10 @@ export const labItemsOf = ({ lab, settings }: LabSession): readonly ListItem[] =
     ...lab.knobs.flatMap(({ key, name, label, values }) =>
       key === null ? [] : { key, label: `${label} [${values.find(value => value.name === settings[name])?.label}]` },
     ),
-  ].map(({ key, label }) => ({ key, label: sanitizeLine(label) }))
+  ].map(({ key, label }) => ({ key: screenLetterOf(lab, key), label: sanitizeLine(label) }))
 
 /** A lab's own letter wins over a tool of the sandbox, which is then left to the list of all actions. */
-export const isLetterOfLab = ({ keys, knobs }: Lab, letter: string): boolean =>
-  keys.some(key => key.letter === letter) || knobs.some(({ key }) => key === letter)
+export const isLetterOfLab = (lab: Lab, typed: string): boolean => scriptLetterOf(lab, typed) !== undefined
 
 export interface SandboxMenuItem extends ListItem {
   readonly action?: KeyAction | undefined

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
 import { restartsRunWhenPressed } from '../../lab/definition/restarts-run.ts'
+import { scriptLetterOf } from '../../lab/definition/screen-letter.ts'
 import { commandMenuItemsFor, type SelectableMapItem } from '../../lab/session/command-menu.ts'
 import type { LabSession } from '../../lab/session/session.ts'
 import { issueMove, onLabKey, type RunAfterKeyPress } from '../../player/lab-keys.ts'
@@ -59,7 +60,9 @@ const takeOver = ({ run, experiments }: SandboxState): StageRun =>
 
 const MOVED_AT_STOP = 'That move came at the next stop. To act earlier, first step back with ←.'
 
-const pressSandboxLabKey = (state: SandboxState, letter: string): SandboxTransition => {
+const pressSandboxLabKey = (state: SandboxState, typed: string): SandboxTransition => {
+  const letter = scriptLetterOf(state.run.session.lab, typed)
+  if (letter === undefined) return { state }
   const run = takeOver(state)
   const pressed = onLabKey(run, letter)
   if (pressed.run === run && pressed.notice === undefined) return { state }
@@ -91,7 +94,8 @@ const chooseAction = (
 ): SandboxTransition => {
   const closed = { ...state, mode: NORMAL_SANDBOX_MODE }
   if (id === '' && action === undefined) return moveSelection({ ...closed, run: pauseStageRun(state.run) }, 1)
-  if (state.run.session.lab.knobs.some(({ key }) => key === id))
+  const { lab } = state.run.session
+  if (lab.knobs.some(({ key }) => key === scriptLetterOf(lab, id)))
     return pressSandboxLabKey({ ...state, cursor: index }, id)
   return onRunKey(closed, { id, action })
 }
@@ -171,7 +175,7 @@ const restart = (state: SandboxState): SandboxTransition => {
 }
 
 const noticeIfAllDone = ({ experiments: { goals, doneIds } }: SandboxState): string | null =>
-  doneIds.length === goals.length ? 'You have done every experiment. Press enter for more ways to break it.' : null
+  doneIds.length === goals.length ? 'You have done every task. Press enter for more ways to break it.' : null
 
 const showNextTip = (state: SandboxState): SandboxTransition => {
   const { experiments } = state
@@ -191,7 +195,7 @@ const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTrans
   if (action === 'tip') return showNextTip(state)
   if (action === 'next-experiment' || action === 'previous-experiment')
     return state.experiments.goals.length === 0
-      ? { state, notice: 'This lab has no experiments.' }
+      ? { state, notice: 'This lab has no tasks.' }
       : change(turnExperiment(state, action === 'next-experiment' ? 1 : -1), {}, noticeIfAllDone(state))
   if (action === 'select-by-letter') return change(paused, { mode: { kind: 'selecting-by-letter' } })
   if (action === 'sweep') return change(paused, { mode: createSweepMode(state.run.session) })

@@ -55,7 +55,7 @@ const modeKeyHints = (state: SandboxState): readonly KeyHint[] | null => {
 const experimentKeyHint = ({ experiments }: SandboxState): KeyHint => {
   const goal = currentExperimentOf(experiments)
   const isDone = goal !== undefined && experiments.doneIds.includes(goal.id)
-  if (isDone && experiments.goals.length > 1) return { key: '>', label: 'next experiment' }
+  if (isDone && experiments.goals.length > 1) return { key: '>', label: 'next task' }
   return goal?.tips.length && !isDone ? { key: 't', label: 'tip' } : { key: 'u', label: 'undo' }
 }
 

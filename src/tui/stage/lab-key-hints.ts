@@ -1,4 +1,5 @@
 import type { Lab } from '../../lab/definition/lab.ts'
+import { screenLetterOf } from '../../lab/definition/screen-letter.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { inShownOrder } from './value-order.ts'
 
@@ -8,10 +9,11 @@ export const labKeyHints = (
   settings: { readonly [knob: string]: string },
 ): readonly KeyHint[] =>
   letters.flatMap((letter): KeyHint[] => {
-    const key = lab.keys.find(candidate => candidate.letter === letter)
-    if (key !== undefined) return [{ key: letter, label: key.label }]
+    const key = screenLetterOf(lab, letter)
+    const move = lab.keys.find(candidate => candidate.letter === letter)
+    if (move !== undefined) return [{ key, label: move.label }]
     const knob = lab.knobs.find(candidate => candidate.key === letter)
     if (knob === undefined) return []
     const current = knob.values.find(({ name }) => name === settings[knob.name])?.label ?? ''
-    return [{ key: letter, label: knob.label, current, values: inShownOrder(knob).values.map(({ label }) => label) }]
+    return [{ key, label: knob.label, current, values: inShownOrder(knob).values.map(({ label }) => label) }]
   })

@@ -40,7 +40,12 @@ it.each([
 })
 
 it("a switch on p keeps its letter, as does any in somebody else's course", () => {
-  expect(textOf(new Trial(bundledCourse).openPage('scaling/sharding', 'add-a-server'))).toContain('p placement')
+  const sharding = bundledCourse.lesson('scaling/sharding')
+  const withSwitchOnP = {
+    ...bundledCourse,
+    lesson: () => ({ ...sharding, lab: { ...sharding.lab, screenLetters: {} } }),
+  }
+  expect(textOf(new Trial(withSwitchOnP).openPage(sharding.id, 'add-a-server'))).toContain('p placement')
   const { lesson, lab, page } = open('less-than-an-hour').lesson
   const { hidesSwitchLetters } = shopCourse.lesson('start/one-click')
   const loaded = {

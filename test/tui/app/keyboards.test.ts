@@ -68,7 +68,8 @@ it.each([
   // K restarts n2, which is a move only while n2 is down.
   const down = own.pages.find(({ id }) => id === 'n2-comes-back')
   const pages = own.pages.with(page, { ...(pressed === 'K' ? down : own.pages[page]), offeredKeys })
-  const trial = new Trial({ ...course, lesson: () => ({ ...own, pages }) }).openLesson(own.id, page + 1)
+  const lab = { ...own.lab, screenLetters: {} }
+  const trial = new Trial({ ...course, lesson: () => ({ ...own, pages, lab }) }).openLesson(own.id, page + 1)
   expect(trial.press(typed).lesson.run.session.commands.at(-1).do).toMatchObject({ verb: 'key', key: pressed })
 })
 

@@ -61,7 +61,7 @@ describe('a prediction', () => {
     expect(trial.lesson.task.chosenIndex).toBeNull()
   })
 
-  test.each(['down down', 'j j', 'home j', 'down down down k', 'pagedown pageup down'])(
+  test.each(['down down', 'j j', 'home j', 'down down down up', 'pagedown pageup down'])(
     'treats %s followed by enter like pressing 2',
     keys => {
       const trial = atPrediction().press(keys)

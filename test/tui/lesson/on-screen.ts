@@ -3,6 +3,7 @@ import { isFullWidthPage } from '../../../src/course/lesson/to-remember-page.ts'
 import { currentPageOf } from '../../../src/course/play/page-position.ts'
 import { predictionPagesOf } from '../../../src/course/play/prediction-page.ts'
 import { optionTexts } from '../../../src/course/questions/grade.ts'
+import { scriptLetterOf } from '../../../src/lab/definition/screen-letter.ts'
 import { pageStageOf } from '../../../src/tui/lesson/page-run.ts'
 import { currentQuizQuestion } from '../../../src/tui/question/quiz-state.ts'
 import { labKeyHints } from '../../../src/tui/stage/lab-key-hints.ts'
@@ -99,7 +100,7 @@ export const overfull = (trial: Trial): readonly string[] => {
   const { settings, lab } = run.session
   const screen = rows.join('\n')
   const labels = labKeyHints(lab, offeredKeys, settings).flatMap(({ key, label, current }) => [
-    trial.lesson.controls.moves.includes(key) ? `${key} ${label}` : label,
+    trial.lesson.controls.moves.includes(scriptLetterOf(lab, key)) ? `${key} ${label}` : label,
     ...(current ? [screen.includes(`‹ ${current} ›`) ? '' : `[${current}]`] : []),
   ])
   const cards = buildMapViewOfRun(run, undefined, showList).cards.flatMap(({ lines }) => lines.slice(0, 1))

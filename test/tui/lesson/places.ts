@@ -7,7 +7,7 @@ import { layoutOf, MIN_TERMINAL_SIZE } from '../../../src/tui/screen/layout.ts'
 import { sample } from '../../support/sample.ts'
 import type { Trial } from '../app/trial.ts'
 import { hasSettingGivenWay, saidBy } from './on-screen.ts'
-import { arrive } from './solve-by-keys.ts'
+import { arrive, shownControlsOf } from './solve-by-keys.ts'
 
 // The verdict, a notice, "More" and "look up" each have one place, and replace neither one another nor the picture.
 
@@ -28,7 +28,7 @@ const verdictOf = ({ lesson, model }: Trial): string => compact(plainText(pageMe
 const rowsWithNotice = (trial: Trial): readonly string[] => {
   const { model, lesson } = trial
   const isOver = lesson.task.kind === 'puzzle' && lesson.verdict?.kind === 'lost' && lesson.verdict.text !== ''
-  const rows = pageRowsOf(trial.press((isOver && lesson.controls.moves[0]) || '~'))
+  const rows = pageRowsOf(trial.press((isOver && shownControlsOf(lesson).moves[0]) || '~'))
   trial.model = model
   return rows
 }
@@ -116,7 +116,8 @@ const takingTurns = (trial: Trial, withNotice: (trial: Trial) => readonly string
 /** Looks at the page as it opens and after each of its controls, pressed last to first. Then puts it back as it was. */
 export const misplaced = (trial: Trial): readonly string[] => {
   const { model } = trial
-  const { controls, task } = trial.lesson
+  const { task } = trial.lesson
+  const controls = shownControlsOf(trial.lesson)
   const keys = [...controls.switches.map(({ key }) => key), ...controls.moves.toReversed(), 'space']
   if (task.kind !== 'read') keys.push('t')
   const sampledKeys = sample(

@@ -37,7 +37,7 @@ describe('a puzzle about breaking the system', () => {
   it('says why a wrong way failed, and takes no further move until u has led back to the last chance', () => {
     const trial = shop().press('d w space').play().press('space').play()
     expect(trial.lesson.verdict.text).toMatch(/the bank still had the key/)
-    expect(text(trial.press('p'))).toContain('Moves: 2')
+    expect(text(trial.press('z'))).toContain('Moves: 2')
     expect(trial.press('u').lesson.run.story.at(-1).text).toBe("The bank's answer is lost")
     expect(trial.press('w').lesson.verdict.text).toMatch(/^A second click/)
   })

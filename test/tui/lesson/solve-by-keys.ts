@@ -1,6 +1,7 @@
 import { gameOfPage } from '../../../src/course/play/lesson-games.ts'
 import { fnv1a32 } from '../../../src/kernel/fnv32.ts'
 import { runToCompletion } from '../../../src/kernel/sliced.ts'
+import { screenLetterOf, screenLettersOf } from '../../../src/lab/definition/screen-letter.ts'
 import { isPlaying } from '../../../src/player/playback-state.ts'
 import { keysOf } from '../../../src/player/search.ts'
 import { solutionOf } from '../../../src/player/ways.ts'
@@ -13,7 +14,9 @@ export const takeStep = (trial, step) => (step === 'wait' ? arrive(trial).press(
 /** The switches, moves and waits that reach a goal of the open page from stop to stop. Null if the stops offer no way. */
 export const stepsToGoal = ({ lesson }, goal) => {
   const path = runToCompletion(solutionOf({ ...gameOfPage(lesson, goal), opening: lesson.run }).wait())
-  return path && !keysOf(path).includes('right') ? keysOf(path).map(key => (key === 'space' ? 'wait' : key)) : null
+  return path && !keysOf(path).includes('right')
+    ? screenLettersOf(path.run.session.lab, keysOf(path)).map(key => (key === 'space' ? 'wait' : key))
+    : null
 }
 
 /** Solves the page's puzzle or its first open goal with the keys of the solution. */
@@ -26,8 +29,20 @@ export const solveByKeys = trial => {
   return arrive(trial)
 }
 
+/** The page's controls, with the letters that a learner presses. */
+export const shownControlsOf = ({
+  controls: { switches, moves },
+  run: {
+    session: { lab },
+  },
+}) => ({
+  switches: switches.map(knob => ({ ...knob, key: screenLetterOf(lab, knob.key) })),
+  moves: screenLettersOf(lab, moves),
+})
+
 /** A random setting and up to four random moves, which the seed decides. */
-export const wanderingKeys = ({ switches, moves }, seed) => {
+export const wanderingKeys = (state, seed) => {
+  const { switches, moves } = shownControlsOf(state)
   let draws = 0
   const below = count => (fnv1a32(`${draws++} ${seed}`) >>> 8) % count
   return [

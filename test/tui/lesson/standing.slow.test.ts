@@ -166,9 +166,9 @@ it('a move in a lost puzzle says why it does nothing', () => {
 })
 
 it.each([
-  ['start/one-click', 'w d p', 'Solved in 3 moves'],
-  ['start/one-click', 'd w p space', 'Solved in 3 moves'],
-  ['start/one-click', 'w p space', 'Freezing the shop is the right idea'],
+  ['start/one-click', 'w d z', 'Solved in 3 moves'],
+  ['start/one-click', 'd w z space', 'Solved in 3 moves'],
+  ['start/one-click', 'w z space', 'Freezing the shop is the right idea'],
   ['cap/misconceptions', 'w p', 'Cutting that link is the right idea'],
   ['cap/misconceptions', 'm', 'Moving Carol is the right idea'],
 ])(

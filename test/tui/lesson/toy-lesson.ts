@@ -5,7 +5,7 @@ import { Trial } from '../app/trial.ts'
 
 const still = rows => `{ kind: still, title: tall, alt: Tall., lines: [${'x,'.repeat(rows)}] }`
 
-const LAB = `
+export const TOY_LAB = `
 nodes: { alice: { role: client }, bob: { role: client }, n1: { role: store } }
 roles: { client: { protocol: client, config: { servers: [n1] } }, store: { protocol: server } }
 network: { latencyMs: 100 }
@@ -53,7 +53,7 @@ predictions:
 `
 
 /** Opens a lesson with these pages, by default on a lab of one server and two clients. */
-export const openToy = (pages: string, size = { columns: 80, rows: 24 }, lab = LAB): Trial => {
+export const openToy = (pages: string, size = { columns: 80, rows: 24 }, lab = TOY_LAB): Trial => {
   const lesson = parseTiny({ lesson: tinyLesson.lesson.replace(/^## .*/ms, pages), lab })
   const loaded = { type: 'lesson-loaded', lesson, lab: resolveLabWithBuiltIns(lesson.lab), shouldShow: true } as const
   return new Trial(bundledCourse, size).send(loaded)

@@ -73,10 +73,10 @@ test('a retry that arrives after the receiver has stopped waiting is drawn below
 })
 
 test.each([
-  ['b d', '1 h behind'],
+  ['b l', '1 h behind'],
   ['f', '1 h ahead'],
   ['f f', 'hours ahead'],
-  ['f d', 'on time'],
+  ['f l', 'on time'],
 ])("after %s, login's box says that its clock is %s", (keys, text) => {
   expect(stageAfter('fallacies/behind-the-firewall', keys)).toMatch(new RegExp(`^ │ *${text} *│`, 'm'))
 })
@@ -128,7 +128,7 @@ test.each([
 test.each([
   ['failures/asymmetric-partition', 'your-turn', 'c', '✗ the alarm stays silent'],
   ['cap/cp-or-ap', 'how-much-can-it-take', 'p j k', '✗ at most one node is dead'],
-  ['fallacies/homogeneous', 'make-it-fit', 'd d', '✗ the report arrives ✓ it takes at most 7 packets'],
+  ['fallacies/homogeneous', 'make-it-fit', 'x x', '✗ the report arrives ✓ it takes at most 7 packets'],
 ])('%s, %s, after %s: the cross stands at the step that lost the attempt', (lesson, page, keys, steps) => {
   expect(trialAfter(lesson, keys, page).words).toContain(steps)
 })

@@ -3,6 +3,7 @@ import { statusOfRoute } from '../../../src/course/learner/route-progress.ts'
 import { currentPageOf } from '../../../src/course/play/page-position.ts'
 import { whereQuestionIsTaught } from '../../../src/course/quiz/scores.ts'
 import { pageIndexInRoute, pagesOfRoute } from '../../../src/course/route/route.ts'
+import { screenLetterOf } from '../../../src/lab/definition/screen-letter.ts'
 import { isMidRun } from '../../../src/tui/lesson/page-status.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
 import { shareRuns } from '../../support/shared-runs.ts'
@@ -75,7 +76,7 @@ describe.each(course.index.routes)('the route $id', route => {
       const endsChapter = pages[at + 1]?.lesson !== lesson.id
       if (endsChapter && task.kind === 'read' && page.offeredKeys.length > 0) {
         expect(trial.rows[0], page.id).toContain(`end of chapter ${chapter}`)
-        trial.press(page.offeredKeys[0]).play()
+        trial.press(screenLetterOf(trial.lesson.lab, page.offeredKeys[0])).play()
         while (isMidRun(trial.lesson)) trial.press('enter')
       }
       expect(trial.rows[0]?.includes(`chapter ${chapter} done`), page.id).toBe(endsChapter)

@@ -97,7 +97,7 @@ test('after the last experiment, a notice says that all are done', () => {
   const notices = trial.sandbox.experiments.goals.map(
     ({ tips }) => playKeys(trial, keysIn(tips[2])).press('>').model.notice,
   )
-  expect(notices).toEqual([null, null, expect.stringContaining('done every experiment')])
+  expect(notices).toEqual([null, null, expect.stringContaining('done every task')])
 })
 
 test('turning a switch shows all of its values', () => {

@@ -181,7 +181,7 @@ test.each([
   ['service', 'retries', 'x m z', 'slow the store'],
   ['primary-backup', 'lost-write', 'z p w h', 'pause the primary'],
 ])('in %s, the experiment %s names the stray fault after %s', (name, id, keys, label) => {
-  expect(play(name, id, keys).words).toContain(`This experiment does not need "${label}".`)
+  expect(play(name, id, keys).words).toContain(`This task does not need "${label}".`)
 })
 
 test.each([

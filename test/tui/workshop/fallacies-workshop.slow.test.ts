@@ -2,6 +2,7 @@ import { beforeAll, expect, it } from 'vitest'
 import { recapOfShownPages } from '../../../src/course/lesson/core-pages.ts'
 import { whereQuestionIsTaught } from '../../../src/course/quiz/scores.ts'
 import { variantAnswered } from '../../../src/course/review/question-history.ts'
+import { screenLettersOf } from '../../../src/lab/definition/screen-letter.ts'
 import { parseCondition } from '../../../src/lab/language/condition-text.ts'
 import { conditionHolds } from '../../../src/lab/run/condition-holds.ts'
 import { runLab } from '../../../src/lab/run/run-lab.ts'
@@ -56,7 +57,10 @@ it.each(DAMAGE.map((damage, at) => [at + 1, damage]))(
     const isDamaged = ({ lesson: { run } }) =>
       conditionHolds(parseCondition(damage, run.session.lab.names), run.session)
     expect(isDamaged(open().press('space').play())).toBe(false)
-    const trial = page.task.kind === 'goal' ? solveByKeys(open()) : open().press(page.offeredKeys.join(' '))
+    const trial =
+      page.task.kind === 'goal'
+        ? solveByKeys(open())
+        : open().press(screenLettersOf(open().lesson.lab, page.offeredKeys).join(' '))
     expect(isDamaged(trial.play())).toBe(true)
   },
 )

@@ -19,7 +19,8 @@ export type PlayablePart = Pick<CoursePart, 'load' | 'labFiles'>
 
 /** A page of a lesson, or an experiment of a sandbox. */
 export interface OutcomeSubject {
-  readonly kind: 'page' | 'experiment'
+  /** As the output calls it. */
+  readonly kind: 'page' | 'task'
   readonly id: string
   readonly heading: string
   readonly location: ConstructorParameters<typeof ContentError>[0]
@@ -60,9 +61,9 @@ export function* subjectsOf(parts: readonly PlayablePart[], chosen: string | und
       if (!isChosen(goal.id, index + 1)) continue
       const state = openExperiment(lab, goal)
       yield {
-        kind: 'experiment',
+        kind: 'task',
         id: goal.id,
-        heading: `sandbox ${name}, experiment ${goal.id}`,
+        heading: `sandbox ${name}, task ${goal.id}`,
         location: yaml.locate(['goals', index]),
         letters: [...lab.keys.map(({ letter }) => letter), ...lab.knobs.flatMap(({ key }) => key ?? [])],
         screen: { kind: 'sandbox', state },

@@ -6,6 +6,7 @@ import { findFile } from '../../../files/list-files.ts'
 import { joinWithAnd, joinWithOr } from '../../../kernel/join-words.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import type { Sliced } from '../../../kernel/sliced.ts'
+import { screenLetterOf, screenLettersOf } from '../../../lab/definition/screen-letter.ts'
 import { openCompiledCourse } from '../../../loading/compiled-course.ts'
 import { compiledCourseFolder } from '../../../loading/compiled-course-folder.ts'
 import { sandboxLabFiles } from '../../../loading/load-course-folder.ts'
@@ -56,9 +57,14 @@ const withProgress = async <Result>(
   }
 }
 
-const parseKeys = (text: string, { kind, id, letters }: OutcomeSubject): readonly string[] => {
-  const known = [...letters, 'space', 'left', 'right', 'up', 'down', 't', 'u', '!']
-  const keys = text.split(/[\s,]+/).filter(key => key !== '')
+/** Takes the letters on the screen, and also those of scripts where they mean nothing else. */
+const parseKeys = (text: string, { kind, id, letters, game }: OutcomeSubject): readonly string[] => {
+  const { lab } = game.opening.session
+  const known = [...screenLettersOf(lab, letters), 'space', 'left', 'right', 'up', 'down', 't', 'u', '!']
+  const keys = text
+    .split(/[\s,]+/)
+    .filter(key => key !== '')
+    .map(key => (letters.includes(key) && !known.includes(key) ? screenLetterOf(lab, key) : key))
   const unknown = keys.find(key => !known.includes(key) && !/^[1-9]$/.test(key))
   if (unknown === undefined) return keys
   throw new UsageError(
@@ -85,7 +91,7 @@ export const showOutcomes = async (
   const print = (rows: readonly string[]): void => context.stdout.write(`${rows.map(sanitizeLine).join('\n')}\n`)
   const { index } = openCompiledCourse(compiledCourseFolder)
   const theme = createTheme({ colour: false, unicode: context.unicode })
-  const played = { page: 0, experiment: 0 }
+  const played = { page: 0, task: 0 }
   let warningCount = 0
   for (const subject of subjectsOf(parts, options.page)) {
     const { kind, id, heading, location, screen, game } = subject

@@ -3,6 +3,7 @@ import { type KeyPress, playKeys, playToEnd, splitKeysByRun } from '../../../cou
 import { joinWithAnd } from '../../../kernel/join-words.ts'
 import { formatUsAsSeconds } from '../../../kernel/time.ts'
 import type { Lab } from '../../../lab/definition/lab.ts'
+import { screenLetterOf } from '../../../lab/definition/screen-letter.ts'
 import type { Goal } from '../../../lab/definition/tasks.ts'
 import type { LabSession } from '../../../lab/session/session.ts'
 import { isGoalReached } from '../../../lab/tasks/goal-parts.ts'
@@ -30,7 +31,9 @@ const describeActions = (
   )
   const pressed = presses.flatMap(({ letter, atUs }) =>
     lab.keys.flatMap(key =>
-      key.letter === letter ? { name: `${letter} (${key.label})`, time: formatUsAsSeconds(atUs) } : [],
+      key.letter === letter
+        ? { name: `${screenLetterOf(lab, letter)} (${key.label})`, time: formatUsAsSeconds(atUs) }
+        : [],
     ),
   )
   const timed = pressed.map(({ name, time }, index) =>

@@ -54,6 +54,12 @@ export const progressJsonOf = (
 ): object => ({
   ...recommendationsOf(index, progress),
   nextReview: nextReview && { questions: nextReview.questions.length, inDays: nextReview.inDays },
-  achievements: achievements.map(({ id, title, done, total, items }) => ({ id, title, done, total, items })),
+  achievements: achievements.map(({ id, title, titleInJson, done, total, items }) => ({
+    id,
+    title: titleInJson ?? title,
+    done,
+    total,
+    items,
+  })),
   mistakes,
 })

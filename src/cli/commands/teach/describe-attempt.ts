@@ -1,6 +1,7 @@
 import type { Page } from '../../../course/lesson/page.ts'
 import type { Lab } from '../../../lab/definition/lab.ts'
 import { settingsForEveryKnob } from '../../../lab/definition/lab-spec.ts'
+import { screenLetterOf } from '../../../lab/definition/screen-letter.ts'
 import type { Goal, ResolvedRunDefinition } from '../../../lab/definition/tasks.ts'
 import type { ScheduledCommand } from '../../../lab/language/command.ts'
 import { describeSetting } from '../../../player/controls.ts'
@@ -24,7 +25,8 @@ export const describeHowToReproduce = (lab: Lab, page: Page, run: ResolvedRunDef
   )
   const keys = pressesOf(page, run).map((press, index, presses) => {
     const previous = presses[index - 1]
-    const name = `${keyOf(press)} (${hints.find(({ key }) => key === keyOf(press))?.label})`
+    const letter = screenLetterOf(lab, keyOf(press))
+    const name = `${letter} (${hints.find(({ key }) => key === letter)?.label})`
     return previous ? `${describePause(previous, press)} ${name}` : name
   })
   const settings = knobs.length === 0 ? [] : [`Setting ${knobs.join(', ')}`]

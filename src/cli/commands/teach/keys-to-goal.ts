@@ -4,6 +4,7 @@ import { expectedPageAt } from '../../../course/play/expected-run.ts'
 import { gameOfPage } from '../../../course/play/lesson-games.ts'
 import { runToCompletion } from '../../../kernel/sliced.ts'
 import type { Lab } from '../../../lab/definition/lab.ts'
+import { screenLettersOf } from '../../../lab/definition/screen-letter.ts'
 import type { Goal } from '../../../lab/definition/tasks.ts'
 import { capitalise } from '../../../lab/story/sentence.ts'
 import { describeSetting } from '../../../player/controls.ts'
@@ -29,6 +30,8 @@ export const describeKeysToGoal = (lesson: Lesson, lab: Lab, page: Page, goal: G
     step === 'space' || (moveModeOf(run.direction) === 'at-once' && controls.moves.includes(step))
   const needsPatience = steps.slice(1).some((step, before) => step === 'space' && startsRun(steps[before]!))
   const verbs = steps.map(step => (keysOf(path).includes(step) ? 'press' : 'set'))
-  const phrases = steps.map((step, index) => (verbs[index] === verbs[index - 1] ? step : `${verbs[index]} ${step}`))
+  const phrases = screenLettersOf(run.session.lab, steps).map((step, index) =>
+    verbs[index] === verbs[index - 1] ? step : `${verbs[index]} ${step}`,
+  )
   return `${capitalise(phrases.join(', then '))}.${needsPatience ? ' Let the run stop before each space.' : ''}`
 }

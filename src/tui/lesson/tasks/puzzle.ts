@@ -1,5 +1,6 @@
 import { lessonProgress } from '../../../course/learner/progress.ts'
 import { currentPageOf } from '../../../course/play/page-position.ts'
+import { screenLettersOf } from '../../../lab/definition/screen-letter.ts'
 import { isPlaying } from '../../../player/playback-state.ts'
 import { wrapWidthOf } from '../../wrap-text.ts'
 import { resetSkipWarning } from '../page-state.ts'
@@ -54,7 +55,8 @@ export const puzzleKind: TaskKind<PuzzleTask> = {
   },
   onKey(state, key) {
     const digit = digitOf(key)
-    return digit === null || currentPageOf(state).offeredKeys.includes(key.id) ? null : onDigitInPuzzle(state, digit)
+    const offered = screenLettersOf(state.task.lab, currentPageOf(state).offeredKeys)
+    return digit === null || offered.includes(key.id) ? null : onDigitInPuzzle(state, digit)
   },
   onRunAction: (state, action) => onPuzzleRunAction(resetSkipWarning(state), action),
   beforeMove: beforeMoveInPuzzle,

@@ -7,7 +7,7 @@ import { cutFromPreview, missing, overfull, saidBy } from '../on-screen.ts'
 import { troublesWithWords } from '../page-words.ts'
 import { misplaced } from '../places.ts'
 import { miscounted } from '../repeats.ts'
-import { arrive, solveByKeys } from '../solve-by-keys.ts'
+import { arrive, shownControlsOf, solveByKeys } from '../solve-by-keys.ts'
 import { enterKeepsItsWord, enterLabelOf, misleading, saysDone } from '../standing.ts'
 
 // Every page fits beside its stage: nothing that the words mention is cut, hidden or scrolled away.
@@ -41,7 +41,8 @@ export const testPages = (id, course) => {
     /** Tries the page's controls, and puts the page back as it was. */
     const playAround = (): void => {
       const { model } = trial
-      const { task, controls } = trial.lesson
+      const { task } = trial.lesson
+      const controls = shownControlsOf(trial.lesson)
       if (['read', 'goal', 'puzzle'].includes(task.kind) && showsRun(currentPageOf(trial.lesson)))
         troubles.push(...misplaced(trial))
       if (trial.press('~').model.notice === null && task.kind !== 'questions') troubles.push('no reply to ~')

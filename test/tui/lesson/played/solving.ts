@@ -5,7 +5,7 @@ import { stringWidth } from '../../../../src/tui/width.ts'
 import { bundledCourse } from '../../../support/bundled-course.ts'
 import { Trial } from '../../app/trial.ts'
 import { hasSettingGivenWay } from '../on-screen.ts'
-import { arrive, solveByKeys, stepsToGoal, takeStep, wanderingKeys } from '../solve-by-keys.ts'
+import { arrive, shownControlsOf, solveByKeys, stepsToGoal, takeStep, wanderingKeys } from '../solve-by-keys.ts'
 import { misleading, saysDone } from '../standing.ts'
 
 const OTHER_SCREENS = [
@@ -33,7 +33,7 @@ const expectToFitOtherScreens = trial => {
     expect(rows.length).toBeLessThanOrEqual(size.rows)
     const misfits = rows.filter(row => stringWidth(row) > size.columns || (!theme.unicode && /[^ -~¼Ãü≤≥]/.test(row)))
     expect(misfits).toEqual([])
-    for (const key of trial.lesson.controls.moves) expect(rows.join('\n')).toMatch(new RegExp(` ${key} \\S`))
+    for (const key of shownControlsOf(trial.lesson).moves) expect(rows.join('\n')).toMatch(new RegExp(` ${key} \\S`))
   }
 }
 
@@ -83,7 +83,7 @@ export const testSolving = (id, pages) =>
       expectToSayWhereItStands(trial)
       expectToFitOtherScreens(trial)
       trial.model = opened
-      for (const key of wanderingKeys(trial.lesson.controls, id)) arrive(trial.press(key))
+      for (const key of wanderingKeys(trial.lesson, id)) arrive(trial.press(key))
       if (task.kind === 'puzzle') arrive(trial.press('space'))
       expectToSayWhereItStands(trial)
     },

@@ -22,7 +22,7 @@ export const testTips = (id, pages) =>
     for (const { page } of pages) {
       const trial = new Trial(bundledCourse).openPage(id, page).press('t t t')
       const isWon = () => trial.events.some(({ kind }) => kind === 'goal-reached' || kind === 'puzzle-solved')
-      const keys = wanderingKeys(trial.lesson.controls, `${id} ${page}`)
+      const keys = wanderingKeys(trial.lesson, `${id} ${page}`)
       for (const key of keys) arrive(trial.press(key))
       const tips = []
       while (tips.length < 20 && !isWon()) {
