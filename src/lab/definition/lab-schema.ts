@@ -5,6 +5,7 @@ import type { Json } from '../../kernel/json.ts'
 import { CATEGORICAL_COLOURS } from '../panels/label.ts'
 import type { DeepReadonly } from './deep-readonly.ts'
 import { defaultLocalLink, labDefaults, nodeDefaults } from './defaults.ts'
+import { handsOnSchema } from './hands-on-schema.ts'
 import { createDurationDistributionSchema, linkPropertiesSchema, linksSchema, networkSchema } from './network-schema.ts'
 import { chartSchema, pricesSchema, tradeoffChartSchema } from './numbers-schema.ts'
 import { panelSchema } from './panels/panel-schema.ts'
@@ -327,6 +328,9 @@ export const labSchema = z.strictObject({
     .record(z.string(), questionListSchema)
     .exactOptional()
     .describe('[What-if questions](writing-what-ifs.md#questions), by the id of their page.'),
+  handsOn: handsOnSchema
+    .exactOptional()
+    .describe('[What an experiment cannot work out by itself](writing-what-ifs.md#experiments).'),
   claims: z.array(claimSchema).exactOptional().describe('What the lesson says about runs; the tests check it.'),
 })
 

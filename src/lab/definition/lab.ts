@@ -238,6 +238,8 @@ export interface Lab extends FieldsCopiedFromDefinition {
   readonly departures?: Departures
   /** Unlike `departures`, it is also set if a what-if changes nothing, or only the page's switches. */
   readonly isWhatIf?: true
+  /** Set, besides `isWhatIf`, while the learner experiments with a page's run. */
+  readonly isHandsOn?: true
   /** The requests that end within the set-up of the unchanged run. They stay hidden if a what-if delays them. */
   readonly setupRequests?: ReadonlySet<string>
   hash(): string

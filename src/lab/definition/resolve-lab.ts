@@ -28,6 +28,7 @@ import { resolvePuzzle } from './resolve-puzzle.ts'
 import { resolveRoles } from './resolve-roles.ts'
 import { resolvePredictionsGoalsAndClaims } from './resolve-tasks.ts'
 import { screenLetterOf } from './screen-letter.ts'
+import { validateHandsOn } from './validate-hands-on.ts'
 
 const loadOf = ({ ratePerS, every, thinkMs }: WorkloadDefinition): Workload['load'] =>
   ratePerS === undefined
@@ -161,6 +162,13 @@ const resolveAddresses = ({ addresses = {} }: LabDefinition, nodes: Lab['nodes']
     Object.entries(addresses).map(([name, node]) => [name, requireNode(node, nodes, ['addresses', name])]),
   )
 
+/** Reports their mistakes now rather than during a run. */
+const validateLazyParts = (lab: Lab): void => {
+  panelDataSourcesOf(lab)
+  namedResultsOf(lab)
+  validateHandsOn(lab)
+}
+
 /** `definition` must have passed `labSchema`. Throws a LabError at the first mistake. */
 export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry): Lab => {
   rejectReservedNames(definition)
@@ -222,8 +230,6 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     panels: new Map(Object.entries(panelDefinitionsOf(definition))),
     hash: () => labHash(definition, registry),
   }
-  // Build the panels and results once, only to report mistakes in them now rather than during a run.
-  panelDataSourcesOf(lab)
-  namedResultsOf(lab)
+  validateLazyParts(lab)
   return lab
 }

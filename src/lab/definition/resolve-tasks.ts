@@ -154,6 +154,10 @@ export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionCo
     id: definition.id,
     description: definition.say,
     ...(definition.whatIf && { whatIfs: resolveWhatIfs(definition.whatIf, context.names, [...path, 'whatIf']) }),
+    ...(definition.anyRun && {
+      inAnyRun:
+        definition.anyRun === true ? [] : [parseConditionAtPath(definition.anyRun, context.names, [...path, 'anyRun'])],
+    }),
     knobsThatMustChange: definition.needs ?? [],
     naiveAttemptsMustFail: definition.tradeoff ?? false,
     successExplanation: definition.why ?? null,

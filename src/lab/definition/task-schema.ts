@@ -138,6 +138,12 @@ export const goalSchema = z
     id,
     say: text.describe('What the learner has to achieve.'),
     whatIf: questionsOfTaskSchema,
+    anyRun: z
+      .union([z.boolean(), condition])
+      .exactOptional()
+      .describe(
+        'Lets an experiment reach it: `true` if its steps and its `why` hold under any fault, or a further condition under which they do.',
+      ),
     when: condition
       .exactOptional()
       .describe('The goal is reached at the first event after which this condition holds.'),

@@ -85,6 +85,8 @@ export interface GoalPart {
 
 /** Something that the learner has to make happen in a run. The goal is reached once the condition `when` holds. */
 export interface Goal {
+  /** Set if an experiment can reach it, which then has to meet these conditions too. */
+  readonly inAnyRun?: readonly Condition[]
   readonly whatIfs?: readonly WhatIfQuestion[]
   readonly id: string
   readonly description: string

@@ -97,6 +97,8 @@ export interface ScheduledCommand {
   readonly when: CommandTiming
   /** Replaces the story's sentence. It is no part of a script's text. */
   readonly tells?: string
+  /** A line for the moment at which the command begins, even if it then has to wait or is skipped. Not in its text. */
+  readonly announces?: string
 }
 
 /** The verb by which a condition refers to a command, as in `did drop` or `did write`. */

@@ -2,6 +2,7 @@ import type { MessageId } from '../../kernel/ids.ts'
 import { textOf } from '../../kernel/json.ts'
 import { MESSAGE_PURPOSES, type MessagePurpose } from '../../kernel/protocol.ts'
 import type { MessageRecord } from '../../kernel/trace.ts'
+import type { LabNames } from './lab-names.ts'
 import {
   formatNodeSet,
   isInNodeSet,
@@ -17,7 +18,7 @@ import {
   type OperationSelector,
   scanOperationSelector,
 } from './operation-selector.ts'
-import { formatScriptValue, type Scanner, withoutUndefined } from './scanner.ts'
+import { formatScriptValue, Scanner, withoutUndefined } from './scanner.ts'
 
 /** Selects one message by its id (`n1>n2#5` is the fifth from n1 to n2), or the messages that match all fields. */
 export type MessageSelector =
@@ -68,6 +69,14 @@ export const scanMessageSelector = (scanner: Scanner): MessageSelector => {
     scanner.fail('a message is missing; write it like "reply alice#1", "oldest to n3" or "n1>n2#5".', start)
   }
   return { which: which ?? 'oldest', ...filters }
+}
+
+/** Throws ScriptError. */
+export const parseMessageSelector = (text: string, names: LabNames): MessageSelector => {
+  const scanner = new Scanner(text, names)
+  const selector = scanMessageSelector(scanner)
+  scanner.expectEnd('write it like "reply from bank".')
+  return selector
 }
 
 /** `oldest` is the default, so it is left out unless nothing else would remain. */

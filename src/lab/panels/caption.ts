@@ -3,32 +3,39 @@ import type { DefinitionPath } from '../definition/lab-error.ts'
 import type { LiveLabelDefinition } from '../definition/panels/live-label-schema.ts'
 import type { RunView } from '../run/run-view.ts'
 import type { PanelPageContext } from './data-source.ts'
+import type { TintedLabel } from './label.ts'
 import { BLANK } from './label.ts'
 import { compileLiveLabel } from './live-label.ts'
 import type { TextShape } from './shapes/text.ts'
 
-// A what-if leaves out captions and notes, because their author wrote them for another story.
+type Lines = (run: RunView, pageContext: PanelPageContext) => readonly TextShape[]
 
-/** While the caption has no text to show, its line is blank, so that the panel keeps its height. */
-export const compileCaption = (
-  definition: LiveLabelDefinition | undefined,
+/**
+ * A line stays blank while it has no text to show, so that the panel keeps its height. A changed run gets only the
+ * texts that are marked `anyRun`, because their author wrote the others for another story.
+ */
+const compileLines = (
+  definitions: readonly LiveLabelDefinition[],
   lab: Lab,
-  path: DefinitionPath,
-): ((run: RunView, pageContext: PanelPageContext) => readonly TextShape[]) => {
-  if (definition === undefined) return () => []
-  const label = compileLiveLabel(definition, lab, [...path, 'caption'])
-  return (run, pageContext) =>
-    run.lab.departures ? [] : [{ kind: 'text', lines: [[label(run, pageContext) ?? { text: ' ' }]] }]
+  pathOf: (index: number) => DefinitionPath,
+  blank: TintedLabel,
+): Lines => {
+  const onPage = definitions.map((definition, index) => compileLiveLabel(definition, lab, pathOf(index)))
+  const inAnyRun = definitions.flatMap((definition, index) => {
+    const choices = [definition].flat().filter(choice => typeof choice === 'object' && choice.anyRun)
+    return choices.length > 0 ? compileLiveLabel(choices, lab, pathOf(index)) : []
+  })
+  return (run, pageContext) => {
+    const lines = (run.lab.departures ? inAnyRun : onPage).map(label => [label(run, pageContext) ?? blank])
+    return lines.length > 0 ? [{ kind: 'text', lines }] : []
+  }
 }
 
-/** A line for each note, which stays blank while the note has no text to show. */
+export const compileCaption = (definition: LiveLabelDefinition | undefined, lab: Lab, path: DefinitionPath): Lines =>
+  compileLines(definition === undefined ? [] : [definition], lab, () => [...path, 'caption'], { text: ' ' })
+
 export const compileNotes = (
   definitions: readonly LiveLabelDefinition[] | undefined,
   lab: Lab,
   path: DefinitionPath,
-): ((run: RunView, pageContext: PanelPageContext) => readonly TextShape[]) => {
-  if (!definitions?.length) return () => []
-  const notes = definitions.map((note, index) => compileLiveLabel(note, lab, [...path, 'notes', index]))
-  return (run, pageContext) =>
-    run.lab.departures ? [] : [{ kind: 'text', lines: notes.map(note => [note(run, pageContext) ?? BLANK]) }]
-}
+): Lines => compileLines(definitions ?? [], lab, index => [...path, 'notes', index], BLANK)

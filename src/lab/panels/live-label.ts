@@ -148,7 +148,7 @@ const compileAlternative = (
   path: DefinitionPath,
   { wildcardNode, isAboutPerson }: LabelSubject,
 ): CompiledAlternative => {
-  const { text, when, latest, tint }: Exclude<Alternative, string> =
+  const { text, when, latest, tint, anyRun }: Exclude<Alternative, string> =
     typeof alternative === 'string' ? { text: alternative } : alternative
   const parse = (field: string, source: string | undefined) =>
     source === undefined
@@ -166,7 +166,7 @@ const compileAlternative = (
   const claimsNothing = text === '' || nodeNamed(lab, text) !== undefined
   const isComputed = conditions.some(statesValue)
   const label: CompiledAlternative['label'] = (run, { colourOf }) => {
-    const departures = claimsNothing ? undefined : run.lab.departures
+    const departures = claimsNothing || anyRun ? undefined : run.lab.departures
     const holdsOnPage = isAboutPerson && !claimsNothing ? holdsForLatestRequests : conditionHolds
     const holds = condition === null || (departures ? holdsInWhatIf : holdsOnPage)(condition, run)
     if (!holds || (latestCondition !== null && !holdsForLatestRequests(latestCondition, run))) return undefined
@@ -182,7 +182,7 @@ const compileAlternative = (
   }
   return {
     label,
-    standsAlone: parts.length > 1 || conditions.some(readsRun),
+    standsAlone: anyRun || parts.length > 1 || conditions.some(readsRun),
     choosesScene: conditions.some(mentionsKnob),
   }
 }

@@ -33,6 +33,7 @@ import { createWaitsDataSource } from './sources/waits.ts'
 import { createWaterfallDataSource } from './sources/waterfall.ts'
 import { createWorkersDataSource } from './sources/workers.ts'
 import { withGauges } from './with-gauges.ts'
+import { withMeasuredLoad } from './with-measured-load.ts'
 
 const DATA_SOURCE_FACTORIES: {
   readonly [Kind in PanelDefinition['kind']]: PanelDataSourceFactory<PanelDefinitionOf<Kind>>
@@ -47,7 +48,7 @@ const DATA_SOURCE_FACTORIES: {
   chain: createBlockchainDataSource,
   breaker: createBreakerDataSource,
   workers: createWorkersDataSource,
-  balancer: createBalancerDataSource,
+  balancer: withMeasuredLoad(createBalancerDataSource),
   herd: createHerdDataSource,
   waits: createWaitsDataSource,
   queue: createQueueDataSource,

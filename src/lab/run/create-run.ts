@@ -44,6 +44,7 @@ const runConstantsOf = (lab: Lab, inputs: RunInputs, options: AnalysisOptions): 
     tracksGoalsAndLinearizability: options.tracksGoalsAndLinearizability ?? true,
     collectsDisplayData: options.collectsDisplayData ?? false,
     observesPanels: options.observesPanels ?? options.collectsDisplayData ?? false,
+    isRecorded: options.isRecorded ?? false,
   }
 }
 
@@ -58,6 +59,7 @@ export const createRun = (lab: Lab, inputs: RunInputs, options: AnalysisOptions 
     world,
     stores: findStores(spec, world),
     event: null,
+    recording: null,
     ended: false,
     settings,
     commandLog: [],

@@ -9,9 +9,11 @@ import {
   type ScheduledCommand,
   verbOf,
 } from '../language/command.ts'
+import { formatCommand } from '../language/command-text.ts'
 import { formatScheduledCommand } from '../language/script-text.ts'
 import { panelStatesAfterEvent } from '../panels/observe-panels.ts'
 import { storyAfterCommand } from '../story/narrate-run.ts'
+import { withActionEntry } from '../story/story.ts'
 import { conditionHolds } from './condition-holds.ts'
 import { isTargetMissing, resolveCommand } from './resolve-command.ts'
 import type { CommandLogEntry, CommandStep, RunState, WaitingCommand } from './run-state.ts'
@@ -70,7 +72,7 @@ const commandToNarrate = (run: RunState, entry: CommandLogEntry): Command | unde
 const logDone = (run: RunState, id: string, event: TraceEvent | null): void => {
   const done = run.commandLog.find(entry => entry.id === id) as CommandLogEntry
   const narrated = run.constants.collectsDisplayData ? commandToNarrate(run, done) : undefined
-  if (narrated !== undefined) run.story = storyAfterCommand(run, narrated, event)
+  if (narrated !== undefined) run.story = storyAfterCommand(run, narrated, id, event)
   run.commandLog = run.commandLog.map(entry => {
     if (entry !== done && entry.id !== done.parentId) return entry
     const events = event === null ? entry.events : [...entry.events, event.index]
@@ -112,6 +114,15 @@ export const handleDueCommand = (run: RunState, waiting: WaitingCommand): void =
   const replace = (replacements: readonly WaitingCommand[]): void => {
     run.waitingCommands = run.waitingCommands.flatMap(candidate => (candidate === waiting ? replacements : candidate))
   }
+  if (command.announces !== undefined && !waiting.isCheckingCondition) {
+    const { nowUs: atUs, nextIndex: index } = run.world
+    run.story = withActionEntry(run.story, command.announces, {
+      name: formatCommand(command.do),
+      atUs,
+      index,
+      commandId: id,
+    })
+  }
   const hasCondition = command.when.type === 'when'
   if (hasCondition && !waiting.isCheckingCondition) {
     replace([{ ...waiting, isCheckingCondition: true }])
@@ -149,7 +160,7 @@ export const assignDueTimes = (run: RunState): void => {
     const { command, isCheckingCondition, dueUs } = waiting
     const { when } = command
     // The steps of a key that a what-if has taken apart no longer wait for its press, and would find their nodes down.
-    const needsNodes = view.lab.departures && ('clients' in command.do || 'nodes' in command.do)
+    const needsNodes = view.lab.departures && !view.lab.isHandsOn && ('clients' in command.do || 'nodes' in command.do)
     if (dueUs !== null || (needsNodes && !haveAllNodesStarted)) return waiting
     if (when.type === 'when' && isCheckingCondition && conditionHolds(when.condition, view))
       return { ...waiting, dueUs: nowUs + when.delayUs }

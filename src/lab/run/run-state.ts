@@ -17,6 +17,7 @@ import type { Story } from '../story/story.ts'
 import type { RunCounters } from './counters.ts'
 import type { LinearizabilityCheckState } from './history-check.ts'
 import type { RateChartCounts } from './rate-chart-counts.ts'
+import type { Recording } from './recording.ts'
 import type { Stores } from './stores.ts'
 import type { WorkloadState } from './workloads.ts'
 
@@ -47,6 +48,8 @@ export interface AnalysisOptions {
   readonly collectsDisplayData?: boolean
   /** False leaves the panels out of that data, for a run that is told but never drawn. */
   readonly observesPanels?: boolean
+  /** Whether to keep every event, for `RunView.recorded` (default false). */
+  readonly isRecorded?: boolean
 }
 
 export interface RunConstants {
@@ -67,6 +70,7 @@ export interface RunConstants {
   readonly tracksGoalsAndLinearizability: boolean
   readonly collectsDisplayData: boolean
   readonly observesPanels: boolean
+  readonly isRecorded: boolean
 }
 
 export interface CommandLogEntry {
@@ -124,6 +128,7 @@ export interface RunState {
   readonly world: World
   /** The latest event; null before the first. */
   event: TraceEvent | null
+  recording: Recording | null
   ended: boolean
   settings: KnobSettings
   /** In the order of issue. The commands that a key press schedules directly follow its own entry. */

@@ -1,8 +1,9 @@
 import type { Finding, FindingName } from '../../check/finding.ts'
 import type { ConsistencyModelName, ConsistencyVerdict } from '../../check/verdict.ts'
 import type { NodeDetails, TtlEntry } from '../../kernel/details.ts'
-import type { NodeId } from '../../kernel/ids.ts'
+import type { MessageId, NodeId } from '../../kernel/ids.ts'
 import { copyJson } from '../../kernel/json.ts'
+import type { Need } from '../../kernel/need.ts'
 import type { History, Operation } from '../../kernel/operation.ts'
 import { msToUs } from '../../kernel/time.ts'
 import type { NodeStatus, TraceEvent } from '../../kernel/trace.ts'
@@ -46,11 +47,20 @@ import {
   judgedHistoryOf,
 } from './history-check.ts'
 import { evaluateMeasure, HISTORY_ONLY_MEASURES } from './measure.ts'
+import { readRecording } from './recording.ts'
 import type { CommandLogEntry, GoalCompletion, RunState } from './run-state.ts'
 import { areSeparateShards, effectOnData, speaksForStore, withoutUnfoundedFindings } from './stores.ts'
 
 /** The default limit on a consistency checker's search steps, whose number can grow exponentially. A rough choice. */
 const DEFAULT_STEP_BUDGET = 20_000
+
+export interface RecordedRun {
+  readonly lab: Lab
+  /** Its `trace` is whole. */
+  readonly view: RunView
+  /** What the receiver of each request needed in order to serve it. */
+  readonly needs: ReadonlyMap<MessageId, Need>
+}
 
 /** Read-only access to a run. It is valid only until the run advances. */
 export class RunView implements ConditionContext {
@@ -92,6 +102,11 @@ export class RunView implements ConditionContext {
   get event(): TraceEvent | null {
     return this.run.event
   }
+  /** The trace and the needs are empty without `AnalysisOptions.isRecorded`. */
+  get recorded(): RecordedRun {
+    const { trace, needs } = readRecording(this.run.recording)
+    return { lab: this.lab, view: new RunView(this.run, trace), needs }
+  }
   get ended(): boolean {
     return this.run.ended
   }
@@ -130,6 +145,9 @@ export class RunView implements ConditionContext {
   get haveWorkloadsFinished(): boolean {
     const states = this.run.workloadStates
     return states.length > 0 && states.every(state => state.nextUs === null && state.awaitedOperationId === null)
+  }
+  get isCrowdAtWork(): boolean {
+    return this.run.workloadStates.length > 0 && !this.haveWorkloadsFinished
   }
   // How long the detectors give the replicas to repair themselves once no fault is active.
   get settlingUs(): number {

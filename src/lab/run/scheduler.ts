@@ -3,6 +3,7 @@ import { applyAction, idleUntil, nextEventUs, runNextEvent } from '../../sim/sim
 import type { RunPosition } from '../language/command.ts'
 import { recordDeadlinesMetByWaiting } from './deadlines.ts'
 import { explainFailure, rejectEndlessLoop } from './explain-failure.ts'
+import { needOf, nextEnvelopeOf } from './recording.ts'
 import { createRequestAction } from './resolve-command.ts'
 import { handleDueCommand, performNextCommandStep } from './run-commands.ts'
 import type { RunState, WaitingCommand } from './run-state.ts'
@@ -134,13 +135,21 @@ const step = (run: RunState, limitUs: number): StepResult => {
   return updateRunAfterEvent(run, event)
 }
 
+const recordStep = (run: RunState, limitUs: number): StepResult => {
+  const envelope = nextEnvelopeOf(run.world)
+  const event = step(run, limitUs)
+  if (typeof event === 'object')
+    run.recording = { event, need: needOf(run.constants.spec, run.world, event, envelope), previous: run.recording }
+  return event
+}
+
 /**
  * A step is part of a command, a workload's request or a simulator event. Throws RunError if a mistake in the lab keeps
  * the run from going on.
  */
 export const stepRun = (run: RunState, limitUs: number): StepResult => {
   try {
-    return step(run, limitUs)
+    return run.constants.isRecorded ? recordStep(run, limitUs) : step(run, limitUs)
   } catch (error) {
     throw explainFailure(error, run)
   }

@@ -67,7 +67,11 @@ export class LabSession extends RunView {
    * The session starts before the first event. The run is open-ended unless `untilUs` is given. The story tells only
    * the findings that the run looks for.
    */
-  static create(lab: Lab, inputs: RunInputs = {}, options: Pick<AnalysisOptions, 'findings'> = {}): LabSession {
+  static create(
+    lab: Lab,
+    inputs: RunInputs = {},
+    options: Pick<AnalysisOptions, 'findings' | 'isRecorded'> = {},
+  ): LabSession {
     const run = createRun(lab, inputs, { ...options, collectsDisplayData: true })
     return new LabSession(createRewindableRun(run), EMPTY_UNDO_STACK)
   }

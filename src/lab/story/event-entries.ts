@@ -9,11 +9,14 @@ import { crowdNamedIn, type StoryContext, type StoryEntry } from './story.ts'
 
 export type NewStoryEntry = Pick<
   StoryEntry,
-  'kind' | 'name' | 'template' | 'values' | 'arrows' | 'crowd' | 'pluralName' | 'isSetup'
+  'kind' | 'name' | 'template' | 'values' | 'arrows' | 'crowd' | 'pluralName' | 'isSetup' | 'requestIds'
 >
 
-const setupMarkOf = (op: Operation | undefined, context: StoryContext): Pick<StoryEntry, 'isSetup'> =>
-  op && context.isSetup(op) ? { isSetup: true } : {}
+const marksOf = (op: Operation | undefined, context: StoryContext): Pick<StoryEntry, 'isSetup' | 'requestIds'> => {
+  if (op === undefined) return {}
+  if (context.isSetup(op)) return { isSetup: true }
+  return context.isHandsOn ? { requestIds: [op.id] } : {}
+}
 
 const withClient = (
   entry: NewStoryEntry,
@@ -22,7 +25,7 @@ const withClient = (
   context: StoryContext,
 ): NewStoryEntry => ({
   ...entry,
-  ...setupMarkOf(op, context),
+  ...marksOf(op, context),
   crowd: crowdNamedIn(entry, context.crowdMemberOf(client, op?.id)),
   ...(context.isGroupOfPeople(client) && { pluralName: context.nameOf(client) }),
 })
@@ -119,7 +122,7 @@ const lossEntries = (
   const valueField = placeholdersIn(template).includes('value') ? { value: toPlaceholderValues(op.input) } : {}
   const values = { ...valueField, from: [context.nameOf(message.from)], to: [context.nameOf(message.to)] }
   const arrows = [createStoryArrow(message, true)]
-  return [{ kind: 'lost', name: 'lost', template, values, arrows, ...setupMarkOf(op, context) }]
+  return [{ kind: 'lost', name: 'lost', template, values, arrows, ...marksOf(op, context) }]
 }
 
 /** A note is narrated only if the protocol or the lab has a template for its text. */
@@ -129,7 +132,9 @@ const noteEntries = (
   context: StoryContext,
 ): readonly NewStoryEntry[] => {
   const { node, text, data } = effect
-  const template = context.templateFor(text, node)
+  const resumesLead = context.isHandsOn && text === NOTE_TEXTS.becomesPrimary && event.cause.type === 'start'
+  if (resumesLead && event.atUs === 0) return []
+  const template = resumesLead ? '{node} {starts|start} up as a leader' : context.templateFor(text, node)
   if (!template) return []
   const fields = data !== null && typeof data === 'object' && !Array.isArray(data) ? Object.entries(data) : []
   const fieldValues = new Map(fields.map(([name, value]) => [name, toPlaceholderValues(value)]))
@@ -159,7 +164,7 @@ const forwardingEntries = ({ cause, effects }: TraceEvent, context: StoryContext
   const template = context.templateFor('passes on', null)
   if (!template) return []
   const { op } = cause.message.info
-  const mark = setupMarkOf(operationOf(context, op), context)
+  const mark = marksOf(operationOf(context, op), context)
   return effects.flatMap((effect): readonly NewStoryEntry[] => {
     if (effect.type !== 'sent' || effect.message.info.purpose !== 'request' || effect.message.info.op !== op) return []
     const { message } = effect

@@ -41,6 +41,7 @@ const mergeEntries = (last: StoryEntry, entry: NewStoryEntry, event: TraceEvent)
   const [name] = different
   const arrows = [...last.arrows, ...entry.arrows].slice(0, MAX_ARROWS_PER_LINE)
   const next = { ...last, crowd, arrows, end: { atUs: event.atUs, index: event.index } }
+  if (last.requestIds && entry.requestIds) next.requestIds = last.requestIds.concat(entry.requestIds)
   if (name === undefined) return { ...next, times: last.times + 1 }
   const mergeable = (last.kind === 'lost' || last.kind === 'machine') && different.length === 1 && last.times === 1
   if (
@@ -57,19 +58,18 @@ const mergeEntries = (last: StoryEntry, entry: NewStoryEntry, event: TraceEvent)
   return { ...next, mergedPlaceholder: name, values: { ...last.values, [name]: both } }
 }
 
+const sinceLatestCommand = (entries: readonly StoryEntry[]): readonly StoryEntry[] =>
+  entries.slice(entries.findLastIndex(({ commandId }) => commandId !== undefined) + 1)
+
 /** Without this test, every retransmission would repeat the sentence. */
 const isRepeatedLoss = (entries: readonly StoryEntry[], entry: NewStoryEntry): boolean =>
   entry.kind === 'lost' &&
-  entries
-    .slice(-LOOKBACK_ENTRIES)
-    .some(
-      earlier =>
-        earlier.template === entry.template &&
-        earlier.isSetup === entry.isSetup &&
-        Object.entries(entry.values).every(([name, value]) =>
-          value.every(word => earlier.values[name]?.includes(word)),
-        ),
-    )
+  sinceLatestCommand(entries.slice(-LOOKBACK_ENTRIES)).some(
+    earlier =>
+      earlier.template === entry.template &&
+      earlier.isSetup === entry.isSetup &&
+      Object.entries(entry.values).every(([name, value]) => value.every(word => earlier.values[name]?.includes(word))),
+  )
 
 const withoutRepeatedArrows = (entries: readonly StoryEntry[], entry: NewStoryEntry): NewStoryEntry => {
   const isDrawn = (candidate: StoryArrow): boolean =>

@@ -67,6 +67,7 @@ const storyContextOf = (
 ): StoryContext => ({
   history,
   isWhatIf: lab.isWhatIf === true,
+  isHandsOn: lab.isHandsOn === true,
   isSetup: ({ id, invokedUs }) => invokedUs < msToUs(lab.openAtMs) && lab.setupRequests?.has(id) === true,
   nameOf: node => storyNameOf(lab, node),
   crowdMemberOf: (client, request) => {
@@ -103,7 +104,12 @@ const nameOfFault = ({ kind, nodes, links }: Extract<TraceEvent['cause'], { type
   kind === 'heal' ? kind : `${kind} ${nodes} ${links}`
 
 /** A client's request gets no line here, because `narrateEvent` reports it. `event` is the command's first event. */
-export const storyAfterCommand = (run: RunState, command: Command, event: TraceEvent | null): Story => {
+export const storyAfterCommand = (
+  run: RunState,
+  command: Command,
+  commandId: string,
+  event: TraceEvent | null,
+): Story => {
   if (event?.cause.type === 'invoke') return run.story
   const { lab } = run.constants
   // The story's own repair may have come first.
@@ -120,7 +126,12 @@ export const storyAfterCommand = (run: RunState, command: Command, event: TraceE
     scripted?.tells ?? key?.storyTextOverride ?? describeKnobChange(run.constants, run.settings, command) ?? defaultText
   if (text === '') return run.story
   const name = event?.cause.type === 'act' ? nameOfFault(event.cause) : formatCommand(command)
-  return withActionEntry(run.story, text, { name, atUs: run.world.nowUs, index: event?.index ?? run.world.nextIndex })
+  return withActionEntry(run.story, text, {
+    name,
+    atUs: run.world.nowUs,
+    index: event?.index ?? run.world.nextIndex,
+    ...(lab.isHandsOn && { commandId }),
+  })
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../kernel/ids.ts'
+import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import type { History, Operation } from '../../kernel/operation.ts'
 import type { NodeStatus } from '../../kernel/trace.ts'
@@ -28,6 +28,10 @@ export interface StoryLine {
   readonly isBelated?: boolean
   /** True if it is about one of the lab's `setupRequests`. */
   readonly isSetup?: boolean
+  /** In a hands-on run, the `CommandLogEntry.id` of an action. */
+  readonly commandId?: string
+  /** In a hands-on run, the requests that the line is about. */
+  readonly requestIds?: readonly RequestId[]
   readonly text: string
   readonly arrows: readonly StoryArrow[]
   readonly cuts: CutLinkSet
@@ -79,6 +83,7 @@ export const EMPTY_STORY: Story = {
 export interface StoryContext {
   readonly history: History
   readonly isWhatIf: boolean
+  readonly isHandsOn: boolean
   isSetup(op: Operation): boolean
   /**
    * Looks up a sentence template, preferring the lab's own. Undefined if there is none of that name. A lab gives an
@@ -109,7 +114,7 @@ export const appendToStoryList = <T>(list: readonly T[], item: T): readonly T[] 
 export const withActionEntry = (
   story: Story,
   text: string,
-  at: Pick<StoryEntry, 'name' | 'atUs' | 'index'>,
+  at: Pick<StoryEntry, 'name' | 'atUs' | 'index' | 'commandId'>,
 ): Story => ({
   ...story,
   entries: appendToStoryList(story.entries, {

@@ -102,7 +102,7 @@ const withSentence = (lab: Lab, command: ScheduledCommand, sentence?: string): S
  * A command without a sentence would be told by its label, such as "Restart ads", which suits no replay.
  * The result is kept, because a step is known by the identity of its command.
  */
-const toldCommandsOf = memoizeWeakly((lab: Lab) =>
+export const toldCommandsOf = memoizeWeakly((lab: Lab) =>
   memoizeWeakly((issued: ScheduledCommand): ScheduledCommand => {
     const key = labKeyBindingOf(lab, issued.do)
     const [only, second] = key?.commands.map(part => part.do) ?? [issued.do]
@@ -172,7 +172,7 @@ const tellMovedSwitch = (
 
 const SHARED_WITH_HOST: readonly Command['verb'][] = ['crash', 'restart', 'pause', 'resume', 'slow', 'clock']
 
-const withHostedClients = (scene: Lab, scheduled: ScheduledCommand): ScheduledCommand => {
+export const withHostedClients = (scene: Lab, scheduled: ScheduledCommand): ScheduledCommand => {
   const { do: command } = scheduled
   if (!('nodes' in command && SHARED_WITH_HOST.includes(command.verb))) return scheduled
   const struck = command.nodes.flatMap(entry => resolveStaticEntry(entry, scene.names) ?? [])
@@ -233,9 +233,13 @@ export const applyChange = (baseline: Baseline, steps: readonly Step[], change: 
   const departures = {
     knobs: lab.knobs
       .filter(({ values }) => values.some(value => numbers.some(number => setsNumber(value, number, lab))))
-      .map(({ name }) => name),
+      .map(({ name }) => name)
+      .concat(lab.departures?.knobs ?? []),
     nodes: numbers.flatMap(({ nodes = [] }) => nodes),
-    verbs: touched.flatMap(command => expandKeyPress(lab, command.do)).map(command => verbOf(command.do)),
+    verbs: touched
+      .flatMap(command => expandKeyPress(lab, command.do))
+      .map(command => verbOf(command.do))
+      .concat(lab.departures?.verbs ?? []),
     figures: addedCommands.some(command => hasNewAmount(command, steps))
       ? ('all' as const)
       : outdatedFiguresOf(numbers, removedSteps),

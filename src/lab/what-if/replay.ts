@@ -1,7 +1,6 @@
-import { isProbe, type MessageId, type NodeId } from '../../kernel/ids.ts'
+import { isProbe, type NodeId } from '../../kernel/ids.ts'
 import { canonicalJson, type JsonObject } from '../../kernel/json.ts'
 import { memoizeWeakly } from '../../kernel/memoize-last.ts'
-import type { Need } from '../../kernel/need.ts'
 import { isAwaitingReply } from '../../kernel/operation.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
 import { RunError } from '../../kernel/run-error.ts'
@@ -16,6 +15,7 @@ import { ResultRecorder } from '../results/result-recorder.ts'
 import type { SceneView } from '../results/scene-view.ts'
 import { createRun } from '../run/create-run.ts'
 import type { RunState } from '../run/run-state.ts'
+import type { RecordedRun } from '../run/run-view.ts'
 import { RunView } from '../run/run-view.ts'
 import { advanceRunByOneEvent, letTimePassUntil } from '../run/scheduler.ts'
 import { endRun } from '../run/update-run.ts'
@@ -32,22 +32,18 @@ import {
   patienceFor,
   TIMER_ROUNDS,
 } from './patience.ts'
-import { nextEnvelopeOf, recordNeed } from './reasons/needs.ts'
 import { hasNoRequests, isMereOrder, isUntoldOk, requestsAfterSetup } from './requests.ts'
 import { stepsOf } from './steps.ts'
 
 /** A story, played until it has settled. `inputs.untilUs` is that moment. */
-export interface Replay extends ChangedRun {
+export interface Replay extends ChangedRun, RecordedRun {
   readonly baseline: Baseline
-  readonly view: RunView
   /** The `describeState` at the end of the set-up, to tell whether a change has reached into it. */
   readonly opening: string
   readonly scene: SceneView
   /** One for each of the page's results. */
   readonly readings: readonly Reading[]
   readonly appliedInSetup: ReadonlyMap<NodeId, number>
-  /** What the receiver of each request needed in order to serve it. Empty unless the story is kept. */
-  readonly needs: ReadonlyMap<MessageId, Need>
   readonly lastAppliedUs: number
   /** The last command, answer, applied write, or message that serves a request. */
   readonly lastNewsUs: number
@@ -178,23 +174,19 @@ function* playUntilSettled(
   const { lab, inputs } = changed
   const options = {
     collectsDisplayData: keepsStory,
+    isRecorded: keepsStory,
     observesPanels: false,
     tracksGoalsAndLinearizability: lab.goals.length > 0,
   }
   const run = createRun(lab, inputs, options)
-  const trace: TraceEvent[] = []
-  const needs = new Map<MessageId, Need>()
   const activity = new Activity()
   const isHuge = (): boolean => run.world.nextIndex >= maxEvents
 
   function* playUpTo(limitUs: number, recorder?: ResultRecorder): Sliced<void> {
     while (!isHuge()) {
-      const envelope = keepsStory ? nextEnvelopeOf(run) : undefined
       const event = advanceRunByOneEvent(run, limitUs)
       if (event === undefined) return
-      if (keepsStory) trace.push(event)
       recorder?.observe()
-      recordNeed(needs, run, event, envelope)
       activity.observe(event)
       if (run.world.nextIndex % EVENTS_PER_SLICE === 0) yield
     }
@@ -235,10 +227,9 @@ function* playUntilSettled(
     ...setup,
     baseline,
     inputs: { ...inputs, untilUs },
-    view: new RunView(run, trace),
+    ...new RunView(run).recorded,
     scene: recorder.scene,
     readings: recorder.finish(),
-    needs,
     lastAppliedUs: activity.appliedUs,
     lastNewsUs: Math.min(untilUs, Math.max(activity.outsideUs, activity.appliedUs, activity.deliveredUs)),
     end,

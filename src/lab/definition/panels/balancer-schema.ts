@@ -16,6 +16,10 @@ export const balancerPanelSchema = z.strictObject({
       "The servers. The first may be missing from the balancer's `backends` in `roles` or `nodes`, and is then linked to the clients.",
     ),
   lines: z.array(liveLabelSchema).min(1).max(3).describe('The live labels in each box; `*` is the server.'),
+  showsLoad: z
+    .boolean()
+    .describe("Whether an experiment replaces each server's first line with the measured rate of its latest requests.")
+    .optional(),
   overwritten: z
     .string()
     .min(1)

@@ -12,6 +12,12 @@ const choice = z.union([
       .min(1)
       .describe("Like `when`, but it sees only each client's latest request of a kind and key.")
       .optional(),
+    anyRun: z
+      .boolean()
+      .describe(
+        'Whether it is true under any fault or change. Only such a caption or note stays in an experiment or a what-if.',
+      )
+      .optional(),
     tint: z
       .enum([...CATEGORICAL_COLOURS, 'plain', 'strong', 'old', 'ok', 'bad', 'lit', 'struck'])
       .describe('Its colour (default: the one that `colours` gives to the text, or to a value in it).')

@@ -55,3 +55,16 @@ export const partiesOf = (before: Replay): readonly Party[] => {
     ids: nodes.map(({ id }) => id),
   }))
 }
+
+/** The machines of a series such as n1 to n5 come first, so that a list can offer n2 under the digit 2. */
+export const machinesOf = (before: Replay): readonly (Party & { readonly digit: number })[] => {
+  const machines = partiesOf(before).filter(({ nodes }) => nodes[0].kind === 'server')
+  const numbered = groupBy(
+    machines.filter(({ name }) => /\D[1-9]$/.test(name)),
+    ({ name }) => name.slice(0, -1),
+  )
+  const series: readonly Party[] = [...numbered.values()].sort((a, b) => b.length - a.length)[0] ?? []
+  const first = series.map(party => ({ ...party, digit: Number(party.name.at(-1)) })).sort((a, b) => a.digit - b.digit)
+  const others = machines.filter(party => !series.includes(party))
+  return [...first, ...others.map((party, index) => ({ ...party, digit: (first.at(-1)?.digit ?? 0) + index + 1 }))]
+}

@@ -1,5 +1,6 @@
 import type { NodeId } from '../../../kernel/ids.ts'
 import type { MessageRecord } from '../../../kernel/trace.ts'
+import type { RunView } from '../../run/run-view.ts'
 import { latencyOfLink } from '../numbers.ts'
 import { isOverridden } from '../overrides.ts'
 import type { Replay } from '../replay.ts'
@@ -12,7 +13,7 @@ import { amountParameter } from './parameters.ts'
 
 type Sides = readonly [readonly NodeId[], readonly NodeId[]]
 
-const crosses = ([left, right]: Sides, { from, to }: MessageRecord): boolean =>
+const crosses = ([left, right]: Sides, { from, to }: Pick<MessageRecord, 'from' | 'to'>): boolean =>
   (left.includes(from) && right.includes(to)) || (left.includes(to) && right.includes(from))
 
 const isUsed = (before: Replay, sides: Sides): boolean => castOf(before).messages.some(one => crosses(sides, one))
@@ -47,27 +48,40 @@ const distanceActions = (before: Replay, [left, right]: Sides, clause: Action['c
   return [{ ...action, label: 'is farther or nearer', clause }]
 }
 
-const subjectOfMachine = (before: Replay, { name, ids, nodes: [{ id, peers }] }: Party): Subject => {
+/** Whom a machine loses when it is cut off, and the `sides` of the command for that. */
+export const isolationOf = (
+  before: Replay,
+  { ids, nodes: [{ id, peers }] }: Party,
+): { readonly far: readonly NodeId[]; readonly sides: readonly (readonly NodeId[])[] } => {
   const others = castOf(before).nodes.filter(other => !ids.includes(other.id))
   // A replica keeps its own clients, as in the partitions of the lessons. Any other machine loses everybody.
   const isReplica = isUsed(before, [ids, peers.filter(peer => peer !== id)])
   const far = others.flatMap(other => (isReplica && other.kind === 'client' ? [] : other.id))
+  return { far, sides: isReplica ? [ids] : [ids, far] }
+}
+
+const subjectOfMachine = (before: Replay, party: Party): Subject => {
+  const { name, ids } = party
+  const { far, sides } = isolationOf(before, party)
   if (far.length === 0) return { label: name, actions: [] }
   const partners = far.filter(other => isUsed(before, [ids, [other]]))
   return {
     label: name,
     actions: [
-      ...faultActions(before, name, 'is cut off', [ids, far], isReplica ? [ids] : [ids, far]),
+      ...faultActions(before, name, 'is cut off', [ids, far], sides),
       ...distanceActions(before, [ids, partners], ([latency]) => `${name} is ${latency} away`),
     ],
   }
 }
 
+export const nameOfLink = (left: Party, right: Party): string =>
+  [left, right].map(({ name }) => name.replace(/^the /, '')).join(' – ')
+
 const subjectOfLink = (before: Replay, left: Party, right: Party): Subject => {
   const pair = `${left.name} and ${right.name}`
   const sides: Sides = [left.ids, right.ids]
   return {
-    label: [left, right].map(({ name }) => name.replace(/^the /, '')).join(' – '),
+    label: nameOfLink(left, right),
     actions: [
       ...faultActions(before, `the link between ${pair}`, 'is cut', sides),
       ...distanceActions(before, sides, ([latency]) => `${pair} are ${latency} apart`),
@@ -75,16 +89,18 @@ const subjectOfLink = (before: Replay, left: Party, right: Party): Subject => {
   }
 }
 
-/** Each machine, and then each pair that exchanges messages. */
-export const linkSubjects = (before: Replay): readonly Subject[] => {
-  const parties = partiesOf(before)
-  return [
-    ...parties.filter(({ nodes }) => nodes[0].kind === 'server').map(party => subjectOfMachine(before, party)),
-    ...parties.flatMap((left, index) =>
-      parties
-        .slice(index + 1)
-        .filter(right => isUsed(before, [left.ids, right.ids]))
-        .map(right => subjectOfLink(before, left, right)),
-    ),
-  ]
-}
+/** The pairs that exchange messages in the story, or have one of the further `contacts`. */
+export const linksOf = (before: Replay, contacts: RunView['contacts'] = []): readonly (readonly [Party, Party])[] =>
+  partiesOf(before).flatMap((left, index, parties) =>
+    parties
+      .slice(index + 1)
+      .filter(({ ids }) => isUsed(before, [left.ids, ids]) || contacts.some(one => crosses([left.ids, ids], one)))
+      .map(right => [left, right] as const),
+  )
+
+export const linkSubjects = (before: Replay): readonly Subject[] => [
+  ...partiesOf(before)
+    .filter(({ nodes }) => nodes[0].kind === 'server')
+    .map(party => subjectOfMachine(before, party)),
+  ...linksOf(before).map(([left, right]) => subjectOfLink(before, left, right)),
+]

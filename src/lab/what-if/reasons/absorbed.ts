@@ -11,7 +11,7 @@ import { type Flight, isAnswer, isHandledBy, roleOf, type Traffic } from './traf
 const rule = 'absorbed'
 
 /** A message that names no request counts as sent again only if it is one of a periodic series. */
-export const resent = (message: Flight, { run, other }: Difference): Absorbed | undefined => {
+export const resent = (message: Flight, { run, other }: Record<'run' | 'other', Traffic>): Absorbed | undefined => {
   const ask = isAnswer(message)
     ? run
         .flightsOf(message.op)

@@ -6,12 +6,13 @@ import { NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
 import { hasWorkload } from '../../definition/has-workload.ts'
 import type { Lab } from '../../definition/lab.ts'
 import { requestsAfterSetup } from '../requests.ts'
+import type { ReplayTraffic } from './traffic.ts'
 import { type Flight, isHandledBy, type Traffic } from './traffic.ts'
 
 /** One run, seen against the other. */
 export interface Difference {
-  readonly run: Traffic
-  readonly other: Traffic
+  readonly run: ReplayTraffic
+  readonly other: ReplayTraffic
   /** Each request of `run`, with the same request in `other` if it is made there too. */
   readonly requests: readonly (readonly [Operation, Operation | undefined])[]
 }
@@ -19,7 +20,7 @@ export interface Difference {
 export const isCrowd = (client: NodeId, lab: Lab): boolean => hasWorkload(lab, client) || lab.crowds.has(client)
 
 /** Ids shift when a request is added or moved. A request is known by its time, or else by what it asks for. */
-export const differenceOf = (run: Traffic, other: Traffic): Difference => {
+export const differenceOf = (run: ReplayTraffic, other: ReplayTraffic): Difference => {
   const ops = requestsAfterSetup(run)
   const twins = new Map<Operation, Operation>()
   let spare = requestsAfterSetup(other)

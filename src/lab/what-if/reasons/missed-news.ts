@@ -8,9 +8,10 @@ import { requestsAfterSetup } from '../requests.ts'
 import { type Difference, newLossesOf } from './difference.ts'
 import type { RanOut, Stopped } from './facts.ts'
 import { faultsOf, faultsOnlyIn } from './faults.ts'
-import { type Flight, isAnswer, type Traffic } from './traffic.ts'
+import type { ReplayTraffic } from './traffic.ts'
+import { type Flight, isAnswer } from './traffic.ts'
 
-const appliedUsOf = ({ op, to }: Flight, run: Traffic): number =>
+const appliedUsOf = ({ op, to }: Flight, run: ReplayTraffic): number =>
   run.notesOf(NOTE_TEXTS.applied).find(({ node, data }) => node === to && data.op === op)?.event.atUs ?? Infinity
 
 /** The first read that differs lacks a write, whose copy to the reader's node was lost. */
@@ -30,7 +31,7 @@ export const staleRead = ({ run, requests }: Difference): Stopped | undefined =>
 /** A machine ends up without a write that it holds in the other run. */
 export const missedWrite = (difference: Difference): Stopped | undefined => {
   const { run, other } = difference
-  const holds = ({ op, to }: Flight, { view }: Traffic): boolean =>
+  const holds = ({ op, to }: Flight, { view }: ReplayTraffic): boolean =>
     view.servers.includes(to) && Object.values(view.view(to).values).some(value => value.op === op)
   const isForwarded = ({ from, to, info }: Flight): boolean =>
     info.purpose === 'request' && run.view.spec.nodes.some(({ id, peers }) => id === from && peers.includes(to))
@@ -48,7 +49,7 @@ export const missedWrite = (difference: Difference): Stopped | undefined => {
 
 type Silence = Extract<RanOut, { kind: 'silence' }>
 
-const silencesIn = (run: Traffic): readonly Silence[] => {
+const silencesIn = (run: ReplayTraffic): readonly Silence[] => {
   const heardBy = groupBy(
     run.flights.filter(({ handled }) => handled).sort((a, b) => a.handled!.index - b.handled!.index),
     ({ to }) => to,
@@ -79,7 +80,7 @@ const silencesIn = (run: Traffic): readonly Silence[] => {
 const lengthUsOf = ({ message, atUs }: Silence): number => atUs - message.handled!.atUs
 
 /** Not if the listener had a fault of its own meanwhile, or another election had already unseated the leader. */
-const isPlain = ({ message: { to, handled }, atUs }: Silence, run: Traffic): boolean =>
+const isPlain = ({ message: { to, handled }, atUs }: Silence, run: ReplayTraffic): boolean =>
   !faultsOf(run).some(({ nodes, startUs, endUs }) => nodes.includes(to) && startUs <= atUs && endUs >= handled!.atUs) &&
   !run
     .notesOf(NOTE_TEXTS.startsElection)

@@ -24,7 +24,8 @@ import { faultsOnlyIn, isOnWayOf, meets } from './faults.ts'
 import { missedWrite, silence, staleRead } from './missed-news.ts'
 import { idleFault, unusedNumber } from './nothing-touched.ts'
 import { tellExplanation } from './tell-facts.ts'
-import { type Flight, isAnswer, roleOf, type Traffic, trafficOf } from './traffic.ts'
+import type { ReplayTraffic } from './traffic.ts'
+import { type Flight, isAnswer, roleOf, trafficOf } from './traffic.ts'
 import { newRequest, repeatedRequest } from './twice.ts'
 
 export interface Reason extends Explanation {
@@ -37,20 +38,20 @@ const about = <Of extends Facts>(run: Explanation['run'], facts: Of | undefined)
 
 const hasFailed = (op: Operation): boolean => op.outcome !== 'ok' && !isAwaitingReply(op)
 
-const failedRequestsOf = (run: Traffic): readonly Operation[] => requestsAfterSetup(run).filter(hasFailed)
+const failedRequestsOf = (run: ReplayTraffic): readonly Operation[] => requestsAfterSetup(run).filter(hasFailed)
 
 /** Replicas behind one balancer fail alike, and so do the members of a crowd. */
-const wayOf = (failure: Failure, run: Traffic): string => {
+const wayOf = (failure: Failure, run: ReplayTraffic): string => {
   const { from, to, loss } = failure.message
   const roles = [from, to].map(node => isCrowd(node, run.lab) || roleOf(node, run))
   return [failure.kind === 'full' ? failure.need.kind : failure.kind, loss?.reason, ...roles].join()
 }
 
-const placeOf = ({ message: { from, to } }: Failure, { lab }: Traffic): string =>
+const placeOf = ({ message: { from, to } }: Failure, { lab }: ReplayTraffic): string =>
   [from, to].map(node => isCrowd(node, lab) || node).join()
 
 /** The key is undefined for those that no rule explains. */
-const failedRequestsByWay = memoizeWeakly((run: Traffic) =>
+const failedRequestsByWay = memoizeWeakly((run: ReplayTraffic) =>
   groupBy(failedRequestsOf(run), op => {
     const failure = failureOf(op, run)
     return failure && wayOf(failure, run)
@@ -88,7 +89,7 @@ const explainFailures = (
 }
 
 /** The requests that the page's results name. */
-const namedRequestsOf = ({ baseline: { lab, pageIds }, view }: Traffic): readonly Operation[] =>
+const namedRequestsOf = ({ baseline: { lab, pageIds }, view }: ReplayTraffic): readonly Operation[] =>
   resultsOnPage(lab, pageIds)
     .flatMap(result => requestsNamedBy(result) ?? [])
     .map(text => scanOperationSelector(new Scanner(text, lab.names)))
@@ -114,7 +115,7 @@ const changedFailuresOf = (now: Difference, before: Difference): Parameters<type
   return shifted.length > gone.length && !gone.some(isPersonal) ? [shifted, now, 'now'] : [gone, before, 'before']
 }
 
-const heldMessagesOf = ({ view }: Traffic): readonly string[] =>
+const heldMessagesOf = ({ view }: ReplayTraffic): readonly string[] =>
   view.trace.flatMap(({ cause }) => (cause.type === 'act' && cause.kind === 'message-hold' ? cause.messages : []))
 
 /** Why the one thing that this run has, and the other lacks, leaves the outcome as it is. */
@@ -145,7 +146,7 @@ const harmlessnessOf = (difference: Difference): Facts | undefined => {
 
 /** The requests that the change was aimed at, or has set on another course, and that fail all the same. */
 const lastingFailuresOf = ({ run, other, requests }: Difference): readonly Operation[] => {
-  const courseOf = (op: Operation, { flightsOf }: Traffic): string =>
+  const courseOf = (op: Operation, { flightsOf }: ReplayTraffic): string =>
     [op.invokedUs, op.gaveUpUs, ...new Set(flightsOf(op.id).map(({ to, loss }) => `${to} ${loss?.reason}`))].join()
   const eased = faultsOnlyIn(other, run)
   const isAimedAt = (op: Operation): boolean =>

@@ -4,6 +4,7 @@ import type { JsonObject } from '../../../kernel/json.ts'
 import { memoizeWeakly } from '../../../kernel/memoize-last.ts'
 import type { TimerPurpose } from '../../../kernel/timer-meaning.ts'
 import type { LossReason, MessageRecord, NodeStatus, TraceEvent } from '../../../kernel/trace.ts'
+import type { RecordedRun } from '../../run/run-view.ts'
 import { timerMeaningIn } from '../../run/timer-meanings.ts'
 import type { Replay } from '../replay.ts'
 
@@ -37,8 +38,8 @@ export interface Note {
   readonly event: TraceEvent
 }
 
-/** A replay's trace, indexed for the rules. Every list is in the order of time. */
-export interface Traffic extends Replay {
+/** A run's trace, indexed for the rules. Every list is in the order of time. */
+export interface Traffic extends RecordedRun {
   readonly flights: readonly Flight[]
   readonly notes: readonly Note[]
   /** By the index of the event in which the timer fired. */
@@ -59,7 +60,7 @@ export const isHandledBy = ({ handled }: Flight, atUs: number): boolean => handl
 export const roleOf = (node: NodeId, { lab }: Traffic): string | undefined =>
   lab.nodes.find(({ id }) => id === node)?.role
 
-export const trafficOf = memoizeWeakly((replay: Replay): Traffic => {
+export const indexTraffic = <Run extends RecordedRun>(run: Run): Run & Traffic => {
   const flightsById = new Map<MessageId, Flight>()
   const running = new Map<string, Countdown>()
   const firings = new Map<number, Countdown>()
@@ -99,7 +100,7 @@ export const trafficOf = memoizeWeakly((replay: Replay): Traffic => {
       if (effect.type === 'note') notes.push({ ...effect, data: Object(effect.data), event })
       else if (effect.type === 'status') statuses.push({ ...effect, atUs: event.atUs })
       else if (effect.type === 'timer-set') {
-        const { purpose } = timerMeaningIn(replay.view.spec, effect)
+        const { purpose } = timerMeaningIn(run.view.spec, effect)
         const countdown = { node: effect.node, purpose, set: event, lengthUs: effect.firesUs - event.atUs }
         running.set(`${effect.node} ${effect.timer}`, countdown)
         if (!awaitsAnswer(countdown)) continue
@@ -114,11 +115,11 @@ export const trafficOf = memoizeWeakly((replay: Replay): Traffic => {
     for (const flight of untimed) flight.timeout = timeout
   }
 
-  for (const event of replay.view.trace) recordEffects(event, recordCause(event))
+  for (const event of run.view.trace) recordEffects(event, recordCause(event))
   const flights = [...flightsById.values()].filter(({ from, to }) => from !== to)
   const [flightsByOp, notesByText] = [groupBy(flights, ({ op }) => op), groupBy(notes, ({ text }) => text)]
   return {
-    ...replay,
+    ...run,
     flights,
     notes,
     firings,
@@ -128,4 +129,8 @@ export const trafficOf = memoizeWeakly((replay: Replay): Traffic => {
     isCutAt: (from, to, atUs) =>
       cuts.findLast(cut => cut.from === from && cut.to === to && cut.atUs <= atUs)?.isCut ?? false,
   }
-})
+}
+
+export type ReplayTraffic = Replay & Traffic
+
+export const trafficOf = memoizeWeakly((replay: Replay): ReplayTraffic => indexTraffic(replay))
