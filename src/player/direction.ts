@@ -68,8 +68,15 @@ interface Sandbox extends Staging {
   readonly moves: 'at-once'
 }
 
+/** The learner's experiment plays until things are at rest. `hands-on/rest.ts` finds out when that is. */
+interface HandsOn extends Staging {
+  readonly kind: 'hands-on'
+  /** In ascending order. The last is the moment of rest. */
+  readonly stopsUs: readonly number[]
+}
+
 /** What a run is played for, which decides where it stops. */
-export type Direction = Scene | FreePlay | Attempt | Test | Try | Prediction | Sandbox
+export type Direction = Scene | FreePlay | Attempt | Test | Try | Prediction | Sandbox | HandsOn
 
 /** The plain differences between the kinds of direction. */
 interface Rules {
@@ -106,6 +113,7 @@ const RULES: Readonly<Record<Direction['kind'], Rules>> = {
   test: PAGE_RULES,
   try: { ...PAGE_RULES, playsPastLoss: true },
   prediction: PAGE_RULES,
+  'hands-on': PAGE_RULES,
   sandbox: {
     playsPastLoss: false,
     onlyComments: true,

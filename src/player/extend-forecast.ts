@@ -128,7 +128,7 @@ const simulateSlice = (forecast: Forecast, lookout: Lookout): LabSession => {
   const { direction, start, horizonUs } = forecast
   const lengthUs = horizonUs - start.nowUs
   const probeUs = Math.max(1, Math.ceil(lengthUs / PROBES))
-  const lastUs = start.untilUs ?? start.nowUs + MAX_HORIZONS * lengthUs
+  const lastUs = direction.kind === 'hands-on' ? horizonUs : (start.untilUs ?? start.nowUs + MAX_HORIZONS * lengthUs)
   let { ahead } = forecast
   const lastCount = ahead.eventCount + rulesOf(direction).eventsPerSlice
   const isAt = (event: TraceEvent, run: RunView): boolean => {

@@ -25,7 +25,7 @@ const changesNothing = (action: SimAction, run: RunView): boolean => {
   })
 }
 
-const isInEffect = ({ do: command, when }: ScheduledCommand, run: RunView): boolean => {
+export const isInEffect = ({ do: command, when }: ScheduledCommand, run: RunView): boolean => {
   if (when.type === 'when' && command.verb === 'message' && command.do === 'drop') {
     // Two drops that wait for the same message lose only that one, unless the network duplicates it.
     const waiting = run.commandLog.filter(({ state }) => state === 'waiting').map(entry => entry.command.do)

@@ -80,7 +80,8 @@ export const namedMomentOf = ({ direction, firstMet, truth }: Forecast): Moment 
 /** Where the run ends if the learner makes no move. */
 export const finalMomentOf = memoizeWeakly((forecast: Forecast): Moment | null => {
   const { end, ahead, direction, firstMet, minUs } = forecast
-  if (end !== 'horizon' || direction.kind === 'prediction') return namedMomentOf(forecast) ?? momentOf(ahead)
+  if (end !== 'horizon' || direction.kind === 'prediction' || direction.kind === 'hands-on')
+    return namedMomentOf(forecast) ?? momentOf(ahead)
   const judgedGoals = direction.kind === 'try' || direction.kind === 'test' ? direction.goals : []
   if (ahead.ended && judgedGoals.length > 0) return momentOf(ahead)
   const moments = [restOf(forecast), ...firstMet.values()].filter(moment => moment !== null)

@@ -1,0 +1,176 @@
+import { groupBy } from '../../kernel/group-by.ts'
+import { isProbe, nodeId, parseRequestId } from '../../kernel/ids.ts'
+import { memoizeWeakly } from '../../kernel/memoize-last.ts'
+import type { MessagePurpose } from '../../kernel/protocol.ts'
+import { formatUsAsSeconds } from '../../kernel/time.ts'
+import type { MessageRecord } from '../../kernel/trace.ts'
+import { hasWorkload } from '../../lab/definition/has-workload.ts'
+import type { Lab } from '../../lab/definition/lab.ts'
+import type { Command } from '../../lab/language/command.ts'
+import type { MessageSelector } from '../../lab/language/message-selector.ts'
+import { matchesMessage, parseMessageSelector } from '../../lab/language/message-selector.ts'
+import { textOf } from '../../lab/panels/sources/path-messages.ts'
+import { formatStoredValue } from '../../lab/panels/value-text.ts'
+import type { RecordedRun, RunView } from '../../lab/run/run-view.ts'
+import { isBackgroundTraffic } from '../../lab/story/background-traffic.ts'
+import type { Party } from '../../lab/what-if/offers/cast.ts'
+import { partiesOf } from '../../lab/what-if/offers/cast.ts'
+import { toldApart } from '../../lab/what-if/offers/parameters.ts'
+import type { Flight, Traffic } from '../../lab/what-if/reasons/traffic.ts'
+import { isAnswer, trafficOf } from '../../lab/what-if/reasons/traffic.ts'
+import type { Replay } from '../../lab/what-if/replay.ts'
+import { nameOfEnd, possessiveOf } from '../../lab/what-if/tell-command.ts'
+import type { Offer } from './faults.ts'
+import type { Outlook } from './rest.ts'
+import { repairsReplica } from './rest.ts'
+
+const MAX_SENT_MESSAGES = 40
+
+const NOUNS: { readonly [Purpose in MessagePurpose]: string } = {
+  request: 'request',
+  reply: 'answer',
+  replicate: 'copy',
+  acknowledge: 'ack',
+  heartbeat: 'heartbeat',
+  election: 'election message',
+  repair: 'sync',
+  control: 'message',
+}
+
+/** Only between replicas does a message that passes a write on make a copy. */
+const nounOf = ({ from, to, info }: MessageRecord, { spec }: RunView): string =>
+  info.purpose === 'replicate' && !spec.nodes.some(({ id, peers }) => id === from && peers.includes(to))
+    ? 'message'
+    : NOUNS[info.purpose]
+
+const declaredNounsOf = memoizeWeakly(({ definition, names }: Lab) =>
+  Object.entries(definition.handsOn?.messages ?? {}).map(([text, noun]) => ({
+    selector: parseMessageSelector(text, names),
+    noun,
+  })),
+)
+
+const declarationOf = (message: MessageRecord, run: RunView) =>
+  declaredNounsOf(run.lab).find(({ selector }) =>
+    matchesMessage(selector, message, run, id => run.kindAndOrdinalLookup(id)),
+  )
+
+/** An arrow may bear only the value that travels, which says nothing about what the message is for. */
+const meaningOf = (message: MessageRecord, view: RunView): string => {
+  const { from, info, sentAt } = message
+  const op = view.history.findLast(({ id }) => id === info.op)
+  const noun = nounOf(message, view)
+  if (op?.client === from && info.purpose === 'request')
+    return op.kind === 'read' || op.kind === 'write' ? op.kind : noun
+  const word = info.word && info.purpose !== 'reply' ? textOf(message, view.trace[sentAt]!, view) : ''
+  const isValue =
+    !/\p{L}{2}/u.test(word) ||
+    view.history.some(({ input, output }) => [input, output].some(value => formatStoredValue(value) === info.word))
+  return isValue || word === noun ? noun : `"${word}"`
+}
+
+/** Such as `Alice's booking to n1`, or `the agency's "cancel" to the hotel`. */
+export const nameOfMessage = (message: MessageRecord, { view, lab }: RecordedRun): string => {
+  const { from, to } = message
+  const noun = declarationOf(message, view)?.noun ?? meaningOf(message, view)
+  return `${possessiveOf(nameOfEnd(lab, [from]))} ${noun} to ${nameOfEnd(lab, [to]) || to}`
+}
+
+const dropOf = (selector: MessageSelector): readonly Command[] => [{ verb: 'message', do: 'drop', selector }]
+
+/** It is named by its request and not by its id, which an earlier fault would give to another message. */
+const dropOfSent = (message: Flight, traffic: Traffic, startUs: number): Offer => {
+  const { id, from, to, info, sentUs } = message
+  const request = info.op && traffic.view.history.some(op => op.id === info.op) ? parseRequestId(info.op) : undefined
+  const selector: MessageSelector = {
+    which: 'newest',
+    purpose: info.purpose,
+    ...(request && { op: { clients: [request.client], nth: request.ordinal } }),
+    from: [from],
+    to: [to],
+  }
+  const earlierUs = traffic.flights.findLast(
+    other =>
+      other !== message &&
+      other.sentUs <= sentUs &&
+      other.from === from &&
+      other.to === to &&
+      other.info.purpose === info.purpose &&
+      (!request || other.info.op === info.op),
+  )?.sentUs
+  const watchesFromUs = Math.min(sentUs, Math.max(startUs, (earlierUs ?? -1) + 1))
+  const row = nameOfMessage(message, traffic)
+  return {
+    row,
+    sentUs,
+    act: {
+      kind: 'drop',
+      label: `drop ${row}`,
+      commands: dropOf(earlierUs === sentUs ? { id } : selector),
+      watchesFromUs,
+    },
+  }
+}
+
+const isHeartbeat = ({ op, info, trigger }: Flight): boolean =>
+  info.purpose === 'heartbeat' || (!op && trigger?.info.purpose === 'heartbeat')
+
+const isUpkeep = (flight: Flight): boolean =>
+  isHeartbeat(flight) || (flight.op ? isProbe(flight.op) : isBackgroundTraffic(flight.info) && !flight.info.word)
+
+/** A declared noun is used only if it fits every message of the kind. */
+const dropOfNext = (
+  [message, ...others]: readonly [Flight, ...Flight[]],
+  from: Party,
+  to: Party,
+  view: RunView,
+): Offer => {
+  const declared = declarationOf(message, view)
+  const noun =
+    declared && others.every(other => declarationOf(other, view) === declared) ? declared.noun : nounOf(message, view)
+  const row = `${possessiveOf(from.name)} next ${noun} to ${to.name}`
+  const commands = dropOf({ which: 'newest', purpose: message.info.purpose, from: from.ids, to: to.ids })
+  return { row, act: { kind: 'drop', label: `drop ${row}`, commands } }
+}
+
+/** The messages of the story up to its rest, and then the next one of each kind on each link. */
+export const dropsOf = (rehearsal: Replay, { traffic, restUs }: Outlook, nowUs: number): readonly Offer[] => {
+  const { lab, view } = traffic
+  const { setupEndUs } = rehearsal.baseline
+  const parties = partiesOf(rehearsal)
+  const partyOfNode = new Map(parties.flatMap(party => party.ids.map(id => [id, party] as const)))
+  const inStory = (flights: readonly Flight[]): readonly Flight[] =>
+    flights.filter(({ from, to, sentUs }) => sentUs >= setupEndUs && partyOfNode.has(from) && partyOfNode.has(to))
+  const told = new Set(view.story.flatMap(({ arrows }) => arrows.map(({ message }) => message.id)))
+  const servesCrowd = ({ op }: Flight): boolean =>
+    op !== undefined && hasWorkload(lab, parseRequestId(op)?.client ?? nodeId(''))
+  const isOfStory = (one: Flight): boolean => {
+    if (one.info.purpose === 'repair') return repairsReplica(one)
+    return !isUpkeep(one) || (!isHeartbeat(one) && (told.has(one.id) || declarationOf(one, view) !== undefined))
+  }
+  const sent = inStory(traffic.flights).filter(
+    one => one.sentUs <= restUs && !one.loss && !servesCrowd(one) && isOfStory(one),
+  )
+  const first = Math.max(
+    0,
+    Math.min(
+      sent.length - MAX_SENT_MESSAGES,
+      sent.findLastIndex(({ sentUs }) => sentUs <= nowUs) - MAX_SENT_MESSAGES / 2,
+    ),
+  )
+  const ofStory = sent.slice(first, first + MAX_SENT_MESSAGES).map(message => dropOfSent(message, traffic, setupEndUs))
+  const rows = toldApart(
+    ofStory.map(({ row }) => row),
+    index => ` (${formatUsAsSeconds(ofStory[index]!.sentUs!)} s)`,
+  )
+
+  const possible = inStory([...traffic.flights, ...trafficOf(rehearsal).flights])
+  const kinds = groupBy(
+    [...possible.filter(one => !isUpkeep(one)), ...possible.filter(one => isUpkeep(one) && !isAnswer(one))],
+    ({ from, to, info }) => `${partyOfNode.get(from)!.ids[0]} ${partyOfNode.get(to)!.ids[0]} ${info.purpose}`,
+  )
+  const next = [...kinds.values()].map(alike =>
+    dropOfNext(alike, partyOfNode.get(alike[0].from)!, partyOfNode.get(alike[0].to)!, view),
+  )
+  return [...ofStory.map((offer, index) => ({ ...offer, row: rows[index]! })), ...next]
+}

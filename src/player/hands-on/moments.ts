@@ -1,0 +1,103 @@
+import { parseRequestId } from '../../kernel/ids.ts'
+import { isAwaitingReply } from '../../kernel/operation.ts'
+import { formatUsAsSeconds } from '../../kernel/time.ts'
+import { hasWorkload } from '../../lab/definition/has-workload.ts'
+import type { Lab } from '../../lab/definition/lab.ts'
+import { countsHours } from '../../lab/definition/time-unit.ts'
+import type { RunView } from '../../lab/run/run-view.ts'
+import type { StoryLine } from '../../lab/story/story.ts'
+import type { Baseline } from '../../lab/what-if/baseline.ts'
+import { linesAfterSetup } from '../../lab/what-if/replay.ts'
+import { stepsOf } from '../../lab/what-if/steps.ts'
+import { asClause } from '../../lab/what-if/tell-command.ts'
+import type { Scene } from './plan.ts'
+import { requestsIn } from './plan.ts'
+import type { Outlook } from './rest.ts'
+
+const EQUAL_STEPS = 12
+/** A gap between two lines is a long wait if it spans more than this many equal steps. */
+const MAX_STEPS_IN_GAP = 4
+
+const endUsOfLine = (line: StoryLine): number => (line.end ?? line).atUs
+
+export const isAboutCrowd = ({ requestIds = [] }: StoryLine, lab: Lab): boolean =>
+  lab.workloads.some(
+    ({ clients }) => requestIds[0] !== undefined && clients.includes(parseRequestId(requestIds[0])!.client),
+  )
+
+/** A crowd's lines are all alike, and so name no moment. */
+const landmarksOf = (run: RunView, baseline: Baseline): readonly StoryLine[] =>
+  linesAfterSetup(run.story, baseline).filter(
+    line => line.kind !== 'finding' && line.kind !== 'aside' && !isAboutCrowd(line, run.lab),
+  )
+
+/** The times to which the arrows lead, in ascending order: each line, and equal steps through a crowd or a wait. */
+export const momentsOf = (baseline: Baseline, { ahead, restUs, traffic }: Outlook): readonly number[] => {
+  const { setupEndUs, lab } = baseline
+  const lines = [
+    setupEndUs,
+    ...landmarksOf(ahead, baseline)
+      .map(endUsOfLine)
+      .filter(us => us < restUs),
+    restUs,
+  ].sort((a, b) => a - b)
+  const stepUs = (restUs - setupEndUs) / EQUAL_STEPS
+  const hasCrowd = ahead.history.some(({ client }) => hasWorkload(lab, client))
+  const longestFlightUs = traffic.flights.reduce(
+    (max, { sentUs, arrivedUs = sentUs }) => Math.max(max, arrivedUs - sentUs),
+    0,
+  )
+  const isInLongWait = (us: number): boolean =>
+    lines.find(next => next >= us)! - lines.findLast(last => last <= us)! >
+    Math.max(MAX_STEPS_IN_GAP * stepUs, 2 * longestFlightUs)
+  const steps = Array.from({ length: EQUAL_STEPS }, (_, index) => setupEndUs + Math.floor(index * stepUs))
+  return [
+    ...new Set([...lines, ...steps.filter((us, index) => hasCrowd || (index % 2 === 0 && isInLongWait(us)))]),
+  ].sort((a, b) => a - b)
+}
+
+/** When a person acts whose key was pressed while the run was playing. */
+export const nextLineUs = (baseline: Baseline, { ahead, restUs, pauseUs }: Outlook, nowUs: number): number => {
+  const lines = linesAfterSetup(ahead.story, baseline)
+    .filter(({ kind }) => kind !== 'lost')
+    .map(({ atUs }) => atUs)
+  return Math.min(
+    Math.max(nowUs, restUs),
+    ...lines.filter(us => us > nowUs),
+    ...(pauseUs !== null && pauseUs >= nowUs ? [pauseUs] : []),
+  )
+}
+
+/** Completes "It strikes", for the moment at which `run` stands. */
+export const describeMoment = (baseline: Baseline, run: RunView): string => {
+  if (run.nowUs <= baseline.setupEndUs) return 'at the start'
+  const time = `at ${formatUsAsSeconds(run.nowUs)} ${countsHours(run.lab) ? 'h' : 's'}`
+  const line = landmarksOf(run, baseline).at(-1)
+  if (
+    line === undefined ||
+    (endUsOfLine(line) < run.nowUs && run.history.some(({ client }) => hasWorkload(run.lab, client)))
+  )
+    return time
+  const clause = `after ${line.kind === 'action' ? `"${line.text}"` : asClause(line.text)}`
+  return endUsOfLine(line) < run.nowUs ? `${time}, ${clause}` : clause
+}
+
+export const canPeopleAct = ({ baseline: { lab }, people, moves }: Scene): boolean =>
+  people.length > 0 || moves.some(key => requestsIn(lab, { verb: 'key', key }).length > 0)
+
+/**
+ * Null unless nobody can act any more, so that a fault would meet no request. It is then a third of the way through the
+ * requests that follow `sinceUs`.
+ */
+export const rewoundUsOf = (scene: Scene, run: RunView, sinceUs: number): number | null => {
+  const isStillToAsk = stepsOf(run).some(
+    ({ state, command }) => state === 'waiting' && command.do.verb === 'request' && command.when.type === 'at',
+  )
+  if (canPeopleAct(scene) || run.isCrowdAtWork || isStillToAsk || run.history.some(isAwaitingReply)) return null
+  const fromUs = Math.max(sinceUs, scene.baseline.setupEndUs)
+  const requests = run.history.filter(op => (op.returnedUs ?? op.gaveUpUs!) > fromUs)
+  if (requests.length === 0) return null
+  const startUs = Math.max(fromUs, requests[0]!.invokedUs)
+  const endUs = requests.reduce((us, op) => Math.max(us, op.returnedUs ?? op.gaveUpUs!), 0)
+  return Math.floor(startUs + (endUs - startUs) / 3)
+}

@@ -1,0 +1,104 @@
+import { groupBy } from '../../kernel/group-by.ts'
+import type { NodeId } from '../../kernel/ids.ts'
+import { isRead } from '../../kernel/operation.ts'
+import type { Lab } from '../../lab/definition/lab.ts'
+import { screenLetterOf } from '../../lab/definition/screen-letter.ts'
+import { formatCommand } from '../../lab/language/command-text.ts'
+import { resolveNodeSetLeniently } from '../../lab/language/node-set.ts'
+import { parseScript } from '../../lab/language/script-text.ts'
+import type { RunView } from '../../lab/run/run-view.ts'
+import { storyLinesOfScheduledCommands } from '../../lab/story/narrate-run.ts'
+import { formatSentence } from '../../lab/story/sentence.ts'
+import type { Baseline } from '../../lab/what-if/baseline.ts'
+import { namesOf } from '../../lab/what-if/tell-command.ts'
+import type { PersonKey, RequestCommand } from './plan.ts'
+import { requestsIn } from './plan.ts'
+
+const MAX_KEYS = 3
+/** Neither the app nor the four faults use these. */
+const SPARE_LETTERS = 'acfgijlmnosvxzrwbe'
+
+/** What the learner has in front of them. */
+interface PageContents {
+  readonly moves: readonly string[]
+  /** The letters on the screen that already do something. */
+  readonly takenLetters: readonly string[]
+  readonly drawnPeople: readonly string[]
+}
+
+/** Who reads, or who writes. */
+const roleOf = (request: RequestCommand): string => `${request.clients} ${isRead(request)}`
+
+const topicOf = (request: RequestCommand): string => `${roleOf(request)} ${request.key}`
+
+const labelOf = (lab: Lab, request: RequestCommand): string => {
+  const [line] = storyLinesOfScheduledCommands({ ...lab, script: [] }, [{ do: request, when: { type: 'at', atUs: 0 } }])
+  // The server that is asked, or the value that is written, may be known only during the run.
+  const isWhole = line !== undefined && !/ {2}| $|\$(?!\d)/.test(line.text) && request.clients.length === 1
+  return isWhole
+    ? line.text
+    : formatSentence(`{who} ${isRead(request) ? '{reads|read}' : '{writes|write}'} again`, {
+        who: namesOf(lab, request.clients),
+      })
+}
+
+/**
+ * The keys with which people act, besides the page's moves. Whoever makes a request in the story can repeat the latest
+ * of its kind, and whoever is only drawn gets the lab's key. It simulates nothing.
+ */
+export const peopleOf = (
+  { lab, commands, setupEndUs, pageIds }: Baseline,
+  run: RunView,
+  page: PageContents,
+): readonly PersonKey[] => {
+  const declared = lab.definition.handsOn?.people?.find(({ on }) => on?.some(id => pageIds.includes(id)) ?? true)
+  if (declared)
+    return declared.keys
+      .filter(({ key }) => !page.takenLetters.includes(key))
+      .map(({ key, label, do: script }) => ({
+        kind: 'request',
+        key,
+        label,
+        commands: parseScript(script, lab.names).map(one => one.do),
+      }))
+
+  const clientsOf = ({ clients }: RequestCommand): readonly NodeId[] =>
+    resolveNodeSetLeniently(clients, run).filter(id => run.clients.includes(id))
+  const labKeys = lab.keys.flatMap(({ letter, label, commands: [first, second] }) =>
+    first?.do.verb === 'request' && !second ? { letter, label, request: first.do } : [],
+  )
+  const ofMoves = page.moves.flatMap(key => requestsIn(lab, { verb: 'key', key }))
+  const ofStory = [...lab.script, ...commands]
+    .filter(({ when }) => when.type !== 'at' || when.atUs >= setupEndUs)
+    .flatMap(command => requestsIn(lab, command.do))
+  const made = [...ofMoves, ...ofStory]
+  const hasData = (request: RequestCommand): boolean =>
+    !isRead(request) || [...made, ...run.history].some(({ key }) => key === request.key)
+  const ofDrawn = labKeys
+    .map(({ request }) => request)
+    .filter(request => hasData(request) && clientsOf(request).every(id => page.drawnPeople.includes(id)))
+    .filter(
+      (request, index, all) => ![...made, ...all.slice(0, index)].some(other => roleOf(other) === roleOf(request)),
+    )
+  const requests = [...[...groupBy(ofStory, topicOf).values()].map(alike => alike.at(-1)!), ...ofDrawn].filter(
+    request => clientsOf(request).length > 0 && !ofMoves.some(move => topicOf(move) === topicOf(request)),
+  )
+  const [first, further] = [true, false].map(isFirst =>
+    requests.filter(one => (requests.findLast(other => roleOf(other) === roleOf(one)) === one) === isFirst),
+  )
+
+  const taken = [...page.takenLetters, ...'kpdhKPDH']
+  const ofLab = lab.names.keys.map(letter => screenLetterOf(lab, letter))
+  const spare = [...SPARE_LETTERS].filter(letter => !ofLab.includes(letter))
+  return [...first!, ...further!].slice(0, MAX_KEYS).flatMap((request): PersonKey | [] => {
+    const same = labKeys.filter(one => formatCommand(one.request) === formatCommand(request))
+    const similar = labKeys.filter(one => topicOf(one.request) === topicOf(request))
+    const initial = spare.filter(letter => request.clients[0]?.startsWith(letter))
+    const key = [...[...same, ...similar].map(({ letter }) => screenLetterOf(lab, letter)), ...initial, ...spare].find(
+      letter => !taken.includes(letter),
+    )
+    if (key === undefined) return []
+    taken.push(key)
+    return { kind: 'request', key, label: same[0]?.label ?? labelOf(lab, request), commands: [request] }
+  })
+}

@@ -1,0 +1,222 @@
+// An experiment is a page's story plus the learner's actions, each at its own time. The actions become ordinary
+// commands, and every change simulates the run again from its start. So its run code is that of any other run.
+
+import type { FindingName } from '../../check/finding.ts'
+import { memoizeWeakly } from '../../kernel/memoize-last.ts'
+import type { Sliced } from '../../kernel/sliced.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
+import { expandKeyPress } from '../../lab/definition/key-press.ts'
+import type { Departures, Lab } from '../../lab/definition/lab.ts'
+import type { Goal } from '../../lab/definition/tasks.ts'
+import type { Command, CommandTiming, ScheduledCommand } from '../../lab/language/command.ts'
+import { verbOf } from '../../lab/language/command.ts'
+import type { KnobSettings } from '../../lab/language/knob-text.ts'
+import { formatRunCode } from '../../lab/session/run-code.ts'
+import { LabSession } from '../../lab/session/session.ts'
+import { DEFAULT_SENTENCE_TEMPLATES, FINDING_SENTENCE_TEMPLATES } from '../../lab/story/default-sentences.ts'
+import { requestTemplate } from '../../lab/story/event-entries.ts'
+import { capitalise } from '../../lab/story/sentence.ts'
+import { toldCommandsOf } from '../../lab/what-if/apply-change.ts'
+import type { Baseline } from '../../lab/what-if/baseline.ts'
+import { repairOf } from '../../lab/what-if/repairs.ts'
+import type { Replay } from '../../lab/what-if/replay.ts'
+import { replayBaseline } from '../../lab/what-if/replay.ts'
+import { storyTemplatesOf } from '../../lab/what-if/story-templates.ts'
+import { isBookkeeping } from '../../lab/what-if/tell-command.ts'
+
+/** Something that the learner can do. A `move` is one that the page lists. */
+export interface Act {
+  readonly kind: 'fault' | 'repair' | 'request' | 'move' | 'drop'
+  readonly label: string
+  readonly commands: readonly Command[]
+  /** For the drop of a particular message, the time from which it is the first that the selector matches. */
+  readonly watchesFromUs?: number
+}
+
+export interface TimedAct extends Act {
+  readonly atUs: number
+  /** Whether it comes before what the story does at the same instant. */
+  readonly comesFirst?: boolean
+  /** A move that was made on the page may lie between two events of one instant. */
+  readonly timing?: CommandTiming
+}
+
+export interface Plan {
+  readonly settings: KnobSettings
+  /** In the order in which the learner chose them, which need not be that of time. */
+  readonly acts: readonly TimedAct[]
+  /** The learner has let time pass up to here. */
+  readonly waitsUntilUs: number
+}
+
+/** What an experiment keeps of its page. The `baseline` is without the learner's moves. */
+export interface Scene {
+  readonly baseline: Baseline
+  readonly moves: readonly string[]
+  readonly people: readonly PersonKey[]
+  /** The page's goal, if an experiment can reach it. */
+  readonly goal: Goal | null
+}
+
+export interface PersonKey extends Act {
+  /** The letter on the screen. */
+  readonly key: string
+}
+
+export const MAX_ACTS = 250
+
+export const moveOf = ({ keys, knobs }: Lab, key: string): Act => ({
+  kind: 'move',
+  label: keys.find(({ letter }) => letter === key)?.label ?? `change ${knobs.find(knob => knob.key === key)?.label}`,
+  commands: [{ verb: 'key', key }],
+})
+
+export const planOfPage = ({ lab, moves, initialSettings }: LabSession): Plan => ({
+  settings: initialSettings,
+  acts: moves.flatMap(({ command, atUs }) =>
+    command.do.verb === 'key' ? { ...moveOf(lab, command.do.key), atUs, timing: command.when } : [],
+  ),
+  waitsUntilUs: 0,
+})
+
+/** The result is kept, because a run's log knows a command by its identity. */
+export const commandsOfAct = memoizeWeakly(
+  ({ kind, label, commands, atUs, timing, watchesFromUs }: TimedAct): readonly ScheduledCommand[] =>
+    commands.map((command, index): ScheduledCommand => {
+      const heading = capitalise(label)
+      if (kind !== 'drop' || command.verb !== 'message')
+        return {
+          do: { ...command },
+          when: timing ?? { type: 'at', atUs },
+          tells: '',
+          ...(index === 0 && { announces: heading }),
+        }
+      const condition = { type: 'message', happened: 'sent', selector: command.selector } as const
+      const from = watchesFromUs === undefined ? { atUs } : { atUs: watchesFromUs, eventsBefore: 0 }
+      const words = watchesFromUs === undefined ? { announces: heading, tells: '' } : { tells: heading }
+      return { do: { ...command }, when: { type: 'when', condition, from, delayUs: 0 }, ...words }
+    }),
+)
+
+const scriptOf = ({ lab, commands }: Baseline, { acts }: Plan): readonly ScheduledCommand[] => [
+  ...acts.filter(({ comesFirst }) => comesFirst).flatMap(commandsOfAct),
+  ...commands.map(toldCommandsOf(lab)),
+  ...acts.filter(({ comesFirst }) => !comesFirst).flatMap(commandsOfAct),
+]
+
+/** A lab may note its own fault in a knob, which the learner's repair does not turn back. */
+const knobsThatNoteFaults = (lab: Lab): readonly string[] =>
+  lab.keys
+    .filter(({ commands }) => commands.some(part => repairOf(part.do) !== null))
+    .flatMap(({ commands }) =>
+      commands.flatMap(({ do: one }) => (one.verb === 'set' && isBookkeeping(lab, one) ? one.knob : [])),
+    )
+
+/** A lab may keep quiet about elections and failures that its own story does not have. */
+const templatesOf = (lab: Lab, departures: Departures): Lab['story'] => {
+  const templates = storyTemplatesOf(lab, departures)
+  const ownFinding = (name: FindingName): string =>
+    (templates[name] && (lab.story[name] ?? FINDING_SENTENCE_TEMPLATES[name])) || ''
+  const elections = [NOTE_TEXTS.becomesLeader, NOTE_TEXTS.becomesPrimary].map(name => [
+    name,
+    templates[name] || '{node} {takes|take} over',
+  ])
+  const failures = lab.workloads.flatMap(({ clients, mix }) =>
+    clients.flatMap(client =>
+      mix.flatMap(({ kind }) =>
+        ['refused', 'unanswered']
+          .filter(verb => requestTemplate(verb, { client, kind }, { templateFor: name => templates[name] }) === '')
+          .map(verb => [`${client} ${verb} ${kind}`, DEFAULT_SENTENCE_TEMPLATES[verb]]),
+      ),
+    ),
+  )
+  return {
+    ...templates,
+    ...Object.fromEntries([...elections, ...failures]),
+    'acked-write-lost': ownFinding('acked-write-lost'),
+    converged: ownFinding('converged'),
+  }
+}
+
+/** It runs exactly like the page's lab, and differs only in what it tells and draws. */
+const labOf = ({ baseline: { lab }, goal }: Scene, { acts }: Plan): Lab => {
+  const own = acts.filter(({ kind }) => kind !== 'move')
+  const departures: Departures = {
+    knobs: own.some(({ kind }) => kind === 'repair') ? knobsThatNoteFaults(lab) : [],
+    nodes: [],
+    verbs: own.flatMap(({ commands }) =>
+      commands.flatMap(one => expandKeyPress(lab, one).map(part => verbOf(part.do))),
+    ),
+    figures: null,
+  }
+  return {
+    ...lab,
+    isWhatIf: true,
+    isHandsOn: true,
+    goals: goal ? [goal] : [],
+    script: lab.script.map(toldCommandsOf(lab)),
+    story: templatesOf(lab, departures),
+    ...(own.length > 0 && { departures }),
+  }
+}
+
+export const startSession = (scene: Scene, plan: Plan): LabSession =>
+  LabSession.create(
+    labOf(scene, plan),
+    { seed: scene.baseline.seed, settings: plan.settings, commands: scriptOf(scene.baseline, plan) },
+    { isRecorded: true },
+  )
+
+export const runCodeOf = ({ baseline }: Scene, plan: Plan, atUs: number, endUs: number): string =>
+  formatRunCode(baseline.lab, {
+    seed: baseline.seed,
+    settings: plan.settings,
+    commands: scriptOf(baseline, plan),
+    endUs: Math.max(1, atUs, endUs),
+    atUs,
+  })
+
+/** The experiment as the story of a what-if. */
+export const baselineOfPlan = (scene: Scene, plan: Plan, endUs: number): Baseline => {
+  const { baseline } = scene
+  const { departures } = labOf(scene, plan)
+  return {
+    ...baseline,
+    lab: { ...baseline.lab, ...(departures && { departures }) },
+    settings: plan.settings,
+    commands: scriptOf(baseline, plan).map(({ do: command, when }) => ({ do: command, when })),
+    untilUs: Math.max(baseline.untilUs, endUs),
+    question: null,
+    whatIfs: [],
+  }
+}
+
+/** A request starts 1 µs later, or the checkers would treat it as concurrent with the latest event. */
+export const withAct = ({ baseline }: Scene, plan: Plan, act: Act, nowUs: number): Plan => {
+  const atUs = act.kind === 'request' || act.kind === 'move' ? nowUs + 1 : nowUs
+  const opensStory =
+    act.kind !== 'repair' &&
+    atUs <= baseline.setupEndUs &&
+    plan.acts.every(other => other.comesFirst || other.atUs > atUs)
+  return { ...plan, acts: [...plan.acts, { ...act, atUs, comesFirst: opensStory || act.watchesFromUs !== undefined }] }
+}
+
+/** The story, with one more request from each person. It tells who takes part, and who talks to whom. */
+export const rehearse = ({ baseline, moves, people }: Scene, settings: KnobSettings): Sliced<Replay> => {
+  const { lab, setupEndUs } = baseline
+  const requests = [...moves.map(key => moveOf(lab, key)), ...people]
+    .flatMap(({ commands }) => commands.flatMap(command => requestsIn(lab, command)))
+    .map((request, index): ScheduledCommand => ({ do: request, when: { type: 'at', atUs: setupEndUs + index + 1 } }))
+  return replayBaseline({
+    ...baseline,
+    settings,
+    commands: [...baseline.commands, ...requests],
+    question: null,
+    pageIds: [],
+  })
+}
+
+export type RequestCommand = Extract<Command, { readonly verb: 'request' }>
+
+export const requestsIn = (lab: Lab, command: Command): readonly RequestCommand[] =>
+  expandKeyPress(lab, command).flatMap(({ do: part }) => (part.verb === 'request' ? part : []))

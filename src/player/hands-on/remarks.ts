@@ -1,0 +1,148 @@
+import type { NodeId, RequestId } from '../../kernel/ids.ts'
+import { isRead } from '../../kernel/operation.ts'
+import type { Sliced } from '../../kernel/sliced.ts'
+import type { TraceEvent } from '../../kernel/trace.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
+import { hasWorkload } from '../../lab/definition/has-workload.ts'
+import type { CommandLogEntry } from '../../lab/run/run-state.ts'
+import type { RunView } from '../../lab/run/run-view.ts'
+import { capitalise, formatSentence } from '../../lab/story/sentence.ts'
+import { resent } from '../../lab/what-if/reasons/absorbed.ts'
+import type { Failure } from '../../lab/what-if/reasons/facts.ts'
+import { failureOf } from '../../lab/what-if/reasons/failure.ts'
+import { tellExplanation } from '../../lab/what-if/reasons/tell-facts.ts'
+import type { Flight, Traffic } from '../../lab/what-if/reasons/traffic.ts'
+import { isAnswer } from '../../lab/what-if/reasons/traffic.ts'
+import { isMereOrder } from '../../lab/what-if/requests.ts'
+import { nameOfEnd, namesOf, possessiveOf } from '../../lab/what-if/tell-command.ts'
+import { nameOfMessage } from './drops.ts'
+import type { Plan, TimedAct } from './plan.ts'
+import { commandsOfAct } from './plan.ts'
+
+/** A fact of the trace that the narrator does not tell. */
+export interface Remark {
+  /** The event with which it becomes true. */
+  readonly index: number
+  readonly text: string
+  /** Set for the reason why this request failed. */
+  readonly requestId?: RequestId
+}
+
+/** A crowd's failures are much alike, so only the first few after each action are examined. */
+const MAX_CROWD_FAILURES = 40
+
+export const logEntryOf = (act: TimedAct, { commandLog }: RunView): CommandLogEntry | undefined =>
+  commandLog.find(({ command }) => command === commandsOfAct(act)[0])
+
+/** What the death of a replica means for the latest write that it has taken. */
+const tellDeath = (node: NodeId, { index }: TraceEvent, run: Traffic): string | undefined => {
+  const { lab, view } = run
+  const peers = view.spec.nodes.find(({ id }) => id === node)!.peers.filter(peer => peer !== node)
+  const { atUs } = view.trace[index]!
+  const copies = run.flights.filter(
+    ({ from, to, sentAt, info }) =>
+      from === node &&
+      peers.includes(to) &&
+      sentAt < index &&
+      (info.purpose === 'replicate' || info.purpose === 'repair'),
+  )
+  const isOnItsWay = ({ arrivedUs, loss }: Flight): boolean => (arrivedUs ?? loss?.atUs ?? Infinity) > atUs
+  const isWrite = (id: unknown): boolean => view.history.some(op => op.id === id && !isRead(op))
+  const receivers = namesOf(
+    lab,
+    copies.filter(copy => isOnItsWay(copy) && isWrite(copy.op)).map(({ to }) => to),
+  )
+  if (receivers.length > 0)
+    return formatSentence('Its {copy|copies} to {receivers} {is|are} already on the way', { receivers })
+
+  const applied = run.notesOf(NOTE_TEXTS.applied).filter(({ event }) => event.index < index)
+  const last = applied.findLast(note => note.node === node)
+  const op = view.history.find(({ id }) => id === last?.data.op)
+  if (op?.outcome !== 'ok' || op.returnedUs! > atUs || isRead(op) || peers.length === 0) return undefined
+  const hasLeft =
+    applied.some(note => note.node !== node && note.data.op === op.id) ||
+    run
+      .flightsOf(op.id)
+      .some(({ to, handled }) => to !== node && peers.includes(to) && handled && handled.index < index) ||
+    copies.some(({ sentUs, loss }) => sentUs >= op.invokedUs && !(loss && loss.atUs <= atUs))
+  const isStillThere = !view.trace
+    .slice(last!.event.index, index)
+    .some(
+      ({ cause, effects }) =>
+        (cause.type === 'start' && cause.node === node) ||
+        effects.some(one => one.type === 'note' && one.node === node && one.text === NOTE_TEXTS.rolledBack),
+    )
+  return !hasLeft && isStillThere
+    ? `No other replica has ${possessiveOf(nameOfEnd(lab, [op.client]))} confirmed write`
+    : undefined
+}
+
+const remarksOnDrop = (act: TimedAct, message: Flight, { index }: TraceEvent, run: Traffic): readonly Remark[] => {
+  const isTold = (at: number): boolean =>
+    run.view.story.some(line => line.kind !== 'action' && line.index <= at && at <= (line.end ?? line).index)
+  const loss =
+    act.watchesFromUs === undefined && !isTold(index)
+      ? [{ index, text: capitalise(`${nameOfMessage(message, run)} is lost`) }]
+      : []
+  const facts = message.op && resent(message, { run, other: run })
+  if (facts?.kind !== 'resent' || isTold(facts.next.sentAt)) return loss
+  const { from, to, sentAt } = facts.next
+  const deed = isAnswer(message) || to !== message.to ? 'tries again' : `sends it to ${nameOfEnd(run.lab, [to])} again`
+  return [...loss, { index: sentAt, text: capitalise(`${nameOfEnd(run.lab, [from])} ${deed}`) }]
+}
+
+const namesFault = (facts: Failure, { cause }: TraceEvent): boolean => {
+  if (cause.type !== 'act') return false
+  const { id, from, to, loss } = facts.message
+  const isCut = (a: NodeId, b: NodeId): boolean =>
+    cause.kind === 'cut' && cause.links.some(link => link[0] === a && link[1] === b)
+  const isKilled = (node: NodeId): boolean => cause.kind === 'crash' && cause.nodes.includes(node)
+  if (facts.kind === 'too few') return facts.absences.some(({ node }) => isKilled(node) || isCut(to, node))
+  if (facts.kind === 'crashed' || loss?.reason === 'receiver-down') return isKilled(to)
+  return facts.kind === 'lost' && (cause.messages.includes(id) || (loss?.reason === 'cut' && isCut(from, to)))
+}
+
+/** A crowd gets a reason only if it names one of the learner's `faults`. */
+function* reasonsOf(faults: readonly TraceEvent[], run: Traffic): Sliced<readonly Remark[]> {
+  const { lab, view } = run
+  const operations = new Map(view.history.map(op => [op.id, op]))
+  const reasons: Remark[] = []
+  let crowdFailures = MAX_CROWD_FAILURES
+  for (const event of view.trace) {
+    if (faults.includes(event)) crowdFailures = 0
+    for (const effect of event.effects) {
+      const op = effect.type === 'completed' && effect.outcome !== 'ok' && operations.get(effect.op)
+      if (!op || isMereOrder(lab, op)) continue
+      const isOfCrowd = hasWorkload(lab, op.client)
+      if (isOfCrowd && crowdFailures++ >= MAX_CROWD_FAILURES) continue
+      const facts = failureOf(op, run)
+      yield
+      if (!facts || (isOfCrowd && !faults.some(fault => fault.index < event.index && namesFault(facts, fault))))
+        continue
+      const text = tellExplanation({ run: 'now', facts }, lab)
+      reasons.push({ index: event.index, requestId: op.id, text })
+    }
+  }
+  return reasons
+}
+
+export function* remarksOf({ acts }: Plan, run: Traffic): Sliced<readonly Remark[]> {
+  const struck = acts.flatMap(act =>
+    (logEntryOf(act, run.view)?.events ?? []).map(index => ({ act, event: run.view.trace[index]! })),
+  )
+  const onFaults = struck.flatMap(({ act, event }): readonly Remark[] => {
+    const { cause, index } = event
+    if (cause.type !== 'act') return []
+    const dropped = act.kind === 'drop' && run.flights.find(({ id }) => cause.messages.includes(id))
+    if (dropped) return remarksOnDrop(act, dropped, event, run)
+    const text = cause.kind === 'crash' && tellDeath(cause.nodes[0]!, event, run)
+    return text ? [{ index, text }] : []
+  })
+  return [
+    ...onFaults,
+    ...(yield* reasonsOf(
+      struck.map(({ event }) => event),
+      run,
+    )),
+  ]
+}

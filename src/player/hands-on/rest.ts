@@ -1,0 +1,143 @@
+import { groupBy } from '../../kernel/group-by.ts'
+import { isProbe } from '../../kernel/ids.ts'
+import { canonicalJson } from '../../kernel/json.ts'
+import { isAwaitingReply } from '../../kernel/operation.ts'
+import type { Sliced } from '../../kernel/sliced.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
+import { hasWorkload } from '../../lab/definition/has-workload.ts'
+import { earliestUsOf } from '../../lab/language/command.ts'
+import type { RunView } from '../../lab/run/run-view.ts'
+import type { LabSession } from '../../lab/session/session.ts'
+import { eventsOfLine } from '../../lab/story/story-lines.ts'
+import type { Baseline } from '../../lab/what-if/baseline.ts'
+import { leadersOf } from '../../lab/what-if/patience.ts'
+import type { Flight, Traffic } from '../../lab/what-if/reasons/traffic.ts'
+import { indexTraffic } from '../../lab/what-if/reasons/traffic.ts'
+import type { Plan, Scene } from './plan.ts'
+
+/** An experiment keeps every event, so this bounds its memory. */
+const MAX_EVENTS = 100_000
+/** A crowd that goes on working is played for this share of the lab's length at a time, and space waits as long. */
+export const WAIT_SHARE = 0.25
+const MAX_EXTENSIONS = 16
+const BISECTIONS = 12
+
+/** What becomes of an experiment if the learner does nothing more. */
+export interface Outlook {
+  /** The run, some time after it has come to rest. */
+  readonly ahead: LabSession
+  readonly traffic: Traffic
+  readonly restUs: number
+  /** A stop before the replicas repair each other in the background. */
+  readonly pauseUs: number | null
+  readonly isCutOff: boolean
+}
+
+const latest = (times: readonly number[]): number => times.reduce((a, b) => Math.max(a, b), 0)
+
+export const advanceWithinLimit = (session: LabSession, us: number): Sliced<LabSession> =>
+  session.advanceInSlices(us, { events: Math.max(0, MAX_EVENTS - session.eventCount) })
+
+const lastPlannedUsOf = ({ commandLog }: RunView): number =>
+  latest(commandLog.map(({ command }) => earliestUsOf(command) ?? 0))
+
+function* playPastRest(session: LabSession, { lab, untilUs }: Baseline, minUs: number): Sliced<LabSession> {
+  const stepUs = Math.ceil(WAIT_SHARE * lab.untilUs)
+  let ahead = yield* advanceWithinLimit(session, Math.max(untilUs, minUs + stepUs))
+  if (!ahead.isCrowdAtWork) ahead = yield* advanceWithinLimit(ahead, Math.max(ahead.nowUs, minUs + lab.untilUs))
+  const isUnfinished = (run: RunView): boolean =>
+    lastPlannedUsOf(run) > run.nowUs ||
+    run.history.some(op => isAwaitingReply(op) && !(run.isCrowdAtWork && hasWorkload(lab, op.client)))
+  for (let count = 0; count < MAX_EXTENSIONS && isUnfinished(ahead); count++)
+    ahead = yield* advanceWithinLimit(ahead, ahead.nowUs + stepUs)
+  return ahead
+}
+
+/** By then all commands have run, all requests have ended, and the last leader has taken over. */
+const endOfWorkUs = ({ view, notesOf, flights }: Traffic): number => {
+  // Only the first of a kind counts, because a message may be sent again for ever.
+  const arrivals = groupBy(
+    flights.filter(({ op, handled, info }) => op && handled && !isProbe(op) && info.purpose !== 'repair'),
+    ({ op, from, to, info }) => `${op} ${from} ${to} ${info.purpose}`,
+  )
+  return latest([
+    view.trace.findLast(({ cause }) => cause.type === 'act')?.atUs ?? 0,
+    ...view.history.map(op => op.returnedUs ?? op.gaveUpUs ?? 0),
+    ...[NOTE_TEXTS.becomesLeader, NOTE_TEXTS.becomesPrimary].flatMap(notesOf).map(({ event }) => event.atUs),
+    ...[...arrivals.values()].map(([{ handled }]) => handled!.atUs),
+  ])
+}
+
+/** What a machine has already done since `fromUs` is no news, like the elections of a node that is cut off. */
+const lastNewsUs = ({ story }: RunView, fromUs: number): number => {
+  const events = story.filter(({ atUs, kind }) => atUs >= fromUs && kind !== 'lost').flatMap(eventsOfLine)
+  return latest(
+    [...groupBy(events, ({ key }) => key).values()].map(
+      ([{ line, times }]) => (times > 1 ? line : (line.end ?? line)).atUs,
+    ),
+  )
+}
+
+const summaryOf = (run: RunView): string =>
+  canonicalJson([
+    [...leadersOf(run)],
+    run.replicas.map(node =>
+      Object.values(run.view(node).values).map(({ value, op }) => (op && isProbe(op) ? null : value)),
+    ),
+    [
+      ...new Set(
+        run.story
+          .filter(({ kind }) => kind === 'finding')
+          .flatMap(eventsOfLine)
+          .map(({ name, details }) => `${name} ${[...details]}`),
+      ),
+    ],
+    run.findingsOf('acked-write-lost').length,
+  ])
+
+/** A replica may catch up without a line in the story, and a detector may report long after the event. */
+function* endOfSilentChangesUs(ahead: LabSession, fromUs: number): Sliced<number> {
+  const final = summaryOf(ahead)
+  let early = yield* ahead.advanceInSlices(fromUs)
+  if (summaryOf(early) === final) return fromUs
+  let lateUs = ahead.nowUs
+  for (let step = 0; step < BISECTIONS; step++) {
+    const middle = yield* early.advanceInSlices(Math.ceil((early.nowUs + lateUs) / 2))
+    if (summaryOf(middle) === final) lateUs = middle.nowUs
+    else early = middle
+    yield
+  }
+  return lateUs
+}
+
+/** Lets the messages that are on the wire arrive, and then their answers. */
+const afterArrivalsUs = ({ flights }: Traffic, fromUs: number): number => {
+  const afterOneRound = (us: number): number =>
+    latest([us, ...flights.map(({ sentUs, arrivedUs = 0 }) => (sentUs <= us ? arrivedUs : 0))])
+  return afterOneRound(afterOneRound(fromUs))
+}
+
+export const repairsReplica = ({ info, handled }: Flight): boolean =>
+  info.purpose === 'repair' &&
+  Boolean(handled?.effects.some(effect => effect.type === 'note' && effect.text === NOTE_TEXTS.applied))
+
+/** The result does not depend on where `session` stands. */
+export function* lookAhead({ baseline }: Scene, { acts, waitsUntilUs }: Plan, session: LabSession): Sliced<Outlook> {
+  const lastActUs = latest([baseline.setupEndUs, ...acts.map(({ atUs }) => atUs)])
+  const minUs = Math.max(lastActUs, waitsUntilUs)
+  const ahead = yield* playPastRest(session, baseline, minUs)
+  const traffic = indexTraffic(ahead.recorded)
+  const isCutOff = ahead.eventCount >= MAX_EVENTS
+  if (ahead.isCrowdAtWork || isCutOff)
+    return { ahead, traffic, restUs: ahead.nowUs - Number(isCutOff), pauseUs: null, isCutOff }
+  yield
+  const workUs = Math.max(minUs, endOfWorkUs(traffic))
+  const quietUs = yield* endOfSilentChangesUs(ahead, Math.max(workUs, lastNewsUs(ahead, workUs)))
+  const restUs = quietUs > minUs ? afterArrivalsUs(traffic, quietUs) : quietUs
+  // Whoever has just repaired something wants to see the replicas catch up.
+  const pauses =
+    acts.at(-1)?.kind !== 'repair' &&
+    waitsUntilUs <= lastActUs &&
+    traffic.flights.some(flight => repairsReplica(flight) && flight.sentUs > workUs && flight.sentUs < restUs)
+  return { ahead, traffic, restUs, pauseUs: pauses ? workUs : null, isCutOff }
+}
