@@ -28,6 +28,7 @@ const FOLDERS = [
   'design',
   'what-if',
   'lesson',
+  'hands-on',
   'quiz',
   'workshop',
   'route',

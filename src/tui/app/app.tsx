@@ -9,6 +9,7 @@ import { ExistingSolutionPromptScreen } from '../existing-solution/existing-solu
 import { FurtherReadingScreen } from '../home/further-reading-screen.tsx'
 import { MenuScreen } from '../home/menu-screen.tsx'
 import { IncidentScreen } from '../incident/incident-screen.tsx'
+import { HandsOnScreen } from '../lesson-screen/hands-on-screen.tsx'
 import { LessonScreen } from '../lesson-screen/lesson-screen.tsx'
 import { ProgressScreen } from '../progress/progress-screen.tsx'
 import { ThemeContext } from '../prose/styled-text.tsx'
@@ -42,6 +43,8 @@ const CurrentScreen = ({ model, send }: AppProps): ReactNode => {
       if (model.workshop.banner !== null || requiredUnlockCode(screen.state, model.workshop) !== null)
         return <BannerScreen context={model} state={screen.state} />
       return <LessonScreen context={model} state={screen.state} />
+    case 'hands-on':
+      return <HandsOnScreen context={model} state={screen.state} />
     case 'help':
       return <HelpScreen context={model} state={screen.state} />
     case 'exercise':

@@ -107,9 +107,10 @@ export const onCourseChanged = (
     const found = lessons.find(({ lesson }) => lesson.id === id)
     return found ? withReloadedWhatIf(state, lessonOnRoute(findRoute(course, route), found.lesson), found.lab) : state
   })
-  const screens = withWhatIf.screens.map(screen =>
-    screen.kind === 'what-if-pages' ? withReloadedPages(screen, lessons) : screen,
-  )
+  // An experiment's actions may not fit the new lab.
+  const screens = withWhatIf.screens
+    .filter(({ kind }) => kind !== 'hands-on')
+    .map(screen => (screen.kind === 'what-if-pages' ? withReloadedPages(screen, lessons) : screen))
   return {
     ...updateScreen({ ...model, screens: [model.screens[0], ...screens.slice(1)] }, 'lesson', reload),
     course,

@@ -9,6 +9,8 @@ import { isOwnDesignComputing, isOwnDesignPlaying, type OwnDesignState } from '.
 import { editState } from '../edit-state.ts'
 import { type ExerciseState, isExerciseReplayPlaying } from '../exercise/exercise-state.ts'
 import type { ExistingSolutionPromptState } from '../existing-solution/existing-solution.ts'
+import type { HandsOnState } from '../hands-on/hands-on-state.ts'
+import { isHandsOnComputing, isUnderWay } from '../hands-on/hands-on-state.ts'
 import type { MenuState } from '../home/menus.ts'
 import { type IncidentState, isIncidentComputing, isIncidentPlaying } from '../incident/incident-state.ts'
 import { type KeyScope, keyActionOf, type PressedKey } from '../keymap.ts'
@@ -43,6 +45,8 @@ export interface RouteListState {
 export interface StateByScreen {
   readonly help: HelpState
   readonly lesson: LessonState
+  /** It always lies directly above its lesson. */
+  readonly 'hands-on': HandsOnState
   readonly sandbox: SandboxState
   readonly 'what-if': WhatIfState
   readonly incident: IncidentState
@@ -76,6 +80,7 @@ export interface AppModel extends ScreenContext {
    * left or, at start-up, the lesson that their saved progress points to. Null after the end of a lesson or a route.
    */
   readonly lastLesson: LessonState | null
+  readonly leftExperiment?: HandsOnState
   readonly suspendedSandboxes: { readonly [labId: string]: SandboxState }
   readonly suspendedIncidents: { readonly [id: string]: IncidentState }
   /** Null while the share dialogue is closed. */
@@ -183,7 +188,8 @@ const isLookUp = (screen: AppScreen): boolean => screen.kind === 'lesson' && scr
  */
 export const pushScreen = (model: AppModel, screen: AppScreen): AppModel => {
   const [home, ...others] = model.screens
-  const kept = others.filter(other => other.kind !== screen.kind || (isLookUp(screen) && !isLookUp(other)))
+  const stays = (other: AppScreen): boolean => other.kind !== screen.kind || (isLookUp(screen) && !isLookUp(other))
+  const kept = others.filter((other, index) => stays(other) && (other.kind !== 'hands-on' || stays(others[index - 1]!)))
   return { ...model, screens: [home, ...kept, screen] }
 }
 
@@ -280,6 +286,7 @@ export const isScreenPlaying = (model: AppModel): boolean => {
   if (screen.kind === 'incident') return isIncidentPlaying(screen.state)
   if (screen.kind === 'design') return isDesignPlaying(screen.state)
   if (screen.kind === 'own-design') return isOwnDesignPlaying(screen.state)
+  if (screen.kind === 'hands-on') return isUnderWay(screen.state)
   if (screen.kind === 'what-if') return isWhatIfPlaying(screen.state)
   if (screen.kind === 'exercise') return isExerciseReplayPlaying(screen.state)
   const run = runOnStage(screen)
@@ -310,6 +317,7 @@ export const isScreenComputing = (model: AppModel): boolean => {
   if (screen.kind === 'incident') return isIncidentComputing(screen.state) || Boolean(model.heldKeys?.length)
   if (screen.kind === 'design') return isDesignComputing(screen.state)
   if (screen.kind === 'own-design') return isOwnDesignComputing(screen.state)
+  if (screen.kind === 'hands-on' && isHandsOnComputing(screen.state)) return true
   if (screen.kind === 'what-if' && isWhatIfComputing(screen.state)) return true
   if (model.heldKeys?.length || (screen.kind === 'lesson' && isPreparing(screen.state))) return true
   const run = runOnStage(screen)

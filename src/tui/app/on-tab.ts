@@ -1,5 +1,6 @@
 import { editState } from '../edit-state.ts'
 import { tabKeyDestinationInExercise } from '../exercise/exercise-stage.ts'
+import { nextHandsOnViewOf } from '../hands-on/hands-on-view.ts'
 import { tabKeyDestinationInLesson } from '../lesson-screen/lesson-footer.ts'
 import { tabKeyDestinationInSandbox } from '../sandbox/sandbox-stage.ts'
 import { layoutOf } from '../screen/layout.ts'
@@ -15,6 +16,16 @@ export const onTabKey = (model: AppModel, screen: AppScreen): AppModel | null =>
       })
       return replaceCurrentScreen({ ...model, focus: to.focus }, edited)
     }
+  }
+  if (screen.kind === 'hands-on') {
+    const to = nextHandsOnViewOf(screen.state, model)
+    return (
+      to &&
+      replaceCurrentScreen(
+        { ...model, focus: to.focus },
+        { ...screen, state: { ...screen.state, showsMap: to.showsMap } },
+      )
+    )
   }
   if (screen.kind === 'sandbox') {
     const to = tabKeyDestinationInSandbox(screen.state, model)

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { lookup } from '../../kernel/lookup.ts'
 import { showsFullWidthText } from '../exercise/exercise-state.ts'
 import { fullWidthTextOf } from '../exercise/full-width-text.ts'
+import { handsOnViewOf } from '../hands-on/hands-on-view.ts'
 import { furtherReadingViewOf } from '../home/further-reading-screen.tsx'
 import { pagedTextOfMenu } from '../home/menu-screen.tsx'
 import type { PressedKey } from '../keymap.ts'
@@ -30,6 +31,8 @@ const pagedTextOf = (model: AppModel): PagedText | null => {
       return pagedTextOfRouteOverview(screen.state, model)
     case 'track-recap':
       return pagedTextOfTrackRecap(screen.state, model)
+    case 'hands-on':
+      return handsOnViewOf(screen.state, model).text
     case 'what-if':
       return pagedTextOfWhatIf(screen.state, model)
     case 'more': {

@@ -42,6 +42,7 @@ const isPageOpening = (model: AppModel): boolean => {
 const progressOfWork = (model: AppModel): unknown => {
   const screen = currentScreen(model)
   if (screen.kind === 'what-if') return screen.state
+  if (screen.kind === 'hands-on') return screen.state.work
   if (screen.kind === 'own-design') return screen.state.running ? screen.state.days : screen.state.remedies
   return screen.kind === 'design' ? screen.state.partialResults : null
 }

@@ -1,5 +1,6 @@
 import { prepareBoard } from '../design/board/board.ts'
 import { prepareWeek } from '../design/design-work.ts'
+import { prepareHandsOn } from '../hands-on/hands-on-state.ts'
 import { prepareIncident } from '../incident/hard-level.ts'
 import { workAhead } from '../lesson/work-ahead.ts'
 import type { AppLoop } from './app-ports.ts'
@@ -22,7 +23,7 @@ const prepareNextKey = (model: AppModel, isResting: boolean): boolean => {
       ((isResting || screen.state.view.kind !== 'board') && prepareWeek(screen.state))
     )
   if (screen.kind === 'incident') return prepareIncident(screen.state)
-  return screen.kind === 'lesson' && workAhead(screen.state)
+  return screen.kind === 'lesson' && (workAhead(screen.state) || (isResting && prepareHandsOn(screen.state)))
 }
 
 /** Sends ticks: one for each frame while a run plays, and one for each slice while the screen computes. */

@@ -1,8 +1,11 @@
 import { allLessons } from '../../course/catalogue/course.ts'
+import type { ShowEntry } from '../../course/lesson/page.ts'
 import { DEFAULT_SHOW_LIST } from '../../course/lesson/show-list.ts'
 import { currentPageOf } from '../../course/play/page-position.ts'
 import type { Miss } from '../../course/review/misses.ts'
+import type { Lab } from '../../lab/definition/lab.ts'
 import { editState } from '../edit-state.ts'
+import { isHandsOnKey } from '../hands-on/page-scene.ts'
 import { initiallyHighlightedExerciseId } from '../home/exercises.ts'
 import { mustHoldIncidentKey } from '../incident/incident-keys.ts'
 import { keyActionOf, type PressedKey } from '../keymap.ts'
@@ -67,11 +70,14 @@ import { updateFocus } from './update-focus.ts'
 
 const mustHold = (model: AppModel, { id }: TerminalKey): boolean => {
   const screen = currentScreen(model)
+  if (screen.kind === 'hands-on') return screen.state.work !== null
   if (screen.kind === 'what-if') return mustHoldWhatIfKey(screen.state, pressedKeyOn(screen, id))
   if (screen.kind !== 'lesson' && screen.kind !== 'incident') return false
   const intended = resolveIntendedKey(id, candidate => isKeyBound(model, candidate))
   const key = pressedKeyOn(screen, 'id' in intended ? intended.id : id)
-  return screen.kind === 'lesson' ? mustHoldKey(screen.state, key) : mustHoldIncidentKey(screen.state, key)
+  if (screen.kind === 'incident') return mustHoldIncidentKey(screen.state, key)
+  const { state } = screen
+  return mustHoldKey(state, key) || (state.run.playback.kind === 'computing-result' && isHandsOnKey(state, key.id))
 }
 
 export const updateApp = (model: AppModel, message: AppMessage): AppUpdateResult => {
@@ -269,12 +275,22 @@ const onKeyWhileTooSmall = (model: AppModel, id: string): AppModel => {
   return pushScreen(uncovered, { kind: 'exercises', highlighted: initiallyHighlightedExerciseId(model) })
 }
 
+/** An experiment is exported with the map, because the page's captions tell of another run. */
+const exportedRunOf = (
+  screen: AppScreen,
+): { readonly lab: Lab | undefined; readonly showList: readonly ShowEntry[] } =>
+  screen.kind === 'hands-on'
+    ? { lab: screen.state.scene.baseline.lab, showList: DEFAULT_SHOW_LIST }
+    : {
+        lab: stageRunOfScreen(screen)?.session.lab,
+        showList: screen.kind === 'lesson' ? currentPageOf(screen.state).showList : [],
+      }
+
 /** The request for a larger terminal and the share dialogue each cover the screen, and take every key. */
 const offerKeyToOverlays = (model: AppModel, screen: AppScreen, { id }: PressedKey): AppUpdateResult | null => {
   if (isTooSmall(model)) return [onKeyWhileTooSmall(model, id), []]
   if (model.sharedRunCode === null) return null
-  const showList = screen.kind === 'lesson' ? currentPageOf(screen.state).showList : []
-  const lab = stageRunOfScreen(screen)?.session.lab
+  const { lab, showList } = exportedRunOf(screen)
   const { state: sharedRunCode, notice = null, effects = [] } = onShareKey(model.sharedRunCode, id, lab, showList)
   return [{ ...model, sharedRunCode, notice }, effects]
 }
@@ -331,7 +347,8 @@ const offerKeyToGlobalActions = (
   // On AZERTY, & is the 1 without shift.
   if (action === 'what-if' && screen.kind === 'lesson' && unplayedPredictionOf(screen.state))
     return [{ ...model, notice: `${whyWhatIfIsClosed(screen.state)} If you meant 1, hold shift.` }, []]
-  if (action === 'what-if' && screen.kind !== 'what-if') return [openWhatIfFrom(model, screen), []]
+  if (action === 'what-if' && screen.kind !== 'what-if' && screen.kind !== 'hands-on')
+    return [openWhatIfFrom(model, screen), []]
   const handlesTab = ['what-if', 'design', 'own-design', 'progress'].includes(screen.kind)
   const tabbed = action === 'next-mode' && !handlesTab ? onTabKey(model, screen) : null
   if (tabbed !== null) return [tabbed, []]

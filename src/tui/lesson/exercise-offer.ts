@@ -7,6 +7,8 @@ import type { KeyHint } from '../screen/keys.tsx'
 import { type LessonState, offeredScreenLettersOf } from './lesson-state.ts'
 import { quizOfPage } from './tasks/kinds.ts'
 
+export const EXERCISE_LETTERS: readonly string[] = ['e', 'b']
+
 type ExerciseOffer = KeyHint & { readonly id: string }
 
 /** `e` opens a single exercise, and `b` (build) one from a project, which is a series of exercises. */

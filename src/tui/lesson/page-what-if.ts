@@ -5,20 +5,26 @@ import { sanitizeLine } from '../sanitize.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { originOfPage } from '../what-if/origins.ts'
 import { openWhatIf, type WhatIfState } from '../what-if/what-if-state.ts'
-import { type LessonState, offeredKeyFor } from './lesson-state.ts'
+import type { LessonState } from './lesson-state.ts'
 import { hasUnplayedScript, isPageLive } from './run-status.ts'
 import { kindOf } from './tasks/kinds.ts'
 
 const NO_RUN = 'This page has no run to change.'
 const ANSWER_FIRST = 'Answer first, then ask what if.'
 
+export const isPuzzleUnsolved = ({ task }: LessonState): boolean =>
+  task.kind === 'puzzle' && task.phase === 'open' && task.solution === 'unseen' && task.fewestMoves === null
+
+export const hasRunToChange = (state: LessonState): boolean =>
+  isPageLive({ ...state, stageMode: 'default' }) &&
+  // Such an answer comes from a calculation, which no fault in the idle run would alter.
+  !(state.task.kind === 'answer' && state.run.story.length === 0 && !hasStory(state))
+
 const whyTaskComesFirst = (state: LessonState): string | null => {
   const { task, run, controls, replacedRun } = state
   if (task.kind === 'predict') return task.phase === 'started' ? null : ANSWER_FIRST
   if (task.kind === 'puzzle')
-    return task.phase === 'open' && task.solution === 'unseen' && task.fewestMoves === null
-      ? 'Solve the puzzle first, or let t show its solution.'
-      : null
+    return isPuzzleUnsolved(state) ? 'Solve the puzzle first, or let t show its solution.' : null
   const hasActed = run.session.moves.length > 0 || replacedRun !== null || kindOf(state).isFinished(state)
   if (task.kind !== 'goal' || hasActed || controls.moves.length + controls.switches.length === 0) return null
   // The solution that the last tip plays has no moves of the learner's.
@@ -30,13 +36,11 @@ const whyTaskComesFirst = (state: LessonState): string | null => {
 /** Null if `&` opens a what-if. */
 export const whyWhatIfIsClosed = (state: LessonState): string | null => {
   const { run, controls } = state
-  if (!isPageLive({ ...state, stageMode: 'default' })) return NO_RUN
+  if (!hasRunToChange(state)) return NO_RUN
   const reason = whyTaskComesFirst(state)
   const hasHappened =
     run.story.length > 0 || run.session.nowUs > baselineOfPage(state, run).setupEndUs || showsResult(run)
   if (reason !== null) return reason
-  // Such an answer comes from a calculation, which no fault in the idle run would alter.
-  if (state.task.kind === 'answer' && run.story.length === 0 && !hasStory(state)) return NO_RUN
   if (hasHappened) return null
   if (hasUnplayedScript(state)) return 'Nothing has happened yet. Press space to play the run.'
   return controls.moves.length > 0
@@ -51,23 +55,10 @@ const shownSuggestionOf = (state: LessonState): WhatIfQuestion | null =>
 const isGoalOpen = (state: LessonState): boolean =>
   (state.task.kind === 'goal' || state.task.kind === 'puzzle') && !kindOf(state).isFinished(state)
 
-/** Whether the letter stands for a what-if's verb on this page, rather than for something of the page's own. */
-export const isWhatIfLetter = (state: LessonState, letter: string): boolean =>
-  ['k', 'p', 'd', 'h'].includes(letter) &&
-  offeredKeyFor(state, letter) === undefined &&
-  isPageLive({ ...state, stageMode: 'default' })
-
-/** Beside an open goal, a stray letter must not look like a move. */
-export const whyLetterIsClosed = (state: LessonState): string | null =>
-  whyWhatIfIsClosed(state) ?? (isGoalOpen(state) ? 'That is no move on this page. To ask what if, press &.' : null)
-
-export const opensWhatIf = (state: LessonState, letter: string): boolean =>
-  isWhatIfLetter(state, letter) && whyLetterIsClosed(state) === null
-
 /** The questions wait for the goal, because they are about the story that reaches it. */
-export const whatIfOfPage = (state: LessonState, verbKey?: string): WhatIfState => {
+export const whatIfOfPage = (state: LessonState): WhatIfState => {
   const baseline = { ...baselineOfPage(state, state.run), ...(isGoalOpen(state) && { whatIfs: [] }) }
-  return openWhatIf({ ...originOfPage(state), run: state.run }, baseline, verbKey)
+  return openWhatIf({ ...originOfPage(state), run: state.run }, baseline)
 }
 
 /** The page's own question, which stands under its words. */

@@ -24,9 +24,9 @@ export interface PagedText {
   readonly isPinnedCut?: boolean
   /**
    * A `question` takes no answer until it has been read. An `article` also scrolls with the arrows. A `commentary`
-   * stands beside a run that is playing, and leaves enter to that.
+   * stands beside a run that is playing, and leaves enter to that. So does a `log`, which opens at its end.
    */
-  readonly use?: 'question' | 'article' | 'commentary'
+  readonly use?: 'question' | 'article' | 'commentary' | 'log'
   readonly stage?: ScrolledStage
 }
 
@@ -104,7 +104,14 @@ const paragraphTopOf = (
   charactersAtTurn: number,
 ): number => {
   const start = lines.findIndex((row, index) => index >= top && !isBlank(row) && isBlank(lines[index - 1]!))
-  if (use === 'question' || start < 0 || start >= end || start - top > Math.max(rows / 2, MIN_WINDOW_ROWS)) return top
+  if (
+    use === 'question' ||
+    use === 'log' ||
+    start < 0 ||
+    start >= end ||
+    start - top > Math.max(rows / 2, MIN_WINDOW_ROWS)
+  )
+    return top
   return positionOf(lines, start) < charactersAtTurn && charactersAtTurn <= positionOf(lines, top) ? top : start
 }
 
@@ -115,7 +122,7 @@ const windowOf = (whole: PagedText, { theme, reading }: Reader) => {
   const { id, lines, rows } = text
   const known = reading?.id === id && reading.verdictCharacters === text.verdictCharacters ? reading : undefined
   const firstEnd = endOfWindowFrom(text, 0)
-  let end = known ? lines.length : firstEnd
+  let end = known || text.use === 'log' ? lines.length : firstEnd
   for (let left = known?.charactersLeft ?? 0; left > 0 && end > firstEnd; end--)
     left -= countCharacters(lines[end - 1]!)
   if (end < lines.length) end = countUsedRows(lines.slice(0, end))
@@ -192,4 +199,4 @@ export const hasUnread = (text: PagedText, reader: Reader): boolean => {
 
 /** Whether enter shows more of the text, instead of what it usually does. */
 export const readsOn = (text: PagedText, reader: Reader): boolean =>
-  text.use !== 'commentary' && hasUnread(text, reader)
+  text.use !== 'commentary' && text.use !== 'log' && hasUnread(text, reader)

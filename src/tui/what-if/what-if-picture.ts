@@ -1,11 +1,14 @@
 import type { ShowEntry } from '../../course/lesson/page.ts'
 import { namesInShowList } from '../../course/lesson/show-list.ts'
+import { lookup } from '../../kernel/lookup.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { panelDataSourcesOf } from '../../lab/panels/resolve-panels.ts'
 import { describeMovedNames, describeTroubles } from '../../lab/panels/trouble.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
 import { capitalise } from '../../lab/story/sentence.ts'
 import { isStillPicturePanel } from '../stage/requested-sections.ts'
+import { textPanel } from '../stage/shapes/text.ts'
+import type { PanelWithSection } from '../stage/stage-panels.ts'
 
 const STORY_ENTRIES: readonly ShowEntry[] = ['story', 'logs', 'ids', 'causes', 'tradeoff']
 
@@ -27,7 +30,14 @@ export const whatIfShowListOf = (
     panelDataSourcesOf(lab).get(panel)?.fitsOneStory || isSchematicPath(panel, unchanged)
   const canShow = (panel: string): boolean =>
     !isStillPicturePanel(lab, panel) && !(lab.departures && fitsOneStory(panel))
-  const live = pageShowList.filter(entry => !STORY_ENTRIES.includes(entry) && canShow(entry.replace(/^panel=/, '')))
+  const withStandIn = (entry: ShowEntry): ShowEntry => {
+    const standIn =
+      lab.departures && lookup(lab.definition.handsOn?.panels ?? {}, entry.replace(/^panel=/, ''))?.standIn
+    return standIn === undefined ? entry : standIn === 'map' ? standIn : `panel=${standIn}`
+  }
+  const live = [...new Set(pageShowList.map(withStandIn))].filter(
+    entry => !STORY_ENTRIES.includes(entry) && canShow(entry.replace(/^panel=/, '')),
+  )
   return live.some(entry => !entry.startsWith('cards=')) ? live : ['map', ...live]
 }
 
@@ -40,4 +50,9 @@ export const undrawnTroublesOf = (showList: readonly ShowEntry[], run: RunView):
   return (showList.includes('map') ? describeMovedNames(run) : describeTroubles(run, drawn))
     .map(clause => `${capitalise(clause)}.`)
     .join(' ')
+}
+
+export const troublePanelsOf = (showList: readonly ShowEntry[], run: RunView): readonly PanelWithSection[] => {
+  const text = undrawnTroublesOf(showList, run)
+  return text === '' ? [] : [{ ...textPanel({ kind: 'text', lines: [[{ text, tint: 'bad' }]] }), section: 'panel' }]
 }

@@ -9,7 +9,6 @@ import { blankLine, type Line, line, plainText } from '../line.ts'
 import { type Layout, pictureColumnsOf, withSideColumn } from '../screen/layout.ts'
 import { stageInView } from '../screen/pager.ts'
 import type { Panel } from '../stage/panel.ts'
-import { textPanel } from '../stage/shapes/text.ts'
 import { drawPanelStack, panelStackHeightRange, resolvedHeightRange } from '../stage/stack.ts'
 import { stageContextOf } from '../stage/stage.ts'
 import { createStagePanels } from '../stage/stage-panels.ts'
@@ -20,7 +19,7 @@ import type { Theme } from '../theme.ts'
 import { pointer } from './list-lines.ts'
 import { chosenStopOf } from './place.ts'
 import { digestOf } from './story-digest.ts'
-import { undrawnTroublesOf, whatIfShowListOf } from './what-if-picture.ts'
+import { troublePanelsOf, whatIfShowListOf } from './what-if-picture.ts'
 import type { OpenWhatIf, WhatIfOrigin } from './what-if-state.ts'
 
 const viewOf = (compared: readonly ComparedLine[], { after }: StagedAnswer): StoryView => {
@@ -78,16 +77,10 @@ const MIN_STORY_ROWS = 5
 const SCANT_STORY_ROWS = 3
 const ROOMY_STORY_ROWS = 10
 
-const panelsOf = (run: StageRun, showList: readonly ShowEntry[], layout: Layout): readonly Panel[] => {
-  const troubles = undrawnTroublesOf(showList, run.session)
-  return [
-    ...createStagePanels(
-      stageContextOf(run, { ...layout, stageColumns: pictureColumnsOf(layout) }, { showList }),
-      false,
-    ),
-    ...(troubles === '' ? [] : [textPanel({ kind: 'text', lines: [[{ text: troubles, tint: 'bad' }]] })]),
-  ]
-}
+const panelsOf = (run: StageRun, showList: readonly ShowEntry[], layout: Layout): readonly Panel[] => [
+  ...createStagePanels(stageContextOf(run, { ...layout, stageColumns: pictureColumnsOf(layout) }, { showList }), false),
+  ...troublePanelsOf(showList, run.session),
+]
 
 /** It has the height that it needs at the `end` of the run, so that nothing moves while the run plays. */
 const drawPicture = (

@@ -1,0 +1,102 @@
+import type { Sliced } from '../../kernel/sliced.ts'
+import { labKeyBindingOf } from '../../lab/definition/key-press.ts'
+import type { Goal } from '../../lab/definition/tasks.ts'
+import { earliestUsOf } from '../../lab/language/command.ts'
+import { formatCommand } from '../../lab/language/command-text.ts'
+import { conditionHolds } from '../../lab/run/condition-holds.ts'
+import type { RunView } from '../../lab/run/run-view.ts'
+import type { LabSession } from '../../lab/session/session.ts'
+import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
+import { moveModeOf } from '../../player/direction.ts'
+import { lastingFaultsOf } from '../../player/hands-on/faults.ts'
+import { nextLineUs } from '../../player/hands-on/moments.ts'
+import type { Act } from '../../player/hands-on/plan.ts'
+import { MAX_ACTS, runCodeOf, withAct } from '../../player/hands-on/plan.ts'
+import { logEntryOf } from '../../player/hands-on/remarks.ts'
+import { isPlaying } from '../../player/playback-state.ts'
+import { describeSkippedMove, whyMoveIsRefused } from '../../player/refusals.ts'
+import type { HandsOnState, HandsOnTransition } from './hands-on-state.ts'
+import { hasBegun, isUnderWay, presentUsOf, runAt, withPlan, withStops } from './hands-on-state.ts'
+
+export const AT_LIMIT = 'This experiment is as long as a run can get, so undo with u or leave with esc.'
+
+const whyActIsRefused = ({ kind, commands: [first] }: Act, session: LabSession): string | undefined => {
+  const binding = labKeyBindingOf(session.lab, first!)
+  if (binding) return whyMoveIsRefused(binding, session)
+  const isArmed =
+    kind === 'drop' &&
+    session.commandLog.some(
+      ({ state, command }) =>
+        state === 'waiting' &&
+        command.announces &&
+        earliestUsOf(command)! <= session.nowUs &&
+        formatCommand(command.do) === formatCommand(first!),
+    )
+  return isArmed ? 'That message is going to be dropped already.' : undefined
+}
+
+/** Adds an action at the moment at which `session` stands. The ticks that follow play on from there. */
+export function* perform(state: HandsOnState, act: Act, session: LabSession): Sliced<HandsOnTransition> {
+  const { scene, page, future } = state
+  const isPastLimit = future.result?.isCutOff && session.nowUs >= future.result.restUs
+  const notice = state.plan.acts.length >= MAX_ACTS || isPastLimit ? AT_LIMIT : whyActIsRefused(act, session)
+  if (notice !== undefined) return { state, notice }
+  const plan = withAct(scene, state.plan, act, session.nowUs)
+  const timed = plan.acts.at(-1)!
+  const next = yield* withPlan(state, plan, timed.atUs)
+  const refusal = act.commands.length === 1 && logEntryOf(timed, next.run.session)?.refusal
+  if (refusal) return { state, notice: describeSkippedMove(act.commands[0]!, refusal, session) }
+  const isLinedUp = act.kind === 'move' && moveModeOf(page.run.direction) === 'lined-up'
+  return { state: isLinedUp ? yield* withStops(next) : { ...next, isAboutToPlay: true }, focus: 'stage' }
+}
+
+/** During play, a person acts at the story's next line. */
+export function* letPersonAct(state: HandsOnState, act: Act): Sliced<HandsOnTransition> {
+  const { scene, run, future, page } = state
+  const nowUs = yield* presentUsOf(state)
+  const waitsForLine = (hasBegun(state) ? isUnderWay(state) : isPlaying(page.run)) && !run.session.isCrowdAtWork
+  const shown = yield* runAt(state, waitsForLine ? nextLineUs(scene.baseline, yield* future.wait(), nowUs) : nowUs)
+  return yield* perform({ ...state, run: shown, isAboutToPlay: false }, act, shown.session)
+}
+
+/** The requests stay where they are, and the faults that still last are there from the start. */
+export function* replayWithFaults(state: HandsOnState): Sliced<HandsOnTransition> {
+  const { plan, run, scene } = state
+  const atUs = scene.baseline.setupEndUs
+  const faults = lastingFaultsOf(plan, run.session).map(act => ({ ...act, atUs, comesFirst: true }))
+  if (faults.length === 0)
+    return { state: { ...state, run: yield* runAt(state, atUs), isAboutToPlay: true }, focus: 'stage' }
+  const acts = [...plan.acts.filter(({ kind }) => kind !== 'fault' && kind !== 'repair'), ...faults]
+  return { state: { ...(yield* withPlan(state, { ...plan, acts }, atUs)), isAboutToPlay: true }, focus: 'stage' }
+}
+
+/** Credits the page's goal, if its lab lets an experiment reach it. */
+export const judge = (transition: HandsOnTransition): HandsOnTransition => {
+  const { state } = transition
+  const {
+    page,
+    scene,
+    plan,
+    run: { session },
+  } = state
+  const { goal } = scene
+  if (
+    !goal ||
+    page.task.kind !== 'goal' ||
+    page.task.reached.includes(goal.id) ||
+    !hasBegun(state) ||
+    isUnderWay(state) ||
+    !hasWon(goal, session)
+  )
+    return transition
+  const task = { ...page.task, reached: [...page.task.reached, goal.id], tipsShown: 0 }
+  const code = runCodeOf(scene, plan, session.nowUs, session.nowUs)
+  return {
+    ...transition,
+    state: { ...state, page: { ...page, task, verdict: null } },
+    events: [{ kind: 'goal-reached', lesson: page.lesson.id, goal: goal.id, code }],
+  }
+}
+
+export const hasWon = (goal: Goal, run: RunView): boolean =>
+  isGoalReached(goal, run) && !goal.deadEnds.some(({ when }) => conditionHolds(when, run))

@@ -1,0 +1,129 @@
+import type { Sliced } from '../../kernel/sliced.ts'
+import type { LabSession } from '../../lab/session/session.ts'
+import { dropsOf } from '../../player/hands-on/drops.ts'
+import type { Offer } from '../../player/hands-on/faults.ts'
+import { cutsOf, killsOf, repairsOf } from '../../player/hands-on/faults.ts'
+import { momentsOf, rewoundUsOf } from '../../player/hands-on/moments.ts'
+import { pauseStageRun } from '../../player/stage-run.ts'
+import type { PressedKey } from '../keymap.ts'
+import { perform } from './act.ts'
+import type { FaultList, HandsOnState, HandsOnTransition } from './hands-on-state.ts'
+import { presentUsOf, rehearsalOf, runAt } from './hands-on-state.ts'
+import type { FaultLetter } from './page-scene.ts'
+import { faultLetterOf } from './page-scene.ts'
+
+export const NOTHING_TO_CHOOSE: { readonly [Letter in FaultLetter]: string } = {
+  k: 'No machine takes part in this story.',
+  p: 'This story has no link to cut.',
+  d: 'No message passes in this story.',
+  h: 'Nothing is dead, frozen or cut off at this moment.',
+}
+
+export const digitsOf = (offers: readonly Offer[]): readonly number[] => {
+  let last = 0
+  return offers.map(({ digit }) => {
+    last = digit ?? last + 1
+    return last
+  })
+}
+
+function* offersAt(
+  { scene, plan, future }: HandsOnState,
+  letter: FaultLetter,
+  session: LabSession,
+): Sliced<readonly Offer[]> {
+  const rehearsal = yield* rehearsalOf(scene, plan.settings).wait()
+  if (letter === 'd') return dropsOf(rehearsal, yield* future.wait(), session.nowUs)
+  return { k: killsOf, p: cutsOf, h: repairsOf }[letter](rehearsal, session)
+}
+
+/** The picture follows the cursor to a message that has been sent. */
+function* withCursor(state: HandsOnState, list: FaultList, cursor: number): Sliced<FaultList> {
+  const us = list.offers[cursor]?.sentUs ?? list.atUs
+  return { ...list, cursor, run: us === list.run.session.nowUs ? list.run : yield* runAt(state, us) }
+}
+
+function* listAt(state: HandsOnState, letter: FaultLetter, atUs: number): Sliced<FaultList> {
+  const run = yield* runAt(state, atUs)
+  return { letter, atUs, run, offers: yield* offersAt(state, letter, run.session), cursor: 0, hasOpenedRewound: false }
+}
+
+const FAULTS_TO_HEAL = ['crash', 'cut', 'pause', 'slow', 'link', 'set', 'omit', 'lie', 'hold', 'clock']
+
+/** `h` needs no list if one thing is broken now. */
+export function* openList(playing: HandsOnState, letter: FaultLetter): Sliced<HandsOnTransition> {
+  const state = { ...playing, run: pauseStageRun(playing.run), isAboutToPlay: false, list: null }
+  const {
+    scene,
+    plan,
+    run: { session },
+  } = state
+  const faultsUs = letter === 'h' ? FAULTS_TO_HEAL.map(verb => session.lastExecutedUs[verb] ?? 0) : []
+  const rewoundUs = rewoundUsOf(scene, session, Math.max(0, ...faultsUs, ...plan.acts.map(({ atUs }) => atUs)))
+  const rewound = rewoundUs === null ? null : yield* listAt(state, letter, rewoundUs)
+  const list = rewound?.offers.length
+    ? { ...rewound, hasOpenedRewound: true }
+    : yield* listAt(state, letter, yield* presentUsOf(state))
+  const [first, second] = list.offers
+  if (first === undefined) return { state: playing, notice: NOTHING_TO_CHOOSE[letter] }
+  if (letter === 'h' && !second && !list.hasOpenedRewound) return yield* perform(state, first.act, list.run.session)
+  const askedUs = list.run.session.history.at(-1)?.invokedUs ?? 0
+  const cursor = list.offers.findIndex(({ sentUs = Infinity }) => sentUs >= askedUs)
+  return { state: { ...state, list: yield* withCursor(state, list, Math.max(0, cursor)) }, focus: 'prose' }
+}
+
+/** Where `←`, `→`, `home` or `end` leads. Undefined if the story goes no further that way. */
+export function* momentAfterKey(
+  { scene, future, run }: HandsOnState,
+  fromUs: number,
+  id: string,
+): Sliced<number | undefined> {
+  const moments = [...momentsOf(scene.baseline, yield* future.wait()), run.session.nowUs].sort((a, b) => a - b)
+  const reachable = moments.filter(us => (id === 'left' || id === 'home' ? us < fromUs : us > fromUs))
+  return reachable.at(id === 'left' || id === 'end' ? -1 : 0)
+}
+
+export const TIME_KEYS: readonly string[] = ['left', 'right', 'home', 'end']
+
+export const describeEdge = (id: string): string =>
+  `This is the ${id === 'left' || id === 'home' ? 'start' : 'end'} of the story.`
+
+function* moveInTime(state: HandsOnState, list: FaultList, id: string): Sliced<HandsOnTransition> {
+  const { offers, cursor, letter } = list
+  if (offers[cursor]?.sentUs !== undefined) {
+    const last = offers.findLastIndex(({ sentUs }) => sentUs !== undefined)
+    const to = Math.max(0, Math.min(last, { left: cursor - 1, right: cursor + 1, home: 0 }[id] ?? last))
+    return to === cursor
+      ? { state, notice: describeEdge(id) }
+      : { state: { ...state, list: yield* withCursor(state, list, to) } }
+  }
+  const atUs = yield* momentAfterKey(state, list.atUs, id)
+  if (atUs === undefined) return { state, notice: describeEdge(id) }
+  const moved = letter === 'd' ? { ...list, atUs, hasOpenedRewound: false } : yield* listAt(state, letter, atUs)
+  return {
+    state: { ...state, list: yield* withCursor(state, moved, Math.max(0, Math.min(cursor, moved.offers.length - 1))) },
+  }
+}
+
+export function* onListKey(state: HandsOnState, list: FaultList, key: PressedKey): Sliced<HandsOnTransition> {
+  const { id, action } = key
+  const { offers, cursor } = list
+  if (action === 'leave' || action === 'undo' || action === 'previous') return { state: { ...state, list: null } }
+  if (TIME_KEYS.includes(id)) return yield* moveInTime(state, list, id)
+  if ((action === 'up' || action === 'down') && offers.length > 1) {
+    const moved = yield* withCursor(state, list, (cursor + offers.length + (action === 'up' ? -1 : 1)) % offers.length)
+    return { state: { ...state, list: moved }, focus: 'prose' }
+  }
+  const chosen = action === 'next' ? cursor : digitsOf(offers).findIndex(digit => `${digit}` === id)
+  if (offers[chosen])
+    return yield* perform(state, offers[chosen].act, (yield* withCursor(state, list, chosen)).run.session)
+  const letter = faultLetterOf(state.page, id)
+  if (letter !== undefined && letter !== list.letter) return yield* openList(state, letter)
+  return {
+    state,
+    notice:
+      offers.length > 0
+        ? 'Choose with a digit or enter, or cancel with esc.'
+        : 'Choose another moment with ← →, or cancel with esc.',
+  }
+}

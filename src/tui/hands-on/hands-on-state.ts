@@ -1,0 +1,194 @@
+import { areShallowEqual, memoizeLast } from '../../kernel/memoize-last.ts'
+import type { Sliced } from '../../kernel/sliced.ts'
+import { SharedWork } from '../../kernel/sliced.ts'
+import type { KnobSettings } from '../../lab/language/knob-text.ts'
+import type { LabSession } from '../../lab/session/session.ts'
+import type { Direction } from '../../player/direction.ts'
+import type { Offer } from '../../player/hands-on/faults.ts'
+import type { Plan, Scene } from '../../player/hands-on/plan.ts'
+import { planOfPage, rehearse, startSession } from '../../player/hands-on/plan.ts'
+import type { Remark } from '../../player/hands-on/remarks.ts'
+import { remarksOf } from '../../player/hands-on/remarks.ts'
+import type { Outlook } from '../../player/hands-on/rest.ts'
+import { advanceWithinLimit, lookAhead } from '../../player/hands-on/rest.ts'
+import { isComputing, isPlaying, PAUSED } from '../../player/playback-state.ts'
+import type { StageRun } from '../../player/stage-run.ts'
+import { stageRunWithSession, withDirection } from '../../player/stage-run.ts'
+import type { LessonState } from '../lesson/lesson-state.ts'
+import type { ScreenTransition } from '../screen/transition.ts'
+import type { WhatIfState } from '../what-if/what-if-state.ts'
+import type { FaultLetter } from './page-scene.ts'
+import { sceneOfPage, whyHandsOnIsClosed } from './page-scene.ts'
+
+/** Enough to simulate an earlier screen again. A run for each would take too much memory. */
+export interface Version extends Pick<StageRun, 'skipped'> {
+  readonly plan: Plan
+  readonly nowUs: number
+}
+
+interface Future extends Outlook {
+  readonly remarks: readonly Remark[]
+}
+
+export interface FaultList {
+  readonly letter: FaultLetter
+  readonly offers: readonly Offer[]
+  readonly cursor: number
+  /** When the fault strikes, unless it drops a message that has its own time. */
+  readonly atUs: number
+  /** The run at the moment at which the offer under the cursor would strike. */
+  readonly run: StageRun
+  readonly hasOpenedRewound: boolean
+}
+
+export interface HandsOnState {
+  /** The page below, which stays as it was. */
+  readonly page: LessonState
+  readonly scene: Scene
+  readonly plan: Plan
+  /** It is the page's own until the first action. */
+  readonly run: StageRun
+  readonly future: SharedWork<Future>
+  /** They stand in until `future` is known. */
+  readonly earlierRemarks: readonly Remark[]
+  /** Whether the run starts to play once `future` is known. */
+  readonly isAboutToPlay: boolean
+  /** The latest comes last. The first of `past` is the page itself. */
+  readonly past: readonly Version[]
+  readonly undone: readonly Version[]
+  readonly list: FaultList | null
+  readonly chosenRow: number
+  readonly showsMap: boolean
+  /** What is left to do for the latest key. Further keys are held until that is done. */
+  readonly work: SharedWork<HandsOnTransition> | null
+}
+
+export interface HandsOnTransition extends Omit<ScreenTransition<HandsOnState>, 'opens'> {
+  /** A key that the page gets after the experiment has been left. */
+  readonly keyForPage?: string
+  readonly whatIf?: WhatIfState
+}
+
+export const hasBegun = ({ past }: HandsOnState): boolean => past.length > 0
+
+export const rehearsalOf = memoizeLast(
+  (scene: Scene, settings: KnobSettings) => new SharedWork(rehearse(scene, settings)),
+)
+
+function* foresee(scene: Scene, plan: Plan, session?: LabSession): Sliced<Future> {
+  const outlook = yield* lookAhead(scene, plan, session ?? startSession(scene, plan))
+  return { ...outlook, remarks: yield* remarksOf(plan, outlook.traffic) }
+}
+
+const storyOfPage = memoizeLast(
+  (scene: Scene, session: LabSession) => {
+    const plan = planOfPage(session)
+    return { plan, future: new SharedWork(foresee(scene, plan)) }
+  },
+  ([sceneA, a], [sceneB, b]) => sceneA === sceneB && areShallowEqual(a.commands, b.commands),
+)
+
+export const initialHandsOnState = (page: LessonState): HandsOnState => {
+  const scene = sceneOfPage(page)
+  return {
+    page,
+    scene,
+    ...storyOfPage(scene, page.run.session),
+    run: withDirection(page.run, directionOf(page.run, [page.run.session.nowUs])),
+    earlierRemarks: [],
+    isAboutToPlay: false,
+    past: [],
+    undone: [],
+    list: null,
+    chosenRow: page.chosenRow,
+    showsMap: page.stageMode === 'map',
+    work: null,
+  }
+}
+
+/** Computes one slice of what the four lists need, while the learner reads the page. False when done. */
+export const prepareHandsOn = (page: LessonState): boolean => {
+  if (whyHandsOnIsClosed(page) !== null || isPlaying(page.run)) return false
+  const { scene, plan, future } = initialHandsOnState(page)
+  return rehearsalOf(scene, plan.settings).advance() || future.advance()
+}
+
+export const versionOf = ({ plan, run }: HandsOnState): Version => ({
+  plan,
+  nowUs: run.session.nowUs,
+  skipped: run.skipped,
+})
+
+const directionOf = ({ direction }: StageRun, stopsUs: readonly number[]): Direction => ({
+  kind: 'hands-on',
+  stops: [],
+  followsMessages: direction.followsMessages,
+  stopsUs,
+})
+
+export function* withVersion(state: HandsOnState, { plan, nowUs, skipped }: Version): Sliced<HandsOnState> {
+  const { scene, run, future, earlierRemarks } = state
+  // The choice of the picture depends on it.
+  yield* rehearsalOf(scene, plan.settings).wait()
+  const session = yield* advanceWithinLimit(startSession(scene, plan), nowUs)
+  const fresh = { ...run, story: [], skipped, setupEndUs: Math.min(run.setupEndUs, scene.baseline.setupEndUs) }
+  return {
+    ...state,
+    plan,
+    list: null,
+    isAboutToPlay: false,
+    run: withDirection(stageRunWithSession(fresh, session), directionOf(run, [])),
+    future: new SharedWork(foresee(scene, plan, session)),
+    earlierRemarks: (future.result?.remarks ?? earlierRemarks).filter(({ index }) => index < session.eventCount - 1),
+  }
+}
+
+/** A step that `u` takes back. */
+export const withPlan = (state: HandsOnState, plan: Plan, nowUs: number): Sliced<HandsOnState> =>
+  withVersion(
+    { ...state, past: [...state.past, versionOf(state)], undone: [] },
+    { plan, nowUs, skipped: state.run.skipped.filter(({ toUs }) => toUs <= nowUs) },
+  )
+
+/** Pauses the run, and gives it its stops. */
+export function* withStops(state: HandsOnState): Sliced<HandsOnState> {
+  const { pauseUs, restUs } = yield* state.future.wait()
+  return {
+    ...state,
+    isAboutToPlay: false,
+    run: withDirection(state.run, directionOf(state.run, pauseUs === null ? [restUs] : [pauseUs, restUs])),
+  }
+}
+
+export function* runAt({ run, future }: HandsOnState, us: number): Sliced<StageRun> {
+  const from = us <= run.session.nowUs ? run.session : (yield* future.wait()).ahead
+  return { ...stageRunWithSession(run, yield* from.advanceInSlices(us)), playback: PAUSED, forecast: null }
+}
+
+/**
+ * The moment on the screen. A run that has an end reports a lost write there, whereas an experiment has none and must
+ * first let the machines settle. It begins after that, or the loss would seem to follow from the learner's action.
+ */
+export function* presentUsOf({ run: { session }, scene, future }: HandsOnState): Sliced<number> {
+  const isReportedEarly =
+    session.ended && session.story.some(({ isBelated, atUs }) => isBelated && atUs === session.nowUs)
+  const outlook = isReportedEarly ? yield* future.wait() : undefined
+  const isReportedLater = outlook?.ahead.story.some(({ isBelated, atUs }) => isBelated && atUs > session.nowUs)
+  return Math.max(session.nowUs, scene.baseline.setupEndUs, outlook && isReportedLater ? outlook.restUs : 0)
+}
+
+export const isUnderWay = ({ isAboutToPlay, run }: HandsOnState): boolean => isAboutToPlay || isPlaying(run)
+
+/** Where the experiment stands in time. */
+export type Phase = 'playing' | 'paused' | 'before repair' | 'at rest' | 'at its limit'
+
+export const phaseOf = (state: HandsOnState): Phase => {
+  const { nowUs } = state.run.session
+  const outlook = state.future.result
+  if (isUnderWay(state)) return 'playing'
+  if (outlook === undefined || nowUs < outlook.restUs) return nowUs === outlook?.pauseUs ? 'before repair' : 'paused'
+  return outlook.isCutOff ? 'at its limit' : 'at rest'
+}
+
+export const isHandsOnComputing = ({ work, isAboutToPlay, run }: HandsOnState): boolean =>
+  work !== null || isAboutToPlay || isComputing(run)

@@ -1,0 +1,197 @@
+import type { ShowEntry } from '../../course/lesson/page.ts'
+import { currentPageOf } from '../../course/play/page-position.ts'
+import { pictureShowListOf } from '../../course/play/prediction-page.ts'
+import { memoizeLast } from '../../kernel/memoize-last.ts'
+import { controlsAcrossOf, drawControls } from '../lesson/draw-controls.ts'
+import type { LessonState } from '../lesson/lesson-state.ts'
+import { pageStageOf } from '../lesson/page-run.ts'
+import type { PageStage } from '../lesson/page-stage.ts'
+import { layOutPageStage, padded, planStage } from '../lesson/page-stage.ts'
+import type { Line } from '../line.ts'
+import { blankLine, line } from '../line.ts'
+import type { LineBlock } from '../prose/line-blocks.ts'
+import { joinWithBlankRows } from '../prose/line-blocks.ts'
+import type { ScreenContext } from '../screen/context.ts'
+import type { KeyHint } from '../screen/keys.tsx'
+import type { Pane } from '../screen/layout.ts'
+import { layoutOf } from '../screen/layout.ts'
+import type { PagedText } from '../screen/pager.ts'
+import { paneLayoutOf } from '../screen/screen.tsx'
+import type { Size } from '../size.ts'
+import { storyViewOf } from '../stage/stage.ts'
+import { describePlayback, drawTimeBar } from '../stage/time-bar.ts'
+import type { Style, Theme } from '../theme.ts'
+import { pointer, words } from '../what-if/list-lines.ts'
+import { whatIfShowListOf } from '../what-if/what-if-picture.ts'
+import { wrapAfterPrefix, wrapToWidth, wrapWidthOf } from '../wrap-text.ts'
+import type { HandsOnState } from './hands-on-state.ts'
+import { hasBegun, phaseOf, rehearsalOf } from './hands-on-state.ts'
+import {
+  adviceOf,
+  blocksOf,
+  goalLinesOf,
+  listLines,
+  momentLineOf,
+  sectionsOf,
+  successTextOf,
+} from './hands-on-words.ts'
+import { hintOfPerson } from './page-scene.ts'
+
+export interface HandsOnView {
+  /** It stays in view above the `text`. */
+  readonly head: readonly Line[]
+  readonly text: PagedText
+  readonly controlsAcross: readonly KeyHint[]
+  readonly hasTimeBar: boolean
+  /** The end of the words, under a picture that hides them. */
+  readonly verdictLines: readonly Line[]
+  drawStage(top: number): readonly Line[]
+}
+
+const MAX_REPEATED_ROWS = 4
+const MIN_STORY_ROWS = 4
+
+const ownPicturesOf = ({ page }: HandsOnState): readonly ShowEntry[] =>
+  pictureShowListOf(page.lesson, currentPageOf(page)).filter(entry => entry !== 'story')
+
+export const picturesOf = (state: HandsOnState): readonly ShowEntry[] => {
+  const { run, scene, plan } = state
+  const own = ownPicturesOf(state)
+  if (!hasBegun(state) && own.length > 0 && !own.includes('logs')) return own
+  return whatIfShowListOf(own, run.session.lab, rehearsalOf(scene, plan.settings).result?.view ?? run.session)
+}
+
+export const statusOf = (state: HandsOnState): string => {
+  const { list, run } = state
+  if (list) return list.run.session.nowUs < run.session.nowUs ? 'rewound' : 'paused'
+  const texts = {
+    playing: describePlayback(run) ?? 'playing',
+    paused: 'space goes on',
+    'before repair': 'space goes on',
+    'at rest': 'your move',
+    'at its limit': '',
+  }
+  return texts[phaseOf(state)]
+}
+
+/** The page's controls, as they stand in the experiment. A list has the only cursor. */
+const controlsOf = ({ page, run, list, chosenRow }: HandsOnState): LessonState => ({
+  ...page,
+  run: list?.run ?? run,
+  chosenRow: list ? -1 : chosenRow,
+})
+
+const stageOf = (state: HandsOnState): PageStage => {
+  const { page, scene, showsMap } = state
+  const controls = controlsOf(state)
+  const { run, chosenRow } = controls
+  const pictures = picturesOf(state)
+  const isOnTime = chosenRow > 0 && chosenRow === page.controls.switches.length
+  return {
+    run,
+    showList: showsMap ? ['map', ...pictures.filter(entry => entry.startsWith('cards='))] : pictures,
+    story: { ...storyViewOf(run), lines: [] },
+    highlightedNames: [],
+    sampleRuns: pageStageOf(page).sampleRuns,
+    isLive: true,
+    hasStoryElsewhere: true,
+    drawControls: (columns, isPacked, theme) => [
+      ...drawControls(controls, columns, isPacked, theme, scene.people.map(hintOfPerson)),
+      [...pointer(isOnTime, theme), ...drawTimeBar(run, statusOf(state), columns, theme)],
+    ],
+  }
+}
+
+const paragraph = (text: string | null, style: Style, columns: number): LineBlock =>
+  text === null ? [] : wrapToWidth(words(text, style), columns)
+
+const wordsOf = (state: HandsOnState, size: Size, theme: Theme) => {
+  const { list } = state
+  const { columns, rows } = size
+  if (list)
+    return {
+      head: [],
+      lines: listLines(state, list, size, theme),
+      blocks: [wrapAfterPrefix(line('← → ', 'key'), momentLineOf(state, list), columns)],
+    }
+  if (!hasBegun(state)) return { head: [], lines: [], blocks: [] }
+  const own = ownPicturesOf(state)
+  const isReplaced = own.length > 0 && picturesOf(state).some(entry => !own.includes(entry))
+  const notes = [
+    ...goalLinesOf(state, columns, theme),
+    ...paragraph(isReplaced ? "The page's picture fits only its own story." : null, 'dim', columns),
+  ]
+  const sections = sectionsOf(state).map(section => blocksOf(section, columns, theme))
+  const closing = [paragraph(successTextOf(state), 'ok', columns), paragraph(adviceOf(state), 'accent', columns)]
+  const story = [...sections.map(blocks => blocks.flat()), ...closing].filter(({ length }) => length > 0)
+  const spaced = [blankLine, ...joinWithBlankRows(story)]
+  const all = [
+    line('Your experiment', 'title'),
+    ...notes,
+    ...(1 + notes.length + spaced.length <= rows ? spaced : story.flat()),
+  ]
+  const headRows = 1 + (rows - 1 - notes.length >= MIN_STORY_ROWS ? notes.length : 0)
+  return { head: all.slice(0, headRows), lines: all.slice(headRows), blocks: [...sections.at(-1)!, ...closing] }
+}
+
+/** As many of the last blocks as fit whole. */
+const tailOf = (blocks: readonly LineBlock[], rows: number): LineBlock =>
+  blocks.flat().length <= rows ? blocks.flat() : tailOf(blocks.slice(1), rows)
+
+const computeView = (state: HandsOnState, context: ScreenContext): HandsOnView => {
+  const { size, theme, focus } = context
+  const stage = stageOf(state)
+  const hasTimeBar = theme.screenReader || planStage(stage, layoutOf(size)).controls !== 'elsewhere'
+  const controlsAcross =
+    hasTimeBar || state.list
+      ? []
+      : [...controlsAcrossOf(controlsOf(state), theme), ...state.scene.people.map(hintOfPerson)]
+  const pane = paneLayoutOf({ context, notice: null, controls: controlsAcross })
+  const room = {
+    columns: wrapWidthOf(pane.proseColumns, theme),
+    rows: theme.screenReader ? Number.POSITIVE_INFINITY : pane.rows,
+  }
+  const { head, lines, blocks } = wordsOf(state, room, theme)
+  const isHidden = !pane.isSideBySide && !theme.screenReader && focus === 'stage'
+  const repeatedRows = isHidden
+    ? Math.max(1, Math.min(MAX_REPEATED_ROWS, pane.rows - planStage(stage, pane).minPictureRows))
+    : 0
+  const rows = pane.rows - repeatedRows
+  const { height, draw } = layOutPageStage(stage, pane, theme, rows)
+  const id = `hands-on ${state.past.length} ${state.run.session.nowUs} ${state.list?.letter}`
+  return {
+    head,
+    text: {
+      id,
+      lines,
+      rows: pane.rows - head.length,
+      use: 'log',
+      isHidden,
+      stage: { id: `hands-on ${state.showsMap}`, height, rows },
+    },
+    controlsAcross,
+    hasTimeBar,
+    verdictLines: padded(tailOf(blocks, repeatedRows), repeatedRows),
+    drawStage: draw,
+  }
+}
+
+export const handsOnViewOf = memoizeLast(
+  computeView,
+  ([stateA, a], [stateB, b]) => stateA === stateB && a.size === b.size && a.theme === b.theme && a.focus === b.focus,
+)
+
+/** Where tab leads, or null. A small screen shows the words and the stage in turn. */
+export const nextHandsOnViewOf = (
+  state: HandsOnState,
+  { size, focus }: ScreenContext,
+): { readonly showsMap: boolean; readonly focus: Pane; readonly label: string } | null => {
+  if (!layoutOf(size).isSideBySide)
+    return {
+      showsMap: false,
+      ...(focus === 'prose' ? { focus: 'stage', label: 'picture' } : { focus: 'prose', label: 'words' }),
+    }
+  return picturesOf(state).includes('map')
+    ? null
+    : { showsMap: !state.showsMap, focus, label: state.showsMap ? 'picture' : 'map' }
+}

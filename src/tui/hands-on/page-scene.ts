@@ -1,0 +1,97 @@
+import { namesInShowList } from '../../course/lesson/show-list.ts'
+import { baselineOfPage } from '../../course/play/page-baseline.ts'
+import { currentPageOf, isLastPage } from '../../course/play/page-position.ts'
+import { pictureShowListOf } from '../../course/play/prediction-page.ts'
+import { lookup } from '../../kernel/lookup.ts'
+import { areShallowEqual, memoizeLast } from '../../kernel/memoize-last.ts'
+import type { Goal } from '../../lab/definition/tasks.ts'
+import { peopleOf } from '../../player/hands-on/people.ts'
+import type { PersonKey, Scene } from '../../player/hands-on/plan.ts'
+import { EXERCISE_LETTERS } from '../lesson/exercise-offer.ts'
+import type { LessonState } from '../lesson/lesson-state.ts'
+import { offeredScreenLettersOf } from '../lesson/lesson-state.ts'
+import { hasRunToChange, isPuzzleUnsolved } from '../lesson/page-what-if.ts'
+import { openGoalOf } from '../lesson/tasks/goal.ts'
+import { kindOf, unplayedPredictionOf } from '../lesson/tasks/kinds.ts'
+import { sanitizeLine } from '../sanitize.ts'
+import type { KeyHint } from '../screen/keys.tsx'
+
+export const FAULT_VERBS = { k: 'kill', p: 'partition', d: 'drop', h: 'heal' } as const
+export type FaultLetter = keyof typeof FAULT_VERBS
+
+const hasRun = (page: LessonState): boolean => !page.opening && hasRunToChange(page)
+
+/** Null if the learner can experiment with the page's run. */
+export const whyHandsOnIsClosed = (page: LessonState): string | null => {
+  if (unplayedPredictionOf(page)) return 'Answer first. Then you can break things.'
+  if (!hasRun(page)) return 'This page has no running machines to break.'
+  return isPuzzleUnsolved(page)
+    ? 'A puzzle allows only its own moves. Solve it first, or let t show its solution.'
+    : null
+}
+
+/** A letter that the page lists keeps its meaning, and then the other case opens the list. */
+export const faultLetterOf = (page: LessonState, id: string): FaultLetter | undefined =>
+  /^[kpdh]$/i.test(id) && page.task.kind !== 'questions' && !offeredScreenLettersOf(page).includes(id)
+    ? (id.toLowerCase() as FaultLetter)
+    : undefined
+
+export const faultHintsOf = (page: LessonState): readonly KeyHint[] =>
+  whyHandsOnIsClosed(page) !== null
+    ? []
+    : Object.entries(FAULT_VERBS).flatMap(([letter, label]) => {
+        const key = [letter, letter.toUpperCase()].find(id => faultLetterOf(page, id))
+        return key === undefined ? [] : { key: key === letter ? key : `shift+${letter}`, label }
+      })
+
+const goalOf = ({ task, controls }: LessonState): Goal | undefined =>
+  task.kind === 'goal' && controls.moves.length > 0 ? openGoalOf(task) : undefined
+
+const createScene = (page: LessonState): Scene => {
+  const { lesson, run, controls } = page
+  const { session } = run
+  const goal = goalOf(page)
+  // Not the run's own length, which grows with the time that the learner has let pass.
+  const { untilUs } = baselineOfPage(page, page.openingRun)
+  const baseline = {
+    ...baselineOfPage(page, run),
+    lab: session.lab,
+    commands: session.scriptedCommands,
+    untilUs: session.untilUs ?? untilUs,
+  }
+  const showList = pictureShowListOf(lesson, currentPageOf(page))
+  const drawnPeople = showList.includes('map')
+    ? session.clients
+    : namesInShowList(showList, 'panel').flatMap(
+        name => lookup(session.lab.definition.handsOn?.panels ?? {}, name)?.people ?? [],
+      )
+  const takenLetters = [
+    ...offeredScreenLettersOf(page).flatMap(letter => [letter, letter.toLowerCase()]),
+    ...(isLastPage(page) ? EXERCISE_LETTERS : []),
+  ]
+  return {
+    baseline,
+    moves: controls.moves,
+    people: peopleOf(baseline, session, { moves: controls.moves, takenLetters, drawnPeople }),
+    goal: goal?.inAnyRun ? { ...goal, when: { type: 'all', of: [goal.when, ...goal.inAnyRun] } } : null,
+  }
+}
+
+const dependenciesOf = (page: LessonState): readonly unknown[] => [
+  page.openingRun,
+  page.page,
+  page.run.session.spec,
+  goalOf(page),
+]
+
+/** It simulates nothing, and stays the same object while the run plays. */
+export const sceneOfPage = memoizeLast(createScene, ([a], [b]) => areShallowEqual(dependenciesOf(a), dependenciesOf(b)))
+
+/** Beside an open goal, further keys would look like its moves. */
+export const peopleOnPage = (page: LessonState): readonly PersonKey[] =>
+  whyHandsOnIsClosed(page) === null && kindOf(page).isFinished(page) ? sceneOfPage(page).people : []
+
+export const hintOfPerson = ({ key, label }: PersonKey): KeyHint => ({ key, label: sanitizeLine(label) })
+
+export const isHandsOnKey = (page: LessonState, id: string): boolean =>
+  faultLetterOf(page, id) !== undefined || (id.length === 1 && peopleOnPage(page).some(({ key }) => key === id))
