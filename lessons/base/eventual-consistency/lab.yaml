@@ -151,6 +151,8 @@ keys:
   h: { do: heal, label: heal, tells: The partition heals }
   k: { do: crash(n1), label: n1's disk breaks, tells: n1's disk breaks }
   K: { do: restart(n1 disk-lost), label: a new disk, tells: n1 starts with a new disk }
+handsOn:
+  panels: { replicas: { people: [alice, bob] }, syncs: { people: [bob] } }
 knobs:
   pace:
     key: c

@@ -73,6 +73,9 @@ keys:
   h: { do: heal, label: heal, tells: The partition heals }
   # Once awake, n1 is slow for a while, so that everybody can see the two leaders.
   z: { do: "pause(n1 1500) slow(n1 200) slow(n1 0)@2500", label: freeze n1 for 1.5 s, tells: n1 freezes for 1.5 s }
+handsOn:
+  panels: { cities: { people: [alice, bob] } }
+  messages: { request from alice: order, request from bob: order }
 knobs:
   design:
     key: v
@@ -152,6 +155,7 @@ predictions:
 goals:
   - id: brain
     say: Let both cities sell
+    anyRun: see split-brain and not (did heal or did crash or n1 reaches n4 or n1 reaches n5)
     why: Rome cannot tell a dead n1 from an unreachable one. Two leaders that both confirm writes are called a split brain.
     steps:
       - { say: there is a partition, when: not n1 reaches n3 }

@@ -76,10 +76,11 @@ panels:
           tint: bad
         - text: "The retry, with token 3, read 1 and wrote 2."
           when: measure operations = 2 and store has visitors=2 and store shows fence=3
-        - "Database: count {store.visitors}, highest token {store.fence}"
-        - "Database: count 0, highest token {store.fence}"
-        - "Database: count {store.visitors}"
-        - "Database: count 0"
+        - { text: "Database: dead", when: store is down and did crash, anyRun: true }
+        - { text: "Database: count {store.visitors}, highest token {store.fence}", anyRun: true }
+        - { text: "Database: count 0, highest token {store.fence}", anyRun: true }
+        - { text: "Database: count {store.visitors}", anyRun: true }
+        - { text: "Database: count 0", anyRun: true }
 cards:
   door: ["token {token}"]
   locks: ["{holder}"]
@@ -135,6 +136,18 @@ keys:
     do: crash(n1)@when(locks shows holder=n1)
     label: kill n1 at work
     tells: n1 will die once it has the lease
+handsOn:
+  messages:
+    replicate like "get": read
+    replicate like "put": write
+    acknowledge like "value": count
+    acknowledge like "stored": OK
+    acknowledge like "refused": refusal
+    control like "acquire": lease request
+    control like "lease,": lease
+    control like "release,": release
+    control like "held": refusal
+    control like "free": notice
 knobs:
   fence:
     key: e

@@ -33,6 +33,7 @@ story:
   refused read: "A request fails // {times} requests fail"
   unanswered read: "A request fails // {times} requests fail"
   lost request: "{to} starts to miss requests"
+  lost request dropped: "A request to {to} is lost"
   lost answer: ""
   refused-at-live-node: ""
   false-suspicion: ""
@@ -48,6 +49,7 @@ panels:
     users: customers
     node: front
     servers: nearby,n1..n3
+    showsLoad: true
     lines:
       - - { text: "part: 20 ms", when: knob needs=all }
         - { text: replica, when: knob copy=yes and measure calls of * >= 1, tint: cyan }
@@ -72,9 +74,9 @@ panels:
           when: knob place=far and knob copy=no,
           tint: lit,
         }
-      - { text: "A page takes {latency median|ms}.", when: knob place=far, tint: lit }
+      - { text: "A page takes {latency median|ms}.", when: knob place=far, tint: lit, anyRun: true }
       - { text: "A whole page takes {latency median|ms}, travel included.", when: knob needs=all and measure ok >= 1 }
-      - { text: A page needs all three parts., when: knob needs=all }
+      - { text: A page needs all three parts., when: knob needs=all, anyRun: true }
       - {
           text: "Until front drops n1, its requests fail.",
           when: n1 is down and knob again=off and knob checks=on,
@@ -86,7 +88,7 @@ panels:
       - text: When an attempt fails, front retries it.
         when: n1 is down and knob again=on and not knob machines=one
       - { text: "n1's queue overflowed, so requests failed.", when: n1 is up and measure unserved >= 1, tint: lit }
-      - { text: "Each ● is a request in the queue.", when: measure fact queue of n1 >= 1 }
+      - { text: "Each ● is a request in the queue.", when: measure fact queue of n1 >= 1, anyRun: true }
 workloads:
   usual: { clients: [customers], ratePerS: 25, mix: { read: 1 }, keys: [page], startMs: 100, count: 100 }
   television: { clients: [viewers], ratePerS: 50, mix: { read: 1 }, keys: [page], startMs: 100, count: 200 }
