@@ -7,7 +7,7 @@ import { needOf, nextEnvelopeOf } from './recording.ts'
 import { createRequestAction } from './resolve-command.ts'
 import { handleDueCommand, performNextCommandStep } from './run-commands.ts'
 import type { RunState, WaitingCommand } from './run-state.ts'
-import { endRun, updateRunAfterEvent } from './update-run.ts'
+import { detectInSilence, endRun, updateRunAfterEvent } from './update-run.ts'
 import { nextWorkloadRequest, workloadStateAfterRequest } from './workloads.ts'
 
 /**
@@ -119,6 +119,7 @@ const step = (run: RunState, limitUs: number): StepResult => {
   const next = nextDue(run)
   if (next === undefined || next.us > limitUs) return 'nothing-due'
   recordDeadlinesMetByWaiting(run, next.us, 'step')
+  detectInSilence(run, next.us)
   if (next.type !== 'event') idleUntil(run.world, next.us)
   if (next.type === 'command') {
     handleDueCommand(run, next.command)
@@ -166,6 +167,7 @@ export const advanceRunByOneEvent = (run: RunState, limitUs: number): TraceEvent
 /** Processes no events, so the caller must first step through everything that is due by `toUs`. */
 export const letTimePassUntil = (run: RunState, toUs: number): void => {
   recordDeadlinesMetByWaiting(run, toUs, 'pause')
+  detectInSilence(run, toUs)
   idleUntil(run.world, toUs)
   if (!run.ended && toUs === run.constants.untilUs) endRun(run)
 }

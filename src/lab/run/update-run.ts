@@ -2,6 +2,7 @@ import type { Detector } from '../../check/finding.ts'
 import { onlySendsAndSetsTimers } from '../../check/findings/event-skipping.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
+import { idleUntil } from '../../sim/simulator.ts'
 import { panelStatesAfterEvent } from '../panels/observe-panels.ts'
 import { storyAfterEvent } from '../story/narrate-run.ts'
 import { goalHoldsNow } from './condition-holds.ts'
@@ -45,22 +46,41 @@ const runDetectors = (run: RunState, event: TraceEvent, view: RunView, isRoutine
   }
 }
 
+/**
+ * Detectors act only on events, so they get a dummy timer event, which is not part of the trace. A timer must belong to
+ * a node, so it borrows the node of the latest event.
+ */
+const wakeDetectors = (run: RunState): void => {
+  if (run.event === null) return
+  const view = new RunView(run)
+  const cause = { type: 'timer', node: nodesTouchedBy(run.event, run)[0] as NodeId, timer: 'end' } as const
+  const event = { index: run.event.index, atUs: view.nowUs, cause, effects: [] }
+  // Do not update `detectorStates` in place, because the caller may have made only a shallow copy of `run`.
+  run.detectorStates = run.constants.detectors.map((detector, i) =>
+    detector.observe(run.detectorStates[i], event, view),
+  )
+}
+
+/**
+ * An experiment never ends, so a write that is lost among silent machines would be reported only after the learner's
+ * next action. Call this before time passes without events until `toUs`.
+ */
+export const detectInSilence = (run: RunState, toUs: number): void => {
+  const { lab } = run.constants
+  if (!lab.isHandsOn || run.event === null) return
+  const settledUs = run.event.atUs + lab.settlingUs + 1
+  if (settledUs <= run.world.nowUs || settledUs > toUs) return
+  idleUntil(run.world, settledUs)
+  wakeDetectors(run)
+}
+
 /** Detectors and goals are checked once more, because time alone can produce a finding or reach a goal. */
 export const endRun = (run: RunState): void => {
   run.ended = true
   // Discard the cached values, because operations that are still unanswered now have the outcome `unknown`.
   run.measureCache = new WeakMap()
   const view = new RunView(run)
-  if (run.event !== null) {
-    // Detectors act only on events, so they get a dummy timer event, and learn of the end from `view.ended`. The dummy
-    // is not part of the trace. A timer must belong to a node, so it borrows the node of the latest event.
-    const cause = { type: 'timer', node: nodesTouchedBy(run.event, run)[0] as NodeId, timer: 'end' } as const
-    const event = { index: run.event.index, atUs: view.nowUs, cause, effects: [] }
-    // Do not update `detectorStates` in place, because the caller may have made only a shallow copy of `run`.
-    run.detectorStates = run.constants.detectors.map((detector, i) =>
-      detector.observe(run.detectorStates[i], event, view),
-    )
-  }
+  wakeDetectors(run)
   recordMetDeadlines(run, view)
   recordReachedGoals(run, view)
   skipWaitingCommands(run)
