@@ -1,0 +1,241 @@
+import { describe, expect, it } from 'vitest'
+import { MAX_ACTS } from '../../../src/player/hands-on/plan.ts'
+import { withWorkshopRole } from '../../../src/tui/app/model.ts'
+import { updateApp } from '../../../src/tui/app/update.ts'
+import { sectionsOf } from '../../../src/tui/hands-on/hands-on-words.ts'
+import { createTheme } from '../../../src/tui/theme.ts'
+import { bundledCourse } from '../../support/bundled-course.ts'
+import { keyMessage, Trial } from '../app/trial.ts'
+import { openToy } from '../lesson/toy-lesson.ts'
+
+const PARTITION = 'failures/symmetric-partition'
+const EVENTUAL = 'base/eventual-consistency'
+
+const play = (trial, keys) => keys.split(' ').reduce((one, key) => one.press(key).play(), trial)
+const open = (lesson, page, keys, ...screen) => {
+  const trial = new Trial(bundledCourse, ...screen).openLesson(lesson, page).play()
+  return keys ? play(trial, keys) : trial
+}
+const storyOf = trial =>
+  sectionsOf(trial.screen.state).flatMap(({ heading, lines }) => [
+    ...(heading ? [`> ${heading}`] : []),
+    ...lines.map(({ text }) => text),
+  ])
+const offersOf = trial => trial.screen.state.list.offers.map(({ row }) => row)
+const textOf = trial => trial.rows.join('\n')
+const goalsOf = trial => trial.events.filter(({ kind }) => kind === 'goal-reached').map(({ goal }) => goal)
+const choose = (trial, row) => {
+  expect(offersOf(trial)).toContain(row)
+  while (offersOf(trial)[trial.screen.state.list.cursor] !== row) trial.press('down')
+  return play(trial, 'enter')
+}
+
+describe('a kill', () => {
+  it('tells of the copies on their way, and plays until a new leader is known', () => {
+    expect(storyOf(open(PARTITION, 1, 'w k 1')).slice(2)).toEqual([
+      '> Kill n1',
+      'Its copies to n2, n3, n4 and n5 are already on the way',
+      'n2 takes over',
+    ])
+  })
+
+  it('tells of the only copy of a confirmed write, but not once it has spread', () => {
+    const only = "No other replica has Alice's confirmed write"
+    expect(storyOf(open(EVENTUAL, 1, 'p 5 w k 1'))).toContain(only)
+    expect(storyOf(open(EVENTUAL, 1, 'p 5 w space k 1'))).not.toContain(only)
+  })
+
+  it('offers a restart in the place of a dead machine, which wins no election by starting up', () => {
+    const trial = open(PARTITION, 1, 'k 1 k')
+    expect(offersOf(trial).slice(0, 2)).toEqual(['n1 is dead: restart it', 'n2, the leader'])
+    expect(storyOf(play(trial, '1'))).not.toContain('n1 takes over')
+  })
+
+  it('gives the reason under the request that fails', () => {
+    expect(storyOf(open(PARTITION, 1, 'k 1 w')).join('|')).toContain(
+      "Alice gives up without an answer|Alice's request found n1 dead",
+    )
+  })
+})
+
+describe('heal', () => {
+  it("repairs the page's own partition at once, and finds the lost write", () => {
+    expect(storyOf(open(PARTITION, 2, 'p w b h')).join('|')).toMatch(
+      /> Heal the network\|.*Alice's confirmed order is lost/,
+    )
+  })
+
+  it('lists everything, and then each fault', () => {
+    const trial = open(PARTITION, 1, 'p 4 p 5 k 2 h')
+    expect(offersOf(trial)).toEqual(['everything', 'reconnect n4', 'reconnect n5', 'restart n2'])
+    const { session } = play(trial, '2').screen.state.run
+    expect([session.isCut('n4', 'n1'), session.isCut('n4', 'n5')]).toEqual([false, true])
+    expect(play(trial, 'h 1').screen.state.run.session.faulty).toBe(false)
+  })
+
+  it('stays on the page if nothing is broken', () => {
+    const trial = open(PARTITION, 1, 'h')
+    expect([trial.screen.kind, trial.model.notice]).toEqual(['lesson', expect.stringContaining('Nothing is')])
+  })
+})
+
+describe('a drop', () => {
+  it('rewinds to a message that was sent, and keeps the figure of the lesson', () => {
+    const trial = choose(open('failures/timing', 2, '1 d'), "n1's write to the database")
+    expect(storyOf(trial).join('|')).toMatch(/n1 wakes up\|> Drop n1's write to the database/)
+    expect(textOf(trial)).toMatch(/Database: count \d/)
+  })
+
+  it('waits for the next message, and only once', () => {
+    const trial = choose(open(PARTITION, 1, 'd'), "n1's next answer to Alice")
+    expect(trial.words).toContain('has not been sent')
+    expect(choose(trial.press('d'), "n1's next answer to Alice").model.notice).toContain('already')
+    const outcomes = play(trial, 'escape w w').screen.state.run.session.history.map(({ outcome }) => outcome)
+    expect(outcomes).toEqual(['unknown', 'ok'])
+  })
+
+  it('takes no other message for one that an earlier fault has prevented', () => {
+    const trial = play(choose(open(PARTITION, 1, 'w d'), "n1's copy to n2"), 'p home')
+    expect(storyOf(choose(trial, 'cut n1 – Alice')).join()).not.toContain('Drop')
+  })
+})
+
+describe('time', () => {
+  it('stops before the replicas sync, and space lets them', () => {
+    const trial = open(EVENTUAL, 1, 'p 5 w')
+    expect(storyOf(trial)).not.toContain('n2 has 8pm')
+    expect(storyOf(play(trial, 'space'))).toContain('n2 has 8pm')
+  })
+
+  it('keeps what was done later when a fault strikes earlier', () => {
+    expect(storyOf(open(PARTITION, 1, 'w k home 1')).filter(text => text.startsWith('>'))).toEqual([
+      '> Kill n1',
+      '> Alice sends an order to n1',
+    ])
+  })
+
+  it('rewinds a crowd that has finished, and does not blame a repair for older requests', () => {
+    const trial = open('start/why-distribute', 1, 'right k')
+    expect(textOf(trial)).toContain('Rewound, because the story is over')
+    expect(storyOf(play(trial, '1 h enter')).join('|')).toMatch(
+      /> Restart n1\|\d+ requests fail\|They were sent before the repair/,
+    )
+  })
+
+  it('names a way on after a fault that nobody notices', () => {
+    const trial = open('failures/timing', 1, 'space k 4')
+    expect(trial.words).toContain('! to replay')
+    expect(play(trial, '!').screen.state.run.session.history.map(({ outcome }) => outcome)).toEqual([
+      'unknown',
+      'unknown',
+    ])
+  })
+
+  it("reports the story's lost write before the learner's action", () => {
+    expect(storyOf(open('failures/timing', 2, '1 k 4')).slice(-2)).toEqual([
+      "Alice's visitor is missing",
+      '> Kill the database',
+    ])
+  })
+
+  it('gives the same run however quickly the keys come', () => {
+    const hasty = open(PARTITION, 1)
+    for (const id of 'k1b') [hasty.model] = updateApp(hasty.model, keyMessage(id))
+    hasty.send({ type: 'notice', sentence: '' })
+    expect(hasty.play().press('y').copied).toBe(open(PARTITION, 1).press('k 1 b').play().press('y').copied)
+  })
+
+  it('ends at the limit with one sentence, and can still be undone', () => {
+    const trial = play(openToy('## One\nkeys: r\nshow: map\n\nText.'), 'k 1 h')
+    const { state } = trial.screen
+    const acts = Array.from({ length: MAX_ACTS }, (_, index) => ({ ...state.plan.acts[index % 2] }))
+    trial.model = {
+      ...trial.model,
+      screens: trial.model.screens.with(-1, { ...trial.screen, state: { ...state, plan: { ...state.plan, acts } } }),
+    }
+    expect(trial.press('r').model.notice).toMatch(/^This experiment is as long as a run can get[^.]*\.$/)
+    expect(storyOf(trial.press('u'))).toEqual(['> Kill n1'])
+  })
+})
+
+describe('a goal', () => {
+  it("counts when it is reached in one's own way, and enter then turns the page", () => {
+    const trial = open(PARTITION, 2, 'P 6 w b')
+    expect(goalsOf(trial)).toEqual(['brain'])
+    expect(trial.press('enter').lesson.page).toBe(2)
+  })
+
+  it('does not count if both orders were confirmed between two partitions', () => {
+    expect(goalsOf(open(PARTITION, 2, 'P 5 h w b p'))).toEqual([])
+  })
+
+  it('is not judged unless its lab allows that', () => {
+    const trial = play(openToy('## One\ngoal: both\nkeys: w r\nshow: map\n\nText.'), 'p 1 h w r')
+    expect(storyOf(trial).at(-1)).toBe('Bob reads 1')
+    expect(goalsOf(trial)).toEqual([])
+    expect(trial.words).toContain('not judged')
+  })
+})
+
+describe('the four keys', () => {
+  it('are refused before a prediction is answered, and in an unsolved puzzle', () => {
+    expect(open(PARTITION, 3, 'k').model.notice).toContain('Answer first')
+    const puzzle = bundledCourse.lesson(PARTITION).pages.findIndex(({ task }) => task.kind === 'puzzle')
+    expect(open(PARTITION, puzzle + 1, 'k').model.notice).toContain('Solve it first')
+  })
+
+  it('appear on the very first page only after its goal', () => {
+    expect(textOf(open('start/one-click', 1))).not.toMatch(/k kill|break it/)
+    expect(textOf(open('start/one-click', 1, 'd w'))).toMatch(/k kill|break it/)
+  })
+
+  it("leave their letters to somebody else's lesson", () => {
+    const trial = openToy('## One\nkeys: k d w\nshow: map\n\nText.')
+    expect(play(trial, 'k').lesson.run.session.moves).toHaveLength(1)
+    expect(offersOf(trial.press('K'))).toEqual(['n1 is dead: restart it'])
+  })
+
+  it("stand beside a tall picture, as does the teacher's question", () => {
+    const panel = { columns: 140, rows: 14 }
+    expect(textOf(open(EVENTUAL, 1, '', panel))).toContain('k kill')
+    expect(textOf(open(EVENTUAL, 2, '1', panel))).toMatch(/& What if n5.*k p d h/s)
+  })
+
+  it('work with a screen reader', () => {
+    const trial = open(PARTITION, 1, 'k', undefined, createTheme({ colour: false, unicode: true, screenReader: true }))
+    expect(textOf(trial)).toContain('1 n1, the leader')
+    expect(textOf(play(trial, '1'))).toMatch(/You: Kill n1\s+n2 takes over/)
+  })
+
+  it('work on the projector, with the latest lines under the picture', () => {
+    const trial = new Trial(bundledCourse)
+    trial.model = withWorkshopRole(trial.model, 'instructor')
+    expect(textOf(play(trial.openLesson(PARTITION, 1), 'k 1'))).toMatch(/dead.*Kill n1.*n2 takes over/s)
+  })
+
+  it('keep the counter of a route', () => {
+    const route = bundledCourse.index.routes.find(({ id }) => id === 'essentials')
+    const trial = new Trial(bundledCourse).openRoute(route, { lesson: PARTITION, page: 'two-leaders' })
+    const [title] = trial.rows
+    expect(play(trial, 'k 1').rows[0]).toBe(title)
+  })
+})
+
+describe('an experiment', () => {
+  it('begins when somebody acts on a finished page', () => {
+    expect(storyOf(open(EVENTUAL, 2, '1 r')).slice(-3, -1)).toEqual(['> Bob asks n5', 'Bob is told 7pm'])
+  })
+
+  it("keeps the page's switches alive", () => {
+    const trial = open('start/why-distribute', 4, 'right right k 2')
+    expect(textOf(trial)).not.toContain('100 served')
+    expect(textOf(play(trial, 'down down right'))).toMatch(/gets ~7\d\/s.*100 served/s)
+  })
+
+  it('is the story of a what-if, and is still there afterwards', () => {
+    const trial = open(PARTITION, 1, 'k 1')
+    const { rows } = trial
+    expect(textOf(trial.press('&'))).toMatch(/What if.*n1 crashes/s)
+    expect(trial.press('escape').rows).toEqual(rows)
+  })
+})
