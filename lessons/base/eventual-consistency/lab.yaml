@@ -93,7 +93,7 @@ panels:
             sign: bad
           - { outcome: ok, text: { text: gets 8pm, latest: bob.read ok ="8pm" }, sign: ok }
           - { outcome: unknown, text: no answer, sign: bad }
-      - label: all 5
+      - label: live
         thin: true
         timed: true
         bar:

@@ -47,6 +47,7 @@ panels:
           - { text: slow write, when: did hold and not did release, tint: blue }
           - { text: "token {n1.token}", when: not knob fence=off, tint: cyan }
           - { text: unaware, when: measure fact token of n1 >= 1 and locks shows holder=n2, tint: cyan }
+          - { text: expired, when: measure fact token of n1 >= 1 and locks is up and not locks shows holder=n1, tint: cyan }
           - { text: works, when: measure fact token of n1 >= 1, tint: cyan }
       - label: → db
         marks:
@@ -143,11 +144,7 @@ handsOn:
     acknowledge like "value": count
     acknowledge like "stored": OK
     acknowledge like "refused": refusal
-    control like "acquire": lease request
     control like "lease,": lease
-    control like "release,": release
-    control like "held": refusal
-    control like "free": notice
 knobs:
   fence:
     key: e

@@ -28,7 +28,7 @@ words: { nothing: a page, reads: got }
 called: { front: front }
 story:
   asks read: ""
-  asks another: "{node} retries on another node // {node} retries {times} requests"
+  asks another: "{node} retries on another node // {node} retries {times} times"
   answered read: ""
   refused read: "A request fails // {times} requests fail"
   unanswered read: "A request fails // {times} requests fail"

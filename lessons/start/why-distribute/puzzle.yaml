@@ -41,7 +41,7 @@ panels:
         - max 6/s
 story:
   asks read: ""
-  asks another: "{node} retries on another node // {node} retries {times} requests"
+  asks another: "{node} retries on another node // {node} retries {times} times"
   answered read: ""
   refused read: "A request fails // {times} requests fail"
   unanswered read: "A request fails // {times} requests fail"

@@ -1,5 +1,6 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { nodeId } from '../../kernel/ids.ts'
+import { sum } from '../../kernel/sum.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { PanelDefinitionOf } from '../definition/panels/panel-schema.ts'
 import type { RunView } from '../run/run-view.ts'
@@ -11,7 +12,8 @@ import { troubleOf } from './trouble.ts'
 
 interface Arrival {
   readonly server: NodeId
-  readonly atUs: number
+  /** How many requests the clients had made by then. */
+  readonly asked: number
 }
 
 interface StateWithLoad<State> {
@@ -26,21 +28,28 @@ const MIN_ARRIVALS = 7
 
 const arrivalsAfter = (
   arrivals: readonly Arrival[],
-  { cause, atUs }: TraceEvent,
+  { cause }: TraceEvent,
   run: RunView,
   servers: readonly NodeId[],
 ): readonly Arrival[] => {
   if (cause.type === 'act' && cause.messages.length === 0) return []
   const isArrival = cause.type === 'deliver' && cause.message.info.purpose === 'request' && servers.includes(cause.node)
   // The last retries trickle in after the crowd has stopped, and would lower the rate.
-  return isArrival && run.isCrowdAtWork ? [...arrivals.slice(-WINDOW), { server: cause.node, atUs }] : arrivals
+  return isArrival && run.isCrowdAtWork
+    ? [...arrivals.slice(-WINDOW), { server: cause.node, asked: run.history.length }]
+    : arrivals
 }
 
-const labelOf = ([first, ...later]: readonly Arrival[], name: string): TintedLabel => {
-  const spanUs = first && later.length >= MIN_ARRIVALS ? later.at(-1)!.atUs - first.atUs : 0
-  return spanUs === 0
-    ? BLANK
-    : { text: `gets ~${Math.round((1e6 * later.filter(({ server }) => server === name).length) / spanUs)}/s` }
+/** The server's share of the clients' nominal rate, so that a chance burst does not contradict that figure. */
+const labelOf = ([first, ...later]: readonly Arrival[], name: string, { lab, clients }: RunView): TintedLabel => {
+  const asked = first && later.length >= MIN_ARRIVALS ? later.at(-1)!.asked - first.asked : 0
+  const ratePerS = sum(
+    lab.workloads.map(({ load, clients: senders }) =>
+      load.type === 'open' ? load.ratePerS * senders.filter(id => clients.includes(id)).length : 0,
+    ),
+  )
+  const share = later.filter(({ server }) => server === name).length / asked
+  return asked === 0 || ratePerS === 0 ? BLANK : { text: `gets ~${Math.round(share * ratePerS)}/s` }
 }
 
 const isMeasured = ({ lab }: RunView): boolean => lab.isHandsOn === true && lab.departures !== undefined
@@ -65,7 +74,7 @@ export const withMeasuredLoad =
         const withLoad = (box: ServerBox): ServerBox =>
           troubleOf(run, nodeId(box.name.text))
             ? box
-            : { ...box, lines: [labelOf(state?.arrivals ?? [], box.name.text), ...box.lines.slice(1)] }
+            : { ...box, lines: [labelOf(state?.arrivals ?? [], box.name.text, run), ...box.lines.slice(1)] }
         return {
           ...picture,
           shapes: picture.shapes.map(shape =>

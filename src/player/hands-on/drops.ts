@@ -146,6 +146,7 @@ export const dropsOf = (rehearsal: Replay, { traffic, restUs }: Outlook, nowUs: 
     op !== undefined && hasWorkload(lab, parseRequestId(op)?.client ?? nodeId(''))
   const isOfStory = (one: Flight): boolean => {
     if (one.info.purpose === 'repair') return repairsReplica(one)
+    if (one.info.purpose === 'acknowledge' && !one.op) return declarationOf(one, view) !== undefined
     return !isUpkeep(one) || (!isHeartbeat(one) && (told.has(one.id) || declarationOf(one, view) !== undefined))
   }
   const sent = inStory(traffic.flights).filter(

@@ -1,4 +1,5 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
+import type { Operation } from '../../kernel/operation.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { Sliced } from '../../kernel/sliced.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
@@ -12,7 +13,7 @@ import type { Failure } from '../../lab/what-if/reasons/facts.ts'
 import { failureOf } from '../../lab/what-if/reasons/failure.ts'
 import { tellExplanation } from '../../lab/what-if/reasons/tell-facts.ts'
 import type { Flight, Traffic } from '../../lab/what-if/reasons/traffic.ts'
-import { isAnswer } from '../../lab/what-if/reasons/traffic.ts'
+import { isAnswer, roleOf } from '../../lab/what-if/reasons/traffic.ts'
 import { isMereOrder } from '../../lab/what-if/requests.ts'
 import { nameOfEnd, namesOf, possessiveOf } from '../../lab/what-if/tell-command.ts'
 import { nameOfMessage } from './drops.ts'
@@ -77,18 +78,49 @@ const tellDeath = (node: NodeId, { index }: TraceEvent, run: Traffic): string | 
     : undefined
 }
 
+const isTold = (index: number, { view }: Traffic): boolean =>
+  view.story.some(line => line.kind !== 'action' && line.index <= index && index <= (line.end ?? line).index)
+
+/** What a person cannot see of their own request: who handled it, and that it outlived their patience. */
+const remarksOnRequest = (op: Operation, run: Traffic): readonly Remark[] => {
+  const { lab, view } = run
+  const nameOf = (node: NodeId): string => nameOfEnd(lab, [node])
+  const leaders = [NOTE_TEXTS.becomesLeader, NOTE_TEXTS.becomesPrimary].flatMap(run.notesOf).map(({ node }) => node)
+  const forwarded = run
+    .flightsOf(op.id)
+    .find(
+      ({ from, to, info, trigger }) =>
+        info.purpose === 'request' &&
+        trigger?.from === op.client &&
+        leaders.includes(to) &&
+        roleOf(from, run) === roleOf(to, run),
+    )
+  const applied = run.notesOf(NOTE_TEXTS.applied).find(({ data }) => data.op === op.id)?.event
+  const isLate = applied && !isRead(op) && applied.atUs > (op.gaveUpUs ?? Infinity) && !isMereOrder(view.lab, op)
+  const request = `${possessiveOf(nameOf(op.client))} request`
+  return [
+    forwarded &&
+      !isTold(forwarded.sentAt, run) && {
+        index: forwarded.sentAt,
+        text: capitalise(`${nameOf(forwarded.from)} passes ${request} on to ${nameOf(forwarded.to)}`),
+      },
+    isLate && { index: applied.index, text: capitalise(`${request} had timed out, but is carried out anyway`) },
+  ].flatMap(remark => remark || [])
+}
+
 const remarksOnDrop = (act: TimedAct, message: Flight, { index }: TraceEvent, run: Traffic): readonly Remark[] => {
-  const isTold = (at: number): boolean =>
-    run.view.story.some(line => line.kind !== 'action' && line.index <= at && at <= (line.end ?? line).index)
   const loss =
-    act.watchesFromUs === undefined && !isTold(index)
+    act.watchesFromUs === undefined && !isTold(index, run)
       ? [{ index, text: capitalise(`${nameOfMessage(message, run)} is lost`) }]
       : []
   const facts = message.op && resent(message, { run, other: run })
-  if (facts?.kind !== 'resent' || isTold(facts.next.sentAt)) return loss
+  if (facts?.kind !== 'resent' || isTold(facts.next.sentAt, run)) return loss
   const { from, to, sentAt } = facts.next
-  const deed = isAnswer(message) || to !== message.to ? 'tries again' : `sends it to ${nameOfEnd(run.lab, [to])} again`
-  return [...loss, { index: sentAt, text: capitalise(`${nameOfEnd(run.lab, [from])} ${deed}`) }]
+  const text =
+    isAnswer(message) || to !== message.to
+      ? `${nameOfEnd(run.lab, [from])} tries again`
+      : `${nameOfMessage(message, run)} is sent again`
+  return [...loss, { index: sentAt, text: capitalise(text) }]
 }
 
 const namesFault = (facts: Failure, { cause }: TraceEvent): boolean => {
@@ -126,7 +158,7 @@ function* reasonsOf(faults: readonly TraceEvent[], run: Traffic): Sliced<readonl
   return reasons
 }
 
-export function* remarksOf({ acts }: Plan, run: Traffic): Sliced<readonly Remark[]> {
+export function* remarksOf({ acts }: Plan, run: Traffic, startUs: number): Sliced<readonly Remark[]> {
   const struck = acts.flatMap(act =>
     (logEntryOf(act, run.view)?.events ?? []).map(index => ({ act, event: run.view.trace[index]! })),
   )
@@ -140,6 +172,9 @@ export function* remarksOf({ acts }: Plan, run: Traffic): Sliced<readonly Remark
   })
   return [
     ...onFaults,
+    ...run.view.history
+      .filter(({ client, invokedUs }) => invokedUs >= startUs && !hasWorkload(run.lab, client))
+      .flatMap(op => remarksOnRequest(op, run)),
     ...(yield* reasonsOf(
       struck.map(({ event }) => event),
       run,

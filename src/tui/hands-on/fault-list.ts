@@ -1,4 +1,5 @@
 import type { Sliced } from '../../kernel/sliced.ts'
+import type { RunView } from '../../lab/run/run-view.ts'
 import type { LabSession } from '../../lab/session/session.ts'
 import { dropsOf } from '../../player/hands-on/drops.ts'
 import type { Offer } from '../../player/hands-on/faults.ts'
@@ -8,7 +9,7 @@ import { pauseStageRun } from '../../player/stage-run.ts'
 import type { PressedKey } from '../keymap.ts'
 import { perform } from './act.ts'
 import type { FaultList, HandsOnState, HandsOnTransition } from './hands-on-state.ts'
-import { presentUsOf, rehearsalOf, runAt } from './hands-on-state.ts'
+import { hasBegun, presentUsOf, rehearsalOf, runAt } from './hands-on-state.ts'
 import type { FaultLetter } from './page-scene.ts'
 import { faultLetterOf } from './page-scene.ts'
 
@@ -45,28 +46,54 @@ function* withCursor(state: HandsOnState, list: FaultList, cursor: number): Slic
 
 function* listAt(state: HandsOnState, letter: FaultLetter, atUs: number): Sliced<FaultList> {
   const run = yield* runAt(state, atUs)
-  return { letter, atUs, run, offers: yield* offersAt(state, letter, run.session), cursor: 0, hasOpenedRewound: false }
+  return { letter, atUs, run, offers: yield* offersAt(state, letter, run.session), cursor: 0, whatIsOver: null }
 }
 
-const FAULTS_TO_HEAL = ['crash', 'cut', 'pause', 'slow', 'link', 'set', 'omit', 'lie', 'hold', 'clock']
+const latestUsOf = ({ lastExecutedUs }: RunView, verbs: readonly string[]): number =>
+  Math.max(-1, ...verbs.map(verb => lastExecutedUs[verb] ?? -1))
 
-/** `h` needs no list if one thing is broken now. */
-export function* openList(playing: HandsOnState, letter: FaultLetter): Sliced<HandsOnTransition> {
-  const state = { ...playing, run: pauseStageRun(playing.run), isAboutToPlay: false, list: null }
+const FAULTS = ['crash', 'cut', 'pause', 'hold', 'lie']
+const REPAIRS = ['restart', 'heal', 'resume', 'release', 'honest']
+const FAULTS_OR_REPAIRS = ['slow', 'link', 'set', 'omit', 'clock']
+
+/** A third of the way into the story's latest outage, if that is over and the learner has yet to act. */
+const pastOutageUsOf = (state: HandsOnState): number | null => {
+  const { session } = state.run
+  const faultUs = latestUsOf(session, FAULTS)
+  const startUs = Math.max(faultUs, state.scene.baseline.setupEndUs)
+  // A freeze may have ended by itself.
+  const endUs = Math.max(startUs, latestUsOf(session, REPAIRS))
+  return faultUs < 0 || hasBegun(state) ? null : Math.floor(startUs + (endUs - startUs) / 3)
+}
+
+/** The list at the first of its possible moments that has something to choose. */
+function* firstListOf(state: HandsOnState, letter: FaultLetter): Sliced<FaultList | null> {
   const {
     scene,
     plan,
     run: { session },
   } = state
-  const faultsUs = letter === 'h' ? FAULTS_TO_HEAL.map(verb => session.lastExecutedUs[verb] ?? 0) : []
-  const rewoundUs = rewoundUsOf(scene, session, Math.max(0, ...faultsUs, ...plan.acts.map(({ atUs }) => atUs)))
-  const rewound = rewoundUs === null ? null : yield* listAt(state, letter, rewoundUs)
-  const list = rewound?.offers.length
-    ? { ...rewound, hasOpenedRewound: true }
-    : yield* listAt(state, letter, yield* presentUsOf(state))
-  const [first, second] = list.offers
-  if (first === undefined) return { state: playing, notice: NOTHING_TO_CHOOSE[letter] }
-  if (letter === 'h' && !second && !list.hasOpenedRewound) return yield* perform(state, first.act, list.run.session)
+  const faultUs = letter === 'h' ? latestUsOf(session, [...FAULTS, ...FAULTS_OR_REPAIRS]) : 0
+  const rewoundUs = rewoundUsOf(scene, session, Math.max(faultUs, ...plan.acts.map(({ atUs }) => atUs)))
+  const moments = [
+    [rewoundUs, 'story'],
+    [yield* presentUsOf(state), null],
+    [letter === 'h' ? pastOutageUsOf(state) : null, 'fault'],
+  ] as const
+  for (const [atUs, whatIsOver] of moments) {
+    const list = atUs === null ? null : yield* listAt(state, letter, atUs)
+    if (list?.offers.length) return { ...list, whatIsOver }
+  }
+  return null
+}
+
+/** `h` needs no list if one thing is broken now. */
+export function* openList(playing: HandsOnState, letter: FaultLetter): Sliced<HandsOnTransition> {
+  const state = { ...playing, run: pauseStageRun(playing.run), isAboutToPlay: false, list: null }
+  const list = yield* firstListOf(state, letter)
+  if (list === null) return { state: playing, notice: NOTHING_TO_CHOOSE[letter] }
+  if (letter === 'h' && list.offers.length === 1 && list.whatIsOver === null)
+    return yield* perform(state, list.offers[0]!.act, list.run.session)
   const askedUs = list.run.session.history.at(-1)?.invokedUs ?? 0
   const cursor = list.offers.findIndex(({ sentUs = Infinity }) => sentUs >= askedUs)
   return { state: { ...state, list: yield* withCursor(state, list, Math.max(0, cursor)) }, focus: 'prose' }
@@ -99,7 +126,7 @@ function* moveInTime(state: HandsOnState, list: FaultList, id: string): Sliced<H
   }
   const atUs = yield* momentAfterKey(state, list.atUs, id)
   if (atUs === undefined) return { state, notice: describeEdge(id) }
-  const moved = letter === 'd' ? { ...list, atUs, hasOpenedRewound: false } : yield* listAt(state, letter, atUs)
+  const moved = letter === 'd' ? { ...list, atUs, whatIsOver: null } : yield* listAt(state, letter, atUs)
   return {
     state: { ...state, list: yield* withCursor(state, moved, Math.max(0, Math.min(cursor, moved.offers.length - 1))) },
   }

@@ -38,7 +38,8 @@ export interface FaultList {
   readonly atUs: number
   /** The run at the moment at which the offer under the cursor would strike. */
   readonly run: StageRun
-  readonly hasOpenedRewound: boolean
+  /** Why the list has opened rewound, if it has. */
+  readonly whatIsOver: 'story' | 'fault' | null
 }
 
 export interface HandsOnState {
@@ -77,7 +78,7 @@ export const rehearsalOf = memoizeLast(
 
 function* foresee(scene: Scene, plan: Plan, session?: LabSession): Sliced<Future> {
   const outlook = yield* lookAhead(scene, plan, session ?? startSession(scene, plan))
-  return { ...outlook, remarks: yield* remarksOf(plan, outlook.traffic) }
+  return { ...outlook, remarks: yield* remarksOf(plan, outlook.traffic, scene.baseline.setupEndUs) }
 }
 
 const storyOfPage = memoizeLast(

@@ -61,8 +61,9 @@ export const picturesOf = (state: HandsOnState): readonly ShowEntry[] => {
   return whatIfShowListOf(own, run.session.lab, rehearsalOf(scene, plan.settings).result?.view ?? run.session)
 }
 
-export const statusOf = (state: HandsOnState): string => {
+export const statusOf = (state: HandsOnState, theme: Theme): string => {
   const { list, run } = state
+  if (state.work && !theme.screenReader) return 'simulating'
   if (list) return list.run.session.nowUs < run.session.nowUs ? 'rewound' : 'paused'
   const texts = {
     playing: describePlayback(run) ?? 'playing',
@@ -97,7 +98,7 @@ const stageOf = (state: HandsOnState): PageStage => {
     hasStoryElsewhere: true,
     drawControls: (columns, isPacked, theme) => [
       ...drawControls(controls, columns, isPacked, theme, scene.people.map(hintOfPerson)),
-      [...pointer(isOnTime, theme), ...drawTimeBar(run, statusOf(state), columns, theme)],
+      [...pointer(isOnTime, theme), ...drawTimeBar(run, statusOf(state, theme), columns, theme)],
     ],
   }
 }

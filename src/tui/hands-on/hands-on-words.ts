@@ -43,7 +43,9 @@ export const momentLineOf = ({ scene, run }: HandsOnState, { run: { session }, o
 
 export const describeRewind = ({ run }: HandsOnState, list: FaultList): string | null => {
   if (list.run.session.nowUs >= run.session.nowUs) return null
-  return list.hasOpenedRewound ? 'Rewound, because the story is over.' : 'Rewound. What was done later still happens.'
+  return list.whatIsOver
+    ? `Rewound, because the ${list.whatIsOver} is over.`
+    : 'Rewound. What was done later still happens.'
 }
 
 export const listLines = (

@@ -41,7 +41,11 @@ export const faultHintsOf = (page: LessonState): readonly KeyHint[] =>
     ? []
     : Object.entries(FAULT_VERBS).flatMap(([letter, label]) => {
         const key = [letter, letter.toUpperCase()].find(id => faultLetterOf(page, id))
-        return key === undefined ? [] : { key: key === letter ? key : `shift+${letter}`, label }
+        return key === undefined
+          ? []
+          : key === letter
+            ? { key, label }
+            : { key: `shift+${letter}`, label: `${letter === 'p' ? 'cut' : label} any` }
       })
 
 const goalOf = ({ task, controls }: LessonState): Goal | undefined =>

@@ -60,7 +60,7 @@ export const HandsOnScreen = ({ context, state }: ScreenComponentProps<HandsOnSt
   const stage = drawStage(stageTopOf(text, context))
   const time = hasTimeBar
     ? []
-    : [{ key: '', label: `time ${formatTimeOf(run)}  ${statusOf(state)}`, short: formatTimeOf(run) }]
+    : [{ key: '', label: `time ${formatTimeOf(run)}  ${statusOf(state, context.theme)}`, short: formatTimeOf(run) }]
   return (
     <Screen
       context={context}

@@ -73,6 +73,11 @@ describe('heal', () => {
     expect(play(trial, 'h 1').screen.state.run.session.faulty).toBe(false)
   })
 
+  it('rewinds into an outage that is over', () => {
+    const trial = open('fallacies/backoff', 2, 'h')
+    expect([offersOf(trial), textOf(trial)]).toEqual([['restart the API'], expect.stringContaining('Rewound')])
+  })
+
   it('stays on the page if nothing is broken', () => {
     const trial = open(PARTITION, 1, 'h')
     expect([trial.screen.kind, trial.model.notice]).toEqual(['lesson', expect.stringContaining('Nothing is')])
@@ -123,7 +128,7 @@ describe('time', () => {
   })
 
   it('names a way on after a fault that nobody notices', () => {
-    const trial = open('failures/timing', 1, 'space k 4')
+    const trial = open('failures/timing', 1, 'k end 4')
     expect(trial.words).toContain('! to replay')
     expect(play(trial, '!').screen.state.run.session.history.map(({ outcome }) => outcome)).toEqual([
       'unknown',
@@ -170,7 +175,7 @@ describe('a goal', () => {
   })
 
   it('is not judged unless its lab allows that', () => {
-    const trial = play(openToy('## One\ngoal: both\nkeys: w r\nshow: map\n\nText.'), 'p 1 h w r')
+    const trial = play(openToy('## One\ngoal: both\nkeys: w r\nshow: map\n\nText.'), 'p 1 h w space r space')
     expect(storyOf(trial).at(-1)).toBe('Bob reads 1')
     expect(goalsOf(trial)).toEqual([])
     expect(trial.words).toContain('not judged')
@@ -186,7 +191,7 @@ describe('the four keys', () => {
 
   it('appear on the very first page only after its goal', () => {
     expect(textOf(open('start/one-click', 1))).not.toMatch(/k kill|break it/)
-    expect(textOf(open('start/one-click', 1, 'd w'))).toMatch(/k kill|break it/)
+    expect(textOf(open('start/one-click', 1, 'w d'))).toMatch(/k kill|break it/)
   })
 
   it("leave their letters to somebody else's lesson", () => {
@@ -230,6 +235,18 @@ describe('an experiment', () => {
     const trial = open('start/why-distribute', 4, 'right right k 2')
     expect(textOf(trial)).not.toContain('100 served')
     expect(textOf(play(trial, 'down down right'))).toMatch(/gets ~7\d\/s.*100 served/s)
+  })
+
+  it('tells who passes a request on, and that an abandoned one is carried out', () => {
+    expect(storyOf(open(PARTITION, 2, 'p w b h w'))).toContain("n1 passes Alice's request on to n3")
+    expect(storyOf(open('failures/timing', 2, '1 k 3 w h'))).toContain(
+      "Alice's request had timed out, but is carried out anyway",
+    )
+  })
+
+  it("counts a balancer's failures at the same moment in its boxes and in its total", () => {
+    const text = textOf(open('start/why-distribute', 1, 'right k 1 h right right right'))
+    expect(/✗ (\d+)/.exec(text)[1]).toBe(/(\d+) failed/.exec(text)[1])
   })
 
   it('is the story of a what-if, and is still there afterwards', () => {

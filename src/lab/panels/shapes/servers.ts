@@ -6,6 +6,7 @@ export interface ServerBox {
   /** The clients reach it without the balancer. */
   readonly isDirect: boolean
   readonly isBackend: boolean
+  readonly isCutFromBalancer?: boolean
   readonly callsDependency: boolean
   /** Stands before the first line. */
   readonly overwritten: TintedLabel | undefined

@@ -6,6 +6,7 @@ import type { TraceEffect, TraceEvent } from '../../../kernel/trace.ts'
 import { FACT_LABELS, NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
 import { compileSpec } from '../../../sim/compiled-spec.ts'
 import { distributionQuantileMs } from '../../../sim/distribution.ts'
+import type { Lab } from '../../definition/lab.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { parseStaticNodeSet, requireNode } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
@@ -52,6 +53,11 @@ const queueOf = (run: RunView, server: NodeId): number =>
 type NodeLists = { readonly backends?: readonly NodeId[]; readonly extras?: readonly NodeId[] }
 
 const currentOptions = (run: RunView, node: NodeId): NodeLists => run.config(node)
+
+const declaredOptions = ({ nodes, roles }: Lab, node: NodeId): NodeLists => {
+  const { role, config } = nodes.find(({ id }) => id === node)!
+  return { ...roles[role]?.config, ...config }
+}
 
 const withTally = (state: BalancerState, server: NodeId, change: (tally: Tally) => Partial<Tally>): BalancerState => {
   const tally = state.tallies[server] ?? NONE
@@ -119,13 +125,6 @@ const observe = (
   }))
 }
 
-const tallyOf = ({ tallies, open }: BalancerState, server: NodeId): Tally => {
-  const tally = tallies[server] ?? NONE
-  const count = (result: 'served' | 'lost'): number =>
-    tally[result] + open.filter(one => one.server === server && one.result === result).length
-  return { ...tally, served: count('served'), lost: count('lost') }
-}
-
 /** A what-if may have left out the author's labels, or put the machine in trouble that they do not know of. */
 const withStatus = (lines: readonly TintedLabel[], run: RunView, node: NodeId): readonly TintedLabel[] => {
   const isBlank = run.lab.departures !== undefined && lines.every(({ text }) => text === '')
@@ -184,8 +183,7 @@ export const createBalancerDataSource: PanelDataSourceFactory<PanelDefinitionOf<
   const dependency =
     definition.dependency && requireNode(definition.dependency.node, lab.nodes, [...path, 'dependency', 'node'])
   const dependencyState = compileLiveLabel(definition.dependency?.state, lab, [...path, 'dependency', 'state'])
-  const { role, config } = lab.nodes.find(({ id }) => id === balancer)!
-  const { backends: defaultBackends = [] } = Object.assign({}, lab.roles[role]?.config, config) as NodeLists
+  const { backends: defaultBackends = [] } = declaredOptions(lab, balancer)
   const boxes = servers.map(server => ({
     server,
     lines: definition.lines.map((label, index) => compileLiveLabel(label, lab, [...path, 'lines', index], server)),
@@ -209,13 +207,14 @@ export const createBalancerDataSource: PanelDataSourceFactory<PanelDefinitionOf<
             servers: boxes
               .filter(({ server }) => run.servers.includes(server))
               .map(({ server, lines }, index) => {
-                const { values, ...counts } = tallyOf(state, server)
+                const { values, ...counts } = state.tallies[server] ?? NONE
                 const former = values.find(value => value !== factOf(run, server, definition.overwritten))
                 return {
                   name: nameOf(server),
                   isDown: run.faulty && run.status(server) === 'down',
                   isDirect: index === 0 && ![...backends, ...defaultBackends].includes(server),
                   isBackend: backends.includes(server),
+                  ...(run.isCut(balancer, server) && { isCutFromBalancer: true }),
                   callsDependency: (currentOptions(run, server).extras ?? []).some(node => node === dependency),
                   overwritten: former === undefined || troubleLabelOf(run, server) ? undefined : struckLabel(former),
                   lines: withStatus(

@@ -2,7 +2,7 @@ import type { NodeId } from '../../../kernel/ids.ts'
 import { isAwaitingReply, type Operation } from '../../../kernel/operation.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import { sum } from '../../../kernel/sum.ts'
-import { formatUsAsSeconds, msToUs } from '../../../kernel/time.ts'
+import { formatDurationUs, formatUsAsSeconds, msToUs } from '../../../kernel/time.ts'
 import { timerSubject } from '../../../kernel/timer-meaning.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
@@ -145,7 +145,10 @@ const discrepanciesOf = (state: HerdState, run: RunView, client: NodeId, server:
   const list = Object.entries(counts)
     .flatMap(([what, count]) => (count > 0 ? `${count} ${what}` : []))
     .join(', ')
-  const text = [list && `Requests: ${list}.`, state.overdue > 0 && `Retries past the deadline: ${state.overdue}.`]
+  const text = [
+    list && `Requests: ${list}.`,
+    state.overdue > 0 && `Retries past the ${formatDurationUs(run.lab.deadlineUs)} deadline: ${state.overdue}.`,
+  ]
     .filter(Boolean)
     .join(' ')
   return run.lab.departures && text ? [{ kind: 'text', lines: [[{ text, tint: 'highlight' }]] }] : []

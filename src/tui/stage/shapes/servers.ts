@@ -33,6 +33,7 @@ const drawQueue = (canvas: Canvas, server: ServerBox, x: number, width: number, 
   canvas.text(left, QUEUE_ROW, glyph.dot.repeat(places), 'dim')
   if (server.isBackend || server.isDirect) canvas.text(x + (width >> 1), QUEUE_ROW, glyph.vertical, 'dim')
   canvas.text(left, QUEUE_ROW, glyph.event.repeat(taken), 'cyan')
+  if (server.isCutFromBalancer) canvas.text(x + (width >> 1), QUEUE_ROW, glyph.cut, 'bad')
 }
 
 const drawBox = (canvas: Canvas, server: ServerBox, x: number, width: number, { glyph }: Theme): void => {
@@ -129,6 +130,7 @@ const describe = ({ users, failedOnTheWay, delay, balancer, servers, dependency 
     const facts = [
       server.isDirect && `asked without ${balancer.text}`,
       !server.isDirect && !server.isBackend && `gets no requests from ${balancer.text}`,
+      server.isCutFromBalancer && `cut off from ${balancer.text}`,
       ...linesOf(server)
         .flat()
         .map(({ text }) => text),
