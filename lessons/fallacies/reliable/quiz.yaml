@@ -168,6 +168,7 @@ items:
         misconception: rare-faults-do-not-matter
   - id: hidden-outage
     page: graceful-degradation
+    underMore: true
     difficulty: hard
     assumed: Whoever trusts these graphs assumes that the calls are getting through.
     optional: true
