@@ -144,21 +144,22 @@ panels:
         label: "*"
         bar:
           - { text: old, when: '* shows trusts="old"', tint: cyan }
-          - { text: drop, when: '* shows trusts="new" and knob plan=overlap', tint: magenta }
+          - { text: drop, when: '* shows trusts="new" and knob plan=overlap and knob method=steps', tint: magenta }
           - { text: new, when: '* shows trusts="new"', tint: magenta }
           - { text: show, when: '* shows shows="new"', tint: blue }
           - { text: trust, tint: plain }
       - label: failed
         marks: [{ outcome: fail, text: "", sign: bad }, { outcome: unknown, text: "", sign: bad }]
     notes:
-      - - { text: Each step waits for a daily window., when: knob plan=overlap and knob delay=day }
+      - - { text: All aim to swap at the same moment., when: knob method=swap }
+        - { text: Each owner makes changes only at set hours., when: knob plan=overlap and knob delay=day }
         - { text: "trust both, show the new, drop the old", when: knob plan=overlap }
         - { text: "One swap each, at 2 am by its own clock.", when: knob plan=local }
         - { text: The late bank also waits for its window., when: knob plan=utc and knob delay=day }
         - { text: All aim to swap at the same moment., when: knob plan=utc }
         - { text: Each swaps at its own fixed time of day., when: knob plan=windows }
         - { text: The old certificates expire after 90 h., when: knob scene=rotation }
-      - - { text: Only side by side uses the planned gap., when: knob delay=day and not knob plan=overlap }
+      - - { text: Only side by side uses the planned gap., when: knob delay=day and (knob method=swap or not knob plan=overlap) }
   rollout:
     kind: still
     title: moving to a partner's new API
@@ -299,6 +300,15 @@ knobs:
       late:
         { label: "two days late, and all wait for their neighbours", set: { owner.plan: evidence, bank.expandH: 54 } }
       day: { label: a day late, set: { bank.expandH: 30, bank.momentH: 50 } }
+  # With plan=overlap, this offers the two plans that the goal compares. Released scripts use all five of `plan`.
+  method:
+    key: i
+    label: method
+    initial: steps
+    restarts: true
+    values:
+      swap: { label: at once, set: { owner.plan: moment } }
+      steps: { label: side by side }
   gap:
     key: g
     label: planned gap
@@ -420,7 +430,7 @@ goals:
   - id: no-gap
     say: Rotate without an outage
     why: Somebody can always be late, so no common moment is safe. With this gap, nobody takes a step before its neighbours have taken the previous one.
-    needs: [plan, gap]
+    needs: [method, gap]
     tradeoff: true
     steps:
       - say: no sale fails
@@ -431,22 +441,20 @@ goals:
         because:
           - when: knob plan=stay
             text: Nobody changes anything, and the old certificates expire after 90 h.
-          - when: not knob plan=overlap
+          - when: knob method=swap or not knob plan=overlap
             text: Whoever swaps first no longer trusts the neighbours that swap later.
       - { say: all done within 96 h, when: owners shows trusts="new", column: in time }
     tips:
       - While some have changed and others have not, each must accept what the other shows.
       - Go side by side, and plan a gap that lets the bank catch up.
-      - Set "plan" to "side by side" and "planned gap" to 30 h.
-    solution: { knobs: { scene: rotation, delay: day, plan: overlap, gap: medium } }
+      - Set "method" to "side by side" and "planned gap" to 30 h.
+    solution: { knobs: { scene: rotation, delay: day, plan: overlap, method: steps, gap: medium } }
     wrong:
-      - knobs: { scene: rotation, delay: day, plan: utc, gap: short }
+      - knobs: { scene: rotation, delay: day, plan: overlap, method: swap, gap: medium }
         because: Whoever swaps first no longer trusts the neighbours that are late.
-      - knobs: { scene: rotation, delay: day, plan: windows, gap: short }
-        because: Whoever swaps first no longer trusts the neighbours that swap later.
-      - knobs: { scene: rotation, delay: day, plan: overlap, gap: short }
+      - knobs: { scene: rotation, delay: day, plan: overlap, method: steps, gap: short }
         because: The depot takes its next step before the bank has caught up.
-      - knobs: { scene: rotation, delay: day, plan: overlap, gap: long }
+      - knobs: { scene: rotation, delay: day, plan: overlap, method: steps, gap: long }
         because: Nothing fails, but after 96 h everybody still trusts the old certificates.
   - id: lost-sale
     say: Cost the shop a sale

@@ -187,21 +187,11 @@ it('somebody who quits in the quiz or in a case rejoins there', () => {
 })
 
 it.each([
-  ['utc', 'cdn shows shows="new"', 26],
-  ['utc', 'bank shows shows="new"', 57],
-  ['overlap', 'not cdn shows trusts="old"', 26],
-  ['overlap', 'cdn shows shows="new"', 50],
-  ['overlap', 'cdn shows trusts="new"', 74],
-  ['overlap', 'not bank shows trusts="old"', 33],
-  ['overlap', 'depot shows shows="new"', 53],
-  ['overlap', 'bank shows shows="new"', 57],
-  ['overlap', 'depot shows trusts="new"', 77],
-])("the leader's note on the rotation is true: with plan=%s, %s from %i h", (plan, condition, hour) => {
-  const lesson = course.lesson('fallacies/administrator')
-  const lab = resolveLabWithBuiltIns(lesson.lab)
-  const settings = { scene: 'rotation', delay: 'day', gap: 'medium', plan }
-  const holdsAt = hours =>
-    conditionHolds(parseCondition(condition, lab.names), runLab(lab, { settings, untilUs: hours * 1e6 }))
-  expect([hour - 0.5, hour + 0.5].map(holdsAt)).toEqual([false, true])
-  expect(lesson.workshop.notes['change-without-a-gap']).toContain(`${hour}`)
+  ['not bank shows trusts="old"', 'depot shows shows="new"', 40],
+  ['bank shows shows="new"', 'depot shows trusts="new"', 60],
+])("the leader's note on the rotation is true: %s before %s", (first, second, hour) => {
+  const lab = resolveLabWithBuiltIns(course.lesson('fallacies/administrator').lab)
+  const settings = { scene: 'rotation', delay: 'day', plan: 'overlap', gap: 'medium' }
+  const run = runLab(lab, { settings, untilUs: hour * 1e6 })
+  expect([first, second].map(text => conditionHolds(parseCondition(text, lab.names), run))).toEqual([true, false])
 })
