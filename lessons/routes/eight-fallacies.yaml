@@ -19,9 +19,9 @@ stops:
     title: "Fallacy 2: Latency is zero"
     remedy: Make fewer round trips, by asking for many things in one call.
     pages:
-      - page: a-thousand-prices
-        scene: Every call takes time, even when nothing fails.
-      - buy-a-faster-line
+      - move-the-shop
+      - page: buy-a-faster-line
+        scene: A loop with one call per item is the N+1 problem.
       - two-and-a-half-minutes
       - how-big-a-batch
     practice:
@@ -43,6 +43,8 @@ stops:
         scene: Your messages cross machines that other people own.
       - now-it-is-encrypted
       - check-who-answers
+      - page: your-turn
+        scene: A nonce is a one-time ID that makes a replayed message fail.
   - lesson: fallacies/topology
     title: "Fallacy 5: Topology does not change"
     remedy: Look addresses up again, and try the next one if you cannot connect.
@@ -52,18 +54,20 @@ stops:
         scene: DNS turns names into addresses.
       - a-shorter-memory
       - a-list-that-keeps-itself
+      - your-turn
     practice:
       - incident: 9
   - lesson: fallacies/administrator
     title: "Fallacy 6: There is one administrator"
-    remedy: Let old and new work side by side, and probe your service from outside.
+    remedy: Run old and new side by side (expand and contract), and probe from outside.
     pages:
-      - page: four-owners
+      - page: somebody-else-s-setting
         scene: Nobody is in charge of the whole path of a request.
       - sunday-2-am
       - change-without-a-gap
       - old-and-new-side-by-side
-      - twelve-hours
+      - page: twelve-hours
+        scene: Back to the CDN's setting.
   - lesson: fallacies/transport-cost
     title: "Fallacy 7: Transport cost is zero"
     remedy: Send only the fields that are used, and compress them only once.
@@ -76,26 +80,92 @@ stops:
   - lesson: fallacies/homogeneous
     title: "Fallacy 8: The network is homogeneous"
     remedy: Send packets that fit every path, and negotiate formats and encodings.
-    pages: [it-works-in-the-office, at-home, make-it-fit, m-ller, a-name-for-bob]
-    practice:
-      - quiz: fallacies
+    pages:
+      - page: make-a-black-hole
+        scene: Not all paths are alike, or homogeneous.
+      - page: make-it-fit
+        scene: Now you run only the server.
+      - m-ller
+      - a-name-for-bob
+      - your-turn
 questions:
   - { from: fallacies, id: retries-in-layers }
-  - { from: fallacies/latency, id: which-line }
+  - { from: fallacies/latency, id: rounds }
   - { from: fallacies, id: behind-the-backup }
   - { from: fallacies/secure, id: hijacked-lookup }
   - { from: fallacies/topology, id: busy-clients-stay }
   - { from: fallacies, id: late-partner }
   - { from: fallacies, id: parsed-twice }
-  - { from: fallacies/homogeneous, id: some-pages-hang }
+  - { from: fallacies/homogeneous, id: assumed-encoding }
 next:
   - open: fallacies/backoff
     why: You saw retries turn one click into 27 calls. This lesson shows how long to wait between them.
   - open: challenges/containing-failure
     why: How one slow dependency takes a whole service down, and how a circuit breaker or a bulkhead stops that.
   - open: fallacies
-    why: The whole lessons add circuit breakers, caching, replay attacks, zero trust and version skew, and each ends with a puzzle.
+    why: The whole lessons add circuit breakers, caching, zero trust and version skew, and more puzzles.
   - open: essentials
     why: CAP, PACELC, BASE, clocks and failures, in another hour.
   - open: onward/game-day
     why: You are on call, and have to find the cause of each outage in logs, metrics and traces.
+formerly:
+  # The edition up to 1.6.0, with 32 pages.
+  - stops:
+      - lesson: fallacies/reliable
+        title: "Fallacy 1: The network is reliable"
+        pages:
+          - one-click-three-machines
+          - the-bank-freezes
+          - charge-her-once
+          - who-should-ask-again
+      - lesson: fallacies/latency
+        title: "Fallacy 2: Latency is zero"
+        pages:
+          - page: a-thousand-prices
+            scene: Every call takes time, even when nothing fails.
+          - buy-a-faster-line
+          - two-and-a-half-minutes
+          - how-big-a-batch
+      - lesson: fallacies/bandwidth
+        title: "Fallacy 3: Bandwidth is infinite"
+        pages:
+          - page: two-in-the-morning
+            scene: Even the links between your own machines can fill up.
+          - small-messages-wait-too
+          - a-rate-limit
+          - send-what-is-shown
+      - lesson: fallacies/secure
+        title: "Fallacy 4: The network is secure"
+        pages:
+          - page: somebody-else-s-wi-fi
+            scene: Your messages cross machines that other people own.
+          - now-it-is-encrypted
+          - check-who-answers
+      - lesson: fallacies/topology
+        title: "Fallacy 5: Topology does not change"
+        pages:
+          - two-addresses-in-a-file
+          - page: ask-for-the-name
+            scene: DNS turns names into addresses.
+          - a-shorter-memory
+          - a-list-that-keeps-itself
+      - lesson: fallacies/administrator
+        title: "Fallacy 6: There is one administrator"
+        pages:
+          - page: four-owners
+            scene: Nobody is in charge of the whole path of a request.
+          - sunday-2-am
+          - change-without-a-gap
+          - old-and-new-side-by-side
+          - twelve-hours
+      - lesson: fallacies/transport-cost
+        title: "Fallacy 7: Transport cost is zero"
+        pages:
+          - a-name-under-each-comment
+          - send-less
+          - or-make-it-smaller
+          - page: cheap-and-slow
+            closing: The remedy is to compress once, and keep the result.
+      - lesson: fallacies/homogeneous
+        title: "Fallacy 8: The network is homogeneous"
+        pages: [it-works-in-the-office, at-home, make-it-fit, m-ller, a-name-for-bob]

@@ -13,11 +13,13 @@ stops:
         scene: A lost answer got Alice charged twice.
       - page: one-payment-one-number
         scene: The shop retries when its timeout runs out.
+      - your-turn
   - lesson: start/why-distribute
     pages:
       - a-shop-on-television
       - page: a-machine-dies
         scene: Nodes that work together form a distributed system.
+      - nobody-notices
   - lesson: cap/consistency
     title: "CAP: consistency"
     pages:
@@ -55,6 +57,7 @@ stops:
         scene: Now for the E of BASE.
       - how-late-can-it-get
       - after-the-repair
+      - your-turn
   - lesson: challenges/physical-clocks
     title: "Challenges: clocks disagree"
     pages:
@@ -82,8 +85,7 @@ stops:
       - let-them-vote
       - page: two-leaders-one-majority
         closing: A majority is not enough if nodes can lie, which is called a Byzantine failure.
-      - page: buy-one-or-sell-one
-        scene: What if the shop has only four machines?
+      - your-turn
   - lesson: fallacies/reliable
     title: "Fallacy: the network is reliable"
     pages:
@@ -91,9 +93,8 @@ stops:
         scene: Back to Alice's payment. It passes three layers on its way to the bank.
       - page: 27-calls-27-charges
         closing: The shop assumed that calls rarely fail. That is the first of eight fallacies about networks.
-      - page: charge-her-once
-        scene: You know the remedy.
-      - who-should-ask-again
+      - page: who-should-ask-again
+        scene: Now every attempt carries the same idempotency key.
     practice:
       - exercise: pay-once
   - lesson: fallacies/latency
@@ -104,24 +105,22 @@ stops:
       - two-and-a-half-minutes
   - lesson: onward/game-day
     title: To take with you
-    about: Seven things to remember, and what to read next.
+    about: Seven things to remember.
     pages:
       - page: seven-things-to-take-away
         closing: >-
           You have met two of the eight fallacies. The other six: bandwidth is infinite, the network is secure, topology
           does not change, there is one administrator, transport cost is zero, and the network is homogeneous.
-      - page: further-reading
-        scene: These topics go beyond this route, and are good ones to learn next.
 questions:
   - { from: cap/cp-or-ap, id: three-cut-one-two }
   - { from: pacelc/latency-or-consistency, id: second-fastest }
   - { from: base/basically-available, id: which-line }
   - { from: challenges/physical-clocks, id: close-stamps }
   - { from: failures/symmetric-partition, id: what-is-it }
-  - { from: fallacies/reliable, id: which-key }
+  - { from: fallacies/reliable, id: four-layers }
 next:
   - open: eight-fallacies
-    why: You have met two of the eight fallacies. This route goes through all of them in an hour, with a remedy for each.
+    why: All eight fallacies in an hour, with a remedy for each.
   - open: interview
     why: It adds quorums, caching, circuit breakers, Raft and transactions in two hours. It passes over what you have read.
   - open: cap
@@ -228,6 +227,110 @@ formerly:
           - the-bank-freezes
           - page: charge-her-once
             scene: Payments can be idempotent, too.
+          - who-should-ask-again
+      - lesson: fallacies/latency
+        title: "Fallacy: latency is zero"
+        pages:
+          - page: a-thousand-prices
+            scene: The second fallacy is that a call takes no time.
+          - two-and-a-half-minutes
+      - lesson: onward/game-day
+        title: To take with you
+        pages:
+          - page: seven-things-to-take-away
+            closing: >-
+              You have met two of the eight fallacies. The other six: bandwidth is infinite, the network is secure, topology
+              does not change, there is one administrator, transport cost is zero, and the network is homogeneous.
+          - page: further-reading
+            scene: These topics go beyond this route, and are good ones to learn next.
+  # The edition of 1.2.0 to 1.6.0, with 38 pages.
+  - stops:
+      - lesson: start/one-click
+        title: One click, two charges
+        pages:
+          - alice-pays
+          - page: lose-the-request
+            scene: A lost answer got Alice charged twice.
+          - page: one-payment-one-number
+            scene: The shop retries when its timeout runs out.
+      - lesson: start/why-distribute
+        pages:
+          - a-shop-on-television
+          - page: a-machine-dies
+            scene: Nodes that work together form a distributed system.
+      - lesson: cap/consistency
+        title: "CAP: consistency"
+        pages:
+          - page: the-wrong-gate
+            scene: An airport keeps copies of its data, called replicas.
+          - a-careful-store
+          - page: the-c-of-cap
+            scene: Sometimes nodes keep running, but cannot reach each other.
+      - lesson: cap/cp-or-ap
+        title: "CAP: CP or AP?"
+        pages:
+          - one-room-left
+          - who-gets-the-room
+          - the-other-way
+          - a-refusal-or-an-apology
+      - lesson: pacelc/latency-or-consistency
+        title: "PACELC: latency or consistency"
+        pages:
+          - page: one-nil
+            scene: Consistency has a price even when nothing is broken.
+          - all-three-first
+          - something-in-between
+          - the-e-in-pacelc
+      - lesson: base/basically-available
+        title: "BASE: basically available"
+        pages:
+          - page: a-page-of-two-parts
+            scene: When one part fails, must the rest fail too?
+          - sell-without-adverts
+          - basically-available
+      - lesson: base/eventual-consistency
+        title: "BASE: eventual consistency"
+        pages:
+          - page: the-concert-moves
+            scene: Now for the E of BASE.
+          - how-late-can-it-get
+          - after-the-repair
+      - lesson: challenges/physical-clocks
+        title: "Challenges: clocks disagree"
+        pages:
+          - page: open-then-shut
+            scene: Messages get lost, and clocks disagree too.
+          - page: the-older-write-wins
+            closing: It is safer to let one leader put all writes in order.
+      - lesson: challenges/crashed-or-slow
+        title: "Challenges: partial failure"
+        pages:
+          - page: the-night-shift
+            scene: Another challenge is to find out which part has failed.
+          - three-fridges
+          - page: the-same-silence
+            closing: So whatever you do after an alarm must be safe if it is false.
+      - lesson: failures/symmetric-partition
+        title: "Failures: split brain"
+        pages:
+          - page: one-leader
+            scene: The hotel's leader needed a majority. This one does not.
+          - two-leaders
+          - the-cable-is-repaired
+          - let-them-vote
+          - page: two-leaders-one-majority
+            closing: A majority is not enough if nodes can lie, which is called a Byzantine failure.
+          - page: buy-one-or-sell-one
+            scene: What if the shop has only four machines?
+      - lesson: fallacies/reliable
+        title: "Fallacy: the network is reliable"
+        pages:
+          - page: the-bank-freezes
+            scene: Back to Alice's payment. It passes three layers on its way to the bank.
+          - page: 27-calls-27-charges
+            closing: The shop assumed that calls rarely fail. That is the first of eight fallacies about networks.
+          - page: charge-her-once
+            scene: You know the remedy.
           - who-should-ask-again
       - lesson: fallacies/latency
         title: "Fallacy: latency is zero"

@@ -7,6 +7,7 @@ import { numberedPages } from '../course/lesson/counted-pages.ts'
 import { excerptOf, nearestShownPage } from '../course/lesson/excerpt.ts'
 import type { Lesson } from '../course/lesson/lesson.ts'
 import { hasAliases, idsOfPage } from '../course/lesson/page-aliases.ts'
+import { proseLinkTargetsOf } from '../course/lesson/prose.ts'
 import { toSelectedPage, withCurrentPageIds } from '../course/lesson/selected-page.ts'
 import { selfStudyMinutesOfPages } from '../course/lesson/self-study-minutes.ts'
 import { readPractice } from '../course/route/practice-file.ts'
@@ -103,6 +104,9 @@ const stopOf = (
       ...(lesson.pages.some(page => page.id === id && page.optional) && { isOptional: true }),
     })),
     numberedPageIds: numberedPages(excerpt).map(({ id }) => id),
+    tasks: shownPages.map(({ task }) => task),
+    // A prediction's page has no glossary, because a definition could give away the answer.
+    terms: proseLinkTargetsOf(shownPages.flatMap(({ task, blocks }) => (task.kind === 'predict' ? [] : blocks))),
     nearestPageIds: Object.fromEntries(
       excerpt.pages.flatMap(page => {
         const nearest = nearestShownPage(excerpt, page).id

@@ -87,7 +87,7 @@ describe('list and lab --list', () => {
 
   test('teach takes a route that list names, and hands out no file for it', async () => {
     const { out } = await netsplit(['teach', 'essentials'])
-    expect(out).toContain('netsplit learn essentials.v2 --workshop')
+    expect(out).toContain('netsplit learn essentials.v3 --workshop')
     expect(out).not.toMatch(/your copy|no time for/)
   })
 

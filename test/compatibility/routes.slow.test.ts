@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { resolveLearnTarget } from '../../src/cli/commands/learn.ts'
 import { foldProgress } from '../../src/course/learner/progress.ts'
-import { nameOfEditionTaken } from '../../src/course/learner/route-editions.ts'
+import { nameOfEditionTaken, routeEditionsByName } from '../../src/course/learner/route-editions.ts'
 import { routePageToContinue } from '../../src/course/learner/route-progress.ts'
-import { findRoute, hasStopAt, pageIndexInRoute, pagesOfRoute } from '../../src/course/route/route.ts'
+import { editionsOf, findRoute, hasStopAt, pageIndexInRoute, pagesOfRoute } from '../../src/course/route/route.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 import { samplesOf } from './samples.ts'
 
@@ -43,9 +43,26 @@ describe.each(samplesOf('routes'))('the route %s of %s', (name, _release, { stop
   })
 })
 
-it('a class report covers the present edition of the essentials for those who took that', () => {
-  const events = [opening('essentials', { lesson: 'start/one-click', page: 'lose-the-request' })]
-  expect(nameOfEditionTaken(bundledCourse.index, 'essentials', events)).toBe('essentials.v2')
+describe.each(['essentials', 'eight-fallacies'])('a class report on %s', id => {
+  it.each([
+    ['alone', place => opening(id, place)],
+    ['in a workshop', place => opening(undefined, { ...place, excerpt: true })],
+  ])('covers each edition for those who took it %s', (_, eventOf) => {
+    const editions = routeEditionsByName(bundledCourse.index)
+    for (const edition of editionsOf(findRoute(bundledCourse.index, id))) {
+      const taken = nameOfEditionTaken(bundledCourse.index, id, pagesOfRoute(edition).map(eventOf))
+      expect(editions.get(taken).stops, taken).toBe(edition.stops)
+    }
+  })
+})
+
+it.each([
+  ['essentials', 'onward/game-day', 'further-reading'],
+  ['essentials', 'fallacies/reliable', 'charge-her-once'],
+  ['eight-fallacies', '8', 'at-home'],
+])('learn %s --from %s --page %s still opens that page', async (name, from, pageIdOrNumber) => {
+  const { course, start } = await resolveLearnTarget({ name, from, pageIdOrNumber }, bundledCourse)
+  expect(course.lesson(start.lesson).pages[start.page - 1].id).toBe(pageIdOrNumber)
 })
 
 it.each([

@@ -80,5 +80,9 @@ it.each(bundledCourse.index.routes)('a workshop on the route $id has all of its 
   const { schedule, leftOut } = planWorkshop(course, bundledCourse.index, workshopMinutesToCoverAll(course, []), [])
   expect(leftOut).toEqual([])
   const taught = schedule.flatMap(slot => (slot.kind === 'break' ? [] : 'lesson' in slot ? slot.lesson.id : slot.kind))
-  expect(taught).toEqual(route.stops.map(({ lesson }) => lesson))
+  expect(taught).toEqual(
+    route.stops.flatMap(({ lesson, tasks }) =>
+      tasks.some(({ kind }) => kind === 'puzzle') ? [lesson, lesson] : lesson,
+    ),
+  )
 })

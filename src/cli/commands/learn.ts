@@ -1,6 +1,6 @@
 import { allLessons, NO_PRECEDING_LESSON_ID } from '../../course/catalogue/course.ts'
 import type { Course } from '../../course/catalogue/course-content.ts'
-import { nameOfPresentEdition, routeEditionsByName } from '../../course/learner/route-editions.ts'
+import { namedEditionsOf, nameOfPresentEdition, routeEditionsByName } from '../../course/learner/route-editions.ts'
 import { nearestShownPage } from '../../course/lesson/excerpt.ts'
 import { findPage, type Lesson } from '../../course/lesson/lesson.ts'
 import { hasAliases } from '../../course/lesson/page-aliases.ts'
@@ -8,6 +8,7 @@ import {
   displayedRoutePageCount,
   findRoute,
   hasStopAt,
+  pageIndexInRoute,
   pagesOfRoute,
   positionOnRoute,
   type Route,
@@ -104,13 +105,14 @@ interface LearnRequest {
  * that material, which `watchCourse` reloads when its files change.
  */
 export const resolveLearnTarget = async (
-  request: LearnRequest,
+  typed: LearnRequest,
   course: Course,
 ): Promise<{
   readonly course: Course
   readonly start: AppStartOptions
   readonly watchCourse?: CourseWatcher
 }> => {
+  const request = typed.isWorkshop ? typed : inEditionWithPage(typed, course)
   const { name, from, pageIdOrNumber, isWorkshop } = request
   const isLesson = allLessons(course.index).some(({ id }) => id === name)
   const startsElsewhere = from !== undefined && from !== name
@@ -168,21 +170,47 @@ const requestOnPresentRoute = (request: LearnRequest, course: Course): LearnRequ
   return wasDropped ? undefined : { ...request, name: route.id, from: lesson }
 }
 
-const withNotice = (notice: string | null): Pick<AppStartOptions, 'notice'> => (notice === null ? {} : { notice })
+/** On a route, the header counts the pages of all its lessons, so its total tells the editions apart. */
+const findPageHeaded = (editions: readonly Route[], header: string): RoutePageRef | undefined =>
+  editions
+    .map(edition => pagesOfRoute(edition).find(page => formatHeaderNumber(positionOnRoute(edition, page)) === header))
+    .findLast(page => page !== undefined)
 
-/** On a route, the header counts the pages of all its lessons. */
-const requirePageHeaded = (route: Route, header: string): RoutePageRef => {
-  const page = pagesOfRoute(route).find(candidate => formatHeaderNumber(positionOnRoute(route, candidate)) === header)
-  if (page !== undefined) return page
-  const count = displayedRoutePageCount(route)
-  throw new UsageError(`${route.id} has no page ${header}; its pages are 1/${count} to ${count}/${count}`)
+const findPageOfStop = (route: Route, request: LearnRequest, course: Course): RoutePageRef | undefined => {
+  const onRoute = requestOnPresentRoute(request, course)
+  const lesson = onRoute?.from ?? route.stops[0]!.lesson
+  if (onRoute?.pageIdOrNumber === undefined || !hasStopAt(route, lesson)) return undefined
+  const page = findPage(course.lesson(lesson), onRoute.pageIdOrNumber)
+  return page && { lesson, page: page.id }
 }
+
+/** Directs `--page` to the route's latest edition that shows the page, and replaces a header's number with its page. */
+const inEditionWithPage = (request: LearnRequest, course: Course): LearnRequest => {
+  const { name, pageIdOrNumber } = request
+  const route = findRoute(course.index, routeEditionsByName(course.index).get(name)?.id)
+  if (route === undefined || pageIdOrNumber === undefined) return request
+  const editions = namedEditionsOf(route).filter(([editionName]) => name === route.id || name === editionName)
+  const isHeader = isHeaderNumber(pageIdOrNumber)
+  const place = isHeader
+    ? findPageHeaded(
+        editions.map(([, edition]) => edition),
+        pageIdOrNumber,
+      )
+    : findPageOfStop(route, request, course)
+  const [latest] = editions.findLast(([, edition]) => pageIndexInRoute(edition, place) >= 0) ?? []
+  if (place === undefined || latest === undefined) return request
+  return { ...request, name: latest, from: place.lesson, pageIdOrNumber: isHeader ? place.page : pageIdOrNumber }
+}
+
+const withNotice = (notice: string | null): Pick<AppStartOptions, 'notice'> => (notice === null ? {} : { notice })
 
 const startOnRoute = (route: Route, routeCourse: ChosenCourse, request: LearnRequest): AppStartOptions => {
   const { name: id, from, pageIdOrNumber } = request
   if (from === undefined && pageIdOrNumber === undefined) return { kind: 'route', id }
-  if (pageIdOrNumber !== undefined && isHeaderNumber(pageIdOrNumber))
-    return { kind: 'route', id, from: requirePageHeaded(route, pageIdOrNumber) }
+  if (pageIdOrNumber !== undefined && isHeaderNumber(pageIdOrNumber)) {
+    const count = displayedRoutePageCount(route)
+    throw new UsageError(`${route.id} has no page ${pageIdOrNumber}; its pages are 1/${count} to ${count}/${count}`)
+  }
   const start = startInCourse(routeCourse, request)
   if (start.kind !== 'lesson') return start
   const { lesson, page = 1 } = start

@@ -2,6 +2,7 @@ import { lookup } from '../../kernel/lookup.ts'
 import type { CourseIndex } from '../catalogue/course.ts'
 import { isPageRead } from '../lesson/page-aliases.ts'
 import {
+  editionsOf,
   findRoute,
   hasStopAt,
   pageIndexInRoute,
@@ -14,7 +15,7 @@ import type { AnswerEvent } from './answer-history.ts'
 import { type LessonStatus, lessonProgress, type Progress } from './progress.ts'
 
 /** Includes questions that the quiz no longer has, so that a finished route stays finished if they are replaced. */
-const firstQuizAnswersOf = ({ id }: Route, { lessons }: Progress): readonly AnswerEvent[] =>
+export const firstQuizAnswersOf = ({ id }: Route, { lessons }: Progress): readonly AnswerEvent[] =>
   [...lessons.values()]
     .flatMap(({ answers }) => [...answers.values()])
     .flatMap(({ history }) => history.find(({ quiz }) => quiz === id) ?? [])
@@ -33,8 +34,9 @@ export const unreadPagesOf = ({ lesson, shownPages }: RouteStop, progress: Progr
     .flatMap(({ pageId: id, aliases }) => (isPageRead({ id, aliases }, pagesRead) ? [] : id))
 }
 
-export const hasReadAllPages = ({ stops }: Route, progress: Progress): boolean =>
-  stops.every(stop => unreadPagesOf(stop, progress).length === 0)
+/** Any edition will do, so that a finished route stays finished when it gains pages. */
+export const hasReadAllPages = (route: Route, progress: Progress): boolean =>
+  editionsOf(route).some(({ stops }) => stops.every(stop => unreadPagesOf(stop, progress).length === 0))
 
 const wasOpenedOnRoute = ({ id }: Route, { lesson, page }: RoutePageRef, { routeVisits }: Progress): boolean =>
   routeVisits.some(visit => visit.route === id && visit.lesson === lesson && visit.page === page)
@@ -104,10 +106,19 @@ export const placeOnRoute = (
   return { page, isTurned: saved.isTurned && page.lesson === saved.lesson }
 }
 
+/** Whether the learner has begun the closing quiz, and left the route where one of its editions ends. */
+const hasLeftForQuiz = (route: Route, progress: Progress): boolean => {
+  const saved = progress.routes.get(route.id)
+  const endsThere = (edition: Route): boolean =>
+    pageIndexInRoute(edition, saved) >= 0 && unreadPageAfter(edition, saved, progress) === null
+  return countQuizAnswers(route, progress) > 0 && editionsOf(route).some(endsThere)
+}
+
 /** The page on which the learner left the route or, if they have turned it, the next unread one. Null at the end. */
 export const routePageToContinue = (route: Route, progress: Progress): RoutePageRef | null => {
   const place = placeOnRoute(route, progress)
-  return place?.isTurned === false ? place.page : unreadPageAfter(route, place?.page, progress)
+  if (place?.isTurned === false) return place.page
+  return hasLeftForQuiz(route, progress) ? null : unreadPageAfter(route, place?.page, progress)
 }
 
 /** Where a stop opens: where the learner left it, or else at its first unread page, or else at its start. */
@@ -125,7 +136,8 @@ export const routeToContinue = (course: Pick<CourseIndex, 'routes'>, progress: P
 
 /** Unlike `statusOfRoute`, this is not satisfied by the quiz alone. */
 export const hasFinishedRoute = (route: Route, progress: Progress): boolean =>
-  statusOfRoute(route, progress) === 'finished' && (hasReadAllPages(route, progress) || hasReachedEnd(route, progress))
+  statusOfRoute(route, progress) === 'finished' &&
+  (hasReadAllPages(route, progress) || editionsOf(route).some(edition => hasReachedEnd(edition, progress)))
 
 /** When the learner first got through the closing quiz, as an ISO 8601 time. Undefined for a route without one. */
 export const timeOfClosingQuiz = (route: Route, progress: Progress): string | undefined =>

@@ -31,6 +31,8 @@ export interface Lesson extends FrontMatter {
   readonly isQuick?: boolean
   /** The id of the route that selected this lesson's pages, if any. */
   readonly route?: string
+  /** The ids of the glossary's terms that the route's earlier stops explain. */
+  readonly knownTerms?: readonly string[]
 }
 
 /** The command line and run codes refer to a puzzle's lab by this id. */

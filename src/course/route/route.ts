@@ -3,6 +3,7 @@ import { sum } from '../../kernel/sum.ts'
 import type { PagePosition } from '../lesson/counted-pages.ts'
 import { excerptOf } from '../lesson/excerpt.ts'
 import type { Lesson } from '../lesson/lesson.ts'
+import type { PageTask } from '../lesson/page.ts'
 import type { PageAlias } from '../lesson/page-aliases.ts'
 import type { SelectedPage } from '../lesson/selected-page.ts'
 import { afterwordIdsOf } from '../lesson/to-remember-page.ts'
@@ -39,6 +40,10 @@ export interface RouteStop {
   readonly shownPages: readonly RoutePage[]
   /** Those of `shownPages` that have a page number of their own. */
   readonly numberedPageIds: readonly string[]
+  /** The tasks on `shownPages`. */
+  readonly tasks: readonly PageTask[]
+  /** The ids of the glossary's terms that `shownPages` explain. */
+  readonly terms: readonly string[]
   /** For each alias and each page that the route leaves out, the page at which a place saved there resumes. */
   readonly nearestPageIds: Readonly<Record<string, string>>
 }
@@ -89,6 +94,12 @@ export const findRoute = (
   id: string | null | undefined,
 ): Route | undefined => routes.find(route => route.id === id)
 
+/** Oldest first, so the last one is `route` itself. */
+export const editionsOf = (route: Route): readonly Route[] => [
+  ...route.formerEditions.map(stops => ({ ...route, stops })),
+  route,
+]
+
 export const hasStopAt = ({ stops }: Route, lessonId: string): boolean =>
   stops.some(({ lesson }) => lesson === lessonId)
 
@@ -128,5 +139,6 @@ export const lessonOnRoute = (route: Route | undefined, lesson: Lesson, passedOv
   const shownPages = stop.shownPages.filter(({ pageId }) => !passedOver.includes(pageId))
   const isAfterword = stop.shownPages.every(({ pageId }) => afterwordIdsOf(lesson.pages).includes(pageId))
   const excerpt = isAfterword ? excerptForRouteStop({ ...stop, shownPages }, lesson) : excerptOf(lesson, shownPages)
-  return { ...excerpt, route: route.id }
+  const knownTerms = route.stops.slice(0, route.stops.indexOf(stop)).flatMap(({ terms }) => terms)
+  return { ...excerpt, route: route.id, knownTerms }
 }

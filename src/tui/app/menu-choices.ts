@@ -18,7 +18,7 @@ import { findSearchEntry } from '../home/search.ts'
 import type { PressedKey } from '../keymap.ts'
 import { initialProgressState } from '../progress/progress-state.ts'
 import { cursorAfterKey, withViKeys } from '../prose/list.ts'
-import { WHOLE_COURSE_MENU_VALUE } from '../route/route-entries.ts'
+import { SANDBOX_ENTRY, WHOLE_COURSE_MENU_VALUE } from '../route/route-entries.ts'
 import { findByMenuValue, menuValueOf } from '../screen/menu-value.ts'
 import { InkInput } from '../terminal/ink-input.ts'
 import { originOfPage } from '../what-if/origins.ts'
@@ -113,7 +113,9 @@ export const onMenuChosen = (model: AppModel, value: string): AppUpdateResult =>
     case 'what-if-pages':
       return [pushScreen(model, { kind: 'what-if', state: whatIfOfMenuEntry(screen, value) }), []]
     case 'route-end':
-      return onRouteEndChoice(model, screen.route, value)
+      return value === SANDBOX_ENTRY.value
+        ? onHomeChoice(model, 'sandbox')
+        : onRouteEndChoice(model, screen.route, value)
     case 'gallery': {
       const demo = model.course.gallery.find(({ id }) => id === value)
       return [model, demo === undefined ? [] : [{ type: 'open-gallery-run', demo }]]

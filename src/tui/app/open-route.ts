@@ -39,7 +39,7 @@ const returnHomeAfterRoute = (model: AppModel): AppModel => ({ ...model, lastLes
 
 /** The menu of where to go next, with the closing quiz on top of it unless that is done. */
 export const openRouteEnd = (model: AppModel, route: Route): AppUpdateResult => {
-  const highlighted = menuEntriesAtRouteEnd(model, route.id)[0]?.value ?? ''
+  const highlighted = menuEntriesAtRouteEnd(model, route.id).find(({ value }) => value !== 'quiz')?.value ?? ''
   const end = pushScreen(returnHomeAfterRoute(model), { kind: 'route-end', route: route.id, highlighted })
   return isQuizDone(route, model.progress) ? [end, []] : openQuiz(end, quizTopicOfRoute(route, model.course))
 }

@@ -3,7 +3,7 @@ import { quizTopicOfRoute } from '../../course/quiz/quiz-topic.ts'
 import { findRoute, pageIndexInRoute, pagesOfRoute, type Route } from '../../course/route/route.ts'
 import type { PressedKey } from '../keymap.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
-import { WHOLE_COURSE_MENU_VALUE } from '../route/route-entries.ts'
+import { FALLACY_QUIZ_ENTRY, fallacyQuizAfter, WHOLE_COURSE_MENU_VALUE } from '../route/route-entries.ts'
 import { entryAfterStop, routeListOf } from '../route/route-list.ts'
 import type { RouteOverviewState } from '../route/route-overview.ts'
 import { menuValueOf } from '../screen/menu-value.ts'
@@ -57,6 +57,7 @@ export const onRouteEndChoice = (model: AppModel, routeId: string, value: string
   const home: AppModel = { ...model, screens: [HOME_SCREEN] }
   if (route === undefined || value === 'home') return [home, []]
   if (value === 'quiz') return openQuiz(model, quizTopicOfRoute(route, model.course))
+  if (value === FALLACY_QUIZ_ENTRY.value) return openQuiz(model, fallacyQuizAfter(route, model.course)!)
   if (value === 'list') return [openRouteList(model, routeId), []]
   if (value === WHOLE_COURSE_MENU_VALUE) return [openRouteList(model, null), []]
   const suggestion = route.next.find(({ kind, id }) => menuValueOf(kind, id) === value)

@@ -3,12 +3,13 @@ import type { ReactNode } from 'react'
 import { pagePosition } from '../../course/lesson/counted-pages.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import { mainPath } from '../../course/lesson/main-path.ts'
+import { findRoute } from '../../course/route/route.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { blankLine, type Line, line, plainText } from '../line.ts'
 import { countUsedRows } from '../prose/line-blocks.ts'
 import { Lines } from '../prose/lines.tsx'
 import { StyledText } from '../prose/styled-text.tsx'
-import { NextReview } from '../review/next-review.tsx'
+import { RouteEndScreen } from '../route/route-end-screen.tsx'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenComponentProps } from '../screen/context.ts'
 import { bodyColumnsOf, layoutOf, PAGE_TERMINAL_SIZE, PANE_GAP_COLUMNS } from '../screen/layout.ts'
@@ -55,7 +56,10 @@ const scrolledTextOf = (preview: readonly Line[], rows: number): PagedText => {
 export const pagedTextOfMenu = (props: Omit<MenuScreenProps, 'send'>): PagedText | null => {
   const { context, state, origin } = props
   const { rows, isSideBySide } = layoutOf(context.size)
-  if (['routes', 'way-on', 'lesson-end'].includes(state.kind) || !(isSideBySide || context.focus === 'stage'))
+  if (
+    ['routes', 'way-on', 'lesson-end', 'route-end'].includes(state.kind) ||
+    !(isSideBySide || context.focus === 'stage')
+  )
     return null
   return scrolledTextOf(drawMenuPreview(props, menuViewOf(context, state, origin), rows), rows)
 }
@@ -160,6 +164,8 @@ export const MenuScreen = (props: MenuScreenProps): ReactNode => {
   const menu = menuViewOf(context, state, origin)
   if (state.kind === 'routes' || state.kind === 'way-on') return <RoutesMenu {...props} menu={menu} />
   if (state.kind === 'lesson-end') return <LessonEndMenu {...props} menu={menu} lesson={state.lesson} />
+  const route = state.kind === 'route-end' ? findRoute(context.course, state.route) : undefined
+  if (route !== undefined) return <RouteEndScreen {...props} route={route} entries={menu.entries} />
   const isSearch = state.kind === 'search'
   const { proseColumns, isSideBySide } = layoutOf(context.size)
   // A long title and its progress may extend into the gap between the panes.
@@ -177,11 +183,7 @@ export const MenuScreen = (props: MenuScreenProps): ReactNode => {
       context={context}
       title={menu.title}
       indicator={
-        state.kind === 'home' ? (
-          <StyledText style="dim">learn distributed systems by breaking them</StyledText>
-        ) : state.kind === 'route-end' ? (
-          <NextReview context={context} />
-        ) : null
+        state.kind === 'home' ? <StyledText style="dim">learn distributed systems by breaking them</StyledText> : null
       }
       prose={rows => (
         <Box flexDirection="column" width={listColumns}>

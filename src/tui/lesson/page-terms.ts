@@ -22,7 +22,10 @@ export const glossaryLines = (
   const page = currentPageOf(state)
   if (theme.screenReader || page.task.kind === 'predict' || page.task.kind === 'questions') return []
   const earlierPages = state.lesson.pages.slice(0, state.page).filter(({ skipped }) => !skipped)
-  const known = proseLinkTargetsOf(earlierPages.flatMap(({ blocks }) => blocks))
+  const known = [
+    ...(state.lesson.knownTerms ?? []),
+    ...proseLinkTargetsOf(earlierPages.flatMap(({ blocks }) => blocks)),
+  ]
   const entries = proseLinkTargetsOf(page.blocks)
     .filter(id => !known.includes(id) && !page.definedTerms?.includes(id))
     .flatMap(id => glossary.find(entry => entry.id === id) ?? [])

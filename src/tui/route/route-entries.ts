@@ -1,7 +1,8 @@
-import { allLessons } from '../../course/catalogue/course.ts'
+import { allLessons, type CourseIndex } from '../../course/catalogue/course.ts'
 import { suggestionsAfter } from '../../course/learner/next-to-learn.ts'
 import { hasFinishedRoute, isQuizDone } from '../../course/learner/route-progress.ts'
-import { findRoute } from '../../course/route/route.ts'
+import { hasQuestions, type QuizTopic, quizTopicOfTrack } from '../../course/quiz/quiz-topic.ts'
+import { findRoute, type Route } from '../../course/route/route.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { sum } from '../../kernel/sum.ts'
 import { sanitizeLine } from '../sanitize.ts'
@@ -11,6 +12,7 @@ import { menuValueOf } from '../screen/menu-value.ts'
 import { formatStudyTime } from '../screen/progress-marks.ts'
 import { isPractice, type RouteList, routeListOf, WHOLE_COURSE_TITLE } from './route-list.ts'
 import { countPagesOfList, formatPagesRead } from './route-list-lines.ts'
+import { findFallacyTrack } from './route-summary.ts'
 
 export const WHOLE_COURSE_MENU_VALUE = 'course'
 
@@ -65,6 +67,24 @@ const KIND_DESCRIPTIONS = {
   brief: 'A system to design.',
 }
 
+export const fallacyQuizAfter = (route: Route, course: CourseIndex): QuizTopic | undefined => {
+  const track = findFallacyTrack(route, course)
+  const topic = track && quizTopicOfTrack(track)
+  return topic && hasQuestions(topic) ? topic : undefined
+}
+
+export const FALLACY_QUIZ_ENTRY = {
+  value: 'fallacy-quiz',
+  label: 'A quiz on the fallacies',
+  about: 'Questions on all of the fallacies. You can take it before their lessons, because each answer is explained.',
+}
+
+export const SANDBOX_ENTRY = {
+  value: 'sandbox',
+  label: 'The sandbox',
+  about: 'Choose a running cluster and break it as you like: kill its machines, cut its links and lose its messages.',
+}
+
 export const menuEntriesAtRouteEnd = (context: ScreenContext, id: string): DescribedMenuEntries => {
   const { course, progress } = context
   const route = findRoute(course, id)
@@ -74,14 +94,19 @@ export const menuEntriesAtRouteEnd = (context: ScreenContext, id: string): Descr
     label: isQuizDone(route, progress) ? 'Take the quiz again' : 'Finish the quiz',
     about: `${formatCount(route.questions.length, 'question')} about the pages of this route.`,
   }
+  const suggestions = suggestionsAfter(route, context).map(({ kind, id, title, why }) => ({
+    value: menuValueOf(kind, id),
+    label: sanitizeLine(title),
+    about: `${sanitizeLine(why)} ${KIND_DESCRIPTIONS[kind]}`,
+  }))
+  const ownQuiz = route.questions.length > 0 ? [quiz] : []
   return [
-    ...suggestionsAfter(route, context).map(({ kind, id, title, why }, index, { length }) => ({
-      value: menuValueOf(kind, id),
-      label: sanitizeLine(title),
-      about: `${sanitizeLine(why)}\n\n${KIND_DESCRIPTIONS[kind]}`,
-      endsGroup: index === length - 1,
-    })),
-    ...(route.questions.length > 0 ? [quiz] : []),
+    ...(isQuizDone(route, progress) ? [] : ownQuiz),
+    ...suggestions.slice(0, 1),
+    ...(fallacyQuizAfter(route, course) === undefined ? [] : [FALLACY_QUIZ_ENTRY]),
+    ...(context.labs.length === 0 ? [] : [SANDBOX_ENTRY]),
+    ...suggestions.slice(1),
+    ...(isQuizDone(route, progress) ? ownQuiz : []),
     {
       value: WHOLE_COURSE_MENU_VALUE,
       label: WHOLE_COURSE_TITLE,

@@ -1,4 +1,6 @@
+import { isQuizDone } from '../../course/learner/route-progress.ts'
 import type { Route, RouteStop } from '../../course/route/route.ts'
+import { formatCount } from '../../kernel/plural.ts'
 import { blankLine, type Line, line } from '../line.ts'
 import { joinWithBlankRows } from '../prose/line-blocks.ts'
 import { sanitizeLine } from '../sanitize.ts'
@@ -6,7 +8,7 @@ import type { ScreenContext } from '../screen/context.ts'
 import { bodyColumnsOf, layoutOf } from '../screen/layout.ts'
 import type { PagedText } from '../screen/pager.ts'
 import { wrapAfterPrefix, wrapText } from '../wrap-text.ts'
-import { labelOfEntry, type RouteEntry } from './route-list.ts'
+import { isPractice, labelOfEntry, type RouteEntry, routeListOf } from './route-list.ts'
 
 /**
  * A screen of a route that belongs to no lesson. The closing summary has the advice of each stop, such as "Give each
@@ -28,6 +30,20 @@ export const labelOfNextOnRoute = (route: Route | undefined, next: RouteEntry | 
   const isAtEnd = next === undefined || next.kind === 'closing-quiz'
   if (isAtEnd && route !== undefined && hasClosingScreen(route)) return 'a summary'
   return next === undefined ? 'where to go' : sanitizeLine(labelOfEntry(next))
+}
+
+/** For a route's last page: all that `enter` leads through, in order. Null unless the closing quiz is still to come. */
+export const describeStepsToQuiz = (route: Route, context: ScreenContext): string | null => {
+  if (isQuizDone(route, context.progress)) return null
+  const { entries } = routeListOf(route.id, context)
+  const following = entries.slice(entries.findLastIndex(({ kind }) => kind === 'stop'))
+  const steps = [
+    ...(route.stops.at(-1)?.ask === undefined ? [] : ['a question']),
+    ...new Set(following.filter(entry => isPractice(entry) && !entry.isDone).map(labelOfEntry)),
+    ...(hasClosingScreen(route) ? ['a summary'] : []),
+  ]
+  const quiz = `a quiz of ${formatCount(route.questions.length, 'question')}`
+  return `Still to come: ${steps.length === 0 ? quiz : `${steps.join(', ')}, then ${quiz}`}.`
 }
 
 const drawSummary = ({ stops }: Route, columns: number, rows: number): readonly Line[] => {

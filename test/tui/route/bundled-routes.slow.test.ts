@@ -2,12 +2,21 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { statusOfRoute } from '../../../src/course/learner/route-progress.ts'
 import { currentPageOf } from '../../../src/course/play/page-position.ts'
 import { whereQuestionIsTaught } from '../../../src/course/quiz/scores.ts'
-import { pageIndexInRoute, pagesOfRoute } from '../../../src/course/route/route.ts'
+import {
+  displayedRoutePageCount,
+  editionsOf,
+  estimateRouteMinutes,
+  lessonOnRoute,
+  pageIndexInRoute,
+  pagesOfRoute,
+} from '../../../src/course/route/route.ts'
 import { screenLetterOf } from '../../../src/lab/definition/screen-letter.ts'
 import { isMidRun } from '../../../src/tui/lesson/page-status.ts'
+import { glossaryLines } from '../../../src/tui/lesson/page-terms.ts'
+import { plainText } from '../../../src/tui/line.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
 import { shareRuns } from '../../support/shared-runs.ts'
-import { Trial } from '../app/trial.ts'
+import { plainTheme, Trial } from '../app/trial.ts'
 import { missing, overfull, saidBy } from '../lesson/on-screen.ts'
 import { solveByKeys } from '../lesson/solve-by-keys.ts'
 import { answer } from '../quiz/answering.ts'
@@ -65,6 +74,7 @@ describe.each(course.index.routes)('the route $id', route => {
       expect(trial.rows[0]).toContain(lesson.title)
       expect(trial.rows[0]).toContain(` ${numberOf(at)}/${numberOf(pages.length)}`)
       const found = [...missing(trial, saidBy(trial)), ...overfull(trial), ...reachGoals(trial)]
+      if (task.kind === 'puzzle') solveByKeys(trial).play().readOn().press('enter').play()
       if (task.kind === 'goal') found.push(...missing(trial, saidBy(trial)))
       troubles.push(...found.map(what => `${page.id}: ${what}`))
       if (task.kind === 'goal' || task.kind === 'predict' || page.offeredKeys.length > 0) acts++
@@ -106,9 +116,34 @@ describe.each(course.index.routes)('the route $id', route => {
     expect(result).toMatch(/^(?!.*skip).*You have finished this route/s)
     trial.press('enter')
     expect(trial.rows.join()).toContain('Where to go next')
+    const puzzles = pages.filter(({ page }) => page === 'your-turn').length
+    const goals = new Set(
+      trial.events.flatMap(({ kind, lesson, goal }) => (kind === 'goal-reached' ? lesson + goal : [])),
+    )
+    expect(textOn(trial)).toContain(`Route finished ✓ ${goals.size} goals${puzzles ? ` ★ ${puzzles} puzzle` : ''}`)
     for (const { title } of route.next) expect(trial.rows.join()).toContain(title)
     expect(statusOfRoute(route, trial.model.progress)).toBe('finished')
     expect(trial.events.filter(({ kind }) => kind === 'lesson-finished')).toEqual([])
+  })
+
+  it('takes no longer than it says', () => {
+    expect(estimateRouteMinutes(route)).toBeLessThanOrEqual(route.minutes)
+  })
+
+  it('has another number of pages in each edition, so that --page N/M can tell them apart', () => {
+    const totals = editionsOf(route).map(displayedRoutePageCount)
+    expect([...new Set(totals)]).toEqual(totals)
+  })
+
+  it('defines each term once in the glossary box', () => {
+    const defined = pagesOfRoute(route).flatMap(place => {
+      const lesson = lessonOnRoute(route, course.lesson(place.lesson))
+      const page = lesson.pages.findIndex(({ id }) => id === place.page)
+      const lines = glossaryLines({ lesson, page }, course.glossary(), { columns: 400, rows: 99 }, plainTheme)
+      return lines.slice(1).map(plainText).filter(Boolean)
+    })
+    expect(defined).not.toEqual([])
+    expect([...new Set(defined)]).toEqual(defined)
   })
 
   it('asks only about pages that it shows', () => {
@@ -152,9 +187,24 @@ it("a route's quiz names the lessons as the route's pages are headed", () => {
   expect(resultOf(false)).toContain('Explained in "CP or AP?"')
 })
 
-it("a route's last page says that its quiz is still to come", () => {
-  const [route] = course.index.routes
-  expect(textOn(new Trial(course).openRoute(route, pagesOfRoute(route).at(-1)!))).toContain('a quiz of 6 questions')
+describe("a route's last page", () => {
+  const tour = course.index.routes.find(({ id }) => id === 'eight-fallacies')!
+  const withLastStop = change => {
+    const stops = tour.stops.map(stop => ({ ...stop, advice: undefined }))
+    return { ...tour, stops: stops.with(-1, { ...stops.at(-1), ...change }) }
+  }
+
+  it.each([
+    ['a quiz of 8 questions.', {}, 'quiz'],
+    ['a summary, then a quiz of 8 questions.', { advice: 'Test it.' }, 'route-overview'],
+    ['an incident, then a quiz of 8 questions.', { practice: [{ kind: 'incident', id: '1' }] }, 'route-list'],
+  ])('announces what enter leads to: %s', (steps, change, screen) => {
+    const route = withLastStop(change)
+    const trial = new Trial({ ...course, index: { ...course.index, routes: [route] } })
+    expect(textOn(trial.openRoute(route, pagesOfRoute(route).at(-1)!))).toContain(`Still to come: ${steps}`)
+    for (let presses = 0; presses < 3 && trial.screen.kind === 'lesson'; presses++) trial.press('enter')
+    expect(trial.screen.kind).toBe(screen)
+  })
 })
 
 it('the interview route names strong and eventual consistency', () => {
@@ -164,7 +214,7 @@ it('the interview route names strong and eventual consistency', () => {
 const FALLACIES = ['reliable', 'latency is zero', 'bandwidth is infinite', 'secure', 'topology', 'one administrator']
 
 it.each([
-  ['essentials', ['cap theorem', 'pacelc', 'base', 'partial failure', 'byzantine', 'kleppmann', ...FALLACIES]],
+  ['essentials', ['cap theorem', 'pacelc', 'base', 'partial failure', 'byzantine', ...FALLACIES]],
   ['eight-fallacies', [...FALLACIES, 'transport cost is zero', 'homogeneous']],
   [
     'interview',
@@ -172,12 +222,4 @@ it.each([
   ],
 ])('the route %s covers its subject', (id, words) => {
   expect(words.filter(word => !textOf(id).includes(word))).toEqual([])
-})
-
-it('the course ends on the same two pages as the essentials route', () => {
-  const last = course.index.tracks.at(-1)?.lessons.at(-1)
-  const closing = course.lesson(last?.id ?? '').pages.filter(({ optional }) => !optional)
-  const ids = ['seven-things-to-take-away', 'further-reading']
-  expect(closing.slice(-2).map(({ id }) => id)).toEqual(ids)
-  expect(course.index.routes[0]?.stops.at(-1)?.shownPages.map(({ pageId }) => pageId)).toEqual(ids)
 })

@@ -102,14 +102,13 @@ describe('what was done anywhere', () => {
 
   it('is not shown again: after the essentials, the interview route has only new pages, with their old numbers', () => {
     const trial = havingDone(reading(essentials)).choose('route interview').press('enter')
-    expect(trial.rows[0]).toContain(` 3/${displayedRoutePageCount(interview)}`)
+    expect(trial.rows[0]).toContain(` 4/${displayedRoutePageCount(interview)}`)
     const shown = new Set()
     for (let steps = 0; steps < 60 && !text(trial).includes('Quorums'); steps++) {
       if (trial.screen.kind === 'lesson') shown.add(place(trial))
       trial.press('enter')
     }
     expect([...shown]).toEqual([
-      'start/why-distribute nobody-notices',
       'start/why-distribute far-away',
       'cap/consistency the-price-of-checking',
       'cap/cp-or-ap how-much-can-it-take',
@@ -118,7 +117,7 @@ describe('what was done anywhere', () => {
 
   it('can still be read, by turning back or by opening it', () => {
     const trial = havingDone(reading(essentials)).choose('route interview').press('enter backspace')
-    expect(place(trial)).toMatch(/^start\/why-distribute (?!nobody-notices)/)
+    expect(place(trial)).toBe('start/why-distribute nobody-notices')
     moveTo(trial.press('escape'), 'Replication and PACELC').press('enter')
     expect(place(trial)).toBe('pacelc/latency-or-consistency one-nil')
   })
@@ -179,15 +178,13 @@ describe('practice', () => {
     expect(highlighted(trial)).toBe('Incident 6')
     expect(text(restarted())).toContain('Next: Incident 6')
     expect(highlighted(restarted().choose('continue'))).toBe('Incident 6')
-    expect(place(trial.press('s'))).toBe('fallacies/latency a-thousand-prices')
+    expect(place(trial.press('s'))).toBe('fallacies/latency move-the-shop')
     expect(place(restarted().choose('continue'))).toBe(place(trial))
   })
 
   it('is passed over once it is done', () => {
     const solved = { kind: 'incident-solved', lesson: 'incidents', incident: '6', result: '' }
-    expect(place(atEndOfStop(tour, 'fallacies/reliable', havingDone([solved])))).toBe(
-      'fallacies/latency a-thousand-prices',
-    )
+    expect(place(atEndOfStop(tour, 'fallacies/reliable', havingDone([solved])))).toBe('fallacies/latency move-the-shop')
   })
 
   const openAtEnd = (events, route, title, end) => {

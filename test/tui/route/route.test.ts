@@ -96,7 +96,7 @@ it('marks the end of a lesson that a plan has shortened, but not of a whole less
 })
 
 it('counts predictions for their lesson', () => {
-  const trial = begun(8).press('1')
+  const trial = begun(10).press('1')
   expect(lessonProgress(trial.model.progress, 'cap/consistency').predictions.size).toBe(1)
 })
 
@@ -122,7 +122,6 @@ it('ends with a remedy for each fallacy, which a small screen scrolls, and turns
   const last = pagesOfRoute(tour).at(-1)!
   const trial = new Trial(course, { columns: 60, rows: 18 }).openRoute(tour, last)
   for (let steps = 0; steps < 3 && trial.screen.kind === 'lesson'; steps++) trial.press('enter')
-  trial.press('s')
   expect(tour.stops.filter(({ advice }) => advice)).toHaveLength(8)
   expect(text(trial)).toMatch(/Fallacy 1.*enter for the rest/s)
   expect(text(trial.press('down down'))).toContain('Fallacy 8')
@@ -137,17 +136,17 @@ it('stays an excerpt when the files of the course change', () => {
 })
 
 it('is opened by its name, alone and in a group', async () => {
-  const start = async (wanted: object) => (await resolveLearnTarget({ name: 'essentials.v2', ...wanted }, course)).start
+  const start = async (wanted: object) => (await resolveLearnTarget({ name: 'essentials.v3', ...wanted }, course)).start
   expect(await start({})).toEqual({ kind: 'route', id: 'essentials' })
-  expect(await start({ from: '2' })).toEqual({ kind: 'route', id: 'essentials', from: pages[4] })
-  expect(await start({ from: '3', pageIdOrNumber: 'a-careful-store' })).toMatchObject({ from: pages[8] })
+  expect(await start({ from: '2' })).toEqual({ kind: 'route', id: 'essentials', from: pages[5] })
+  expect(await start({ from: '3', pageIdOrNumber: 'a-careful-store' })).toMatchObject({ from: pages[10] })
   await expect(start({ pageIdOrNumber: 'the-wrong-gate' })).rejects.toThrow('has no page the-wrong-gate')
-  expect(await start({ from: '2', pageIdOrNumber: 'far-away' })).toMatchObject({ from: pages[6] })
+  expect(await start({ from: '2', pageIdOrNumber: 'far-away' })).toMatchObject({ from: pages[8] })
   expect(await start({ isWorkshop: true })).toEqual({ kind: 'lesson', lesson: 'start/one-click' })
-  const trial = new Trial(resolveChosenCourse('essentials.v2', course))
+  const trial = new Trial(resolveChosenCourse('essentials.v3', course))
     .openLesson('start/why-distribute')
     .press('enter enter')
-  expect(place(trial)).toEqual(pages[5])
+  expect(place(trial)).toEqual(pages[6])
   expect(lessonProgress(trial.press('enter').model.progress, 'start/why-distribute')).toMatchObject({
     status: 'started',
     page: null,

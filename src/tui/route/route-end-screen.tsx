@@ -1,0 +1,90 @@
+import { Box } from 'ink'
+import type { ReactNode } from 'react'
+import type { Route } from '../../course/route/route.ts'
+import type { MenuState } from '../home/menus.ts'
+import { type Line, line } from '../line.ts'
+import { joinWithBlankRows } from '../prose/line-blocks.ts'
+import { Lines } from '../prose/lines.tsx'
+import { NextReview } from '../review/next-review.tsx'
+import { sanitizeLine } from '../sanitize.ts'
+import type { ScreenComponentProps } from '../screen/context.ts'
+import { bodyColumnsOf, isPanel, layoutOf, PANE_GAP_COLUMNS } from '../screen/layout.ts'
+import { type DescribedMenuEntries, Menu, type MenuMessage } from '../screen/menu.tsx'
+import { Screen } from '../screen/screen.tsx'
+import { MAX_PROSE_COLUMNS, wrapToWidth, wrapWidthOf } from '../wrap-text.ts'
+import { routeSummaryBlocks } from './route-summary.ts'
+
+interface RouteEndProps extends ScreenComponentProps<MenuState> {
+  readonly route: Route
+  readonly entries: DescribedMenuEntries
+  readonly send: (message: MenuMessage) => void
+}
+
+const MENU_COLUMNS = 33
+/** Enough for the fallacies in two columns. */
+const SUMMARY_COLUMNS_IN_PANEL = 60
+
+/** The summary, the menu, and a description of the highlighted entry. Two of them share a row where there is room. */
+export const RouteEndScreen = ({ context, state, route, entries, send }: RouteEndProps): ReactNode => {
+  const { size, theme } = context
+  const layout = layoutOf(size)
+  const columns = bodyColumnsOf(size)
+  const besideMenu = theme.screenReader || !layout.isSideBySide ? 'nothing' : isPanel(layout) ? 'summary' : 'about'
+  const blocks = routeSummaryBlocks(route, context, besideMenu === 'summary' ? SUMMARY_COLUMNS_IN_PANEL : columns)
+  const aboutColumns =
+    besideMenu === 'about' ? Math.min(MAX_PROSE_COLUMNS, columns - MENU_COLUMNS - PANE_GAP_COLUMNS) : columns
+  const describe = ({ label, about }: DescribedMenuEntries[number]): readonly Line[] => [
+    ...(theme.screenReader ? [line(`${theme.glyph.pointer} ${label}`)] : []),
+    ...wrapToWidth(line(about), wrapWidthOf(aboutColumns, theme)),
+  ]
+  const about = <Lines lines={describe(entries.find(({ value }) => value === state.highlighted) ?? entries[0]!)} />
+  const aboutRows = besideMenu === 'about' ? 0 : Math.max(...entries.map(entry => describe(entry).length))
+  const summary = layout.isLow ? blocks.flat() : joinWithBlankRows(blocks)
+  const summaryRows = besideMenu === 'summary' ? 0 : summary.length
+  // Less a row for the menu's heading, and a blank one.
+  const menuRows = theme.screenReader ? entries.length : Math.max(1, layout.rows - aboutRows - summaryRows - 2)
+  const hiddenEntries = entries.length - menuRows
+  return (
+    <Screen
+      context={context}
+      title={sanitizeLine(route.title)}
+      indicator={<NextReview context={context} />}
+      proseColumns={columns}
+      prose={
+        <Box flexDirection="column" rowGap={besideMenu === 'summary' ? 1 : 0}>
+          <Box flexDirection={besideMenu === 'summary' ? 'row' : 'column'} columnGap={PANE_GAP_COLUMNS} rowGap={1}>
+            <Box
+              flexDirection="column"
+              flexShrink={0}
+              width={besideMenu === 'summary' ? SUMMARY_COLUMNS_IN_PANEL : columns}
+            >
+              <Lines lines={summary} />
+            </Box>
+            <Box flexDirection="column">
+              <Lines lines={[line('Where to go next', 'title')]} />
+              <Box columnGap={PANE_GAP_COLUMNS}>
+                <Box width={MENU_COLUMNS} flexShrink={0}>
+                  <Menu
+                    entries={entries}
+                    highlightedValue={state.highlighted}
+                    jumps={state.jumps}
+                    rows={menuRows}
+                    send={send}
+                  />
+                </Box>
+                {besideMenu === 'about' ? about : null}
+              </Box>
+            </Box>
+          </Box>
+          {besideMenu === 'about' ? null : about}
+        </Box>
+      }
+      commonKeyHints={[
+        { key: 'enter', label: 'open' },
+        { key: '↑ ↓', label: hiddenEntries > 0 ? `choose (${hiddenEntries} more)` : 'choose' },
+        { key: 'esc', label: 'home' },
+        { key: 'q', label: 'quit' },
+      ]}
+    />
+  )
+}

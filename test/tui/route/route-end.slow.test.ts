@@ -1,0 +1,74 @@
+import { readFileSync } from 'node:fs'
+import { expect, it } from 'vitest'
+import { continueRoute } from '../../../src/tui/app/route-list-transitions.ts'
+import { createTheme } from '../../../src/tui/theme.ts'
+import { released } from '../../compatibility/samples.ts'
+import { bundledCourse as course } from '../../support/bundled-course.ts'
+import { Trial } from '../app/trial.ts'
+
+const journal = readFileSync(released('3e44a86b', 'progress.jsonl'), 'utf8')
+  .trim()
+  .split(/\n+/)
+  .map(text => JSON.parse(text))
+const essentials = journal.slice(
+  0,
+  journal.findIndex(({ route }) => route === 'eight-fallacies'),
+)
+
+const textOn = ({ rows }) => rows.join(' ').replace(/\s+/g, ' ')
+const atEnd = (events, ...screen) => {
+  const trial = new Trial(course, ...screen).withJournal(events)
+  const [model, effects] = continueRoute(trial.model, 'essentials')
+  trial.model = model
+  return trial.perform(effects)
+}
+
+it.each([
+  [60, 18, false],
+  [80, 24, false],
+  [80, 24, true],
+  [100, 14, false],
+  [140, 14, false],
+  [200, 55, false],
+])(
+  'the end of the essentials has the record and all fallacies at %ix%i (screen reader: %s)',
+  (columns, rows, screenReader) => {
+    const text = textOn(
+      atEnd(essentials, { columns, rows }, createTheme({ colour: false, unicode: true, screenReader })),
+    )
+    const expected = [
+      'Route finished',
+      '10 goals',
+      '4 of 11 predictions right',
+      '4 of 6 questions right',
+      'You have met 2 of the 8 fallacies',
+      ...['reliable', 'Latency', 'Bandwidth', 'secure', 'Topology', 'administrator', 'Transport', 'homogeneous'],
+      'A tour of the fallacies',
+      'All eight fallacies in an hour',
+    ]
+    expect(
+      expected.filter(part => !text.includes(part)),
+      text,
+    ).toEqual([])
+  },
+)
+
+it("a route's end leads to the quiz on the fallacies and to the sandbox, and back", () => {
+  expect(atEnd(essentials).press('down enter').screen).toMatchObject({
+    kind: 'quiz',
+    state: { topic: { id: 'fallacies' } },
+  })
+  const trial = atEnd(essentials).press('down down enter')
+  expect(trial.screen.kind).toBe('labs')
+  expect(trial.press('escape').screen.kind).toBe('route-end')
+})
+
+it("a route's end names no task that was skipped, and tells a watched puzzle from a solved one", () => {
+  const skipping = essentials.filter(({ kind }) => kind !== 'goal-reached' && kind !== 'predicted')
+  expect(textOn(atEnd(skipping))).not.toMatch(/goal|prediction|puzzle/)
+  const { at, v } = essentials.at(-1)
+  const puzzle = lesson => ({ id: lesson, at, v, kind: 'puzzle-solved', lesson, moves: 3, code: '', watched: true })
+  const text = textOn(atEnd([...skipping, puzzle('start/one-click'), puzzle('cap/cp-or-ap')]))
+  expect(text).toContain('1 puzzle solved with help')
+  expect(text).not.toContain('★')
+})
