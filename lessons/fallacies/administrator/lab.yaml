@@ -439,9 +439,7 @@ goals:
         now: "{fail}"
         column: failed
         because:
-          - when: knob plan=stay
-            text: Nobody changes anything, and the old certificates expire after 90 h.
-          - when: knob method=swap or not knob plan=overlap
+          - when: knob method=swap
             text: Whoever swaps first no longer trusts the neighbours that swap later.
       - { say: all done within 96 h, when: owners shows trusts="new", column: in time }
     tips:
