@@ -108,9 +108,12 @@ const run = () => {
   script.runInThisContext().call(program.exports, program.exports, load, program, bundle, path.dirname(bundle))
 }
 
-run()
-
-setTimeout(() => {
-  isSettled = true
-  limitHeapGrowth(HEAP_GROWTH_PERCENT)
-}, SETTLED_MS).unref()
+// Bun has no V8, and so neither its code cache nor its flags.
+if (process.versions.bun) require(path.join(dist, 'netsplit.cjs'))
+else {
+  run()
+  setTimeout(() => {
+    isSettled = true
+    limitHeapGrowth(HEAP_GROWTH_PERCENT)
+  }, SETTLED_MS).unref()
+}

@@ -86,14 +86,33 @@ const npmTrial = (major: number, installer: Installer, source: Source | 'readme'
 const npmTrials = (source: Source | 'readme'): Trial[] =>
   NPM_MAJORS.flatMap(major => [npmTrial(major, 'npx', source), npmTrial(major, 'global', source)])
 
-/** A trial of another package manager's counterpart of npx. */
-const runnerTrial = (tool: string, command: readonly string[], source: Source): Trial => ({
-  name: `${command[0]} ${source}`,
+/** Another package manager's counterpart of npx. */
+interface Runner {
+  readonly name: string
+  readonly package: readonly [name: string, version: string]
+  readonly command: (spec: string) => readonly [program: string, ...args: string[]]
+  readonly lacksNode?: boolean
+}
+
+const PNPM: Runner = { name: 'pnpm', package: ['pnpm', 'latest'], command: spec => ['pnpm', 'dlx', spec] }
+const PNPM_10: Runner = { ...PNPM, name: 'pnpm10', package: ['pnpm', '10'] }
+const BUNX: Runner = { name: 'bunx', package: ['bun', 'latest'], command: spec => ['bunx', `netsplit@${spec}`] }
+const BUNX_WITHOUT_NODE: Runner = { ...BUNX, name: 'bunx no-node', lacksNode: true }
+const YARN: Runner = {
+  name: 'yarn',
+  package: ['@yarnpkg/cli-dist', 'latest'],
+  command: spec => ['yarn', 'dlx', '--quiet', `netsplit@${spec}`],
+}
+
+const runnerTrial = (runner: Runner, source: Source): Trial => ({
+  name: `${runner.name} ${source}`,
   run: (scratch, version) => {
-    const spec = SOURCES[source](version)
-    const sandbox = createSandbox(scratch, [fetchPackage(scratch, tool, 'latest')])
-    smokeTest(launcher(sandbox, [...command, `netsplit@${spec}`]), sandbox.cwd, version)
-    return versionsOf(sandbox, tool, 'node')
+    const command = runner.command(SOURCES[source](version))
+    const commands = fetchPackage(scratch, ...runner.package)
+    const sandbox = createSandbox(scratch, [commands])
+    if (runner.lacksNode) sandbox.env.PATH = commands
+    smokeTest(launcher(sandbox, command), sandbox.cwd, version)
+    return versionsOf(sandbox, command[0], ...(runner.lacksNode ? [] : ['node']))
   },
 })
 
@@ -127,9 +146,10 @@ export const TRIALS: readonly Trial[] = [
   offlineTrial,
   ...BUILT_SOURCES.flatMap(source => [
     ...npmTrials(source),
-    runnerTrial('pnpm', ['pnpm', 'dlx'], source),
-    runnerTrial('bun', ['bunx'], source),
+    ...[PNPM, PNPM_10, BUNX].map(runner => runnerTrial(runner, source)),
   ]),
+  runnerTrial(BUNX_WITHOUT_NODE, 'tarball'),
+  runnerTrial(YARN, 'tarball'),
   wineTrial,
   ...npmTrials('readme'),
 ]
