@@ -151,6 +151,8 @@ export interface Note {
 export interface Breach {
   text: string
   atMs?: number | null
+  /** When the events that `text` is about happened, the most telling first. A folded story keeps them in view. */
+  evidenceMs?: (number | null | undefined)[]
 }
 
 /** A call as an operation on a register (`read`, `write`), a counter or a set (`read`, `add`), or a `kv` store of strings. */

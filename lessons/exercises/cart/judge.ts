@@ -233,6 +233,7 @@ export const rules: Rules = {
         if (adds.every(add => removes.some(remove => mustCancel(run, remove, add, adds))))
           return {
             atMs: list.endMs,
+            evidenceMs: [removes.at(-1)!.atMs, adds.at(-1)!.atMs],
             text: `${list.to} lists ${item}, although it was removed at ${removes.at(-1)!.to}`,
           }
       }
@@ -247,6 +248,7 @@ export const rules: Rules = {
         if (!changes(removes, item, list).some(remove => mayKnow(run, remove, add)))
           return {
             atMs: list.endMs,
+            evidenceMs: [add.atMs],
             text: `${list.to} lists no ${item}, but no remove has seen the last add at ${add.to}`,
           }
       }

@@ -218,6 +218,9 @@ export const rules: Rules = {
         if (cause)
           return {
             atMs: endMs,
+            evidenceMs: answered(run, 'post')
+              .filter(({ body }) => body.text === text || body.text === cause)
+              .map(({ atMs }) => atMs),
             text: `"${text}" was written after seeing "${cause}", but ${to} shows it first${clockClue(run, endMs!)}`,
           }
       }
@@ -234,7 +237,8 @@ export const rules: Rules = {
         return { atMs: call.endMs, text: `${call.to} shows "${extra}" more often than it was posted` }
       const due = isFinal(run, call) ? posts : posts.filter(({ to, atMs }) => to === call.to && atMs < call.atMs)
       const missing = due.find(({ body }) => !texts.includes(body.text))
-      if (missing) return { atMs: call.endMs, text: `${call.to} does not show "${missing.body.text}"` }
+      if (missing)
+        return { atMs: call.endMs, evidenceMs: [missing.atMs], text: `${call.to} does not show "${missing.body.text}"` }
     }
   },
 

@@ -222,6 +222,7 @@ function setback(run: Run, type: string, verb: string) {
       if (sources.every(source => precedes(source, earlier) || promised.every(write => precedes(source, write))))
         return {
           atMs: read.endMs,
+          evidenceMs: [earlier.endMs],
           text: `store ${verb} ${key} = ${contentOf(earlier)}, but now it answers ${contentOf(read)}`,
         }
     }

@@ -169,7 +169,10 @@ export const rules: Rules = {
       if (value === documentOf(label, bytes)) continue
       const older = putsOf(run).find(({ body }) => value === documentOf(body.label, body.bytes))?.body.label
       const found = value === undefined ? 'nothing' : (older ?? 'a value that she never put')
-      return { text: `Alice last put ${key} = ${label}, but Bob finds ${found}` }
+      return {
+        evidenceMs: [putsOf(run).findLast(({ body }) => body.key === key)?.atMs],
+        text: `Alice last put ${key} = ${label}, but Bob finds ${found}`,
+      }
     }
     const extra = Object.keys(table).find(key => !latest.has(key))
     if (extra !== undefined) return { text: `Bob finds the key ${extra}, which Alice never put` }

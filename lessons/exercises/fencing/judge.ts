@@ -144,7 +144,11 @@ export const rules: Rules = {
           : 'it is gone from the text'
         // The read only reveals the loss, so the story stops at the write that caused it.
         const lostMs = other ? Math.max(other.endMs!, endMs!) : read.endMs
-        return { atMs: lostMs, text: `${from}'s "${word}" (token ${body.token}) was confirmed, but ${fate}` }
+        return {
+          atMs: lostMs,
+          evidenceMs: [atMs, other?.atMs, endMs],
+          text: `${from}'s "${word}" (token ${body.token}) was confirmed, but ${fate}`,
+        }
       }
   },
 

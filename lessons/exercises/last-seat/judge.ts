@@ -122,7 +122,11 @@ export const rules: Rules = {
     const isHeard = ({ from }: Call) => run.notes.some(({ by, type }) => by === from && type === 'booked')
     const unheard = [first, second].find(sale => !isHeard(sale))
     const clue = unheard ? `; ${unheard.to}'s customer had stopped waiting, but its yes still counts` : ''
-    return { atMs: second.endMs, text: `${second.to} sells the seat that ${first.to} has already sold${clue}` }
+    return {
+      atMs: second.endMs,
+      evidenceMs: [first.endMs],
+      text: `${second.to} sells the seat that ${first.to} has already sold${clue}`,
+    }
   },
 
   sells(run) {

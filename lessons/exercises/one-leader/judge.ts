@@ -200,7 +200,11 @@ export const rules: Rules = {
       const clue = restart ? `; ${victimsOf(restart)[0]} crashed and restarted during the voting` : ''
       const late = [first, win].find(({ atMs, endMs }) => endMs! - atMs > LISTENS_MS)
       const unheard = late ? `; ${late.to} said so after Alice had stopped waiting` : ''
-      return { atMs: win.endMs, text: `${first.to} and ${win.to} have both won term ${term}${clue}${unheard}` }
+      return {
+        atMs: win.endMs,
+        evidenceMs: [first.endMs, restart?.atMs],
+        text: `${first.to} and ${win.to} have both won term ${term}${clue}${unheard}`,
+      }
     }
   },
 

@@ -211,7 +211,12 @@ export const rules: Rules = {
     const paid = new Set<string>()
     for (const { data, atMs } of payments(run)) {
       if (orderOf(run, data.nonce)?.body.amount !== data.amount) return { atMs, text: 'Alice never signed this order' }
-      if (paid.has(data.nonce)) return { atMs, text: `Order ${data.nonce} was signed once, but is paid twice` }
+      if (paid.has(data.nonce))
+        return {
+          atMs,
+          evidenceMs: [payments(run).find(note => note.data.nonce === data.nonce)?.atMs],
+          text: `Order ${data.nonce} was signed once, but is paid twice`,
+        }
       paid.add(data.nonce)
     }
   },

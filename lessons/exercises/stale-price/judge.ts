@@ -203,6 +203,11 @@ const pricesUntil = (run: Run, untilMs: number): number[] => [
 const versionOf = (run: Run, { body, atMs }: Call, untilMs: number): number =>
   pricesUntil(run, untilMs).indexOf(body.price, pricesUntil(run, atMs).length - 1)
 
+const lastNoteMs = (run: Run, type: string, price: number, untilMs: number) =>
+  run.notes.findLast(
+    note => note.type === type && (note.data.price ?? note.data.value) === price && note.atMs <= untilMs,
+  )?.atMs
+
 export const rules: Rules = {
   fresh(run) {
     const changes = answered(run, 'change')
@@ -210,7 +215,18 @@ export const rules: Rules = {
       const version = pricesUntil(run, endMs!).lastIndexOf(answer?.price)
       if (version < 0) return { atMs: endMs, text: `${to} answers $${answer?.price}, which db has never had` }
       const newer = changes.find(one => one.endMs! < atMs && versionOf(run, one, run.endMs) > version)
-      if (newer) return { atMs: endMs, text: `${to} answers $${answer.price} after $${newer.body.price} was confirmed` }
+      if (!newer) continue
+      const evidenceMs = [
+        lastNoteMs(run, 'stored', newer.body.price, newer.endMs!),
+        lastNoteMs(run, 'filled', answer.price, endMs!),
+        lastNoteMs(run, 'stored', answer.price, endMs!),
+        newer.endMs,
+      ]
+      return {
+        atMs: endMs,
+        evidenceMs,
+        text: `${to} answers $${answer.price} after $${newer.body.price} was confirmed`,
+      }
     }
   },
 

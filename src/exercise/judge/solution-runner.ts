@@ -175,7 +175,7 @@ export class SolutionRunner {
     const cluster = new ExerciseCluster(this.#compiled, scenario, true)
     const { breaches, codeError, swallowedError } = await this.#outcomeOf(cluster)
     const [rule = null] = breaches.has(preferredRule) ? [preferredRule] : breaches.keys()
-    const { text, atMs } = breaches.get(rule ?? '') ?? { text: 'Every rule holds in this run' }
+    const { text, atMs, evidenceMs } = breaches.get(rule ?? '') ?? { text: 'Every rule holds in this run' }
     const line = codeError?.file === this.#compiled.solution.file ? codeError.line : null
     // If the run ended with an error on the same line, the solution has rethrown the exception that it caught.
     const reportsSwallowedError = rule !== null && swallowedError?.line !== codeError?.line
@@ -191,6 +191,7 @@ export class SolutionRunner {
       rule,
       codeError,
       swallowedError: reportsSwallowedError ? swallowedError : null,
+      evidenceUs: [evidenceMs].flat().flatMap(ms => (typeof ms === 'number' ? Math.round(ms * 1000) : [])),
       offendingListPosition: cluster.invariantMonitor?.breach?.offendingListPosition,
     }
   }

@@ -10,6 +10,8 @@ export interface JudgedRecording extends ExerciseRecording {
   readonly codeError: CodeErrorInfo | null
   /** A caught ReferenceError or TypeError that may have caused the failure. Null in a passing run. */
   readonly swallowedError: CodeErrorInfo | null
+  /** When the events that the verdict names happened, the most telling first. */
+  readonly evidenceUs: readonly number[]
   /**
    * The 1-based position of the item that breaks the rule, in the array that `panel.list` draws, such as a Raft log.
    */

@@ -110,20 +110,30 @@ const repeatedStepsOf = (lines: readonly StoryLine[], { steps }: JudgedRecording
   return first && last && first !== last ? [first, last] : []
 }
 
+/** The story tells a message when it is sent, but a judge may know only when it arrived. */
+const evidenceOf = (lines: readonly StoryLine[], { evidenceUs, steps }: JudgedRecording): readonly StoryLine[] =>
+  evidenceUs.flatMap(us => {
+    const simultaneous = lines.filter(
+      ({ atUs, index, kind }) =>
+        (atUs === us || steps[index]?.arrow?.arrivesUs === us) && kind !== 'aside' && kind !== 'finding',
+    )
+    return simultaneous.findLast(({ kind }) => kind === 'machine') ?? simultaneous.slice(0, 1)
+  })
+
 /**
- * Fits a long story into `rows` without losing what usually explains the failure. The repeated step and the latest
- * faults come first, then a count of the hidden steps, and then the last lines.
+ * Fits a long story into `rows` without losing what usually explains the failure. What the verdict names (or else the
+ * repeated step) and the latest faults come first, then a count of the hidden steps, and then the last lines.
  */
 const withCluesInView = memoizeLast(
   (lines: readonly StoryLine[], replay: JudgedRecording, width: number, rows: number): readonly StoryLine[] => {
     const fits = (selection: readonly StoryLine[], maxRows: number): boolean =>
       selection.length <= maxRows && countStoryRows(selection, width) <= maxRows
     if (fits(lines, rows)) return lines
-    const foldAround = (clues: readonly StoryLine[]): readonly StoryLine[] | null => {
+    const foldAround = (clues: readonly StoryLine[], faultRows = Math.floor(rows / 3)): readonly StoryLine[] | null => {
       for (let first = Math.max(1, lines.length - rows); first < lines.length - (clues.length > 0 ? 0 : 1); first++) {
         const earlier = lines.slice(0, first).filter(({ kind }) => kind !== 'aside')
         const faults = earlier.filter(({ kind }) => kind === STORY_KIND_BY_STEP_KIND.fault)
-        while (faults.length > 0 && !fits(faults, Math.floor(rows / 3))) faults.shift()
+        while (faults.length > 0 && !fits(faults, faultRows)) faults.shift()
         const kept = earlier.filter(storyLine => faults.includes(storyLine) || clues.includes(storyLine))
         const text = `${formatCount(earlier.length - kept.length, 'more step')}: press ↑`
         const aside: StoryLine = { ...lines[first]!, kind: 'aside', text, arrows: [] }
@@ -132,6 +142,12 @@ const withCluesInView = memoizeLast(
       }
       return null
     }
+    const evidence = evidenceOf(lines, replay)
+    for (let count = evidence.length; count > 0; count--)
+      for (let faultRows = Math.floor(rows / 3); faultRows >= 0; faultRows--) {
+        const folded = foldAround(evidence.slice(0, count), faultRows)
+        if (folded) return folded
+      }
     return foldAround(repeatedStepsOf(lines, replay)) ?? foldAround([]) ?? lines
   },
 )
@@ -146,7 +162,7 @@ const shouldHideMiddleOfStory = ({ judgingSetup }: ExerciseState, cursor: Replay
 const titleOf = ({ undoStack, replayIndex }: ExerciseState, { replay }: ReplayCursor): string => {
   if (undoStack.length > 0) return 'the run with your faults'
   if (replay.rule === null)
-    return replay.scenario.faults.length > 0 ? 'a bad day that it survives' : 'a run that it passes'
+    return replay.steps.some(({ kind }) => kind === 'fault') ? 'a bad day that it survives' : 'a run that it passes'
   return replayIndex === 0 ? 'a run that breaks it' : 'another run that breaks it'
 }
 

@@ -43,14 +43,16 @@ it.each([
     }
 })
 
-it('calls a passing run a bad day only if it has faults', () => {
+it('calls a passing run a bad day only if a fault strikes in it', () => {
   const [replay] = failed.replays
-  const screenWith = faults => {
-    const replays = [{ ...replay, rule: null, scenario: { ...replay.scenario, faults } }]
+  const screenWith = steps => {
+    const replays = [{ ...replay, rule: null, steps }]
     return textOf(judged(new Trial(course), { verdict: { ...failed, status: 'passed', replays } }))
   }
-  expect(screenWith(replay.scenario.faults)).toContain('a bad day that it survives')
-  expect(screenWith([])).toContain('a run that it passes')
+  expect(screenWith(replay.steps)).toContain('a bad day that it survives')
+  expect(screenWith(replay.steps.map(step => (step.kind === 'fault' ? { ...step, kind: 'machine' } : step)))).toContain(
+    'a run that it passes',
+  )
 })
 
 it('lists every rule beside a long error, as long as there is room', () => {
