@@ -40,7 +40,8 @@ const scheduleQuestion = ({ ownerId, questionId, attempts }: QuestionHistory): S
   )) {
     card = scheduler.next(card, day * DAY_MS, right ? RATINGS[certainty] : Rating.Again).card
     next = {
-      dueDay: day + card.scheduled_days,
+      // FSRS can wait several days with a question that used to be known, but a mistake comes back the next day.
+      dueDay: day + (right ? card.scheduled_days : 1),
       wasConfidentlyWrong: !right && certainty === CERTAINTY_SURE,
     }
   }

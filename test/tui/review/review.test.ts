@@ -47,6 +47,10 @@ test('a mistake comes back the next day, a lucky guess a day later, and a known 
   expect(dueDays(answer(0, true, 2))).toEqual([])
 })
 
+test('a mistake comes back the next day, however well the question was known', () => {
+  expect(dueDays(answer(0, true, 3), answer(20, true, 3), answer(60, false, 2))).toEqual([61])
+})
+
 test('after several mistakes, each better answer still gives a longer interval', () => {
   const mistakes = [0, 1, 2].map(day => answer(day, false, 2))
   const lasts = [answer(3, false, 2), answer(3, true, 1), answer(3, true, 2), answer(3, true, 3)]
