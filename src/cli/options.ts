@@ -5,11 +5,11 @@ import { quoted, UsageError } from './usage-error.ts'
 
 export type OptionSpecs = { readonly [name: string]: Options }
 
-/** Stands in for `-` during parsing, because yargs drops a positional `-`. No real argument contains a NUL. */
-export const STDIN_PLACEHOLDER = '\0-'
+/** Hides a word from yargs, which would drop a positional `-`, for example. No real argument contains a NUL. */
+export const LITERAL_PREFIX = '\0'
 
 const allValues = (parsed: string | string[]): string[] =>
-  [parsed].flat().map(argument => (argument === STDIN_PLACEHOLDER ? '-' : argument))
+  [parsed].flat().map(argument => (argument?.[0] === LITERAL_PREFIX ? argument.slice(1) : argument))
 const lastValue = (parsed: string | string[]): string => allValues(parsed).at(-1) ?? ''
 
 export const optionalPositional = (describe: string) => ({ describe, type: 'string', coerce: lastValue }) as const

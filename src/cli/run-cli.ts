@@ -1,6 +1,7 @@
 import type { Argv } from 'yargs'
 import yargs from 'yargs'
 import { sanitize, sanitizeLine } from '../tui/sanitize.ts'
+import { argumentsForYargs } from './arguments-for-yargs.ts'
 import { cliCommands, commandGroups } from './command-list.ts'
 import { homeCommand } from './commands/home.ts'
 import { printCompletions } from './completion.ts'
@@ -9,7 +10,7 @@ import { expandHomeInArguments } from './expand-home.ts'
 import { withImpliedCommand } from './implied-command.ts'
 import type { Io } from './io.ts'
 import { withBothJsonArguments } from './json-options.ts'
-import { globalOptionNames, globalOptions, STDIN_PLACEHOLDER } from './options.ts'
+import { globalOptionNames, globalOptions } from './options.ts'
 import { UsageError } from './usage-error.ts'
 import { describeYargsError, YARGS_ERROR_TEMPLATES } from './yargs-errors.ts'
 
@@ -32,7 +33,7 @@ export const runCli = async (argv: readonly string[], dependencies: CliDependenc
   // `printCompletions` catches its own errors and stays silent.
   if (argv[0] === '--complete') return printCompletions(argv.slice(1), io)
   try {
-    const words = withoutSeparator(argv)
+    const words = withoutSeparator(argv).map(word => (word === '-h' ? '--help' : word))
     return await dispatch(words[0] === 'help' ? [...words.slice(1), '--help'] : words, dependencies, io)
   } catch (error) {
     for (const line of describeError(error)) io.stderr.write(`netsplit: ${line}\n`)
@@ -51,7 +52,7 @@ const withoutSeparator = (argv: readonly string[]): readonly string[] =>
   })
 
 const dispatch = async (typed: readonly string[], dependencies: CliDependencies, io: Io): Promise<number> => {
-  const argv = await withImpliedCommand(typed, () => {
+  const loadCourse: CommandContext['course'] = () => {
     const parsed = yargs()
       .help(false)
       .version(false)
@@ -59,7 +60,8 @@ const dispatch = async (typed: readonly string[], dependencies: CliDependencies,
       .option('lessons', { ...globalOptions.lessons, requiresArg: false })
       .parseSync(typed)
     return createCommandContext(expandHomeInArguments(parsed, io.env), dependencies, io).course()
-  })
+  }
+  const argv = await withImpliedCommand(typed, loadCourse)
   const parser = createArgumentParser(argv, dependencies.version)
   let context: CommandContext | undefined
   for (const command of [homeCommand, ...cliCommands])
@@ -75,13 +77,9 @@ const dispatch = async (typed: readonly string[], dependencies: CliDependencies,
         await command.handler(withBothJsonArguments(args), context)
       },
     })
-  await parser.parseAsync(
-    argv.map(word => (word === '-' ? STDIN_PLACEHOLDER : word)),
-    {},
-    (_error, _args, helpOrVersion) => {
-      if (helpOrVersion) io.stdout.write(`${helpOrVersion}\n`)
-    },
-  )
+  await parser.parseAsync(await argumentsForYargs(argv, loadCourse), {}, (_error, _args, helpOrVersion) => {
+    if (helpOrVersion) io.stdout.write(`${helpOrVersion}\n`)
+  })
   return context?.exitCode ?? 0
 }
 

@@ -1,6 +1,6 @@
 import { formatSuggestion } from '../kernel/suggestion.ts'
 import { cliCommands, findCliCommand } from './command-list.ts'
-import { globalOptionNames, STDIN_PLACEHOLDER } from './options.ts'
+import { globalOptionNames, LITERAL_PREFIX } from './options.ts'
 import { quoted } from './usage-error.ts'
 
 /** NUL cannot occur in a command-line argument. */
@@ -28,7 +28,7 @@ export const describeYargsError = (message: string, argv: readonly string[]): st
   const [kind = '', name = '', given = '', choices = ''] = message.split(SEPARATOR)
   switch (kind.trim()) {
     case 'unknown':
-      return describeUnknownArgument(name.replaceAll(STDIN_PLACEHOLDER, '-'), argv)
+      return describeUnknownArgument(name.replaceAll(LITERAL_PREFIX, ''), argv)
     case 'too-few':
       return `${subject} needs more: use "netsplit ${definition?.command ?? ''}", and see "${command} --help"`
     case 'required':

@@ -116,7 +116,6 @@ test.each([
   ['qourum', '"quorum"'],
   ['vector clok', '"vector clock"'],
   ['data center', 'the pages above'],
-  ['Riak', 'netsplit atlas riak'],
   ['constructor', 'the glossary has no term'],
   ['???', 'lists them all'],
   ['\x1b[2J'.repeat(5000), 'lists them all'],
@@ -233,4 +232,46 @@ test.each([
   ['is postgres CP or AP', 'netsplit atlas postgresql'],
 ])('explain "%s" points to what the search finds', async (query, advice) => {
   expect(await netsplit(['explain', query])).toMatchObject({ exit: 2, err: expect.stringContaining(advice) })
+})
+
+test.each(bundledCourse.atlas())(
+  'the name of $id leads to its page in the atlas',
+  async ({ id, name, mentionedAs }) => {
+    for (const query of new Set([name, mentionedAs]))
+      expect(await netsplit(['explain', query])).toMatchObject({
+        exit: 0,
+        out: expect.stringContaining(`netsplit atlas ${id}`),
+      })
+  },
+)
+
+test.each([
+  ['Spanner', { id: 'system', system: 'spanner' }],
+  ['span', { term: 'span', system: null }],
+])('"%s" is not confused with a word like it', async (query, result) => {
+  expect(JSON.parse((await netsplit(['explain', query, '--json'])).out)).toMatchObject(result)
+})
+
+test.each([
+  ['-h', '--help'],
+  ['explain quorum -h', 'explain --help'],
+  ['explain help', 'explain --help'],
+  ['explain --ascii true time', 'explain TrueTime --ascii'],
+  ['explain --json false suspicion', 'explain false suspicion --json'],
+  ['explain --json true quorum', 'explain quorum --json'],
+  ['explain time --json true', 'explain time --json'],
+  ['explain quorum --json false', 'explain quorum'],
+  ['explain quorum --json=1', 'explain quorum --json'],
+  ['explain quorum --json=0', 'explain quorum'],
+  ['list --json=Yes', 'list --json'],
+])('"%s" means "%s"', async (typed, meant) => {
+  const { out } = await netsplit(meant.split(' '))
+  expect(await netsplit(typed.split(' '))).toMatchObject({ exit: 0, out })
+})
+
+test.each([
+  ['explain do retries help', 'no term "do retries help"'],
+  ['list --json=maybe', '--json cannot be "maybe"'],
+])('"%s" is answered with: %s', async (typed, error) => {
+  expect(await netsplit(typed.split(' '))).toMatchObject({ exit: 2, err: expect.stringContaining(error) })
 })

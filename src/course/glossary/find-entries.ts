@@ -38,8 +38,13 @@ const STEM_RULES: readonly (readonly [RegExp, string])[] = [
 
 const STOP_WORDS = new Set(['a', 'an', 'and', 'in', 'of', 'the', 'to'])
 
-export const stemOf = (word: string): string =>
-  STEM_RULES.reduce((stem, [pattern, replacement]) => stem.replace(pattern, replacement), word)
+/** Unrelated abbreviations share stems this short. For example, CAS and CA would both have the stem "ca". */
+const MAX_AMBIGUOUS_STEM_LENGTH = 2
+
+export const stemOf = (word: string): string => {
+  const stem = STEM_RULES.reduce((rest, [pattern, replacement]) => rest.replace(pattern, replacement), word)
+  return stem.length > MAX_AMBIGUOUS_STEM_LENGTH ? stem : word
+}
 
 interface NormalisedText {
   /** In lower case, without spaces or punctuation, so that "Time-out", "time out" and "timeout" are the same. */
@@ -87,9 +92,6 @@ const hasAllStems = (text: string, stems: readonly string[]): boolean => {
   return stems.length > 0 && stems.every(stem => textStems.includes(stem))
 }
 
-/** Unrelated abbreviations share stems this short. For example, CAS and CA both have the stem "ca". */
-const MAX_AMBIGUOUS_STEM_LENGTH = 2
-
 /** The best matches come first: equal names, then loose matches, then names that contain all of the query's words. */
 const findByName = (query: string, glossary: readonly GlossaryEntry[]): readonly GlossaryEntry[] => {
   const { lettersAndDigits, stems } = normalise(query)
@@ -102,8 +104,6 @@ const findByName = (query: string, glossary: readonly GlossaryEntry[]): readonly
   const exact = entriesWith(
     name => name === query || (lettersAndDigits !== '' && lettersAndDigitsOf(name) === lettersAndDigits),
   )
-  const hasAmbiguousStem = stemOf(lettersAndDigits).length <= MAX_AMBIGUOUS_STEM_LENGTH
-  if (hasAmbiguousStem && exact.length > 0) return exact
   const loose = entriesWith(name => isLooseTextMatch(query, name))
   return [...new Set([...exact, ...loose, ...entriesWith(name => hasAllStems(name, stems))])]
 }

@@ -1,4 +1,4 @@
-import MiniSearch, { type AsPlainObject, type Options, type SearchResult } from 'minisearch'
+import MiniSearch, { type AsPlainObject, type Options, type Query, type SearchResult } from 'minisearch'
 import { memoizeWeakly } from '../../kernel/memoize-last.ts'
 import { isLikelyTypo, sortBySimilarity } from '../../kernel/suggestion.ts'
 import type { Course } from '../catalogue/course-content.ts'
@@ -68,7 +68,7 @@ const termsOf = (word: string): string[] => {
   return termsByWord.get(word)!
 }
 
-/** A word is indexed beside its stem, so that it is found while it is being typed. A query has only stems. */
+/** A word is indexed beside its stem, so that it is found while it is being typed. */
 const INDEX_OPTIONS: Options<IndexedEntry> = {
   fields: Object.keys(FIELD_BOOSTS),
   tokenize: text => [...wordsOf(text)],
@@ -93,12 +93,17 @@ interface Shelf {
   readonly index: MiniSearch<IndexedEntry>
 }
 
+const occurs = (word: string, isIncomplete: boolean, shelves: readonly Shelf[]): boolean =>
+  shelves.some(
+    ({ index }) => index.search(queryOf([{ stem: stemOf(word), prefix: isIncomplete ? word : undefined }])).length > 0,
+  )
+
 /** A word that occurs nowhere gives way to the most similar one that does, or to the beginning of such a word. */
 const withoutTypo = (word: string, isIncomplete: boolean, shelves: readonly Shelf[]): string => {
   const termsLike = (text: string, options: { prefix?: boolean; fuzzy?: number }): readonly string[] =>
     shelves.flatMap(({ index }) => index.search(text, options).flatMap(({ terms }) => terms))
   if (word.length < MIN_CORRECTED_LENGTH || /\d/.test(word)) return word
-  if (termsLike(stemOf(word), { prefix: isIncomplete }).length > 0) return word
+  if (occurs(word, isIncomplete, shelves)) return word
   const beginnings = isIncomplete ? termsLike(word.slice(0, MIN_CORRECTED_LENGTH), { prefix: true }) : []
   const candidates = new Set([...termsLike(word, { fuzzy: 2 }), ...beginnings.map(term => term.slice(0, word.length))])
   const [closest] = sortBySimilarity(word, [...candidates])
@@ -144,10 +149,26 @@ interface Match {
   readonly rank: number
 }
 
-const rankOf = (entry: SearchEntry, result: SearchResult, query: string, stems: readonly string[]): number => {
-  if (result.queryTerms.length < stems.length) return RANKS.someWords
-  const inNames = Object.keys(result.match).filter(term => result.match[term]!.includes('name'))
-  if (!stems.every(stem => inNames.some(term => term.startsWith(stem)))) return RANKS.allWords
+/** A word of the query. While it is being typed, it also matches as a prefix. Its stem never does. */
+interface QueryWord {
+  readonly stem: string
+  readonly prefix?: string | undefined
+}
+
+const queryOf = (words: readonly QueryWord[]): Query => ({
+  queries: words.flatMap(({ stem, prefix }) => [
+    ...(stem === prefix ? [] : [stem]),
+    ...(prefix === undefined ? [] : [{ queries: [prefix], prefix: true }]),
+  ]),
+})
+
+const countMatched = (words: readonly QueryWord[], terms: readonly string[]): number =>
+  words.filter(({ stem, prefix }) => terms.some(term => term === stem || (prefix && term.startsWith(prefix)))).length
+
+const rankOf = (entry: SearchEntry, result: SearchResult, query: string, words: readonly QueryWord[]): number => {
+  if (countMatched(words, result.terms) < words.length) return RANKS.someWords
+  const inNames = result.terms.filter(term => result.match[term]!.includes('name'))
+  if (countMatched(words, inNames) < words.length) return RANKS.allWords
   if (isLooseTextMatch(entry.title, query)) return RANKS.title
   return entry.names?.some(name => isLooseTextMatch(name, query)) ? RANKS.otherName : RANKS.wordsOfNames
 }
@@ -194,8 +215,7 @@ const correctedWordsOf = (
   isTyping: boolean,
   shelves: readonly Shelf[],
 ): readonly string[] => {
-  const isKnown = (word: string): boolean =>
-    shelves.some(({ index }) => index.search(stemOf(word), { prefix: isTyping && word === typed.at(-1) }).length > 0)
+  const isKnown = (word: string): boolean => occurs(word, isTyping && word === typed.at(-1), shelves)
   return withUsualSpacing(typed, { shelves, isKnown, isTyping }).map((word, at, { length }) =>
     withoutTypo(word, isTyping && at === length - 1, shelves),
   )
@@ -214,16 +234,17 @@ const find = (
   const telling = words.filter(word => !STOP_WORDS.has(word))
   const stems = [...new Set((telling.length > 0 ? telling : words).map(stemOf))]
   const isOneLetter = stems.join('').length < MIN_LENGTH_FOR_TEXT
-  const prefix = (term: string): boolean =>
-    isTyping && term === stemOf(words.at(-1)!) && (isOneLetter || term.length >= MIN_LENGTH_FOR_TEXT)
+  const last = words.at(-1) ?? ''
+  const prefix = isTyping && (isOneLetter || last.length >= MIN_LENGTH_FOR_TEXT) ? last : undefined
+  const wanted = stems.map(stem => ({ stem, prefix: stem === stemOf(last) ? prefix : undefined }))
   const phrase = words.join(' ')
   const fields = isOneLetter ? ['name'] : INDEX_OPTIONS.fields
   const named = matchesByName(shelves, glossary, typed.join(' ') || query).filter(({ entry }) => accepts(entry))
   const indexed = shelves.flatMap(({ entries, index }): readonly Match[] =>
-    index.search(stems.join(' '), { prefix, fields }).flatMap(result => {
+    index.search(queryOf(wanted), { fields }).flatMap(result => {
       const entry = entries[result.id]!
-      const counts = accepts(entry) && 2 * result.queryTerms.length >= stems.length
-      return counts ? { entry, result, rank: rankOf(entry, result, phrase, stems) } : []
+      const counts = accepts(entry) && 2 * countMatched(wanted, result.terms) >= stems.length
+      return counts ? { entry, result, rank: rankOf(entry, result, phrase, wanted) } : []
     }),
   )
   const hasEnough = indexed.filter(({ rank }) => rank < RANKS.someWords).length >= ENOUGH_COMPLETE_HITS

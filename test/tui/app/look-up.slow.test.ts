@@ -31,6 +31,17 @@ describe('the search', () => {
   })
 
   test.each([
+    ['aws', /Far away/],
+    ['cas', /^CA\b/],
+  ])('does not take the stem of "%s" for the beginning of a word', (query, unrelated) => {
+    const titles = searchOf(course)
+      .find({ query, isTyping: true, limit: 5 })
+      .hits.map(({ entry }) => entry.title)
+    expect(titles).not.toEqual([])
+    expect(titles).not.toContainEqual(expect.stringMatching(unrelated))
+  })
+
+  test.each([
     ['Chaos Monkey', /Chaos Monkey/],
     ['jaeger', /Debugging and tracing.*Jaeger or Zipkin/],
     ['monolith', /deployed as one program/],

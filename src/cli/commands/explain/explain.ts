@@ -1,6 +1,7 @@
+import type { AtlasSystem } from '../../../course/atlas/system.ts'
 import type { Course } from '../../../course/catalogue/course-content.ts'
 import { allPagesOf, findPageNamedByGlossaryEntry } from '../../../course/catalogue/teaching-page.ts'
-import { findGlossaryEntries, isLooseTextMatch } from '../../../course/glossary/find-entries.ts'
+import { findGlossaryEntries, namesOf, wordsOf } from '../../../course/glossary/find-entries.ts'
 import type { GlossaryEntry } from '../../../course/glossary/glossary.ts'
 import { openCompiledCourse } from '../../../loading/compiled-course.ts'
 import { compiledCourseFolder } from '../../../loading/compiled-course-folder.ts'
@@ -26,8 +27,22 @@ import { explanationOfTools, lookUpSetting, lookUpTool, type ToolReference } fro
 
 const MAX_COLUMNS = 79
 
-const findSystemId = (query: string, course: Course): string | undefined =>
-  course.atlas().find(({ id, mentionedAs }) => [id, mentionedAs].some(name => isLooseTextMatch(name, query)))?.id
+/** A name is not stemmed, or "span" would be Spanner. */
+const isSameName = (a: string, b: string): boolean => wordsOf(a).join('') === wordsOf(b).join('')
+
+const findSystem = (query: string, course: Course): AtlasSystem | undefined =>
+  course.atlas().find(({ id, name, mentionedAs }) => [id, name, mentionedAs].some(one => isSameName(one, query)))
+
+const explanationOfSystem = ({ name, overview }: AtlasSystem): TermExplanation => ({
+  id: 'system',
+  term: name,
+  aliases: [],
+  definition: overview,
+  example: null,
+  taught: null,
+  see: [],
+  source: null,
+})
 
 /** The bundled course is searched too, because a custom course inherits its glossary. */
 const coursesToSearch = (course: Course, folder: string | null): readonly CourseToSearch[] => [
@@ -40,7 +55,7 @@ interface LookupResult extends TermExplanation {
   readonly others: readonly string[]
   readonly outages: readonly OutageReference[]
   readonly tools: readonly ToolReference[]
-  /** The id of the tool's page in the atlas. */
+  /** The id of the system's page in the atlas. */
   readonly system: string | null
 }
 
@@ -108,22 +123,26 @@ export const explainTerm = async (query: string, json: boolean, context: Command
     const rows = sorted.map(({ id, term, aliases = [], says }) => ({ id, term, aliases, definition: says }))
     return context.stdout.write(json ? formatJson(rows) : formatTermList(sorted, context))
   }
-  const [best, ...others] = findGlossaryEntries(query, glossary)
+  const namedSystem = findSystem(query, course)
+  const [best, ...others] = findGlossaryEntries(query, glossary).filter(
+    entry => namedSystem === undefined || namesOf(entry).some(name => isSameName(name, query)),
+  )
   const courses = coursesToSearch(course, context.courseFolder)
   const outages = lookUpOutages(query, courses)
   const bundled = course.bundled ?? course
   const named = lookUpTool(query, bundled)
   const tools = named.length === 0 && best === undefined && outages.length === 0 ? lookUpSetting(query, bundled) : named
-  const system = findSystemId(tools[0]?.name ?? '', course) ?? null
+  const system = (namedSystem ?? findSystem(tools[0]?.name ?? '', course))?.id ?? null
   const print = (explanation: Omit<LookupResult, 'outages' | 'tools' | 'system'>): void => {
     const result = { ...explanation, tools, system, outages }
     context.stdout.write(json ? formatJson(result) : formatLookupResult(result, context))
   }
   if (best === undefined) {
     if (tools.length > 0) return print({ ...explanationOfTools(tools), finding: null, others: [] })
-    if (outages.length === 0 || findSystemId(query, course) !== undefined) {
+    if (namedSystem) return print({ ...explanationOfSystem(namedSystem), finding: null, others: [] })
+    if (outages.length === 0) {
       const { searchInstead } = await import('./search-instead.ts')
-      throw searchInstead(query, findSystemId(query, course), json, course, context)
+      throw searchInstead(query, json, course, context)
     }
     return print({ ...explanationOfOperators(outages), finding: null, others: [] })
   }

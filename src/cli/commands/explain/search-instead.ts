@@ -22,17 +22,8 @@ const formatHit = ({ entry: { kind, title, page }, excerpt }: SearchHit, context
   ].join('\n')
 }
 
-/**
- * For a query that names no term. Prints the best pages, except where a script expects JSON, and returns the error.
- * `system` is the id of the real system that the query names.
- */
-export const searchInstead = (
-  query: string,
-  system: string | undefined,
-  json: boolean,
-  course: Course,
-  context: CommandContext,
-): UsageError => {
+/** For a query that names no term. Prints the best pages, unless a script expects JSON, and returns the error. */
+export const searchInstead = (query: string, json: boolean, course: Course, context: CommandContext): UsageError => {
   const search = searchOf(course)
   const pages = json ? [] : search.find({ query, accepts: ({ page }) => page !== undefined, limit: MAX_HITS }).hits
   const text = pages.map(hit => `${formatHit(hit, context)}\n\n`).join('')
@@ -46,7 +37,6 @@ export const searchInstead = (
   const advice = [
     (query === '&' || isLooseTextMatch(query, 'what if')) &&
       'in a lesson, & asks "what if?", and replays the page with one thing changed',
-    system !== undefined && `it is a real system, so try "netsplit atlas ${system}"`,
     terms.length > 0 && `did you mean ${joinWithOr(terms)}? "netsplit explain" lists them all`,
     mentioned && `for ${sanitizeLine(mentioned.title)}, try "netsplit atlas ${mentioned.id}"`,
     pages.length > 0 && 'the pages above come closest',
