@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
 import { restartsRunWhenPressed } from '../../lab/definition/restarts-run.ts'
+import type { Command } from '../../lab/language/command.ts'
 import { scriptLetterOf } from '../../lab/definition/screen-letter.ts'
 import { commandMenuItemsFor, type SelectableMapItem } from '../../lab/session/command-menu.ts'
 import type { LabSession } from '../../lab/session/session.ts'
@@ -107,6 +108,29 @@ const choose = (state: SandboxState, index: number, item: SandboxMenuItem): Sand
   return applyRunAfterKeyPress({ ...state, selection: null }, issueMove(takeOver(state), command.do))
 }
 
+/** A lab's key for one of these acts on whatever is selected, instead of on its usual target. */
+const AIMED_VERBS: readonly Command['verb'][] = ['crash', 'restart', 'pause', 'resume', 'cut']
+
+/** Whether the command cannot be mistaken for one that acts on the selection, or does act on it. */
+const agreesWithSelection = (command: Command, selection: SelectableMapItem, { clients }: LabSession): boolean => {
+  const node = selection.type === 'node' ? selection.node : null
+  if (command.verb === 'request') return node === null || !clients.includes(node) || command.clients.includes(node)
+  return command.verb === 'heal' || ('nodes' in command && isDeepStrictEqual(command.nodes, [node]))
+}
+
+/** Null if the key does what it does without a selection. */
+const aimLabKey = (state: SandboxState, selection: SelectableMapItem, id: string): SandboxTransition | null => {
+  const { session } = state.run
+  const key = session.lab.keys.find(({ letter }) => letter === id)
+  if (key === undefined || key.commands.every(command => agreesWithSelection(command.do, selection, session)))
+    return null
+  const verb = AIMED_VERBS.find(aimed => key.commands.every(command => command.do.verb === aimed))
+  const items = commandMenuItemsFor(session, selection)
+  const index = items.findIndex(({ command }) => command.do.verb === verb)
+  if (index >= 0) return choose(state, index, items[index]!)
+  return { state, notice: `"${id}" cannot act on the selection. Choose from the list, or press esc first.` }
+}
+
 const onMenuKey = (state: SandboxState, { id, action }: PressedKey): SandboxTransition | null => {
   const items = menuItemsOf(state)
   if (items === null) return null
@@ -116,8 +140,9 @@ const onMenuKey = (state: SandboxState, { id, action }: PressedKey): SandboxTran
   const item = items[index]
   if (item !== undefined) return choose(state, index, item)
   if (action === 'next') return { state, notice: 'Choose with ↑ ↓ first, or press a number.' }
-  const isSideways = state.selection !== null && (action === 'left' || action === 'right')
-  return isSideways ? moveSelection(state, action === 'right' ? 1 : -1) : null
+  if (state.selection === null) return null
+  if (action === 'left' || action === 'right') return moveSelection(state, action === 'right' ? 1 : -1)
+  return aimLabKey(state, state.selection, id)
 }
 
 const hasMenu = (state: SandboxState): boolean => menuItemsOf(state) !== null

@@ -21,3 +21,27 @@ test("a lab's own letters win over the sandbox's tools", () => {
 test('a tool whose letter is taken stays in the list of all actions', () => {
   expect(open().press('enter up up up up up enter').sandbox.isStoryCausallyFiltered).toBe(true)
 })
+
+const raftAfter = keys => new Trial(course).choose('sandbox').choose('raft').press(keys)
+const movesOf = trial => trial.sandbox.run.session.commands.map(command => command.do)
+
+test.each([
+  ['k', { verb: 'crash', nodes: ['n2'] }],
+  ['z', { verb: 'pause', nodes: ['n2'] }],
+  ['p', { verb: 'cut', sides: [['n2']] }],
+  ['w', { verb: 'key', key: 'w' }],
+  ['escape k', { verb: 'key', key: 'k' }],
+])('with n2 selected, %s makes the move %j', (keys, move) => {
+  expect(movesOf(raftAfter(`tab f b ${keys}`))).toMatchObject([move])
+})
+
+test.each([
+  ['a link', 'f a left k'],
+  ['a dead machine', 'f b k f b k u'],
+])('with %s selected, k kills nobody else', (_, keys) => {
+  expect(movesOf(raftAfter(keys))).toEqual([])
+})
+
+test('a key that cannot act on the selection says so', () => {
+  expect(raftAfter('f b x').model.notice).toContain('"x" cannot act on the selection')
+})
