@@ -4,7 +4,7 @@ import { isErasingKey, textAfterErasing } from '../prose/text-field.ts'
 import { type AnswerInput, isKeyBoundInAnswerInput, withTypedText } from '../question/answer-input.ts'
 import type { QuizState } from '../question/quiz-state.ts'
 import { sanitizeLine } from '../sanitize.ts'
-import { resolveIntendedKey } from '../terminal/intended-key.ts'
+import { isAmbiguousDigit, resolveIntendedKey } from '../terminal/intended-key.ts'
 import type { TerminalKey } from '../terminal/key.ts'
 import { typingTargetOf, withTypedValue } from '../what-if/typed-value.ts'
 import { requiredUnlockCode } from '../workshop/workshop.ts'
@@ -80,10 +80,14 @@ const typeIntoNumber = (model: AppModel, field: TextField, character: string): A
   // Help and a workshop's keys are no part of any number. A slash can be, as in 120/s.
   if ('?#@'.includes(character) || (character === '/' && field.text === '')) return null
   // Until a unit begins, a key of AZERTY's digit row means its digit.
-  const intended = /^[\d.,e-]*$/.test(field.text) ? resolveIntendedKey(character, id => id === '-') : { id: character }
+  const intended =
+    /^[\d.,e-]*$/.test(field.text) || isAmbiguousDigit(character)
+      ? resolveIntendedKey(character, id => id === '-')
+      : { id: character }
   const typed = 'id' in intended && /^\d$/.test(intended.id) ? intended.id : character
   if (field.isClosed && !/[\d.,-]/.test(typed)) return null
-  const notice = 'hint' in intended && field.text === '' ? intended.hint : null
+  // An ambiguous key stays in the field, where enter refuses it. Without it, the rest would be another number.
+  const notice = 'hint' in intended && (field.text === '' || isAmbiguousDigit(character)) ? intended.hint : null
   return withFieldText({ ...model, notice }, field, (field.text + typed).trimStart())
 }
 

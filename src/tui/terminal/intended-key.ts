@@ -11,12 +11,18 @@ const pairs = (typed: string, intended: string): [string, string][] =>
  */
 const US_LAYOUT_KEYS = new Map([
   ...pairs('йцукенгшщзфыівапролдячсмитью', 'qwertyuiopassdfghjklzxcvbnm.'),
-  ...pairs('éèçà', '2790'),
+  ...pairs('èçà', '790'),
 ])
+
+/** The rest of the Czech and Slovak digit rows. These letters are other digits in Lithuania, and none in Croatia. */
+const DIGIT_ROW_LETTERS = 'ěľščřťžýáí'
 // cspell:enable
 
 /** The 6 key types `-` in France and `§` in Belgium. */
 const DIGIT_BY_AZERTY_SYMBOL = new Map(pairs('&"\'(-§_', '1345668'))
+
+export const isAmbiguousDigit = (character: string): boolean =>
+  `é${DIGIT_ROW_LETTERS}`.includes(character.toLowerCase())
 
 /** Corrects an unbound key for caps lock and other layouts, so that `Q` and the Russian `й` both become `q`. */
 export const resolveIntendedKey = (id: string, isBound: (id: string) => boolean): IntendedKey => {
@@ -28,6 +34,8 @@ export const resolveIntendedKey = (id: string, isBound: (id: string) => boolean)
   // Only suggest the digit. An AZERTY user probably forgot shift, but for anybody else the symbol is a typo, and a typo
   // must not answer a question.
   if (digit !== undefined) return { hint: `If you meant ${digit}, hold shift or use the number pad.` }
+  if (lower === 'é') return { hint: '"é" is 2 on some keyboards and 0 on others. Hold shift or use the number pad.' }
+  if (isAmbiguousDigit(lower)) return { hint: 'If you meant a digit, hold shift or use the number pad.' }
   const isAscii = /^\p{ASCII}*$/u.test(lower)
   if (!isAscii) return { hint: 'That key does nothing here. Try a Latin keyboard layout.' }
   const isBoundCapital = typed !== typed.toLowerCase() && isBound(lower.toUpperCase())

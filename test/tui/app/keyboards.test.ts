@@ -29,14 +29,12 @@ describe('a non-US keyboard layout', () => {
     expect(trial.press('U').model.notice).toContain('caps lock')
   })
 
-  it('maps é to the answer 2', () => {
-    expect(predicted(predicting().press('é'))).toHaveLength(1)
-    expect(predicted(predicting().press('é'))).toEqual(predicted(predicting().press('2')))
-  })
-
   it.each([
     ['&', 'If you meant 1'],
     ["'", 'If you meant 4'],
+    ['é', '2 on some keyboards and 0 on others'],
+    ['É', '2 on some keyboards and 0 on others'],
+    ['ě', 'If you meant a digit'],
     ['λ', 'Latin keyboard'],
   ])('gets a hint and gives no answer with %s', (key, hint) => {
     const trial = predicting().press(key)
@@ -44,12 +42,21 @@ describe('a non-US keyboard layout', () => {
     expect(predicted(trial)).toEqual([])
   })
 
-  it('keeps the minus sign in an estimate', () => {
+  const estimating = () => {
     const own = course.lesson(lesson)
     const quiz = [{ kind: 'estimate', id: 'skew', stem: '?', unit: 'ms', answer: -7, within: 1, misconceptions: [] }]
     const page = own.pages.findIndex(({ task }) => task.kind === 'questions') + 1
-    const trial = new Trial({ ...course, lesson: () => ({ ...own, quiz }) }).openLesson(lesson, page)
-    expect(trial.press('- è').lesson.task.quiz.input.typed).toBe('-7')
+    return new Trial({ ...course, lesson: () => ({ ...own, quiz }) }).openLesson(lesson, page)
+  }
+
+  it.each(['5 é é', 'é', '5 š'])('saves no estimate after %s', keys => {
+    const trial = estimating().press(keys)
+    expect(trial.model.notice).toMatch(/hold shift/i)
+    expect(trial.press('enter').events.map(({ kind }) => kind)).not.toContain('answered')
+  })
+
+  it('keeps the minus sign in an estimate', () => {
+    expect(estimating().press('- è').lesson.task.quiz.input.typed).toBe('-7')
   })
 
   it('types its own letters into the search', () => {
