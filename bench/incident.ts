@@ -40,8 +40,9 @@ const measure = async (id: string, home: string): Promise<Timing> => {
     for (const [index, title] of VIEW_TITLES.entries()) viewsMs.push(await msAfter(`${index + 2}`, title))
     if (level === 'easy') await msAfter('\r', /What is the cause/)
     await msAfter(level === 'easy' ? '1' : '7', /What do you do/)
-    let actionMs = await msAfter('4', /Does it help|Which db/)
-    if (terminal.screen().includes('Which db')) actionMs = await msAfter('1', /Does it help/)
+    await msAfter('4', /enter to confirm|Which db/)
+    if (terminal.screen().includes('Which db')) await msAfter('1', /enter to confirm/)
+    const actionMs = await msAfter('\r', /Does it help/)
     return { level, openMs, viewMs: Math.max(...viewsMs), actionMs }
   } finally {
     terminal.send('\x03')

@@ -1,6 +1,5 @@
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
-import { isDeepStrictEqual } from 'node:util'
 import type Conf from 'conf'
 import { LANGUAGE_IDS, type Language } from '../course/exercises/language.ts'
 import { hasJsonComments, parseJsonWithComments } from '../files/json-with-comments.ts'
@@ -10,7 +9,7 @@ import { decodeTextOrThrow, readUserFile, systemErrorCode, UnreadableFileError }
 export interface UserSettings {
   /** A multiple of the speed at which a lab plays by default. */
   readonly speed: number
-  /** The language of new exercise files (default TypeScript). Only `saveExerciseLanguage` writes it. */
+  /** The language of new exercise files (default TypeScript). */
   readonly language?: Language
   readonly theme: {
     /** Set a flag to false to turn that feature off even if the terminal supports it. */
@@ -74,16 +73,8 @@ const editSettings = async (
   }
 }
 
-export const saveUserSettings = (directory: string, settings: UserSettings): Promise<SettingsSaveFailure | null> =>
-  editSettings(directory, conf => {
-    conf.set('speed', settings.speed)
-    // An invalid theme in the file is read as the default theme. Write the theme only if it has changed, so that saving
-    // the speed does not overwrite what the user typed.
-    if (!isDeepStrictEqual(parseSettings(conf).settings.theme, settings.theme)) {
-      const theme = conf.get('theme')
-      conf.set('theme', { ...(isRecord(theme) ? theme : {}), ...settings.theme })
-    }
-  })
+export const saveSpeed = (directory: string, speed: number): Promise<SettingsSaveFailure | null> =>
+  editSettings(directory, conf => conf.set('speed', speed))
 
 export const saveExerciseLanguage = (directory: string, language: Language): Promise<SettingsSaveFailure | null> =>
   editSettings(directory, conf => conf.set('language', language))

@@ -2,10 +2,10 @@ import { type JournalRecord, PROGRESS_EVENT_VERSION } from '../course/events/pro
 import { foldProgress } from '../course/learner/progress.ts'
 import type { ProgressStore } from '../progress/progress-store.ts'
 import type { SaveStatus } from '../progress/save-status.ts'
-import { saveUserSettings, type UserSettings } from '../progress/settings.ts'
+import { saveSpeed } from '../progress/settings.ts'
 import type { AppPorts } from '../tui/app/app-ports.ts'
 
-interface Persistence extends Pick<AppPorts, 'record' | 'saveSettings'> {
+interface Persistence extends Pick<AppPorts, 'record' | 'saveSpeed'> {
   /** Retries settings that failed to save. Reports no failure, because the learner has already seen the first. */
   flushSettings(): Promise<void>
 }
@@ -22,15 +22,15 @@ export const createDiskPersistence = (openStore: () => Promise<ProgressStore>, d
     lastFailure = failure
     return isNew ? failure : null
   }
-  let unsavedSettings: UserSettings | null = null
+  let unsavedSpeed: number | null = null
   /** `record` retries the settings only once, because each denied write freezes the screen for a second. */
   let isRetryDue = false
-  /** Writes `unsavedSettings`, and returns the message of a failure. The caller has to check that the disk responds. */
+  /** Writes `unsavedSpeed`, and returns the message of a failure. The caller has to check that the disk responds. */
   const writeSettings = async (): Promise<string | null> => {
-    const settings = unsavedSettings
-    if (settings === null) return null
-    const failure = await saveUserSettings(directory, settings)
-    if (!failure?.isRetryable && unsavedSettings === settings) unsavedSettings = null
+    const speed = unsavedSpeed
+    if (speed === null) return null
+    const failure = await saveSpeed(directory, speed)
+    if (!failure?.isRetryable && unsavedSpeed === speed) unsavedSpeed = null
     return failure?.message ?? null
   }
   return {
@@ -44,10 +44,10 @@ export const createDiskPersistence = (openStore: () => Promise<ProgressStore>, d
       return { progress: store.progress, notice: noticeOfNewFailure(status) }
     },
     flushSettings: async () => {
-      if (unsavedSettings !== null && (await (await openStore()).sync()).saved) await writeSettings()
+      if (unsavedSpeed !== null && (await (await openStore()).sync()).saved) await writeSettings()
     },
-    saveSettings: async settings => {
-      unsavedSettings = settings
+    saveSpeed: async speed => {
+      unsavedSpeed = speed
       isRetryDue = true
       // Writing the settings is synchronous, so a hung disk would freeze the screen. The progress store is in the same
       // directory and its `sync` has a timeout, so use `sync` to check the disk first.
@@ -69,7 +69,7 @@ export const createInMemoryPersistence = (): Persistence => {
         events.push({ ...event, id: `${events.length}`.padStart(9, '0'), at, v: PROGRESS_EVENT_VERSION })
       return { progress: foldProgress(events, Date.now()), notice: null }
     },
-    saveSettings: async () => {},
+    saveSpeed: async () => {},
     flushSettings: async () => {},
   }
 }

@@ -61,7 +61,7 @@ it('three thousand keys and fifty resizes: no crash, no stuck state, memory boun
   }
   terminal.resize(80, 24)
   // Keys that come while the window is still too small do nothing, so escape is pressed until home is there. The arrow
-  // ends it, or it would take the next key for alt and that key.
+  // ends it without a timeout.
   const isHome = (): boolean => {
     terminal.send('\x1b\x1b[A')
     // The screen lags behind the keys, so home counts only if it is drawn for this size, with its footer in row 24.

@@ -1,12 +1,7 @@
 import { chmodSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import {
-  DEFAULT_USER_SETTINGS,
-  readUserSettings,
-  saveUserSettings,
-  type UserSettings,
-} from '../../src/progress/settings.ts'
+import { DEFAULT_USER_SETTINGS, readUserSettings, saveSpeed, type UserSettings } from '../../src/progress/settings.ts'
 import { savedForms } from '../files/saved-forms.ts'
 import { makePipe } from '../support/named-pipe.ts'
 import { skipWithout } from '../support/platform.ts'
@@ -17,12 +12,14 @@ const chosen: UserSettings = {
   theme: { colour: true, unicode: false },
 }
 
+const faster = { ...DEFAULT_USER_SETTINGS, speed: 4 }
+
 test('settings start at their defaults, and are read back as saved', async () => {
   const directory = freshHome()
   expect(await readUserSettings(directory)).toEqual(DEFAULT_USER_SETTINGS)
   expect(readdirSync(directory)).toEqual([])
-  await saveUserSettings(directory, chosen)
-  expect(await readUserSettings(directory)).toEqual(chosen)
+  await saveSpeed(directory, 4)
+  expect(await readUserSettings(directory)).toEqual(faster)
 })
 
 test.each(['600', '640', '664'])('saving keeps the mode %s of the file', async mode => {
@@ -31,8 +28,8 @@ test.each(['600', '640', '664'])('saving keeps the mode %s of the file', async m
   const path = join(directory, 'settings.json')
   writeFileSync(path, '{}')
   chmodSync(path, mode)
-  await saveUserSettings(directory, chosen)
-  expect([await readUserSettings(directory), (statSync(path).mode & 0o777).toString(8)]).toEqual([chosen, mode])
+  await saveSpeed(directory, 4)
+  expect([await readUserSettings(directory), (statSync(path).mode & 0o777).toString(8)]).toEqual([faster, mode])
 })
 
 test.each<[string, string, UserSettings]>([
@@ -49,8 +46,8 @@ test.each<[string, string, UserSettings]>([
     const directory = freshHome()
     writeFileSync(join(directory, 'settings.json'), text)
     expect(await readUserSettings(directory)).toEqual(expected)
-    await saveUserSettings(directory, chosen)
-    expect(await readUserSettings(directory)).toEqual(chosen)
+    await saveSpeed(directory, 4)
+    expect(await readUserSettings(directory)).toEqual({ ...expected, speed: 4 })
   },
 )
 
@@ -68,7 +65,7 @@ test.each(savedForms)('a file with trailing commas in %s is read, and keeps its 
     save('{\n"speed": 4,\n"note": "é // ,}",\n"theme": {"unicode": false, "font": [1,],},\n}\n'),
   )
   expect({ settings, notices }).toEqual({ settings: chosen, notices: [] })
-  expect(await saveUserSettings(directory, { ...chosen, speed: 2 })).toBeNull()
+  expect(await saveSpeed(directory, 2)).toBeNull()
   expect(JSON.parse(readFileSync(path, 'utf8'))).toEqual({
     speed: 2,
     note: 'é // ,}',
@@ -80,7 +77,7 @@ test('a file with comments is read, and never loses them', async () => {
   const text = '// my "own\n{"speed": 4, /* for\nSSH */ "theme": {"unicode": false}, // last\n}'
   const { directory, path, settings, notices } = await homeWith(text)
   expect({ settings, notices }).toEqual({ settings: chosen, notices: [] })
-  expect((await saveUserSettings(directory, DEFAULT_USER_SETTINGS))?.message).toContain('would lose its comments')
+  expect((await saveSpeed(directory, 4))?.message).toContain('would lose its comments')
   expect(readFileSync(path, 'utf8')).toBe(text)
 })
 
@@ -96,13 +93,13 @@ test.each([
     settings: DEFAULT_USER_SETTINGS,
     notices: [expect.stringContaining(`${path} ${reason}`)],
   })
-  expect((await saveUserSettings(directory, chosen))?.message).toContain(reason)
+  expect((await saveSpeed(directory, 4))?.message).toContain(reason)
   expect(readFileSync(path, 'utf8')).toBe(text)
 })
 
 test('a write that fails is reported', async () => {
   const { path: notAFolder } = await homeWith('')
-  expect(await saveUserSettings(notAFolder, chosen)).toEqual({
+  expect(await saveSpeed(notAFolder, 4)).toEqual({
     message: expect.stringMatching(/^This setting is not saved: .* cannot be written \(E/),
     isRetryable: true,
   })
@@ -117,16 +114,24 @@ test('an invalid value is reported, and the others are used', async () => {
 })
 
 test('a change of speed leaves a mistyped theme as it is', async () => {
-  const { directory, path, settings } = await homeWith('{"theme": "dark"}')
-  await saveUserSettings(directory, { ...settings, speed: 2 })
+  const { directory, path } = await homeWith('{"theme": "dark"}')
+  await saveSpeed(directory, 2)
   expect(JSON.parse(readFileSync(path, 'utf8'))).toEqual({ speed: 2, theme: 'dark' })
+})
+
+test('a change of speed keeps what was edited after the file was read', async () => {
+  const { directory, path } = await homeWith('{"theme": {"background": "dark"}}')
+  const edited = { language: 'python', theme: { colour: false, background: 'light' } }
+  writeFileSync(path, JSON.stringify(edited))
+  await saveSpeed(directory, 2)
+  expect(JSON.parse(readFileSync(path, 'utf8'))).toEqual({ ...edited, speed: 2 })
 })
 
 test('members of a later version stay', async () => {
   const directory = freshHome()
   writeFileSync(join(directory, 'settings.json'), '{"sound":true}')
-  await saveUserSettings(directory, chosen)
-  expect(JSON.parse(readFileSync(join(directory, 'settings.json'), 'utf8'))).toEqual({ sound: true, ...chosen })
+  await saveSpeed(directory, 4)
+  expect(JSON.parse(readFileSync(join(directory, 'settings.json'), 'utf8'))).toEqual({ sound: true, ...faster })
 })
 
 test('a named pipe in the place of the file is left alone', async () => {
@@ -134,7 +139,7 @@ test('a named pipe in the place of the file is left alone', async () => {
   const directory = freshHome()
   makePipe(join(directory, 'settings.json'))
   expect(await readUserSettings(directory)).toEqual(DEFAULT_USER_SETTINGS)
-  await saveUserSettings(directory, chosen)
+  await saveSpeed(directory, 4)
   expect(readdirSync(directory)).toEqual(['settings.json'])
 })
 
@@ -149,15 +154,18 @@ test('reading creates no folder', async () => {
   expect(readdirSync(home)).toEqual([])
 })
 
-test.each(['"dark"', '[]', 'null', '7'])('the theme %s is one mistake, and a chosen theme replaces it', async theme => {
-  const { directory, path, settings, notices } = await homeWith(`{"theme": ${theme}}`)
-  expect({ settings, notices }).toEqual({
-    settings: DEFAULT_USER_SETTINGS,
-    notices: [`In ${path}, "theme" must be an object; the default is used instead.`],
-  })
-  await saveUserSettings(directory, chosen)
-  expect(await readUserSettings(directory)).toEqual(chosen)
-})
+test.each(['"dark"', '[]', 'null', '7'])(
+  'the theme %s is one mistake, and the speed can still be saved',
+  async theme => {
+    const { directory, path, settings, notices } = await homeWith(`{"theme": ${theme}}`)
+    expect({ settings, notices }).toEqual({
+      settings: DEFAULT_USER_SETTINGS,
+      notices: [`In ${path}, "theme" must be an object; the default is used instead.`],
+    })
+    await saveSpeed(directory, 4)
+    expect(await readUserSettings(directory)).toEqual(faster)
+  },
+)
 
 test('nesting that would overflow the stack is reported', async () => {
   const { settings, notices } = await homeWith('['.repeat(500_000))
@@ -172,8 +180,8 @@ test('"__proto__" is an unknown member like any other', async () => {
 })
 
 test('a chosen background survives a change of speed, and a misspelt one is reported', async () => {
-  const { directory, settings } = await homeWith('{"theme":{"background":"light"}}')
-  await saveUserSettings(directory, { ...settings, speed: 2 })
+  const { directory } = await homeWith('{"theme":{"background":"light"}}')
+  await saveSpeed(directory, 2)
   expect(await readUserSettings(directory)).toMatchObject({ speed: 2, theme: { background: 'light' } })
   expect(await homeWith('{"theme":{"background":"auto"}}')).toMatchObject({ notices: [] })
   const misspelt = await homeWith('{"theme":{"background":"white"}}')

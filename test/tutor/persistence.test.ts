@@ -2,7 +2,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { ProgressStore } from '../../src/progress/progress-store.ts'
-import { DEFAULT_USER_SETTINGS, readUserSettings } from '../../src/progress/settings.ts'
+import { readUserSettings } from '../../src/progress/settings.ts'
 import { createDiskPersistence } from '../../src/tutor/persistence.ts'
 import { freshHome, happened } from '../progress/home.ts'
 
@@ -10,9 +10,9 @@ test('an unwritable config folder is reported once, even if a setting is the fir
   const directory = join(freshHome(), 'a-file')
   writeFileSync(directory, '')
   const store = new ProgressStore({ directory })
-  const { record, saveSettings } = createDiskPersistence(async () => store, directory)
-  await expect(saveSettings(DEFAULT_USER_SETTINGS)).rejects.toThrow('Nothing is saved')
-  await expect(saveSettings(DEFAULT_USER_SETTINGS)).resolves.toBeUndefined()
+  const { record, saveSpeed } = createDiskPersistence(async () => store, directory)
+  await expect(saveSpeed(1)).rejects.toThrow('Nothing is saved')
+  await expect(saveSpeed(1)).resolves.toBeUndefined()
   expect((await record([happened('one')])).notice).toBeNull()
 })
 
@@ -20,9 +20,9 @@ test.each(['the next save', 'the exit'])('settings that failed to save are retri
   const directory = join(freshHome(), 'a-file')
   writeFileSync(directory, '')
   const store = new ProgressStore({ directory })
-  const { record, saveSettings, flushSettings } = createDiskPersistence(async () => store, directory)
-  await expect(saveSettings({ ...DEFAULT_USER_SETTINGS, speed: 2 })).rejects.toThrow('Nothing is saved')
-  await saveSettings({ ...DEFAULT_USER_SETTINGS, speed: 4 })
+  const { record, saveSpeed, flushSettings } = createDiskPersistence(async () => store, directory)
+  await expect(saveSpeed(2)).rejects.toThrow('Nothing is saved')
+  await saveSpeed(4)
   rmSync(directory)
   await (moment === 'the exit' ? flushSettings() : record([happened('one')]))
   expect((await readUserSettings(directory)).speed).toBe(4)
@@ -33,8 +33,8 @@ test('a settings file that the user has corrected by hand is not overwritten by 
   const path = join(directory, 'settings.json')
   writeFileSync(path, '{"speed" 8}')
   const store = new ProgressStore({ directory })
-  const { record, saveSettings, flushSettings } = createDiskPersistence(async () => store, directory)
-  await expect(saveSettings(DEFAULT_USER_SETTINGS)).rejects.toThrow('not valid JSON')
+  const { record, saveSpeed, flushSettings } = createDiskPersistence(async () => store, directory)
+  await expect(saveSpeed(1)).rejects.toThrow('not valid JSON')
   writeFileSync(path, '{"speed": 8}')
   await record([happened('one')])
   await flushSettings()

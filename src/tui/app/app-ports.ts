@@ -2,7 +2,6 @@ import type { NewProgressEvent } from '../../course/events/progress-event.ts'
 import type { Progress } from '../../course/learner/progress.ts'
 import type { ExerciseAttempt, JudgingSetup } from '../../exercise/judging-setup.ts'
 import type { LabSweepRequest, LabSweepResults } from '../../lab/sweep/lab-runs.ts'
-import type { UserSettings } from '../../progress/settings.ts'
 import type { FindingSearchJob, FindingSearchProgress } from '../sandbox/finding-search.ts'
 import type { AppEffect } from '../screen/effect.ts'
 import type { AppMessage } from './app-message.ts'
@@ -13,7 +12,7 @@ export interface AppPorts {
   /** If saving fails, the updated progress is still returned, with a `notice` for the learner. */
   record(events: readonly NewProgressEvent[]): Promise<{ readonly progress: Progress; readonly notice: string | null }>
   /** If this throws, the app shows the error's message and carries on. */
-  saveSettings(settings: UserSettings): Promise<void>
+  saveSpeed(speed: number): Promise<void>
   /** Resolves to true only if the copy is known to have worked. */
   copy(text: string): Promise<boolean>
   /** Returns a notice that names the file, or says why it could not be written. */
@@ -26,7 +25,7 @@ export interface AppPorts {
   judge(judgingSetup: JudgingSetup, signal: AbortSignal, onAttempt: (attempt: ExerciseAttempt) => void): Promise<void>
   /** The effects that simply produce a message. If this throws, the app shows the error's message and carries on. */
   perform(
-    effect: Exclude<AppEffect, { type: 'record' | 'save-settings' | 'copy' | 'export-run' | 'quit' }>,
+    effect: Exclude<AppEffect, { type: 'record' | 'save-speed' | 'copy' | 'export-run' | 'quit' }>,
   ): Promise<AppMessage>
 }
 

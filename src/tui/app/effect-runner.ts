@@ -20,6 +20,7 @@ const skipsQueue = ({ type }: AppEffect): boolean => ['quit', 'copy', 'export-ru
 /** Performs effects in order, and sends their results to the app. */
 export class EffectRunner {
   #queue = Promise.resolve()
+  readonly #unfinished: AppEffect[] = []
   #awaitedOpening: AppEffect | undefined
   readonly #app: AppLoop
   readonly #ports: AppPorts
@@ -38,6 +39,11 @@ export class EffectRunner {
     return this.#awaitedOpening !== undefined
   }
 
+  /** The queued effects, beginning with the one that is being performed. */
+  get unfinished(): readonly AppEffect[] {
+    return this.#unfinished
+  }
+
   /** Call this when a screen closes, with the effects that come of it. */
   awaitOpeningAmong(effects: readonly AppEffect[]): void {
     this.#awaitedOpening ??= effects.find(opensScreen)
@@ -47,7 +53,13 @@ export class EffectRunner {
     const { crash } = this.#terminal
     for (const effect of effects) {
       if (skipsQueue(effect)) void this.#perform(effect).catch(crash)
-      else this.#queue = this.#queue.then(() => this.#perform(effect)).catch(crash)
+      else {
+        this.#unfinished.push(effect)
+        this.#queue = this.#queue
+          .then(() => this.#perform(effect))
+          .catch(crash)
+          .finally(() => this.#unfinished.shift())
+      }
     }
   }
 
@@ -76,10 +88,10 @@ export class EffectRunner {
         // The board shows a change without waiting for the save, and the first save loads a lot of code.
         if (events.every(({ kind }) => kind === 'design-changed')) await nextTurn()
         dispatch({ type: 'recorded', events, ...(await ports.record(events)) })
-      } else if (effect.type === 'save-settings') {
+      } else if (effect.type === 'save-speed') {
         // Writing to disk blocks the process, so let the frame be drawn first.
         await nextTurn()
-        await ports.saveSettings(effect.settings)
+        await ports.saveSpeed(effect.speed)
       } else if (effect.type === 'export-run') {
         await nextTurn()
         dispatch({ type: 'notice', sentence: await ports.exportRun(effect) })

@@ -1,6 +1,7 @@
 import { editState } from '../edit-state.ts'
 import { tabKeyDestinationInExercise } from '../exercise/exercise-stage.ts'
 import { nextHandsOnViewOf } from '../hands-on/hands-on-view.ts'
+import { incidentPageOf } from '../incident/incident-page.ts'
 import { tabKeyDestinationInLesson } from '../lesson-screen/lesson-footer.ts'
 import { tabKeyDestinationInSandbox } from '../sandbox/sandbox-stage.ts'
 import { layoutOf } from '../screen/layout.ts'
@@ -47,5 +48,6 @@ export const onTabKey = (model: AppModel, screen: AppScreen): AppModel | null =>
       return replaceCurrentScreen({ ...model, focus: to.focus }, edited)
     }
   }
+  if (screen.kind === 'incident' && incidentPageOf(screen.state, model).isFullWidth) return null
   return layoutOf(model.size).isSideBySide ? null : { ...model, focus: model.focus === 'prose' ? 'stage' : 'prose' }
 }

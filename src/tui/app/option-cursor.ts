@@ -39,7 +39,10 @@ const hasOtherMeaning = (screen: AppScreen, key: string): boolean =>
 export const onOptionCursorKey = (model: AppModel, key: string): AppModel | string | null => {
   const options = numberedOptionsOf(model)
   if (options === null) return null
-  const { digits, current, marksSeveral } = options
+  const { digits, current, marksSeveral, needingEnter = [] } = options
+  const named = key === 'space' ? model.optionCursor : Number(key)
+  if (named !== undefined && needingEnter.includes(named))
+    return { ...model, optionCursor: named, notice: 'Press enter to confirm, or esc to go back.' }
   if (model.optionCursor !== undefined && (key === 'space' || (key === 'enter' && !marksSeveral)))
     return `${model.optionCursor}`
   const from = digits.indexOf(model.optionCursor ?? current ?? 0)

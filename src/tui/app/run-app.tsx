@@ -3,6 +3,7 @@ import { keyActionOf } from '../keymap.ts'
 import { isMapClickable } from '../sandbox/sandbox-click.ts'
 import type { AppEffect } from '../screen/effect.ts'
 import { createInkRenderer } from '../terminal/ink-renderer.ts'
+import type { InputReadiness } from '../terminal/input-queue.ts'
 import type { TerminalKey } from '../terminal/key.ts'
 import type { Terminal } from '../terminal/open-terminal.ts'
 import { App } from './app.tsx'
@@ -20,6 +21,7 @@ import { updateApp } from './update.ts'
 const frameChannel = channel('netsplit.frame')
 
 export interface RunningApp {
+  readiness(): InputReadiness
   key(key: TerminalKey): void
   paste(text: string): void
   click(column: number, row: number): void
@@ -38,6 +40,12 @@ const isPageOpening = (model: AppModel): boolean => {
   const screen = currentScreen(model)
   return screen.kind === 'lesson' && screen.state.opening !== undefined
 }
+
+/** Other work, such as a design's week, goes on in sight of the learner, and its screen takes keys meanwhile. */
+const isComputingForKey = (model: AppModel): boolean =>
+  Boolean(model.heldKeys?.length) ||
+  isPageOpening(model) ||
+  (currentScreen(model).kind === 'incident' && isScreenComputing(model))
 
 const progressOfWork = (model: AppModel): unknown => {
   const screen = currentScreen(model)
@@ -117,9 +125,15 @@ export const runApp = (
   ticker.sync()
   effectRunner.enqueue(initialEffects)
   return {
+    readiness: () => {
+      const { unfinished } = effectRunner
+      if (typeAheadGuard.isBeforeFirstFrame) return 'ready'
+      if (typeAheadGuard.phase === 'delaying-page' || unfinished.some(opensScreen)) return 'opening'
+      return unfinished.length > 0 || isComputingForKey(model) ? 'working' : 'ready'
+    },
     key: key => {
-      const action = keyActionOf(key.id, ['everywhere'])
-      if (!typeAheadGuard.allows(action) || (effectRunner.isBetweenScreens && action !== 'quit')) return
+      // Before the first frame, the learner cannot know what any other key will do.
+      if (typeAheadGuard.isBeforeFirstFrame && keyActionOf(key.id, ['everywhere']) !== 'quit') return
       if (isKeyForInkMenu(model, key.id)) renderer.pressMenuKey(key.id)
       else dispatch({ type: 'key', ...key })
     },

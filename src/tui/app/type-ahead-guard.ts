@@ -1,5 +1,4 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import type { KeyAction } from '../keymap.ts'
 
 /** Node.js polls for input once in each turn of the event loop, and the current turn may have polled already. */
 const waitForInputPoll = async (): Promise<void> => {
@@ -7,12 +6,7 @@ const waitForInputPoll = async (): Promise<void> => {
   await nextTurn()
 }
 
-/**
- * Stops buffered key presses from acting on a screen that the learner has not seen yet. For example, pressing enter
- * twice while a lesson's page is loading must not skip that page.
- *
- * Draw with `drawWhenReady`, and discard any key for which `allows` returns false.
- */
+/** Tells the keys that were pressed before the learner saw a screen from those that were pressed on it. */
 export class TypeAheadGuard {
   phase: 'no-frame-yet' | 'delaying-first-frame' | 'drawn' | 'delaying-page' = 'no-frame-yet'
   #resolveFirstFrameDrawn = (): void => {}
@@ -26,7 +20,7 @@ export class TypeAheadGuard {
   }
 
   /**
-   * Calls `draw`. Before the first frame or a new page, waits briefly to drain buffered input: any key that arrives
+   * Calls `draw`. Before the first frame or a new page, waits briefly to read buffered input: any key that arrives
    * during the wait was pressed before the learner saw the page.
    *
    * Calls during the wait are ignored, so `draw` must always draw the latest state.
@@ -36,18 +30,14 @@ export class TypeAheadGuard {
     if (this.phase === 'no-frame-yet' || isNewPage) {
       this.phase = this.phase === 'no-frame-yet' ? 'delaying-first-frame' : 'delaying-page'
       do await waitForInputPoll()
-      while (this.#hasWaitingInput())
+      while (this.isBeforeFirstFrame && this.#hasWaitingInput())
       this.phase = 'drawn'
     }
     draw()
     this.#resolveFirstFrameDrawn()
   }
 
-  /**
-   * Before the first frame, the learner cannot know what any key but `quit` will do. While a new page is waiting to be
-   * drawn, `next` would skip it unseen.
-   */
-  allows(action: KeyAction | undefined): boolean {
-    return this.phase === 'drawn' || (this.phase === 'delaying-page' ? action !== 'next' : action === 'quit')
+  get isBeforeFirstFrame(): boolean {
+    return this.phase === 'no-frame-yet' || this.phase === 'delaying-first-frame'
   }
 }

@@ -88,12 +88,12 @@ export const updateApp = (model: AppModel, message: AppMessage): AppUpdateResult
     // In a text field, q is a letter, and has to keep its place among the others.
     if (action === 'leave' || (action === 'quit' && (message.id !== 'q' || !oldest)))
       return applyMessage({ ...model, heldKeys: [] }, message)
+    // An enter that is repeated out of impatience would skip what the first one brings up.
+    if (message.id === 'enter' && heldKeys.at(-1)?.id === 'enter') return [model, []]
     if (oldest || mustHold(model, message)) return [{ ...model, heldKeys: [...heldKeys, message] }, []]
   }
   if (message.type !== 'tick' || !oldest || mustHold(model, oldest)) return applyMessage(model, message)
-  // An enter that was repeated out of impatience would skip what the first one brings up.
-  const kept = oldest.id === 'enter' ? later.filter(({ id }) => id !== 'enter') : later
-  return applyMessage({ ...model, heldKeys: kept }, { ...oldest, type: 'key' })
+  return applyMessage({ ...model, heldKeys: later }, { ...oldest, type: 'key' })
 }
 
 const awaitedMissOf = (model: AppModel): Miss | undefined => {
@@ -255,12 +255,15 @@ const dispatchKey = (model: AppModel, screen: AppScreen, { id }: TerminalKey): A
     offerKeyToOverlays(model, screen, key) ??
     offerKeyToPager(model, key) ??
     offerKeyToOptionCursor(model, screen, key) ??
-    offerKeyToWorkshop(model, screen, key) ??
-    offerKeyToGlobalActions(model, screen, key) ??
-    offerKeyToExercises(model, screen, key) ??
-    currentScreenHandlers(model).onKey(key)
+    dispatchKeyToScreen(model, screen, key)
   )
 }
+
+const dispatchKeyToScreen = (model: AppModel, screen: AppScreen, key: PressedKey): AppUpdateResult =>
+  offerKeyToWorkshop(model, screen, key) ??
+  offerKeyToGlobalActions(model, screen, key) ??
+  offerKeyToExercises(model, screen, key) ??
+  currentScreenHandlers(model).onKey(key)
 
 const offerKeyToQuit = (model: AppModel, { id, action }: PressedKey): AppUpdateResult | null => {
   const isTaken = id === 'q' && ((model.workshop.banner !== null && !isTooSmall(model)) || asksForUnlockCode(model))
@@ -302,8 +305,9 @@ const offerKeyToPager = (model: AppModel, key: PressedKey): AppUpdateResult | nu
 
 const offerKeyToOptionCursor = (model: AppModel, screen: AppScreen, { id }: PressedKey): AppUpdateResult | null => {
   const result = onOptionCursorKey(model, id)
-  if (typeof result === 'string') return dispatchKey(model, screen, { id: result })
-  return result && [{ ...result, focus: 'prose' }, []]
+  if (typeof result !== 'string') return result && [{ ...result, focus: 'prose' }, []]
+  const digit = pressedKeyOn(screen, result)
+  return offerKeyToPager(model, digit) ?? dispatchKeyToScreen(model, screen, digit)
 }
 
 const offerKeyToWorkshop = (model: AppModel, screen: AppScreen, key: PressedKey): AppUpdateResult | null => {
@@ -325,7 +329,7 @@ const changeSpeed = (model: AppModel, action: 'faster' | 'slower'): AppUpdateRes
   if (next === undefined) return [{ ...model, notice: `Runs cannot play ${action}.` }, []]
   const settings = { ...model.settings, speed: next }
   const notice = next === 1 ? 'Runs play at normal speed.' : `Runs play at ${next} times normal speed.`
-  return [{ ...model, settings, notice }, [{ type: 'save-settings', settings }]]
+  return [{ ...model, settings, notice }, [{ type: 'save-speed', speed: next }]]
 }
 
 const offerKeyToGlobalActions = (

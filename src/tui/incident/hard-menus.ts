@@ -91,7 +91,7 @@ const queueMenu = (state: HardState): IncidentPage => ({
   stage: ({ columns }) => drawQueue(state, columns),
 })
 
-/** Each with what it does, and not what it cures. Those without an ellipsis are taken at once. */
+/** Each with what it does, and not what it cures. Those with an ellipsis open a menu. */
 const entriesOf = (state: HardState): readonly (readonly [Option, string])[] => {
   const take = (kind: Exclude<Action, { change: unknown } | { part: unknown } | { job: unknown }>['kind']): Option =>
     optionToTake(state, { kind })

@@ -21,7 +21,8 @@ export const incidentOptionsOf = (state: IncidentState, context: ScreenContext):
   const { options, chosen = 0 } = incidentPageOf(state, context)
   if (options === undefined) return null
   const digits = digitsUpTo(options.length)
-  if (state.phase.kind === 'menu') return { id: state.phase.path.join(), digits }
+  if (state.phase.kind === 'menu')
+    return { id: state.phase.path.join(), digits, needingEnter: digits.filter((_, at) => 'choose' in options[at]!) }
   // Opening some evidence hides the cursor, so that enter leads on again.
   return { id: `${chosen} ${state.page}`, digits, current: chosen + 1 }
 }
@@ -82,6 +83,12 @@ const choose = (state: IncidentState, option: Option): IncidentTransition => {
   if ('choose' in option) return withAttemptSaved(state, option.choose())
   const path = state.phase.kind === 'menu' ? state.phase.path : []
   return toPhase(state, { kind: 'menu', path: [...path, option.label] })
+}
+
+/** The dashboard lies between the last view and the first. */
+const turnView = (state: IncidentState, by: 1 | -1): IncidentTransition => {
+  const views = [null, ...levelOf(state).views.keys()]
+  return showEvidence(state, views.at((views.indexOf(state.shownEvidence) + by) % views.length) ?? null)
 }
 
 const openFilter = (state: IncidentState): IncidentTransition => {
@@ -152,6 +159,8 @@ export const onIncidentKey = (
   if (action === 'tip') return withAttemptSaved(state, showNextTip(state))
   if (action === 'filter') return openFilter(state)
   if (action === 'next' && phase.kind === 'evidence') return choose(state, levelOf(state).nextStep)
+  if (phase.kind === 'evidence' && (action === 'next-mode' || id === 'shift+tab'))
+    return turnView(state, id === 'shift+tab' ? -1 : 1)
   if (goesBack) return toPhase(state, { kind: 'evidence' })
   return { state, notice: describeIdleKey(pressed, options && `Press a number from 1 to ${options.length}.`) }
 }

@@ -91,7 +91,11 @@ export const incidentPageOf = (
         // A view that needs the full width cannot stay beside a menu.
         stage: isFullWidth ? undefined : level.views[shownEvidence ?? -1]?.draw,
         ...menuAt(state, phase.path),
-        footer: [{ key: 'esc', label: 'back to the evidence' }, TIP_KEY],
+        footer: [
+          ...(context.optionCursor ? [{ key: 'enter', label: 'confirm' }] : []),
+          { key: 'esc', label: 'back to the evidence' },
+          TIP_KEY,
+        ],
       }
     case 'debrief': {
       const pages = level.debrief(context)

@@ -9,6 +9,8 @@ export interface NumberedOptions {
   readonly digits: readonly number[]
   /** Where the cursor sets out from. */
   readonly current?: number | undefined
+  /** The digits that only move the cursor, because their options cannot be undone. */
+  readonly needingEnter?: readonly number[]
   readonly marksSeveral?: boolean
 }
 

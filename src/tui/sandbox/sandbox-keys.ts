@@ -121,7 +121,7 @@ const agreesWithSelection = (command: Command, selection: SelectableMapItem, { c
 /** Null if the key does what it does without a selection. */
 const aimLabKey = (state: SandboxState, selection: SelectableMapItem, id: string): SandboxTransition | null => {
   const { session } = state.run
-  const key = session.lab.keys.find(({ letter }) => letter === id)
+  const key = session.lab.keys.find(({ letter }) => letter === scriptLetterOf(session.lab, id))
   if (key === undefined || key.commands.every(command => agreesWithSelection(command.do, selection, session)))
     return null
   const verb = AIMED_VERBS.find(aimed => key.commands.every(command => command.do.verb === aimed))

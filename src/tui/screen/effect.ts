@@ -8,12 +8,11 @@ import type { Miss } from '../../course/review/misses.ts'
 import type { JudgingSetup } from '../../exercise/judging-setup.ts'
 import type { ExerciseScenario } from '../../exercise/run/scenario.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
-import type { UserSettings } from '../../progress/settings.ts'
 
-/** Most effects report back with an `AppMessage`. `quit` never does, and `save-settings` only if it fails. */
+/** Most effects report back with an `AppMessage`. `quit` never does, and `save-speed` only if it fails. */
 export type AppEffect =
   | { readonly type: 'record'; readonly events: readonly NewProgressEvent[] }
-  | { readonly type: 'save-settings'; readonly settings: UserSettings }
+  | { readonly type: 'save-speed'; readonly speed: number }
   | {
       readonly type: 'open-lesson'
       readonly id: string

@@ -35,7 +35,11 @@ export const createInkRenderer = (terminal: Terminal): TerminalRenderer => {
       if (!ink) draw()
       else if (!scheduled) setImmediate(draw)
     },
-    pressMenuKey: key => input.press(key),
+    pressMenuKey: key => {
+      // ink-select-input acts on the entries and the cursor of its last render.
+      draw()
+      input.press(key)
+    },
   }
 }
 

@@ -33,6 +33,12 @@ type State = 'ground' | 'escape' | 'control' | 'ss3' | 'mouse' | 'string' | 'str
  */
 const CONTROL_STRING_OPENERS = ']P_^X'
 
+/**
+ * A terminal sends the same bytes for alt+x as for escape and then x. They count as two keys, except for the shell's
+ * chords for words, which a Mac also sends for option with an arrow. Those must not close a text field.
+ */
+const WORD_EDITING_CHARACTERS = ['b', 'f', 'd', '\b', '\x7f']
+
 export type ParsedInput = TerminalInput | TerminalReply
 
 export type AwaitedInput = 'nothing' | 'sequence' | 'paste'
@@ -172,7 +178,9 @@ export class KeyParser {
       this.#body = character
     } else {
       this.#state = 'ground'
-      this.#emitCharacter(character, true)
+      const isChord = WORD_EDITING_CHARACTERS.includes(character)
+      if (!isChord) this.#emitCharacter(ESC, false)
+      this.#emitCharacter(character, isChord)
     }
   }
 

@@ -5,8 +5,8 @@ import type { Size } from '../size.ts'
 import { BACKGROUND_QUERY } from './background.ts'
 import type { TerminalCapabilities } from './capabilities.ts'
 import { FrameStream } from './frame-stream.ts'
-import { InputQueue } from './input-queue.ts'
-import type { TerminalKey } from './key.ts'
+import { InputQueue, type InputReadiness } from './input-queue.ts'
+import type { TerminalInput, TerminalKey } from './key.ts'
 import { KeyReader } from './key-reader.ts'
 import { ScreenReaderStream } from './screen-reader-stream.ts'
 import { TerminalGuard } from './terminal-guard.ts'
@@ -15,6 +15,7 @@ export interface TerminalOptions {
   readonly capabilities: TerminalCapabilities
   /** Receives every key except ctrl+z, which suspends the program. */
   readonly onKey: (key: TerminalKey) => void
+  readonly readiness?: () => InputReadiness
   /** Receives a left click on this cell, counted from 0. Called only after `setMouseReporting(true)`. */
   readonly onClick?: (column: number, row: number) => void
   /** Receives pasted text with `\n` line endings. The text has not been sanitised. */
@@ -79,8 +80,7 @@ const reportCrash = (error: unknown): void => {
 }
 
 /** Call this only if `capabilities.interactive` is true. */
-export const openTerminal = (options: TerminalOptions): Terminal => {
-  const { capabilities } = options
+export const openTerminal = ({ capabilities, ...options }: TerminalOptions): Terminal => {
   const { stdin, stdout } = process
   const frames = capabilities.screenReader ? new ScreenReaderStream(stdout) : new FrameStream(stdout)
   const closeCallbacks: (() => void)[] = []
@@ -106,13 +106,14 @@ export const openTerminal = (options: TerminalOptions): Terminal => {
     },
     onCrash: reportCrash,
   })
-  const queue = new InputQueue(input => {
+  const deliver = (input: TerminalInput): void => {
     if (closed) return
     if (input.kind === 'paste') options.onPaste(input.text)
     else if (input.kind === 'click') options.onClick?.(input.column, input.row)
     else if (input.key.id === 'ctrl+z') guard.suspend()
     else options.onKey(input.key)
-  })
+  }
+  const queue = new InputQueue(deliver, () => (closed ? 'ready' : (options.readiness?.() ?? 'ready')))
   const reader = new KeyReader(input => queue.add(input))
   const read = (bytes: Buffer): void => reader.read(bytes)
   const handleResize = (): void => {

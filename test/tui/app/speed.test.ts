@@ -6,9 +6,9 @@ const course = readCourse('test/trial-course')
 
 test('the speed that was chosen holds everywhere and is kept for the next start', () => {
   const trial = new Trial(course).openLesson('trial/letters').press('+ +')
-  expect(trial.kept?.speed).toBe(4)
+  expect(trial.savedSpeed).toBe(4)
   trial.press('escape').openLesson('trial/again')
-  expect(trial.press('- - -').kept?.speed).toBe(0.5)
+  expect(trial.press('- - -').savedSpeed).toBe(0.5)
 })
 
 test('doubling the speed doubles the simulated time per tick', () => {

@@ -10,7 +10,7 @@ import { searchOf } from '../../../src/course/search/course-search.ts'
 import { runToCompletion } from '../../../src/kernel/sliced.ts'
 import { parseRunCode } from '../../../src/lab/session/run-code.ts'
 import { resolveLabWithBuiltIns } from '../../../src/lab/tasks/lab-evaluator.ts'
-import { DEFAULT_USER_SETTINGS, type UserSettings } from '../../../src/progress/settings.ts'
+import { DEFAULT_USER_SETTINGS } from '../../../src/progress/settings.ts'
 import type { AppMessage } from '../../../src/tui/app/app-message.ts'
 import { isKeyForInkMenu } from '../../../src/tui/app/menu-choices.ts'
 import {
@@ -48,7 +48,7 @@ export class Trial {
   /** All that was recorded, in order. */
   readonly events: NewProgressEvent[] = []
   copied: string | null = null
-  kept: UserSettings | null = null
+  savedSpeed: number | null = null
   quit = false
   #events: ProgressEvent[] = []
   #screenRows: { readonly model: AppModel; readonly rows: readonly string[] } | undefined
@@ -185,8 +185,8 @@ export class Trial {
       case 'quit':
         this.quit = true
         return
-      case 'save-settings':
-        this.kept = effect.settings
+      case 'save-speed':
+        this.savedSpeed = effect.speed
         return
       case 'copy':
         this.copied = effect.text

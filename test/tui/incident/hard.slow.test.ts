@@ -32,7 +32,7 @@ const keysFor = ({ options }, step) =>
     return rest.map(keys => `${index + 1} ${keys}`.trim())
   })
 
-const act = (trial, step) => trial.press(`7 ${keysFor(actionMenu(trial.screen.state), step)[0]} space`)
+const act = (trial, step) => trial.press(`7 ${keysFor(actionMenu(trial.screen.state), step)[0]} enter space`)
 
 const makeWhole = trial => {
   for (let step = 0; step < 8 && !isShopWhole(trial.screen.state.simulation); step++)
@@ -42,7 +42,7 @@ const makeWhole = trial => {
 
 const nameTheCause = (trial, isRight = true) => {
   const { candidateCauses, cause } = trial.screen.state.simulation.incident
-  return trial.press(`7 ${candidateCauses.findIndex(each => (each === cause) === isRight) + 1}`)
+  return trial.press(`7 ${candidateCauses.findIndex(each => (each === cause) === isRight) + 1} enter`)
 }
 
 const EVERY_VIEW = `1 2 left 3${' right'.repeat(5)} 4 right left left 5 right right right right left 6`.split(' ')
@@ -116,7 +116,8 @@ it('the incident goes on after the harm has stopped, until the shop is whole', (
 
 it('an action that came as the harm ended by itself gets no credit', () => {
   const trial = act(open('18'), 'pause')
-  for (let change = 1; change <= 4 && text(trial).includes('goes on'); change++) trial.press(`7 1 ${change} space`)
+  for (let change = 1; change <= 4 && text(trial).includes('goes on'); change++)
+    trial.press(`7 1 ${change} enter space`)
   expect(text(trial)).toMatch(/The harm would have stopped without your last action.*The consumer is paused/s)
 })
 
@@ -172,7 +173,7 @@ it('a saved attempt is resumed up to a step that is not on offer', () => {
 })
 
 it('the key that skips an action opens no menu if it comes late, so the digits after it only show evidence', () => {
-  const trial = open('15').press('7 7')
+  const trial = open('15').press('7 7 enter')
   expect(text(trial)).toContain('space to the end')
   trial.play().press('space 2 3')
   expect(trial.screen.state).toMatchObject({ steps: ['wait'], phase: { kind: 'evidence' }, shownEvidence: 1 })
@@ -195,6 +196,24 @@ it('a design with one day and one round counts neither', () => {
     .play()
   expect(text(trial)).toContain('1 the day')
   expect(trial.press('enter').words).toContain('You have solved "Never again"')
+})
+
+it.each(['19', '1'])('in incident %s, an action needs enter after its digit', id => {
+  const trial = open(id).press('6 7 5 3 3 space tab')
+  expect(trial.events).toEqual([])
+  expect(text(trial.press('3'))).toContain('Press enter to confirm')
+  expect(trial.press('escape 7 enter').events).toEqual([])
+  expect(trial.press('3 enter').screen.state.steps).toHaveLength(1)
+})
+
+it.each([
+  ['19', SIZE],
+  ['19', { columns: 60, rows: 18 }],
+  ['1', SIZE],
+])('in incident %s at %j, tab goes round the views', (id, size) => {
+  const trial = open(id).send({ type: 'resize', size })
+  const views = [...Array(6).fill('tab'), 'shift+tab'].map(key => trial.press(key).screen.state.shownEvidence)
+  expect(views).toEqual([0, 1, 2, 3, 4, null, 4])
 })
 
 it('the arrows and enter open a view', () => {
@@ -221,7 +240,7 @@ it('the last tip follows the state of the shop, and an action that would do noth
   expect(text(trial)).toContain('Next: Pause the consumer.')
   expect(text(act(trial, 'pause').press('t'))).toContain('Next: Restart the app servers.')
   const { nowMs } = trial.screen.state.simulation
-  expect(trial.press('7 8').words).toContain('All app servers are up.')
+  expect(trial.press('7 8 enter').words).toContain('All app servers are up.')
   expect(trial.screen.state.simulation.nowMs).toBe(nowMs)
 })
 

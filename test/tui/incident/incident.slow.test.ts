@@ -19,7 +19,7 @@ const solution = (id: string): string => {
   const incident = incidentOf(id)
   const { cause, candidateCauses, affectedDb } = incident
   const where = isRemedyForOneDb(cause.remedy) ? ` ${affectedDb.slice(2)}` : ''
-  return `enter ${candidateCauses.indexOf(cause) + 1} ${remediesFor(incident, cause).indexOf(cause.remedy) + 1}${where}`
+  return `enter ${candidateCauses.indexOf(cause) + 1} ${remediesFor(incident, cause).indexOf(cause.remedy) + 1}${where} enter`
 }
 
 it("today's incident opens from home, survives esc, and ends with three lines that give nothing away", () => {
@@ -33,11 +33,11 @@ it("today's incident opens from home, survives esc, and ends with three lines th
 
 it('the lesson ticks an incident off once the db has been restarted, and not after first aid', () => {
   const trial = new Trial(bundledCourse).openLesson('onward/game-day').press('enter enter 1')
-  expect(text(trial.press('7 2').play())).toContain('Customers are fine for now')
+  expect(text(trial.press('7 2 enter').play())).toContain('Customers are fine for now')
   expect(text(trial.press('5'))).toContain('cart failed')
   const wrong = incidentOf('1').candidateCauses.findIndex(({ label }) => label.includes('partitioned')) + 1
   const reboot = remediesFor(incidentOf('1'), incidentOf('1').candidateCauses[wrong - 1]).indexOf('restart') + 1
-  expect(text(trial.press(`enter ${wrong} ${reboot} 3`).play())).toContain('The shop is still in trouble')
+  expect(text(trial.press(`enter ${wrong} ${reboot} 3 enter`).play())).toContain('The shop is still in trouble')
   expect(text(trial.press(solution('1')).play().press('enter'))).toContain('fixed on try 2')
   expect(text(trial)).toContain('✗ The dbs are partitioned?')
   expect(text(trial.press('enter'))).toContain('To clean up by hand')
@@ -82,18 +82,18 @@ it('the dashboard counts the bad requests of each second, and marks a change', (
   const trial = new Trial(bundledCourse).choose('incidents').choose('1')
   expect(text(trial)).toMatch(/cart requests a second.*cart failed ×\d.*payments/s)
   expect(text(trial)).not.toContain('yours')
-  expect(text(trial.press('7 2').play())).toContain('yours')
+  expect(text(trial.press('7 2 enter').play())).toContain('yours')
 })
 
 it('once the screen has said that the cause is right, it asks only for another remedy, even after a restart', () => {
   const { cause, candidateCauses } = incidentOf('4')
   const keyOf = remedy => remediesFor(incidentOf('4'), cause).indexOf(remedy) + 1
   const before = new Trial(bundledCourse).choose('incidents').choose('4')
-  before.press(`enter ${candidateCauses.indexOf(cause) + 1} ${keyOf('moreBandwidth')}`)
+  before.press(`enter ${candidateCauses.indexOf(cause) + 1} ${keyOf('moreBandwidth')} enter`)
   const trial = new Trial(bundledCourse).withJournal(before.journal).choose('incidents').choose('4')
   expect(trial.words).toContain('The cause is right.')
   expect(trial.press('enter').words).toContain(`What do you do? You have found it: ${cause.label}.`)
-  expect(trial.press(`${keyOf(cause.remedy)}`).events.at(-1).result).toContain('cause ✓  fixed on try 2')
+  expect(trial.press(`${keyOf(cause.remedy)} enter`).events.at(-1).result).toContain('cause ✓  fixed on try 2')
 })
 
 it('a crashed db has no traffic, however much is sent to it', () => {

@@ -39,7 +39,7 @@ const keysFor = (incident, guess, remedy) =>
 const afterRemedy = (incident, guess, remedy, db = incident.affectedDb) => {
   const trial = open(incident).press(keysFor(incident, guess, remedy))
   if (isRemedyForOneDb(remedy)) trial.press(db.slice(2))
-  return prose(trial.press('space'))
+  return prose(trial.press('enter space'))
 }
 
 describe.each([...NUMBERED, ...sample(DAYS, 4)])('incident $id', incident => {
@@ -83,7 +83,7 @@ it('a wrong cause, a wrong db and useless first aid each get their own reason', 
   const [crash, , oneWay] = NUMBERED
   expect(afterRemedy(crash, oneWay.cause, 'spareNetwork')).toContain(`If it were, ${oneWay.cause.expectedEvidence}`)
   expect(afterRemedy(crash, crash.cause, 'restart', 'db1')).toContain('db1 is the wrong db')
-  expect(prose(open(crash).press('7 1 space'))).toContain('web no longer asks db1')
+  expect(prose(open(crash).press('7 1 enter space'))).toContain('web no longer asks db1')
 })
 
 const daysWith = label =>
@@ -116,7 +116,11 @@ it('a useless remedy gets no credit for the late effect of the one before it', (
   const moved = INCIDENT_CAUSES.find(({ remedy }) => remedy === 'refreshBankAddress')
   const screens = daysWith('Retries overload the bank').map(incident => {
     const trial = open(incident)
-    for (const remedy of ['patientPay', 'refreshBankAddress']) trial.press(keysFor(incident, moved, remedy)).play()
+    for (const remedy of ['patientPay', 'refreshBankAddress'])
+      trial
+        .press(keysFor(incident, moved, remedy))
+        .press('enter')
+        .play()
     return trial.rows.join('\n')
   })
   const recovered = screens.filter(screen => screen.includes('has recovered'))

@@ -3,12 +3,12 @@ import { expect, test } from 'vitest'
 import { InputQueue } from '../../../src/tui/terminal/input-queue.ts'
 
 /** Each key blocks the process for a millisecond. */
-const slowQueue = () => {
+const slowQueue = (readiness = () => 'ready') => {
   const ids: string[] = []
   const queue = new InputQueue(({ key }) => {
     ids.push(key.id)
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1)
-  })
+  }, readiness)
   const type = (keys: string[]) => {
     for (const id of keys) queue.add({ kind: 'key', key: { id } })
   }
@@ -43,4 +43,29 @@ test('ctrl+c overtakes the keys that an earlier read has left waiting', async ()
   type(['ctrl+c'])
   await drain()
   expect(ids.indexOf('ctrl+c')).toBeLessThan(50)
+})
+
+test.each([
+  ['opening', []],
+  ['working', ['a']],
+])('while the app is %s, it gets %j of one read, and the rest later', async (state, early) => {
+  let readiness = state
+  const { ids, type, drain } = slowQueue(() => readiness)
+  type(['a', 'b'])
+  await expect.poll(() => nextTurn(ids)).toEqual(early)
+  readiness = 'ready'
+  await drain()
+  expect(ids).toEqual(['a', 'b'])
+})
+
+test('enter is dropped only if it is repeated while a screen is opening', async () => {
+  let readiness = 'ready'
+  const { ids, type, drain } = slowQueue(() => readiness)
+  type(['enter', 'enter'])
+  await drain()
+  readiness = 'opening'
+  type(['enter', 'enter', 'down', 'enter'])
+  readiness = 'ready'
+  await drain()
+  expect(ids).toEqual(['enter', 'enter', 'down', 'enter'])
 })

@@ -40,8 +40,8 @@ describe('bytes are parsed into keys', () => {
     ['control and letters', '\x01\x03\x1a', ['ctrl+a', 'ctrl+c', 'ctrl+z']],
     ['control and space', '\x00', ['ctrl+space']],
     ['control and signs', '\x1c\x1f', ['ctrl+\\', 'ctrl+_']],
-    ['alt and a letter', '\x1bx\x1bX', ['alt+x', 'alt+X']],
-    ['alt and Enter', '\x1b\r', ['alt+enter']],
+    ['alt and a letter', '\x1bb\x1b\x7f\x1bX', ['alt+b', 'alt+backspace', 'alt+X']],
+    ['escape and another key', '\x1b\r\x1bx', ['escape', 'enter', 'escape', 'x']],
     [
       'modifiers as xterm sends them',
       '\x1b[1;5A\x1b[1;2C\x1b[1;6D\x1b[1;3H',
