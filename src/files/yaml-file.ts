@@ -69,7 +69,7 @@ export const parseYamlFile = (file: string, text: string, firstLine = 1): YamlFi
     if (value === null && isMap(parent) && parent.flow)
       throw new ContentError(
         at(key.range?.[0] ?? 0),
-        `"${key.value}" is a key without a value; put quotes around text that contains a comma`,
+        `"${key.value}" is a key without a value; put quotes around text that contains ${parent.items.length === 1 ? 'braces' : 'a comma'}`,
       )
   })
   const value: unknown = toValue(document, () => {
@@ -105,6 +105,9 @@ const quotingRemedy = (line = ''): string => {
   const [, value = ''] = /^\s*(?:(?:- +)?[\w -]+: +|- +)(.*)/.exec(line) ?? []
   const [start] = /^(?:[*`@%&!]|[>|-](?=.*\w)|(?=(?:".*"|'.*'|\[.*\]|\{.*\})[^"'\]}#]*\w[^"'\]}]*$).)/.exec(value) ?? []
   if (start !== undefined) return `; put quotes around text that begins with ${start}`
+  // A placeholder within `{ … }`, as in `{ say: Price, is: ${value} }`.
+  if (/\{[^{}:,]+\}/.test(value.replace(/"[^"]*"|'[^']*'/g, '')) && /^[[{]/.test(value))
+    return '; put quotes around text that contains braces'
   return /^[^[{"'].*:(?: |$)/.test(value) ? '; put quotes around text that contains a colon' : ''
 }
 
@@ -219,7 +222,8 @@ const otherMissingKeys = (issue: z.core.$ZodIssue, issues: readonly z.core.$ZodI
 const suggestKey: z.core.$ZodErrorMap = issue => {
   if (issue.code !== 'unrecognized_keys') return undefined
   const known = knownKeysOf(issue)
-  return known ? formatSuggestion(issue.keys[0] ?? '', known) : 'remove it or correct its spelling'
+  const fallback = `a newer netsplit may know it, but ${known ? `this one has ${known.join(', ')}.` : 'otherwise remove it or correct its spelling'}`
+  return formatSuggestion(issue.keys[0] ?? '', known ?? [], fallback)
 }
 
 export const knownKeysOf = ({ inst: schema }: { readonly inst?: unknown }): readonly string[] | undefined => {
@@ -258,7 +262,9 @@ export const describeIssue = (issue: z.core.$ZodIssue): string => {
     case 'unrecognized_keys':
       return `${name} has no key "${issue.keys[0] ?? ''}"; ${issue.message}`
     case 'invalid_type':
-      if (issue.expected === 'string' && /received (number|boolean|object|array)/.test(issue.message))
+      if (issue.expected === 'string' && issue.message.includes('received array'))
+        return `${name} must be a string, not a list; write it in quotes, and keep the brackets only if they are part of the text`
+      if (issue.expected === 'string' && /received (number|boolean|object)/.test(issue.message))
         return `${name} must be a string; put quotes around it`
       if (issue.expected === 'number' && issue.message.includes('received string'))
         return `${name} must be a number; write it in digits, without quotes`

@@ -37,7 +37,14 @@ test.each([
   ['say: {client} waits', 'put quotes around text that begins with {'],
   ['say: > 5 ms', 'put quotes around text that begins with >'],
   ['say: One rule: wait', 'put quotes around text that contains a colon'],
-  ['say: [none]', 'say must be a string; put quotes around it'],
+  [
+    'say: [none]',
+    'say must be a string, not a list; write it in quotes, and keep the brackets only if they are part of the text',
+  ],
+  ...['say: {value}', '- { say: €{value} }', '- { say: {value} euros }'].map(text => [
+    text,
+    'put quotes around text that contains braces',
+  ]),
   ['say: #2', 'put quotes around text that begins with #'],
 ])('the refusal of %j asks for quotes', (text, remedy) => {
   expect(() => parseYamlWithSchema(parseYamlFile('quiz.yaml', text), z.object({ say: z.string() }))).toThrow(remedy)

@@ -75,7 +75,9 @@ describe('a course', () => {
 
   test('with a wrong course.yaml is refused with the place', () => {
     write('course.yaml', 'tracks:\n  - { id: trial, title: On trial, name: trial, lessons: [tiny] }\n')
-    expect(refused()).toMatch(/^course\.yaml:2:\d+: tracks\.0 has no key "name"; there are id, title, .*lessons.*\.$/)
+    expect(refused()).toMatch(
+      /^course\.yaml:2:\d+: tracks\.0 has no key "name"; a newer netsplit may know it, but this one has id, title, .*lessons.*\.$/,
+    )
   })
 
   test('whose text is not UTF-8, has control characters or is far too large is refused', () => {
