@@ -1,21 +1,23 @@
 import type { Lesson } from '../course/lesson/lesson.ts'
 import { expectedPageAt } from '../course/play/expected-run.ts'
 import { type OpenedPage, unopenedPageAt } from '../course/play/opened-page.ts'
-import { expectedBaselineOf, hasStory, pageIdsOf, whatIfsOfPage } from '../course/play/page-baseline.ts'
+import { baselineOfLab, expectedBaselineOf, hasStory, pageIdsOf, whatIfsOfPage } from '../course/play/page-baseline.ts'
 import { currentPageOf } from '../course/play/page-position.ts'
 import { RunError } from '../kernel/run-error.ts'
 import { runToCompletion } from '../kernel/sliced.ts'
 import { formatSuggestion } from '../kernel/suggestion.ts'
 import type { Lab } from '../lab/definition/lab.ts'
 import { LabError } from '../lab/definition/lab-error.ts'
-import type { WhatIfQuestion } from '../lab/definition/tasks.ts'
+import type { ResolvedRunDefinition, WhatIfQuestion } from '../lab/definition/tasks.ts'
 import { ChangeError, parseChange } from '../lab/language/change.ts'
+import type { Condition } from '../lab/language/condition.ts'
 import { formatScheduledCommand } from '../lab/language/script-text.ts'
 import { namedResultsOf, resultsOnPage } from '../lab/results/named-results.ts'
 import { explainUnmetCondition } from '../lab/run/explain-condition.ts'
 import { resolveLabWithBuiltIns } from '../lab/tasks/lab-evaluator.ts'
 import { type Replay, replayBaseline, replayWithChange, sharedSequelOf } from '../lab/what-if/replay.ts'
 import { resultsOf } from '../lab/what-if/results.ts'
+import { failedPartsOf } from '../player/reasons.ts'
 
 const MAX_RESULTS = 3
 
@@ -133,6 +135,35 @@ export const missingRequestWarnings = (lesson: Lesson, lab: Lab): readonly LabEr
   const problem = 'reads "no request" on all its pages and in their questions; name a request made after the set-up.'
   return [...missing].map(({ definition: { say }, path }) => new LabError(path, `"${say}" ${problem}`))
 }
+
+const demandsFailure = (condition: Condition): boolean =>
+  condition.type === 'all' || condition.type === 'any'
+    ? condition.of.some(demandsFailure)
+    : condition.type === 'operation' && ['unknown', 'fail', 'mismatched'].includes(condition.is)
+
+/**
+ * A step that demands one kind of failure, such as a timeout, can overlook another, such as a refusal. That is likely
+ * if a wrong attempt misses only such steps, and the page's results cannot tell it from the solution.
+ */
+export const misjudgedAttemptWarnings = (lesson: Lesson, lab: Lab): readonly LabError[] =>
+  pagesOfLab(lesson, lab).flatMap(page => {
+    const goal = page.task.kind === 'goal' ? page.task.goals.at(-1) : undefined
+    const pageIds = pageIdsOf(page)
+    if (!goal || !demandsFailure(goal.when) || resultsOnPage(lab, pageIds).length === 0) return []
+    const play = (run: ResolvedRunDefinition): Replay =>
+      runToCompletion(replayBaseline({ ...baselineOfLab(lab, { ...run, endUs: run.untilUs }), pageIds }))
+    const solved = play(goal.solution)
+    return goal.wrongAttempts.flatMap((attempt, index) => {
+      const { readings, view } = play(attempt)
+      const missed = failedPartsOf(goal, view, true)
+      const hasSameResults = readings.every(({ text }, at) => text === solved.readings[at]?.text)
+      if (!hasSameResults || !missed[0] || !missed.every(({ when }) => demandsFailure(when))) return []
+      return new LabError(
+        ['goals', lab.goals.indexOf(goal), 'wrong', index],
+        `this attempt has the solution's results, yet misses "${missed[0].description}"; let that step accept every way in which the request can fail, or add a result that shows the difference.`,
+      )
+    })
+  })
 
 export const countWhatIfs = (lesson: Lesson): number => {
   const lab = resolveLabWithBuiltIns(lesson.lab)

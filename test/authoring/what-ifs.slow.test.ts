@@ -81,3 +81,24 @@ test.each([
 ])('the false truth %s is reported with what happened', async (truth, message) => {
   expect((await check({ truth })).out).toContain(message)
 })
+
+test.each([
+  ['is: [old, { text: new, when: bob ok }]', '"old" always applies'],
+  ['answer: bob.read, is: "room {value"', 'would show a brace'],
+  ['answer: bob.read, is: "room {{value}}"', 'would show a brace'],
+  ['who: db is up, of: "cache,db"', 'write * for the node'],
+  ['howMany: db is up, of: "cache,db"', 'write * for the node'],
+  ['is: ["{value}", none]', 'nothing gives this result a {value}'],
+])('warns that %s cannot work', async (result, problem) => {
+  const { exit, err } = await check({ result })
+  expect(exit).toBe(0)
+  expect(err).toMatch(/lab\.yaml:1:\d+: warning: /)
+  expect(err).toContain(problem)
+})
+
+test.each(['answer: bob.read, is: ["room {value}", none]', 'who: "* is up", of: "cache, db"'])(
+  'accepts %s',
+  async result => {
+    expect(await check({ result })).toMatchObject({ exit: 0, err: '' })
+  },
+)

@@ -16,7 +16,7 @@ import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
 import { resolveLabWithBuiltIns } from '../../lab/tasks/lab-evaluator.ts'
 import { parseAndMigrateLabYaml } from '../../loading/load-lab.ts'
-import { missingRequestWarnings } from '../check-what-ifs.ts'
+import { misjudgedAttemptWarnings, missingRequestWarnings } from '../check-what-ifs.ts'
 import { emptyTextWarnings } from './empty-texts.ts'
 import { findMismatchByRunning } from './mismatch-warning.ts'
 import { whyMomentIsMissing } from './missing-moment.ts'
@@ -27,6 +27,7 @@ import { ttlPanelWarnings } from './ttl-panel-warnings.ts'
 import { findUnknownNames } from './unknown-names.ts'
 import { unknownNodeWarnings } from './unknown-nodes.ts'
 import { unmetPrerequisiteWarnings } from './unmet-prerequisites.ts'
+import { wordingSlipWarnings } from './wording-slips.ts'
 import { wrongAttemptWarnings } from './wrong-attempt-warnings.ts'
 
 const warning = (at: ConstructorParameters<typeof ContentError>[0], sentence: string): ContentError =>
@@ -87,6 +88,7 @@ export const labWarnings = (
       ...ttlPanelWarnings(lab),
       ...ignoredMeasureWarnings(definition),
       ...wrongAttemptWarnings(lab, lesson?.pages ?? []),
+      ...wordingSlipWarnings(definition),
       ...emptyTexts,
     ].map(({ path, message }) => warning(yaml.locate(path), message)),
     ...unknownNames.map(({ at, message }) => warning(at, message)),
@@ -165,7 +167,8 @@ export const resultWarnings = (lesson: Lesson, files: LessonFiles): readonly Con
   (['lab', 'puzzle'] as const).flatMap(name => {
     const [definition, file] = [lesson[name], files[name]]
     if (!definition || !file) return []
-    return missingRequestWarnings(lesson, resolveLabWithBuiltIns(definition)).map(({ path, message }) =>
+    const lab = resolveLabWithBuiltIns(definition)
+    return [...missingRequestWarnings(lesson, lab), ...misjudgedAttemptWarnings(lesson, lab)].map(({ path, message }) =>
       warning(parseAndMigrateLabYaml(file).yaml.locate(path), message),
     )
   })

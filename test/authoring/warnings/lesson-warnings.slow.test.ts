@@ -276,3 +276,12 @@ test('deduplicate without idempotency keys is a warning', async () => {
     ),
   ])
 })
+
+test("a step's texts are checked like those of a result", async () => {
+  const step =
+    '{ say: OK, when: alice ok, now: "{ok of alice", because: [{ text: Late. }, { text: Cut., when: did cut }] }'
+  expect(await editedLab('when: alice.write ok, solution', `steps: [${step}], solution`)).toEqual([
+    expect.stringContaining('would show a brace'),
+    expect.stringContaining('"Late." always applies'),
+  ])
+})
