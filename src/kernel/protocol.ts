@@ -150,6 +150,8 @@ export interface Protocol<Disk, Memory, Message, Timer extends string, Config> {
   /** Set if `view(state).values` is always empty, as for a balancer. The detectors then need not build its view. */
   readonly holdsNoValues?: true
   describe(message: Message): MessageInfo
+  /** Lets a client change a request before the history records it. `config` has only what the lab sets. */
+  rewriteRequest?(request: Omit<ClientRequest, 'id'>, config: Partial<Config>): Omit<ClientRequest, 'id'>
   /** What each kind of timer is for, so that panels and stories need not know its name. It has no effect on a run. */
   readonly timerPurposes?: TimerPurposes<Timer>
   /** For a request that the node has just handled. A what-if explains failures with it. It has no effect on a run. */

@@ -7,7 +7,7 @@ import { addToInbox } from './deliver.ts'
 import { applyLinkAction } from './link-actions.ts'
 import { applyMessageAction } from './message-actions.ts'
 import { crashNode, handleNodeEvent, mustWaitInInbox, pauseNode, resumeNode } from './node.ts'
-import { recordInvocation } from './operations.ts'
+import { recordInvocation, requestMadeBy } from './operations.ts'
 import { type ActionRefusal, refuse } from './refusal.ts'
 import type { SimAction } from './spec.ts'
 import { compiledNodeOf, nodeStateOf, type StepContext, scheduleEvent } from './step.ts'
@@ -222,11 +222,12 @@ const configure = (step: StepContext, action: ActionOfKind<'configure'>): TraceC
 
 const invokeRequest = (step: StepContext, action: ActionOfKind<'request'>): TraceCause | ActionRefusal => {
   const id = action.node
-  if (!step.compiledSpec.nodes.has(id)) return refuse(`There is no node ${id} in this run.`)
+  const spec = step.compiledSpec.nodes.get(id)?.spec
+  if (!spec) return refuse(`There is no node ${id} in this run.`)
   const node = nodeStateOf(step, id)
   if (node.status === 'down')
     return refuse(`${id} is down and cannot ask for anything.`, { kind: 'node-down', node: id })
-  const request = recordInvocation(step, id, action.request)
+  const request = recordInvocation(step, id, requestMadeBy(spec, step.world, action.request))
   if (mustWaitInInbox(step.world, node)) addToInbox(step, id, node, { type: 'request', request })
   else handleNodeEvent(step, id, { type: 'request', request })
   return { type: 'invoke', node: id, request: copyJson(request) }

@@ -1,8 +1,17 @@
 import { createRequestId, type NodeId, type RequestId } from '../kernel/ids.ts'
-import { copyJson } from '../kernel/json.ts'
+import { copyJson, type JsonObject } from '../kernel/json.ts'
 import { type ClientRequest, isAwaitingReply, type Operation, type OperationCompletion } from '../kernel/operation.ts'
 import { heapRemoveAt } from './queue.ts'
+import type { NodeSpec } from './spec.ts'
 import { nodeStateOf, type StepContext, scheduleEvent } from './step.ts'
+import type { World } from './world.ts'
+
+export const requestMadeBy = (
+  { id, protocol, config }: NodeSpec,
+  world: World,
+  request: Omit<ClientRequest, 'id'>,
+): Omit<ClientRequest, 'id'> =>
+  protocol.rewriteRequest?.(request, (world.nodes[id]?.config ?? config) as JsonObject) ?? request
 
 export const recordInvocation = (
   step: StepContext,

@@ -16,7 +16,7 @@ describe('a goal', () => {
     ['failures/byzantine', 'a-fourth-general', 'without(honest(n3)@1200) honest(n3)@400', 'an event that tests it'],
     ['failures/crash', 'a-shared-dependency', 'restart(n3)@3530', 'an event that tests it'],
     ['failures/crash', 'who-is-dead', 'heal@1500', 'one of its steps is met at first'],
-    ['cap/cp-or-ap', 'move-the-partition', 'heal@10500', 'its check fits only'],
+    ['cap/cp-or-ap', 'move-the-partition', 'check=off heal@10500', 'its check fits only'],
   ])('of %s %s is not called met after %s', async (lesson, page, change, reason) => {
     expect(await compared(lesson, page, change)).toContain(`is not judged, because ${reason}`)
   })

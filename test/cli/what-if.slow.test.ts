@@ -33,10 +33,8 @@ describe('run --what-if', () => {
   it("gives the author's reason only for the page's own story", async () => {
     const question = [...HOTEL, ...whatIf('without(p@500)')]
     const own = await json(question)
-    expect(own.results).toEqual([
-      { label: 'Confirmed to', before: 'Bob', after: "both; Bob's overwrites Alice's", differs: true },
-    ])
-    expect(own.why).toContain('whether the room is still free')
+    expect(own.results).toEqual([{ label: 'Confirmed to', before: 'Bob', after: 'Alice', differs: true }])
+    expect(own.why).toContain('finds the room taken')
     expect(await json(['run', own.code])).toEqual(own)
     expect((await json([...question, '--set', 'policy=AP'])).why).not.toBe(own.why)
   })
@@ -90,7 +88,10 @@ describe('run --what-if', () => {
 
 describe('run --page', () => {
   it("runs the page's story", async () => {
-    const [ofPage, byHand] = [await json(HOTEL), await json(['run', 'cap/cp-or-ap', '--do', 'p@500 w@1000 b@1020'])]
+    const [ofPage, byHand] = [
+      await json(HOTEL),
+      await json(['run', 'cap/cp-or-ap', '--set', 'check=on', '--do', 'p@500 w@1000 b@1020']),
+    ]
     expect(ofPage.history).toEqual(byHand.history)
   })
 

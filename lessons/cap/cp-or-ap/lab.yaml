@@ -31,6 +31,8 @@ words:
     replica: "",
     answered: booked ✓,
     unanswered: no answer,
+    "true": OK,
+    "false": taken,
     Alice+Bob: both,
     Bob+Alice: both,
   }
@@ -56,62 +58,40 @@ panels:
       n1:
         - Alice
         - - { text: "OK, lost", latest: see acked-write-lost by alice, tint: bad }
-          - { text: replaced, when: measure term >= 1 and alice.write ok and servers has room=Bob, tint: lit }
-          - { text: ✓ booked, when: alice.write ok, tint: ok }
-          - { text: waits, when: alice.write open }
-          - { text: gave up, when: alice.write unknown, tint: bad }
+          - { text: refused, latest: alice mismatched, tint: lit }
+          - { text: replaced, when: "alice wrote and leader has room=Bob and n1..n4 has room=Bob", tint: lit }
+          - { text: ✓ booked, when: alice wrote, tint: ok }
+          - { text: waits, when: alice open }
+          - { text: gave up, when: alice unknown, tint: bad }
       n4:
         - Bob
         - - { text: "OK, lost", latest: see acked-write-lost by bob, tint: bad }
-          - { text: replaced, when: measure term >= 1 and bob.write ok and servers has room=Alice, tint: lit }
-          - { text: ✓ booked, when: bob.write ok, tint: ok }
-          - { text: waits, when: bob.write open }
-          - { text: gave up, when: bob.write unknown, tint: bad }
+          - { text: refused, latest: bob mismatched, tint: lit }
+          - { text: replaced, when: "bob wrote and leader has room=Alice and n1..n4 has room=Alice", tint: lit }
+          - { text: ✓ booked, when: bob wrote, tint: ok }
+          - { text: waits, when: bob open }
+          - { text: gave up, when: bob unknown, tint: bad }
     notes:
       - - { text: Both bookings are kept., when: servers has room=Alice and servers has room=Bob }
-        - text: "Bookings are plain writes: the last wins."
-          when: knob policy=CP and alice.write ok and bob.write ok
+        - text: "Without the check, the last booking wins."
+          when: knob check=off and knob policy=CP and alice wrote and bob wrote
         - text: Alice's confirmed booking is gone.
-          when: alice.write ok and servers has room=Bob and not n1 has room=Alice
+          when: alice wrote and servers has room=Bob and not n1 has room=Alice
           tint: bad
-        - { text: "One room, two confirmations.", when: alice.write ok and bob.write ok, tint: bad }
-        - { text: Bob's committed booking has replaced Alice's., when: alice.write invoked and n1 has room=Bob }
+        - { text: "One room, two confirmations.", when: alice wrote and bob wrote, tint: bad }
+        - { text: The room is already Alice's., latest: alice mismatched and n1 has room=Alice }
+        - { text: The room is already Bob's., latest: bob mismatched and n4 has room=Bob }
+        - { text: Bob found the room taken., latest: bob mismatched and n4 has room=Alice }
+        - { text: Alice found the room taken., latest: alice mismatched and n1 has room=Bob }
+        - {
+            text: Bob's committed booking has replaced Alice's.,
+            when: 'ever (n1 shows "room?"=Alice) and n1 has room=Bob',
+          }
         - {
             text: 'A node shows "?" until it hears of a commit.',
             when: 'n1 shows "room?"=Alice or n2 shows "room?"=Alice',
           }
         - { text: The majority has elected a new leader., when: see two-leaders and not did crash, tint: lit }
-  conditional:
-    kind: cluster
-    title: book it, if it is still free
-    aside: "{knob policy}"
-    nodes: n1..n5
-    lines:
-      - ["{*.room}", { text: free, tint: old }]
-    quorum: a majority
-    above:
-      n1:
-        - Alice
-        - - text: ✓ booked
-            when: alice.cas ok and (n1 has room=Alice or n2 has room=Alice or n3 has room=Alice or n4 has room=Alice)
-            tint: ok
-          - text: refused
-            when: alice.cas ok and (n1 has room=Bob or n2 has room=Bob or n3 has room=Bob or n4 has room=Bob)
-            tint: lit
-          - { text: waits, when: alice.cas open }
-          - { text: gave up, latest: alice.cas unknown, tint: bad }
-      n4:
-        - Bob
-        - - text: ✓ booked
-            when: bob.cas ok and (n1 has room=Bob or n2 has room=Bob or n3 has room=Bob or n4 has room=Bob)
-            tint: ok
-          - text: refused
-            when: bob.cas ok and (n1 has room=Alice or n2 has room=Alice or n3 has room=Alice or n4 has room=Alice)
-            tint: lit
-          - { text: waits, when: bob.cas open }
-          - { text: gave up, latest: bob.cas unknown, tint: bad }
-    notes:
-      - { text: "Bob came second, and found the room taken.", when: bob.cas ok and n1 has room=Alice }
   costs:
     kind: table
     title: which costs less?
@@ -128,8 +108,10 @@ panels:
 story:
   asks write: "{client} asks {at} for the room"
   answered write: "{client} gets a confirmation"
-  asks cas: "{client} asks for the room, if it is free"
-  answered cas: "{client} has the room"
+  asks cas: "{client} asks {at} for the room"
+  answered cas: "{client} gets a confirmation"
+  refused cas: "{client} is refused"
+  lost-update: Neither desk saw the other booking
   converged: The replicas agree again
   diverged: ""
   false-suspicion: ""
@@ -184,34 +166,42 @@ knobs:
     values:
       newest: { label: last write, set: { store.conflict: lww } }
       siblings: { label: siblings, set: { store.conflict: siblings } }
+  # It starts off, as released scripts and run codes expect. Every page turns it on.
+  check:
+    key: o
+    label: check if free
+    restarts: true
+    values:
+      off: {}
+      on: { set: { guest.writeIfAbsent: true, store.localCas: true } }
 
 predictions:
   - id: who-gets-it
     exact: true
     ask: A booking needs three of five nodes. A partition separates n1 and n2 from the rest. Alice and Bob both ask for the room. Who gets a confirmation?
-    run: { do: "p@500 w@1000 b@1020", untilMs: 3200 }
+    run: { knobs: { check: on }, do: "p@500 w@1000 b@1020", untilMs: 3200 }
     options:
       - id: both-each-side-serves-its-own-guest
         say: Both of them
         why: A booking counts only when three of the five nodes have it, and Alice's side has two.
-        truth: alice.write ok and bob.write ok
+        truth: alice wrote and bob wrote
       - id: neither-a-store-that-must-agree-has-to-stop
         say: Neither of them
         why: Three of the five nodes can still agree. They are on Bob's side.
-        truth: not alice.write ok and not bob.write ok
+        truth: not alice wrote and not bob wrote
       - id: only-alice-the-leader-is-on-her-side
         say: Only Alice
         why: Two nodes cannot confirm a booking, because the database needs three of five. Having the leader does not help.
-        truth: alice.write ok and not bob.write ok
+        truth: alice wrote and not bob wrote
       - id: only-bob-three-machines-are-on-his-side
         say: Only Bob
         why: Three nodes are enough to elect a leader and to confirm a booking.
-        truth: bob.write ok and alice.write unknown
+        truth: bob wrote and alice unknown
   - id: who-has-it
     exact: true
-    ask: Every node confirms at once. A booking simply sets the room's guest, and replicas compare later. In a partition Alice books, then Bob. Who has the room after it heals?
+    ask: Every node confirms at once if its own copy says that the room is free, and replicas compare later. In a partition Alice books, then Bob. Who has the room after it heals?
     run:
-      knobs: { policy: AP }
+      knobs: { check: on, policy: AP }
       do: "p@500 w@1000 b@1020 h@2000"
       untilMs: 4000
     options:
@@ -233,17 +223,17 @@ predictions:
         truth: servers has room=Alice and servers has room=Bob
   - id: two-dead
     ask: Five nodes decide by majority. The leader n1 and its follower n2 both die. Soon afterwards Bob books at n4. What happens?
-    run: { do: "crash(n1,n2)@500 b@1800", untilMs: 3900 }
+    run: { knobs: { check: on }, do: "crash(n1,n2)@500 b@1800", untilMs: 3900 }
     options:
       - say: He gets a confirmation
         why: The other three are a majority. They elect a leader and carry on.
-        truth: bob.write ok
+        truth: bob wrote
       - say: He gets an error
         why: Three nodes are enough to confirm, so there is no reason to refuse.
-        truth: bob.write fail
+        truth: bob fail
       - say: He gets no answer
         why: Nobody waits for the dead leader. The others elect a new one.
-        truth: bob.write unknown
+        truth: bob unknown
 
 goals:
   - id: keep-both
@@ -256,7 +246,7 @@ goals:
           because: "In CP, Alice's side has two of five nodes, so it confirms nothing during the partition.",
         }
     steps:
-      - { say: both have a confirmation, when: alice.write ok and bob.write ok, column: both served }
+      - { say: both have a confirmation, when: alice wrote and bob wrote, column: both served }
       - { say: the partition has healed, when: did cut and calm }
       - {
           say: all nodes have both,
@@ -267,17 +257,19 @@ goals:
       - Can the side of two confirm anything? And what happens when the two bookings meet?
       - Both sides must confirm on their own, and the merge must keep both values.
       - Choose AP and siblings.
-    solution: { knobs: { policy: AP, conflict: siblings }, do: p@500 w@1000 b@1020 h@2000 }
+    solution: { knobs: { check: on, policy: AP, conflict: siblings }, do: p@500 w@1000 b@1020 h@2000 }
     wrong:
       - {
-          knobs: { policy: AP },
+          knobs: { check: on, policy: AP },
           do: p@500 w@1000 b@1020 h@2500,
           because: "The newer booking won, and the other one is gone.",
+          truth: see acked-write-lost by alice,
         }
       - {
-          knobs: { policy: CP, conflict: siblings },
+          knobs: { check: on, policy: CP, conflict: siblings },
           do: p@500 w@1000 b@1020 h@2500,
           because: "As long as three of five must agree, Alice gets no confirmation.",
+          truth: not alice wrote,
         }
   - id: standstill
     say: Stop the whole hotel
@@ -285,10 +277,10 @@ goals:
     why: No three running nodes reach each other, and a dead node still counts towards the five.
     steps:
       - say: neither guest is served
-        when: alice.write unknown and bob.write unknown and not alice,bob.write ok
+        when: (alice.write unknown or alice.cas unknown) and (bob.write unknown or bob.cas unknown) and not alice,bob wrote
       - { say: at most one node is dead, when: "not ever (did crash and n1,n3 is down)" }
     lost:
-      - when: alice.write ok or bob.write ok
+      - when: alice wrote or bob wrote
         because: When the guests booked, a majority of the nodes could still reach each other.
       - when: did crash and n1,n3 is down
         because: That is two crashes, and you may use only one.
@@ -298,64 +290,68 @@ goals:
       - What does the database need in order to confirm anything?
       - Make sure that no three running nodes can reach each other.
       - Press p, j and a.
-    solution: p@500 j@500 a@500
+    solution: { knobs: { check: on }, do: p@500 j@500 a@500 }
     wrong:
-      - { do: p@500 k@500 a@500, because: "n1 was already on the minority side. The other three carry on." }
+      - knobs: { check: on }
+        do: p@500 k@500 a@500
+        because: n1 was already on the minority side. The other three carry on.
+        truth: bob wrote
   - id: hers-alone
     say: Give only Alice the room
     tradeoff: true
-    needs: [policy, split]
-    why: CP serves whoever is with the majority, and now that is Alice. The price is that Bob gets no answer.
+    needs: [split]
+    why: CP serves whoever is with the majority, and never confirms both. AP refuses Bob only if his desk hears of Alice's booking in time.
     steps:
       - say: Alice gets a confirmation
-        when: alice.write ok
+        when: alice wrote
         column: Alice booked
       - say: nobody is owed an apology
-        when: alice.write unknown or bob.write unknown
+        when: alice,bob.write unknown or alice,bob.cas unknown or alice,bob mismatched
         column: no apology
     tips:
-      - Which mode ever leaves a guest without a confirmation, and which guest is it?
-      - In CP, Alice needs a majority on her side, and Bob must be on the other.
+      - Which mode never confirms both guests, and whom does it serve?
+      - In CP, Alice needs a majority on her side.
       - Choose CP and 3+2.
-    solution: { knobs: { policy: CP, split: three }, do: d@500 w@1000 b@1020, untilMs: 3300 }
+    solution: { knobs: { check: on, policy: CP, split: three }, do: d@500 w@1000 b@1020, untilMs: 3300 }
     wrong:
-      - knobs: { policy: AP, split: one }
+      - knobs: { check: on, policy: AP, split: one }
         do: d@500 w@1000 b@1020
         because: In AP, even a single node confirms a booking.
-      - knobs: { policy: AP, split: two }
+        truth: alice wrote and bob wrote
+      - knobs: { check: on, policy: AP, split: two }
         do: d@500 w@1000 b@1020
         because: Each side confirms without asking the other.
-      - knobs: { policy: AP, split: three }
+        truth: alice wrote and bob wrote
+      - knobs: { check: on, policy: AP, split: three }
         do: d@500 w@1000 b@1020
         because: AP counts no votes, so the smaller side confirms too.
-      - knobs: { policy: AP, split: four }
-        do: d@500 w@1000 b@1020
-        because: Each desk confirms at once, and the last write wins.
-      - knobs: { policy: AP, split: twice }
+        truth: alice wrote and bob wrote
+      - knobs: { check: on, policy: AP, split: twice }
         do: d@500 w@1000 b@1020
         because: AP needs no majority, so both desks stay open.
-      - knobs: { policy: CP, split: one }
+        truth: alice wrote and bob wrote
+      - knobs: { check: on, policy: CP, split: one }
         do: d@500 w@1000 b@1020
         because: The majority is on Bob's side.
-      - knobs: { policy: CP, split: two }
+        truth: bob wrote and alice unknown
+      - knobs: { check: on, policy: CP, split: two }
         do: d@500 w@1000 b@1020
         because: The majority is on Bob's side.
-      - knobs: { policy: CP, split: four }
-        do: d@500 w@1000 b@1020
-        because: Both reach the majority, which only puts bookings in order. Nobody checks that the room is still free.
-      - knobs: { policy: CP, split: twice }
+        truth: bob wrote and alice unknown
+      - knobs: { check: on, policy: CP, split: twice }
         do: d@500 w@1000 b@1020
         because: No side has a majority, so both desks are closed.
+        truth: alice unknown and bob unknown
 
 results:
   - say: Confirmed to
     on: [one-room-left, who-gets-the-room, how-much-can-it-take, the-other-way, move-the-partition, lose-nothing]
-    who: "*.write ok"
+    who: "* wrote"
     of: alice,bob
     is:
-      - { text: "both; Bob's overwrites Alice's", when: alice ok and bob ok and leader has room=Bob }
-      - { text: "both; Alice's overwrites Bob's", when: alice ok and bob ok and leader has room=Alice }
-      - { text: both, when: alice ok and bob ok }
+      - { text: "both; Bob's overwrites Alice's", when: alice wrote and bob wrote and leader has room=Bob }
+      - { text: "both; Alice's overwrites Bob's", when: alice wrote and bob wrote and leader has room=Alice }
+      - { text: both, when: alice wrote and bob wrote }
   - { say: Alice gets, answer: alice, on: [only-if-it-is-still-free] }
   - { say: Bob gets, answer: bob, on: [only-if-it-is-still-free] }
   - { say: Nodes say, stored: room, of: servers, on: [the-other-way, only-if-it-is-still-free, lose-nothing] }
@@ -364,11 +360,11 @@ whatIf:
   who-gets-the-room:
     - ask: What if there is no partition?
       change: without(p@500)
-      why: Both bookings reach a majority, one after the other. CP makes the nodes agree on their order, but nothing here checks whether the room is still free.
-      truth: alice ok and bob ok and servers has room=Bob and linearizable holds
+      why: Both bookings reach a majority, one after the other. The nodes agree that Alice's came first, so Bob's finds the room taken, and he gets a clear no.
+      truth: alice wrote and bob mismatched and servers has room=Alice and linearizable holds
     - ask: What if it heals while Alice is still waiting?
       change: heal@1500
-      why: n1 hears of the newer leader, steps down and copies that leader's log. That log lacks Alice's unconfirmed booking, so it is dropped, and she would have to ask again.
+      why: n1 hears of the newer leader, steps down and copies that leader's log. That log lacks Alice's unconfirmed booking, so it is dropped, and the room is Bob's.
       truth: ever (n1 shows "room?"=Alice) and n1 is follower and servers has room=Bob and not ever (n1 has room=Alice) and not alice ok
     - ask: What if Bob's side waits 5 s before an election?
       change: n3,n4,n5.electionTimeoutMs=5000
@@ -378,66 +374,71 @@ whatIf:
     - ask: What if n1's clock is a second ahead?
       change: clock(n1 stepMs=1000)@450
       why: '"Last" means the highest timestamp, and each node uses its own clock. Alice books first, but n1 gives her booking the later time, so it replaces Bob''s.'
-      truth: alice ok and bob ok and servers has room=Alice and see acked-write-lost by bob
+      truth: alice wrote and bob wrote and servers has room=Alice and see acked-write-lost by bob
 
 claims:
   - id: only-if-free
     say: When both guests reach the majority, a compare-and-set keeps the first booking.
     run:
-      knobs: { split: four }
-      do: 'd@500 cas(alice room {"from":null,"to":"Alice"})@520 cas(bob room {"from":null,"to":"Bob"})@540'
+      knobs: { check: on, split: four }
+      do: d@500 w@520 b@540
       untilMs: 1000
     seeds: 10
-    expect: alice.cas ok and bob.cas ok and n1..n4 has room=Alice
+    expect: alice wrote and bob mismatched and n1..n4 has room=Alice
+  - id: order-is-not-enough
+    say: Without the check, the majority confirms both bookings, and the second overwrites the first.
+    run: { knobs: { check: off, split: four }, do: d@500 w@520 b@540, untilMs: 1000 }
+    seeds: 10
+    expect: alice wrote and bob wrote and n1..n4 has room=Bob
   - id: majority-goes-on
     say: The side of three serves Bob while Alice is left with a ?, in every seed.
-    run: { do: "p@500 w@1000 b@1020", untilMs: 3300 }
+    run: { knobs: { check: on }, do: "p@500 w@1000 b@1020", untilMs: 3300 }
     seeds: 100
-    expect: bob.write ok and alice.write unknown and see refused-at-live-node by alice
+    expect: bob wrote and alice unknown and see refused-at-live-node by alice
   - id: small-side-never
     say: While the network is partitioned the side of two never gives an OK.
-    run: { do: "p@500 w@1000 w@1500 w@2000", untilMs: 4500 }
+    run: { knobs: { check: on }, do: "p@500 w@1000 w@1500 w@2000", untilMs: 4500 }
     seeds: 100
-    expect: alice.write ok
+    expect: alice wrote
     in: never
   - id: old-leader-cannot-read
     say: The old leader answers no read during the partition.
-    run: { do: "p@500 b@1020 read(alice room)@1300", untilMs: 3500 }
+    run: { knobs: { check: on }, do: "p@500 b@1020 read(alice room)@1300", untilMs: 3500 }
     seeds: 10
     expect: alice.read unknown
   - id: before-the-election
     say: A request right after the partition goes to a leader that cannot be reached, and ends in a ?.
-    run: { do: "p@500 b@520", untilMs: 3000 }
+    run: { knobs: { check: on }, do: "p@500 b@520", untilMs: 3000 }
     seeds: 50
-    expect: bob.write unknown
+    expect: bob unknown
   - id: no-majority
     say: Cut in three, nobody has a majority and neither side serves.
-    run: { do: "cut(n1,n2|n3|n4,n5)@500 w@1000 b@1020", untilMs: 3300 }
+    run: { knobs: { check: on }, do: "cut(n1,n2|n3|n4,n5)@500 w@1000 b@1020", untilMs: 3300 }
     seeds: 100
-    expect: alice.write unknown and bob.write unknown
+    expect: alice unknown and bob unknown
   - id: majority-keeps-its-word
     say: The majority database never loses an acknowledged write, and Alice's entry is thrown away.
-    run: { do: "p@500 w@1000 b@1020 h@4000" }
+    run: { knobs: { check: on }, do: "p@500 w@1000 b@1020 h@4000" }
     seeds: 100
     expect: not see acked-write-lost and linearizable holds and servers has room=Bob
   - id: question-mark-survives
     say: After a partition in three, the entry that ended in a ? is kept in some runs and thrown away in others.
-    run: { do: "cut(n1,n2|n3|n4,n5)@500 w@1000 h@4000" }
+    run: { knobs: { check: on }, do: "cut(n1,n2|n3|n4,n5)@500 w@1000 h@4000" }
     seeds: 100
-    expect: alice.write unknown and servers has room=Alice
+    expect: alice unknown and servers has room=Alice
     in: [0.25, 0.6]
   - id: accepting-loses-one
     say: The accepting database loses one acknowledged write each time the halves meet.
-    run: { knobs: { policy: AP }, do: "p@500 w@1000 b@1020 h@4000" }
+    run: { knobs: { check: on, policy: AP }, do: "p@500 w@1000 b@1020 h@4000" }
     seeds: 100
-    expect: alice.write ok and bob.write ok and see acked-write-lost and servers has room=Bob
+    expect: alice wrote and bob wrote and see acked-write-lost and servers has room=Bob
   - id: siblings-lose-nothing
     say: With siblings nothing acknowledged is lost.
-    run: { knobs: { policy: AP, conflict: siblings }, do: "p@500 w@1000 b@1020 h@4000" }
+    run: { knobs: { check: on, policy: AP, conflict: siblings }, do: "p@500 w@1000 b@1020 h@4000" }
     seeds: 100
     expect: not see acked-write-lost and servers has room=Alice and servers has room=Bob
   - id: accepting-serves-stale
-    say: During the partition Bob reads what Alice has long overwritten.
-    run: { knobs: { policy: AP }, do: "b@200 p@500 w@1000 read(bob room)@2000", untilMs: 3000 }
+    say: During the partition Bob reads that the room is free, long after Alice has booked it.
+    run: { knobs: { check: on, policy: AP }, do: "p@500 w@1000 read(bob room)@2000", untilMs: 3000 }
     seeds: 100
     expect: see stale-read by bob

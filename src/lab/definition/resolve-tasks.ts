@@ -181,6 +181,7 @@ export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionCo
     wrongAttempts: (definition.wrong ?? []).map((run, index) => ({
       ...runOf(run, 'wrong', index),
       because: run.because,
+      ...(run.truth && { truth: parseConditionAtPath(run.truth, context.names, [...path, 'wrong', index, 'truth']) }),
       ...(run.advises && { advises: true }),
     })),
   }

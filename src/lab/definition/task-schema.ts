@@ -183,6 +183,7 @@ export const goalSchema = z
       .array(
         z.strictObject({
           because: text.describe('Why this does not reach the goal, in a sentence for whoever has just tried it.'),
+          truth: condition.exactOptional().describe('A condition that tests `because` at the end of the attempt.'),
           advises,
           ...run,
         }),

@@ -24,7 +24,9 @@ export interface Explanation {
   readonly advises?: boolean
 }
 
-export interface WrongAttempt extends ResolvedRunDefinition, Explanation {}
+export interface WrongAttempt extends ResolvedRunDefinition, Explanation {
+  readonly truth?: Condition
+}
 
 /** A teacher's question about a page's own story. */
 export interface WhatIfQuestion {

@@ -1,4 +1,5 @@
 import { createRequestId, type NodeId } from '../../kernel/ids.ts'
+import { requestMadeBy } from '../../sim/operations.ts'
 import type { Lab } from '../definition/lab.ts'
 import { linkSpecOf } from '../definition/lab-spec.ts'
 import { DUMMY_PARTITION_TRANSITIONS, FindingMonitor } from './finding-monitor.ts'
@@ -87,7 +88,9 @@ export class StateSpace {
         .filter(entry => entry.client === client)
         .map(({ request }, index) => {
           const id = createRequestId(client, (world.nodes[client]?.invocationCount ?? 0) + index + 1)
-          return this.localTransitions.internInput({ type: 'request', request: { id, ...request } })
+          const node = spec.nodes[this.#nodeIds.indexOf(client)]
+          const made = node ? requestMadeBy(node, world, request) : request
+          return this.localTransitions.internInput({ type: 'request', request: { id, ...made } })
         }),
     }))
     this.#crashInputId = this.localTransitions.internInput({ type: 'crash' })

@@ -1,8 +1,10 @@
 import type { FindingName } from '../../check/finding.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
+import { requestMadeBy } from '../../sim/operations.ts'
 import { expandKeyPress } from '../definition/key-press.ts'
 import { runLab } from '../run/run-lab.ts'
 import type { ExploreOptions } from './explore.ts'
+import type { RequestCommand } from './requests.ts'
 
 type Request = Pick<Operation, 'kind'>
 
@@ -26,11 +28,16 @@ export const explainTooFewRequests = ({ lab, inputs, finding, requests }: Explor
   const needs = MIN_REQUESTS[finding]
   if (needs === undefined) return null
   const scripted = lab.script.flatMap(command => expandKeyPress(lab, command.do)).map(part => part.do)
+  const { history, spec, world } = runLab(lab, inputs, { findings: [], tracksGoalsAndLinearizability: false })
+  const madeBy = (client: string, { kind, key }: RequestCommand): Request => {
+    const node = spec.nodes.find(({ id }) => id === client)
+    return node ? requestMadeBy(node, world, { kind, key, input: null }) : { kind }
+  }
   // Counting a request twice is harmless, but missing one could make us wrongly report that there are too few.
   const all: readonly Request[] = [
-    ...runLab(lab, inputs, { findings: [], tracksGoalsAndLinearizability: false }).history,
+    ...history,
     ...[...scripted, ...requests].flatMap(command =>
-      command.verb === 'request' ? command.clients.map(() => command) : [],
+      command.verb === 'request' ? command.clients.map(client => madeBy(client, command)) : [],
     ),
   ]
   // A compare-and-set or a transaction can both read and write, so it counts as both. A database's client also reads

@@ -165,4 +165,6 @@ export const OPERATION_STATUS_EXAMPLES: { readonly [status in OperationStatusFil
   open: { 'alice.write open': 'she is still waiting for the answer' },
   invoked: { 'alice.write invoked': 'she has sent it, whatever the outcome' },
   returned: { 'alice.write returned': 'she has an answer, yes or no' },
+  wrote: { 'alice wrote': 'her `write` or `put` succeeded, or her `cas` swapped' },
+  mismatched: { 'alice mismatched': 'her `cas` found another value, which also counts as `ok`' },
 }

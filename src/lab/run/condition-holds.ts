@@ -1,5 +1,6 @@
 import type { DetectorContext } from '../../check/detector-context.ts'
 import type { Finding, FindingName } from '../../check/finding.ts'
+import { isCasMismatch } from '../../check/model.ts'
 import type { ConsistencyModelName, ConsistencyVerdict } from '../../check/verdict.ts'
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
@@ -8,6 +9,7 @@ import { lookup } from '../../kernel/lookup.ts'
 import { type History, isRead, type Operation } from '../../kernel/operation.ts'
 import type { MessageRecord, TraceEvent } from '../../kernel/trace.ts'
 import type { NodeView } from '../../kernel/view.ts'
+import { isWrite } from '../../protocols/store-semantics.ts'
 import type { Goal } from '../definition/tasks.ts'
 import type { Condition, ConditionOf, Deadline, OperationStatusFilter } from '../language/condition.ts'
 import type { KnobSettings } from '../language/knob-text.ts'
@@ -76,6 +78,12 @@ const hasStatus = (operation: Operation, status: OperationStatusFilter, ended: b
       return operation.outcome === 'unknown' && !gaveUp
     case 'returned':
       return answered
+    case 'wrote':
+      return (
+        operation.outcome === 'ok' && (isWrite(operation) || (operation.kind === 'cas' && !isCasMismatch(operation)))
+      )
+    case 'mismatched':
+      return isCasMismatch(operation)
     case 'invoked':
       return true
     default:

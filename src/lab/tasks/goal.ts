@@ -59,5 +59,14 @@ export const goalErrors = (lab: Lab, goal: Goal, startScript: string | null = nu
           )
         : [],
     ),
+    ...wrongAttempts.flatMap((run, index) => {
+      const unmet = run.truth && explainUnmetCondition(run.truth, runLab(lab, run))
+      return unmet
+        ? new LabError(
+            [...path, 'wrong', index, 'truth'],
+            `in this attempt, ${unmet}; correct the reason and its truth.`,
+          )
+        : []
+    }),
   ]
 }

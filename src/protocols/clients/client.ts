@@ -71,6 +71,10 @@ export const storeClientOptions = defineOptions({
     default: false,
     doc: 'The client numbers its operations, so that a server can recognise retries and keep the operations in order.',
   }),
+  writeIfAbsent: booleanOption({
+    default: false,
+    doc: 'Each `write` becomes a `cas` that succeeds only if the key has no value.',
+  }),
   r: numberOption({
     integer: true,
     min: 0,
@@ -378,6 +382,10 @@ export const storeClientProtocol: Protocol<ClientDisk, ClientMemory, ClientWireM
   }),
   on,
   view,
+  rewriteRequest: (request, { writeIfAbsent }) =>
+    writeIfAbsent && request.kind === 'write'
+      ? { ...request, kind: 'cas', input: { from: null, to: request.input } }
+      : request,
   timerPurposes: RETRY_TIMER_PURPOSES,
   describe: describeCallOrReply,
   ignoresClock: retryPolicyIgnoresClock,

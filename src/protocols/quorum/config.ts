@@ -31,6 +31,10 @@ export const quorumOptions = defineOptions({
       isShared: true,
     },
   }),
+  localCas: booleanOption({
+    default: false,
+    doc: 'A node accepts `cas`, but compares only its own copy, so two can succeed.',
+  }),
   sloppy: booleanOption({
     default: false,
     doc: 'Other nodes stand in for replicas that do not answer, and count towards the quorum (Dynamo, section 4.6).',

@@ -1,4 +1,5 @@
 import type { NodeId } from '../../kernel/ids.ts'
+import { isSameJson, type JsonObject } from '../../kernel/json.ts'
 import { isRead } from '../../kernel/operation.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import {
@@ -54,7 +55,7 @@ export const receiveQuorumCall = (
   out: QuorumOutbox,
 ): void => {
   const { disk, memory } = state
-  const isWrite = call.kind === 'write' || call.kind === 'put'
+  const isWrite = call.kind === 'write' || call.kind === 'put' || (call.kind === 'cas' && memory.config.localCas)
   const fail = (reason: string): void => replyToCall(memory.self, out, from, call, { outcome: 'fail', reason })
   if (!isWrite && !isRead(call)) fail(`a quorum store knows no ${call.kind}`)
   else if (shouldFailFast(memory, call) || (isWrite && wasAttemptRefused(disk.admissions, call))) {
@@ -65,7 +66,8 @@ export const receiveQuorumCall = (
     fail('too few replicas in reach')
   } else if (isWrite) {
     saveAdmissions(state, withAcceptedAttempt(disk.admissions, call), out)
-    startWrite(state, from, call, now, out)
+    if (call.kind === 'cas') startLocalCas(state, from, call, now, out)
+    else startWrite(state, from, call, now, out)
   } else if (isRecoveringFromDiskLoss(state)) fail(RECOVERING_FROM_DISK_LOSS_REASON)
   else startRead(state, from, call, out)
 }
@@ -87,6 +89,19 @@ const saveAdmissions = ({ disk, memory }: QuorumState, admissions: AdmissionReco
   if (neverRefusesWrites) return
   disk.admissions = admissions
   syncDisk(memory, out)
+}
+
+/** This is not atomic across replicas: a node that has not heard of a write lets a second one through. */
+const startLocalCas = (state: QuorumState, from: NodeId, call: Call, now: number, out: QuorumOutbox): void => {
+  const { self, config } = state.memory
+  const { from: expected = null, to = null } = call.input as JsonObject
+  const own = readLocallyWithHint(state, self, call.key)
+  // A retry must not be refused because of the value that its first attempt wrote.
+  const isRepeat = own?.versions.some(({ op }) => op === call.op)
+  if (isRepeat) startWrite(state, from, { ...call, input: to }, now, out)
+  else if (isSameJson(visibleValue(own, config.conflict), expected))
+    startWrite(state, from, { ...call, input: to, context: own?.context ?? emptyCausalContext }, now, out)
+  else replyToCall(self, out, from, call, { outcome: 'ok', output: false })
 }
 
 const startWrite = (state: QuorumState, from: NodeId, call: Call, now: number, out: QuorumOutbox): void => {
@@ -283,7 +298,7 @@ const contextAfterWrite = ({ call, item }: CoordinatedRequest): CausalContext | 
 const replyToClient = ({ self, config }: QuorumMemory, pending: CoordinatedRequest, out: QuorumOutbox): void => {
   const { call, from, item, kind } = pending
   pending.phase = 'answered'
-  const output = kind === 'read' ? visibleValue(item, config.conflict) : null
+  const output = kind === 'read' ? visibleValue(item, config.conflict) : call.kind === 'cas' ? true : null
   // Except with last write wins, the reply carries a causal context: the set of writes that the client has seen.
   const seen = kind === 'read' ? item?.context : contextAfterWrite(pending)
   const context = config.conflict !== 'lww' && seen !== undefined ? { context: seen } : {}

@@ -1,4 +1,5 @@
 import { isSameJson } from '../../kernel/json.ts'
+import { isRead } from '../../kernel/operation.ts'
 import { causalReplica, causalReplicaOptions } from '../causal/causal.ts'
 import { logicalClockPeer, logicalClockPeerOptions } from '../clocks/logical-clocks.ts'
 import { crdt, crdtOptions } from '../crdt/crdt.ts'
@@ -13,10 +14,11 @@ import { primaryBackup } from '../primary-backup/primary-backup.ts'
 import { quorumOptions } from '../quorum/config.ts'
 import { quorumStore } from '../quorum/quorum.ts'
 import { type RegisteredProtocol, register } from '../registration.ts'
-import { READS_AND_WRITES, type StoreSemantics } from '../store-semantics.ts'
+import { accepting, isWrite, READS_AND_WRITES, type StoreSemantics } from '../store-semantics.ts'
+
+const WITH_CAS = accepting(op => isRead(op) || isWrite(op) || op.kind === 'cas')
 
 const WITH_SIBLINGS: StoreSemantics = {
-  ...READS_AND_WRITES,
   whyUnmodelled: operations =>
     operations.some(({ output }) => Array.isArray(output) && !operations.some(({ input }) => isSameJson(input, output)))
       ? 'a read returned concurrent versions together, which no model with one order of the writes describes'
@@ -34,12 +36,15 @@ export const REPLICATION: readonly RegisteredProtocol[] = [
     reports: ['suspicions'],
     partners: {},
     prerequisites: { distinctStandIns: own('sloppy', true), suspectMs: own('heartbeatMs') },
-    semantics: ({ conflict }) => (conflict === 'lww' ? READS_AND_WRITES : WITH_SIBLINGS),
-    promise: ({ n, r, w, sloppy, conflict, readRepair }, { configsOf, clocksAgree, repeats }) => {
+    semantics: ({ conflict, localCas }) => ({
+      ...(localCas ? WITH_CAS : READS_AND_WRITES),
+      ...(conflict !== 'lww' && WITH_SIBLINGS),
+    }),
+    promise: ({ n, r, w, sloppy, conflict, readRepair, localCas }, { configsOf, clocksAgree, repeats }) => {
       const smallest = (option: string, size: number): number =>
         Math.min(...configsOf('client').map(client => Number(client[option] || size)))
       const overlap = !sloppy && smallest('r', r) + smallest('w', w) > n
-      const readsNewest = overlap && conflict === 'lww' && clocksAgree && !repeats
+      const readsNewest = overlap && conflict === 'lww' && clocksAgree && !repeats && !localCas
       return allOf(
         when(readsNewest, readRepair === 'before-return' ? FRESH : rulesOut('stale-read')),
         when(conflict !== 'lww', rulesOut('acked-write-lost')),

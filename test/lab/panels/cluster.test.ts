@@ -56,7 +56,7 @@ describe('machines side by side', () => {
   })
 
   it('does not blame a CP store for confirming two writes that it has put in order', () => {
-    expect(read(run(hotel, 'w@500 b@1000', 3000), 'hotel')).toContain('plain writes')
+    expect(read(run(hotel, 'w@500 b@1000', 3000), 'hotel')).toContain('Without the check')
     expect(read(run(hotel, 'p@500 w@1000 b@1020', 3000, { policy: 'AP' }), 'hotel')).toContain('two confirmations')
   })
 

@@ -65,7 +65,7 @@ const isProxy = (condition: Condition): boolean =>
 /** "Bob gets no stale answer" may be checked as a refusal, because the page has no fresh answer to give. */
 const expectsRefusal = (condition: Condition): boolean => condition.type === 'operation' && condition.is === 'fail'
 
-const asksOnlyForOk = (when: Condition): boolean => when.type === 'operation' && when.is === 'ok'
+const asksOnlyForOk = (when: Condition): boolean => when.type === 'operation' && ['ok', 'wrote'].includes(when.is)
 
 /** A step often joins what it says with a guard, such as "all have been served". Either may be the one that fails. */
 const failsAsWorded = (when: Condition, { view, lab }: Replay): boolean =>
