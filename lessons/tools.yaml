@@ -18,8 +18,8 @@ Kafka:
         says: The topic's replication factor, 1 by default.
         keywords: [kafka-reassign-partitions.sh, --throttle, --verify]
       copies:
-        says: With `acks=all`, the default, a write waits for all in-sync replicas, which may be the leader alone. If there are fewer than `min.insync.replicas` (1 by default), such a write fails, as the result of `send()` reports.
-        keywords: [min.insync.replicas=2, acks=1]
+        says: With `acks=all`, the default, a write waits for all in-sync replicas, which may be the leader alone. If there are fewer than `min.insync.replicas` (1 by default), such a write fails, as the result of `send()` reports. A minimum of 2 needs three replicas, because with two, one failure stops writes, and with one, Kafka ignores it. `acks=1` ignores it too.
+        keywords: [min.insync.replicas=2]
       saved: Kafka does not wait for the disk, and relies on its replicas.
 RabbitMQ:
   aliases: [Rabbit, AMQP]
@@ -32,13 +32,13 @@ RabbitMQ:
         keywords: ["noAck: false"]
       order: "`x-single-active-consumer` gives a queue to one worker at a time. A message that is retried can still be overtaken."
       limit:
-        says: "`x-max-length`, unlimited by default, counts only messages that no worker has received. A new limit can drop an existing backlog."
+        says: "`x-max-length`, unlimited by default, counts only messages that no worker has received, so it needs a limit on what each worker holds (its prefetch). A new limit can drop an existing backlog."
         keywords: [max-length, overflow, reject-publish]
       full:
         says: "`x-overflow` is `drop-head` by default, which drops the oldest message. `reject-publish` drops the new one, and tells the sender only if it has asked for confirmations."
         keywords: [overflow]
       puzzle.tries:
-        says: '`delivery-limit`, 20 by default, exists only for replicated ("quorum") queues. A short outage can use up these tries, and by default the message is then dropped.'
+        says: '`delivery-limit`, 20 by default, exists only for replicated ("quorum") queues. A short outage can use up these tries, and by default the message is then dropped. Since 4.3, a `nack` does not count as a try.'
         keywords: [dead-letter-exchange]
 SQS:
   aliases: [Amazon SQS, AWS SQS, Simple Queue Service]
@@ -101,13 +101,11 @@ PostgreSQL:
         keywords: [WHERE]
     failures/crash:
       copies:
-        says: "`synchronous_standby_names` is empty by default, so one copy is enough. Otherwise a commit waits for standbys, without a time limit. A failover to a standby that it did not wait for can still lose it."
+        says: "`synchronous_standby_names` is empty by default, so one copy is enough. Otherwise a commit waits for standbys, without a time limit. If that wait is cancelled, the commit succeeds, perhaps with one copy. A failover to a standby that it did not wait for can still lose it."
         keywords: ["'ANY 1 (s1, s2)'", application_name]
       saved: With `synchronous_commit` set to `on`, the default, a commit waits for the disk. With `off` it waits for neither the disk nor a standby.
     failures/too-late:
-      wait:
-        says: "`statement_timeout` and `lock_timeout`, both unlimited by default. On a pooled connection, the next client can inherit them. Unlike a timeout in the client, they do not help if the server hangs."
-        keywords: [SET LOCAL]
+      wait: "`statement_timeout` and `lock_timeout`, both unlimited by default. On a pooled connection, the next client can inherit them, unless they are set with `SET LOCAL`. Unlike a timeout in the client, they do not help if the server hangs or waits for a standby."
 MongoDB:
   aliases: [Mongo]
   about: A document database. The members of a replica set elect one primary, which takes all writes.
@@ -196,8 +194,8 @@ Envoy:
       budget: "`retry_budget` limits retries to `budget_percent` of the active requests, 20 by default. That can be more than the `max_retries` that it replaces (3 at a time)."
     fallacies/backoff:
       retries:
-        says: "`num_retries` in a route's `retry_policy`, 1 by default. Envoy retries the failures listed in `retry_on`, even if the request is not safe to repeat."
-        keywords: [connect-failure, refused-stream, previous_hosts, retry_host_predicate, host_selection_retry_max_attempts]
+        says: "`num_retries` in a route's `retry_policy`, 1 by default. Envoy retries the failures listed in `retry_on`, even if the request is not safe to repeat. After `connect-failure` or `refused-stream`, the server has not acted on it."
+        keywords: [previous_hosts, retry_host_predicate, host_selection_retry_max_attempts]
 gRPC:
   about: A framework for remote procedure calls. Its clients take their retry policy from a service config.
   source: gRPC guides. Deadlines; Retry. gRFC A6, Client retries

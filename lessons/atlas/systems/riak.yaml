@@ -17,7 +17,8 @@ settings:
     `false`, a replica that lacks the key can make a read miss it.
   pr, pw: How many of them must come from the real replicas. The default is 0. A write that fails is not undone.
   allow_mult: >-
-    With `true`, Riak keeps siblings, which every client must be able to merge, or they pile up. It is `true` for bucket
+    With `true`, Riak keeps siblings, which pile up unless every client merges them and writes back with the causal
+    context. It is `true` for bucket
     types that you create, and `false` for the default type.
 check:
   where: >-
