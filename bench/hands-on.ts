@@ -68,7 +68,7 @@ const megabytesAfterManyActions = (course: Course): number => {
   return process.resourceUsage().maxRSS / 1024
 }
 
-/** `npm run bench hands-on [LESSON...]`: kills, cuts and drops on every page that has a run, in one process at 80x24. */
+/** `npm run bench hands-on [LESSON...]`: kills, cuts and drops on every page with a run, in one process at 80x24. */
 export const main = (names: readonly string[]): void => {
   const course = openCompiledCourse('dist/content')
   const memory =

@@ -15,7 +15,7 @@ const namesOf = ({ lab }: LabSession, nodes: readonly NodeId[]): string | null =
   return names.length > MAX_NAMES ? null : joinWithAnd(names)
 }
 
-const describeOpenRequests = (session: LabSession): string | null => {
+export const describeOpenRequests = (session: LabSession): string | null => {
   const background = session.lab.workloads.flatMap(({ clients }) => clients)
   const open = session.history.filter(op => isAwaitingReply(op) && !background.includes(op.client))
   if (open.length === 0) return null

@@ -21,6 +21,7 @@ const request = z.strictObject({
 
 const repair = z.strictObject({
   to: text.describe('The value at which nothing is broken.'),
+  when: text.exactOptional().describe('The condition under which something is broken (default: at any other value).'),
   label: text.describe('The repair, in a few words: `repair reviews`.'),
 })
 

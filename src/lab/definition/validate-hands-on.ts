@@ -1,4 +1,5 @@
 import { formatSuggestion } from '../../kernel/suggestion.ts'
+import { parseCondition } from '../language/condition-text.ts'
 import { parseMessageSelector } from '../language/message-selector.ts'
 import { parseScript } from '../language/script-text.ts'
 import type { Lab } from './lab.ts'
@@ -35,7 +36,8 @@ export const validateHandsOn = ({ definition, names, knobs, panels: labPanels }:
     }
   for (const text of Object.keys(messages))
     withLabErrorPath(['handsOn', 'messages', text], () => parseMessageSelector(text, names))
-  for (const [name, { to }] of Object.entries(repairs)) {
+  for (const [name, { to, when }] of Object.entries(repairs)) {
+    if (when !== undefined) withLabErrorPath(['handsOn', 'repairs', name, 'when'], () => parseCondition(when, names))
     requireOneOf(name, Object.keys(names.knobs), 'knob', ['repairs', name])
     requireOneOf(to, names.knobs[name]!, 'value', ['repairs', name, 'to'])
     if (!knobs.some(knob => knob.name === name && knob.canChangeDuringRun))

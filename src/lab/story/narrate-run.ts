@@ -103,6 +103,12 @@ const nameOfFault = ({ kind, nodes, links }: Extract<TraceEvent['cause'], { type
   // A repair of the network covers whatever is cut, so its links vary from run to run.
   kind === 'heal' ? kind : `${kind} ${nodes} ${links}`
 
+/** The story may make a machine lie or slow down that the learner has killed. */
+const strikesOnlyTheDead = ({ cause }: TraceEvent, { nodes }: RunState['world']): boolean =>
+  cause.type === 'act' &&
+  ['byzantine', 'slow', 'omit'].includes(cause.kind) &&
+  cause.nodes.every(node => nodes[node]?.status === 'down')
+
 /** A client's request gets no line here, because `narrateEvent` reports it. `event` is the command's first event. */
 export const storyAfterCommand = (
   run: RunState,
@@ -114,6 +120,7 @@ export const storyAfterCommand = (
   const { lab } = run.constants
   // The story's own repair may have come first.
   if (lab.departures && command.verb === 'heal' && run.story.network.at(-1)?.cuts.size === 0) return run.story
+  if (lab.isHandsOn && event && strikesOnlyTheDead(event, run.world)) return run.story
   const key = labKeyBindingOf(lab, command)
   const description = key?.label ?? describeCommand(command)
   // Commands are compared by identity, because the learner may issue one that equals a scripted command.

@@ -101,7 +101,11 @@ export const splitRepeats = (line: StoryLine, count: number): readonly [StoryLin
 
 /** Lines with the same key differ only in their time and their count. */
 export const repeatKeyOf = (line: StoryLine): string =>
-  JSON.stringify([line.kind, ...eventsOfLine(line).map(({ name, details }) => [name, ...details])])
+  JSON.stringify([
+    line.kind,
+    entryByLine.get(line)?.template,
+    ...eventsOfLine(line).map(({ name, details }) => [name, ...details]),
+  ])
 
 /** `lines` come from one story, and have the same `repeatKeyOf`. */
 export const sumUpRepeats = (lines: readonly [StoryLine, ...StoryLine[]]): StoryLine => {

@@ -10,6 +10,7 @@ import { linesAfterSetup } from '../../lab/what-if/replay.ts'
 import { describeSkippedMove } from '../refusals.ts'
 import { isAboutCrowd } from './moments.ts'
 import type { Plan, TimedAct } from './plan.ts'
+import { requestsIn } from './plan.ts'
 import type { Remark } from './remarks.ts'
 import { logEntryOf } from './remarks.ts'
 
@@ -61,7 +62,7 @@ const explain = (ids: readonly RequestId[], remarks: readonly Remark[], run: Run
   const sentences =
     ids.length > 1
       ? [areOlder && 'They were sent before the repair.', reason && `For example: ${reason}`]
-      : [areOlder && 'It was sent before the repair.', reason]
+      : [areOlder && reason && 'It was sent before the repair.', reason]
   return sentences.filter(Boolean).join(' ')
 }
 
@@ -122,7 +123,10 @@ export const accountOf = (
   const sections = starts.map(({ act, entry, position }, place): Section => {
     const [own, next] = [story[position]!, story[position + 1]]
     // The narrator's line for a request says more than the key's label, such as which server was asked.
-    const isRetold = next?.kind === 'invocation' && !next.end && `${entry.events}` === `${next.index}`
+    const isRetold =
+      (next?.kind === 'invocation' || (next?.kind === 'machine' && requestsIn(run.lab, entry.command.do).length > 0)) &&
+      !next.end &&
+      `${entry.events}` === `${next.index}`
     const refusal =
       entry.refusal && act.commands.length === 1
         ? [{ kind: 'remark', text: describeSkippedMove(entry.command.do, entry.refusal, run) } as const]

@@ -13,6 +13,7 @@ import { textOf } from '../../lab/panels/sources/path-messages.ts'
 import { formatStoredValue } from '../../lab/panels/value-text.ts'
 import type { RecordedRun, RunView } from '../../lab/run/run-view.ts'
 import { isBackgroundTraffic } from '../../lab/story/background-traffic.ts'
+import { isGroupOfPeople } from '../../lab/story/narrate-run.ts'
 import type { Party } from '../../lab/what-if/offers/cast.ts'
 import { partiesOf } from '../../lab/what-if/offers/cast.ts'
 import { toldApart } from '../../lab/what-if/offers/parameters.ts'
@@ -128,7 +129,9 @@ const dropOfNext = (
   const declared = declarationOf(message, view)
   const noun =
     declared && others.every(other => declarationOf(other, view) === declared) ? declared.noun : nounOf(message, view)
-  const row = `${possessiveOf(from.name)} next ${noun} to ${to.name}`
+  const nameOf = ({ name, ids }: Party): string =>
+    isGroupOfPeople(view.lab, ids[0]!) ? nameOfEnd(view.lab, ids) : name
+  const row = `${possessiveOf(nameOf(from))} next ${noun} to ${nameOf(to)}`
   const commands = dropOf({ which: 'newest', purpose: message.info.purpose, from: from.ids, to: to.ids })
   return { row, act: { kind: 'drop', label: `drop ${row}`, commands } }
 }

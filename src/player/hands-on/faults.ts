@@ -4,7 +4,9 @@ import { nodeId } from '../../kernel/ids.ts'
 import { joinWithAnd } from '../../kernel/join-words.ts'
 import type { Command } from '../../lab/language/command.ts'
 import { formatCommand } from '../../lab/language/command-text.ts'
+import { parseCondition } from '../../lab/language/condition-text.ts'
 import { resolveNodeSetLeniently } from '../../lab/language/node-set.ts'
+import { conditionHolds } from '../../lab/run/condition-holds.ts'
 import { resolveCommand } from '../../lab/run/resolve-command.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
 import { withHostedClients } from '../../lab/what-if/apply-change.ts'
@@ -210,7 +212,10 @@ export const repairsOf = (rehearsal: Replay, run: RunView): readonly Offer[] => 
         ]
       : []),
     ...Object.entries(run.lab.definition.handsOn?.repairs ?? {})
-      .filter(([knob, { to }]) => run.settings[knob] !== to)
+      .filter(
+        ([knob, { to, when }]) =>
+          run.settings[knob] !== to && (when === undefined || conditionHolds(parseCondition(when, run.lab.names), run)),
+      )
       .map(([knob, { to, label }]) => offerOf('repair', label, { verb: 'set', knob, value: to })),
   ]
   const each = [...network, ...others]

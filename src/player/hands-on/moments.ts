@@ -90,11 +90,16 @@ export const canPeopleAct = ({ baseline: { lab }, people, moves }: Scene): boole
  * requests that follow `sinceUs`.
  */
 export const rewoundUsOf = (scene: Scene, run: RunView, sinceUs: number): number | null => {
+  const fromUs = Math.max(sinceUs, scene.baseline.setupEndUs)
+  // A script may end its scene by freezing the machines.
+  const isFrozen =
+    run.servers.every(node => run.status(node) !== 'up') && run.servers.some(node => run.status(node) === 'paused')
+  if (isFrozen && !canPeopleAct(scene) && !run.isCrowdAtWork && fromUs < run.nowUs)
+    return Math.floor(fromUs + (run.nowUs - fromUs) / 3)
   const isStillToAsk = stepsOf(run).some(
     ({ state, command }) => state === 'waiting' && command.do.verb === 'request' && command.when.type === 'at',
   )
   if (canPeopleAct(scene) || run.isCrowdAtWork || isStillToAsk || run.history.some(isAwaitingReply)) return null
-  const fromUs = Math.max(sinceUs, scene.baseline.setupEndUs)
   const requests = run.history.filter(op => (op.returnedUs ?? op.gaveUpUs!) > fromUs)
   if (requests.length === 0) return null
   const startUs = Math.max(fromUs, requests[0]!.invokedUs)

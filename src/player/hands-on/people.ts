@@ -1,5 +1,6 @@
 import { groupBy } from '../../kernel/group-by.ts'
 import type { NodeId } from '../../kernel/ids.ts'
+import { nodeId } from '../../kernel/ids.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { screenLetterOf } from '../../lab/definition/screen-letter.ts'
@@ -7,8 +8,9 @@ import { formatCommand } from '../../lab/language/command-text.ts'
 import { resolveNodeSetLeniently } from '../../lab/language/node-set.ts'
 import { parseScript } from '../../lab/language/script-text.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
-import { storyLinesOfScheduledCommands } from '../../lab/story/narrate-run.ts'
-import { formatSentence } from '../../lab/story/sentence.ts'
+import { requestTemplate } from '../../lab/story/event-entries.ts'
+import { takesPlural } from '../../lab/story/narrate-run.ts'
+import { formatSentence, placeholdersIn, toPlaceholderValues } from '../../lab/story/sentence.ts'
 import type { Baseline } from '../../lab/what-if/baseline.ts'
 import { namesOf } from '../../lab/what-if/tell-command.ts'
 import type { PersonKey, RequestCommand } from './plan.ts'
@@ -31,15 +33,18 @@ const roleOf = (request: RequestCommand): string => `${request.clients} ${isRead
 
 const topicOf = (request: RequestCommand): string => `${roleOf(request)} ${request.key}`
 
+/** The story's sentence, unless it needs what only the run tells, such as the server that is asked. */
 const labelOf = (lab: Lab, request: RequestCommand): string => {
-  const [line] = storyLinesOfScheduledCommands({ ...lab, script: [] }, [{ do: request, when: { type: 'at', atUs: 0 } }])
-  // The server that is asked, or the value that is written, may be known only during the run.
-  const isWhole = line !== undefined && !/ {2}| $|\$(?!\d)/.test(line.text) && request.clients.length === 1
-  return isWhole
-    ? line.text
-    : formatSentence(`{who} ${isRead(request) ? '{reads|read}' : '{writes|write}'} again`, {
-        who: namesOf(lab, request.clients),
-      })
+  const { clients, kind, key, value } = request
+  const client = namesOf(lab, clients)
+  const values = { client, key: [key], kind: [kind], ...(value !== undefined && { value: toPlaceholderValues(value) }) }
+  const own = requestTemplate('asks', { client: nodeId(clients[0]!), kind }, { templateFor: name => lab.story[name] })
+  const fits = own && placeholdersIn(own).every(name => name in values)
+  return formatSentence(
+    fits ? own : `{client} ${isRead(request) ? '{reads|read}' : '{writes|write}'} again`,
+    values,
+    client.find(name => takesPlural(lab, name)),
+  )
 }
 
 /**
@@ -83,22 +88,27 @@ export const peopleOf = (
   const requests = [...[...groupBy(ofStory, topicOf).values()].map(alike => alike.at(-1)!), ...ofDrawn].filter(
     request => clientsOf(request).length > 0 && !ofMoves.some(move => topicOf(move) === topicOf(request)),
   )
-  const [first, further] = [true, false].map(isFirst =>
-    requests.filter(one => (requests.findLast(other => roleOf(other) === roleOf(one)) === one) === isFirst),
-  )
+  // Each person gets one key before anybody gets a second.
+  const rankOf = (one: RequestCommand): number =>
+    requests.slice(requests.indexOf(one) + 1).filter(other => `${other.clients}` === `${one.clients}`).length
+  const chosen = requests.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, MAX_KEYS)
 
   const taken = [...page.takenLetters, ...'kpdhKPDH']
   const ofLab = lab.names.keys.map(letter => screenLetterOf(lab, letter))
   const spare = [...SPARE_LETTERS].filter(letter => !ofLab.includes(letter))
-  return [...first!, ...further!].slice(0, MAX_KEYS).flatMap((request): PersonKey | [] => {
-    const same = labKeys.filter(one => formatCommand(one.request) === formatCommand(request))
-    const similar = labKeys.filter(one => topicOf(one.request) === topicOf(request))
-    const initial = spare.filter(letter => request.clients[0]?.startsWith(letter))
-    const key = [...[...same, ...similar].map(({ letter }) => screenLetterOf(lab, letter)), ...initial, ...spare].find(
-      letter => !taken.includes(letter),
-    )
-    if (key === undefined) return []
-    taken.push(key)
-    return { kind: 'request', key, label: same[0]?.label ?? labelOf(lab, request), commands: [request] }
-  })
+  return requests
+    .filter(request => chosen.includes(request))
+    .flatMap((request): PersonKey | [] => {
+      const same = labKeys.filter(one => formatCommand(one.request) === formatCommand(request))
+      const similar = labKeys.filter(one => topicOf(one.request) === topicOf(request))
+      const initial = spare.filter(letter => request.clients[0]?.startsWith(letter))
+      const key = [
+        ...[...same, ...similar].map(({ letter }) => screenLetterOf(lab, letter)),
+        ...initial,
+        ...spare,
+      ].find(letter => !taken.includes(letter))
+      if (key === undefined) return []
+      taken.push(key)
+      return { kind: 'request', key, label: same[0]?.label ?? labelOf(lab, request), commands: [request] }
+    })
 }

@@ -13,7 +13,7 @@ import { verbOf } from '../../lab/language/command.ts'
 import type { KnobSettings } from '../../lab/language/knob-text.ts'
 import { formatRunCode } from '../../lab/session/run-code.ts'
 import { LabSession } from '../../lab/session/session.ts'
-import { DEFAULT_SENTENCE_TEMPLATES, FINDING_SENTENCE_TEMPLATES } from '../../lab/story/default-sentences.ts'
+import { FINDING_SENTENCE_TEMPLATES } from '../../lab/story/default-sentences.ts'
 import { requestTemplate } from '../../lab/story/event-entries.ts'
 import { capitalise } from '../../lab/story/sentence.ts'
 import { toldCommandsOf } from '../../lab/what-if/apply-change.ts'
@@ -98,9 +98,12 @@ export const commandsOfAct = memoizeWeakly(
     }),
 )
 
+const withSentence = (lab: Lab, command: ScheduledCommand): ScheduledCommand =>
+  isBookkeeping(lab, command.do) ? { ...command, tells: '' } : toldCommandsOf(lab)(command)
+
 const scriptOf = ({ lab, commands }: Baseline, { acts }: Plan): readonly ScheduledCommand[] => [
   ...acts.filter(({ comesFirst }) => comesFirst).flatMap(commandsOfAct),
-  ...commands.map(toldCommandsOf(lab)),
+  ...commands.map(command => withSentence(lab, command)),
   ...acts.filter(({ comesFirst }) => !comesFirst).flatMap(commandsOfAct),
 ]
 
@@ -111,6 +114,8 @@ const knobsThatNoteFaults = (lab: Lab): readonly string[] =>
     .flatMap(({ commands }) =>
       commands.flatMap(({ do: one }) => (one.verb === 'set' && isBookkeeping(lab, one) ? one.knob : [])),
     )
+
+const FAILURES_OF_CROWDS = { refused: '{client} {gets|get} an error', unanswered: '{client} {gets|get} no answer' }
 
 /** A lab may keep quiet about elections and failures that its own story does not have. */
 const templatesOf = (lab: Lab, departures: Departures): Lab['story'] => {
@@ -124,9 +129,9 @@ const templatesOf = (lab: Lab, departures: Departures): Lab['story'] => {
   const failures = lab.workloads.flatMap(({ clients, mix }) =>
     clients.flatMap(client =>
       mix.flatMap(({ kind }) =>
-        ['refused', 'unanswered']
-          .filter(verb => requestTemplate(verb, { client, kind }, { templateFor: name => templates[name] }) === '')
-          .map(verb => [`${client} ${verb} ${kind}`, DEFAULT_SENTENCE_TEMPLATES[verb]]),
+        Object.entries(FAILURES_OF_CROWDS)
+          .filter(([verb]) => requestTemplate(verb, { client, kind }, { templateFor: name => templates[name] }) === '')
+          .map(([verb, template]) => [`${client} ${verb} ${kind}`, template]),
       ),
     ),
   )
@@ -154,7 +159,7 @@ const labOf = ({ baseline: { lab }, goal }: Scene, { acts }: Plan): Lab => {
     isWhatIf: true,
     isHandsOn: true,
     goals: goal ? [goal] : [],
-    script: lab.script.map(toldCommandsOf(lab)),
+    script: lab.script.map(command => withSentence(lab, command)),
     story: templatesOf(lab, departures),
     ...(own.length > 0 && { departures }),
   }

@@ -14,7 +14,7 @@ import { failureOf } from '../../lab/what-if/reasons/failure.ts'
 import { tellExplanation } from '../../lab/what-if/reasons/tell-facts.ts'
 import type { Flight, Traffic } from '../../lab/what-if/reasons/traffic.ts'
 import { isAnswer, roleOf } from '../../lab/what-if/reasons/traffic.ts'
-import { isMereOrder } from '../../lab/what-if/requests.ts'
+import { isMereOrder, isUntoldOk } from '../../lab/what-if/requests.ts'
 import { nameOfEnd, namesOf, possessiveOf } from '../../lab/what-if/tell-command.ts'
 import { nameOfMessage } from './drops.ts'
 import type { Plan, TimedAct } from './plan.ts'
@@ -36,9 +36,11 @@ export const logEntryOf = (act: TimedAct, { commandLog }: RunView): CommandLogEn
   commandLog.find(({ command }) => command === commandsOfAct(act)[0])
 
 /** What the death of a replica means for the latest write that it has taken. */
-const tellDeath = (node: NodeId, { index }: TraceEvent, run: Traffic): string | undefined => {
+const tellDeath = (node: NodeId, { index }: TraceEvent, run: Traffic, startUs: number): string | undefined => {
   const { lab, view } = run
-  const peers = view.spec.nodes.find(({ id }) => id === node)!.peers.filter(peer => peer !== node)
+  const peers = view.spec.nodes
+    .find(({ id }) => id === node)!
+    .peers.filter(peer => peer !== node && !view.areSeparateShards(node, peer))
   const { atUs } = view.trace[index]!
   const copies = run.flights.filter(
     ({ from, to, sentAt, info }) =>
@@ -59,7 +61,16 @@ const tellDeath = (node: NodeId, { index }: TraceEvent, run: Traffic): string | 
   const applied = run.notesOf(NOTE_TEXTS.applied).filter(({ event }) => event.index < index)
   const last = applied.findLast(note => note.node === node)
   const op = view.history.find(({ id }) => id === last?.data.op)
-  if (op?.outcome !== 'ok' || op.returnedUs! > atUs || isRead(op) || peers.length === 0) return undefined
+  if (
+    op?.outcome !== 'ok' ||
+    op.returnedUs! > atUs ||
+    isRead(op) ||
+    peers.length === 0 ||
+    op.invokedUs < startUs ||
+    isUntoldOk(lab, op) ||
+    op.returnedUs === op.invokedUs
+  )
+    return undefined
   const hasLeft =
     applied.some(note => note.node !== node && note.data.op === op.id) ||
     run
@@ -167,7 +178,7 @@ export function* remarksOf({ acts }: Plan, run: Traffic, startUs: number): Slice
     if (cause.type !== 'act') return []
     const dropped = act.kind === 'drop' && run.flights.find(({ id }) => cause.messages.includes(id))
     if (dropped) return remarksOnDrop(act, dropped, event, run)
-    const text = cause.kind === 'crash' && tellDeath(cause.nodes[0]!, event, run)
+    const text = cause.kind === 'crash' && tellDeath(cause.nodes[0]!, event, run, startUs)
     return text ? [{ index, text }] : []
   })
   return [

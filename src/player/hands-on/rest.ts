@@ -55,16 +55,18 @@ function* playPastRest(session: LabSession, { lab, untilUs }: Baseline, minUs: n
 
 /** By then all commands have run, all requests have ended, and the last leader has taken over. */
 const endOfWorkUs = ({ view, notesOf, flights }: Traffic): number => {
+  const isWork = ({ op, info, sentAt }: Flight): boolean =>
+    view.trace[sentAt]!.cause.type === 'invoke' || (op !== undefined && !isProbe(op) && info.purpose !== 'repair')
   // Only the first of a kind counts, because a message may be sent again for ever.
   const arrivals = groupBy(
-    flights.filter(({ op, handled, info }) => op && handled && !isProbe(op) && info.purpose !== 'repair'),
-    ({ op, from, to, info }) => `${op} ${from} ${to} ${info.purpose}`,
+    flights.filter(isWork),
+    ({ op, from, to, info, loss, sentAt }) => `${op ?? sentAt} ${from} ${to} ${info.purpose} ${loss?.reason}`,
   )
   return latest([
     view.trace.findLast(({ cause }) => cause.type === 'act')?.atUs ?? 0,
     ...view.history.map(op => op.returnedUs ?? op.gaveUpUs ?? 0),
     ...[NOTE_TEXTS.becomesLeader, NOTE_TEXTS.becomesPrimary].flatMap(notesOf).map(({ event }) => event.atUs),
-    ...[...arrivals.values()].map(([{ handled }]) => handled!.atUs),
+    ...[...arrivals.values()].map(([{ handled, arrivedUs = 0 }]) => handled?.atUs ?? arrivedUs),
   ])
 }
 
@@ -72,10 +74,18 @@ const endOfWorkUs = ({ view, notesOf, flights }: Traffic): number => {
 const lastNewsUs = ({ story }: RunView, fromUs: number): number => {
   const events = story.filter(({ atUs, kind }) => atUs >= fromUs && kind !== 'lost').flatMap(eventsOfLine)
   return latest(
-    [...groupBy(events, ({ key }) => key).values()].map(
+    [...groupBy(events, ({ key, details }) => `${key} ${details.get('whom')}`).values()].map(
       ([{ line, times }]) => (times > 1 ? line : (line.end ?? line)).atUs,
     ),
   )
+}
+
+/** A machine that is back learns what it has missed from its first heartbeat. */
+const firstHeartbeatsUs = ({ flights }: Traffic, fromUs: number): number => {
+  const heartbeats = flights.filter(
+    ({ info, sentUs, handled }) => info.purpose === 'heartbeat' && sentUs >= fromUs && handled,
+  )
+  return latest([...groupBy(heartbeats, ({ to }) => to).values()].map(([{ handled }]) => handled!.atUs))
 }
 
 const summaryOf = (run: RunView): string =>
@@ -131,12 +141,13 @@ export function* lookAhead({ baseline }: Scene, { acts, waitsUntilUs }: Plan, se
   if (ahead.isCrowdAtWork || isCutOff)
     return { ahead, traffic, restUs: ahead.nowUs - Number(isCutOff), pauseUs: null, isCutOff }
   yield
-  const workUs = Math.max(minUs, endOfWorkUs(traffic))
+  const hasRepaired = acts.at(-1)?.kind === 'repair'
+  const workUs = Math.max(minUs, endOfWorkUs(traffic), hasRepaired ? firstHeartbeatsUs(traffic, lastActUs) : 0)
   const quietUs = yield* endOfSilentChangesUs(ahead, Math.max(workUs, lastNewsUs(ahead, workUs)))
   const restUs = quietUs > minUs ? afterArrivalsUs(traffic, quietUs) : quietUs
   // Whoever has just repaired something wants to see the replicas catch up.
   const pauses =
-    acts.at(-1)?.kind !== 'repair' &&
+    !hasRepaired &&
     waitsUntilUs <= lastActUs &&
     traffic.flights.some(flight => repairsReplica(flight) && flight.sentUs > workUs && flight.sentUs < restUs)
   return { ahead, traffic, restUs, pauseUs: pauses ? workUs : null, isCutOff }

@@ -17,7 +17,7 @@ export const NOTHING_TO_CHOOSE: { readonly [Letter in FaultLetter]: string } = {
   k: 'No machine takes part in this story.',
   p: 'This story has no link to cut.',
   d: 'No message passes in this story.',
-  h: 'Nothing is dead, frozen or cut off at this moment.',
+  h: 'There is nothing to heal at this moment.',
 }
 
 export const digitsOf = (offers: readonly Offer[]): readonly number[] => {

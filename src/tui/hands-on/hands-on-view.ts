@@ -51,13 +51,16 @@ export interface HandsOnView {
 const MAX_REPEATED_ROWS = 4
 const MIN_STORY_ROWS = 4
 
+/** The words tell the story, so the stage shows it only in the form of the machines' logs. */
 const ownPicturesOf = ({ page }: HandsOnState): readonly ShowEntry[] =>
-  pictureShowListOf(page.lesson, currentPageOf(page)).filter(entry => entry !== 'story')
+  pictureShowListOf(page.lesson, currentPageOf(page)).filter(
+    (entry, _, all) => entry !== 'story' || all.includes('logs'),
+  )
 
-export const picturesOf = (state: HandsOnState): readonly ShowEntry[] => {
+const picturesOf = (state: HandsOnState): readonly ShowEntry[] => {
   const { run, scene, plan } = state
   const own = ownPicturesOf(state)
-  if (!hasBegun(state) && own.length > 0 && !own.includes('logs')) return own
+  if (own.includes('logs') || (!hasBegun(state) && own.length > 0)) return own
   return whatIfShowListOf(own, run.session.lab, rehearsalOf(scene, plan.settings).result?.view ?? run.session)
 }
 
@@ -95,7 +98,7 @@ const stageOf = (state: HandsOnState): PageStage => {
     highlightedNames: [],
     sampleRuns: pageStageOf(page).sampleRuns,
     isLive: true,
-    hasStoryElsewhere: true,
+    hasStoryElsewhere: !pictures.includes('logs'),
     drawControls: (columns, isPacked, theme) => [
       ...drawControls(controls, columns, isPacked, theme, scene.people.map(hintOfPerson)),
       [...pointer(isOnTime, theme), ...drawTimeBar(run, statusOf(state, theme), columns, theme)],

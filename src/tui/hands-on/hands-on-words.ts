@@ -9,6 +9,7 @@ import type { Scene } from '../../player/hands-on/plan.ts'
 import { requestsIn } from '../../player/hands-on/plan.ts'
 import { logEntryOf } from '../../player/hands-on/remarks.ts'
 import { isPlaying } from '../../player/playback-state.ts'
+import { describeOpenRequests } from '../../player/under-way.ts'
 import { conditionMark } from '../lesson/checklist.ts'
 import { padded } from '../lesson/page-stage.ts'
 import { openGoalOf } from '../lesson/tasks/goal.ts'
@@ -119,8 +120,10 @@ const describeUnnoticed = (state: HandsOnState): string | null => {
   const request = keys.length > 0 && `${joinWithOr(keys)} for a request`
   const waiting = plan.acts.findLast(act => act.kind === 'drop' && logEntryOf(act, session)?.state === 'waiting')
   if (waiting) return `The message to drop has not been sent. Press ${request || 'u to take that back'}.`
+  const open = describeOpenRequests(session)
+  if (open !== null) return open
   const { act, lines } = sectionsOf(state).at(-1)!
-  if (act?.kind !== 'fault' || lines.length > 0) return null
+  if (act?.kind !== 'fault' || lines.length > 0 || plan.waitsUntilUs > act.atUs) return null
   const requests = session.history.filter(({ invokedUs }) => invokedUs >= scene.baseline.setupEndUs)
   if (requests.some(op => (op.returnedUs ?? op.gaveUpUs ?? Infinity) > act.atUs)) return null
   const replay = requests.length > 0 && '! to replay the story with this fault'

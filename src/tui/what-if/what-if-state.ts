@@ -61,8 +61,8 @@ export interface OpenWhatIf {
   readonly view: 'picture' | 'story' | 'map'
 }
 
-/** A verb's key opens its list, and a question is played. Changes are shown with their answer. */
-type WhatIfStart = string | WhatIfQuestion | readonly Change[]
+/** A question is played. Changes are shown with their answer. */
+type WhatIfStart = WhatIfQuestion | readonly Change[]
 
 export type WhatIfTransition = ScreenTransition<OpenWhatIf>
 
@@ -188,10 +188,6 @@ function* open(origin: WhatIfOrigin, baseline: Baseline, start: WhatIfStart): Sl
   for (const verb of VERBS) {
     verb.subjects(learnersRuns.before)
     yield
-  }
-  if (typeof start === 'string') {
-    const listed = openVerb(state, VERBS.find(({ key }) => key === start)!)
-    return { ...listed, state: { ...listed.state, trail: [] } }
   }
   if (!('ask' in start)) return { state: yield* withChangesMade(state, start) }
   const question = questions.find(({ ask }) => ask === start.ask)

@@ -65,17 +65,17 @@ describe('a non-US keyboard layout', () => {
 })
 
 it.each([
-  ['k', 'K', ['K']],
-  ['K', 'k', ['k']],
-  ['k', 'k', ['K', 'k']],
-  ['K', 'K', ['k', 'K']],
-])('in a lesson, %s presses %s if the page offers %j', (typed, pressed, offeredKeys) => {
+  ['z', 'K', ['K']],
+  ['Z', 'k', ['k']],
+  ['z', 'k', ['K', 'k']],
+  ['Z', 'K', ['k', 'K']],
+])('where k and K are shown as z and Z, %s presses %s if the page offers %j', (typed, pressed, offeredKeys) => {
   const own = course.lesson('base/basically-available')
   const page = own.pages.findIndex(({ offeredKeys }) => offeredKeys.includes('k') && offeredKeys.includes('K'))
   // K restarts n2, which is a move only while n2 is down.
   const down = own.pages.find(({ id }) => id === 'n2-comes-back')
   const pages = own.pages.with(page, { ...(pressed === 'K' ? down : own.pages[page]), offeredKeys })
-  const lab = { ...own.lab, screenLetters: {} }
+  const lab = { ...own.lab, screenLetters: { k: 'z', K: 'Z' } }
   const trial = new Trial({ ...course, lesson: () => ({ ...own, pages, lab }) }).openLesson(own.id, page + 1)
   expect(trial.press(typed).lesson.run.session.commands.at(-1).do).toMatchObject({ verb: 'key', key: pressed })
 })

@@ -41,6 +41,9 @@ export const keyMessage = (id: string): AppMessage => {
   return [...id].length === 1 ? { type: 'key', id, text: id } : { type: 'key', id }
 }
 
+/** They stand on nearly every page, and are keys rather than words. */
+const FAULT_HINTS = /(k kill|shift\+k kill any) {3}(shift\+)?p .*/
+
 /** The app without a terminal: keys in, the screen as text out, progress in memory. */
 export class Trial {
   model: AppModel
@@ -126,7 +129,7 @@ export class Trial {
   get words(): string {
     const { size, terminalSize } = this.model
     const left = ((terminalSize.columns - size.columns) >> 1) + layoutOf(size).proseColumns + 2
-    const rows = this.rows.filter(row => row.trim() !== '')
+    const rows = this.rows.map(row => row.replace(FAULT_HINTS, '')).filter(row => row.trim() !== '')
     const pane = rows.slice(1, -1).map(row => row.slice(0, left))
     return [...pane, '|', ...rows.slice(-4, -1)].join(' ').replace(/\s+/g, ' ').trim()
   }

@@ -80,7 +80,7 @@ describe('heal', () => {
 
   it('stays on the page if nothing is broken', () => {
     const trial = open(PARTITION, 1, 'h')
-    expect([trial.screen.kind, trial.model.notice]).toEqual(['lesson', expect.stringContaining('Nothing is')])
+    expect([trial.screen.kind, trial.model.notice]).toEqual(['lesson', expect.stringContaining('nothing to heal')])
   })
 })
 

@@ -43,14 +43,9 @@ describe('opening', () => {
     expect(text(trial.press('&'))).toMatch(/What if…[\s\S]*Alice clicks Pay/)
   })
 
-  it('keeps the questions and the letters back while the goal is open', () => {
+  it('keeps the questions back while the goal is open', () => {
     const trial = new Trial(bundledCourse).openPage('start/one-click', 'alice-pays').press('w').play()
-    expect(trial.press('k').words).toContain('To ask what if, press &.')
     expect(trial.press('&').words).toMatch(/^What if… › k kill/)
-  })
-
-  it('asks for the answer first if a verb is pressed on an open prediction', () => {
-    expect(atHotel().press('p').words).toContain('Answer first, then ask what if.')
   })
 
   it.each([
@@ -58,17 +53,20 @@ describe('opening', () => {
     ['p', 'What is cut off?'],
     ['d', 'Which message is lost?'],
     ['h', '› the partition is healed'],
-  ])('goes straight from a page to the list of %s, and back', (key, title) => {
-    const trial = answered().press(key)
+  ])('leads to the list of %s, and back', (key, title) => {
+    const trial = answered().press(`& ${key}`)
     expect(trial.words).toContain(title)
-    expect(trial.press('escape').screen.kind).toBe('lesson')
+    expect(trial.press('escape escape').screen.kind).toBe('lesson')
   })
 
-  it.each(['k', '&'])('is closed to %s on an answer whose run is idle', key => {
+  it.each([
+    ['k', 'no running machines to break'],
+    ['&', 'no run to change'],
+  ])('is closed to %s on an answer whose run is idle', (key, lack) => {
     const trial = new Trial(bundledCourse).openPage('cap/availability', 'a-second-server').press('1 space')
     for (let stops = 0; stops < 10 && trial.play().lesson.task.kind === 'predict'; stops++) trial.press('enter')
     expect(trial.lesson.task.kind).toBe('answer')
-    expect(trial.press(key).words).toContain('This page has no run to change.')
+    expect(trial.press(key).words).toContain(`This page has ${lack}.`)
   })
 
   it('leaves a letter to the page that shows it', () => {
@@ -155,20 +153,20 @@ describe('a question', () => {
 
 describe("one's own change", () => {
   it('has each object with its result, and the picture follows the cursor', () => {
-    const trial = answered().press('k down down')
+    const trial = answered().press('& k down down')
     expect(trial.words).toMatch(/n1 Bob, as before n2 Bob, as before › n3 nobody n4 nobody n5 nobody/)
     expect(text(trial)).toContain('n3 crashes')
   })
 
   it("takes a value from a row's list with enter, but not with escape", () => {
-    const trial = answered().press('k enter')
+    const trial = answered().press('& k enter')
     expect(changeIn(trial.press('enter down escape'))).toMatch(/^crash/)
     expect(changeIn(trial.press('enter down enter'))).toMatch(/^pause/)
     expect(trial.press('escape').words).toContain('Which machine')
   })
 
   it('can have three parts, which u takes back one by one', () => {
-    const trial = answered().press('k enter up up enter k enter up up enter k enter')
+    const trial = answered().press('& k enter up up enter k enter up up enter k enter')
     expect(trial.words).toContain('What if n1 crashes, and n2 crashes, and n3 crashes?')
     expect(trial.words).not.toContain('and also')
     expect(trial.press('u').words).toContain('What if n1 crashes, and n2 crashes?')
@@ -182,16 +180,16 @@ describe("one's own change", () => {
   })
 
   it('is shared as a code that opens with its rows', async () => {
-    const trial = answered().press('k down down enter right')
+    const trial = answered().press('& k down down enter right')
     const { words } = trial
     const { opened } = await netsplit(['lab', trial.press('y').copied], { terminal: true })
     const other = new Trial(bundledCourse)
     other.model = pushScreen(other.model, opened[0])
-    expect(other.press('down up').words.split('|')[0]).toBe(words.replace('& other what-ifs ', '').split('|')[0])
+    expect(other.press('down up').words.split('|')[0]).toBe(words.split('|')[0])
   })
 
   it('says what else a verb can do, and returns from the story to the picture with escape', () => {
-    const trial = paid().press('k')
+    const trial = paid().press('& k')
     expect(text(trial)).toContain('wrong clock')
     expect(text(trial.press('tab'))).not.toContain('╭ shop')
     expect(text(trial.press('escape'))).toMatch(/Which machine[\s\S]*╭ shop/)
@@ -205,14 +203,14 @@ describe("one's own change", () => {
   })
 
   it('steps through the run on the time bar', () => {
-    const trial = answered().press('k enter up')
+    const trial = answered().press('& k enter up')
     const { nowUs } = trial.screen.state.run.session
     expect(trial.press('left left').screen.state.run.session.nowUs).toBeLessThan(nowUs)
     expect(text(trial).match(/› \w+/g)).toEqual(['› time'])
   })
 
   it('changes its row at once, before the run is simulated', () => {
-    const [model] = updateApp(answered().press('k enter').model, keyMessage('right'))
+    const [model] = updateApp(answered().press('& k enter').model, keyMessage('right'))
     expect(currentScreen(model).state).toMatchObject({
       place: { draft: { action: { label: 'freezes' } } },
       nextAnswer: expect.anything(),
@@ -249,13 +247,13 @@ describe('a typed value', () => {
   })
 
   it('can be begun in a list', () => {
-    expect(changeIn(type(answered().press('k enter down enter'), '1.25').press('enter'))).toBe('crash(n1)@1250')
+    expect(changeIn(type(answered().press('& k enter down enter'), '1.25').press('enter'))).toBe('crash(n1)@1250')
   })
 })
 
 describe('the picture', () => {
   it('shows a dead machine, and leaves out the notes of the page', () => {
-    expect(text(answered().press('k up'))).toMatch(/╭─* ?n5[\s\S]*dead/)
+    expect(text(answered().press('& k up'))).toMatch(/╭─* ?n5[\s\S]*dead/)
   })
 
   it('labels a person by their latest request, on a page too', () => {
@@ -295,7 +293,7 @@ describe('other screens', () => {
   })
 
   it('is read out in sentences, without a run to wait for', () => {
-    const trial = answered(undefined, createTheme({ colour: false, unicode: true, screenReader: true })).press('k up')
+    const trial = answered(undefined, createTheme({ colour: false, unicode: true, screenReader: true })).press('& k up')
     expect(text(trial)).toContain('n1: Bob, as before')
     expect(text(trial.press('enter'))).toContain('Bob before, now nobody')
     expect(text(trial)).toContain('No longer happens: ')

@@ -252,9 +252,9 @@ const axisOf = (
   const { axisMs = 1000, windowMs = Infinity, rules = [] } = definition
   const { nowUs, lab } = run
   const entries = [...allSeries.values()].flatMap(series => series.entries)
-  // The axis has to reach the learner's latest action and its outcome, even if no row shows them.
-  const told = lab.isHandsOn && lab.departures ? run.storyEntries.slice(-1) : []
-  const changesUs = [...rules.map(({ atMs = 0 }) => atMs * 1000), ...[...entries, ...told].map(({ atUs }) => atUs)]
+  // In an experiment the axis has to reach the present, even if no row has changed.
+  const present = lab.isHandsOn && lab.departures ? [{ atUs: nowUs }] : []
+  const changesUs = [...rules.map(({ atMs = 0 }) => atMs * 1000), ...[...entries, ...present].map(({ atUs }) => atUs)]
   const pastUs = changesUs.filter(atUs => atUs > startUs && atUs <= nowUs)
   const outgrowsWindow = lab.departures && pastUs.some(atUs => atUs > startUs + windowMs * 1000)
   const windowUs = outgrowsWindow ? Infinity : windowMs * 1000

@@ -58,7 +58,9 @@ export const partiesOf = (before: Replay): readonly Party[] => {
 
 /** The machines of a series such as n1 to n5 come first, so that a list can offer n2 under the digit 2. */
 export const machinesOf = (before: Replay): readonly (Party & { readonly digit: number })[] => {
-  const machines = partiesOf(before).filter(({ nodes }) => nodes[0].kind === 'server')
+  const servers = partiesOf(before).filter(({ nodes }) => nodes[0].kind === 'server')
+  // Phones that talk to each other are clients and machines at once.
+  const machines = servers.length > 0 ? servers : partiesOf(before)
   const numbered = groupBy(
     machines.filter(({ name }) => /\D[1-9]$/.test(name)),
     ({ name }) => name.slice(0, -1),
