@@ -151,7 +151,7 @@ atlas/systems/riak.yaml:
   allow_mult:
     read: "Riak KV 2.2.3 documentation, Conflict Resolution; the HTTP API for fetching an object"
     live: not tried
-    hash: "317f0668"
+    hash: "09dd9634"
   check: { read: "Riak KV 2.2.3 documentation, Bucket Types", hash: "7f9e72ac" }
 atlas/systems/single-machine.yaml:
   fsync: { tried: "PostgreSQL 18.6, with unsynced writes discarded", hash: "aac9dbfd" }
@@ -435,9 +435,9 @@ scaling/queues/lesson.md:
     live: "RabbitMQ 4.2.5: resending 50 messages to a full queue left 202 (classic) or 188 (quorum) in a second queue of the exchange"
     hash: "20e1565e"
   RabbitMQ limits the tries only:
-    { tried: RabbitMQ 4.2.5 and 4.3.6, read: "RabbitMQ 4.3 documentation, Quorum Queues", hash: "a4a5af46" }
+    { tried: RabbitMQ 4.2.5 and 4.3.6, read: "RabbitMQ 4.3 documentation, Quorum Queues", hash: "6be1f8c9" }
   snippet 1: { tried: PostgreSQL 18.6, test: queues.slow, hash: "aade3140" }
-  After an error SQS delivers: { tried: "RabbitMQ 4.2.5, the pause and the reject", read: "SQS Developer Guide (2023), Visibility timeout", hash: "3353ab3d" }
+  After an error SQS delivers: { tried: "RabbitMQ 4.2.5, the pause and the reject", read: "SQS Developer Guide (2023), Visibility timeout", hash: "6f02a3d6" }
 scaling/sharding/lesson.md:
   Many stores have no ring: { tried: Redis 8.8.0, hash: "a802e72b" }
   snippet 1: { tried: Node 20.20.2 and 26.10.0, test: sharding, hash: "e4399f52" }
@@ -462,7 +462,7 @@ tools.yaml:
   Kafka failures/crash copies:
     read: "Kafka 4.0 in development (October 2024), TopicConfig, ProducerConfig and Design; the source of Partition"
     live: not tried
-    hash: "afb782be"
+    hash: "791f9405"
   Kafka failures/crash saved:
     { read: "Kafka 4.0 in development (October 2024), TopicConfig, ProducerConfig and Design", hash: "64a0912b" }
   RabbitMQ scaling/queues ack: { tried: RabbitMQ 4.2.5 and 4.3.6, hash: "64c8df58" }
@@ -473,7 +473,7 @@ tools.yaml:
   RabbitMQ scaling/queues limit:
     tried: RabbitMQ 4.2.5 and 4.3.6
     live: "RabbitMQ 4.2.5: a limit of 100 cut a backlog of 2,000 to 100, on a classic queue even with reject-publish in the same change; with reject-publish first, both types kept all"
-    hash: "627e7cb2"
+    hash: "5c2481b5"
   RabbitMQ scaling/queues full:
     tried: RabbitMQ 4.2.5 and 4.3.6
     live: "RabbitMQ 4.2.5: resending 50 messages to a full queue left 202 (classic) or 188 (quorum) in a second queue of the exchange"
@@ -482,7 +482,7 @@ tools.yaml:
     tried: RabbitMQ 4.2.5 and 4.3.6
     read: "RabbitMQ 4.3 documentation, Quorum Queues"
     live: "RabbitMQ 4.2.5: the new policy made a poison message a dead letter on a quorum queue, but not on a classic one"
-    hash: "d73b39ff"
+    hash: "0dfd07ae"
   SQS scaling/queues ack: { read: "SQS Developer Guide (2023), Visibility timeout", hash: "faa26e02" }
   SQS scaling/queues keys:
     { read: "SQS Developer Guide (2023), FIFO key terms and Visibility timeout", hash: "994bc717" }
@@ -538,12 +538,12 @@ tools.yaml:
   PostgreSQL failures/crash copies:
     tried: PostgreSQL 18.6
     live: "PostgreSQL 15.18: commits hung while no standby had the name, waited 0.7 s for one that was 99 MB behind, and otherwise went on"
-    hash: "6a1aee5a"
+    hash: "20e82987"
   PostgreSQL failures/crash saved:
     tried: "PostgreSQL 18.6, with unsynced writes discarded"
     live: "PostgreSQL 15.18: no write failed or stalled through all five values"
     hash: "05ae96f0"
-  PostgreSQL failures/too-late wait: { tried: PostgreSQL 18.6 and PgBouncer 1.26.1, hash: "a111126d" }
+  PostgreSQL failures/too-late wait: { tried: PostgreSQL 18.6 and PgBouncer 1.26.1, hash: "8cb80f10" }
   MongoDB failures/crash copies:
     tried: MongoDB 8.3.7
     live: "MongoDB 8.3.7: no write failed as majority became the default; with an arbiter and the secondary down, all timed out"
@@ -619,7 +619,7 @@ tools.yaml:
   Envoy fallacies/backoff retries:
     read: "Envoy API v3 (January 2026), RetryPolicy; the router filter; Envoy documentation, Retry plugin configuration (an older version); the comment on host_selection_retry_max_attempts in generated bindings"
     live: not tried
-    hash: "bbf2dd4b"
+    hash: "c24a87d0"
   gRPC failures/too-late wait:
     tried: "grpc-js 1.14.7, also behind nginx 1.31.1"
     live: "grpc-js 1.14.7: the server completed all of 200 calls that had timed out, and none if it checked for cancellation; a healthy stream ended at its deadline"
