@@ -7,6 +7,10 @@ const panel = z.strictObject({
     .array(text)
     .exactOptional()
     .describe('The people whom it draws. They can act even if the story has no request of theirs.'),
+  machines: z
+    .array(text)
+    .exactOptional()
+    .describe('Machines that it draws, and that `k` would not list because no request reaches them.'),
   standIn: text.exactOptional().describe('The panel, or `map`, that takes its place in an experiment.'),
 })
 

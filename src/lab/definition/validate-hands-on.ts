@@ -14,9 +14,10 @@ const requireOneOf = (name: string, known: readonly string[], what: string, path
 /** Throws LabError. */
 export const validateHandsOn = ({ definition, names, knobs, panels: labPanels }: Lab): void => {
   const { panels = {}, people = [], repairs = {}, messages = {} } = definition.handsOn ?? {}
-  for (const [name, { people: drawn = [], standIn = 'map' }] of Object.entries(panels)) {
+  for (const [name, { people: drawn = [], machines = [], standIn = 'map' }] of Object.entries(panels)) {
     requireOneOf(name, [...labPanels.keys()], 'panel', ['panels', name])
     requireOneOf(standIn, ['map', ...labPanels.keys()], 'panel', ['panels', name, 'standIn'])
+    for (const server of machines) requireOneOf(server, names.servers, 'machine', ['panels', name, 'machines'])
     for (const client of drawn) requireOneOf(client, names.clients, 'client', ['panels', name, 'people'])
   }
   for (const [entry, { keys }] of people.entries())

@@ -27,4 +27,6 @@ export interface Baseline {
   readonly day: string | null
   /** The knobs that the page shows. */
   readonly switches: readonly Knob[]
+  /** They take part because the page draws them, even if no request reaches them. */
+  readonly drawnNodes?: readonly string[]
 }

@@ -2,7 +2,6 @@ import { groupBy } from '../../kernel/group-by.ts'
 import { isProbe, nodeId, parseRequestId } from '../../kernel/ids.ts'
 import { memoizeWeakly } from '../../kernel/memoize-last.ts'
 import type { MessagePurpose } from '../../kernel/protocol.ts'
-import { formatUsAsSeconds } from '../../kernel/time.ts'
 import type { MessageRecord } from '../../kernel/trace.ts'
 import { hasWorkload } from '../../lab/definition/has-workload.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
@@ -22,9 +21,12 @@ import { isAnswer, trafficOf } from '../../lab/what-if/reasons/traffic.ts'
 import type { Replay } from '../../lab/what-if/replay.ts'
 import { nameOfEnd, possessiveOf } from '../../lab/what-if/tell-command.ts'
 import type { Offer } from './faults.ts'
+import { formatMoment } from './moments.ts'
 import type { Outlook } from './rest.ts'
 import { repairsReplica } from './rest.ts'
 
+/** Of a long story, the list has the first few messages, and those around the present. */
+const FIRST_MESSAGES = 6
 const MAX_SENT_MESSAGES = 40
 
 const NOUNS: { readonly [Purpose in MessagePurpose]: string } = {
@@ -162,10 +164,12 @@ export const dropsOf = (rehearsal: Replay, { traffic, restUs }: Outlook, nowUs: 
       sent.findLastIndex(({ sentUs }) => sentUs <= nowUs) - MAX_SENT_MESSAGES / 2,
     ),
   )
-  const ofStory = sent.slice(first, first + MAX_SENT_MESSAGES).map(message => dropOfSent(message, traffic, setupEndUs))
+  const ofStory = sent
+    .filter((_, index) => index < FIRST_MESSAGES || (index >= first && index < first + MAX_SENT_MESSAGES))
+    .map(message => dropOfSent(message, traffic, setupEndUs))
   const rows = toldApart(
     ofStory.map(({ row }) => row),
-    index => ` (${formatUsAsSeconds(ofStory[index]!.sentUs!)} s)`,
+    index => ` (${formatMoment(ofStory[index]!.sentUs!, lab)})`,
   )
 
   const possible = inStory([...traffic.flights, ...trafficOf(rehearsal).flights])

@@ -15,6 +15,7 @@ import { requestsIn } from './plan.ts'
 import type { Outlook } from './rest.ts'
 
 const EQUAL_STEPS = 12
+const BURST_SHARE = 0.02
 /** A gap between two lines is a long wait if it spans more than this many equal steps. */
 const MAX_STEPS_IN_GAP = 4
 
@@ -68,10 +69,12 @@ export const nextLineUs = (baseline: Baseline, { ahead, restUs, pauseUs }: Outlo
   )
 }
 
+export const formatMoment = (us: number, lab: Lab): string => `${formatUsAsSeconds(us)} ${countsHours(lab) ? 'h' : 's'}`
+
 /** Completes "It strikes", for the moment at which `run` stands. */
 export const describeMoment = (baseline: Baseline, run: RunView): string => {
   if (run.nowUs <= baseline.setupEndUs) return 'at the start'
-  const time = `at ${formatUsAsSeconds(run.nowUs)} ${countsHours(run.lab) ? 'h' : 's'}`
+  const time = `at ${formatMoment(run.nowUs, run.lab)}`
   const line = landmarksOf(run, baseline).at(-1)
   if (
     line === undefined ||
@@ -104,5 +107,7 @@ export const rewoundUsOf = (scene: Scene, run: RunView, sinceUs: number): number
   if (requests.length === 0) return null
   const startUs = Math.max(fromUs, requests[0]!.invokedUs)
   const endUs = requests.reduce((us, op) => Math.max(us, op.returnedUs ?? op.gaveUpUs!), 0)
-  return Math.floor(startUs + (endUs - startUs) / 3)
+  // The last timeouts may come long after the last request. Only a burst is judged by its answers.
+  const askingUs = requests.at(-1)!.invokedUs - startUs
+  return Math.floor(startUs + (askingUs > BURST_SHARE * (endUs - startUs) ? askingUs : endUs - startUs) / 3)
 }

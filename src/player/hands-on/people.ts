@@ -25,7 +25,6 @@ interface PageContents {
   readonly moves: readonly string[]
   /** The letters on the screen that already do something. */
   readonly takenLetters: readonly string[]
-  readonly drawnPeople: readonly string[]
 }
 
 /** Who reads, or who writes. */
@@ -52,7 +51,7 @@ const labelOf = (lab: Lab, request: RequestCommand): string => {
  * of its kind, and whoever is only drawn gets the lab's key. It simulates nothing.
  */
 export const peopleOf = (
-  { lab, commands, setupEndUs, pageIds }: Baseline,
+  { lab, commands, setupEndUs, pageIds, drawnNodes = [] }: Baseline,
   run: RunView,
   page: PageContents,
 ): readonly PersonKey[] => {
@@ -81,7 +80,7 @@ export const peopleOf = (
     !isRead(request) || [...made, ...run.history].some(({ key }) => key === request.key)
   const ofDrawn = labKeys
     .map(({ request }) => request)
-    .filter(request => hasData(request) && clientsOf(request).every(id => page.drawnPeople.includes(id)))
+    .filter(request => hasData(request) && clientsOf(request).every(id => drawnNodes.includes(id)))
     .filter(
       (request, index, all) => ![...made, ...all.slice(0, index)].some(other => roleOf(other) === roleOf(request)),
     )
@@ -94,6 +93,7 @@ export const peopleOf = (
   const chosen = requests.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, MAX_KEYS)
 
   const taken = [...page.takenLetters, ...'kpdhKPDH']
+  const labels = new Set<string>()
   const ofLab = lab.names.keys.map(letter => screenLetterOf(lab, letter))
   const spare = [...SPARE_LETTERS].filter(letter => !ofLab.includes(letter))
   return requests
@@ -107,8 +107,10 @@ export const peopleOf = (
         ...initial,
         ...spare,
       ].find(letter => !taken.includes(letter))
-      if (key === undefined) return []
+      const label = same[0]?.label ?? labelOf(lab, request)
+      if (key === undefined || labels.has(label)) return []
       taken.push(key)
-      return { kind: 'request', key, label: same[0]?.label ?? labelOf(lab, request), commands: [request] }
+      labels.add(label)
+      return { kind: 'request', key, label, commands: [request] }
     })
 }

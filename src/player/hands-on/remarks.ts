@@ -59,13 +59,17 @@ const tellDeath = (node: NodeId, { index }: TraceEvent, run: Traffic, startUs: n
     return formatSentence('Its {copy|copies} to {receivers} {is|are} already on the way', { receivers })
 
   const applied = run.notesOf(NOTE_TEXTS.applied).filter(({ event }) => event.index < index)
+  const isReplica = run.flights.some(
+    ({ from, to, info }) =>
+      [from, to].every(one => one === node || peers.includes(one)) && ['replicate', 'repair'].includes(info.purpose),
+  )
   const last = applied.findLast(note => note.node === node)
   const op = view.history.find(({ id }) => id === last?.data.op)
   if (
     op?.outcome !== 'ok' ||
     op.returnedUs! > atUs ||
     isRead(op) ||
-    peers.length === 0 ||
+    !isReplica ||
     op.invokedUs < startUs ||
     isUntoldOk(lab, op) ||
     op.returnedUs === op.invokedUs

@@ -80,7 +80,7 @@ const lastNewsUs = ({ story }: RunView, fromUs: number): number => {
   )
 }
 
-/** A machine that is back learns what it has missed from its first heartbeat. */
+/** A gap in the heartbeats ends with the next one, from which a machine may also learn what it has missed. */
 const firstHeartbeatsUs = ({ flights }: Traffic, fromUs: number): number => {
   const heartbeats = flights.filter(
     ({ info, sentUs, handled }) => info.purpose === 'heartbeat' && sentUs >= fromUs && handled,
@@ -142,7 +142,14 @@ export function* lookAhead({ baseline }: Scene, { acts, waitsUntilUs }: Plan, se
     return { ahead, traffic, restUs: ahead.nowUs - Number(isCutOff), pauseUs: null, isCutOff }
   yield
   const hasRepaired = acts.at(-1)?.kind === 'repair'
-  const workUs = Math.max(minUs, endOfWorkUs(traffic), hasRepaired ? firstHeartbeatsUs(traffic, lastActUs) : 0)
+  const resumesUs = hasRepaired
+    ? lastActUs
+    : traffic.flights.findLast(({ info, loss }) => info.purpose === 'heartbeat' && loss?.reason === 'dropped')?.sentUs
+  const workUs = Math.max(
+    minUs,
+    endOfWorkUs(traffic),
+    resumesUs === undefined ? 0 : firstHeartbeatsUs(traffic, resumesUs),
+  )
   const quietUs = yield* endOfSilentChangesUs(ahead, Math.max(workUs, lastNewsUs(ahead, workUs)))
   const restUs = quietUs > minUs ? afterArrivalsUs(traffic, quietUs) : quietUs
   // Whoever has just repaired something wants to see the replicas catch up.

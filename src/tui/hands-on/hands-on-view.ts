@@ -94,7 +94,7 @@ const stageOf = (state: HandsOnState): PageStage => {
   return {
     run,
     showList: showsMap ? ['map', ...pictures.filter(entry => entry.startsWith('cards='))] : pictures,
-    story: { ...storyViewOf(run), lines: [] },
+    story: { ...storyViewOf(run), ...(!pictures.includes('logs') && { lines: [] }) },
     highlightedNames: [],
     sampleRuns: pageStageOf(page).sampleRuns,
     isLive: true,

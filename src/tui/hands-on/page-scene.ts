@@ -5,6 +5,7 @@ import { pictureShowListOf } from '../../course/play/prediction-page.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { areShallowEqual, memoizeLast } from '../../kernel/memoize-last.ts'
 import type { Goal } from '../../lab/definition/tasks.ts'
+import { panelDataSourcesOf } from '../../lab/panels/resolve-panels.ts'
 import { peopleOf } from '../../player/hands-on/people.ts'
 import type { PersonKey, Scene } from '../../player/hands-on/plan.ts'
 import { EXERCISE_LETTERS } from '../lesson/exercise-offer.ts'
@@ -51,8 +52,22 @@ export const faultHintsOf = (page: LessonState): readonly KeyHint[] =>
 const goalOf = ({ task, controls }: LessonState): Goal | undefined =>
   task.kind === 'goal' && controls.moves.length > 0 ? openGoalOf(task) : undefined
 
+const drawnNodesOf = (page: LessonState): readonly string[] => {
+  const { lab, servers, clients } = page.run.session
+  const showList = pictureShowListOf(page.lesson, currentPageOf(page))
+  if (showList.includes('map') || showList.includes('lanes')) return [...servers, ...clients]
+  return namesInShowList(showList, 'panel').flatMap(name => {
+    const { people = [], machines = [] } = lookup(lab.definition.handsOn?.panels ?? {}, name) ?? {}
+    return [
+      ...people,
+      ...machines,
+      ...(panelDataSourcesOf(lab).get(name)?.machines ?? []).filter(id => servers.includes(id)),
+    ]
+  })
+}
+
 const createScene = (page: LessonState): Scene => {
-  const { lesson, run, controls } = page
+  const { run, controls } = page
   const { session } = run
   const goal = goalOf(page)
   // Not the run's own length, which grows with the time that the learner has let pass.
@@ -60,15 +75,10 @@ const createScene = (page: LessonState): Scene => {
   const baseline = {
     ...baselineOfPage(page, run),
     lab: session.lab,
+    drawnNodes: drawnNodesOf(page),
     commands: session.scriptedCommands,
     untilUs: session.untilUs ?? untilUs,
   }
-  const showList = pictureShowListOf(lesson, currentPageOf(page))
-  const drawnPeople = showList.includes('map')
-    ? session.clients
-    : namesInShowList(showList, 'panel').flatMap(
-        name => lookup(session.lab.definition.handsOn?.panels ?? {}, name)?.people ?? [],
-      )
   const takenLetters = [
     ...offeredScreenLettersOf(page).flatMap(letter => [letter, letter.toLowerCase()]),
     ...(isLastPage(page) ? EXERCISE_LETTERS : []),
@@ -76,7 +86,7 @@ const createScene = (page: LessonState): Scene => {
   return {
     baseline,
     moves: controls.moves,
-    people: peopleOf(baseline, session, { moves: controls.moves, takenLetters, drawnPeople }),
+    people: peopleOf(baseline, session, { moves: controls.moves, takenLetters }),
     goal: goal?.inAnyRun ? { ...goal, when: { type: 'all', of: [goal.when, ...goal.inAnyRun] } } : null,
   }
 }
