@@ -2,6 +2,7 @@
 import type { AppStep } from '../../protocols/services/app-options.ts'
 import {
   distanceMsOf,
+  failsOver,
   hasNoPrimary,
   isListStep,
   isReplicated,
@@ -27,6 +28,10 @@ export const countNearest = (plan: Plan, from: Machine, { machines }: Part): num
 export const spreadsReads = (part: Part): boolean =>
   part.kind === 'database' && part.reads === 'any' && isReplicated(part)
 
+/** Without a primary nothing is redirected, and without places every machine is as near as any other. */
+export const readsNearestReplica = (part: Part): boolean =>
+  part.kind === 'database' && part.reads === 'nearest' && failsOver(part) && part.machines[0]?.place !== undefined
+
 const innerListOf = ({ id }: Step): string => `${id}>`
 const fallbackListOf = ({ id }: Step): string => `${id}?`
 
@@ -40,6 +45,7 @@ const listOf = (step: Step): string => {
 }
 
 const routingOf = (plan: Plan, machine: Machine, { action, at, primary }: Step): Partial<AppStep> => ({
+  ...(action === 'read' && readsNearestReplica(at) && { readFrom: 'nearest' }),
   ...(action === 'read' && (primary || spreadsReads(at)) && { readFrom: primary ? 'primary' : 'any' }),
   ...(hasNoPrimary(at) && at.machines[0]?.place !== undefined && { startOver: true }),
   ...(replicationOf(at) === 'split' && { startOver: true, split: true }),

@@ -22,7 +22,7 @@ import {
   replicationOf,
 } from '../reading/plan.ts'
 import { callsOf } from '../reading/step-times.ts'
-import { appStepsOf, countNearest, nearestFirst, spreadsReads } from './app-steps.ts'
+import { appStepsOf, countNearest, nearestFirst, readsNearestReplica, spreadsReads } from './app-steps.ts'
 
 export interface MachineSetup {
   readonly protocol: string
@@ -184,7 +184,11 @@ export const setupOf = (plan: Plan, machine: Machine, day: DaySetup = {}): Machi
       return appSetup(plan, machine, part, day)
     case 'cache': {
       const { of, ttlMs, coalesce, leases } = part
-      const misses = { downstream: serversOf(plan, machine, of), spreadMisses: spreadsReads(partOf(plan, of)) }
+      const misses = {
+        downstream: serversOf(plan, machine, of),
+        spreadMisses: spreadsReads(partOf(plan, of)),
+        nearestMisses: readsNearestReplica(partOf(plan, of)),
+      }
       return {
         protocol: 'cache',
         config: { ...misses, ttlMs, coalesce, leases, timeoutMs: cacheTimeoutMsOf(plan, part) },

@@ -36,6 +36,7 @@ import type { AppStep } from './app-options.ts'
 import type { Instruction } from './app-program.ts'
 import type { JobContext, Outcome, Task } from './app-state.ts'
 import { abortedIndexOf, type Handover, valueBefore } from './app-state.ts'
+import { recordReadAnswer } from './nearest-reads.ts'
 
 const MAX_REDIRECTS = 3
 const MIN_LEADER_PAUSE_US = 250_000
@@ -95,7 +96,7 @@ const beginTry = (context: JobContext, instruction: Instruction, task: Task): Ou
   const caller = callerFor(memory, instruction.step)
   const { undoes, name } = instruction.step
   const holder = undoes && instruction.step.split && lookup(job.records, holderKeyOf(name))
-  const to = holder ? nodeId(holder) : serverFor(memory, caller.dependency, task, instruction.step)
+  const to = holder ? nodeId(holder) : serverFor(memory, caller.dependency, task, instruction.step, now)
   if (to === null) return end(context, instruction, task, 'failed')
   if (!tryAcquireBreakerPermit(caller, now)) {
     out.note(NOTE_TEXTS.breakerRefuses, { op: job.call.op, call: job.callId, step: instruction.id })
@@ -268,6 +269,8 @@ export const onAnswer = (
       recordAttemptReply(caller, current, attempt, now)
       recordCallOutcome(caller, current.generation, 'overtaken', now)
     }
+    if (instruction.step.readFrom === 'nearest')
+      recordReadAnswer(caller.dependency, serversOf(memory, instruction.step), from)
     cancelTimer(context, instruction, task)
     return accept(context, instruction, task, from, result)
   }

@@ -6,6 +6,7 @@ import { createRetryState, type RetryPolicy, type RetryState } from '../shared/r
 import type { AppConfig, AppStep } from './app-options.ts'
 import { programOf } from './app-program.ts'
 import type { Dependency, Memory, Task } from './app-state.ts'
+import { serverForRead } from './nearest-reads.ts'
 
 /** For a step with `breaker: true` on a server that sets no `breakerFailures`. */
 export const BREAKER_FAILURES = 5
@@ -28,7 +29,7 @@ const routeOf = ({ config }: Memory, step: AppStep): Route => {
   const route = {
     config: { ...config, timeoutMs, retries, breakerFailures },
     servers: config.downstream.flatMap(entry => (entry.startsWith(`${at}=`) ? nodeId(entry.slice(at.length + 1)) : [])),
-    dependencyName: breaker ? `${at} with breaker` : at,
+    dependencyName: `${step.readFrom === 'nearest' ? 'nearest ' : ''}${at}${breaker ? ' with breaker' : ''}`,
   }
   routes.set(config, byStep.set(step, route))
   return route
@@ -55,7 +56,14 @@ export const callerFor = (memory: Memory, step: AppStep): Caller => {
 }
 
 /** The node that a try asks first. */
-export const serverFor = (memory: Memory, dependency: Dependency, task: Task, step: AppStep): NodeId | null => {
+export const serverFor = (
+  memory: Memory,
+  dependency: Dependency,
+  task: Task,
+  step: AppStep,
+  now: number,
+): NodeId | null => {
+  if (step.readFrom === 'nearest' && task.retries === 0) return serverForRead(dependency, serversOf(memory, step), now)
   const isSpread = step.readFrom === 'any' || step.spreadOver !== undefined
   if (!(step.startOver || isSpread)) return dependency.server
   const servers = serversOf(memory, step).filter(server => !task.soldOut.includes(server))

@@ -82,8 +82,8 @@ export type AppStep = {
   readonly spreadOver?: number
   /** Whether a try that finds no leader keeps looking until its timeout. */
   readonly awaitsLeader?: boolean
-  /** Whether a `read` goes to all the nodes behind `at` in turn, or may be answered only by their primary. */
-  readonly readFrom?: 'any' | 'primary'
+  /** Whether a `read` goes to all the nodes behind `at` in turn, prefers the first, or needs their primary. */
+  readonly readFrom?: 'any' | 'nearest' | 'primary'
   readonly timeoutMs?: number
   readonly retries?: number
 }
@@ -114,7 +114,7 @@ const FIELD_CHECKS: { readonly [field in keyof AppStep]-?: (value: Json) => bool
   startOver: isFlag,
   spreadOver: value => Number.isInteger(value) && Number(value) > 0,
   awaitsLeader: isFlag,
-  readFrom: value => value === 'any' || value === 'primary',
+  readFrom: value => value === 'any' || value === 'nearest' || value === 'primary',
   timeoutMs: timeoutMs => retryOptions.validate({ timeoutMs }) === null,
   retries: retries => retryOptions.validate({ retries }) === null,
 }

@@ -5,6 +5,7 @@
 // - `Memory.calls` has exactly the numbers in the `calls` of all tasks. An answer with any other number is late.
 // - No number is used twice, on this server or on another. Stores echo it, and caches and brokers drop one that they
 //   have seen.
+
 import { fieldsOf } from '../../kernel/fields-of.ts'
 import { fnv1a32 } from '../../kernel/fnv32.ts'
 import type { NodeId } from '../../kernel/ids.ts'
@@ -15,6 +16,7 @@ import type { InFlightAttempt, RetryState, RetryTimer } from '../shared/retry-po
 import type { WorkQueue, WorkQueueJob } from '../shared/work-queue.ts'
 import type { AppConfig } from './app-options.ts'
 import type { ServiceMessage } from './messages.ts'
+import type { Reader } from './nearest-reads.ts'
 
 /** A list that has been read, and is about to be written back. */
 export type ListCopy = { readonly from: NodeId; readonly items: readonly Json[]; readonly context: Json }
@@ -82,8 +84,7 @@ export type Job = WorkQueueJob & {
 }
 
 /** `turns` counts the reads that have been spread over the nodes, and for each other step its own calls. */
-export type Dependency = {
-  server: NodeId | null
+export type Dependency = Reader & {
   readonly turns: { [counter: string]: number }
   readonly retry: RetryState
 }

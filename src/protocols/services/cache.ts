@@ -45,6 +45,7 @@ import { replyToCall } from '../shared/reply-to-call.ts'
 import { serverAfterTimeout } from '../shared/retry-policy.ts'
 import { msToTimerRange } from '../shared/timer.ts'
 import { describeServiceMessage, type ServiceMessage } from './messages.ts'
+import { type Reader, recordReadAnswer, serverForRead } from './nearest-reads.ts'
 
 export const cacheOptions = defineOptions({
   downstream: nodeListOption({
@@ -52,6 +53,7 @@ export const cacheOptions = defineOptions({
   }),
   readFrom: nodeOption({ default: '', doc: 'A replica that gets the misses instead; empty for none.' }),
   spreadMisses: booleanOption({ default: false, doc: 'Misses go to all the nodes of the store in turn.' }),
+  nearestMisses: booleanOption({ default: false, doc: 'Misses prefer the first node, wherever writes go.' }),
   ttlMs: numberOrNullOption({
     min: 0,
     default: 10_000,
@@ -101,6 +103,8 @@ type CacheMemory = {
   readonly self: NodeId
   config: CacheConfig
   store: NodeId | null
+  /** Only with `nearestMisses`. */
+  reader?: Reader
   entries: { [key: string]: Entry }
   pending: { [attemptId: string]: Pending }
 }
@@ -142,15 +146,19 @@ const fill = (
   else out.setTimer(`expire:${key}`, msToTimerRange(ttlMs))
 }
 
-const nodeForMiss = ({ disk, memory }: CacheState): NodeId | null => {
-  const { readFrom, spreadMisses, downstream } = memory.config
+const nodeForMiss = ({ disk, memory }: CacheState, now: number): NodeId | null => {
+  const { readFrom, spreadMisses, nearestMisses, downstream } = memory.config
   if (readFrom !== '') return readFrom
+  if (nearestMisses) {
+    memory.reader ??= { server: downstream[0] ?? null }
+    return serverForRead(memory.reader, downstream, now)
+  }
   return spreadMisses ? (downstream[disk.fetches % downstream.length] ?? null) : memory.store
 }
 
-const askStore = (state: CacheState, call: Call, caller: Caller, out: Out): void => {
+const askStore = (state: CacheState, call: Call, caller: Caller, now: number, out: Out): void => {
   const { memory } = state
-  const to = isRead(call) ? nodeForMiss(state) : memory.store
+  const to = isRead(call) ? nodeForMiss(state, now) : memory.store
   if (to === null) {
     replyToCall(memory.self, out, caller.from, call, { outcome: 'fail', reason: 'the cache knows no store' })
     return
@@ -181,7 +189,7 @@ const read = (state: CacheState, call: Call, caller: Caller, now: number, out: O
   if (underWay) underWay.callers.push(caller)
   else {
     disk.fetches += 1
-    askStore(state, call, caller, out)
+    askStore(state, call, caller, now, out)
   }
 }
 
@@ -197,7 +205,7 @@ const receiveCall = (state: CacheState, from: NodeId, call: Call, now: number, o
     replyToCall(memory.self, out, from, call, { outcome: 'ok', output: null })
   } else {
     if (memory.config.invalidate === 'before') invalidate(memory, call, out)
-    askStore(state, call, caller, out)
+    askStore(state, call, caller, now, out)
   }
 }
 
@@ -245,6 +253,7 @@ const receiveReply = (memory: CacheMemory, from: NodeId, reply: CallReply, now: 
   } else if (result.outcome === 'fail' && result.reason === CONNECTION_REFUSED) handleRefusal(memory, pending, out)
   else {
     finish(memory, pending, out)
+    if (memory.reader) recordReadAnswer(memory.reader, memory.config.downstream, from)
     if (result.outcome === 'ok' && isRead(pending.call)) fill(memory, pending, result, now, out)
     for (const caller of pending.callers) replyToCall(memory.self, out, caller.from, caller, result)
   }
@@ -258,6 +267,8 @@ const expire = (memory: CacheMemory, key: string, out: Out): void => {
 const giveUp = (memory: CacheMemory, pending: Pending | undefined, out: Out): void => {
   if (pending === undefined) return
   out.note(NOTE_TEXTS.gaveUp, { op: pending.call.op })
+  const { reader, config } = memory
+  if (reader && isRead(pending.call)) reader.server = serverAfterTimeout(pending.to, reader.server, config.downstream)
   memory.store = moveOn(memory, pending.to)
   finish(memory, pending, out)
 }
