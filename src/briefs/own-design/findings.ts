@@ -25,7 +25,7 @@ export interface Finding {
   readonly replayed: ReviewedDay
 }
 
-const OUT_OF_REACH: readonly Mechanism[] = ['errors', 'partitioned', 'broken-server']
+const OUT_OF_REACH: readonly Mechanism[] = ['errors', 'partitioned', 'replica-cut-off', 'broken-server']
 
 const kindOf = ({ design }: OwnDesign, { promise, mechanism, part, scenario }: Example): Finding['kind'] => {
   if (promise !== null) return 'breach'

@@ -53,6 +53,7 @@ const OUTAGES: readonly Mechanism[] = [
   'no-primary',
   'no-majority',
   'replica-missing',
+  'replica-cut-off',
   'partitioned',
   'errors',
 ]

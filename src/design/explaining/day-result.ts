@@ -22,7 +22,7 @@ export interface Cause {
 }
 
 export interface ExplainedShare extends Share {
-  /** The most frequent first. */
+  /** The main one first. */
   readonly causes: readonly Cause[]
 }
 
@@ -67,14 +67,20 @@ export const keyOfExample = ({ promise, mechanism, part }: Pick<Example, 'promis
 
 type Group = readonly [DiagnosedHarm, ...DiagnosedHarm[]]
 
-/** The largest group first. */
-const groupByCause = (run: DesignRun, harms: readonly Harm[]): readonly Group[] =>
-  [
+/**
+ * The largest group first. But a partition fails the side without the primary however writes are confirmed, so failures
+ * on the primary's own side say more about the design.
+ */
+const groupByCause = (run: DesignRun, harms: readonly Harm[]): readonly Group[] => {
+  const groups = [
     ...groupBy(
       harms.map(harm => diagnose(run, harm)),
       ({ mechanism, part }) => `${mechanism} ${part.name}`,
     ).values(),
   ].sort((a, b) => b.length - a.length)
+  const nearSide = groups.find(([{ mechanism }]) => mechanism === 'replica-cut-off')
+  return nearSide && groups[0]?.[0].mechanism === 'partitioned' ? [...new Set([nearSide, ...groups])] : groups
+}
 
 const causeOf = (group: Group): Cause => ({
   mechanism: group[0].mechanism,

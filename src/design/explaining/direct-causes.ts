@@ -114,8 +114,12 @@ interface PeerCall {
 const PEER_RULES: Rules<PeerCall> = {
   tooFewLeft: ({ run, span, part, period }) =>
     lackedMajority(run, part, period) && { mechanism: 'no-majority', part, span },
-  cutOff: ({ run, span, part, period }) =>
-    wasCutFromPeers(run, span.to, period) && { mechanism: 'partitioned', part, span },
+  cutOff: ({ run, span, part, period, awaitsReplicas }) =>
+    wasCutFromPeers(run, span.to, period) && {
+      mechanism: awaitsReplicas ? 'replica-cut-off' : 'partitioned',
+      part,
+      span,
+    },
   redirectedToNobody: ({ run, span, part, period }) => {
     const result = span.answer?.result
     return (

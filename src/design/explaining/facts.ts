@@ -13,6 +13,7 @@ import {
   type Plan,
   partOf,
   patienceMsOf,
+  primaryWordOf,
   type Queue,
   replicationOf,
   requestOf,
@@ -61,15 +62,15 @@ const describeBehaviour = (plan: Plan, part: Part): string => {
   if (part.kind === 'provider')
     return ' It does the work once for each key. It answers a repeat at once if that work is done; otherwise the repeat takes the full time too.'
   if (part.kind !== 'database') return ''
-  const failover = `A replica takes over when it has not heard from the primary for about ${formatDuration(part.failoverMs)}.`
+  const failover = `A replica takes over when it has not heard from the ${part.primaryCalled} for about ${formatDuration(part.failoverMs)}.`
   if (part.replication === 'asynchronous')
-    return ` The primary confirms a write without waiting for its copies. ${failover}`
+    return ` The ${part.primaryCalled} confirms a write without waiting for its copies. ${failover}`
   if (part.replication === 'synchronous')
     return ` ${failover} A dead machine is never dropped: reads go on, but writes wait until it is back or replaced.`
   if (part.replication === 'semi-synchronous')
-    return ` The primary confirms a write once one replica has it too. ${failover}`
+    return ` The ${part.primaryCalled} confirms a write once one replica has it too. ${failover}`
   if (part.replication === 'majority')
-    return ` Without a majority it answers nobody. An election begins ${formatDuration(part.failoverMs)} to ${formatDuration(1.5 * part.failoverMs)} after the leader was last heard.`
+    return ` Without a majority it ${part.reads === 'latest' ? 'answers nobody' : 'confirms no write'}. An election begins ${formatDuration(part.failoverMs)} to ${formatDuration(1.5 * part.failoverMs)} after the leader was last heard.`
   if (part.replication === 'leaderless')
     return ' It has no leader. Any machine asks the others, and waits for a majority.'
   if (part.replication === 'split')
@@ -196,7 +197,7 @@ const describeAction = (step: Step): string => {
     case 'parallel':
       return `all at once (${steps.map(describeStep).join('; ')})`
     case 'read':
-      return `read the ${name} from ${step.primary ? 'the primary of ' : ''}${part}`
+      return `read the ${name} from ${step.primary ? `the ${primaryWordOf(at)} of ` : ''}${part}`
     case 'write':
     case 'save':
       return at.kind === 'cache' && action === 'write'

@@ -1,12 +1,13 @@
 import { formatSentence } from '../../lab/story/sentence.ts'
-import { type Plan, partOf } from '../reading/plan.ts'
+import { isQuery, leavesSomething } from '../reading/effects.ts'
+import { type Part, type Plan, partOf, primaryWordOf } from '../reading/plan.ts'
 import { planOf } from '../reading/resolve-plan.ts'
 import type { Design } from '../reading/schema.ts'
 import { BREACH_MECHANISMS } from './mechanisms/breaches.ts'
 import { FAILURE_MECHANISMS } from './mechanisms/failures.ts'
 import { STALENESS_MECHANISMS } from './mechanisms/staleness.ts'
 
-/** `{part}` is the part that the judge has named. */
+/** `{part}` is the part that the judge has named, and `{primary}` its word for a primary. */
 interface MechanismTexts {
   /** Follows the number of requests. */
   readonly cause: string
@@ -31,18 +32,57 @@ const hasWorkToQueue = ({ requests }: Plan, part: string): boolean =>
       allSteps.some(({ action, target }) => action !== 'read' && ['database', 'queue'].includes(target.kind)),
   )
 
+/** Whether only requests that change nothing call this app, each for a part of its answer. */
+const suppliesPartOfAnswer = ({ requests }: Plan, part: Part): boolean => {
+  const users = [...requests.values()].filter(
+    ({ entry, allSteps }) => entry === part || allSteps.some(({ target }) => target === part),
+  )
+  return (
+    users.length > 0 &&
+    users.every(
+      ({ steps, allSteps }) =>
+        !allSteps.some(leavesSomething) &&
+        steps.length > 1 &&
+        steps.some(step => step.target === part && isQuery(step)),
+    )
+  )
+}
+
+/** A spare machine is not always the answer to an outage. */
+const outageTextsOf = (plan: Plan, part: Part): Partial<MechanismTexts> => {
+  if (part.kind === 'provider')
+    return {
+      explanation:
+        'You cannot run a spare of an outside service. While {part} is down, a request that needs its answer fails.',
+      question: MECHANISMS.errors.question,
+    }
+  if (part.machines.length > 1 || !suppliesPartOfAnswer(plan, part)) return {}
+  return {
+    explanation:
+      'Only one part of the answer comes from {part}. But the request requires that part, so it fails as a whole.',
+    question: 'Would the rest of the answer be of use without {part}?',
+    lesson: 'base/basically-available',
+  }
+}
+
 export const mechanismTextsOf = (
   design: Design,
   { mechanism, part }: { readonly mechanism: Mechanism; readonly part: string },
 ): MechanismTexts => {
-  const { cause, explanation, question, ...rest } = MECHANISMS[mechanism]
-  const { called } = partOf(planOf(design), part)
-  const fill = (text: string): string => formatSentence(text, { part: [called] })
+  const plan = planOf(design)
+  const blamed = partOf(plan, part)
+  const { name, cause, explanation, question, lesson } = {
+    ...MECHANISMS[mechanism],
+    ...(mechanism === 'machine-down' && outageTextsOf(plan, blamed)),
+  }
+  const [{ called }, primary] = [blamed, primaryWordOf(blamed)]
+  const fill = (text: string): string => formatSentence(text, { part: [called], primary: [primary] })
   return {
-    ...rest,
+    name: fill(name),
+    lesson,
     ...(mechanism === 'workers-blocked' &&
-      !hasWorkToQueue(planOf(design), part) && { lesson: MECHANISMS['slow-optional'].lesson }),
-    cause: cause.split('{part}').join(called),
+      !hasWorkToQueue(plan, part) && { lesson: MECHANISMS['slow-optional'].lesson }),
+    cause: cause.replace('{primary}', primary).split('{part}').join(called),
     explanation: fill(explanation),
     question: fill(question),
   }

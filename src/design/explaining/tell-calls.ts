@@ -3,6 +3,7 @@ import type { Json } from '../../kernel/json.ts'
 import { formatCount, withArticle } from '../../kernel/plural.ts'
 import { msToUs } from '../../kernel/time.ts'
 import { DECLINED, NOTE_TEXTS } from '../../kernel/trace-texts.ts'
+import { isQuery } from '../reading/effects.ts'
 import {
   behind,
   distanceMsOf,
@@ -11,6 +12,7 @@ import {
   isReadOnly,
   type Part,
   type Plan,
+  primaryWordOf,
   type Step,
 } from '../reading/plan.ts'
 import { wasOutAt } from '../running/observations.ts'
@@ -97,6 +99,7 @@ const tellRequest = (narrator: Narrator, span: Span, step: Step): string => {
   if (action === 'invalidate') return `${asks} to delete its entry for the ${name}`
   if (action === 'write') return `${asks} to change the ${name}`
   action satisfies 'call' | 'invoke' | 'sequence' | 'parallel'
+  if (isQuery(step) && !key && !narrator.scene.harm.promise) return `${asks} for the ${name}`
   return `${asks} for the ${name}, ${key ? `with the key ${letter}` : 'without a key'}`
 }
 
@@ -173,7 +176,8 @@ const tellAnswer = (narrator: Narrator, span: Span): string | null => {
   const server = nameOf(narrator, to)
   if (answer === null || wasRefused(span)) return null
   if (kind === 'delivery') return `${server} acknowledges ${jobOf(narrator)}`
-  if (answer.result.outcome === 'redirect') return answer.result.to === null ? `${server} knows no primary` : null
+  if (answer.result.outcome === 'redirect')
+    return answer.result.to === null ? `${server} knows no ${primaryWordOf(to.part)}` : null
   if (
     to.part.kind === 'balancer' &&
     answerOf(span) === 'failed' &&

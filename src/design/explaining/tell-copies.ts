@@ -5,7 +5,7 @@ import type { Json } from '../../kernel/json.ts'
 import { withArticle } from '../../kernel/plural.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { undoNameOf } from '../../protocols/services/app-messages.ts'
-import { behind, type Part, replicationOf, type Step } from '../reading/plan.ts'
+import { behind, type Part, primaryWordOf, replicationOf, type Step } from '../reading/plan.ts'
 import { answerOf, idInKey, type Note, nameInKey, notesOf, type RequestTrace, type Span } from '../running/spans.ts'
 import type { Moment } from './diagnosis.ts'
 import type { Mechanism } from './mechanisms.ts'
@@ -24,7 +24,16 @@ const ABOUT_COPIES: readonly (Mechanism | undefined)[] = [
     'independent-copies',
     'quorum-race',
   ] as const),
-  ...(['no-primary', 'no-majority', 'replica-missing', 'slow-replica', 'partitioned', 'too-far', undefined] as const),
+  ...([
+    'no-primary',
+    'no-majority',
+    'replica-missing',
+    'replica-cut-off',
+    'slow-replica',
+    'partitioned',
+    'too-far',
+    undefined,
+  ] as const),
 ]
 
 /** Otherwise it is enough to tell that one machine stored a write. */
@@ -92,7 +101,10 @@ export const tellCopies = (narrator: Narrator): readonly Moment[] => {
     if (isReplay && !writer.notes.includes(note)) return []
     const step = stepWriting(note.data.key, writer) as Step
     if (note.text === NOTE_TEXTS.rolledBack)
-      return at(note, `${note.machine.id} follows the new primary, and discards ${narrator.customer}'s ${step.name}`)
+      return at(
+        note,
+        `${note.machine.id} follows the new ${primaryWordOf(note.machine.part)}, and discards ${narrator.customer}'s ${step.name}`,
+      )
     const first = applied.find(({ machine, data }) => machine.part === note.machine.part && data.key === note.data.key)
     const isTold =
       areCopiesTold(narrator.scene, note.machine.part) ||

@@ -5,7 +5,7 @@ import { formatDuration, msToUs } from '../../kernel/time.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { capitalise } from '../../lab/story/sentence.ts'
 import { periodOf } from '../faults/day-cues.ts'
-import { isReplicated, type Machine, partOf } from '../reading/plan.ts'
+import { isReplicated, type Machine, partOf, primaryWordOf } from '../reading/plan.ts'
 import { isPoisonCrash, lackedMajority, wasOutAt } from '../running/observations.ts'
 import type { DesignRun } from '../running/run-scenario.ts'
 import type { StatusChange } from '../running/spans.ts'
@@ -177,6 +177,10 @@ export const tellFaults = (scene: Scene): readonly Moment[] => {
           run.takeovers.findLast(other => other.machine.part === machine.part && other.index < index)?.machine !==
           machine,
       )
-      .map(({ atUs, index, machine }) => ({ atUs, index, text: `${machine.id} becomes the primary` })),
+      .map(({ atUs, index, machine }) => ({
+        atUs,
+        index,
+        text: `${machine.id} becomes the ${primaryWordOf(machine.part)}`,
+      })),
   ]
 }

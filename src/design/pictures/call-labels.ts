@@ -5,8 +5,8 @@ import { formatCount } from '../../kernel/plural.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Scene } from '../explaining/scene.ts'
 import { idsOfScene } from '../explaining/story.ts'
-import { leavesSomething } from '../reading/effects.ts'
-import { flatten, isListStep, isReadOnly, type Step } from '../reading/plan.ts'
+import { isQuery, leavesSomething } from '../reading/effects.ts'
+import { isListStep, isReadOnly, primaryWordOf, type Step } from '../reading/plan.ts'
 import {
   answerOf,
   copiesOf,
@@ -93,9 +93,7 @@ const nameOfStep = (scene: Scene, span: Span, step: Step): string => {
       return `commit ${step.steps.map(each => (each.action === 'enqueue' ? 'job' : each.action === 'save' ? `${each.name} ${letter}` : each.name)).join(' + ')}`
     case 'call':
     case 'invoke':
-      return action === 'invoke' && !flatten(step.steps).some(leavesSomething)
-        ? name
-        : `${name}, ${key ? `${hasNewKey(span) ? 'new ' : ''}key ${letter}` : 'no key'}`
+      return isQuery(step) ? name : `${name}, ${key ? `${hasNewKey(span) ? 'new ' : ''}key ${letter}` : 'no key'}`
     default:
       return name
   }
@@ -133,7 +131,8 @@ export const labelOfAnswer = (scene: Scene, span: Span): string | null => {
   const { kind, step, trace, answer } = span
   if (kind === 'delivery') return 'ack'
   if (wasRefused(span)) return 'refused'
-  if (answer?.result.outcome === 'redirect') return answer.result.to === null ? 'no primary' : `ask ${answer.result.to}`
+  if (answer?.result.outcome === 'redirect')
+    return answer.result.to === null ? `no ${primaryWordOf(span.to.part)}` : `ask ${answer.result.to}`
   if (answerOf(span) === 'failed') return ''
   if (answerOf(span) === 'declined')
     return notesOf(trace, NOTE_TEXTS.seesList).at(-1)?.data.left === 0 ? 'sold out' : 'declined'

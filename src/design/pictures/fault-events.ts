@@ -7,7 +7,7 @@ import { msToUs } from '../../kernel/time.ts'
 import type { Scene } from '../explaining/scene.ts'
 import { tellFaults } from '../explaining/tell-faults.ts'
 import { periodOf } from '../faults/day-cues.ts'
-import type { Machine } from '../reading/plan.ts'
+import { type Machine, primaryWordOf } from '../reading/plan.ts'
 import { primaryAt, wasOutAt } from '../running/observations.ts'
 import type { Note, Stamp } from '../running/spans.ts'
 import type { Actor, SceneEvent } from './scene-event.ts'
@@ -17,8 +17,8 @@ const labelOfTakeover = ({ run, harm }: Scene, { machine: { part }, atUs, index 
   const isSplit =
     harm.mechanism === 'split-brain' && harm.part === part && cause?.type === 'act' && cause.kind === 'cut'
   return isSplit && !wasOutAt(run, primaryAt(run, part, atUs - 1), atUs)
-    ? 'becomes a second primary'
-    : 'becomes primary'
+    ? `becomes a second ${primaryWordOf(part)}`
+    : `becomes ${primaryWordOf(part)}`
 }
 
 /** Of all the links that are cut or healed, it shows the one whose ends matter most, and so the same one both times. */

@@ -68,6 +68,7 @@ export const plannedSystemOf = (plan: Plan, rates: Rates = {}, hasPrices = true)
       id: name,
       name,
       kind,
+      ...(part.kind === 'database' && { primaryCalled: part.primaryCalled }),
       machines: (isOutside ? [] : machines).map(({ place }, index) => ({
         state: 'up',
         isPrimary: index === 0 && failsOver(part),

@@ -3,7 +3,7 @@ import { clockOf } from '../explaining/explain-day.ts'
 import type { Scene } from '../explaining/scene.ts'
 import { storyOf } from '../explaining/story.ts'
 import { placeNameOf } from '../explaining/tell-faults.ts'
-import { failsOver, type Machine } from '../reading/plan.ts'
+import { failsOver, type Machine, primaryWordOf } from '../reading/plan.ts'
 import { effectsNamed } from '../reading/promised-steps.ts'
 import { authoritativeMachines, primaryAt } from '../running/observations.ts'
 import { copiesOf } from '../running/spans.ts'
@@ -47,7 +47,7 @@ const lanesOf = (scene: Scene, events: readonly SceneEvent[], last: readonly Act
   const startUs = events[0]?.stamp.atUs ?? 0
   return [...sorted.filter(actor => !isOpposite(actor)), ...sorted.filter(isOpposite).reverse()].map(actor => {
     const machine = machineOf(actor, scene)
-    const duty = primaryAt(scene.run, machine.part, startUs - 1) === machine ? 'primary' : 'replica'
+    const duty = primaryAt(scene.run, machine.part, startUs - 1) === machine ? primaryWordOf(machine.part) : 'replica'
     const place = hasPlaces && machine.place !== undefined ? placeNameOf(machine.place) : undefined
     const caption = place ?? (failsOver(machine.part) ? duty : undefined)
     return 'customer' in actor

@@ -1,4 +1,4 @@
-import type { Action, Step } from './plan.ts'
+import { type Action, flatten, type Step } from './plan.ts'
 
 /**
  * What an action leaves behind. `once` and `every` count each `record` and each `handover` to another app, also within
@@ -27,3 +27,7 @@ export const isEffect = ({ action }: Step): boolean => EFFECTS[action] === 'reco
 /** By itself, whatever the steps within it do. */
 export const leavesSomething = ({ action }: Step): boolean =>
   EFFECTS[action] !== 'none' && EFFECTS[action] !== 'handover'
+
+/** A call to an app that changes nothing there, and so has no use for a key. */
+export const isQuery = ({ action, steps }: Step): boolean =>
+  action === 'invoke' && !flatten(steps).some(leavesSomething)

@@ -76,6 +76,7 @@ export interface Database extends PartOfKind<'database'> {
     readonly queryMs: number
   } | null
   readonly failoverMs: number
+  readonly primaryCalled: string
 }
 
 /** A file does not name it. Each database with an outbox gets one. */
@@ -263,6 +264,8 @@ export const stepsThat = (plan: Plan, action: Action, name: string): readonly St
 
 export const replicationOf = (part: Part): Database['replication'] | null =>
   part.kind === 'database' ? part.replication : null
+
+export const primaryWordOf = (part: Part): string => (part.kind === 'database' ? part.primaryCalled : 'primary')
 
 const replicates =
   (...kinds: readonly Database['replication'][]) =>

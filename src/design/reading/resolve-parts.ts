@@ -37,6 +37,7 @@ const databaseOf = (
     kind: 'database',
     replication,
     reads,
+    primaryCalled: definition.primaryCalled ?? 'primary',
     merges: conflicts === 'merge' && (replication === 'leaderless' || replication === 'multi-primary'),
     capacity:
       perS === undefined

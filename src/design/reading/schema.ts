@@ -137,6 +137,10 @@ const part = z.discriminatedUnion('kind', [
       .describe(
         'A write is confirmed by the primary alone (`asynchronous`, the default), by one replica too (`semi-synchronous`), by every machine (`synchronous`), by a majority under Raft (`majority`), by a majority without a primary (`leaderless`), or by the nearest machine, which tells the others later (`multi-primary`) or never (`split`).',
       ),
+    primaryCalled: z
+      .enum(['primary', 'leader'])
+      .exactOptional()
+      .describe('The word for its primary in stories and diagrams.'),
     failoverMs: z
       .number()
       .min(100)

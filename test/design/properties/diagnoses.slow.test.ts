@@ -81,6 +81,11 @@ const SHOWCASES: { [mechanism in Mechanism]?: [day: string, steps: string, chang
   'slow-optional': ['freeze:smtp', '{ call: mail, at: smtp, optional: true }', HASTY],
   'long-timeout': ['cut:api:smtp', '{ call: mail, at: smtp, timeoutMs: 60s }', `${HASTY}, api: { workers: 2 }`],
   partitioned: ['cut:api:db', READ, HASTY],
+  'replica-cut-off': [
+    'cut:eu:us',
+    SAVE,
+    `${HASTY}, api: { in: [eu] }, db: { count: 2, in: [eu, us], replication: synchronous }`,
+  ],
   'too-far': ['calm', READ, `${HASTY}, distances: { eu|us: 200 }, api: { in: [eu] }, db: { in: [us] }`],
   slowed: ['slow:api', READ, `${HASTY}, api: { takesMs: 50 }`],
   'no-answer': ['calm', READ, `${HASTY}, api: { takesMs: 400 }`],

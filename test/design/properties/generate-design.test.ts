@@ -16,7 +16,11 @@ const partSchemas = designSchema.shape.parts.valueType.options
 const unusedFieldsOf = (schemas, values) =>
   schemas
     .flatMap(({ shape }) => Object.keys(shape))
-    .filter(field => !['called', 'verb', 'price', 'accepted'].includes(field) && !values.some(value => field in value))
+    .filter(
+      field =>
+        !['called', 'primaryCalled', 'verb', 'price', 'accepted'].includes(field) &&
+        !values.some(value => field in value),
+    )
 
 it('the generated designs are legal, and have places, topics, chains of queues and queues that lead back', () => {
   const plans = files.slice(0, 120).map(file => planOf(open(file).design))

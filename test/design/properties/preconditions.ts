@@ -56,6 +56,7 @@ export const meetsPrecondition = (run, harm: DiagnosedHarm): boolean => {
     'workers-blocked': () => waited,
     'outage-spreads': () => waited && (wasOut || isCut || struck('error')),
     'slow-optional': () => everyStep.some(({ optional, otherwise }) => optional || otherwise.length > 0),
+    'replica-cut-off': () => isDb('synchronous', 'semi-synchronous') && isCut,
     partitioned: () => isCut,
     'too-far': () => plan.design.distances !== undefined,
     slowed: () => isSlow,

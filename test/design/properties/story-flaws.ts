@@ -27,6 +27,7 @@ const SHOWN: { [mechanism in Mechanism]?: RegExp[] } = {
   'outage-spreads': [/no free worker/, TROUBLE],
   'long-timeout': [/no free worker/, TROUBLE],
   'unknown-outcome': [/stops waiting/, /gives up/],
+  'replica-cut-off': [CUT],
   partitioned: [CUT],
   'too-far': [/ms away/],
   slowed: [SLOW],

@@ -24,10 +24,10 @@ export const BREACH_MECHANISMS = {
     lesson: 'base/eventual-consistency',
   },
   'split-brain': {
-    cause: '{part} had two primaries',
+    cause: '{part} had a second {primary}',
     name: 'Split brain',
     explanation:
-      'A replica took the silence of the primary for a crash, and took over. Each went on by itself, and the writes of one were discarded when they met again.',
+      'A replica took the silence of the {primary} for a crash, and took over. Each went on by itself, and the writes of one were discarded when they met again.',
     question: 'How many machines of {part} have to agree before one may confirm a write?',
     lesson: 'failures/symmetric-partition',
   },
@@ -233,9 +233,10 @@ export const BREACH_MECHANISMS = {
     lesson: 'start/why-distribute',
   },
   'lost-in-failover': {
-    cause: 'the new primary of {part} never got the write',
+    cause: 'the new {primary} of {part} never got the write',
     name: 'Asynchronous replication',
-    explanation: 'The primary confirmed the write before another machine had it, and its successor went on without it.',
+    explanation:
+      'The {primary} confirmed the write before another machine had it, and its successor went on without it.',
     question: 'Which machines have the record at the moment when {part} confirms it?',
     lesson: 'pacelc/latency-or-consistency',
   },

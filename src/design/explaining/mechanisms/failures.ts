@@ -38,10 +38,10 @@ export const FAILURE_MECHANISMS = {
     lesson: 'challenges/crashed-or-slow',
   },
   'no-primary': {
-    cause: 'found no working primary in {part}',
-    name: 'No primary',
-    explanation: 'The other machines need time to notice that the primary is gone, and to put another in its place.',
-    question: 'How long is {part} without a primary, and who could wait that long or do without it?',
+    cause: 'found no working {primary} in {part}',
+    name: 'No {primary}',
+    explanation: 'The other machines need time to notice that the {primary} is gone, and to put another in its place.',
+    question: 'How long is {part} without a {primary}, and who could wait that long or do without it?',
     lesson: 'challenges/crashed-or-slow',
   },
   'no-majority': {
@@ -152,6 +152,14 @@ export const FAILURE_MECHANISMS = {
     explanation:
       'What the request needs of {part} is on the other side. It can wait, fail, or go ahead without it and risk a conflict.',
     question: 'Which machines of {part} are on this side, and may they decide alone?',
+    lesson: 'cap/cp-or-ap',
+  },
+  'replica-cut-off': {
+    cause: 'held up while {part} waited for a replica across the partition',
+    name: 'A replica out of reach',
+    explanation:
+      'The write reached the {primary}, but a replica across the partition must have it too. So writes fail even on the side that has the {primary}.',
+    question: 'How many machines of {part} can the {primary} reach, and how many must have a write?',
     lesson: 'cap/cp-or-ap',
   },
   'too-far': {

@@ -16,6 +16,8 @@ export interface SystemPart {
   readonly kind: PartKind
   /** May be empty, as for a provider. A part is in the places of its machines. */
   readonly machines: readonly SystemMachine[]
+  /** By default `primary`. */
+  readonly primaryCalled?: string
   /** Short texts such as `80/s` or `$30`, the most important first. */
   readonly facts?: readonly string[] | undefined
   /** The offered load as a fraction of the capacity, so it can exceed 1. */

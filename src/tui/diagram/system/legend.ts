@@ -26,8 +26,8 @@ const entry = (symbol: string, tone: Tone, meaning: string): Line => [
   ...line(` ${meaning}`, 'dim'),
 ]
 
-const meaningOf = ({ state, isPrimary }: SystemMachine): string =>
-  state === 'up' ? (isPrimary ? 'primary' : 'machine') : isPrimary ? `primary, ${state}` : state
+const meaningOf = ({ state, isPrimary }: SystemMachine, primaryCalled = 'primary'): string =>
+  state === 'up' ? (isPrimary ? primaryCalled : 'machine') : isPrimary ? `${primaryCalled}, ${state}` : state
 
 /** Explains the symbols that the picture uses, the least obvious first. */
 export const legendOf = (
@@ -37,12 +37,17 @@ export const legendOf = (
   unicode: boolean,
 ): readonly Line[] => {
   const { parts, wires, loadCaption, pathName } = shape
-  const machines = parts.flatMap(part => part.machines)
+  const machines = parts.flatMap(({ machines, primaryCalled }) =>
+    machines.map(machine => ({ ...machine, primaryCalled })),
+  )
   const machineEntries = (isUp: boolean): Line[] =>
     machines
       .filter(({ state }) => (state === 'up') === isUp)
       .sort((a, b) => Number(a.isPrimary ?? false) - Number(b.isPrimary ?? false))
-      .map(machine => [machineSymbol(machine, unicode), ...line(` ${meaningOf(machine)}`, 'dim')])
+      .map(machine => [
+        machineSymbol(machine, unicode),
+        ...line(` ${meaningOf(machine, machine.primaryCalled)}`, 'dim'),
+      ])
   const busy = `busy${loadCaption ? ` ${loadCaption}` : ''}`
   const gauge = detail.bar > 0 ? [...line('█', 'ok'), ...line(unicode ? '░' : '.', 'dim')] : line('%')
   const entries = [

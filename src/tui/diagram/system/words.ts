@@ -24,7 +24,7 @@ const VERBS: Readonly<Record<WireKind, string>> = {
   outbox: "Passes the outbox's messages to",
 }
 
-const machinesInWords = ({ machines }: SystemPart): readonly string[] => {
+const machinesInWords = ({ machines, primaryCalled = 'primary' }: SystemPart): readonly string[] => {
   const counts = [...groupBy(machines, ({ place }) => place)].map(
     ([place, { length }]) => formatCount(length, 'machine') + (place === undefined ? '' : ` in ${place}`),
   )
@@ -34,7 +34,11 @@ const machinesInWords = ({ machines }: SystemPart): readonly string[] => {
     joinWithAnd(counts),
     ...[...states.values()].map(([{ state, place, isPrimary }, ...others]) => {
       const count = others.length + 1
-      const subject = isPrimary ? (count === 1 ? 'the primary' : `${count} primaries`) : `${count}`
+      const subject = isPrimary
+        ? count === 1
+          ? `the ${primaryCalled}`
+          : formatCount(count, primaryCalled)
+        : `${count}`
       return `${subject}${place === undefined ? '' : ` in ${place}`} ${count === 1 ? 'is' : 'are'} ${state}`
     }),
   ]
