@@ -2,7 +2,7 @@
 
 import { revise } from '../../design/changing/apply-changes.ts'
 import { candidatesFor } from '../../design/changing/candidates.ts'
-import { findStackedRetries, needsOfChange, pricesOfChange } from '../../design/changing/compare-plans.ts'
+import { dropsRetries, findStackedRetries, needsOfChange, pricesOfChange } from '../../design/changing/compare-plans.ts'
 import type { Candidate } from '../../design/changing/tactic.ts'
 import { type Example, isUndecided } from '../../design/explaining/day-result.ts'
 import { struckRequestsOf } from '../../design/faults/aimed-faults.ts'
@@ -39,12 +39,14 @@ export interface Cure extends Patched, Candidate {
   readonly sideEffects: readonly SideEffect[]
 }
 
-/** What a remedy leaves of the requests that went unserved on its finding's days. */
+/** What a remedy leaves of its finding's harm. */
 export interface Rest {
   /** The days that still fail, for another reason. */
   readonly failing: readonly string[]
   /** Whether a day passes although the cause is still there. */
   readonly lingers: boolean
+  /** The other findings that still break one of its promises. */
+  readonly alsoNeeded: readonly Finding[]
 }
 
 /** Why a change was turned down. `known` is the finding that has this breach already, on other days. */
@@ -204,9 +206,13 @@ function* isGoneFromItsDays(search: Search, trial: Trial, finding: Finding): Sli
   return true
 }
 
+/** A simulated customer never clicks again, but a real one does. So without retries a repeat only seems to be gone. */
+const hidesRepeat = ({ own }: Review, trial: Trial, { promises, requests }: Finding): boolean =>
+  promises.some(promise => 'once' in promise) && dropsRetries(planOf(own.written), planOf(trial.own.written), requests)
+
 /** The aimed faults come early, because they are the likeliest to show harm. */
 function* removesSafely(search: Search, trial: Trial, finding: Finding): Sliced<boolean> {
-  if (!(yield* isGoneFromItsDays(search, trial, finding))) return false
+  if (hidesRepeat(search, trial, finding) || !(yield* isGoneFromItsDays(search, trial, finding))) return false
   for (const request of trial.unstruck.splice(0)) {
     const lapses: Lapses = new Map()
     if (!trial.damage) yield* noteAimedLapses(trial.own, request, lapses)
@@ -236,11 +242,19 @@ const sideEffectsOf = ({ days }: Review, trial: Trial): readonly SideEffect[] =>
     .filter(harm => !old.has(JSON.stringify(harm)))
 }
 
-const restOf = (trial: Trial, { kind, days, example: { mechanism, part } }: Finding): Rest => {
+const restOf = (
+  { findings }: Review,
+  trial: Trial,
+  { kind, days, promises, example: { mechanism, part } }: Finding,
+): Rest => {
   const after = kind === 'breach' ? [] : days.flatMap(({ id }) => trial.days.get(id) ?? [])
   const hasCause = ({ result }: ReviewedDay): boolean =>
     result.shares.some(({ causes }) => causes.some(cause => cause.mechanism === mechanism && cause.part === part))
+  const remaining = [...trial.days.values()]
+    .flatMap(({ result }) => result.examples)
+    .flatMap(example => (example.promise && promises.includes(example.promise) ? keyOfFinding(trial.own, example) : []))
   return {
+    alsoNeeded: findings.filter(({ key }) => remaining.includes(key)),
     failing: after.filter(servesTooFew).map(({ id }) => id),
     lingers: after.some(day => !servesTooFew(day) && hasCause(day)),
   }
@@ -285,7 +299,7 @@ export function* findRemedies(
     return known.get(trial.patch) as Trial
   }
   const adopt = (trial: Trial, finding: Finding): Remedy => {
-    const [owner, rest] = [owners.get(trial), restOf(trial, finding)]
+    const [owner, rest] = [owners.get(trial), restOf(review, trial, finding)]
     if (owner !== undefined) return { outcome: 'shared', finding: owner, rest }
     owners.set(trial, findings.indexOf(finding))
     const { days, unstruck, damage, ...cure } = trial

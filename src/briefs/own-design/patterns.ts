@@ -42,6 +42,17 @@ export const PATTERNS: readonly Pattern[] = [
     decision: 'Decide whose work the record stands for, and whether losing that work is worse than repeating it.',
   },
   {
+    causes: ['retry-without-key', 'call-without-key'],
+    name: 'an idempotency key that is stored with the outcome of its request',
+    decision:
+      'Decide what a repeat gets if the first attempt has failed or was undone. Turning retries off is no cure, because a customer without an answer tries again.',
+  },
+  {
+    causes: ['late-write'],
+    name: 'a conditional write, which the database refuses if it has a newer version',
+    decision: 'Decide what puts the writes in order, and what happens to one that is refused.',
+  },
+  {
     causes: ['fallback-repeats'],
     name: 'to retry with the same key, and fall back only after a definite failure',
     decision: 'Decide whether a request with an unknown outcome should wait, or risk being done twice.',

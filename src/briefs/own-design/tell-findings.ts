@@ -57,6 +57,17 @@ export interface ToldFinding {
 
 const lowerFirst = (text: string): string => text.replace(/^./, first => first.toLowerCase())
 
+type Groups = readonly (readonly Finding[])[]
+
+const tellAlsoNeeded = ({ alsoNeeded }: Rest, finding: Finding, groups: Groups): string => {
+  const names = groups.flatMap((group, index) => {
+    if (!group.some(each => alsoNeeded.includes(each))) return []
+    return group.includes(finding) ? 'the rest of this finding' : `finding ${index + 1}`
+  })
+  const promise = finding.promises.length > 1 ? 'a promise' : 'the promise'
+  return names.length > 0 ? ` By itself, this leaves ${promise} broken: mend ${joinWithAnd(names)} too.` : ''
+}
+
 const tellRest = ({ failing, lingers }: Rest): string =>
   (lingers ? ' A few requests still fail in this way.' : '') +
   (failing.length > 0 ? ` For another reason, too few are still served ${describeWhen(failing)}.` : '')
@@ -66,6 +77,7 @@ const tellCure = (
   own: OwnDesign,
   { says, prices, marker, isApplicable, needs, losses, sideEffects, difference, patch }: Cure,
   rest: Rest,
+  alsoNeeded: string,
 ): ToldRemedy => {
   const costs = [
     ...[...groupBy(sideEffects, ({ promise }) => promise)].map(([promise, group]) => {
@@ -80,7 +92,7 @@ const tellCure = (
   const atPrice = costs.length > 0 ? `, at a price: ${costs.join('; ')}` : ''
   const obstacle = isApplicable ? '' : ' To apply the patch, first save the file as UTF-8 with LF line endings.'
   return {
-    advice: `Remedy: ${lowerFirst(says)}${atPrice}.${needs.map(need => ` ${need}`).join('')}${tellRest(rest)}${obstacle}`,
+    advice: `Remedy: ${lowerFirst(says)}${atPrice}.${alsoNeeded}${needs.map(need => ` ${need}`).join('')}${tellRest(rest)}${obstacle}`,
     difference,
     patch,
     outcome: `Run on every day, this removes the finding, and ${losses.size > 0 || marker ? 'otherwise ' : ''}leaves no work newly repeated or half done.`,
@@ -101,7 +113,7 @@ const tellDecision = (
   own: OwnDesign,
   finding: Finding,
   { tried }: Extract<Remedy, { outcome: 'none' }>,
-  groups: readonly (readonly Finding[])[],
+  groups: Groups,
 ): ToldRemedy => {
   const { kind, days, example } = finding
   const ids = days.map(({ id }) => id)
@@ -189,7 +201,8 @@ export const tellFindings = (
         `The ${which} ${remedy.rest.lingers ? 'eases' : 'removes'} this one too.${tellRest(remedy.rest)}`,
       )
     }
-    if (remedy.outcome === 'found') return tellCure(own, remedy.cure, remedy.rest)
+    if (remedy.outcome === 'found')
+      return tellCure(own, remedy.cure, remedy.rest, tellAlsoNeeded(remedy.rest, finding, groups))
     return tellDecision(own, finding, remedy, groups)
   }
   return groups.map((group, index) => {

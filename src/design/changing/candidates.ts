@@ -10,6 +10,8 @@ const CAPACITY = [serve.moreWorkers, serve.muchMoreWorkers, serve.useCache, serv
 const PATIENCE = [serve.goWithout, serve.longerTimeouts]
 const CONTAINMENT = [serve.failInTime, serve.failFast, serve.muchMoreWorkers]
 const DURABILITY = [safe.confirmWithReplica, safe.usePrimary, safe.raft]
+/** A promise that only ties two writes together needs no further machine. */
+const LOST_WRITE = [safe.loseTogether, ...DURABILITY]
 const DELIVERY = [safe.deliverSlower, safe.deliverMore]
 const ATOMICITY = [safe.commitTogether, safe.outbox]
 
@@ -52,10 +54,9 @@ const TACTICS_BY_CAUSE: { readonly [mechanism in Mechanism]?: readonly Tactic[] 
   'stale-refill': [fresh.readLatest, fresh.shortTtl, fresh.readDatabase],
   'replica-lag': [fresh.readLatest, ...DURABILITY],
   'stale-copy': [fresh.readLatest, ...DURABILITY],
-  'late-write': [fresh.writeOnce],
   'retries-multiply': [serve.fewerRetries],
-  'retry-without-key': [safe.sendKeys, serve.fewerRetries],
-  'call-without-key': [safe.sendKeys, serve.fewerRetries],
+  'retry-without-key': [safe.sendKeys],
+  'call-without-key': [safe.sendKeys],
   'check-then-record': [safe.sendKeys],
   'early-redelivery': [safe.longerVisibility, safe.sendKeys],
   'no-unique-constraint': [safe.unique],
@@ -69,10 +70,10 @@ const TACTICS_BY_CAUSE: { readonly [mechanism in Mechanism]?: readonly Tactic[] 
   'refused-halfway': [safe.undoEarlier],
   'skipped-step': [problem => (problem.part.kind === 'queue' ? safe.outbox : safe.failJob)(problem), safe.failJob],
   'marked-too-early': [...ATOMICITY, safe.recordLast],
-  'write-missing': DURABILITY,
-  'only-copy': DURABILITY,
-  'lost-in-failover': DURABILITY,
-  'split-brain': DURABILITY,
+  'write-missing': LOST_WRITE,
+  'only-copy': LOST_WRITE,
+  'lost-in-failover': LOST_WRITE,
+  'split-brain': LOST_WRITE,
   'lost-update': [safe.applyAtomically, ...DURABILITY],
   'check-then-act': [safe.applyAtomically, ...DURABILITY],
   'last-write-wins': [safe.mergeWrites, ...DURABILITY],

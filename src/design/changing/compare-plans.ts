@@ -2,12 +2,15 @@
 import { valueAt } from '../../kernel/fields-of.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 import { joinWithAnd, joinWithOr } from '../../kernel/join-words.ts'
+import { formatCount } from '../../kernel/plural.ts'
 import { formatDuration } from '../../kernel/time.ts'
+import { missRateOf } from '../reading/offered-load.ts'
 import {
   type Clients,
   failsOver,
   flatten,
   isListStep,
+  isReplicated,
   layersAbove,
   makesCalls,
   type Part,
@@ -36,6 +39,43 @@ export const findStackedRetries = (before: Plan, after: Plan): Step | undefined 
     return retrying.length > 1 && retrying.some(layer => layer.retries > formerOf(before, layer).retries)
   })
 
+/** Whether some layer of these requests retries less after the change. */
+export const dropsRetries = (before: Plan, after: Plan, requests: readonly string[]): boolean =>
+  callsIn(after)
+    .filter(({ request }) => requests.includes(request))
+    .flatMap(step => [step, requestOf(after, step.request).clients])
+    .some(layer => layer.retries < formerOf(before, layer).retries)
+
+const pricesOfMachines = (before: Plan, after: Plan): readonly string[] => {
+  const added = [...after.parts.values()].flatMap(({ name, called, machines }) => {
+    const count = machines.length - (before.parts.get(name)?.machines.length ?? 0)
+    return count > 0 ? `${formatCount(count, 'more machine')} for ${called}` : []
+  })
+  return added.length > 0 ? [`you run ${joinWithAnd(added)}`] : []
+}
+
+const ttlMsOf = ({ at }: Step): number => (at.kind === 'cache' ? at.ttlMs : 0)
+
+const readsReplica = ({ target, primary }: Step): boolean =>
+  target.kind === 'database' && isReplicated(target) && target.reads !== 'latest' && !primary
+
+/** Without figures, because the model has one value where a real cache has many. */
+const pricesOfRead = (before: Plan, after: Plan, read: Step): readonly (string | false)[] => {
+  const was = formerOf(before, read) as Step
+  if (was === read) return []
+  const { target } = read
+  const missesMore = ttlMsOf(read) < ttlMsOf(was) || missRateOf(after, {}, read) > missRateOf(before, {}, was)
+  return [
+    missesMore && `more reads reach ${target.called}, which adds to its load`,
+    readsReplica(was) &&
+      !readsReplica(read) &&
+      (failsOver(target)
+        ? `reads move from the replicas of ${target.called} to its primary, which adds to its load`
+        : `each read asks several machines of ${target.called}, which adds to its load`),
+    !readsReplica(was) && readsReplica(read) && `reads from ${target.called} can be stale`,
+  ]
+}
+
 /** What the change costs even if no day fails for it, in clauses. */
 export const pricesOfChange = (before: Plan, after: Plan): readonly string[] => {
   const shortened = callsIn(after).filter(
@@ -56,7 +96,10 @@ export const pricesOfChange = (before: Plan, after: Plan): readonly string[] => 
       failsOver(part) && !failsOver(was) && 'writes go to one machine, and fail while there is no primary',
     ]
   })
-  return [...new Set([...timeouts, ...writes])].filter(price => price !== false)
+  const reads = callsIn(after).flatMap(step => (step.action === 'read' ? pricesOfRead(before, after, step) : []))
+  return [...new Set([...pricesOfMachines(before, after), ...timeouts, ...reads, ...writes])].filter(
+    price => price !== false,
+  )
 }
 
 const needsOfPart = (part: Part, was: Part | undefined): readonly (string | false)[] => {

@@ -121,6 +121,24 @@ const withLongerVisibility = (problem: Case, candidate: Candidate): Candidate =>
     : { says: `${candidate.says}, and raise the visibility timeout`, changes: [...candidate.changes, ...changes] }
 }
 
+const commitTogether: Tactic = problem => {
+  const pair = [triggersOf(problem)[0] ?? markerOf(problem), wantedOf(problem)[0]].filter(step => step !== undefined)
+  const [first, second] = pair.map(carrierOf).sort((a, b) => (comesBefore(a, b) ? -1 : 1))
+  const fits =
+    first &&
+    second &&
+    areNeighbours(first, second) &&
+    first.target.kind === 'database' &&
+    first.target === second.target &&
+    ![first, second].some(handlesFailure) &&
+    !second.undo &&
+    !second.breaker
+  return {
+    says: 'Make both writes in one transaction',
+    changes: fits ? joinWrites(first, second) : [],
+  }
+}
+
 const semiSynchronous = (problem: Case): readonly Change[] =>
   onParts(databasesOf(problem), ({ machines }) => ({
     count: Math.max(3, machines.length),
@@ -156,21 +174,8 @@ export const FRESHNESS_TACTICS = {
       ({ at }) => at === problem.part && at.kind === 'database' && at.replication.endsWith('synchronous'),
     )
     return {
-      says: 'Read the latest confirmed value, which takes those reads off the replicas',
+      says: 'Read the latest confirmed value',
       changes: reads.length > 0 ? onSteps(reads, { primary: true }) : onParts(databasesOf(problem), { reads: null }),
-    }
-  },
-  writeOnce: problem => {
-    const writes = promisedWritesOf(problem)
-    return {
-      says: 'Never repeat the write',
-      changes: [
-        ...onSteps(writes, { retries: 0 }),
-        ...onParts(
-          writes.map(({ request }) => requestOf(problem.plan, request).clients),
-          { retries: 0 },
-        ),
-      ],
     }
   },
 } satisfies { readonly [name: string]: Tactic }
@@ -231,23 +236,11 @@ export const SAFETY_TACTICS = {
       changes: [...onSteps(skipped, { optional: null }), ...repeatable(repeats)],
     }
   },
-  commitTogether: problem => {
-    const pair = [triggersOf(problem)[0] ?? markerOf(problem), wantedOf(problem)[0]].filter(step => step !== undefined)
-    const [first, second] = pair.map(carrierOf).sort((a, b) => (comesBefore(a, b) ? -1 : 1))
-    const fits =
-      first &&
-      second &&
-      areNeighbours(first, second) &&
-      first.target.kind === 'database' &&
-      first.target === second.target &&
-      ![first, second].some(handlesFailure) &&
-      !second.undo &&
-      !second.breaker
-    return {
-      says: 'Make both writes in one transaction',
-      changes: fits ? joinWrites(first, second) : [],
-    }
-  },
+  commitTogether,
+  loseTogether: problem => ({
+    ...commitTogether(problem),
+    says: 'Make both writes in one transaction, which can still be lost, but only as a whole',
+  }),
   outbox: problem => {
     const followsWrite = (enqueue: Step): boolean => {
       const before = stepsOf(problem).filter(step => areNeighbours(step, enqueue))

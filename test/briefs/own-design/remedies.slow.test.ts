@@ -145,7 +145,7 @@ it('parts that merely can be down make one finding, and get no search', () => {
   ])
 })
 
-it('a candidate that does not work is named, and not offered', () => {
+it('a late write is left to the owner, and a candidate that does not work is named', () => {
   const own = smallDesign(
     '{ enqueue: jobs, steps: [{ write: price, at: db }] }',
     'request: page, freshMs: 60s',
@@ -153,8 +153,14 @@ it('a candidate that does not work is named, and not offered', () => {
   )
   const review = reviewOf(own)
   const findings = review.findings.filter(({ example }) => example.mechanism === 'late-write')
-  expect(runToCompletion(findRemedies({ ...review, findings }))).toEqual([
-    { outcome: 'none', tried: [{ says: 'Never repeat the write', damage: null }] },
+  expect(runToCompletion(findRemedies({ ...review, findings }))).toEqual([{ outcome: 'none', tried: [] }])
+  const mistaken = {
+    ...findings[0],
+    example: { ...findings[0].example, mechanism: 'retries-multiply' },
+    requests: ['order'],
+  }
+  expect(runToCompletion(findRemedies({ ...review, findings: [mistaken] }))).toEqual([
+    { outcome: 'none', tried: [{ says: 'Stop retrying on the way to db', damage: null }] },
   ])
 })
 
@@ -343,4 +349,45 @@ it('a lapse after a lost disk is looked for on the day on which the old design l
   expect(isKnown([]), 'the aimed faults alone').toBe(false)
   expect(isKnown(['destroy:db'])).toBe(true)
   expect(isKnown(['destroy:db'], 1), 'after a lesser fault').toBe(false)
+})
+
+it('a double charge that no key mends is left to the owner, and is not hidden by dropping retries', () => {
+  const own = smallDesign(
+    '{ call: charge, at: bank, undo: refund }, { save: ticket, at: db }',
+    'once: charge',
+    `${NOTHING_SERVED}, phones: { retries: 1, keys: false }`,
+  )
+  const review = reviewOf(own)
+  const [told] = tellFindings(own, review.findings, runToCompletion(findRemedies(review)))
+  expect(told.remedies).toMatchObject([{ patch: null, advice: expect.stringContaining('needs your decision') }])
+  // The remedy for another cause may still drop retries.
+  const other = { ...told.finding, example: { ...told.finding.example, mechanism: 'retries-multiply' } }
+  expect(runToCompletion(findRemedies({ ...review, findings: [other] }))).toMatchObject([
+    { outcome: 'none', tried: [{ says: 'Stop retrying on the way to bank' }] },
+  ])
+})
+
+it('two writes that a failover separates get a transaction, and no further machine', () => {
+  const own = smallDesign(
+    '{ enqueue: jobs }, { save: debit, at: db }, { save: credit, at: db }',
+    'every: debit, has: credit, accepted: []',
+    `${NOTHING_SERVED}, db: { count: 2, failoverMs: 5s }`,
+  )
+  const [{ advice, patch }] = findingOf(own, 'lost-in-failover').remedies
+  expect(advice).toMatch(/one transaction, which can still be lost/)
+  expect(patch).not.toContain('count: 3')
+})
+
+it("a key that needs another finding's constraint says so", () => {
+  const own = smallDesign(
+    '{ save: order, at: db, unique: false }',
+    'once: order',
+    `${NOTHING_SERVED}, phones: { retries: 1, keys: false }`,
+  )
+  const told = toldOf(own)
+  const [key, constraint] = ['retry-without-key', 'no-unique-constraint'].map(mechanism =>
+    told.findIndex(({ finding }) => finding.example.mechanism === mechanism),
+  )
+  expect(told[key].remedies[0].advice).toContain(`leaves the promise broken: mend finding ${constraint + 1} too`)
+  expect(told[constraint].remedies[0].advice).toContain(`mend finding ${key + 1} too`)
 })

@@ -105,3 +105,24 @@ it.each([
   const { needs } = tryOut(words, mechanism, 'db', '{ save: order, at: db, unique: false, retries: 0 }')
   expect(needs).toMatch(/CREATE UNIQUE INDEX CONCURRENTLY.*drop the invalid index/)
 })
+
+it.each([
+  ['Confirm writes', 'only-copy', 'db', '{ save: order, at: db }', '2 more machines for db'],
+  ['retry at another', 'machine-down', 'billing', check(), '1 more machine for billing'],
+  ['put a cache', 'slow-reads', 'db', read(), '1 more machine for db-cache'],
+])('the price of "%s" names the machines that it adds', (words, mechanism, part, steps, machines) => {
+  expect(tryOut(words, mechanism, part, steps).prices).toContain(`you run ${machines}`)
+})
+
+it.each([
+  ['expire', 'stale-cache', 'cache', '', /^more reads reach db/],
+  ['Read past', 'stale-cache', 'cache', '', /^more reads reach db/],
+  ['Delete the entry', 'stale-cache', 'cache', '', /^more reads reach db/],
+  ['latest', 'replica-lag', 'db', 'reads: any', /to its primary, which adds to its load$/],
+  ['latest', 'stale-copy', 'db', 'reads: any, replication: leaderless', /^each read asks several machines/],
+  ['Spread the reads', 'overloaded', 'db', '', /^reads from db can be stale$/],
+])('the price of "%s" for %s says what becomes of the reads', (words, mechanism, part, settings, price) => {
+  const steps = `{ write: price, at: db }, { read: price, at: ${part} }`
+  const { prices } = tryOut(words, mechanism, part, steps, `db: { count: 3, ${settings} }`, 'freshMs: 500')
+  expect(prices).toEqual([expect.stringMatching(price)])
+})

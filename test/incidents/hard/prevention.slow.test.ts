@@ -69,10 +69,12 @@ describe.each(NUMBERED)('$cause.id', incident => {
   const { brief } = challenge
   const designs = everyDesign(challenge)
   const [mechanism, dealsWithIt] = LESSONS[incident.cause.id]
-  const variants = Array.from({ length: 30 }, (_, seed) => generateHardIncident('sample', seed, incident.cause))
+  const [plain, disguised] = [false, true].map(isDisguised =>
+    Array.from({ length: 30 }, (_, seed) => generateHardIncident('sample', seed, incident.cause, isDisguised)),
+  )
 
   it('is a valid brief, whatever the services are called', () => {
-    for (const each of [incident, ...sample(variants, 4, incident.id)]) {
+    for (const each of [incident, ...[plain, disguised].flatMap(variants => sample(variants, 4, incident.id))]) {
       const variant = preventionBriefOf(each)
       const { id: _, ...content } = variant
       expect(briefSchema.safeParse(content).error).toBeUndefined()
@@ -96,10 +98,13 @@ describe.each(NUMBERED)('$cause.id', incident => {
   })
 
   it('the known designs win, and have a margin in a shop with other names', () => {
-    const renamed = variants.find(({ needed, courier }) => needed !== incident.needed && courier !== incident.courier)
+    const renamed = [plain, disguised].map(variants =>
+      variants.find(({ needed, courier }) => needed !== incident.needed && courier !== incident.courier),
+    )
     for (const choices of knownDesignsOf(challenge)) {
       expect(isWin(challenge, choices, runToCompletion(judgeDesign(designOf(brief, choices), challenge)))).toBe(true)
-      expectMargin(challengeOf(preventionBriefOf(renamed)), choices, [6])
+      for (const each of sweepsAreWhole ? renamed : renamed.slice(1))
+        expectMargin(challengeOf(preventionBriefOf(each)), choices, [6])
     }
   })
 
