@@ -88,12 +88,13 @@ const spread = places =>
   `phones: { in: [eu] }, api: { in: [eu] }, db: { count: 3, in: [${places}] }, distances: { eu|us: 40 }`
 
 it.each([
-  ['db: { count: 2 }', '3 ms here'],
+  ['db: { count: 2 }', '3 ms here', 'you run 1 more machine for db'],
   [spread('eu, us, us'), '80 ms here'],
   [spread('eu, eu, us'), '3 ms here, or 80 ms to the farthest replica'],
-])('waiting for a replica with %s costs %s', (settings, latency) => {
+])('waiting for a replica with %s costs %s', (settings, latency, ...machines) => {
   for (const words of ['Confirm writes', 'one primary', 'a majority'])
     expect(tryOut(words, 'lost-in-failover', 'db', '{ save: order, at: db }', settings).prices).toEqual([
+      ...machines,
       `writes take another round trip (${latency})`,
     ])
 })
@@ -115,9 +116,9 @@ it.each([
 })
 
 it.each([
-  ['expire', 'stale-cache', 'cache', '', /^more reads reach db/],
-  ['Read past', 'stale-cache', 'cache', '', /^more reads reach db/],
-  ['Delete the entry', 'stale-cache', 'cache', '', /^more reads reach db/],
+  ['expire', 'stale-cache', 'redis', '', /^more reads reach db/],
+  ['Read past', 'stale-cache', 'redis', '', /^more reads reach db/],
+  ['Delete the entry', 'stale-cache', 'redis', '', /^more reads reach db/],
   ['latest', 'replica-lag', 'db', 'reads: any', /to its primary, which adds to its load$/],
   ['latest', 'stale-copy', 'db', 'reads: any, replication: leaderless', /^each read asks several machines/],
   ['Spread the reads', 'overloaded', 'db', '', /^reads from db can be stale$/],
