@@ -12,7 +12,6 @@ import {
   MAX_JOURNAL_BYTES,
   parseJournal,
   serializeJournalRecords,
-  withoutDiscardedEvents,
   withWriterId,
 } from './journal.ts'
 
@@ -27,8 +26,10 @@ export class JournalFile {
   readonly #path: string
   readonly #fileSystem: JournalFileSystem
   readonly #records = new Map<string, JournalRecord>()
-  /** Any of the `#records` whose key is not here has yet to be written. */
-  readonly #keysInFile = new Set<string>()
+  /** Those of the `#records` that have not been seen in the file. */
+  #unwritten = new Map<string, JournalRecord>()
+  readonly #added: JournalRecord[] = []
+  readonly #discardedWriterIds = new Set<string>()
   /** The file's device, inode and creation time at the last read. A change means that the file was replaced. */
   #fileIdentity = ''
   #readOffset = 0
@@ -53,6 +54,11 @@ export class JournalFile {
     return [...this.#records.values()]
   }
 
+  /** The records that were added or read again since the last call, without the events that are discarded. */
+  takeAdded(): readonly JournalRecord[] {
+    return this.#added.splice(0).filter(record => this.#isKept(record))
+  }
+
   /** Resolves once the events are fsynced. Also saves what is only in memory, such as events of a legacy file. */
   async append(events: readonly JournalRecord[]): Promise<void> {
     const file = await this.#open()
@@ -62,9 +68,7 @@ export class JournalFile {
       do {
         // A reset discards all events that carry the old id, even those that are written later.
         if (this.#isWriterIdDiscarded()) this.#writerId = randomId()
-        const missing = withoutDiscardedEvents(this.records).filter(
-          record => !this.#keysInFile.has(recordKeyOf(record)),
-        )
+        const missing = [...this.#unwritten.values()].filter(record => this.#isKept(record))
         const records = [...missing, ...events.map(event => withWriterId(event, this.#writerId))]
         if (records.length > 0) await this.#write(file, records)
         await this.#readNewLines(file)
@@ -84,12 +88,23 @@ export class JournalFile {
     await this.append([])
   }
 
-  #addRecords(records: readonly JournalRecord[]): void {
-    for (const record of records) this.#records.set(recordKeyOf(record), record)
+  #addRecords(records: readonly JournalRecord[], { isInFile = false } = {}): void {
+    for (const record of records) {
+      const key = recordKeyOf(record)
+      this.#records.set(key, record)
+      if (isInFile) this.#unwritten.delete(key)
+      else this.#unwritten.set(key, record)
+      this.#added.push(record)
+    }
+    for (const id of discardedWriterIds(records)) this.#discardedWriterIds.add(id)
+  }
+
+  #isKept(record: JournalRecord): boolean {
+    return record.kind === 'reset' || !this.#discardedWriterIds.has(journalWriterIdOf(record))
   }
 
   #isWriterIdDiscarded(): boolean {
-    return discardedWriterIds(this.records).has(this.#writerId)
+    return this.#discardedWriterIds.has(this.#writerId)
   }
 
   async #open(): Promise<FileHandle> {
@@ -111,7 +126,7 @@ export class JournalFile {
     if (identity !== this.#fileIdentity || stats.size < this.#readOffset) {
       this.#fileIdentity = identity
       this.#readOffset = 0
-      this.#keysInFile.clear()
+      this.#unwritten = new Map(this.#records)
     }
     const bytes = Buffer.alloc(stats.size - this.#readOffset)
     await file.read(bytes, 0, bytes.length, this.#readOffset)
@@ -123,8 +138,7 @@ export class JournalFile {
     // to the end, because stopping at `lineEnd` would split the two bytes of the newline.
     const end = isUtf16 ? bytes.length : lineEnd
     const { records } = parseJournal(decodeText(bytes.subarray(0, end)).text)
-    this.#addRecords(records)
-    for (const record of records) this.#keysInFile.add(recordKeyOf(record))
+    this.#addRecords(records, { isInFile: true })
     this.#readOffset += end
   }
 

@@ -2,7 +2,7 @@ import { rename } from 'node:fs/promises'
 import { join } from 'node:path'
 import { MAX_FUTURE_DATING_MS } from '../course/events/plausible-times.ts'
 import { type JournalRecord, type NewProgressEvent, PROGRESS_EVENT_VERSION } from '../course/events/progress-event.ts'
-import { foldProgress, type Progress } from '../course/learner/progress.ts'
+import type { Progress } from '../course/learner/progress.ts'
 import { effectiveProgressEvents, serializeJournalRecords } from './journal.ts'
 import { JournalFile, type JournalFileSystem, randomId } from './journal-file.ts'
 import {
@@ -12,6 +12,7 @@ import {
   loadJournal,
   RESET_BACKUP_PREFIX,
 } from './load-journal.ts'
+import { RunningFold } from './running-fold.ts'
 import { describeSaveError, type SaveStatus } from './save-status.ts'
 import { writeFileDurably } from './write-file-durably.ts'
 
@@ -36,6 +37,7 @@ const EVENTS_PER_EXTRA_TICK = 250
 export class ProgressStore {
   readonly #directory: string
   readonly #journal: JournalFile
+  readonly #fold: RunningFold
   readonly #saveTimeoutMs: number
   #hasLegacyFile: boolean
   #unsaved: readonly JournalRecord[] = []
@@ -48,6 +50,7 @@ export class ProgressStore {
   constructor({ directory, stored = loadJournal(directory), fileSystem, saveTimeoutMs = 3_000 }: ProgressStoreOptions) {
     this.#directory = directory
     this.#journal = new JournalFile(journalPath(directory), stored, fileSystem)
+    this.#fold = new RunningFold(this.#journal)
     this.#saveTimeoutMs = saveTimeoutMs
     this.#hasLegacyFile = stored.hasLegacyFile
   }
@@ -58,7 +61,7 @@ export class ProgressStore {
   }
 
   get progress(): Progress {
-    return foldProgress(this.events, Date.now())
+    return this.#fold.progressWith(this.#unsaved, Date.now())
   }
 
   /** Even if the save fails, the events count in memory, and the next save retries them. */

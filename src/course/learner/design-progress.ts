@@ -17,9 +17,13 @@ export interface DesignProgress {
 
 type DesignEvent = Extract<ProgressEvent, { kind: 'design-tried' | 'design-changed' }>
 
-const progressOf = (events: readonly DesignEvent[]): DesignProgress => {
-  const [latest, solved] = [new Map<string, string>(), new Map<string, string>()]
-  const [wonWithTip, tipped, restarted] = [new Set<string>(), new Set<string>(), new Set<string>()]
+const progressOf = (events: readonly DesignEvent[], before?: DesignProgress): DesignProgress => {
+  const [latest, solved] = [new Map(before?.latest), new Map(before?.solved)]
+  const [wonWithTip, tipped, restarted] = [
+    new Set(before?.wonWithTip),
+    new Set(before?.tipped),
+    new Set(before?.restarted),
+  ]
   for (const event of events) {
     const { round, choices } = event
     latest.set(round, choices)
@@ -40,7 +44,12 @@ const progressOf = (events: readonly DesignEvent[]): DesignProgress => {
 }
 
 /** By brief. `events` must be sorted by time. */
-export const designProgressFromEvents = (events: readonly ProgressEvent[]): ReadonlyMap<string, DesignProgress> => {
+export const designProgressFromEvents = (
+  events: readonly ProgressEvent[],
+  before?: ReadonlyMap<string, DesignProgress>,
+): ReadonlyMap<string, DesignProgress> => {
   const designs = events.filter(event => event.kind === 'design-tried' || event.kind === 'design-changed')
-  return new Map([...groupBy(designs, ({ brief }) => brief)].map(([brief, all]) => [brief, progressOf(all)]))
+  const briefs = new Map(before)
+  for (const [id, all] of groupBy(designs, ({ brief }) => brief)) briefs.set(id, progressOf(all, briefs.get(id)))
+  return briefs
 }

@@ -8,8 +8,11 @@ export interface ExerciseProgress {
 }
 
 /** Keyed by exercise id. The events must be in chronological order. */
-export const exerciseProgressFromEvents = (events: readonly ProgressEvent[]): ReadonlyMap<string, ExerciseProgress> => {
-  const exercises = new Map<string, ExerciseProgress>()
+export const exerciseProgressFromEvents = (
+  events: readonly ProgressEvent[],
+  before?: ReadonlyMap<string, ExerciseProgress>,
+): ReadonlyMap<string, ExerciseProgress> => {
+  const exercises = new Map(before)
   for (const event of events) {
     if (event.kind !== 'exercise-judged') continue
     const { passed: passedBefore = false, stoppedBy: lastBrokenRule = null } = exercises.get(event.exercise) ?? {}

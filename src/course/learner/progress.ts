@@ -132,6 +132,17 @@ const emptyLessonProgress = (lesson: string): MutableLessonProgress => ({
   finishedAt: null,
 })
 
+const copyOf = (lesson: LessonProgress): MutableLessonProgress => ({
+  ...lesson,
+  pagesRead: [...lesson.pagesRead],
+  predictions: new Map(lesson.predictions),
+  goals: new Map(lesson.goals),
+  answers: new Map(lesson.answers),
+  tipsOpened: new Map(lesson.tipsOpened),
+  incidents: new Map(lesson.incidents),
+  incidentAttempts: new Map(lesson.incidentAttempts),
+})
+
 export const compareProgressEventsByTime = (left: ProgressEvent, right: ProgressEvent): number =>
   compareStrings(left.at, right.at) || compareStrings(left.id, right.id)
 
@@ -141,14 +152,19 @@ export const toSortedProgressEvents = (events: readonly JournalRecord[], nowMs?:
   return (nowMs === undefined ? migrated : withPlausibleTimes(migrated, nowMs)).toSorted(compareProgressEventsByTime)
 }
 
-/** Pass `nowMs` for events read from a file, to correct any future timestamps that a wrong clock has written. */
-export const foldProgress = (events: readonly JournalRecord[], nowMs?: number): Progress => {
+/**
+ * Pass `nowMs` for events read from a file, to correct any future timestamps that a wrong clock has written. The fold
+ * goes on from `before`, whose events must all be earlier.
+ */
+export const foldProgress = (events: readonly JournalRecord[], nowMs?: number, before?: Progress): Progress => {
   const sortedEvents = toSortedProgressEvents(events, nowMs)
   const lessons = new Map<string, MutableLessonProgress>()
-  let position: Progress['position'] = null
+  const draftOf = (id: string): MutableLessonProgress =>
+    before ? copyOf(lessonProgress(before, id)) : emptyLessonProgress(id)
+  let position = before?.position ?? null
   for (const event of sortedEvents) {
     if (!isAboutLesson(event)) continue
-    const draft = lessons.get(event.lesson) ?? emptyLessonProgress(event.lesson)
+    const draft = lessons.get(event.lesson) ?? draftOf(event.lesson)
     lessons.set(event.lesson, draft)
     if (event.kind !== 'position') applyToLesson(draft, event)
     else if (event.route === undefined) {
@@ -162,13 +178,13 @@ export const foldProgress = (events: readonly JournalRecord[], nowMs?: number): 
     if (draft.status === 'new') draft.status = 'started'
   }
   return {
-    lessons,
+    lessons: new Map([...(before?.lessons ?? []), ...lessons]),
     position,
-    ...routePlacesFromEvents(sortedEvents),
-    exercises: exerciseProgressFromEvents(sortedEvents),
-    designs: designProgressFromEvents(sortedEvents),
-    calibration: calibrationOf(sortedEvents),
-    unsupportedEventCount: events.length - sortedEvents.length,
+    ...routePlacesFromEvents(sortedEvents, before),
+    exercises: exerciseProgressFromEvents(sortedEvents, before?.exercises),
+    designs: designProgressFromEvents(sortedEvents, before?.designs),
+    calibration: calibrationOf(sortedEvents, before),
+    unsupportedEventCount: (before?.unsupportedEventCount ?? 0) + events.length - sortedEvents.length,
   }
 }
 
@@ -186,7 +202,8 @@ const isAboutLesson = (event: ProgressEvent): event is LessonEvent => !KINDS_WIT
 const applyToLesson = (draft: MutableLessonProgress, event: Exclude<LessonEvent, { kind: 'position' }>): void => {
   switch (event.kind) {
     case 'answered': {
-      const history = [...(draft.answers.get(event.item)?.history ?? []), event]
+      // A spread would reserve room for 16 more answers, which adds up in a class report.
+      const history = draft.answers.get(event.item)?.history.concat(event) ?? [event]
       const { answer, right, certainty } = event
       draft.answers.set(event.item, { answer, right, certainty, attempts: history.length, history })
       return
@@ -239,8 +256,9 @@ const applyToLesson = (draft: MutableLessonProgress, event: Exclude<LessonEvent,
 }
 
 /** Predictions are left out, because the learner is not asked how sure they are of one. */
-const calibrationOf = (events: readonly ProgressEvent[]): CertaintyCalibration => {
-  const counts = { 1: { asked: 0, right: 0 }, 2: { asked: 0, right: 0 }, 3: { asked: 0, right: 0 } }
+const calibrationOf = (events: readonly ProgressEvent[], before?: Progress): CertaintyCalibration => {
+  const soFar = (certainty: Certainty) => ({ asked: 0, right: 0, ...before?.calibration[certainty] })
+  const counts = { 1: soFar(1), 2: soFar(2), 3: soFar(3) }
   const count = (certainty: Certainty, right: boolean): void => {
     counts[certainty].asked += 1
     if (right) counts[certainty].right += 1
@@ -249,7 +267,7 @@ const calibrationOf = (events: readonly ProgressEvent[]): CertaintyCalibration =
   for (const event of events) {
     if (event.kind !== 'answered') continue
     const question = `${event.lesson} ${event.item}`
-    if (seen.has(question)) continue
+    if (seen.has(question) || before?.lessons.get(event.lesson)?.answers.has(event.item)) continue
     seen.add(question)
     count(event.certainty, event.right)
   }

@@ -12,11 +12,11 @@ export interface RoutePlaces {
 }
 
 /** `events` must be sorted by time. */
-export const routePlacesFromEvents = (events: readonly ProgressEvent[]): RoutePlaces => {
-  const routes = new Map<string, { lesson: string; page: string; isTurned: boolean }>()
-  const visits = new Map<string, RoutePlaces['routeVisits'][number]>()
-  let currentRoute: string | null = null
-  let chosenRoute: string | null = null
+export const routePlacesFromEvents = (events: readonly ProgressEvent[], before?: RoutePlaces): RoutePlaces => {
+  const routes = new Map([...(before?.routes ?? [])].map(([id, place]) => [id, { ...place }]))
+  const visits = [...(before?.routeVisits ?? [])]
+  let currentRoute = before?.currentRoute ?? null
+  let chosenRoute = before?.chosenRoute ?? null
   for (const event of events) {
     if (event.kind === 'route-chosen') currentRoute = chosenRoute = event.route
     else if (event.kind === 'page-read')
@@ -26,8 +26,9 @@ export const routePlacesFromEvents = (events: readonly ProgressEvent[]): RoutePl
       currentRoute = route ?? null
       if (!route) continue
       routes.set(route, { lesson, page, isTurned: false })
-      visits.set(`${route} ${lesson} ${page}`, { route, lesson, page })
+      visits.push({ route, lesson, page })
     }
   }
-  return { routes, routeVisits: [...visits.values()], currentRoute, chosenRoute }
+  const distinct = new Map(visits.map(visit => [`${visit.route} ${visit.lesson} ${visit.page}`, visit]))
+  return { routes, routeVisits: [...distinct.values()], currentRoute, chosenRoute }
 }
