@@ -7,25 +7,19 @@ import { openCompiledCourse } from '../src/loading/compiled-course.ts'
 import { PROGRAM, startTerminal } from '../test/e2e/terminal.ts'
 import { environmentIn } from '../test/support/environment.ts'
 import { median } from '../test/support/median.ts'
-import { eventsOfFinishedCourse } from './support/finished-course.ts'
+import { eventsOfFinishedCourse, journalOf } from './support/finished-course.ts'
 import { bareNodeMs } from './support/ratios.ts'
 
 /** A multiple of `node -e 0`. */
 const LIMIT = 7
 const RUNS = 21
-const MS_BETWEEN_EVENTS = 20_000
 const KEY_END = '\x1b[F'
 
 const homeWith = (events: readonly NewProgressEvent[]): string => {
   const home = mkdtempSync(join(tmpdir(), 'netsplit-bench-'))
   const folder = join(home, 'config', 'netsplit')
-  const firstMs = Date.now() - events.length * MS_BETWEEN_EVENTS
-  const lines = events.map((event, index) => {
-    const at = new Date(firstMs + index * MS_BETWEEN_EVENTS).toISOString()
-    return `\n${JSON.stringify({ id: `${index}`.padStart(12, 'e'), at, v: 1, ...event })}\n`
-  })
   mkdirSync(folder, { recursive: true })
-  writeFileSync(join(folder, 'progress.jsonl'), lines.join(''))
+  writeFileSync(join(folder, 'progress.jsonl'), journalOf(events))
   return home
 }
 

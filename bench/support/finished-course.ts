@@ -64,3 +64,16 @@ export const eventsOfFinishedCourse = (course: Course): readonly NewProgressEven
     ...answers,
   ]
 }
+
+const MS_BETWEEN_EVENTS = 20_000
+
+/** The text of a journal that ends now. */
+export const journalOf = (events: readonly NewProgressEvent[], person = 0): string => {
+  const firstMs = Date.now() - events.length * MS_BETWEEN_EVENTS
+  const epoch = `${person}`.padStart(12, 'w')
+  const lines = events.map((event, index) => {
+    const at = new Date(firstMs + index * MS_BETWEEN_EVENTS).toISOString()
+    return `\n${JSON.stringify({ id: `${person}-${index}`.padStart(12, 'e'), at, v: 1, ...event, epoch })}\n`
+  })
+  return lines.join('')
+}

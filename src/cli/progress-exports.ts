@@ -22,6 +22,17 @@ export const PROGRESS_EXPORT_EXTENSIONS: readonly string[] = ['.jsonl', '.json']
 export const listProgressExportsInFolderOrGlob = (path: string): readonly string[] | null =>
   expandFolderOrGlobArgument(path, PROGRESS_EXPORT_EXTENSIONS)
 
+/** A class's exports repeat the same few names a million times, and JSON.parse makes a copy each time. */
+const shareNames = (record: Record<string, unknown>, names: Map<string, string>): void => {
+  for (const field in record) {
+    const value = record[field]
+    if (typeof value !== 'string' || field === 'id' || field === 'at') continue
+    const known = names.get(value)
+    if (known === undefined) names.set(value, value)
+    else record[field] = known
+  }
+}
+
 /**
  * `paths` are files, folders or glob patterns, and `maxBytes` applies to each file. Empty exports, and unrelated files
  * that a folder or pattern includes, are skipped with a warning. Throws UsageError if every file is skipped, or if a
@@ -36,12 +47,14 @@ export const readProgressExports = async (
   const files = [...new Set(paths.flatMap(path => importableFiles(path, expand(path) ?? [path])))]
   const found: ProgressExport[] = []
   const skipReasons: string[] = []
+  const names = new Map<string, string>()
   for (const file of files) {
     try {
       const text = await readFileOrStdin(file, maxBytes, io)
       // An export does not track which damaged lines have been reported, so the unreported count is the total.
       const { records, unreportedDamagedLineCount: damagedLineCount } = parseProgressFile(text)
       const events = effectiveProgressEvents(records)
+      for (const event of events) shareNames(event, names)
       if (events.length > 0) found.push({ file, events, damagedLineCount })
       else if (damagedLineCount === 0)
         skipReasons.push(`${describeInputFile(file)} is empty; export it again after some progress has been made`)

@@ -3,6 +3,8 @@ import { join } from 'node:path'
 import * as z from 'zod'
 import { briefSchema } from '../briefs/brief-schema.ts'
 import { allowUnits, ownDesignSchema } from '../briefs/own-design/own-design-schema.ts'
+import { type Case, variantOfCase } from '../course/cases/case.ts'
+import { solveCase } from '../course/cases/solve-case.ts'
 import { allLessons } from '../course/catalogue/course.ts'
 import { courseSchema } from '../course/catalogue/course-file.ts'
 import { exerciseSchema } from '../course/exercises/exercise-schema.ts'
@@ -14,9 +16,11 @@ import { routeSchema } from '../course/route/route-file.ts'
 import { storedSearchOf } from '../course/search/course-search.ts'
 import { fieldsOf } from '../kernel/fields-of.ts'
 import { type Memoizer, passThroughMemoizer } from '../kernel/memoize.ts'
+import { runToCompletion } from '../kernel/sliced.ts'
 import { labSchema } from '../lab/definition/lab-schema.ts'
-import { createLabEvaluator } from '../lab/tasks/lab-evaluator.ts'
-import { COMPILED_COURSE_FILES } from './compiled-course.ts'
+import { createLabEvaluator, resolveLabWithBuiltIns } from '../lab/tasks/lab-evaluator.ts'
+import { findRightOptionIndex } from '../lab/tasks/prediction.ts'
+import { COMPILED_COURSE_FILES, casesOf } from './compiled-course.ts'
 import { loadCourseFolder } from './load-course-folder.ts'
 import { retiredSchema } from './retired-tasks.ts'
 
@@ -57,6 +61,24 @@ export const compileCourse = (from: string, to: string, memoize: Memoizer = pass
   write(COMPILED_COURSE_FILES.labs, course.sandboxLabs)
   write(COMPILED_COURSE_FILES.firstReleaseLabs, course.firstReleaseLabs())
   for (const { id } of allLessons(course.index)) write(COMPILED_COURSE_FILES.lesson(id), course.lesson(id))
+  // A class report needs every right answer, and would spend most of its time on these runs.
+  const rightOptionsOf = (id: string): readonly number[] => {
+    const definition = course.lesson(id).lab
+    return memoize(['predictions', JSON.stringify(definition)], `Running the predictions of ${id}`, () => {
+      const lab = resolveLabWithBuiltIns(definition)
+      return lab.predictions.map(prediction => findRightOptionIndex(lab, prediction))
+    })
+  }
+  write(
+    COMPILED_COURSE_FILES.rightOptions,
+    Object.fromEntries(allLessons(course.index).map(({ id }) => [id, rightOptionsOf(id)])),
+  )
+  const solve = (entry: Case): unknown =>
+    memoize(['solution', JSON.stringify(entry)], `Solving the case ${entry.id}`, () => {
+      const { question, lab } = variantOfCase(entry, 0)
+      return runToCompletion(solveCase(entry, question, resolveLabWithBuiltIns(lab)))
+    })
+  write(COMPILED_COURSE_FILES.solvedCases, casesOf(course.trackQuizzes()).map(solve))
   for (const [name, schema] of Object.entries(schemas))
     write(
       join('schema', `${name}.json`),

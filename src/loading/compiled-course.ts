@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Brief } from '../briefs/brief-schema.ts'
 import type { AtlasSystem } from '../course/atlas/system.ts'
+import type { Case } from '../course/cases/case.ts'
 import { allLessons, type CourseIndex } from '../course/catalogue/course.ts'
 import type { Course, SandboxLab, TrackQuizzes } from '../course/catalogue/course-content.ts'
 import { unknownLessonError } from '../course/catalogue/course-content.ts'
@@ -9,6 +10,8 @@ import type { Exercise } from '../course/exercises/exercise.ts'
 import type { GlossaryEntry } from '../course/glossary/glossary.ts'
 import type { Lesson } from '../course/lesson/lesson.ts'
 import type { FirstReleaseLab } from '../course/migrations/first-release-labs.ts'
+import type { SelfContainedQuestion } from '../course/questions/quiz-question.ts'
+import { lookup } from '../kernel/lookup.ts'
 import { createInMemoryMemoizer } from '../kernel/memoize.ts'
 
 /** The lesson `cap/cp-or-ap` is in `cap.cp-or-ap.json`. */
@@ -21,9 +24,16 @@ export const COMPILED_COURSE_FILES = {
   atlas: 'atlas.json',
   briefs: 'briefs.json',
   search: 'search.json',
+  rightOptions: 'right-options.json',
+  solvedCases: 'solved-cases.json',
   firstReleaseLabs: 'legacy-labs.json',
   lesson: (id: string): string => `${id.replace('/', '.')}.json`,
 } as const
+
+export const casesOf = (quizzes: TrackQuizzes): readonly Case[] =>
+  Object.values(quizzes)
+    .flat()
+    .filter(question => question.kind === 'case')
 
 export const openCompiledCourse = (folder: string): Course => {
   const memoize = createInMemoryMemoizer()
@@ -43,6 +53,15 @@ export const openCompiledCourse = (folder: string): Course => {
     briefs: () => read(COMPILED_COURSE_FILES.briefs) as readonly Brief[],
     firstReleaseLabs: () => read(COMPILED_COURSE_FILES.firstReleaseLabs) as readonly FirstReleaseLab[],
     storedSearch: wanted => (wanted === index ? read(COMPILED_COURSE_FILES.search) : undefined),
+    storedRightOptions: ({ id, lab }) => {
+      const stored = lookup(read(COMPILED_COURSE_FILES.rightOptions) as Record<string, readonly number[]>, id)
+      return stored && (read(COMPILED_COURSE_FILES.lesson(id)) as Lesson).lab === lab ? stored : undefined
+    },
+    storedSolution: variant => {
+      const cases = casesOf(read(COMPILED_COURSE_FILES.trackQuizzes) as TrackQuizzes)
+      const solved = read(COMPILED_COURSE_FILES.solvedCases) as readonly SelfContainedQuestion[]
+      return solved[cases.findIndex(({ variants }) => variants[0] === variant)]
+    },
     // A getter, so that the file is not read until it is needed.
     get sandboxLabs() {
       return read(COMPILED_COURSE_FILES.labs) as readonly SandboxLab[]

@@ -66,7 +66,11 @@ afterAll(() => rmSync(root, { recursive: true }))
 
 test.each([
   ['a page', ['lesson trial/one'], () => edit('trial/one/lesson.md', 'Watch.', 'Look!!')],
-  ['a quoted claim', ['lesson trial/two'], () => edit('trial/two/lab.yaml', 'seeds: 3', 'seeds: 4')],
+  [
+    'a quoted claim',
+    ['lesson trial/two', 'Running the predictions of trial/two'],
+    () => edit('trial/two/lab.yaml', 'seeds: 3', 'seeds: 4'),
+  ],
   ['a deleted quiz', ['lesson trial/one'], () => remove('trial/one/quiz.yaml')],
   ['the glossary', ['glossary'], () => edit('glossary.yaml', 'never', 'seldom')],
   ['the order of lessons', [], () => edit('course.yaml', 'one, two', 'two, one')],

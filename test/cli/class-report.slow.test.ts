@@ -1,7 +1,10 @@
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { misconceptionStatusesOf } from '../../src/cli/commands/class/answers.ts'
+import { allLessons } from '../../src/course/catalogue/course.ts'
+import { loadLabByName } from '../../src/course/labs/labs.ts'
 import { sum } from '../../src/kernel/sum.ts'
+import { findRightOptionIndex } from '../../src/lab/tasks/prediction.ts'
 import { resolveChosenCourse } from '../../src/loading/resolve-chosen-course.ts'
 import { withWorkshopRole } from '../../src/tui/app/model.ts'
 import { currentQuizQuestion } from '../../src/tui/question/quiz-state.ts'
@@ -96,7 +99,8 @@ it("reports a track's own questions, and a case with the numbers of the first at
   expect(trackQuestions).toMatchObject([
     { track: 'fallacies', question: stem, first: { right: 1, of: 2 }, favouriteMistake },
   ])
-  expect(text).toMatch(/What to repeat.*Right: 1 of 2.*The questions of the quizzes.*Right: 1 of 2/)
+  expect(text).toContain(`Answer: ${options.find(({ right }) => right).say} (1 of 2 missed it)`)
+  expect(text.match(/Right: 1 of 2/g)).toHaveLength(1)
   const opened = { kind: 'position', lesson: LESSON, page: 'alice-pays' }
   expect((await reportOn({ ann: [opened, ...people.ann] }, '--about', 'start')).trackQuestions).toEqual([])
   expect((await reportOn(people, '--about', 'fallacies:1-10c')).trackQuestions).toHaveLength(1)
@@ -213,8 +217,48 @@ it("a plan's report lists the lessons that nobody opened, and every question to 
   const quiz = answer(new Trial(bundledCourse).choose('quiz').choose('fallacies'), () => false).events
   const { lessons, unopenedLessons, text } = await reportOn({ ann: quiz }, '--about', 'fallacies:1sq.3-5sq.7-10sq.b')
   expect(lessons.length + unopenedLessons.length).toBe(8)
-  const [table, toRepeat] = text.split(/What to repeat|Remaining misconceptions/)
+  const [first, table, more] = text.split(/Lesson by lesson|More to repeat|Remaining misconceptions/)
+  const toRepeat = first + more
+  expect(first.match(/Answer: /g)).toHaveLength(5)
   for (const { title } of [...lessons, ...unopenedLessons]) expect(table).toContain(`${title} 0 0 1`)
   expect(toRepeat.match(/Right: 0 of 1/g)).toHaveLength(10)
   expect(toRepeat.match(/did not (open|finish) the lesson/g)).toHaveLength(8)
+})
+
+it('begins with where the group stands and the votes that most people missed, and prints each vote once', async () => {
+  const lessons = allLessons(bundledCourse.index).filter(({ id }) => /^(start|cap)\//.test(id))
+  const votes = lessons.flatMap(({ id: lesson }) => {
+    const lab = loadLabByName(bundledCourse, lesson)
+    return lab.predictions
+      .filter(({ id }) =>
+        bundledCourse
+          .lesson(lesson)
+          .pages.some(({ task, optional }) => !optional && task.kind === 'predict' && task.prediction === id),
+      )
+      .map(prediction => ({ ...prediction, lesson, right: prediction.options[findRightOptionIndex(lab, prediction)] }))
+  })
+  const cast = isRight =>
+    votes.map(({ lesson, id, options, right }, index) => {
+      const option = options.find(each => (each === right) === isRight(index)).id
+      return { kind: 'predicted', lesson, prediction: id, option, certainty: 2 }
+    })
+  const done = walk(participantIn(LESSON), true).filter(({ kind }) => kind === 'goal-reached')
+  const { text } = await reportOn({
+    ann: [...cast(() => false), ...done, { kind: 'lesson-finished', lesson: LESSON }],
+    ben: cast(index => index < votes.length - 1),
+  })
+  const [top] = text.split('Where these were asked')
+  expect(top).toContain(
+    `At least half of the group has finished 1 of ${lessons.length} lessons. Go on with "${lessons[1].title}"`,
+  )
+  expect(top).toContain(`1. ${votes.at(-1).question} Answer: ${votes.at(-1).right.say} (2 of 2 missed it)`)
+  expect(top.match(/missed it/g)).toHaveLength(5)
+  for (const { question, right } of votes)
+    expect(text.split(question).slice(1)).toEqual([expect.stringContaining(`Answer: ${right.say}`)])
+})
+
+it("the build's right answers are not used for another lab with the same id", () => {
+  const lesson = bundledCourse.lesson(LESSON)
+  expect(bundledCourse.storedRightOptions(lesson)).toBeDefined()
+  expect(bundledCourse.storedRightOptions({ ...lesson, lab: { ...lesson.lab } })).toBeUndefined()
 })

@@ -23,6 +23,21 @@ interface ReportOptions {
   readonly names: boolean
 }
 
+/**
+ * Left alone, V8 lets the heap grow to several times the size of the exports. The flag is reset afterwards, because the
+ * code cache that is written at the exit fits only the flags that it was made with.
+ */
+const withTightHeap = async (work: () => Promise<void>): Promise<void> => {
+  if (process.versions.bun) return work()
+  const { setFlagsFromString } = await import('node:v8')
+  setFlagsFromString('--heap-growing-percent=10')
+  try {
+    await work()
+  } finally {
+    setFlagsFromString('--heap-growing-percent=0')
+  }
+}
+
 const printClassReport = async (
   files: readonly string[],
   options: ReportOptions,
@@ -90,7 +105,7 @@ export const classCommand = defineCommand({
       const gradeOnlyOption = (['runs', 'seed'] as const).find(name => args[name] !== undefined)
       if (gradeOnlyOption)
         throw new UsageError(`--${gradeOnlyOption} applies only to "netsplit class grade"; leave it out`)
-      return printClassReport(files, { scope: scopes.at(-1), format, names }, context)
+      return withTightHeap(() => printClassReport(files, { scope: scopes.at(-1), format, names }, context))
     }
     if (format === 'html') throw new UsageError('"class grade" cannot print HTML; use --format text, csv or json')
     const [folder = '', second] = files

@@ -1,6 +1,11 @@
 import { basename, dirname, parse } from 'node:path'
 import type { ProgressEvent } from '../../course/events/progress-event.ts'
-import { foldProgress, type Progress, toSortedProgressEvents } from '../../course/learner/progress.ts'
+import {
+  compareProgressEventsByTime,
+  foldProgress,
+  type Progress,
+  toSortedProgressEvents,
+} from '../../course/learner/progress.ts'
 import {
   fileNamesIn,
   filesBelow,
@@ -37,11 +42,8 @@ export interface WorkshopParticipant {
 }
 
 interface ProgressFile extends ProgressExport {
-  /**
-   * "ID TIMESTAMP" for each readable event, oldest first. The id alone would not do, because the legacy file format
-   * gives different people the same ids.
-   */
-  readonly eventIdentities: ReadonlySet<string>
+  /** The events that this version can read, oldest first. */
+  readonly readable: readonly ProgressEvent[]
 }
 
 type PersonFiles = readonly [ProgressFile, ...ProgressFile[]]
@@ -84,30 +86,37 @@ const progressFilesAt = (path: string, commandLinePaths: readonly string[], warn
 
 const toProgressFile = (found: ProgressExport, warn: Warn): ProgressFile => {
   const { file, damagedLineCount } = found
-  const eventIdentities = new Set(toSortedProgressEvents(found.events).map(({ id, at }) => `${id} ${at}`))
+  const readable = toSortedProgressEvents(found.events)
   const problem = describeUnsupportedEvents(found)
   if (problem !== null) {
-    if (eventIdentities.size === 0) throw new UsageError(`${problem}, and no others; ${UNSUPPORTED_EVENTS_REMEDY}`)
+    if (readable.length === 0) throw new UsageError(`${problem}, and no others; ${UNSUPPORTED_EVENTS_REMEDY}`)
     warn(`${problem}, so only the rest is used; ${UNSUPPORTED_EVENTS_REMEDY}`)
   }
   if (damagedLineCount > 0)
     warn(`${describeInputFile(file)} has ${formatCount(damagedLineCount, 'damaged line')}; the rest is used`)
-  return { ...found, eventIdentities }
+  return { ...found, readable }
 }
 
 /** Detects a copy or an earlier export. One event may be missing for each damaged line of `superset`. */
 const seemsToContain = (superset: ProgressFile, subset: ProgressFile): boolean => {
   // More than half of `subset`'s events must be found, or a badly damaged file would seem to contain any short one.
-  const maxMissing = Math.min(superset.damagedLineCount, (subset.eventIdentities.size - 1) / 2)
+  const maxMissing = Math.min(superset.damagedLineCount, (subset.readable.length - 1) / 2)
   let missing = 0
-  for (const identity of subset.eventIdentities)
-    if (!superset.eventIdentities.has(identity) && ++missing > maxMissing) return false
+  let index = 0
+  // By time and id. The id alone would not do, because the legacy file format gives different people the same ids.
+  const compareWith = (event: ProgressEvent): number => {
+    const other = superset.readable[index]
+    return other ? compareProgressEventsByTime(other, event) : 1
+  }
+  for (const event of subset.readable) {
+    while (compareWith(event) < 0) index += 1
+    if (compareWith(event) > 0 && ++missing > maxMissing) return false
+  }
   return true
 }
 
 /** A damaged line counts half, so that a damaged copy ranks below the intact file but above an older export. */
-const completenessOf = ({ eventIdentities, damagedLineCount }: ProgressFile): number =>
-  eventIdentities.size + damagedLineCount / 2
+const completenessOf = ({ readable, damagedLineCount }: ProgressFile): number => readable.length + damagedLineCount / 2
 
 /** A copy or an earlier export of somebody's progress would otherwise count as an extra participant. */
 const withoutRedundantFiles = (all: readonly ProgressFile[], warn: Warn): readonly ProgressFile[] => {
@@ -145,7 +154,7 @@ const warnOfAmbiguities = (people: readonly PersonFiles[], warn: Warn): void => 
     if (more.length > 0)
       warn(`the ${more.length + 1} exports in ${describeInputFile(dirname(file))} count as one person`)
   const firsts = people.map(([first]) => first)
-  for (const [{ file }, ...alike] of groupBy(firsts, ({ eventIdentities }) => [...eventIdentities][0]).values()) {
+  for (const [{ file }, ...alike] of groupBy(firsts, ({ readable: [first] }) => `${first?.id} ${first?.at}`).values()) {
     if (alike[0] === undefined) continue
     const others = alike.length === 1 ? describeInputFile(alike[0].file) : `${alike.length} others`
     warn(
@@ -169,10 +178,11 @@ export const readGroupProgress = async (paths: readonly string[], io: Io): Promi
     prefersFolderNames: paths.length === 1 && paths.every(isFolder),
   })
   return people.map((exports, index) => {
-    const storedEvents = effectiveProgressEvents(exports.flatMap(({ events }) => events))
+    const [only, second] = exports
+    const storedEvents = second ? effectiveProgressEvents(exports.flatMap(({ events }) => events)) : only.events
     return {
       name: sanitizeLine(names[index] ?? ''),
-      events: toSortedProgressEvents(storedEvents),
+      events: second ? toSortedProgressEvents(storedEvents) : only.readable,
       progress: foldProgress(storedEvents, Date.now()),
     }
   })

@@ -16,12 +16,17 @@ export type GradableQuestion = SelfContainedQuestion & {
   readonly isCompact?: boolean
 }
 
-/** The right answer to a question about a run is found by simulating the run. */
-export function* toGradableQuestion(lesson: Lesson, lab: Lab, question: QuizQuestion): Sliced<GradableQuestion> {
+/** The right answer to a question about a run is found by simulating the run, unless `rightOptions` has it. */
+export function* toGradableQuestion(
+  lesson: Lesson,
+  lab: Lab,
+  question: QuizQuestion,
+  rightOptions?: readonly number[],
+): Sliced<GradableQuestion> {
   if (question.kind !== 'run') return question
   const prediction = lab.predictions.find(candidate => candidate.id === question.prediction)
   if (!prediction) throw new Error(`${lesson.id} quizzes on ${question.prediction}, which the lab does not have`)
-  const truth = yield* findRightOptionInSlices(lab, prediction)
+  const truth = rightOptions?.[lab.predictions.indexOf(prediction)] ?? (yield* findRightOptionInSlices(lab, prediction))
   return {
     ...question,
     kind: 'single',
@@ -36,5 +41,10 @@ export function* toGradableQuestion(lesson: Lesson, lab: Lab, question: QuizQues
   }
 }
 
-export const toGradableQuestions = (lesson: Lesson, lab: Lab, questions = lesson.quiz): readonly GradableQuestion[] =>
-  questions.map(question => runToCompletion(toGradableQuestion(lesson, lab, question)))
+export const toGradableQuestions = (
+  lesson: Lesson,
+  lab: Lab,
+  questions = lesson.quiz,
+  rightOptions?: readonly number[],
+): readonly GradableQuestion[] =>
+  questions.map(question => runToCompletion(toGradableQuestion(lesson, lab, question, rightOptions)))

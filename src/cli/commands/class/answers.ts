@@ -18,8 +18,8 @@ import { resolveLabWithBuiltIns } from '../../../lab/tasks/lab-evaluator.ts'
  */
 export type QuestionsByLessonAndId = ReadonlyMap<string, GradableQuestion>
 
-/** A prediction becomes a single-choice question, and its run is simulated to find the right option. */
-export const buildGradableQuestionMap = (lessons: readonly Lesson[]): QuestionsByLessonAndId =>
+/** A prediction becomes a single-choice question. */
+export const buildGradableQuestionMap = (lessons: readonly Lesson[], course?: Course): QuestionsByLessonAndId =>
   new Map(
     lessons.flatMap(lesson => {
       const lab = resolveLabWithBuiltIns(lesson.lab)
@@ -29,9 +29,12 @@ export const buildGradableQuestionMap = (lessons: readonly Lesson[]): QuestionsB
         prediction: id,
         misconceptions: [],
       }))
-      return toGradableQuestions(lesson, lab, [...predictions, ...lesson.quiz]).map(
-        question => [`${lesson.id} ${question.id}`, question] as const,
-      )
+      return toGradableQuestions(
+        lesson,
+        lab,
+        [...predictions, ...lesson.quiz],
+        course?.storedRightOptions?.(lesson),
+      ).map(question => [`${lesson.id} ${question.id}`, question] as const)
     }),
   )
 
@@ -56,13 +59,16 @@ export const trackQuestionsOf = (course: Course): readonly QuestionOfTrack[] =>
 export const buildTrackQuestionMap = (
   questions: readonly QuestionOfTrack[],
   events: readonly ProgressEvent[],
+  course: Course,
 ): QuestionsByLessonAndId => {
   const solved = new Map<CaseVariant, GradableQuestion>()
   const asAsked = (question: TrackQuestion, variantIndex: number): GradableQuestion => {
     if (question.kind !== 'case') return question
     const variant = variantOfCase(question, variantIndex)
     const gradable =
-      solved.get(variant) ?? runToCompletion(solveCase(question, variant.question, resolveLabWithBuiltIns(variant.lab)))
+      solved.get(variant) ??
+      course.storedSolution?.(variant) ??
+      runToCompletion(solveCase(question, variant.question, resolveLabWithBuiltIns(variant.lab)))
     solved.set(variant, gradable)
     return gradable
   }

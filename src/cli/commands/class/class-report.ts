@@ -2,6 +2,7 @@
 
 import { allLessons, fallacyOfLesson, type LessonSummary } from '../../../course/catalogue/course.ts'
 import type { Course } from '../../../course/catalogue/course-content.ts'
+import type { ProgressEvent } from '../../../course/events/progress-event.ts'
 import { type LessonProgress, lessonProgress } from '../../../course/learner/progress.ts'
 import { pagesCountedForNumbering } from '../../../course/lesson/counted-pages.ts'
 import { headingOf } from '../../../course/lesson/heading.ts'
@@ -38,7 +39,25 @@ import {
   classResultsForPuzzles,
 } from './task-reports.ts'
 
-type PersonWithAnswers = WorkshopParticipant & { readonly answers: readonly ParticipantAnswer[] }
+type PersonWithAnswers = WorkshopParticipant & {
+  readonly answers: readonly ParticipantAnswer[]
+  readonly eventsByLesson: ReadonlyMap<string | null, readonly ProgressEvent[]>
+}
+
+/** Each stay in a lesson is followed by the event that ended it, so that the time elsewhere does not count. */
+const eventsByLessonOf = (events: readonly ProgressEvent[]): PersonWithAnswers['eventsByLesson'] => {
+  const byLesson = new Map<string | null, ProgressEvent[]>()
+  let stay: ProgressEvent[] = []
+  for (const event of events) {
+    const lesson = 'lesson' in event ? event.lesson : null
+    const own = byLesson.get(lesson) ?? []
+    byLesson.set(lesson, own)
+    if (own !== stay) stay.push(event)
+    own.push(event)
+    stay = own
+  }
+  return byLesson
+}
 
 const roundToTenth = (minutes: number | null): number | null =>
   minutes === null ? null : Math.round(minutes * 10) / 10
@@ -74,8 +93,14 @@ const commonestMistake = (
   return first === undefined || (first.count === second?.count && first.kept === 0) ? null : first
 }
 
+const rightAnswerOf = (question: ParticipantAnswer['question']): string =>
+  gradeAnswer(question, { kind: 'choices', choices: [] })
+    .options.flatMap(({ say, right }) => (right ? say : []))
+    .join(question.kind === 'order' ? ' → ' : ' + ')
+
 interface ClassResultForQuestion {
   readonly question: string
+  readonly rightAnswer: string
   readonly first: Tally
   /** A workshop takes a second vote after a discussion. */
   readonly second: Tally
@@ -85,7 +110,11 @@ interface ClassResultForQuestion {
 }
 
 /** Null if nobody answered the question or prediction. */
-const resultOf = (lesson: string, id: string, group: readonly PersonWithAnswers[]): ClassResultForQuestion | null => {
+const resultOf = (
+  lesson: string,
+  id: string,
+  group: readonly Pick<PersonWithAnswers, 'answers'>[],
+): ClassResultForQuestion | null => {
   const answersByPerson = group.map(({ answers }) =>
     answers.filter(answer => answer.lesson === lesson && answer.question.id === id),
   )
@@ -95,6 +124,7 @@ const resultOf = (lesson: string, id: string, group: readonly PersonWithAnswers[
   const settled = answersByPerson.flatMap((answers, index) => second[index] ?? answers[0] ?? [])
   return {
     question: first[0].question.stem,
+    rightAnswer: rightAnswerOf(first[0].question),
     first: tally(first),
     second: tally(second.flatMap(vote => vote ?? [])),
     settled: tally(settled),
@@ -117,9 +147,10 @@ const hasReachedEnd = (lesson: Lesson, recorded: LessonProgress): boolean => {
 
 const goalsOn = ({ task }: Page): readonly string[] => (task.kind === 'goal' ? task.goals : [])
 
-const personIn = (lesson: Lesson, { name, progress, events }: PersonWithAnswers) => {
+const personIn = (lesson: Lesson, { name, progress, events, eventsByLesson, answers }: PersonWithAnswers) => {
+  const own = eventsByLesson.get(lesson.id) ?? []
   const recorded = lessonProgress(progress, lesson.id)
-  const visits = events.flatMap(event => (event.kind === 'position' && event.lesson === lesson.id ? event : []))
+  const visits = own.flatMap(event => (event.kind === 'position' && event.lesson === lesson.id ? event : []))
   const furthestOf = (some: typeof visits): number =>
     mainPath(lesson.pages).findLastIndex(page => some.some(visit => idsOfPage(page).includes(visit.page)))
   // An earlier version of the lesson may have had other goals. A retired goal or page gives that version away.
@@ -138,8 +169,9 @@ const personIn = (lesson: Lesson, { name, progress, events }: PersonWithAnswers)
   const page = recorded.page ?? recorded.excerptPage
   const hasStarted = reachedEnd || page !== null
   return {
-    ...recorded,
     name,
+    answers: answers.filter(answer => answer.lesson === lesson.id),
+    tipsOpened: recorded.tipsOpened,
     status: reachedEnd && owed.length === 0 ? 'finished' : hasStarted ? 'started' : 'new',
     reachedEnd,
     isShortened: shortened !== null,
@@ -149,14 +181,13 @@ const personIn = (lesson: Lesson, { name, progress, events }: PersonWithAnswers)
     ),
     isLatestLesson: (progress.routes.get(progress.currentRoute ?? '') ?? progress.position)?.lesson === lesson.id,
     furthest: furthestOf(visits),
-    spent: minutesOnPages(events, lesson),
+    spent: minutesOnPages(own, lesson),
   } as const
 }
 
-const isUnderWay = ({ status }: LessonProgress): boolean => status === 'started'
+const isUnderWay = ({ status }: Pick<LessonProgress, 'status'>): boolean => status === 'started'
 
-const pageReports = (lesson: Lesson, group: readonly PersonWithAnswers[], countPeople: PeopleCounter) => {
-  const people = group.map(person => personIn(lesson, person))
+const pageReports = (lesson: Lesson, people: readonly ReturnType<typeof personIn>[], countPeople: PeopleCounter) => {
   // A class that used an earlier release has answered questions that are now retired.
   const everAsked = lesson.quiz.map(question => ({ ...question, retired: false }))
   return lesson.pages.map((page, index) => {
@@ -184,8 +215,8 @@ const pageReports = (lesson: Lesson, group: readonly PersonWithAnswers[], countP
           task.kind === 'puzzle' ? tipsOpened.has('puzzle') : goals.some(goal => tipsOpened.has(goal)),
         ),
       ),
-      votes: task.kind === 'predict' ? resultOf(lesson.id, predictionQuestionId(task.prediction), group) : null,
-      questions: questionsOnPage(page, everAsked).flatMap(question => resultOf(lesson.id, question.id, group) ?? []),
+      votes: task.kind === 'predict' ? resultOf(lesson.id, predictionQuestionId(task.prediction), people) : null,
+      questions: questionsOnPage(page, everAsked).flatMap(question => resultOf(lesson.id, question.id, people) ?? []),
     }
   })
 }
@@ -215,7 +246,7 @@ const lessonReport = (lesson: Lesson, group: readonly PersonWithAnswers[], count
     plannedMinutes: totalMinutes(pagesWithDurationsOf(lesson, []).filter(({ page }) => page.task.kind !== 'puzzle')),
     medianMinutes: roundToTenth(median(totals)),
     longestMinutes: roundToTenth(totals.length === 0 ? null : Math.max(...totals)),
-    pages: [...pageReports(lesson, group, countPeople), ...aliases].filter(({ position }) => position > 0),
+    pages: [...pageReports(lesson, people, countPeople), ...aliases].filter(({ position }) => position > 0),
   }
 }
 
@@ -282,15 +313,21 @@ export const buildClassReport = (
   const lessons = lessonsTakenOf(course)
   const trackQuestions = trackQuestionsOf(quizCourse)
   const questions = new Map([
-    ...buildGradableQuestionMap(lessonsTakenOf(quizCourse)),
+    ...buildGradableQuestionMap(lessonsTakenOf(quizCourse), quizCourse),
     ...buildTrackQuestionMap(
       trackQuestions,
-      people.flatMap(({ events }) => events),
+      people.flatMap(({ events }) => events.filter(event => event.kind === 'answered' && !event.lesson.includes('/'))),
+      quizCourse,
     ),
   ])
   const group = people.map(person => {
     const answers = participantAnswersOf(person.events, questions)
-    return { ...person, answers, statuses: misconceptionStatusesOf(answers) }
+    return {
+      ...person,
+      answers,
+      eventsByLesson: eventsByLessonOf(person.events),
+      statuses: misconceptionStatusesOf(answers),
+    }
   })
   const misconceptions = Object.entries(course.index.misconceptions)
     .map(([id, misconception]) => ({
@@ -312,7 +349,6 @@ export const buildClassReport = (
     trackQuestions: trackQuestions.flatMap(({ track, question: { id } }) => {
       // A later attempt at a case has other options, so only the first one counts.
       const firstAttempts = group.map(person => ({
-        ...person,
         answers: person.answers.filter(answer => answer.lesson === track && answer.question.id === id).slice(0, 1),
       }))
       const result = resultOf(track, id, firstAttempts)

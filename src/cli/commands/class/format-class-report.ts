@@ -12,14 +12,18 @@ import { underlinedHeading, wrapParagraph } from '../../plain-text.ts'
 import type { ClassReport } from './class-report.ts'
 import type { Headcount } from './headcount.ts'
 
+type Entry = readonly [first: string, below: string]
+
 /** A table's first row holds its headings. */
 interface Section {
   readonly title: string
   readonly about?: string
   /** Set for an activity that the workshop may not have had. Without results, the section is left out. */
   readonly isOptional?: boolean
+  readonly ifEmpty?: string
   readonly table?: readonly (readonly string[])[]
-  readonly list?: readonly (readonly [first: string, below: string])[]
+  readonly list?: readonly Entry[]
+  readonly numbered?: readonly string[]
 }
 
 const formatHeadcount = ({ count, names }: Headcount): string =>
@@ -44,7 +48,7 @@ const headcountsByPage = ({ id, pages }: LessonReport, course: Course): Record<s
 }
 
 const progressSection = ({ lessons, unopenedLessons, people }: ClassReport, course: Course): Section => ({
-  title: 'Where the group stands',
+  title: 'Lesson by lesson',
   table: [
     ['lesson', 'finished', 'in progress', 'not started'],
     ...allLessons(course.index).flatMap(({ id, title }) => {
@@ -71,66 +75,76 @@ type Result = PageReport['questions'][number]
 
 const formatTally = ({ right, of }: Result['first']): string => `${right} of ${of}`
 
-const formatResult = ({ question, first: summary, second, favouriteMistake: wrong }: Result): string =>
-  [
-    question,
-    `Right: ${formatTally(summary)}${second.of > 0 ? `, and ${formatTally(second)} in the second vote` : ''}.`,
-    ...(wrong
-      ? [
-          `Most common wrong answer, chosen by ${wrong.count}${second.of > 0 ? ` and kept by ${wrong.kept}` : ''}: "${wrong.say}"`,
-        ]
-      : []),
-  ].join('\n')
+const formatVotes = ({ first, second, favouriteMistake: wrong }: Result): string =>
+  `Right: ${formatTally(first)}${second.of > 0 ? `, and ${formatTally(second)} in the second vote` : ''}.` +
+  (wrong
+    ? ` Most common wrong answer, chosen by ${wrong.count}${second.of > 0 ? ` and kept by ${wrong.kept}` : ''}: "${wrong.say}"`
+    : '')
 
 interface PlacedResult {
   readonly place: string
   readonly result: Result
 }
 
-const mistakesIn = ({ place, result }: PlacedResult) => ({
+const entryOf = ({ place, result }: PlacedResult): Entry => [
   place,
-  missed: result.settled.of - result.settled.right,
-  of: result.settled.of,
-  says: formatResult(result),
-})
+  `${result.question}\nAnswer: ${result.rightAnswer}\n${formatVotes(result)}`,
+]
 
-const repeatSection = (
+const missesOf = ({ result: { settled } }: PlacedResult): number => settled.of - settled.right
+
+const isSameQuestion = ({ result: a }: PlacedResult, { result: b }: PlacedResult): boolean =>
+  a.question === b.question && a.rightAnswer === b.rightAnswer
+
+const MAX_FIRST_TO_REPEAT = 5
+
+/** The most often missed comes first. A question that was asked in two places counts once. */
+const questionsToRepeat = (results: readonly PlacedResult[]): readonly PlacedResult[] =>
+  results
+    .filter(each => missesOf(each) >= each.result.settled.of / 4)
+    .sort((a, b) => missesOf(b) - missesOf(a))
+    .filter((each, _, all) => all.find(other => isSameQuestion(each, other)) === each)
+    .filter((each, rank) => rank < MAX_FIRST_TO_REPEAT || missesOf(each) >= each.result.settled.of / 2)
+
+const repeatSections = (questions: readonly PlacedResult[]): readonly Section[] => [
+  {
+    title: 'What to repeat',
+    ifEmpty: 'No question was missed by a quarter or more of those who answered it.',
+    numbered: questions.map(
+      each =>
+        `${each.result.question}\nAnswer: ${each.result.rightAnswer} (${missesOf(each)} of ${each.result.settled.of} missed it)`,
+    ),
+  },
+  {
+    title: 'Where these were asked, and what people chose',
+    isOptional: true,
+    numbered: questions.map(({ place, result }) => `${place}\n${formatVotes(result)}`),
+  },
+]
+
+const moreToRepeatSection = (
   { people: { count: people }, lessons, unopenedLessons }: ClassReport,
   pages: readonly PageReport[],
-  quizResults: readonly PlacedResult[],
+  questions: readonly PlacedResult[],
   { hasFixedSequence }: ChosenCourse,
 ): Section => {
-  const ofGroup = (place: string, count: number, what: string) => ({
-    place,
-    missed: count,
-    of: people,
-    says: `${count} of ${people} ${what}.`,
-  })
-  const items = [
-    ...pages.flatMap(({ place, votes, questions, skippedGoal }) => [
-      ...(votes ? [votes] : questions).map(result => mistakesIn({ place, result })),
-      ofGroup(place, skippedGoal.count, 'skipped the goal'),
-    ]),
-    ...quizResults
-      .filter(
-        ({ result }) => !pages.some(({ questions }) => questions.some(({ question }) => question === result.question)),
-      )
-      .map(mistakesIn),
+  const ifHalf = (place: string, count: number, what: string): readonly Entry[] =>
+    count >= people / 2 ? [[place, `${count} of ${people} ${what}.`]] : []
+  const unfinished = [
+    ...unopenedLessons.flatMap(({ title }) => ifHalf(title, people, 'did not open the lesson')),
+    ...lessons.flatMap(({ title, finished }) => ifHalf(title, people - finished.count, 'did not finish the lesson')),
   ]
-  // Only a fixed sequence says that everybody was to take every lesson.
-  const unfinished = !hasFixedSequence
-    ? []
-    : [
-        ...unopenedLessons.map(({ title }) => ofGroup(title, people, 'did not open the lesson')),
-        ...lessons.map(({ title, finished }) => ofGroup(title, people - finished.count, 'did not finish the lesson')),
-      ]
   return {
-    title: 'What to repeat',
+    title: 'More to repeat',
+    isOptional: true,
     about:
-      'Begin with these next time. At least half of the answers were wrong, even after any discussion, or half of the group skipped the goal or did not finish a lesson of the plan.',
-    list: [...items.sort((a, b) => b.missed - a.missed), ...unfinished]
-      .filter(({ missed, of }) => missed >= of / 2)
-      .map(({ place, says }) => [place, says]),
+      'At least half of the answers were wrong, even after any discussion, or half of the group skipped the goal or did not finish a lesson of the plan.',
+    list: [
+      ...questions.map(entryOf),
+      ...pages.flatMap(({ place, skippedGoal }) => ifHalf(place, skippedGoal.count, 'skipped the goal')),
+      // Only a fixed sequence says that everybody was to take every lesson.
+      ...(hasFixedSequence ? unfinished : []),
+    ],
   }
 }
 
@@ -225,9 +239,9 @@ const quizSections = ({ quizzes }: ClassReport, quizResults: readonly PlacedResu
     ],
   },
   {
-    title: 'The questions of the quizzes',
+    title: 'Other questions of the quizzes',
     isOptional: true,
-    list: quizResults.map(({ place, result }) => [place, formatResult(result)]),
+    list: quizResults.map(entryOf),
   },
 ]
 
@@ -245,9 +259,14 @@ const sectionsOf = (fullReport: ClassReport, course: ChosenCourse): readonly Sec
     })),
   ]
   const difficulty = (page: PageReport): number => page.stopped.count + page.skippedGoal.count + page.neededTips.count
+  const predictions = pages.flatMap(({ place, votes }) => (votes ? { place, result: votes } : []))
+  const questions = pages.flatMap(({ place, questions }) => questions.map(result => ({ place, result })))
+  const toRepeat = questionsToRepeat([...predictions, ...questions, ...quizResults])
+  const isUntold = (each: PlacedResult): boolean => !toRepeat.some(other => isSameQuestion(each, other))
   const sections: readonly Section[] = [
+    ...repeatSections(toRepeat.slice(0, MAX_FIRST_TO_REPEAT)),
     progressSection(report, course),
-    repeatSection(report, pages, quizResults, course),
+    moreToRepeatSection(report, pages, toRepeat.slice(MAX_FIRST_TO_REPEAT), course),
     ...problemSections(report, Boolean(course.listedExercises?.length)),
     {
       title: 'Remaining misconceptions',
@@ -273,11 +292,8 @@ const sectionsOf = (fullReport: ClassReport, course: ChosenCourse): readonly Sec
           }),
         ]),
     },
-    {
-      title: 'All predictions',
-      list: pages.flatMap(({ place, votes }) => (votes ? [[place, formatResult(votes)] as const] : [])),
-    },
-    ...quizSections(report, quizResults),
+    { title: 'Other predictions', isOptional: true, list: predictions.filter(isUntold).map(entryOf) },
+    ...quizSections(report, quizResults.filter(isUntold)),
     {
       title: 'How long the lessons took',
       about: `In minutes, for those who finished. Pauses of more than ${MAX_IDLE_MINUTES} minutes do not count. The planned time is what "netsplit teach" estimates for a group, without the puzzle.`,
@@ -293,18 +309,43 @@ const sectionsOf = (fullReport: ClassReport, course: ChosenCourse): readonly Sec
     },
   ]
   return sections.flatMap(section => {
-    if (section.list?.length || section.table?.[1]) return section
-    return section.isOptional ? [] : { title: section.title, about: 'None so far.' }
+    if (section.list?.length || section.numbered?.length || section.table?.[1]) return section
+    return section.isOptional ? [] : { title: section.title, about: section.ifEmpty ?? 'None so far.' }
   })
 }
 
 const titleOf = ({ people }: ClassReport): string => `Class report: ${formatCount(people.count, 'person', 'people')}`
 
+/** Where the group stands. Lessons are taken in order, so the first that many have not finished is where to go on. */
+const standingOf = ({ people, lessons, unopenedLessons }: ClassReport, course: Course): string => {
+  const all = allLessons(course.index).flatMap(({ id, title }) => {
+    const lesson = lessons.find(other => other.id === id)
+    const [finished, underWay] = [lesson?.finished.count ?? 0, lesson?.underWay.count ?? 0]
+    return lesson || unopenedLessons.some(other => other.id === id) ? { title, finished, underWay } : []
+  })
+  if (all.every(({ finished, underWay }) => finished + underWay === 0)) return 'Nobody has started a lesson.'
+  const countDoneBy = (min: number): number => all.filter(({ finished }) => finished >= min).length
+  const next = all.find(({ finished }) => finished < people.count / 2)
+  const [byAll, byHalf] = [countDoneBy(people.count), countDoneBy(people.count / 2)]
+  return [
+    byHalf > 0 &&
+      `${byAll === byHalf ? 'Everybody' : 'At least half of the group'} has finished ${byHalf} of ${formatCount(all.length, 'lesson')}.`,
+    next && `Go on with "${next.title}": ${next.finished} finished, ${next.underWay} in progress.`,
+  ]
+    .filter(Boolean)
+    .join(' ')
+}
+
+const formatNumbered = (items: readonly string[]): readonly string[] =>
+  items.flatMap((item, index) =>
+    item.split('\n').map((line, row) => wrapParagraph(line, row === 0 ? `${index + 1}. ` : '   ')),
+  )
+
 export const formatClassReportText = (report: ClassReport, course: ChosenCourse): string =>
   [
-    underlinedHeading(titleOf(report), '='),
-    ...sectionsOf(report, course).flatMap(({ title, about, table, list = [] }) => [
-      underlinedHeading(title),
+    `${underlinedHeading(titleOf(report), '=')}\n${wrapParagraph(standingOf(report, course))}`,
+    ...sectionsOf(report, course).flatMap(({ title, about, table, list = [], numbered = [] }) => [
+      [underlinedHeading(title), ...formatNumbered(numbered)].join('\n'),
       ...(about ? [wrapParagraph(about)] : []),
       ...(table ? [formatTable(table, ['left', 'right', 'right', 'right']).join('\n')] : []),
       ...list.map(([summary, details]) =>
@@ -329,7 +370,9 @@ table { border-collapse: collapse; width: 100% }
 th, td { text-align: right; padding: .3rem .5rem; border-bottom: 1px solid #8886 }
 tr > :first-child { text-align: left }
 dt { font-weight: 600; margin-top: 1rem }
-dd { margin: 0; white-space: pre-line }
+dd { margin: 0 }
+dd, li { white-space: pre-line }
+li { margin-top: .5rem }
 </style>`
 
 /** A self-contained HTML page, without scripts or external resources. */
@@ -338,8 +381,10 @@ export const formatClassReportHtml = (report: ClassReport, course: ChosenCourse)
     HTML_HEAD,
     element('title', titleOf(report)),
     element('h1', titleOf(report)),
-    ...sectionsOf(report, course).flatMap(({ title, about, table, list }) => [
+    element('p', standingOf(report, course)),
+    ...sectionsOf(report, course).flatMap(({ title, about, table, list, numbered }) => [
       element('h2', title),
+      ...(numbered ? ['<ol>', ...numbered.map(item => element('li', item)), '</ol>'] : []),
       ...(about ? [element('p', about)] : []),
       ...(table
         ? [

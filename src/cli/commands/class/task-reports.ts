@@ -5,6 +5,7 @@ import type { Lesson } from '../../../course/lesson/lesson.ts'
 import { idsOfPage } from '../../../course/lesson/page-aliases.ts'
 import { incidentOf, isIncidentDate, isIncidentNumber } from '../../../incidents/incident.ts'
 import { type IncidentResult, parseIncidentShareText } from '../../../incidents/share-text.ts'
+import { memoizeWeakly } from '../../../kernel/memoize-last.ts'
 import { resolveLabWithBuiltIns } from '../../../lab/tasks/lab-evaluator.ts'
 import type { WorkshopParticipant } from '../../workshop/group.ts'
 import type { Headcount, PeopleCounter } from './headcount.ts'
@@ -32,11 +33,11 @@ export const classResultsForPuzzles = (
     if (!page || !puzzle) return []
     const tried = people.flatMap(({ name, events, progress }) => {
       const { puzzleMoves: moves, tipsOpened, solvedUnaided } = lessonProgress(progress, id)
-      const hasOpened = events.some(
-        event => event.kind === 'position' && event.lesson === id && idsOfPage(page).includes(event.page),
-      )
       const hasSolved = moves !== null
-      return hasOpened || hasSolved ? { name, hasSolved, solvedUnaided, moves, tips: tipsOpened } : []
+      const hasOpened =
+        hasSolved ||
+        events.some(event => event.kind === 'position' && event.lesson === id && idsOfPage(page).includes(event.page))
+      return hasOpened ? { name, hasSolved, solvedUnaided, moves, tips: tipsOpened } : []
     })
     if (tried.length === 0) return []
     const scores = tried.flatMap(({ moves }) => moves ?? [])
@@ -71,6 +72,10 @@ export interface ClassResultForExercise {
   readonly rules: readonly ClassResultForRule[]
 }
 
+const attemptsAmong = memoizeWeakly((events: WorkshopParticipant['events']) =>
+  events.filter(event => event.kind === 'exercise-judged'),
+)
+
 /** The counts for rules may be too low, because saved progress records only one broken rule per failed attempt. */
 export const classResultsForExercises = (
   exercises: readonly ExerciseSummary[],
@@ -80,9 +85,7 @@ export const classResultsForExercises = (
   exercises.flatMap(({ id, title, rules }) => {
     const tried = people.flatMap(({ name, events, progress }) => {
       const result = progress.exercises.get(id)
-      const broken = events.flatMap(event =>
-        event.kind === 'exercise-judged' && event.exercise === id ? event.rule : [],
-      )
+      const broken = attemptsAmong(events).flatMap(({ exercise, rule }) => (exercise === id ? rule : []))
       return result ? { name, broken, ...result } : []
     })
     if (tried.length === 0) return []
