@@ -120,6 +120,7 @@ practice:
   - { after: cap/misconceptions, quiz: cap }
   - { after: pacelc/why-it-matters, quiz: pacelc }
   - { after: base/tunable-consistency, quiz: base }
+  - { after: base/tunable-consistency, design: opening-night }
   - { after: base/tunable-consistency, design: continents }
   - { after: challenges/containing-failure, design: tickets }
   - { after: challenges/releasing-safely, quiz: challenges }

@@ -128,7 +128,7 @@ test('another compiler compiles everything', () => {
 test('empty, truncated, altered and misplaced cache entries are compiled again', () => {
   const files = readdirSync(cache).map(name => join(cache, name))
   const first = readFileSync(files[0], 'utf8')
-  const damages = [() => '', text => text.slice(0, -1), text => text.replace('"', '"x'), () => first]
+  const damages = [() => '', text => text.slice(0, -1), text => text.replace(/"|\[(?=\d*]$)/, '$&1'), () => first]
   for (const [at, file] of files.entries()) writeFileSync(file, damages[at % 4](readFileSync(file, 'utf8')))
   expect(build()).toEqual(allParts)
   expect(contentsOf(out)).toEqual(buildCold())
