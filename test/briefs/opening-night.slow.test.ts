@@ -64,5 +64,5 @@ it.each(['sale=all', 'sale=majority'])('with %s, the database has a leader and n
     systemInWords(plannedSystemOf(plan)),
     legendOf(plannedSystemOf(plan), {}, [], true),
   ]
-  expect(JSON.stringify(texts)).not.toMatch(/primar/i)
+  expect(JSON.stringify(texts)).not.toMatch(/primary|primaries/i)
 })

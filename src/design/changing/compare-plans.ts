@@ -61,7 +61,9 @@ const readsReplica = ({ target, primary }: Step): boolean =>
 
 /** Without figures, because the model has one value where a real cache has many. */
 const pricesOfRead = (before: Plan, after: Plan, read: Step): readonly (string | false)[] => {
-  const was = callsIn(before).find(({ action, name, path }) => action === 'read' && name === read.name && path.join() === read.path.join())
+  const was = callsIn(before).find(
+    ({ action, name, path }) => action === 'read' && name === read.name && path.join() === read.path.join(),
+  )
   if (was === undefined) return []
   const { target } = read
   const missesMore = ttlMsOf(read) < ttlMsOf(was) || missRateOf(after, {}, read) > missRateOf(before, {}, was)

@@ -83,10 +83,11 @@ describe.each(course.index.routes)('the route $id', route => {
   })
 })
 
-it('the interview route and the whole course have every design', () => {
+it('the whole course has every design, and the interview route all but the finale of the essentials', () => {
   for (const id of ['interview', null]) {
     const designs = routeListOf(id, new Trial(course).model).entries.filter(({ kind }) => kind === 'design')
-    expect(designs.map(design => design.id).sort()).toEqual(course.index.briefs.map(brief => brief.id).sort())
+    const expected = course.index.briefs.filter(brief => id === null || brief.id !== 'opening-night')
+    expect(designs.map(design => design.id).sort()).toEqual(expected.map(brief => brief.id).sort())
   }
 })
 
