@@ -32,13 +32,14 @@ export interface Report {
   readonly scrolledRows: number
 }
 
-/** A broken promise or a long journey is a matter of single requests, and any other failure one of the whole system. */
+/** Only a single request shows a broken promise, a long journey or a lost copy. The system shows any other failure. */
 export const tabsOf = ({
   day: { result },
   cause,
 }: Pick<Report, 'day' | 'cause'>): readonly [ReportTab, ...ReportTab[]] => {
   const { promise, mechanism } = causesOf(result)[cause] ?? {}
-  const isOfRequests = promise || mechanism === 'too-far' || result.scenario.day.lastsMs === 0
+  const isOfRequests =
+    promise || mechanism === 'too-far' || mechanism === 'replica-cut-off' || result.scenario.day.lastsMs === 0
   return isOfRequests ? ['request', 'system', 'words'] : ['system', 'request', 'words']
 }
 
