@@ -111,6 +111,8 @@ stops:
         closing: >-
           You have met two of the eight fallacies. The other six: bandwidth is infinite, the network is secure, topology
           does not change, there is one administrator, transport cost is zero, and the network is homogeneous.
+    practice:
+      - design: opening-night
 questions:
   - { from: cap/cp-or-ap, id: three-cut-one-two }
   - { from: pacelc/latency-or-consistency, id: second-fastest }

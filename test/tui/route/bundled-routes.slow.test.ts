@@ -17,6 +17,7 @@ import { plainText } from '../../../src/tui/line.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
 import { shareRuns } from '../../support/shared-runs.ts'
 import { plainTheme, Trial } from '../app/trial.ts'
+import { DesignTrial } from '../design/driver.ts'
 import { missing, overfull, saidBy } from '../lesson/on-screen.ts'
 import { solveByKeys } from '../lesson/solve-by-keys.ts'
 import { answer } from '../quiz/answering.ts'
@@ -178,13 +179,22 @@ describe('the question at the end of a chapter', () => {
 it("a route's quiz names the lessons as the route's pages are headed", () => {
   const route = course.index.routes.find(({ id }) => id === 'essentials')!
   const resultOf = (isRight: boolean) =>
-    textOn(answer(new Trial(course).openRoute(route, pagesOfRoute(route).at(-1)!).press('enter'), () => isRight))
+    textOn(answer(new Trial(course).openRoute(route, pagesOfRoute(route).at(-1)!).press('enter s'), () => isRight))
   const page = { lesson: 'failures/symmetric-partition', page: 'two-leaders' }
   const shown = new Trial(course).openRoute(route, page).play()
   const { title } = course.lesson(page.lesson)
   expect(shown.rows[0]).toContain(title)
   expect(resultOf(true)).toContain(title)
   expect(resultOf(false)).toContain('Explained in "CP or AP?"')
+})
+
+it('enter leads from the last page of the essentials through its finale to the quiz', () => {
+  const route = course.index.routes.find(({ id }) => id === 'essentials')!
+  const trial = new DesignTrial(course).openRoute(route, pagesOfRoute(route).at(-1)!)
+  expect(textOn(trial.press('enter enter'))).toContain('now you run the shop')
+  trial.press('enter right right down right down right down right down right space')
+  expect(textOn(trial.press('enter'))).toContain('You have solved "Five bad days"')
+  expect(trial.press('enter').screen.kind).toBe('quiz')
 })
 
 describe("a route's last page", () => {

@@ -101,7 +101,7 @@ it('counts predictions for their lesson', () => {
 })
 
 it('keeps its quiz for later, and then offers choices that open', () => {
-  const trial = new Trial(course).openRoute(route, pages.at(-1)!).press('enter 1 2 escape escape')
+  const trial = new Trial(course).openRoute(route, pages.at(-1)!).press('enter s 1 2 escape escape')
   expect(text(trial)).toContain('Finish the quiz')
   expect(restarted(trial).choose('continue').screen).toMatchObject({ kind: 'quiz', state: { questionIndex: 1 } })
   expect(answerQuiz(trial.choose('quiz'))).toBe(route.questions.length - 1)
