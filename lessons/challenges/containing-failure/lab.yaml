@@ -43,10 +43,11 @@ panels:
     kind: workers
     node: shop
     notes:
-      - - { text: "shop ──● / ●── reviews: breaker open", when: 'shop shows "circuit reviews"=open', tint: lit }
-        - { text: "shop ──●───●── reviews: one test call", when: 'shop shows "circuit reviews"=half-open', tint: lit }
+      - - { text: "shop ──● / ●── reviews: breaker open", when: 'shop shows "circuit reviews"=open', tint: lit, anyRun: true }
+        - { text: "shop ──●───●── reviews: one test call", when: 'shop shows "circuit reviews"=half-open', tint: lit, anyRun: true }
         - { text: "shop ──●───●── reviews: {reviews.takes}, breaker closed", when: knob breaker=on }
         - "shop ───────── reviews: {reviews.takes} a call"
+        - { text: "shop ──●───●── reviews: breaker closed", when: knob breaker=on and shop is up, anyRun: true }
       - - {
             text: "of 20 buyers: {ok of buyers} served, {unserved of buyers} gave up",
             when: measure unserved of buyers >= 1,
@@ -55,6 +56,7 @@ panels:
         - text: "buyers: {ok of buyers} served; calls to reviews: {calls of reviews}"
           when: not knob bulkhead=all
         - "buyers: {ok of buyers} served"
+        - { text: "buyers: {ok of buyers} served, {unserved of buyers} failed", anyRun: true }
   pool: { kind: workers, node: shop }
   breaker: { kind: breaker, node: shop, to: reviews }
   pings:
@@ -157,6 +159,8 @@ story:
   answered add: ""
   unanswered read: "A reader gives up // {times} readers give up"
   unanswered add: "A buyer gives up // {times} buyers give up"
+  alice unanswered add: Alice gives up without an answer
+  bob unanswered add: Bob gives up without an answer
   split-brain: "Split brain: two lock holders wrote"
   ledger applied: "{by} writes what it read, plus 1"
   reads: "{node} takes the lock and reads {value}"
@@ -171,6 +175,21 @@ story:
   two-leaders: ""
   false-suspicion: ""
   lost-update: ""
+handsOn:
+  people:
+    - on: [a-spare-takes-over, fence-off-the-old-one]
+      keys:
+        - { key: a, do: add(alice sold 1), label: Alice orders }
+        - { key: b, do: add(bob sold 1), label: Bob orders }
+  messages:
+    request from alice,bob: order
+    request to reviews: call
+    replicate like "get": read
+    replicate like "put": write
+    acknowledge like "value": count
+    acknowledge like "stored": OK
+    acknowledge like "refused": refusal
+    control like "lease,": lease
 knobs:
   scene:
     values:

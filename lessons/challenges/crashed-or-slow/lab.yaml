@@ -108,10 +108,10 @@ panels:
           - "{m1.phi}"
           - { text: learning, when: m1 is up, tint: old }
     caption:
-      - { text: "", when: not measure fact heard of m1 >= 4 }
-      - { text: "m1 expects 1 gap in 10 to exceed {m1.limit}.", when: knob threshold=one }
-      - { text: "m1 expects 1 gap in 1,000 to exceed {m1.limit}.", when: knob threshold=three }
-      - "m1 expects almost no gap to exceed {m1.limit}."
+      - { text: "", when: not measure fact heard of m1 >= 4, anyRun: true }
+      - { text: "m1 expects 1 gap in 10 to exceed {m1.limit}.", when: knob threshold=one, anyRun: true }
+      - { text: "m1 expects 1 gap in 1,000 to exceed {m1.limit}.", when: knob threshold=three, anyRun: true }
+      - { text: "m1 expects almost no gap to exceed {m1.limit}.", anyRun: true }
 cards:
   fridge: [cooling, "sent {sent}"]
   monitor: ["{seems}", "phi {phi}", "gap {silence}", "max {limit}"]
@@ -268,6 +268,7 @@ goals:
         do: x@600
         because: A longer timeout makes the false negative last longer.
   - id: fool
+    anyRun: knob line=cable and not did crash
     say: Fool it with one lost heartbeat
     why: The recent gaps were so alike that m1 thought this one was almost impossible. It can only learn from the past.
     needs: [line]

@@ -88,7 +88,12 @@ panels:
         limit: 10
         limitLabel: seats
         value: "{ok} + {db.tickets}"
-    caption: { text: "✗ alert: more tickets than seats", when: see lost-update, tint: bad }
+    caption:
+      - { text: "✗ alert: more tickets than seats", when: see lost-update, tint: bad }
+      - text: "✗ alert: more tickets than seats"
+        when: see lost-update and db is up and not ever (lost reply like committed)
+        tint: bad
+        anyRun: true
   orders:
     kind: tree
     title: every order without the lock
@@ -160,6 +165,12 @@ keys:
   h: { do: set(search=host), label: host=west }
   i: { do: set(search=west-id), label: id=7f3 }
   j: { do: set(search=east-id), label: id=a41 }
+handsOn:
+  messages:
+    request like "read": read
+    request like "commit": write
+    reply like "committed": OK
+    reply like "tickets=": count
 knobs:
   # This knob and its keys stay for scripts and run codes.
   search:
@@ -216,6 +227,7 @@ predictions:
 
 goals:
   - id: back
+    anyRun: east ok and west ok
     say: Lose a sale with logging on
     why: Both read before either write arrived. The logging did not fix the race, but only moved the moment at which two sales collide.
     knobs: { logging: debug }

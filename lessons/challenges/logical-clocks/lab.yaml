@@ -44,6 +44,26 @@ keys:
       write(bob dinner sushi)@when(knob moment=after and delivered replicate to bob)+300
     label: both pick, and Alice tells Bob
     tells: ""
+handsOn:
+  people:
+    - on: [dinner-for-three, count-instead, start-an-argument]
+      keys:
+        - { key: c, do: write(carol dinner tacos), label: Carol picks tacos }
+        - { key: B, do: write(bob to carol), label: Bob tells Carol }
+        - { key: C, do: write(carol to alice), label: Carol tells Alice }
+    - on: [before-after-or-neither]
+      keys:
+        - { key: a, do: write(alice dinner pizza), label: Alice picks pizza }
+        - { key: c, do: write(carol dinner tacos), label: Carol picks tacos }
+        - { key: A, do: write(alice to bob), label: Alice tells Bob }
+        - { key: B, do: write(bob to carol), label: Bob tells Carol }
+    - keys:
+        - { key: a, do: write(alice dinner pizza), label: Alice picks pizza }
+        - { key: b, do: write(bob dinner sushi), label: Bob picks sushi }
+        - { key: c, do: write(carol dinner tacos), label: Carol picks tacos }
+        - { key: A, do: write(alice to bob), label: Alice tells Bob }
+  messages:
+    replicate: message
 knobs:
   clock:
     key: s
@@ -153,6 +173,7 @@ goals:
         }
       - { knobs: { moment: after }, do: P@10100, because: "Sushi came later, but Alice's wall clock is ahead." }
   - id: overrule
+    anyRun: true
     say: Let Carol overrule Alice
     why: A message lifts the receiver's counter above the stamp that it carries. So a new pick beats every pick that the phone has heard of.
     knobs: { clock: lamport }
@@ -177,6 +198,7 @@ goals:
         do: write(alice dinner soup)@1000 write(alice dinner pizza)@2000 c@10100 C@10200
         because: Carol had heard nothing, so tacos got stamp 1 and lost to pizza.
   - id: conflict
+    anyRun: true
     say: Give Carol a conflict
     why: Pizza has the higher count for Alice, and sushi for Bob, so neither replaces the other. Any phone that gets both sees the conflict.
     knobs: { clock: vector }

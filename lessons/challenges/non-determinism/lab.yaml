@@ -97,7 +97,11 @@ panels:
         tint: blue
       - label: { text: compare-and-set, when: knob setup=office and knob guard=cas }
         amount: [latency max, 0]
-        value: [{ text: "{unserved} gave up", when: measure unserved >= 1, tint: bad }, "{latency max|ms}", "?"]
+        value:
+          - { text: "{unserved} gave up", when: measure unserved >= 1, tint: bad }
+          - { text: "{unknown} waiting", when: measure lost >= 1 and measure unknown >= 1, tint: bad }
+          - "{latency max|ms}"
+          - "?"
         max: 1000
         unit: ms
         tint: lit
@@ -113,7 +117,7 @@ panels:
           }
         - { text: "{applied} coffees, but the card says {n1.points}.", when: see lost-update, tint: lit }
         - { text: "2 coffees, and the card says 102.", when: n1 has points=102 and measure applied = 2 }
-        - "The card says {n1.points}."
+        - { text: "The card says {n1.points}.", anyRun: true }
       - - text: Alice locks first, and reads after the freeze.
           when: ever (alice is paused or bob is paused) and (knob guard=lock or knob guard=both)
         - {
@@ -137,8 +141,8 @@ panels:
         marks: [{ when: sent reply like committed to bob, text: { text: "{n1.points}", tint: magenta } }]
       - { label: card, bar: { text: "{n1.points}", tint: blue } }
     notes:
-      - "writes: {applied}; card: was 100, now {n1.points}"
-      - { text: "✗ one purchase overwrote another", when: see lost-update, tint: bad }
+      - { text: "writes: {applied}; card: was 100, now {n1.points}", anyRun: true }
+      - { text: "✗ one purchase overwrote another", when: see lost-update, tint: bad, anyRun: true }
   orders:
     kind: table
     title: Alice (A) and Bob (B) each add 1 to 100
@@ -300,6 +304,20 @@ keys:
     label: both buy, with a short freeze
   p: { do: cut(n1), label: partition, tells: A partition isolates n1 }
   h: { do: heal, label: heal, tells: The partition heals }
+handsOn:
+  people:
+    - on: [agree-on-one-order]
+      keys:
+        - { key: a, do: 'cas(alice points {"from":100,"to":30})', label: Alice wants a cake }
+        - { key: b, do: 'cas(bob points {"from":100,"to":30})', label: Bob wants a cake }
+  messages:
+    request like "read": read
+    request like "commit": write
+    request like "lock": lock request
+    reply like "committed": OK
+    reply like "locked": lock
+    reply like "conflict": refusal
+    reply like "points=": balance
 knobs:
   setup:
     values:
@@ -462,6 +480,7 @@ goals:
           because: "Bob outslept this freeze, but the next may be longer.",
         }
   - id: threads
+    anyRun: see lost-update
     say: Three coffees, one point
     why: A thread wrote a sum based on an old read, and wiped out what came in between. A race needs no network.
     knobs: { setup: threads }

@@ -34,7 +34,7 @@ panels:
             text: [{ text: "{db.mugs} left", when: db notes "applied" }, refused]
     notes:
       - - { text: "The retry found 5 again, and sold again.", when: see duplicate-applied by alice, tint: lit }
-        - "The stock began at 5, and is now {db.mugs}."
+        - { text: "The stock began at 5, and is now {db.mugs}.", anyRun: true }
 words: { "true": OK, "false": "no" }
 cards:
   database: ["{mugs} mugs"]

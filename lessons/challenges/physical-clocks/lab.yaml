@@ -39,6 +39,12 @@ panels:
           - { name: request, amount: 620, tint: blue }
           - { name: response, amount: 20, tint: lit }
         value: 620 + 20 ms
+      - label:
+          text: the time from gps
+          when: (did drop or did cut or did crash) and n1 is up and not measure fact trip of n1 >= 1
+          anyRun: true
+        amount: 0
+        value: n1 has no answer
       - label: { text: what n1 assumes, when: measure fact trip of n1 >= 1 }
         unit: ms
         parts:
@@ -68,9 +74,9 @@ panels:
         limit: 100
         limitLabel: goal
         value:
+          - { text: no answer, latest: alice.write unknown, tint: bad }
           - "{latency of alice max|ms}"
           - { text: waiting, when: alice.write open }
-          - { text: no answer, when: alice.write unknown, tint: bad }
           - { text: not yet, tint: old }
       # After one of these faults, her wait has other parts, or the latest round trip is not the one that counted.
       - label: { text: her wait, when: alice.write ok and not (did slow or did pause or did hold or did crash) }
@@ -78,6 +84,7 @@ panels:
         parts:
           - { name: for the round trip to gps, amount: fact trip of n1, tint: blue }
           - { name: for drift since the sync, amount: { of: latency of alice max, minus: fact trip of n1 }, tint: lit }
+        value: [{ text: no answer, latest: alice.write unknown, tint: bad }, "{latency of alice max|ms}"]
         limit: 100
         limitLabel: goal
 cards:
@@ -108,6 +115,16 @@ keys:
   b: { do: clock(n2 stepMs=150), label: n2's clock +150, tells: You put n2's clock 150 ms ahead }
   l: { do: "clock(n1,n2 stepMs=-1000)", label: leap second, tells: Both clocks repeat a second }
   f: { do: clock(n1 ratePpm=10000), label: n1 runs fast, tells: n1's clock gains 10 ms a second }
+handsOn:
+  people:
+    - on: [one-clock-two-stamps]
+      keys:
+        - { key: a, do: write(alice tap open), label: Alice opens the tap }
+        - { key: s, do: write(alice tap shut), label: Alice shuts it }
+    - { on: [slow-there-quick-back], keys: [] }
+    - keys:
+        - { key: a, do: write(alice tap open), label: Alice opens the tap }
+        - { key: b, do: write(bob tap shut), label: Bob shuts it }
 knobs:
   ntp:
     values:

@@ -121,6 +121,19 @@ keys:
     label: break the connection
     tells: The network fails before C's ack
   h: { do: heal, label: repair the network, tells: The network works again }
+handsOn:
+  people:
+    - on: [only-late, when-to-send-again, get-the-queue-right, tcp-takes-care-of-that]
+      keys:
+        - { key: a, do: append(alice songs A), label: send song A }
+        - { key: b, do: append(alice songs B), label: send song B }
+        - { key: c, do: append(alice songs C), label: send song C }
+  messages:
+    request like "append songs=\"A": song A
+    request like "append songs=\"B": song B
+    request like "append songs=\"C": song C
+    request from alice: song
+    reply from speaker: ack
 knobs:
   memory:
     key: i
@@ -199,6 +212,7 @@ predictions:
 
 goals:
   - id: mess
+    anyRun: ever (lost request from alice) and ever (lost reply to alice)
     say: Spoil the queue
     why: "The others overtook the lost song's retry: reordering. After the lost ack, the retry was a duplicate."
     steps:
@@ -255,6 +269,7 @@ goals:
           because: "The timeout ran out for songs that were only late or waiting.",
         }
   - id: report
+    anyRun: not (did crash or did duplicate)
     say: Send ABC once, and get BCAB
     when: speaker has songs=BCAB and measure operations = 3
     why: A's first attempt was lost, so B and C overtook it. B's ack was lost, so its retry was queued as well.

@@ -43,7 +43,12 @@ panels:
       - { text: candidate, when: "* is candidate", tint: magenta }
       - { text: pre-vote, when: "* is pre-candidate and not knob top=n1", tint: magenta }
     notes:
-      - - { text: "✗ n1, n3, n4 and n5 cannot reach each other.", when: knob top=n2 and did cut, tint: bad }
+      - - text: "✗ n1, n3, n4 and n5 cannot reach each other."
+          when: >-
+            knob top=n2
+            and not (n1 reaches n3 or n1 reaches n4 or n1 reaches n5 or n3 reaches n4 or n3 reaches n5 or n4 reaches n5)
+          tint: bad
+          anyRun: true
         - { text: Bob has a ticket., when: bob.write ok, tint: ok }
         - { text: "Alice and Bob get no ticket.", when: alice.write unknown and bob.write unknown, tint: bad }
         - { text: Bob gets no ticket., when: bob.write unknown, tint: bad }
@@ -67,12 +72,19 @@ panels:
           - { text: deaf, when: not (n2 reaches n1 or n3 reaches n1), tint: blue }
       - label: leader
         bar:
+          - text: rivals
+            when: >-
+              (n1 is leader and (n2 is leader or n3 is leader or n4 is leader or n5 is leader))
+              or (n2 is leader and (n3 is leader or n4 is leader or n5 is leader))
+              or (n3 is leader and (n4 is leader or n5 is leader)) or n4,n5 is leader
+            tint: magenta
+            anyRun: true
           - { text: n1, when: n1 is leader, tint: lit }
           - { text: n2, when: n2 is leader, tint: lit }
           - { text: n3, when: n3 is leader, tint: lit }
           - { text: n4, when: n4 is leader, tint: lit }
           - { text: n5, when: n5 is leader, tint: lit }
-          - { text: none, tint: bad }
+          - { text: none, tint: bad, anyRun: true }
       - label: n3 is
         when: knob top=n3
         bar:
@@ -124,6 +136,13 @@ keys:
     label: hiccup, then fault
     tells: n1 will be deaf for 0.4 s, then for good
   h: { do: heal, label: heal, tells: The partition heals }
+handsOn:
+  people:
+    - keys:
+        - { key: w, do: write(alice seat), label: Alice buys }
+        - { key: b, do: write(bob seat), label: Bob buys }
+  messages:
+    request from alice,bob: order
 knobs:
   resign:
     key: c

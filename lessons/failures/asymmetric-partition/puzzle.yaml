@@ -28,6 +28,7 @@ panels:
       - { text: pre-vote, when: "* is pre-candidate", tint: magenta }
     notes:
       - text: No two machines talk both ways.
+        anyRun: true
         when: >-
           not (n1 reaches n2 and n2 reaches n1) and not (n1 reaches n3 and n3 reaches n1)
           and not (n2 reaches n3 and n3 reaches n2)

@@ -215,6 +215,20 @@ keys:
     label: set the price and damage s1
     tells: Bob stores $100, and a bit flips in s1
   L: { do: lie(s1 twins), label: s1 lies, tells: s1 tells s2 and s3 different things }
+handsOn:
+  people:
+    - on: [let-them-vote]
+      keys:
+        - { key: a, do: read(alice price), label: Alice reads at once }
+    - on: [replicas-vote, sign-everything, a-fourth-replica, no-liar-at-all]
+      keys:
+        - { key: w, do: write(alice price 100), label: Alice sets 100 }
+        - { key: b, do: write(bob price 200), label: Bob sets 200 }
+        - { key: R, do: read(bob price), label: Bob reads }
+  messages:
+    request from n1: order
+    replicate from n2..n4: report
+    replicate like "pre-prepare": proposal
 knobs:
   generals:
     key: n

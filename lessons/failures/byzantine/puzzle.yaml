@@ -38,9 +38,13 @@ panels:
     title: who says what
     nodes: n1..n4
     centre: n1
-    wire: ["{*.n1}", { text: late, when: '* has order="attack" or * has order="retreat"', tint: lit }]
+    wire:
+      - "{*.n1}"
+      - { text: no order, tint: old, when: did crash or did cut or did drop, anyRun: true }
+      - { text: late, when: '* has order="attack" or * has order="retreat"', tint: lit }
     lines:
-      - - {
+      - - { text: "{*.report 2}", when: did crash or did cut or did drop, anyRun: true }
+        - {
             text: "n2: late",
             when: '* shows "report 2"="n2 -" and (* has order="attack" or * has order="retreat")',
             tint: lit,
@@ -51,7 +55,8 @@ panels:
             tint: lit,
           }
         - "{*.report 2}"
-      - - {
+      - - { text: "{*.report 3}", when: did crash or did cut or did drop, anyRun: true }
+        - {
             text: "n3: late",
             when: '* shows "report 3"="n3 -" and (* has order="attack" or * has order="retreat")',
             tint: lit,

@@ -201,6 +201,16 @@ keys:
     tells: The storage services fail, one at a time
 refusals:
   f: { when: not knob failed=none, because: The test has already begun. }
+handsOn:
+  panels:
+    storage: { standIn: replicas }
+    survivors: { standIn: map }
+  people:
+    - keys:
+        - { key: w, do: write(alice allergy nuts), label: Alice writes the note }
+        - { key: r, do: read(bob allergy), label: Bob reads }
+  messages:
+    request from alice: note
 knobs:
   size:
     key: n
@@ -358,6 +368,7 @@ goals:
         do: P@500
         because: Alice now waits for the slowest disk. What if the power fails sooner?
   - id: suspect
+    anyRun: n3 is up and not n3 reaches n2
     say: Make n2 suspect both
     why: "To n2, dead and cut off look alike. So a lone survivor must not go on: the silent ones may be running, and saving notes that it never sees."
     steps:

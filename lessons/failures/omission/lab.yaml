@@ -46,12 +46,15 @@ panels:
         marks: [{ when: lost acknowledge to tills, text: "", sign: bad }]
     notes:
       - - text: "{operations of tills} sold, {fact kept of office} booked, with duplicates"
+          anyRun: true
           when: see duplicate-applied
           tint: bad
         - text: "{operations of tills} sold, {fact kept of office} booked, {fact repeated of office} duplicates ignored"
+          anyRun: true
           when: measure fact repeated of office >= 2
-        - { text: "{operations of tills} sold, {fact kept of office} booked", when: knob acks=on }
-        - "{operations of tills} sold, {fact kept of office} booked, {fail} errors"
+        - { text: "{operations of tills} sold, {fact kept of office} booked", when: knob acks=on, anyRun: true }
+        - { text: "{operations of tills} sold, {fact kept of office} booked, {fail} errors", anyRun: true }
+        - { text: "{operations of tills} sold", when: office is down and did crash, anyRun: true }
   sales:
     kind: stream
     title: sale by sale
@@ -67,8 +70,12 @@ panels:
       - { text: "has {office.ends}", when: knob numbers=watch and measure fact kept of office >= 1, tint: strong }
       - { text: "{office.kept} booked", tint: strong }
     caption:
-      - { text: 'office: "#{office.gap} is missing."', when: knob counts=on, tint: lit }
-      - { text: 'office: "no gaps"', when: office shows missing=0 and measure fact kept of office >= 1 }
+      - text: 'office: "{office.missing} sales are missing."'
+        when: knob counts=on and measure fact missing of office >= 2
+        tint: lit
+        anyRun: true
+      - { text: 'office: "#{office.gap} is missing."', when: knob counts=on, tint: lit, anyRun: true }
+      - { text: 'office: "no gaps"', when: office shows missing=0 and measure fact kept of office >= 1, anyRun: true }
 map:
   - "till tills        office "
   - "                  monitor"
@@ -92,6 +99,9 @@ story:
   acked-write-lost: One sale was never booked // {times} sales were never booked
   duplicate-applied: A sale is booked again // {times} bookings are duplicates
   out-of-order: ""
+handsOn:
+  messages:
+    replicate to office: sale
 knobs:
   stage:
     values:
@@ -299,6 +309,7 @@ goals:
           because: "An ack takes 60 ms, so every sale is retried at least once.",
         }
   - id: twice
+    anyRun: ever (lost acknowledge to till)
     say: Book one sale twice
     why: To the till, a lost ack looks like a lost sale. So at-least-once delivery sometimes delivers twice.
     steps:

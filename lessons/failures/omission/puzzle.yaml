@@ -35,7 +35,7 @@ panels:
           when: see acked-write-lost,
           tint: bad,
         }
-      - "{ok of till} acked, {office.kept} booked"
+      - { text: "{ok of till} acked, {office.kept} booked", anyRun: true }
 called: { till: the till, office: the office }
 story:
   asks: "A sale leaves {client}"

@@ -68,6 +68,10 @@ story:
   refused-at-live-node: ""
   diverged: ""
   converged: ""
+handsOn:
+  messages:
+    request from mallory,eve: payment
+    control like "pay": payment
 knobs:
   stage:
     values:
@@ -159,6 +163,7 @@ predictions:
 
 goals:
   - id: two-goods
+    anyRun: true
     say: One coin pays twice
     why: The chain has forked into two branches. On each, the coin is spent only once, so both payments look valid.
     steps:

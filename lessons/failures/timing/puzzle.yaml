@@ -61,10 +61,11 @@ panels:
       - - text: Both wrote 1. The count should be 2.
           when: measure operations of alice = 1 and measure applied = 2 and db has visitors=1
           tint: bad
-        - "Database: count {db.visitors}, highest token {db.fence}"
-        - "Database: count 0, highest token {db.fence}"
-        - "Database: count {db.visitors}"
-        - "Database: count 0"
+        - { text: " ", when: db is down and did crash, anyRun: true }
+        - { text: "Database: count {db.visitors}, highest token {db.fence}", anyRun: true }
+        - { text: "Database: count 0, highest token {db.fence}", anyRun: true }
+        - { text: "Database: count {db.visitors}", anyRun: true }
+        - { text: "Database: count 0", anyRun: true }
 cards:
   door: ["token {token}"]
   locks: ["{holder}"]

@@ -34,11 +34,10 @@ panels:
         marks: [{ when: alice.read unknown, text: gives up, sign: bad }]
       - label: answer
         marks:
-          - when: delivered reply to alice
+          - when: delivered reply like ok to alice
             text:
               - { text: old platform, when: see stale-read by alice, tint: bad }
-              - { text: "right, but too late", when: alice.read unknown and not alice.read ok after pause, tint: bad }
-              - { text: no freeze yet, when: not did pause, tint: ok }
+              - { text: "right, but too late", latest: not alice.read ok, tint: bad }
               - { text: in time, tint: ok }
   waits:
     kind: waits
@@ -47,8 +46,12 @@ panels:
     notes:
       - - { text: "average {latency mean|ms}", when: knob figures=average, tint: lit }
         - { text: "average {latency mean|ms}, p99 {latency p99|ms}", when: knob speed=fast, tint: lit }
-        - { text: "the timeout has adapted to {fact timeout of app|ms}", when: knob adapt=on, tint: lit }
-        - { text: "the server has received {calls of trains} requests", when: knob who=crowd }
+        - text: "those served: average {latency mean|ms}, p99 {latency p99|ms}"
+          when: knob speed=fast
+          tint: lit
+          anyRun: true
+        - { text: "the timeout has adapted to {fact timeout of app|ms}", when: knob adapt=on, tint: lit, anyRun: true }
+        - { text: "the server has received {calls of trains} requests", when: knob who=crowd, anyRun: true }
   work:
     kind: gauges
     title: what the workers have done
@@ -90,6 +93,11 @@ story:
   stale-read: "{by} runs to the wrong platform"
   refused-at-live-node: ""
   out-of-order: ""
+handsOn:
+  people:
+    - on: [which-platform]
+      keys:
+        - { key: w, do: read(alice platform), label: Alice asks }
 knobs:
   who:
     values:

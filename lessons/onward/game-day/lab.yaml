@@ -27,27 +27,28 @@ panels:
         node: web
         lines:
           - for Ann
-          - - { text: gave up, when: measure unserved of ann >= 1, tint: bad }
+          - - { text: gave up, when: (ann fail or ann unknown) and ever (web notes "gave up"), tint: bad }
             - { text: retried, when: knob silence=next and measure latency of ann max >= 600, tint: lit }
       - name: db1
         node: db1
         lines:
           - [{ text: "{db1.cart}", tint: cyan }, { text: "", when: db1 is down }, { text: no cart, tint: old }]
           - - { text: down, when: db1 is down, tint: bad }
-            - { text: needs db2, when: knob copies=three and did cut and ann invoked, tint: lit }
+            - { text: needs db2, when: knob copies=three and not db2 reaches db1 and ann invoked, tint: lit }
       - name: db2
         node: db2
         lines:
           - [{ text: "{db2.cart}", tint: cyan }, { text: no cart, tint: old }]
-          - [{ text: cut off, when: not db2 reaches db1, tint: bad }]
+          - [{ text: cut off, when: not (db2 reaches db1 or db2 reaches db3), tint: bad }]
       - name: db3
         node: db3
         lines:
           - [{ text: "{db3.cart}", tint: cyan }, { text: no cart, tint: old }]
-          - [{ text: needs db2, when: knob copies=three and did cut and ann invoked, tint: lit }]
+          - [{ text: needs db2, when: knob copies=three and not db2 reaches db3 and ann invoked, tint: lit }]
     notes:
       - - {
             text: "Ann got a stale cart, and no error.",
+            anyRun: true,
             when: see stale-read and measure unserved of ann = 0,
             tint: bad,
           }
@@ -136,6 +137,11 @@ keys:
   p: { do: "cut(db2|db1,db3)", label: cut off db2, tells: db2 is cut off from db1 and db3 }
   o: { do: cut(db1>web), label: cut the way back, tells: The way from db1 to web is cut }
   c: { do: clock(db2 stepMs=-3000), label: set db2's clock back, tells: db2's clock falls 3 s behind }
+handsOn:
+  people:
+    - keys:
+        - { key: w, do: write(ann cart), label: Ann saves her cart }
+        - { key: r, do: read(ann cart), label: Ann opens it }
 knobs:
   silence:
     key: a
@@ -171,6 +177,7 @@ predictions:
 
 goals:
   - id: silent
+    anyRun: not ann open
     say: Fail without an error
     why: A db that had missed the write answered as if all were well. An alarm that counts errors cannot see a wrong answer.
     steps:

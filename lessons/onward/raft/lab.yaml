@@ -84,6 +84,19 @@ keys:
   n: { do: restart(n3), label: bring n3 back, tells: n3 is back }
   K: { do: crash(n3), label: kill n3, tells: n3 dies }
   F: { do: crash(leader) read(bob a), label: kill the leader as Bob reads, tells: The leader dies }
+handsOn:
+  panels:
+    majorities: { standIn: nodes }
+  people:
+    - on: [how-long-to-wait]
+      keys:
+        - { key: w, do: write(alice a A), label: Alice signs up }
+        - { key: r, do: read(bob a), label: Bob asks for the list }
+    - keys:
+        - { key: w, do: write(alice a A), label: Alice signs up }
+        - { key: b, do: write(bob b B), label: Bob signs up }
+  messages:
+    request alice,bob.write: sign-up
 knobs:
   n2-waits:
     values:
@@ -250,6 +263,7 @@ goals:
         do: F@3300
         because: One election is enough, but the followers wait too long for a dead leader.
   - id: erased
+    anyRun: measure term of n1 >= 2 and not (alice ok or bob invoked)
     say: Make n1 erase an entry
     steps:
       - say: n1 leads when Alice comes

@@ -174,6 +174,13 @@ keys:
       read(bob trip)@760 restart(agency)@when(did crash)+3000
     label: book, and kill the agency
     tells: The last room is taken
+handsOn:
+  people:
+    - keys:
+        - { key: w, do: write(alice trip Alice), label: Alice books }
+        - { key: r, do: read(bob trip), label: Bob looks }
+  messages:
+    request from alice: booking
 knobs:
   timeout:
     key: m
@@ -245,6 +252,7 @@ predictions:
 
 goals:
   - id: blocked
+    anyRun: agency is down and not ever (lost request from bob or lost reply to bob or airline is down and bob open)
     say: Keep Bob waiting
     why: Only the agency's decision unlocks the seat. So its crash stops Bob, who has nothing to do with Alice's trip.
     steps:
@@ -341,6 +349,7 @@ goals:
         do: d@0
         because: The saga was already over. Does it also work if the agency dies sooner?
   - id: seen
+    anyRun: true
     say: Turn Bob away for nothing
     why: No compensation brings Bob back. A saga lacks isolation, which would have hidden the half-done work from him.
     knobs: { method: saga }

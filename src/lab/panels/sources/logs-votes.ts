@@ -64,7 +64,7 @@ const reasonOf = ({ candidate, voter, isGranted }: Vote): string => {
   return isGranted ? 'you have all my entries' : `you lack my entry ${voter.lastIndex}`
 }
 
-const gridOf = (vote: Vote, textOf: (entry: LogEntryDetails) => string): GridShape => {
+const gridOf = (vote: Vote, stillLeads: boolean, textOf: (entry: LogEntryDetails) => string): GridShape => {
   const { candidate, voter, isGranted, elects } = vote
   const end = Math.max(1, candidate.lastIndex, voter.lastIndex)
   const length = Math.min(MAX_ENTRIES, end)
@@ -77,6 +77,7 @@ const gridOf = (vote: Vote, textOf: (entry: LogEntryDetails) => string): GridSha
       return { text: textOf(entry), detail: { text: `term ${entry.term}` }, filled: true, tint: 'cyan' }
     })
   const tint = isGranted ? 'ok' : 'bad'
+  const victory = stillLeads ? '← new leader' : '← won then'
   return {
     kind: 'grid',
     corner: 'log entry',
@@ -86,7 +87,7 @@ const gridOf = (vote: Vote, textOf: (entry: LogEntryDetails) => string): GridSha
       {
         head: { text: candidate.node, tint: 'strong', detail: { text: 'candidate', tint: 'dim' } },
         cells: cellsOf(candidate),
-        note: { text: elects ? '← new leader' : isGranted ? '' : '← refused', tint },
+        note: { text: elects ? victory : isGranted ? '' : '← refused', tint },
         exchange: {
           down: { text: 'vote for me?' },
           up: { text: isGranted ? '✓ yes' : '✗ no', tint, detail: { text: reasonOf(vote), tint } },
@@ -106,9 +107,10 @@ export const createVotesDataSource: PanelDataSourceFactory<PanelDefinitionOf<'vo
   return {
     observe,
     picture: (run, { setupEndUs }, votes = []) => {
+      const leads = (node: NodeId): boolean => run.status(node) !== 'down' && run.view(node).role === 'leader'
       const grids = votes
         .filter(({ atUs }) => atUs >= setupEndUs)
-        .map(vote => gridOf(vote, entry => formatLogEntry(entry, run, entries)))
+        .map(vote => gridOf(vote, leads(vote.candidate.node), entry => formatLogEntry(entry, run, entries)))
       return { title, shapes: grids.length > 0 ? grids : [NO_VOTE] }
     },
   }

@@ -202,6 +202,10 @@ export const createDisksDataSource: PanelDataSourceFactory<PanelDefinitionOf<'di
       const remarks = isListening
         ? silenceRemarks(run, listener, state)
         : quorumRemarks(run, [write, read], state, labelOf)
+      const showsOverlap =
+        !isListening &&
+        read?.clientOp.outcome === 'ok' &&
+        ![write, read].some(one => run.lab.departures && latestRequestIfFailed(run, one?.clientOp.client))
       const boxes = run.servers.map(
         (node): MachineBox => ({
           name: { text: node, tint: pageContext.colourOf(node) ?? 'strong' },
@@ -209,7 +213,9 @@ export const createDisksDataSource: PanelDataSourceFactory<PanelDefinitionOf<'di
           parts: partsOf(contentsOf(run, node, key), state.lastHeld.get(node), labelOf),
           remarks: remarks.map(remark => remark.of(node) ?? BLANK),
           ring:
-            !isListening && read?.clientOp.outcome === 'ok' && overlapOf(write, read)?.includes(node)
+            showsOverlap &&
+            !(run.lab.departures && run.status(node) === 'down') &&
+            overlapOf(write, read)?.includes(node)
               ? 'in both'
               : undefined,
         }),

@@ -84,7 +84,10 @@ export const createWorkersDataSource: PanelDataSourceFactory<PanelDefinitionOf<'
     picture: (run, pageContext, peak) => {
       const { workerPool } = run.details(node)
       const title = `inside ${displayNameOf(run.lab, node)}`
-      if (!workerPool) return { title, shapes: [{ kind: 'text', lines: [[{ text: `${node} is not running.` }]] }] }
+      if (!workerPool) {
+        const figures = run.lab.departures ? notes(run, pageContext) : []
+        return { title, shapes: [{ kind: 'text', lines: [[{ text: `${node} is not running.` }]] }, ...figures] }
+      }
       const busy = workerPool.workers.filter(Boolean).length
       // A finished run would otherwise show nothing but free workers.
       const pastPeak = busy === 0 && run.haveWorkloadsFinished ? peak : undefined

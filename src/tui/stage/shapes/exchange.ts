@@ -2,7 +2,7 @@ import { formatPercent } from '../../../kernel/format-number.ts'
 import type { TintedLabel } from '../../../lab/panels/label.ts'
 import type { ExchangeMessage, ExchangeRow, ExchangeShape } from '../../../lab/panels/shapes/exchange.ts'
 import { Canvas } from '../../canvas.ts'
-import { takeColumns } from '../../line.ts'
+import { plainText, takeColumns, truncateLine } from '../../line.ts'
 import { sanitizeLine } from '../../sanitize.ts'
 import type { Theme } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
@@ -21,12 +21,14 @@ const drawLabel = (canvas: Canvas, x: number, y: number, label: TintedLabel, roo
   canvas.text(x, y, `${padding}${takeColumns(text, room)}${padding}`, style)
 }
 
-const drawBox = (canvas: Canvas, x: number, width: number, box: ExchangeShape['left']): void => {
+const drawBox = (canvas: Canvas, x: number, width: number, box: ExchangeShape['left'], theme: Theme): void => {
   const bottom = canvas.height - 1
   drawBorder(canvas, { x, y: 0, width, height: canvas.height })
   drawLabel(canvas, x + 1, 0, { ...box.name, tint: box.name.tint ?? 'strong' }, width - 4, ' ')
   const padding = stringWidth(box.state?.text ?? '') > width - 4 ? '' : ' '
-  if (box.state) drawLabel(canvas, x + 1, bottom, box.state, width - 2, padding)
+  if (!box.state) return
+  const text = plainText(truncateLine([{ text: box.state.text }], width - 2, theme))
+  drawLabel(canvas, x + 1, bottom, { ...box.state, text }, width - 2, padding)
 }
 
 const drawMessage = (canvas: Canvas, y: number, message: ExchangeMessage, { glyph }: Theme): void => {
@@ -93,8 +95,8 @@ export const exchangePanel = (shape: ExchangeShape): Panel => ({
     const attempts = shape.attempts.filter(attempt => !(isCrowded && attempt.every(({ isMinor }) => isMinor)))
     const shown = latestThatFit(attempts, rows)
     const hidden = shape.earlier + attempts.length - shown.length
-    drawBox(canvas, 0, LEFT_WIDTH, shape.left)
-    drawBox(canvas, canvas.width - RIGHT_WIDTH, RIGHT_WIDTH, shape.right)
+    drawBox(canvas, 0, LEFT_WIDTH, shape.left, theme)
+    drawBox(canvas, canvas.width - RIGHT_WIDTH, RIGHT_WIDTH, shape.right, theme)
     if (shape.above) drawLabel(header, 2, 0, shape.above, canvas.width - 2)
     if (hidden > 0) canvas.text(LEFT_WIDTH + 1, 0, `${hidden} earlier`, 'dim')
     for (const [index, row] of shown.flat().entries()) drawRow(canvas, 1 + index, row, theme)
