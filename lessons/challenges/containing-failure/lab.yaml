@@ -176,6 +176,11 @@ story:
   false-suspicion: ""
   lost-update: ""
 handsOn:
+  repairs:
+    reviews:
+      to: repaired
+      when: not knob reviews=repaired and (knob reviews=hung or not knob speed=fast)
+      label: repair reviews
   people:
     - on: [a-spare-takes-over, fence-off-the-old-one]
       keys:

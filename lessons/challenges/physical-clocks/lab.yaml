@@ -43,7 +43,7 @@ panels:
           text: the time from gps
           when: (did drop or did cut or did crash) and n1 is up and not measure fact trip of n1 >= 1
           anyRun: true
-        amount: 0
+        amount: [fact trip of n1, 0]
         value: n1 has no answer
       - label: { text: what n1 assumes, when: measure fact trip of n1 >= 1 }
         unit: ms

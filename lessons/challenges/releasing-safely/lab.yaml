@@ -108,6 +108,9 @@ workloads:
   visits: { clients: [users], ratePerS: 8, every: even, mix: { read: 1 }, keys: [page] }
 # Every small letter is taken, so two keys that no page offers make room.
 screenLetters: { d: s, k: c, s: S, c: C }
+handsOn:
+  repairs:
+    setting: { to: good, when: knob setting=one or knob setting=all, label: correct the typo }
 knobs:
   deployed:
     label: servers on v2

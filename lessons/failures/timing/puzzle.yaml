@@ -99,6 +99,11 @@ keys:
   w: { do: add(alice visitors 1) add(bob visitors 1)@100, label: two visitors, tells: The museum opens }
   k: { do: crash(n1), label: kill n1, tells: n1 crashes }
   z: { do: pause(n1 2000), label: pause n1, tells: n1 pauses for 2 s }
+handsOn:
+  people:
+    - keys:
+        - { key: w, do: add(alice visitors 1), label: a visitor at n1 }
+        - { key: b, do: add(bob visitors 1), label: a visitor at n2 }
 knobs:
   job:
     values:

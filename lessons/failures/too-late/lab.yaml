@@ -94,6 +94,8 @@ story:
   refused-at-live-node: ""
   out-of-order: ""
 handsOn:
+  repairs:
+    speed: { to: fast, label: make the server fast again }
   people:
     - on: [which-platform]
       keys:

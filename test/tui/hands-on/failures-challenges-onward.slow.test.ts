@@ -26,6 +26,7 @@ describe('experiments in the tracks on failures, challenges and what comes next'
     ['challenges/containing-failure a-bookshop k /reviews', /buyers give up/],
     ['challenges/containing-failure stop-asking d right right right right /call', /opens.*is lost.*breaker opens/],
     ['challenges/containing-failure a-spare-takes-over k /n1', /Alice gives up/],
+    ['challenges/containing-failure the-failure-spreads h 1', /Repair reviews/],
     ['onward/raft consensus w k /n1 b', /n3 leads.*Bob gets an OK/],
     ['onward/raft written-in-pencil d /copy.to.n2 w', /With n3, a majority/],
     ['onward/transactions both-or-neither k home /hotel', /decides: abort/],
