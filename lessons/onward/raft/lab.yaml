@@ -85,8 +85,6 @@ keys:
   K: { do: crash(n3), label: kill n3, tells: n3 dies }
   F: { do: crash(leader) read(bob a), label: kill the leader as Bob reads, tells: The leader dies }
 handsOn:
-  panels:
-    majorities: { standIn: nodes }
   people:
     - on: [how-long-to-wait]
       keys:
