@@ -40,17 +40,13 @@ panels:
           - { name: response, amount: 20, tint: lit }
         value: 620 + 20 ms
       - label:
-          text: the time from gps
-          when: (did drop or did cut or did crash) and n1 is up and not measure fact trip of n1 >= 1
-          anyRun: true
-        amount: [fact trip of n1, 0]
-        value: n1 has no answer
-      - label: { text: what n1 assumes, when: measure fact trip of n1 >= 1 }
+          - { text: what n1 assumes, when: measure fact trip of n1 >= 1 }
+          - { text: the time from gps, when: (did drop or did cut or did crash) and n1 is up, anyRun: true }
         unit: ms
         parts:
           - { name: request, amount: { of: fact trip of n1, per: 2 }, tint: blue }
           - { name: response, amount: { of: fact trip of n1, per: 2 }, tint: lit }
-        value: half each way
+        value: [{ text: half each way, when: measure fact trip of n1 >= 1 }, n1 has no answer]
       - label: { text: so its clock is, when: measure fact trip of n1 >= 1 }
         unit: ms
         amount: fact correction of n1

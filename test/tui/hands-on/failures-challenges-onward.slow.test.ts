@@ -39,6 +39,7 @@ describe('experiments in the tracks on failures, challenges and what comes next'
   it.each([
     ['failures/crash the-disk-remembers k /n2', /dead/, /in both/],
     ['failures/crash the-disk-remembers p /n2.*Bob r', /gave up/, /in both/],
+    ['failures/symmetric-partition the-cable-is-repaired 1 w', /(A B.*){5}/],
     ['failures/asymmetric-partition ask-first p /n1', /leader .*rivals/],
     ['failures/omission count-at-both-ends d /sale', /2 sales are missing/],
     ['failures/too-late which-platform k /server h w', /in time/],
