@@ -65,6 +65,14 @@ const TRIALS = {
     ).examples
     expect(story.moments.map(({ text }) => text).join('\n')).toContain('sends the mail')
   },
+  'primaryCalled: leader': example => {
+    const own = fill(
+      [SAVE, 'every: confirmed, has: order, accepted: []', 'db: { count: 2, failoverMs: 800, % }'],
+      example,
+    )
+    const [{ story }] = judge(own, 'aimed').examples
+    expect(story.moments.map(({ text }) => text)).toContain('db2 becomes the leader')
+  },
   'primary: true': mends('lag:db', [ARTICLE.replace(/ }$/, ', % }'), 'seesOwn: article', REPLICAS]),
   'conflicts: merge': mends('cut:europe:america', [
     '{ add: cart, at: db }',
