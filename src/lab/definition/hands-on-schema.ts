@@ -10,7 +10,7 @@ const panel = z.strictObject({
   machines: z
     .array(text)
     .exactOptional()
-    .describe('Machines that it draws, and that `k` would not list because no request reaches them.'),
+    .describe('Machines that it draws, and that `k` would not list because they are idle.'),
   standIn: text.exactOptional().describe('The panel, or `map`, that takes its place in an experiment.'),
 })
 

@@ -27,6 +27,6 @@ export interface Baseline {
   readonly day: string | null
   /** The knobs that the page shows. */
   readonly switches: readonly Knob[]
-  /** They take part because the page draws them, even if no request reaches them. */
+  /** If set, these take part even if no request reaches them, and so does every machine that sends a message. */
   readonly drawnNodes?: readonly string[]
 }

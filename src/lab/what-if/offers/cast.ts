@@ -33,7 +33,8 @@ export const castOf = memoizeWeakly((before: Replay): Cast => {
   const askers = requestsAfterSetup(before).map(({ client }) => client)
   const senders = [...sent.values()].map(({ from }) => from)
   const members = new Set([askers, senders, servers].find(({ length }) => length > 0))
-  for (const { id } of spec.nodes) if (before.baseline.drawnNodes?.includes(id)) members.add(id)
+  const { drawnNodes } = before.baseline
+  for (const { id } of spec.nodes) if (drawnNodes && (drawnNodes.includes(id) || senders.includes(id))) members.add(id)
   for (const member of members) for (const neighbour of neighbours.get(member) ?? []) members.add(neighbour)
   return {
     nodes: spec.nodes.filter(({ id }) => members.has(id)),
