@@ -96,6 +96,8 @@ panels:
       - - { text: "✗ $60 paid out {ok} times, but deducted once", when: measure ok >= 3, tint: bad }
         - { text: "✗ $120 paid out, but only $60 deducted", when: measure ok = 2, tint: bad }
         - { text: "$60 paid out, and $60 deducted", when: (alice.txn ok or bob.txn ok) and city has account=40 }
+        - ""
+        - { text: "Payouts: {ok}. Balance: {city.account}.", when: "not alice,bob.read invoked", anyRun: true }
       - - { text: "No overlap, so the level makes no difference.", when: knob lag=long and bob.txn fail }
         - { text: "Bob's first try aborted. His retry found $40.", when: knob isolation=serializable and bob.txn fail }
   sites:
@@ -149,7 +151,7 @@ panels:
         value:
           {
             text: "{knob city-limit}, {fail of alice} refused",
-            when: alice.txn fail and not alice unknown,
+            when: alice.txn fail and not alice unknown and not alice.txn fail after heal,
             tint: strong,
           }
       - label: { text: Bob, when: knob scene=limits }
@@ -158,7 +160,9 @@ panels:
         unit: usd
         max: 140
         value:
-          { text: "{knob airport-limit}, {fail of bob} refused", when: bob.txn fail and not bob unknown, tint: strong }
+          text: "{knob airport-limit}, {fail of bob} refused"
+          when: bob.txn fail and not bob unknown and not bob.txn fail after heal
+          tint: strong
       - label: { text: paid out, when: knob scene=limits }
         parts:
           [
@@ -241,6 +245,25 @@ keys:
     tells: ""
   p: { do: cut(city|airport), label: partition, tells: The network is partitioned }
   h: { do: heal, label: heal, tells: The partition heals }
+handsOn:
+  people:
+    - on: [how-much-may-a-site-risk]
+      keys:
+        - {
+            key: w,
+            do: 'txn(alice [{"f":"add","key":"here","value":-20},{"f":"add","key":"account","value":-20}])',
+            label: Alice takes $20,
+          }
+        - {
+            key: b,
+            do: 'txn(bob [{"f":"add","key":"there","value":-20},{"f":"add","key":"account","value":-20}])',
+            label: Bob takes $20,
+          }
+    - on: [each-site-decides-alone, what-does-an-apology-cost, committed-but-where]
+      keys:
+        - { key: w, do: 'txn(alice [{"f":"add","key":"account","value":-60}])', label: Alice takes $60 }
+        - { key: b, do: 'txn(bob [{"f":"add","key":"account","value":-60}])', label: Bob takes $60 }
+        - { key: r, do: read(bob account), label: Bob looks }
 knobs:
   scene:
     label: what is kept
@@ -368,6 +391,7 @@ goals:
   - id: both-paid
     say: Get both paid
     why: Both read $100 and then wrote $40, so one withdrawal overwrote the other. In 2014, a thief ruined the bitcoin bank Flexcoin with such a race.
+    anyRun: see lost-update
     steps:
       - { say: Alice has $60, when: alice.txn ok }
       - { say: Bob has $60, when: bob.txn ok }

@@ -144,6 +144,11 @@ keys:
   k: { do: crash(n2), label: kill shard n2, tells: Shard n2 dies }
   K: { do: restart(n2), label: restart n2, tells: n2 restarts }
   d: { do: crash(n3) restart(n3 disk-lost)@1, label: wipe n3, tells: n3 loses its disk }
+handsOn:
+  people:
+    - keys:
+        - { key: r, do: read(ann cartA) read(jo cartB) read(mia cartC), label: Everyone shops }
+        - { key: j, do: read(jo cartB), label: Jo shops }
 knobs:
   extras:
     key: m

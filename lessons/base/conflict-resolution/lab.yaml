@@ -177,6 +177,17 @@ keys:
   I: { do: clock(oslo stepMs=-5000), label: correct it, tells: Oslo's clock is right again }
   p: { do: cut(oslo|rome), label: partition, tells: The network is partitioned }
   h: { do: heal, label: heal, tells: The partition heals }
+handsOn:
+  people:
+    - on: [the-shop-decides, keep-the-tv-out, what-a-crdt-stores]
+      keys:
+        - { key: x, do: "write(alice cart [])", label: Alice empties her cart }
+        - { key: b, do: 'write(bob cart ["TV","mug"])', label: Bob adds a mug }
+        - { key: r, do: get(alice cart), label: Alice looks }
+    - on: [one-ticket-left]
+      keys:
+        - { key: w, do: add(alice tickets -1), label: Alice buys a ticket }
+        - { key: b, do: add(bob tickets -1), label: Bob buys a ticket }
 knobs:
   rule:
     key: c
@@ -265,6 +276,7 @@ goals:
   - id: one-is-gone
     say: Lose a confirmed change
     why: Neither write knew of the other, so they conflict. The database kept one whole cart, and told nobody about the other.
+    anyRun: calm
     steps:
       - { say: both have an OK, when: alice.write ok min 2 and bob.write ok }
       - { say: the partition has healed, when: did heal }

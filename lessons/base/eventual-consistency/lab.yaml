@@ -35,7 +35,7 @@ panels:
       - label: ""
         for: n1
         marks:
-          - { when: alice.write#2 ok, text: OK for 8pm, sign: ok }
+          - { when: delivered reply to alice, text: { text: OK for 8pm, latest: alice.write ok ="8pm" }, sign: ok }
           - note: applied
             text:
               - { text: from n2, when: delivered repair from n2 }
@@ -129,6 +129,7 @@ panels:
         - { text: "A round of all peers takes 4 × 0.5 s = 2 s.", when: knob pace=half }
         - { text: "A round of all peers takes 4 × 0.2 s = 0.8 s.", when: knob pace=fifth }
         - { text: "A round of all peers takes 4 × 0.1 s = 0.4 s.", when: knob pace=tenth }
+        - { text: "Refused: n5 lacked recent news from some peer.", latest: bob.read fail, anyRun: true }
 story:
   asks write: "{client} moves it to {value}"
   answered write: "{client} gets an OK"

@@ -55,6 +55,9 @@ panels:
       - { text: "✗ Bob's booking for 6:00 is lost.", when: bob ok, tint: bad }
       - { text: "t1 has gone home, and is forgotten.", when: t1 is down and offices shows taxi=t2, tint: ok }
       - { text: "t1 has gone home, but is still listed.", when: t1 is down, tint: bad }
+      - ""
+      - { text: "Bob's booking for 6:00 (no TTL)", when: 'diary has booking="6:00"', tint: magenta, anyRun: true }
+      - { text: "✗ Bob's booking for 6:00 is lost.", when: bob ok and diary is up, tint: bad, anyRun: true }
   gaps:
     kind: timeline
     title: who is on the list
@@ -80,7 +83,7 @@ panels:
           - { when: t3 is down and did crash, text: goes home, sign: note }
     rules: [{ when: knob dropped=t1, text: t1 is dropped }]
     notes:
-      - "● heartbeat, ✗ heartbeat lost in the tunnel"
+      - ["● heartbeat, ✗ heartbeat lost in the tunnel", { text: "● heartbeat, ✗ heartbeat lost", anyRun: true }]
   cache:
     kind: ttl
     title: the list cached on Alice's phone
@@ -280,6 +283,7 @@ goals:
   - id: forgotten
     say: The office forgets t3
     why: Nobody had to report that t3 was gone. But until its TTL ran out, the office still offered it to customers.
+    anyRun: not ever (office is down) and not did cut and not did drop
     steps:
       - { say: t3 has gone home, when: t3 is down }
       - { say: only t1 and t2 are listed, when: 'office shows taxi="t1 t2"' }

@@ -47,8 +47,8 @@ panels:
       - { label: "*", for: n3..n5, bar: "{*.ticket}" }
       - label: Bob
         marks:
-          - { when: bob.read ok =Friday, text: gets Friday, sign: bad }
-          - { when: bob.read ok =Sunday, text: gets Sunday, sign: ok }
+          - { when: delivered reply to bob, text: { text: gets Friday, latest: bob.read ok =Friday }, sign: bad }
+          - { when: delivered reply to bob, text: { text: gets Sunday, latest: bob.read ok =Sunday }, sign: ok }
           - { when: bob.read fail or bob.read unknown, text: gets nothing, sign: bad }
     rules: [{ when: "n3,n4,n5 has ticket=Sunday", text: all agree }]
 story:
@@ -79,6 +79,13 @@ keys:
   p: { do: "cut(n1,n2|n3,n4,n5)", label: partition, tells: The network is partitioned }
   k: { do: crash(n4), label: kill n4, tells: n4 dies }
   h: { do: heal, label: heal, tells: The partition heals }
+handsOn:
+  people:
+    - on: [on-its-way, repair-what-you-meet]
+      keys:
+        - { key: w, do: write(alice ticket Sunday), label: Alice takes Sunday }
+        - { key: c, do: read(carol ticket), label: Carol looks }
+        - { key: r, do: read(bob ticket), label: Bob looks }
 knobs:
   who:
     values:

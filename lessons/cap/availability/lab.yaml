@@ -66,7 +66,9 @@ panels:
         - Alice
         - - { text: ✗ refused, latest: alice.write fail, tint: bad }
           - { text: ✗ no answer, latest: alice.write unknown, tint: bad }
-          - { text: "✓ OK after {latency of alice max|ms}", when: measure latency of alice max >= 5000, tint: ok }
+          - text: ✓ OK after {latency of alice max|ms}
+            when: measure latency of alice max >= 5000 and measure operations of alice = 1
+            tint: ok
           - { text: ✓ OK, latest: alice.write ok, tint: ok }
           - { text: waits…, when: alice.write open }
       n2:
@@ -84,6 +86,7 @@ panels:
         - { text: "CAP: ✗ not available: n1 runs, but is silent", when: see refused-at-live-node, tint: bad }
         - { text: "CAP: ✓ a dead node need not answer", when: n1 is down and measure unserved of alice >= 1, tint: ok }
         - { text: "CAP: ✓ an answer without an error", when: alice.write ok after cut, tint: ok }
+        - { text: "CAP: ✗ not available: a live node refused", when: alice.write fail, tint: bad, anyRun: true }
       - - { text: "dashboard: ✓ {ok} of {operations} requests served", when: knob who=crowd and customers ok, tint: ok }
         - {
             text: "customer: ✗ {latency of alice max|ms} is too long to wait",
@@ -95,6 +98,11 @@ panels:
             text: n2 and n3 still offer the sold bike.,
             when: alice.write ok after cut and not n2 has bike=sold,
             tint: lit,
+          }
+        - {
+            text: "dashboard: {ok} of {operations} requests served",
+            when: knob who=crowd and customers ok,
+            anyRun: true,
           }
   # A row's downtime is a year times the product of its parts' shares. The claims check the sums.
   website:
@@ -149,6 +157,16 @@ keys:
   j: { do: "crash(n2,n3)", label: kill n2+n3, tells: n2 and n3 die }
   k: { do: crash(n1), label: kill n1, tells: n1 dies }
   x: { do: "link(alice|n1 latencyMs=3000)", label: slow Alice's link down, tells: Alice's link becomes slow }
+handsOn:
+  messages: { request from alice: sale }
+  people:
+    - on: [less-than-an-hour]
+      keys:
+        - { key: r, do: read(visitors bike), label: A visitor opens the site }
+    - on: [who-notices]
+      keys:
+        - { key: w, do: write(alice bike sold), label: Alice sells the bike }
+        - { key: r, do: read(customers bike), label: A shopper looks }
 knobs:
   who:
     values:
@@ -232,8 +250,9 @@ goals:
   - id: refused
     say: Alice cannot sell the bike
     why: n1 is healthy, but it cannot get the sale to a second replica, so it refuses.
+    anyRun: alice.write fail and n1 is up
     steps:
-      - { say: n1 is isolated, when: faulty }
+      - { say: n1 is isolated, when: not (n1 reaches n2 or n1 reaches n3) }
       - { say: "n1 runs, but says no", when: see refused-at-live-node by alice }
     remarks:
       - when: alice.write ok and calm

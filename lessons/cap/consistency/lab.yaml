@@ -47,8 +47,10 @@ panels:
     kind: replicas
     title: each replica's gate
     aside:
-      - { text: "C kept, A given up", when: did cut and carol.read unknown }
-      - { text: "A kept, C given up", when: did cut and see stale-read }
+      - text: C kept, A given up
+        when: did cut and carol.read unknown
+        latest: knob reads=confirmed and n3 is up and not n3 reaches n1
+      - { text: "A kept, C given up", when: did cut and see stale-read and measure unserved = 0 }
       - round trips below
     nodes: n1..n3
     holds: ["{*.gate}", { text: no gate yet, tint: old }]
@@ -58,7 +60,7 @@ panels:
       n1:
         - Alice
         - - { text: moves it again, when: alice.write#3 invoked and alice.write open }
-          - { text: "✓ OK, {n1.gate}", when: alice.write#3 ok, tint: ok }
+          - { text: "✓ OK, gate 3", when: alice.write#3 ok =3, tint: ok }
           - { text: "✓ OK, gate 2", when: alice.write#2 ok =2, tint: ok }
           - { text: ✗ no answer, when: alice.write#2 unknown, tint: bad }
           - { text: sets gate 2, when: alice.write#2 invoked, tint: cyan }
@@ -73,11 +75,7 @@ panels:
       n3:
         - Carol
         - - { text: asks…, when: carol.read open }
-          - {
-              text: "✗ reads {carol.answer}",
-              when: carol.read ok and not carol.read ok =2 and see stale-read by carol or see new-then-old by carol,
-              tint: bad,
-            }
+          - { text: "✗ reads {carol.answer}", latest: see stale-read by carol or see new-then-old by carol, tint: bad }
           - { text: "reads {carol.answer}", latest: carol.read ok }
           - { text: ✗ no answer, latest: carol.read unknown, tint: bad }
     caption:
@@ -88,6 +86,7 @@ panels:
       - { text: "n3 asked n1, and n1 asked n2: {latency of carol max|ms}.", when: knob leader=n1 }
       - { text: "n3 asked n2, and n2 asked n1: {latency of carol max|ms}.", when: knob leader=n2 }
       - "n3 asked n2: {latency of carol max|ms}."
+      - { text: "Carol's slowest answer took {latency of carol max|ms}.", anyRun: true }
   told:
     kind: requests
     title: who was told which gate, and when
@@ -124,6 +123,17 @@ keys:
     do: drop(replicate to n3)@when(sent replicate alice.write#2 to n3)
     label: lose the write to n3
     tells: The next write to n3 will be lost
+handsOn:
+  people:
+    - on: [a-careful-store, checked-or-local, the-price-of-checking]
+      keys:
+        - { key: w, do: write(alice gate 3), label: Alice sets gate 3 }
+        - { key: s, do: read(carol gate), label: Carol reads }
+    - on: [waiting-for-all-three]
+      keys:
+        - { key: w, do: write(alice gate 3), label: Alice sets gate 3 }
+        - { key: r, do: read(bob gate), label: Bob reads }
+        - { key: s, do: read(carol gate), label: Carol reads }
 knobs:
   store:
     values:
@@ -210,6 +220,7 @@ goals:
   - id: stale
     say: Carol goes to the wrong gate
     why: Carol asked after Alice had her OK, but n3 answered before the news reached it.
+    anyRun: not ever (n3 is down)
     steps:
       - { say: Alice has her OK, when: alice.write#2 ok }
       - { say: then Carol reads an old gate, when: see stale-read by carol }
@@ -266,6 +277,7 @@ goals:
   - id: legal
     say: Two answers, both legal
     why: One read takes effect (▲) before the write, and the other after it. A single copy could have given the same answers.
+    anyRun: linearizable holds
     steps:
       - {
           say: they get gates 1 and 2,

@@ -66,7 +66,7 @@ panels:
     title: what each replica shows
     aside:
       - { text: linearizable, when: knob store=log }
-      - { text: causal, when: knob replies=after and carol.read#2 ok }
+      - { text: causal, when: knob replies=after and carol.read#2 ok, anyRun: true }
       - { text: AP, when: knob replies=after }
       - "{knob board}"
     nodes: n1..n3
@@ -143,6 +143,9 @@ panels:
         - { text: "Board: Carol gets no answer.", when: carol.read unknown, tint: lit }
       - - { text: "Sign-up: both sides give @kit away.", when: alice2.write ok and carol2.write ok, tint: bad }
         - { text: "Sign-up: Carol gets no answer.", when: carol2.write unknown, tint: lit }
+        - text: This sign-up never checks if a name is taken.
+          when: knob sign-up=CP and alice2.write ok and carol2.write ok
+          anyRun: true
   orders:
     kind: requests
     title: by the clock
@@ -245,6 +248,23 @@ keys:
       write(alice2 kit Alice)@600 write(carol2 kit Carol)@700
     label: a bad evening
     tells: The network begins to fail
+handsOn:
+  messages: { replicate alice.write: copy of the news, replicate bob.write: copy of the reply }
+  people:
+    - on: [cap-is-about-one-promise, one-step-down, no-order-fits]
+      keys:
+        - { key: a, do: 'write(alice news "new job!")', label: Alice posts }
+        - { key: r, do: read(alice photo), label: Alice looks }
+        - { key: c, do: 'write(carol photo "my cat")', label: Carol posts }
+        - { key: s, do: read(carol news), label: Carol looks }
+    - on: [congratulations-for-what]
+      keys:
+        - { key: b, do: read(bob news), label: Bob looks }
+        - { key: s, do: read(carol reply) read(carol news), label: Carol looks }
+    - keys:
+        - { key: a, do: 'write(alice news "new job!")', label: Alice posts }
+        - { key: b, do: read(bob news), label: Bob looks }
+        - { key: s, do: read(carol reply) read(carol news), label: Carol looks }
 knobs:
   n-or-o: { label: typed first, values: { open: {}, n: {}, o: {} } }
   n-or-b: { label: typed first, values: { open: {}, n: {}, b: {} } }
@@ -331,6 +351,7 @@ goals:
     say: Confuse Carol
     knobs: { bob-replies: to-news }
     why: Only the reply reached n3. Eventual consistency says nothing about the order of posts.
+    anyRun: carol.read ok =null key news and not did restart
     steps:
       - { say: she finds Bob's reply, when: 'bob.read ok ="new job!" and carol.read ok =congrats' }
       - { say: she finds no news, when: causal violated }

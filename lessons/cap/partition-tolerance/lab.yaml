@@ -44,15 +44,19 @@ panels:
     above:
       n1:
         - [{ text: Alice sets $20, when: alice.write invoked =20, tint: cyan }, Alice]
-        - - { text: "✓ OK, sees {alice.answer}", latest: alice.write ok and alice.read ok, tint: plain }
-          - { text: "OK, read fails", latest: alice.write ok and (alice.read fail or alice.read unknown), tint: plain }
+        - - { text: "✓ OK, sees {alice.answer}", latest: alice.write ok and alice.read ok after write, tint: plain }
+          - text: OK, read fails
+            latest: alice.write ok and (alice.read fail after write or alice.read unknown after write)
+            tint: plain
           - { text: ✓ OK, latest: alice.write ok, tint: ok }
           - { text: ✗ refused, latest: alice.write fail, tint: bad }
           - { text: ✗ no answer, latest: alice.write unknown, tint: bad }
       n3:
         - [{ text: Bob sets $30, when: bob.write invoked =30, tint: magenta }, Bob]
-        - - { text: "✓ OK, sees {bob.answer}", latest: bob.write ok and bob.read ok, tint: plain }
-          - { text: "OK, read fails", latest: bob.write ok and (bob.read fail or bob.read unknown), tint: plain }
+        - - { text: "✓ OK, sees {bob.answer}", latest: bob.write ok and bob.read ok after write, tint: plain }
+          - text: OK, read fails
+            latest: bob.write ok and (bob.read fail after write or bob.read unknown after write)
+            tint: plain
           - { text: ✓ OK, latest: bob.write ok, tint: ok }
           - { text: ✗ refused, latest: bob.write fail, tint: bad }
           - { text: ✗ no answer, latest: bob.write unknown, tint: bad }
@@ -70,15 +74,19 @@ panels:
     above:
       n1:
         - [{ text: Alice sets $20, when: alice.write invoked =20, tint: cyan }, Alice]
-        - - { text: "✓ OK, sees {alice.answer}", latest: alice.write ok and alice.read ok, tint: plain }
-          - { text: "OK, read fails", latest: alice.write ok and (alice.read fail or alice.read unknown), tint: plain }
+        - - { text: "✓ OK, sees {alice.answer}", latest: alice.write ok and alice.read ok after write, tint: plain }
+          - text: OK, read fails
+            latest: alice.write ok and (alice.read fail after write or alice.read unknown after write)
+            tint: plain
           - { text: ✓ OK, latest: alice.write ok, tint: ok }
           - { text: ✗ refused, latest: alice.write fail, tint: bad }
           - { text: ✗ no answer, latest: alice.write unknown, tint: bad }
       n3:
         - [{ text: Bob sets $30, when: bob.write invoked =30, tint: magenta }, Bob]
-        - - { text: "✓ OK, sees {bob.answer}", latest: bob.write ok and bob.read ok, tint: plain }
-          - { text: "OK, read fails", latest: bob.write ok and (bob.read fail or bob.read unknown), tint: plain }
+        - - { text: "✓ OK, sees {bob.answer}", latest: bob.write ok and bob.read ok after write, tint: plain }
+          - text: OK, read fails
+            latest: bob.write ok and (bob.read fail after write or bob.read unknown after write)
+            tint: plain
           - { text: ✓ OK, latest: bob.write ok, tint: ok }
           - { text: ✗ refused, latest: bob.write fail, tint: bad }
           - { text: ✗ no answer, latest: bob.write unknown, tint: bad }
@@ -129,6 +137,13 @@ keys:
   p: { do: cut(n1), label: isolate n1, tells: A network partition isolates n1 }
   # It takes a moment, so that those who press all keys at once still write during the cut.
   h: { do: heal@500, label: heal, tells: Repair work on the network begins }
+handsOn:
+  people:
+    - keys:
+        - { key: w, do: write(alice price 20), label: "Alice: $20" }
+        - { key: b, do: write(bob price 30), label: "Bob: $30" }
+        - { key: r, do: read(alice price), label: Alice looks }
+        - { key: s, do: read(bob price), label: Bob looks }
 knobs:
   store:
     values:
@@ -204,8 +219,9 @@ goals:
   - id: apart
     say: Two prices for one lamp
     why: Each office confirmed a price on its own, and the later price could not cross the partition.
+    anyRun: not did drop and not did restart
     steps:
-      - { say: n1 is isolated, when: faulty }
+      - { say: n1 is isolated, when: not (n1 reaches n2 or n1 reaches n3) }
       - say: then n1 has $20, the rest $30
         when: alice.write ok and bob.write ok and alice,bob.write ok after cut and n1 has price=20 and n2,n3 has price=30
     remarks:

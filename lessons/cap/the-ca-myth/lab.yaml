@@ -32,10 +32,14 @@ panels:
     kind: replicas
     title: the timetable
     aside:
-      - { text: "this run: neither C nor A", when: see stale-read and see refused-at-live-node }
-      - { text: "this run: C, but not A", when: see refused-at-live-node }
+      - {
+          text: "this run: neither C nor A",
+          when: (see stale-read or see new-then-old) and see refused-at-live-node,
+          anyRun: true,
+        }
+      - { text: "this run: C, but not A", when: see refused-at-live-node, anyRun: true }
       - { text: "this run: A, but not C", when: see stale-read and alice.read ok }
-      - { text: "this run: not C", when: see stale-read }
+      - { text: "this run: not C", when: see stale-read or see new-then-old, anyRun: true }
       - { text: "this run: C and A", when: alice.write#2 ok and bob.read ok }
     nodes: n1..n3
     holds: [{ text: "8:00 pending", when: '* shows "ferry?"=8', tint: lit }, "{*.ferry}"]
@@ -67,12 +71,14 @@ panels:
     kind: path
     title: the timetable, on one node
     boxes:
-      - { name: Alice, lines: [harbour, { text: "✓ OK", when: alice.write#2 ok, tint: ok }] }
+      - { name: Alice, lines: [harbour, { text: "✓ OK", latest: alice.write ok =8, tint: ok }] }
       - { name: n1, lines: [only copy, "{n1.ferry}"] }
       - name: Bob
         lines:
           - island
-          - [{ text: ✗ no answer, latest: bob.read unknown, tint: bad }, { text: waits, when: bob.read open }]
+          - - { text: ✗ no answer, latest: bob.read unknown, tint: bad }
+            - { text: waits, when: bob.read open }
+            - { text: "reads {bob.answer}", latest: bob.read ok }
     arrows:
       - [{ from: Alice, to: n1, label: { text: "set 8:00", when: alice.write#2 invoked } }]
       - [{ from: n1, to: Alice, label: { text: OK, when: alice.write#2 ok } }]
@@ -142,6 +148,13 @@ keys:
   h: { do: heal, label: heal, tells: The partition heals }
   k: { do: crash(n1), label: kill n1, tells: n1 dies }
   c: { do: cut(n1|bob), label: cut Bob off, tells: The cable to the island is cut }
+handsOn:
+  panels: { proof: { standIn: ferry } }
+  people:
+    - keys:
+        - { key: w, do: write(alice ferry 8), label: "Alice sets 8:00" }
+        - { key: a, do: read(alice ferry), label: Alice asks }
+        - { key: r, do: read(bob ferry), label: Bob asks }
 knobs:
   machines:
     values:

@@ -57,6 +57,7 @@ panels:
         - - {
               text: "$300: lost",
               when: alice.write ok =300 and (see acked-write-lost by alice or did heal and n1 has price=400),
+              latest: not alice.write ok after heal,
               tint: bad,
             }
           - text: "$300: ✓ and ✗"
@@ -73,6 +74,7 @@ panels:
         - - {
               text: "Bob, {latency of bob max|ms}",
               when: bob.read ok and (measure latency of bob max >= 100 or not bob.write invoked),
+              latest: measure operations of bob <= 2 and not bob.read#2 invoked,
             }
           - Bob
         - - { text: "stale: $200", latest: see stale-read by bob and bob.read ok =200, tint: bad }
@@ -134,6 +136,15 @@ keys:
   r: { do: read(bob price), label: Bob sells one }
   p: { do: "cut(n1|n2,n3)", label: partition, tells: The network is partitioned }
   h: { do: heal, label: heal, tells: The partition heals }
+handsOn:
+  panels: { prices: { people: [alice, bob] }, quadrants: { standIn: prices } }
+  people:
+    - on: [one-bike-two-cities]
+      keys:
+        - { key: r, do: read(bob price), label: Bob sells one }
+        - { key: b, do: write(bob price 400), label: Bob sets $400 }
+    - on: [always-fresh]
+      keys: []
 knobs:
   store:
     key: m
@@ -267,6 +278,7 @@ goals:
   - id: stale-from-a-leader
     say: Get a stale read
     why: Sydney 1 took over without Alice's write. EC only promises fresh reads while nothing fails or stalls.
+    anyRun: n2 is primary and n2 has price=200 and not ever (n2 has price=300 or n3 is primary)
     steps:
       - { say: Alice's $300 is confirmed, when: alice.write#2 ok }
       - { say: then Bob sells for $200, when: see stale-read by bob }

@@ -67,6 +67,10 @@ panels:
           text: $2 reached Lisbon and Chicago after the bets.,
           when: bob.read ok =5 and n3 has odds=2 and not bob.read#2 ok,
         }
+      - ""
+      - text: Each wait is that person's longest so far.
+        when: alice.write ok =2 min 2 or bob.read ok min 2 or carol.read ok min 2
+        anyRun: true
   pacelc:
     kind: tree
     title: the two choices of PACELC
@@ -85,6 +89,7 @@ story:
   answered read: "{client}'s bet pays ${value}"
   stale-read: "{by} got a stale payout"
   new-then-old: The new payout, then the old one
+  handed over: "{from} {resends|resend} the payout to {node}"
   diverged: ""
   converged: ""
 refusals:
@@ -94,6 +99,14 @@ keys:
     do: write(alice odds 2) read(bob odds)@when(alice.write#2 ok)+15 read(carol odds)@when(alice.write#2 ok)+15
     label: the home team scores
     tells: The home team scores
+handsOn:
+  panels: { pacelc: { standIn: cities } }
+  messages: { "request from bob,carol": bet }
+  people:
+    - keys:
+        - { key: w, do: write(alice odds 2), label: Alice sets $2 }
+        - { key: r, do: read(bob odds), label: Bob bets }
+        - { key: s, do: read(carol odds), label: Carol bets }
 knobs:
   write:
     key: c

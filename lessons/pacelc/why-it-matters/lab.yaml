@@ -110,7 +110,7 @@ panels:
         text:
           - { text: fails, when: faulty and measure unserved of * >= 1, tint: bad }
           - { text: "{unserved of *} failed", when: measure unserved of * >= 1, tint: bad }
-          - { text: stale, when: see stale-read by *, tint: lit }
+          - { text: stale, when: see stale-read by *, tint: lit, anyRun: true }
           - { text: "waits {latency of * max|ms}", when: measure latency of * max >= 11 }
           - { text: instant, when: "* ok", tint: ok }
     notes:
@@ -140,7 +140,7 @@ panels:
         text:
           - { text: fails, when: faulty and measure unserved of * >= 1, tint: bad }
           - { text: "{unserved of *} failed", when: measure unserved of * >= 1, tint: bad }
-          - { text: stale, when: see stale-read by *, tint: lit }
+          - { text: stale, when: see stale-read by *, tint: lit, anyRun: true }
           - { text: "waits {latency of * max|ms}", when: measure latency of * max >= 11 }
           - { text: instant, when: "* ok", tint: ok }
     caption:
@@ -168,7 +168,7 @@ panels:
         text:
           - { text: fails, when: faulty and measure unserved of * >= 1, tint: bad }
           - { text: "{unserved of *} failed", when: measure unserved of * >= 1, tint: bad }
-          - { text: stale, when: see stale-read by *, tint: lit }
+          - { text: stale, when: see stale-read by *, tint: lit, anyRun: true }
           - { text: "waits {latency of * max|ms}", when: measure latency of * max >= 11 }
           - { text: instant, when: "* ok", tint: ok }
     caption: A login waits for Berlin, Lisbon and Chicago.
@@ -194,7 +194,7 @@ panels:
         text:
           - { text: fails, when: faulty and measure unserved of * >= 1, tint: bad }
           - { text: "{unserved of *} failed", when: measure unserved of * >= 1, tint: bad }
-          - { text: stale, when: see stale-read by *, tint: lit }
+          - { text: stale, when: see stale-read by *, tint: lit, anyRun: true }
           - { text: "waits {latency of * max|ms}", when: measure latency of * max >= 11 }
           - { text: instant, when: "* ok", tint: ok }
 charts:
@@ -217,6 +217,9 @@ keys:
   p: { do: "cut(n1,n2|n3)", label: partition, tells: A partition isolates Chicago }
   h: { do: heal, label: heal, tells: The partition heals }
   e: { do: set(day=over), label: end the day, tells: The day is over }
+handsOn:
+  people:
+    - keys: []
 knobs:
   # Nobody turns it. It tells the goals that the day is over.
   day:

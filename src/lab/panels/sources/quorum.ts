@@ -224,7 +224,9 @@ const verdictOf = ({ run, write }: QuorumContext, read: ObservedQuorumOperation)
   const hasGivenUp = write.clientOp.outcome !== 'ok' && !isAwaitingReply(write.clientOp)
   if (overlap === undefined) return { text: hasGivenUp ? '' : ' during the write', tint: 'dim' }
   if (!isSameJson(output, write.clientOp.input)) return { text: '' }
-  return { text: overlap.length > 0 ? ' ✓ the quorums overlap' : ' ✓ by luck: no overlap', tint: 'ok' }
+  if (overlap.length > 0) return { text: ' ✓ the quorums overlap', tint: 'ok' }
+  const wasRepaired = read.quorumMembers.every(node => write.repaired.includes(node))
+  return { text: wasRepaired ? ' ✓ after the repair' : ' ✓ by luck: no overlap', tint: 'ok' }
 }
 
 const lostToTimestamp = ({ run, key, hasTimestamps }: QuorumContext, write: ObservedQuorumOperation): TintedLabel => {

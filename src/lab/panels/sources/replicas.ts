@@ -201,11 +201,14 @@ const compileRequests = (
       }
       // The row of a workload stands for all its requests.
       if (run.lab.departures && !hasWorkload(run.lab, client)) {
-        if (latestRequestIfFailed(run, client))
+        const failed = latestRequestIfFailed(run, client)
+        // A write that has timed out may have taken effect.
+        const text = failed?.outcome === 'unknown' && row.isWrite ? 'no OK' : 'fails'
+        if (failed)
           return {
             ...row,
             waitsFor: [origin],
-            cells: row.cells.map((_, at) => (at === cells.length - 1 ? { text: 'fails', tint: 'bad' } : BLANK)),
+            cells: row.cells.map((_, at) => (at === cells.length - 1 ? { text, tint: 'bad' } : BLANK)),
           }
         if (!run.history.some(op => op.client === client && op.invokedUs > pageContext.setupEndUs))
           return { ...row, waitsFor: [origin] }
@@ -244,7 +247,10 @@ const compileBox = (
     const first: TintedLabel = isDown ? { text: 'dead', tint: 'dim' } : { text: withTimestamp(text, current), tint }
     const gone = isDown ? current : previous
     const rest = further?.map(line => (isDown ? undefined : line(run, pageContext)) ?? BLANK)
-    const second = gone ? struckLabel(withTimestamp(valueText(lab, gone.value), gone)) : BLANK
+    const struck = gone ? struckLabel(withTimestamp(valueText(lab, gone.value), gone)) : BLANK
+    // In an experiment, a restart can bring the value back.
+    const second: TintedLabel =
+      gone && isDown && run.lab.isHandsOn ? { text: `had ${valueText(lab, gone.value)}`, tint: 'dim' } : struck
     const isWalledIn =
       run.status(node) === 'up' && [0, 1].every(side => run.isSplitAt(nodes, nodes.indexOf(node) + side))
     const leads = !isDown && LEADING_ROLES.includes(run.view(node).role)
