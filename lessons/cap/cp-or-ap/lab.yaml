@@ -60,6 +60,7 @@ panels:
         - - { text: "OK, lost", latest: see acked-write-lost by alice, tint: bad }
           - { text: refused, latest: alice mismatched, tint: lit }
           - { text: replaced, when: "alice wrote and leader has room=Bob and n1..n4 has room=Bob", tint: lit }
+          - { text: replaced, latest: alice wrote and leader has room=Bob and not servers is up, tint: lit }
           - { text: ✓ booked, when: alice wrote, tint: ok }
           - { text: waits, when: alice open }
           - { text: gave up, when: alice unknown, tint: bad }
@@ -68,6 +69,7 @@ panels:
         - - { text: "OK, lost", latest: see acked-write-lost by bob, tint: bad }
           - { text: refused, latest: bob mismatched, tint: lit }
           - { text: replaced, when: "bob wrote and leader has room=Alice and n1..n4 has room=Alice", tint: lit }
+          - { text: replaced, latest: bob wrote and leader has room=Alice and not servers is up, tint: lit }
           - { text: ✓ booked, when: bob wrote, tint: ok }
           - { text: waits, when: bob open }
           - { text: gave up, when: bob unknown, tint: bad }
@@ -79,10 +81,10 @@ panels:
           when: alice wrote and servers has room=Bob and not n1 has room=Alice
           tint: bad
         - { text: "One room, two confirmations.", when: alice wrote and bob wrote, tint: bad }
-        - { text: The room is already Alice's., latest: alice mismatched and n1 has room=Alice }
-        - { text: The room is already Bob's., latest: bob mismatched and n4 has room=Bob }
-        - { text: Bob found the room taken., latest: bob mismatched and n4 has room=Alice }
-        - { text: Alice found the room taken., latest: alice mismatched and n1 has room=Bob }
+        - { text: The room is already Alice's., latest: alice mismatched and n1 has room=Alice, anyRun: true }
+        - { text: The room is already Bob's., latest: bob mismatched and n4 has room=Bob, anyRun: true }
+        - { text: Bob found the room taken., latest: bob mismatched and n4 has room=Alice, anyRun: true }
+        - { text: Alice found the room taken., latest: alice mismatched and n1 has room=Bob, anyRun: true }
         - {
             text: Bob's committed booking has replaced Alice's.,
             when: 'ever (n1 shows "room?"=Alice) and n1 has room=Bob',
@@ -137,6 +139,12 @@ keys:
       cut(n1,n2|n3|n4,n5)@when(knob split=twice)
     label: divide the nodes
     tells: The network is partitioned
+handsOn:
+  messages: { "request from alice,bob": booking }
+  people:
+    - keys:
+        - { key: w, do: write(alice room Alice), label: Alice books }
+        - { key: b, do: write(bob room Bob), label: Bob books }
 knobs:
   split:
     key: s
