@@ -130,7 +130,9 @@ panels:
             - { text: "", when: alice invoked }
           stopped: (depot shows shows="new" and bank shows shows="old") or (depot shows shows="old" and bank shows shows="new")
     notes:
-      - { text: "Purchases: {ok of customers} paid, {fail of customers} failed.", when: customers invoked }
+      - text: "Purchases: {ok of customers} paid, {unserved of customers} failed."
+        when: customers invoked
+        anyRun: true
   rotation:
     kind: timeline
     title: rotating certificates
@@ -455,6 +457,7 @@ goals:
       - knobs: { scene: rotation, delay: day, plan: overlap, method: steps, gap: long }
         because: Nothing fails, but after 96 h everybody still trusts the old certificates.
   - id: lost-sale
+    anyRun: true
     say: Cost the shop a sale
     why: A purchase is a POST too. The shop changed nothing, and lost a sale to somebody else's setting.
     steps:
@@ -555,3 +558,10 @@ claims:
     measure: fact "outage h" of team
     atLeast: 5
     atMost: 5
+
+handsOn:
+  messages:
+    request from alice,customers,buyers: purchase
+    control from owners to owners: handshake
+  repairs:
+    setting: { to: old, label: undo the CDN's setting }

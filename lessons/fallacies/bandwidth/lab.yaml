@@ -105,6 +105,7 @@ panels:
     rows:
       - label: backup
         bar:
+          - { text: stalled, when: backup.put open and vault is up and not backup reaches vault, tint: bad }
           - { text: "{knob window} at a time", when: backup.put open and not knob window=huge, tint: blue }
           - { text: floods, when: backup.put open and measure fact "on the way" of backup >= 500, tint: blue }
           - { text: "flows at {knob speed}", when: backup.put open and not knob speed=full, tint: blue }
@@ -130,7 +131,6 @@ panels:
       - label: "a response with {knob items} products"
         unit: bytes
         max: 5100000
-        value: "{bytes of shop|bytes}"
         parts:
           # A photo has 24 kB.
           - name: photos
@@ -145,14 +145,15 @@ panels:
           - name: text
             tint: cyan
             amount:
-              - { of: bytes of shop, when: knob fields=two }
-              - { of: bytes of shop, minus: 4800000, when: knob items=all }
-              - { of: bytes of shop, minus: 2400000, when: knob items=hundred }
-              - { of: bytes of shop, minus: 720000, when: knob items=thirty }
-              - { of: bytes of shop, minus: 480000, when: knob items=some }
-              - { of: bytes of shop, minus: 240000 }
+              - { of: bytes of shop, per: messages of shop, when: knob fields=two }
+              - { of: bytes of shop, per: messages of shop, minus: 4800000, when: knob items=all }
+              - { of: bytes of shop, per: messages of shop, minus: 2400000, when: knob items=hundred }
+              - { of: bytes of shop, per: messages of shop, minus: 720000, when: knob items=thirty }
+              - { of: bytes of shop, per: messages of shop, minus: 480000, when: knob items=some }
+              - { of: bytes of shop, per: messages of shop, minus: 240000 }
       - label: the phone waits
-        amount: [latency of phone min, { of: waiting of phone, per: 0.001, when: phone.read open }]
+        amount: [{ of: waiting of phone, per: 0.001, when: phone.read open }, latency of phone min]
+        value: { text: no answer, latest: phone.read unknown and not phone.read open, tint: bad }
         unit: ms
         max: 8200
         limit: 1000
@@ -431,3 +432,9 @@ claims:
     measure: latency of phone
     atLeast: 8040
     atMost: 8048
+
+handsOn:
+  messages: { from backup: data }
+  people:
+    - on: [send-what-is-shown, photos-do-not-shrink]
+      keys: [{ key: r, do: read(phone page), label: the phone loads the page }]

@@ -475,3 +475,15 @@ claims:
     run: { knobs: { place: shopping, certificates: "yes", rule: least, token: "yes" }, do: b@200 e@200 }
     seeds: 5
     expect: program.get ok key alice and measure ok of program = 1 and measure fail of program = 2
+
+handsOn:
+  people:
+    - on: [one-is-enough, they-think-you-are-web, only-what-web-needs, defence-in-depth]
+      keys:
+        - key: r
+          do: read(program orders) read(program payroll) write(program refunds 500)
+          label: try from web
+    - on: [for-whom]
+      keys:
+        - { key: b, do: append(alice login), label: Alice logs in }
+        - { key: e, do: get(program carol) get(program bob) get(program alice), label: read all orders }

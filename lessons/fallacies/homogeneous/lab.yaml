@@ -80,6 +80,7 @@ panels:
           - - { text: has it, latest: alice.read ok, tint: ok }
             - { text: timed out, latest: alice.read unknown, tint: bad }
             - { text: waiting, when: alice open }
+            - { text: timed out, latest: alice.append unknown, tint: bad }
             - { text: ping OK, when: alice.append ok, tint: ok }
       - name: tunnel
         lines:
@@ -128,9 +129,12 @@ panels:
       - label:
           - { text: "40 of headers + 1,360 of data", when: alice.read ok and s1 shows payload=1360 }
           - { text: "40 of headers + 1,240 of data", when: alice.read ok and s1 shows payload=1240 }
-          - { text: "40 of headers + 1,400 of data", when: measure fact dropped of tunnel >= 1 and knob data=mtu }
-          - { text: "40 of headers + 1,380 of data", when: measure fact dropped of tunnel >= 1 and knob data=near }
-          - { text: "40 of headers + 1,460 of data", when: measure fact dropped of tunnel >= 1 }
+          - text: "40 of headers + 1,400 of data"
+            when: measure fact dropped of tunnel >= 1 and knob data=mtu and not alice.read ok
+          - text: "40 of headers + 1,380 of data"
+            when: measure fact dropped of tunnel >= 1 and knob data=near and not alice.read ok
+          - text: "40 of headers + 1,460 of data"
+            when: measure fact dropped of tunnel >= 1 and not alice.read ok
         parts:
           - { amount: 40, tint: magenta }
           - tint: cyan
@@ -161,7 +165,9 @@ panels:
           - { outcome: ok, text: report, sign: ok }
           - { outcome: unknown, text: timeout, sign: bad }
       - label: app
-        bar: { text: has a connection, when: measure fact opened of alice >= 1 and not alice.read unknown, tint: cyan }
+        bar:
+          - { text: has a connection, when: measure fact opened of alice >= 1 and not alice.read unknown, tint: cyan }
+          - { text: has a connection, latest: alice.read ok, tint: cyan }
       - label: firewall
         bar:
           - { text: remembers it, when: measure fact knows of firewall >= 1, tint: cyan }
@@ -420,6 +426,7 @@ goals:
     wrong:
       - { because: "The same packets are lost again.", do: r@500 r@4000, untilMs: 8000 }
   - id: smooth
+    anyRun: true
     say: Both servers take orders
     why: s2 now skips the field that it does not know, instead of refusing the whole order.
     needs: [unknown]
@@ -566,3 +573,17 @@ claims:
     run: { knobs: { scene: deploy, unknown: ignored }, do: "w@500 w@1000", untilMs: 3000 }
     seeds: 5
     expect: measure ok of alice = 2 and s1 shows gifts="1" and s2 shows gifts="0"
+
+handsOn:
+  messages:
+    like "too big": '"too big"'
+    like "SYN-ACK": SYN-ACK
+    like SYN: SYN
+    like ping: ping
+    request: request
+    reply: packet
+  people:
+    - on: [bytes-are-not-letters, a-name-for-bob]
+      keys:
+        - { key: w, do: 'put(alice name "Müller")', label: Alice writes Müller }
+        - { key: b, do: get(bob name), label: Bob loads the name }

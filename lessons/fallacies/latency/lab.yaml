@@ -61,13 +61,24 @@ panels:
     kind: path
     title: who has which price
     boxes:
-      - { name: Alice, node: alice, lines: ["{alice.answer}", "{latency of alice median|ms}"] }
-      - { name: Dave, node: dave, lines: ["{dave.answer}", "{latency of dave median|ms}"] }
+      - name: Alice
+        node: alice
+        lines:
+          - [{ text: no answer, latest: alice.read unknown and not alice.read open, tint: bad }, "{alice.answer}"]
+          - - { text: "", when: measure operations of alice >= 2 and (measure lost >= 1 or did crash) }
+            - "{latency of alice median|ms}"
+      - name: Dave
+        node: dave
+        lines:
+          - [{ text: no answer, latest: dave.read unknown and not dave.read open, tint: bad }, "{dave.answer}"]
+          - - { text: "", when: measure operations of dave >= 2 and (measure lost >= 1 or did crash) }
+            - "{latency of dave median|ms}"
       - name: CDN
         node: cdn
         # The CDN does not show its copy, but Alice and Dave get their answers from it.
         lines:
           - - { text: expired, when: measure fact kept of cdn >= 1 and measure ttl of cdn count = 0, tint: old }
+            - { text: empty, when: measure fact kept of cdn = 0, tint: old }
             - { text: tea $4, when: 'alice.read ok ="$4" or dave.read ok ="$4"' }
             - { text: tea $3, when: 'alice.read ok ="$3" or dave.read ok ="$3"' }
             - { text: a copy, when: measure fact kept of cdn >= 1 }
@@ -259,6 +270,7 @@ goals:
       - { knobs: { lookup: slow, batch: half, flight: all }, do: r@0, because: Each call spends 500 ms in the shop. }
       - { knobs: { lookup: slow, flight: all }, do: r@0, because: "Quick, but one visitor floods the shop." }
   - id: stale-for-dave
+    anyRun: measure fact hits of cdn >= 1
     say: Show Dave an old price
     why: Dave got the CDN's copy, a cache hit, in only 10 ms. But a cache does not hear of changes.
     knobs: { what: tea }
@@ -307,6 +319,7 @@ goals:
         do: r@0
         untilMs: 3000
   - id: one-fetch
+    anyRun: measure operations = 2
     say: Two misses, one call
     why: The second miss waited for the call that was under way. A thousand misses would also have cost the shop one call.
     knobs: { what: cdn }
@@ -443,3 +456,6 @@ claims:
     say: After 60 s the cached page has expired.
     run: { knobs: { what: kept, copy: "on" }, do: 'write(bob page "$3")@0 r@100 w@1000 r@62000' }
     expect: not see stale-read
+
+handsOn:
+  messages: { request from bob: new price, request: call }

@@ -79,7 +79,8 @@ panels:
     caption:
       - text: "This is click {operations of alice}. In all, she has paid ${bank.charged}."
         when: measure operations of alice >= 2 and measure applied of bank >= 2
-      - { text: "The bank has charged her ${bank.charged}.", when: see duplicate-applied, tint: bad }
+        anyRun: true
+      - { text: "The bank has charged her ${bank.charged}.", when: see duplicate-applied, tint: bad, anyRun: true }
       - text: "$ is the one charge, and = a repeated key."
         when: knob numbers=on and measure calls of bank = 27 and bank has charged=30 and alice unknown
         tint: lit
@@ -91,8 +92,9 @@ panels:
           when: knob numbers=on and measure calls of bank >= 2 and bank has charged=30,
           tint: ok,
         }
-      - "The bank has charged her ${bank.charged}."
-      - She has not been charged.
+      - { text: "The bank has charged her ${bank.charged}.", anyRun: true }
+      - { text: "Charges so far: {applied of bank}.", when: measure applied of bank >= 1, anyRun: true }
+      - { text: She has not been charged., anyRun: true }
   queue:
     kind: timeline
     title: calls in the bank's queue
@@ -106,21 +108,24 @@ panels:
           text: ""
           when: >-
             measure fact queue of bank >= 40 or
-            (bank is paused and measure applied of bank = 4 and measure fact "calls made" of orders >= 44)
+            (bank is paused and measure applied of bank = 4 and
+            ever (measure lost = 0 and measure fact "calls made" of orders >= 44))
           tint: lit
       - label: "20"
         bar:
           text: ""
           when: >-
             measure fact queue of bank >= 20 or
-            (bank is paused and measure applied of bank = 4 and measure fact "calls made" of orders >= 24)
+            (bank is paused and measure applied of bank = 4 and
+            ever (measure lost = 0 and measure fact "calls made" of orders >= 24))
           tint: lit
       - label: "3"
         bar:
           text: ""
           when: >-
             measure fact queue of bank >= 3 or
-            (bank is paused and measure applied of bank = 4 and measure fact "calls made" of orders >= 7)
+            (bank is paused and measure applied of bank = 4 and
+            ever (measure lost = 0 and measure fact "calls made" of orders >= 7))
           tint: lit
       - label: bank
         bar: [{ text: frozen, when: bank is paused, tint: bad }, { text: awake, tint: ok }]
@@ -138,6 +143,7 @@ panels:
         - { text: "Each second: 5 customers × 3 = 15 calls", when: measure unserved of shoppers >= 1, tint: bad }
         - { text: "Each second: 5 customers, and their retries", when: measure waiting of shoppers >= 0.7 }
         - "Each second: 5 customers, 5 calls"
+        - { text: "So far: {ok of shoppers} OKs, {unserved of shoppers} errors or timeouts", anyRun: true }
       - The bank handles 10 calls a second.
       - - text: It still charges those who gave up.
           when: knob budget=off and knob breaker=off and measure unknown of shoppers >= 1 and not bank is paused
@@ -288,6 +294,7 @@ predictions:
         truth: measure calls of bank = 27
 goals:
   - id: charged-twice
+    anyRun: true
     say: Get her charged twice
     why: A lost answer looks just like a lost call. So orders retried a payment that had already been made.
     steps:
@@ -498,3 +505,8 @@ claims:
     say: With a breaker it has none by then.
     run: { knobs: { who: crowd, breaker: "on" }, do: x@3000, untilMs: 13000 }
     expect: measure fact queue of bank <= 2 and measure ok of crowd >= 50
+
+handsOn:
+  people:
+    - on: [graceful-degradation]
+      keys: [{ key: b, do: read(alice charged), label: Alice opens her bill }]

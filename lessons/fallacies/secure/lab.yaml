@@ -108,6 +108,7 @@ panels:
             - signs $20
           - - { text: stamp 11:57, when: knob memory=long }
             - { text: sees "error", latest: alice.add fail, tint: bad }
+            - { text: no answer, latest: alice.add unknown, tint: bad }
             - { text: sees "paid", latest: alice.add ok }
       - name: queue
         node: you
@@ -471,3 +472,13 @@ claims:
       { knobs: { travel: sealed, signed: "yes" }, over: { fresh: [number, time] }, do: w@200 s@1500, untilMs: 200000 }
     seeds: 5
     expect: measure applied of bank = 2
+
+handsOn:
+  messages: { request: payment }
+  people:
+    - on: [you-need-not-read-it, stop-the-copies]
+      keys:
+        - { key: w, do: add(alice kiosk 20), label: Alice pays }
+        - { key: a, do: append(you replay 1), label: send a copy }
+    - on: [genuine-but-wrong]
+      keys: [{ key: w, do: add(alice shop -400), label: Alice pays -$400 }]

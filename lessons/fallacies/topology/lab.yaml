@@ -98,13 +98,15 @@ panels:
           - { text: "{registry.kitchen}", tint: magenta }
       - label: shop uses
         bar:
+          - text: expired
+            when: >-
+              knob finds=dns and (dns is down or not shop reaches dns) and
+              measure ok >= 1 and shop shows knows="nothing yet"
+            tint: bad
           - { text: stale, when: shop shows knows="n1 n2 n3" and measure lost >= 1 and n2 is down, tint: bad }
           - { text: n1 n2 n3, when: shop shows knows="n1 n2 n3", tint: cyan }
           - { text: n1 n2, when: knob finds=dns and knob record=before, tint: cyan }
           - { text: nothing, when: shop shows knows=none, tint: bad }
-          - text: expired
-            when: knob finds=dns and dns is down and shop ok and shop shows knows="nothing yet"
-            tint: bad
           - { text: n1 n3, when: shop shows knows="n1 n3" or measure applied of n3 >= 1, tint: magenta }
           - { text: stale, when: knob finds=dns, tint: bad }
           - "{shop.knows}"
@@ -118,7 +120,7 @@ panels:
         marks:
           - { when: delivered reply from *, text: "", sign: ok }
           - { when: lost control from shop to * or lost request from shop to *, text: "", sign: bad }
-    notes: ["Failed orders: {fail}."]
+    notes: [{ text: "Failed orders: {unserved}.", anyRun: true }]
   pool:
     kind: still
     title: connections that stay open for ever
@@ -375,3 +377,11 @@ claims:
     run: { knobs: { finds: tenant }, untilMs: 240000 }
     seeds: 2
     expect: measure applied of test >= 20 and measure fail = 0
+
+handsOn:
+  messages:
+    to dns: lookup
+    request from shop to n1..n3,test: order
+    control from shop to n1..n3,test: handshake
+    control from n1..n3,test to shop: handshake
+    from registry to shop: list

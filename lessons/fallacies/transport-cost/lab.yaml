@@ -542,3 +542,12 @@ claims:
     measure: cost
     atLeast: 59
     atMost: 62
+
+handsOn:
+  messages: { request from bob: edit, request: request }
+  people:
+    - on: [do-not-send-it-twice]
+      keys:
+        - { key: r, do: read(alice u1), label: view the profile }
+        - { key: w, do: write(bob u1), label: Bob edits it }
+    - { on: [the-same-profile-again], keys: [] }

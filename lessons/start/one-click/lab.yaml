@@ -159,11 +159,12 @@ predictions:
 
 goals:
   - id: charged-twice
+    anyRun: true
     say: One click, two charges
     why: The shop heard nothing, so it asked again. To the bank, that was a new payment.
     steps:
       - { say: Alice clicks once, when: measure operations = 1 }
-      - { say: an answer is lost, when: did drop }
+      - { say: an answer is lost, when: ever (lost reply from bank) }
       - { say: the bank charges twice, when: see duplicate-applied }
     lost:
       - when: measure operations >= 2
@@ -299,3 +300,6 @@ claims:
     say: No timeout prevents the second charge after a lost answer.
     run: { over: { timeout: [instant, tenth, half, second, long] }, do: "d@0 w@500" }
     expect: see duplicate-applied
+
+handsOn:
+  messages: { request from alice: click }

@@ -25,7 +25,7 @@ cards:
   front: ["{answered} OK"]
   machine: [running]
 words: { nothing: a page, reads: got }
-called: { front: front }
+called: { front: front, nearby: nearby }
 story:
   asks read: ""
   asks another: "{node} retries on another node // {node} retries {times} times"
@@ -362,3 +362,7 @@ claims:
     say: One node of twice the size keeps up, too.
     run: { knobs: { crowd: busy, size: double } }
     expect: measure ok >= 280
+
+handsOn:
+  repairs:
+    flaky: { to: sound, label: stop the nodes missing requests }

@@ -145,9 +145,13 @@ const discrepanciesOf = (state: HerdState, run: RunView, client: NodeId, server:
   const list = Object.entries(counts)
     .flatMap(([what, count]) => (count > 0 ? `${count} ${what}` : []))
     .join(', ')
+  const deadline = `the ${formatDurationUs(run.lab.deadlineUs)} deadline`
+  const outOfTime = operations.filter(({ gaveUpUs, invokedUs }) => gaveUpUs === invokedUs + run.lab.deadlineUs).length
   const text = [
     list && `Requests: ${list}.`,
-    state.overdue > 0 && `Retries past the ${formatDurationUs(run.lab.deadlineUs)} deadline: ${state.overdue}.`,
+    state.overdue > 0
+      ? `Retries past ${deadline}: ${state.overdue}.`
+      : outOfTime > 0 && `${outOfTime} gave up at ${deadline}.`,
   ]
     .filter(Boolean)
     .join(' ')

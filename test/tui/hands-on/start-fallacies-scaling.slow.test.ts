@@ -1,0 +1,67 @@
+import { describe, expect, it } from 'vitest'
+import { bundledCourse } from '../../support/bundled-course.ts'
+import { Trial } from '../app/trial.ts'
+
+/** Each step is a key, or the start of a row in the open list. */
+const play = (place, steps) => {
+  const trial = new Trial(bundledCourse, { columns: 120, rows: 40 }).openPage(...place.split(' ')).play()
+  for (const [, row, key] of steps.matchAll(/\[(.+?)\]|(\S+)/g)) {
+    if (row) {
+      const { offers, cursor } = trial.screen.state.list
+      const index = offers.findIndex(offer => offer.row.startsWith(row))
+      expect(index, `${row} in ${offers.map(offer => offer.row)}`).not.toBe(-1)
+      for (let step = 0; step < Math.abs(index - cursor); step++) trial.press(index < cursor ? 'up' : 'down')
+    }
+    trial.press(key ?? 'enter').play()
+  }
+  return trial
+}
+
+describe('an experiment', () => {
+  it.each([
+    ['start/why-distribute a-shop-on-television', 'm k [n1]', /dead .* gets ~38\/s/],
+    ['start/why-distribute nobody-told-front', 'k [n2]', /dead .* dead .* gets ~8\/s/],
+    ['fallacies/reliable one-click-three-machines', 'd w w k [orders]', /she has paid \$90/],
+    ['fallacies/reliable charge-her-once', 'i p home [cut off the bank]', /She has not been charged/],
+    ['fallacies/reliable 27-calls-27-charges', 'k [the bank]', /Charges so far: 27/],
+    ['fallacies/reliable a-queue-that-keeps-growing', 'p home right right [cut off the bank]', /4 OKs/, / 20 +█/],
+    ['fallacies/latency an-old-price', 'r k [the CDN] v h', /no answer.*empty/],
+    ['fallacies/bandwidth photos-do-not-shrink', 'r', /text: 52 kB/],
+    ['fallacies/bandwidth photos-do-not-shrink', 'k [the shop] r', /the phone waits +\S+ +no answer/],
+    ['fallacies/bandwidth two-in-the-morning', 'p [cut off the vault] n', /stalled/, /floods/],
+    ['fallacies/secure you-need-not-read-it', 'a', /paid \$100/],
+    ['fallacies/topology the-old-answer-lives-on', 'k home [DNS]', /stale.*expired.*Failed orders: 90/s],
+    ['fallacies/administrator somebody-else-s-setting', 'e h w', /Alice has paid/],
+    ['fallacies/homogeneous mend-the-black-hole', 'i k [the server]', /dead/, /1,460 of data/],
+    ['fallacies/backoff gone-in-a-second', 'k home [the API]', /32 gave up/, /deadline/],
+    ['fallacies/backoff waves', 'p home [cut off the API]', /32 gave up.*deadline/s],
+    ['scaling/caching delete-the-entry', "d [the database's OK]", /stale hit/],
+    ['scaling/queues at-least-once', 'k left left left left left [worker 2] h [everything]', /2nd email/],
+    ['scaling/sharding a-hot-shard', 'k [C] w', /k10031 → the range of C/],
+  ])('on %s after %s shows %s', (place, steps, shown, ...hidden) => {
+    const text = play(place, steps).rows.join('\n')
+    expect(text).toContain('Your experiment')
+    expect(text).toMatch(shown)
+    for (const pattern of hidden) expect(text).not.toMatch(pattern)
+  })
+
+  it.each([
+    ['start/one-click alice-pays', 'k [the bank] h d w', true],
+    ['start/one-click alice-pays', "D [the shop's next request] w", false],
+    ['fallacies/reliable one-click-three-machines', "D [the bank's next answer] w", true],
+    ['fallacies/reliable one-click-three-machines', 'k [the bank] w h w', false],
+    ['fallacies/latency an-old-price', 'r w k [the shop] v', true],
+    ['fallacies/latency an-old-price', 'r k [the shop] v', false],
+    ['fallacies/latency request-coalescing', 'k [the shop] h b e space', true],
+    ['fallacies/secure somebody-else-s-wi-fi', 'k [the bank] x w h w', false],
+    ['fallacies/administrator somebody-else-s-setting', 'k [the bank] e w', true],
+    ['fallacies/administrator somebody-else-s-setting', 'k [the bank] w e', false],
+    ['fallacies/homogeneous half-new-half-old', 'c k [the balancer] h w w', true],
+    ['fallacies/homogeneous half-new-half-old', 'c k [the server] w w', false],
+    ['fallacies/behind-the-firewall without-the-firewall', 'k [orders] h s', false],
+    ['scaling/caching a-copy-of-the-price', 'r w k [the database] r', true],
+    ['scaling/caching a-copy-of-the-price', 'r k [the database] w r', false],
+  ])('on %s after %s reaches the goal: %s', (place, steps, isReached) => {
+    expect(play(place, steps).events.some(({ kind }) => kind === 'goal-reached')).toBe(isReached)
+  })
+})
