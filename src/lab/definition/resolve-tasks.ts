@@ -116,18 +116,38 @@ const resolveTexts = (
     return { template: text, when: condition, ...(on && { on }), ...(advises && { advises }) }
   })
 
+const resolveTips = (
+  definition: GoalDefinition,
+  context: RunDefinitionContext,
+  path: DefinitionPath,
+): readonly { text: string; keys: readonly string[] }[] => {
+  const tips = (definition.tips ?? []).map(tip => (typeof tip === 'string' ? { text: tip, keys: [] } : tip))
+  const letters = context.names.keys
+  for (const [index, { keys }] of tips.entries()) {
+    const stray = keys.find(key => !letters.includes(key))
+    if (stray !== undefined)
+      throw new LabError(
+        [...path, 'tips', index, 'keys'],
+        `there is no key "${stray}"; choose from ${letters.join(', ')}.`,
+      )
+  }
+  return tips
+}
+
 export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionContext, path: DefinitionPath): Goal => {
   const requiredSettings = validateSettings(definition.knobs, context.names, [...path, 'knobs'])
   const runOf = (run: RunDefinition, ...subPath: DefinitionPath): ResolvedRunDefinition =>
     resolveRunDefinition({ ...run, knobs: { ...requiredSettings, ...run.knobs } }, context, [...path, ...subPath])
   const textsOf = (texts: string | readonly TextDefinition[], ...subPath: DefinitionPath): readonly ConditionalText[] =>
     resolveTexts(typeof texts === 'string' ? [{ text: texts }] : texts, context.names, [...path, ...subPath])
+  const conditionOf = (text: string, ...subPath: DefinitionPath): Goal['when'] =>
+    parseConditionAtPath(text, context.names, [...path, ...subPath])
   const parts = (definition.steps ?? []).map((step, index) => {
     const { say: description, when, now = [], denies, total, because, column = null } = step
     const progressChoices = textsOf(now, 'steps', index, 'now')
     return {
       description,
-      when: parseConditionAtPath(when, context.names, [...path, 'steps', index, 'when']),
+      when: conditionOf(when, 'steps', index, 'when'),
       progressTemplate: progressChoices.at(-1)?.template ?? null,
       ...(typeof now !== 'string' && now.length > 0 && { progressChoices }),
       ...(denies && { denies }),
@@ -140,23 +160,13 @@ export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionCo
   const unknown = definition.needs?.find(name => !knobs.includes(name))
   if (unknown !== undefined)
     throw new LabError([...path, 'needs'], `there is no knob "${unknown}"; ${formatSuggestion(unknown, knobs)}`)
-  const tips = (definition.tips ?? []).map(tip => (typeof tip === 'string' ? { text: tip, keys: [] } : tip))
-  const letters = context.names.keys
-  for (const [index, { keys }] of tips.entries()) {
-    const stray = keys.find(key => !letters.includes(key))
-    if (stray !== undefined)
-      throw new LabError(
-        [...path, 'tips', index, 'keys'],
-        `there is no key "${stray}"; choose from ${letters.join(', ')}.`,
-      )
-  }
+  const tips = resolveTips(definition, context, path)
   return {
     id: definition.id,
     description: definition.say,
     ...(definition.whatIf && { whatIfs: resolveWhatIfs(definition.whatIf, context.names, [...path, 'whatIf']) }),
     ...(definition.anyRun && {
-      inAnyRun:
-        definition.anyRun === true ? [] : [parseConditionAtPath(definition.anyRun, context.names, [...path, 'anyRun'])],
+      inAnyRun: definition.anyRun === true ? [] : [conditionOf(definition.anyRun, 'anyRun')],
     }),
     knobsThatMustChange: definition.needs ?? [],
     naiveAttemptsMustFail: definition.tradeoff ?? false,
@@ -165,11 +175,11 @@ export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionCo
     when:
       definition.when === undefined
         ? { type: 'all', of: parts.map(part => part.when) }
-        : parseConditionAtPath(definition.when, context.names, [...path, 'when']),
+        : conditionOf(definition.when, 'when'),
     requiredSettings,
     deadEnds: (definition.lost ?? []).map(({ when, ...explanation }, index) => ({
       ...explanation,
-      when: parseConditionAtPath(when, context.names, [...path, 'lost', index, 'when']),
+      when: conditionOf(when, 'lost', index, 'when'),
     })),
     remarks: textsOf(definition.remarks ?? [], 'remarks'),
     tips: tips.map(({ text }) => text),
@@ -181,7 +191,7 @@ export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionCo
     wrongAttempts: (definition.wrong ?? []).map((run, index) => ({
       ...runOf(run, 'wrong', index),
       because: run.because,
-      ...(run.truth && { truth: parseConditionAtPath(run.truth, context.names, [...path, 'wrong', index, 'truth']) }),
+      ...(run.truth && { truth: conditionOf(run.truth, 'wrong', index, 'truth') }),
       ...(run.advises && { advises: true }),
     })),
   }
