@@ -42,10 +42,15 @@ const isPageOpening = (model: AppModel): boolean => {
 }
 
 /** Other work, such as a design's week, goes on in sight of the learner, and its screen takes keys meanwhile. */
-const isComputingForKey = (model: AppModel): boolean =>
-  Boolean(model.heldKeys?.length) ||
-  isPageOpening(model) ||
-  (currentScreen(model).kind === 'incident' && isScreenComputing(model))
+const isComputingForKey = (model: AppModel): boolean => {
+  const screen = currentScreen(model)
+  return (
+    Boolean(model.heldKeys?.length) ||
+    isPageOpening(model) ||
+    (screen.kind === 'hands-on' && screen.state.work !== null) ||
+    (screen.kind === 'incident' && isScreenComputing(model))
+  )
+}
 
 const progressOfWork = (model: AppModel): unknown => {
   const screen = currentScreen(model)
