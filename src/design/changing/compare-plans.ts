@@ -146,7 +146,7 @@ export const needsOfChange = (before: Plan, after: Plan, repeats: readonly Step[
     saves &&
       `Store the request's key with ${saves} under a unique constraint. Treat a duplicate as saved, so that a retry goes on and gets the same OK.`,
     saves &&
-      'To add the constraint in PostgreSQL without blocking writes, use CREATE UNIQUE INDEX CONCURRENTLY. If that finds duplicates, resolve them, drop the invalid index and try again.',
+      'To add the constraint in PostgreSQL without blocking writes, use CREATE UNIQUE INDEX CONCURRENTLY with no lock_timeout. If it fails, resolve any duplicates, drop the invalid index and try again.',
     lists && `Changing ${lists} must be safe to repeat, which a plain append or decrement is not.`,
     providers && `If keys are ignored by ${providers}, ${namesOf(calls)} can repeat.`,
     providers && repeats.length > 0 ? 'In that case, apply this only if a repeat is better than a loss.' : '',

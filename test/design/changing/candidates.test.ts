@@ -104,7 +104,7 @@ it.each([
   ['Retry', 'message-lost'],
 ])('"%s" says how to add its unique constraint to a live table', (words, mechanism) => {
   const { needs } = tryOut(words, mechanism, 'db', '{ save: order, at: db, unique: false, retries: 0 }')
-  expect(needs).toMatch(/CREATE UNIQUE INDEX CONCURRENTLY.*drop the invalid index/)
+  expect(needs).toMatch(/CREATE UNIQUE INDEX CONCURRENTLY with no lock_timeout.*drop the invalid index/)
 })
 
 it.each([
