@@ -17,6 +17,7 @@ const panel = z.strictObject({
 const request = z.strictObject({
   key: z
     .string()
+    // cspell:disable-next-line
     .regex(/^(?![kpdhqtuyKPDHUV])[A-Za-z]$/, 'choose a letter other than k, p, d, h, q, t, u and y')
     .describe('Its letter on the screen.'),
   do: text.describe('The requests, without a time: `read(bob room)`.'),

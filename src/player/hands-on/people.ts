@@ -18,6 +18,7 @@ import { requestsIn } from './plan.ts'
 
 const MAX_KEYS = 3
 /** Neither the app nor the four faults use these. */
+// cspell:disable-next-line
 const SPARE_LETTERS = 'acfgijlmnosvxzrwbe'
 
 /** What the learner has in front of them. */
@@ -92,6 +93,7 @@ export const peopleOf = (
     requests.slice(requests.indexOf(one) + 1).filter(other => `${other.clients}` === `${one.clients}`).length
   const chosen = requests.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, MAX_KEYS)
 
+  // cspell:disable-next-line
   const taken = [...page.takenLetters, ...'kpdhKPDH']
   const labels = new Set<string>()
   const ofLab = lab.names.keys.map(letter => screenLetterOf(lab, letter))

@@ -33,6 +33,7 @@ export const whyHandsOnIsClosed = (page: LessonState): string | null => {
 
 /** A letter that the page lists keeps its meaning, and then the other case opens the list. */
 export const faultLetterOf = (page: LessonState, id: string): FaultLetter | undefined =>
+  // cspell:disable-next-line
   /^[kpdh]$/i.test(id) && page.task.kind !== 'questions' && !offeredScreenLettersOf(page).includes(id)
     ? (id.toLowerCase() as FaultLetter)
     : undefined
