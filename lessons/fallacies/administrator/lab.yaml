@@ -564,4 +564,4 @@ handsOn:
     request from alice,customers,buyers: purchase
     control from owners to owners: handshake
   repairs:
-    setting: { to: old, label: undo the CDN's setting }
+    setting: { to: old, when: cdn shows default="strict", label: undo the CDN's setting }
