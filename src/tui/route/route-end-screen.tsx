@@ -1,7 +1,6 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import type { Route } from '../../course/route/route.ts'
-import type { MenuState } from '../home/menus.ts'
 import { type Line, line } from '../line.ts'
 import { joinWithBlankRows } from '../prose/line-blocks.ts'
 import { Lines } from '../prose/lines.tsx'
@@ -14,7 +13,7 @@ import { Screen } from '../screen/screen.tsx'
 import { MAX_PROSE_COLUMNS, wrapToWidth, wrapWidthOf } from '../wrap-text.ts'
 import { routeSummaryBlocks } from './route-summary.ts'
 
-interface RouteEndProps extends ScreenComponentProps<MenuState> {
+interface RouteEndProps extends ScreenComponentProps<{ readonly highlighted: string; readonly jumps?: number }> {
   readonly route: Route
   readonly entries: DescribedMenuEntries
   readonly send: (message: MenuMessage) => void
