@@ -73,18 +73,25 @@ it('a page that was left while it was opening opens when the learner continues',
   expect(trial.words).toContain('✓')
 })
 
-const CAPITAL_LAB = labWith(READ_GOAL).replace('k: crash', 'K: crash')
+const CAPITAL_LAB = labWith(READ_GOAL).replace('k: crash', 'Z: crash')
 
 it.each([
-  ['without shift', 'k'],
-  ['with shift', 'K'],
+  ['without shift', 'z'],
+  ['with shift', 'Z'],
   ['with caps lock on', 'R'],
 ])('a move that is typed %s waits for the run that is being computed', (_, key) => {
   const trial = typeAhead(
-    openToy('## Page\ngoal: goal\nkeys: w r K\nmoves: at-once\n', undefined, CAPITAL_LAB),
+    openToy('## Page\ngoal: goal\nkeys: w r Z\nmoves: at-once\n', undefined, CAPITAL_LAB),
     `w ${key}`,
   )
   expect(trial.model.heldKeys).toHaveLength(1)
   countTicks(trial)
   expect(trial.lesson.run.session.moves).toHaveLength(2)
+})
+
+it('on a page that lists only K, the capital is its move and k opens the list of machines', () => {
+  const lab = labWith(READ_GOAL).replace('k: crash', 'K: crash')
+  const open = () => openToy('## Page\ngoal: goal\nkeys: w r K\nmoves: at-once\n', undefined, lab).press('w')
+  expect(open().press('K').lesson.run.session.moves).toHaveLength(2)
+  expect(open().press('k').screen.kind).toBe('hands-on')
 })
