@@ -38,16 +38,23 @@ export const faultLetterOf = (page: LessonState, id: string): FaultLetter | unde
     ? (id.toLowerCase() as FaultLetter)
     : undefined
 
-export const faultHintsOf = (page: LessonState): readonly KeyHint[] =>
+const FAULT_DESCRIPTIONS: Readonly<Record<FaultLetter, string>> = {
+  k: 'kill a machine',
+  p: 'partition the network',
+  d: 'drop a message',
+  h: 'heal a fault',
+}
+
+export const faultHintsOf = (page: LessonState, place: 'footer' | 'help' = 'footer'): readonly KeyHint[] =>
   whyHandsOnIsClosed(page) !== null
     ? []
-    : Object.entries(FAULT_VERBS).flatMap(([letter, label]) => {
+    : Object.entries(place === 'help' ? FAULT_DESCRIPTIONS : FAULT_VERBS).flatMap(([letter, label]) => {
         const key = [letter, letter.toUpperCase()].find(id => faultLetterOf(page, id))
         return key === undefined
           ? []
           : key === letter
             ? { key, label }
-            : { key: `shift+${letter}`, label: `${letter === 'p' ? 'cut' : label} any` }
+            : { key: `shift+${letter}`, label: place === 'help' ? label : `${letter === 'p' ? 'cut' : label} any` }
       })
 
 const goalOf = ({ task, controls }: LessonState): Goal | undefined =>
