@@ -137,7 +137,8 @@ it('marks a request that comes later as new', async () => {
 it('reports no change of a goal that misses the same steps in both runs', async () => {
   const story = ['run', 'start/one-click', '--page', '1', '--do', 'crash(bank)@0']
   const { out } = await netsplit([...story, '--what-if', 'crash(shop)@9000', '--json'])
-  expect(JSON.parse(out).comparison[0]).toMatchObject({ before: 'not met', after: 'not met', differs: false })
+  const verdict = 'fails on "an answer is lost"'
+  expect(JSON.parse(out).comparison[0]).toMatchObject({ before: verdict, after: verdict, differs: false })
 })
 
 const atHotel = change => compared('cap/cp-or-ap', 'who-gets-the-room', change)
