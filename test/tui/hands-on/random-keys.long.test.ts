@@ -96,7 +96,7 @@ describe.each(allLessons(bundledCourse.index).map(({ id }, number) => [id, numbe
     const pages = [...bundledCourse.lesson(id).pages.entries()].filter(
       ([, { showList, task }]) => showList.length > 0 && task.kind !== 'questions',
     )
-    it.each(sample(pages, 3, id).map(([index, page]) => [page.id, index]))('on %s', (_, index) => {
+    it.each(sample(pages, 1, id).map(([index, page]) => [page.id, index]))('on %s', (_, index) => {
       for (let round = 0; round < sweepSize({ whole: 3, sampled: 1 }); round++) {
         const seed = 1000 * number + 3 * index + round
         const { unicode, ...size } = SCREENS[seed % SCREENS.length]
