@@ -437,7 +437,12 @@ scaling/queues/lesson.md:
   RabbitMQ limits the tries only:
     { tried: RabbitMQ 4.2.5 and 4.3.6, read: "RabbitMQ 4.3 documentation, Quorum Queues", hash: "6be1f8c9" }
   snippet 1: { tried: PostgreSQL 18.6, test: queues.slow, hash: "aade3140" }
-  After an error SQS delivers: { tried: "RabbitMQ 4.2.5, the pause and the reject", read: "SQS Developer Guide (2023), Visibility timeout", hash: "6f02a3d6" }
+  After an error SQS delivers:
+    {
+      tried: "RabbitMQ 4.2.5, the pause and the reject",
+      read: "SQS Developer Guide (2023), Visibility timeout",
+      hash: "6f02a3d6",
+    }
 scaling/sharding/lesson.md:
   Many stores have no ring: { tried: Redis 8.8.0, hash: "a802e72b" }
   snippet 1: { tried: Node 20.20.2 and 26.10.0, test: sharding, hash: "e4399f52" }

@@ -43,8 +43,18 @@ panels:
     kind: workers
     node: shop
     notes:
-      - - { text: "shop ──● / ●── reviews: breaker open", when: 'shop shows "circuit reviews"=open', tint: lit, anyRun: true }
-        - { text: "shop ──●───●── reviews: one test call", when: 'shop shows "circuit reviews"=half-open', tint: lit, anyRun: true }
+      - - {
+            text: "shop ──● / ●── reviews: breaker open",
+            when: 'shop shows "circuit reviews"=open',
+            tint: lit,
+            anyRun: true,
+          }
+        - {
+            text: "shop ──●───●── reviews: one test call",
+            when: 'shop shows "circuit reviews"=half-open',
+            tint: lit,
+            anyRun: true,
+          }
         - { text: "shop ──●───●── reviews: {reviews.takes}, breaker closed", when: knob breaker=on }
         - "shop ───────── reviews: {reviews.takes} a call"
         - { text: "shop ──●───●── reviews: breaker closed", when: knob breaker=on and shop is up, anyRun: true }

@@ -52,7 +52,11 @@ panels:
       node: recs
       state:
         - { text: "down after {calls of recs} calls", when: recs is down, tint: bad }
-        - { text: "has had {calls of recs} calls", when: knob recs=fragile or did crash or did cut or did drop, anyRun: true }
+        - {
+            text: "has had {calls of recs} calls",
+            when: knob recs=fragile or did crash or did cut or did drop,
+            anyRun: true,
+          }
         - { text: "gets 0/s, max 5/s", when: knob deployed=none or knob flag=none }
         - { text: "gets 2/s, max 5/s", when: knob deployed=one or knob flag=quarter }
         - { text: "gets 4/s, max 5/s", when: knob deployed=two or knob flag=half }

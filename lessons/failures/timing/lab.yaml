@@ -47,7 +47,11 @@ panels:
           - { text: slow write, when: did hold and not did release, tint: blue }
           - { text: "token {n1.token}", when: not knob fence=off, tint: cyan }
           - { text: unaware, when: measure fact token of n1 >= 1 and locks shows holder=n2, tint: cyan }
-          - { text: expired, when: measure fact token of n1 >= 1 and locks is up and not locks shows holder=n1, tint: cyan }
+          - {
+              text: expired,
+              when: measure fact token of n1 >= 1 and locks is up and not locks shows holder=n1,
+              tint: cyan,
+            }
           - { text: works, when: measure fact token of n1 >= 1, tint: cyan }
       - label: → db
         marks:

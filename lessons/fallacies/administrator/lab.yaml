@@ -161,7 +161,10 @@ panels:
         - { text: All aim to swap at the same moment., when: knob plan=utc }
         - { text: Each swaps at its own fixed time of day., when: knob plan=windows }
         - { text: The old certificates expire after 90 h., when: knob scene=rotation }
-      - - { text: Only side by side uses the planned gap., when: knob delay=day and (knob method=swap or not knob plan=overlap) }
+      - - {
+            text: Only side by side uses the planned gap.,
+            when: knob delay=day and (knob method=swap or not knob plan=overlap),
+          }
   rollout:
     kind: still
     title: moving to a partner's new API
