@@ -109,7 +109,9 @@ const authorsLeftovers = ({ session, panels }) =>
       .flat()
       .filter(text => typeof text === 'string' && hasOutdatedFigure(text, session.lab.departures))
     const shown = JSON.stringify([panel.picture.aside, panel.picture.shapes.filter(({ kind }) => kind === 'text')])
+    const ofAnyRun = textsOf([notes, caption].flat(3).filter(label => label?.anyRun))
     return [...textsOf(notes), ...textsOf(caption), ...figures]
+      .filter(text => !ofAnyRun.includes(text))
       .filter(text => text.trim() !== '' && shown.includes(JSON.stringify(text)))
       .map(text => `"${text}" was written for another story`)
   })
