@@ -90,6 +90,9 @@ export const whatIfErrors = (lesson: Lesson, lab: Lab): readonly LabError[] => {
   const ids = pages.map(page => currentPageOf(page).id)
   const references = [
     ...[...lab.whatIfsByPage.keys()].map(id => ({ id, path: ['whatIf', id] })),
+    ...(lab.definition.handsOn?.people ?? []).flatMap(({ on = [] }, index) =>
+      on.map(id => ({ id, path: ['handsOn', 'people', index, 'on'] })),
+    ),
     ...namedResultsOf(lab).flatMap(({ definition: { on = [] }, path }) =>
       on.map(id => ({ id, path: [...path, 'on'] })),
     ),

@@ -21,6 +21,7 @@ const MAX_EVENTS = 100_000
 export const WAIT_SHARE = 0.25
 const MAX_EXTENSIONS = 16
 const BISECTIONS = 12
+const MAX_HOPS = 6
 
 /** What becomes of an experiment if the learner does nothing more. */
 export interface Outlook {
@@ -120,11 +121,13 @@ function* endOfSilentChangesUs(ahead: LabSession, fromUs: number): Sliced<number
   return lateUs
 }
 
-/** Lets the messages that are on the wire arrive, and then their answers. */
+/** Lets the wire become empty. If it stays busy, only the messages that are on it arrive, and then their answers. */
 const afterArrivalsUs = ({ flights }: Traffic, fromUs: number): number => {
   const afterOneRound = (us: number): number =>
     latest([us, ...flights.map(({ sentUs, arrivedUs = 0 }) => (sentUs <= us ? arrivedUs : 0))])
-  return afterOneRound(afterOneRound(fromUs))
+  let us = fromUs
+  for (let hop = 0; hop < MAX_HOPS; hop++) us = afterOneRound(us)
+  return afterOneRound(us) === us ? us : afterOneRound(afterOneRound(fromUs))
 }
 
 export const repairsReplica = ({ info, handled }: Flight): boolean =>

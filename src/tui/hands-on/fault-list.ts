@@ -20,12 +20,17 @@ export const NOTHING_TO_CHOOSE: { readonly [Letter in FaultLetter]: string } = {
   h: 'There is nothing to heal at this moment.',
 }
 
-export const digitsOf = (offers: readonly Offer[]): readonly number[] => {
+const DIGITS = 9
+
+/** In a long list, the digits go to the nine rows among which the cursor is. Every other row gets a number above 9. */
+export const digitsOf = (offers: readonly Offer[], cursor = 0): readonly number[] => {
   let last = 0
-  return offers.map(({ digit }) => {
+  const numbers = offers.map(({ digit }) => {
     last = digit ?? last + 1
     return last
   })
+  const skipped = DIGITS * Math.floor(Math.max(0, (numbers[cursor] ?? 0) - 1) / DIGITS)
+  return skipped === 0 ? numbers : numbers.map(number => (number > skipped ? number - skipped : Infinity))
 }
 
 function* offersAt(
@@ -141,7 +146,7 @@ export function* onListKey(state: HandsOnState, list: FaultList, key: PressedKey
     const moved = yield* withCursor(state, list, (cursor + offers.length + (action === 'up' ? -1 : 1)) % offers.length)
     return { state: { ...state, list: moved }, focus: 'prose' }
   }
-  const chosen = action === 'next' ? cursor : digitsOf(offers).findIndex(digit => `${digit}` === id)
+  const chosen = action === 'next' ? cursor : digitsOf(offers, cursor).findIndex(digit => `${digit}` === id)
   if (offers[chosen])
     return yield* perform(state, offers[chosen].act, (yield* withCursor(state, list, chosen)).run.session)
   const letter = faultLetterOf(state.page, id)

@@ -62,7 +62,7 @@ export const listLines = (
     ...padded(moment, Math.max(moment.length, Math.ceil(MOMENT_COLUMNS / columns))),
   ]
   if (offers.length === 0) return [...head, ...wrapToWidth(line(NOTHING_TO_CHOOSE[letter]), columns)]
-  const entries = digitsOf(offers).map((digit, index) =>
+  const entries = digitsOf(offers, cursor).map((digit, index) =>
     wrapAfterPrefix(
       [...pointer(index === cursor, theme), ...line(digit > 9 ? '  ' : `${digit} `, 'key')],
       words(offers[index]!.row, index === cursor ? 'strong' : 'plain'),

@@ -1,5 +1,5 @@
 import { namesInShowList } from '../../course/lesson/show-list.ts'
-import { baselineOfPage } from '../../course/play/page-baseline.ts'
+import { baselineOfPage, hasStory } from '../../course/play/page-baseline.ts'
 import { currentPageOf, isLastPage } from '../../course/play/page-position.ts'
 import { pictureShowListOf } from '../../course/play/prediction-page.ts'
 import { lookup } from '../../kernel/lookup.ts'
@@ -20,7 +20,9 @@ import type { KeyHint } from '../screen/keys.tsx'
 export const FAULT_VERBS = { k: 'kill', p: 'partition', d: 'drop', h: 'heal' } as const
 export type FaultLetter = keyof typeof FAULT_VERBS
 
-const hasRun = (page: LessonState): boolean => !page.opening && hasRunToChange(page)
+/** A table or tree has a run behind it if its page jumps to a moment of that run. */
+const hasRun = (page: LessonState): boolean =>
+  !page.opening && (hasRunToChange(page) || (currentPageOf(page).jumpToCondition !== null && hasStory(page)))
 
 /** Null if the learner can experiment with the page's run. */
 export const whyHandsOnIsClosed = (page: LessonState): string | null => {
