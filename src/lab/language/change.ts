@@ -1,4 +1,5 @@
 import { canonicalJson, type Json } from '../../kernel/json.ts'
+import { SCALES, withoutNoise } from '../../kernel/units.ts'
 import type { ScheduledCommand } from './command.ts'
 import { scanKnobSetting } from './knob-text.ts'
 import type { LabNames } from './lab-names.ts'
@@ -35,11 +36,35 @@ export const removed = (command: ScheduledCommand): Edit => ({ kind: 'remove', c
 /** Captures the target and the name in `shop.workers=`. */
 export const NUMBER_EDIT = /^([\w,|.-]+)\.(\w+)\s*=/
 
-const scanNumberEdit = (scanner: Scanner): NumberEdit | undefined => {
+/** Takes a time with its unit attached, as in `@1.5s`. After a space, `s` may be one of the lab's keys. */
+class ChangeScanner extends Scanner {
+  timeWithUnit(): number | undefined {
+    this.skipSpace()
+    const [whole = '', digits, unit] = /^(-?\d+(?:\.\d+)?)([a-z]+)(?![\w@(=])/.exec(this.text.slice(this.at)) ?? []
+    const scale = SCALES.ms.find(({ symbol }) => symbol === unit)
+    if (scale === undefined) return undefined
+    this.at += whole.length
+    return withoutNoise(Number(digits) * scale.factor)
+  }
+
+  valueFor(name: string): Json {
+    return (name.endsWith('Ms') ? this.timeWithUnit() : undefined) ?? this.value(`the value of ${name}`)
+  }
+
+  override milliseconds(what: string): number {
+    return this.timeWithUnit() ?? super.milliseconds(what)
+  }
+
+  override linkProperty(name: string): Json {
+    return this.valueFor(name)
+  }
+}
+
+const scanNumberEdit = (scanner: ChangeScanner): NumberEdit | undefined => {
   const [number, target, name] = NUMBER_EDIT.exec(scanner.text.slice(scanner.at)) ?? []
   if (number === undefined || target === undefined || name === undefined) return undefined
   scanner.at += number.length
-  return { kind: 'number', target, name, value: scanner.value(`the value of ${name}`) }
+  return { kind: 'number', target, name, value: scanner.valueFor(name) }
 }
 
 const scanOtherEdit = (scanner: Scanner): Edit => {
@@ -51,16 +76,17 @@ const scanOtherEdit = (scanner: Scanner): Edit => {
   return removed(command)
 }
 
-export const scanChange = (scanner: Scanner, scanNumber: typeof scanNumberEdit): Change => {
+export const scanChange = (scanner: Scanner, scanNumber: () => NumberEdit | undefined): Change => {
   const edits: Edit[] = []
-  while (!scanner.skipSpaceAndCheckEnd())
-    if (!scanner.eat(',')) edits.push(scanNumber(scanner) ?? scanOtherEdit(scanner))
+  while (!scanner.skipSpaceAndCheckEnd()) if (!scanner.eat(',')) edits.push(scanNumber() ?? scanOtherEdit(scanner))
   return edits.length > 0 ? edits : scanner.fail('the change is empty.')
 }
 
 /** Parses `crash(n5)@450`, `without(w@1000)`, `shop.workers=16` and `policy=AP`, in any order. Throws ScriptError. */
-export const parseChange = (text: string, names: LabNames | null): Change =>
-  scanChange(new Scanner(text, names), scanNumberEdit)
+export const parseChange = (text: string, names: LabNames | null): Change => {
+  const scanner = new ChangeScanner(text, names)
+  return scanChange(scanner, () => scanNumberEdit(scanner))
+}
 
 const formatEdit = (edit: Edit): string => {
   switch (edit.kind) {

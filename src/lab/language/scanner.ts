@@ -133,7 +133,7 @@ export class Scanner {
     return Number(found)
   }
 
-  // The command line overrides the next three, in order to take units and the names on the screen.
+  // The scanners of a change override the next three, in order to take units and the names on the screen.
 
   milliseconds(what: string): number {
     return this.number(what)

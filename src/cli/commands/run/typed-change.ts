@@ -40,7 +40,7 @@ const factorOf = (symbol: string, unit: Unit): number | undefined =>
     return 'value' in reading && symbol !== 'm' ? reading.value * scale.factor : []
   })[0]
 
-/** Also takes units, capitals and the names on the screen, which lab files and run codes do without. */
+/** Also takes any unit, capitals and the names on the screen, which lab files and run codes do without. */
 class TypedScanner extends Scanner {
   readonly warnings: string[] = []
   readonly #lab: Lab
