@@ -42,7 +42,13 @@ export interface Operation {
   readonly gaveUpUs?: number | null
   /** The node that replied, if the client's protocol reports it. */
   readonly servedBy?: NodeId
+  /** What the client was asked to do, if it made another request of that. */
+  readonly askedAs?: Pick<ClientRequest, 'kind' | 'input'>
 }
+
+/** A `write` that its client has turned into a `cas` is of both kinds, so a script can wait for what it asked for. */
+export const isOfKind = (operation: Operation, kind: OperationKind): boolean =>
+  operation.kind === kind || operation.askedAs?.kind === kind
 
 export const isRead = ({ kind }: Pick<Operation, 'kind'>): boolean => kind === 'read' || kind === 'get'
 

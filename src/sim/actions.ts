@@ -7,7 +7,7 @@ import { addToInbox } from './deliver.ts'
 import { applyLinkAction } from './link-actions.ts'
 import { applyMessageAction } from './message-actions.ts'
 import { crashNode, handleNodeEvent, mustWaitInInbox, pauseNode, resumeNode } from './node.ts'
-import { recordInvocation, requestMadeBy } from './operations.ts'
+import { recordInvocation } from './operations.ts'
 import { type ActionRefusal, refuse } from './refusal.ts'
 import type { SimAction } from './spec.ts'
 import { compiledNodeOf, nodeStateOf, type StepContext, scheduleEvent } from './step.ts'
@@ -227,7 +227,7 @@ const invokeRequest = (step: StepContext, action: ActionOfKind<'request'>): Trac
   const node = nodeStateOf(step, id)
   if (node.status === 'down')
     return refuse(`${id} is down and cannot ask for anything.`, { kind: 'node-down', node: id })
-  const request = recordInvocation(step, id, requestMadeBy(spec, step.world, action.request))
+  const request = recordInvocation(step, spec, action.request)
   if (mustWaitInInbox(step.world, node)) addToInbox(step, id, node, { type: 'request', request })
   else handleNodeEvent(step, id, { type: 'request', request })
   return { type: 'invoke', node: id, request: copyJson(request) }

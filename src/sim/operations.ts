@@ -15,10 +15,12 @@ export const requestMadeBy = (
 
 export const recordInvocation = (
   step: StepContext,
-  client: NodeId,
-  request: Omit<ClientRequest, 'id'>,
+  node: NodeSpec,
+  asked: Omit<ClientRequest, 'id'>,
 ): ClientRequest => {
   const { world, spec } = step
+  const client = node.id
+  const request = requestMadeBy(node, world, asked)
   const id = createRequestId(client, ++nodeStateOf(step, client).invocationCount)
   const { kind, key } = request
   const operation: Operation = {
@@ -32,6 +34,7 @@ export const recordInvocation = (
     invokedUs: world.nowUs,
     returnedUs: null,
     gaveUpUs: null,
+    ...(request !== asked && { askedAs: { kind: asked.kind, input: copyJson(asked.input) } }),
   }
   world.history.push(operation)
   scheduleEvent(step, world.nowUs + spec.deadlineUs, { type: 'deadline', node: client, op: id })
@@ -65,7 +68,18 @@ export const recordCompletion = (
 }
 
 const withResult = (open: Operation, result: OperationCompletion, nowUs: number): Operation => {
-  const { id, client, kind, key, input, output, outcome, invokedUs } = open
-  const operation = { id, client, kind, key, input, output, outcome, invokedUs, returnedUs: null }
+  const { id, client, kind, key, input, output, outcome, invokedUs, askedAs } = open
+  const operation = {
+    id,
+    client,
+    kind,
+    key,
+    input,
+    output,
+    outcome,
+    invokedUs,
+    returnedUs: null,
+    ...(askedAs && { askedAs }),
+  }
   return Object.assign(operation, result, result.outcome === 'unknown' ? { gaveUpUs: nowUs } : { returnedUs: nowUs })
 }

@@ -154,3 +154,67 @@ describe('"Move the partition"', () => {
     expect(goalErrors(faulty, faulty.goals[0]).map(({ path }) => path)).toEqual([['goals', 0, 'wrong', 0, 'truth']])
   })
 })
+
+describe('a script that knows the bookings as writes', () => {
+  const historyOf = async (page, ...args) => {
+    const { out, exit } = await netsplit(['run', lesson.id, '--page', page, ...args, '--format', 'history'])
+    expect(exit).toBe(0)
+    return JSON.parse(out).operations
+  }
+
+  it.each([
+    'alice.write invoked',
+    'alice.write#1 ok',
+    'alice.write ok =Alice',
+    'alice ok =Alice',
+    'alice.cas ok',
+    'sent reply alice.write#1',
+    'sent like write from alice',
+    'delivered like "write room=" to n1',
+  ])('can wait for %s', async condition => {
+    for (const flag of ['--what-if', '--do'])
+      expect(await historyOf('one-room-left', flag, `b@when(${condition})`)).toMatchObject([
+        { client: 'alice', output: true },
+        { client: 'bob', output: false },
+      ])
+  })
+
+  it.each(['alice.write#2 ok', 'alice.write ok =Bob', 'alice.read ok', 'sent like write from n1'])(
+    'waits in vain for %s',
+    async condition => {
+      expect(await historyOf('one-room-left', '--do', `b@when(${condition})`)).toHaveLength(1)
+    },
+  )
+
+  it('can lose the answer to one', async () => {
+    const change = 'drop(reply alice.write)@when(sent reply alice.write)'
+    expect(await historyOf('one-room-left', '--what-if', change)).toMatchObject([{ outcome: 'unknown' }])
+  })
+
+  it('can leave out a compare-and-set of the page that always had them', async () => {
+    const change = 'without(cas(alice room {"from":null,"to":"Alice"})@520)'
+    expect(await historyOf('15', '--what-if', change)).toMatchObject([{ client: 'bob', output: true }])
+  })
+})
+
+describe('the sandbox', () => {
+  const open = script =>
+    new Trial(bundledCourse).send({ type: 'lab-opened', lab, run: parseKnobsAndScript(script, lab.names) })
+  const confirmationsAfter = (trial, keys) => {
+    for (const key of keys.split(' ')) trial.press(key).play()
+    return confirmedIn(trial.sandbox.run.session.advanceTo(3e6)).length
+  }
+
+  it.each(['w b', 'o w b', 'w ! w b', 'm m w b'])('confirms one booking after %s', keys => {
+    const trial = open('')
+    expect(confirmationsAfter(trial, keys)).toBe(1)
+    expect(trial.press('enter').words).not.toContain('check if free')
+  })
+
+  it('keeps the result of a run without the check, and offers to turn it on', () => {
+    const trial = open('w@500 b@700')
+    expect(confirmationsAfter(trial, 'space')).toBe(2)
+    expect(trial.words).toContain('o check if free [off]')
+    expect(confirmationsAfter(trial, 'o w b')).toBe(1)
+  })
+})

@@ -178,6 +178,7 @@ knobs:
   check:
     key: o
     label: check if free
+    inSandbox: on
     restarts: true
     values:
       off: {}
@@ -285,7 +286,7 @@ goals:
     why: No three running nodes reach each other, and a dead node still counts towards the five.
     steps:
       - say: neither guest is served
-        when: (alice.write unknown or alice.cas unknown) and (bob.write unknown or bob.cas unknown) and not alice,bob wrote
+        when: alice.write unknown and bob.write unknown and not alice,bob wrote
       - { say: at most one node is dead, when: "not ever (did crash and n1,n3 is down)" }
     lost:
       - when: alice wrote or bob wrote
@@ -314,7 +315,7 @@ goals:
         when: alice wrote
         column: Alice booked
       - say: nobody is owed an apology
-        when: alice,bob.write unknown or alice,bob.cas unknown or alice,bob mismatched
+        when: alice,bob.write unknown or alice,bob mismatched
         column: no apology
     tips:
       - Which mode never confirms both guests, and whom does it serve?

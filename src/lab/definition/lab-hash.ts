@@ -30,7 +30,7 @@ const protocolNamesOf = (definition: LabDefinition): readonly string[] => {
 }
 
 /** Strips the parts of a knob that cannot alter a trace. */
-const withoutUiOptions = ({ restarts, ...knob }: KnobDefinition): KnobDefinition => ({
+const withoutUiOptions = ({ restarts, inSandbox: _, ...knob }: KnobDefinition): KnobDefinition => ({
   ...knob,
   ...(typeof restarts === 'boolean' && { restarts }),
   values: Object.fromEntries(Object.entries(knob.values).map(([name, { zones: _, ...value }]) => [name, value])),

@@ -94,6 +94,10 @@ const knob = z.strictObject({
   key: letter.exactOptional().describe('The letter that selects the next value.'),
   label: z.string().exactOptional().describe('What it controls, in a few words (default: its name).'),
   initial: z.string().exactOptional().describe('The initial value (default: the first).'),
+  inSandbox: z
+    .string()
+    .exactOptional()
+    .describe('The value that the sandbox sets and keeps. A run code with commands opens with its own value.'),
   restarts: z
     .literal([true, false, 'on-screen'])
     .exactOptional()

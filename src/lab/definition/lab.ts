@@ -84,6 +84,7 @@ export interface Knob {
   readonly key: string | null
   /** The `name` of one of the `values`. */
   readonly initial: string
+  readonly inSandbox?: string | undefined
   readonly values: readonly KnobValue[]
   readonly canChangeDuringRun: boolean
   /** Applies even if `canChangeDuringRun` is true. Does not affect scripts. */

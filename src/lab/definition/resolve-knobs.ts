@@ -97,11 +97,13 @@ const resolveKnob = (name: string, definition: KnobDefinition, context: Context)
   const path = ['knobs', name]
   const names = Object.keys(definition.values)
   const initial = definition.initial ?? names[0] ?? ''
-  if (!names.includes(initial))
-    throw new LabError(
-      [...path, 'initial'],
-      `the knob ${name} has no value "${initial}"; ${formatSuggestion(initial, names)}`,
-    )
+  const { inSandbox } = definition
+  for (const [field, value] of Object.entries({ initial, inSandbox }))
+    if (value !== undefined && !names.includes(value))
+      throw new LabError(
+        [...path, field],
+        `the knob ${name} has no value "${value}"; ${formatSuggestion(value, names)}`,
+      )
   const values = Object.entries(definition.values).map(([value, change]) =>
     resolveValue(value, change, context, [...path, 'values', value]),
   )
@@ -110,6 +112,7 @@ const resolveKnob = (name: string, definition: KnobDefinition, context: Context)
     label: definition.label ?? name,
     key: definition.key ?? null,
     initial,
+    inSandbox,
     values,
     forcesRestartOnKeyPress: definition.restarts === 'on-screen',
     canChangeDuringRun:

@@ -2,20 +2,14 @@ import type { MessageId } from '../../kernel/ids.ts'
 import { textOf } from '../../kernel/json.ts'
 import { MESSAGE_PURPOSES, type MessagePurpose } from '../../kernel/protocol.ts'
 import type { MessageRecord } from '../../kernel/trace.ts'
+import { formatCall } from '../../protocols/shared/call-message.ts'
 import type { LabNames } from './lab-names.ts'
-import {
-  formatNodeSet,
-  isInNodeSet,
-  type NodeSetContext,
-  type NodeSetExpression,
-  scanNodeSet,
-  validateNodeSet,
-} from './node-set.ts'
+import { formatNodeSet, isInNodeSet, type NodeSetExpression, scanNodeSet, validateNodeSet } from './node-set.ts'
 import {
   formatOperationSelector,
-  type KindAndOrdinalLookup,
   matchesOperation,
   type OperationSelector,
+  type SelectorContext,
   scanOperationSelector,
 } from './operation-selector.ts'
 import { formatScriptValue, Scanner, withoutUndefined } from './scanner.ts'
@@ -92,20 +86,30 @@ export const formatMessageSelector = (selector: MessageSelector): string => {
   return (selector.which === 'oldest' && parts.length > 0 ? parts : [selector.which, ...parts]).join(' ')
 }
 
+/** A request also answers to the label of what its client was asked to do. */
+const isLike = (
+  { label, purpose, op }: MessageRecord['info'],
+  prefix: string,
+  { history }: SelectorContext,
+): boolean => {
+  if (label.startsWith(prefix)) return true
+  const operation = op && purpose === 'request' ? history.findLast(({ id }) => id === op) : undefined
+  return operation?.askedAs !== undefined && formatCall({ ...operation, ...operation.askedAs }).startsWith(prefix)
+}
+
 /** Ignores `selector.which`: the caller must pick the oldest or newest match. */
 export const matchesMessage = (
   selector: MessageSelector,
   message: MessageRecord,
-  context: NodeSetContext,
-  lookUpKind: KindAndOrdinalLookup,
+  context: SelectorContext,
 ): boolean => {
   if ('id' in selector) return message.id === selector.id
-  const { purpose, label, op } = message.info
+  const { purpose, op } = message.info
   return (
     (selector.purpose === undefined || purpose === selector.purpose) &&
-    (selector.like === undefined || label.startsWith(selector.like)) &&
+    (selector.like === undefined || isLike(message.info, selector.like, context)) &&
     (selector.from === undefined || isInNodeSet(message.from, selector.from, context)) &&
     (selector.to === undefined || isInNodeSet(message.to, selector.to, context)) &&
-    (selector.op === undefined || (op !== undefined && matchesOperation(selector.op, op, context, lookUpKind)))
+    (selector.op === undefined || (op !== undefined && matchesOperation(selector.op, op, context)))
   )
 }

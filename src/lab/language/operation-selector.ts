@@ -1,6 +1,6 @@
 import { parseRequestId } from '../../kernel/ids.ts'
-import type { OperationKind } from '../../kernel/operation.ts'
-import { OPERATION_KINDS } from '../../kernel/operation.ts'
+import type { History, OperationKind } from '../../kernel/operation.ts'
+import { isOfKind, OPERATION_KINDS } from '../../kernel/operation.ts'
 import { formatNodeSet, isInNodeSet, type NodeSetContext, type NodeSetExpression, scanClients } from './node-set.ts'
 import { type Scanner, withoutUndefined } from './scanner.ts'
 
@@ -36,20 +36,17 @@ export const scanOperationSelector = (
 export const formatOperationSelector = ({ clients, kind, nth }: OperationSelector): string =>
   `${formatNodeSet(clients)}${kind === undefined ? '' : `.${kind}`}${nth === undefined ? '' : `#${nth}`}`
 
-/** A selector such as `alice.write#1` needs the kind and the count within it, which the id `alice#3` does not tell. */
-export type KindAndOrdinalLookup = (
-  id: string,
-) => { readonly kind: OperationKind; readonly nthOfKind: number } | undefined
+export interface SelectorContext extends NodeSetContext {
+  readonly history: History
+}
 
-export const matchesOperation = (
-  selector: OperationSelector,
-  id: string,
-  context: NodeSetContext,
-  lookUpKind: KindAndOrdinalLookup,
-): boolean => {
+export const matchesOperation = (selector: OperationSelector, id: string, context: SelectorContext): boolean => {
   const request = parseRequestId(id)
   if (request === undefined || !isInNodeSet(request.client, selector.clients, context)) return false
-  if (selector.kind === undefined) return selector.nth === undefined || request.ordinal === selector.nth
-  const known = lookUpKind(id)
-  return known?.kind === selector.kind && (selector.nth === undefined || known.nthOfKind === selector.nth)
+  const { kind, nth } = selector
+  if (kind === undefined) return nth === undefined || request.ordinal === nth
+  const index = context.history
+    .filter(op => op.client === request.client && isOfKind(op, kind))
+    .findIndex(op => op.id === id)
+  return nth === undefined ? index >= 0 : index + 1 === nth
 }

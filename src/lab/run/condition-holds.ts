@@ -6,7 +6,7 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { isSameJson, type Json } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
-import { type History, isRead, type Operation } from '../../kernel/operation.ts'
+import { isOfKind, isRead, type Operation } from '../../kernel/operation.ts'
 import type { MessageRecord, TraceEvent } from '../../kernel/trace.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { isWrite } from '../../protocols/store-semantics.ts'
@@ -23,7 +23,6 @@ import {
   resolveNodeSet,
   resolveNodeSetLeniently,
 } from '../language/node-set.ts'
-import type { KindAndOrdinalLookup } from '../language/operation-selector.ts'
 
 /** What a condition can read of a run, just after an event. */
 export interface ConditionContext extends DetectorContext, Pick<NodeSetContext, 'groups'> {
@@ -43,15 +42,6 @@ export interface ConditionContext extends DetectorContext, Pick<NodeSetContext, 
 }
 
 export type OperationCondition = ConditionOf<'operation'>
-
-export const createKindAndOrdinalLookup =
-  (history: History): KindAndOrdinalLookup =>
-  id => {
-    const target = history.find(operation => operation.id === id)
-    if (target === undefined) return undefined
-    const sameKind = history.filter(op => op.client === target.client && op.kind === target.kind)
-    return { kind: target.kind, nthOfKind: sameKind.findIndex(op => op.id === id) + 1 }
-  }
 
 export const matchingFindings = (c: ConditionOf<'see'>, context: ConditionContext): readonly Finding[] =>
   context
@@ -109,10 +99,11 @@ const matchingOperationsOfClient = (
   // Counting here is faster than looking up each operation's ordinal: conditions are checked after every event, and the
   // history can be long.
   for (const operation of context.history) {
-    if (operation.client !== client || (kind !== undefined && operation.kind !== kind)) continue
+    if (operation.client !== client || (kind !== undefined && !isOfKind(operation, kind))) continue
     count++
     if (nth !== undefined && count !== nth) continue
-    const value = isRead(operation) ? operation.output : operation.input
+    const { input } = kind === operation.kind ? operation : (operation.askedAs ?? operation)
+    const value = isRead(operation) ? operation.output : input
     const matches =
       hasStatus(operation, c.is, context.ended) &&
       operation.invokedUs >= fromUs &&
@@ -160,12 +151,8 @@ const messagesOf = (
   return messages
 }
 
-export const countMatchingMessages = (c: ConditionOf<'message'>, context: ConditionContext): number => {
-  const lookUpKind = createKindAndOrdinalLookup(context.history)
-  return messagesOf(context.event, c.happened).filter(message =>
-    matchesMessage(c.selector, message, context, lookUpKind),
-  ).length
-}
+export const countMatchingMessages = (c: ConditionOf<'message'>, context: ConditionContext): number =>
+  messagesOf(context.event, c.happened).filter(message => matchesMessage(c.selector, message, context)).length
 
 const satisfiesComparison = (c: ConditionOf<'measure'>, value: number | null): boolean => {
   if (value === null) return false

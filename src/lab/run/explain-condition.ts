@@ -8,7 +8,7 @@ import { formatCondition } from '../language/condition-text.ts'
 import { resolveNodeSetLeniently } from '../language/node-set.ts'
 import { formatOperationSelector, matchesOperation } from '../language/operation-selector.ts'
 import { formatScriptValue } from '../language/scanner.ts'
-import { conditionHolds, createKindAndOrdinalLookup, matchingFindings } from './condition-holds.ts'
+import { conditionHolds, matchingFindings } from './condition-holds.ts'
 import type { RunView } from './run-view.ts'
 
 const listFirstThree = (texts: readonly string[]): string =>
@@ -75,8 +75,7 @@ const explainMissingFinding = (c: ConditionOf<'see'>, run: RunView): string => {
 }
 
 const explainMissingOperation = (c: ConditionOf<'operation'>, run: RunView): string => {
-  const lookUpKind = createKindAndOrdinalLookup(run.history)
-  const selected = run.history.filter(op => matchesOperation(c.selector, op.id, run, lookUpKind))
+  const selected = run.history.filter(op => matchesOperation(c.selector, op.id, run))
   if (selected.length === 0) return `there was no ${formatOperationSelector(c.selector)}`
   return `${listFirstThree(selected.map(op => describeOperation(op, c)))}, not ${formatCondition(c)}`
 }

@@ -106,7 +106,7 @@ const resolveCorruption = (command: CommandOf<'corrupt' | 'flip'>, run: RunView)
 
 const selectMessages = (selector: MessageSelector, run: RunView): readonly MessageId[] => {
   const found = run.messagesInFlight
-    .filter(({ message }) => matchesMessage(selector, message, run, run.kindAndOrdinalLookup))
+    .filter(({ message }) => matchesMessage(selector, message, run))
     .toSorted((a, b) => a.message.sentAt - b.message.sentAt)
     .map(({ message }) => message.id)
   if ('id' in selector || selector.which === 'all') return found

@@ -27,13 +27,11 @@ import { formatCondition } from '../language/condition-text.ts'
 import type { KnobSettings } from '../language/knob-text.ts'
 import type { MeasureExpression } from '../language/measure-expression.ts'
 import { isStaticNodeSet } from '../language/node-set.ts'
-import type { KindAndOrdinalLookup } from '../language/operation-selector.ts'
 import { storyLinesOfRun } from '../story/narrate-run.ts'
 import type { Story, StoryEntry, StoryLine } from '../story/story.ts'
 import {
   type ConditionContext,
   conditionHolds,
-  createKindAndOrdinalLookup,
   matchingOperations,
   type OperationCondition,
 } from './condition-holds.ts'
@@ -292,9 +290,6 @@ export class RunView implements ConditionContext {
 
   get history(): History {
     return this.run.world.history
-  }
-  get kindAndOrdinalLookup(): KindAndOrdinalLookup {
-    return createKindAndOrdinalLookup(this.history)
   }
   /** Empty if the run does not look for this kind of finding (see `AnalysisOptions.findings`). */
   findingsOf(name: FindingName): readonly Finding[] {

@@ -82,7 +82,14 @@ const invocationEntries = (event: TraceEvent, context: StoryContext): readonly N
     at: server === null ? [] : [context.nameOf(server)],
   }
   const arrows = sent.slice(0, 1).map(message => createStoryArrow(message))
-  return [withClient({ kind: 'invocation', name: `asks ${op.kind}`, template, values, arrows }, op.client, op, context)]
+  return [
+    withClient(
+      { kind: 'invocation', name: `asks ${(op.askedAs ?? op).kind}`, template, values, arrows },
+      op.client,
+      op,
+      context,
+    ),
+  ]
 }
 
 const completionEntries = (
@@ -100,7 +107,13 @@ const completionEntries = (
   const values = { ...valuesOf(op, context), reason }
   return [
     withClient(
-      { kind: 'completion', name: `${verb} ${op.kind}`, template, values, arrows: arrowsOfEvent(event) },
+      {
+        kind: 'completion',
+        name: `${verb} ${(op.askedAs ?? op).kind}`,
+        template,
+        values,
+        arrows: arrowsOfEvent(event),
+      },
       op.client,
       op,
       context,

@@ -54,9 +54,7 @@ const declaredNounsOf = memoizeWeakly(({ definition, names }: Lab) =>
 )
 
 const declarationOf = (message: MessageRecord, run: RunView) =>
-  declaredNounsOf(run.lab).find(({ selector }) =>
-    matchesMessage(selector, message, run, id => run.kindAndOrdinalLookup(id)),
-  )
+  declaredNounsOf(run.lab).find(({ selector }) => matchesMessage(selector, message, run))
 
 /** An arrow may bear only the value that travels, which says nothing about what the message is for. */
 const meaningOf = (message: MessageRecord, view: RunView): string => {

@@ -73,7 +73,7 @@ export const storeClientOptions = defineOptions({
   }),
   writeIfAbsent: booleanOption({
     default: false,
-    doc: 'Each `write` becomes a `cas` that succeeds only if the key has no value.',
+    doc: 'Each `write` becomes a `cas` that succeeds only if the key has no value. Conditions find it under both names.',
   }),
   r: numberOption({
     integer: true,

@@ -32,7 +32,7 @@ const keyLines = (items: readonly ListItem[], columns: number): LineBlock =>
 const shownItemsOf = (session: LabSession, goal: Goal | undefined): readonly ListItem[] => {
   const { lab, settings } = session
   const turned = lab.knobs
-    .filter(({ name, initial }) => settings[name] !== initial || goal?.requiredSettings[name])
+    .filter(({ name, initial, inSandbox = initial }) => settings[name] !== inSandbox || goal?.requiredSettings[name])
     .map(({ key }) => key)
   const letters = [...offeredLettersOf(lab, goal), ...turned, ...repairKeysOf(session).map(({ letter }) => letter)]
   return labItemsOf(session).filter(({ key = '' }) => letters.includes(scriptLetterOf(lab, key)!))

@@ -1,4 +1,4 @@
-import type { Lab } from '../../lab/definition/lab.ts'
+import type { Knob, Lab } from '../../lab/definition/lab.ts'
 import { screenLetterOf, scriptLetterOf } from '../../lab/definition/screen-letter.ts'
 import { possibleFindingsOf } from '../../lab/run/possible-findings.ts'
 import { commandMenuItemsFor } from '../../lab/session/command-menu.ts'
@@ -9,12 +9,16 @@ import { type ListItem, numbered } from '../prose/list.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { SandboxState } from './sandbox-state.ts'
 
+export const switchesInSandbox = ({ lab, settings }: Pick<LabSession, 'lab' | 'settings'>): readonly Knob[] =>
+  lab.knobs.filter(({ key, name, inSandbox }) => key !== null && settings[name] !== inSandbox)
+
 export const labItemsOf = ({ lab, settings }: LabSession): readonly ListItem[] =>
   [
     ...lab.keys.map(({ letter, label }) => ({ key: letter, label })),
-    ...lab.knobs.flatMap(({ key, name, label, values }) =>
-      key === null ? [] : { key, label: `${label} [${values.find(value => value.name === settings[name])?.label}]` },
-    ),
+    ...switchesInSandbox({ lab, settings }).map(({ key, name, label, values }) => ({
+      key: key!,
+      label: `${label} [${values.find(value => value.name === settings[name])?.label}]`,
+    })),
   ].map(({ key, label }) => ({ key: screenLetterOf(lab, key), label: sanitizeLine(label) }))
 
 /** A lab's own letter wins over a tool of the sandbox, which is then left to the list of all actions. */

@@ -19,7 +19,7 @@ import { applyRunControlAction } from '../stage/run-controls.ts'
 import { inShownOrder } from '../stage/value-order.ts'
 import { currentExperimentOf, experimentsOf } from './experiments.ts'
 import { createSearchMode, seekToFinding } from './finding-search.ts'
-import { isLetterOfLab, menuItemsOf, type SandboxMenuItem } from './menus.ts'
+import { isLetterOfLab, menuItemsOf, type SandboxMenuItem, switchesInSandbox } from './menus.ts'
 import {
   demoDirectionOf,
   initialSandboxState,
@@ -65,6 +65,9 @@ const pressSandboxLabKey = (state: SandboxState, typed: string): SandboxTransiti
   const letter = scriptLetterOf(state.run.session.lab, typed)
   if (letter === undefined) return { state }
   const run = takeOver(state)
+  const knob = run.session.lab.knobs.find(({ key }) => key === letter)
+  if (knob && !switchesInSandbox(run.session).includes(knob))
+    return { state, notice: `"${knob.label}" cannot be changed in the sandbox.` }
   const pressed = onLabKey(run, letter)
   if (pressed.run === run && pressed.notice === undefined) return { state }
   const hasJumped = isPlaying(run) && !isSteady(run) && pressed.run.session.moves.length > run.session.moves.length

@@ -78,7 +78,10 @@ export const initialSandboxState = (
   experiments = experimentsOf([]),
 ): SandboxState => {
   const goal = atUs === null && !inputs.commands?.length ? currentExperimentOf(experiments) : undefined
-  const settings = { ...goal?.requiredSettings, ...inputs.settings }
+  const fixed = inputs.commands?.length
+    ? []
+    : lab.knobs.flatMap(({ name, inSandbox }) => (inSandbox ? [[name, inSandbox] as const] : []))
+  const settings = { ...goal?.requiredSettings, ...inputs.settings, ...Object.fromEntries(fixed) }
   const run = advanceToTime(createStageRun(lab, { ...inputs, settings }, false, openingUsOf(lab, goal)), atUs)
   return {
     // A restart replays `run.script`. Leave it empty, so that a learner who opens somebody else's run code can

@@ -295,7 +295,7 @@ export const createWaterfallDataSource: PanelDataSourceFactory<Definition, reado
       const traces = [...(before ?? [])]
       // A request that had to wait at a paused or busy client has a second `invoke` event, with `waited` set.
       const isNewRequest = cause.type === 'invoke' && !cause.waited
-      if (isNewRequest && matchesOperation(selector, cause.request.id, run, run.kindAndOrdinalLookup))
+      if (isNewRequest && matchesOperation(selector, cause.request.id, run))
         traces.push(createDistributedTrace(cause.request.id, cause.node, atUs))
       const superseded = traces.findIndex(
         ({ client }, index) => traces.findLastIndex(one => one.client === client) > index,
