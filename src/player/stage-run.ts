@@ -8,6 +8,7 @@ import type { AnalysisOptions, RunInputs } from '../lab/run/run-state.ts'
 import { LabSession } from '../lab/session/session.ts'
 import { isEventVisibleOnMap } from '../lab/story/background-traffic.ts'
 import type { StoryLine } from '../lab/story/story.ts'
+import { toldCommandsOf } from '../lab/what-if/apply-change.ts'
 import { type Direction, PLAIN_SCENE } from './direction.ts'
 import type { Forecast } from './forecast.ts'
 import { isPlaying, PAUSED, type Playback } from './playback-state.ts'
@@ -44,6 +45,10 @@ export const setupEndUsOf = (lab: Lab): number => lab.openAtMs * 1000
 const storyAfterSetup = (story: readonly StoryLine[], setupEndUs: number): readonly StoryLine[] =>
   setupEndUs === 0 ? story : story.filter(({ atUs }) => atUs > setupEndUs)
 
+/** A fault from the sandbox's menu takes no time, so it can fall on the last instant of the set-up. */
+const untoldUntilUs = ({ moves: [first] }: LabSession, setupEndUs: number): number =>
+  first?.atUs === setupEndUs ? setupEndUs - 1 : setupEndUs
+
 const AT_REST = { playback: PAUSED, forecast: null, checkpoints: [] } as const
 
 /** The run, paused where it is, for a page or a screen that plays it for a purpose of its own. */
@@ -57,6 +62,10 @@ function* openSession(
   return { ...fields, ...AT_REST, skipped: [], session, story: storyAfterSetup(session.story, fields.setupEndUs) }
 }
 
+/** A scripted fault would otherwise read like an order, as in "Restart ads". */
+export const withSentences = (lab: Lab, commands: readonly ScheduledCommand[]): readonly ScheduledCommand[] =>
+  commands.map(command => (command.do.verb === 'key' ? command : toldCommandsOf(lab)(command)))
+
 /** The run opens paused at `setupEndUs`. `inputs.commands` are scheduled now, and again on every restart. */
 export const createStageRunInSlices = (
   lab: Lab,
@@ -64,13 +73,15 @@ export const createStageRunInSlices = (
   showsBackgroundTraffic = false,
   setupEndUs = setupEndUsOf(lab),
   options: Pick<AnalysisOptions, 'findings'> = {},
-): Sliced<StageRun> =>
-  openSession(LabSession.create(lab, inputs, options), {
-    script: inputs.commands ?? [],
+): Sliced<StageRun> => {
+  const script = withSentences(lab, inputs.commands ?? [])
+  return openSession(LabSession.create(lab, { ...inputs, commands: script }, options), {
+    script,
     showsBackgroundTraffic,
     setupEndUs,
     direction: PLAIN_SCENE,
   })
+}
 
 export const createStageRun = (...args: Parameters<typeof createStageRunInSlices>): StageRun =>
   runToCompletion(createStageRunInSlices(...args))
@@ -93,7 +104,7 @@ const lastEventOf = (lines: readonly StoryLine[]): number =>
 
 /** A run that was merely rewound keeps its old story, so that the stage can show the later lines dimmed. */
 export const stageRunWithSession = (run: StageRun, session: LabSession): StageRun => {
-  const story = storyAfterSetup(session.story, run.setupEndUs)
+  const story = storyAfterSetup(session.story, untoldUntilUs(session, run.setupEndUs))
   const isShorter = run.story.length > story.length || lastEventOf(run.story) > lastEventOf(story)
   const isRewound = isShorter && areShallowEqual(run.session.commands, session.commands)
   return { ...run, session, story: isRewound || areShallowEqual(run.story, story) ? run.story : story }
@@ -156,7 +167,7 @@ const joinPastAndFuture = memoizeLast(
  * are taken from the session, which knows nothing of the future.
  */
 export const shownStoryOf = ({ story, session, setupEndUs }: DrawableRun): ShownStory =>
-  joinPastAndFuture(session.story, story, session.eventCount, setupEndUs)
+  joinPastAndFuture(session.story, story, session.eventCount, untoldUntilUs(session, setupEndUs))
 
 /** A line that sums up several events is reached at the last of them, so that it keeps its count. */
 export const stepStoryLine = (run: StageRun, delta: 1 | -1): StageRun => {

@@ -248,7 +248,7 @@ export const storyLinesOfRun = (
 /** Describes upcoming commands without simulating them, for a prediction. The lines are not sorted by time. */
 export const storyLinesOfScheduledCommands = (lab: Lab, commands: readonly ScheduledCommand[]): readonly StoryLine[] =>
   [...lab.script.filter(({ when }) => when.type === 'at' && when.atUs > lab.openAtMs * 1000), ...commands]
-    .map(({ do: command, when }): StoryLine | undefined => {
+    .map(({ do: command, when, tells }): StoryLine | undefined => {
       if (when.type !== 'at') return undefined
       const keyBinding = labKeyBindingOf(lab, command)
       const first = keyBinding?.commands[0]?.do ?? command
@@ -258,6 +258,7 @@ export const storyLinesOfScheduledCommands = (lab: Lab, commands: readonly Sched
           ...line,
           kind: 'action',
           text:
+            tells ??
             keyBinding?.storyTextOverride ??
             (isHealOfAllLinks(first) ? HEALED : formatSentence(describeCommand(first), {})),
         }

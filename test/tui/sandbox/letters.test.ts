@@ -45,3 +45,13 @@ test.each([
 test('a key that cannot act on the selection says so', () => {
   expect(raftAfter('f b x').model.notice).toContain('"x" cannot act on the selection')
 })
+
+test.each([
+  ['k', 'You crash n2'],
+  ['z', 'You freeze n2'],
+  ['3', 'You cut n2 off'],
+])('the story tells of %s on the selection, even as the first move', (key, sentence) => {
+  const trial = raftAfter(`tab f b ${key}`)
+  expect(trial.rows.join('\n')).toContain(sentence)
+  expect(trial.press('u').rows.join('\n')).not.toContain(sentence)
+})
