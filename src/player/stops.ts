@@ -7,7 +7,7 @@ import type { StoryLine } from '../lab/story/story.ts'
 import { goalPartStates } from '../lab/tasks/goal-parts.ts'
 import { timedKeyPressesIn } from '../lab/tasks/puzzle.ts'
 import { goalsOf, hasMoves, namedConditionOf, rulesOf, unmetGoalsOf } from './direction.ts'
-import { type Forecast, keySequenceOf, momentOf, newsIn, workloadEndUsOf } from './forecast.ts'
+import { type Forecast, keySequenceOf, lossTestOf, momentOf, newsIn, workloadEndUsOf } from './forecast.ts'
 import { type Beat, isBefore, type Moment } from './schedule.ts'
 
 export const sessionAt = memoizeLast(
@@ -181,10 +181,11 @@ const pageStopsOf = ({ direction, firstMet, start, end }: Forecast): readonly (M
     .map(stop => (stop && stop.us >= lastMoveUs ? stop : null))
 }
 
-/** Whether the run is going to reach its goal, or has exactly the solution's moves and only has to show its end. */
+/** Whether the run is going to reach its goal, has lost it, or has exactly the solution's moves. */
 const needsNoFurtherMove = ({ end, direction, start, firstMet }: Forecast): boolean => {
   if (direction.kind === 'sandbox') return direction.stops.some(stop => firstMet.get(stop))
   if (direction.kind === 'free-play') return direction.playsToResult && start.canUndo
+  if (lossTestOf(direction, start)(start)) return true
   const [goal] = unmetGoalsOf(direction, start)
   const wanted = keySequenceOf(goal?.solution.commands ?? [])
   return end === 'reached' || (start.canUndo && wanted !== '' && keySequenceOf(start.commands) === wanted)
