@@ -64,6 +64,7 @@ panels:
             - { text: "[cart only\nin {latency of ann max|ms}]", when: ann.read ok and knob ad-server=flaky, tint: lit }
             - { text: "[cart only\n]", when: ann.read ok after crash and ads is down, tint: lit }
             - { text: "[whole page\n]", when: ann.read ok after crash or (ann.read ok and not did crash), tint: ok }
+            - { text: "got a page\nearlier", latest: ann.read ok, tint: old }
             - { text: "?", tint: old }
       - label: Jo
         cells:
@@ -79,6 +80,7 @@ panels:
             - { text: "[pen, ink\nwhole cart]", latest: jo.read ok and knob sloppy=sloppy, tint: ok }
             - { text: "[cart only\n]", when: jo.read ok after crash and ads is down, tint: lit }
             - { text: "[whole page\n]", when: jo.read ok after crash or (jo.read ok and not did crash), tint: ok }
+            - { text: "got a page\nearlier", latest: jo.read ok, tint: old }
             - { text: "?", tint: old }
       - label: ""
         when: knob sloppy=sloppy
@@ -104,6 +106,7 @@ panels:
             - { text: "[✗ no page\n]", latest: mia.read fail, tint: bad }
             - { text: "[cart only\n]", when: 'mia.read ok after crash and shop shows "left out"=ads', tint: lit }
             - { text: "[whole page\n]", when: mia.read ok after crash or (mia.read ok and not did crash), tint: ok }
+            - { text: "got a page\nearlier", latest: mia.read ok, tint: old }
             - { text: "?", tint: old }
   base:
     kind: still
@@ -164,15 +167,15 @@ knobs:
       sloppy: { label: sloppy, set: { carts.sloppy: true, shop.retries: 1 } }
   timeout:
     key: i
-    label: timeout in ms
+    label: timeout
     initial: ms300
     restarts: true
     values:
-      ms75: { label: "75", set: { shop.timeoutMs: 75 } }
-      ms100: { label: "100", set: { shop.timeoutMs: 100 } }
-      ms150: { label: "150", set: { shop.timeoutMs: 150 } }
-      ms200: { label: "200", set: { shop.timeoutMs: 200 } }
-      ms300: { label: "300" }
+      ms75: { label: 75 ms, set: { shop.timeoutMs: 75 } }
+      ms100: { label: 100 ms, set: { shop.timeoutMs: 100 } }
+      ms150: { label: 150 ms, set: { shop.timeoutMs: 150 } }
+      ms200: { label: 200 ms, set: { shop.timeoutMs: 200 } }
+      ms300: { label: 300 ms }
   # Tells the picture that the page's script kills, restarts and slows the ad server.
   ad-server:
     values: { steady: {}, flaky: {} }
@@ -238,7 +241,7 @@ goals:
     tips:
       - Must the page fail without ads? And how long does the shop wait for ads that never come?
       - The timeout must be above 160 ms, and leave about 40 of the 280 ms for Ann's own round trip.
-      - Make the ads optional, and choose 200.
+      - Make the ads optional, and choose 200 ms.
     solution:
       knobs: { ad-server: flaky, extras: optional, timeout: ms200 }
       do: x@1000 read(ann cartA)@1000 restart(ads)@1400 read(jo cartB)@1400 link(shop|ads latencyMs=80)@1550 read(mia cartC)@1550

@@ -159,16 +159,16 @@ knobs:
       first: { label: "on", set: { store.preVote: true } }
   patience:
     key: j
-    label: timeout (s)
+    label: timeout
     initial: usual
     restarts: true
     values:
-      short: { label: "0.2", set: { store.electionTimeoutMs: [200, 350] } }
-      usual: { label: "0.35" }
-      longer: { label: "0.6", set: { store.electionTimeoutMs: [600, 850] } }
-      second: { label: "1", set: { store.electionTimeoutMs: [1000, 1250] } }
-      long: { label: "1.5", set: { store.electionTimeoutMs: [1500, 1750] } }
-      longest: { label: "2", set: { store.electionTimeoutMs: [2000, 2250] } }
+      short: { label: 0.2 s, set: { store.electionTimeoutMs: [200, 350] } }
+      usual: { label: 0.35 s }
+      longer: { label: 0.6 s, set: { store.electionTimeoutMs: [600, 850] } }
+      second: { label: 1 s, set: { store.electionTimeoutMs: [1000, 1250] } }
+      long: { label: 1.5 s, set: { store.electionTimeoutMs: [1500, 1750] } }
+      longest: { label: 2 s, set: { store.electionTimeoutMs: [2000, 2250] } }
   # Only chooses the machine at the top of the picture.
   top: { values: { n1: {}, n2: {}, n3: {} } }
   # PreVote for the page that comes before it is explained.

@@ -133,14 +133,14 @@ knobs:
       "on": { label: "yes", set: { archive.acknowledge: true, sender.confirm: acknowledged } }
   again:
     key: m
-    label: retry (ms)
+    label: retry
     restarts: true
     values:
       "off": { label: never }
-      frantic: { label: "20", set: { sender.retransmitMs: 20 } }
-      hasty: { label: "50", set: { sender.retransmitMs: 50 } }
-      brisk: { label: "100", set: { sender.retransmitMs: 100 } }
-      "on": { label: "200", set: { sender.retransmitMs: 200 } }
+      frantic: { label: 20 ms, set: { sender.retransmitMs: 20 } }
+      hasty: { label: 50 ms, set: { sender.retransmitMs: 50 } }
+      brisk: { label: 100 ms, set: { sender.retransmitMs: 100 } }
+      "on": { label: 200 ms, set: { sender.retransmitMs: 200 } }
   memory:
     key: e
     label: duplicates
@@ -290,7 +290,7 @@ goals:
     tips:
       - An ack takes 60 ms to come back. What happens if the till retries sooner?
       - You need deduplication. The timer has to exceed 60 ms, and five timeouts plus one ack must fit into 1 s.
-      - Set "retry (ms)" to 100 and "duplicates" to "ignored".
+      - Set "retry" to 100 ms and "duplicates" to "ignored".
     solution: { knobs: { stage: stream, acks: "on", again: brisk, memory: "on" }, do: o@250 }
     wrong:
       - {

@@ -84,10 +84,10 @@ panels:
             - { text: ping OK, when: alice.append ok, tint: ok }
       - name: tunnel
         lines:
-          - ["max 1,400", "{option tunnel.linkMtu}"]
+          - max {option tunnel.linkMtu|count}
           - { text: "{fact dropped of tunnel} lost", when: measure fact dropped of tunnel >= 1, tint: bad }
       - { name: firewall, lines: ["max 1,500", { text: for Bob, when: bob.read invoked and not alice.read invoked }] }
-      - { name: server, lines: ["max 1,500"] }
+      - { name: server, lines: ["max {option s1.mtu|count}"] }
     arrows:
       - - from: Alice
           to: server
@@ -99,11 +99,9 @@ panels:
             - { text: "1,420 bytes", when: measure fact dropped of tunnel >= 1 and knob data=near, tint: bad }
             - { text: "1,500 bytes", when: measure fact dropped of tunnel >= 1, tint: bad }
           stopped: measure fact dropped of tunnel >= 1
-        - {
-            from: server,
-            to: firewall,
-            label: { text: to Bob, when: bob.read ok and not alice.read invoked, tint: ok },
-          }
+        - from: server
+          to: Alice
+          label: { text: a small answer, when: alice.append ok and not alice.read invoked, tint: ok }
       - - from: tunnel
           to: firewall
           label: { text: too big, when: measure fact dropped of firewall >= 1, tint: magenta }
@@ -117,7 +115,9 @@ panels:
             - { text: "7 packets, up to 1,400 bytes", when: alice.read ok and s1 shows payload=1360, tint: ok }
             - { text: "8 packets, up to 1,280 bytes", when: alice.read ok and s1 shows payload=1240, tint: ok }
             - { text: the report, when: alice.read ok, tint: ok }
-            - { text: a small answer, when: alice.append ok and not alice.read invoked, tint: ok }
+        - from: server
+          to: firewall
+          label: { text: to Bob, when: bob.read ok and not alice.read invoked, tint: ok }
     gauges:
       - label: { text: Bob skips the tunnel, when: bob.read invoked and not alice.read invoked }
         amount: 1500

@@ -43,7 +43,6 @@ panels:
     kind: balancer
     title: the shop
     aside:
-      - { text: ✗ counts attempts that failed, when: knob again=on and measure lost >= 1 }
       - { text: "75 requests a second", when: not knob crowd=quiet }
       - 25 requests a second
     users: customers

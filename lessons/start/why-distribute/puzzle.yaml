@@ -23,7 +23,6 @@ panels:
     kind: balancer
     title: the shop
     aside:
-      - { text: ✗ counts attempts that failed, when: measure lost >= 1 }
       - a page takes at least {latency min|ms}
       - 15 requests a second
     users: customers

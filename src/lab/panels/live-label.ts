@@ -110,7 +110,7 @@ const compileOption = (
 }
 
 const optionPlaceholder = (text: string, lab: Lab, path: DefinitionPath): Placeholder => {
-  const [, name, option = ''] = /^([^\s.]+)\.(\w+)$/.exec(text) ?? []
+  const [, name, option = '', withoutUnit] = /^([^\s.]+)\.(\w+)(\|count)?$/.exec(text) ?? []
   if (name === undefined) throw new LabError(path, `"${text}" names no option; write it like {option shop.timeoutMs}.`)
   const read = compileOption(name, option, lab, path)
   return run => {
@@ -118,7 +118,7 @@ const optionPlaceholder = (text: string, lab: Lab, path: DefinitionPath): Placeh
     if (value === null) return undefined
     const ends = [...new Set([value].flat())]
     if (!ends.every(end => typeof end === 'number')) return formatStoredValue(value)
-    return value === 0 && zero ? zero : ends.map(end => formatInUnit(end, unit)).join(' to ')
+    return value === 0 && zero ? zero : ends.map(end => formatInUnit(end, withoutUnit ? 'count' : unit)).join(' to ')
   }
 }
 
@@ -219,7 +219,7 @@ const compileLabel = (
  * - `{n1.x}`: what n1 stores or reports under the name `x`. `role` and `term` work too.
  * - `{bob.answer}`: the result of Bob's latest successful operation.
  * - `{knob reads}`: the setting of the knob `reads`.
- * - `{option shop.timeoutMs}`: a node's option, as the lab, a knob or a what-if has set it.
+ * - `{option shop.timeoutMs}`: a node's option, as the lab, a knob or a what-if has set it. `|count` omits its unit.
  * - `{capacity n1}`: how many requests a second n1's workers can handle.
  * - `{latency of bob max|ms}`: a measure of the run, with an optional unit after the `|`.
  *

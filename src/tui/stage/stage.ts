@@ -1,6 +1,7 @@
 import { useMemo } from 'react'
 import type { ShowEntry } from '../../course/lesson/page.ts'
 import { DEFAULT_SHOW_LIST } from '../../course/lesson/show-list.ts'
+import { countsHours } from '../../lab/definition/time-unit.ts'
 import { isPlaying } from '../../player/playback-state.ts'
 import { type DrawableRun, type StageRun, shownStoryOf } from '../../player/stage-run.ts'
 import type { Line } from '../line.ts'
@@ -32,6 +33,7 @@ export const storyViewOf = (run: DrawableRun, title = 'what happened'): StoryVie
   ...shownStoryOf(run),
   nowUs: run.session.nowUs,
   playing: isPlaying(run),
+  countsHours: countsHours(run.session.lab),
 })
 
 export type StageOptions = Partial<Omit<StageContext, 'run' | 'layout'>>

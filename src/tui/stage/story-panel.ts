@@ -1,5 +1,6 @@
 import { memoizeLast } from '../../kernel/memoize-last.ts'
 import { formatUsAsSeconds, formatUsSpan } from '../../kernel/time.ts'
+import { formatWholeHours } from '../../lab/definition/time-unit.ts'
 import { blankLine, joinColumns, type Line, line } from '../line.ts'
 import type { Theme } from '../theme.ts'
 import type { Panel } from './panel.ts'
@@ -19,6 +20,7 @@ const drawRowsWithSequenceDiagram = memoizeLast(
   (
     lines: StoryView['lines'],
     current: number,
+    countsHours: StoryView['countsHours'],
     diagram: SequenceDiagramView,
     width: number,
     height: number,
@@ -31,7 +33,7 @@ const drawRowsWithSequenceDiagram = memoizeLast(
       Math.min(width - textColumns - 1, MAX_LANE_COLUMNS * diagram.lanes.length),
     )
     const rows = storyRows(
-      { lines, current },
+      { lines, current, countsHours },
       textColumns,
       height - 1,
       theme,
@@ -52,9 +54,9 @@ const drawRowsWithSequenceDiagram = memoizeLast(
 
 const drawHeading = (view: StoryView, width: number, theme: Theme): Line => {
   if (view.nowUs === null) return drawPanelHeading(view.title, '', width, theme)
-  const seconds = formatUsAsSeconds(view.nowUs)
+  const time = view.countsHours ? formatWholeHours(view.nowUs) : `${formatUsAsSeconds(view.nowUs)} s`
   const state = view.playing ? theme.glyph.playing : theme.glyph.paused
-  return drawPanelHeading(view.title, `${seconds} s ${state}`, width, theme)
+  return drawPanelHeading(view.title, `${time} ${state}`, width, theme)
 }
 
 const drawRows = (story: StoryView, width: number, height: number, theme: Theme): Line[] => {
@@ -64,12 +66,15 @@ const drawRows = (story: StoryView, width: number, height: number, theme: Theme)
 
 /** The running clock and the current line's marker are left out, so that the text does not change with every frame. */
 const describeStory = (
-  { title, lines, current, isPreview, newLines, goneLines }: StoryView,
+  { title, lines, current, isPreview, newLines, goneLines, countsHours }: StoryView,
   { glyph }: Theme,
 ): Line[] => {
   const sentences = (isPreview ? lines : lines.slice(0, current + 1)).map(storyLine => {
     const findingMark = storyLine.kind === 'finding' ? `${glyph.note} ` : ''
-    const time = formatUsSpan(storyLine.atUs, storyLine.end?.atUs).replace('–', ' to ')
+    const time = (countsHours ? formatWholeHours : formatUsSpan)(storyLine.atUs, storyLine.end?.atUs).replace(
+      '–',
+      ' to ',
+    )
     if (goneLines?.has(storyLine)) return `No longer happens: ${storyLine.text}`
     return `${time} ${findingMark}${storyLine.text}${newLines?.has(storyLine) ? ' (new)' : ''}`
   })
@@ -106,7 +111,7 @@ export const storyPanel = (
     drawHeading(story, width, theme),
     ...(diagram === null
       ? drawRows(story, width, height - 1, theme)
-      : drawRowsWithSequenceDiagram(story.lines, story.current, diagram, width, height - 1, theme)),
+      : drawRowsWithSequenceDiagram(story.lines, story.current, story.countsHours, diagram, width, height - 1, theme)),
   ],
   describe: theme => describeStory(story, theme),
 })

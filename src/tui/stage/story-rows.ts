@@ -1,4 +1,5 @@
 import { formatUsAsSeconds, formatUsSpan } from '../../kernel/time.ts'
+import { formatWholeHours } from '../../lab/definition/time-unit.ts'
 import type { StoryLine } from '../../lab/story/story.ts'
 import { blankLine, type Line, line, lineWidth } from '../line.ts'
 import type { Style, Theme } from '../theme.ts'
@@ -15,6 +16,8 @@ export interface StoryView {
   /** The simulated time, which the heading shows as `1.03 s`. Null if a time bar shows it instead. */
   readonly nowUs: number | null
   readonly playing: boolean
+  /** Whether a second stands for an hour (default false). */
+  readonly countsHours?: boolean | undefined
   /** Whether `lines` lists the commands of a run that has not started, as on a prediction page (default false). */
   readonly isPreview?: boolean
   /** In a what-if, the lines that the story did not have before. */
@@ -33,7 +36,7 @@ export const drawPanelHeading = (title: string, rightText: string, width: number
   )
 }
 
-type StoryPosition = Pick<StoryView, 'current' | 'deciding' | 'newLines' | 'goneLines' | 'isAtRest'>
+type StoryPosition = Pick<StoryView, 'current' | 'deciding' | 'newLines' | 'goneLines' | 'isAtRest' | 'countsHours'>
 
 const MIN_TIME_COLUMNS = 5
 const FINDING_MARK_COLUMNS = 2
@@ -42,10 +45,11 @@ const timeColumnsOf = (lines: readonly StoryLine[]): number =>
   Math.max(MIN_TIME_COLUMNS, formatUsAsSeconds(Math.max(0, ...lines.map(({ atUs }) => atUs))).length)
 
 /** The start of a span lines up with the other times, and its end pushes only its own sentence aside. */
-const timeOf = ({ kind, atUs, end }: StoryLine, timeColumns: number): string =>
-  kind === 'aside'
-    ? ' '.repeat(timeColumns)
-    : ' '.repeat(Math.max(0, timeColumns - formatUsAsSeconds(atUs).length)) + formatUsSpan(atUs, end?.atUs)
+const timeOf = ({ kind, atUs, end }: StoryLine, timeColumns: number, countsHours = false): string => {
+  if (kind === 'aside') return ' '.repeat(timeColumns)
+  const format = countsHours ? formatWholeHours : formatUsSpan
+  return ' '.repeat(Math.max(0, timeColumns - format(atUs).length)) + format(atUs, end?.atUs)
+}
 
 const wrapSentence = (storyLine: StoryLine, timeColumns: number, width: number, style?: Style): Line[] => {
   const markColumns = storyLine.kind === 'finding' ? FINDING_MARK_COLUMNS : 0
@@ -90,7 +94,7 @@ const rowsOf = (
   const texts = wrapSentence(storyLine, timeColumns, width, styleOf(storyLine, index, position))
   const head: Line = [
     { text: mark, style: mark === '+' || mark === '-' ? 'highlight' : 'accent' },
-    { text: timeOf(storyLine, timeColumns), style: 'dim' },
+    { text: timeOf(storyLine, timeColumns, position.countsHours), style: 'dim' },
     { text: ' ' },
     ...findingMark,
   ]

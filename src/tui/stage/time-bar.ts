@@ -1,5 +1,5 @@
 import { formatUsAsSeconds } from '../../kernel/time.ts'
-import { countsHours } from '../../lab/definition/time-unit.ts'
+import { countsHours, formatWholeHours } from '../../lab/definition/time-unit.ts'
 import { currentForecastOf } from '../../player/playback.ts'
 import { isPlaying } from '../../player/playback-state.ts'
 import { frameAt } from '../../player/schedule.ts'
@@ -23,9 +23,8 @@ const endUsOf = (run: StageRun): number => {
 }
 
 /** Where a second stands for an hour, the bar counts as the pictures do. */
-const unitOfTime = ({ session }: StageRun): string => (countsHours(session.lab) ? 'h' : 's')
-
-export const formatTimeOf = (run: StageRun): string => `${formatUsAsSeconds(run.session.nowUs)} ${unitOfTime(run)}`
+export const formatTimeOf = ({ session: { lab, nowUs } }: StageRun): string =>
+  countsHours(lab) ? formatWholeHours(nowUs) : `${formatUsAsSeconds(nowUs)} s`
 
 const MAX_BAR_COLUMNS = 32
 /** Room for "  time ", the seconds and "2 moves lined up". */

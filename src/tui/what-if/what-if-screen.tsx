@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { pagePosition } from '../../course/lesson/counted-pages.ts'
 import { currentPageOf } from '../../course/play/page-position.ts'
+import { findRoute, positionOnRoute } from '../../course/route/route.ts'
 import { formatChange } from '../../lab/language/change.ts'
 import { rowsOf } from '../../lab/what-if/draft.ts'
 import { isPlaying } from '../../player/playback-state.ts'
@@ -109,8 +110,13 @@ const frameOf = (state: OpenWhatIf, context: ScreenContext) => {
 export const pagedTextOfWhatIf = (state: WhatIfState, context: ScreenContext): PagedText | null =>
   state.phase === 'open' && !state.field ? frameOf(state, context).text : null
 
-const Indicator = ({ page }: Pick<WhatIfOrigin, 'page'>): ReactNode => {
-  const number = page && pagePosition(page.lesson, currentPageOf(page))
+const Indicator = ({ page, course }: Pick<WhatIfOrigin, 'page'> & Pick<ScreenContext, 'course'>): ReactNode => {
+  const route = findRoute(course, page?.lesson.route)
+  const number =
+    page &&
+    (route
+      ? positionOnRoute(route, { lesson: page.lesson.id, page: currentPageOf(page).id })
+      : pagePosition(page.lesson, currentPageOf(page)))
   return (
     <>
       <StyledText style="highlight">what if</StyledText>
@@ -122,7 +128,11 @@ const Indicator = ({ page }: Pick<WhatIfOrigin, 'page'>): ReactNode => {
 export const WhatIfScreen = ({ context, state }: ScreenComponentProps<WhatIfState>): ReactNode => {
   const { size, theme } = context
   const { origin } = state
-  const common = { context, title: sanitizeLine(origin.title), indicator: <Indicator page={origin.page} /> }
+  const common = {
+    context,
+    title: sanitizeLine(origin.title),
+    indicator: <Indicator page={origin.page} course={context.course} />,
+  }
   if (state.phase === 'opening')
     return (
       <Screen

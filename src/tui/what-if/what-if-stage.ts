@@ -2,6 +2,7 @@ import type { ShowEntry } from '../../course/lesson/page.ts'
 import { namesInShowList } from '../../course/lesson/show-list.ts'
 import { memoizeLast } from '../../kernel/memoize-last.ts'
 import { sum } from '../../kernel/sum.ts'
+import { countsHours } from '../../lab/definition/time-unit.ts'
 import { type ComparedLine, compareStories } from '../../lab/what-if/story-difference.ts'
 import { type StageRun, shownStoryOf } from '../../player/stage-run.ts'
 import type { StagedAnswer } from '../../player/what-if-runs.ts'
@@ -31,6 +32,7 @@ const viewOf = (compared: readonly ComparedLine[], { after }: StagedAnswer): Sto
     current: compared.length - 1,
     nowUs: null,
     playing: false,
+    countsHours: countsHours(after.lab),
     ...(after.change.length > 0 && { newLines: linesThatAre('new'), goneLines: linesThatAre('gone') }),
   }
 }

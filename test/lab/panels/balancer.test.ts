@@ -30,6 +30,16 @@ describe('the panel of a load balancer', () => {
     expect(text).toMatch(/100 served, +0 failed/)
   })
 
+  it.each([1300, 2500, 3900])('counts a request to a dead server only once it has failed, at %i ms', ms => {
+    const text = read(run({ machines: 'three' }, ms, 'k@1000'))
+    expect(text).toContain(` ${/(\d+) lost/.exec(text)?.[1] ?? 0} failed`)
+    expect(text).not.toContain('attempts')
+  })
+
+  it('says that it counts attempts when the servers show more failures than the total', () => {
+    expect(read(run({ machines: 'three', again: 'on' }, 2500, 'k@1000'))).toContain('counts failed attempts')
+  })
+
   it('links a server outside the backends to the clients, and shows the distance to the balancer', () => {
     const text = read(run({ place: 'far', copy: 'yes' }, 500))
     expect(text).toContain('From customers to front: 100 ms one way.')

@@ -134,10 +134,10 @@ const withStatus = (lines: readonly TintedLabel[], run: RunView, node: NodeId): 
 }
 
 /** With retries, the servers' failures add up to more than the clients'. */
-const legendOf = ({ tallies }: BalancerState, { history, lab }: RunView): string | undefined => {
+const legendOf = ({ tallies }: BalancerState, { history }: RunView): string | undefined => {
   const lost = sum(Object.values(tallies).map(tally => tally.lost))
-  const unserved = history.filter(({ outcome }) => outcome !== 'ok').length
-  return lab.departures && lost > unserved ? '✗ counts failed attempts' : undefined
+  const failed = history.filter(operation => operation.outcome !== 'ok' && !isAwaitingReply(operation)).length
+  return lost > failed ? '✗ counts failed attempts' : undefined
 }
 
 const delayText = ({ spec, clients: [client] }: RunView, balancer: NodeId): string | undefined => {
@@ -196,7 +196,7 @@ export const createBalancerDataSource: PanelDataSourceFactory<PanelDefinitionOf<
       const { backends = [] } = currentOptions(run, balancer)
       return {
         title: definition.title,
-        aside: aside(run, pageContext)?.text || legendOf(state, run),
+        aside: legendOf(state, run) ?? aside(run, pageContext)?.text,
         shapes: [
           {
             kind: 'servers',
