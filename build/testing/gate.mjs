@@ -12,6 +12,7 @@ import { testsNear } from './tests-near.mjs'
 
 process.chdir(fileURLToPath(new URL('../..', import.meta.url)))
 
+const MAX_LISTED_FAILURES = 10
 const REPORTS = join('node_modules', '.cache', 'netsplit')
 const REPORTERS = ['minimal', 'json', './test/support/progress-reporter.ts', './test/support/slowest-files-reporter.ts']
 
@@ -83,14 +84,19 @@ const skipsIn = ({ name, assertionResults }) => {
   return lacks.length === 0 ? [] : `skip ${lacks.length} in ${relative('.', name)}, for lack of ${needs}\n`
 }
 
+const failuresIn = ({ name, status, assertionResults }) => {
+  const file = relative('.', name)
+  const failed = assertionResults.filter(test => test.status === 'failed')
+  // A file that cannot be loaded has no tests to fail, but it failed.
+  if (status === 'failed' && failed.length === 0) return [file]
+  return failed.map(({ fullName }) => `${file} > ${fullName.replace(/\s+/g, ' ')}`)
+}
+
 const countTests = report => {
   try {
-    const { numPassedTests, numFailedTests, testResults } = JSON.parse(readFileSync(report, 'utf8'))
-    // A file that cannot be loaded has no tests to fail, but it failed.
-    const unloaded = testResults.filter(
-      ({ status, assertionResults }) => status === 'failed' && !assertionResults.some(test => test.status === 'failed'),
-    )
-    return { passed: numPassedTests, failed: numFailedTests + unloaded.length, skips: testResults.flatMap(skipsIn) }
+    const { numPassedTests, testResults } = JSON.parse(readFileSync(report, 'utf8'))
+    const failures = testResults.flatMap(failuresIn)
+    return { passed: numPassedTests, failed: failures.length, failures, skips: testResults.flatMap(skipsIn) }
   } catch {
     return { passed: 0, failed: 1 }
   }
@@ -121,11 +127,17 @@ const run = async step => {
   if (failed > 0) process.stdout.write(output)
   process.stdout.write(`${failed > 0 ? 'FAIL' : 'ok  '} ${step.name} (${seconds} s)\n`)
   for (const skip of counts.skips ?? []) process.stdout.write(skip)
-  return { name: step.name, passed: counts.passed, failed }
+  return { name: step.name, passed: counts.passed, failed, failures: counts.failures ?? [] }
 }
 
 const results = []
 for (const group of PLANS[process.argv[2]]()) results.push(...(await Promise.all(group.map(run))))
+
+// A build server may keep only the end of the output.
+const failures = results.flatMap(result => result.failures)
+for (const failure of failures.slice(0, MAX_LISTED_FAILURES)) process.stdout.write(`FAIL ${failure}\n`)
+if (failures.length > MAX_LISTED_FAILURES)
+  process.stdout.write(`     and ${failures.length - MAX_LISTED_FAILURES} more\n`)
 
 const broken = results.filter(result => result.failed > 0).map(result => result.name)
 if (broken.length > 0) process.stdout.write(`the gate is closed by: ${broken.join(', ')}\n`)
