@@ -16,7 +16,7 @@ import { readCaseFile, validateTrackQuizPages } from '../course/quiz/track-quiz.
 import { ContentError, catchContentError } from '../files/content-error.ts'
 import { findFile } from '../files/list-files.ts'
 import { readContentFile, type TextFile } from '../files/read-content-file.ts'
-import { createLabEvaluator, type LabEvaluator, resolveLabWithBuiltIns } from '../lab/tasks/lab-evaluator.ts'
+import { type LabEvaluator, resolveLabWithBuiltIns } from '../lab/tasks/lab-evaluator.ts'
 import {
   type CourseWideContent,
   loadSandboxLabs,
@@ -55,6 +55,7 @@ export interface CourseCheckContext extends LessonUiChecks {
   readonly bundled?: Course
   /** Plays the solutions by the rules of the screen. It only warns, because released lessons must still pass. */
   readonly findUnwinnableGoals?: LessonUiChecks['findPageProblems']
+  readonly labEvaluator: LabEvaluator
 }
 
 /** Reads only `lesson.md`, which is much quicker than loading the lesson. */
@@ -76,7 +77,7 @@ export const coursePartsToCheck = (folder: string, checkContext: CourseCheckCont
   }
   const course = readCourseFile(folder)
   const shared = readCourseWideContent(folder, checkContext.bundled)
-  const quizzes = readTrackQuizzes(folder, course, shared, createLabEvaluator())
+  const quizzes = readTrackQuizzes(folder, course, shared, checkContext.labEvaluator)
   for (const [track, questions] of Object.entries(quizzes))
     validateExplainingPages(join(folder, track), track, questions, id => readPages(folder, id, checkContext))
   const labs = join(folder, 'labs')
@@ -102,7 +103,7 @@ export const coursePartsToCheck = (folder: string, checkContext: CourseCheckCont
     ...lessons,
     ...Object.entries(quizzes).flatMap(([track, questions]) => casesPart(folder, track, questions)),
     ...listRouteFiles(folder).map(name => routePart(name, routeContext, checkContext)),
-    ...(existsSync(labs) ? [labsPart(labs)] : []),
+    ...(existsSync(labs) ? [labsPart(labs, checkContext.labEvaluator)] : []),
   ]
 }
 
@@ -148,11 +149,10 @@ const reportingRunErrors =
     return result instanceof ContentError ? { lesson: null, errors: [result], warnings: [] } : result
   }
 
-const labsPart = (folder: string): CoursePart => ({
+const labsPart = (folder: string, labEvaluator: LabEvaluator): CoursePart => ({
   name: 'labs',
   labFiles: () => sandboxLabFiles(folder).map(name => join(folder, name)),
   check: reportingRunErrors(() => {
-    const labEvaluator = createLabEvaluator()
     const labs = catchContentError(() => loadSandboxLabs(folder, labEvaluator))
     if (labs instanceof ContentError) return { lesson: null, errors: [labs], warnings: [] }
     const files = sandboxLabFiles(folder).map(name => readContentFile(folder, name))
@@ -184,12 +184,12 @@ const lessonPart = (
   name: id,
   load: () => {
     const files = readLessonFiles(id, folder)
-    return { lesson: loadLesson(files, createLabEvaluator()), file: files.lesson.file }
+    return { lesson: loadLesson(files, uiChecks.labEvaluator), file: files.lesson.file }
   },
   check: reportingRunErrors(() => {
     const files = catchContentError(() => readLessonFiles(id, folder))
     if (files instanceof ContentError) return { lesson: null, errors: [files], warnings: [] }
-    const { lesson, errors } = checkLesson(files, createLabEvaluator(), uiChecks)
+    const { lesson, errors } = checkLesson(files, uiChecks.labEvaluator, uiChecks)
     const sharedContentErrors = lesson === null ? [] : errorsOf(() => validateLessonReferences(lesson, files, shared))
     const trackQuizErrors = lesson === null ? [] : errorsOf(() => validateTrackQuizPages(lesson, join(folder, '..')))
     const linkErrors = errorsOf(() =>

@@ -2,6 +2,7 @@ import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { coursePartsToCheck } from '../../src/authoring/check-course.ts'
+import { createLabEvaluator } from '../../src/lab/tasks/lab-evaluator.ts'
 import { temporary } from '../e2e/tutor.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 import { netsplit } from './session.ts'
@@ -20,7 +21,7 @@ const courseWith = (text: string | null) => {
 }
 
 const errorsOf = (text: string) =>
-  coursePartsToCheck(courseWith(text), { bundled: bundledCourse })
+  coursePartsToCheck(courseWith(text), { bundled: bundledCourse, labEvaluator: createLabEvaluator() })
     .find(({ name }) => name === 'trial/cases')
     .check()
     .errors.map(({ message }) => message)

@@ -8,6 +8,7 @@ import { isToRememberPage } from '../../src/course/lesson/to-remember-page.ts'
 import { temporary } from '../e2e/tutor.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 import { skipWithout } from '../support/platform.ts'
+import { sweepsAreWhole } from '../support/sample.ts'
 import { netsplit } from './session.ts'
 
 const PROJECT = process.cwd()
@@ -98,13 +99,29 @@ it.each(bundledCourse.index.exercises.map(({ id }) => id))(
   },
 )
 
+const codeOf = ({ blocks }) =>
+  blocks.flatMap(({ kind, lines }) => (kind === 'code' ? lines.map(line => `  ${line}`.trimEnd()).join('\n') : []))
+
+/** Nearly all the time for a track's notes goes into simulating its other pages. */
+const workshopOfPagesWithCode = lessons => {
+  const entries = lessons.flatMap(({ id }) => {
+    const pages = mainPath(bundledCourse.lesson(id).pages).filter(
+      page => isToRememberPage(page) || codeOf(page).length > 0,
+    )
+    return pages.length === 0 ? [] : { lesson: id, pages: pages.map(page => page.id) }
+  })
+  const file = join(temporary(), 'code.yaml')
+  writeFileSync(file, JSON.stringify({ title: 'Code', lessons: entries }))
+  return file
+}
+
 it.each(bundledCourse.index.tracks)(
   'the notes and the handout for $id keep the lines of code',
   async ({ id, lessons }) => {
-    const { out } = await netsplit(['teach', id, '--minutes', '600', '--no-exercises', '--full'])
+    const subject = sweepsAreWhole ? id : workshopOfPagesWithCode(lessons)
+    const { out, err } = await netsplit(['teach', subject, '--minutes', '600', '--no-exercises', '--full'])
+    expect(err).toBe('')
     const [notes, handout] = out.split(/^Handout: /m)
-    const codeOf = ({ blocks }) =>
-      blocks.flatMap(({ kind, lines }) => (kind === 'code' ? lines.map(line => `  ${line}`.trimEnd()).join('\n') : []))
     const pages = lessons.flatMap(({ id }) => mainPath(bundledCourse.lesson(id).pages))
     expect(pages.flatMap(codeOf)).not.toEqual([])
     for (const code of pages.flatMap(codeOf)) expect(notes).toContain(code)

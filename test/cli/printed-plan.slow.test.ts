@@ -10,6 +10,7 @@ import { updateApp } from '../../src/tui/app/update.ts'
 import { placeToRejoin } from '../../src/workshop/rejoin.ts'
 import { temporary } from '../e2e/tutor.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
+import { sample } from '../support/sample.ts'
 import { shareRuns } from '../support/shared-runs.ts'
 import { Trial } from '../tui/app/trial.ts'
 import { solveByKeys } from '../tui/lesson/solve-by-keys.ts'
@@ -119,14 +120,17 @@ it('a plan that drops lessons offers a quick tour, which has all of them', async
 })
 
 it('--no-exercises gives the time of the exercise to lessons', async () => {
-  const [usual, without] = [await teach('fallacies', '--with-exercise'), await teach('fallacies', '--no-exercises')]
-  const lessonCount = text => text.match(/^ {2}Lesson \d+ +\[/gm).length
+  const usual = await teach('fallacies', '--with-exercise', '--only', 'plan')
+  const without = await teach('fallacies', '--no-exercises')
+  const lessonCount = async text => allLessons((await opened(lineWith(text, '--projector'))).course.index).length
   expect(usual).toContain('Exercise: One call too many')
   expect(without).not.toMatch(/Exercise:|warm-up/)
-  expect(lessonCount(without)).toBeGreaterThan(lessonCount(usual))
+  expect(await lessonCount(without)).toBeGreaterThan(await lessonCount(usual))
   await expectCommandsToOpen(without)
   expect(await teach('cap/cp-or-ap', '--no-exercises')).not.toContain('Exercise:')
-  expect(lineWith(await teach(NINETY, '--no-exercises'), '--workshop')[1]).toBe('fallacies:1c.3-5c.7-10c')
+  expect(lineWith(await teach(NINETY, '--no-exercises', '--only', 'handout'), '--workshop')[1]).toBe(
+    'fallacies:1c.3-5c.7-10c',
+  )
 })
 
 it('--no-exercises is refused for a workshop file that lists one', async () => {
@@ -136,7 +140,7 @@ it('--no-exercises is refused for a workshop file that lists one', async () => {
   expect(await netsplit(['teach', file, '--no-exercises'])).toMatchObject({ exit: 2, err })
 })
 
-it.each([
+const PLANS = [
   ['fallacies', 90],
   ['fallacies', 120],
   ['cap', 45],
@@ -145,9 +149,14 @@ it.each([
   ['start', 90],
   ['onward', 120],
   ['cap/cp-or-ap', 25],
-])('the commands for %s in %i minutes open the pages and exercises of the notes', async (name, minutes) => {
-  await expectCommandsToOpen(await teach(name, '--minutes', `${minutes}`))
-})
+]
+
+it.each(sample(PLANS, 3))(
+  'the commands for %s in %i minutes open the pages and exercises of the notes',
+  async (name, minutes) => {
+    await expectCommandsToOpen(await teach(name, '--minutes', `${minutes}`))
+  },
+)
 
 it('the commands open a plan from measured times without the exports', async () => {
   const text = await teach('fallacies', '--times', exported(walked().events))
@@ -213,7 +222,9 @@ it('a printed name that no longer fits its minutes says how many it needs', asyn
 })
 
 it('the notes name the languages and explain machine.call', async () => {
-  expect(await teach(NINETY, '--only', 'notes')).toMatch(/TypeScript, JavaScript or Python.*machine\.call\s+sends/s)
+  expect(await teach('fallacies:3c.e11', '--only', 'notes')).toMatch(
+    /TypeScript, JavaScript or Python.*machine\.call\s+sends/s,
+  )
 })
 
 it('--from and @ count the lessons of the plan', async () => {

@@ -4,7 +4,7 @@ import { skipWithout } from '../support/platform.ts'
 import { sample } from '../support/sample.ts'
 import { titleOf } from './built-course.ts'
 import { jsonFields } from './json-fields.ts'
-import { readSample, released, samplesOf } from './samples.ts'
+import { RELEASES, readSample, released, samplesOf } from './samples.ts'
 import { userOf } from './user.ts'
 
 const later = new Map(readSample(released('eeb9ce3'), 'commands'))
@@ -13,6 +13,9 @@ const later = new Map(readSample(released('eeb9ce3'), 'commands'))
 const earlier = readSample(released('f186573'), 'commands').filter(
   ([line, recorded]) => line.includes('.json') || !isDeepStrictEqual(recorded, later.get(line)),
 )
+
+/** These take longest. Each of their exercises also has a line with a right solution. */
+const judgesWrongPython = ([line]) => line.includes('.wrong.py')
 
 for (const [release, commands] of Object.entries({
   f186573: earlier,
@@ -27,9 +30,10 @@ for (const [release, commands] of Object.entries({
   '3e44a86b': readSample(released('3e44a86b'), 'commands'),
 }))
   describe(`a script for ${release}`, () => {
-    // Every line runs, but only these start the built program.
-    const started = new Map(sample(commands, 4, release))
-    it.each(commands)('netsplit %s', async (line, { progress, input, exit, prints = [], fields, needs }) => {
+    const lines = [...commands.filter(one => !judgesWrongPython(one)), ...sample(commands.filter(judgesWrongPython), 2)]
+    // The others run in this process.
+    const started = new Map(sample(lines, 1, release))
+    it.each(lines)('netsplit %s', async (line, { progress, input, exit, prints = [], fields, needs }) => {
       if (needs) skipWithout(needs)
       const user = userOf(release, progress && [progress])
       const { status, stdout, stderr } = started.has(line)
@@ -45,7 +49,28 @@ for (const [release, commands] of Object.entries({
   })
 
 describe('a command that opens the screen', () => {
-  it.each(samplesOf('screens'))('netsplit %s (%s)', async (line, release, { progress, page, shows, exit }) => {
+  const screens = samplesOf('screens')
+  const drawn = new Set([
+    ...screens.filter(([, , { page }]) => page),
+    ...RELEASES.flatMap(release =>
+      sample(
+        screens.filter(([, other]) => other === release),
+        1,
+        release,
+      ),
+    ),
+  ])
+
+  it.each(screens.filter(one => !drawn.has(one)))(
+    'netsplit %s (%s) is accepted',
+    async (line, release, { progress, exit }) => {
+      const { status, stderr, opened } = await userOf(release, progress && [progress]).runInProcess(line, '', true)
+      expect(status, stderr).toBe(exit)
+      expect(opened).toHaveLength(1)
+    },
+  )
+
+  it.each([...drawn])('netsplit %s (%s)', async (line, release, { progress, page, shows, exit }) => {
     const terminal = userOf(release, progress && [progress]).open(line)
     await terminal.runUntil(() => terminal.alternate && terminal.screen().trim() !== '')
     if (page) await terminal.runUntil(titleOf(...page))

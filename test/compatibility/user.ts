@@ -27,16 +27,17 @@ export const userOf = (release: string, stored: readonly string[] = []) => {
     run: (line: string, input = '') =>
       spawnSync(process.execPath, [PROGRAM, ...argumentsOf(line)], { ...options, input }),
     /** Like `run`, but saves the start of the program. */
-    runInProcess: async (line: string, input = '') => {
+    runInProcess: async (line: string, input = '', terminal = false) => {
       const before = process.cwd()
       process.chdir(cwd)
       try {
-        const { exit, out, err } = await netsplit(argumentsOf(line), {
+        const { exit, out, err, opened } = await netsplit(argumentsOf(line), {
           env,
+          terminal,
           stdin: Buffer.from(input),
           now: () => performance.now(),
         })
-        return { status: exit, stdout: out, stderr: err }
+        return { status: exit, stdout: out, stderr: err, opened }
       } finally {
         process.chdir(before)
       }

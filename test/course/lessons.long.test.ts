@@ -11,7 +11,9 @@ import { goalIdsInUse } from '../../src/course/lesson/tasks-in-use.ts'
 import { isFullWidthPage } from '../../src/course/lesson/to-remember-page.ts'
 import { misconceptionReferences } from '../../src/course/questions/misconceptions.ts'
 import { screenLettersOf } from '../../src/lab/definition/screen-letter.ts'
+import { createLabEvaluator } from '../../src/lab/tasks/lab-evaluator.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
+import { sweepSize } from '../support/sample.ts'
 import { shareRuns } from '../support/shared-runs.ts'
 
 beforeEach(shareRuns)
@@ -57,7 +59,18 @@ const missing = (lesson: Lesson): readonly string[] => {
   ]
 }
 
-it.each(loadCoursePartsForLessonCheck('lessons'))('$name is complete, and its runs prove it', part => {
+const evaluator = createLabEvaluator()
+
+/** What holds always or never also does so in a sample of the seeds. A share or a measure needs them all. */
+const checkClaim = (lab, claim) => {
+  const isUniversal = claim.measure === null && ['always', 'never'].includes(claim.expectedFrequency)
+  const seedCount = isUniversal ? sweepSize({ whole: claim.seedCount, sampled: 2 }) : claim.seedCount
+  return evaluator.checkClaim(lab, { ...claim, seedCount })
+}
+
+const parts = loadCoursePartsForLessonCheck('lessons', undefined, { ...evaluator, checkClaim })
+
+it.each(parts)('$name is complete, and its runs prove it', part => {
   const { lesson, errors, warnings } = part.check()
   expect([...errors, ...warnings].map(({ message }) => message)).toEqual([])
   expect(lesson === null ? [] : missing(lesson)).toEqual([])

@@ -13,13 +13,15 @@ import { commit, git, npmEnvironment, scratchClone } from './scratch-clone.ts'
 import { launch, temporary } from './tutor.ts'
 
 let clone = ''
+let url = ''
 beforeAll(() => {
   clone = scratchClone()
+  url = `${pathToFileURL(clone)}${sweepsAreWhole ? '' : `#${createLightBranch()}`}`
 })
 beforeEach(() => skipWithout('a POSIX terminal'))
 afterAll(() => rmSync(clone, { recursive: true, force: true }))
 
-/** The test of npx compiles the lessons from scratch, so the others need not, except with `--mode=all`. */
+/** The build has just compiled the lessons, so only `--mode=all` does that again for each install. */
 const copyCompiledLessons = () => {
   const lessons = join(BUILD_CACHE, 'lessons')
   cpSync(lessons, join(clone, lessons), { recursive: true })
@@ -56,7 +58,7 @@ it("the README's npx line builds a tutor that opens old progress at its page, or
   const env = {
     ...npmEnvironment(),
     npm_config_yes: 'true',
-    URL: `${pathToFileURL(clone)}`,
+    URL: url,
     NETSPLIT_CONFIG_DIR: config,
   }
   const terminal = launch({ command: 'sh', args: ['-c', readmeInstalls().npx], cwd, env })
@@ -76,9 +78,7 @@ it("the README's npx line builds a tutor that opens old progress at its page, or
 
 it("the README's other line puts a copy of netsplit on the PATH, which runs without the tarball", async () => {
   const [cwd, prefix] = [temporary(), temporary()]
-  const url = pathToFileURL(clone)
-  if (!sweepsAreWhole) url.hash = createLightBranch()
-  const env = { ...npmEnvironment(), npm_config_prefix: prefix, URL: url.href }
+  const env = { ...npmEnvironment(), npm_config_prefix: prefix, URL: url }
   const options = { cwd, encoding: 'utf8', env: environmentIn(temporary(), env) } as const
   const { status, stderr } = spawnSync('sh', ['-c', readmeInstalls().global], options)
   expect(status, stderr).toBe(0)

@@ -17,20 +17,20 @@ import { sweepsAreWhole } from '../support/sample.ts'
 const folders = exerciseDefinitionFolders('lessons')
 
 const MIN_FAILING_RUNS = 5
-const SAMPLED_RUNS = 75
+const SAMPLED_RUNS = 30
 
-/** Our solution and the wrong ones get all runs. The other right ones get only the first few, and the big day. */
-const checkSample = async (exercise, specimens) => {
-  const samples = specimens.filter(({ breaks }) => breaks !== null)
-  const job = { kind: 'check-judge', exercise, samples, seed: DEFAULT_JUDGE_SEED, minFailingRuns: MIN_FAILING_RUNS }
-  expect(await runJudgeJob(job)).toMatchObject({ codeError: null, problems: [] })
+/** A wrong solution gets as many runs as it needs to fail. A right one gets only the first few, and the big day. */
+const checkSample = async (exercise, samples) => {
+  const options = { seed: DEFAULT_JUDGE_SEED, minFailingRuns: MIN_FAILING_RUNS, passingRuns: SAMPLED_RUNS }
+  expect(await runJudgeJob({ kind: 'check-judge', exercise, samples, ...options })).toMatchObject({
+    codeError: null,
+    problems: [],
+  })
   const realm = new Realm(new Int32Array(2))
-  for (const right of specimens.filter(({ breaks }) => breaks === null)) {
+  for (const right of [exercise.files.solution, ...samples.filter(({ breaks }) => breaks === null)]) {
     const runner = new SolutionRunner(realm, exercise, right)
-    for (const index of [...Array(SAMPLED_RUNS).keys(), exercise.runs - 1]) {
-      const { breaches } = await runner.run(runner.generateScenario(DEFAULT_JUDGE_SEED, index))
-      expect([...breaches], `run ${index + 1} of ${right.file}`).toEqual([])
-    }
+    const { breaches } = await runner.run(runner.generateScenario(DEFAULT_JUDGE_SEED, exercise.runs - 1))
+    expect([...breaches], `the big day of ${right.file}`).toEqual([])
   }
 }
 

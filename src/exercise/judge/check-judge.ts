@@ -9,6 +9,8 @@ export interface CheckJudgeOptions {
   readonly seed: number
   /** A solution that is wrong on purpose must break its intended rule in at least this many runs. */
   readonly minFailingRuns: number
+  /** How many runs a right solution must pass (default: all of the exercise's). */
+  readonly passingRuns?: number
 }
 
 /** `breaks` is the rule that the solution should break, or null if it should pass. */
@@ -71,10 +73,11 @@ export const checkJudge = async (
     ...samples,
   ]) {
     const expectation = sample.breaks === null ? 'it must pass' : `it must break "${sample.breaks}"`
+    const maxRuns = sample.breaks === null ? (options.passingRuns ?? runs) : runs
     report(
       sample.file,
       expectation,
-      await findVerdictMismatch(new SolutionRunner(realm, exercise, sample), sample.breaks, options, runs),
+      await findVerdictMismatch(new SolutionRunner(realm, exercise, sample), sample.breaks, options, maxRuns),
     )
   }
   const solutionRunner = new SolutionRunner(realm, exercise, files.solution)

@@ -4,25 +4,37 @@ import { checkJudge } from '../../../src/exercise/judge/check-judge.ts'
 import { judgeSolution } from '../../../src/exercise/judge/judge.ts'
 import { runJudgeJob } from '../../../src/exercise/process/run-job.ts'
 import { summaryRowsOf } from '../../../src/exercise/replay/summary-rows.ts'
+import { sample, sweepSize } from '../../support/sample.ts'
 import { firstFailure, runnerOf, STAGES, stageOf } from './trial.ts'
 import { BUGS, ours, rightRafts } from './variants.ts'
 
 // `npm run bench raft` tries every bug on ten seeds, with all 300 runs and with slow timers too.
 const FEW_RUNS = 20
+const PASSING_RUNS = sweepSize({ whole: FEW_RUNS, sampled: 8 })
 
 const withBug = name => ours('fast', BUGS.find(bug => bug.name.includes(name)).edits)
 
 it.each(STAGES)('our solution of %s passes, and its starter breaks the rule that it names', async id => {
   const exercise = { ...stageOf(id), runs: FEW_RUNS }
-  expect(await checkJudge(new Realm(new Int32Array(2)), exercise, [], { seed: 1, minFailingRuns: 1 })).toEqual([])
+  expect(
+    await checkJudge(new Realm(new Int32Array(2)), exercise, [], {
+      seed: 1,
+      minFailingRuns: 1,
+      passingRuns: PASSING_RUNS,
+    }),
+  ).toEqual([])
 })
 
 it.each(rightRafts())('$file passes every stage', async source => {
   for (const id of STAGES)
-    expect(await firstFailure(runnerOf(id, source), 1, ['raft-kv', 'raft-five'].includes(id) ? FEW_RUNS : 2)).toBeNull()
+    expect(
+      await firstFailure(runnerOf(id, source), 1, ['raft-kv', 'raft-five'].includes(id) ? PASSING_RUNS : 2),
+    ).toBeNull()
 })
 
-it.each(BUGS.filter(({ stage }, index) => index % 2 === 0 || stage === 'raft-five'))(
+const bugsOf = id => BUGS.filter(({ stage }, index) => stage === id && (index % 2 === 0 || stage === 'raft-five'))
+
+it.each(STAGES.flatMap(id => sample(bugsOf(id), 2, id)))(
   '$stage catches a Raft that $name',
   async ({ stage, edits }) => {
     expect(await firstFailure(runnerOf(stage, ours('fast', edits)), 1, 300)).not.toBeNull()

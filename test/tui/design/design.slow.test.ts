@@ -8,6 +8,7 @@ import { prepareWeek } from '../../../src/tui/design/design-work.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 import { tickets } from '../../briefs/tickets.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
+import { sweepSize } from '../../support/sample.ts'
 import { keyMessage, Trial } from '../app/trial.ts'
 import { DesignTrial, openTickets as open, stateOf, textOf } from './driver.ts'
 
@@ -108,12 +109,13 @@ it('a win shows the cheapest known design, and what it gives up', () => {
 })
 
 it.each([
-  ['tickets', 4],
-  ['viral', 4],
-  ['continents', 3],
-])('the last tips alone lead through every round of %s', (id, rounds) => {
+  ['tickets', 4, 2],
+  ['viral', 4, 4],
+  ['continents', 3, 1],
+])('the last tips alone lead through the rounds of %s', (id, rounds, sampled) => {
+  const played = sweepSize({ whole: rounds, sampled })
   const trial = new DesignTrial(bundledCourse, { columns: 80, rows: 24 }).choose('design').choose(id)
-  for (let round = 0; round < rounds; round++) {
+  for (let round = 0; round < played; round++) {
     trial.press('enter space')
     for (let tips = 0; !textOf(trial).includes('Your design passes'); tips++) {
       expect(tips).toBeLessThan(5)
@@ -127,8 +129,8 @@ it.each([
       expect(textOf(trial)).toContain('Nothing destroys the disk of the queue')
     trial.press('enter')
   }
-  expect(trial.screen.kind).toBe('briefs')
-  expect(trial.model.progress.designs.get(id)?.solved.size).toBe(rounds)
+  expect(trial.screen.kind).toBe(played === rounds ? 'briefs' : 'design')
+  expect(trial.model.progress.designs.get(id)?.solved.size).toBe(played)
 })
 
 it('a screen reader gets sentences instead of the picture and the table', () => {
@@ -146,7 +148,8 @@ it.each([
 ])('random keys at %ix%i draw only ASCII, and always show a key', (columns, rows) => {
   const trial = open({ columns, rows }, createTheme({ colour: false, unicode: false }))
   const keys = 'up down left right space enter enter tab t d n ! 1 2 3 9 < > backspace'.split(' ')
-  for (let press = 0; press < 50 && trial.screen.kind === 'design'; press++) {
+  const presses = sweepSize({ whole: 50, sampled: 25 })
+  for (let press = 0; press < presses && trial.screen.kind === 'design'; press++) {
     trial.press(keys[Math.floor(sampleUniform(1, 1, columns, press) * keys.length)]!)
     expect(trial.rows.join('')).toMatch(/^[ -~]*$/)
     expect(trial.rows.findLast(row => row.trim() !== '')).toMatch(/enter|space|esc|change/)

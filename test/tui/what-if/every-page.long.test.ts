@@ -54,7 +54,7 @@ const isMapStandingIn = ({ page, before, offer }) => {
   return showsMap(applyChange(before.baseline, stepsOf(before.view), offer.change)) && !showsMap(before)
 }
 
-/** Nearly all the time goes into these, so only their changes are sampled. */
+/** Most of the time goes into these, so they get a smaller sample. */
 const hasLongStory = ({ before }) => before.view.eventCount > 300
 
 const TROUBLE_SIGNS = { dead: /dead/, frozen: /frozen/, 'cut off': /cut off|┃/ }
@@ -177,12 +177,15 @@ describe.each(lessonIds)('%s', id => {
 
   it("has true pictures after random presses of a page's own keys", () => {
     const choices = new Choices(lessonIds.indexOf(id))
-    const faults = load().flatMap(({ name, page }) => {
+    const presses = load().flatMap(({ name, page }) => {
       const letters = [...page.controls.moves, ...page.controls.switches.map(({ key }) => key)]
       if (letters.length === 0) return []
       const keys = Array.from({ length: 1 + choices.below(4) }, () => choices.of(letters))
-      return faultsAfterOwnKeys(page, keys).map(fault => `${name} ${keys.join(' ')}: ${fault}`)
+      return { name, page, keys }
     })
+    const faults = sample(presses, 1, id).flatMap(({ name, page, keys }) =>
+      faultsAfterOwnKeys(page, keys).map(fault => `${name} ${keys.join(' ')}: ${fault}`),
+    )
     expect(faults).toEqual([])
   })
 
@@ -200,7 +203,14 @@ describe.each(lessonIds)('%s', id => {
     const crashesAndCuts = changes.filter(({ wanted }) => wanted)
     counts.crashesAndCuts += crashesAndCuts.length
     counts.standIns += crashesAndCuts.filter(isMapStandingIn).length
-    const played = [...changes.filter(one => !hasLongStory(one)), ...sample(changes.filter(hasLongStory), 2, id)]
+    const played = [
+      ...sample(
+        changes.filter(one => !hasLongStory(one)),
+        3,
+        id,
+      ),
+      ...sample(changes.filter(hasLongStory), 1, id),
+    ]
     const faults = played.flatMap(({ name, page, before, offer }) => {
       const stage = stageOf(page, before, offer.change)
       if (!stage.session.lab.departures) return []

@@ -1,6 +1,7 @@
 import { type CoursePart, coursePartsToCheck } from '../../../authoring/check-course.ts'
 import type { Course } from '../../../course/catalogue/course-content.ts'
 import { findUnwinnableGoals } from '../../../course/play/lesson-games.ts'
+import { createLabEvaluator, type LabEvaluator } from '../../../lab/tasks/lab-evaluator.ts'
 import { keysThatLabsCannotBind } from '../../../tui/keymap.ts'
 import { findPageProblems } from '../../../tui/lesson/page-problems.ts'
 
@@ -8,10 +9,15 @@ import { findPageProblems } from '../../../tui/lesson/page-problems.ts'
  * Adds the rules that need the UI's code: a lab must not bind a reserved key, and a page must fit the screen. The
  * lessons may use the glossary and misconceptions of `bundled`.
  */
-export const loadCoursePartsForLessonCheck = (folder: string, bundled?: Course): readonly CoursePart[] =>
+export const loadCoursePartsForLessonCheck = (
+  folder: string,
+  bundled?: Course,
+  labEvaluator: LabEvaluator = createLabEvaluator(),
+): readonly CoursePart[] =>
   coursePartsToCheck(folder, {
     reservedKeys: keysThatLabsCannotBind,
     findPageProblems,
     findUnwinnableGoals,
+    labEvaluator,
     ...(bundled && { bundled }),
   })

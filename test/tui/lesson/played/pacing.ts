@@ -5,6 +5,7 @@ import { drawPageStage } from '../../../../src/tui/lesson/page-stage.ts'
 import { plainText } from '../../../../src/tui/line.ts'
 import { layoutOf } from '../../../../src/tui/screen/layout.ts'
 import { bundledCourse } from '../../../support/bundled-course.ts'
+import { sample } from '../../../support/sample.ts'
 import { plainTheme, Trial } from '../../app/trial.ts'
 
 const TICK_MS = 33
@@ -17,13 +18,13 @@ const stageOf = ({ lesson, model }) =>
     .join('\n')
 
 /** Answers, and watches until the options have their marks. A key goes on from each of the page's own stops. */
-const watch = ({ id, index }) => {
+const watch = ({ id, index }, look = () => '') => {
   const trial = new Trial(bundledCourse).openLesson(id, index + 1).press('1')
   const watched = { ms: 0, longestStillMs: 0 }
-  let [stage, stillMs] = [stageOf(trial), 0]
+  let [stage, stillMs] = [look(trial), 0]
   while (trial.lesson.task.correctIndex === null && watched.ms < 60_000) {
-    if (!isPlaying(trial.lesson.run)) [stage, stillMs] = [stageOf(trial.press('space')), 0]
-    const next = stageOf(trial.send({ type: 'tick', elapsedMs: TICK_MS }))
+    if (!isPlaying(trial.lesson.run)) [stage, stillMs] = [look(trial.press('space')), 0]
+    const next = look(trial.send({ type: 'tick', elapsedMs: TICK_MS }))
     watched.ms += TICK_MS
     stillMs += TICK_MS
     watched.longestStillMs = Math.max(watched.longestStillMs, stillMs)
@@ -39,10 +40,11 @@ export const durationMsOf = prediction => durationsMs.get(prediction) ?? watch(p
 
 export const testPacing = predictions =>
   it.each(predictions)('$page reaches its moment within 8 s, never standing still, and waits there', prediction => {
-    const { ms, longestStillMs, trial } = watch(prediction)
+    const isDrawn = sample(predictions, 1, prediction.id).includes(prediction)
+    const { ms, longestStillMs, trial } = watch(prediction, isDrawn ? stageOf : undefined)
     durationsMs.set(prediction, ms)
     expect(ms).toBeLessThanOrEqual(8000)
-    expect(longestStillMs).toBeLessThanOrEqual(1000)
+    if (isDrawn) expect(longestStillMs).toBeLessThanOrEqual(1000)
     const { rows } = trial
     expect(trial.send({ type: 'tick', elapsedMs: 60_000 }).rows).toEqual(rows)
     expect(rows.join('\n')).toMatch(/^ ✓ \d\)? /m)

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { showsRun } from '../../../../src/course/lesson/to-remember-page.ts'
 import { currentPageOf } from '../../../../src/course/play/page-position.ts'
 import { isMidRun } from '../../../../src/tui/lesson/page-status.ts'
+import { sample } from '../../../support/sample.ts'
 import { Trial } from '../../app/trial.ts'
 import { cutFromPreview, missing, overfull, saidBy } from '../on-screen.ts'
 import { troublesWithWords } from '../page-words.ts'
@@ -17,15 +18,20 @@ const SIZES = [
   { columns: 120, rows: 40 },
 ]
 
+const hasControls = page => ['read', 'goal', 'puzzle'].includes(page.task.kind) && showsRun(page)
+
 export const testPages = (id, course) => {
   it('fits on every page, and says where the learner stands, at 80x24 and at 120x40', () => {
     const trial = new Trial(course).openLesson(id)
     const troubles: string[] = []
     const seen = new Set<number>()
+    const { pages } = course.lesson(id)
+    const [drawnLarge, triedKeyByKey] = [sample(pages, 3, id), sample(pages.filter(hasControls), 1, id)]
     /** Looks at the same page in every size, because the runs take longer than the drawing. */
     const inEverySize = (find: () => readonly string[]): void => {
       for (const size of SIZES) {
         trial.send({ type: 'resize', size })
+        if (size.columns > 80 && !drawnLarge.includes(pages[trial.lesson.page])) continue
         const place = `${size.columns}x${size.rows}, ${trial.lesson.page + 1} ${currentPageOf(trial.lesson).title}`
         troubles.push(
           ...[...find(), ...misleading(trial), ...miscounted(trial.lesson.run)].map(what => `${place}: ${what}`),
@@ -43,8 +49,7 @@ export const testPages = (id, course) => {
       const { model } = trial
       const { task } = trial.lesson
       const controls = shownControlsOf(trial.lesson)
-      if (['read', 'goal', 'puzzle'].includes(task.kind) && showsRun(currentPageOf(trial.lesson)))
-        troubles.push(...misplaced(trial))
+      if (triedKeyByKey.includes(pages[trial.lesson.page])) troubles.push(...misplaced(trial))
       if (trial.press('~').model.notice === null && task.kind !== 'questions') troubles.push('no reply to ~')
       if (task.kind === 'read') {
         for (const key of [...controls.switches.slice(0, 1).map(({ key }) => key), ...controls.moves])
@@ -97,11 +102,10 @@ export const testPages = (id, course) => {
         if (task.kind === 'goal' || task.kind === 'incidents') enter()
         enter()
       }
-      if (trial.screen.kind === 'lesson-end')
-        trial.choose(page + 1 < course.lesson(id).pages.length ? `${page + 2}` : 'move-on')
+      if (trial.screen.kind === 'lesson-end') trial.choose(page + 1 < pages.length ? `${page + 2}` : 'move-on')
     }
     expect(isHere()).toBe(false)
-    expect(seen.size).toBe(course.lesson(id).pages.length)
+    expect(seen.size).toBe(pages.length)
     expect(troubles).toEqual([])
   })
 }

@@ -1,8 +1,13 @@
 import { expect, it } from 'vitest'
+import { runToCompletion } from '../../../../src/kernel/sliced.ts'
+import { screenLettersOf } from '../../../../src/lab/definition/screen-letter.ts'
 import { isGoalReached } from '../../../../src/lab/tasks/goal-parts.ts'
+import { RESTART, UNDO, wayOnOf } from '../../../../src/player/ways.ts'
+import { gameOf } from '../../../../src/tui/lesson/lesson-state.ts'
 import { createTheme } from '../../../../src/tui/theme.ts'
 import { stringWidth } from '../../../../src/tui/width.ts'
 import { bundledCourse } from '../../../support/bundled-course.ts'
+import { sample } from '../../../support/sample.ts'
 import { Trial } from '../../app/trial.ts'
 import { hasSettingGivenWay } from '../on-screen.ts'
 import { arrive, shownControlsOf, solveByKeys, stepsToGoal, takeStep, wanderingKeys } from '../solve-by-keys.ts'
@@ -26,8 +31,8 @@ const placesOf = ({ rows }) => ({
   footer: rows.findLastIndex(row => row.endsWith('? keys')),
 })
 
-const expectToFitOtherScreens = trial => {
-  for (const [size, theme] of OTHER_SCREENS) {
+const expectToFitOtherScreens = (trial, sampleKey) => {
+  for (const [size, theme] of sample(OTHER_SCREENS, 1, sampleKey)) {
     trial.model = { ...trial.model, theme: createTheme(theme) }
     const { rows } = trial.send({ type: 'resize', size })
     expect(rows.length).toBeLessThanOrEqual(size.rows)
@@ -81,7 +86,7 @@ export const testSolving = (id, pages) =>
       expect(after).toEqual({ ...before, ...(hasSettingGivenWay(trial) && { goal: after.goal }) })
       if (task.goals?.length === 1) expect(saysDone(trial)).toBe(true)
       expectToSayWhereItStands(trial)
-      expectToFitOtherScreens(trial)
+      expectToFitOtherScreens(trial, `${id} ${index}`)
       trial.model = opened
       for (const key of wanderingKeys(trial.lesson, id)) arrive(trial.press(key))
       if (task.kind === 'puzzle') arrive(trial.press('space'))
@@ -96,6 +101,10 @@ export const testFirstKeys = id =>
     key => {
       const trial = new Trial(bundledCourse).openPage(id, 'your-turn').press(key).play()
       expect(trial.lesson.verdict?.kind).not.toBe('lost')
-      expect(solveByKeys(trial).events).toContainEqual(expect.objectContaining({ kind: 'puzzle-solved' }))
+      const { run } = trial.lesson
+      const way = runToCompletion(wayOnOf(gameOf(trial.lesson), run).wait())
+      expect(way.filter(step => [UNDO, RESTART].includes(step))).toEqual([])
+      for (const step of screenLettersOf(run.session.lab, way)) arrive(trial.press(step))
+      expect(trial.events).toContainEqual(expect.objectContaining({ kind: 'puzzle-solved' }))
     },
   )

@@ -4,6 +4,7 @@ import { wayOnOf } from '../../../../src/player/ways.ts'
 import { gameOf } from '../../../../src/tui/lesson/lesson-state.ts'
 import { describeNextStep, searchForTip, tipOf } from '../../../../src/tui/lesson/tips.ts'
 import { bundledCourse } from '../../../support/bundled-course.ts'
+import { sample } from '../../../support/sample.ts'
 import { Trial } from '../../app/trial.ts'
 import { setSwitch } from '../set-switch.ts'
 import { arrive, wanderingKeys } from '../solve-by-keys.ts'
@@ -19,7 +20,7 @@ const follow = (trial, tip) => {
 export const testTips = (id, pages) =>
   it('after random keys, following the last tip wins', () => {
     const failed = []
-    for (const { page } of pages) {
+    for (const { page } of sample(pages, 2, id)) {
       const trial = new Trial(bundledCourse).openPage(id, page).press('t t t')
       const isWon = () => trial.events.some(({ kind }) => kind === 'goal-reached' || kind === 'puzzle-solved')
       const keys = wanderingKeys(trial.lesson, `${id} ${page}`)
