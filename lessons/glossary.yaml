@@ -31,6 +31,7 @@ entries:
     source: Azure Architecture Center, Anti-Corruption Layer pattern
   - id: adaptive-timeout
     term: adaptive timeout
+    aliases: [adaptive]
     says: A timeout that follows recent response times, or the gaps between heartbeats. Typically it is their average plus a margin for how much they vary. It rises when a service gets slow, but does not help against overload.
     example: You worry after five minutes about a friend who is always punctual, but only after an hour about one who is often late.
     page: challenges/crashed-or-slow#a-timeout-for-each-network
@@ -292,6 +293,7 @@ entries:
     source: Beyer et al., Site Reliability Engineering, chapter 22 (excerpts)
   - id: causal-consistency
     term: causal consistency
+    aliases: [causal]
     says: Nobody sees a write without the writes that its author had made or seen. Unrelated writes may appear in different orders. Replicas can keep this promise and still answer in a partition, if each client stays with one replica.
     example: You never see a reply before the post that it answers. Two unrelated posts may reach you and your friend in different orders.
     see: [happened-before, sequential-consistency]
@@ -735,6 +737,7 @@ entries:
     source: Azure Well-Architected Framework, Disaster recovery
   - id: failure-detector
     term: failure detector
+    aliases: [failure detection]
     says: The part of a system that suspects a machine of having crashed, usually because its heartbeats have stopped. Without a limit on delays it can be wrong.
     example: A friend has not called for three days, and you start to worry. Their phone may just be broken.
     page: challenges/crashed-or-slow#the-night-shift
@@ -1137,7 +1140,7 @@ entries:
     source: Kingsbury, An Introduction to Distributed Systems
   - id: message-queue
     term: message queue
-    aliases: [MQ, message broker]
+    aliases: [MQ, message broker, queuing]
     says: A service that stores messages until a receiver takes them, so that the sender need not wait for it. Many queues redeliver a message until it is acknowledged, so the receiver has to cope with duplicates.
     example: The postman drops letters into your letterbox and does not wait for you to come home. You read them when you have time.
     see: [ack, deduplication]

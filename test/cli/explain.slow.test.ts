@@ -77,7 +77,10 @@ test.each(
     ttl: ['TTL', 'TTLs', 'time-to-live'],
     rpc: ['RPCs'],
     bft: ['BFT'],
-    wal: ['WAL'],
+    wal: ['WAL', 'log', 'logs'],
+    'centralized-logging': ['logging'],
+    'timing-failure': ['timing'],
+    'hinted-handoff': ['hints'],
     'mutual-tls': ['mTLS'],
     sla: ['SLAs'],
     percentile: ['p99'],
@@ -92,6 +95,13 @@ test.each(
 )('%s is found as %j', (id, queries) => {
   expect(queries.map(bestFor)).toEqual(queries.map(() => id))
 })
+
+test.each(['spanner', 'worker', 'stall', 'stamp', 'atomicity', 'generated'])(
+  '"%s" is not stemmed into an unrelated term',
+  query => {
+    expect(bestFor(query)).toBeUndefined()
+  },
+)
 
 test('a term of several words needs no quotes', async () => {
   const outcome = await netsplit(['explain', 'split', 'brain'])

@@ -1,3 +1,4 @@
+import { stemmer } from 'stemmer'
 import { memoizeWeakly } from '../../kernel/memoize-last.ts'
 import type { GlossaryEntry } from './glossary.ts'
 
@@ -20,21 +21,14 @@ export const wordsOf = (text: string): readonly string[] =>
     .toLowerCase()
     .match(/[\p{L}\p{N}]+/gu) ?? []
 
-// cspell:ignore ations dgement dgment abilit
-/** Applied in order, these reduce the spellings and inflections of a word to one stem, which need not be a word. */
-const STEM_RULES: readonly (readonly [RegExp, string])[] = [
-  [/(?<=...)i[sz]ations?$/, 'iz'],
-  [/(?<=....[st])(ion|or)(s|ed|ing)?$/, ''],
-  [/(?<=..)[es]+$/, ''],
-  [/(?<=...)is(?=$|ed|er|ing|ab)/, 'iz'],
-  [/(?<=...)our$/, 'or'],
-  [/dgement$/, 'dgment'],
-  [/abilit[iy]$/, 'abl'],
-  [/(?<=...[ae]n)c[iy]?$/, 't'],
-  [/(?<=....)(ing|ed|er)$/, ''],
-  [/y$/, 'i'],
-  [/(?<=...)([a-z])\1$/, '$1'],
-]
+// cspell:ignore dgement dgment
+/** Porter's stemmer knows only the American endings. */
+export const inAmericanSpelling = (word: string): string =>
+  word
+    .replace(/(?<=...)is(?=at|ab|e|ing)/, 'iz')
+    .replace(/(?<=...)our(?=s?$)/, 'or')
+    .replace(/(?<=..t)re(?=s?$)/, 'er')
+    .replace('dgement', 'dgment')
 
 const STOP_WORDS = new Set(['a', 'an', 'and', 'in', 'of', 'the', 'to'])
 
@@ -42,7 +36,7 @@ const STOP_WORDS = new Set(['a', 'an', 'and', 'in', 'of', 'the', 'to'])
 const MAX_AMBIGUOUS_STEM_LENGTH = 2
 
 export const stemOf = (word: string): string => {
-  const stem = STEM_RULES.reduce((rest, [pattern, replacement]) => rest.replace(pattern, replacement), word)
+  const stem = stemmer(inAmericanSpelling(word))
   return stem.length > MAX_AMBIGUOUS_STEM_LENGTH ? stem : word
 }
 
@@ -92,7 +86,21 @@ const hasAllStems = (text: string, stems: readonly string[]): boolean => {
   return stems.length > 0 && stems.every(stem => textStems.includes(stem))
 }
 
-/** The best matches come first: equal names, then loose matches, then names that contain all of the query's words. */
+/** Whether the text has this very word, give or take a final "s". */
+const hasWord = (text: string, word: string): boolean =>
+  wordsOf(text)
+    .map(inAmericanSpelling)
+    .some(other => other === word || other === `${word}s` || `${other}s` === word)
+
+/** A longer ending tends to change the meaning: "atomicity" has the stem of "atomic broadcast". */
+const MAX_INFLECTION_LENGTH = 3
+
+const isNearItsStem = (word: string): boolean => word.length - stemOf(word).length <= MAX_INFLECTION_LENGTH
+
+/**
+ * The best matches come first: equal names, then loose matches, then names that contain all of the query's words. Among
+ * those, a word as it was typed beats its stem, so "log" is the write-ahead log rather than centralised logging.
+ */
 const findByName = (query: string, glossary: readonly GlossaryEntry[]): readonly GlossaryEntry[] => {
   const { lettersAndDigits, stems } = normalise(query)
   const entriesWith = (matches: (name: string) => boolean): readonly GlossaryEntry[] =>
@@ -105,7 +113,10 @@ const findByName = (query: string, glossary: readonly GlossaryEntry[]): readonly
     name => name === query || (lettersAndDigits !== '' && lettersAndDigitsOf(name) === lettersAndDigits),
   )
   const loose = entriesWith(name => isLooseTextMatch(query, name))
-  return [...new Set([...exact, ...loose, ...entriesWith(name => hasAllStems(name, stems))])]
+  const words = wordsOf(query).map(inAmericanSpelling)
+  const withWords = entriesWith(name => hasAllStems(name, stems) && words.every(word => hasWord(name, word)))
+  const withStems = stems.length > 1 || words.every(isNearItsStem) ? entriesWith(name => hasAllStems(name, stems)) : []
+  return [...new Set([...exact, ...loose, ...withWords, ...withStems])]
 }
 
 /** People put these around a term, as in "what is a saga pattern" or "stale data". */

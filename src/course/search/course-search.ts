@@ -2,7 +2,7 @@ import MiniSearch, { type AsPlainObject, type Options, type Query, type SearchRe
 import { memoizeWeakly } from '../../kernel/memoize-last.ts'
 import { isLikelyTypo, sortBySimilarity } from '../../kernel/suggestion.ts'
 import type { Course } from '../catalogue/course-content.ts'
-import { findGlossaryEntries, isLooseTextMatch, stemOf, wordsOf } from '../glossary/find-entries.ts'
+import { findGlossaryEntries, inAmericanSpelling, isLooseTextMatch, stemOf, wordsOf } from '../glossary/find-entries.ts'
 import type { GlossaryEntry } from '../glossary/glossary.ts'
 import { withUsualSpacing } from './name-spacing.ts'
 import { type SearchEntry, searchEntriesOf } from './search-entries.ts'
@@ -59,8 +59,6 @@ interface IndexedEntry extends Record<keyof typeof FIELD_BOOSTS, string> {
   readonly id: number
 }
 
-const inAmericanSpelling = (word: string): string => word.replace(/(?<=...)is(?=at|ab|e|ing)/, 'iz')
-
 const termsByWord = new Map<string, string[]>()
 
 const termsOf = (word: string): string[] => {
@@ -98,12 +96,19 @@ const occurs = (word: string, isIncomplete: boolean, shelves: readonly Shelf[]):
     ({ index }) => index.search(queryOf([{ stem: stemOf(word), prefix: isIncomplete ? word : undefined }])).length > 0,
   )
 
+// cspell:ignore ancy ency
+/** Inflections differ in their last letters. Other words with one stem, as in -ancy and -ency, differ in spelling. */
+const isMisspellingOf = (word: string, known: string): boolean =>
+  stemOf(word) === stemOf(known) && word.slice(-2) === known.slice(-2)
+
 /** A word that occurs nowhere gives way to the most similar one that does, or to the beginning of such a word. */
 const withoutTypo = (word: string, isIncomplete: boolean, shelves: readonly Shelf[]): string => {
   const termsLike = (text: string, options: { prefix?: boolean; fuzzy?: number }): readonly string[] =>
     shelves.flatMap(({ index }) => index.search(text, options).flatMap(({ terms }) => terms))
   if (word.length < MIN_CORRECTED_LENGTH || /\d/.test(word)) return word
-  if (occurs(word, isIncomplete, shelves)) return word
+  if (termsLike(inAmericanSpelling(word), { prefix: isIncomplete }).length > 0) return word
+  if (occurs(word, isIncomplete, shelves))
+    return termsLike(word, { fuzzy: 1 }).find(term => isMisspellingOf(word, term)) ?? word
   const beginnings = isIncomplete ? termsLike(word.slice(0, MIN_CORRECTED_LENGTH), { prefix: true }) : []
   const candidates = new Set([...termsLike(word, { fuzzy: 2 }), ...beginnings.map(term => term.slice(0, word.length))])
   const [closest] = sortBySimilarity(word, [...candidates])

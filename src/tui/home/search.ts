@@ -80,7 +80,11 @@ const menuEntryOf = (
   const columns = layoutOf(context.size).proseColumns - 2 - suffix.length
   const both = `${page?.lessonTitle}: ${title}`
   // The details show the page's title, so a narrow row keeps the lesson. A screen reader has room for both.
-  const distinct = stringWidth(both) <= columns ? both : `in ${page?.lessonTitle}`
+  const isLessonEnough = !hits.some(
+    other => other !== hit && other.entry.page?.lesson === page?.lesson && sharesTitle(other, hits),
+  )
+  const narrow = isLessonEnough ? `in ${page?.lessonTitle}` : `${title} (${page?.lessonTitle})`
+  const distinct = stringWidth(both) <= columns ? both : narrow
   const name = kind === 'page' && sharesTitle(hit, hits) ? distinct : title
   const label =
     context.theme.screenReader && kind === 'page'

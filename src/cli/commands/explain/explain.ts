@@ -27,7 +27,6 @@ import { explanationOfTools, lookUpSetting, lookUpTool, type ToolReference } fro
 
 const MAX_COLUMNS = 79
 
-/** A name is not stemmed, or "span" would be Spanner. */
 const isSameName = (a: string, b: string): boolean => wordsOf(a).join('') === wordsOf(b).join('')
 
 const findSystem = (query: string, course: Course): AtlasSystem | undefined =>
