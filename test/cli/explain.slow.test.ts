@@ -285,3 +285,16 @@ test.each([
 ])('"%s" is answered with: %s', async (typed, error) => {
   expect(await netsplit(typed.split(' '))).toMatchObject({ exit: 2, err: expect.stringContaining(error) })
 })
+
+test.each([
+  ['startupProbe', true],
+  ['kafka seek', true],
+  ['CONFIG SET', true],
+  ['livenessProbe', false],
+  ['max-length', false],
+  ['k8s', false],
+  ['quorum', false],
+])('explain %s says whether its switches are merely related: %s', async (query, isRelated) => {
+  const { exit, out } = await netsplit(['explain', query])
+  expect([exit, /only\srelated/.test(out)]).toEqual([0, isRelated])
+})

@@ -13,12 +13,12 @@ export interface ToolInLesson extends Tool {
     readonly label: string
     /** Backticks mark the tool's own names. */
     readonly says: string
-    /** Related settings that lead to this switch, although `says` does not mention them. */
+    /** Related settings for which `explain` prints this switch, although `says` does not mention them. */
     readonly keywords?: readonly string[]
   }[]
 }
 
 export const settingNamesOf = ({ switches }: ToolInLesson): readonly string[] =>
-  switches.flatMap(({ says, keywords = [] }) => [...says.split('`').filter((_, at) => at % 2 === 1), ...keywords])
+  switches.flatMap(({ says }) => says.split('`').filter((_, at) => at % 2 === 1))
 
 export const toolsOf = ({ tools = [] }: { readonly tools?: readonly ToolInLesson[] }): readonly ToolInLesson[] => tools

@@ -23,7 +23,7 @@ import {
   type OutageReference,
   type TermExplanation,
 } from './explanation.ts'
-import { explanationOfTools, lookUpSetting, lookUpTool, type ToolReference } from './tool-names.ts'
+import { areMerelyRelated, explanationOfTools, lookUpSetting, lookUpTool, type ToolReference } from './tool-names.ts'
 
 const MAX_COLUMNS = 79
 
@@ -58,7 +58,7 @@ interface LookupResult extends TermExplanation {
   readonly system: string | null
 }
 
-const formatLookupResult = (result: LookupResult, { stdout, unicode }: CommandContext): string => {
+const formatLookupResult = (query: string, result: LookupResult, { stdout, unicode }: CommandContext): string => {
   const { term, definition, example, taught, see, source, finding, others, outages, tools, system } = result
   const theme = createTheme({ colour: false, unicode })
   const width = Math.min(stdout.columns || MAX_COLUMNS, MAX_COLUMNS)
@@ -77,6 +77,8 @@ const formatLookupResult = (result: LookupResult, { stdout, unicode }: CommandCo
     // The command stays on one line, so that it can be copied.
     taught && `${wrap(`Learn it on the page "${taught.pageTitle}" of "${taught.lessonTitle}":`)}\n  ${taught.command}`,
     notes.flatMap(note => (note ? wrap(note) : [])).join('\n'),
+    areMerelyRelated(tools, query) &&
+      wrap(`For ${quoted(query)} itself, see the tool's documentation. What follows is only related.`),
     ...tools.map(({ name, lessonTitle, switches, command }) =>
       [
         wrap(`The switches of "${lessonTitle}" in ${name}:`),
@@ -134,7 +136,7 @@ export const explainTerm = async (query: string, json: boolean, context: Command
   const system = (namedSystem ?? findSystem(tools[0]?.name ?? '', course))?.id ?? null
   const print = (explanation: Omit<LookupResult, 'outages' | 'tools' | 'system'>): void => {
     const result = { ...explanation, tools, system, outages }
-    context.stdout.write(json ? formatJson(result) : formatLookupResult(result, context))
+    context.stdout.write(json ? formatJson(result) : formatLookupResult(query, result, context))
   }
   if (best === undefined) {
     if (tools.length > 0) return print({ ...explanationOfTools(tools), finding: null, others: [] })

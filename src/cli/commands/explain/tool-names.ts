@@ -54,9 +54,22 @@ export const lookUpSetting = (query: string, course: Course): readonly ToolRefer
   const wanted = wordsOf(query).join('')
   const isWanted = (name: string): boolean =>
     [name, name.split(/[\s=:]/)[0] ?? ''].some(form => wordsOf(form).join('') === wanted)
-  return wanted === ''
-    ? []
-    : referencesIn(course).flatMap(tool => narrowed(tool, one => settingNamesOf(one).some(isWanted)))
+  const namesOf = (tool: ToolInLesson): readonly string[] => [
+    ...settingNamesOf(tool),
+    ...tool.switches.flatMap(({ keywords = [] }) => keywords),
+  ]
+  return wanted === '' ? [] : referencesIn(course).flatMap(tool => narrowed(tool, one => namesOf(one).some(isWanted)))
+}
+
+/** Whether only hidden keywords led to these switches, so that their text does not mention what was asked for. */
+export const areMerelyRelated = (references: readonly ToolReference[], query: string): boolean => {
+  const shown = references.flatMap(({ name, aliases, switches }) => [
+    name,
+    ...aliases,
+    ...switches.flatMap(({ label, says }) => [label, says]),
+  ])
+  const letters = wordsOf(shown.join(' ')).join('')
+  return references.length > 0 && !wordsOf(query).every(word => letters.includes(word))
 }
 
 /** A tool is not in the glossary, but scripts expect every answer to have the fields of a term. */
