@@ -25,3 +25,6 @@ export const statusInCourse = (lesson: LessonInCourse, progress: Progress): Less
 
 export const isBriefSolved = ({ id, roundIds }: BriefSummary, { designs }: Progress): boolean =>
   roundIds.every(round => designs.get(id)?.solved.has(round))
+
+export const countFinishedLessons = (lessons: readonly LessonSummary[], progress: Progress): number =>
+  lessons.filter(lesson => statusInCourse(lesson, progress) === 'finished').length

@@ -282,3 +282,6 @@ export const lessonProgress = (progress: Progress, id: string): LessonProgress =
 
 /** A sandbox's experiments are saved as goals of this pseudo lesson. The colon keeps it apart from real lessons. */
 export const sandboxPseudoLessonId = (lab: string): string => `sandbox:${lab}`
+
+/** Progress is saved by lesson id, so all solved incidents are saved under this made-up one. */
+export const INCIDENTS_PSEUDO_LESSON_ID = 'incidents'

@@ -1,4 +1,5 @@
 import type { LessonSummary, Track } from '../../course/catalogue/course.ts'
+import { countFinishedLessons } from '../../course/learner/completion.ts'
 import { headingOf } from '../../course/lesson/heading.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { homeEntriesForTrackRecap } from '../review/track-recap.ts'
@@ -8,7 +9,6 @@ import { type DescribedMenuEntries, withAlignedSuffixes } from '../screen/menu.t
 import { menuValueOf } from '../screen/menu-value.ts'
 import {
   countBegunLessons,
-  countFinishedLessons,
   describeLessonProgress,
   describeTrackProgress,
   formatStudyTime,

@@ -1,10 +1,10 @@
-import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
+import { INCIDENTS_PSEUDO_LESSON_ID, lessonProgress, type Progress } from '../../course/learner/progress.ts'
 import { INCIDENT_COUNT, incidentOf, isIncidentDate, localDateOf } from '../../incidents/incident.ts'
 import { LUCKY_HARM_RATIO, parseIncidentShareText, summariseIncidentResult } from '../../incidents/share-text.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { type DescribedMenuEntries, withAlignedSuffixes } from '../screen/menu.tsx'
 import { describePractice } from '../screen/progress-marks.ts'
-import { INCIDENTS_PSEUDO_LESSON_ID, savedIncidentShareText } from './incident-state.ts'
+import { savedIncidentShareText } from './incident-state.ts'
 
 type Entry = DescribedMenuEntries[number]
 

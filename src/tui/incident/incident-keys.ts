@@ -1,10 +1,10 @@
 import type { Progress } from '../../course/learner/progress.ts'
+import { INCIDENTS_PSEUDO_LESSON_ID } from '../../course/learner/progress.ts'
 import { describeIdleKey, type KeyAction, type PressedKey } from '../keymap.ts'
 import { digitsUpTo, type NumberedOptions } from '../prose/numbered-options.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { incidentPageOf, showEvidence } from './incident-page.ts'
 import {
-  INCIDENTS_PSEUDO_LESSON_ID,
   type IncidentPhase,
   type IncidentState,
   type IncidentTransition,

@@ -1,5 +1,5 @@
 import type { Brief } from '../../briefs/brief-schema.ts'
-import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
+import { INCIDENTS_PSEUDO_LESSON_ID, lessonProgress, type Progress } from '../../course/learner/progress.ts'
 import { type FaultReplayStep, faultReplayOf } from '../../incidents/fault-replay.ts'
 import type { Suspect } from '../../incidents/hard/causes.ts'
 import type { HardSimulation } from '../../incidents/hard/simulation.ts'
@@ -113,9 +113,6 @@ const isReplayPlaying = (state: IncidentState): boolean => {
 }
 
 export const isIncidentPlaying = (state: IncidentState): boolean => isRoundUnderWay(state) || isReplayPlaying(state)
-
-/** Progress is saved by lesson id, so all solved incidents are saved under this made-up one. */
-export const INCIDENTS_PSEUDO_LESSON_ID = 'incidents'
 
 /** The text that was saved when the learner first solved the incident. Undefined if they have not solved it yet. */
 export const savedIncidentShareText = (progress: Progress, id: string): string | undefined =>

@@ -1,9 +1,9 @@
-import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
+import { INCIDENTS_PSEUDO_LESSON_ID, lessonProgress, type Progress } from '../../course/learner/progress.ts'
 import { incidentOf } from '../../incidents/incident.ts'
 import { formatIncidentShareText } from '../../incidents/share-text.ts'
 import { easyLevel, openEasyIncident } from './easy-level.ts'
 import { hardLevel, openHardIncident } from './hard-level.ts'
-import { INCIDENTS_PSEUDO_LESSON_ID, type IncidentState, isCauseRight } from './incident-state.ts'
+import { type IncidentState, isCauseRight } from './incident-state.ts'
 import type { Level } from './level.ts'
 import { withAttemptResumed } from './resume.ts'
 

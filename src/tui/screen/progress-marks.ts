@@ -1,5 +1,5 @@
 import type { LessonSummary, Track } from '../../course/catalogue/course.ts'
-import { isSeenOnlyOnRoute, statusInCourse } from '../../course/learner/completion.ts'
+import { countFinishedLessons, isSeenOnlyOnRoute, statusInCourse } from '../../course/learner/completion.ts'
 import { type LessonStatus, lessonProgress, type Progress } from '../../course/learner/progress.ts'
 import { isPageRead } from '../../course/lesson/page-aliases.ts'
 import { formatCount } from '../../kernel/plural.ts'
@@ -53,9 +53,6 @@ export const describeLessonProgress = (lesson: LessonSummary, progress: Progress
   isSeenOnlyOnRoute(lesson.id, progress) && !hasSeenOnlyAfterword(lesson, progress)
     ? 'seen in part on a route'
     : MARKS_IN_WORDS[markOf(lesson, progress)]
-
-export const countFinishedLessons = (lessons: readonly LessonSummary[], progress: Progress): number =>
-  lessons.filter(lesson => statusInCourse(lesson, progress) === 'finished').length
 
 export const countBegunLessons = (lessons: readonly LessonSummary[], progress: Progress): number =>
   lessons.filter(lesson => markOf(lesson, progress) === 'started').length

@@ -6,15 +6,16 @@ import type { TopicRecord, TrackRecord } from '../../../course/review/topic-reco
 import { formatCount } from '../../../kernel/plural.ts'
 import { sum } from '../../../kernel/sum.ts'
 import { plainText } from '../../../tui/line.ts'
-import { type Achievement, formatAchievement } from '../../../tui/progress/achievements.ts'
 import { describeLatestAnswers } from '../../../tui/progress/answer-marks.ts'
 import { drawCourseTable } from '../../../tui/progress/course-table.ts'
 import { partsOfMistake, titleOfMistake } from '../../../tui/progress/wording.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
+import { describeLessonsRead } from '../../../tui/screen/progress-marks.ts'
 import { createTheme } from '../../../tui/theme.ts'
 import { commandLineForPage } from '../../command-lines.ts'
 import { formatTable } from '../../format-table.ts'
 import { underlinedHeading, wrapParagraph } from '../../plain-text.ts'
+import type { Achievement } from './achievements.ts'
 import type { ProgressRecommendations } from './recommendations.ts'
 
 export interface ProgressReport {
@@ -69,10 +70,16 @@ const practiceLines = ({ topicsToPractise: topics, nextReview, isWhole }: Progre
   ]
 }
 
-const achievementLines = (achievement: Achievement, isWhole: boolean): readonly string[] => [
-  formatAchievement(achievement),
+const formatAchievement = ({ id, title, done, total, verb, headline }: Achievement, report: ProgressReport): string => {
+  const lessons = report.tracks.flatMap(({ track }) => track.lessons)
+  if (id === 'lessons') return `${title}: ${describeLessonsRead(lessons, report.progress)}`
+  return headline ?? `${title}: ${total === null ? 'none yet' : `${done} of ${total} ${verb}`}`
+}
+
+const achievementLines = (achievement: Achievement, report: ProgressReport): readonly string[] => [
+  formatAchievement(achievement, report),
   ...formatTable(
-    (isWhole ? achievement.items : []).map(({ title, summary }) => [sanitizeLine(title), summary]),
+    (report.isWhole ? achievement.items : []).map(({ title, summary }) => [sanitizeLine(title), summary]),
     ['left', 'left'],
   ),
 ]
@@ -123,7 +130,7 @@ const formatWithMistakes = (report: ProgressReport, mistakes: readonly Mistake[]
     ...mistakeSections(report, mistakes),
     '',
     underlinedHeading('What you have done'),
-    ...achievements.flatMap(achievement => achievementLines(achievement, isWhole)),
+    ...achievements.flatMap(achievement => achievementLines(achievement, report)),
     '',
     ...(isWhole || eventCount === 0 ? [] : ['Add --all for every mistake and every detail.']),
     `${formatCount(eventCount, 'event')} in ${sanitizeLine(progressFile)}${later}`,

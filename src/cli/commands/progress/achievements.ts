@@ -1,20 +1,29 @@
-import { allLessons, questionSets } from '../../course/catalogue/course.ts'
-import { GENERATED_QUESTION_KINDS } from '../../course/generated/kinds.ts'
-import { isBriefSolved, statusInCourse } from '../../course/learner/completion.ts'
-import { type CertaintyTally, lessonProgress, sandboxPseudoLessonId } from '../../course/learner/progress.ts'
-import { statusOfRoute } from '../../course/learner/route-progress.ts'
-import { CERTAINTY_GUESSED, CERTAINTY_SURE } from '../../course/questions/grade.ts'
-import { pseudoLessonIdForGeneratedKind } from '../../course/quiz/quiz-topic.ts'
-import { type DatedAnswer, isPrediction, questionHistories } from '../../course/review/question-history.ts'
-import { INCIDENT_COUNT, isIncidentDate, isIncidentNumber } from '../../incidents/incident.ts'
-import { parseIncidentShareText, summariseIncidentResult } from '../../incidents/share-text.ts'
-import { sum } from '../../kernel/sum.ts'
-import { INCIDENTS_PSEUDO_LESSON_ID } from '../incident/incident-state.ts'
-import { summariseRouteProgress } from '../route/route-position.ts'
-import type { ScreenContext } from '../screen/context.ts'
-import { countFinishedLessons, describeLessonsRead } from '../screen/progress-marks.ts'
+import { allLessons, type CourseIndex, questionSets } from '../../../course/catalogue/course.ts'
+import { GENERATED_QUESTION_KINDS } from '../../../course/generated/kinds.ts'
+import type { sandboxLabSummariesOf } from '../../../course/labs/labs.ts'
+import { answersSinceQuizRestart } from '../../../course/learner/answer-history.ts'
+import { countFinishedLessons, isBriefSolved, statusInCourse } from '../../../course/learner/completion.ts'
+import {
+  type CertaintyTally,
+  INCIDENTS_PSEUDO_LESSON_ID,
+  lessonProgress,
+  type Progress,
+  sandboxPseudoLessonId,
+} from '../../../course/learner/progress.ts'
+import { routePageToContinue, statusOfRoute } from '../../../course/learner/route-progress.ts'
+import { CERTAINTY_GUESSED, CERTAINTY_SURE } from '../../../course/questions/grade.ts'
+import { pseudoLessonIdForGeneratedKind, quizTopicOfRoute } from '../../../course/quiz/quiz-topic.ts'
+import { type DatedAnswer, isPrediction, questionHistories } from '../../../course/review/question-history.ts'
+import { positionOnRoute, type Route } from '../../../course/route/route.ts'
+import { INCIDENT_COUNT, isIncidentDate, isIncidentNumber } from '../../../incidents/incident.ts'
+import { parseIncidentShareText, summariseIncidentResult } from '../../../incidents/share-text.ts'
+import { sum } from '../../../kernel/sum.ts'
 
-type AchievementSource = Pick<ScreenContext, 'course' | 'labs' | 'progress'>
+interface AchievementSource {
+  readonly course: CourseIndex
+  readonly labs: ReturnType<typeof sandboxLabSummariesOf>
+  readonly progress: Progress
+}
 
 /** One kind of thing that a learner can do, and how much of it they have done. */
 export interface Achievement {
@@ -38,13 +47,26 @@ const lessonsDone = ({ course, progress }: AchievementSource): Achievement => ({
   done: countFinishedLessons(allLessons(course), progress),
   total: allLessons(course).length,
   verb: 'done',
-  headline: `Lessons: ${describeLessonsRead(allLessons(course), progress)}`,
   items: course.tracks.map(track => {
     const begun = track.lessons.filter(lesson => statusInCourse(lesson, progress) === 'started').length
     const summary = `${countFinishedLessons(track.lessons, progress)} of ${track.lessons.length}${begun > 0 ? `, ${begun} begun` : ''}`
     return { id: track.id, title: track.title, summary }
   }),
 })
+
+/** For a route that the learner has begun. */
+const summariseRouteProgress = (route: Route, course: CourseIndex, progress: Progress): string => {
+  if (statusOfRoute(route, progress) !== 'finished') {
+    const page = routePageToContinue(route, progress)
+    if (!page) return 'only the quiz is left'
+    const { position, count } = positionOnRoute(route, page)
+    return `page ${position} of ${count}`
+  }
+  const answers = answersSinceQuizRestart(quizTopicOfRoute(route, course).handWrittenSets, route.id, progress)
+  // There is no score while the quiz is being retaken, or if its questions have changed since.
+  const hasScore = answers.length > 0 && answers.length === route.questions.length
+  return hasScore ? `done, quiz ${answers.filter(({ right }) => right).length} of ${answers.length}` : 'done'
+}
 
 const routesDone = ({ course, progress }: AchievementSource): Achievement => {
   const done = course.routes.filter(route => statusOfRoute(route, progress) === 'finished').length
@@ -187,6 +209,3 @@ const ACHIEVEMENT_KINDS: readonly ((source: AchievementSource) => Achievement)[]
 /** Leaves out the kinds of which the course has none. */
 export const achievementsOf = (source: AchievementSource): readonly Achievement[] =>
   ACHIEVEMENT_KINDS.map(kind => kind(source)).filter(({ total }) => total !== 0)
-
-export const formatAchievement = ({ title, done, total, verb, headline }: Achievement): string =>
-  headline ?? `${title}: ${total === null ? 'none yet' : `${done} of ${total} ${verb}`}`
