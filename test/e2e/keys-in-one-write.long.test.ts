@@ -1,11 +1,12 @@
 import { expect, it } from 'vitest'
 import { bundledCourse } from '../support/bundled-course.ts'
 import { Trial } from '../tui/app/trial.ts'
-import { launch } from './tutor.ts'
+import { launch, temporary } from './tutor.ts'
 
 const BYTES = {
   up: '\x1b[A',
   down: '\x1b[B',
+  left: '\x1b[D',
   right: '\x1b[C',
   end: '\x1b[F',
   enter: '\r',
@@ -24,6 +25,16 @@ const textOf = rows =>
     .join('\n')
     .trimEnd()
 
+const bytesOf = id => BYTES[id] ?? id
+const screenOf = terminal => textOf(terminal.screen().split('\n'))
+
+const expectBurstToReach = async (terminal, keys, expected) => {
+  terminal.send(keys.split(' ').map(bytesOf).join(''))
+  await terminal
+    .runUntil(() => screenOf(terminal) === expected)
+    .finally(() => expect(screenOf(terminal)).toBe(expected))
+}
+
 // `Trial` finishes each key before it takes the next, so its screen is the one that the terminal has to reach.
 it.each([
   ['home', 'escape down down down'],
@@ -40,6 +51,8 @@ it.each([
   ['an incident', `${search('incidents')} down enter 3 enter down down`],
   ['a design', `${search('design')} enter enter down right`],
   ['a what-if', 'w space & k down'],
+  ['an experiment', 'k 2'],
+  ['an experiment that is healed', 'k 2 h'],
   ['answers that have to be saved', '1 enter 2', QUESTIONS_PAGE],
 ])('keys in one write do what they do one by one: %s', async (_, keys, page = 1) => {
   const trial = new Trial(bundledCourse)
@@ -47,12 +60,30 @@ it.each([
   const expected = textOf(trial.openLesson(LESSON, page).press(keys).play().rows)
   const terminal = launch({ args: ['learn', LESSON, '--page', PAGES[page - 1].id] })
   await terminal.runUntil('? keys')
-  terminal.send(
-    keys
-      .split(' ')
-      .map(id => BYTES[id] ?? id)
-      .join(''),
-  )
-  const screen = () => terminal.screen().split('\n')
-  await terminal.runUntil(() => textOf(screen()) === expected).finally(() => expect(textOf(screen())).toBe(expected))
+  await expectBurstToReach(terminal, keys, expected)
+})
+
+const openJudgedExercise = async () => {
+  const terminal = launch({ args: ['exercise', 'pay-once'], cwd: temporary() })
+  await terminal.runUntil('You run the shop')
+  terminal.send(BYTES.enter)
+  await terminal.runUntil(/broken in \d+ of 300 runs/)
+  terminal.send(BYTES.enter)
+  await terminal.runUntil(/▸.*◆ order-17 is charged twice/)
+  return terminal
+}
+
+// `Trial` has no judge, so a second terminal takes the keys one by one.
+it('keys in one write do what they do one by one: an exercise', async () => {
+  const [patient, hasty] = await Promise.all([openJudgedExercise(), openJudgedExercise()])
+  const keys = 'left left c u left t t'
+  for (const key of keys.split(' ')) {
+    const before = patient.screen()
+    patient.send(bytesOf(key))
+    await patient.runUntil(
+      { c: 'the run with your faults', u: 'a run that breaks it' }[key] ?? (() => patient.screen() !== before),
+    )
+  }
+  expect(screenOf(patient)).toContain('Tip 2 of 3')
+  await expectBurstToReach(hasty, keys, screenOf(patient))
 })
