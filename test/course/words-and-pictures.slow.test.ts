@@ -53,7 +53,7 @@ describe('words agree with the picture', () => {
     ['onward/raft', 'electing-a-leader', 'enter', 'n3 needs 2 of 3 votes to lead'],
     ['onward/raft', 'two-of-three-have-it', '1', 'n2 erased "Alice", which was not committed'],
     ['scaling/sharding', 'add-a-server', 'm n n', 'a stripe is many arcs'],
-    ['start/why-distribute', 'nobody-notices', 'j', '✗ counts attempts'],
+    ['start/why-distribute', 'nobody-notices', 'j', '✗ counts failed attempts'],
   ])('%s, page %s, after %s, says "%s"', (lesson, page, keys, text) => {
     expect(screenOf(played(lesson, page, keys))).toContain(text)
   })
@@ -88,7 +88,7 @@ describe("the till's sales", () => {
   })
 
   it('tells tries with and without duplicates apart', () => {
-    expect(omission('keep-every-sale', 'e')).toMatch(/200, booked +✗ 61.*\n.*200, ignored +✓ 40/)
+    expect(omission('keep-every-sale', 'e')).toMatch(/200 ms, booked +✗ 61.*\n.*200 ms, ignored +✓ 40/)
   })
 
   it('shows that the till was replaced between two sales with one number', () => {

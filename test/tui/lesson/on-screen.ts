@@ -91,6 +91,12 @@ export const cutFromPreview = (trial: Trial): readonly string[] => {
     .filter(text => !stage.includes(text))
 }
 
+/** As in `100 [200] 300 ms`. */
+const hasUnitAtEnd = (rows: readonly string[], value: string): boolean => {
+  const [amount, unit] = value.split(' ')
+  return rows.some(row => row.includes(`[${amount}]`) && row.trimEnd().endsWith(` ${unit}`))
+}
+
 /** What a machine should say and its card has no room for; keys that are not on the screen. */
 export const overfull = (trial: Trial): readonly string[] => {
   const { run, task } = trial.lesson
@@ -101,7 +107,7 @@ export const overfull = (trial: Trial): readonly string[] => {
   const screen = rows.join('\n')
   const labels = labKeyHints(lab, offeredKeys, settings).flatMap(({ key, label, current }) => [
     trial.lesson.controls.moves.includes(scriptLetterOf(lab, key)) ? `${key} ${label}` : label,
-    ...(current ? [screen.includes(`‹ ${current} ›`) ? '' : `[${current}]`] : []),
+    ...(current ? [screen.includes(`‹ ${current} ›`) || hasUnitAtEnd(rows, current) ? '' : `[${current}]`] : []),
   ])
   const cards = buildMapViewOfRun(run, undefined, showList).cards.flatMap(({ lines }) => lines.slice(0, 1))
   return [
