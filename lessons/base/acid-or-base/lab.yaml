@@ -78,19 +78,20 @@ panels:
         marks:
           - note: reads
             text:
-              { text: "reads {city.account}", when: knob isolation=committed or knob lag=long or city has account=100 }
+              text: "reads {city.account}"
+              when: measure operations of bob >= 2 or not ever (bob notes "begins again")
           - note: writes
             text: { text: writes $40, when: knob isolation=committed or city has account=100, tint: magenta }
           - { note: begins again, text: aborted, sign: bad }
       - label:
           text: retry
-          when: knob isolation=serializable and not knob lag=long and city has account=40 and not bob.txn ok
+          when: ever (bob notes "begins again")
         for: bob
         when: knob isolation=serializable
         marks:
           - note: reads
-            text: { text: reads $40, when: knob isolation=serializable and not knob lag=long and city has account=40 }
-      - { label: account, bar: "{city.account}" }
+            text: { text: "reads {city.account}", when: measure operations of bob = 1 and ever (bob notes "begins again") }
+      - { label: account, bar: [{ text: dead, when: city is down, tint: bad }, "{city.account}"] }
       - { label: "", when: knob isolation=committed, marks: [{ when: see lost-update, text: overwritten, sign: bad }] }
     notes:
       - - { text: "✗ $60 paid out {ok} times, but deducted once", when: measure ok >= 3, tint: bad }
@@ -98,6 +99,7 @@ panels:
         - { text: "$60 paid out, and $60 deducted", when: (alice.txn ok or bob.txn ok) and city has account=40 }
         - ""
         - { text: "Payouts: {ok}. Balance: {city.account}.", when: "not alice,bob.read invoked", anyRun: true }
+        - { text: "Payouts: {ok}.", when: "not alice,bob.read invoked", anyRun: true }
       - - { text: "No overlap, so the level makes no difference.", when: knob lag=long and bob.txn fail }
         - { text: "Bob's first try aborted. His retry found $40.", when: knob isolation=serializable and bob.txn fail }
   sites:
@@ -135,6 +137,7 @@ panels:
           - { outcome: fail, text: refused, sign: bad }
           - { outcome: unknown, text: no answer, sign: bad }
           - { when: see stale-read by bob, text: "still sees {bob.answer}", sign: bad }
+          - { when: bob.read ok, text: { text: "sees {bob.answer}", latest: not see stale-read by bob } }
           - { when: bob.write ok, text: repays $20 }
     notes:
       - - text: "✗ Together, the two sites paid out too much."
@@ -411,6 +414,7 @@ goals:
       - { do: w@500 b@1500, because: "Bob's transaction reads the $40 that Alice has left, and that is not enough." }
       - { do: w@500 w@1500, because: "The second time, Alice finds only $40." }
   - id: turned-away
+    anyRun: not bob reaches city and not did drop and not did crash
     say: Find the catch
     needs: [decides]
     why: One database now checks every withdrawal, so whoever cannot reach it gets no money.

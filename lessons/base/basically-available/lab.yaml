@@ -148,6 +148,13 @@ keys:
   K: { do: restart(n2), label: restart n2, tells: n2 restarts }
   d: { do: crash(n3) restart(n3 disk-lost)@1, label: wipe n3, tells: n3 loses its disk }
 handsOn:
+  messages:
+    request ann to ads: request for Ann
+    reply ann from ads: ads for Ann
+    request jo to ads: request for Jo
+    reply jo from ads: ads for Jo
+    request mia to ads: request for Mia
+    reply mia from ads: ads for Mia
   people:
     - keys:
         - { key: r, do: read(ann cartA) read(jo cartB) read(mia cartC), label: Everyone shops }

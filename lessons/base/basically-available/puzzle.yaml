@@ -41,6 +41,7 @@ story:
   unanswered: "{client} gets no page"
   lost request: "{to} {does|do} not answer"
   shop asks again: The shop retries
+  answered from memory: The shop falls back on its cache
   leaves out: The shop leaves out the ads
   stale-read: That is the cached price
   refused-at-live-node: ""

@@ -178,6 +178,7 @@ keys:
   p: { do: cut(oslo|rome), label: partition, tells: The network is partitioned }
   h: { do: heal, label: heal, tells: The partition heals }
 handsOn:
+  messages: { "request alice,bob.add": order }
   people:
     - on: [the-shop-decides, keep-the-tv-out, what-a-crdt-stores]
       keys:
@@ -186,8 +187,9 @@ handsOn:
         - { key: r, do: get(alice cart), label: Alice looks }
     - on: [one-ticket-left]
       keys:
-        - { key: w, do: add(alice tickets -1), label: Alice buys a ticket }
-        - { key: b, do: add(bob tickets -1), label: Bob buys a ticket }
+        # The counter would accept any sale, whereas the story's cities stop at 0.
+        - { key: r, do: get(alice tickets), label: Alice looks }
+        - { key: s, do: get(bob tickets), label: Bob looks }
 knobs:
   rule:
     key: c

@@ -115,7 +115,10 @@ panels:
       - label: from n4
         marks:
           - { when: delivered repair from n4 to n5, text: "" }
-          - { when: bob.read fail and knob bound=soon and not n5 reaches n4, text: silent for over 6 s, sign: note }
+          - when: bob.read fail and knob bound=soon and not n5 reaches n4
+            # After any other fault, the silent peer may not be n4.
+            text: { text: silent for over 6 s, when: faulty }
+            sign: note
       - { label: n5, bar: [{ text: cut off, when: not (n5 reaches n1 or n5 reaches n4), tint: bad }, "{n5.begins}"] }
       - label: Bob
         for: bob

@@ -33,11 +33,13 @@ panels:
       - label: Bob
         for: bob
         marks:
-          - {
-              outcome: ok,
-              text: { text: "{bob.answer}", when: not (bob.read ok ="8pm" from n2 and bob.read ok ="7pm" from n3) },
-            }
-          - { when: bob.read ok ="8pm" from n2 and bob.read ok ="7pm" from n3, text: back to 7pm, sign: bad }
+          - outcome: ok
+            text:
+              - { text: "{bob.answer}", latest: bob.read ok ="8pm" }
+              - { text: "{bob.answer}", when: not bob.read ok ="8pm", anyRun: true }
+          - outcome: ok
+            text: { text: back to 7pm, when: bob.read ok ="8pm", latest: bob.read ok ="7pm", anyRun: true }
+            sign: bad
           - { outcome: unknown, text: no answer, sign: bad }
 story:
   asks write: "{client} moves it to {value}"

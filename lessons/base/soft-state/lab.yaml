@@ -44,7 +44,7 @@ panels:
       - at: office
         entry: t3
         label: t3
-        when: knob scene=one
+        when: knob scene=one or knob scene=diary and t3 is up
         note:
           - { text: "gone home, but still listed", when: t3 is down and office shows taxi="t1 t2 t3" }
           - { text: "gone home, and off the list", when: t3 is down and office shows taxi="t1 t2" }
@@ -80,7 +80,7 @@ panels:
           - { text: dropped, tint: plain }
         marks:
           - { when: delivered heartbeat from t3, text: "" }
-          - { when: t3 is down and did crash, text: goes home, sign: note }
+          - { when: t3 is down and ever (t3 is up), text: goes home, sign: note }
     rules: [{ when: knob dropped=t1, text: t1 is dropped }]
     notes:
       - ["● heartbeat, ✗ heartbeat lost in the tunnel", { text: "● heartbeat, ✗ heartbeat lost", anyRun: true }]
@@ -228,6 +228,13 @@ keys:
     label: new computer
     tells: The office's computer breaks
   d: { do: crash(office), label: close the office, tells: The office's computer dies for good }
+handsOn:
+  panels: { list: { machines: [office, diary, t1, t2, t3] } }
+  messages: { heartbeat from offices: gossip, control: handshake, request to office: lookup }
+  people:
+    - on: [a-new-computer]
+      keys:
+        - { key: b, do: 'put(bob booking "6:00")', label: Bob books }
 
 predictions:
   - id: list-and-booking
@@ -338,6 +345,7 @@ goals:
         do: k@22000 i@23000 v@38000 set(dropped=t1)@when(did cut and (office shows taxi=t2 or office shows taxi="t2 t3")) f@47000
         because: t3's last heartbeat keeps it listed for the whole TTL of 31 s.
   - id: at-rest
+    anyRun: knob news=report and not did restart and not did cut
     say: All five offices forget t1
     why: Only t1 can raise its number, so a repeat no longer restarts the TTL. Offices must remember the number even after they drop t1.
     needs: [news]

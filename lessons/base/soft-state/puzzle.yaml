@@ -77,6 +77,8 @@ keys:
   h: { do: heal, label: heal, tells: Heartbeats get through again }
   k: { do: crash(office), label: crash, tells: The office goes down }
   x: { do: crash(t1), label: t1 goes home }
+handsOn:
+  messages: { control: handshake, request to office: lookup }
 knobs:
   office:
     key: o

@@ -38,13 +38,15 @@ panels:
       n2:
         - - { text: "Alice: ✓ OK", when: alice.write ok from n2, tint: ok }
           - { text: Alice gave up, when: measure attempts of alice max >= 2 and alice.write unknown, tint: bad }
-          - { text: Alice waits, when: measure attempts of alice max >= 2 }
+          - { text: Alice waits, when: measure attempts of alice max >= 2 and alice.write open }
       n3:
         - - { text: "Bob: for sale", latest: see stale-read by bob, tint: bad }
           - { text: "Bob: sold", latest: bob.read ok =sold, tint: ok }
           - { text: Bob gave up, latest: bob.read unknown, tint: bad }
           - Bob, online
-    caption: "Alice had her OK after {latency of alice max|ms}."
+    caption:
+      - "Alice had her OK after {latency of alice max|ms}."
+      - { text: "Alice's slowest OK took {latency of alice max|ms}.", anyRun: true }
 story:
   asks write: "{client} sends the sale to {at}"
   asks read: "{client} looks at the bike"
@@ -56,6 +58,12 @@ keys:
   w: { do: write(alice bike sold) read(bob bike)@when(alice ok)+10, label: sell, tells: Alice has a customer }
   k: { do: crash(n1), label: kill n1, tells: n1 dies }
   p: { do: "cut(n1|n2,n3)", label: partition, tells: n1 can reach only Alice }
+handsOn:
+  messages: { request from alice: sale }
+  people:
+    - keys:
+        - { key: w, do: write(alice bike sold), label: Alice sells the bike }
+        - { key: r, do: read(bob bike), label: Bob looks }
 knobs:
   needs:
     key: o

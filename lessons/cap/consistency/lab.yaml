@@ -222,7 +222,7 @@ goals:
     why: Carol asked after Alice had her OK, but n3 answered before the news reached it.
     anyRun: not ever (n3 is down)
     steps:
-      - { say: Alice has her OK, when: alice.write#2 ok }
+      - { say: Alice has her OK, when: alice.write ok min 2 }
       - { say: then Carol reads an old gate, when: see stale-read by carol }
     remarks:
       - when: servers has gate=2 or servers has gate=3 or servers has gate=4

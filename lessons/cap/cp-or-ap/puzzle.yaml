@@ -40,6 +40,7 @@ panels:
     notes:
       - - { text: "✓ A leader has committed it.", when: "n2,n3 has room=Alice", tint: ok }
         - A booking counts once a leader commits it.
+        - { text: "✓ A leader has committed it.", when: ever (leader has room=Alice), tint: ok, anyRun: true }
 story:
   asks write: "{client} asks {at} for the room"
   answered write: "{client} has the room"
@@ -53,6 +54,8 @@ keys:
   h: { do: heal, label: heal, tells: The partition heals }
   k: { do: crash(n1), label: kill n1, tells: n1 dies }
   j: { do: crash(n5), label: kill n5, tells: n5 dies }
+handsOn:
+  messages: { request from alice: booking }
 
 puzzle:
   say: Book the room behind her back

@@ -49,7 +49,7 @@ story:
   answered read: "{client} finds: {value}"
   completes the majority: "{by} agrees, so the post counts"
   s1 completes the majority: ""
-  held back: "{node} holds the reply back"
+  held back: "{node} holds a post back"
   becomes leader: ""
   starts an election: ""
   stale-read: ""
@@ -70,9 +70,12 @@ panels:
       - { text: AP, when: knob replies=after }
       - "{knob board}"
     nodes: n1..n3
-    holds: ["{*.news}", { text: no news, tint: old }]
+    holds:
+      - { text: holds news, when: '* shows "news?"="new job!" and not * has news="new job!"', tint: lit }
+      - "{*.news}"
+      - { text: no news, tint: old }
     lines:
-      - - { text: holds reply, when: '* shows reply="held: congrats"', tint: lit }
+      - - { text: holds reply, when: '* shows reply="held: congrats" and not * has reply=congrats', tint: lit }
         - "{*.reply}"
         - { text: no reply, tint: old }
     overwritten: news
@@ -113,13 +116,20 @@ panels:
           tint: ok,
         }
       - { text: n1 cannot reach n3., when: not n1 reaches n3 }
+      - text: "Carol sees a reply without its news."
+        latest: carol.read ok =congrats and carol.read ok =null key news
+        tint: bad
+        anyRun: true
   features:
     kind: replicas
     title: the board, and signing up
     nodes: n1..n3
-    holds: ["{*.news}", { text: no news, tint: old }]
+    holds:
+      - { text: holds news, when: '* shows "news?"="new job!" and not * has news="new job!"', tint: lit }
+      - "{*.news}"
+      - { text: no news, tint: old }
     lines:
-      - - { text: holds reply, when: '* shows reply="held: congrats"', tint: lit }
+      - - { text: holds reply, when: '* shows reply="held: congrats" and not * has reply=congrats', tint: lit }
         - "{*.reply}"
         - { text: no reply, tint: old }
     overwritten: news
@@ -127,13 +137,16 @@ panels:
     above:
       n1:
         - Alice
-        - - { text: is @kit, when: alice2.write ok, tint: blue }
+        - - { text: lost @kit, when: see acked-write-lost by alice2, tint: bad }
+          - { text: is @kit, when: alice2.write ok, tint: blue }
           - { text: "@kit: gave up", latest: alice2.write unknown }
           - { text: wants @kit, when: alice2.write invoked }
       n2: [Bob]
       n3:
         - Carol
-        - - { text: is @kit too, when: carol2.write ok and alice2.write ok, tint: bad }
+        - - text: is @kit too
+            when: carol2.write ok and alice2.write ok and not see acked-write-lost by alice2
+            tint: bad
           - { text: is @kit, when: carol2.write ok, tint: blue }
           - { text: "@kit: gave up", latest: carol2.write unknown }
           - { text: wants @kit, when: carol2.write invoked }
@@ -141,6 +154,10 @@ panels:
       - - { text: "Board: Carol sees a reply without its news.", when: carol.read ok =congrats, tint: bad }
         - { text: "Board: Carol sees neither post yet.", when: carol.read ok, tint: ok }
         - { text: "Board: Carol gets no answer.", when: carol.read unknown, tint: lit }
+        - text: "Board: Carol sees a reply without its news."
+          latest: carol.read ok =congrats and carol.read ok =null key news
+          tint: bad
+          anyRun: true
       - - { text: "Sign-up: both sides give @kit away.", when: alice2.write ok and carol2.write ok, tint: bad }
         - { text: "Sign-up: Carol gets no answer.", when: carol2.write unknown, tint: lit }
         - text: This sign-up never checks if a name is taken.

@@ -20,7 +20,7 @@ story:
   asks read: "{client} asks {at} for the {key}"
   answered write: ""
   answered read: "{client} finds: {value}"
-  held back: "{node} holds the reply back"
+  held back: "{node} holds a post back"
   stale-read: ""
   new-then-old: ""
   diverged: ""
@@ -32,9 +32,12 @@ panels:
     title: what each replica shows
     aside: causal
     nodes: n1..n3
-    holds: ["{*.news}", { text: no news, tint: old }]
+    holds:
+      - { text: holds news, when: '* shows "news?"="new job!" and not * has news="new job!"', tint: lit }
+      - "{*.news}"
+      - { text: no news, tint: old }
     lines:
-      - - { text: holds reply, when: '* shows reply="held: congrats"', tint: lit }
+      - - { text: holds reply, when: '* shows reply="held: congrats" and not * has reply=congrats', tint: lit }
         - "{*.reply}"
         - { text: no reply, tint: old }
     overwritten: news
@@ -44,9 +47,9 @@ panels:
       n3: [{ text: Carol, when: knob phone=n3 }]
     caption:
       - { text: Carol saw a reply without its news., when: carol.read ok =congrats and causal violated, tint: lit }
-      - { text: Carol has seen both posts., when: 'carol.read ok =congrats and carol.read ok ="new job!"' }
-      - { text: Carol has seen the reply., when: carol.read ok =congrats }
-      - { text: Carol has seen the news., when: 'carol.read ok ="new job!"' }
+      - { text: Carol has seen both posts., when: 'carol.read ok =congrats and carol.read ok ="new job!"', anyRun: true }
+      - { text: Carol has seen the reply., when: carol.read ok =congrats, anyRun: true }
+      - { text: Carol has seen the news., when: 'carol.read ok ="new job!"', anyRun: true }
       - Carol has seen nothing yet.
 knobs:
   phone:

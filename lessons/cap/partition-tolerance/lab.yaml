@@ -312,6 +312,7 @@ goals:
         do: p@200 w@300 b@400 h@1500 read(alice price)@3000
         because: The first round ran during the partition, and the second came too late.
   - id: minority-wins
+    anyRun: ever (n1 has price=20 and n2,n3 has price=30 and not n1 reaches n3)
     say: One office overrules two
     why: Last write wins compares timestamps. It does not count how many replicas hold each price.
     knobs: { notes: "on" }

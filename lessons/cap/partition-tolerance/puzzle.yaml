@@ -48,13 +48,19 @@ knobs:
   network:
     values: { whole: {}, split: {} }
 refusals:
-  h: { when: knob network=whole, because: There is no partition to heal. }
+  h:
+    when: n1 reaches n2 and n1 reaches n3 and n2 reaches n3 and alice reaches n1 and bob reaches n3
+    because: There is no partition to heal.
 keys:
   w: { do: write(alice price 20), label: Alice sets $20 }
   p: { do: cut(n1) set(network=split), label: isolate n1, tells: A partition isolates n1 }
   i: { do: cut(n3) set(network=split), label: isolate n3, tells: A partition isolates n3 }
   h: { do: heal set(network=whole) read(bob price)@1000, label: heal, tells: The partition heals }
   k: { do: crash(n1), label: kill n1, tells: n1 dies }
+handsOn:
+  people:
+    - keys:
+        - { key: s, do: read(bob price), label: Bob looks }
 
 results:
   - { say: Live offices say, stored: price, of: servers }

@@ -71,7 +71,11 @@ panels:
     kind: path
     title: the timetable, on one node
     boxes:
-      - { name: Alice, lines: [harbour, { text: "✓ OK", latest: alice.write ok =8, tint: ok }] }
+      - name: Alice
+        lines:
+          - harbour
+          - - { text: ✗ no answer, latest: alice.write unknown or alice.read unknown after write, tint: bad }
+            - { text: "✓ OK", latest: alice.write ok =8, tint: ok }
       - { name: n1, lines: [only copy, "{n1.ferry}"] }
       - name: Bob
         lines:
@@ -114,7 +118,10 @@ panels:
       - label: n1
         bar: [{ text: dead, when: n1 is down, tint: bad }, { text: leads, when: n1 is primary, tint: blue }]
       - label: n2's timer
-        bar: { text: runs, when: not n2 is primary and (n1 is down or not n1 reaches n2), tint: lit }
+        bar:
+          text: runs
+          latest: n2 is up and not n2 is primary and (n1 is down or not n1 reaches n2) and not n3 is primary
+          tint: lit
         marks:
           - { when: n2 is primary, text: ["{knob patience}: takes over", takes over], sign: note }
       - label: n2 has

@@ -28,7 +28,8 @@ panels:
     above:
       n1:
         - Alice, harbour
-        - - { text: "✓ OK after {latency of alice max|ms}", latest: alice.write ok =8, tint: ok }
+        - - { text: ✓ OK, when: measure ok of alice >= 3, latest: alice.write ok =8, tint: ok }
+          - { text: "✓ OK after {latency of alice max|ms}", latest: alice.write ok =8, tint: ok }
           - { text: ✗ no answer, latest: alice.write unknown, tint: bad }
           - { text: "sets 8:00", when: alice.write invoked =8 }
       n2:

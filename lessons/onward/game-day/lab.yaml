@@ -28,7 +28,7 @@ panels:
         lines:
           - for Ann
           - - { text: gave up, when: (ann fail or ann unknown) and ever (web notes "gave up"), tint: bad }
-            - { text: retried, when: knob silence=next and measure latency of ann max >= 600, tint: lit }
+            - { text: retried, when: knob silence=next and measure latency of ann max >= 600, latest: faulty, tint: lit }
       - name: db1
         node: db1
         lines:
@@ -67,6 +67,10 @@ panels:
         - { text: Ann has saved her cart., when: ann.write ok }
         - { text: The way back from db1 to web is cut., when: not db1 reaches web, tint: bad }
         - Ann has not saved a cart yet.
+        - text: "Failed requests so far: {unserved of ann} of {operations of ann}."
+          when: measure unserved of ann >= 1
+          tint: bad
+          anyRun: true
   evidence:
     kind: still
     title: three kinds of evidence, with examples
@@ -139,6 +143,10 @@ keys:
   c: { do: clock(db2 stepMs=-3000), label: set db2's clock back, tells: db2's clock falls 3 s behind }
 handsOn:
   people:
+    - on: [what-was-the-damage]
+      keys:
+        - { key: w, do: write(ann cart 2), label: Ann saves version 2 }
+        - { key: r, do: read(ann cart), label: Ann opens it }
     - keys:
         - { key: w, do: write(ann cart), label: Ann saves her cart }
         - { key: r, do: read(ann cart), label: Ann opens it }

@@ -280,7 +280,7 @@ goals:
     why: Sydney 1 took over without Alice's write. EC only promises fresh reads while nothing fails or stalls.
     anyRun: n2 is primary and n2 has price=200 and not ever (n2 has price=300 or n3 is primary)
     steps:
-      - { say: Alice's $300 is confirmed, when: alice.write#2 ok }
+      - { say: Alice's $300 is confirmed, when: alice.write ok =300 }
       - { say: then Bob sells for $200, when: see stale-read by bob }
     lost:
       - when: n2 has price=300

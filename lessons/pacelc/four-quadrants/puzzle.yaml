@@ -69,6 +69,12 @@ keys:
     label: a new price
     tells: The shop opens
   p: { do: "cut(n1,n2|n3)", label: partition, tells: A partition isolates Sydney }
+handsOn:
+  people:
+    - keys:
+        - { key: w, do: write(alice price 300), label: Alice sets $300 }
+        - { key: r, do: read(bob price), label: Bob looks }
+        - { key: c, do: read(carol price), label: Carol looks }
 knobs:
   leader:
     key: l

@@ -50,6 +50,12 @@ story:
 keys:
   s: { do: write(alice odds 2) read(carol odds)@when(alice ok)+1, label: The home team scores }
   j: { do: link(n1|n3 latencyMs=200), label: congestion, tells: Berlin–Chicago slows down }
+handsOn:
+  messages: { request from carol: bet }
+  people:
+    - keys:
+        - { key: w, do: write(alice odds 2), label: Alice sets $2 }
+        - { key: s, do: read(carol odds), label: Carol bets }
 knobs:
   write:
     key: c

@@ -87,11 +87,15 @@ export const isRepetitive = (summary: Summary): boolean =>
 
 const continues = (bundle: Bundle, { to, fate }: Bundle): boolean => to === bundle.from && fate === 'arrived'
 
-/** A message that is passed on unchanged stays in its row. Others may continue or mirror one in the last row. */
+/**
+ * A message that is passed on unchanged stays in its row, unless that is above one which it may answer. Others may
+ * continue or mirror one in the last row.
+ */
 const rowsOf = (summary: Summary): readonly Summary[] => {
   const rows: Bundle[][] = []
   for (const bundle of summary) {
-    const free = rows.filter(row => !row.some(other => overlap(other, bundle)))
+    const asked = rows.findLastIndex(row => row.some(other => continues(bundle, other) && other.from === bundle.to))
+    const free = rows.slice(asked + 1).filter(row => !row.some(other => overlap(other, bundle)))
     const isAlike = (other: Bundle): boolean => areAlike(other, bundle)
     const isRelay = (other: Bundle): boolean => isAlike(other) && (continues(bundle, other) || continues(other, bundle))
     const row =
@@ -103,8 +107,10 @@ const rowsOf = (summary: Summary): readonly Summary[] => {
   return rows
 }
 
+const latestUsOf = (row: Summary): number => Math.max(...row.flatMap(({ sentUs }) => sentUs))
+
 /** In the order of each bundle's first message. Handshakes, acks and probes that have arrived give way first. */
-export const summaryRowsOf = (summary: Summary, count: number, pageContext: PanelPageContext): readonly PathRow[] => {
+export const summaryRowsOf = (summary: Summary, count: number, { lab }: RunView, pageContext: PanelPageContext): readonly PathRow[] => {
   const shown = summary
     .map(one => {
       const sentUs = one.sentUs.filter(us => us >= pageContext.setupEndUs)
@@ -119,8 +125,11 @@ export const summaryRowsOf = (summary: Summary, count: number, pageContext: Pane
     [shown, shown.filter(one => main.includes(one) || isAlone(one))]
       .map(rowsOf)
       .find(({ length }) => length <= count) ?? rowsOf(main)
+  // A request that the learner has just repeated joins an early row, which must not scroll away.
+  const byAge = lab.isHandsOn && !isRepetitive(summary) ? rows.toSorted((a, b) => latestUsOf(a) - latestUsOf(b)) : rows
+  const kept = rows.filter(row => byAge.slice(-count).includes(row))
   return Array.from({ length: count }, (_, index) => ({
     isTall: false,
-    arrows: (rows.slice(-count)[index] ?? []).map(one => ({ ...arrowOf(one, pageContext), times: one.count })),
+    arrows: (kept[index] ?? []).map(one => ({ ...arrowOf(one, pageContext), times: one.count })),
   }))
 }

@@ -242,7 +242,7 @@ export const createPathDataSource: PanelDataSourceFactory<Definition, PathState>
             arrows: upToFirstStop(arrows.flatMap(arrow => arrow(run, pageContext) ?? [])),
           })),
           ...(messageRows === 0 || isRepetitive(summary)
-            ? summaryRowsOf(summary, summaryRows, pageContext)
+            ? summaryRowsOf(summary, summaryRows, run, pageContext)
             : pathRowsOf(messages, messageRows, pageContext)),
         ],
         slowLinks: slowLinksOf(boxes, run),

@@ -5,7 +5,7 @@ import { formatDurationUs } from '../../../kernel/time.ts'
 import { withLabErrorPath } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { parseStaticNodeSet } from '../../definition/resolve-nodes.ts'
-import { matchesOperation, scanOperationSelector } from '../../language/operation-selector.ts'
+import { matchesOperation, type OperationSelector, scanOperationSelector } from '../../language/operation-selector.ts'
 import { Scanner } from '../../language/scanner.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { displayNameOf } from '../../story/narrate-run.ts'
@@ -278,6 +278,12 @@ const idleRowOf = (client: NodeId, run: RunView): SpanRow => ({
   marks: [{ atUs: 0, sign: 'event', text: 'has not asked yet', tint: 'dim' }],
 })
 
+/** In an experiment, `ann.read#2` also stands for the reads that the learner adds after it. */
+const selectorAfter = (traces: readonly DistributedTrace[], selector: OperationSelector, run: RunView): OperationSelector => {
+  const { nth: _, ...repeats } = selector
+  return run.lab.isHandsOn && traces.length > 0 ? repeats : selector
+}
+
 export const createWaterfallDataSource: PanelDataSourceFactory<Definition, readonly DistributedTrace[]> = (
   definition,
   lab,
@@ -295,7 +301,7 @@ export const createWaterfallDataSource: PanelDataSourceFactory<Definition, reado
       const traces = [...(before ?? [])]
       // A request that had to wait at a paused or busy client has a second `invoke` event, with `waited` set.
       const isNewRequest = cause.type === 'invoke' && !cause.waited
-      if (isNewRequest && matchesOperation(selector, cause.request.id, run))
+      if (isNewRequest && matchesOperation(selectorAfter(traces, selector, run), cause.request.id, run))
         traces.push(createDistributedTrace(cause.request.id, cause.node, atUs))
       const superseded = traces.findIndex(
         ({ client }, index) => traces.findLastIndex(one => one.client === client) > index,

@@ -29,13 +29,14 @@ const adaptCard = (card: MapCard, { session }: DrawableRun): MapCard => {
   }
 }
 
-/** The latest of many requests says little about the others. */
+/** The latest of many requests says little about the others, unless the learner has made each one by hand. */
 const tallyOf = (id: string, { session: { lab, history }, setupEndUs }: DrawableRun): Partial<ClientOnMap> => {
   // The members of a crowd share one position object.
   const requests = history.filter(op => lab.map[op.client] === lab.map[id] && op.invokedUs > setupEndUs)
   const served = requests.filter(({ outcome }) => outcome === 'ok').length
   const failed = requests.filter(op => !isAwaitingReply(op)).length - served
   const isWorkload = hasWorkload(lab, id as NodeId)
+  if (lab.isHandsOn && !isWorkload && requests.every(({ client }) => client === id)) return {}
   if (failed > 0 && (isWorkload || (served > 0 && !requests.some(isAwaitingReply))))
     return { statusText: `${failed} failed`, shortStatusText: undefined, style: 'bad' }
   return isWorkload && served > 0 ? { statusText: 'served ✓', shortStatusText: undefined, style: 'ok' } : {}
