@@ -90,7 +90,8 @@ panels:
         when: knob isolation=serializable
         marks:
           - note: reads
-            text: { text: "reads {city.account}", when: measure operations of bob = 1 and ever (bob notes "begins again") }
+            text:
+              { text: "reads {city.account}", when: measure operations of bob = 1 and ever (bob notes "begins again") }
       - { label: account, bar: [{ text: dead, when: city is down, tint: bad }, "{city.account}"] }
       - { label: "", when: knob isolation=committed, marks: [{ when: see lost-update, text: overwritten, sign: bad }] }
     notes:

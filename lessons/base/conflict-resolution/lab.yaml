@@ -258,7 +258,9 @@ predictions:
     ask: A CRDT counter on two replicas says that one ticket is left. During a partition Alice and Bob both buy it. How many are left after it heals?
     run:
       knobs: { data: tickets }
-      do: "write(alice tickets 1)@100 p@290 add(alice tickets -1)@1000 add(bob tickets -1)@1500 h@2500"
+      do: >-
+        write(alice tickets 1)@100 p@290 add(alice tickets -1)@1000
+        add(bob tickets -1)@1500&when(not rome has tickets=0) h@2500
       untilMs: 4000
     options:
       - id: none-because-bob-is-refused

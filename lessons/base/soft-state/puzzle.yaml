@@ -37,7 +37,7 @@ panels:
             { outcome: unknown, text: no taxi, sign: bad },
           ]
     rules:
-      - { when: t1 is down and did crash, text: t1 goes home }
+      - { when: t1 is down and ever (t1 is up), text: t1 goes home }
       - { atMs: 60000, text: limit }
     notes:
       - Expired entries are cleared out every 4 s.

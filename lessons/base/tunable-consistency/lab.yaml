@@ -81,7 +81,17 @@ keys:
   h: { do: heal, label: heal, tells: The partition heals }
 handsOn:
   people:
-    - on: [on-its-way, repair-what-you-meet]
+    # The switches W and R take w and r.
+    - on: [turn-the-numbers, the-odds-of-a-stale-read]
+      keys:
+        - { key: a, do: write(alice ticket Sunday), label: Alice takes Sunday }
+        - { key: b, do: read(bob ticket), label: Bob looks }
+    - on: [repair-what-you-meet]
+      keys:
+        - { key: a, do: write(alice ticket Sunday), label: Alice takes Sunday }
+        - { key: c, do: read(carol ticket), label: Carol looks }
+        - { key: r, do: read(bob ticket), label: Bob looks }
+    - on: [on-its-way]
       keys:
         - { key: w, do: write(alice ticket Sunday), label: Alice takes Sunday }
         - { key: c, do: read(carol ticket), label: Carol looks }

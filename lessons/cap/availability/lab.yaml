@@ -48,6 +48,7 @@ story:
   asks read: ""
   answered read: ""
   refused read: ""
+  visitors answered read: A visitor gets the page
   refused-at-live-node: "{node} runs, but does not serve {by}"
   false-suspicion: ""
   diverged: ""
@@ -332,7 +333,7 @@ goals:
         untilMs: 600
         because: That reaches five nines, but two premium servers and the balancers already cost $800.
   - id: loophole
-    anyRun: n1 is down and not alice.write fail and not did drop and not ever (not alice reaches n1)
+    anyRun: n1 is down and not did drop and not ever (not alice reaches n1)
     say: Find the loophole
     why: CAP's rule excuses crashed nodes, so this failure does not count against it. The database is still not available, because an isolated n1 would refuse.
     steps:

@@ -116,7 +116,7 @@ panels:
           tint: ok,
         }
       - { text: n1 cannot reach n3., when: not n1 reaches n3 }
-      - text: "Carol sees a reply without its news."
+      - text: "Carol last saw a reply, but no news."
         latest: carol.read ok =congrats and carol.read ok =null key news
         tint: bad
         anyRun: true
@@ -154,7 +154,7 @@ panels:
       - - { text: "Board: Carol sees a reply without its news.", when: carol.read ok =congrats, tint: bad }
         - { text: "Board: Carol sees neither post yet.", when: carol.read ok, tint: ok }
         - { text: "Board: Carol gets no answer.", when: carol.read unknown, tint: lit }
-        - text: "Board: Carol sees a reply without its news."
+        - text: "Board: Carol last saw a reply, but no news."
           latest: carol.read ok =congrats and carol.read ok =null key news
           tint: bad
           anyRun: true

@@ -47,7 +47,11 @@ panels:
       n3: [{ text: Carol, when: knob phone=n3 }]
     caption:
       - { text: Carol saw a reply without its news., when: carol.read ok =congrats and causal violated, tint: lit }
-      - { text: Carol has seen both posts., when: 'carol.read ok =congrats and carol.read ok ="new job!"', anyRun: true }
+      - {
+          text: Carol has seen both posts.,
+          when: 'carol.read ok =congrats and carol.read ok ="new job!"',
+          anyRun: true,
+        }
       - { text: Carol has seen the reply., when: carol.read ok =congrats, anyRun: true }
       - { text: Carol has seen the news., when: 'carol.read ok ="new job!"', anyRun: true }
       - Carol has seen nothing yet.

@@ -318,9 +318,9 @@ goals:
     knobs: { notes: "on" }
     steps:
       - say: both write in the partition
-        when: ever (faulty and alice.write ok and bob.write ok)
+        when: ever (not n1 reaches n3 and alice.write ok and bob.write ok)
       - say: her $20 wins that conflict
-        when: servers has price=20 and ever (faulty and alice.write ok and bob.write ok) and not ever (n1 has price=30)
+        when: servers has price=20 and ever (not n1 reaches n3 and alice.write ok and bob.write ok) and not ever (n1 has price=30)
     lost:
       - when: did heal and not ever (faulty and alice.write ok and bob.write ok)
         because: The partition healed before both had set a price, so it left no conflict.

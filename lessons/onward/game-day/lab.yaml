@@ -28,7 +28,12 @@ panels:
         lines:
           - for Ann
           - - { text: gave up, when: (ann fail or ann unknown) and ever (web notes "gave up"), tint: bad }
-            - { text: retried, when: knob silence=next and measure latency of ann max >= 600, latest: faulty, tint: lit }
+            - {
+                text: retried,
+                when: knob silence=next and measure latency of ann max >= 600,
+                latest: faulty,
+                tint: lit,
+              }
       - name: db1
         node: db1
         lines:

@@ -49,7 +49,7 @@ titles: ["Berlin   ", "Lisbon   ", "Chicago  "]
 called: { n1: Berlin, n2: Lisbon, n3: Chicago, eu1: customers, us1: services, pia: billing }
 crowds:
   eu1: [a like, likes]
-  us1: [a read of the likes, reads of the likes]
+  us1: [a page view, page views]
   eu2: [a login, logins]
   us2: [a login check, login checks]
   eu3: [a cart edit, cart edits]

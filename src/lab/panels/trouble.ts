@@ -8,6 +8,13 @@ import type { TintedLabel } from './label.ts'
 
 export type Trouble = 'dead' | 'frozen' | 'cut off'
 
+/** Of just two machines that are not replicas, each has lost "all others", but only one has lost clients too. */
+const isLeftAlone = (run: RunView, node: NodeId, other: NodeId): boolean => {
+  const hasLostClients = (id: NodeId): boolean => run.clients.some(client => run.isCut(client, id))
+  const areReplicas = run.spec.nodes.some(({ id, peers }) => id === node && peers.includes(other))
+  return !areReplicas && hasLostClients(other) && !hasLostClients(node)
+}
+
 /** A machine counts as cut off if it has lost all other machines. Its own clients may still reach it. */
 export const troubleOf = (run: RunView, node: NodeId): Trouble | undefined => {
   const status = run.world.nodes[node]?.status
@@ -21,6 +28,7 @@ export const troubleOf = (run: RunView, node: NodeId): Trouble | undefined => {
       return node === server ? 'cut off' : undefined
   }
   const others = run.servers.filter(other => other !== node)
+  if (run.lab.departures && others.length === 1 && isLeftAlone(run, node, others[0]!)) return undefined
   return others.length > 0 && others.every(other => run.isCut(node, other) && run.isCut(other, node))
     ? 'cut off'
     : undefined

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { isScreenPlaying } from '../../../src/tui/app/model.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
+import { openForExperiment } from './open-pages.ts'
 
 const BETS = 'pacelc/latency-or-consistency'
 
@@ -9,10 +10,14 @@ const playToRest = trial => {
   while (isScreenPlaying(trial.model)) trial.send({ type: 'tick', elapsedMs: 20_000 })
   return trial.play()
 }
+const open = (lesson, page) => {
+  const trial = new Trial(bundledCourse)
+  const index = bundledCourse.lesson(lesson).pages.findIndex(({ id }) => id === page)
+  openForExperiment(trial, lesson, index)
+  return playToRest(trial)
+}
 const play = (lesson, page, keys) =>
-  keys
-    .split(' ')
-    .reduce((trial, key) => playToRest(trial.press(key)), playToRest(new Trial(bundledCourse).openPage(lesson, page)))
+  keys.split(' ').reduce((trial, key) => playToRest(trial.press(key)), open(lesson, page))
 
 it.each([
   ['cap/consistency', 'an-old-copy-a-right-answer', 'k 1 s', /reads gate 2.*had gate 2.*slowest answer took/s],
@@ -41,6 +46,31 @@ it.each([
   ['base/tunable-consistency', 'an-ok-from-one-copy', 'd 4 r', /Bob gets Friday .* stale/],
   ['base/tunable-consistency', 'two-and-two-do-not-meet', 'h r', /Bob gets Sunday .* after the repair/],
   ['base/soft-state', 'the-taxis-know-it', 'k 1', /booking for 6:00 is lost.*t1 is dead/s],
+  ['base/soft-state', 'the-taxis-know-it', 'k 3 b', /t3 █.*booking for 6:00 \(no TTL\)/s],
+  ['base/soft-state', 'how-long-a-ttl', 'k 1', /◆ goes home/],
+  ['base/soft-state', 'five-offices', 'd 1', /gossip/, /heartbeat/],
+  ['base/basically-available', 'a-page-of-two-parts', 'K 2 j h j', /reads pen/, /1 failed/],
+  ['base/basically-available', 'your-turn', 'k 3 r', /Ann #2.*waited 401 ms.*falls back/s],
+  ['base/eventual-consistency', 'what-a-limit-costs', 'h p 5', /refused/, /silent for/],
+  ['base/eventual-consistency', 'your-turn', 'h 1 r', /Bob .*✗.*● 8pm/],
+  ['base/acid-or-base', 'one-after-the-other', 'k 1 w', /retry +●.*\[dead.*Payouts: 1\./s],
+  ['base/acid-or-base', 'one-after-the-other', 'b', /aborted ✗ +● reads \$40/],
+  ['base/conflict-resolution', 'the-last-ticket-twice', 's', /Bob now sees -1/, /b Bob buys/],
+  ['base/conflict-resolution', 'the-last-ticket-twice', 'h home enter', /0 left.*0 left/, /sold twice/],
+  ['base/tunable-consistency', 'the-odds-of-a-stale-read', 'p 5 a b', /Bob sees a stale cart/],
+  ['base/tunable-consistency', 'repair-what-you-meet', 'k 2', /a Alice takes Sunday/],
+  ['cap/availability', 'less-than-an-hour', 'k 3 r h r', /Restart the balancer.*A visitor gets the page/s],
+  ['cap/availability', 'your-turn', 'w', /slowest OK took/],
+  ['cap/partition-tolerance', 'your-turn', 'P 1 h K 1 s', /Alice sets \$20 +Bob sees \$20/],
+  ['cap/the-ca-myth', 'one-machine', 'h r', /◀─+ request.*├─+ 8:00 ─+▶/s],
+  ['cap/the-ca-myth', 'one-machine', 'k 1 w a r h 1 w r', /OK ×2/],
+  ['cap/the-ca-myth', 'one-machine', 'h k 1 w', /✗ no answer.*✗ no answer/],
+  ['cap/the-ca-myth', 'your-turn', 'h 1 w', /✓ OK/, /OK after/],
+  ['cap/misconceptions', 'available-means-99-99', 'h 1', /lost @kit +is @kit/, /@kit too/],
+  ['pacelc/four-quadrants', 'your-turn', 'h w b', /Bob reads \$300/],
+  ['onward/game-day', 'ask-both-ends', 'k 1 w r', /version 2││version 2.*so far: 1 of 3/s],
+  ['onward/game-day', 'why-two-of-three-works', 'h w r', /Ann reads version 2/, /retried/],
+  ['fallacies/latency', 'an-old-price', 'p 2', /╰ cut off ╯╰─+┬/],
 ])('%s %s is told truly after %s', (lesson, page, keys, shown, absent = undefined) => {
   const screen = play(lesson, page, keys).rows.join('\n')
   expect(screen).toContain('Your experiment')
@@ -58,6 +88,12 @@ it.each([
   ['base/acid-or-base', 'one-account-two-cards', 'k 1 h w b space', 'w space k 1 h b space'],
   ['base/conflict-resolution', 'two-changes', 'w b k 1 H 1 space', 'w b k 1 h space'],
   ['base/soft-state', 'a-list-of-free-taxis', 'K 3', 'p 3 K 3'],
+  ['base/soft-state', 'let-t1-rest', 'm k 1 space', 'k 1 p 3 space'],
+  ['base/acid-or-base', 'the-price-of-the-invariant', 'm P 2 b', 'm d 2 b p'],
+  ['cap/consistency', 'the-wrong-gate', 'd 1 w p 3 w s', 'p 1 w s'],
+  ['cap/availability', 'a-loophole', 'K 1 w space', 'd 1 w space K 1'],
+  ['cap/partition-tolerance', 'which-price-survives', 'b k 2 k 2 w h space', 'H k 2 w b w H space'],
+  ['onward/game-day', 'you-break-it-first', 'w d 3 r', 'w K 2 r h r'],
 ])('the goal of %s %s is reached by %s, but not by %s', (lesson, page, ...ways) => {
   const reaches = keys => play(lesson, page, keys).events.some(({ kind }) => kind === 'goal-reached')
   expect(ways.map(reaches)).toEqual([true, false])

@@ -110,7 +110,12 @@ const rowsOf = (summary: Summary): readonly Summary[] => {
 const latestUsOf = (row: Summary): number => Math.max(...row.flatMap(({ sentUs }) => sentUs))
 
 /** In the order of each bundle's first message. Handshakes, acks and probes that have arrived give way first. */
-export const summaryRowsOf = (summary: Summary, count: number, { lab }: RunView, pageContext: PanelPageContext): readonly PathRow[] => {
+export const summaryRowsOf = (
+  summary: Summary,
+  count: number,
+  { lab }: RunView,
+  pageContext: PanelPageContext,
+): readonly PathRow[] => {
   const shown = summary
     .map(one => {
       const sentUs = one.sentUs.filter(us => us >= pageContext.setupEndUs)

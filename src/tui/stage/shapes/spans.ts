@@ -213,6 +213,12 @@ const drawVerticalLines = (
   }
 }
 
+/** A pinned bar stays even if later ones have no room. */
+const hidesLaterBars = (rows: SpansShape['rows'], { placedBars }: SpansScale): boolean => {
+  const firstEndUs = Math.min(...[...placedBars.keys()].map(({ toUs }) => toUs))
+  return rows.some(({ bars }) => bars.some(bar => !placedBars.has(bar) && bar.fromUs > firstEndUs))
+}
+
 const drawSpans = (shape: SpansShape, width: number, height: number, theme: Theme): readonly Line[] => {
   const { axis } = shape
   const room = Math.max(1, height - headerAndAxisRows(shape))
@@ -247,7 +253,10 @@ const drawSpans = (shape: SpansShape, width: number, height: number, theme: Them
     axis.kind === 'time' ? 0 : scale.hiddenBarCount + omittedCount,
     foldsRows ? 0 : shape.rows.length - rows.length,
   ]
-  const counts = [earlier > 0 && `${earlier} earlier`, more > 0 && formatCount(more, 'more row')]
+  const counts = [
+    earlier > 0 && `${earlier} ${hidesLaterBars(rows, scale) ? 'omitted' : 'earlier'}`,
+    more > 0 && formatCount(more, 'more row'),
+  ]
   if (earlier + more > 0) plot.put(0, y, `${counts.filter(Boolean).join(', ')} `, 'dim')
   if (axis.kind === 'order') drawOrderAxis(plot, axis, scale, y, theme)
   drawPrecedenceLine(plot, shape, arranged, y, theme)

@@ -51,7 +51,7 @@ test('of too many bars, the pinned and the latest stay and the others are counte
     rows: [{ label: { text: 'Bob' }, bars }],
   })
   const lines = panel.draw(26, 2, createTheme({ colour: false, unicode: false })).map(plainText)
-  expect(lines).toEqual(['Bob [v3] [v17] [v18] [v19]', '    16 earlier ---- time >'])
+  expect(lines).toEqual(['Bob [v3] [v17] [v18] [v19]', '    16 omitted ---- time >'])
 })
 
 test('a bar that ends clearly after a tick or a vertical line is not drawn as ending before it', () => {
