@@ -73,7 +73,7 @@ handsOn:
   people:
     - keys:
         - { key: w, do: write(alice price 300), label: Alice sets $300 }
-        - { key: b, do: read(bob price), label: Bob looks }
+        - { key: s, do: read(bob price), label: Bob looks }
         - { key: c, do: read(carol price), label: Carol looks }
 knobs:
   leader:

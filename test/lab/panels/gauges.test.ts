@@ -12,7 +12,8 @@ import { bundledCourse } from '../../support/bundled-course.ts'
 
 const taxis = resolveLabWithBuiltIns(bundledCourse.lesson('base/soft-state').lab)
 const profiles = resolveLabWithBuiltIns(bundledCourse.lesson('fallacies/transport-cost').lab)
-const taxisWith = (panel: PanelDefinition) => resolveLab({ ...taxis.definition, panels: { panel } }, protocolsByName)
+const taxisWith = (panel: PanelDefinition) =>
+  resolveLab({ ...taxis.definition, panels: { panel }, handsOn: {} }, protocolsByName)
 const read = (session: LabSession, panel = 'panel'): string =>
   panelFromPicture(session.picture(panel, { setupEndUs: 0, colourOf: () => undefined })!)
     .describe(createTheme({ colour: false, unicode: true }))

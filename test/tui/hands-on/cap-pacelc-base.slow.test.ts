@@ -67,7 +67,7 @@ it.each([
   ['cap/the-ca-myth', 'one-machine', 'h k 1 w', /✗ no answer.*✗ no answer/],
   ['cap/the-ca-myth', 'your-turn', 'h 1 w', /✓ OK/, /OK after/],
   ['cap/misconceptions', 'available-means-99-99', 'h 1', /lost @kit +is @kit/, /@kit too/],
-  ['pacelc/four-quadrants', 'your-turn', 'h w b', /Bob reads \$300/],
+  ['pacelc/four-quadrants', 'your-turn', 'h w s', /Bob reads \$300/],
   ['onward/game-day', 'ask-both-ends', 'k 1 w r', /version 2││version 2.*so far: 1 of 3/s],
   ['onward/game-day', 'why-two-of-three-works', 'h w r', /Ann reads version 2/, /retried/],
   ['fallacies/latency', 'an-old-price', 'p 2', /╰ cut off ╯╰─+┬/],

@@ -279,7 +279,11 @@ const idleRowOf = (client: NodeId, run: RunView): SpanRow => ({
 })
 
 /** In an experiment, `ann.read#2` also stands for the reads that the learner adds after it. */
-const selectorAfter = (traces: readonly DistributedTrace[], selector: OperationSelector, run: RunView): OperationSelector => {
+const selectorAfter = (
+  traces: readonly DistributedTrace[],
+  selector: OperationSelector,
+  run: RunView,
+): OperationSelector => {
   const { nth: _, ...repeats } = selector
   return run.lab.isHandsOn && traces.length > 0 ? repeats : selector
 }
