@@ -34,7 +34,7 @@ cards:
   names: ["{kit}"]
 cardSets:
   posts: { board: ["{news}", "{photo}"] }
-words: { nothing: "", answered: "", up: no posts }
+words: { nothing: "", answered: "", up: no posts, "held: new job!": holds news }
 story:
   asks write: "{client} posts: {value}"
   asks read: "{client} looks for the {key}"
@@ -70,10 +70,7 @@ panels:
       - { text: AP, when: knob replies=after }
       - "{knob board}"
     nodes: n1..n3
-    holds:
-      - { text: holds news, when: '* shows "news?"="new job!" and not * has news="new job!"', tint: lit }
-      - "{*.news}"
-      - { text: no news, tint: old }
+    holds: ["{*.news}", { text: no news, tint: old }]
     lines:
       - - { text: holds reply, when: '* shows reply="held: congrats" and not * has reply=congrats', tint: lit }
         - "{*.reply}"
@@ -124,10 +121,7 @@ panels:
     kind: replicas
     title: the board, and signing up
     nodes: n1..n3
-    holds:
-      - { text: holds news, when: '* shows "news?"="new job!" and not * has news="new job!"', tint: lit }
-      - "{*.news}"
-      - { text: no news, tint: old }
+    holds: ["{*.news}", { text: no news, tint: old }]
     lines:
       - - { text: holds reply, when: '* shows reply="held: congrats" and not * has reply=congrats', tint: lit }
         - "{*.reply}"

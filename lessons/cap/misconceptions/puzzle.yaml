@@ -14,7 +14,7 @@ map:
   - "      n3          carol    "
 cards:
   board: ["{reply}", "{news}"]
-words: { nothing: "", answered: "", up: no posts, "held: congrats": held back }
+words: { nothing: "", answered: "", up: no posts, "held: new job!": holds news, "held: congrats": held back }
 story:
   asks write: "{client} posts: {value}"
   asks read: "{client} asks {at} for the {key}"
@@ -32,10 +32,7 @@ panels:
     title: what each replica shows
     aside: causal
     nodes: n1..n3
-    holds:
-      - { text: holds news, when: '* shows "news?"="new job!" and not * has news="new job!"', tint: lit }
-      - "{*.news}"
-      - { text: no news, tint: old }
+    holds: ["{*.news}", { text: no news, tint: old }]
     lines:
       - - { text: holds reply, when: '* shows reply="held: congrats" and not * has reply=congrats', tint: lit }
         - "{*.reply}"
