@@ -218,3 +218,8 @@ describe('the sandbox', () => {
     expect(confirmationsAfter(trial, 'o w b')).toBe(1)
   })
 })
+
+it('a what-if without the check marks only the answer that differs', async () => {
+  const { out } = await netsplit(['run', lesson.id, '--page', 'only-if-it-is-still-free', '--what-if', 'check=off'])
+  expect(out.match(/(?<=^[+-] +[\d.]+ s +)\S.*/gm)).toEqual(['Bob gets a confirmation', 'Bob is refused'])
+})

@@ -50,6 +50,13 @@ export const requestTemplate = (
   templateFor(`${verb} ${kind}`, null) ??
   templateFor(verb, null)
 
+/** If a lab tells a write alike with and without a check, a what-if takes the two for the same event. */
+const eventNameOf = (verb: string, op: Operation, context: StoryContext): string => {
+  const isToldAsWrite =
+    op.kind === 'cas' && requestTemplate(verb, op, context) === requestTemplate(verb, { ...op, kind: 'write' }, context)
+  return `${verb} ${isToldAsWrite ? 'write' : op.kind}`
+}
+
 /** As in "reads gate {value}" and "sees ${value}", which would become "gate nothing" and "$nothing". */
 const QUALIFIED_VALUE = /(\{client\} \S+ .*[^:\s] |\S)\{value\}|\{value\}:?\w/
 
@@ -84,7 +91,7 @@ const invocationEntries = (event: TraceEvent, context: StoryContext): readonly N
   const arrows = sent.slice(0, 1).map(message => createStoryArrow(message))
   return [
     withClient(
-      { kind: 'invocation', name: `asks ${(op.askedAs ?? op).kind}`, template, values, arrows },
+      { kind: 'invocation', name: eventNameOf('asks', op, context), template, values, arrows },
       op.client,
       op,
       context,
@@ -109,7 +116,7 @@ const completionEntries = (
     withClient(
       {
         kind: 'completion',
-        name: `${verb} ${(op.askedAs ?? op).kind}`,
+        name: eventNameOf(verb, op, context),
         template,
         values,
         arrows: arrowsOfEvent(event),
