@@ -143,6 +143,7 @@ cards:
   till: ["token {token}"]
   locks: ["{holder}"]
   ledger: ["sold {sold}", "token {fence}"]
+called: { locks: the lock service }
 words:
   {
     waits: waiting,

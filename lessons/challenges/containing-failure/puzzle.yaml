@@ -43,6 +43,7 @@ story:
   asks add: ""
   answered add: ""
   refused: "A search fails // {times} searches fail"
+  refused add: "A kiosk gets an error // {times} kiosks get an error"
   unanswered read: "A search times out // {times} searches time out"
   unanswered add: "A kiosk times out // {times} kiosks time out"
   circuit open: The breaker opens

@@ -43,7 +43,9 @@ panels:
       - label: m2 hears
         for: m2
         bar: { text: alarm, when: m2 shows seems=dead, tint: lit }
-        marks: [{ when: delivered heartbeat to m2, text: "" }]
+        marks:
+          - { when: delivered heartbeat to m2, text: "" }
+          - { when: lost heartbeat to m2 and m2 is up and not m2 shows seems=dead, text: "", sign: bad }
       - label: fridge f3
         for: f3
         bar: [{ text: "running, but cut off", when: not f3 reaches m3, tint: blue }, { text: running, tint: blue }]
@@ -60,7 +62,7 @@ panels:
         unit: ms
         amount: { of: fact silence of *, per: 0.001 }
         # The prediction asks for the learned timeouts.
-        limit: [{ of: fact limit of *, per: 0.001, when: not knob ward=pair or * shows seems=dead }]
+        limit: [{ of: fact limit of *, per: 0.001, when: not knob ward=pair or * shows seems=dead or did restart }]
         limitLabel: timeout
         max: 2500
         tint: plain
@@ -78,7 +80,9 @@ panels:
         bar: [{ text: dead, when: f1 is down and did crash, tint: magenta }, { text: running, tint: blue }]
       - label: m1 hears
         bar: { text: alarm, when: m1 shows seems=dead and knob ward=pair, tint: lit }
-        marks: [{ when: delivered heartbeat to m1, text: "" }]
+        marks:
+          - { when: delivered heartbeat to m1, text: "" }
+          - { when: lost heartbeat to m1 and m1 is up and not m1 shows seems=dead, text: "", sign: bad }
       - label: false positive
         when: knob ward=one
         bar: { text: "", when: m1 shows seems=dead and f1 is up, tint: bad }
@@ -91,7 +95,9 @@ panels:
       - label: m2 hears
         for: m2
         bar: { text: alarm, when: m2 shows seems=dead, tint: lit }
-        marks: [{ when: delivered heartbeat to m2, text: "" }]
+        marks:
+          - { when: delivered heartbeat to m2, text: "" }
+          - { when: lost heartbeat to m2 and m2 is up and not m2 shows seems=dead, text: "", sign: bad }
   suspicion:
     kind: gauges
     title: how unusual this silence is

@@ -25,11 +25,15 @@ panels:
           - { text: paused, when: db is paused, tint: cyan }
           - { text: running, tint: blue }
       - label: proxy
-        marks: [{ when: delivered heartbeat to proxy, text: "" }]
+        marks:
+          - { when: delivered heartbeat to proxy, text: "" }
+          - { when: lost heartbeat to proxy and proxy is up and not proxy shows seems=dead, text: "", sign: bad }
       - label: " alarm"
         bar: { text: "", when: proxy shows seems=dead, tint: lit }
       - label: standby
-        marks: [{ when: delivered heartbeat to standby, text: "" }]
+        marks:
+          - { when: delivered heartbeat to standby, text: "" }
+          - { when: lost heartbeat to standby and standby is up and not standby shows seems=dead, text: "", sign: bad }
       - label: " alarm"
         bar: { text: "", when: standby shows seems=dead, tint: lit }
   silence:

@@ -23,7 +23,7 @@ panels:
     title: two sales, step by step
     aside:
       [
-        { text: "✗ {applied} sold, {db.tickets} left", when: see lost-update, tint: bad },
+        { text: "✗ {applied} sold, {db.tickets} left", when: see lost-update, tint: bad, anyRun: true },
         "{applied} sold, {db.tickets} left",
       ]
     axisMs: 700

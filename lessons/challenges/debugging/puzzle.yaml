@@ -49,6 +49,15 @@ story:
   acked-write-lost: ""
 refusals:
   o: { when: not refund is paused, because: No refund is waiting for the bank. }
+handsOn:
+  messages:
+    request like "read": read
+    request like "commit": write
+    request like "lock": lock request
+    reply like "committed": OK
+    reply like "locked": lock
+    reply like "tickets=": count
+
 keys:
   a: { do: 'txn(east [{"f":"add","key":"tickets","value":-1}])', label: East sells 1 }
   b: { do: 'txn(west [{"f":"add","key":"tickets","value":-2}])', label: West sells 2 }

@@ -173,7 +173,8 @@ goals:
         }
       - { knobs: { moment: after }, do: P@10100, because: "Sushi came later, but Alice's wall clock is ahead." }
   - id: overrule
-    anyRun: true
+    # A phone that restarts has lost its counters.
+    anyRun: not did restart
     say: Let Carol overrule Alice
     why: A message lifts the receiver's counter above the stamp that it carries. So a new pick beats every pick that the phone has heard of.
     knobs: { clock: lamport }
@@ -198,7 +199,8 @@ goals:
         do: write(alice dinner soup)@1000 write(alice dinner pizza)@2000 c@10100 C@10200
         because: Carol had heard nothing, so tacos got stamp 1 and lost to pizza.
   - id: conflict
-    anyRun: true
+    # A phone that restarts has lost its counters.
+    anyRun: not did restart
     say: Give Carol a conflict
     why: Pizza has the higher count for Alice, and sushi for Bob, so neither replaces the other. Any phone that gets both sees the conflict.
     knobs: { clock: vector }

@@ -19,6 +19,10 @@ story:
   asks write: ""
   answered write: ""
   writes: "{node} picks {mark}, stamp {stamp}"
+handsOn:
+  messages:
+    replicate: message
+
 keys:
   b: { do: write(bob day Fri), label: Bob picks Friday, tells: "" }
   A: { do: write(alice to bob), label: Alice tells Bob, tells: "" }

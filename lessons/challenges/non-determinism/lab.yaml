@@ -115,7 +115,7 @@ panels:
             text: "{applied} points took {calls of n1} reads and writes.",
             when: knob setup=office and measure applied >= 2,
           }
-        - { text: "{applied} coffees, but the card says {n1.points}.", when: see lost-update, tint: lit }
+        - { text: "{applied} coffees, but the card says {n1.points}.", when: see lost-update, tint: lit, anyRun: true }
         - { text: "2 coffees, and the card says 102.", when: n1 has points=102 and measure applied = 2 }
         - { text: "The card says {n1.points}.", anyRun: true }
       - - text: Alice locks first, and reads after the freeze.
@@ -305,6 +305,8 @@ keys:
   p: { do: cut(n1), label: partition, tells: A partition isolates n1 }
   h: { do: heal, label: heal, tells: The partition heals }
 handsOn:
+  panels:
+    orders: { standIn: race }
   people:
     - on: [agree-on-one-order]
       keys:
@@ -318,6 +320,7 @@ handsOn:
     reply like "locked": lock
     reply like "conflict": refusal
     reply like "points=": balance
+    replicate like "changes": changes
 knobs:
   setup:
     values:
@@ -490,7 +493,8 @@ goals:
     lost:
       - when: >-
           ever (knob setup=threads and measure applied >= 1 and (measure operations = 1
-          or (measure operations = 2 and measure applied = 2) or (not alice open and not bob open)))
+          or (measure operations = 2 and measure applied = 2) or (not alice open and not bob open
+          and not (measure ok >= 3 and n1 has points=101))))
           or (ever (knob setup=threads and bob ok and not bob open)
           and not ever (knob setup=threads and sent reply like "points=100" to alice))
         because: No thread still holds the old 100, so any further purchase leaves the card above 101.

@@ -45,6 +45,11 @@ story:
   lost answer: The reply to {to} is lost
   refused: "Alice is refused: it is not 5"
   duplicate-applied: A change counts twice
+handsOn:
+  messages:
+    request like "add mugs=3": restock
+    request from alice,bob: sale
+
 keys:
   r: { do: add(bob mugs 3), label: Bob restocks 3, tells: Bob restocks 3 mugs }
   b: { do: add(bob mugs -2), label: Bob sells 2, tells: Bob sells 2 mugs }

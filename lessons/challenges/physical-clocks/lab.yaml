@@ -71,6 +71,8 @@ panels:
         limitLabel: goal
         value:
           - { text: no answer, latest: alice.write unknown, tint: bad }
+          - { text: refused, latest: alice.write fail, tint: bad }
+          - { text: "up to {latency of alice max|ms}", when: measure ok of alice >= 2 }
           - "{latency of alice max|ms}"
           - { text: waiting, when: alice.write open }
           - { text: not yet, tint: old }
@@ -80,18 +82,23 @@ panels:
         parts:
           - { name: for the round trip to gps, amount: fact trip of n1, tint: blue }
           - { name: for drift since the sync, amount: { of: latency of alice max, minus: fact trip of n1 }, tint: lit }
-        value: [{ text: no answer, latest: alice.write unknown, tint: bad }, "{latency of alice max|ms}"]
+        value:
+          - { text: no answer, latest: alice.write unknown, tint: bad }
+          - { text: "up to {latency of alice max|ms}", when: measure ok of alice >= 2 }
+          - "{latency of alice max|ms}"
         limit: 100
         limitLabel: goal
 cards:
   store: ["{tap} {stamp}", "{clock}", "+/-{uncertainty} ms"]
   time: [exact]
+called: { gps: gps }
 words: { no stamp: "", no uncertainty: "" }
 story:
   asks write: "{client} says: {value} the tap"
   n2 hears the time: ""
   n2 sets its clock: ""
   n2 is unsure: ""
+  refused: "The replica refuses: {reason}"
   acked-write-lost: ""
   diverged: ""
   converged: ""

@@ -35,10 +35,12 @@ panels:
 cards:
   replica: ["{door} {stamp}", "{clock}", "+/-{uncertainty} ms"]
   time: ["{clock}"]
+called: { gps: gps }
 words: { no stamp: "", no uncertainty: "" }
 story:
   asks write: "{client} says: {value} the door"
   is unsure: "{node} thinks: it is {earliest} to {latest}"
+  refused: "The replica refuses: {reason}"
   acked-write-lost: ""
   diverged: ""
   converged: ""

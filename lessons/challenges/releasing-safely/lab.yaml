@@ -105,6 +105,7 @@ story:
   refused: "A request fails // {times} requests fail"
   after crash: "The {node} {service crashes|services crash}"
   after restart: "{node} {is|are} up"
+  unanswered: "A request times out // {times} requests time out"
   lost request: ""
   cannot reach: ""
   refused-at-live-node: ""

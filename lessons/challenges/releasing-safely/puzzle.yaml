@@ -38,6 +38,7 @@ panels:
       state:
         - { text: down, when: recs is down, tint: bad }
         - { text: is up, when: knob capacity=ample }
+        - { text: "has had {calls of recs} calls", when: did crash or did cut or did drop, anyRun: true }
         - { text: "gets 0/s, max 3/s", when: knob deployed=none }
         - { text: "gets 2/s, max 3/s", when: knob deployed=one }
         - { text: "gets 4/s, max 3/s", when: knob deployed=two, tint: bad }
@@ -54,6 +55,7 @@ story:
   asks read: ""
   answered read: ""
   refused: "A request fails // {times} requests fail"
+  unanswered: "A request times out // {times} requests time out"
   lost request: ""
   cannot reach: ""
   refused-at-live-node: ""

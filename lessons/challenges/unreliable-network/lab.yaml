@@ -31,7 +31,7 @@ panels:
     applied: queues
     senderState:
       - { text: cut off, when: not alice reaches speaker, tint: bad }
-      - { text: reconnected, when: did heal, tint: lit }
+      - { text: reconnected, when: did heal and speaker is up, tint: lit }
       - "{ok of alice} acked"
     receiverState:
       - { text: "queue {speaker.songs}", when: see duplicate-applied or see out-of-order, tint: bad }
@@ -134,6 +134,9 @@ handsOn:
     request like "append songs=\"C": song C
     request from alice: song
     reply from speaker: ack
+    control like "opened": handshake reply
+    control like "open": handshake
+    control like "reset": reset
 knobs:
   memory:
     key: i

@@ -35,6 +35,17 @@ story:
   duplicate recognised: ""
   asks again: "Timeout: the studio retries {value}"
   refused-at-live-node: ""
+handsOn:
+  people:
+    - keys:
+        - { key: w, do: append(studio captions D), label: send caption D }
+  messages:
+    request like "append captions=\"A": caption A
+    request like "append captions=\"B": caption B
+    request like "append captions=\"C": caption C
+    request from studio: caption
+    reply from tv: ack
+
 keys:
   w: { do: append(studio captions A) append(studio captions B)@10 append(studio captions C)@20, label: send ABC }
   x: { do: drop(request studio#1)@when(sent request studio#1), label: lose A once, tells: "" }

@@ -103,7 +103,8 @@ panels:
           - { when: measure term >= 4, text: "" }
           - { when: measure term >= 5, text: "" }
           - { when: servers notes "starts an election" and measure term >= 6, text: "" }
-      - label: Bob asks
+      - for: bob
+        label: Bob asks
         when: knob top=n1
         marks:
           - { when: sent request from bob, text: "" }

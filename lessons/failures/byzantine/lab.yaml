@@ -116,6 +116,11 @@ panels:
     notes:
       - text: While she waits, she asks again every 0.4 s.
         when: measure waiting of alice >= 0.4 or measure latency of alice max >= 400
+  replicas:
+    kind: cluster
+    title: whose write comes first, and the price
+    nodes: s1..s4
+    lines: ["{*.first}", "${*.price}"]
   votes:
     kind: table
     title: which write comes first?
@@ -216,11 +221,13 @@ keys:
     tells: Bob stores $100, and a bit flips in s1
   L: { do: lie(s1 twins), label: s1 lies, tells: s1 tells s2 and s3 different things }
 handsOn:
+  panels:
+    votes: { standIn: replicas }
   people:
     - on: [let-them-vote]
       keys:
         - { key: a, do: read(alice price), label: Alice reads at once }
-    - on: [replicas-vote, sign-everything, a-fourth-replica, no-liar-at-all]
+    - on: [replicas-vote, sign-everything, a-fourth-replica, how-many-replicas, no-liar-at-all]
       keys:
         - { key: w, do: write(alice price 100), label: Alice sets 100 }
         - { key: b, do: write(bob price 200), label: Bob sets 200 }
@@ -229,6 +236,8 @@ handsOn:
     request from n1: order
     replicate from n2..n4: report
     replicate like "pre-prepare": proposal
+    acknowledge like "prepare": prepare vote
+    acknowledge like "commit": commit vote
 knobs:
   generals:
     key: n

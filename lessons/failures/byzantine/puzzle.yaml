@@ -74,6 +74,11 @@ panels:
 story:
   n1 decided: n1 gives its orders
 screenLetters: { d: f }
+handsOn:
+  messages:
+    request from n1: order
+    replicate from n2..n4: report
+
 keys:
   a: { do: link(n1>n4 latencyMs=600), label: delay n1 to n4, tells: n1's order to n4 will be late }
   b: { do: link(n2>n4 latencyMs=600), label: delay n2 to n4, tells: n2's report to n4 will be late }

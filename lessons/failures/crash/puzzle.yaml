@@ -43,6 +43,10 @@ story:
 refusals:
   a: { when: "n1,n2 is down", because: Rack A is already off. }
   b: { when: "n4,n5 is down", because: Rack B is already off. }
+handsOn:
+  messages:
+    request from alice: note
+
 keys:
   w: { do: write(alice allergy nuts), label: Alice writes the note }
   r: { do: read(bob allergy)@10, label: Bob reads, tells: Bob is about to serve lunch }

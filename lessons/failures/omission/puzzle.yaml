@@ -46,6 +46,10 @@ story:
   lost request: The sale is lost
   acked-write-lost: An acknowledged sale is missing
   out-of-order: ""
+handsOn:
+  messages:
+    replicate to office: sale
+
 keys:
   d:
     do: drop(replicate from till)@when(sent replicate from till)

@@ -72,6 +72,7 @@ handsOn:
   messages:
     request from mallory,eve: payment
     control like "pay": payment
+    replicate: block
 knobs:
   stage:
     values:

@@ -33,6 +33,12 @@ story:
   unanswered: ""
   diverged: ""
   converged: ""
+handsOn:
+  messages:
+    request from mallory,eve: payment
+    control like "pay": payment
+    replicate: block
+
 keys:
   w: { do: write(mallory coin "shop"), label: pay shop }
   b: { do: write(eve coin "Eve"), label: pay Eve }

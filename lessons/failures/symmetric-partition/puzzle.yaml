@@ -39,6 +39,10 @@ story:
   false-suspicion: ""
   diverged: ""
   refused-at-live-node: ""
+handsOn:
+  messages:
+    request from alice: order
+
 keys:
   w: { do: write(alice a A), label: Alice orders }
   p: { do: "cut(berlin|beyond-berlin)", label: isolate Berlin, tells: A partition isolates Berlin }

@@ -43,7 +43,7 @@ panels:
         marks:
           - when: sent acknowledge like "value" to n1 and measure fact token of n1 >= 1
             text: ["reads {db.visitors}", reads 0]
-          - { when: sent acknowledge like "stored" to n1, text: "writes {db.visitors}" }
+          - { when: db notes "applied" and sent acknowledge like "stored" to n1, text: "writes {db.visitors}" }
           - { when: sent acknowledge like "refused" to n1, text: refused, sign: bad }
       - label: n2
         bar:
@@ -53,7 +53,7 @@ panels:
         marks:
           - when: sent acknowledge like "value" to n2 and measure fact token of n2 >= 1
             text: ["reads {db.visitors}", reads 0]
-          - { when: sent acknowledge like "stored" to n2, text: "writes {db.visitors}" }
+          - { when: db notes "applied" and sent acknowledge like "stored" to n2, text: "writes {db.visitors}" }
           - { when: sent acknowledge like "refused" to n2, text: refused, sign: bad }
       - label: ""
         bar: { text: two holders, when: measure fact token of n1 >= 1 and measure fact token of n2 >= 1, tint: lit }
@@ -100,10 +100,18 @@ keys:
   k: { do: crash(n1), label: kill n1, tells: n1 crashes }
   z: { do: pause(n1 2000), label: pause n1, tells: n1 pauses for 2 s }
 handsOn:
+  messages:
+    replicate like "get": read
+    replicate like "put": write
+    acknowledge like "value": count
+    acknowledge like "stored": OK
+    acknowledge like "refused": refusal
+    control like "lease,": lease
   people:
     - keys:
         - { key: w, do: add(alice visitors 1), label: a visitor at n1 }
-        - { key: b, do: add(bob visitors 1), label: a visitor at n2 }
+        # On the last page, b is kept for an exercise.
+        - { key: B, do: add(bob visitors 1), label: a visitor at n2 }
 knobs:
   job:
     values:

@@ -34,6 +34,10 @@ story:
   diverged: ""
   converged: ""
 screenLetters: { d: x }
+handsOn:
+  messages:
+    request from alice: sign-up
+
 keys:
   w: { do: write(alice a A), label: Alice signs up }
   d: { do: crash(n2) restart(n2 disk-lost), label: wipe n2's disk, tells: n2 restarts with an empty disk }

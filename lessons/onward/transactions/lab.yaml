@@ -43,7 +43,7 @@ panels:
     aside:
       - { text: crash before it asks anybody, when: knob room=taken and knob dies=early }
       - { text: crash before any answer, when: knob room=taken and knob dies=midway }
-      - { text: crash after the first answer, when: knob room=taken and knob dies=late }
+      - { text: crash after the first answer, when: knob room=taken and knob dies=late and not (did drop or did cut) }
       - { text: she has an OK, when: alice.write ok }
       - { text: she is refused, when: alice.write fail and not alice.write open }
     messageRows: 6
@@ -52,11 +52,13 @@ panels:
         node: bob
         lines:
           - - { text: waits, when: bob.read open, tint: bad }
+            - { text: gave up, latest: bob.read unknown, tint: bad }
             - { text: saw it, when: bob.read ok }
             - { text: wants, tint: old }
           - - { text: "{waiting of bob} s", when: bob.read open, tint: bad }
             - { text: taken, latest: bob.read ok =Alice, tint: bad }
             - { text: free, latest: bob.read ok, tint: ok }
+            - { text: "", latest: bob.read unknown }
             - { text: the seat, tint: old }
       - name: airline
         node: airline
@@ -120,7 +122,8 @@ panels:
         marks:
           - { when: alice.write#1 fail, text: abort }
           - { when: alice.write#2 fail, text: { text: abort, tint: bad }, sign: bad }
-          - { when: alice.write#2 ok, text: { text: commit, tint: ok }, sign: ok }
+          - { outcome: fail, text: { text: abort, when: measure operations of alice >= 3 } }
+          - { when: alice.write ok, text: { text: commit, tint: ok }, sign: ok }
       - { label: seat, bar: { text: locked, when: airline shows lock=locked, tint: magenta } }
       - { label: Bob, bar: { text: waits, when: bob.read open, tint: bad } }
 called: { agency: the agency, airline: the airline, hotel: the hotel }
@@ -355,7 +358,7 @@ goals:
     knobs: { method: saga }
     steps:
       - { say: Bob first finds it taken, when: bob.read#1 ok =Alice }
-      - { say: Alice gets no trip, when: alice.write fail and not alice.write open }
+      - { say: Alice gets no trip, when: (alice.write fail or agency shows saga=cancelled) and not alice.write open }
     lost:
       - when: ever (bob.read#1 ok =null and measure applied of airline = 0)
         because: Bob's first look came before the saga had booked the seat.

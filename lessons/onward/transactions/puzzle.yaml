@@ -103,6 +103,10 @@ refusals:
   a: { when: airline is paused, because: The airline is already frozen. }
   h: { when: hotel is paused, because: The hotel is already frozen. }
 screenLetters: { h: z }
+handsOn:
+  messages:
+    request from alice,bob: booking
+
 keys:
   w: { do: write(alice trip Alice), label: Alice books }
   b: { do: write(bob trip Bob), label: Bob books }

@@ -74,7 +74,7 @@ export const spaceTimeViewOfRun = (run: DrawableRun): SpaceTimeView => ({
   setupEventCount:
     run.session.lab.departures &&
     spaceTimeEventsOf(
-      run.session.trace.filter(({ atUs }) => atUs <= run.setupEndUs),
+      run.session.trace.filter(({ atUs }) => atUs < run.setupEndUs),
       run.showsBackgroundTraffic,
     ).length,
 })

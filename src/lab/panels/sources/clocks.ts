@@ -9,7 +9,7 @@ import type { RunView } from '../../run/run-view.ts'
 import { compileCaption } from '../caption.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
 import { formatQuantity } from '../format-quantity.ts'
-import type { TintedLabel } from '../label.ts'
+import { BLANK, type TintedLabel } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import type { RulerClock, RulerShape } from '../shapes/ruler.ts'
 import { troubleLabelOf } from '../trouble.ts'
@@ -90,6 +90,8 @@ const readingUs = (node: NodeId, run: RunView): number =>
 const uncertaintyMs = (node: NodeId, run: RunView): number => run.fact(node, FACT_LABELS.uncertainty)?.amount ?? 0
 
 const clockOf = (node: NodeId, run: RunView, state: TintedLabel | undefined): RulerClock => {
+  // A node's correction of its clock dies with it.
+  if (run.status(node) === 'down') return { name: node, reading: 'unknown', error: BLANK, state }
   const errorMs = Math.round((readingUs(node, run) - run.nowUs) / 1000)
   const uncertainty = uncertaintyMs(node, run)
   return {

@@ -167,8 +167,6 @@ const asksOnlyOthers = (condition: Condition, node: NodeId, run: RunView): boole
     ? [condition.of].flat().every(part => asksOnlyOthers(part, node, run))
     : condition.type === 'shows' && !isInNodeSet(node, condition.nodes, run)
 
-const STOPPING_VERBS = ['crash', 'pause']
-
 /**
  * A what-if's crash or freeze replaces the machine's bar, unless that shows what others believe about it. A machine
  * that is cut off goes on working, so its own bar stays.
@@ -183,7 +181,7 @@ const compileBar = (row: RowDefinition, lab: Lab, path: DefinitionPath, node: No
     .map(when => parseCondition(replaceWildcardWithNode(when, node), lab.names))
   return (run, pageContext) => {
     const isStopped =
-      run.lab.departures?.verbs.some(verb => STOPPING_VERBS.includes(verb)) &&
+      run.lab.departures?.verbs.includes(run.status(machine) === 'paused' ? 'pause' : 'crash') &&
       run.status(machine) !== 'up' &&
       !(conditions.length > 0 && conditions.every(one => asksOnlyOthers(one, machine, run)))
     return (isStopped ? troubleLabelOf(run, machine) : undefined) ?? bar(run, pageContext)

@@ -139,7 +139,11 @@ const drawSites = (shape: SitesShape, width: number, height: number, theme: Them
     drawCentred(canvas, span.x, busY + 1, span.width, joined([label]), theme)
     if (first === 0) continue
     const wallX = span.x - 1 - (gaps[first]! >> 1)
-    for (let y = 0; y <= busY + 1; y++) canvas.text(wallX, y, y === busY ? glyph.lost : glyph.heavyVertical, 'bad')
+    const { site } = machines[first]!
+    // Inside a site, there is no gap between the labels above the boxes.
+    const wallTop = site !== '' && site === machines[first - 1]!.site ? top : 0
+    for (let y = wallTop; y <= busY + 1; y++)
+      canvas.text(wallX, y, y === busY ? glyph.lost : glyph.heavyVertical, 'bad')
   }
   return canvas.lines()
 }

@@ -21,7 +21,11 @@ const STAMP_ROUNDING_US = 5000
 const drawClock = (canvas: Canvas, x: number, width: number, clock: RulerClock): void => {
   drawBorder(canvas, { x, y: 0, width, height: 3 })
   drawLabel(canvas, x + 1, 0, { text: ` ${clock.name} `, tint: 'strong' }, width - 2)
-  drawLabel(canvas, x + width - 3 - stringWidth(clock.error.text), 0, { ...clock.error, text: ` ${clock.error.text} ` })
+  if (clock.error.text)
+    drawLabel(canvas, x + width - 3 - stringWidth(clock.error.text), 0, {
+      ...clock.error,
+      text: ` ${clock.error.text} `,
+    })
   drawLabel(canvas, x + 2, 1, { text: `clock ${clock.reading}`, tint: 'strong' }, width - 3)
   if (clock.state) drawLabel(canvas, x + 1, 2, { ...clock.state, text: ` ${clock.state.text} ` }, width - 2)
 }
