@@ -117,7 +117,9 @@ describe('the course', () => {
 
   it('has no panel that no page shows', () => {
     const unused = lessons.flatMap(({ id, lab, pages }) => {
-      const shown = pages.flatMap(({ showList }) => namesInShowList(showList, 'panel'))
+      const shown = pages
+        .flatMap(({ showList }) => namesInShowList(showList, 'panel'))
+        .flatMap(name => [name, lab.handsOn?.panels?.[name]?.standIn])
       return Object.keys(lab.panels ?? {}).flatMap(name => (shown.includes(name) ? [] : `${id} ${name}`))
     })
     expect(unused).toEqual([])

@@ -62,7 +62,7 @@ describe('experiments in the tracks on failures, challenges and what comes next'
     ['onward/raft who-gets-a-vote k /n2', /won then/, /new leader/],
     ['challenges/physical-clocks open-then-shut k /n1', /clock unknown/, /n1 ─+ on time/],
     ['challenges/physical-clocks the-price-of-doubt d /n1', /her wait.*refused/],
-    ['challenges/physical-clocks the-price-of-doubt a', /her wait.*up to/],
+    ['challenges/physical-clocks the-price-of-doubt p /n2 a', /her wait.*up to/],
     ['challenges/crashed-or-slow your-turn d /proxy', /proxy .*✗/],
     ['challenges/unreliable-network a-new-connection-forgets k /speaker a', /3 acked/, /reconnected/],
     ['challenges/debugging two-traces a', /✗ 3 sold, 8 left/],
@@ -71,7 +71,7 @@ describe('experiments in the tracks on failures, challenges and what comes next'
     ['challenges/non-determinism most-of-them k /n1 h a', /3 coffees, but the card says 102/],
     ['challenges/releasing-safely your-turn k /n1', /has had \d+ calls/],
     ['failures/symmetric-partition one-leader p /n1 w', /Berlin/, /\w┃/],
-    ['failures/asymmetric-partition give-up-when-nobody-answers h /every w', /Alice has a ticket/, /Bob asks.*✓/],
+    ['failures/asymmetric-partition give-up-when-nobody-answers h w', /Alice has a ticket/, /Bob asks.*✓/],
     ['failures/byzantine a-signature-stops-no-liar k /s3', /s1 lies/],
     ['onward/transactions both-or-neither k /airline r', /│ gave up/],
   ])('keep the picture true: %s', (script, shown, hidden = undefined) => {
