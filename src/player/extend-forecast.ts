@@ -49,6 +49,15 @@ const sentUsOf = ({ cause, atUs }: TraceEvent, showsBackgroundTraffic: boolean):
     ? cause.message.sentUs
     : atUs
 
+/** A move that was lined up twice gets both its answers in one instant, and a verdict must not come between them. */
+const isBetweenAnswers = ({ history, nowUs, messagesInFlight }: RunView): boolean =>
+  messagesInFlight.some(
+    ({ message: { to, info }, arrivesUs }) =>
+      arrivesUs === nowUs &&
+      history.some(op => op.id === info.op && isAwaitingReply(op)) &&
+      history.some(({ client, returnedUs }) => client === to && returnedUs === nowUs),
+  )
+
 /** Follows a run ahead, and adds what happens to a forecast's beats, conditions and truth. */
 class Lookout {
   readonly beats: Beat[]
@@ -112,6 +121,7 @@ class Lookout {
     if (unmetGoalsOf(direction, run).length < this.#unmetGoals.length) this.end = 'reached'
     else if (this.#isLost?.(run)) this.end = 'lost'
     else this.end = this.#isDecisive(run) ? 'decisive' : null
+    if (this.end !== null && direction.kind === 'attempt' && isBetweenAnswers(run)) this.end = null
   }
 
   /** A prediction ends early only if its answer can no longer change. A scene ends at the author's `at`. */

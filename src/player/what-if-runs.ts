@@ -3,10 +3,10 @@ import type { WhatIfQuestion } from '../lab/definition/tasks.ts'
 import { type Change, ChangeError, formatChange } from '../lab/language/change.ts'
 import { measuresIn } from '../lab/language/condition.ts'
 import type { RunView } from '../lab/run/run-view.ts'
-import { type Answer, answerOf, firstResultOf } from '../lab/what-if/answer.ts'
+import { type Answer, answerOf, listedResultsOf } from '../lab/what-if/answer.ts'
 import type { Question } from '../lab/what-if/baseline.ts'
 import { describeState, type Replay, replayWithChange, storyOf } from '../lab/what-if/replay.ts'
-import { type ComparedResult, resultsOf } from '../lab/what-if/results.ts'
+import type { ComparedResult } from '../lab/what-if/results.ts'
 import { PLAIN_STAGING } from './direction.ts'
 import { showResult, tickStageRun } from './playback.ts'
 import { isComputing } from './playback-state.ts'
@@ -66,9 +66,7 @@ export class WhatIfRuns {
   *#result(change: Change): Sliced<ListedResult> {
     const after = yield* this.#simulate(change)
     if (after instanceof ChangeError) return 'cannot run'
-    if (after.end === 'huge') return 'too large'
-    const results = resultsOf(this.before, after)
-    return results.length > 0 ? results : [firstResultOf(this.before, after) ?? []].flat()
+    return after.end === 'huge' ? 'too large' : listedResultsOf(this.before, after)
   }
 
   *#simulate(change: Change, keepsStory?: true): Sliced<Replay | ChangeError> {

@@ -17,6 +17,8 @@ export interface OfferedNumber {
   readonly isMain?: true
   /** The name of an option, on this node or on a server, that it cannot exceed. */
   readonly atMost?: string
+  /** The name of an option that, if it is greater, makes this one the lower end of a range of times. */
+  readonly rangesUpTo?: string
   /** All nodes of a role have to agree on it. */
   readonly isShared?: true
   /** The number has no effect in a run in which its node never meets this occasion. */

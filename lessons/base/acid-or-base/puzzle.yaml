@@ -99,7 +99,7 @@ puzzle:
     - when: oslo has hers=0 and not alice ok and not alice open
       because: Oslo has heard that Bob took the ticket, so Alice can no longer sell it or give it away.
     - when: alice.txn ok and ever (lost replicate from oslo) and not ever (rome notes "merges")
-      because: Alice's gift is stuck behind the partition, so neither she nor Bob can sell it.
+      because: Alice's gift is stuck behind the partition, so the ticket cannot be sold twice.
   remarks:
     - when: bob.add fail and not bob.txn ok and rome has his=0
       text: Bob's share is empty, and Rome knows that without asking Oslo.

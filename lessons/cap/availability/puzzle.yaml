@@ -127,4 +127,6 @@ results:
   - { say: She waits, wait: alice }
   - say: Bob reads
     answer: bob.read
-    is: [{ text: "{value} (stale)", when: see stale-read by bob and not bob.read#2 invoked }]
+    is:
+      - text: "{value} (old)"
+        when: alice.write invoked =sold and not bob.read ok =sold

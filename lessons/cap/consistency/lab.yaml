@@ -332,10 +332,13 @@ results:
   - say: Carol reads
     answer: carol.read
     is:
-      - { text: "{value} (stale)", when: see stale-read by carol and measure operations of carol = 1 }
-      - { text: "{value} (new, then old)", when: see new-then-old by carol and measure operations of carol = 1 }
-      - text: gate 1 (asked before the OK)
-        when: carol.read ok =1 and alice.write#2 ok and measure operations of carol = 1
+      - { text: "{value} (stale)", when: see stale-read by carol and not (carol.read ok =2 or carol.read ok =3) }
+      - text: "{value} (new, then old)"
+        when: see new-then-old by carol and not (carol.read ok =2 or carol.read ok =3)
+      - text: "{value} (asked before the OK)"
+        when: carol.read ok =1 and alice.write#2 ok and not (carol.read ok =2 or carol.read ok =3)
+      - text: "{value} (old, but Alice has no OK)"
+        when: alice.write#2 invoked and not (alice.write#2 ok or carol.read ok =2 or carol.read ok =3)
   - { say: Bob reads, answer: bob.read, on: [waiting-for-all-three, the-other-way-round, tell-the-others-first] }
   - say: Carol waits
     wait: carol

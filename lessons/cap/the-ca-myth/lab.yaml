@@ -346,7 +346,9 @@ results:
   - { say: Alice waits, wait: alice.write, on: [rig-the-demo] }
   - say: Bob reads
     answer: bob.read
-    is: [{ text: "{value} (stale)", when: see stale-read by bob and measure operations of bob = 1 }]
+    is:
+      - text: "{value} (old)"
+        when: alice.write invoked =8 and not (bob.read ok =8 or bob.read ok =10)
   - { say: Alice reads, answer: alice.read, on: [yes-at-once-copies-later] }
   - { say: Nodes hold, stored: ferry, of: servers, on: [yes-at-once-copies-later] }
   - { say: Bob waits, wait: bob, on: [the-offer, rig-the-demo, just-a-matter-of-tuning] }

@@ -91,6 +91,8 @@ puzzle:
 results:
   - say: Bob reads
     answer: bob.read
-    is: [{ text: "{value} (stale)", when: see stale-read by bob and not bob.read#2 invoked }]
+    is:
+      - text: "{value} (old)"
+        when: alice.write invoked =8 and not bob.read ok =8
   - { say: Alice's write, answer: alice.write }
   - { say: She waits, wait: alice.write }

@@ -423,7 +423,7 @@ results:
   - say: Sales counted
     is:
       - text: "{ledger.sold} (too few)"
-        when: see acked-write-lost or (alice ok and bob ok and ledger has sold=1)
+        when: see acked-write-lost or (alice invoked and bob invoked and measure applied of ledger >= 2 and ledger has sold=1)
       - "{ledger.sold}"
       - "0"
     outlivesCrash: true

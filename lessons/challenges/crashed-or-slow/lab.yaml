@@ -302,12 +302,12 @@ goals:
       - { knobs: { detector: phi, line: wifi, timeout: long }, do: d@600, because: On Wi-Fi m1 is used to long gaps. }
 results:
   - say: Time to the alarm
-    time: m1 shows seems=dead
+    time: m1 notes suspect
     since: f1 is down
     is:
       - text: already ringing
         when: ever (f1 is down) and not ever (f1 is down and not m1 shows seems=dead)
-      - { text: "none; m1 is down", when: m1 is down and not ever (f1 is down and m1 shows seems=dead) }
+      - { text: "none; m1 is down", when: m1 is down and not ever (f1 is down and m1 notes suspect) }
       - { text: no alarm, when: f1 is up and not ever (m1 notes suspect) }
     on: [the-night-shift]
   - say: False alarms
@@ -320,30 +320,30 @@ results:
     atMs: 30000
     on: [how-suspicious]
   - say: Real alarm
-    time: m1 shows seems=dead
+    time: m1 notes suspect
     since: f1 is down
     is:
       - text: already ringing
         when: ever (f1 is down) and not ever (f1 is down and not m1 shows seems=dead)
-      - { text: "none; m1 is down", when: m1 is down and not ever (f1 is down and m1 shows seems=dead) }
+      - { text: "none; m1 is down", when: m1 is down and not ever (f1 is down and m1 notes suspect) }
       - "after {value}"
     on: [how-long-to-wait, how-suspicious, one-in-a-hundred-million]
   - { say: Alarms, who: ever (* notes suspect), of: m1..m3, on: [three-fridges] }
   - say: Time to m1's alarm
-    time: m1 shows seems=dead
+    time: m1 notes suspect
     since: f1 is down
     is:
       - text: already ringing
         when: ever (f1 is down) and not ever (f1 is down and not m1 shows seems=dead)
-      - { text: "none; m1 is down", when: m1 is down and not ever (f1 is down and m1 shows seems=dead) }
+      - { text: "none; m1 is down", when: m1 is down and not ever (f1 is down and m1 notes suspect) }
     on: [three-fridges, let-the-monitor-learn]
   - say: Time to m2's alarm
-    time: m2 shows seems=dead
+    time: m2 notes suspect
     since: f2 is down
     is:
       - text: already ringing
         when: ever (f2 is down) and not ever (f2 is down and not m2 shows seems=dead)
-      - { text: "none; m2 is down", when: m2 is down and not ever (f2 is down and m2 shows seems=dead) }
+      - { text: "none; m2 is down", when: m2 is down and not ever (f2 is down and m2 notes suspect) }
     on: [let-the-monitor-learn]
 
 whatIf:

@@ -275,7 +275,10 @@ goals:
 
 results:
   - say: DB says
-    is: [{ text: "{db.tickets} left (wrong)", when: see lost-update }, "{db.tickets} left"]
+    is:
+      - text: "{db.tickets} left (wrong)"
+        when: see lost-update or (db has tickets=9 and measure applied >= 2) or (db has tickets=8 and measure applied >= 3)
+      - "{db.tickets} left"
   - { say: Sales confirmed, served: clients }
   - { say: West waits, wait: west, on: [shrink-it, try-every-order] }
 

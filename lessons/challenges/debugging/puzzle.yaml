@@ -69,7 +69,7 @@ keys:
 
 results:
   - say: DB says
-    is: [{ text: "{db.tickets} left (wrong)", when: see lost-update }, "{db.tickets} left"]
+    is: "{db.tickets} left"
   - { say: Updates confirmed, served: clients }
 
 puzzle:

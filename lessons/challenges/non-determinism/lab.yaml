@@ -512,7 +512,10 @@ goals:
 
 results:
   - say: The card says
-    is: [{ text: "{n1.points} (too few)", when: see lost-update }, "{n1.points}"]
+    is:
+      - text: "{n1.points} (too few)"
+        when: see lost-update or (n1 has points=101 and measure applied of n1 >= 2) or (n1 has points=102 and measure applied of n1 >= 3)
+      - "{n1.points}"
     on: [two-coffees, nothing-broke, who-goes-first, two-guards, without-a-network]
   - say: Coffees confirmed
     served: "alice,bob"

@@ -312,7 +312,7 @@ results:
   - say: Count in the database
     is:
       - text: "{store.visitors} (too few)"
-        when: see acked-write-lost or (alice.add ok and bob.add ok and store has visitors=1)
+        when: see acked-write-lost or (alice.add invoked and bob.add invoked and measure applied of store >= 2 and store has visitors=1)
       - "{store.visitors}"
       - "0"
     outlivesCrash: true

@@ -142,7 +142,7 @@ results:
   - say: Count in the database
     is:
       - text: "{db.visitors} (too few)"
-        when: see acked-write-lost or (alice.add ok and bob.add ok and db has visitors=1)
+        when: see acked-write-lost or (alice.add invoked and bob.add invoked and measure applied of db >= 2 and db has visitors=1)
       - "{db.visitors}"
       - "0"
     outlivesCrash: true

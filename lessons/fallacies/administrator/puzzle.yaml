@@ -34,6 +34,7 @@ panels:
   plan:
     kind: path
     title: the planned dates
+    oneStory: true
     lineNames: [trust, show, drop]
     boxes:
       - { name: CDN, lines: [Sat 8 pm, Sun 8 pm, Wed 8 pm] }

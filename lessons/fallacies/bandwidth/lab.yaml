@@ -122,7 +122,10 @@ panels:
           - { when: n2 is leader, text: now n2, sign: note }
           - { when: n3 is leader, text: now n3, sign: note }
     notes:
-      - { text: "The slowest order took {latency of customers max|ms}.", when: not knob speed=full }
+      - - text: All backups share the sender's rate limit.
+          when: measure operations of backup >= 2 and not knob speed=full
+          anyRun: true
+        - { text: "The slowest order took {latency of customers max|ms}.", when: not knob speed=full }
   page:
     kind: gauges
     title: the phone's link

@@ -331,7 +331,9 @@ results:
   - say: Bob's price
     on: [one-bike-two-cities, only-n1-may-change-it, always-fresh]
     answer: bob.read
-    is: [{ text: "{value} (stale)", when: see stale-read by bob and not bob.read#2 invoked }]
+    is:
+      - text: "{value} (old)"
+        when: alice.write invoked =300 and not (bob.read ok =300 or bob.read ok =350 or bob.read ok =400)
   - say: Alice's write
     answer: alice.write
     on: [one-bike-two-cities, and-when-the-cable-is-cut, only-n1-may-change-it, always-fresh]

@@ -140,6 +140,8 @@ puzzle:
 results:
   - say: Bob's price
     answer: bob.read
-    is: [{ text: "{value} (stale)", when: see stale-read by bob and not bob.read#2 invoked }]
+    is:
+      - text: "{value} (old)"
+        when: alice.write invoked =300 and not bob.read ok =300
   - { say: Slowest read, wait: "bob,carol" }
   - { say: Alice's write, answer: alice.write }

@@ -126,4 +126,6 @@ results:
   - { say: Carol waits, wait: carol }
   - say: Carol's payout
     answer: carol.read
-    is: [{ text: "{value} (stale)", when: see stale-read by carol and not carol.read#2 invoked }]
+    is:
+      - text: "{value} (old)"
+        when: alice.write invoked =2 and not carol.read ok =2

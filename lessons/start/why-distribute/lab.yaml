@@ -25,7 +25,7 @@ cards:
   front: ["{answered} OK"]
   machine: [running]
 words: { nothing: a page, reads: got }
-called: { front: front, nearby: nearby }
+called: { front: front, nearby: nearby, shoppers: Customers }
 story:
   asks read: ""
   asks another: "{node} retries on another node // {node} retries {times} times"

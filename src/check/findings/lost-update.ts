@@ -90,22 +90,27 @@ const withLoser = (finding: Finding, context: DetectorContext): Finding => {
 
 type Conflict = readonly [lost: ReadModifyWrite, kept: ReadModifyWrite]
 
+/** In the order of their OKs. Once two clients have collided, it also counts if one overwrites an update of its own. */
+const overwritesAmong = (updates: readonly ReadModifyWrite[]): readonly Conflict[] => {
+  const conflicts = updates.flatMap((update, index) =>
+    updates.slice(0, index).flatMap((rival): readonly Conflict[] => {
+      // The OKs need not arrive in the order of the commits.
+      if (update.overwrote?.includes(rival.op.id)) return [[rival, update]]
+      return rival.overwrote?.includes(update.op.id) ? [[update, rival]] : []
+    }),
+  )
+  return conflicts.some(([lost, kept]) => lost.op.client !== kept.op.client) ? conflicts : []
+}
+
 const conflictsOf = (
   update: ReadModifyWrite,
   earlier: readonly ReadModifyWrite[],
   context: DetectorContext,
 ): readonly Conflict[] => {
   const { key, valueRead, op, overwrote } = update
-  const rivals = earlier.filter(
-    candidate => candidate.key === key && candidate.valueRead === valueRead && candidate.op.client !== op.client,
-  )
-  // The OKs need not arrive in the order of the commits.
-  if (overwrote !== undefined)
-    return rivals.flatMap((rival): readonly Conflict[] => {
-      if (overwrote.includes(rival.op.id)) return [[rival, update]]
-      return rival.overwrote?.includes(op.id) ? [[update, rival]] : []
-    })
-  const [rival] = rivals
+  const rivals = earlier.filter(candidate => candidate.key === key && candidate.valueRead === valueRead)
+  if (overwrote !== undefined) return overwritesAmong([...rivals, update]).slice(overwritesAmong(rivals).length)
+  const rival = rivals.find(candidate => candidate.op.client !== op.client)
   if (rival === undefined) return []
   const merges = context.servers.map(node => context.view(node).merges)
   if (merges.includes('always')) return []
@@ -124,6 +129,7 @@ const createFinding = (
   context: DetectorContext,
   atIndex: number,
 ): Finding => {
+  const [loser, winner] = [lost.op.client, op.client].map(client => formatNodeId(client))
   const finding: Finding = {
     name: 'lost-update',
     atUs: context.nowUs,
@@ -135,7 +141,7 @@ const createFinding = (
     // One server has put the two transactions in order.
     final: op.kind === 'txn' || overwrote !== undefined,
     evidence:
-      `${formatNodeId(lost.op.client)} and ${formatNodeId(op.client)} both built on ${sanitizeAndElideMiddle(key)}=${formatHistoryValue(JSON.parse(valueRead))}, and both had their update confirmed ` +
+      `${loser === winner ? `Two requests by ${loser}` : `${loser} and ${winner}`} both built on ${sanitizeAndElideMiddle(key)}=${formatHistoryValue(JSON.parse(valueRead))}, and both had their update confirmed ` +
       `(${SECONDS_TIME_FORMAT.at(lost.op.returnedUs ?? 0)} and ${SECONDS_TIME_FORMAT.at(op.returnedUs ?? 0)}): one of the two is lost.`,
   }
   return overwrote === undefined ? withLoser(finding, context) : finding

@@ -1,8 +1,10 @@
+import { lookup } from '../../kernel/lookup.ts'
 import type { Sliced } from '../../kernel/sliced.ts'
 import { expandKeyPress } from '../../lab/definition/key-press.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { settingsForEveryKnob } from '../../lab/definition/lab-spec.ts'
 import type { ResolvedRunDefinition, WhatIfQuestion } from '../../lab/definition/tasks.ts'
+import { panelDataSourcesOf } from '../../lab/panels/resolve-panels.ts'
 import type { RunCodeInputs } from '../../lab/session/run-code.ts'
 import { puzzleTimeLimitUs, runDefinitionForScenario } from '../../lab/tasks/puzzle.ts'
 import type { Baseline, Question } from '../../lab/what-if/baseline.ts'
@@ -10,11 +12,12 @@ import { goalsOf } from '../../player/direction.ts'
 import { workloadEndUsOf } from '../../player/forecast.ts'
 import { type StageRun, setupEndUsOf } from '../../player/stage-run.ts'
 import type { Lesson } from '../lesson/lesson.ts'
+import { namesInShowList } from '../lesson/show-list.ts'
 import { showsRun } from '../lesson/to-remember-page.ts'
 import { expectedPageAt, simulateExpectedPage } from './expected-run.ts'
 import type { OpenedPage } from './opened-page.ts'
 import { currentPageOf } from './page-position.ts'
-import { predictionPagesOf } from './prediction-page.ts'
+import { pictureShowListOf, predictionPagesOf } from './prediction-page.ts'
 import { playKeys, splitKeysByRun } from './printed-keys.ts'
 import { goalsOfTask } from './task.ts'
 
@@ -37,10 +40,27 @@ export const whatIfsOfPage = (page: OpenedPage): readonly WhatIfQuestion[] => {
   ]
 }
 
+/** Includes those that the present switches leave out of the run. */
+export const drawnNodesOf = (page: OpenedPage, lab: Lab): readonly string[] => {
+  const showList = pictureShowListOf(page.lesson, currentPageOf(page))
+  if (showList.includes('map') || showList.includes('lanes')) return lab.nodes.map(({ id }) => id)
+  const isServer = (node: string): boolean => lab.nodes.some(({ id, kind }) => id === node && kind === 'server')
+  return namesInShowList(showList, 'panel').flatMap(name => {
+    const { people = [], machines = [] } = lookup(lab.definition.handsOn?.panels ?? {}, name) ?? {}
+    return [...people, ...machines, ...(panelDataSourcesOf(lab).get(name)?.machines ?? []).filter(isServer)]
+  })
+}
+
 const onPage = (page: OpenedPage, baseline: Baseline): Baseline => {
   const { question, lab } = baseline
   const day = lab.puzzle?.scenarios.find(({ goal }) => question?.kind === 'goal' && question.goal === goal)
-  return { ...baseline, pageIds: pageIdsOf(page), whatIfs: whatIfsOfPage(page), day: day?.description ?? null }
+  return {
+    ...baseline,
+    pageIds: pageIdsOf(page),
+    whatIfs: whatIfsOfPage(page),
+    day: day?.description ?? null,
+    drawnNodes: drawnNodesOf(page, lab),
+  }
 }
 
 /** For a run that belongs to no page, and so shows all switches and asks nothing. */

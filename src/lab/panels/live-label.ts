@@ -1,6 +1,7 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
+import { isRead, type Operation } from '../../kernel/operation.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import { formatInUnit } from '../../kernel/units.ts'
 import type { NodeView } from '../../kernel/view.ts'
@@ -50,8 +51,10 @@ const nodeFieldText = (view: NodeView, name: string): string | undefined => {
   return fact?.value ?? (name === 'role' || name === 'term' ? view[name]?.toString() : undefined)
 }
 
+/** A plain write has no result, so it does not replace that of a read. */
 const lastResult = ({ history }: RunView, client: string): string | undefined => {
-  const operation = history.findLast(op => op.client === client && op.outcome === 'ok')
+  const isOk = (op: Operation): boolean => op.client === client && op.outcome === 'ok'
+  const operation = history.findLast(op => isOk(op) && (isRead(op) || op.output !== null)) ?? history.findLast(isOk)
   return operation && formatStoredValue(operation.output)
 }
 

@@ -61,6 +61,11 @@ const ACTORS: { readonly [Kind in StoryLine['kind']]?: readonly string[] } = {
   machine: ['node'],
 }
 
+/** A switch may turn a write into a compare-and-set, which is still the same request. */
+const EQUIVALENT_NAMES = new Map(
+  ['asks', 'answered', 'refused', 'unanswered'].map(verb => [`${verb} cas`, `${verb} write`]),
+)
+
 export const eventsOfLine = memoizeWeakly((line: StoryLine): readonly ToldEvent[] => {
   const entry = entryByLine.get(line)
   if (entry === undefined) return []
@@ -68,7 +73,7 @@ export const eventsOfLine = memoizeWeakly((line: StoryLine): readonly ToldEvent[
   return singleValuesOf(entry).map(single => ({
     line,
     name,
-    key: JSON.stringify([kind, name, ACTORS[kind]?.map(actor => single[actor])]),
+    key: JSON.stringify([kind, EQUIVALENT_NAMES.get(name) ?? name, ACTORS[kind]?.map(actor => single[actor])]),
     details: new Map(placeholdersIn(template).map(shown => [shown, `${lookup(single, shown)}`])),
     times,
   }))
@@ -84,19 +89,6 @@ export const lineOfEvents = (events: readonly [ToldEvent, ...ToldEvent[]]): Stor
   const crowd = entry.crowd && { ...entry.crowd, members: entry.crowd.members.slice(0, times * events.length) }
   // A line does not record when each of its repeats happened, so even one of them keeps the whole span.
   return retell(line, { values, times, crowd }, entry.times * events.length > 1 ? line.end : undefined)
-}
-
-/** Both parts keep the span of the line, and the second tells `count` of its repeats. Null if it is indivisible. */
-export const splitRepeats = (line: StoryLine, count: number): readonly [StoryLine, StoryLine] | null => {
-  const entry = entryByLine.get(line)
-  if (entry === undefined || entry.mergedPlaceholder || count >= entry.times) return null
-  // "3 phones give up (10 times)" does not say how often each of them does.
-  if (entry.crowd && entry.crowd.members.length !== entry.times) return null
-  const partOf = (from: number, times: number): StoryLine => {
-    const crowd = entry.crowd && { ...entry.crowd, members: entry.crowd.members.slice(from, from + times) }
-    return retell(line, { times, crowd }, line.end)
-  }
-  return [partOf(0, entry.times - count), partOf(entry.times - count, count)]
 }
 
 /** Lines with the same key differ only in their time and their count. */

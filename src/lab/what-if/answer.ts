@@ -3,13 +3,15 @@ import { reasonFor } from './reasons/reason-for.ts'
 import { describeTimeScale, remarksOn } from './remarks.ts'
 import type { Replay } from './replay.ts'
 import { type ComparedResult, eventResultOf, resultsOf } from './results.ts'
-import { type ComparedLine, compareStories } from './story-difference.ts'
+import { type ComparedLine, compareStories, newFindingOf } from './story-difference.ts'
 
 /** All that the screen and the printed form say about a change. */
 export interface Answer {
   /** Includes unchanged results. Empty only if the lab names none, nobody makes a request, and no event differs. */
   readonly results: readonly ComparedResult[]
   readonly why: string | null
+  /** Stands in if there is no `why`. */
+  readonly newFinding: string | null
   readonly remarks: readonly string[]
   readonly story: readonly ComparedLine[]
 }
@@ -20,19 +22,24 @@ const resultsOrEventOf = (before: Replay, after: Replay): readonly ComparedResul
 }
 
 /** `after` must have kept its story. Pass `question` only if `after` is its change, made in the page's own story. */
-export const answerOf = (before: Replay, after: Replay, question?: WhatIfQuestion): Answer => ({
-  results: resultsOrEventOf(before, after),
-  why: question?.why ?? reasonFor(before, after)?.text ?? null,
-  remarks: question?.why && after.end === before.end ? [] : [...describeTimeScale(after), ...remarksOn(before, after)],
-  story: compareStories(before, after),
-})
+export const answerOf = (before: Replay, after: Replay, question?: WhatIfQuestion): Answer => {
+  const story = compareStories(before, after)
+  const finding = newFindingOf(story, before)
+  return {
+    results: resultsOrEventOf(before, after),
+    why: question?.why ?? reasonFor(before, after)?.text ?? null,
+    newFinding: finding?.text.replace(/[^.!?]$/, '$&.') ?? null,
+    remarks:
+      question?.why && after.end === before.end ? [] : [...describeTimeScale(after), ...remarksOn(before, after)],
+    story,
+  }
+}
 
-/** For a list of choices. `after` need not have kept its story. */
-export const firstResultOf = (before: Replay, after: Replay): ComparedResult | null => {
-  const [first] = resultsOf(before, after)
-  const event = first ? null : eventResultOf(before, after)
-  // All choices of a list stand under one label.
-  return first ?? (event && { ...event, label: 'First difference', now: `${event.label}: ${event.now}` })
+/** For a list of choices, which all stand under one label. `after` need not have kept its story. */
+export const listedResultsOf = (before: Replay, after: Replay): readonly ComparedResult[] => {
+  const results = resultsOf(before, after)
+  const event = results.length > 0 ? null : eventResultOf(before, after)
+  return event ? [{ ...event, label: 'First difference', now: `${event.label}: ${event.now}` }] : results
 }
 
 /** Whether two runs of a page, such as the learner's and the author's, differ in nothing but their timing. */

@@ -26,20 +26,18 @@ export const draftOfChange = (before: Replay, change: Change, subjects = subject
   const all = [...new Set(text.match(/(?<![\w#.])-?\d+(\.\d+)?/g)?.map(Number))]
   // The last numbers time a repair, and a request that is repeated n times has n edits, but no n in its text.
   const written = [...all.slice(0, MAX_NUMBERS_TRIED), ...all.map(Math.abs).slice(-2), change.length]
-  const differences = written
-    .flatMap(a => [...written, ...timesMs].map(b => Math.round(1000 * (a - b)) / 1000))
-    .filter(ms => ms > 0)
+  const differences = written.flatMap(a => [...written, ...timesMs].map(b => Math.round(1000 * (a - b)) / 1000))
   const shapeOf = (changeText: string): string => changeText.split(' ')[0]!.replace(/[@=].*/, '')
   for (const subject of subjects)
     for (const action of subject.actions) {
       const { parameters } = action
-      const candidates = parameters.map(({ unit, values, kind }) => {
+      const candidates = parameters.map(({ unit, values, kind, allowsNegative }) => {
         const byKind = {
           moment: written,
           length: [FOR_EVER, ...written, ...differences],
           other: [...written, ...differences, ...values],
         }
-        return unit === undefined ? values : [...new Set(byKind[kind])]
+        return unit === undefined ? values : [...new Set(byKind[kind])].filter(value => allowsNegative || value >= 0)
       })
       const isFree = parameters.every(({ unit }) => unit !== undefined)
       const usual = formatChange(action.change(parameters.map(({ initial }) => initial)))

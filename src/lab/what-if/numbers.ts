@@ -64,7 +64,17 @@ export const numbersOfNode = (node: NodeSpec, spec: SimSpec): readonly RunNumber
       .find(limit => typeof limit === 'number')
     const limits =
       max === undefined ? { accepts, expects } : numberOption({ min: 1, max, integer: true, default: max, doc: '' })
-    return { ...whatIf, name, accepts: limits.accepts, expects: limits.expects, isOffered, value: config[name] ?? null }
+    const isLowerEnd = whatIf.rangesUpTo && Number(config[whatIf.rangesUpTo]) > Number(config[name])
+    const label = isLowerEnd ? `shortest ${whatIf.label}` : whatIf.label
+    return {
+      ...whatIf,
+      name,
+      label,
+      accepts: limits.accepts,
+      expects: limits.expects,
+      isOffered,
+      value: config[name] ?? null,
+    }
   })
   if (node.syncMs === 0) return ofProtocol
   return [

@@ -4,25 +4,16 @@ import { sum } from '../../kernel/sum.ts'
 import { formatCommand } from '../language/command-text.ts'
 import { formatScheduledCommand } from '../language/script-text.ts'
 import { MAX_STORY_ENTRIES, type StoryLine } from '../story/story.ts'
-import {
-  eventsOfLine,
-  lineOfEvents,
-  repeatKeyOf,
-  splitRepeats,
-  sumUpRepeats,
-  type ToldEvent,
-} from '../story/story-lines.ts'
+import { eventsOfLine, lineOfEvents, repeatKeyOf, sumUpRepeats, type ToldEvent } from '../story/story-lines.ts'
+import { trafficOf } from './reasons/traffic.ts'
 import { linesAfterSetup, type Replay, storyOf } from './replay.ts'
 import { type Step, stepsOf } from './steps.ts'
-import { asClause } from './tell-command.ts'
 
 export interface ComparedLine {
   /** A line that is `gone` comes from the unchanged run, and has its time and its index there. */
   readonly line: StoryLine
-  /** The same as `line`, unless a line has been split because only some of its repeats are new. */
-  readonly whole: StoryLine
   readonly status: 'same' | 'new' | 'gone'
-  /** The first consequence of the change, at which the screen points if it has no reason to give. */
+  /** The first consequence of the change. */
   readonly isFirstDifference: boolean
   /** A summary of the story must not drop it. */
   readonly isEssential: boolean
@@ -97,8 +88,18 @@ const sharedStepsOf = memoizeWeakly((run: Replay) =>
   }),
 )
 
-/** For each line that tells something new, how many of its repeats are new. */
-const newLinesOf = (lines: readonly StoryLine[], before: Replay, after: Replay): ReadonlyMap<StoryLine, number> => {
+/** A story does not repeat a loss that its set-up has told, so only the trace shows whether a run lacks it. */
+const isAlsoLostIn = (run: Replay, { kind, arrows }: StoryLine): boolean =>
+  kind === 'lost' &&
+  arrows.length > 0 &&
+  arrows.every(({ message }) =>
+    trafficOf(run)
+      .flightsOf(message.info.op)
+      .some(({ from, to, loss }) => loss && from === message.from && to === message.to),
+  )
+
+/** A line that sums up several events is new if any of them is. */
+const newLinesOf = (lines: readonly StoryLine[], before: Replay, after: Replay): ReadonlySet<StoryLine> => {
   const others = lines.filter(line => !isAdded(line, after))
   const oldEvents = groupBy(storyOf(before).flatMap(eventsOfLine), ({ key }) => key)
   // A longer run has more lines for that reason alone.
@@ -112,31 +113,29 @@ const newLinesOf = (lines: readonly StoryLine[], before: Replay, after: Replay):
   const isOldStep = ({ kind, atUs, index }: StoryLine): boolean =>
     kind === 'action' && sharedStepsOf(after)(before).some(step => step.atUs === atUs && step.events.includes(index))
   const events = unmatchedEvents(others, [...storyOf(before), ...dueAnyway, ...extraSetupOf(before, after)]).filter(
-    ({ line }) => !isOldStep(line),
+    ({ line }) => !isOldStep(line) && !isAlsoLostIn(before, line),
   )
-  return new Map([
-    ...lines.filter(line => isAdded(line, after)).map(line => [line, 1] as const),
-    ...events
-      .filter(event => covers(before, event.line) && !merelyGoesOn(event))
-      .map(({ line, times }) => [line, times] as const),
+  return new Set([
+    ...lines.filter(line => isAdded(line, after)),
+    ...events.filter(event => covers(before, event.line) && !merelyGoesOn(event)).map(({ line }) => line),
   ])
 }
 
 const goneLinesOf = memoizeWeakly((before: Replay) =>
   memoizeWeakly((after: Replay): readonly StoryLine[] => {
     const silenced = Object.keys(before.lab.story).filter(name => before.lab.story[name] && !after.lab.story[name])
-    // Such an event may still happen, but this run has no sentence for it, or its detector waits for a repair.
+    // Such an event may still happen, but this run has no sentence for it.
     const mayBeUntold = ({ name, line }: ToldEvent): boolean =>
       after.lab.story[name] === '' ||
       silenced.some(key => key === name || key.endsWith(` ${name}`)) ||
-      // A write that no detector calls lost may have been overwritten, and is then gone all the same.
-      line.isBelated ||
+      // A detector may need an OK, or the end of all faults.
+      line.kind === 'finding' ||
+      isAlsoLostIn(after, line) ||
       (line.kind === 'action' &&
         sharedStepsOf(before)(after).some(
           ({ issued }) =>
             formatCommand(issued.do) === name && issued.when.type === 'at' && issued.when.atUs === line.atUs,
-        )) ||
-      (after.view.faulty && (line.good || name === 'diverged'))
+        ))
     const events = unmatchedEvents(storyOf(before), [
       ...storyOf(after).filter(line => !isAdded(line, after)),
       ...extraSetupOf(after, before),
@@ -158,14 +157,11 @@ export const compareStories = (
   const lines = linesAfterSetup(played.story, after.baseline)
   const fresh = newLinesOf(lines, before, after)
   const isOver = played.nowUs >= (storyOf(after).at(-1)?.atUs ?? 0)
-  const all = lines.flatMap((whole): Pick<ComparedLine, 'line' | 'whole' | 'status'>[] => {
-    const count = fresh.get(whole)
-    if (count === undefined) return [{ line: whole, whole, status: 'same' }]
-    const parts = splitRepeats(whole, count) ?? [whole]
-    return parts.map(line => ({ line, whole, status: line === parts.at(-1) ? 'new' : 'same' }))
-  })
+  const all = lines.map(
+    (line): Pick<ComparedLine, 'line' | 'status'> => ({ line, status: fresh.has(line) ? 'new' : 'same' }),
+  )
   for (const line of goneLinesOf(before)(after).filter(({ atUs }) => isOver || atUs <= played.nowUs))
-    all.splice(all.findLastIndex(other => other.line.atUs <= line.atUs) + 1, 0, { line, whole: line, status: 'gone' })
+    all.splice(all.findLastIndex(other => other.line.atUs <= line.atUs) + 1, 0, { line, status: 'gone' })
   // A request that the change has moved is no consequence of it, at either of its times.
   const added = lines.filter(line => isAdded(line, after))
   const first = all.find(
@@ -179,20 +175,12 @@ export const compareStories = (
   }))
 }
 
-/** What stands in for a reason, as a lead-in and the event. */
-export const tellDifference = (
-  { line, status }: ComparedLine,
-  before: Replay,
-  after: Replay,
-): readonly [string, string] => {
-  const [event, other] = eventsOfLine(line)
-  const single = event && !other ? lineOfEvents([{ ...event, times: 1 }]) : null
-  const [text, ifGone, ifNew] =
-    single && isToldIn(single, storyOf(status === 'new' ? before : after))
-      ? [single.text, 'What happens less often: ', 'What happens more often: ']
-      : [line.text, 'What no longer happens: ', 'The first difference: ']
-  // The difference may lie in a line's second sentence, which a clause leaves out.
-  return [status === 'gone' ? ifGone : ifNew, text.includes('. ') ? `"${text}"` : `${asClause(text)}.`]
+/** A harm that the unchanged story does not have at all. A lost write comes first, because it takes back an OK. */
+export const newFindingOf = (story: readonly ComparedLine[], before: Replay): StoryLine | undefined => {
+  const findings = story.flatMap(({ line, status }) =>
+    status === 'new' && line.kind === 'finding' && !line.good && !isToldIn(line, storyOf(before)) ? line : [],
+  )
+  return findings.find(line => eventsOfLine(line)[0]?.name === 'acked-write-lost') ?? findings[0]
 }
 
 /** A time is null in the run that lacks the event. */

@@ -35,7 +35,7 @@ export const workQueueOptions = defineOptions({
     min: 0,
     default: 0,
     doc: 'How long a worker takes to process a request.',
-    whatIf: { label: 'time per request', unit: 'ms', isMain: true },
+    whatIf: { label: 'time per request', unit: 'ms', isMain: true, rangesUpTo: 'processingMaxMs' },
   }),
   processingMaxMs: numberOption({
     min: 0,

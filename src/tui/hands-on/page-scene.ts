@@ -1,11 +1,7 @@
-import { namesInShowList } from '../../course/lesson/show-list.ts'
-import { baselineOfPage, hasStory } from '../../course/play/page-baseline.ts'
+import { baselineOfPage, drawnNodesOf, hasStory } from '../../course/play/page-baseline.ts'
 import { currentPageOf, isLastPage } from '../../course/play/page-position.ts'
-import { pictureShowListOf } from '../../course/play/prediction-page.ts'
-import { lookup } from '../../kernel/lookup.ts'
 import { areShallowEqual, memoizeLast } from '../../kernel/memoize-last.ts'
 import type { Goal } from '../../lab/definition/tasks.ts'
-import { panelDataSourcesOf } from '../../lab/panels/resolve-panels.ts'
 import { peopleOf } from '../../player/hands-on/people.ts'
 import type { PersonKey, Scene } from '../../player/hands-on/plan.ts'
 import { EXERCISE_LETTERS } from '../lesson/exercise-offer.ts'
@@ -62,20 +58,6 @@ export const faultHintsOf = (page: LessonState, place: 'footer' | 'help' = 'foot
 const goalOf = ({ task, controls }: LessonState): Goal | undefined =>
   task.kind === 'goal' && controls.moves.length > 0 ? openGoalOf(task) : undefined
 
-const drawnNodesOf = (page: LessonState): readonly string[] => {
-  const { lab, servers, clients } = page.run.session
-  const showList = pictureShowListOf(page.lesson, currentPageOf(page))
-  if (showList.includes('map') || showList.includes('lanes')) return [...servers, ...clients]
-  return namesInShowList(showList, 'panel').flatMap(name => {
-    const { people = [], machines = [] } = lookup(lab.definition.handsOn?.panels ?? {}, name) ?? {}
-    return [
-      ...people,
-      ...machines,
-      ...(panelDataSourcesOf(lab).get(name)?.machines ?? []).filter(id => servers.includes(id)),
-    ]
-  })
-}
-
 const createScene = (page: LessonState): Scene => {
   const { run, controls } = page
   const { session } = run
@@ -85,7 +67,7 @@ const createScene = (page: LessonState): Scene => {
   const baseline = {
     ...baselineOfPage(page, run),
     lab: session.lab,
-    drawnNodes: drawnNodesOf(page),
+    drawnNodes: drawnNodesOf(page, session.lab).filter(id => id in session.world.nodes),
     commands: session.scriptedCommands,
     untilUs: session.untilUs ?? untilUs,
   }

@@ -1,7 +1,6 @@
 import { capitalise } from '../../lab/story/sentence.ts'
 import type { Row } from '../../lab/what-if/draft.ts'
 import type { ComparedResult } from '../../lab/what-if/results.ts'
-import { tellDifference } from '../../lab/what-if/story-difference.ts'
 import { joinColumns, type Line, line, lineWidth } from '../line.ts'
 import type { LineBlock } from '../prose/line-blocks.ts'
 import { numberFieldLines } from '../question/question-lines.ts'
@@ -41,19 +40,12 @@ export const resultLines = (results: readonly ComparedResult[], columns: number,
     : results.flatMap(result => resultSentence(result, columns, theme))
 }
 
-/** Without a reason, it points at the first line of the story that differs. */
 export const reasonLines = ({ answer }: OpenWhatIf, columns: number): LineBlock => {
-  const { refusal, why, story, before, after } = answer
+  const { refusal, why, newFinding, after } = answer
   if (refusal !== null) return wrapToWidth(words(`${capitalise(refusal)}.`, 'bad'), columns)
   if (after.change.length === 0) return wrapToWidth(line('That is how the story already goes.', 'dim'), columns)
-  if (why !== null) return wrapToWidth(words(why), columns)
-  const first = story.find(({ isFirstDifference }) => isFirstDifference)
-  if (first === undefined)
-    return answer.results.some(({ differs }) => differs) || after.end === 'huge'
-      ? []
-      : wrapToWidth(line('The rest of the story has the same events as before.', 'dim'), columns)
-  const [leadIn, event] = tellDifference(first, before, after)
-  return wrapToWidth([...line(leadIn, 'dim'), ...words(event)], columns)
+  const text = why ?? newFinding
+  return text === null ? [] : wrapToWidth(words(text), columns)
 }
 
 const MAX_ALIGNED_NAME = 8

@@ -43,7 +43,7 @@ const storyOf = memoizeLast((answer: StagedAnswer, run: StageRun): StoryView => 
   const { lines, current } = shownStoryOf(run)
   const compared = compareStories(answer.before, answer.after, { story: lines, nowUs: run.session.nowUs })
   const shown = compared.filter(({ status }) => status !== 'gone')
-  return { ...viewOf(shown, answer), current: shown.findLastIndex(({ whole }) => whole === lines[current]) }
+  return { ...viewOf(shown, answer), current: shown.findLastIndex(one => one.line === lines[current]) }
 })
 
 const drawStory = memoizeLast(

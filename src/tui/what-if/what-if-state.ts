@@ -99,7 +99,7 @@ const storyFor = (verb: Verb, state: OpenWhatIf, menu: Place): Replay =>
   (verb.addsFaults && menu.kept.length > 0 && answerAt(state, menu).result?.after) || runsOf(state, menu).before
 
 export const objectsOf = (verb: Verb, state: OpenWhatIf, menu: Place): readonly Choice[] => {
-  const made = menu.kept.map(draft => formatChange(changeOf(draft)))
+  const made = menu.kept.flatMap(changeOf).map(edit => formatChange([edit]))
   // A fault of the story can be changed only once, whereas a machine can first be slow and then crash.
   const isTaken = ({ label, actions, listedActions }: Subject): boolean =>
     menu.kept.some(
@@ -108,7 +108,7 @@ export const objectsOf = (verb: Verb, state: OpenWhatIf, menu: Place): readonly 
   return subjectsOnPage(verb, storyFor(verb, state, menu), state.origin.contents)
     .filter(subject => !isTaken(subject))
     .flatMap(choicesOf)
-    .filter(({ draft }) => !made.includes(formatChange(changeOf(draft))))
+    .filter(({ draft }) => !changeOf(draft).some(edit => made.includes(formatChange([edit]))))
 }
 
 export const menuEntriesOf = ({ questions }: OpenWhatIf, { kept }: Place): readonly (WhatIfQuestion | Verb)[] =>

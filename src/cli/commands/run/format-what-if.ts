@@ -7,7 +7,7 @@ import { type Answer, answerOf } from '../../../lab/what-if/answer.ts'
 import { compareReplays } from '../../../lab/what-if/released-comparison/comparison.ts'
 import type { Replay } from '../../../lab/what-if/replay.ts'
 import { formatUnchanged } from '../../../lab/what-if/results.ts'
-import { compareStories, tellDifference } from '../../../lab/what-if/story-difference.ts'
+import { compareStories } from '../../../lab/what-if/story-difference.ts'
 import { ASCII_GLYPHS, UNICODE_GLYPHS } from '../../../tui/glyphs.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
 import { formatTable } from '../../format-table.ts'
@@ -51,10 +51,8 @@ const formatWhatIf = (report: WhatIfReport, unicode: boolean): string => {
   const { code, changes, before, after } = report
   const { day } = before.baseline
   const question = questionOf(report)
-  const { results, why, remarks, story } = answerOf(before, after, question)
+  const { results, why, newFinding, remarks, story } = answerOf(before, after, question)
   const rows = results.map(row => [row.label, row.before, row.differs ? row.now : formatUnchanged(row)])
-  const first = story.find(({ isFirstDifference }) => isFirstDifference)
-  const pointer = first && tellDifference(first, before, after).join('')
   return [
     formatRows([
       ...changes.map(change => ['what if', formatChange(change)]),
@@ -63,18 +61,15 @@ const formatWhatIf = (report: WhatIfReport, unicode: boolean): string => {
     ]),
     question ? [sanitizeLine(question.ask)] : [],
     rows.length > 0 ? formatRows([['', 'before', 'now'], ...rows]) : [],
-    [why ?? pointer ?? [], remarks].flat().map(sanitizeLine),
+    [why ?? newFinding ?? [], remarks].flat().map(sanitizeLine),
     ['What happened (+ is new, - no longer happens)', formatWhatIfStory(story, unicode)],
   ]
     .flatMap(lines => lines.join('\n') || [])
     .join('\n\n')
 }
 
-/** Scripts take each line of `--format story` and of the JSON's story for something that happened, and get it whole. */
-const withoutGoneLines = (story: Answer['story']): Answer['story'] =>
-  story
-    .filter(({ status, whole }, index) => status !== 'gone' && whole !== story[index + 1]?.whole)
-    .map(one => ({ ...one, line: one.whole }))
+/** Scripts take each line of `--format story` and of the JSON's story for something that happened. */
+const withoutGoneLines = (story: Answer['story']): Answer['story'] => story.filter(({ status }) => status !== 'gone')
 
 /** Unlike the comparison, this counts the set-up too. */
 const countsOf = ({ view }: Replay) =>

@@ -43,7 +43,7 @@ const storyOfCode = (course: Course, run: ResolvedRunArguments, pageId: string |
   const page = pageId === null ? null : openPage(course, run.lab.id, pageId)
   const own = { ...baselineOfLab(run.lab, run), ...(run.atUs != null && { setupEndUs: run.atUs }) }
   if (page === null) return { page, baseline: own }
-  const { question, switches, pageIds, whatIfs } = expectedBaselineOf(page)
+  const { question, switches, pageIds, whatIfs, drawnNodes = [] } = expectedBaselineOf(page)
   const scenarios = page.task.kind === 'puzzle' ? page.task.puzzle.scenarios : []
   const day = scenarios.find(
     ({ run: { commands, settings } }) =>
@@ -59,6 +59,7 @@ const storyOfCode = (course: Course, run: ResolvedRunArguments, pageId: string |
       switches,
       pageIds,
       whatIfs,
+      drawnNodes,
       day: day?.description ?? null,
       question: day ? { kind: 'goal', goal: day.goal } : question,
     },

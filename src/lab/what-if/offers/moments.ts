@@ -123,10 +123,10 @@ export const momentToStrike = (before: Replay, isStruck: (message: MessageRecord
   return { ...moment, initial: initial ?? moment.values[0]! }
 }
 
-/** A request can also be made at the same instant as another. `ownUs` is the time that it has in the story. */
-export const momentToAsk = (before: Replay, ownUs?: number): Parameter => {
+/** A request can also be made at the same instant as another. */
+export const momentToAsk = (before: Replay): Parameter => {
   const moment = momentOfStory(before)
-  const others = landmarksOf(before).filter(({ kind, atUs, end }) => kind === 'invocation' && atUs !== ownUs && !end)
+  const others = landmarksOf(before).filter(({ kind, end }) => kind === 'invocation' && !end)
   const named = new Map(spread(others, MAX_LINES).map(({ atUs, text }) => [atUs / 1000, `just as ${asClause(text)}`]))
   return {
     ...moment,

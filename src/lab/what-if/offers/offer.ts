@@ -28,7 +28,7 @@ export interface Action {
   clause(texts: readonly string[], values: readonly number[]): string
   /**
    * `values` has one number for each parameter. A run code holds only the change, and `find-draft.ts` finds its rows
-   * again if each value is one of the parameter's own, one of the first six numbers in the change, or a positive
+   * again if each value is one of the parameter's own, one of the first six numbers in the change, or the
    * difference of two such numbers.
    */
   change(values: readonly number[]): Change

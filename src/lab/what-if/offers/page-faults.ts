@@ -1,4 +1,5 @@
 import { nodeId } from '../../../kernel/ids.ts'
+import { joinWithAnd } from '../../../kernel/join-words.ts'
 import { msToUs } from '../../../kernel/time.ts'
 import type { Unit } from '../../../kernel/units.ts'
 import { labKeyBindingOf } from '../../definition/key-press.ts'
@@ -9,12 +10,11 @@ import { displayNameOf } from '../../story/narrate-run.ts'
 import { endsFault, isRepairOf, repairOf } from '../repairs.ts'
 import { type Replay, storyOf } from '../replay.ts'
 import { stepsOf } from '../steps.ts'
-import { isBookkeeping, sceneOf, tellCommand } from '../tell-command.ts'
+import { isBookkeeping, namesOf, possessiveOf, sceneOf, tellCommand } from '../tell-command.ts'
 import { castOf } from './cast.ts'
-import { momentOfStory } from './moments.ts'
 import type { Action, Subject } from './offer.ts'
 import { amountParameter, commandAt, FOR_EVER, lengthParameter, typicalMsOf } from './parameters.ts'
-import { type DoneStep, movingActions, replacing, toldApartByTime, visibleStepsOf } from './story-steps.ts'
+import { type DoneStep, movingAction, replacing, toldApartByTime, visibleStepsOf } from './story-steps.ts'
 
 /** A fault of the story, and the step that ends it if there is one. */
 type PageFault = readonly [DoneStep] | readonly [DoneStep, DoneStep]
@@ -27,11 +27,20 @@ const isIdleRepair = ({ command: { do: repair } }: DoneStep, { view, lab }: Repl
 const isUntoldTurn = ({ command, atUs }: DoneStep, before: Replay): boolean =>
   command.do.verb === 'set' && !storyOf(before).some(line => line.kind === 'action' && line.atUs === atUs)
 
+/** A cut or a crash spares the messages under way, so an author drops those in the same instant. */
+const isLossBy = (fault: DoneStep, { command: { do: command }, issued, atUs }: DoneStep): boolean =>
+  ['cut', 'crash'].includes(fault.command.do.verb) &&
+  command.verb === 'message' &&
+  command.do === 'drop' &&
+  atUs === fault.atUs &&
+  (issued === fault.issued || issued.do.verb !== 'key')
+
 const faultsOf = (before: Replay): readonly PageFault[] => {
   const faults: PageFault[] = []
-  for (const step of visibleStepsOf(before).filter(
+  const steps = visibleStepsOf(before).filter(
     ({ command }) => command.do.verb !== 'request' && !isBookkeeping(before.lab, command.do),
-  )) {
+  )
+  for (const step of steps.filter(one => !steps.some(fault => isLossBy(fault, one)))) {
     const index = faults.findLastIndex(([first, end]) => !end && isRepairOf(first.command.do, step.command.do))
     if (index >= 0) faults[index] = [faults[index]![0], step]
     else if (!isIdleRepair(step, before) && !isUntoldTurn(step, before)) faults.push([step])
@@ -68,6 +77,7 @@ const lengthActions = (before: Replay, [step, end]: PageFault, name: string): re
 }
 
 interface Amount {
+  readonly noun: string
   readonly value: number
   readonly unit: Unit
   readonly allowsNegative?: true
@@ -75,25 +85,38 @@ interface Amount {
 }
 
 const amountOf = (command: Command): Amount | null => {
-  if (command.verb === 'slow') return { value: command.costMs, unit: 'ms', with: costMs => ({ ...command, costMs }) }
+  if (command.verb === 'slow')
+    return { noun: 'slowdown', value: command.costMs, unit: 'ms', with: costMs => ({ ...command, costMs }) }
   if (command.verb === 'omit')
-    return { value: command.probability, unit: 'share', with: probability => ({ ...command, probability }) }
+    return {
+      noun: 'loss rate',
+      value: command.probability,
+      unit: 'share',
+      with: probability => ({ ...command, probability }),
+    }
   if (command.verb === 'clock' && command.stepMs)
-    return { value: command.stepMs, unit: 'ms', allowsNegative: true, with: stepMs => ({ ...command, stepMs }) }
+    return {
+      noun: 'clock offset',
+      value: command.stepMs,
+      unit: 'ms',
+      allowsNegative: true,
+      with: stepMs => ({ ...command, stepMs }),
+    }
   if (command.verb === 'clock' && command.ratePpm)
-    return { value: command.ratePpm, unit: 'ppm', with: ratePpm => ({ ...command, ratePpm }) }
+    return { noun: 'clock drift', value: command.ratePpm, unit: 'ppm', with: ratePpm => ({ ...command, ratePpm }) }
   if (command.verb !== 'link' || command.set === 'default') return null
   const { set } = command
   const name = (['latencyMs', 'loss', 'duplicate'] as const).find(property => typeof set[property] === 'number')
   if (name === undefined) return null
   return {
+    noun: { latencyMs: 'latency', loss: 'loss rate', duplicate: 'rate of duplicates' }[name],
     value: Number(set[name]),
     unit: name === 'latencyMs' ? 'ms' : 'share',
     with: value => ({ ...command, set: { ...set, [name]: value } }),
   }
 }
 
-const amountActions = ([step]: PageFault, name: string): readonly Action[] => {
+const amountActions = ([step, end]: PageFault, name: string): readonly Action[] => {
   const amount = amountOf(step.command.do)
   if (amount === null || amount.value === 0) return []
   const { value, unit, allowsNegative = false } = amount
@@ -105,9 +128,29 @@ const amountActions = ([step]: PageFault, name: string): readonly Action[] => {
       label: 'is milder or worse',
       clause: ([size]) => `${name} amounts to ${size}`,
       parameters: [{ ...sizes, values, initial, allowsNegative, original: sizes.describe(value) }],
-      change: ([other = value]) => (other === value ? [] : replacing(step, { do: amount.with(other) })),
+      change: ([other = value]) => {
+        if (other === value) return []
+        const fault = amount.with(other)
+        // A clock has to jump back by as much as it has jumped ahead.
+        const repair = end && !isRepairOf(fault, end.command.do) ? replacing(end, { do: repairOf(fault)! }) : []
+        return [...replacing(step, { do: fault }), ...repair]
+      },
     },
   ]
+}
+
+/** The amounts of the story's faults, such as `n1's clock offset`, for the list of numbers. */
+export const faultAmountsOf = (before: Replay): readonly { readonly name: string; readonly action: Action }[] => {
+  const lab = sceneOf(before.baseline.lab, before.view.spec)
+  const faults = faultsOf(before).filter(([step]) => amountOf(step.command.do))
+  const steps = faults.map(([step]) => step)
+  const names = steps.map(({ command: { do: fault } }) => {
+    const owner = 'nodes' in fault ? joinWithAnd(namesOf(lab, fault.nodes)) : 'the faulty link'
+    return `${possessiveOf(owner)} ${amountOf(fault)!.noun}`
+  })
+  return toldApartByTime(names, steps).flatMap((name, index) =>
+    amountActions(faults[index]!, name).map(action => ({ name, action })),
+  )
 }
 
 /** Null unless the command strikes one machine. */
@@ -174,19 +217,25 @@ export const pageFaultSubjects = (before: Replay): readonly Subject[] => {
     const isOnlyOfItsKind = faults.filter(([step]) => step.command.do.verb === command.verb).length === 1
     const noun = command.verb === 'message' && command.do === 'drop' ? 'the loss' : NOUNS[command.verb]
     const name = (isOnlyOfItsKind && noun) || `"${names[index]}"`
+    const losses = visibleStepsOf(before).flatMap(step => (isLossBy(fault[0], step) ? removed(step.command) : []))
+    const withoutLosses = (action: Action): Action => ({
+      ...action,
+      change: values => (action.change(values).length === 0 ? [] : [...action.change(values), ...losses]),
+    })
     const never: Action = {
       label: 'never happens',
       parameters: [],
       clause: () => (name === noun ? `${name} never happens` : `you leave out ${name}`),
-      change: () => fault.map(step => removed(step.command)),
+      change: () => [...fault.map(step => removed(step.command)), ...losses],
     }
     const healed = lengthActions(before, fault, name === noun ? name : `the fault ${name}`)
     // A lost or held message cannot be moved in time, because the message exists only at that moment.
-    const moved = command.verb === 'message' ? [] : movingActions(before, fault, `${name} comes`, momentOfStory(before))
+    const moved = command.verb === 'message' ? [] : [withoutLosses(movingAction(before, fault, `${name} comes`))]
+    const elsewhere = victimActions(before, fault, name).map(withoutLosses)
     return {
       label: names[index]!,
-      actions: [...healed, never, ...amountActions(fault, name), ...moved, ...victimActions(before, fault, name)],
-      listedActions: [...healed, never, ...moved.slice(0, 1)],
+      actions: [...healed, never, ...amountActions(fault, name), ...moved, ...elsewhere],
+      listedActions: [...healed, never, ...moved],
     }
   })
 }

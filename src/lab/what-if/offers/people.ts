@@ -14,7 +14,7 @@ import { castOf } from './cast.ts'
 import { endUsOf, INSTANT_US, momentToAsk } from './moments.ts'
 import type { Action, Parameter, Subject } from './offer.ts'
 import { amountParameter, commandAt } from './parameters.ts'
-import { type DoneStep, movingActions, replacing, toldApartByTime, visibleStepsOf } from './story-steps.ts'
+import { type DoneStep, movingAction, replacing, toldApartByTime, visibleStepsOf } from './story-steps.ts'
 
 type Request = Extract<Command, { readonly verb: 'request' }>
 
@@ -172,13 +172,13 @@ export const peopleSubjects = (before: Replay): readonly Subject[] => {
       clause: () => `"${deed}" never happens`,
       change: () => [removed(step.command)],
     }
-    const moved = movingActions(before, [step], deed, momentToAsk(before, step.atUs))
+    const moved = movingAction(before, [step], deed)
     // A repeat gets plain words if the story words this request in several ways, as for different servers.
     const varies = made.some(
       other => other.deed !== deed && formatCommand(other.request) === formatCommand(one.request),
     )
     const [again, ...repeats] = repeatActions(before, varies ? { ...one, deed: plainDeedOf(before, one.request) } : one)
-    return { label: `${names[index]} again`, actions: [again!, ...moved, never, ...repeats, ...amountActions(one)] }
+    return { label: `${names[index]} again`, actions: [again!, moved, never, ...repeats, ...amountActions(one)] }
   })
   return [...ofStory, ...before.lab.keys.flatMap(key => subjectOfKey(before, key, made))]
 }

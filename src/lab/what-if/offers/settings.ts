@@ -10,6 +10,7 @@ import { namesOf, possessiveOf } from '../tell-command.ts'
 import { castOf, partiesOf } from './cast.ts'
 import { numberAction } from './number-actions.ts'
 import type { Action, Parameter, Subject } from './offer.ts'
+import { faultAmountsOf } from './page-faults.ts'
 
 const RANKS = { switch: 6, named: 3, varied: 2, set: 1, other: 0, ofClients: -1 }
 
@@ -134,5 +135,12 @@ const crowdSubjects = (before: Replay): readonly Subject[] =>
       })
   })
 
+const faultSubjects = (before: Replay): readonly Subject[] =>
+  faultAmountsOf(before).map(({ name, action }) => ({
+    label: `${name.replace(/^the /, '')}: ${describeStep(action.parameters[0]!)}`,
+    actions: [action],
+    rankOn: () => RANKS.varied,
+  }))
+
 export const settingSubjects = (before: Replay): readonly Subject[] =>
-  [switchSubjects, nodeSubjects, crowdSubjects].flatMap(subjects => subjects(before))
+  [switchSubjects, nodeSubjects, crowdSubjects, faultSubjects].flatMap(subjects => subjects(before))

@@ -5,7 +5,7 @@ import type { Command, ScheduledCommand } from '../../language/command.ts'
 import { resolveStaticEntry } from '../../language/node-set.ts'
 import type { Replay } from '../replay.ts'
 import { type Step, stepsOf } from '../steps.ts'
-import type { Action, Parameter } from './offer.ts'
+import type { Action } from './offer.ts'
 import { amountParameter, toldApart, typicalMsOf } from './parameters.ts'
 
 export interface DoneStep extends Step {
@@ -40,39 +40,26 @@ export const replacing = (step: Step, command: Partial<ScheduledCommand>): Chang
   added({ ...step.command, ...command }),
 ]
 
-const shifted = (steps: readonly DoneStep[], byUs: number): Change =>
-  byUs === 0 ? [] : steps.flatMap(step => replacing(step, { when: { type: 'at', atUs: step.atUs + byUs } }))
-
 /** `steps` move together, such as a fault and its repair. `deed` tells of them, as in `n1 crashes`. */
-export const movingActions = (
-  before: Replay,
-  steps: readonly [DoneStep, ...DoneStep[]],
-  deed: string,
-  moment: Parameter,
-): readonly Action[] => {
-  const [{ atUs }] = steps
+export const movingAction = (before: Replay, steps: readonly [DoneStep, ...DoneStep[]], deed: string): Action => {
   const delay = amountParameter('by', timeUnitOf(before.lab), typicalMsOf(before))
-  // A step that waits for something goes on waiting for it.
-  const delayed = (step: DoneStep, byUs: number): Change => {
+  const leadMs = Math.max(0, steps[0].atUs - before.baseline.setupEndUs) / 1000
+  const whyRefused = (ms: number): string | null =>
+    ms < -leadMs ? 'that would be before the story begins' : delay.whyRefused!(ms)
+  // A step that waits for something goes on waiting for it, unless it is to come sooner.
+  const moved = (step: DoneStep, byUs: number): Change => {
     const { when } = step.command
-    return when.type === 'when'
-      ? replacing(step, { when: { ...when, delayUs: when.delayUs + byUs } })
-      : shifted([step], byUs)
+    return replacing(step, {
+      when:
+        when.type === 'when' && byUs > 0
+          ? { ...when, delayUs: when.delayUs + byUs }
+          : { type: 'at', atUs: step.atUs + byUs },
+    })
   }
-  return [
-    {
-      label: 'later',
-      clause: ([time]) => `${deed} ${time} later`,
-      parameters: [delay],
-      change: ([ms = 0]) => (ms === 0 ? [] : steps.flatMap(step => delayed(step, msToUs(ms)))),
-    },
-    {
-      label: 'at another time',
-      clause: ([time]) => `${deed} ${time}`,
-      parameters: [
-        { ...moment, initial: moment.values.find(ms => Math.abs(msToUs(ms) - atUs) > 1000) ?? moment.initial },
-      ],
-      change: ([ms = 0]) => shifted(steps, msToUs(ms) - atUs),
-    },
-  ]
+  return {
+    label: 'later',
+    clause: (_, [ms = 0]) => `${deed} ${delay.describe(Math.abs(ms))} ${ms < 0 ? 'earlier' : 'later'}`,
+    parameters: [{ ...delay, allowsNegative: true, whyRefused }],
+    change: ([ms = 0]) => (ms === 0 ? [] : steps.flatMap(step => moved(step, msToUs(ms)))),
+  }
 }

@@ -117,9 +117,4 @@ export interface Explanation<Of extends Facts = Facts> {
   readonly facts: Of
   /** With `before`, the facts are those of the unchanged run. With `still`, the request fails in both runs. */
   readonly run: 'now' | 'still' | 'before'
-  /** In a crowd, all the requests that failed in this way. The facts are those of one of them. */
-  readonly alike?: readonly Operation[]
-  /** Whether some of `alike` failed between other machines than the example did. */
-  readonly isSpread?: boolean
-  readonly alikeInOtherRun?: readonly Operation[]
 }

@@ -47,9 +47,6 @@ const wayOf = (failure: Failure, run: ReplayTraffic): string => {
   return [failure.kind === 'full' ? failure.need.kind : failure.kind, loss?.reason, ...roles].join()
 }
 
-const placeOf = ({ message: { from, to } }: Failure, { lab }: ReplayTraffic): string =>
-  [from, to].map(node => isCrowd(node, lab) || node).join()
-
 /** The key is undefined for those that no rule explains. */
 const failedRequestsByWay = memoizeWeakly((run: ReplayTraffic) =>
   groupBy(failedRequestsOf(run), op => {
@@ -76,14 +73,10 @@ const explainFailures = (
       const alikeInOtherRun = failedRequestsByWay(other).get(way) ?? []
       const gain = alike.length - (which === 'still' ? 0 : alikeInOtherRun.length)
       const example = alike.find(op => wanted.has(op))
-      return example && gain > 0 ? { facts: failureOf(example, run), alike, alikeInOtherRun, gain } : []
+      return example && gain > 0 ? { facts: failureOf(example, run), alikeInOtherRun, gain } : []
     })
     .sort((a, b) => b.gain - a.gain)
-  if (first?.facts) {
-    const { facts, alike, alikeInOtherRun } = first
-    const isSpread = alike.some(op => placeOf(failureOf(op, run)!, run) !== placeOf(facts, run))
-    return { run: which, facts, alike, alikeInOtherRun, isSpread }
-  }
+  if (first?.facts) return about(which, first.facts)
   // A few failures of a new kind can set off many that no rule explains, as when they open a breaker.
   return second?.alikeInOtherRun.length === 0 ? about(which, second.facts) : undefined
 }

@@ -1,6 +1,5 @@
 // Everything is told in the past tense, so that the same words serve for the run before the change.
 
-import { formatWithCommas } from '../../../kernel/format-number.ts'
 import { groupBy } from '../../../kernel/group-by.ts'
 import { type NodeId, parseRequestId } from '../../../kernel/ids.ts'
 import { joinWithAnd } from '../../../kernel/join-words.ts'
@@ -287,19 +286,7 @@ const tellFacts = (facts: Facts, lab: Lab): Sentences => {
 
 const OPENINGS = { now: '', still: 'even so, ', before: 'before, ' } as const
 
-export const tellExplanation = (
-  { facts, run, alike = [], alikeInOtherRun = [], isSpread }: Explanation,
-  lab: Lab,
-): string => {
-  const [first, second] = tellFacts(facts, lab)
-  const others = alikeInOtherRun.length
-  const contrast =
-    run === 'still' || others === 0 ? '' : `, against ${formatWithCommas(others)} ${run === 'now' ? 'before' : 'now'}`
-  const count = `in all, ${formatWithCommas(alike.length)} requests failed in this way${isSpread ? ' here or elsewhere' : ''}${contrast}`
-  // What held up one request of a crowd need not have held up the others.
-  const example = second && facts.kind !== 'late' ? `${first}; ${second}` : first
-  const sentences = alike.length > 1 ? [example, count] : [first, second]
-  return sentences
+export const tellExplanation = ({ facts, run }: Explanation, lab: Lab): string =>
+  tellFacts(facts, lab)
     .flatMap((text, index) => (text ? `${capitalise((index === 0 ? OPENINGS[run] : '') + text)}.` : []))
     .join(' ')
-}
