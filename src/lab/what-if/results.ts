@@ -8,7 +8,7 @@ import { type NamedResult, resultsOnPage } from '../results/named-results.ts'
 import { CUT_OFF, downReading, type Reading, UNKNOWN } from '../results/reading.ts'
 import { capitalise } from '../story/sentence.ts'
 import { progressTextOf } from '../tasks/goal-parts.ts'
-import { peopleOutcomes } from './people-outcomes.ts'
+import { peopleResultsOf } from './people-results.ts'
 import type { Replay } from './replay.ts'
 import { firstDifferenceOf } from './story-difference.ts'
 
@@ -60,8 +60,8 @@ const namedRows = (before: Replay, after: Replay): readonly Row[] =>
   })
 
 const peopleRows = (before: Replay, after: Replay): readonly Row[] =>
-  peopleOutcomes([before, after]).flatMap(({ kind, label, results: [old, now] }): readonly Row[] =>
-    kind === 'person' && old && now ? [[label, old, { ...now, isFinal: after.end !== 'huge' }]] : [],
+  peopleResultsOf([before, after]).flatMap(({ kind, label, readings: [old, now] }): readonly Row[] =>
+    kind !== 'untold' && old && now ? [[label, old, { ...now, isFinal: after.end !== 'huge' }]] : [],
   )
 
 const readStep = (part: GoalPart, { scene, lab }: Replay): Reading => {

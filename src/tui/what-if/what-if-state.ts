@@ -56,6 +56,8 @@ export interface OpenWhatIf {
   /** The answer on the screen. It is outdated while `nextAnswer` is set. */
   readonly answer: StagedAnswer
   readonly nextAnswer: SharedWork<StagedAnswer> | null
+  /** In a list, the result of each choice that has been simulated. */
+  readonly listed: readonly (ListedResult | undefined)[]
   /** The answer's own run, unless the learner is playing it or stepping through it. */
   readonly run: StageRun
   readonly view: 'picture' | 'story' | 'map'
@@ -87,10 +89,27 @@ const withAnswer = (state: OpenWhatIf, answer: StagedAnswer): OpenWhatIf => ({
   run: state.place.kind === 'watching' ? replayStageRun(answer.run) : answer.run,
 })
 
+const workOfList = memoizeLast(
+  (runs: WhatIfRuns, { kept, choices }: ListPlace): readonly SharedWork<ListedResult>[] =>
+    choices.map(({ draft }) => runs.resultOf([...kept, draft].flatMap(changeOf))),
+  ([, a], [, b]) => a.choices === b.choices,
+)
+
+const listedAt = (state: OpenWhatIf, place: Place): OpenWhatIf['listed'] =>
+  isList(place) ? workOfList(runsOf(state, place), place).map(({ result }) => result) : []
+
 /** The ticks that follow compute the answer, unless it is known. */
 export const goTo = (state: OpenWhatIf, place: Place, trail = state.trail): OpenWhatIf => {
   const nextAnswer = answerAt(state, place)
-  const moved = { ...state, place, trail, nextAnswer, field: null, run: state.answer.run }
+  const moved = {
+    ...state,
+    place,
+    trail,
+    nextAnswer,
+    listed: listedAt(state, place),
+    field: null,
+    run: state.answer.run,
+  }
   return nextAnswer.result ? withAnswer(moved, nextAnswer.result) : moved
 }
 
@@ -181,6 +200,7 @@ function* open(origin: WhatIfOrigin, baseline: Baseline, start: WhatIfStart): Sl
     field: null,
     answer,
     nextAnswer: null,
+    listed: [],
     run: answer.run,
     view: 'picture',
   }
@@ -200,18 +220,11 @@ export const openWhatIf = (origin: WhatIfOrigin, baseline: Baseline, start: What
   opening: new SharedWork(open(origin, baseline, start)),
 })
 
-/** One for each choice. */
-export const listedResultsOf = memoizeLast(
-  (runs: WhatIfRuns, { kept, choices }: ListPlace): readonly SharedWork<ListedResult>[] =>
-    choices.map(({ draft }) => runs.resultOf([...kept, draft].flatMap(changeOf))),
-  ([, a], [, b]) => a.choices === b.choices,
-)
-
 /** The nearest to the cursor comes first, because it is on the screen. */
 const nextResultOf = (state: OpenWhatIf): SharedWork<unknown> | undefined => {
   const { place } = state
   if (!isList(place)) return undefined
-  const missing = [...listedResultsOf(runsOf(state), place).entries()].filter(([, work]) => work.result === undefined)
+  const missing = [...workOfList(runsOf(state), place).entries()].filter(([index]) => state.listed[index] === undefined)
   return missing.sort(([a], [b]) => Math.abs(a - place.cursor) - Math.abs(b - place.cursor))[0]?.[1]
 }
 
@@ -244,6 +257,5 @@ export const tickWhatIf = (state: WhatIfState, elapsedMs: number): ScreenTransit
   work?.advance()
   if (work?.result === undefined) return { state }
   if (nextAnswer?.result) return { state: withAnswer(state, nextAnswer.result) }
-  // A list's results are kept outside the state, so it takes a new object to have the screen redrawn.
-  return { state: { ...state } }
+  return { state: { ...state, listed: listedAt(state, state.place) } }
 }

@@ -9,7 +9,7 @@ import { wrapAfterPrefix, wrapToWidth } from '../wrap-text.ts'
 import { dotsOf, reasonLines, resultLines, stopEntries } from './answer-lines.ts'
 import { choiceEntries, entriesInView, pointer, words } from './list-lines.ts'
 import { type AnswerPlace, askedQuestionOf, draftsOf, isList, type ListPlace, type Place, stopsOf } from './place.ts'
-import { listedResultsOf, menuEntriesOf, type OpenWhatIf, objectsOf, runsOf } from './what-if-state.ts'
+import { menuEntriesOf, type OpenWhatIf, objectsOf, runsOf } from './what-if-state.ts'
 
 type Words = Pick<PagedText, 'lines' | 'pinned'>
 
@@ -73,9 +73,7 @@ const REASON_SHARE = 0.3
 const MIN_LIST_ROWS = 4
 
 const listWords = (state: OpenWhatIf, place: ListPlace, { columns, rows }: Size, theme: Theme): Words => {
-  const runs = runsOf(state)
-  const results = listedResultsOf(runs, place).map(({ result }) => result)
-  const { header, entries } = choiceEntries(place, results, columns, theme)
+  const { header, entries } = choiceEntries(place, state.listed, columns, theme)
   const titles = place.choices.map((_, cursor) =>
     paragraph(place.verb?.question ?? `What if ${clausesOf({ ...place, question: null, cursor })}?`, columns, 'strong'),
   )

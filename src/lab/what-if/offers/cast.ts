@@ -4,7 +4,7 @@ import { memoizeWeakly } from '../../../kernel/memoize-last.ts'
 import type { MessageRecord } from '../../../kernel/trace.ts'
 import type { NodeSpec } from '../../../sim/spec.ts'
 import { displayNameOf } from '../../story/narrate-run.ts'
-import { partyOf } from '../people-outcomes.ts'
+import { partyOf } from '../people-results.ts'
 import type { Replay } from '../replay.ts'
 import { requestsAfterSetup } from '../requests.ts'
 

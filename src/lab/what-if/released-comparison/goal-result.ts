@@ -9,10 +9,10 @@ import type { Condition } from '../../language/condition.ts'
 import { conditionHolds } from '../../run/condition-holds.ts'
 import { outcomeNameOf } from '../../story/default-sentences.ts'
 import { isGoalReached } from '../../tasks/goal-parts.ts'
-import type { Result } from '../outcome.ts'
 import type { Replay } from '../replay.ts'
 import { isServed, requestsAfterSetup } from '../requests.ts'
 import { lacksHurdle } from './hurdles.ts'
+import type { Result } from './outcome.ts'
 import { growsWithTime } from './page-measures.ts'
 
 const hasMoreFailures = (replay: Replay, unchanged: Replay): boolean => {

@@ -5,12 +5,12 @@ import { isRead, type Operation } from '../../../kernel/operation.ts'
 import { hasWorkload } from '../../definition/has-workload.ts'
 import { formatStoredValue, formatValueOrSiblings } from '../../panels/value-text.ts'
 import { durationReading } from '../../results/reading.ts'
-import type { Outcome } from '../outcome.ts'
 import { leadersOf } from '../patience.ts'
 import { countAppliedWrites, describeState, type Replay } from '../replay.ts'
 import { requestsAfterSetup } from '../requests.ts'
 import { namesOf } from '../tell-command.ts'
 import { hasLongerCrowd } from './goal-result.ts'
+import type { Outcome } from './outcome.ts'
 
 /** More keys than this are a crowd's, whose values nobody knows by heart. */
 const MAX_KEYS = 3

@@ -2,8 +2,8 @@ import { groupBy } from '../../../kernel/group-by.ts'
 import { formatUsAsSeconds } from '../../../kernel/time.ts'
 import { formatInUnit } from '../../../kernel/units.ts'
 import { eventsOfLine, lineOfEvents } from '../../story/story-lines.ts'
-import type { Outcome } from '../outcome.ts'
 import { type Replay, storyOf } from '../replay.ts'
+import type { Outcome } from './outcome.ts'
 
 const MAX_OTHER_EVENTS = 2
 const MIN_TIME_RATIO = 1.1

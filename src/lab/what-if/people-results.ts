@@ -6,14 +6,24 @@ import { isAwaitingReply, isRead, type Operation } from '../../kernel/operation.
 import { formatInUnit } from '../../kernel/units.ts'
 import { hasWorkload } from '../definition/has-workload.ts'
 import type { Lab } from '../definition/lab.ts'
-import { durationReading } from '../results/reading.ts'
+import type { Reading } from '../results/reading.ts'
 import { DEFAULT_SENTENCE_TEMPLATES, outcomeNameOf } from '../story/default-sentences.ts'
 import { lacksValue, requestTemplate } from '../story/event-entries.ts'
 import { displayNameOf, isPluralName } from '../story/narrate-run.ts'
 import { capitalise, formatSentence, type TemplateValues, toPlaceholderValues } from '../story/sentence.ts'
-import type { Outcome, Result } from './outcome.ts'
 import type { Replay } from './replay.ts'
 import { isMereOrder, isServed, isUntoldOk, ownTemplateOf } from './requests.ts'
+
+/** What a person gets for one request, or a crowd for all of its requests. */
+export interface PersonResult {
+  /** `untold` is an OK that the author keeps out of the story. */
+  readonly kind: 'request' | 'untold' | 'crowd'
+  readonly name: string
+  readonly label: string
+  /** One for each run. */
+  readonly readings: readonly Reading[]
+  readonly opsByRun: readonly (readonly Operation[])[]
+}
 
 /** The clients of one crowd share a name. */
 export const partyOf = (lab: Lab, client: NodeId): string => {
@@ -28,7 +38,7 @@ export const partyOf = (lab: Lab, client: NodeId): string => {
 const quoteWords = (value: string): string => (value === 'nothing' || /\d/.test(value) ? value : `"${value}"`)
 
 /** In the words of the story, such as `has the room`. */
-const resultOfRequest = (lab: Lab, party: string, op: Operation | undefined, hasValueInSomeRun: boolean): Result => {
+const resultOfRequest = (lab: Lab, party: string, op: Operation | undefined, hasValueInSomeRun: boolean): Reading => {
   const said = (template: string, values: TemplateValues = {}): string =>
     formatSentence(template, { ...values, client: ['_'] }, party === 'You' ? '_' : undefined)
       .slice('_ '.length)
@@ -51,43 +61,6 @@ const resultOfRequest = (lab: Lab, party: string, op: Operation | undefined, has
     fits ? text : quoteWords((lookup(lab.valueLabels, text) || text).replaceAll('\n', ' ')),
   )
   return { text: said(template, { value, key: [op.key], kind: [op.kind], reason: [op.reason ?? ''] }) }
-}
-
-const longestWaitOf = (ops: readonly Operation[]): Result | null => {
-  const us = ops.reduce((max, { invokedUs, returnedUs }) => Math.max(max, (returnedUs ?? -1) - invokedUs), -1)
-  return us < 0 ? null : durationReading(us)
-}
-
-const crowdOutcomes = (
-  name: string,
-  countsPeople: boolean,
-  period: string,
-  opsByRun: readonly (readonly Operation[])[],
-): readonly Outcome[] => {
-  const results = opsByRun.map(ops => ({
-    text: ops.length === 0 ? 'no requests' : `${ops.filter(isServed).length} of ${ops.length}`,
-  }))
-  const refusals = opsByRun.map((ops, run) =>
-    results[run]!.text === results[0]!.text
-      ? { text: `${ops.filter(op => outcomeNameOf(op) === 'refused').length}` }
-      : null,
-  )
-  const longest = opsByRun.map(ops => longestWaitOf(ops.filter(isServed)))
-  const servedBefore = new Set(opsByRun[0]!.filter(isServed).map(({ id }) => id))
-  const hasNewFailure = (ops: readonly Operation[]): boolean => ops.some(op => !isServed(op) && servedBefore.has(op.id))
-  // A service would look faster because its slow answers have become failures.
-  const waits = longest.map((wait, run) =>
-    hasNewFailure(opsByRun[run]!) && (wait?.us ?? 0) < (longest[0]?.us ?? 0) ? null : wait,
-  )
-  return [
-    {
-      kind: 'person',
-      label: `${countsPeople ? capitalise(name.replace(/^The /, '')) : `${name}, requests`} served${period}`,
-      results,
-    },
-    { kind: 'detail', label: `${name}, requests refused`, results: refusals },
-    { kind: 'detail', label: `${name}, slowest answer`, results: waits },
-  ]
 }
 
 /** A request is known by what it asks, because its number shifts when an earlier one is left out. */
@@ -134,57 +107,53 @@ const countedPeriodOf = ({ view, baseline: { lab, setupEndUs } }: Replay, party:
 const isLostIn = ({ view, lab }: Replay, op: Operation | undefined): boolean =>
   lab.story['acked-write-lost'] !== '' && view.findingsOf('acked-write-lost').some(({ ops }) => ops[0] === op?.id)
 
-const partyOutcomes = (
+const resultsOfParty = (
   replays: readonly Replay[],
   party: string,
   opsByRun: readonly (readonly Operation[])[],
-): readonly Outcome[] => {
+): readonly PersonResult[] => {
   const unchanged = replays[0]!
   const { lab } = unchanged.baseline
   const name = capitalise(party)
   const requestsByRun = opsByRun.map(ops => byRequest(ops, opsByRun[0]!))
   const requests = new Map(requestsByRun.toReversed().flatMap(ofRun => [...ofRun]))
   const isCrowd = [...requests.values()].some(({ client }) => lab.crowds.has(client))
-  if (isCrowd || isPluralName(name) || requests.size > MAX_SINGLE_REQUESTS)
-    return crowdOutcomes(
-      name,
-      isCrowd && opsByRun.every(ops => asksOnceEach(lab, ops)),
-      countedPeriodOf(unchanged, party),
-      opsByRun,
-    )
+  if (isCrowd || isPluralName(name) || requests.size > MAX_SINGLE_REQUESTS) {
+    const countsPeople = isCrowd && opsByRun.every(ops => asksOnceEach(lab, ops))
+    const counted = countsPeople ? capitalise(name.replace(/^The /, '')) : `${name}, requests`
+    const readings = opsByRun.map(ops => ({
+      text: ops.length === 0 ? 'no requests' : `${ops.filter(isServed).length} of ${ops.length}`,
+    }))
+    return [{ kind: 'crowd', name, label: `${counted} served${countedPeriodOf(unchanged, party)}`, readings, opsByRun }]
+  }
   const inOrder = [...requests].sort(([, a], [, b]) => a.invokedUs - b.invokedUs)
   const isUntold = (request: string): boolean =>
     isUntoldOk(lab, requestsByRun.find(ofRun => ofRun.has(request))?.get(request))
   const told = inOrder.map(([request]) => request).filter(request => !isUntold(request))
   const counted = told.length > 0 ? told : inOrder.map(([request]) => request)
-  return inOrder.flatMap(([request, { kind }]): readonly Outcome[] => {
+  return inOrder.map(([request, { kind }]): PersonResult => {
     const ops = requestsByRun.map(ofRun => ofRun.get(request))
     const hasValue = ops.some(op => (op?.output ?? null) !== null)
     const results = ops.map(op => resultOfRequest(lab, name, op, hasValue))
     const isEverLost = replays.some((replay, run) => isLostIn(replay, ops[run]))
-    const withFate = (result: Result, run: number): Result => {
+    const withFate = (result: Reading, run: number): Reading => {
       if (isLostIn(replays[run]!, ops[run])) return { text: `${result.text}, later lost` }
       // The detector waits for the end of all faults.
       const isOpen = isEverLost && ops[run]?.outcome === 'ok' && replays[run]!.view.faulty
       return isOpen ? { text: `${result.text}, perhaps lost` } : result
     }
     const ordinal = `${counted}` === request ? '' : ` (${['1st', '2nd', '3rd'][counted.indexOf(request)] ?? kind})`
-    return [
-      {
-        kind: ops.every(op => isUntoldOk(lab, op)) ? 'detail' : 'person',
-        label: name + ordinal,
-        results: results.map(withFate),
-      },
-      {
-        kind: 'detail',
-        label: `${name} ${name === 'You' ? 'wait' : 'waits'}${ordinal}`,
-        results: ops.map(op => longestWaitOf(op ? [op] : [])),
-      },
-    ]
+    return {
+      kind: ops.every(op => isUntoldOk(lab, op)) ? 'untold' : 'request',
+      name,
+      label: name + ordinal,
+      readings: results.map(withFate),
+      opsByRun: ops.map(op => (op ? [op] : [])),
+    }
   })
 }
 
-export const peopleOutcomes = (replays: readonly Replay[]): readonly Outcome[] => {
+export const peopleResultsOf = (replays: readonly Replay[]): readonly PersonResult[] => {
   const {
     baseline: { lab, setupEndUs },
     view: unchanged,
@@ -204,7 +173,7 @@ export const peopleOutcomes = (replays: readonly Replay[]): readonly Outcome[] =
     ),
   )
   return [...new Set(partiesByRun.flatMap(parties => [...parties.keys()]))].flatMap(party =>
-    partyOutcomes(
+    resultsOfParty(
       replays,
       party,
       partiesByRun.map(parties => parties.get(party) ?? []),

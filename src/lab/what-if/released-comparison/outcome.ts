@@ -1,6 +1,6 @@
 export interface Result {
   readonly text: string
-  /** A goal's verdict without its reason, for the released comparison. */
+  /** A goal's verdict without its reason. */
   readonly briefText?: string
   /** For a wait, so that a difference of a few percent can be passed over. */
   readonly us?: number
