@@ -1,11 +1,9 @@
+import { isSameJson } from '../kernel/json.ts'
 import { SharedWork, type Sliced } from '../kernel/sliced.ts'
 import type { WhatIfQuestion } from '../lab/definition/tasks.ts'
 import { type Change, ChangeError, formatChange } from '../lab/language/change.ts'
-import { measuresIn } from '../lab/language/condition.ts'
-import type { RunView } from '../lab/run/run-view.ts'
 import { type Answer, answerOf, listedResultsOf } from '../lab/what-if/answer.ts'
-import type { Question } from '../lab/what-if/baseline.ts'
-import { describeState, type Replay, replayWithChange, storyOf } from '../lab/what-if/replay.ts'
+import { type Replay, replayWithChange, stateOf, storyOf } from '../lab/what-if/replay.ts'
 import type { ComparedResult } from '../lab/what-if/results.ts'
 import { PLAIN_STAGING } from './direction.ts'
 import { showResult, tickStageRun } from './playback.ts'
@@ -84,14 +82,6 @@ export interface ReplayStaging {
   readonly followsMessages: boolean
 }
 
-/** The present value of everything that the page's question measures. */
-const measuredValuesOf = (question: Question | null, view: RunView): readonly (number | null)[] => {
-  if (question === null) return []
-  const conditions =
-    question.kind === 'goal' ? [question.goal.when] : question.prediction.options.map(({ rightWhen }) => rightWhen)
-  return conditions.flatMap(measuresIn).map(expression => view.measure(expression))
-}
-
 /** The replay on the stage, at the moment after which nothing new happens. */
 export function* stageReplay(replay: Replay, staging: ReplayStaging): Sliced<StageRun> {
   const { lab, inputs, baseline, view, lastNewsUs } = replay
@@ -101,11 +91,11 @@ export function* stageReplay(replay: Replay, staging: ReplayStaging): Sliced<Sta
   const { followsMessages } = staging
   let run = showResult(withDirection(opened, { ...PLAIN_STAGING, followsMessages, kind: 'scene', at: null }))
   for (; isComputing(run); yield) run = tickStageRun(run, 0)
-  // The player stops once the story only repeats itself, but the picture has to agree with the comparison.
+  // The player stops once the story only repeats itself, but the picture has to agree with the results.
   const lastLine = storyOf(replay).at(-1)
   const lastLineUs = (lastLine?.end ?? lastLine)?.atUs ?? 0
   let session = yield* run.session.advanceInSlices(Math.max(run.session.nowUs, lastNewsUs, lastLineUs))
-  const compared = (one: RunView): string => `${describeState(one)} ${measuredValuesOf(baseline.question, one)}`
-  if (compared(session) !== compared(view)) session = yield* session.advanceInSlices(view.nowUs)
+  // A machine can change its role or a value without a line in the story.
+  if (!isSameJson(stateOf(session), stateOf(view))) session = yield* session.advanceInSlices(view.nowUs)
   return session.eventCount > run.session.eventCount ? stageRunWithSession(run, session) : run
 }

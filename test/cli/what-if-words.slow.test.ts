@@ -141,6 +141,12 @@ it('reports no change of a goal that misses the same steps in both runs', async 
   expect(JSON.parse(out).comparison[0]).toMatchObject({ before: verdict, after: verdict, differs: false })
 })
 
+it('reports no change of a goal if the runs would name different steps that both miss', async () => {
+  const story = ['run', 'base/basically-available', '--page', 'sell-without-adverts', '--set', 'extras=needed']
+  const { out } = await netsplit([...story, '--what-if', 'crash(shop)@4000', '--json'])
+  expect(JSON.parse(out).comparison[0]).toMatchObject({ before: 'not met', after: 'not met', differs: false })
+})
+
 const atHotel = change => compared('cap/cp-or-ap', 'who-gets-the-room', change)
 
 it('does not call a change over if it has left a disk empty', async () => {

@@ -2,11 +2,10 @@ import { added, type Change, ChangeError, type Edit, formatChange, type NumberEd
 import { type Draft, draftOf } from './draft.ts'
 import { findNumber } from './numbers.ts'
 import { momentOfStory } from './offers/moments.ts'
-import type { Action } from './offers/offer.ts'
+import type { Action, Subject } from './offers/offer.ts'
 import { commandAt, FOR_EVER } from './offers/parameters.ts'
 import { settingAction } from './offers/settings.ts'
 import { visibleStepsOf } from './offers/story-steps.ts'
-import { subjectsOf } from './offers/subjects.ts'
 import type { Replay } from './replay.ts'
 import { asClause, namesOf, sceneOf, tellCommand } from './tell-command.ts'
 
@@ -20,7 +19,7 @@ const combinations = ([first, ...rest]: readonly (readonly number[])[]): readonl
  * Finds the draft that produces this change, or null. Actions cannot be inverted, so it tries each one with its usual
  * values, with the numbers in the change's text, and with the lengths of time between those numbers.
  */
-export const draftOfChange = (before: Replay, change: Change, subjects = subjectsOf(before)): Draft | null => {
+export const draftOfChange = (before: Replay, change: Change, subjects: readonly Subject[]): Draft | null => {
   const timesMs = visibleStepsOf(before).map(({ atUs }) => atUs / 1000)
   const text = formatChange(change)
   const all = [...new Set(text.match(/(?<![\w#.])-?\d+(\.\d+)?/g)?.map(Number))]

@@ -1,7 +1,7 @@
 import { groupBy } from '../../kernel/group-by.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { joinWithAnd } from '../../kernel/join-words.ts'
-import { textOf } from '../../kernel/json.ts'
+import { isSameJson, textOf } from '../../kernel/json.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
 import { formatInUnit } from '../../kernel/units.ts'
 import type { RefusalCause } from '../../sim/refusal.ts'
@@ -282,7 +282,7 @@ export const remarksOn = (before: Replay, after: Replay): readonly string[] => {
     ...(isEndless ? [`This run does not come to rest, so it is cut off at ${time}.`] : []),
     ...(endsBeforeTimeout(before, after) ? [`A call is still waiting when the run ends at ${time}.`] : []),
     ...new Set([...missed, ...describeEndedFaults(before, after)]),
-    ...(after.opening === before.opening
+    ...(isSameJson(after.opening, before.opening)
       ? []
       : ['The change applies from the very start, so the story begins in another state.']),
     ...describeSuspicion(before, after),

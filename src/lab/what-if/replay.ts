@@ -1,5 +1,5 @@
 import { isProbe, type NodeId } from '../../kernel/ids.ts'
-import { canonicalJson, type JsonObject } from '../../kernel/json.ts'
+import type { Json, JsonObject } from '../../kernel/json.ts'
 import { memoizeWeakly } from '../../kernel/memoize-last.ts'
 import { isAwaitingReply } from '../../kernel/operation.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
@@ -38,8 +38,8 @@ import { stepsOf } from './steps.ts'
 /** A story, played until it has settled. `inputs.untilUs` is that moment. */
 export interface Replay extends ChangedRun, RecordedRun {
   readonly baseline: Baseline
-  /** The `describeState` at the end of the set-up, to tell whether a change has reached into it. */
-  readonly opening: string
+  /** The `stateOf` at the end of the set-up, to tell whether a change has reached into it. */
+  readonly opening: Json
   readonly scene: SceneView
   /** One for each of the page's results. */
   readonly readings: readonly Reading[]
@@ -101,13 +101,11 @@ const mayYetAgree = (view: RunView): boolean =>
   !view.faulty && view.messagesInFlight.some(({ arrivesUs }) => arrivesUs !== null) && !copiesAgree(view)
 
 /** The machines' roles and values. */
-export const describeState = (view: RunView): string =>
-  canonicalJson(
-    view.servers.map(node => {
-      const { role, values } = view.view(node)
-      return [role, ...Object.entries(values).map(([key, { value }]) => [key, value])]
-    }),
-  )
+export const stateOf = (view: RunView): Json =>
+  view.servers.map(node => {
+    const { role, values } = view.view(node)
+    return [role, ...Object.entries(values).map(([key, { value }]) => [key, value])]
+  })
 
 export const countAppliedWrites = (view: RunView, node: NodeId): number =>
   view.measure({ name: 'applied', of: [node] }) ?? 0
@@ -193,11 +191,11 @@ function* playUntilSettled(
   }
 
   function* playSetup(): Sliced<Pick<Replay, 'opening' | 'appliedInSetup'>> {
-    if (baseline.setupEndUs === 0) return { opening: '', appliedInSetup: new Map() }
+    if (baseline.setupEndUs === 0) return { opening: null, appliedInSetup: new Map() }
     yield* playUpTo(baseline.setupEndUs - 1)
     const view = new RunView(run)
     const appliedInSetup = new Map(view.servers.map(node => [node, countAppliedWrites(view, node)]))
-    return { opening: describeState(view), appliedInSetup }
+    return { opening: stateOf(view), appliedInSetup }
   }
 
   function* playStory(recorder: ResultRecorder): Sliced<{ end: Replay['end']; untilUs: number }> {

@@ -25,6 +25,11 @@ import { formatMoment } from './moments.ts'
 import type { Outlook } from './rest.ts'
 import { repairsReplica } from './rest.ts'
 
+export interface Drop extends Offer {
+  /** The message's id in this run, or the kind of which the next one is meant. */
+  readonly selector: MessageSelector
+}
+
 /** Of a long story, the list has the first few messages, and those around the present. */
 const FIRST_MESSAGES = 6
 const MAX_SENT_MESSAGES = 40
@@ -80,7 +85,7 @@ export const nameOfMessage = (message: MessageRecord, { view, lab }: RecordedRun
 const dropOf = (selector: MessageSelector): readonly Command[] => [{ verb: 'message', do: 'drop', selector }]
 
 /** It is named by its request and not by its id, which an earlier fault would give to another message. */
-const dropOfSent = (message: Flight, traffic: Traffic, startUs: number): Offer => {
+const dropOfSent = (message: Flight, traffic: Traffic, startUs: number): Drop => {
   const { id, from, to, info, sentUs } = message
   const request = info.op && traffic.view.history.some(op => op.id === info.op) ? parseRequestId(info.op) : undefined
   const selector: MessageSelector = {
@@ -103,6 +108,7 @@ const dropOfSent = (message: Flight, traffic: Traffic, startUs: number): Offer =
   const row = nameOfMessage(message, traffic)
   return {
     row,
+    selector: { id },
     sentUs,
     act: {
       kind: 'drop',
@@ -125,19 +131,23 @@ const dropOfNext = (
   from: Party,
   to: Party,
   view: RunView,
-): Offer => {
+): Drop => {
   const declared = declarationOf(message, view)
   const noun =
     declared && others.every(other => declarationOf(other, view) === declared) ? declared.noun : nounOf(message, view)
   const nameOf = ({ name, ids }: Party): string =>
     isGroupOfPeople(view.lab, ids[0]!) ? nameOfEnd(view.lab, ids) : name
   const row = `${possessiveOf(nameOf(from))} next ${noun} to ${nameOf(to)}`
-  const commands = dropOf({ which: 'newest', purpose: message.info.purpose, from: from.ids, to: to.ids })
-  return { row, act: { kind: 'drop', label: `drop ${row}`, commands } }
+  const selector: MessageSelector = { which: 'newest', purpose: message.info.purpose, from: from.ids, to: to.ids }
+  return { row, selector, act: { kind: 'drop', label: `drop ${row}`, commands: dropOf(selector) } }
 }
 
 /** The messages of the story up to its rest, and then the next one of each kind on each link. */
-export const dropsOf = (rehearsal: Replay, { traffic, restUs }: Outlook, nowUs: number): readonly Offer[] => {
+export const dropsOf = (
+  rehearsal: Replay,
+  { traffic, restUs }: Pick<Outlook, 'traffic' | 'restUs'>,
+  nowUs: number,
+): readonly Drop[] => {
   const { lab, view } = traffic
   const { setupEndUs } = rehearsal.baseline
   const parties = partiesOf(rehearsal)

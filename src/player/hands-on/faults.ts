@@ -1,23 +1,25 @@
 import { groupBy } from '../../kernel/group-by.ts'
-import type { NodeId } from '../../kernel/ids.ts'
 import { nodeId } from '../../kernel/ids.ts'
-import { joinWithAnd } from '../../kernel/join-words.ts'
 import type { Command } from '../../lab/language/command.ts'
 import { formatCommand } from '../../lab/language/command-text.ts'
 import { parseCondition } from '../../lab/language/condition-text.ts'
-import { resolveNodeSetLeniently } from '../../lab/language/node-set.ts'
 import { conditionHolds } from '../../lab/run/condition-holds.ts'
-import { resolveCommand } from '../../lab/run/resolve-command.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
 import { withHostedClients } from '../../lab/what-if/apply-change.ts'
 import type { Party } from '../../lab/what-if/offers/cast.ts'
-import { castOf, machinesOf, partiesOf } from '../../lab/what-if/offers/cast.ts'
-import { isolationOf, linksOf, nameOfLink } from '../../lab/what-if/offers/links.ts'
+import { machinesOf, partiesOf } from '../../lab/what-if/offers/cast.ts'
+import {
+  type Cut,
+  doneCommandsOf,
+  keyOfCut,
+  linksOfCut,
+  possibleCutsOf,
+  sidesInWords,
+} from '../../lab/what-if/offers/cuts.ts'
 import { leadersOf } from '../../lab/what-if/patience.ts'
 import { repairOf, targetsOf } from '../../lab/what-if/repairs.ts'
 import type { Replay } from '../../lab/what-if/replay.ts'
-import { stepsOf } from '../../lab/what-if/steps.ts'
-import { namesOf, possessiveOf, sceneOf } from '../../lab/what-if/tell-command.ts'
+import { possessiveOf, sceneOf } from '../../lab/what-if/tell-command.ts'
 import { isInEffect } from '../refusals.ts'
 import { resetsImpairedLink } from '../repair-keys.ts'
 import type { Act, Plan, TimedAct } from './plan.ts'
@@ -31,8 +33,6 @@ export interface Offer {
   /** When the message that it drops is sent. */
   readonly sentUs?: number
 }
-
-type Cut = Extract<Command, { readonly verb: 'cut' }>
 
 const offerOf = (kind: Act['kind'], label: string, ...commands: readonly Command[]): Offer => ({
   row: label,
@@ -60,30 +60,7 @@ export const killsOf = (rehearsal: Replay, run: RunView): readonly Offer[] =>
     }
   })
 
-const linksOfCut = (cut: Cut, run: RunView): readonly (readonly [NodeId, NodeId])[] => {
-  const result = resolveCommand({ ...cut, verb: 'heal' }, run)
-  return 'acts' in result ? result.acts.flatMap(action => (action.act === 'heal' ? (action.links ?? []) : [])) : []
-}
-
 const isWhollyCut = (cut: Cut, run: RunView): boolean => isInEffect({ do: cut, when: { type: 'soon' } }, run)
-
-const keyOfCut = (cut: Cut, run: RunView): string => `${linksOfCut(cut, run).toSorted()}`
-
-/** The two sides by name, or only the first if it is a machine that loses all others. */
-const sidesInWords = ({ sides }: Cut, run: RunView): readonly string[] => {
-  const [first = [], ...named] = sides.map(side => (side.includes('others') ? [] : resolveNodeSetLeniently(side, run)))
-  const second = named.flat().length > 0 ? named.flat() : run.servers.filter(id => !first.includes(id))
-  const names = [first, second].map(ids => namesOf(run.lab, ids))
-  const isAlone =
-    names[0]!.length === 1 && names[1]!.length > 1 && run.servers.every(id => [...first, ...second].includes(id))
-  return names.slice(0, isAlone ? 1 : 2).map(some => joinWithAnd(some))
-}
-
-const doneCommandsOf = (run: RunView): readonly Command[] =>
-  stepsOf(run)
-    .filter(({ state }) => state === 'done')
-    .sort((a, b) => a.atUs! - b.atUs! || (a.events[0] ?? 0) - (b.events[0] ?? 0))
-    .map(({ command }) => command.do)
 
 const presentCutsOf = (run: RunView): readonly Cut[] => {
   const cuts = doneCommandsOf(run).filter(
@@ -109,44 +86,11 @@ const healOf = (cut: Cut, run: RunView): Offer => {
   )
 }
 
-/** Each machine, the lab's own partitions, and each link. */
-export const cutsOf = (rehearsal: Replay, run: RunView): readonly Offer[] => {
-  const cutOf = (sides: Cut['sides']): Cut => ({ verb: 'cut', sides, oneWay: false })
-  const cast = castOf(rehearsal).nodes.map(({ id }) => id)
-  const ofMachines = machinesOf(rehearsal).map(party => ({
-    digit: party.digit,
-    label: `cut off ${party.name}`,
-    cut: cutOf(isolationOf(rehearsal, party).sides),
+export const cutsOf = (rehearsal: Replay, run: RunView): readonly Offer[] =>
+  possibleCutsOf(rehearsal, run).map(({ label, cut, digit }) => ({
+    ...(digit !== undefined && { digit }),
+    ...(isWhollyCut(cut, run) ? healOf(cut, run) : offerOf('fault', label, cut)),
   }))
-  const partitions = [
-    ...doneCommandsOf(rehearsal.view),
-    ...run.lab.keys.flatMap(({ commands }) => commands.map(part => part.do)),
-  ]
-    .filter((command): command is Cut => command.verb === 'cut' && !command.oneWay && command.sides.length <= 2)
-    .filter(
-      cut =>
-        targetsOf(cut, run).length > 2 &&
-        linksOfCut(cut, run)
-          .flat()
-          .every(id => cast.includes(id) || run.clients.includes(id)),
-    )
-    .flatMap(cut => {
-      const [first, second] = sidesInWords(cut, run)
-      return second ? { label: `cut ${first} off from ${second}`, cut } : []
-    })
-  const ofLinks = linksOf(rehearsal, run.contacts).map(([left, right]) => ({
-    label: `cut ${nameOfLink(left, right)}`,
-    cut: cutOf([left.ids, right.ids]),
-  }))
-  const all = [...ofMachines, ...partitions, ...ofLinks]
-  const keys = all.map(({ cut }) => keyOfCut(cut, run))
-  return all
-    .filter((_, index) => keys[index] !== '' && (index < ofMachines.length || keys.indexOf(keys[index]!) === index))
-    .map(({ label, cut, ...digit }) => ({
-      ...digit,
-      ...(isWhollyCut(cut, run) ? healOf(cut, run) : offerOf('fault', label, cut)),
-    }))
-}
 
 const networkRepairsOf = (run: RunView): readonly Offer[] => {
   const nodes = [...run.servers, ...run.clients]

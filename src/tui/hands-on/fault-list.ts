@@ -7,6 +7,7 @@ import { cutsOf, killsOf, repairsOf } from '../../player/hands-on/faults.ts'
 import { momentsOf, rewoundUsOf } from '../../player/hands-on/moments.ts'
 import { pauseStageRun } from '../../player/stage-run.ts'
 import type { PressedKey } from '../keymap.ts'
+import { digitsOf } from '../what-if/list-lines.ts'
 import { perform } from './act.ts'
 import type { FaultList, HandsOnState, HandsOnTransition } from './hands-on-state.ts'
 import { hasBegun, presentUsOf, rehearsalOf, runAt } from './hands-on-state.ts'
@@ -18,19 +19,6 @@ export const NOTHING_TO_CHOOSE: { readonly [Letter in FaultLetter]: string } = {
   p: 'This story has no link to cut.',
   d: 'No message passes in this story.',
   h: 'There is nothing to heal at this moment.',
-}
-
-const DIGITS = 9
-
-/** In a long list, the digits go to the nine rows among which the cursor is. Every other row gets a number above 9. */
-export const digitsOf = (offers: readonly Offer[], cursor = 0): readonly number[] => {
-  let last = 0
-  const numbers = offers.map(({ digit }) => {
-    last = digit ?? last + 1
-    return last
-  })
-  const skipped = DIGITS * Math.floor(Math.max(0, (numbers[cursor] ?? 0) - 1) / DIGITS)
-  return skipped === 0 ? numbers : numbers.map(number => (number > skipped ? number - skipped : Infinity))
 }
 
 function* offersAt(

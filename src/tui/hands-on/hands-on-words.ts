@@ -19,10 +19,10 @@ import { line } from '../line.ts'
 import type { LineBlock } from '../prose/line-blocks.ts'
 import type { Size } from '../size.ts'
 import type { Style, Theme } from '../theme.ts'
-import { entriesInView, pointer, words } from '../what-if/list-lines.ts'
+import { digitLabel, digitsOf, entriesInView, pointer, words } from '../what-if/list-lines.ts'
 import { wrapAfterPrefix, wrapToWidth } from '../wrap-text.ts'
 import { AT_LIMIT, hasWon } from './act.ts'
-import { digitsOf, NOTHING_TO_CHOOSE } from './fault-list.ts'
+import { NOTHING_TO_CHOOSE } from './fault-list.ts'
 import type { FaultList, HandsOnState } from './hands-on-state.ts'
 import { phaseOf } from './hands-on-state.ts'
 import type { FaultLetter } from './page-scene.ts'
@@ -64,7 +64,7 @@ export const listLines = (
   if (offers.length === 0) return [...head, ...wrapToWidth(line(NOTHING_TO_CHOOSE[letter]), columns)]
   const entries = digitsOf(offers, cursor).map((digit, index) =>
     wrapAfterPrefix(
-      [...pointer(index === cursor, theme), ...line(digit > 9 ? '  ' : `${digit} `, 'key')],
+      [...pointer(index === cursor, theme), ...digitLabel(digit)],
       words(offers[index]!.row, index === cursor ? 'strong' : 'plain'),
       columns,
     ),

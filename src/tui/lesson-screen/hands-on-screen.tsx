@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react'
-import { digitsOf } from '../hands-on/fault-list.ts'
 import { waitsOnSpace } from '../hands-on/hands-on-keys.ts'
 import type { FaultList, HandsOnState } from '../hands-on/hands-on-state.ts'
 import { phaseOf } from '../hands-on/hands-on-state.ts'
@@ -14,6 +13,7 @@ import type { KeyHint } from '../screen/keys.tsx'
 import { stageTopOf, wordsInView } from '../screen/pager.ts'
 import { Screen } from '../screen/screen.tsx'
 import { formatTimeOf } from '../stage/time-bar.ts'
+import { digitsOf } from '../what-if/list-lines.ts'
 import { LessonProgressIndicator, titleOf } from './lesson-screen.tsx'
 
 const listHintsOf = ({ offers, letter }: FaultList): readonly KeyHint[] => {

@@ -16,6 +16,25 @@ export const words = (text: string, style?: Style): Line => withUnitsKept(line(s
 
 export const widthOfAll = (lines: readonly Line[]): number => Math.max(0, ...lines.map(lineWidth))
 
+const DIGITS = 9
+
+/** In a long list, the digits go to the nine rows among which the cursor is. Every other row gets a number above 9. */
+export const digitsOf = (rows: readonly { readonly digit?: number | undefined }[], cursor = 0): readonly number[] => {
+  let last = 0
+  const numbers = rows.map(({ digit }) => {
+    last = digit ?? last + 1
+    return last
+  })
+  const skipped = DIGITS * Math.floor(Math.max(0, (numbers[cursor] ?? 0) - 1) / DIGITS)
+  return skipped === 0 ? numbers : numbers.map(number => (number > skipped ? number - skipped : Infinity))
+}
+
+export const digitLabel = (digit: number): Line => line(digit > DIGITS ? '  ' : `${digit} `, 'key')
+
+/** A row's values have no digits, because there a digit begins a typed value. */
+export const digitsOfList = ({ kind, choices, cursor }: ListPlace): readonly number[] =>
+  digitsOf(kind === 'objects' ? choices.map(({ draft }) => draft.subject) : [], cursor)
+
 /** As many entries around the cursor as fit, and a row that counts the others. */
 export const entriesInView = (entries: readonly LineBlock[], cursor: number, rows: number): LineBlock => {
   if (entries.flat().length <= rows) return entries.flat()
@@ -48,14 +67,17 @@ const MIN_LABEL_COLUMNS = 12
 
 /** The results stand in a column if there is room, and otherwise at the right edge. */
 export const choiceEntries = (
-  { choices, cursor }: ListPlace,
+  place: ListPlace,
   results: readonly (ListedResult | undefined)[],
   columns: number,
   theme: Theme,
 ): { readonly header: LineBlock; readonly entries: readonly LineBlock[] } => {
+  const { choices, cursor } = place
   const heading = headingOf(results)
+  const digits = digitsOfList(place).map(digitLabel)
+  const prefixOf = (index: number): Line => [...pointer(index === cursor, theme), ...(digits[index] ?? [])]
   const labels = choices.map(({ label }, index) => words(label, index === cursor ? 'strong' : 'plain'))
-  const named = labels.map((label, index) => [...pointer(index === cursor, theme), ...label])
+  const named = labels.map((label, index) => [...prefixOf(index), ...label])
   const textsOf = (isBrief: boolean): readonly Line[] => results.map(result => resultLine(result, heading, isBrief))
   const title = [words(heading, 'dim')]
   if (theme.screenReader) {
@@ -73,7 +95,7 @@ export const choiceEntries = (
   const atRight = (text: Line): LineBlock =>
     wrapToWidth(text, columns - 2 * GAP_COLUMNS).flatMap(row => indentLines([row], columns - lineWidth(row)))
   const entries = textsOf(true).map((text, index) => {
-    const name = wrapAfterPrefix(pointer(index === cursor, theme), labels[index]!, columns)
+    const name = wrapAfterPrefix(prefixOf(index), labels[index]!, columns)
     const start = columns - lineWidth(text)
     return lineWidth(name.at(-1)!) + GAP_COLUMNS <= start
       ? name.with(-1, [...fitToWidth(name.at(-1)!, start, theme), ...text])

@@ -1,7 +1,7 @@
 import type { WhatIfQuestion } from '../../lab/definition/tasks.ts'
 import { type Change, formatChange } from '../../lab/language/change.ts'
 import { type Choice, changeOf, type Draft, type Row, rowsOf } from '../../lab/what-if/draft.ts'
-import type { Verb } from '../../lab/what-if/offers/subjects.ts'
+import type { Verb } from '../../player/what-if/subjects.ts'
 
 const MAX_CHANGES = 3
 

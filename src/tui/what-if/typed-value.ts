@@ -19,12 +19,12 @@ interface Target {
   readonly asked: AskedQuantity
 }
 
-/** In a list, it is the row to which enter would lead. Null if the cursor is on nothing that takes a number. */
+/** Among a row's values, it is that row. Null if the cursor is on nothing that takes a number. */
 export const typingTargetOf = ({ place: current, trail }: OpenWhatIf): Target | null => {
   const { kind, kept, question } = current
-  if (kind === 'menu' || kind === 'watching') return null
+  if (kind !== 'answer' && kind !== 'values') return null
   const draft = draftsOf(current).at(-1)!
-  const cursor = { answer: current.cursor, objects: 0, values: trail.at(-1)?.cursor ?? 0 }[kind]
+  const cursor = { answer: current.cursor, values: trail.at(-1)?.cursor ?? 0 }[kind]
   const place: AnswerPlace = { kind: 'answer', kept, question, draft, cursor }
   const stop = stopsOf(place)[cursor]
   if (typeof stop !== 'object' || stop.parameter?.unit === undefined) return null
@@ -38,7 +38,7 @@ export const typingTargetOf = ({ place: current, trail }: OpenWhatIf): Target | 
   const scale = scaleFor(usual, stop.parameter.unit)
   return {
     place,
-    trail: { answer: trail, objects: [...trail, current], values: trail.slice(0, -1) }[kind],
+    trail: { answer: trail, values: trail.slice(0, -1) }[kind],
     parameter,
     scale,
     asked: { unit: lookup(UNIT_NAMES, scale.symbol) ?? scale.symbol, stem: `${parameter.row} requests` },

@@ -1,14 +1,15 @@
 import { currentPageOf } from '../../course/play/page-position.ts'
 import type { WhatIfQuestion } from '../../lab/definition/tasks.ts'
 import type { Row } from '../../lab/what-if/draft.ts'
-import { VERBS } from '../../lab/what-if/offers/subjects.ts'
 import { formatWhatIfCode } from '../../lab/what-if/what-if-code.ts'
 import { onSpace } from '../../player/lab-keys.ts'
 import { pauseStageRun, stepStoryLine } from '../../player/stage-run.ts'
+import { VERBS } from '../../player/what-if/subjects.ts'
 import { describeIdleKey, type PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf, type Pane } from '../screen/layout.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
+import { digitsOfList } from './list-lines.ts'
 import {
   type AnswerPlace,
   changesOf,
@@ -159,6 +160,8 @@ const onOtherKey = (state: OpenWhatIf, key: PressedKey, context: ScreenContext):
   const verb = VERBS.find(one => one.key === key.id)
   if (verb) return openVerb(state, verb)
   if (!/^\d$/.test(key.id)) return { state, notice: describeIdleKey(key) }
+  const cursor = isList(place) ? digitsOfList(place).indexOf(Number(key.id)) : -1
+  if (cursor >= 0) return onEnter({ ...state, place: { ...place, cursor } }, context)
   if (chosenRowOf(place)) return { state, notice: 'This row takes no number. Change it with ← →.' }
   const isAmongQuestions = place.kept.length === 0 && !isList(place) && (place.kind === 'menu' || place.question)
   const question = isAmongQuestions && questions[Number(key.id) - 1]

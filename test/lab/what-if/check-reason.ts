@@ -215,14 +215,9 @@ const checkFacts = (facts, view, otherView, repeatUs) => {
   checks[facts.kind]()
 }
 
-export const checkReason = ({ facts, run, alike = [], alikeInOtherRun = [], text }, before, after) => {
+export const checkReason = ({ facts, run, text }, before, after) => {
   const [{ view }, { view: otherView }] = run === 'before' ? [before, after] : [after, before]
   checkFacts(facts, view, otherView)
-  for (const [ops, { history }] of [
-    [alike, view],
-    [alikeInOtherRun, otherView],
-  ])
-    expect(history.filter(op => op.outcome !== 'ok' && ops.includes(op))).toHaveLength(ops.length)
   expect(text.match(/\.( |$)/g).length).toBeLessThanOrEqual(2)
   expect(text).not.toMatch(/undefined|NaN|Infinity|[{}#]| {2}/)
 }

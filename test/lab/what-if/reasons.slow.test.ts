@@ -39,7 +39,7 @@ const REASONS = {
     'fallacies/reliable the-bank-freezes crash(gateway)@0': "Alice's request found the gateway dead",
     'start/one-click lose-the-request crash(bank)@0': "The shop's retry found the bank dead twice.",
     'fallacies/bandwidth two-in-the-morning crash(vault)@400': 'message found the vault dead.',
-    'fallacies/administrator sunday-2-am link(cdn loss=0.2)@8999': '16 requests failed in this way here or elsewhere.',
+    'fallacies/administrator sunday-2-am link(cdn loss=0.2)@8999': 'was lost',
     'base/tunable-consistency turn-the-numbers cut(alice|n1)@1179.5':
       "n1's answer to Alice was lost at the cut, and Alice did not retry.",
     'cap/consistency a-careful-store crash(n3)@690.5 restart(n3)@1190.5':
@@ -47,8 +47,7 @@ const REASONS = {
     'cap/partition-tolerance two-prices without(cut(n1)@300)':
       "Before, n3's message to n1 was lost at the cut, so n1 never stored Bob's write.",
     'fallacies/backoff the-api-stays-down phones.timeoutMs=400': "Even so, a phone's request found the API dead",
-    'fallacies/backoff will-backoff-help cut(phones|api)@834.83':
-      'retry to the API was lost at the cut 5 times. In all, 23 requests',
+    'fallacies/backoff will-backoff-help cut(phones|api)@834.83': 'retry to the API was lost at the cut 5 times.',
     'failures/too-late a-server-that-says-no drop(crowds>app#3)@when(sent crowds>app#3)':
       "A traveller's request to the app was lost",
   },
@@ -63,7 +62,7 @@ const REASONS = {
     'start/one-click lose-the-request bank.processingMs=2000': 'answer came 3.02 s after the first try',
     'fallacies/reliable who-should-ask-again without(pause(bank 800)@0)': "Before, orders' timeout was",
     'challenges/releasing-safely blue-green-deployment n1,n2,n3,n4.processingMs=1000':
-      'timeout was 500 ms, and the exchange with n1 took 1.04 s. In all, 88 requests',
+      'timeout was 500 ms, and the exchange with n1 took 1.04 s.',
     'onward/transactions both-or-neither slow(agency 2000)@600 slow(agency 0)@800': "The agency's timeout was 500 ms",
     'start/one-click one-payment-one-number pause(bank)@109.5 resume(bank)@2109.5': 'The bank was frozen at the time.',
     'failures/symmetric-partition one-leader pause(n1)@5400 resume(n1)@5900': 'n2 heard nothing from n1 for 300 ms',

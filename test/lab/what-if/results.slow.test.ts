@@ -6,7 +6,7 @@ import { expectedBaselineOf } from '../../../src/course/play/page-baseline.ts'
 import { runToCompletion } from '../../../src/kernel/sliced.ts'
 import { parseChange } from '../../../src/lab/language/change.ts'
 import { resolveLabWithBuiltIns } from '../../../src/lab/tasks/lab-evaluator.ts'
-import { answerOf, firstResultOf } from '../../../src/lab/what-if/answer.ts'
+import { answerOf, listedResultsOf } from '../../../src/lab/what-if/answer.ts'
 import { replayBaseline, replayWithChange } from '../../../src/lab/what-if/replay.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 
@@ -34,7 +34,7 @@ const ask = (place, change, result = '') => {
   )
   const before = runToCompletion(replayBaseline(expectedBaselineOf(page)))
   const replay = keepsStory => runToCompletion(replayWithChange(before, parseChange(change, lab.names), keepsStory))
-  return { ...answerOf(before, replay(true)), listed: () => firstResultOf(before, replay(undefined)) }
+  return { ...answerOf(before, replay(true)), listed: () => listedResultsOf(before, replay(undefined)) }
 }
 
 describe('a named result', () => {
@@ -135,7 +135,7 @@ describe('a page without results', () => {
   })
 
   it('lists no difference for a harmless change, although no OK is told', () => {
-    expect(ask('challenges/containing-failure a-spare-takes-over', 'alice.timeoutMs=5000').listed()).toBeNull()
+    expect(ask('challenges/containing-failure a-spare-takes-over', 'alice.timeoutMs=5000').listed()).toEqual([])
   })
 
   it('says of nobody in a cut-off run that they did not ask', () => {

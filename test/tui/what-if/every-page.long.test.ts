@@ -17,6 +17,7 @@ import { draftOfChange, draftOfUnlistedChange } from '../../../src/lab/what-if/f
 import { compareReplays } from '../../../src/lab/what-if/released-comparison/comparison.ts'
 import { replayWithChange } from '../../../src/lab/what-if/replay.ts'
 import { stepsOf } from '../../../src/lab/what-if/steps.ts'
+import { subjectsOf } from '../../../src/player/what-if/subjects.ts'
 import { stageReplay } from '../../../src/player/what-if-runs.ts'
 import { plainText } from '../../../src/tui/line.ts'
 import { panelFromPicture } from '../../../src/tui/stage/picture-panel.ts'
@@ -161,7 +162,7 @@ describe.each(lessonIds)('%s', id => {
     expect(asking[0].page.page).toBeLessThan(mainPageCount)
     for (const { page, before } of asking)
       for (const { change } of whatIfsOfPage(page)) {
-        const draft = draftOfChange(before, change) ?? draftOfUnlistedChange(before, change)
+        const draft = draftOfChange(before, change, subjectsOf(before)) ?? draftOfUnlistedChange(before, change)
         expect(formatChange(changeOf(draft))).toBe(formatChange(change))
       }
   })
@@ -220,7 +221,7 @@ describe.each(lessonIds)('%s', id => {
         compareReplays(before, stage.after),
       ])
       return [
-        ...(draftOfChange(before, offer.change) ? [] : ['its run code would open without rows']),
+        ...(draftOfChange(before, offer.change, subjectsOf(before)) ? [] : ['its run code would open without rows']),
         ...unshownTroubles(stage),
         ...inventedArrows(stage),
         ...authorsLeftovers(stage),

@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest'
 import { formatChange } from '../../../src/lab/language/change.ts'
 import { chosenRowOf } from '../../../src/tui/what-if/place.ts'
+import { bundledCourse } from '../../support/bundled-course.ts'
+import { Trial } from '../app/trial.ts'
 import { answeredTrial, whatIfScreen } from './stories.ts'
 
 const open = (page, change = '') => answeredTrial(...page.split(' '), change)
@@ -32,6 +34,9 @@ it.each([
   ['fallacies/administrator twelve-hours', 'k', 'bank', 'down 3 h enter down 2 h enter', /@3000 restart\(bank\)@5000$/],
   ['challenges/crashed-or-slow how-long-to-wait', 'n', 'heartbeats', '. 2 s enter', /Ms=200$/],
   ['cap/partition-tolerance the-line-is-repaired', 'a', 'Alice: $20', 'left', /^\w@/],
+  ['challenges/physical-clocks the-older-write-wins', 'n', "n1's clock offset", '2 0 enter', /clock\(n1 stepMs=20\)/],
+  ['fallacies/bandwidth two-in-the-morning', 'n', 'election timeout', '9 0 0 enter', /electionTimeoutMs=900$/],
+  ['failures/too-late how-long-should-it-wait', 'n', 'shortest time', '. 2 s enter', /processingMs=200$/],
   ['onward/transactions one-step-at-a-time', 'd', '"cancel"', 'down', /^drop\(agency>airline#2\)/],
 ])('%s: %s on "%s" can ask a learner\'s question', (page, verb, label, keys, change) => {
   const trial = choose(page, verb, label).press(keys)
@@ -56,10 +61,17 @@ it("repeats a request after the first one's answer, with the same value", () => 
 })
 
 it('lets two people ask at the same instant', () => {
-  const trial = choose('base/conflict-resolution two-changes', 'a', 'Bob').press('right right down right')
-  const { history } = trial.screen.state.answer.after.view
-  const [alice, bob] = ['alice', 'bob'].map(name => history.findLast(({ client }) => client === name))
-  expect(bob.invokedUs).toBe(alice.invokedUs)
+  const trial = choose('base/conflict-resolution two-changes', 'a', 'Bob').press('right down')
+  const gapMs = () => {
+    const { history } = trial.screen.state.answer.after.view
+    const [alice, bob] = ['alice', 'bob'].map(name => history.findLast(({ client }) => client === name))
+    return (bob.invokedUs - alice.invokedUs) / 1000
+  }
+  const moveBy = ms => trial.send({ type: 'paste', text: `${ms} ms` }).press('enter').words
+  moveBy(0)
+  expect(moveBy(-gapMs())).toContain('earlier?')
+  expect(gapMs()).toBe(0)
+  expect(moveBy(-60_000)).toContain('before the story begins')
 })
 
 it('grows a crowd by its rate, for as long as before', () => {
@@ -104,4 +116,37 @@ it('offers no rate limit for a machine that only receives', () => {
   const words = listOf('fallacies/bandwidth', 'two-in-the-morning', 'n')
   expect(words).toContain('rate limit')
   expect(words).not.toContain("vault's rate limit")
+})
+
+it('leaves out with a partition the message that it cuts off', () => {
+  const trial = choose('onward/transactions how-long-will-it-wait', 'h', 'partition never happens')
+  expect(trial.screen.state.answer.results[0]).toMatchObject({ before: 'locked', now: "Alice's" })
+})
+
+it('chooses a machine by the digit in its name, also once another is taken', () => {
+  const trial = open('cap/cp-or-ap who-gets-the-room').press('k 2 up up enter k 4')
+  expect(changeIn(trial)).toMatch(/^crash\(n2\)\S+ crash\(n4\)/)
+})
+
+it.each(['k', 'p', 'd'])('has the same list for %s as an experiment', key => {
+  const paid = () =>
+    new Trial(bundledCourse).openPage('start/one-click', 'alice-pays').press('w').play().press('d').play()
+  const { offers } = paid().press(key.toUpperCase()).screen.state.list
+  expect(labelsIn(paid().press(`& ${key}`))).toEqual(offers.map(({ row }) => row))
+})
+
+it.each([
+  ['down', ['message-drop']],
+  ['right', ['message-hold', 'message-release']],
+  ['left', ['message-duplicate']],
+])("strikes a crowd's next message of a kind: %s gives %j", (key, kinds) => {
+  const trial = choose('start/why-distribute nobody-notices', 'd', 'next request').press(key)
+  const { after } = trial.screen.state.answer
+  const acts = after.view.trace.flatMap(({ cause }) =>
+    cause.type === 'act' && cause.messages?.length === 1 ? cause.kind : [],
+  )
+  expect(acts).toEqual(kinds)
+  expect(open('start/why-distribute nobody-notices', changeIn(trial)).screen.state.place.draft.subject.label).toContain(
+    'next request',
+  )
 })

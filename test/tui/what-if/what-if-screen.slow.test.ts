@@ -52,7 +52,7 @@ describe('opening', () => {
     ['k', 'Which machine crashes?'],
     ['p', 'What is cut off?'],
     ['d', 'Which message is lost?'],
-    ['h', '› the partition is healed'],
+    ['h', '› 1 the partition is healed'],
   ])('leads to the list of %s, and back', (key, title) => {
     const trial = answered().press(`& ${key}`)
     expect(trial.words).toContain(title)
@@ -154,7 +154,7 @@ describe('a question', () => {
 describe("one's own change", () => {
   it('has each object with its result, and the picture follows the cursor', () => {
     const trial = answered().press('& k down down')
-    expect(trial.words).toMatch(/n1 Bob, as before n2 Bob, as before › n3 nobody n4 nobody n5 nobody/)
+    expect(trial.words).toMatch(/1 n1 Bob, as before 2 n2 Bob, as before › 3 n3 nobody 4 n4 nobody 5 n5 nobody/)
     expect(text(trial)).toContain('n3 crashes')
   })
 
@@ -176,7 +176,7 @@ describe("one's own change", () => {
 
   it('can lose a message that only an earlier change brings about', () => {
     const trial = paid({ columns: 120, rows: 40 }).press('& 2 enter up up enter d')
-    expect(trial.words).toContain("shop's 3rd request")
+    expect(trial.words).toMatch(/shop's \S+ to the bank \(2\.0\d s\)/)
   })
 
   it('is shared as a code that opens with its rows', async () => {

@@ -3,7 +3,7 @@ import { added } from '../../language/change.ts'
 import type { Command } from '../../language/command.ts'
 import { repairOf } from '../repairs.ts'
 import type { Replay } from '../replay.ts'
-import { type Party, partiesOf } from './cast.ts'
+import { machinesOf, type Party } from './cast.ts'
 import { momentToStrike } from './moments.ts'
 import type { Action, Parameter, Subject } from './offer.ts'
 import { amountParameter, commandAt, FOR_EVER, lengthParameter, typicalMsOf } from './parameters.ts'
@@ -67,9 +67,8 @@ const faultsOf = (before: Replay, party: Party): readonly OfferedFault[] => {
 }
 
 export const machineSubjects = (before: Replay): readonly Subject[] =>
-  partiesOf(before)
-    .filter(({ nodes }) => nodes[0].kind === 'server')
-    .map(party => ({
-      label: party.name,
-      actions: faultsOf(before, party).map(fault => faultAction(before, party.name, fault)),
-    }))
+  machinesOf(before).map(party => ({
+    label: party.name,
+    digit: party.digit,
+    actions: faultsOf(before, party).map(fault => faultAction(before, party.name, fault)),
+  }))

@@ -46,6 +46,8 @@ export interface PageContents {
 export interface Subject {
   /** Its entry in a verb's list, where it stands for its first action with the initial values. */
   readonly label: string
+  /** By default it is one more than that of the entry before. */
+  readonly digit?: number | undefined
   /** The name of the row that chooses among the actions (default `how`). */
   readonly actionRow?: string
   readonly actions: readonly Action[]

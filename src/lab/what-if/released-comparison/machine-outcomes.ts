@@ -1,12 +1,13 @@
 import { groupBy } from '../../../kernel/group-by.ts'
 import { isProbe, type NodeId } from '../../../kernel/ids.ts'
 import { joinWithAnd } from '../../../kernel/join-words.ts'
+import { isSameJson } from '../../../kernel/json.ts'
 import { isRead, type Operation } from '../../../kernel/operation.ts'
 import { hasWorkload } from '../../definition/has-workload.ts'
 import { formatStoredValue, formatValueOrSiblings } from '../../panels/value-text.ts'
 import { durationReading } from '../../results/reading.ts'
 import { leadersOf } from '../patience.ts'
-import { countAppliedWrites, describeState, type Replay } from '../replay.ts'
+import { countAppliedWrites, type Replay, stateOf } from '../replay.ts'
 import { requestsAfterSetup } from '../requests.ts'
 import { namesOf } from '../tell-command.ts'
 import { hasLongerCrowd } from './goal-result.ts'
@@ -98,7 +99,7 @@ export const spreadOutcomes = (replays: readonly Replay[]): readonly Outcome[] =
     const isEverywhere =
       copies.length > 1 &&
       copies.every(({ op }) => op === write.id) &&
-      describeState(view) === describeState(unchanged.view)
+      isSameJson(stateOf(view), stateOf(unchanged.view))
     return isEverywhere ? durationReading(lastAppliedUs - write.invokedUs) : null
   })
   return [{ kind: 'detail', label: 'Time until the last machine applies the write', results }]

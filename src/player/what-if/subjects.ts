@@ -1,12 +1,12 @@
-import { memoizeWeakly } from '../../../kernel/memoize-last.ts'
-import type { Replay } from '../replay.ts'
-import { linkSubjects } from './links.ts'
-import { machineSubjects } from './machines.ts'
+import { memoizeWeakly } from '../../kernel/memoize-last.ts'
+import { linkSubjects } from '../../lab/what-if/offers/links.ts'
+import { machineSubjects } from '../../lab/what-if/offers/machines.ts'
+import type { PageContents, Subject } from '../../lab/what-if/offers/offer.ts'
+import { pageFaultSubjects } from '../../lab/what-if/offers/page-faults.ts'
+import { peopleSubjects } from '../../lab/what-if/offers/people.ts'
+import { settingSubjects } from '../../lab/what-if/offers/settings.ts'
+import type { Replay } from '../../lab/what-if/replay.ts'
 import { messageSubjects } from './messages.ts'
-import type { PageContents, Subject } from './offer.ts'
-import { pageFaultSubjects } from './page-faults.ts'
-import { peopleSubjects } from './people.ts'
-import { settingSubjects } from './settings.ts'
 
 /** One's own change begins with one of these. */
 export interface Verb {
@@ -46,7 +46,7 @@ export const VERBS: readonly Verb[] = [
     label: 'drop or delay a message',
     about: 'A message can be lost, be late, or arrive twice.',
     question: 'Which message is lost?',
-    whyEmpty: 'This story shows no single message that arrives.',
+    whyEmpty: 'This story has no messages.',
     addsFaults: true,
     subjects: memoizeWeakly(messageSubjects),
   },
