@@ -34,7 +34,7 @@ const ask = (place, change, result = '') => {
   )
   const before = runToCompletion(replayBaseline(expectedBaselineOf(page)))
   const replay = keepsStory => runToCompletion(replayWithChange(before, parseChange(change, lab.names), keepsStory))
-  return { ...answerOf(before, replay(true)), listed: () => listedResultsOf(before, replay(undefined)) }
+  return { ...answerOf(before, replay(true)), listed: () => listedResultsOf(before, replay(undefined))[0] ?? null }
 }
 
 describe('a named result', () => {
@@ -135,7 +135,7 @@ describe('a page without results', () => {
   })
 
   it('lists no difference for a harmless change, although no OK is told', () => {
-    expect(ask('challenges/containing-failure a-spare-takes-over', 'alice.timeoutMs=5000').listed()).toEqual([])
+    expect(ask('challenges/containing-failure a-spare-takes-over', 'alice.timeoutMs=5000').listed()).toBeNull()
   })
 
   it('says of nobody in a cut-off run that they did not ask', () => {

@@ -95,7 +95,7 @@ const TOLERANCE = 0.1
  * without, a known suspicion also counts if a new fault has moved it, or if the silence has another length.
  */
 export const silence = ({ run, other }: Difference): RanOut | undefined => {
-  if (run.opening !== other.opening) return undefined
+  if (!isSameJson(run.opening, other.opening)) return undefined
   const known = silencesIn(other)
   const isTimed = requestsAfterSetup(run).length === 0
   const hasOwnFault = faultsOnlyIn(run, other).length > 0

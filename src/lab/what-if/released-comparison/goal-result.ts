@@ -138,7 +138,7 @@ const judgePass = (replay: Replay, unchanged: Replay, goal: Goal): Verdict => {
   // "They get different gates" may hold although Alice got none, and "no request fails" may count only refusals.
   if (hasMoreFailures(replay, unchanged)) return 'failure'
   if (lacksHurdle(replay, unchanged)) return 'untested'
-  if (replay.opening !== unchanged.opening) return 'details'
+  if (!isSameJson(replay.opening, unchanged.opening)) return 'details'
   if (isGoalReached(goal, unchanged.view) && harmOf(replay) !== harmOf(unchanged)) return 'details'
   // On a page, a goal stays reached.
   const hasLapsed = goal.parts.some(
