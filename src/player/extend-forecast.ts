@@ -49,13 +49,16 @@ const sentUsOf = ({ cause, atUs }: TraceEvent, showsBackgroundTraffic: boolean):
     ? cause.message.sentUs
     : atUs
 
+/** Closer events have the same time on the screen. */
+const INSTANT_US = 1000
+
 /** A move that was lined up twice gets both its answers in one instant, and a verdict must not come between them. */
 const isBetweenAnswers = ({ history, nowUs, messagesInFlight }: RunView): boolean =>
   messagesInFlight.some(
     ({ message: { to, info }, arrivesUs }) =>
-      arrivesUs === nowUs &&
+      (arrivesUs ?? Infinity) - nowUs < INSTANT_US &&
       history.some(op => op.id === info.op && isAwaitingReply(op)) &&
-      history.some(({ client, returnedUs }) => client === to && returnedUs === nowUs),
+      history.some(({ client, returnedUs }) => client === to && nowUs - (returnedUs ?? -Infinity) < INSTANT_US),
   )
 
 /** Follows a run ahead, and adds what happens to a forecast's beats, conditions and truth. */

@@ -33,8 +33,7 @@ const whenSent = (selector: MessageSelector, fate: Fate, fromMs?: number, delayM
 const subjectOf = (before: Replay, { row, selector }: Drop): Subject => {
   const { view, lab } = before
   const delay = amountParameter('by', timeUnitOf(lab), typicalMsOf(before))
-  const isStruck = (message: MessageRecord): boolean =>
-    matchesMessage(selector, message, view, id => view.kindAndOrdinalLookup(id))
+  const isStruck = (message: MessageRecord): boolean => matchesMessage(selector, message, view)
   const moment = 'id' in selector ? [] : [momentToStrike(before, isStruck)]
   const actionOf = (label: string, fate: Fate): Action => ({
     label,

@@ -60,6 +60,6 @@ export const movingAction = (before: Replay, steps: readonly [DoneStep, ...DoneS
     label: 'later',
     clause: (_, [ms = 0]) => `${deed} ${delay.describe(Math.abs(ms))} ${ms < 0 ? 'earlier' : 'later'}`,
     parameters: [{ ...delay, allowsNegative: true, whyRefused }],
-    change: ([ms = 0]) => (ms === 0 ? [] : steps.flatMap(step => moved(step, msToUs(ms)))),
+    change: ([ms = 0]) => (ms === 0 ? [] : steps.flatMap(step => moved(step, Math.sign(ms) * msToUs(Math.abs(ms))))),
   }
 }
