@@ -101,24 +101,30 @@ export const HOME_SCREEN: AppScreen = { kind: 'home', highlighted: 'continue' }
 
 const MAX_PAGE_SIZE: Size = { columns: 160, rows: 34 }
 
-/** These need the rows of `MIN_TERMINAL_SIZE`, and can use many more. */
-const WORKBENCHES: readonly AppScreen['kind'][] = [
-  'sandbox',
-  'incident',
-  'design',
-  'own-design',
-  'atlas-system',
-  'comparison',
-]
+/** A workbench needs the rows of `MIN_TERMINAL_SIZE`, and can use many more. Practice has a form for a panel too. */
+const isWorkbenchIn = (screen: AppScreen, terminal: Size): boolean => {
+  switch (screen.kind) {
+    case 'exercise':
+      return !layoutOf(terminal).isLow
+    case 'incident':
+      return screen.state.level === 'hard' || !layoutOf(terminal).isLow
+    case 'design':
+      return terminal.rows >= MIN_TERMINAL_SIZE.rows
+    default:
+      return ['sandbox', 'own-design', 'atlas-system', 'comparison'].includes(screen.kind)
+  }
+}
 
 /** A large terminal gets a centred page, so that the eye need not travel. Only a workbench gets more. */
-export const viewportOf = ({ kind }: AppScreen, terminal: Size, { screenReader }: Theme): Viewport => {
-  const isWorkbench = WORKBENCHES.includes(kind) || (kind === 'exercise' && !layoutOf(terminal).isLow)
+export const frameOf = (screen: AppScreen, terminal: Size, { screenReader }: Theme): Viewport => {
+  const { kind } = screen
+  const isWorkbench = isWorkbenchIn(screen, terminal)
   const takesAll = screenReader || kind === 'exercise' || kind === 'sandbox'
   return {
     columns: takesAll ? terminal.columns : Math.min(terminal.columns, MAX_PAGE_SIZE.columns),
     rows: takesAll || isWorkbench ? terminal.rows : Math.min(terminal.rows, MAX_PAGE_SIZE.rows),
     isWorkbench,
+    proseColumns: undefined,
   }
 }
 
@@ -141,7 +147,7 @@ export const createAppModel = (
 ): AppModel => ({
   ...start,
   terminalSize: start.size,
-  size: { ...start.size, ...viewportOf(HOME_SCREEN, start.size, start.theme) },
+  size: { ...start.size, ...frameOf(HOME_SCREEN, start.size, start.theme) },
   glossary: [],
   pageLinks: [],
   atlas: [],

@@ -5,6 +5,7 @@ import { fullWidthTextOf } from '../exercise/full-width-text.ts'
 import { handsOnViewOf } from '../hands-on/hands-on-view.ts'
 import { furtherReadingViewOf } from '../home/further-reading-screen.tsx'
 import { pagedTextOfMenu } from '../home/menu-screen.tsx'
+import { pagedTextOfIncident } from '../incident/incident-screen.tsx'
 import type { PressedKey } from '../keymap.ts'
 import { pagedTextOfLesson } from '../lesson-screen/lesson-screen.tsx'
 import { withViKeys } from '../prose/list.ts'
@@ -27,6 +28,8 @@ const pagedTextOf = (model: AppModel): PagedText | null => {
       return pagedTextOfQuiz(screen.state, model)
     case 'exercise':
       return showsFullWidthText(screen.state) ? fullWidthTextOf(screen.state, model) : null
+    case 'incident':
+      return pagedTextOfIncident(screen.state, model)
     case 'route-overview':
       return pagedTextOfRouteOverview(screen.state, model)
     case 'track-recap':

@@ -56,7 +56,6 @@ import {
   pushScreen,
   replaceCurrentScreen,
   stageRunOfScreen,
-  viewportOf,
   withWorkshopChanges,
 } from './model.ts'
 import { onTabKey } from './on-tab.ts'
@@ -67,6 +66,7 @@ import { onPagingKey, withReadingOfTopScreen, withShownWordsRead } from './pagin
 import { currentScreenHandlers } from './screen-handlers.ts'
 import { asksForUnlockCode, onPaste, onTextFieldKey } from './text-fields.ts'
 import { updateFocus } from './update-focus.ts'
+import { viewportOf } from './viewport.ts'
 
 const mustHold = (model: AppModel, { id }: TerminalKey): boolean => {
   const screen = currentScreen(model)
@@ -104,7 +104,7 @@ const awaitedMissOf = (model: AppModel): Miss | undefined => {
 const applyMessage = (model: AppModel, message: AppMessage): AppUpdateResult => {
   const [dispatched, effects] = dispatchMessage(model, message)
   const updated = withReadingOfTopScreen(model, withValidOptionCursor(model, dispatched))
-  const viewport = viewportOf(currentScreen(updated), updated.terminalSize, updated.theme)
+  const viewport = viewportOf(updated)
   const next = editState(updated, ({ size }) => {
     Object.assign(size, viewport)
   })

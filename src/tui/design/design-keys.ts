@@ -6,7 +6,8 @@ import { resultTitlesOf, SEEDS } from '../../design/judge-design.ts'
 import { describeIdleKey, type PressedKey } from '../keymap.ts'
 import { cursorAfterKey, withViKeys } from '../prose/list.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import { hasRoomForWeek } from './board/board-parts.ts'
+import { scrollWindowOf } from '../screen/scroll.ts'
+import { hasRoomForDiagram, hasRoomForWeek } from './board/board-parts.ts'
 import { listedSubjectsOf } from './board/subject-list.ts'
 import { drawPage } from './design-pages.ts'
 import {
@@ -35,9 +36,11 @@ const show = (state: DesignState, view: DesignView): DesignTransition => ({
 
 const cycle = (index: number, step: number, length: number): number => (index + step + length) % length
 
-export const viewAfterTab = ({ view, challenge }: DesignState, context: ScreenContext) => {
-  const system = isOpen(challenge.brief) && !context.theme.screenReader ? (['system'] as const) : []
-  const week = hasRoomForWeek(context) ? [] : (['week'] as const)
+export const viewAfterTab = (state: DesignState, context: ScreenContext) => {
+  const { view, challenge } = state
+  const hasSystem = (isOpen(challenge.brief) && !context.theme.screenReader) || !hasRoomForDiagram(context)
+  const system = hasSystem ? (['system'] as const) : []
+  const week = hasRoomForWeek(state, context) ? [] : (['week'] as const)
   const views = ['board', ...system, ...week, 'brief', 'facts', 'tries'] as const
   return views[(views as readonly string[]).indexOf(view.kind) + 1] ?? 'board'
 }
@@ -82,7 +85,8 @@ const changeDay = (state: DesignState, step: number, context: ScreenContext): De
   const { view, challenge, loadDay } = state
   if (view.kind === 'day') return openDay(state, cycle(view.day, step, resultTitlesOf(challenge).length))
   const changed = { ...state, loadDay: cycle(loadDay, step, challenge.days.length) }
-  if (!showsLoad(view)) return show(changed, { kind: hasRoomForWeek(context) ? 'board' : 'week' })
+  if (!hasRoomForDiagram(context) && view.kind !== 'system') return show(changed, { kind: 'system' })
+  if (!showsLoad(view)) return show(changed, { kind: hasRoomForWeek(state, context) ? 'board' : 'week' })
   return challenge.days.length > 1 ? { state: changed } : { state, notice: 'This round has only one day with a load.' }
 }
 
@@ -141,7 +145,7 @@ const changeValue = (state: DesignState, step: number): DesignTransition => {
 }
 
 const onRun = (state: DesignState, context: ScreenContext): DesignTransition => {
-  const view: DesignView = { kind: hasRoomForWeek(context) ? 'board' : 'week' }
+  const view: DesignView = { kind: hasRoomForWeek(state, context) ? 'board' : 'week' }
   if (currentTryOf(state))
     return {
       state: { ...state, view },
@@ -207,6 +211,11 @@ const onBoardKey = (state: DesignState, key: PressedKey, context: ScreenContext)
   return cursor === null ? changeValue(state, arrow === 'left' ? -1 : 1) : { state: { ...state, cursor } }
 }
 
+/** Enter pages through the brief and through the words after a win before it leaves them. */
+export const designReadsOn = (state: DesignState, context: ScreenContext): boolean =>
+  (state.view.kind === 'brief' || state.view.kind === 'win') &&
+  !scrollWindowOf(drawPage(state, context) ?? [], context, state.scrolledRows).isAtEnd
+
 export const designHandlesEscape = ({ view, focus }: DesignState): boolean =>
   view.kind === 'board' ? focus.row !== null : view.kind !== 'brief'
 
@@ -225,6 +234,8 @@ export const onDesignKey = (state: DesignState, key: PressedKey, context: Screen
   if (action === 'leave')
     return view.kind === 'board' ? withFocus(state, { row: null }) : show(state, { kind: 'board' })
   if (view.kind === 'board' || view.kind === 'week') return onBoardKey(state, key, context)
+  if (action === 'next' && designReadsOn(state, context))
+    return onPageKey(state, drawPage(state, context), { ...key, id: 'pagedown' }, context)
   if (view.kind === 'win' && action === 'next')
     return challenge.index < challenge.brief.rounds.length - 1
       ? changeRound(state, 1, context)

@@ -5,13 +5,13 @@ import { StyledText } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
-import { layoutOf } from '../screen/layout.ts'
+import { isPanel, layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { scrollWindowOf } from '../screen/scroll.ts'
 import { drawBoard } from './board/board.ts'
 import { drawSystemAlone, drawWeekAlone } from './board/board-parts.ts'
 import { drawStatus } from './board/week-table.ts'
-import { viewAfterTab } from './design-keys.ts'
+import { designReadsOn, viewAfterTab } from './design-keys.ts'
 import { drawPage } from './design-pages.ts'
 import { currentTryOf, type DesignState } from './design-state.ts'
 import { type Body, fitToScreen } from './page.ts'
@@ -114,6 +114,7 @@ export const DesignScreen = ({ context, state }: ScreenComponentProps<DesignStat
   const isBoard = view.kind === 'board' || view.kind === 'week'
   // The board's status has the row of the notices, and yields it to one.
   const status = isBoard && (notice === null || context.theme.screenReader) ? [drawStatus(state, context.theme)] : []
+  const layout = layoutOf(context.size)
   const cost = costOf(brief, state.choices)
   const isOver = cost > round.budget
   return (
@@ -129,7 +130,8 @@ export const DesignScreen = ({ context, state }: ScreenComponentProps<DesignStat
       subtitle={subtitle && fitToScreen([subtitle], context)[0]}
       fullWidthLines={fitToScreen(lines, context)}
       verdictLines={fitToScreen(status, context)}
-      {...(isBoard && { keptRows: layoutOf(context.size).rows })}
+      {...((isBoard || isPanel(layout)) && { keptRows: layout.rows })}
+      readsOn={designReadsOn(state, context)}
       notice={notice && sanitizeLine(notice)}
       commonKeyHints={[...keys.map(key => ({ ...key, priority: 3 })), ...keysOf(state, context)]}
     />

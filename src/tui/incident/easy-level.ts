@@ -176,7 +176,7 @@ export const easyLevel = (state: EasyState): Level => {
     views: EVIDENCE_SOURCES.map(view => ({
       ...view,
       draw: (room, theme) => {
-        const evidence = drawIncidentEvidence(view.build(simulationForEvidence, page), room, theme)
+        const evidence = drawIncidentEvidence(view.build(simulationForEvidence, page), room)
         const rows = room.rows - evidence.length - 1
         const hasRoomForBoth = rows >= DASHBOARD_ROWS && !theme.screenReader
         return hasRoomForBoth ? [...evidence, blankLine, ...dashboard({ ...room, rows }, theme)] : evidence

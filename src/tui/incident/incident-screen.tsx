@@ -1,18 +1,21 @@
 import type { ReactNode } from 'react'
 import { isIncidentDate } from '../../incidents/incident.ts'
+import { sum } from '../../kernel/sum.ts'
 import { spaced } from '../diagram/spaced.ts'
-import { blankLine, type Line, line, lineWidth } from '../line.ts'
+import { blankLine, joinColumns, type Line, line, lineWidth } from '../line.ts'
 import { choiceLines } from '../prose/choices.ts'
-import { joinWithBlankRows } from '../prose/line-blocks.ts'
+import { countUsedRows, joinWithBlankRows } from '../prose/line-blocks.ts'
 import { Lines } from '../prose/lines.tsx'
 import { withOptionCursor } from '../prose/numbered-options.ts'
 import { StyledText } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
-import { bodyColumnsOf, layoutOf } from '../screen/layout.ts'
+import { bodyColumnsOf, isPanel, layoutOf } from '../screen/layout.ts'
+import { type PagedText, readsOn, stageInView, stageTopOf, wordsInView } from '../screen/pager.ts'
 import { Screen } from '../screen/screen.tsx'
 import { rowsPanel } from '../stage/rows-panel.ts'
 import { drawPanelStack } from '../stage/stack.ts'
+import type { Theme } from '../theme.ts'
 import { wrapText, wrapToWidth, wrapWidthOf } from '../wrap-text.ts'
 import { chartsPanel } from './figure-panels.ts'
 import { incidentPageOf } from './incident-page.ts'
@@ -70,41 +73,112 @@ const fullWidthBodyOf = (page: IncidentPage, drawStage: DrawStage, context: Scre
   return { subtitle, fullWidthLines: [...top, ...drawStage(room, theme)] }
 }
 
-const splitBodyOf = (page: IncidentPage, drawStage: DrawStage, context: ScreenContext) => {
+const OPTION_GAP_COLUMNS = 2
+
+/** Continues a list in a second column, as early as the width allows. */
+const inTwoColumns = (list: readonly Line[], columns: number, theme: Theme): readonly Line[] => {
+  for (let rows = Math.ceil(list.length / 2); rows < list.length; rows++) {
+    const parts = [list.slice(0, rows), list.slice(rows)].map(lines => ({
+      lines,
+      width: Math.max(...lines.map(lineWidth)),
+    }))
+    if (sum(parts.map(({ width }) => width)) + OPTION_GAP_COLUMNS <= columns)
+      return joinColumns(parts, theme, OPTION_GAP_COLUMNS)
+  }
+  return list
+}
+
+/** The most spacious form that fits. In a panel, the list of evidence stays in view under words that are paged. */
+const proseOf = (
+  page: IncidentPage,
+  { phase }: IncidentState,
+  context: ScreenContext,
+): Pick<PagedText, 'lines' | 'pinned'> => {
   const { options = [], chosen } = page
-  const { proseColumns, stageColumns, rows } = layoutOf(context.size)
-  const columns = wrapWidthOf(proseColumns, context.theme)
-  const labels = options.map(({ label }) => label)
-  const prose = joinWithBlankRows([
-    ...wordsOf(page, columns),
-    choiceLines({ options: labels, chosen: chosen === undefined ? [] : [chosen], compact: true }, columns),
-  ])
+  const { size, theme } = context
+  const layout = layoutOf(size)
+  const columns = wrapWidthOf(layout.proseColumns, theme)
+  const choices = {
+    options: options.map(({ label }) => label),
+    chosen: chosen === undefined ? [] : [chosen],
+    compact: true,
+  }
+  const list = withOptionCursor(choiceLines(choices, columns), context)
+  const [heading = [], ...paragraphs] = wordsOf(page, columns)
+  const spacious = joinWithBlankRows([heading, ...paragraphs, list])
+  if (spacious.length <= layout.rows || theme.screenReader) return { lines: spacious }
+  const pinsList = phase.kind === 'evidence' && isPanel(layout)
+  const shortList = pinsList ? inTwoColumns(list, columns, theme) : list
+  const words = [heading, ...paragraphs].flat()
+  const inParagraphs = [...heading, ...joinWithBlankRows([...paragraphs, shortList])]
+  const lines = [inParagraphs, joinWithBlankRows([words, shortList]), [...words, ...shortList]].find(
+    ({ length }) => length <= layout.rows,
+  )
+  return lines === undefined && pinsList ? { lines: words, pinned: shortList } : { lines: lines ?? inParagraphs }
+}
+
+const stageOf = ({ stage }: IncidentPage, state: IncidentState, context: ScreenContext): DrawStage => {
+  if (stage === 'result') return resultStage(context, state)
+  return stage ?? (isIncidentOpening(state) ? () => [] : levelOf(state).dashboard)
+}
+
+const splitViewOf = (page: IncidentPage, state: IncidentState, context: ScreenContext) => {
+  const { size, theme, focus } = context
+  const { stageColumns, rows, isSideBySide } = layoutOf(size)
+  const { phase, steps, shownEvidence } = state
+  const prose = proseOf(page, state, context)
+  const stage = stageOf(page, state, context)({ columns: stageColumns, rows }, theme)
+  const id = `${state.simulation.incident.id} ${steps.length} ${page.heading}`
+  const text: PagedText = {
+    ...prose,
+    id,
+    rows,
+    // Words that fit need no second look, because every page opens on its words.
+    isHidden: !isSideBySide && focus === 'stage' && prose.lines.length > rows,
+    stage: { id: `${id} ${shownEvidence} ${state.page}`, height: countUsedRows(stage), rows },
+    ...(phase.kind === 'menu' && { use: 'question' }),
+  }
+  return { text, stage }
+}
+
+const takesFullWidth = ({ isFullWidth = false }: IncidentPage, { theme }: ScreenContext): boolean =>
+  isFullWidth && !theme.screenReader
+
+export const pagedTextOfIncident = (state: IncidentState, context: ScreenContext): PagedText | null => {
+  const page = incidentPageOf(state, context)
+  return takesFullWidth(page, context) ? null : splitViewOf(page, state, context).text
+}
+
+const splitBodyOf = (page: IncidentPage, state: IncidentState, context: ScreenContext) => {
+  const { text, stage } = splitViewOf(page, state, context)
   return {
-    prose: <Lines lines={withOptionCursor(prose, context)} />,
-    stage: drawStage({ columns: stageColumns, rows }, context.theme),
+    prose: <Lines lines={wordsInView(text, context)} />,
+    stage: context.theme.screenReader ? stage : stageInView(stage, text.rows, stageTopOf(text, context)),
+    readsOn: readsOn(text, context),
+    ...(isPanel(layoutOf(context.size)) && { keptRows: text.rows }),
   }
 }
 
 export const IncidentScreen = ({ context, state }: ScreenComponentProps<IncidentState>): ReactNode => {
   const page = incidentPageOf(state, context)
-  const { options = [], keys = [], stage, footer } = page
+  const { options = [], keys = [], footer } = page
   const { id } = state.simulation.incident
   const level = isIncidentOpening(state) ? null : levelOf(state)
-  const drawStage = stage === 'result' ? resultStage(context, state) : (stage ?? level?.dashboard ?? (() => []))
   const wasSolvedBefore = savedIncidentShareText(context.progress, id) !== undefined && !hasActed(state.simulation)
   const indicator = wasSolvedBefore ? 'solved; y copies result' : state.phase.kind !== 'debrief' && level?.status
   const pageKeys = keys.map(({ key, label }) => ({ key, label, priority: 2 }))
-  const body =
-    page.isFullWidth && !context.theme.screenReader
-      ? { ...fullWidthBodyOf(page, drawStage, context), commonKeyHints: [...pageKeys, ...footer] }
-      : {
-          ...splitBodyOf(page, drawStage, context),
-          keys: [
-            ...(options.length === 0 ? [] : [{ key: `1-${options.length}`, label: 'choose', priority: 1 }]),
-            ...pageKeys,
-          ],
-          commonKeyHints: footer,
-        }
+  const body = takesFullWidth(page, context)
+    ? { ...fullWidthBodyOf(page, stageOf(page, state, context), context), commonKeyHints: [...pageKeys, ...footer] }
+    : {
+        ...splitBodyOf(page, state, context),
+        keys: [
+          ...(options.length === 0
+            ? []
+            : [{ key: `1-${options.length}`, label: 'choose', priority: 1, isAnswer: state.phase.kind === 'menu' }]),
+          ...pageKeys,
+        ],
+        commonKeyHints: footer,
+      }
   return (
     <Screen
       context={context}

@@ -10,8 +10,9 @@ import type { PartKind, SystemShape } from '../../lab/panels/shapes/system.ts'
 import type { TimeChartShape } from '../../lab/panels/shapes/time-chart.ts'
 import { timeChartPanel } from '../diagram/chart/time-chart-panel.ts'
 import { systemPanel } from '../diagram/system/system-panel.ts'
-import { blankLine, type Line, line, lineWidth, truncateLine } from '../line.ts'
+import { blankLine, joinColumns, type Line, line, lineWidth, truncateLine } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
+import { PANE_GAP_COLUMNS } from '../screen/layout.ts'
 import type { Size } from '../size.ts'
 import { rowsPanel } from '../stage/rows-panel.ts'
 import { drawPanelStack } from '../stage/stack.ts'
@@ -79,19 +80,32 @@ const easyDiagramOf = ({ incident, stopgap }: IncidentSimulation): SystemShape =
 }
 
 const DIAGRAM_ROWS = 4
+const DIAGRAM_COLUMNS = 46
+const MIN_CHART_COLUMNS = 39
+/** With fewer rows, a chart leaves no room for a diagram or a story under it. */
+const MIN_STACKED_ROWS = 15
 
+/** A low stage has the diagram beside the chart, or else below its edge, to scroll to. */
 export const drawEasyDashboard = ({ simulation, shownMs }: EasyState, room: Size, theme: Theme): readonly Line[] => {
-  const wrap = (text: Line | string): readonly Line[] => wrapToWidth(text, wrapWidthOf(room.columns, theme))
+  const isLow = room.rows < MIN_STACKED_ROWS && !theme.screenReader
+  const besideDiagram = room.columns - DIAGRAM_COLUMNS - PANE_GAP_COLUMNS
+  const isBeside = isLow && besideDiagram >= MIN_CHART_COLUMNS
+  const columns = isBeside ? DIAGRAM_COLUMNS : room.columns
+  const wrap = (text: Line | string): readonly Line[] => wrapToWidth(text, wrapWidthOf(columns, theme))
   const slow = `Slow: a cart over ${SLOW_REQUEST_MS_BY_KIND.cart} ms, a payment over ${SLOW_REQUEST_MS_BY_KIND.payment / 1000} s.`
   const copies = 'web asks the dbs in turn. Each db answers from its own copy and passes writes to the others.'
   const diagram = systemPanel(easyDiagramOf(simulation))
-  const drawnDiagram = theme.screenReader ? diagram.describe(theme) : diagram.draw(room.columns, DIAGRAM_ROWS, theme)
-  const panels = [
-    chartsPanel([easyChartOf(simulation, shownMs)]),
-    rowsPanel([...wrap(describeRecentSymptoms(simulation, shownMs)), ...wrap(line(slow, 'dim'))]),
-    rowsPanel([...drawnDiagram, ...wrap(line(copies, 'dim'))]),
+  const drawnDiagram = theme.screenReader ? diagram.describe(theme) : diagram.draw(columns, DIAGRAM_ROWS, theme)
+  const chart = chartsPanel([easyChartOf(simulation, shownMs)])
+  const symptoms = rowsPanel([...wrap(describeRecentSymptoms(simulation, shownMs)), ...wrap(line(slow, 'dim'))])
+  const shop = [...drawnDiagram, ...wrap(line(copies, 'dim'))]
+  if (!isLow) return drawPanelStack([chart, symptoms, rowsPanel(shop)], columns, room.rows, theme)
+  if (!isBeside) return [...drawPanelStack([chart, symptoms], columns, room.rows - 1, theme), blankLine, ...shop]
+  const panes = [
+    { lines: drawPanelStack([chart], besideDiagram, room.rows, theme), width: besideDiagram },
+    { lines: drawPanelStack([symptoms, rowsPanel(shop)], columns, room.rows, theme), width: columns },
   ]
-  return drawPanelStack(panels, room.columns, room.rows, theme)
+  return joinColumns(panes, theme, PANE_GAP_COLUMNS)
 }
 
 const REPLAY_CHART_ROWS = 5
@@ -106,7 +120,8 @@ export const drawFaultReplay = (state: EasyState, { columns, rows }: Size, theme
   const start = { ...state.simulation, changeLog: [], nowMs: INCIDENT_ROUND_MS }
   const panel = timeChartPanel(easyChartOf(start, Math.ceil(steps[shown - 1]!.atMs / 1000) * 1000))
   const chart = theme.screenReader ? panel.describe(theme) : panel.draw(columns, REPLAY_CHART_ROWS, theme)
-  const head = [line('What really happened', 'title'), ...chart, blankLine]
+  const hasChart = rows >= MIN_STACKED_ROWS || theme.screenReader
+  const head = [line('What really happened', 'title'), ...(hasChart ? [...chart, blankLine] : [])]
   const story = steps.slice(0, shown).flatMap(step => {
     const { kind, text } = step
     const stepRows = kind === 'trace' ? [truncateLine(line(text), columns, theme)] : drawStep(step, columns)
@@ -122,17 +137,10 @@ const hasText = (row: Line): boolean => lineWidth(row) > 0
 export const drawIncidentEvidence = (
   { title, headerRow, rows, legend }: IncidentEvidence,
   room: Size,
-  theme: Theme,
 ): readonly Line[] => {
   const legendLines = wrapText(line(legend, 'dim'), room.columns)
   const headings = [line(sanitizeLine(title), 'title'), line(headerRow ?? '', 'dim')]
-  // Blank lines, such as an empty header, do not count, because they are dropped if room is short.
-  const maxRows = room.rows - headings.filter(hasText).length - legendLines.length
-  const visibleRows: IncidentEvidence['rows'] =
-    rows.length > maxRows && !theme.screenReader
-      ? [...rows.slice(0, maxRows - 1), { text: `and ${rows.length - maxRows + 1} more lines` }]
-      : rows
-  const body = visibleRows.map(({ text, isAnomalous }) => line(text, isAnomalous ? ANOMALY_TONE : 'plain'))
+  const body = rows.map(({ text, isAnomalous }) => line(text, isAnomalous ? ANOMALY_TONE : 'plain'))
   const all = [...headings, ...body, blankLine, ...legendLines]
   return all.length <= room.rows ? all : all.filter(hasText)
 }

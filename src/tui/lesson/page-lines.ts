@@ -1,15 +1,15 @@
 import { currentPageOf } from '../../course/play/page-position.ts'
-import { type Line, line } from '../line.ts'
+import { type Line, line, lineWidth } from '../line.ts'
 import { joinWithBlankRows } from '../prose/line-blocks.ts'
 import { proseLines } from '../prose/prose-lines.ts'
-import type { Layout } from '../screen/layout.ts'
+import { isPanel, type Layout } from '../screen/layout.ts'
 import type { Theme } from '../theme.ts'
 import { wrapToWidth, wrapWidthOf } from '../wrap-text.ts'
 import type { LessonState } from './lesson-state.ts'
 import { kindOf, unplayedPredictionOf } from './tasks/kinds.ts'
 
 /** Answers, explanations and a task's spare rows adapt to `layout.rows`, but the result may still be taller. */
-export const pageLines = (state: LessonState, layout: Layout, theme: Theme): readonly Line[] => {
+export const spacedPageLines = (state: LessonState, layout: Layout, theme: Theme): readonly Line[] => {
   const kind = kindOf(state)
   const own = kind.wholePane?.(state, layout, theme)
   if (own) return own
@@ -23,4 +23,14 @@ export const pageLines = (state: LessonState, layout: Layout, theme: Theme): rea
     joinWithBlankRows([...text, kind.lines?.(state, { columns, isTight }, theme) ?? []])
   const roomy = withTask(false)
   return roomy.length <= layout.rows ? roomy : withTask(true)
+}
+
+/** In a panel, blank rows give way from the bottom up, to bring a question or a goal into view. */
+export const pageLines = (state: LessonState, layout: Layout, theme: Theme): readonly Line[] => {
+  const lines = spacedPageLines(state, layout, theme)
+  const excess = lines.length - layout.rows
+  const kind = kindOf(state)
+  if (excess <= 0 || !isPanel(layout) || !kind.lines || kind.wholePane?.(state, layout, theme)) return lines
+  const gaps = lines.flatMap((row, index) => (lineWidth(row) === 0 ? index : [])).slice(-excess)
+  return lines.filter((_, index) => !gaps.includes(index))
 }

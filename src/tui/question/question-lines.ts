@@ -7,13 +7,15 @@ import { type Line, line } from '../line.ts'
 import { choiceLines, chosenOptionLines } from '../prose/choices.ts'
 import { joinWithBlankRows } from '../prose/line-blocks.ts'
 import { sanitizeLine } from '../sanitize.ts'
+import type { ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
-import { type Layout, stageStartColumn } from '../screen/layout.ts'
+import { fitProseColumns, type Layout, stageStartColumn } from '../screen/layout.ts'
 import type { Size } from '../size.ts'
 import type { Panel } from '../stage/panel.ts'
 import { rowsPanel } from '../stage/rows-panel.ts'
 import { drawPanelStack, panelStackHeightRange } from '../stage/stack.ts'
 import type { Theme } from '../theme.ts'
+import { stringWidth } from '../width.ts'
 import { wrapToWidth, wrapWidthOf } from '../wrap-text.ts'
 import { type AnswerInput, CERTAINTY_KEYS, certaintyKeysOf } from './answer-input.ts'
 import { drawAnsweredQuestion, optionMarkOf } from './feedback.ts'
@@ -38,6 +40,7 @@ export const questionKeyHints = (quiz: QuizState, { calibration }: Progress): re
     key: question.kind === 'estimate' ? '0-9' : digits,
     label: INSTRUCTIONS[question.kind],
     isWayOn: true,
+    isAnswer: true,
     ...(question.kind === 'multiple' && { short: 'mark all right ones' }),
     ...(question.kind === 'estimate' && { short: 'type' }),
   }
@@ -128,6 +131,23 @@ export const questionLines = (
   }
   const parts = question.kind === 'line' ? 'explanations' : explainsElsewhere ? 'options' : 'both'
   return drawAnsweredQuestion(quiz, parts, { columns: proseColumns, rows }, theme)
+}
+
+/** A line of code that can be chosen has its digit and its mark before it. */
+const CODE_MARGIN_COLUMNS = 4
+
+/** The width of a question's words in a panel, with a row to spare for a heading. An answer does not change it. */
+export const questionProseColumnsOf = (quiz: QuizState, { size, theme }: ScreenContext): number => {
+  const question = currentQuizQuestion(quiz)
+  const open = { ...quiz, feedback: null, input: { ...quiz.input, picked: [] } }
+  const codeColumns =
+    Math.max(0, ...codeOf(question).map(text => stringWidth(text))) +
+    (question.kind === 'line' ? CODE_MARGIN_COLUMNS : 0)
+  return fitProseColumns(size, layout =>
+    layout.stageColumns < codeColumns
+      ? Number.POSITIVE_INFINITY
+      : 1 + questionLines(open, layout, theme).length - layout.rows,
+  )
 }
 
 const drawCodeChoices = (

@@ -14,6 +14,8 @@ export interface KeyHint {
   readonly priority?: number
   /** Puts this hint first in the footer. If no hint has it, enter comes first, or else the first key. */
   readonly isWayOn?: boolean
+  /** Left out until the whole question has been shown, because no answer is taken before that. */
+  readonly isAnswer?: boolean
   /** For a knob's key, the knob's current value. */
   readonly current?: string
   /** For a knob's key, all its values in the order in which the key cycles through them. */

@@ -7,6 +7,8 @@ export interface Viewport extends Size {
   readonly isProjected?: boolean
   /** A workbench, such as the sandbox, keeps its words narrow, and gives the rest to a single stage. */
   readonly isWorkbench?: boolean
+  /** Replaces the usual width of the words, in a panel. */
+  readonly proseColumns?: number | undefined
 }
 
 /** The prose is a page's text, and the stage its pictures. */
@@ -15,7 +17,7 @@ export type Pane = 'prose' | 'stage'
 /** Every screen fits this. */
 export const MIN_TERMINAL_SIZE: Size = { columns: 60, rows: 18 }
 
-/** An editor's terminal panel, which all screens but the workbenches and the atlas fit. */
+/** An editor's terminal panel, which all screens but the workbenches fit. */
 export const MIN_PANEL_SIZE: Size = { columns: 100, rows: 14 }
 
 /** The terminal size for which lessons are written. `netsplit lesson check` reports a page that needs more room. */
@@ -36,7 +38,7 @@ export interface Layout {
   readonly rows: number
   readonly proseColumns: number
   readonly stageColumns: number
-  /** The part of `stageColumns` that is a third column, for the controls and the story. 0 if there is no room. */
+  /** The part of `stageColumns` that is a third column, for the controls and the story. Only a wide panel has one. */
   readonly sideColumns: number
   /** Rows are scarce, as in an editor's panel. */
   readonly isLow: boolean
@@ -61,7 +63,7 @@ const MIN_SIDE_BY_SIDE_SIZE: Size = { columns: 80, rows: 23 }
 const MIN_WIDE_SIZE: Size = { columns: 110, rows: 32 }
 const MIN_TALL_ROWS = 28
 
-const PROSE_COLUMNS = { min: 30, onWideWorkbench: 42, max: 48 }
+const PROSE_COLUMNS = { min: 30, onWideWorkbench: 42, max: 48, maxInPanel: 90 }
 /** What a picture has at 80x24. */
 const MIN_PICTURE_COLUMNS = 46
 const SIDE_COLUMNS = { min: 39, max: 48 }
@@ -86,10 +88,11 @@ export const layoutOf = (size: Viewport): Layout => {
   const paneTopRow = rows < PAGE_TERMINAL_SIZE.rows ? 1 : 2
   const isSideBySide =
     !isProjected && (isAtLeast(size, MIN_SIDE_BY_SIDE_SIZE) || (!isWorkbench && isAtLeast(size, MIN_PANEL_SIZE)))
-  const proseColumns = isSideBySide ? proseColumnsOf(size) : bodyColumnsOf(size)
+  const proseColumns = isSideBySide ? (size.proseColumns ?? proseColumnsOf(size)) : bodyColumnsOf(size)
   const stageColumns = isSideBySide ? columns - proseColumns - MARGIN_COLUMNS - PANE_GAP_COLUMNS : proseColumns
   const besidePicture = stageColumns - MIN_PICTURE_COLUMNS - PANE_GAP_COLUMNS
-  const hasSideColumn = isSideBySide && !isWorkbench && besidePicture >= SIDE_COLUMNS.min
+  const isLow = rows < MIN_SIDE_BY_SIDE_SIZE.rows
+  const hasSideColumn = isSideBySide && isLow && besidePicture >= SIDE_COLUMNS.min
   return {
     paneTopRow,
     rows: rows - paneTopRow - FOOTER_ROWS,
@@ -97,10 +100,26 @@ export const layoutOf = (size: Viewport): Layout => {
     stageColumns,
     sideColumns: hasSideColumn ? Math.min(SIDE_COLUMNS.max, besidePicture) : 0,
     isSideBySide,
-    isLow: rows < MIN_SIDE_BY_SIDE_SIZE.rows,
+    isLow,
     isWide: isSideBySide && isAtLeast(size, MIN_WIDE_SIZE),
     isTall: isSideBySide && rows >= MIN_TALL_ROWS,
   }
+}
+
+/**
+ * The width for a panel's words: the usual one, all that the third column can spare, or that column too. It is the
+ * first of these in which the words fit, or else the one that hides the fewest rows.
+ */
+export const fitProseColumns = (size: Viewport, countMissingRows: (layout: Layout) => number): number => {
+  const { proseColumns: usual, stageColumns } = layoutOf(size)
+  const widest = usual + stageColumns - MIN_PICTURE_COLUMNS
+  const widths = [
+    usual,
+    widest - PANE_GAP_COLUMNS - SIDE_COLUMNS.min,
+    Math.min(widest, PROSE_COLUMNS.maxInPanel),
+  ].filter(width => width >= usual)
+  const missing = widths.map(proseColumns => Math.max(0, countMissingRows(layoutOf({ ...size, proseColumns }))))
+  return widths[missing.indexOf(Math.min(...missing))] ?? usual
 }
 
 /** What a lesson's pictures are drawn for and checked against: the stage at 80x24, less a row for its controls. */

@@ -65,6 +65,23 @@ const RESERVED_NOTICE_ROWS = 1
 const MAX_CONTROL_ROWS = 2
 const MAX_ROWS_WITH_ASIDE = 2
 
+/** The up and down arrows move between switches, so a projector stacks them if the controls' rows are enough. */
+const controlRowsOf = (
+  controls: readonly KeyHint[],
+  { size, theme }: ScreenContext,
+): readonly (readonly KeyHint[])[] => {
+  if (controls.length === 0) return []
+  if (theme.screenReader) return [controls]
+  const areStacked =
+    size.isProjected &&
+    !layoutOf(size).isLow &&
+    controls.length <= MAX_CONTROL_ROWS &&
+    controls.every(({ values }) => values)
+  return areStacked
+    ? controls.flatMap(hint => shortenAndWrapKeyHints([hint], size.columns, 1))
+    : shortenAndWrapKeyHints(controls, size.columns, MAX_CONTROL_ROWS)
+}
+
 /**
  * Divides the screen's height among the title, the panes and the footer. A notice of several lines first takes the
  * panes' rows below `keptRows`, then the rows above the panes, and only then the kept rows.
@@ -83,12 +100,7 @@ const divideRows = ({
     text ? wrapText(text, bodyColumnsOf(size), size.columns) : []
   const withAside = [...linesOf(aside), ...linesOf(notice)]
   const noticeLines = !notice || withAside.length <= MAX_ROWS_WITH_ASIDE ? withAside : linesOf(notice)
-  const controlRows =
-    controls.length === 0
-      ? []
-      : theme.screenReader
-        ? [controls]
-        : shortenAndWrapKeyHints(controls, size.columns, MAX_CONTROL_ROWS)
+  const controlRows = controlRowsOf(controls, context)
   const usualPaneRows = layout.rows - verdictLines.length - controlRows.length
   const neededRows = keptRows ?? usualPaneRows
   // Unless the panes need it, a row is reserved even without a notice, so that nothing jumps when one appears.
@@ -142,7 +154,9 @@ const footerHintsOf = (
   hidesPane: boolean,
 ): readonly KeyHint[] => {
   const own = [...keys, ...commonKeyHints]
-  const hints = readsOn ? [READ_ON, ...own.filter(({ key }) => key !== 'enter' && key !== '')] : own
+  const hints = readsOn
+    ? [READ_ON, ...own.filter(({ key, isAnswer }) => key !== 'enter' && key !== '' && !isAnswer)]
+    : own
   const tab = { key: 'tab', label: context.focus === 'prose' ? 'picture' : 'words', priority: Number.POSITIVE_INFINITY }
   const needsTab = hidesPane && hints.every(({ key }) => key !== 'tab')
   return fitCommonKeyHints(needsTab ? [...hints, tab] : hints, context.size.columns, hasHelp)

@@ -67,7 +67,7 @@ export const footerDuringVote = ({ task, lesson }: LessonState, role: WorkshopRo
   if (lesson.isQuick) {
     const instruction = 'A quick vote: decide on your own. There is no second round.'
     if (role === 'instructor') return { instruction, keys: [{ key: 'space', label: 'play, after the vote' }] }
-    if (rounds === 0) return { instruction, keys: [{ key: digits, label: 'vote' }] }
+    if (rounds === 0) return { instruction, keys: [{ key: digits, label: 'vote', isAnswer: true }] }
     return {
       instruction: `You voted ${votedDigit}. Hold it up, and play when everybody has voted.`,
       keys: [holdUpHint, { key: 'space', label: 'play', isWayOn: true }],
@@ -78,7 +78,8 @@ export const footerDuringVote = ({ task, lesson }: LessonState, role: WorkshopRo
       instruction: 'Vote alone, talk to your neighbour, then vote again.',
       keys: [{ key: 'space', label: 'play, after the second vote' }],
     }
-  if (rounds === 0) return { instruction: 'First vote: decide on your own.', keys: [{ key: digits, label: 'vote' }] }
+  if (rounds === 0)
+    return { instruction: 'First vote: decide on your own.', keys: [{ key: digits, label: 'vote', isAnswer: true }] }
   return rounds === 1
     ? {
         instruction: `You voted ${votedDigit}. Hold it up, then talk to your neighbour.`,

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { optionTexts } from '../../../src/course/questions/grade.ts'
 import { currentQuizQuestion } from '../../../src/tui/question/quiz-state.ts'
+import { layoutOf, pictureColumnsOf } from '../../../src/tui/screen/layout.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { sample } from '../../support/sample.ts'
 import { keysToAnswer } from '../lesson/solve-by-keys.ts'
@@ -18,6 +19,47 @@ test('the controls stand under the words at 100 columns, and in a third column a
   expect(columnOf(trial, 'w sell')).toBeLessThan(columnOf(trial, 'sale by sale'))
   trial.send({ type: 'resize', size: { columns: 140, rows: 14 } })
   expect(columnOf(trial, 'w sell')).toBeGreaterThan(columnOf(trial, '╭ office'))
+})
+
+test('from 23 rows on, a larger terminal never has a narrower picture', () => {
+  for (const rows of [23, 30, 55]) {
+    const widths = [80, 100, 120, 139, 140, 160, 200].map(columns =>
+      pictureColumnsOf(layoutOf(inPanel({ columns, rows }).model.size)),
+    )
+    expect(widths).toEqual(widths.toSorted((a, b) => a - b))
+  }
+})
+
+const LESSON_IDS = bundledCourse.index.tracks.flatMap(({ lessons }) => lessons.map(({ id }) => id))
+
+test.each(sample(LESSON_IDS, 3))('%s opens each prediction whole at 140x14, and each goal in view', id => {
+  for (const page of bundledCourse.lesson(id).pages) {
+    if (!['predict', 'goal', 'puzzle'].includes(page.task.kind)) continue
+    const trial = inPanel({ columns: 140, rows: 14 }).openPage(id, page.id)
+    const { prediction, goals, puzzle } = trial.lesson.task
+    const goal = puzzle ?? goals?.[0]
+    const texts = goal
+      ? [goal, ...goal.parts].map(({ description }) => description)
+      : prediction.options.map(({ say }) => say)
+    expect(new Reader(trial).look().unseen(texts), textOf(trial)).toEqual([])
+  }
+})
+
+test('long words take the third column, and the picture stays in place for the answer and an experiment', () => {
+  const trial = inPanel({ columns: 140, rows: 14 }).openPage('fallacies/topology', 'ask-for-the-name')
+  const column = columnOf(trial, 'DNS says')
+  expect(column).toBeGreaterThan(90)
+  expect(columnOf(trial.press('1').play(), 'DNS says')).toBe(column)
+  expect(trial.press('k').screen.kind).toBe('hands-on')
+  expect(columnOf(trial, 'DNS says')).toBe(column)
+})
+
+test('the footer offers no answer while options are hidden', () => {
+  const lesson = bundledCourse.lesson('fallacies/topology')
+  const pages = lesson.pages.map(page => ({ ...page, blocks: [...page.blocks, ...page.blocks] }))
+  const trial = new Trial({ ...bundledCourse, lesson: () => ({ ...lesson, pages }) }, PANEL)
+  expect(trial.openPage(lesson.id, 'ask-for-the-name').rows.at(-1)).toMatch(/enter read on(?!.*answer)/)
+  expect(trial.readOn().rows.at(-1)).toContain('1 2 3 answer')
 })
 
 test('a tall picture scrolls, and says so', () => {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { INCIDENT_CAUSES } from '../../../src/incidents/causes.ts'
 import { incidentOf, localDateOf, remediesFor } from '../../../src/incidents/incident.ts'
 import { playRemedy, startIncidentSimulation } from '../../../src/incidents/incident-simulation.ts'
-import { fillDbPlaceholders, isRemedyForOneDb, REMEDIES } from '../../../src/incidents/shop.ts'
+import { fillDbPlaceholders, REMEDIES } from '../../../src/incidents/shop.ts'
 import { runToCompletion } from '../../../src/kernel/sliced.ts'
 import { currentScreen } from '../../../src/tui/app/model.ts'
 import { openIncident } from '../../../src/tui/app/open.ts'
@@ -11,16 +11,9 @@ import { easyChartOf } from '../../../src/tui/incident/incident-stage.ts'
 import { wrapText } from '../../../src/tui/wrap-text.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { keyMessage, Trial } from '../app/trial.ts'
+import { solution } from './solution.ts'
 
 const text = (trial: Trial): string => trial.rows.join('\n')
-
-/** The keys that name the cause and apply its remedy. */
-const solution = (id: string): string => {
-  const incident = incidentOf(id)
-  const { cause, candidateCauses, affectedDb } = incident
-  const where = isRemedyForOneDb(cause.remedy) ? ` ${affectedDb.slice(2)}` : ''
-  return `enter ${candidateCauses.indexOf(cause) + 1} ${remediesFor(incident, cause).indexOf(cause.remedy) + 1}${where} enter`
-}
 
 it("today's incident opens from home, survives esc, and ends with three lines that give nothing away", () => {
   const trial = new Trial(bundledCourse).choose('today').press('2 5 5 t escape').choose('today')

@@ -30,3 +30,12 @@ it("the projector shows a stop's sentence together with its prompt", () => {
   const screen = pictureOf('start/one-click', 'alice-pays').press('w').play().rows.join('\n')
   expect(screen).toMatch(/The shop is asking the bank.*Try it yourself\./s)
 })
+
+it('two switches stand one above the other, and side by side each shows the arrow that leads to it', () => {
+  const { id, pages } = bundledCourse.lesson('fallacies/transport-cost')
+  const trial = pictureOf(id, pages.find(({ task }) => task.kind === 'goal').id)
+  expect(trial.rows.join('\n')).toMatch(/^ › format.*\n ↓ fields/m)
+  trial.send({ type: 'resize', size: { columns: 80, rows: 18 } })
+  expect(trial.rows.join('\n')).toMatch(/› format.*↓ fields/)
+  expect(trial.press('down').rows.join('\n')).toMatch(/↑ format.*› fields/)
+})

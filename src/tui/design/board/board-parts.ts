@@ -1,5 +1,5 @@
 // What the boards of all briefs have: the diagram with its heading, and the week for a small terminal.
-import { type Challenge, designOf, formatChoices, sayingsOf } from '../../../briefs/brief.ts'
+import { type Challenge, designOf, formatChoices, isOpen, sayingsOf } from '../../../briefs/brief.ts'
 import { describeDay, describeLoad, describePartInFull, describeSteps } from '../../../design/explaining/facts.ts'
 import { plannedSystemOf } from '../../../design/pictures/planned-system.ts'
 import type { Day } from '../../../design/reading/demands.ts'
@@ -11,7 +11,7 @@ import type { SystemShape } from '../../../lab/panels/shapes/system.ts'
 import { blankLine, type Line, line, lineWidth } from '../../line.ts'
 import { joinWithBlankRows, takeBlocksThatFit } from '../../prose/line-blocks.ts'
 import type { ScreenContext } from '../../screen/context.ts'
-import { layoutOf } from '../../screen/layout.ts'
+import { isPanel, layoutOf } from '../../screen/layout.ts'
 import type { DesignState } from '../design-state.ts'
 import { type Body, drawDiagram, padRows, underHeading, writerFor } from '../page.ts'
 import { drawWeek, minWeekRowsOf } from './week-table.ts'
@@ -41,7 +41,7 @@ export const boardSystemOf = (state: DesignState): SystemShape => {
 }
 
 /** The gauges come from arithmetic, which knows neither faults nor bursts. */
-export const drawHeading = (state: DesignState, { size, theme }: ScreenContext): Line => {
+const drawHeading = (state: DesignState, { size, theme }: ScreenContext): Line => {
   const day = loadDayOf(state)
   const load = describeLoad(state.challenge.brief.design, day)
   const omission = day.faults?.length ? ', without its fault' : day.burst ? ', without its burst' : ''
@@ -93,8 +93,18 @@ export const drawSystem = (
   return padRows(versions.find(({ length }) => length <= rows) ?? diagram, rows)
 }
 
-export const hasRoomForWeek = ({ size, theme }: ScreenContext): boolean =>
-  theme.screenReader || layoutOf(size).isSideBySide
+/** A panel's board has only the lists and the week, and tab leads to the diagram. */
+export const hasRoomForDiagram = ({ size, theme }: ScreenContext): boolean =>
+  theme.screenReader || !isPanel(layoutOf(size))
+
+/** Under the week, a board explains what is selected. A list of decisions has a row of prices too. */
+const SELECTION_ROWS = { open: 2, decisions: 3 }
+
+export const hasRoomForWeek = (state: DesignState, { size, theme }: ScreenContext): boolean => {
+  const { isSideBySide, rows } = layoutOf(size)
+  const selectionRows = SELECTION_ROWS[isOpen(state.challenge.brief) ? 'open' : 'decisions']
+  return theme.screenReader || (isSideBySide && minWeekRowsOf(state) + selectionRows <= rows)
+}
 
 export const drawWeekAlone = (state: DesignState, context: ScreenContext): Body =>
   underHeading([drawHeading(state, context)], context, rows => {
@@ -112,7 +122,10 @@ export const drawWeekAlone = (state: DesignState, context: ScreenContext): Body 
 export const drawSystemAlone = (state: DesignState, context: ScreenContext): Body =>
   underHeading([drawHeading(state, context)], context, rows => drawSystem(state, boardSystemOf(state), context, rows))
 
-export const drawDemand = ({ challenge }: DesignState, context: ScreenContext): readonly Line[] =>
+const drawDemand = ({ challenge }: DesignState, context: ScreenContext): readonly Line[] =>
   context.size.rows < MIN_ROWS_FOR_DEMAND || context.theme.screenReader
     ? []
     : [blankLine, ...writerFor(context, Infinity).paragraph(challenge.round.demand), blankLine]
+
+export const drawBoardHeading = (state: DesignState, context: ScreenContext): readonly Line[] =>
+  hasRoomForDiagram(context) ? [...drawDemand(state, context), drawHeading(state, context)] : []

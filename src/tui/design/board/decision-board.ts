@@ -29,9 +29,9 @@ import {
   boardSystemOf,
   DIAGRAM_ROWS,
   drawAside,
-  drawDemand,
-  drawHeading,
+  drawBoardHeading,
   drawSystem,
+  hasRoomForDiagram,
   hasRoomForWeek,
 } from './board-parts.ts'
 import { type DecisionRow, drawDecisionList, formatExtra } from './decision-list.ts'
@@ -123,7 +123,7 @@ const drawSelection = (state: DesignState, context: ScreenContext): readonly Lin
 }
 
 export const drawDecisionBoard = (state: DesignState, context: ScreenContext): Body =>
-  underHeading([...drawDemand(state, context), drawHeading(state, context)], context, rows => {
+  underHeading(drawBoardHeading(state, context), context, rows => {
     const { theme, size } = context
     const [system, selection] = [withSelection(boardSystemOf(state), state), drawSelection(state, context)]
     if (theme.screenReader)
@@ -133,11 +133,12 @@ export const drawDecisionBoard = (state: DesignState, context: ScreenContext): B
         ...selection,
         ...drawWeek(state, rows, theme),
       ]
-    const hasWeek = hasRoomForWeek(context)
+    const hasWeek = hasRoomForWeek(state, context)
     const weekRows = hasWeek ? minWeekRowsOf(state) : 0
     const listRows = offeredDecisions(state.challenge).length
     const leastRows = Math.max(weekRows, Math.min(MIN_LIST_ROWS, listRows))
-    let spare = rows - selection.length - leastRows - DIAGRAM_ROWS.enough
+    const hasDiagram = hasRoomForDiagram(context)
+    let spare = rows - selection.length - leastRows - (hasDiagram ? DIAGRAM_ROWS.enough : 0)
     const take = (wanted: number, keeping = 0): number => {
       const taken = Math.max(0, Math.min(wanted, spare - keeping))
       spare -= taken
@@ -154,6 +155,7 @@ export const drawDecisionBoard = (state: DesignState, context: ScreenContext): B
     const table = hasAside
       ? joinColumns([...panes, { lines: drawAside(state, context, width, tableRows), width }], theme, 3)
       : joinColumns(panes, theme, 2)
+    if (!hasDiagram) return [...padRows(table, tableRows + above), ...selection]
     const systemRows = DIAGRAM_ROWS.enough + spare
     return [
       ...padRows(drawSystem(state, system, context, systemRows), systemRows + above),

@@ -6,7 +6,7 @@ import { joinWithBlankRows } from '../../prose/line-blocks.ts'
 import type { ScreenContext } from '../../screen/context.ts'
 import type { DesignState } from '../design-state.ts'
 import { type Body, padRows, underHeading, writerFor } from '../page.ts'
-import { DIAGRAM_ROWS, drawAside, drawDemand, drawHeading, hasRoomForWeek } from './board-parts.ts'
+import { DIAGRAM_ROWS, drawAside, drawBoardHeading, hasRoomForDiagram, hasRoomForWeek } from './board-parts.ts'
 import { describeFocus, drawChangeList } from './change-list.ts'
 import { drawOpenDiagram } from './open-diagram.ts'
 import { drawSubjectList } from './subject-list.ts'
@@ -48,7 +48,7 @@ const drawThreePanes = (state: DesignState, context: ScreenContext, width: numbe
 
 const drawTwoPanes = (state: DesignState, context: ScreenContext, rows: number): readonly Line[] => {
   const { theme, size } = context
-  const hasWeek = hasRoomForWeek(context)
+  const hasWeek = hasRoomForWeek(state, context)
   const width = Math.min(PANE_COLUMNS.max, size.columns - 2 - (hasWeek ? weekColumnsOf(state) + GAP : 0))
   const list = (state.focus.row === null ? drawSubjectList : drawChangeList)(state, { columns: width, rows }, theme)
   const week = hasWeek ? [{ lines: drawWeek(state, rows, theme), width: weekColumnsOf(state) }] : []
@@ -56,7 +56,7 @@ const drawTwoPanes = (state: DesignState, context: ScreenContext, rows: number):
 }
 
 export const drawOpenBoard = (state: DesignState, context: ScreenContext): Body =>
-  underHeading([...drawDemand(state, context), drawHeading(state, context)], context, rows => {
+  underHeading(drawBoardHeading(state, context), context, rows => {
     if (context.theme.screenReader) return readBoard(state, context, rows)
     const columns = context.size.columns - 2
     const width = Math.min(PANE_COLUMNS.max, (columns - weekColumnsOf(state) - 2 * GAP) >> 1)
@@ -65,13 +65,11 @@ export const drawOpenBoard = (state: DesignState, context: ScreenContext): Body 
       return [...drawOpenDiagram(state, context, rows - listRows), ...drawThreePanes(state, context, width, listRows)]
     const aboutRows = Math.ceil(MAX_ABOUT_LENGTH / columns)
     const spare = rows - aboutRows
+    const about = padRows(writerFor(context, Infinity).wrap(describeFocus(state)), aboutRows)
+    if (!hasRoomForDiagram(context)) return [...drawTwoPanes(state, context, spare), ...about]
     const tableRows = Math.max(
       Math.min(CHANGE_ROWS, spare - DIAGRAM_ROWS.least - 1),
       Math.min(MAX_LIST_ROWS, spare - AMPLE_DIAGRAM_ROWS),
     )
-    return [
-      ...drawOpenDiagram(state, context, spare - tableRows),
-      ...drawTwoPanes(state, context, tableRows),
-      ...padRows(writerFor(context, Infinity).wrap(describeFocus(state)), aboutRows),
-    ]
+    return [...drawOpenDiagram(state, context, spare - tableRows), ...drawTwoPanes(state, context, tableRows), ...about]
   })

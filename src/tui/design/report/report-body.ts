@@ -5,10 +5,11 @@ import type { TimeChartShape } from '../../../lab/panels/shapes/time-chart.ts'
 import { timeChartPanel } from '../../diagram/chart/time-chart-panel.ts'
 import { sequencePanel } from '../../diagram/sequence/sequence-panel.ts'
 import { systemPanel } from '../../diagram/system/system-panel.ts'
-import { blankLine, type Line, line, lineWidth } from '../../line.ts'
+import { blankLine, joinColumns, type Line, line, lineWidth } from '../../line.ts'
 import { joinWithBlankRows } from '../../prose/line-blocks.ts'
 import type { ScreenContext } from '../../screen/context.ts'
 import type { KeyHint } from '../../screen/keys.tsx'
+import { isPanel, layoutOf, PANE_GAP_COLUMNS } from '../../screen/layout.ts'
 import { scrollWindowOf } from '../../screen/scroll.ts'
 import { resolvedHeightRange } from '../../stage/stack.ts'
 import { type Body, drawDiagram, padRows, underHeading } from '../page.ts'
@@ -32,6 +33,8 @@ interface Picture {
 const DIAGRAM_ROWS = { min: 6, ideal: 10 }
 const CHART_ROWS = { min: 4, ideal: 6, max: 16 }
 const MIN_SEQUENCE_ROWS = 6
+/** Of a panel's width, where the chart stands beside the diagram. */
+const CHART_SHARE = 0.39
 
 const fullRowsOf = (system: SystemShape, { size }: ScreenContext): number =>
   systemPanel(system).heightRange(size.columns - 2).max
@@ -49,6 +52,16 @@ const chartPicture = (pictures: DayPictures, chart: TimeChartShape, ms: number, 
     draw: rows => {
       if (theme.screenReader)
         return [...panel.describe(theme), ...drawDiagram(system, context, rows), ...(system.finding ? [finding] : [])]
+      if (isPanel(layoutOf(size))) {
+        const width = Math.floor(CHART_SHARE * size.columns)
+        const diagramColumns = size.columns - 2 - PANE_GAP_COLUMNS - width
+        const room = rows - Number(hasFindings)
+        const panes = [
+          { lines: systemPanel(system).draw(diagramColumns, room, theme), width: diagramColumns },
+          { lines: panel.draw(width, room, theme), width },
+        ]
+        return [...padRows(joinColumns(panes, theme, PANE_GAP_COLUMNS), room), ...(hasFindings ? [finding] : [])]
+      }
       const forChart = Math.max(
         CHART_ROWS.min,
         Math.min(CHART_ROWS.ideal, rows - DIAGRAM_ROWS.ideal + 1),
@@ -77,6 +90,7 @@ const sequencePicture = (report: Report, pictures: DayPictures, shownRows: numbe
   const { ideal, max } = resolvedHeightRange(panel, columns)
   const system = (): SystemShape => pictures.systemAtRow(shownRows - 1)
   const diagramRowsOf = (rows: number): number => {
+    if (report.tab === 'system' && isPanel(layoutOf(size))) return rows
     if (report.tab === 'system') return Math.min(fullRowsOf(system(), context), rows - MIN_SEQUENCE_ROWS)
     if (rows - ideal - 1 < DIAGRAM_ROWS.min) return 0
     const fullRows = fullRowsOf(system(), context)
@@ -91,13 +105,15 @@ const sequencePicture = (report: Report, pictures: DayPictures, shownRows: numbe
       const diagram =
         diagramRows === 0 ? [] : drawDiagram(system(), context, diagramRows - Number(report.tab !== 'system'))
       const room = rows - diagramRows
+      if (room === 0) return padRows(diagram, rows)
       // The caption stays where it is while the rows are played.
       return [
         ...padRows(diagram, diagramRows),
         ...padRows(panel.draw(columns, room, theme), max <= room ? max : Math.min(ideal, room)),
       ]
     },
-    maxScrolledUp: rows => (theme.screenReader ? 0 : panel.maxScrolledUp(columns, rows - diagramRowsOf(rows))),
+    maxScrolledUp: rows =>
+      theme.screenReader || diagramRowsOf(rows) === rows ? 0 : panel.maxScrolledUp(columns, rows - diagramRowsOf(rows)),
   }
 }
 

@@ -158,7 +158,9 @@ export const predictionKind: TaskKind<PredictionTask> = {
     return isAtInterimStop(state) ? 'space goes on' : ''
   },
   keyHints: ({ task }) =>
-    task.phase === 'started' ? null : [{ key: digitsUpTo(task.order.length).join(' '), label: 'answer' }],
+    task.phase === 'started'
+      ? null
+      : [{ key: digitsUpTo(task.order.length).join(' '), label: 'answer', isAnswer: true }],
   options: ({ task, lesson, page }) =>
     task.phase === 'started'
       ? null
