@@ -5,7 +5,7 @@ import { openRound, openTickets, stateOf, textOf, withState } from './driver.ts'
 
 const CARTS = 'servers=both carts=peers cart-write=item'
 const race = (size?, theme?) => openRound('continents', 2, CARTS, size, theme).press('space 4')
-const outage = (size?, theme?) => openTickets(size, theme).press('enter space 3')
+const outage = (size?, theme?) => openTickets(size, theme).readOn().press('enter space 3')
 
 it('an outage has the diagram, then the chart with its fault, and then the words', () => {
   expect(textOf(outage())).toMatch(
