@@ -58,7 +58,7 @@ story:
   now new: "{node} {drops|drop} the old cert"
   calls: "{node} {calls|call} {owner}"
   alarm: The alarm rings
-  alarm over: Purchases work again
+  alarm over: The probe succeeds again
 workloads:
   day: { clients: [customers], ratePerS: 1, every: even, mix: { add: 1 }, keys: [paid], startMs: 300 }
   sample: { clients: [buyers], ratePerS: 0.25, every: even, mix: { add: 1 }, keys: [paid], startMs: 300 }
@@ -207,7 +207,12 @@ panels:
       - { text: "5 pm: support leaves", atMs: 17000 }
       - { text: 9 am, atMs: 33000 }
     notes:
-      - [{ text: "to notice: 2 h", when: knob probe=outside }, "to notice: the probe skips the CDN"]
+      - - { text: "to notice: 2 h", when: knob probe=outside }
+        - "to notice: the probe skips the CDN"
+        - text: In this model, a restart undoes the CDN's fix.
+          when: did restart and cdn shows default="strict" and ever (cdn shows default="not for us")
+          anyRun: true
+        - { text: "Purchases: {ok of customers} paid, {unserved of customers} failed.", anyRun: true }
       - [{ text: "to find whom to call: at once", when: knob book=written }, "to find whom to call: 6 h"]
       - [{ text: "to fix: 1 h, between 9 am and 5 pm", when: knob repair=fast }, "to fix: 3 h, between 9 am and 5 pm"]
   afternoon:
@@ -235,6 +240,10 @@ panels:
     notes:
       - - { text: "1. notice: 2 h (two hourly probes must fail)", when: knob probe=outside }
         - "1. notice: never (the probe skips the CDN)"
+        - text: In this model, a restart undoes the CDN's fix.
+          when: did restart and cdn shows default="strict" and ever (cdn shows default="not for us")
+          anyRun: true
+        - { text: "Purchases: {ok of customers} paid, {unserved of customers} failed.", anyRun: true }
       - [{ text: "2. find whom to call: at once", when: knob book=written }, "2. find whom to call: 6 h"]
       - [{ text: "3. fix: 1 h, between 9 am and 5 pm", when: knob repair=fast }, "3. fix: 3 h, between 9 am and 5 pm"]
 knobs:
@@ -565,6 +574,7 @@ claims:
 handsOn:
   messages:
     request from alice,customers,buyers: purchase
+    request from team: probe
     control from owners to owners: handshake
   repairs:
     setting: { to: old, when: cdn shows default="strict", label: undo the CDN's setting }

@@ -25,6 +25,7 @@ story:
   asks: ""
   answered: ""
   refused: A purchase fails
+  unanswered: "A purchase fails // {times} purchases fail"
   refused-at-live-node: ""
   refused a certificate: "{node} refuses the {root} cert"
   now ready: "{node} {trusts|trust} both certs"
@@ -120,3 +121,6 @@ puzzle:
     - { knobs: { show: mon }, because: The late bank does not trust the new cert until Monday night. }
     - { knobs: { show: tue }, because: The late bank shows the old cert until Wednesday night. }
     - { knobs: { show: wed, drop: thu }, because: "Waiting is not always safe: the CDN drops the old cert on Tuesday." }
+
+handsOn:
+  messages: { request from customers: purchase, control: handshake }

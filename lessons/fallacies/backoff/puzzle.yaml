@@ -13,7 +13,9 @@ cards:
   api: ["queue {queue}"]
 called: { api: the API }
 crowds: { phones: [a reader, readers] }
-story: { answered read: "{client} {gets|get} the news" }
+story:
+  asks read: "{client} {opens|open} the news"
+  answered read: "{client} {gets|get} the news"
 words: { nothing: news, reads: got, waits: waiting }
 workloads:
   readers: { clients: [phones], ratePerS: 5, every: even, count: 10, startMs: 20, mix: { read: 1 }, keys: [news] }

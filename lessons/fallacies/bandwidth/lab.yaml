@@ -105,8 +105,12 @@ panels:
     rows:
       - label: backup
         bar:
+          - { text: gets no replies, when: backup.put open and vault is down, tint: bad }
           - { text: stalled, when: backup.put open and vault is up and not backup reaches vault, tint: bad }
           - { text: "{knob window} at a time", when: backup.put open and not knob window=huge, tint: blue }
+          - text: "limited to {knob speed}"
+            when: backup.put open and not knob speed=full and measure lost of backup,vault >= 1
+            tint: blue
           - { text: floods, when: backup.put open and measure fact "on the way" of backup >= 500, tint: blue }
           - { text: "flows at {knob speed}", when: backup.put open and not knob speed=full, tint: blue }
           - { text: sends, when: backup.put open and measure operations of backup >= 2, tint: blue }
@@ -154,9 +158,11 @@ panels:
               - { of: bytes of shop, per: messages of shop, minus: 720000, when: knob items=thirty }
               - { of: bytes of shop, per: messages of shop, minus: 480000, when: knob items=some }
               - { of: bytes of shop, per: messages of shop, minus: 240000 }
-      - label: the phone waits
+      - label: { text: the phone waits, latest: phone.read unknown and not phone.read open }
+        amount: waiting of phone
+        value: { text: no answer, tint: bad }
+      - label: { text: the phone waits, latest: phone.read open or not phone.read unknown }
         amount: [{ of: waiting of phone, per: 0.001, when: phone.read open }, latency of phone min]
-        value: { text: no answer, latest: phone.read unknown and not phone.read open, tint: bad }
         unit: ms
         max: 8200
         limit: 1000
@@ -437,7 +443,7 @@ claims:
     atMost: 8048
 
 handsOn:
-  messages: { from backup: data }
+  messages: { from backup: data, from phone: request }
   people:
     - on: [send-what-is-shown, photos-do-not-shrink]
       keys: [{ key: r, do: read(phone page), label: the phone loads the page }]

@@ -51,12 +51,20 @@ panels:
         max: 1000000
         limit: [{ of: 100000, when: did link }, 500000] # bandwidth times round trip
         limitLabel: queues above
-      - { label: Alice's slowest call, amount: latency of alice max, unit: ms, max: 600, limit: 350, limitLabel: goal }
+      - label: Alice's slowest call
+        amount: { of: latency of alice max, when: "measure lost of alice,shop = 0" }
+        value: { text: no answer, when: "measure lost of alice,shop >= 1", tint: bad }
+        unit: ms
+        max: 600
+        limit: 350
+        limitLabel: goal
       - label: [{ text: arrived (no deadline today), when: did link }, arrived (due in 1.3 s)]
         amount: { of: fact received of vault, per: 0.001 }
         unit: bytes
         max: 8000000
-        value: [{ text: all 8 MB, when: upload ok }, "{vault.received} of 8 MB"]
+        value:
+          - { text: all 8 MB, when: upload ok and measure operations of upload <= 1 }
+          - { text: "{vault.received} of 8 MB", when: measure operations of upload <= 1 }
 keys:
   s: { do: link(here>there bandwidth=2000000), label: slow the link, tells: The link drops to 2 MB/s }
 knobs:
@@ -122,3 +130,8 @@ puzzle:
     - { knobs: { rate: low }, because: A rate that is safe on the slow link wastes the fast one. }
     - { knobs: { rate: none, window: small }, because: 0.2 MB every 50 ms is only 4 MB/s. }
     - { knobs: { rate: none, window: large }, because: "At 2 MB/s, a queue of 1 MB takes half a second." }
+
+handsOn:
+  messages: { from upload: data, from alice: call }
+  people:
+    - keys: [{ key: n, do: put(upload file all), label: start an upload }]

@@ -171,6 +171,7 @@ story:
   asks get: "{key}'s orders are requested"
   asks append: Alice logs in
   answered append: Alice is logged in
+  refused append: Alice cannot log in
   gets a token: web gets her token
   answered read: "{key} hands it over"
   answered write: refunds pays you $500
@@ -392,12 +393,13 @@ goals:
         do: a@200
         because: web never needs payroll, and reading is enough to steal the salaries.
   - id: no-wall
+    anyRun: true
     say: No firewall, and you get nothing
     why: Your laptop has no certificate that the shop accepts, so each service refuses it without any help from the firewall.
     steps:
       - { say: the firewall is off, when: did heal }
       - say: all three refuse your laptop
-        when: measure fact refused of orders,payroll,refunds min >= 1 and not you open
+        when: measure fact refused of orders,payroll,refunds min >= 1 and orders,payroll,refunds is up and not you open
     remarks:
       - when: you invoked and not did heal
         text: The firewall dropped your calls, so no service saw them.
@@ -477,11 +479,19 @@ claims:
     expect: program.get ok key alice and measure ok of program = 1 and measure fail of program = 2
 
 handsOn:
+  panels:
+    calls: { machines: [web] }
+    segments: { machines: [web, orders, payroll, refunds] }
   people:
-    - on: [one-is-enough, they-think-you-are-web, only-what-web-needs, defence-in-depth]
+    - on: [one-is-enough, they-think-you-are-web, defence-in-depth]
       keys:
         - key: r
           do: read(program orders) read(program payroll) write(program refunds 500)
+          label: try from web
+    - on: [only-what-web-needs]
+      keys:
+        - key: r
+          do: read(program orders) put(program basket tea) read(program payroll) read(program refunds) write(program refunds 500)
           label: try from web
     - on: [for-whom]
       keys:

@@ -575,6 +575,8 @@ claims:
     expect: measure ok of alice = 2 and s1 shows gifts="1" and s2 shows gifts="0"
 
 handsOn:
+  panels:
+    gifts: { machines: [s1, s2] }
   messages:
     like "too big": '"too big"'
     like "SYN-ACK": SYN-ACK
@@ -583,6 +585,8 @@ handsOn:
     request: request
     reply: packet
   people:
+    - on: [only-large-packets-are-lost, make-a-black-hole, make-it-fit, mend-the-black-hole, the-firewall-forgot-her]
+      keys: [{ key: r, do: read(alice report), label: Alice opens the report }]
     - on: [bytes-are-not-letters, a-name-for-bob]
       keys:
         - { key: w, do: 'put(alice name "Müller")', label: Alice writes Müller }

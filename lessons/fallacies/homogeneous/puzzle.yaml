@@ -21,6 +21,7 @@ story:
   asks get: ""
   answered get: "{client} reads {value}"
   dirty-read: ""
+  refused-at-live-node: ""
 panels:
   name:
     kind: path
@@ -86,3 +87,6 @@ puzzle:
   solution: w@0 r@1000 e@2000 r@2000
   wrong:
     - { do: e@0 w@0 r@1000, because: "Both ends now agree, so whatever is saved from here on is right." }
+
+handsOn:
+  messages: { like "SYN-ACK": SYN-ACK, like SYN: SYN, request: request }

@@ -80,6 +80,7 @@ panels:
           - - { text: expired, when: measure fact kept of cdn >= 1 and measure ttl of cdn count = 0, tint: old }
             - { text: empty, when: measure fact kept of cdn = 0, tint: old }
             - { text: tea $4, when: 'alice.read ok ="$4" or dave.read ok ="$4"' }
+            - { text: a copy, when: measure fact misses of cdn >= 2 and measure lost of cdn >= 1 }
             - { text: tea $3, when: 'alice.read ok ="$3" or dave.read ok ="$3"' }
             - { text: a copy, when: measure fact kept of cdn >= 1 }
             - { text: empty, tint: old }
@@ -270,7 +271,7 @@ goals:
       - { knobs: { lookup: slow, batch: half, flight: all }, do: r@0, because: Each call spends 500 ms in the shop. }
       - { knobs: { lookup: slow, flight: all }, do: r@0, because: "Quick, but one visitor floods the shop." }
   - id: stale-for-dave
-    anyRun: measure fact hits of cdn >= 1
+    anyRun: ever (measure fact hits of cdn >= 1)
     say: Show Dave an old price
     why: Dave got the CDN's copy, a cache hit, in only 10 ms. But a cache does not hear of changes.
     knobs: { what: tea }
@@ -458,4 +459,6 @@ claims:
     expect: not see stale-read
 
 handsOn:
+  people:
+    - { on: [half-a-second], keys: [{ key: r, do: read(carol page), label: Carol loads the page }] }
   messages: { request from bob: new price, request: call }

@@ -109,3 +109,11 @@ puzzle:
     - { knobs: { batch: "on" }, because: Two handshakes cross the ocean before the one call does. }
     - { knobs: { route: cdn, batch: "on" }, because: Dave gets the price that the CDN cached for Alice. }
     - { knobs: { route: cdn, ttl: second, batch: "on" }, because: A price can change within a second. }
+
+handsOn:
+  messages: { request from bob: new price, request: call }
+  people:
+    - keys:
+        - { key: r, do: read(alice page), label: Alice loads }
+        - { key: v, do: read(dave page), label: Dave loads }
+        - { key: w, do: 'write(bob page "$4")', label: Bob makes it $4 }

@@ -26,13 +26,15 @@ panels:
     names: { alice: browser }
     applied: ${input}
     user:
+      - { text: "Alice sees: paid", when: measure operations >= 2, latest: alice ok and not alice open, tint: ok }
       - { text: "Alice sees: paid after {latency of alice max|ms}", when: alice ok and not alice open, tint: ok }
       - { text: "No answer, as expected", when: alice unknown and not alice open and bank is down }
       - { text: Alice gets no answer, when: alice unknown and not alice open, tint: bad }
       - { text: Alice clicks Pay, when: alice invoked }
       - Alice has not clicked yet
     caption:
-      { text: "The bank stays down. Calls sent to it: {orders.calls made}", when: alice unknown and bank is down }
+      - { text: "The bank stays down. Calls sent to it: {orders.calls made}", when: alice unknown and bank is down }
+      - { text: "Clicks: {operations}. Charges: {applied of bank}.", when: measure operations >= 2, anyRun: true }
 called: { orders: orders }
 words: { nothing: "0", answered: paid ✓, unanswered: no answer }
 story:
@@ -122,3 +124,7 @@ puzzle:
         knobs: { browser-retries: two, orders-retries: two },
         because: Three attempts times three attempts are nine calls.,
       }
+
+handsOn:
+  people:
+    - keys: [{ key: w, do: add(alice charged 30), label: Alice pays }]

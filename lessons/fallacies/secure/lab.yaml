@@ -52,7 +52,10 @@ panels:
           - - { text: reads $20, when: not you shows reads="nothing yet", tint: bad }
             - { text: read nothing, when: alice.add returned }
             - runs Wi-Fi
-          - - { text: writes $900, when: measure fact changed of you >= 1, tint: bad }
+          - - text: "altered {fact changed of you}"
+              when: measure operations of alice >= 2 and ever (measure fact changed of you = 1 and measure operations of alice = 1)
+              tint: bad
+            - { text: writes $900, when: measure fact changed of you >= 1, tint: bad }
             - { text: will alter, when: you shows next="becomes 900" and not alice.add fail }
       - name: bank
         lines:
@@ -104,9 +107,9 @@ panels:
       - name: Alice
         lines:
           - - { text: signs -$400, when: alice.add invoked key shop }
-            - { text: "$20, nonce 1", when: knob memory=long }
+            - { text: "$20, nonce 1", when: knob memory=long and measure operations of alice <= 1 }
             - signs $20
-          - - { text: stamp 11:57, when: knob memory=long }
+          - - { text: stamp 11:57, when: knob memory=long and measure operations of alice <= 1 }
             - { text: sees "error", latest: alice.add fail, tint: bad }
             - { text: no answer, latest: alice.add unknown, tint: bad }
             - { text: sees "paid", latest: alice.add ok }
@@ -119,6 +122,7 @@ panels:
       - name: bank
         lines:
           - - { text: paid -$400, when: bank has shop=-400, tint: bad }
+            - { text: "{applied of bank} × -$400", when: alice.add invoked key shop and measure applied of bank >= 2, tint: bad }
             - "paid ${bank.shop}"
             - { text: "paid ${bank.kiosk}", when: measure applied of bank >= 2, tint: bad }
             - "paid ${bank.kiosk}"
@@ -312,6 +316,7 @@ predictions:
 
 goals:
   - id: nine-hundred
+    anyRun: measure unserved of alice = 0 or bank has kiosk=900
     say: Take $900, unnoticed
     why: Nothing protected the message, so neither Alice nor the bank could tell that you had changed it.
     steps:

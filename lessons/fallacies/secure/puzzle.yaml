@@ -28,13 +28,15 @@ panels:
       - name: attacker
         node: you
         lines:
-          - - { text: "keeps try {operations of alice}", when: not you shows reads="nothing yet" }
+          - - { text: keeps a try, when: measure lost of alice >= 1 and not you shows reads="nothing yet" }
+            - { text: "keeps try {operations of alice}", when: not you shows reads="nothing yet" }
             - has nothing
           - { text: will alter, when: you shows next="becomes 900" }
       - name: bank
         lines:
           - [{ text: paid $40, when: bank has kiosk=40, tint: bad }, "paid ${bank.kiosk}", paid nothing]
-          - - { text: "refused: {fact refused of bank}", when: alice.add#3 invoked }
+          - - { text: "", when: alice.add#3 invoked and did restart } # the count starts again
+            - { text: "refused: {fact refused of bank}", when: alice.add#3 invoked }
             - { text: "nonces: 1, 2", when: bank shows "used alice:1"=yes and bank shows "used alice:2"=yes }
             - { text: "nonces: 1", when: bank shows "used alice:1"=yes }
             - { text: "nonces: 2", when: bank shows "used alice:2"=yes }
@@ -153,3 +155,6 @@ claims:
     say: The bank refuses a replay of the try that it has accepted, even after two that it refused.
     run: { do: x@0 w@0 x@600 w@600 w@1200 s@1800 }
     expect: bank has kiosk=20 and measure fact refused of bank = 3
+
+handsOn:
+  messages: { request: payment }

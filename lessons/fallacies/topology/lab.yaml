@@ -107,14 +107,18 @@ panels:
           - { text: n1 n2 n3, when: shop shows knows="n1 n2 n3", tint: cyan }
           - { text: n1 n2, when: knob finds=dns and knob record=before, tint: cyan }
           - { text: nothing, when: shop shows knows=none, tint: bad }
-          - { text: n1 n3, when: shop shows knows="n1 n3" or measure applied of n3 >= 1, tint: magenta }
+          - text: n1 n3
+            when: shop shows knows="n1 n3" or (knob finds=dns and measure applied of n3 >= 1)
+            tint: magenta
           - { text: stale, when: knob finds=dns, tint: bad }
           - "{shop.knows}"
       - label: [{ text: n2's heartbeat, when: knob finds=registry }, lookups]
         marks:
           - { when: delivered request to dns or delivered control to dns, text: "" }
           - { when: delivered heartbeat from n2 to registry, text: "" }
-          - { note: expired, text: { text: missed three, when: not n2 is up or not n2 reaches registry }, sign: note }
+          - note: expired
+            text: { text: missed three, when: registry shows kitchen="n1 n3" }
+            sign: note
       - for: n1..n3
         label: [{ text: "*, dead", when: "* is down and measure lost >= 1", tint: bad }, "*"]
         marks:

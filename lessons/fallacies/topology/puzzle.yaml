@@ -96,3 +96,10 @@ puzzle:
   wrong:
     - { do: m@41000, because: "A client caches its answer for 60 s, and n1 lasts only 10 s." }
     - { do: f@41000 m@41000, because: A lower TTL does not shorten an answer that is already cached. }
+
+handsOn:
+  messages:
+    to dns: lookup
+    request to n1,n2: order
+    control to n1,n2: handshake
+    control from n1,n2: handshake

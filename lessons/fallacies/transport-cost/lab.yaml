@@ -137,7 +137,7 @@ panels:
         tint: bad
       - label: { text: 1st view, when: knob who=alice }
         value:
-          - { text: no answer, when: alice.read#1 unknown and not alice.read#1 open, tint: bad }
+          - { text: no answer, when: alice.read#1 unknown and not alice.read#1 open, tint: bad, anyRun: true }
           - { text: not yet, when: alice.read#1 open or not (alice.read#1 returned or alice.read#1 unknown), tint: old }
         amount: { bytes: "delivered reply alice#1 to alice" }
         unit: bytes
@@ -145,7 +145,7 @@ panels:
         tint: magenta
       - label: { text: 2nd view, when: knob who=alice }
         value:
-          - { text: no answer, when: alice.read#2 unknown and not alice.read#2 open, tint: bad }
+          - { text: no answer, when: alice.read#2 unknown and not alice.read#2 open, tint: bad, anyRun: true }
           - { text: not yet, when: alice.read#2 open or not (alice.read#2 returned or alice.read#2 unknown), tint: old }
         amount: { bytes: "delivered reply alice#2 to alice" }
         unit: bytes
@@ -153,7 +153,7 @@ panels:
         tint: cyan
       - label: { text: 3rd view, when: knob who=alice }
         value:
-          - { text: no answer, when: alice.read#3 unknown and not alice.read#3 open, tint: bad }
+          - { text: no answer, when: alice.read#3 unknown and not alice.read#3 open, tint: bad, anyRun: true }
           - { text: not yet, when: alice.read#3 open or not (alice.read#3 returned or alice.read#3 unknown), tint: old }
         amount: { bytes: "delivered reply alice#3 to alice" }
         unit: bytes

@@ -116,3 +116,6 @@ puzzle:
     - { knobs: { format: gzip }, because: "A delta of 20 edits is 6 kB, more than the whole scoreboard." }
     - { knobs: { cache: none, format: gzip }, because: The unchanged scoreboard is sent again for every poll. }
     - { knobs: { cache: ttl, format: gzip }, because: The fans miss every edit until the TTL runs out. }
+
+handsOn:
+  messages: { request from fans: poll, request from editor: edit }

@@ -117,3 +117,6 @@ puzzle:
     - { do: s@600 r@1000 w@1500, because: "The delete revoked Bob's lease, so the cache cannot store his $10." }
     - { do: w@1000 r@2000, because: The replica already had $12 when Bob missed. }
     - { do: l@600 r@1000 w@2000, because: Alice's write deleted the $10 that Bob had fetched. }
+
+handsOn:
+  messages: { request alice.write: write, request bob.read: read, reply alice.write: OK }

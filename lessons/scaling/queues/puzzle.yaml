@@ -115,3 +115,8 @@ puzzle:
         knobs: { tries: three, timeout: one },
         because: "The work takes 2 s, so the timeout repeats labels that are fine.",
       }
+
+handsOn:
+  messages: { request from shop: label, like deliver: delivery, request to printer: label }
+  people:
+    - keys: [{ key: w, do: write(shop e 5), label: the shop queues label 5 }]

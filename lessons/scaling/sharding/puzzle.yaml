@@ -46,6 +46,9 @@ panels:
       - { text: "Bob read Kyiv from C during the copy.", when: D has k22=Lima and bob.read ok =Kyiv }
       - { text: C still serves Bob during the copy., when: router shows phase=copying }
       - { text: D serves Bob now., when: router shows moves=1 }
+      - text: A move ends only when its servers answer.
+        when: faulty and router is up and not router shows phase=routing
+        anyRun: true
 keys:
   w: { do: write(alice k3 Rome), label: Alice saves Rome }
   b: { do: write(bob k22 Kyiv), label: Bob saves Kyiv }

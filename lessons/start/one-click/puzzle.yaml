@@ -53,6 +53,7 @@ story:
   after resume: The shop wakes up
   duplicate recognised: The bank recognises the key // The bank recognises {times} retries
   key expired: The bank forgets the key
+  refused-at-live-node: ""
   duplicate-applied: Alice paid again for the same click
 screenLetters: { p: z }
 keys:
@@ -104,3 +105,6 @@ puzzle:
 results:
   - { say: Alice pays, is: ["${bank.charged}", $0], outlivesCrash: true }
   - { say: She sees, answer: alice, is: { text: '"paid"', when: alice ok and measure unserved = 0 } }
+
+handsOn:
+  messages: { request from alice: click }

@@ -28,6 +28,7 @@ panels:
     users: customers
     node: front
     servers: n1..n4
+    showsLoad: true
     lines:
       - - { text: gets 15/s, when: knob nodes=one }
         - { text: gets 15/s, when: knob asks=all or knob nodes=two and n1 is down, tint: bad }
@@ -45,6 +46,7 @@ story:
   refused read: "A request fails // {times} requests fail"
   unanswered read: "A request fails // {times} requests fail"
   lost request: ""
+  lost request dropped: "A request to {to} is lost"
   refused-at-live-node: ""
   false-suspicion: ""
 workloads:

@@ -27,7 +27,7 @@ describe('an experiment', () => {
     ['fallacies/reliable a-queue-that-keeps-growing', 'p home right right [cut off the bank]', /4 OKs/, / 20 +█/],
     ['fallacies/latency an-old-price', 'r k [the CDN] v h', /no answer.*empty/],
     ['fallacies/bandwidth photos-do-not-shrink', 'r', /text: 52 kB/],
-    ['fallacies/bandwidth photos-do-not-shrink', 'k [the shop] r', /the phone waits +\S+ +no answer/],
+    ['fallacies/bandwidth photos-do-not-shrink', 'k [the shop] r', /the phone waits +·+ +no answer/],
     ['fallacies/bandwidth two-in-the-morning', 'p [cut off the vault] n', /stalled/, /floods/],
     ['fallacies/secure you-need-not-read-it', 'a', /paid \$100/],
     ['fallacies/topology the-old-answer-lives-on', 'k home [DNS]', /stale.*expired.*Failed orders: 90/s],
@@ -38,6 +38,25 @@ describe('an experiment', () => {
     ['scaling/caching delete-the-entry', "d [the database's OK]", /stale hit/],
     ['scaling/queues at-least-once', 'k left left left left left [worker 2] h [everything]', /2nd email/],
     ['scaling/sharding a-hot-shard', 'k [C] w', /k10031 → the range of C/],
+    ['start/why-distribute your-turn', 't t t t k [n2]', /gets ~1\d\/s/, /gets 7\.5/],
+    ['fallacies/reliable your-turn', 't t t t h w', /Clicks: 2\. Charges: 1\./, /paid after/],
+    ['fallacies/bandwidth busy-but-no-queue', 'k home [the vault]', /gets no replies/, /floods/],
+    ['fallacies/bandwidth your-turn', 't t t t p [cut off the shop]', /slowest call .*no answer/],
+    ['fallacies/secure it-no-longer-fits', 'w', /altered 1/, /writes \$900/],
+    ['fallacies/secure genuine-but-wrong', 'w', /2 × -\$400/],
+    ['fallacies/secure stop-the-copies', 'k [the bank] w', /signs \$20/, /nonce 1|11:57/],
+    ['fallacies/secure your-turn', "t t t t d [Alice's next payment] w", /keeps a try/],
+    ['fallacies/secure your-turn', 't t t t k [the bank] w h', /paid \$40/, /refused: 0/],
+    ['fallacies/topology the-registry-knows-the-past', 'k [n1]', /shop uses .*\[n3 /, /heartbeat.*◆.*◆/],
+    ['fallacies/administrator money-comes-afterwards', 'k [the CDN] h', /a restart undoes/, /work again/],
+    ['fallacies/transport-cost do-not-send-it-twice', 'k [the API]', /1st view .*no answer/],
+    ['fallacies/homogeneous half-new-half-old', 'k [s2]', /† s2/],
+    ['fallacies/behind-the-firewall for-whom', 'k home [login]', /Alice cannot log in/],
+    ['fallacies/behind-the-firewall only-what-web-needs', 'k [web]', /Web is dead/],
+    ['fallacies/behind-the-firewall without-the-firewall', 'k [orders] h s', /○ all three refuse/],
+    ['scaling/caching a-cold-cache', 'v k [the database]', /Reads: \d+ served/, / 5 customers/],
+    ['scaling/queues more-workers', 'k [the mail server]', /3 emails are sent for Bob/],
+    ['scaling/sharding most-keys-move', 'k home [D]', /A move ends only when/],
   ])('on %s after %s shows %s', (place, steps, shown, ...hidden) => {
     const text = play(place, steps).rows.join('\n')
     expect(text).toContain('Your experiment')
@@ -61,6 +80,9 @@ describe('an experiment', () => {
     ['fallacies/behind-the-firewall without-the-firewall', 'k [orders] h s', false],
     ['scaling/caching a-copy-of-the-price', 'r w k [the database] r', true],
     ['scaling/caching a-copy-of-the-price', 'r k [the database] w r', false],
+    ['fallacies/secure somebody-else-s-wi-fi', 'k [the bank] w h x w', true],
+    ['fallacies/secure somebody-else-s-wi-fi', "w d [the bank's next answer] x w", false],
+    ['fallacies/behind-the-firewall without-the-firewall', 'k [web] h s', true],
   ])('on %s after %s reaches the goal: %s', (place, steps, isReached) => {
     expect(play(place, steps).events.some(({ kind }) => kind === 'goal-reached')).toBe(isReached)
   })
