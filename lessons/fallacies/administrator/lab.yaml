@@ -130,9 +130,12 @@ panels:
             - { text: "", when: alice invoked }
           stopped: (depot shows shows="new" and bank shows shows="old") or (depot shows shows="old" and bank shows shows="new")
     notes:
-      - text: "Purchases: {ok of customers} paid, {unserved of customers} failed."
-        when: customers invoked
-        anyRun: true
+      - - text: The old certificates have expired.
+          when: knob plan=stay and knob agreed=no and ever (owners notes "refused a certificate")
+          anyRun: true
+        - text: "Purchases: {ok of customers} paid, {unserved of customers} failed."
+          when: customers invoked
+          anyRun: true
   rotation:
     kind: timeline
     title: rotating certificates
@@ -209,6 +212,9 @@ panels:
     notes:
       - - { text: "to notice: 2 h", when: knob probe=outside }
         - "to notice: the probe skips the CDN"
+        - text: The old certificates have expired.
+          when: knob plan=stay and knob agreed=no and ever (owners notes "refused a certificate")
+          anyRun: true
         - text: In this model, a restart undoes the CDN's fix.
           when: did restart and cdn shows default="strict" and ever (cdn shows default="not for us")
           anyRun: true
@@ -240,6 +246,9 @@ panels:
     notes:
       - - { text: "1. notice: 2 h (two hourly probes must fail)", when: knob probe=outside }
         - "1. notice: never (the probe skips the CDN)"
+        - text: The old certificates have expired.
+          when: knob plan=stay and knob agreed=no and ever (owners notes "refused a certificate")
+          anyRun: true
         - text: In this model, a restart undoes the CDN's fix.
           when: did restart and cdn shows default="strict" and ever (cdn shows default="not for us")
           anyRun: true
@@ -469,7 +478,7 @@ goals:
       - knobs: { scene: rotation, delay: day, plan: overlap, method: steps, gap: long }
         because: Nothing fails, but after 96 h everybody still trusts the old certificates.
   - id: lost-sale
-    anyRun: true
+    anyRun: not ever (owners notes "refused a certificate")
     say: Cost the shop a sale
     why: A purchase is a POST too. The shop changed nothing, and lost a sale to somebody else's setting.
     steps:

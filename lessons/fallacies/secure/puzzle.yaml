@@ -35,8 +35,8 @@ panels:
       - name: bank
         lines:
           - [{ text: paid $40, when: bank has kiosk=40, tint: bad }, "paid ${bank.kiosk}", paid nothing]
-          - - { text: "", when: alice.add#3 invoked and did restart } # the count starts again
-            - { text: "refused: {fact refused of bank}", when: alice.add#3 invoked }
+          - - { text: "", when: measure operations of alice >= 3 and did restart } # the count starts again
+            - { text: "refused: {fact refused of bank}", when: measure operations of alice >= 3 }
             - { text: "nonces: 1, 2", when: bank shows "used alice:1"=yes and bank shows "used alice:2"=yes }
             - { text: "nonces: 1", when: bank shows "used alice:1"=yes }
             - { text: "nonces: 2", when: bank shows "used alice:2"=yes }

@@ -33,6 +33,7 @@ story:
   answered read: "{client} sees {value}"
   miss: "A miss: the cache asks the replica"
   invalidated: The cache deletes its entry
+  cache gave up: The cache stops waiting for the database
   stale-read: "{by} sees a stale price"
 panels:
   shop:

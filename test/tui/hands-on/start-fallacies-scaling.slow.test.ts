@@ -49,6 +49,8 @@ describe('an experiment', () => {
     ['fallacies/secure your-turn', 't t t t k [the bank] w h', /paid \$40/, /refused: 0/],
     ['fallacies/topology the-registry-knows-the-past', 'k [n1]', /shop uses .*\[n3 /, /heartbeat.*◆.*◆/],
     ['fallacies/administrator money-comes-afterwards', 'k [the CDN] h', /a restart undoes/, /work again/],
+    ['fallacies/administrator the-next-outage', 'o b k home [the team] h [everything]', /certificates have expired/],
+    ['fallacies/secure your-turn', 't t t t w p [cut off the bank] w', /refused: 1/, /nonces: 1, 2/],
     ['fallacies/transport-cost do-not-send-it-twice', 'k [the API]', /1st view .*no answer/],
     ['fallacies/homogeneous half-new-half-old', 'k [s2]', /† s2/],
     ['fallacies/behind-the-firewall for-whom', 'k home [login]', /Alice cannot log in/],
