@@ -122,7 +122,11 @@ panels:
       - name: bank
         lines:
           - - { text: paid -$400, when: bank has shop=-400, tint: bad }
-            - { text: "{applied of bank} × -$400", when: alice.add invoked key shop and measure applied of bank >= 2, tint: bad }
+            - {
+                text: "{applied of bank} × -$400",
+                when: alice.add invoked key shop and measure applied of bank >= 2,
+                tint: bad,
+              }
             - "paid ${bank.shop}"
             - { text: "paid ${bank.kiosk}", when: measure applied of bank >= 2, tint: bad }
             - "paid ${bank.kiosk}"
