@@ -1,10 +1,18 @@
 import { describe, expect, it } from 'vitest'
+import { isScreenPlaying } from '../../../src/tui/app/model.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
 
+/** Only the last frame matters, so the ticks can be long. */
+const playOut = trial => {
+  for (let ticks = 0; ticks < 3000 && isScreenPlaying(trial.model); ticks++)
+    trial.send({ type: 'tick', elapsedMs: 20_000 })
+  return trial.play()
+}
+
 /** Each step is a key, or the start of a row in the open list. */
 const play = (place, steps) => {
-  const trial = new Trial(bundledCourse, { columns: 120, rows: 40 }).openPage(...place.split(' ')).play()
+  const trial = playOut(new Trial(bundledCourse, { columns: 120, rows: 40 }).openPage(...place.split(' ')))
   for (const [, row, key] of steps.matchAll(/\[(.+?)\]|(\S+)/g)) {
     if (row) {
       const { offers, cursor } = trial.screen.state.list
@@ -12,7 +20,7 @@ const play = (place, steps) => {
       expect(index, `${row} in ${offers.map(offer => offer.row)}`).not.toBe(-1)
       for (let step = 0; step < Math.abs(index - cursor); step++) trial.press(index < cursor ? 'up' : 'down')
     }
-    trial.press(key ?? 'enter').play()
+    playOut(trial.press(key ?? 'enter'))
   }
   return trial
 }
@@ -49,8 +57,8 @@ describe('an experiment', () => {
     ['fallacies/secure your-turn', 't t t t k [the bank] w h', /paid \$40/, /refused: 0/],
     ['fallacies/topology the-registry-knows-the-past', 'k [n1]', /shop uses .*\[n3 /, /heartbeat.*◆.*◆/],
     ['fallacies/administrator money-comes-afterwards', 'k [the CDN] h', /a restart undoes/, /work again/],
-    ['fallacies/administrator the-next-outage', 'o b k home [the team] h [everything]', /certificates have expired/],
-    ['fallacies/secure your-turn', 't t t t w p [cut off the bank] w', /refused: 1/, /nonces: 1, 2/],
+    ['fallacies/administrator the-next-outage', 'o b k [the team]', /certificates have expired/],
+    ['fallacies/secure your-turn', 't t t t p [cut off the bank] w w', /refused: 1/, /nonces: 1, 2/],
     ['fallacies/transport-cost do-not-send-it-twice', 'k [the API]', /1st view .*no answer/],
     ['fallacies/homogeneous half-new-half-old', 'k [s2]', /† s2/],
     ['fallacies/behind-the-firewall for-whom', 'k home [login]', /Alice cannot log in/],
