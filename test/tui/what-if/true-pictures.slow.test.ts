@@ -20,7 +20,7 @@ it.each([
     'fallacies/transport-cost',
     'do-not-send-it-twice',
     'drop(api>alice#1)@when(sent api>alice#1)',
-    /1st view \S+ 0 bytes/,
+    /1st view \S+ no answer/,
   ],
   ['failures/too-late', 'a-server-that-says-no', 'link(app|trains loss=0.3)@2000', /useful: 86.*wasted: 30/s],
   ['challenges/releasing-safely', 'canary-deployment', 'crash(n1)@500', /Servers on v2: none/],
