@@ -158,11 +158,16 @@ panels:
               - { of: bytes of shop, per: messages of shop, minus: 720000, when: knob items=thirty }
               - { of: bytes of shop, per: messages of shop, minus: 480000, when: knob items=some }
               - { of: bytes of shop, per: messages of shop, minus: 240000 }
-      - label: { text: the phone waits, latest: phone.read unknown and not phone.read open }
-        amount: waiting of phone
-        value: { text: no answer, tint: bad }
-      - label: { text: the phone waits, latest: phone.read open or not phone.read unknown }
-        amount: [{ of: waiting of phone, per: 0.001, when: phone.read open }, latency of phone min]
+      # One of these two is shown, so that an earlier load's bar never stands beside "no answer".
+      - label: { text: the phone waits, latest: not phone.read ok }
+        amount: { of: waiting of phone, per: 0.001, when: phone.read open }
+        value: { text: no answer, latest: phone.read unknown and not phone.read open, tint: bad }
+        unit: ms
+        max: 8200
+        limit: 1000
+        limitLabel: goal
+      - label: { text: the phone waits, latest: phone.read ok }
+        amount: latency of phone min
         unit: ms
         max: 8200
         limit: 1000

@@ -35,7 +35,7 @@ describe('an experiment', () => {
     ['fallacies/reliable a-queue-that-keeps-growing', 'p home right right [cut off the bank]', /4 OKs/, / 20 +█/],
     ['fallacies/latency an-old-price', 'r k [the CDN] v h', /no answer.*empty/],
     ['fallacies/bandwidth photos-do-not-shrink', 'r', /text: 52 kB/],
-    ['fallacies/bandwidth photos-do-not-shrink', 'k [the shop] r', /the phone waits +·+ +no answer/],
+    ['fallacies/bandwidth photos-do-not-shrink', 'k [the shop] r', /the phone waits [ ·┃]+no answer/],
     ['fallacies/bandwidth two-in-the-morning', 'p [cut off the vault] n', /stalled/, /floods/],
     ['fallacies/secure you-need-not-read-it', 'a', /paid \$100/],
     ['fallacies/topology the-old-answer-lives-on', 'k home [DNS]', /stale.*expired.*Failed orders: 90/s],
