@@ -161,7 +161,9 @@ panels:
       # One of these two is shown, so that an earlier load's bar never stands beside "no answer".
       - label: { text: the phone waits, latest: not phone.read ok }
         amount: { of: waiting of phone, per: 0.001, when: phone.read open }
-        value: { text: no answer, latest: phone.read unknown and not phone.read open, tint: bad }
+        value:
+          - { text: no answer, latest: phone.read unknown and not phone.read open, tint: bad }
+          - { text: nothing yet, when: not phone invoked, tint: strong }
         unit: ms
         max: 8200
         limit: 1000
