@@ -1,4 +1,4 @@
-import type { Reporter, TestSpecification } from 'vitest/node'
+import type { Reporter, TestCase, TestSpecification } from 'vitest/node'
 
 const REPORTS = 20
 
@@ -9,6 +9,11 @@ export default class ProgressReporter implements Reporter {
 
   onTestRunStart(files: readonly TestSpecification[]): void {
     this.#total = files.length
+  }
+
+  onTestCaseResult(test: TestCase): void {
+    if (test.result().state === 'failed')
+      process.stdout.write(`     failed: ${test.module.relativeModuleId} > ${test.fullName}\n`)
   }
 
   onTestModuleEnd(): void {
