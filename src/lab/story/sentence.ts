@@ -55,7 +55,7 @@ export interface CrowdMembers {
   readonly members: readonly string[]
 }
 
-const withCount = (text: string, times: number): string => {
+export const withCount = (text: string, times: number): string => {
   if (times === 1) return text
   const count = times === 2 ? 'twice' : `${times} times`
   if (text.endsWith(' twice')) return `${text}, in ${times} cases`

@@ -2,6 +2,7 @@ import { groupBy } from '../../kernel/group-by.ts'
 import type { RequestId } from '../../kernel/ids.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
+import { withCount } from '../../lab/story/sentence.ts'
 import type { StoryLine } from '../../lab/story/story.ts'
 import { MAX_STORY_ENTRIES } from '../../lab/story/story.ts'
 import { repeatKeyOf, sumUpRepeats } from '../../lab/story/story-lines.ts'
@@ -74,7 +75,12 @@ const linesOf = (
 ): readonly AccountLine[] => {
   const left = remarks.filter(({ requestId }) => requestId === undefined).sort((a, b) => a.index - b.index)
   const takeBefore = (index: number): readonly AccountLine[] =>
-    left.splice(0, left.findLastIndex(remark => remark.index < index) + 1).map(({ text }) => ({ kind: 'event', text }))
+    [...groupBy(left.splice(0, left.findLastIndex(remark => remark.index < index) + 1), ({ text }) => text)].map(
+      ([text, { length }]) => ({
+        kind: 'event',
+        text: withCount(text, length),
+      }),
+    )
   const lines = foldRepeats(story, run.lab).flatMap((repeats): readonly AccountLine[] => {
     const { kind, good, text, index } = repeats.length > 1 ? sumUpRepeats(repeats) : repeats[0]
     const requests = kind === 'completion' ? repeats.flatMap(({ requestIds = [] }) => requestIds) : []

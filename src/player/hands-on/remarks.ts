@@ -1,4 +1,5 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
+import { memoizeLast } from '../../kernel/memoize-last.ts'
 import type { Operation } from '../../kernel/operation.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { Sliced } from '../../kernel/sliced.ts'
@@ -10,15 +11,16 @@ import type { RunView } from '../../lab/run/run-view.ts'
 import { capitalise, formatSentence } from '../../lab/story/sentence.ts'
 import { resent } from '../../lab/what-if/reasons/absorbed.ts'
 import type { Failure } from '../../lab/what-if/reasons/facts.ts'
-import { failureOf } from '../../lab/what-if/reasons/failure.ts'
+import { endUsOf, failureOf } from '../../lab/what-if/reasons/failure.ts'
 import { tellExplanation } from '../../lab/what-if/reasons/tell-facts.ts'
 import type { Flight, Traffic } from '../../lab/what-if/reasons/traffic.ts'
-import { isAnswer, roleOf } from '../../lab/what-if/reasons/traffic.ts'
+import { indexTraffic, isAnswer, roleOf } from '../../lab/what-if/reasons/traffic.ts'
 import { isMereOrder, isUntoldOk } from '../../lab/what-if/requests.ts'
 import { nameOfEnd, namesOf, possessiveOf } from '../../lab/what-if/tell-command.ts'
 import { nameOfMessage } from './drops.ts'
 import type { Plan, TimedAct } from './plan.ts'
 import { commandsOfAct } from './plan.ts'
+import type { Outlook } from './rest.ts'
 
 /** A fact of the trace that the narrator does not tell. */
 export interface Remark {
@@ -149,8 +151,14 @@ const namesFault = (facts: Failure, { cause }: TraceEvent): boolean => {
   return facts.kind === 'lost' && (cause.messages.includes(id) || (loss?.reason === 'cut' && isCut(from, to)))
 }
 
-/** A crowd gets a reason only if it names one of the learner's `faults`. */
-function* reasonsOf(faults: readonly TraceEvent[], run: Traffic): Sliced<readonly Remark[]> {
+/** Whether an action after the end of a request could alter its reason, as a repair does that lets a late answer through. */
+const touches = (action: TraceEvent, op: Operation, run: Traffic): boolean =>
+  action.atUs === endUsOf(op, run) ||
+  run.flightsOf(op.id).some(({ handled }) => handled && handled.index > action.index)
+
+/** A crowd gets a reason only if it names one of the learner's `faults`, which are in the order of time. */
+function* reasonsOf(faults: readonly TraceEvent[], { traffic: run, ahead }: Outlook): Sliced<readonly Remark[]> {
+  const trafficBefore = memoizeLast(({ index }: TraceEvent) => indexTraffic(ahead.seek({ eventCount: index }).recorded))
   const { lab, view } = run
   const operations = new Map(view.history.map(op => [op.id, op]))
   const reasons: Remark[] = []
@@ -162,7 +170,10 @@ function* reasonsOf(faults: readonly TraceEvent[], run: Traffic): Sliced<readonl
       if (!op || isMereOrder(lab, op)) continue
       const isOfCrowd = hasWorkload(lab, op.client)
       if (isOfCrowd && crowdFailures++ >= MAX_CROWD_FAILURES) continue
-      const facts = failureOf(op, run)
+      const next = isOfCrowd
+        ? undefined
+        : faults.find(({ index, cause }) => index > event.index && cause.type === 'act')
+      const facts = failureOf(op, next && touches(next, op, run) ? trafficBefore(next) : run)
       yield
       if (!facts || (isOfCrowd && !faults.some(fault => fault.index < event.index && namesFault(facts, fault))))
         continue
@@ -173,7 +184,8 @@ function* reasonsOf(faults: readonly TraceEvent[], run: Traffic): Sliced<readonl
   return reasons
 }
 
-export function* remarksOf({ acts }: Plan, run: Traffic, startUs: number): Sliced<readonly Remark[]> {
+export function* remarksOf({ acts }: Plan, outlook: Outlook, startUs: number): Sliced<readonly Remark[]> {
+  const run = outlook.traffic
   const struck = acts.flatMap(act =>
     (logEntryOf(act, run.view)?.events ?? []).map(index => ({ act, event: run.view.trace[index]! })),
   )
@@ -191,8 +203,8 @@ export function* remarksOf({ acts }: Plan, run: Traffic, startUs: number): Slice
       .filter(({ client, invokedUs }) => invokedUs >= startUs && !hasWorkload(run.lab, client))
       .flatMap(op => remarksOnRequest(op, run)),
     ...(yield* reasonsOf(
-      struck.map(({ event }) => event),
-      run,
+      struck.map(({ event }) => event).sort((a, b) => a.index - b.index),
+      outlook,
     )),
   ]
 }

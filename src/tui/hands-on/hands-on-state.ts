@@ -78,7 +78,7 @@ export const rehearsalOf = memoizeLast(
 
 function* foresee(scene: Scene, plan: Plan, session?: LabSession): Sliced<Future> {
   const outlook = yield* lookAhead(scene, plan, session ?? startSession(scene, plan))
-  return { ...outlook, remarks: yield* remarksOf(plan, outlook.traffic, scene.baseline.setupEndUs) }
+  return { ...outlook, remarks: yield* remarksOf(plan, outlook, scene.baseline.setupEndUs) }
 }
 
 const storyOfPage = memoizeLast(

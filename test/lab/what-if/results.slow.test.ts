@@ -251,6 +251,7 @@ describe('lesson check', () => {
     [question('change: restart(n1)@900, truth: bob ok'), 'is never carried out'],
     [question('change: h@900, truth: bob ok', 'who-gets-the-rooms'), 'did you mean "who-gets-the-room"'],
     [question('change: h@900, truth: bob ok', 'to-remember'), 'nothing happens on the page'],
+    ['handsOn: { people: [{ on: [who-gets-the-rooms], keys: [] }] }', 'did you mean "who-gets-the-room"'],
     [result('is: "{n1.rooms}"'), 'has no value'],
     [result('is: "{messages}"'), 'read it at a fixed time'],
     [result('is: "{option n1.heartbeat}"'), 'did you mean "heartbeatMs"'],

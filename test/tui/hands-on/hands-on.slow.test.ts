@@ -256,3 +256,32 @@ describe('an experiment', () => {
     expect(trial.press('escape').rows).toEqual(rows)
   })
 })
+
+describe('a reason', () => {
+  it.each([
+    ['a repair that lets a late answer through', 8, 'K 1 w s', 'H enter'],
+    ['a kill at the instant of the timeout', 13, 'K 3', 'K 1'],
+  ])('is not rewritten by %s', (_, page, first, second) => {
+    const trial = open('cap/consistency', page, first)
+    const before = storyOf(trial)
+    expect(storyOf(play(trial, second)).slice(0, before.length)).toEqual(before)
+  })
+})
+
+describe('a long list', () => {
+  it('has its digits where the cursor is', () => {
+    const trial = open(PARTITION, 1, 'p up')
+    const row = offersOf(trial).at(-1)
+    expect(offersOf(trial).length).toBeGreaterThan(9)
+    expect(play(trial, /› (\d) /.exec(textOf(trial))[1]).screen.state.plan.acts.at(-1).label).toBe(row)
+  })
+})
+
+it('opens beside a table that shows the end of a run', () => {
+  expect(offersOf(open('base/basically-available', 3, 'h'))).toContain('restart n2')
+})
+
+it('follows a relayed message to its end before it rests', () => {
+  const trial = new Trial(bundledCourse).openPage('fallacies/homogeneous', 'mend-the-black-hole').play()
+  expect(play(trial, 'i k 3 r').screen.state.run.session.messagesInFlight).toEqual([])
+})
