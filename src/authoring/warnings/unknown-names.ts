@@ -81,6 +81,9 @@ const storyKeysOf = (lab: Lab, { notes, faults }: ObservedNames): readonly strin
     ...Object.keys({ ...DEFAULT_SENTENCE_TEMPLATES, ...FINDING_SENTENCE_TEMPLATES }),
     // A what-if can limit any queue.
     NOTE_TEXTS.queueFull,
+    // An experiment can drop any message.
+    'lost request dropped',
+    'lost answer dropped',
     ...[...faults].map(kind => `after ${kind}`),
     ...[...REQUEST_EVENTS, ...narrated, ...notes].flatMap(key => [key, ...nodes.map(({ id }) => `${id} ${key}`)]),
   ]
