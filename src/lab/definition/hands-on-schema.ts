@@ -18,7 +18,7 @@ const request = z.strictObject({
   key: z
     .string()
     // cspell:disable-next-line
-    .regex(/^(?![kpdhqtuyKPDHUV])[A-Za-z]$/, 'choose a letter other than k, p, d, h, q, t, u and y')
+    .regex(/^(?![kpdhqtuyKPDHUV])[A-Za-z]$/, 'choose a letter other than k, p, d, h, q, t, u, y, K, P, D, H, U and V')
     .describe('Its letter on the screen.'),
   do: text.describe('The requests, without a time: `read(bob room)`.'),
   label: text.describe('Who does what: `Bob looks again`.'),

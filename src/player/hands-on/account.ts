@@ -55,14 +55,17 @@ const explain = (ids: readonly RequestId[], remarks: readonly Remark[], run: Run
     remarks.filter(({ requestId }) => requestId && ids.includes(requestId)),
     ({ text }) => text,
   )
-  const [reason] = [...reasons].sort(([, a], [, b]) => b.length - a.length).map(([text]) => text)
+  const [reason, cases] = [...reasons].sort(([, a], [, b]) => b.length - a.length)[0] ?? []
   const areOlder =
     repairUs !== undefined &&
     ids.length > 0 &&
     run.history.every(op => !ids.includes(op.id) || (op.invokedUs <= repairUs && op.outcome !== 'ok'))
   const sentences =
     ids.length > 1
-      ? [areOlder && 'They were sent before the repair.', reason && `For example: ${reason}`]
+      ? [
+          areOlder && 'They were sent before the repair.',
+          reason && `${cases?.length === 1 ? 'In one case' : 'For example'}: ${reason}`,
+        ]
       : [areOlder && reason && 'It was sent before the repair.', reason]
   return sentences.filter(Boolean).join(' ')
 }
@@ -143,9 +146,12 @@ export const accountOf = (
       lines: [...refusal, ...linesBetween(own.index, position + (isRetold ? 2 : 1), starts[place + 1]?.position, act)],
     }
   })
+  const trimmed = acts.filter(act => logEntryOf(act, run)?.state === 'done' && !starts.some(one => one.act === act))
+  const actions =
+    trimmed.length > 0 ? ` Your actions in that time: ${trimmed.map(({ label }) => label).join('; ')}.` : ''
   const gap =
     run.storyEntries.length >= MAX_STORY_ENTRIES
-      ? [{ kind: 'remark', text: 'Of the oldest lines, only the findings are kept.' } as const]
+      ? [{ kind: 'remark', text: `Of the oldest lines, only the findings are kept.${actions}` } as const]
       : []
   return [{ lines: [...gap, ...linesBetween(0, 0, starts[0]?.position)] }, ...sections]
 }

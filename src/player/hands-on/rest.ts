@@ -1,3 +1,7 @@
+// An experiment is at rest once its requests have ended, the story has nothing new to tell, the leaders, stored values and
+// findings have stopped changing, and the last messages have arrived. Heartbeats and retries may go on for ever, so there
+// is no fixed point to wait for. The run is simulated well past that moment, which is then found by looking back.
+
 import { groupBy } from '../../kernel/group-by.ts'
 import { isProbe } from '../../kernel/ids.ts'
 import { canonicalJson } from '../../kernel/json.ts'
@@ -19,8 +23,10 @@ import type { Plan, Scene } from './plan.ts'
 const MAX_EVENTS = 100_000
 /** A crowd that goes on working is played for this share of the lab's length at a time, and space waits as long. */
 export const WAIT_SHARE = 0.25
+/** How often the look ahead grows by that share for a request that is still open. */
 const MAX_EXTENSIONS = 16
 const BISECTIONS = 12
+/** The longest chain of messages that may finish before the rest. */
 const MAX_HOPS = 6
 
 /** What becomes of an experiment if the learner does nothing more. */
@@ -106,7 +112,10 @@ const summaryOf = (run: RunView): string =>
     run.findingsOf('acked-write-lost').length,
   ])
 
-/** A replica may catch up without a line in the story, and a detector may report long after the event. */
+/**
+ * A replica may catch up without a line in the story, and a detector may report long after the event. The bisection
+ * assumes that the summary stays at its final value once it has got there.
+ */
 function* endOfSilentChangesUs(ahead: LabSession, fromUs: number): Sliced<number> {
   const final = summaryOf(ahead)
   let early = yield* ahead.advanceInSlices(fromUs)

@@ -67,7 +67,11 @@ export function* replayWithFaults(state: HandsOnState): Sliced<HandsOnTransition
   if (faults.length === 0)
     return { state: { ...state, run: yield* runAt(state, atUs), isAboutToPlay: true }, focus: 'stage' }
   const acts = [...plan.acts.filter(({ kind }) => kind !== 'fault' && kind !== 'repair'), ...faults]
-  return { state: { ...(yield* withPlan(state, { ...plan, acts }, atUs)), isAboutToPlay: true }, focus: 'stage' }
+  return {
+    state: { ...(yield* withPlan(state, { ...plan, acts }, atUs)), isAboutToPlay: true },
+    focus: 'stage',
+    ...(acts.length < plan.acts.length && { notice: 'This replay leaves out your repairs. Press u to get them back.' }),
+  }
 }
 
 /** Credits the page's goal, if its lab lets an experiment reach it. */

@@ -134,7 +134,7 @@ const describeUnnoticed = (state: HandsOnState): string | null => {
 export const adviceOf = (state: HandsOnState): string | null => {
   const phase = phaseOf(state)
   if (phase === 'at its limit') return AT_LIMIT
-  if (phase === 'before repair') return 'Not every replica has caught up. Act first, or press space.'
+  if (phase === 'before repair') return 'A write has yet to reach every replica. Act first, or press space.'
   if (phase !== 'at rest') return null
   const {
     scene: { goal },

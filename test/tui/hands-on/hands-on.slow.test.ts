@@ -285,3 +285,24 @@ it('follows a relayed message to its end before it rests', () => {
   const trial = new Trial(bundledCourse).openPage('fallacies/homogeneous', 'mend-the-black-hole').play()
   expect(play(trial, 'i k 3 r').screen.state.run.session.messagesInFlight).toEqual([])
 })
+
+describe('the account', () => {
+  const storyOn = (lesson, page, keys) =>
+    storyOf(play(new Trial(bundledCourse).openPage(lesson, page).play(), keys)).join('|')
+
+  it('does not make one lost request the example for many failures', () => {
+    const story = storyOn('start/why-distribute', 'nobody-told-front', 'd 1')
+    expect(story).toContain('In one case:')
+    expect(story).not.toContain('For example')
+  })
+
+  it('does not blame a timeout through which the client has waited', () => {
+    const story = storyOn('failures/byzantine', 'let-them-vote', 'k 1 r space')
+    expect(story).toContain('Alice gives up')
+    expect(story).not.toContain('timeout was')
+  })
+
+  it('says when a replay leaves repairs out', () => {
+    expect(textOf(open(PARTITION, 1, 'p 1 w h k 1').press('!'))).toContain('leaves out your repairs')
+  })
+})

@@ -249,6 +249,13 @@ export const failureOf = (op: Operation, run: Traffic): Failure | undefined => {
     .filter(one => one.from === op.client && !isAnswer(one) && !isCopy(one) && one.sentUs < endUs)
   const exchange = lastExchangeOf(asks, endUs, run)
   const failure = exchange && failureOfExchange(exchange, run)
+  // A client that still waits when the answer comes, as it may for several matching ones, has failed for another reason.
+  const isStillWaiting =
+    failure?.kind === 'late' &&
+    failure.limit === 'timeout' &&
+    asks.includes(failure.message) &&
+    failure.message.sentUs + (failure.tookUs ?? Infinity) < endUs
+  if (isStillWaiting) return undefined
   if (failure?.kind !== 'lost') return failure
   if (!asks.includes(failure.message)) return { ...failure, lateRetry: lateRetryAfter(failure.message, op, run) }
   // One replica that is out of reach is not to blame if the request got through to another.
