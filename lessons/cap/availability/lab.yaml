@@ -48,7 +48,6 @@ story:
   asks read: ""
   answered read: ""
   refused read: ""
-  visitors answered read: A visitor gets the page
   refused-at-live-node: "{node} runs, but does not serve {by}"
   false-suspicion: ""
   diverged: ""

@@ -2,9 +2,12 @@
 // commands, and every change simulates the run again from its start. So its run code is that of any other run.
 
 import type { FindingName } from '../../check/finding.ts'
+import type { NodeId } from '../../kernel/ids.ts'
 import { memoizeWeakly } from '../../kernel/memoize-last.ts'
+import type { OperationKind } from '../../kernel/operation.ts'
 import type { Sliced } from '../../kernel/sliced.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
+import { hasWorkload } from '../../lab/definition/has-workload.ts'
 import { expandKeyPress } from '../../lab/definition/key-press.ts'
 import type { Departures, Lab } from '../../lab/definition/lab.ts'
 import type { Goal } from '../../lab/definition/tasks.ts'
@@ -126,18 +129,24 @@ const templatesOf = (lab: Lab, departures: Departures): Lab['story'] => {
     name,
     templates[name] || '{node} {takes|take} over',
   ])
+  const isSilent = (verb: string, client: NodeId, kind: OperationKind): boolean =>
+    requestTemplate(verb, { client, kind }, { templateFor: name => templates[name] }) === ''
   const failures = lab.workloads.flatMap(({ clients, mix }) =>
     clients.flatMap(client =>
       mix.flatMap(({ kind }) =>
         Object.entries(FAILURES_OF_CROWDS)
-          .filter(([verb]) => requestTemplate(verb, { client, kind }, { templateFor: name => templates[name] }) === '')
+          .filter(([verb]) => isSilent(verb, client, kind))
           .map(([verb, template]) => [`${client} ${verb} ${kind}`, template]),
       ),
     ),
   )
+  // A crowd without a workload asks only when it is told to, so its answer is worth a line.
+  const answers = [...lab.crowds.keys()]
+    .filter(client => !hasWorkload(lab, client) && isSilent('answered', client, 'read'))
+    .map(client => [`${client} answered read`, '{client} {gets|get} an answer'])
   return {
     ...templates,
-    ...Object.fromEntries([...elections, ...failures]),
+    ...Object.fromEntries([...elections, ...failures, ...answers]),
     'acked-write-lost': ownFinding('acked-write-lost'),
     converged: ownFinding('converged'),
   }

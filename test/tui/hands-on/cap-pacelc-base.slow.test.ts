@@ -59,7 +59,7 @@ it.each([
   ['base/conflict-resolution', 'the-last-ticket-twice', 'h home enter', /0 left.*0 left/, /sold twice/],
   ['base/tunable-consistency', 'the-odds-of-a-stale-read', 'p 5 a b', /Bob sees a stale cart/],
   ['base/tunable-consistency', 'repair-what-you-meet', 'k 2', /a Alice takes Sunday/],
-  ['cap/availability', 'less-than-an-hour', 'k 3 r h r', /Restart the balancer.*A visitor gets the page/s],
+  ['cap/availability', 'less-than-an-hour', 'k 3 r h r', /Restart the balancer.*A visitor gets an answer/s],
   ['cap/availability', 'your-turn', 'w', /slowest OK took/],
   ['cap/partition-tolerance', 'your-turn', 'P 1 h K 1 s', /Alice sets \$20 +Bob sees \$20/],
   ['cap/the-ca-myth', 'one-machine', 'h r', /◀─+ request.*├─+ 8:00 ─+▶/s],
