@@ -27,7 +27,7 @@ it.each([
   ['failures/proof-of-work', 'who-has-the-coin', 'crash(shop)@0', 'not by the end', /m1's message/],
   ['failures/crash', 'a-shared-dependency', 'without(restart(n1)@2000)', 'is shorter or longer', /is healed/],
   ['pacelc/why-it-matters', 'to-be-safe', 'us1.r=1', "the store's", /was 0/],
-  ['pacelc/why-it-matters', 'to-be-safe', 'cut(us1|servers)@0', "client's request", /likes' request/],
+  ['pacelc/why-it-matters', 'to-be-safe', 'cut(us1|servers)@0', "A page view's request", /views' request/],
 ])('%s, %s, after %s, says "%s"', (id, page, change, right, wrong) => {
   const screen = whatIfScreen(id, page, change)
   expect(screen).toContain(right)
