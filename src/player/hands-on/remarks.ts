@@ -151,7 +151,7 @@ const namesFault = (facts: Failure, { cause }: TraceEvent): boolean => {
   return facts.kind === 'lost' && (cause.messages.includes(id) || (loss?.reason === 'cut' && isCut(from, to)))
 }
 
-/** Whether an action after the end of a request could alter its reason, as a repair does that lets a late answer through. */
+/** Whether a later action could alter a request's reason, like a repair that lets a late answer through. */
 const touches = (action: TraceEvent, op: Operation, run: Traffic): boolean =>
   action.atUs === endUsOf(op, run) ||
   run.flightsOf(op.id).some(({ handled }) => handled && handled.index > action.index)

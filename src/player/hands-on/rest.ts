@@ -1,6 +1,6 @@
-// An experiment is at rest once its requests have ended, the story has nothing new to tell, the leaders, stored values and
-// findings have stopped changing, and the last messages have arrived. Heartbeats and retries may go on for ever, so there
-// is no fixed point to wait for. The run is simulated well past that moment, which is then found by looking back.
+// An experiment is at rest once its requests have ended, the story has nothing new to tell, the leaders, stored values
+// and findings have stopped changing, and the last messages have arrived. Heartbeats and retries may go on for ever, so
+// there is no fixed point to wait for. The run is simulated well past its rest, which is then found by looking back.
 
 import { groupBy } from '../../kernel/group-by.ts'
 import { isProbe } from '../../kernel/ids.ts'

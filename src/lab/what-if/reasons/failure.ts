@@ -249,7 +249,7 @@ export const failureOf = (op: Operation, run: Traffic): Failure | undefined => {
     .filter(one => one.from === op.client && !isAnswer(one) && !isCopy(one) && one.sentUs < endUs)
   const exchange = lastExchangeOf(asks, endUs, run)
   const failure = exchange && failureOfExchange(exchange, run)
-  // A client that still waits when the answer comes, as it may for several matching ones, has failed for another reason.
+  // A client may wait on for several matching answers. It has then failed for another reason.
   const isStillWaiting =
     failure?.kind === 'late' &&
     failure.limit === 'timeout' &&
