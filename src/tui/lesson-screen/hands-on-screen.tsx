@@ -16,8 +16,8 @@ import { formatTimeOf } from '../stage/time-bar.ts'
 import { digitsOf } from '../what-if/list-lines.ts'
 import { LessonProgressIndicator, titleOf } from './lesson-screen.tsx'
 
-const listHintsOf = ({ offers, letter }: FaultList): readonly KeyHint[] => {
-  const digits = digitsOf(offers).filter(digit => digit <= 9)
+const listHintsOf = ({ offers, letter, cursor }: FaultList): readonly KeyHint[] => {
+  const digits = digitsOf(offers, cursor).filter(digit => digit <= 9)
   return [
     ...(offers.length === 0
       ? []
