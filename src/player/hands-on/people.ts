@@ -93,8 +93,7 @@ export const peopleOf = (
     requests.slice(requests.indexOf(one) + 1).filter(other => `${other.clients}` === `${one.clients}`).length
   const chosen = requests.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, MAX_KEYS)
 
-  // cspell:disable-next-line
-  const taken = [...page.takenLetters, ...'kpdhKPDH']
+  const taken = [...page.takenLetters]
   const labels = new Set<string>()
   const ofLab = lab.names.keys.map(letter => screenLetterOf(lab, letter))
   const spare = [...SPARE_LETTERS].filter(letter => !ofLab.includes(letter))

@@ -12,14 +12,7 @@ import { perform } from './act.ts'
 import type { FaultList, HandsOnState, HandsOnTransition } from './hands-on-state.ts'
 import { hasBegun, presentUsOf, rehearsalOf, runAt } from './hands-on-state.ts'
 import type { FaultLetter } from './page-scene.ts'
-import { faultLetterOf } from './page-scene.ts'
-
-export const NOTHING_TO_CHOOSE: { readonly [Letter in FaultLetter]: string } = {
-  k: 'No machine takes part in this story.',
-  p: 'This story has no link to cut.',
-  d: 'No message passes in this story.',
-  h: 'There is nothing to heal at this moment.',
-}
+import { FAULT_KEYS, faultLetterOf } from './page-scene.ts'
 
 function* offersAt(
   { scene, plan, future }: HandsOnState,
@@ -84,7 +77,7 @@ function* firstListOf(state: HandsOnState, letter: FaultLetter): Sliced<FaultLis
 export function* openList(playing: HandsOnState, letter: FaultLetter): Sliced<HandsOnTransition> {
   const state = { ...playing, run: pauseStageRun(playing.run), isAboutToPlay: false, list: null }
   const list = yield* firstListOf(state, letter)
-  if (list === null) return { state: playing, notice: NOTHING_TO_CHOOSE[letter] }
+  if (list === null) return { state: playing, notice: FAULT_KEYS[letter].ifEmpty }
   if (letter === 'h' && list.offers.length === 1 && list.whatIsOver === null)
     return yield* perform(state, list.offers[0]!.act, list.run.session)
   const askedUs = list.run.session.history.at(-1)?.invokedUs ?? 0

@@ -22,17 +22,9 @@ import type { Style, Theme } from '../theme.ts'
 import { digitLabel, digitsOf, entriesInView, pointer, words } from '../what-if/list-lines.ts'
 import { wrapAfterPrefix, wrapToWidth } from '../wrap-text.ts'
 import { AT_LIMIT, hasWon } from './act.ts'
-import { NOTHING_TO_CHOOSE } from './fault-list.ts'
 import type { FaultList, HandsOnState } from './hands-on-state.ts'
 import { phaseOf } from './hands-on-state.ts'
-import type { FaultLetter } from './page-scene.ts'
-
-const QUESTIONS: { readonly [Letter in FaultLetter]: string } = {
-  k: 'Kill which machine?',
-  p: 'Cut what?',
-  d: 'Drop which message?',
-  h: 'Heal what, and when?',
-}
+import { FAULT_KEYS } from './page-scene.ts'
 
 /** The list stays in place while the moment's name grows and shrinks. */
 const MOMENT_COLUMNS = 76
@@ -58,10 +50,10 @@ export const listLines = (
   const { letter, offers, cursor } = list
   const moment = wrapAfterPrefix(line('← → ', 'key'), momentLineOf(state, list), columns)
   const head = [
-    line(QUESTIONS[letter], 'title'),
+    line(FAULT_KEYS[letter].question, 'title'),
     ...padded(moment, Math.max(moment.length, Math.ceil(MOMENT_COLUMNS / columns))),
   ]
-  if (offers.length === 0) return [...head, ...wrapToWidth(line(NOTHING_TO_CHOOSE[letter]), columns)]
+  if (offers.length === 0) return [...head, ...wrapToWidth(line(FAULT_KEYS[letter].ifEmpty), columns)]
   const entries = digitsOf(offers, cursor).map((digit, index) =>
     wrapAfterPrefix(
       [...pointer(index === cursor, theme), ...digitLabel(digit)],
@@ -125,8 +117,9 @@ const describeUnnoticed = (state: HandsOnState): string | null => {
   const { act, lines } = sectionsOf(state).at(-1)!
   if (act?.kind !== 'fault' || lines.length > 0 || plan.waitsUntilUs > act.atUs) return null
   const requests = session.history.filter(({ invokedUs }) => invokedUs >= scene.baseline.setupEndUs)
-  if (requests.some(op => (op.returnedUs ?? op.gaveUpUs ?? Infinity) > act.atUs)) return null
   const replay = requests.length > 0 && '! to replay the story with this fault'
+  if (requests.some(op => (op.returnedUs ?? op.gaveUpUs ?? Infinity) > act.atUs))
+    return session.isCrowdAtWork ? `Press space to let more time pass, or ${replay}.` : null
   return `To see what that does, press ${[request, replay].filter(Boolean).join(', or ') || 'space to let time pass'}.`
 }
 

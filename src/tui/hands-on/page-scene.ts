@@ -13,8 +13,33 @@ import { kindOf, unplayedPredictionOf } from '../lesson/tasks/kinds.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 
-export const FAULT_VERBS = { k: 'kill', p: 'partition', d: 'drop', h: 'heal' } as const
-export type FaultLetter = keyof typeof FAULT_VERBS
+export const FAULT_KEYS = {
+  k: {
+    verb: 'kill',
+    description: 'kill a machine',
+    question: 'Kill which machine?',
+    ifEmpty: 'No machine takes part in this story.',
+  },
+  p: {
+    verb: 'partition',
+    description: 'partition the network',
+    question: 'Cut what?',
+    ifEmpty: 'This story has no link to cut.',
+  },
+  d: {
+    verb: 'drop',
+    description: 'drop a message',
+    question: 'Drop which message?',
+    ifEmpty: 'No message passes in this story.',
+  },
+  h: {
+    verb: 'heal',
+    description: 'heal a fault',
+    question: 'Heal what, and when?',
+    ifEmpty: 'There is nothing to heal at this moment.',
+  },
+} as const
+export type FaultLetter = keyof typeof FAULT_KEYS
 
 /** A table or tree has a run behind it if its page jumps to a moment of that run. */
 const hasRun = (page: LessonState): boolean =>
@@ -31,22 +56,17 @@ export const whyHandsOnIsClosed = (page: LessonState): string | null => {
 
 /** A letter that the page lists keeps its meaning, and then the other case opens the list. */
 export const faultLetterOf = (page: LessonState, id: string): FaultLetter | undefined =>
-  // cspell:disable-next-line
-  /^[kpdh]$/i.test(id) && page.task.kind !== 'questions' && !offeredScreenLettersOf(page).includes(id)
+  Object.hasOwn(FAULT_KEYS, id.toLowerCase()) &&
+  page.task.kind !== 'questions' &&
+  !offeredScreenLettersOf(page).includes(id)
     ? (id.toLowerCase() as FaultLetter)
     : undefined
-
-const FAULT_DESCRIPTIONS: Readonly<Record<FaultLetter, string>> = {
-  k: 'kill a machine',
-  p: 'partition the network',
-  d: 'drop a message',
-  h: 'heal a fault',
-}
 
 export const faultHintsOf = (page: LessonState, place: 'footer' | 'help' = 'footer'): readonly KeyHint[] =>
   whyHandsOnIsClosed(page) !== null
     ? []
-    : Object.entries(place === 'help' ? FAULT_DESCRIPTIONS : FAULT_VERBS).flatMap(([letter, label]) => {
+    : Object.entries(FAULT_KEYS).flatMap(([letter, { verb, description }]) => {
+        const label = place === 'help' ? description : verb
         const key = [letter, letter.toUpperCase()].find(id => faultLetterOf(page, id))
         return key === undefined
           ? []
@@ -73,6 +93,7 @@ const createScene = (page: LessonState): Scene => {
   }
   const takenLetters = [
     ...offeredScreenLettersOf(page).flatMap(letter => [letter, letter.toLowerCase()]),
+    ...Object.keys(FAULT_KEYS).flatMap(letter => [letter, letter.toUpperCase()]),
     ...(isLastPage(page) ? EXERCISE_LETTERS : []),
   ]
   return {

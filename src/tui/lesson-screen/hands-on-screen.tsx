@@ -4,7 +4,7 @@ import type { FaultList, HandsOnState } from '../hands-on/hands-on-state.ts'
 import { phaseOf } from '../hands-on/hands-on-state.ts'
 import { handsOnViewOf, statusOf } from '../hands-on/hands-on-view.ts'
 import { describeRewind } from '../hands-on/hands-on-words.ts'
-import { FAULT_VERBS, faultHintsOf } from '../hands-on/page-scene.ts'
+import { FAULT_KEYS, faultHintsOf } from '../hands-on/page-scene.ts'
 import { enterActionOf } from '../lesson/lesson-keys.ts'
 import { countUsedRows } from '../prose/line-blocks.ts'
 import { Lines } from '../prose/lines.tsx'
@@ -24,7 +24,7 @@ const listHintsOf = ({ offers, letter, cursor }: FaultList): readonly KeyHint[] 
       : [
           {
             key: digits.length > 1 ? `${digits[0]}-${digits.at(-1)} or ↑↓ enter` : 'enter',
-            label: offers.length > 1 ? 'choose' : FAULT_VERBS[letter],
+            label: offers.length > 1 ? 'choose' : FAULT_KEYS[letter].verb,
           },
         ]),
     { key: '← →', label: 'earlier, later', short: 'when' },
