@@ -180,13 +180,16 @@ export const dropsOf = (
     index => ` (${formatMoment(ofStory[index]!.sentUs!, lab)})`,
   )
 
+  // A dead machine's rows come last. They stay, because the learner may restart it or move to an earlier moment.
+  const countDead = ([{ from, to }]: readonly [Flight, ...Flight[]]): number =>
+    [from, to].filter(node => traffic.statusAt(node, nowUs) === 'down').length
   const possible = inStory([...traffic.flights, ...trafficOf(rehearsal).flights])
   const kinds = groupBy(
     [...possible.filter(one => !isUpkeep(one)), ...possible.filter(one => isUpkeep(one) && !isAnswer(one))],
     ({ from, to, info }) => `${partyOfNode.get(from)!.ids[0]} ${partyOfNode.get(to)!.ids[0]} ${info.purpose}`,
   )
-  const next = [...kinds.values()].map(alike =>
-    dropOfNext(alike, partyOfNode.get(alike[0].from)!, partyOfNode.get(alike[0].to)!, view),
-  )
+  const next = [...kinds.values()]
+    .sort((a, b) => countDead(a) - countDead(b))
+    .map(alike => dropOfNext(alike, partyOfNode.get(alike[0].from)!, partyOfNode.get(alike[0].to)!, view))
   return [...ofStory.map((offer, index) => ({ ...offer, row: rows[index]! })), ...next]
 }

@@ -34,6 +34,8 @@ export interface Act {
   readonly commands: readonly Command[]
   /** For the drop of a particular message, the time from which it is the first that the selector matches. */
   readonly watchesFromUs?: number
+  /** The narrator supplies the heading, since only the run knows to which value a knob turns. */
+  readonly turnsKnob?: boolean
 }
 
 export interface TimedAct extends Act {
@@ -72,6 +74,7 @@ export const moveOf = ({ keys, knobs }: Lab, key: string): Act => ({
   kind: 'move',
   label: keys.find(({ letter }) => letter === key)?.label ?? `change ${knobs.find(knob => knob.key === key)?.label}`,
   commands: [{ verb: 'key', key }],
+  turnsKnob: !keys.some(({ letter }) => letter === key),
 })
 
 export const planOfPage = ({ lab, moves, initialSettings }: LabSession): Plan => ({
@@ -84,15 +87,14 @@ export const planOfPage = ({ lab, moves, initialSettings }: LabSession): Plan =>
 
 /** The result is kept, because a run's log knows a command by its identity. */
 export const commandsOfAct = memoizeWeakly(
-  ({ kind, label, commands, atUs, timing, watchesFromUs }: TimedAct): readonly ScheduledCommand[] =>
+  ({ kind, label, commands, atUs, timing, watchesFromUs, turnsKnob }: TimedAct): readonly ScheduledCommand[] =>
     commands.map((command, index): ScheduledCommand => {
       const heading = capitalise(label)
       if (kind !== 'drop' || command.verb !== 'message')
         return {
           do: { ...command },
           when: timing ?? { type: 'at', atUs },
-          tells: '',
-          ...(index === 0 && { announces: heading }),
+          ...(!turnsKnob && { tells: '', ...(index === 0 && { announces: heading }) }),
         }
       const condition = { type: 'message', happened: 'sent', selector: command.selector } as const
       const from = watchesFromUs === undefined ? { atUs } : { atUs: watchesFromUs, eventsBefore: 0 }
@@ -145,6 +147,7 @@ const templatesOf = (lab: Lab, departures: Departures): Lab['story'] => {
     .filter(client => !hasWorkload(lab, client) && isSilent('answered', client, 'read'))
     .map(client => [`${client} answered read`, '{client} {gets|get} an answer'])
   return {
+    refused: '{client} {is|are} refused',
     ...templates,
     ...Object.fromEntries([...elections, ...failures, ...answers]),
     'acked-write-lost': ownFinding('acked-write-lost'),
@@ -152,7 +155,7 @@ const templatesOf = (lab: Lab, departures: Departures): Lab['story'] => {
   }
 }
 
-/** It runs exactly like the page's lab, and differs only in what it tells and draws. */
+/** Its machines behave as in the page's lab. It tells and draws the run differently, and judges only the scene's goal. */
 const labOf = ({ baseline: { lab }, goal }: Scene, { acts }: Plan): Lab => {
   const own = acts.filter(({ kind }) => kind !== 'move')
   const departures: Departures = {

@@ -1,3 +1,4 @@
+import { groupBy } from '../../kernel/group-by.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { memoizeLast } from '../../kernel/memoize-last.ts'
 import type { Operation } from '../../kernel/operation.ts'
@@ -140,6 +141,22 @@ const remarksOnDrop = (act: TimedAct, message: Flight, { index }: TraceEvent, ru
   return [...loss, { index: sentAt, text: capitalise(text) }]
 }
 
+/** A repair in the story mends whatever it finds broken, including what the learner broke. */
+const remarkOnUndoing = ({ cause, index }: TraceEvent, own: readonly TraceEvent[], run: Traffic): Remark | [] => {
+  if (cause.type !== 'act') return []
+  const end = run.view.trace.find(
+    ({ cause: later, atUs }, at) =>
+      at > index &&
+      later.type === 'act' &&
+      (cause.kind === 'cut'
+        ? later.kind === 'heal' && !cause.links.some(([from, to]) => run.isCutAt(from, to, atUs))
+        : later.kind === 'restart' && later.nodes.includes(cause.nodes[0]!)),
+  )
+  if (!end || own.includes(end)) return []
+  const what = cause.kind === 'cut' ? 'heals what you cut' : `restarts ${nameOfEnd(run.lab, cause.nodes)}`
+  return { index: end.index, text: `The story's own repair ${what}` }
+}
+
 const namesFault = (facts: Failure, { cause }: TraceEvent): boolean => {
   if (cause.type !== 'act') return false
   const { id, from, to, loss } = facts.message
@@ -197,8 +214,16 @@ export function* remarksOf({ acts }: Plan, outlook: Outlook, startUs: number): S
     const text = cause.kind === 'crash' && tellDeath(cause.nodes[0]!, event, run, startUs)
     return text ? [{ index, text }] : []
   })
+  const commands = new Set(acts.flatMap(commandsOfAct))
+  const own = run.view.commandLog
+    .flatMap(({ command, events }) => (commands.has(command) ? events : []))
+    .map(index => run.view.trace[index]!)
+  const undoings = struck
+    .filter(({ act }, at) => act.kind === 'fault' && struck[at - 1]?.act !== act)
+    .flatMap(({ event }) => remarkOnUndoing(event, own, run))
   return [
     ...onFaults,
+    ...[...groupBy(undoings, ({ index }) => index).values()].map(([first]) => first),
     ...run.view.history
       .filter(({ client, invokedUs }) => invokedUs >= startUs && !hasWorkload(run.lab, client))
       .flatMap(op => remarksOnRequest(op, run)),
