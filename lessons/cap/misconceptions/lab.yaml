@@ -154,9 +154,11 @@ panels:
           anyRun: true
       - - { text: "Sign-up: both sides give @kit away.", when: alice2.write ok and carol2.write ok, tint: bad }
         - { text: "Sign-up: Carol gets no answer.", when: carol2.write unknown, tint: lit }
-        - text: This sign-up never checks if a name is taken.
+        - text: "Both got @kit: even CP needs compare-and-set."
           when: knob sign-up=CP and alice2.write ok and carol2.write ok
+          tint: bad
           anyRun: true
+        - { text: "Sign-up: both got @kit.", when: alice2.write ok and carol2.write ok, tint: bad, anyRun: true }
   orders:
     kind: requests
     title: by the clock

@@ -81,6 +81,10 @@ panels:
           tint: bad
         - text: "The retry, with token 3, read 1 and wrote 2."
           when: measure operations = 2 and store has visitors=2 and store shows fence=3
+        - text: "Database: count 1, after {applied of store} writes"
+          when: measure applied of store >= 2 and store has visitors=1
+          tint: bad
+          anyRun: true
         - { text: " ", when: store is down and did crash, anyRun: true }
         - { text: "Database: count {store.visitors}, highest token {store.fence}", anyRun: true }
         - { text: "Database: count 0, highest token {store.fence}", anyRun: true }

@@ -215,8 +215,8 @@ panels:
         - text: The old certificates have expired.
           when: knob plan=stay and knob agreed=no and ever (owners notes "refused a certificate")
           anyRun: true
-        - text: In this model, a restart undoes the CDN's fix.
-          when: did restart and cdn shows default="strict" and ever (cdn shows default="not for us")
+        - text: The CDN has no record of the team's call.
+          when: did restart and cdn shows default="strict" and team shows ticket="sent" and not measure fact tickets of cdn >= 1
           anyRun: true
         - { text: "Purchases: {ok of customers} paid, {unserved of customers} failed.", anyRun: true }
       - [{ text: "to find whom to call: at once", when: knob book=written }, "to find whom to call: 6 h"]
@@ -249,8 +249,8 @@ panels:
         - text: The old certificates have expired.
           when: knob plan=stay and knob agreed=no and ever (owners notes "refused a certificate")
           anyRun: true
-        - text: In this model, a restart undoes the CDN's fix.
-          when: did restart and cdn shows default="strict" and ever (cdn shows default="not for us")
+        - text: The CDN has no record of the team's call.
+          when: did restart and cdn shows default="strict" and team shows ticket="sent" and not measure fact tickets of cdn >= 1
           anyRun: true
         - { text: "Purchases: {ok of customers} paid, {unserved of customers} failed.", anyRun: true }
       - [{ text: "2. find whom to call: at once", when: knob book=written }, "2. find whom to call: 6 h"]
@@ -341,6 +341,9 @@ knobs:
       short: { label: 12 h, set: { owner.presentH: 18, owner.retireH: 30 } }
       medium: { label: 30 h }
       long: { label: 60 h, set: { owner.presentH: 66, owner.retireH: 126 } }
+  # Released run codes rely on `memory`, where a restart undoes the fix.
+  fix-kept:
+    values: { memory: {}, disk: { set: { cdn.durableFix: true } } }
 keys:
   w: { do: put(alice book 1), label: Alice buys a book }
   a: { do: set(agreed=yes), label: "agree on Sunday, 2 am", tells: "All agree on Sunday, 2 am" }
@@ -366,7 +369,7 @@ predictions:
         truth: measure fail of customers >= 7 and measure fail of customers <= 12
   - id: noon
     ask: The CDN in front of a shop starts refusing all purchases. The shop's dashboard turns red when its own servers return errors. How does it look twelve hours later?
-    run: { knobs: { scene: setting }, do: e@12000, untilMs: 24000 }
+    run: { knobs: { scene: setting, fix-kept: disk }, do: e@12000, untilMs: 24000 }
     options:
       - id: red-because-purchases-fail
         say: Red, because sales stop
@@ -384,7 +387,7 @@ predictions:
         misconceptions: [green-means-users-are-fine]
   - id: contract
     ask: An alarm rings at 2 pm, and finding whom to call takes 6 hours. The provider's support works 9 to 5, needs 3 hours for a fix, and pays $1,000 per hour of outage. When is it fixed?
-    run: { knobs: { scene: setting, probe: outside, contract: penalty }, do: e@12000, untilMs: 40000 }
+    run: { knobs: { scene: setting, probe: outside, contract: penalty, fix-kept: disk }, do: e@12000, untilMs: 40000 }
     options:
       - id: at-3-pm-because-it-costs-the-cdn-money
         say: Today at 3 pm

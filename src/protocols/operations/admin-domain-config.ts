@@ -88,6 +88,10 @@ export const administrativeDomainOptions = defineOptions({
     doc: "How many working hours the service's support takes to answer a ticket.",
     whatIf: { label: 'time to answer a ticket', unit: 'hours' },
   }),
+  durableFix: booleanOption({
+    default: false,
+    doc: 'Once support has reverted the breaking change, it stays reverted after a restart.',
+  }),
 })
 
 export type AdministrativeDomainConfig = ConfigOf<typeof administrativeDomainOptions>

@@ -17,6 +17,7 @@ export type AdministrativeDomainDisk = LocalStore & {
   rotation: CaRotationProgress
   /** On disk so that no number is reused after a crash. */
   lastHandshakeNumber: number
+  hasDurableFix?: true
 }
 export type AdministrativeDomainMemory = {
   readonly self: NodeId

@@ -70,8 +70,12 @@ const enterRotationPhase = (
 }
 
 /** Simulates the past hour at the support desk. */
-const workOnTickets = ({ memory }: AdministrativeDomainState, now: number, out: AdministrativeDomainOutbox): void => {
-  const { zoneH, replyH } = memory.config
+const workOnTickets = (
+  { disk, memory }: AdministrativeDomainState,
+  now: number,
+  out: AdministrativeDomainOutbox,
+): void => {
+  const { zoneH, replyH, durableFix } = memory.config
   // Test the midpoint of the past hour, because `now` is on the boundary between two hours.
   const middleOfLastHourUs = now - US_PER_COMPRESSED_HOUR / 2
   if (!isLocalHourBetween(zoneH, middleOfLastHourUs, WORKDAY_START_H, WORKDAY_END_H)) return
@@ -79,6 +83,10 @@ const workOnTickets = ({ memory }: AdministrativeDomainState, now: number, out: 
   for (const { from, workingHoursSpent } of memory.tickets) {
     if (workingHoursSpent < replyH) continue
     memory.isBreakingChangeReverted = true
+    if (durableFix) {
+      disk.hasDurableFix = true
+      out.sync()
+    }
     out.send(from, { t: 'resolved' })
   }
   memory.tickets = memory.tickets.filter(({ workingHoursSpent }) => workingHoursSpent < replyH)
@@ -176,7 +184,7 @@ export const administrativeDomainProtocol: Protocol<
       peerRootCas: {},
       results: [],
       tickets: [],
-      isBreakingChangeReverted: false,
+      isBreakingChangeReverted: disk?.hasDurableFix ?? false,
     },
   }),
   on,

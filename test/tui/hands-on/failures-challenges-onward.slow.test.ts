@@ -50,6 +50,7 @@ describe('experiments in the tracks on failures, challenges and what comes next'
     ['failures/crash the-disk-remembers p /n2.*Bob r', /gave up/, /in both/],
     ['failures/symmetric-partition the-cable-is-repaired w', /(A B.*){5}/],
     ['failures/asymmetric-partition ask-first p /n1', /leader .*rivals/],
+    ['failures/timing a-door-falls-asleep k left /n1', /count 1, after 2 writes/],
     ['failures/omission count-at-both-ends d /sale', /2 sales are missing/],
     ['failures/too-late which-platform k /server h w', /in time/],
     ['challenges/containing-failure a-bookshop k /shop', /buyers: \d+ served, \d+ failed/],
