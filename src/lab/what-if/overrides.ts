@@ -5,7 +5,7 @@ import { findNumber, numbersOfNode, type RunNumber, setsNumber } from './numbers
 import { targetsOf } from './repairs.ts'
 import type { Replay } from './replay.ts'
 import { requestsAfterSetup } from './requests.ts'
-import { stepsOf } from './steps.ts'
+import { doneStepsOf } from './steps.ts'
 import { namesOf } from './tell-command.ts'
 
 /** Something else in the story that decides the same number as a change. */
@@ -38,11 +38,11 @@ const overridesOf = (replay: Replay, target: string, name: string): readonly Ove
   const { lab, setupEndUs } = baseline
   const found = findNumber({ target, name }, lab, view.spec)
   const { number, links = [] } = found
-  const steps = stepsOf(view).filter(({ state }) => state === 'done')
+  const steps = doneStepsOf(view)
   const isRestored = steps.some(({ command }) => command.do.verb === 'link' && command.do.set === 'default')
   const byScript = steps.flatMap(({ command: { do: command }, atUs }): readonly Override[] => {
-    const isFromStart = atUs! <= setupEndUs
-    const when = isFromStart ? 'At the start' : `At ${formatUsAsSeconds(atUs!)} s`
+    const isFromStart = atUs <= setupEndUs
+    const when = isFromStart ? 'At the start' : `At ${formatUsAsSeconds(atUs)} s`
     if (command.verb === 'set') {
       const knob = lab.knobs.find(one => one.name === command.knob)
       const remark = `${when} the story would change "${number.label}" itself, but your value holds throughout.`

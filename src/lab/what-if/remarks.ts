@@ -24,7 +24,7 @@ import { failureOf } from './reasons/failure.ts'
 import { trafficOf } from './reasons/traffic.ts'
 import { areOverlapping, endsFault, repairOf, restoresDefault, targetsOf } from './repairs.ts'
 import type { Replay } from './replay.ts'
-import { type Step, stepsOf } from './steps.ts'
+import { type DoneStep, doneStepsOf, type Step, stepsOf } from './steps.ts'
 import { namesOf, sceneOf, tellCommand } from './tell-command.ts'
 
 const AWAITED_FATES: { readonly [Status in OperationStatusFilter]?: string } = {
@@ -120,7 +120,7 @@ const describeMissedSteps = ([step, ...alike]: readonly [Step, ...Step[]], befor
     return `The step "${tellCommand(lab, command)}" is skipped${because}.`
   const repair = stepsByOwner(before, after).added.find(later => endsFault(command, later.command.do, lab))
   return repair && reason
-    ? `${capitalise(reason)}, so your change only makes a repair, at ${formatUsAsSeconds(repair.atUs!)} s.`
+    ? `${capitalise(reason)}, so your change only makes a repair, at ${formatUsAsSeconds(repair.atUs)} s.`
     : `Your change "${tellCommand(lab, command)}" has no effect${because}.`
 }
 
@@ -153,10 +153,8 @@ const hasOtherSettings = (before: Replay, after: Replay): boolean =>
   Object.entries(before.view.initialSettings).some(([knob, value]) => after.view.initialSettings[knob] !== value)
 
 /** The steps that were carried out, oldest first. One that the learner has only moved is still the story's own. */
-export const stepsByOwner = (before: Replay, after: Replay): { own: readonly Step[]; added: readonly Step[] } => {
-  const done = stepsOf(after.view)
-    .filter(({ state }) => state === 'done')
-    .sort((a, b) => a.atUs! - b.atUs!)
+export const stepsByOwner = (before: Replay, after: Replay): Record<'own' | 'added', readonly DoneStep[]> => {
+  const done = doneStepsOf(after.view)
   const spare = new Set(stepsOf(before.view))
   const formats = [formatScheduledCommand]
   if (after.change.some(({ kind }) => kind === 'remove')) formats.push(command => formatCommand(command.do))
@@ -172,10 +170,10 @@ export const stepsByOwner = (before: Replay, after: Replay): { own: readonly Ste
 /** A repair ends every fault of its kind on its machines, whoever has caused it. */
 const describeEndedFaults = (before: Replay, after: Replay): readonly string[] => {
   const { own, added } = stepsByOwner(before, after)
-  const done = [...added, ...own].sort((a, b) => a.atUs! - b.atUs!)
-  const endOf = ({ command, atUs }: Step): Step | undefined =>
-    done.find(later => later.atUs! >= atUs! && endsFault(command.do, later.command.do, after.lab))
-  const timeOf = ({ atUs }: Step): string => `At ${formatUsAsSeconds(atUs!)} s`
+  const done = [...added, ...own].sort((a, b) => a.atUs - b.atUs)
+  const endOf = ({ command, atUs }: DoneStep): DoneStep | undefined =>
+    done.find(later => later.atUs >= atUs && endsFault(command.do, later.command.do, after.lab))
+  const timeOf = ({ atUs }: DoneStep): string => `At ${formatUsAsSeconds(atUs)} s`
   return added.flatMap(fault => {
     const end = endOf(fault)
     const replacesOwn = after.change.some(
@@ -183,9 +181,9 @@ const describeEndedFaults = (before: Replay, after: Replay): readonly string[] =
     )
     if (end === undefined || replacesOwn || restoresDefault(fault.command.do)) return []
     if (own.includes(end)) return `${timeOf(end)}, the story's own repair also ends the fault that you added.`
-    const isAlsoEnded = (other: Step): boolean =>
-      other.atUs! < end.atUs! &&
-      (endOf(other) ?? end).atUs! >= end.atUs! &&
+    const isAlsoEnded = (other: DoneStep): boolean =>
+      other.atUs < end.atUs &&
+      (endOf(other) ?? end).atUs >= end.atUs &&
       areOverlapping(fault.command.do, other.command.do, after.view)
     return own.some(isAlsoEnded) ? `${timeOf(end)}, your repair also undoes the story's own fault in that place.` : []
   })

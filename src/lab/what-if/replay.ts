@@ -33,7 +33,7 @@ import {
   TIMER_ROUNDS,
 } from './patience.ts'
 import { hasNoRequests, isMereOrder, isUntoldOk, requestsAfterSetup } from './requests.ts'
-import { stepsOf } from './steps.ts'
+import { doneStepsOf, stepsOf } from './steps.ts'
 
 /** A story, played until it has settled. `inputs.untilUs` is that moment. */
 export interface Replay extends ChangedRun, RecordedRun {
@@ -75,13 +75,12 @@ const appliesWrite = ({ effects }: TraceEvent): boolean =>
 
 /** The latest moment for which something is certain: a command, the end of a freeze, or the arrival of a request. */
 const lastPlannedUsOf = (run: RunState): number => {
-  const view = new RunView(run)
   const commandsUs = run.waitingCommands.map(({ command: { when }, dueUs, isCheckingCondition }) => {
     if (when.type === 'at') return when.atUs
     return dueUs ?? (when.type === 'when' && !isCheckingCondition ? when.from.atUs : 0)
   })
-  const freezesUs = stepsOf(view).map(({ command: { do: command }, state, atUs }) =>
-    state === 'done' && command.verb === 'pause' ? (atUs ?? 0) + msToUs(command.forMs ?? 0) : 0,
+  const freezesUs = doneStepsOf(new RunView(run)).map(({ command: { do: command }, atUs }) =>
+    command.verb === 'pause' ? atUs + msToUs(command.forMs ?? 0) : 0,
   )
   return Math.max(0, ...commandsUs, ...freezesUs, ...run.workloadStates.map(({ nextUs }) => nextUs ?? 0))
 }

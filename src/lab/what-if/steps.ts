@@ -19,3 +19,13 @@ export const stepsOf = ({ lab, commandLog }: RunView): readonly Step[] =>
       .filter(isImmediate)
       .map(part => ({ ...entry, issued: command, command: { do: part.do, when: command.when } }))
   })
+
+export interface DoneStep extends Step {
+  readonly atUs: number
+}
+
+/** Oldest first. */
+export const doneStepsOf = (view: RunView): readonly DoneStep[] =>
+  stepsOf(view)
+    .filter((step): step is DoneStep => step.state === 'done')
+    .sort((a, b) => a.atUs - b.atUs)

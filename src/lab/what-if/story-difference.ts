@@ -6,8 +6,8 @@ import { formatScheduledCommand } from '../language/script-text.ts'
 import { MAX_STORY_ENTRIES, type StoryLine } from '../story/story.ts'
 import { eventsOfLine, lineOfEvents, repeatKeyOf, sumUpRepeats, type ToldEvent } from '../story/story-lines.ts'
 import { trafficOf } from './reasons/traffic.ts'
-import { linesAfterSetup, type Replay, storyOf } from './replay.ts'
-import { type Step, stepsOf } from './steps.ts'
+import { type Replay, storyOf } from './replay.ts'
+import { doneStepsOf, type Step } from './steps.ts'
 
 export interface ComparedLine {
   /** A line that is `gone` comes from the unchanged run, and has its time and its index there. */
@@ -82,7 +82,7 @@ const covers = ({ view: { storyEntries, nowUs }, end }: Replay, { atUs }: StoryL
 const sharedStepsOf = memoizeWeakly((run: Replay) =>
   memoizeWeakly((other: Replay): readonly Step[] => {
     const doneIn = ({ view }: Replay): readonly Step[] =>
-      stepsOf(view).filter(({ state, command }) => state === 'done' && command.do.verb !== 'request')
+      doneStepsOf(view).filter(({ command }) => command.do.verb !== 'request')
     const known = new Set(doneIn(other).map(({ command }) => formatScheduledCommand(command)))
     return doneIn(run).filter(({ command }) => known.has(formatScheduledCommand(command)))
   }),
@@ -99,7 +99,7 @@ const isAlsoLostIn = (run: Replay, { kind, arrows }: StoryLine): boolean =>
   )
 
 /** A line that sums up several events is new if any of them is. */
-const newLinesOf = (lines: readonly StoryLine[], before: Replay, after: Replay): ReadonlySet<StoryLine> => {
+export const newLinesOf = (lines: readonly StoryLine[], before: Replay, after: Replay): ReadonlySet<StoryLine> => {
   const others = lines.filter(line => !isAdded(line, after))
   const oldEvents = groupBy(storyOf(before).flatMap(eventsOfLine), ({ key }) => key)
   // A longer run has more lines for that reason alone.
@@ -121,46 +121,39 @@ const newLinesOf = (lines: readonly StoryLine[], before: Replay, after: Replay):
   ])
 }
 
-const goneLinesOf = memoizeWeakly((before: Replay) =>
-  memoizeWeakly((after: Replay): readonly StoryLine[] => {
-    const silenced = Object.keys(before.lab.story).filter(name => before.lab.story[name] && !after.lab.story[name])
-    // Such an event may still happen, but this run has no sentence for it.
-    const mayBeUntold = ({ name, line }: ToldEvent): boolean =>
-      after.lab.story[name] === '' ||
-      silenced.some(key => key === name || key.endsWith(` ${name}`)) ||
-      // A detector may need an OK, or the end of all faults.
-      line.kind === 'finding' ||
-      isAlsoLostIn(after, line) ||
-      (line.kind === 'action' &&
-        sharedStepsOf(before)(after).some(
-          ({ issued }) =>
-            formatCommand(issued.do) === name && issued.when.type === 'at' && issued.when.atUs === line.atUs,
-        ))
-    const events = unmatchedEvents(storyOf(before), [
-      ...storyOf(after).filter(line => !isAdded(line, after)),
-      ...extraSetupOf(after, before),
-    ])
-    const gone = events.filter(event => covers(after, event.line) && !mayBeUntold(event))
-    const lines = [...groupBy(gone, ({ line }) => line).values()].map(lineOfEvents)
-    return [...groupBy(lines, repeatKeyOf).values()]
-      .flatMap(repeats => (repeats.length > 2 && repeats[0].kind !== 'lost' ? sumUpRepeats(repeats) : repeats))
-      .sort((a, b) => a.index - b.index)
-  }),
-)
+const goneLinesOf = (before: Replay, after: Replay): readonly StoryLine[] => {
+  const silenced = Object.keys(before.lab.story).filter(name => before.lab.story[name] && !after.lab.story[name])
+  // Such an event may still happen, but this run has no sentence for it.
+  const mayBeUntold = ({ name, line }: ToldEvent): boolean =>
+    after.lab.story[name] === '' ||
+    silenced.some(key => key === name || key.endsWith(` ${name}`)) ||
+    // A detector may need an OK, or the end of all faults.
+    line.kind === 'finding' ||
+    isAlsoLostIn(after, line) ||
+    (line.kind === 'action' &&
+      sharedStepsOf(before)(after).some(
+        ({ issued }) =>
+          formatCommand(issued.do) === name && issued.when.type === 'at' && issued.when.atUs === line.atUs,
+      ))
+  const events = unmatchedEvents(storyOf(before), [
+    ...storyOf(after).filter(line => !isAdded(line, after)),
+    ...extraSetupOf(after, before),
+  ])
+  const gone = events.filter(event => covers(after, event.line) && !mayBeUntold(event))
+  const lines = [...groupBy(gone, ({ line }) => line).values()].map(lineOfEvents)
+  return [...groupBy(lines, repeatKeyOf).values()]
+    .flatMap(repeats => (repeats.length > 2 && repeats[0].kind !== 'lost' ? sumUpRepeats(repeats) : repeats))
+    .sort((a, b) => a.index - b.index)
+}
 
-/** In the order of time, without the set-up. `played` is the part of the changed run that the stage has shown. */
-export const compareStories = (
-  before: Replay,
-  after: Replay,
-  played: { readonly story: readonly StoryLine[]; readonly nowUs: number } = after.view,
-): readonly ComparedLine[] => {
-  const lines = linesAfterSetup(played.story, after.baseline)
+/** In the order of time, without the set-up. */
+export const compareStories = (before: Replay, after: Replay): readonly ComparedLine[] => {
+  const lines = storyOf(after)
   const fresh = newLinesOf(lines, before, after)
-  const isOver = played.nowUs >= (storyOf(after).at(-1)?.atUs ?? 0)
   const all = lines.map(
     (line): Pick<ComparedLine, 'line' | 'status'> => ({ line, status: fresh.has(line) ? 'new' : 'same' }),
   )
-  for (const line of goneLinesOf(before)(after).filter(({ atUs }) => isOver || atUs <= played.nowUs))
+  for (const line of goneLinesOf(before, after))
     all.splice(all.findLastIndex(other => other.line.atUs <= line.atUs) + 1, 0, { line, status: 'gone' })
   // A request that the change has moved is no consequence of it, at either of its times.
   const added = lines.filter(line => isAdded(line, after))

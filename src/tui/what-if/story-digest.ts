@@ -74,10 +74,9 @@ const withRepeatsSummedUp = (story: StoryView): StoryView => {
     const alike = groups.get(keyOf(one))!
     if (alike.length < minRepeatsOf(one) || one.kind === 'action' || one.kind === 'aside') return one
     if (eventsOfLine(one).some(({ key }) => joined.has(key))) return one
-    const [first, ...later] = alike
-    if (one !== first) return []
+    if (one !== alike[0]) return []
     // The story tells a loss only now and then, so its lines cannot be counted.
-    const sum = one.kind === 'lost' || later.length === 0 ? one : sumUpRepeats([one, ...later])
+    const sum = one.kind === 'lost' ? one : sumUpRepeats(alike)
     if (alike.some(other => newLines.has(other))) newLines.add(sum)
     if (goneLines.has(one)) goneLines.add(sum)
     return sum

@@ -3,7 +3,8 @@ import { namesInShowList } from '../../course/lesson/show-list.ts'
 import { memoizeLast } from '../../kernel/memoize-last.ts'
 import { sum } from '../../kernel/sum.ts'
 import { countsHours } from '../../lab/definition/time-unit.ts'
-import { type ComparedLine, compareStories } from '../../lab/what-if/story-difference.ts'
+import { linesAfterSetup } from '../../lab/what-if/replay.ts'
+import { type ComparedLine, newLinesOf } from '../../lab/what-if/story-difference.ts'
 import { type StageRun, shownStoryOf } from '../../player/stage-run.ts'
 import type { StagedAnswer } from '../../player/what-if-runs.ts'
 import { blankLine, type Line, line, plainText } from '../line.ts'
@@ -23,27 +24,20 @@ import { digestOf } from './story-digest.ts'
 import { troublePanelsOf, whatIfShowListOf } from './what-if-picture.ts'
 import type { OpenWhatIf, WhatIfOrigin } from './what-if-state.ts'
 
-const viewOf = (compared: readonly ComparedLine[], { after }: StagedAnswer): StoryView => {
-  const linesThatAre = (wanted: ComparedLine['status']): ReadonlySet<ComparedLine['line']> =>
-    new Set(compared.flatMap(({ line, status }) => (status === wanted ? line : [])))
-  return {
-    title: 'what happened',
-    lines: compared.map(({ line }) => line),
-    current: compared.length - 1,
-    nowUs: null,
-    playing: false,
-    countsHours: countsHours(after.lab),
-    ...(after.change.length > 0 && { newLines: linesThatAre('new'), goneLines: linesThatAre('gone') }),
-  }
-}
-
 /** What no longer happens is shown only once the run is over. */
-const storyOf = memoizeLast((answer: StagedAnswer, run: StageRun): StoryView => {
-  if (run === answer.run) return { ...viewOf(answer.story, answer), isAtRest: true }
-  const { lines, current } = shownStoryOf(run)
-  const compared = compareStories(answer.before, answer.after, { story: lines, nowUs: run.session.nowUs })
-  const shown = compared.filter(({ status }) => status !== 'gone')
-  return { ...viewOf(shown, answer), current: shown.findLastIndex(one => one.line === lines[current]) }
+const storyOf = memoizeLast(({ before, after, story, run: end }: StagedAnswer, run: StageRun): StoryView => {
+  const common = { title: 'what happened', nowUs: null, playing: false, countsHours: countsHours(after.lab) }
+  const isChanged = after.change.length > 0
+  if (run !== end) {
+    const played = shownStoryOf(run)
+    const lines = linesAfterSetup(played.lines, after.baseline)
+    const current = lines.findLastIndex(one => one === played.lines[played.current])
+    return { ...common, lines, current, ...(isChanged && { newLines: newLinesOf(lines, before, after) }) }
+  }
+  const linesThatAre = (wanted: ComparedLine['status']): ReadonlySet<ComparedLine['line']> =>
+    new Set(story.flatMap(({ line, status }) => (status === wanted ? line : [])))
+  const marks = isChanged && { newLines: linesThatAre('new'), goneLines: linesThatAre('gone') }
+  return { ...common, ...marks, lines: story.map(({ line }) => line), current: story.length - 1, isAtRest: true }
 })
 
 const drawStory = memoizeLast(

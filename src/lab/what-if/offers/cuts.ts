@@ -7,7 +7,7 @@ import { resolveCommand } from '../../run/resolve-command.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { targetsOf } from '../repairs.ts'
 import type { Replay } from '../replay.ts'
-import { stepsOf } from '../steps.ts'
+import { doneStepsOf } from '../steps.ts'
 import { namesOf } from '../tell-command.ts'
 import { castOf, machinesOf, partiesOf } from './cast.ts'
 
@@ -37,9 +37,8 @@ export const sidesInWords = (cut: Cut, run: RunView): readonly string[] => {
 }
 
 export const doneCommandsOf = (run: RunView): readonly Command[] =>
-  stepsOf(run)
-    .filter(({ state }) => state === 'done')
-    .sort((a, b) => a.atUs! - b.atUs! || (a.events[0] ?? 0) - (b.events[0] ?? 0))
+  doneStepsOf(run)
+    .toSorted((a, b) => a.atUs - b.atUs || (a.events[0] ?? 0) - (b.events[0] ?? 0))
     .map(({ command }) => command.do)
 
 export interface PossibleCut {

@@ -9,12 +9,12 @@ import type { Command } from '../../language/command.ts'
 import { displayNameOf } from '../../story/narrate-run.ts'
 import { endsFault, isRepairOf, repairOf } from '../repairs.ts'
 import { type Replay, storyOf } from '../replay.ts'
-import { stepsOf } from '../steps.ts'
+import { type DoneStep, stepsOf } from '../steps.ts'
 import { isBookkeeping, namesOf, possessiveOf, sceneOf, tellCommand } from '../tell-command.ts'
 import { castOf } from './cast.ts'
 import type { Action, Subject } from './offer.ts'
 import { amountParameter, commandAt, FOR_EVER, lengthParameter, typicalMsOf } from './parameters.ts'
-import { type DoneStep, movingAction, replacing, toldApartByTime, visibleStepsOf } from './story-steps.ts'
+import { movingAction, replacing, toldApartByTime, visibleStepsOf } from './story-steps.ts'
 
 /** A fault of the story, and the step that ends it if there is one. */
 type PageFault = readonly [DoneStep] | readonly [DoneStep, DoneStep]

@@ -9,12 +9,13 @@ import { resolveStaticEntry } from '../../language/node-set.ts'
 import { displayNameOf, isImperative, takesPlural } from '../../story/narrate-run.ts'
 import { type Replay, storyOf } from '../replay.ts'
 import { hasNoRequests } from '../requests.ts'
+import type { DoneStep } from '../steps.ts'
 import { asClause, nameOfEnd } from '../tell-command.ts'
 import { castOf } from './cast.ts'
 import { endUsOf, INSTANT_US, momentToAsk } from './moments.ts'
 import type { Action, Parameter, Subject } from './offer.ts'
 import { amountParameter, commandAt } from './parameters.ts'
-import { type DoneStep, movingAction, replacing, toldApartByTime, visibleStepsOf } from './story-steps.ts'
+import { movingAction, replacing, toldApartByTime, visibleStepsOf } from './story-steps.ts'
 
 type Request = Extract<Command, { readonly verb: 'request' }>
 

@@ -4,13 +4,9 @@ import { added, type Change, removed } from '../../language/change.ts'
 import type { Command, ScheduledCommand } from '../../language/command.ts'
 import { resolveStaticEntry } from '../../language/node-set.ts'
 import type { Replay } from '../replay.ts'
-import { type Step, stepsOf } from '../steps.ts'
+import { type DoneStep, doneStepsOf, type Step } from '../steps.ts'
 import type { Action } from './offer.ts'
 import { amountParameter, toldApart, typicalMsOf } from './parameters.ts'
-
-export interface DoneStep extends Step {
-  readonly atUs: number
-}
 
 /**
  * The steps that the learner has seen happen, and a partition with which the page opens, oldest first. A key may also
@@ -24,9 +20,7 @@ export const visibleStepsOf = ({ view, baseline }: Replay): readonly DoneStep[] 
       set.some(entry => resolveStaticEntry(entry, view.lab.names)?.some(node => node in view.world.nodes) ?? true)
     )
   }
-  const done = stepsOf(view)
-    .filter((step): step is DoneStep => step.state === 'done' && isInRun(step.command.do))
-    .sort((a, b) => a.atUs - b.atUs)
+  const done = doneStepsOf(view).filter(({ command }) => isInRun(command.do))
   const setup = done.filter(({ atUs }) => atUs < baseline.setupEndUs)
   const lastHeal = setup.findLastIndex(({ command }) => command.do.verb === 'heal')
   return done.filter(({ command }, index) => index >= setup.length || (command.do.verb === 'cut' && index > lastHeal))

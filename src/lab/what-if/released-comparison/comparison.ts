@@ -1,4 +1,3 @@
-import { memoizeWeakly } from '../../../kernel/memoize-last.ts'
 import type { Condition } from '../../language/condition.ts'
 import { conditionHolds } from '../../run/condition-holds.ts'
 import { remarksOn } from '../remarks.ts'
@@ -9,15 +8,13 @@ import { outcomesOf } from './outcomes.ts'
 import { growsWithTime } from './page-measures.ts'
 import { explainSameOutcome } from './same-outcome.ts'
 
-export interface ComparedOutcome extends Pick<Outcome, 'kind' | 'label'> {
+interface ComparedOutcome extends Pick<Outcome, 'kind' | 'label'> {
   readonly before: Result
   readonly after: Result
   readonly differs: boolean
 }
 
-export interface Comparison {
-  /** `undecided` means that no outcome differs, but that the page's question, which has none here, is affected. */
-  readonly summary: 'differs' | 'same' | 'undecided'
+interface Comparison {
   /** The question and the people, and any detail that differs. */
   readonly outcomes: readonly ComparedOutcome[]
   /** Sentences on a run that was cut off or that begins differently, and on steps that no longer happen. */
@@ -48,15 +45,9 @@ const affectsQuestion = (before: Replay, after: Replay): boolean => {
   return conditions.some(condition => flipsIn(after, condition) && !isMatterOfTime(condition))
 }
 
-const summaryOf = (outcomes: readonly ComparedOutcome[], before: Replay, after: Replay): Comparison['summary'] => {
-  if (outcomes.some(({ differs }) => differs)) return 'differs'
-  const isAnswered = outcomes.some(({ kind }) => kind === 'question')
-  return !isAnswered && affectsQuestion(before, after) ? 'undecided' : 'same'
-}
-
 const UNJUDGED_ANSWER = "The page's answer may not hold here. Its check fits only the page's own story."
 
-const compare = (before: Replay, after: Replay): Comparison => {
+export const compareReplays = (before: Replay, after: Replay): Comparison => {
   const outcomes = outcomesOf([before, after])
     .flatMap(({ kind, label, results: [first, second] }) => {
       const differs = areDifferent(first, second)
@@ -66,17 +57,9 @@ const compare = (before: Replay, after: Replay): Comparison => {
     })
     .filter(isNoRepeat)
   const remarks = remarksOn(before, after)
-  const summary = summaryOf(outcomes, before, after)
-  const needsReason = remarks.length === 0 && summary === 'same'
-  const doubts = summary === 'undecided' && before.baseline.question?.kind === 'prediction' ? [UNJUDGED_ANSWER] : []
-  const unjudged = describeUnjudgedGoal(before, after)
-  return {
-    summary,
-    outcomes,
-    remarks: [...(needsReason ? explainSameOutcome(before, after) : remarks), ...doubts, ...unjudged],
-  }
+  const isSame = outcomes.every(({ differs }) => !differs)
+  const isUndecided = isSame && outcomes.every(({ kind }) => kind !== 'question') && affectsQuestion(before, after)
+  const reasons = remarks.length === 0 && isSame && !isUndecided ? explainSameOutcome(before, after) : remarks
+  const doubts = isUndecided && before.baseline.question?.kind === 'prediction' ? [UNJUDGED_ANSWER] : []
+  return { outcomes, remarks: [...reasons, ...doubts, ...describeUnjudgedGoal(before, after)] }
 }
-
-const comparisons = memoizeWeakly((before: Replay) => memoizeWeakly((after: Replay) => compare(before, after)))
-
-export const compareReplays = (before: Replay, after: Replay): Comparison => comparisons(before)(after)

@@ -5,7 +5,7 @@ import type { Command } from '../../language/command.ts'
 import { endsFault, targetsOf } from '../repairs.ts'
 import type { Replay } from '../replay.ts'
 import { hasNoRequests } from '../requests.ts'
-import { stepsOf } from '../steps.ts'
+import { doneStepsOf } from '../steps.ts'
 import { isBookkeeping } from '../tell-command.ts'
 
 /** A fault or another event of the story that may get in a goal's way. */
@@ -24,8 +24,8 @@ const hurdlesOf = (replay: Replay): readonly Hurdle[] => {
   const lastUs = hasNoRequests(replay)
     ? view.nowUs
     : view.history.reduce((max, op) => Math.max(max, endUsOf(op, replay)), 0)
-  const events = stepsOf(view).flatMap(({ state, atUs, command: { do: command } }) =>
-    state === 'done' && atUs! <= lastUs && command.verb !== 'request' ? { command, startUs: atUs! } : [],
+  const events = doneStepsOf(view).flatMap(({ atUs, command: { do: command } }) =>
+    atUs <= lastUs && command.verb !== 'request' ? { command, startUs: atUs } : [],
   )
   return events.flatMap(event => {
     const { command, startUs } = event

@@ -55,9 +55,7 @@ export const storedOutcomes = (replays: readonly Replay[]): readonly Outcome[] =
       if (groups.length === 0) return { text: labelOf(formatStoredValue(lab.initial)) }
       // The crash of a machine without a copy changes nothing.
       const isExcused = (node: NodeId): boolean =>
-        run === 0 &&
-        replays.length > 1 &&
-        replays.slice(1).every(other => other.view.world.nodes[node]?.status === 'down')
+        run === 0 && replays.slice(1).every(other => other.view.world.nodes[node]?.status === 'down')
       if (groups.length === 1 && running.every(node => copies.includes(node) || isExcused(node)))
         return {
           text: groups[0]![0],
