@@ -56,6 +56,7 @@ const ROUND_VALUES: { readonly [Name in Unit]?: readonly number[] } = {
     ...decades(0.1, 5, ONE_TWO_FIVE),
     ...[SECOND_MS, MINUTE_MS].flatMap(scale => [10, 20, 30, 60, 120, 300].map(count => count * scale)),
   ],
+  timeLapseMs: decades(SECOND_MS, 4, ONE_TWO_FIVE),
   share: [0.01, 0.05, 0.1, 0.2, 0.3, 0.5, 0.8, 1],
   percent: [5, 10, 20, 30, 40, 50, 60, 80, 100],
 }

@@ -2,10 +2,11 @@ import { formatPercent } from '../../kernel/format-number.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 import { type MessageId, type NodeId, nodeId } from '../../kernel/ids.ts'
 import { joinWithAnd } from '../../kernel/join-words.ts'
+import { formatUsAsSeconds } from '../../kernel/time.ts'
 import { formatInUnit } from '../../kernel/units.ts'
 import type { SimSpec } from '../../sim/spec.ts'
 import type { KnobValue, Lab } from '../definition/lab.ts'
-import { type TimeUnit, timeUnitOf } from '../definition/time-unit.ts'
+import { countsHours, formatWholeHours, type TimeUnit, timeUnitOf } from '../definition/time-unit.ts'
 import type { Command, ScheduledCommand } from '../language/command.ts'
 import type { LinkSides } from '../language/link-text.ts'
 import type { MessageSelector } from '../language/message-selector.ts'
@@ -63,6 +64,10 @@ export const asClause = (text: string): string => {
     ? `"${sentence}"`
     : sentence.replace(COMMON_OPENING, word => word.toLowerCase())
 }
+
+/** As on the time bar and in the story: `1.25 s`, or `3 h` in a lab that counts hours. */
+export const formatMoment = (us: number, lab: Lab): string =>
+  countsHours(lab) ? formatWholeHours(us) : `${formatUsAsSeconds(us)} s`
 
 const formatMs = (ms: number): string => formatInUnit(ms, 'ms')
 

@@ -1,5 +1,4 @@
-import { formatUsAsSeconds } from '../../kernel/time.ts'
-import { countsHours, formatWholeHours } from '../../lab/definition/time-unit.ts'
+import { formatMoment } from '../../lab/what-if/tell-command.ts'
 import { currentForecastOf } from '../../player/playback.ts'
 import { isPlaying } from '../../player/playback-state.ts'
 import { frameAt } from '../../player/schedule.ts'
@@ -22,9 +21,7 @@ const endUsOf = (run: StageRun): number => {
   return Math.max(run.session.nowUs, finalUs, (run.story.at(-1)?.end ?? run.story.at(-1))?.atUs ?? 0)
 }
 
-/** Where a second stands for an hour, the bar counts as the pictures do. */
-export const formatTimeOf = ({ session: { lab, nowUs } }: StageRun): string =>
-  countsHours(lab) ? formatWholeHours(nowUs) : `${formatUsAsSeconds(nowUs)} s`
+export const formatTimeOf = ({ session: { lab, nowUs } }: StageRun): string => formatMoment(nowUs, lab)
 
 const MAX_BAR_COLUMNS = 32
 /** Room for "  time ", the seconds and "2 moves lined up". */

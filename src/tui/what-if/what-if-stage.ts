@@ -31,7 +31,7 @@ const storyOf = memoizeLast(({ before, after, story, run: end }: StagedAnswer, r
   if (run !== end) {
     const played = shownStoryOf(run)
     const lines = linesAfterSetup(played.lines, after.baseline)
-    const current = lines.findLastIndex(one => one === played.lines[played.current])
+    const current = lines.lastIndexOf(played.lines[played.current]!)
     return { ...common, lines, current, ...(isChanged && { newLines: newLinesOf(lines, before, after) }) }
   }
   const linesThatAre = (wanted: ComparedLine['status']): ReadonlySet<ComparedLine['line']> =>

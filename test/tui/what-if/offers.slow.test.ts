@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest'
 import { formatChange } from '../../../src/lab/language/change.ts'
+import { formatMoment } from '../../../src/lab/what-if/tell-command.ts'
+import { subjectsOf } from '../../../src/player/what-if/subjects.ts'
 import { chosenRowOf } from '../../../src/tui/what-if/place.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
-import { answeredTrial, whatIfScreen } from './stories.ts'
+import { answeredTrial, storiesOf, whatIfScreen } from './stories.ts'
 
 const open = (page, change = '') => answeredTrial(...page.split(' '), change)
 const labelsIn = trial => trial.screen.state.place.choices.map(({ label }) => label)
@@ -51,6 +53,17 @@ it('begins a fault in the middle of the work, and names that moment by the story
 it("names a crowd's moments by their time", () => {
   const trial = choose('challenges/containing-failure a-bookshop', 'k', 'reviews').press('down')
   expect(chosenRowOf(trial.screen.state.place).text).toMatch(/^at [3-6] s$/)
+})
+
+it('offers only whole hours in a lab that counts hours', () => {
+  const stories = storiesOf('fallacies/administrator')
+  const texts = stories
+    .flatMap(({ before }) => subjectsOf(before))
+    .flatMap(({ actions }) => actions.flatMap(({ parameters }) => parameters))
+    .flatMap(({ values, describe }) => values.map(value => describe(value)))
+  expect(texts).toEqual(expect.arrayContaining(['at 5 h', '2 h', '1 h behind']))
+  expect(texts.filter(text => /\.\d+ h\b/.test(text))).toEqual([])
+  expect(formatMoment(3_170_000, stories[0].before.lab)).toBe('3 h')
 })
 
 it("repeats a request after the first one's answer, with the same value", () => {

@@ -3,7 +3,7 @@ import { runToCompletion } from '../../../src/kernel/sliced.ts'
 import { parseChange } from '../../../src/lab/language/change.ts'
 import { answerOf } from '../../../src/lab/what-if/answer.ts'
 import { machineSubjects } from '../../../src/lab/what-if/offers/machines.ts'
-import { replayWithChange } from '../../../src/lab/what-if/replay.ts'
+import { replayBaseline, replayWithChange } from '../../../src/lab/what-if/replay.ts'
 import { storiesOf, whatIfScreen } from './stories.ts'
 
 it.each([
@@ -55,4 +55,13 @@ it("adds no remark to a teacher's reason", () => {
   const after = runToCompletion(replayWithChange(before, parseChange('without(p@290)', before.lab.names), true))
   expect(answerOf(before, after).remarks).toHaveLength(1)
   expect(answerOf(before, after, { why: 'Because.' }).remarks).toEqual([])
+})
+
+it('puts no possessive on a crowd with a name such as "a read of the likes"', () => {
+  const { baseline } = storiesOf('pacelc/why-it-matters').find(({ name }) => name.endsWith('to-be-safe')).before
+  const crowds = new Map(baseline.lab.crowds)
+  crowds.set('us1', { ...crowds.get('us1'), one: 'a read of the likes', many: 'reads of the likes' })
+  const before = runToCompletion(replayBaseline({ ...baseline, lab: { ...baseline.lab, crowds } }))
+  const after = runToCompletion(replayWithChange(before, parseChange('cut(us1|servers)@0', before.lab.names), true))
+  expect(answerOf(before, after).why).toMatch(/^A client's request/)
 })

@@ -6,7 +6,7 @@ import type { Replay } from '../replay.ts'
 import { machinesOf, type Party } from './cast.ts'
 import { momentToStrike } from './moments.ts'
 import type { Action, Parameter, Subject } from './offer.ts'
-import { amountParameter, commandAt, FOR_EVER, lengthParameter, typicalMsOf } from './parameters.ts'
+import { amountParameter, commandAt, FOR_EVER, lengthParameter, minOfferedMsOf, typicalMsOf } from './parameters.ts'
 
 /** `repairOf` has to know how its command ends. */
 interface OfferedFault {
@@ -46,7 +46,7 @@ const faultsOf = (before: Replay, party: Party): readonly OfferedFault[] => {
     moment: { ...moment, initial: moment.values[0]! },
     amount: {
       ...clock,
-      values: [-5000, -1000, -100, ...clock.values],
+      values: [-5000, -1000, -100, ...clock.values].filter(ms => Math.abs(ms) >= minOfferedMsOf(before)),
       allowsNegative: true,
       describe: ms => `${clock.describe(Math.abs(ms))} ${ms < 0 ? 'behind' : 'ahead'}`,
     },

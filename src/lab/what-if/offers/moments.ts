@@ -1,6 +1,6 @@
 import { memoizeWeakly } from '../../../kernel/memoize-last.ts'
 import type { Operation } from '../../../kernel/operation.ts'
-import { formatUsAsSeconds, msToUs } from '../../../kernel/time.ts'
+import { msToUs } from '../../../kernel/time.ts'
 import type { MessageRecord } from '../../../kernel/trace.ts'
 import { formatInUnit, roundValuesAround } from '../../../kernel/units.ts'
 import { hasWorkload } from '../../definition/has-workload.ts'
@@ -8,10 +8,10 @@ import { timeUnitOf } from '../../definition/time-unit.ts'
 import type { StoryLine } from '../../story/story.ts'
 import { type Replay, storyOf } from '../replay.ts'
 import { isServed, requestsAfterSetup } from '../requests.ts'
-import { asClause } from '../tell-command.ts'
+import { asClause, formatMoment } from '../tell-command.ts'
 import { castOf } from './cast.ts'
 import type { Parameter } from './offer.ts'
-import { toldApart, whyTimeIsRefused } from './parameters.ts'
+import { minOfferedMsOf, toldApart, whyTimeIsRefused } from './parameters.ts'
 
 const MAX_LINES = 16
 /** A story of fewer lines gets round times as well. */
@@ -50,7 +50,7 @@ const namedMomentsOf = (before: Replay): ReadonlyMap<number, string> => {
   const lines = spread(all, MAX_LINES)
   const clauses = toldApart(
     lines.map(({ text }) => asClause(text)),
-    index => ` (${formatUsAsSeconds(lines[index]!.atUs)} s)`,
+    index => ` (${formatMoment(lines[index]!.atUs, before.lab)})`,
   )
   const moments = new Map<number, string>()
   for (const [index, line] of lines.entries()) {
@@ -64,12 +64,14 @@ const namedMomentsOf = (before: Replay): ReadonlyMap<number, string> => {
   return moments
 }
 
-const roundTimesBetween = (fromUs: number, toUs: number): readonly number[] => {
+/** From the start of the story, which comes first. */
+const roundTimesUpTo = (before: Replay, toUs: number): readonly number[] => {
+  const fromUs = before.baseline.setupEndUs
   const maxStepMs = Math.max(1, (toUs - fromUs) / 1000 / MIN_ROUND_TIMES)
-  const stepMs = roundValuesAround(maxStepMs, 'ms').findLast(ms => ms < maxStepMs)!
+  const stepMs = Math.max(minOfferedMsOf(before), roundValuesAround(maxStepMs, 'ms').findLast(ms => ms < maxStepMs)!)
   const first = Math.ceil(fromUs / 1000 / stepMs)
   const length = Math.min(MAX_LINES, Math.floor(toUs / 1000 / stepMs) - first + 1)
-  return Array.from({ length }, (_, k) => (first + k) * stepMs)
+  return [fromUs / 1000, ...Array.from({ length }, (_, k) => (first + k) * stepMs)]
 }
 
 /** A fault shows most while a request is under way that would have succeeded. */
@@ -87,13 +89,8 @@ export const momentOfStory = memoizeWeakly((before: Replay): Parameter => {
   const atTime = (ms: number): string => `at ${formatInUnit(ms, unit)}`
   const named = namedMomentsOf(before)
   const crowd = crowdRequestsOf(before)
-  const roundTimes =
-    crowd.length > 0 || named.size <= MIN_LINES
-      ? [
-          setupEndUs / 1000,
-          ...roundTimesBetween(setupEndUs, crowd.reduce((us, op) => Math.max(us, endUsOf(op)), 0) || untilUs),
-        ]
-      : []
+  const endUs = crowd.reduce((us, op) => Math.max(us, endUsOf(op)), 0) || untilUs
+  const roundTimes = crowd.length > 0 || named.size <= MIN_LINES ? roundTimesUpTo(before, endUs) : []
   const values = [...new Set([...named.keys(), ...roundTimes])].sort((a, b) => a - b)
   const served = crowd.filter(isServed)
   const middleUs = middleOf(

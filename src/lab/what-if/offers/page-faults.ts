@@ -148,7 +148,7 @@ export const faultAmountsOf = (before: Replay): readonly { readonly name: string
     const owner = 'nodes' in fault ? joinWithAnd(namesOf(lab, fault.nodes)) : 'the faulty link'
     return `${possessiveOf(owner)} ${amountOf(fault)!.noun}`
   })
-  return toldApartByTime(names, steps).flatMap((name, index) =>
+  return toldApartByTime(before, names, steps).flatMap((name, index) =>
     amountActions(faults[index]!, name).map(action => ({ name, action })),
   )
 }
@@ -200,7 +200,8 @@ export const pageFaultSubjects = (before: Replay): readonly Subject[] => {
   const lab = sceneOf(before.baseline.lab, before.view.spec)
   const faults = faultsOf(before)
   const requests = visibleStepsOf(before).filter(({ command }) => command.do.verb === 'request')
-  const events = [...faults.map(([step]) => step), ...requests]
+  const starts = faults.map(([step]) => step)
+  const events = [...starts, ...requests]
   const sentences = faults.map(([{ issued, command }]) => {
     // A key's sentence tells of everything that the key does.
     const isAlone = events.filter(other => other.issued === issued).length === 1
@@ -208,13 +209,10 @@ export const pageFaultSubjects = (before: Replay): readonly Subject[] => {
     const isAtOnce = command.when === issued.when
     return (isAlone && isAtOnce && labKeyBindingOf(lab, issued.do)?.storyTextOverride) || tellCommand(lab, command.do)
   })
-  const names = toldApartByTime(
-    sentences,
-    faults.map(([step]) => step),
-  )
+  const names = toldApartByTime(before, sentences, starts)
   return faults.map((fault, index) => {
     const { do: command } = fault[0].command
-    const isOnlyOfItsKind = faults.filter(([step]) => step.command.do.verb === command.verb).length === 1
+    const isOnlyOfItsKind = starts.filter(step => step.command.do.verb === command.verb).length === 1
     const noun = command.verb === 'message' && command.do === 'drop' ? 'the loss' : NOUNS[command.verb]
     const name = (isOnlyOfItsKind && noun) || `"${names[index]}"`
     const losses = visibleStepsOf(before).flatMap(step => (isLossBy(fault[0], step) ? removed(step.command) : []))

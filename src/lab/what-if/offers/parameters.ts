@@ -1,6 +1,6 @@
-import { HOUR_MS, msToUs } from '../../../kernel/time.ts'
+import { HOUR_MS, msToUs, SECOND_MS } from '../../../kernel/time.ts'
 import { formatInUnit, roundValuesAround, type Unit } from '../../../kernel/units.ts'
-import type { TimeUnit } from '../../definition/time-unit.ts'
+import { countsHours, type TimeUnit } from '../../definition/time-unit.ts'
 import type { Command, ScheduledCommand } from '../../language/command.ts'
 import type { Replay } from '../replay.ts'
 import type { Parameter } from './offer.ts'
@@ -32,9 +32,14 @@ export const amountParameter = (row: string, unit: Unit, initial: number, around
   },
 })
 
+/** A lab that counts hours offers no fractions of one. */
+export const minOfferedMsOf = ({ lab }: Replay): number => (countsHours(lab) ? SECOND_MS : 0)
+
 /** A round length of time that makes a difference in this story: about a fifth of it. */
-export const typicalMsOf = ({ baseline: { setupEndUs, untilUs } }: Replay): number =>
-  roundValuesAround((untilUs - setupEndUs) / 1000 / 4, 'ms')[3] ?? 1000
+export const typicalMsOf = (before: Replay): number => {
+  const { setupEndUs, untilUs } = before.baseline
+  return Math.max(minOfferedMsOf(before), roundValuesAround((untilUs - setupEndUs) / 1000 / 4, 'ms')[3] ?? 1000)
+}
 
 export const FOR_EVER = Number.POSITIVE_INFINITY
 

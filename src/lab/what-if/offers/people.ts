@@ -162,6 +162,7 @@ const subjectOfKey = (before: Replay, key: LabKeyBinding, made: readonly MadeReq
 export const peopleSubjects = (before: Replay): readonly Subject[] => {
   const made = requestsOfStory(before)
   const names = toldApartByTime(
+    before,
     made.map(({ deed }) => deed),
     made.map(({ step }) => step),
   )

@@ -1,10 +1,11 @@
-import { formatUsAsSeconds, msToUs } from '../../../kernel/time.ts'
+import { msToUs } from '../../../kernel/time.ts'
 import { timeUnitOf } from '../../definition/time-unit.ts'
 import { added, type Change, removed } from '../../language/change.ts'
 import type { Command, ScheduledCommand } from '../../language/command.ts'
 import { resolveStaticEntry } from '../../language/node-set.ts'
 import type { Replay } from '../replay.ts'
 import { type DoneStep, doneStepsOf, type Step } from '../steps.ts'
+import { formatMoment } from '../tell-command.ts'
 import type { Action } from './offer.ts'
 import { amountParameter, toldApart, typicalMsOf } from './parameters.ts'
 
@@ -26,8 +27,11 @@ export const visibleStepsOf = ({ view, baseline }: Replay): readonly DoneStep[] 
   return done.filter(({ command }, index) => index >= setup.length || (command.do.verb === 'cut' && index > lastHeal))
 }
 
-export const toldApartByTime = (names: readonly string[], steps: readonly DoneStep[]): readonly string[] =>
-  toldApart(names, index => ` (${formatUsAsSeconds(steps[index]!.atUs)} s)`)
+export const toldApartByTime = (
+  { lab }: Replay,
+  names: readonly string[],
+  steps: readonly DoneStep[],
+): readonly string[] => toldApart(names, index => ` (${formatMoment(steps[index]!.atUs, lab)})`)
 
 export const replacing = (step: Step, command: Partial<ScheduledCommand>): Change => [
   removed(step.command),
