@@ -1,4 +1,4 @@
-// The keys behind the README's pictures. `npm run picture` films them, and pictures.slow.test.ts presses them again.
+// The keys behind the moving pictures. `npm run picture` films them, and pictures.slow.test.ts presses them again.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { RunningTerminal, TerminalSettings } from './terminal.ts'
@@ -15,6 +15,28 @@ export interface PictureScript extends Pick<TerminalSettings, 'args' | 'cols'> {
 const [RIGHT, DOWN, ESCAPE] = ['\x1b[C', '\x1b[B', '\x1b']
 
 export const PICTURE_SCRIPTS: { readonly [file: string]: PictureScript } = {
+  'docs/experiment.svg': {
+    title: 'netsplit: a learner partitions a shop, both sides confirm an order, and one is lost when the network heals',
+    args: ['learn', 'failures/symmetric-partition'],
+    // With 80 columns, the partition would have scrolled out of the last screen.
+    cols: 100,
+    play: async (terminal, show) => {
+      const restsAfter = (line: string) => new RegExp(`^(?=.*${line})(?=.*your move)`, 's')
+      await show('p partition', 2500)
+      terminal.send('p')
+      await show('Cut what?', 1000)
+      terminal.send(DOWN.repeat(5))
+      await show(/› 6 cut n1 and n2 off/, 1500)
+      terminal.send('\r')
+      await show(restsAfter('n3 takes over'), 1500)
+      terminal.send('w')
+      await show(restsAfter("Alice's order is confirmed"), 1500)
+      terminal.send('b')
+      await show(restsAfter('Split brain'), 2000)
+      terminal.send('h')
+      await show(restsAfter("Alice's confirmed order"), 5000)
+    },
+  },
   'docs/what-if.svg': {
     title: 'netsplit: a what-if asks what happens if the shop never retries, plays the story again, and says why',
     args: ['lab', 'start/one-click'],

@@ -4,8 +4,12 @@ import { skipWithout } from '../support/platform.ts'
 import { playScript, svgRowsOf } from './picture.ts'
 import { PICTURE_SCRIPTS } from './picture-scripts.ts'
 
-it('the README shows the pictures that have a script', () => {
-  expect(readFileSync('README.md', 'utf8').match(/docs\/[\w-]+\.svg/g)).toEqual(Object.keys(PICTURE_SCRIPTS))
+it('the README and the page on what-ifs show the pictures that have a script, the experiment first', () => {
+  const shown = ['README.md', 'docs/what-if.md']
+    .flatMap(file => readFileSync(file, 'utf8').match(/[\w-]+\.svg/g))
+    .map(name => `docs/${name}`)
+  expect(shown[0]).toBe('docs/experiment.svg')
+  expect(shown.toSorted()).toEqual(Object.keys(PICTURE_SCRIPTS).toSorted())
 })
 
 it.each(Object.entries(PICTURE_SCRIPTS))('%s has the screens that its script reaches today', async (file, script) => {
