@@ -1,9 +1,13 @@
-import { allLessons, type Course } from '../src/course/catalogue/course.ts'
+import { readFileSync } from 'node:fs'
+import { setImmediate } from 'node:timers/promises'
+import { allLessons } from '../src/course/catalogue/course.ts'
+import { parseRunCode } from '../src/lab/session/run-code.ts'
 import { openCompiledCourse } from '../src/loading/compiled-course.ts'
-import { type AppModel, currentScreen, isScreenComputing, isScreenPlaying } from '../src/tui/app/model.ts'
+import { type AppModel, currentScreen, isScreenComputing } from '../src/tui/app/model.ts'
 import { updateApp } from '../src/tui/app/update.ts'
 import { prepareHandsOn } from '../src/tui/hands-on/hands-on-state.ts'
 import { faultLetterOf } from '../src/tui/hands-on/page-scene.ts'
+import { startTerminal } from '../test/e2e/terminal.ts'
 import { screenText } from '../test/tui/app/screen-text.ts'
 import { keyMessage, Trial } from '../test/tui/app/trial.ts'
 import { openForExperiment } from '../test/tui/hands-on/open-pages.ts'
@@ -11,6 +15,7 @@ import { bareNodeMs, quantile } from './support/ratios.ts'
 
 const MAX_MEGABYTES = 250
 const ACTIONS = 200
+const FASTEST = 8
 
 const isAtWork = (model: AppModel): boolean => {
   const screen = currentScreen(model)
@@ -53,38 +58,52 @@ const measurePage = ({ model, lesson }: Trial) => {
   }
 }
 
-/** It comes first, because the peak is that of the whole process. */
-const megabytesAfterManyActions = (course: Course): number => {
-  const trial = new Trial(course).openLesson('failures/symmetric-partition', 1)
-  const round = ['k 1', 'b', 'h', 'w', 'p 6', 'w', 'b', 'h']
-  for (let count = 0; count < ACTIONS; count++) {
-    trial.press(round[count % round.length]!)
-    if (isScreenPlaying(trial.model)) trial.press('enter')
-    screenText(trial.model)
+/** The peak of the real program (Linux). */
+const megabytesAfterManyActions = async (): Promise<number> => {
+  const terminal = startTerminal({ args: ['learn', 'failures/symmetric-partition'] })
+  const round = ['k1', 'b', 'h', 'w', 'p6', 'w', 'b', 'h']
+  const press = async (key: string, wanted: RegExp): Promise<void> => {
+    const before = terminal.screen()
+    terminal.send(key)
+    await terminal.runUntil(() => terminal.screen() !== before && wanted.test(terminal.screen()))
   }
-  const { screen } = trial
-  if (screen.kind !== 'hands-on' || screen.state.plan.acts.length !== ACTIONS)
-    throw new Error('some actions were refused')
-  return process.resourceUsage().maxRSS / 1024
+  try {
+    await terminal.runUntil('k kill')
+    terminal.send('+'.repeat(FASTEST))
+    for (let count = 0; count < ACTIONS; count++) {
+      const [key, digit] = round[count % round.length]!
+      if (digit) await press(key!, /which machine|Cut what/)
+      await press(digit ?? key!, /Your experiment.*(your move|space goes on)/s)
+    }
+    terminal.send('y')
+    const copied = (): string | undefined => /]52;c;([\w+/=]+)[^\w+/=]/.exec(terminal.raw)?.[1]
+    await terminal.runUntil(() => copied() !== undefined)
+    if (parseRunCode(atob(copied()!)).commands.length < ACTIONS) throw new Error('some actions were refused')
+    return Number(/VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${terminal.pid}/status`, 'utf8'))?.[1]) / 1024
+  } finally {
+    await terminal.dispose()
+  }
 }
 
 /** `npm run bench hands-on [LESSON...]`: kills, cuts and drops on every page with a run, in one process at 80x24. */
-export const main = (names: readonly string[]): void => {
+export const main = async (names: readonly string[]): Promise<void> => {
   const course = openCompiledCourse('dist/content')
   const memory =
     names.length === 0
-      ? [[`${ACTIONS} actions on one page`, megabytesAfterManyActions(course), 'MB', MAX_MEGABYTES] as const]
+      ? [[`${ACTIONS} actions on one page`, await megabytesAfterManyActions(), 'MB', MAX_MEGABYTES] as const]
       : []
   const bare: number[] = []
-  const pages = allLessons(course.index)
-    .filter(({ id }) => names.length === 0 || names.some(name => id.includes(name)))
-    .flatMap(({ id }) => {
-      bare.push(bareNodeMs())
-      return course.lesson(id).pages.flatMap((_, index) => {
-        const trial = new Trial(course)
-        return openForExperiment(trial, id, index) ? measurePage(trial) : []
-      })
-    })
+  const pages: ReturnType<typeof measurePage>[] = []
+  for (const { id } of allLessons(course.index)) {
+    if (names.length > 0 && !names.some(name => id.includes(name))) continue
+    bare.push(bareNodeMs())
+    for (const index of course.lesson(id).pages.keys()) {
+      const trial = new Trial(course)
+      if (openForExperiment(trial, id, index)) pages.push(measurePage(trial))
+      // React lets go of the models that it has drawn only in the next turn of the event loop.
+      await setImmediate()
+    }
+  }
   const nodeMs = quantile(bare, 0.5)
   const ratio = (name: keyof (typeof pages)[number], share: number): number =>
     quantile(
