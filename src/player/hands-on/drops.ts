@@ -19,9 +19,8 @@ import { toldApart } from '../../lab/what-if/offers/parameters.ts'
 import type { Flight, Traffic } from '../../lab/what-if/reasons/traffic.ts'
 import { isAnswer, trafficOf } from '../../lab/what-if/reasons/traffic.ts'
 import type { Replay } from '../../lab/what-if/replay.ts'
-import { nameOfEnd, possessiveOf } from '../../lab/what-if/tell-command.ts'
+import { formatMoment, nameOfEnd, possessiveOf } from '../../lab/what-if/tell-command.ts'
 import type { Offer } from './faults.ts'
-import { formatMoment } from './moments.ts'
 import type { Outlook } from './rest.ts'
 import { repairsReplica } from './rest.ts'
 
@@ -175,10 +174,11 @@ export const dropsOf = (
   const ofStory = sent
     .filter((_, index) => index < FIRST_MESSAGES || (index >= first && index < first + MAX_SENT_MESSAGES))
     .map(message => dropOfSent(message, traffic, setupEndUs))
-  const rows = toldApart(
+  const timed = toldApart(
     ofStory.map(({ row }) => row),
     index => ` (${formatMoment(ofStory[index]!.sentUs!, lab)})`,
   )
+  const rows = toldApart(timed, index => ` #${timed.slice(0, index + 1).filter(row => row === timed[index]).length}`)
 
   // A dead machine's rows come last. They stay, because the learner may restart it or move to an earlier moment.
   const countDead = ([{ from, to }]: readonly [Flight, ...Flight[]]): number =>

@@ -1,15 +1,13 @@
 import { parseRequestId } from '../../kernel/ids.ts'
 import { isAwaitingReply } from '../../kernel/operation.ts'
-import { formatUsAsSeconds } from '../../kernel/time.ts'
 import { hasWorkload } from '../../lab/definition/has-workload.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
-import { countsHours } from '../../lab/definition/time-unit.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
 import type { StoryLine } from '../../lab/story/story.ts'
 import type { Baseline } from '../../lab/what-if/baseline.ts'
 import { linesAfterSetup } from '../../lab/what-if/replay.ts'
 import { stepsOf } from '../../lab/what-if/steps.ts'
-import { asClause } from '../../lab/what-if/tell-command.ts'
+import { asClause, formatMoment } from '../../lab/what-if/tell-command.ts'
 import type { Scene } from './plan.ts'
 import { requestsIn } from './plan.ts'
 import type { Outlook } from './rest.ts'
@@ -68,8 +66,6 @@ export const nextLineUs = (baseline: Baseline, { ahead, restUs, pauseUs }: Outlo
     ...(pauseUs !== null && pauseUs >= nowUs ? [pauseUs] : []),
   )
 }
-
-export const formatMoment = (us: number, lab: Lab): string => `${formatUsAsSeconds(us)} ${countsHours(lab) ? 'h' : 's'}`
 
 /** Completes "It strikes", for the moment at which `run` stands. */
 export const describeMoment = (baseline: Baseline, run: RunView): string => {
