@@ -48,7 +48,7 @@ export const commandGroups: readonly CommandGroup[] = [
     ],
   },
   {
-    title: 'Experiment',
+    title: 'Labs',
     commands: [
       // These two have a prefix because `runCommand` would read as a verb, and `labCommand` as a command within a lab.
       netsplitLabCommand,

@@ -20,7 +20,7 @@ describe('netsplit --help', () => {
 
   test('lists every command in exactly one group, on one line', async () => {
     const groups = [...(await helpOf()).matchAll(/^(\w+):\n((?: {2}.*\n)+)/gm)]
-    expect(groups.map(([, title]) => title)).toEqual(['Learn', 'Experiment', 'Teach'])
+    expect(groups.map(([, title]) => title)).toEqual(['Learn', 'Labs', 'Teach'])
     const listed = groups.flatMap(([, , rows = '']) => rows.match(/(?<=^ +)\S+/gm) ?? [])
     const modules = readdirSync('src/cli/commands').filter(file => file.endsWith('.ts') && file !== 'home.ts')
     expect(listed.map(name => `${name}.ts`).sort()).toEqual(modules.sort())
