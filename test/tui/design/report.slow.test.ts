@@ -13,6 +13,11 @@ it('an outage has the diagram, then the chart with its fault, and then the words
   )
 })
 
+it('a narrow chart keeps its whole title and its legend', () => {
+  const trial = openRound('opening-night', 1, '', { columns: 100, rows: 14 }).press('space 2')
+  expect(textOf(trial)).toMatch(/orders a second .*▲ 2\.1 s . 0 served . 4 failed/)
+})
+
 it('the arrows move the moment, and the diagram follows without moving a box', () => {
   const trial = outage()
   const corners = () => trial.rows.slice(2, 9).map(row => row.replace(/[^╭╮╰╯]/g, ' ').trimEnd())

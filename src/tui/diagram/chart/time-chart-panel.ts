@@ -10,6 +10,7 @@ import { type AxisMarks, axisMarksOf, drawAxis } from './axis.ts'
 import { barOf, columnsOf, FEW_FAILURES, sampleOfOutcome, scaleOf, usesPatterns } from './bars.ts'
 import {
   cursorIntervalOf,
+  endMsOf,
   formatTime,
   formatValue,
   nameOfOutcome,
@@ -45,7 +46,18 @@ const legendOf = (
   return [line(text, 'strong')]
 }
 
+/** Of the longest heading that any moment needs, so that the plot holds still while the cursor moves. */
+const headingWidthOf = (shape: TimeChartShape, readings: readonly Reading[], theme: Theme): number => {
+  const moment = line(`▲ ${formatTime(shape, Math.floor(endMsOf(shape) / 1000) * 1000 + 990)}`)
+  const legends =
+    shape.cursorMs === undefined
+      ? [legendOf(shape, readings, undefined, theme)]
+      : readings.map(reading => [moment, ...legendOf(shape, readings, reading, theme)])
+  return lineWidth(line(`${titleOf(shape)} `)) + Math.max(0, ...legends.map(legend => lineWidth(spaced(legend, '  '))))
+}
+
 const headingOf = (
+  title: Line,
   shape: TimeChartShape,
   readings: readonly Reading[],
   bars: readonly Line[],
@@ -61,7 +73,7 @@ const headingOf = (
       : [],
     reading !== null && readings.includes(null) ? [...barOf(null, 1, 1, theme), ...line(' no data', 'dim')] : [],
   ]
-  const [title, whole] = [line(`${titleOf(shape)} `, 'title'), spaced([...legend, ...rare], '  ')]
+  const whole = spaced([...legend, ...rare], '  ')
   return alignLeftAndRight(
     title,
     lineWidth(title) + lineWidth(whole) <= width ? whole : spaced(legend, '  '),
@@ -91,7 +103,9 @@ const drawBars = (canvas: Canvas, bars: readonly Line[], left: number, marks: Ax
 const draw = (shape: TimeChartShape, width: number, height: number, theme: Theme): readonly Line[] => {
   const readings = readingsOf(shape)
   const axisRows = height >= 10 && shape.changes?.length ? 3 : height >= 7 ? 2 : 1
-  const rows = Math.max(1, height - 1 - axisRows)
+  const title = line(`${titleOf(shape)} `, 'title')
+  const hasTitleRow = height > ROWS.min && lineWidth(title) <= width && headingWidthOf(shape, readings, theme) > width
+  const rows = Math.max(1, height - (hasTitleRow ? 2 : 1) - axisRows)
   const left = Math.max(MIN_SCALE_COLUMNS, formatValue(shape, scaleOf(shape, readings)).length + 2)
   const columns = columnsOf(readings, Math.max(0, width - left))
   const scale = scaleOf(shape, columns)
@@ -110,7 +124,8 @@ const draw = (shape: TimeChartShape, width: number, height: number, theme: Theme
   }
   drawBars(plot, bars, left, marks, theme)
   return [
-    headingOf(shape, readings, bars, width, theme),
+    ...(hasTitleRow ? [alignLeftAndRight(title, [], width, theme)] : []),
+    headingOf(hasTitleRow ? [] : title, shape, readings, bars, width, theme),
     ...plot.lines(),
     ...drawAxis(shape, marks, left, width, axisRows, theme),
   ].slice(0, height)
