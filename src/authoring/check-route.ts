@@ -22,13 +22,17 @@ const routeErrors = (
     const lesson = excerptForRouteStop(stop, fullLesson)
     // Check only the pages to which the route adds text, because `checkLesson` covers the rest.
     const pages = lesson.pages.filter(page => yamlKeysOfAddedText(stop, page).length > 0)
-    return findPageProblems(lesson, resolveLabWithBuiltIns(fullLesson.lab), pages).map(({ page, problem }) => {
-      const added = yamlKeysOfAddedText(stop, page).join(' and ')
-      return errorAt(
-        ['stops', at],
-        `with the ${added} of "${page.id}", ${problem.replace(/; .*/, '')}; shorten the ${added}`,
-      )
-    })
+    const problems = findPageProblems(lesson, resolveLabWithBuiltIns(fullLesson.lab), pages)
+    // The added text cannot cause a mistake in the lab.
+    return problems
+      .filter(({ labPath }) => labPath === undefined)
+      .map(({ page, problem }) => {
+        const added = yamlKeysOfAddedText(stop, page).join(' and ')
+        return errorAt(
+          ['stops', at],
+          `with the ${added} of "${page.id}", ${problem.replace(/; .*/, '')}; shorten the ${added}`,
+        )
+      })
   })
   const minutes = Math.ceil(estimateRouteMinutes(route))
   if (minutes <= route.minutes) return overflows

@@ -1,4 +1,5 @@
 import type { Lesson } from '../course/lesson/lesson.ts'
+import { namesInShowList } from '../course/lesson/show-list.ts'
 import { expectedPageAt } from '../course/play/expected-run.ts'
 import { type OpenedPage, unopenedPageAt } from '../course/play/opened-page.ts'
 import { baselineOfLab, expectedBaselineOf, hasStory, pageIdsOf, whatIfsOfPage } from '../course/play/page-baseline.ts'
@@ -97,7 +98,16 @@ export const whatIfErrors = (lesson: Lesson, lab: Lab): readonly LabError[] => {
       on.map(id => ({ id, path: [...path, 'on'] })),
     ),
   ]
+  const shown = pages.flatMap(page => namesInShowList(currentPageOf(page).showList, 'panel'))
   return [
+    ...Object.entries(lab.definition.handsOn?.panels ?? {}).flatMap(([name, { standIn }]) =>
+      standIn === undefined || shown.includes(name)
+        ? []
+        : new LabError(
+            ['handsOn', 'panels', name, 'standIn'],
+            `no page shows the panel "${name}", so it never gives way; put "standIn" on the panel to be replaced.`,
+          ),
+    ),
     ...references.flatMap(({ id, path }) =>
       ids.includes(id) ? [] : new LabError(path, `no page "${id}" runs this lab; ${formatSuggestion(id, ids)}`),
     ),

@@ -158,6 +158,10 @@ keys:
 handsOn:
   panels: { proof: { standIn: ferry } }
   people:
+    - on: [the-offer]
+      keys:
+        - { key: a, do: read(alice ferry), label: Alice asks }
+        - { key: r, do: read(bob ferry), label: Bob asks }
     - keys:
         - { key: w, do: write(alice ferry 8), label: "Alice sets 8:00" }
         - { key: a, do: read(alice ferry), label: Alice asks }

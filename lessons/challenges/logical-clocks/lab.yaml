@@ -57,6 +57,7 @@ handsOn:
         - { key: c, do: write(carol dinner tacos), label: Carol picks tacos }
         - { key: A, do: write(alice to bob), label: Alice tells Bob }
         - { key: B, do: write(bob to carol), label: Bob tells Carol }
+    - { on: [overrule-alice], keys: [] }
     - keys:
         - { key: a, do: write(alice dinner pizza), label: Alice picks pizza }
         - { key: b, do: write(bob dinner sushi), label: Bob picks sushi }

@@ -103,6 +103,10 @@ handsOn:
   panels: { pacelc: { standIn: cities } }
   messages: { "request from bob,carol": bet }
   people:
+    - on: [one-nil]
+      keys:
+        - { key: r, do: read(bob odds), label: Bob bets }
+        - { key: s, do: read(carol odds), label: Carol bets }
     - keys:
         - { key: w, do: write(alice odds 2), label: Alice sets $2 }
         - { key: r, do: read(bob odds), label: Bob bets }

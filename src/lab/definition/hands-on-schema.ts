@@ -18,7 +18,10 @@ const request = z.strictObject({
   key: z
     .string()
     // cspell:disable-next-line
-    .regex(/^(?![kpdhqtuyKPDHUV])[A-Za-z]$/, 'choose a letter other than k, p, d, h, q, t, u, y, K, P, D, H, U and V')
+    .regex(
+      /^(?![kpdhqtuyKPDHUV])[A-Za-z]$/,
+      'choose one letter other than k, p, d, h and their capitals (the faults), or q, t, u, y, U and V (the app)',
+    )
     .describe('Its letter on the screen.'),
   do: text.describe('The requests, without a time: `read(bob room)`.'),
   label: text.describe('Who does what: `Bob looks again`.'),

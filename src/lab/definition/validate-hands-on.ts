@@ -1,7 +1,9 @@
+import { lookup } from '../../kernel/lookup.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import { parseCondition } from '../language/condition-text.ts'
 import { parseMessageSelector } from '../language/message-selector.ts'
 import { parseScript } from '../language/script-text.ts'
+import { panelDataSourcesOf } from '../panels/resolve-panels.ts'
 import type { Lab } from './lab.ts'
 import type { DefinitionPath } from './lab-error.ts'
 import { LabError, withLabErrorPath } from './lab-error.ts'
@@ -11,12 +13,34 @@ const requireOneOf = (name: string, known: readonly string[], what: string, path
     throw new LabError(['handsOn', ...path], `there is no ${what} "${name}"; ${formatSuggestion(name, known)}`)
 }
 
+const whyStandInIsUseless = (lab: Lab, name: string, standIn: string): string | undefined => {
+  const kindOf = (panel: string) => lab.panels.get(panel)?.kind
+  const givesWay = (panel: string) => kindOf(panel) === 'still' || panelDataSourcesOf(lab).get(panel)?.fitsOneStory
+  // Any other panel may have a stand-in, because its author can know better than `fitsOneStory`.
+  const own = lab.panels.get(name)
+  const promise =
+    own?.kind === 'table'
+      ? own.anyRun && 'anyRun: true'
+      : own?.kind === 'path' && own.oneStory === false && 'oneStory: false'
+  if (promise)
+    return `"${promise}" keeps the panel "${name}" in an experiment, but "standIn" replaces it; remove one of them.`
+  if (standIn === 'map') return undefined
+  const orKeepIt = kindOf(standIn) === 'table' ? ' If this table holds in any run, give it "anyRun: true".' : ''
+  if (standIn === name) return `a panel cannot stand in for itself; name another one, or map.${orKeepIt}`
+  return givesWay(standIn) || lookup(lab.definition.handsOn?.panels ?? {}, standIn)?.standIn
+    ? `the panel "${standIn}" gives way in an experiment too; name one that stays, or map.${orKeepIt}`
+    : undefined
+}
+
 /** Throws LabError. */
-export const validateHandsOn = ({ definition, names, knobs, panels: labPanels }: Lab): void => {
+export const validateHandsOn = (lab: Lab): void => {
+  const { definition, names, knobs, panels: labPanels } = lab
   const { panels = {}, people = [], repairs = {}, messages = {} } = definition.handsOn ?? {}
-  for (const [name, { people: drawn = [], machines = [], standIn = 'map' }] of Object.entries(panels)) {
+  for (const [name, { people: drawn = [], machines = [], standIn }] of Object.entries(panels)) {
     requireOneOf(name, [...labPanels.keys()], 'panel', ['panels', name])
-    requireOneOf(standIn, ['map', ...labPanels.keys()], 'panel', ['panels', name, 'standIn'])
+    requireOneOf(standIn ?? 'map', ['map', ...labPanels.keys()], 'panel', ['panels', name, 'standIn'])
+    const problem = standIn && whyStandInIsUseless(lab, name, standIn)
+    if (problem) throw new LabError(['handsOn', 'panels', name, 'standIn'], problem)
     for (const server of machines) requireOneOf(server, names.servers, 'machine', ['panels', name, 'machines'])
     for (const client of drawn) requireOneOf(client, names.clients, 'client', ['panels', name, 'people'])
   }

@@ -31,6 +31,8 @@ type Alternative = Exclude<LiveLabelDefinition, readonly unknown[]>
 type Placeholder = (run: RunView) => string | undefined
 
 interface LabelSubject {
+  /** The default for the label's own `anyRun`. */
+  readonly anyRun?: boolean
   readonly wildcardNode?: NodeId | undefined
   /** A person's label is about their latest request, even if its condition is written with `when`. */
   readonly isAboutPerson?: boolean
@@ -149,10 +151,15 @@ const compileAlternative = (
   alternative: Alternative,
   lab: Lab,
   path: DefinitionPath,
-  { wildcardNode, isAboutPerson }: LabelSubject,
+  { wildcardNode, isAboutPerson, anyRun: isInAnyRunPanel }: LabelSubject,
 ): CompiledAlternative => {
-  const { text, when, latest, tint, anyRun }: Exclude<Alternative, string> =
-    typeof alternative === 'string' ? { text: alternative } : alternative
+  const {
+    text,
+    when,
+    latest,
+    tint,
+    anyRun = isInAnyRunPanel,
+  }: Exclude<Alternative, string> = typeof alternative === 'string' ? { text: alternative } : alternative
   const parse = (field: string, source: string | undefined) =>
     source === undefined
       ? null
@@ -192,7 +199,7 @@ const compileAlternative = (
 
 const isList = (definition: LiveLabelDefinition): definition is readonly Alternative[] => Array.isArray(definition)
 
-const compileLabel = (
+export const compileLabel = (
   definition: LiveLabelDefinition | undefined,
   lab: Lab,
   path: DefinitionPath,

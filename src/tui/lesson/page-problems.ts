@@ -16,6 +16,7 @@ import { layoutOf, PAGE_TERMINAL_SIZE, PICTURE_LAYOUT } from '../screen/layout.t
 import { nodesWithOverlongCardText } from '../stage/stage.ts'
 import { createTheme } from '../theme.ts'
 import { wrapToWidth } from '../wrap-text.ts'
+import { findHandsOnErrors } from './check-hands-on.ts'
 import { findStageProblems } from './check-stage.ts'
 import { fullWidthPageFitErrors } from './full-width-page.ts'
 import { initialLessonStateAt, type LessonState } from './lesson-state.ts'
@@ -71,6 +72,11 @@ export const findPageProblems = (lesson: Lesson, lab: Lab, pages = lesson.pages)
         cards,
         stopErrors(state),
         findStageProblems(state).map(error => ({ page, ...error })),
+        (showsRun(page) && state.task.kind !== 'answer' ? findHandsOnErrors(state) : []).map(({ message, path }) => ({
+          page,
+          problem: message,
+          labPath: path,
+        })),
       )
   })
 }

@@ -40,4 +40,10 @@ export const tablePanelSchema = z.strictObject({
     )
     .optional(),
   notes: z.array(liveLabelSchema).describe('Captions below the table: one live label per line.').optional(),
+  anyRun: z
+    .boolean()
+    .describe(
+      'Its headings and cells hold under any fault, so it stays in an experiment or a what-if. Each caption needs its own `anyRun`.',
+    )
+    .optional(),
 })

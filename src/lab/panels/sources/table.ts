@@ -1,17 +1,22 @@
 import type { NodeId } from '../../../kernel/ids.ts'
-import type { Lab } from '../../definition/lab.ts'
 import { type DefinitionPath, LabError } from '../../definition/lab-error.ts'
+import type { LiveLabelDefinition } from '../../definition/panels/live-label-schema.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { parseStaticNodeSet } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { compileNotes } from '../caption.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import { BLANK, type TintedLabel } from '../label.ts'
-import { compileLiveLabel } from '../live-label.ts'
+import { compileLabel } from '../live-label.ts'
 import type { GridCell, GridRow, GridShape } from '../shapes/grid.ts'
 
 type Definition = PanelDefinitionOf<'table'>
 type Evaluator<T> = (run: RunView, pageContext: PanelPageContext) => T | undefined
+type LabelCompiler = (
+  label: LiveLabelDefinition | undefined,
+  path: DefinitionPath,
+  node?: NodeId,
+) => Evaluator<TintedLabel>
 
 const DEFAULT_CELL_WIDTH = 8
 
@@ -30,14 +35,14 @@ const cellOf = (label: TintedLabel | undefined, { colourOf }: PanelPageContext):
 
 const compileRow = (
   row: Definition['rows'][number],
-  lab: Lab,
+  compile: LabelCompiler,
   path: DefinitionPath,
   node?: NodeId,
 ): Evaluator<GridRow> => {
-  const visibility = compileLiveLabel({ text: '', when: row.when }, lab, path, node)
-  const head = compileLiveLabel(row.label, lab, [...path, 'label'], node)
-  const cells = row.cells.map((cell, index) => compileLiveLabel(cell, lab, [...path, 'cells', index], node))
-  const note = compileLiveLabel(row.note, lab, [...path, 'note'], node)
+  const visibility = compile({ text: '', when: row.when }, path, node)
+  const head = compile(row.label, [...path, 'label'], node)
+  const cells = row.cells.map((cell, index) => compile(cell, [...path, 'cells', index], node))
+  const note = compile(row.note, [...path, 'note'], node)
   return (run, pageContext) => {
     const isAbsent = node !== undefined && run.world.nodes[node] === undefined
     if (isAbsent || visibility(run, pageContext) === undefined) return undefined
@@ -51,7 +56,7 @@ const compileRow = (
 
 const compileFrames = (
   { frames = [], columns: { length } }: Definition,
-  lab: Lab,
+  compile: LabelCompiler,
   path: DefinitionPath,
 ): Evaluator<GridShape['frame']> => {
   const choices = frames.map(({ columns, label }, index) => {
@@ -60,7 +65,7 @@ const compileFrames = (
       throw new LabError([...path, index, 'columns'], `there is no column ${unknown}; use 1 to ${length}.`)
     return {
       columnIndexes: columns.map(column => column - 1),
-      live: compileLiveLabel(label, lab, [...path, index, 'label']),
+      live: compile(label, [...path, index, 'label']),
     }
   })
   return (run, pageContext) => {
@@ -73,11 +78,12 @@ const compileFrames = (
 }
 
 export const createTableDataSource: PanelDataSourceFactory<Definition> = (definition, lab, path) => {
-  const { title, corner, cellWidth = DEFAULT_CELL_WIDTH } = definition
-  const aside = compileLiveLabel(definition.aside, lab, [...path, 'aside'])
-  const columns = definition.columns.map((head, index) => compileLiveLabel(head, lab, [...path, 'columns', index]))
+  const { title, corner, cellWidth = DEFAULT_CELL_WIDTH, anyRun = false } = definition
+  const compile: LabelCompiler = (label, at, wildcardNode) => compileLabel(label, lab, at, { wildcardNode, anyRun })
+  const aside = compile(definition.aside, [...path, 'aside'])
+  const columns = definition.columns.map((head, index) => compile(head, [...path, 'columns', index]))
   const notes = compileNotes(definition.notes, lab, path)
-  const frame = compileFrames(definition, lab, [...path, 'frames'])
+  const frame = compileFrames(definition, compile, [...path, 'frames'])
   const rows = definition.rows.flatMap((row, index) => {
     const rowPath = [...path, 'rows', index]
     if (row.cells.length !== columns.length)
@@ -86,10 +92,10 @@ export const createTableDataSource: PanelDataSourceFactory<Definition> = (defini
         `a row needs one cell for each column, here ${columns.length}; write "" for an empty cell.`,
       )
     const nodes = row.for === undefined ? [undefined] : parseStaticNodeSet(row.for, lab.names, [...rowPath, 'for'])
-    return nodes.map(node => compileRow(row, lab, rowPath, node))
+    return nodes.map(node => compileRow(row, compile, rowPath, node))
   })
   return {
-    fitsOneStory: true,
+    fitsOneStory: !anyRun,
     picture: (run, pageContext) => {
       const grid: GridShape = {
         kind: 'grid',
