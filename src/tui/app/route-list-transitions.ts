@@ -153,8 +153,9 @@ const finishedPracticeOf = (model: AppModel, below: AppScreen | undefined): Rout
   return isPractice(view.highlighted) && view.highlighted.isDone ? view : undefined
 }
 
-/** What enter leads to once the current screen ends. Null unless it is finished practice on a route. */
+/** What enter leads to once the current screen ends. Null unless it is finished practice or a closing quiz. */
 export const labelAfterPractice = (model: AppModel): string | null => {
+  if (currentScreen(model).kind === 'quiz' && model.screens.at(-2)?.kind === 'route-end') return "the route's end"
   const view = finishedPracticeOf(model, model.screens.at(-2))
   return view === undefined ? null : labelOfNextOnRoute(view.list.route, entryAfter(view.list, view.highlighted))
 }

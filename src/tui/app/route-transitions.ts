@@ -55,7 +55,7 @@ export const onRouteOverviewKey = (
 export const onRouteEndChoice = (model: AppModel, routeId: string, value: string): AppUpdateResult => {
   const route = findRoute(model.course, routeId)
   const home: AppModel = { ...model, screens: [HOME_SCREEN] }
-  if (route === undefined || value === 'home') return [home, []]
+  if (route === undefined) return [home, []]
   if (value === 'quiz') return openQuiz(model, quizTopicOfRoute(route, model.course))
   if (value === FALLACY_QUIZ_ENTRY.value) return openQuiz(model, fallacyQuizAfter(route, model.course)!)
   if (value === 'list') return [openRouteList(model, routeId), []]

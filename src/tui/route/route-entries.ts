@@ -75,7 +75,7 @@ export const fallacyQuizAfter = (route: Route, course: CourseIndex): QuizTopic |
 
 export const FALLACY_QUIZ_ENTRY = {
   value: 'fallacy-quiz',
-  label: 'A quiz on the fallacies',
+  label: 'The full quiz on the fallacies',
   about: 'Questions on all of the fallacies. You can take it before their lessons, because each answer is explained.',
 }
 
@@ -91,7 +91,7 @@ export const menuEntriesAtRouteEnd = (context: ScreenContext, id: string): Descr
   if (route === undefined) return []
   const quiz = {
     value: 'quiz',
-    label: isQuizDone(route, progress) ? 'Take the quiz again' : 'Finish the quiz',
+    label: isQuizDone(route, progress) ? "Repeat this route's quiz" : 'Finish the quiz',
     about: `${formatCount(route.questions.length, 'question')} about the pages of this route.`,
   }
   const suggestions = suggestionsAfter(route, context).map(({ kind, id, title, why }) => ({
@@ -99,12 +99,22 @@ export const menuEntriesAtRouteEnd = (context: ScreenContext, id: string): Descr
     label: sanitizeLine(title),
     about: `${sanitizeLine(why)} ${KIND_DESCRIPTIONS[kind]}`,
   }))
+  const skipped = routeListOf(id, context).entries.filter(entry => isPractice(entry) && !entry.isDone)
+  const list =
+    skipped.length > 0
+      ? {
+          value: 'list',
+          label: 'Practice that you skipped',
+          about: `Opens the route's list, where you can still do "${sanitizeLine(skipped[0]!.title)}"${skipped.length > 1 ? ` and ${skipped.length - 1} more` : ''}.`,
+        }
+      : { value: 'list', label: 'Back to the route', about: 'Open any chapter again.' }
   const ownQuiz = route.questions.length > 0 ? [quiz] : []
   return [
     ...(isQuizDone(route, progress) ? [] : ownQuiz),
     ...suggestions.slice(0, 1),
     ...(fallacyQuizAfter(route, course) === undefined ? [] : [FALLACY_QUIZ_ENTRY]),
     ...(context.labs.length === 0 ? [] : [SANDBOX_ENTRY]),
+    list,
     ...suggestions.slice(1),
     ...(isQuizDone(route, progress) ? ownQuiz : []),
     {
@@ -112,7 +122,5 @@ export const menuEntriesAtRouteEnd = (context: ScreenContext, id: string): Descr
       label: WHOLE_COURSE_TITLE,
       about: 'It passes over the pages that you have read.',
     },
-    { value: 'list', label: 'Back to the route', about: 'Open any chapter again, or practice that you skipped.' },
-    { value: 'home', label: 'Home', about: 'Go to the home screen.' },
   ]
 }
