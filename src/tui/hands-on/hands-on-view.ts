@@ -109,7 +109,16 @@ const stageOf = (state: HandsOnState): PageStage => {
 const paragraph = (text: string | null, style: Style, columns: number): LineBlock =>
   text === null ? [] : wrapToWidth(words(text, style), columns)
 
-const wordsOf = (state: HandsOnState, size: Size, theme: Theme) => {
+const notesOf = (state: HandsOnState, columns: number, theme: Theme): LineBlock => {
+  const own = ownPicturesOf(state)
+  const isReplaced = own.length > 0 && picturesOf(state).some(entry => !own.includes(entry))
+  return [
+    ...goalLinesOf(state, columns, theme),
+    ...paragraph(isReplaced ? "The page's picture fits only its own story." : null, 'dim', columns),
+  ]
+}
+
+const wordsOf = (state: HandsOnState, size: Size, theme: Theme, hasNotes: boolean) => {
   const { list } = state
   const { columns, rows } = size
   if (list)
@@ -119,12 +128,7 @@ const wordsOf = (state: HandsOnState, size: Size, theme: Theme) => {
       blocks: [wrapAfterPrefix(line('← → ', 'key'), momentLineOf(state, list), columns)],
     }
   if (!hasBegun(state)) return { head: [], lines: [], blocks: [] }
-  const own = ownPicturesOf(state)
-  const isReplaced = own.length > 0 && picturesOf(state).some(entry => !own.includes(entry))
-  const notes = [
-    ...goalLinesOf(state, columns, theme),
-    ...paragraph(isReplaced ? "The page's picture fits only its own story." : null, 'dim', columns),
-  ]
+  const notes = hasNotes ? notesOf(state, columns, theme) : []
   const sections = sectionsOf(state).map(section => blocksOf(section, columns, theme))
   const closing = [paragraph(successTextOf(state), 'ok', columns), paragraph(adviceOf(state), 'accent', columns)]
   const story = [...sections.map(blocks => blocks.flat()), ...closing].filter(({ length }) => length > 0)
@@ -142,9 +146,24 @@ const wordsOf = (state: HandsOnState, size: Size, theme: Theme) => {
 const tailOf = (blocks: readonly LineBlock[], rows: number): LineBlock =>
   blocks.flat().length <= rows ? blocks.flat() : tailOf(blocks.slice(1), rows)
 
+/** A wide panel has few rows for the story, so its third column takes the notes, and repeats the latest actions. */
+const fillSideColumn = (state: HandsOnState, stage: PageStage, { size, theme }: ScreenContext) => {
+  const layout = layoutOf(size)
+  const columns = layout.sideColumns
+  if (columns === 0 || theme.screenReader || !hasBegun(state)) return { stage, hasNotes: false }
+  const controls = stage.drawControls(columns, planStage(stage, layout).controls === 'packed', theme)
+  const notes = notesOf(state, columns, theme)
+  const hasNotes = notes.length > 0 && controls.length + 1 + notes.length <= layout.rows
+  const above = joinWithBlankRows(hasNotes ? [controls, notes] : [controls])
+  const headings = sectionsOf(state).flatMap(section => blocksOf({ ...section, lines: [] }, columns, theme))
+  const actions = tailOf(headings, Math.max(0, layout.rows - above.length - 2))
+  const lines = actions.length > 0 ? [...above, blankLine, line('your latest actions', 'dim'), ...actions] : above
+  return { stage: { ...stage, drawControls: () => lines }, hasNotes }
+}
+
 const computeView = (state: HandsOnState, context: ScreenContext): HandsOnView => {
   const { size, theme, focus } = context
-  const stage = stageOf(state)
+  const { stage, hasNotes } = fillSideColumn(state, stageOf(state), context)
   const hasTimeBar = theme.screenReader || planStage(stage, layoutOf(size)).controls !== 'elsewhere'
   const controlsAcross =
     hasTimeBar || state.list
@@ -155,7 +174,7 @@ const computeView = (state: HandsOnState, context: ScreenContext): HandsOnView =
     columns: wrapWidthOf(pane.proseColumns, theme),
     rows: theme.screenReader ? Number.POSITIVE_INFINITY : pane.rows,
   }
-  const { head, lines, blocks } = wordsOf(state, room, theme)
+  const { head, lines, blocks } = wordsOf(state, room, theme, !hasNotes)
   const isHidden = !pane.isSideBySide && !theme.screenReader && focus === 'stage'
   const repeatedRows = isHidden
     ? Math.max(1, Math.min(MAX_REPEATED_ROWS, pane.rows - planStage(stage, pane).minPictureRows))
