@@ -23,7 +23,8 @@ export const describeOpenRequests = (session: LabSession): string | null => {
     session,
     open.map(({ client }) => client),
   )
-  if (open.length === 1) return `A request from ${names} has no answer yet.`
+  const isLatest = open[0] === session.history.findLast(({ client }) => client === open[0]!.client)
+  if (open.length === 1) return `${isLatest ? 'A' : 'An earlier'} request from ${names} has no answer yet.`
   return `${open.length} requests${names === null ? '' : ` from ${names}`} have no answer yet.`
 }
 

@@ -27,21 +27,34 @@ export interface Section {
   readonly lines: readonly AccountLine[]
 }
 
+/** If the machines do only a few things, a crowd's outcomes are counted before and after each. */
+const MAX_TURNING_POINTS = 4
+
 type Repeats = readonly [StoryLine, ...StoryLine[]]
 
 /** People's requests and faults keep their places. So does what a machine does twice, such as taking over. */
 const foldRepeats = (lines: readonly StoryLine[], lab: Lab): readonly Repeats[] => {
   const mayFold = (line: StoryLine): boolean =>
     isAboutCrowd(line, lab) || ['lost', 'machine', 'finding'].includes(line.kind)
+  const deeds = lines.filter(line => line.kind === 'machine' && !isAboutCrowd(line, lab))
+  const turningPoints = deeds.length <= MAX_TURNING_POINTS ? deeds : []
   // Nothing folds across a fault of the story, or it would seem to have happened before that fault.
   let faults = 0
+  let turns = 0
   const keyOf = (line: StoryLine): unknown => {
     if (line.kind === 'action') faults++
-    return mayFold(line) ? `${faults} ${repeatKeyOf(line)}` : line
+    if (turningPoints.includes(line)) turns++
+    const phase = line.kind === 'completion' ? `${faults} ${turns}` : faults
+    return mayFold(line) ? `${phase} ${repeatKeyOf(line)}` : line
   }
   const isOfMachine = ([first]: Repeats): boolean => first.kind === 'machine' && !isAboutCrowd(first, lab)
   // A machine's last line has to be about its present state.
-  const placeOf = (repeats: Repeats): number => lines.indexOf(repeats.at(isOfMachine(repeats) ? -1 : 0)!)
+  const placeOf = (repeats: Repeats): number => {
+    const place = lines.indexOf(repeats.at(isOfMachine(repeats) ? -1 : 0)!)
+    if (repeats.length === 1 || repeats[0].kind !== 'invocation') return place
+    // A crowd's requests stand before their effects, even if the first of those belongs to an earlier request.
+    return lines.slice(0, place).findLastIndex(line => !isAboutCrowd(line, lab)) + 0.5
+  }
   return [...groupBy(lines, keyOf).values()]
     .flatMap((repeats): readonly Repeats[] =>
       repeats.length === 2 && isOfMachine(repeats) ? [[repeats[0]], [repeats[1]!]] : [repeats],

@@ -150,12 +150,13 @@ const templatesOf = (lab: Lab, departures: Departures): Lab['story'] => {
     refused: '{client} {is|are} refused',
     ...templates,
     ...Object.fromEntries([...elections, ...failures, ...answers]),
+    'steps down': templates['steps down'] || '{node} no longer {leads|lead}',
     'acked-write-lost': ownFinding('acked-write-lost'),
     converged: ownFinding('converged'),
   }
 }
 
-/** Its machines behave as in the page's lab. It tells and draws the run differently, and judges only the scene's goal. */
+/** Its machines behave as in the page's lab. It tells and draws differently, and has only the scene's goal. */
 const labOf = ({ baseline: { lab }, goal }: Scene, { acts }: Plan): Lab => {
   const own = acts.filter(({ kind }) => kind !== 'move')
   const departures: Departures = {

@@ -1,6 +1,5 @@
 import { groupBy } from '../../kernel/group-by.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
-import { memoizeLast } from '../../kernel/memoize-last.ts'
 import type { Operation } from '../../kernel/operation.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { Sliced } from '../../kernel/sliced.ts'
@@ -11,16 +10,14 @@ import type { CommandLogEntry } from '../../lab/run/run-state.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
 import { capitalise, formatSentence } from '../../lab/story/sentence.ts'
 import { resent } from '../../lab/what-if/reasons/absorbed.ts'
-import type { Failure } from '../../lab/what-if/reasons/facts.ts'
-import { endUsOf, failureOf } from '../../lab/what-if/reasons/failure.ts'
-import { tellExplanation } from '../../lab/what-if/reasons/tell-facts.ts'
 import type { Flight, Traffic } from '../../lab/what-if/reasons/traffic.ts'
-import { indexTraffic, isAnswer, roleOf } from '../../lab/what-if/reasons/traffic.ts'
+import { isAnswer, roleOf } from '../../lab/what-if/reasons/traffic.ts'
 import { isMereOrder, isUntoldOk } from '../../lab/what-if/requests.ts'
 import { nameOfEnd, namesOf, possessiveOf } from '../../lab/what-if/tell-command.ts'
 import { nameOfMessage } from './drops.ts'
 import type { Plan, TimedAct } from './plan.ts'
 import { commandsOfAct } from './plan.ts'
+import { reasonsOf } from './reasons.ts'
 import type { Outlook } from './rest.ts'
 
 /** A fact of the trace that the narrator does not tell. */
@@ -31,9 +28,6 @@ export interface Remark {
   /** Set for the reason why this request failed. */
   readonly requestId?: RequestId
 }
-
-/** A crowd's failures are much alike, so only the first few after each action are examined. */
-const MAX_CROWD_FAILURES = 40
 
 export const logEntryOf = (act: TimedAct, { commandLog }: RunView): CommandLogEntry | undefined =>
   commandLog.find(({ command }) => command === commandsOfAct(act)[0])
@@ -126,6 +120,15 @@ const remarksOnRequest = (op: Operation, run: Traffic): readonly Remark[] => {
   ].flatMap(remark => remark || [])
 }
 
+/** A lab may keep quiet about a crowd's answers, but the learner waits for this one. */
+const remarksOnAnswer = (id: RequestId, { lab, view }: Traffic): readonly Remark[] => {
+  const op = view.history.find(one => one.id === id)
+  const isNarrated = view.story.some(({ kind, requestIds }) => kind === 'completion' && requestIds?.includes(id))
+  if (op?.outcome !== 'ok' || !isRead(op) || !hasWorkload(lab, op.client) || isNarrated) return []
+  const answer = view.trace.find(({ effects }) => effects.some(one => one.type === 'completed' && one.op === id))
+  return answer ? [{ index: answer.index, text: `The request from ${nameOfEnd(lab, [op.client])} is answered` }] : []
+}
+
 const remarksOnDrop = (act: TimedAct, message: Flight, { index }: TraceEvent, run: Traffic): readonly Remark[] => {
   const loss =
     act.watchesFromUs === undefined && !isTold(index, run)
@@ -157,48 +160,18 @@ const remarkOnUndoing = ({ cause, index }: TraceEvent, own: readonly TraceEvent[
   return { index: end.index, text: `The story's own repair ${what}` }
 }
 
-const namesFault = (facts: Failure, { cause }: TraceEvent): boolean => {
-  if (cause.type !== 'act') return false
-  const { id, from, to, loss } = facts.message
-  const isCut = (a: NodeId, b: NodeId): boolean =>
-    cause.kind === 'cut' && cause.links.some(link => link[0] === a && link[1] === b)
-  const isKilled = (node: NodeId): boolean => cause.kind === 'crash' && cause.nodes.includes(node)
-  if (facts.kind === 'too few') return facts.absences.some(({ node }) => isKilled(node) || isCut(to, node))
-  if (facts.kind === 'crashed' || loss?.reason === 'receiver-down') return isKilled(to)
-  return facts.kind === 'lost' && (cause.messages.includes(id) || (loss?.reason === 'cut' && isCut(from, to)))
-}
-
-/** Whether a later action could alter a request's reason, like a repair that lets a late answer through. */
-const touches = (action: TraceEvent, op: Operation, run: Traffic): boolean =>
-  action.atUs === endUsOf(op, run) ||
-  run.flightsOf(op.id).some(({ handled }) => handled && handled.index > action.index)
-
-/** A crowd gets a reason only if it names one of the learner's `faults`, which are in the order of time. */
-function* reasonsOf(faults: readonly TraceEvent[], { traffic: run, ahead }: Outlook): Sliced<readonly Remark[]> {
-  const trafficBefore = memoizeLast(({ index }: TraceEvent) => indexTraffic(ahead.seek({ eventCount: index }).recorded))
-  const { lab, view } = run
-  const operations = new Map(view.history.map(op => [op.id, op]))
-  const reasons: Remark[] = []
-  let crowdFailures = MAX_CROWD_FAILURES
-  for (const event of view.trace) {
-    if (faults.includes(event)) crowdFailures = 0
-    for (const effect of event.effects) {
-      const op = effect.type === 'completed' && effect.outcome !== 'ok' && operations.get(effect.op)
-      if (!op || isMereOrder(lab, op)) continue
-      const isOfCrowd = hasWorkload(lab, op.client)
-      if (isOfCrowd && crowdFailures++ >= MAX_CROWD_FAILURES) continue
-      const next = isOfCrowd
-        ? undefined
-        : faults.find(({ index, cause }) => index > event.index && cause.type === 'act')
-      const facts = failureOf(op, next && touches(next, op, run) ? trafficBefore(next) : run)
-      yield
-      if (!facts || (isOfCrowd && !faults.some(fault => fault.index < event.index && namesFault(facts, fault))))
-        continue
-      const text = tellExplanation({ run: 'now', facts }, lab)
-      reasons.push({ index: event.index, requestId: op.id, text })
-    }
-  }
-  return reasons
+/** If no store has changed since the latest action, a repair, the loss would be blamed on it for no reason. */
+const remarksOnLateReports = (acts: Plan['acts'], run: Traffic): readonly Remark[] => {
+  const changes = [NOTE_TEXTS.applied, NOTE_TEXTS.rolledBack].flatMap(run.notesOf).map(({ event }) => event.atUs)
+  const inOrder = acts.toSorted((a, b) => a.atUs - b.atUs)
+  const reports = groupBy(run.view.findingsOf('acked-write-lost'), ({ atIndex }) => atIndex)
+  return [...reports].flatMap(([index, [{ atUs }]]) => {
+    const act = inOrder.findLast(one => one.atUs < atUs)
+    const isNarrated = run.view.story.some(line => line.isBelated && line.index === index)
+    return isNarrated && act?.kind === 'repair' && !changes.some(us => act.atUs <= us && us <= atUs)
+      ? { index, text: 'That may have happened earlier, because a loss is reported only once every fault is healed' }
+      : []
+  })
 }
 
 export function* remarksOf({ acts }: Plan, outlook: Outlook, startUs: number): Sliced<readonly Remark[]> {
@@ -206,8 +179,9 @@ export function* remarksOf({ acts }: Plan, outlook: Outlook, startUs: number): S
   const struck = acts.flatMap(act =>
     (logEntryOf(act, run.view)?.events ?? []).map(index => ({ act, event: run.view.trace[index]! })),
   )
-  const onFaults = struck.flatMap(({ act, event }): readonly Remark[] => {
+  const onActs = struck.flatMap(({ act, event }): readonly Remark[] => {
     const { cause, index } = event
+    if (cause.type === 'invoke' && act.kind === 'request') return remarksOnAnswer(cause.request.id, run)
     if (cause.type !== 'act') return []
     const dropped = act.kind === 'drop' && run.flights.find(({ id }) => cause.messages.includes(id))
     if (dropped) return remarksOnDrop(act, dropped, event, run)
@@ -222,7 +196,8 @@ export function* remarksOf({ acts }: Plan, outlook: Outlook, startUs: number): S
     .filter(({ act }, at) => act.kind === 'fault' && struck[at - 1]?.act !== act)
     .flatMap(({ event }) => remarkOnUndoing(event, own, run))
   return [
-    ...onFaults,
+    ...onActs,
+    ...remarksOnLateReports(acts, run),
     ...[...groupBy(undoings, ({ index }) => index).values()].map(([first]) => first),
     ...run.view.history
       .filter(({ client, invokedUs }) => invokedUs >= startUs && !hasWorkload(run.lab, client))

@@ -136,7 +136,7 @@ export const adviceOf = (state: HandsOnState): string | null => {
   const seemsWon =
     goal && !hasWon(goal, session) && goal.parts.length > 0 && goalPartStates(goal, session).every(({ holds }) => holds)
   return seemsWon
-    ? 'The steps are met, but not in the way that the goal means. Press u to go back.'
+    ? "The steps are met, but the goal's explanation may not hold in this run, so it does not count. Press u to go back."
     : describeUnnoticed(state)
 }
 

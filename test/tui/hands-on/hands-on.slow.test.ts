@@ -306,3 +306,38 @@ describe('the account', () => {
     expect(textOf(open(PARTITION, 1, 'p 1 w h k 1').press('!'))).toContain('leaves out your repairs')
   })
 })
+
+describe('the story of an experiment', () => {
+  it.each([
+    ['says why a client never turns to the new leader', PARTITION, 1, 'k 1 w', /Alice is set up to ask only n1/],
+    ['tells when a leader steps down', 'pacelc/four-quadrants', 3, '1 p 1 h', /Heal the network.*no longer leads/],
+    [
+      "counts a crowd's outcomes before and after a machine acts",
+      'base/soft-state',
+      1,
+      'k p 1',
+      /gets a taxi\|The office clears out t1\|Alice gets 5/,
+    ],
+    [
+      "puts a crowd's requests before their effects",
+      'failures/omission',
+      1,
+      '1 k 1 h 2',
+      /Restart the office.*17 sales.*books 15/,
+    ],
+    ['tells the answer to a request made for a crowd', 'cap/availability', 3, 'r', /A shopper looks.*is answered/],
+  ])('%s', (_, lesson, page, keys, story) => {
+    expect(storyOf(open(lesson, page, keys)).join('|')).toMatch(story)
+  })
+
+  it('does not blame a repair for an earlier loss', () => {
+    const late = /may have happened earlier/
+    expect(storyOf(play(choose(open('failures/timing', 2, '1 k left'), 'the database'), 'h')).join()).toMatch(late)
+    expect(storyOf(open(PARTITION, 2, 'p w b h')).join()).not.toMatch(late)
+  })
+
+  it("keeps the goal and the latest actions in a wide panel's third column", () => {
+    const side = open('cap/consistency', 1, 'k 1 w', { columns: 140, rows: 14 }).rows.map(row => row.slice(100))
+    expect(side.join()).toMatch(/Alice has her OK.*your latest actions.*Alice puts the flight/)
+  })
+})
