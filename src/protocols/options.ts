@@ -21,6 +21,7 @@ export interface OfferedNumber {
   readonly rangesUpTo?: string
   /** All nodes of a role have to agree on it. */
   readonly isShared?: true
+  readonly needsPeers?: true
   /** The number has no effect in a run in which its node never meets this occasion. */
   readonly mattersOn?: Occasion
   /** For these requests, a client's option of the same name takes its place unless it is 0. */

@@ -48,6 +48,7 @@ panels:
   race:
     kind: timeline
     title: each withdraws $60
+    aside: database in the city
     fromMs: 280
     axisMs: 500
     dense: true
@@ -56,20 +57,36 @@ panels:
         thin: true
         bar:
           - { text: transaction, when: alice.txn open, tint: plain }
+          - text: "{ok of alice} of {operations of alice} paid"
+            when: measure ok of alice >= 1
+            latest: not alice.txn ok
           - { text: no answer, latest: alice.txn unknown, tint: bad }
           - { text: refused, latest: alice.txn fail, tint: bad }
           - { text: paid, when: alice.txn ok, tint: ok }
       - label: ""
         for: alice
         marks:
-          - { note: reads, text: "reads {city.account}" }
-          - note: writes
-            text: { text: writes $40, when: knob isolation=committed or city has account=100, tint: magenta }
+          - note: reads
+            field: found
+            text:
+              text: reads
+              when: measure operations of alice >= 2 or not ever (alice notes "begins again")
+          - { when: sent reply like "committed" to alice, text: "writes {city.account}" }
           - { note: begins again, text: aborted, sign: bad }
+      - label: retry
+        for: alice
+        when: ever (alice notes "begins again")
+        marks:
+          - note: reads
+            field: found
+            text: { text: reads, when: measure operations of alice = 1 and ever (alice notes "begins again") }
       - label: Bob
         thin: true
         bar:
           - { text: transaction, when: bob.txn open, tint: plain }
+          - text: "{ok of bob} of {operations of bob} paid"
+            when: measure ok of bob >= 1
+            latest: not bob.txn ok
           - { text: no answer, latest: bob.txn unknown, tint: bad }
           - { text: refused, latest: bob.txn fail, tint: bad }
           - { text: paid, when: bob.txn ok, tint: ok }
@@ -77,11 +94,11 @@ panels:
         for: bob
         marks:
           - note: reads
+            field: found
             text:
-              text: "reads {city.account}"
+              text: reads
               when: measure operations of bob >= 2 or not ever (bob notes "begins again")
-          - note: writes
-            text: { text: writes $40, when: knob isolation=committed or city has account=100, tint: magenta }
+          - { when: sent reply like "committed" to bob, text: "writes {city.account}" }
           - { note: begins again, text: aborted, sign: bad }
       - label:
           text: retry
@@ -90,8 +107,8 @@ panels:
         when: knob isolation=serializable
         marks:
           - note: reads
-            text:
-              { text: "reads {city.account}", when: measure operations of bob = 1 and ever (bob notes "begins again") }
+            field: found
+            text: { text: reads, when: measure operations of bob = 1 and ever (bob notes "begins again") }
       - { label: account, bar: [{ text: dead, when: city is down, tint: bad }, "{city.account}"] }
       - { label: "", when: knob isolation=committed, marks: [{ when: see lost-update, text: overwritten, sign: bad }] }
     notes:
@@ -250,6 +267,9 @@ keys:
   p: { do: cut(city|airport), label: partition, tells: The network is partitioned }
   h: { do: heal, label: heal, tells: The partition heals }
 handsOn:
+  messages:
+    request like "read": read
+    request like "commit": commit
   people:
     - on: [how-much-may-a-site-risk]
       keys:
@@ -487,7 +507,11 @@ goals:
 
 results:
   - { say: Bob sees, answer: bob.read, on: [committed-but-where] }
-  - { say: Balance, stored: account, of: city, on: [one-account-two-cards, one-after-the-other, what-acid-promises] }
+  - say: Balance
+    stored: account
+    of: city
+    is: [{ text: database down, when: city is down }]
+    on: [one-account-two-cards, one-after-the-other, what-acid-promises]
   - say: Balance
     stored: account
     of: city,airport

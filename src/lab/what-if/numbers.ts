@@ -58,7 +58,8 @@ export const numbersOfNode = (node: NodeSpec, spec: SimSpec): readonly RunNumber
   const ofProtocol = Object.entries(options.declared).flatMap(([name, { whatIf, accepts, expects }]) => {
     if (whatIf === undefined) return []
     const hasEffect = prerequisites[name]?.some(prerequisite => isMet(prerequisite, node, spec)) ?? true
-    const isOffered = hasEffect && (whatIf.isMain ?? Object.hasOwn(node.config as JsonObject, name))
+    const lacksPeers = whatIf.needsPeers && node.peers.length === 0
+    const isOffered = hasEffect && !lacksPeers && (whatIf.isMain ?? Object.hasOwn(node.config as JsonObject, name))
     const max = (whatIf.atMost ? [node, ...spec.nodes] : [])
       .map(other => configOf(other)[whatIf.atMost!])
       .find(limit => typeof limit === 'number')

@@ -25,7 +25,7 @@ import { trafficOf } from './reasons/traffic.ts'
 import { areOverlapping, endsFault, repairOf, restoresDefault, targetsOf } from './repairs.ts'
 import type { Replay } from './replay.ts'
 import { type DoneStep, doneStepsOf, type Step, stepsOf } from './steps.ts'
-import { namesOf, sceneOf, tellCommand } from './tell-command.ts'
+import { formatMoment, namesOf, sceneOf, tellCommand } from './tell-command.ts'
 
 const AWAITED_FATES: { readonly [Status in OperationStatusFilter]?: string } = {
   ok: "{who}'s OK",
@@ -282,7 +282,7 @@ export const remarksOn = (before: Replay, after: Replay): readonly string[] => {
     ...new Set([...missed, ...describeEndedFaults(before, after)]),
     ...(isSameJson(after.opening, before.opening)
       ? []
-      : ['The change applies from the very start, so the story begins in another state.']),
+      : [`The runs already differ when the story begins, at ${formatMoment(after.baseline.setupEndUs, after.lab)}.`]),
     ...describeSuspicion(before, after),
     ...describeRequestLimit(after),
     ...describeOverrides(after),

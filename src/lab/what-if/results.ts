@@ -84,9 +84,11 @@ const stepRows = (before: Replay, after: Replay): readonly Row[] => {
 /** The lab's results, or else what each person got and the values of the goal's steps. */
 export const resultsOf = (before: Replay, after: Replay): readonly ComparedResult[] => {
   const named = namedRows(before, after)
-  const reached = (reading: Reading, { end }: Replay): Reading =>
+  const reached = (reading: Reading, { end }: Replay): Reading => {
     // A story whose machines never rest is judged where it stops, with or without the change.
-    reading.isFinal || end === 'settled' || (end === 'endless' && before.end === 'endless') ? reading : CUT_OFF
+    if (reading.isFinal || end === 'settled' || (end === 'endless' && before.end === 'endless')) return reading
+    return end === 'endless' && !reading.gap ? { ...CUT_OFF, text: `${reading.text} (so far)` } : CUT_OFF
+  }
   return (named.length > 0 ? named : [...peopleRows(before, after), ...stepRows(before, after)]).map(row => {
     const [old, now] = [reached(row[1], before), reached(row[2], after)]
     return { label: row[0], before: old.text, now: now.text, differs: differ(old, now, noiseUsOf(before)) }

@@ -63,7 +63,7 @@ export const databaseOptions = defineOptions({
     min: 0.001,
     default: 100,
     doc: 'The delay before a commit is shipped to the other databases, and the interval between retries.',
-    whatIf: { label: 'replication delay', unit: 'ms' },
+    whatIf: { label: 'replication delay', unit: 'ms', needsPeers: true },
   }),
   apologise: booleanOption({
     default: false,

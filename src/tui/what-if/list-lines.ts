@@ -57,7 +57,8 @@ const headingOf = (listed: readonly (ListedResult | undefined)[]): string => {
 
 const resultLine = (results: ListedResult | undefined, heading: string, isBrief: boolean): Line => {
   if (typeof results !== 'object') return line(results ?? '...', 'dim')
-  const result = results.find(({ label }) => label === heading) ?? results.find(({ differs }) => differs)
+  const headed = results.find(({ label }) => label === heading)
+  const result = [headed, ...results].find(one => one?.differs) ?? headed
   if (!result?.differs) return words(isBrief || !result ? 'as before' : formatUnchanged(result), 'dim')
   return words(result.label === heading ? result.now : `${result.label}: ${result.now}`, 'highlight')
 }

@@ -3,6 +3,7 @@ import { type JsonObject, textOf } from '../../../kernel/json.ts'
 import { formatUsAsSeconds } from '../../../kernel/time.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
 import { FACT_LABELS, NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
+import { formatInUnit } from '../../../kernel/units.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { parseStaticNodeSet } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
@@ -20,6 +21,7 @@ interface Write {
   readonly value: string
   readonly atUs: number
   readonly stampUs: number
+  readonly exactStampUs: number
   readonly earliestUs: number
   readonly committedUs: number | undefined
   readonly isDropped: boolean
@@ -27,6 +29,16 @@ interface Write {
 
 /** Rounds as the story does, so that the ruler draws the numbers that the learner reads. */
 const asShownUs = (us: number): number => Number((us / 1e6).toFixed(2)) * 1e6
+
+const byStamp = (a: Write, b: Write): number => a.exactStampUs - b.exactStampUs
+
+/** For two timestamps that are drawn as the same number. */
+const describeTie = (writes: readonly Write[]): string | undefined => {
+  const [low, high] = writes.toSorted(byStamp)
+  if (!low || low.stampUs !== high?.stampUs) return undefined
+  const leadMs = byStamp(high, low) / 1000
+  return leadMs ? `"${high.value}" is stamped ${formatInUnit(leadMs, 'ms')} higher.` : 'Request IDs break the tie.'
+}
 
 /** The operations that an event starts, completes or has a message about. */
 const operationsIn = ({ cause, effects }: TraceEvent): readonly RequestId[] =>
@@ -54,14 +66,13 @@ const observe = (before: readonly Write[], event: TraceEvent, run: RunView): rea
         value,
         atUs,
         stampUs: asShownUs(latestUs),
+        exactStampUs: latestUs,
         earliestUs: asShownUs(earliestUs),
         committedUs: undefined,
         isDropped: false,
       }
-      // The ruler has room for two writes, and the one that still wins keeps its place.
-      const [oldest, ...newer] = [...writes, write]
-      const stillWins = newer.every(({ stampUs }) => stampUs < oldest!.stampUs)
-      writes = [...(stillWins ? writes.slice(0, 1) : writes.slice(-1)), write]
+      // The ruler has room for two writes, and the one to beat keeps its place.
+      writes = [...writes.toSorted(byStamp).slice(-1), write]
     } else {
       // A call that arrives twice is stamped twice, and the second timestamp may still win.
       const hasLost = ({ op, stampUs }: Write): boolean => {
@@ -124,6 +135,7 @@ export const createClocksDataSource: PanelDataSourceFactory<PanelDefinitionOf<'c
     observe: (writes = [], event, run) => observe(writes, event, run),
     picture: (run, page, writes = []) => {
       const latest = writes.at(-1)
+      const tie = run.lab.departures && describeTie(writes)
       const isWaiting = latest !== undefined && latest.earliestUs < latest.stampUs
       return {
         title: definition.title,
@@ -140,7 +152,7 @@ export const createClocksDataSource: PanelDataSourceFactory<PanelDefinitionOf<'c
                   (run.status(node) === 'up' ? undefined : troubleLabelOf(run, node)) ?? state(run, page),
                 ),
               ),
-            writes: writes.map(({ op, value, committedUs, ...write }) => ({
+            writes: writes.map(({ op, value, committedUs, exactStampUs, ...write }) => ({
               ...write,
               value: { text: value, tint: page.colourOf(value) },
               untilUs: committedUs ?? run.nowUs,
@@ -148,7 +160,7 @@ export const createClocksDataSource: PanelDataSourceFactory<PanelDefinitionOf<'c
             interval:
               isWaiting && run.nowUs <= (latest.committedUs ?? Infinity) ? intervalOf(latest.node, run) : undefined,
           },
-          ...caption(run, page),
+          ...(tie ? [{ kind: 'text', lines: [[{ text: tie }]] } as const] : caption(run, page)),
         ],
       }
     },

@@ -113,10 +113,18 @@ const isAboutMessages = (condition: Condition): boolean =>
   condition.type === 'message' ||
   ((condition.type === 'all' || condition.type === 'any') && condition.of.some(isAboutMessages))
 
-const withNoteField = (label: TintedLabel, effect: TraceEffect | undefined, field: string | undefined): TintedLabel => {
+const withNoteField = (
+  label: TintedLabel,
+  effect: TraceEffect | undefined,
+  field: string | undefined,
+  lab: Lab,
+): TintedLabel => {
   if (field === undefined || effect?.type !== 'note') return label
   const [, value] = Object.entries(effect.data ?? {}).find(([name]) => name === field) ?? []
-  return { ...label, text: [label.text, ...toPlaceholderValues(value)].join(' ').trim() }
+  const text = toPlaceholderValues(value)
+    .map(one => lookup(lab.valueLabels, one) ?? one)
+    .join(' ')
+  return { text: `${label.text} ${text}`.trim(), tint: label.tint ?? lookup(lab.definition.colours ?? {}, text) }
 }
 
 /** A what-if can repeat a request that its page makes once, and then each one counts. */
@@ -150,7 +158,7 @@ const createMarkRecorder = (
     const { atUs, effects } = event ?? { atUs: run.nowUs, effects: [] }
     const matchCount = condition === null ? Number(effects.some(matchesEffect)) : countMatches(condition, run)
     const label = matchCount > series.matchCount ? labelAtRecordingTime(labelOf, run) : undefined
-    const mark = label && withNoteField(label, effects.find(matchesEffect), field)
+    const mark = label && withNoteField(label, effects.find(matchesEffect), field, lab)
     const next = mark ? append(run.lab.departures ? thinnedOut(series) : series, atUs, mark) : series
     return isEdgeTriggered && matchCount !== series.matchCount ? { ...next, matchCount } : next
   }
@@ -184,7 +192,8 @@ const compileBar = (row: RowDefinition, lab: Lab, path: DefinitionPath, node: No
       run.lab.departures?.verbs.includes(run.status(machine) === 'paused' ? 'pause' : 'crash') &&
       run.status(machine) !== 'up' &&
       !(conditions.length > 0 && conditions.every(one => asksOnlyOthers(one, machine, run)))
-    return (isStopped ? troubleLabelOf(run, machine) : undefined) ?? bar(run, pageContext)
+    const trouble = isStopped && troubleLabelOf(run, machine)
+    return trouble ? { ...trouble, isTrouble: true } : bar(run, pageContext)
   }
 }
 
@@ -224,7 +233,9 @@ const spanRow = (
     const text = row.formatLength
       ? `${label.text} for ${row.formatLength((endUs ?? run.nowUs) - atUs)}`.trim()
       : label.text
-    return [{ text, tint: label.tint, fromUs: atUs, toUs, isOpen: endUs === undefined, isThin: row.isThin }]
+    // Thin bars run into each other, so a freeze would seem to last for the whole row.
+    const isThin = row.isThin && !('isTrouble' in label)
+    return [{ text, tint: label.tint, fromUs: atUs, toUs, isOpen: endUs === undefined, isThin }]
   }),
   marks: row.marks
     .flatMap(({ sign, recorder }) =>

@@ -56,13 +56,17 @@ export const crosses = ([left, right]: Ends, { from, to }: Pick<MessageRecord, '
 
 export const isUsed = (story: Replay, ends: Ends): boolean => castOf(story).messages.some(one => crosses(ends, one))
 
+/** Unlike `isUsed`, this counts the set-up. */
+const isLinked = (story: Replay, { contacts }: RunView, ends: Ends): boolean =>
+  isUsed(story, ends) || contacts.some(one => crosses(ends, one))
+
 const cutOf = (sides: Cut['sides']): Cut => ({ verb: 'cut', sides, oneWay: false })
 
 const isolationsOf = (story: Replay): readonly PossibleCut[] =>
   machinesOf(story).map(({ name, digit, ids, nodes: [{ id, peers }] }) => {
     const others = castOf(story).nodes.filter(other => !ids.includes(other.id))
     // A replica keeps its own clients, as in the partitions of the lessons. Any other machine loses everybody.
-    const isReplica = isUsed(story, [ids, peers.filter(peer => peer !== id)])
+    const isReplica = isLinked(story, story.view, [ids, peers.filter(peer => peer !== id)])
     const ends: Ends = [ids, others.flatMap(other => (isReplica && other.kind === 'client' ? [] : other.id))]
     return { label: `cut off ${name}`, digit, cut: cutOf(isReplica ? [ids] : ends), ends, names: [name] }
   })
@@ -81,11 +85,11 @@ const partitionsOf = (story: Replay, run: RunView): readonly PossibleCut[] => {
     })
 }
 
-const usedLinksOf = (story: Replay, { contacts }: RunView): readonly PossibleCut[] =>
+const usedLinksOf = (story: Replay, run: RunView): readonly PossibleCut[] =>
   partiesOf(story).flatMap((left, index, parties) =>
     parties.slice(index + 1).flatMap(right => {
       const ends: Ends = [left.ids, right.ids]
-      if (!isUsed(story, ends) && !contacts.some(one => crosses(ends, one))) return []
+      if (!isLinked(story, run, ends)) return []
       const names = [left.name, right.name]
       return { label: `cut ${names.map(name => name.replace(/^the /, '')).join(' – ')}`, cut: cutOf(ends), ends, names }
     }),

@@ -107,7 +107,7 @@ export const momentOfStory = memoizeWeakly((before: Replay): Parameter => {
     unit,
     whyRefused: ms =>
       msToUs(ms) < setupEndUs ? `the story begins ${atTime(setupEndUs / 1000)}` : whyTimeIsRefused(ms, unit),
-    describe: ms => named.get(ms) ?? (msToUs(ms) === setupEndUs ? 'at the start' : atTime(ms)),
+    describe: ms => named.get(ms) ?? (ms === 0 ? 'at the start' : atTime(ms)),
   }
 })
 

@@ -160,14 +160,8 @@ const victimOf = (command: Command): string | null => {
   return other === undefined ? victim : null
 }
 
-const withVictim = (command: Command, node: string): Command => {
-  if (victimOf(command) === null) return command
-  return 'nodes' in command
-    ? { ...command, nodes: [node] }
-    : 'sides' in command
-      ? { ...command, sides: [[node]] }
-      : command
-}
+const withVictim = (command: Command, node: string): Command =>
+  'nodes' in command ? { ...command, nodes: [node] } : 'sides' in command ? { ...command, sides: [[node]] } : command
 
 const victimActions = (before: Replay, fault: PageFault, name: string): readonly Action[] => {
   const { do: command } = fault[0].command
@@ -182,7 +176,9 @@ const victimActions = (before: Replay, fault: PageFault, name: string): readonly
       clause: ([machine]) => `${name} strikes ${machine} instead`,
       parameters: [{ row: 'machine', kind: 'other', values: [...others.keys()], initial: 0, describe }],
       change: ([index = 0]) =>
-        fault.flatMap(step => replacing(step, { do: withVictim(step.command.do, others[index]!) })),
+        fault
+          .filter(step => victimOf(step.command.do))
+          .flatMap(step => replacing(step, { do: withVictim(step.command.do, others[index]!) })),
     },
   ]
 }

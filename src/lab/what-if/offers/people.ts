@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../kernel/ids.ts'
-import type { Operation } from '../../../kernel/operation.ts'
+import { isRead, type Operation } from '../../../kernel/operation.ts'
 import { formatUsAsSeconds, msToUs, SECOND_MS } from '../../../kernel/time.ts'
 import type { LabKeyBinding } from '../../definition/lab.ts'
 import { added, removed } from '../../language/change.ts'
@@ -100,7 +100,10 @@ const amountActions = ({ step, request }: MadeRequest): readonly Action[] => {
 
 const plainDeedOf = (before: Replay, request: Request): string => {
   const who = nameOfEnd(before.lab, request.clients)
-  return `${who} ${clientsOf(before, request).length > 1 || takesPlural(before.lab, who) ? 'ask' : 'asks'}`
+  const clients = clientsOf(before, request)
+  const alsoWrites = before.view.history.some(op => clients.includes(op.client) && !isRead(op))
+  const verb = request.kind === 'read' && alsoWrites ? 'read' : 'ask'
+  return `${who} ${verb}${clients.length > 1 || takesPlural(before.lab, who) ? '' : 's'}`
 }
 
 const deedOf = (before: Replay, { atUs }: DoneStep, request: Request, isAlone: boolean): string => {

@@ -2,7 +2,7 @@ import { memoizeWeakly } from '../../../kernel/memoize-last.ts'
 import { msToUs } from '../../../kernel/time.ts'
 import { formatCommand } from '../../language/command-text.ts'
 import { endsFault, restoresDefault } from '../repairs.ts'
-import { type Step, stepsOf } from '../steps.ts'
+import { doneStepsOf, type Step } from '../steps.ts'
 import type { Fault } from './facts.ts'
 import type { Flight, Traffic } from './traffic.ts'
 
@@ -10,9 +10,7 @@ const VERBS = ['crash', 'pause', 'slow', 'clock', 'cut', 'link'] as const
 
 /** Oldest first. */
 export const faultsOf = memoizeWeakly(({ view, lab }: Traffic): readonly Fault[] => {
-  const steps = stepsOf(view)
-    .filter(({ state }) => state === 'done')
-    .sort((a, b) => a.atUs! - b.atUs!)
+  const steps = doneStepsOf(view)
   const repairs = new Set<Step>()
   return steps.flatMap((step, index) => {
     const { do: command } = step.command
@@ -28,7 +26,7 @@ export const faultsOf = memoizeWeakly(({ view, lab }: Traffic): readonly Fault[]
     const struck = 'nodes' in command ? { ...command, nodes } : command
     const repair = steps.slice(index + 1).find(later => endsFault(struck, later.command.do, lab))
     if (repair) repairs.add(repair)
-    const startUs = step.atUs!
+    const startUs = step.atUs
     const ownEndUs = command.verb === 'pause' && command.forMs ? startUs + msToUs(command.forMs) : Infinity
     return { command, verb, nodes, links, startUs, endUs: Math.min(ownEndUs, repair?.atUs ?? Infinity) }
   })

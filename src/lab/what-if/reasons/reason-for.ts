@@ -18,9 +18,9 @@ import { hasNoRequests, requestsAfterSetup } from '../requests.ts'
 import { requestsNamedBy, resultsOf } from '../results.ts'
 import { enough, harmlessCopy, inTime, resent } from './absorbed.ts'
 import { type Difference, differenceOf, hasSameAnswers, hasSameOutcome, isCrowd, newLossesOf } from './difference.ts'
-import type { Explanation, Facts, Failure } from './facts.ts'
+import type { Explanation, Facts, Failure, Fault } from './facts.ts'
 import { failureOf, failureOfTry } from './failure.ts'
-import { faultsOnlyIn, isOnWayOf, meets } from './faults.ts'
+import { faultsOf, faultsOnlyIn, isOnWayOf, meets } from './faults.ts'
 import { missedWrite, silence, staleRead } from './missed-news.ts'
 import { idleFault, unusedNumber } from './nothing-touched.ts'
 import { tellExplanation } from './tell-facts.ts'
@@ -226,6 +226,8 @@ const withoutFalseCure = (explanation: Explanation | undefined, now: Difference)
     const lasting = hasSameAnswers(now) ? explainLastingFailure(now) : undefined
     return lasting?.run === 'now' ? lasting : undefined
   }
+  const targetOf = ({ verb, nodes, links }: Fault): string => `${verb} ${nodes} ${links}`
+  if (faultsOf(run).some(fault => !faultsOf(other).map(targetOf).includes(targetOf(fault)))) return undefined
   const isStillFull = explanation.facts.kind === 'full' && [...run.needs.values()].some(({ kind }) => kind === 'room')
   return isStillFull && faultsOnlyIn(other, run).length > 0 ? undefined : explanation
 }

@@ -51,7 +51,7 @@ const columnsOf = (times: readonly number[], scale: (us: number) => number): rea
 /** Centres each label on its column, and pushes two labels apart if they would touch. */
 const drawLabels = (canvas: Canvas, y: number, labels: readonly (TintedLabel & { readonly x: number })[]): void => {
   let end = canvas.width
-  const sorted = labels.toSorted((a, b) => b.x - a.x)
+  const sorted = labels.toSorted((a, b) => a.x - b.x).reverse()
   for (const [index, label] of sorted.entries()) {
     const width = stringWidth(label.text)
     const neighbour = sorted[index + 1]
@@ -109,7 +109,9 @@ const drawWrites = (canvas: Canvas, shape: RulerShape, { glyph }: Theme): void =
   drawLabels(
     canvas,
     TIMESTAMP_ROW + 1,
-    placed.map(write => ({ ...stampLabel(write), x: write.bottom })),
+    placed
+      .toSorted((a, b) => Number(b.isDropped) - Number(a.isDropped))
+      .map(write => ({ ...stampLabel(write), x: write.bottom })),
   )
 }
 
