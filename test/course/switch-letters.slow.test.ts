@@ -92,3 +92,10 @@ it('k, p, d and h only kill, partition, drop and heal, and their capitals are fr
   })
   expect(wrong).toEqual([])
 })
+
+it('no two keys of a lab share a label, because its sandbox lists them all', () => {
+  const repeated = [...new Set(pages.map(({ lab }) => lab))].flatMap(({ id, keys }) =>
+    keys.filter(key => keys.find(({ label }) => label === key.label) !== key).map(({ label }) => `${id}: ${label}`),
+  )
+  expect(repeated).toEqual([])
+})

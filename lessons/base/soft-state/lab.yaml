@@ -127,7 +127,7 @@ called:
   {
     office: the office,
     phone: Alice's phone,
-    diary: the booking app,
+    diary: the office, # one name, so that a fault strikes both programs of the computer
     north: North,
     east: East,
     south: South,
@@ -212,7 +212,7 @@ refusals:
   k: { when: t3 is down, because: t3 has already gone home. }
   x: { when: t1 is down, because: t1 has already gone home. }
 keys:
-  f: { do: "pause(office,t1,t2)", label: finish, tells: The scene is frozen after 25 s }
+  f: { do: "pause(office,t1,t2)", label: finish, tells: "Time is up, so the lesson freezes the office and the taxis" }
   i: { do: cut(office|t1), label: t1 enters tunnel, tells: t1 drives into a tunnel }
   g: { do: heal, label: start the gossip, tells: The offices start to gossip }
   v: { do: heal, label: t1 leaves tunnel, tells: t1 leaves the tunnel }
@@ -225,7 +225,7 @@ keys:
   b: { do: 'put(bob booking "6:00")', label: Bob books }
   n:
     do: "crash(office,diary)@0 restart(office,diary disk-lost)@2000"
-    label: new computer
+    label: lose list and booking
     tells: The office's computer breaks
   d: { do: crash(office), label: close the office, tells: The office's computer dies for good }
 handsOn:
@@ -290,7 +290,11 @@ goals:
   - id: forgotten
     say: The office forgets t3
     why: Nobody had to report that t3 was gone. But until its TTL ran out, the office still offered it to customers.
-    anyRun: not ever (office is down) and not did cut and not did drop
+    # t3's entry has to outlive t3, and then expire.
+    anyRun: >-
+      ever (t3 is down and (office shows taxi="t1 t2 t3" or office shows taxi="t1 t3" or office shows taxi="t2 t3" or office shows taxi=t3))
+      and not ever (t3,office is down)
+      and not ever (t3 is up and office notes expired and not (office shows taxi="t1 t2 t3" or office shows taxi="t1 t3" or office shows taxi="t2 t3" or office shows taxi=t3))
     steps:
       - { say: t3 has gone home, when: t3 is down }
       - { say: only t1 and t2 are listed, when: 'office shows taxi="t1 t2"' }
@@ -345,7 +349,7 @@ goals:
         do: k@22000 i@23000 v@38000 set(dropped=t1)@when(did cut and (office shows taxi=t2 or office shows taxi="t2 t3")) f@47000
         because: t3's last heartbeat keeps it listed for the whole TTL of 31 s.
   - id: at-rest
-    anyRun: knob news=report and not did restart and not did cut
+    anyRun: knob news=report and t1 is down and not did restart
     say: All five offices forget t1
     why: Only t1 can raise its number, so a repeat no longer restarts the TTL. Offices must remember the number even after they drop t1.
     needs: [news]

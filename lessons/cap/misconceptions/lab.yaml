@@ -80,10 +80,10 @@ panels:
     above:
       n1:
         - Alice
-        - - text: "OK in {latency of alice max|ms}"
+        - - text: "OK in {took alice.write}"
             when: alice.write ok and measure latency of alice max >= 100
             tint: plain
-          - { text: "posts in {latency of alice max|ms}", when: alice.write ok, tint: plain }
+          - { text: "posts in {took alice.write}", when: alice.write ok, tint: plain }
           - { text: waits, when: alice open }
           - { text: ✗ no answer, latest: alice.write unknown, tint: bad }
       n2:
@@ -192,7 +192,7 @@ keys:
       write(alice news "new job!") read(bob news)@150
       write(bob reply congrats)@200&when(knob bob-replies=always or bob.read ok ="new job!")
       read(carol reply)@400 read(carol news)@450
-    label: Alice posts
+    label: Alice posts, Bob replies
   p: { do: cut(n1|n3), label: cut n1 from n3, tells: n1 and n3 cannot reach each other }
   h:
     do: heal read(carol reply)@300 read(carol news)@350
@@ -206,7 +206,7 @@ keys:
   # These four run in the order typed, even while time stands still. A knob for each pair of keys remembers which
   # came first, and a request waits for the answers to those before it.
   n:
-    label: Alice posts
+    label: Alice posts in turn
     tells: ""
     do: >-
       set(n-or-o=n)@when(knob n-or-o=open)
@@ -216,7 +216,7 @@ keys:
       and (knob n-or-b=n or alice.read ok)
       and (knob n-or-d=n or carol.read ok))+1
   o:
-    label: Carol posts
+    label: Carol posts in turn
     tells: ""
     do: >-
       set(n-or-o=o)@when(knob n-or-o=open)
@@ -226,7 +226,7 @@ keys:
       and (knob o-or-b=o or alice.read ok)
       and (knob o-or-d=o or carol.read ok))+1
   b:
-    label: Alice looks
+    label: Alice looks in turn
     tells: ""
     do: >-
       set(n-or-b=b)@when(knob n-or-b=open)
@@ -236,7 +236,7 @@ keys:
       and (knob o-or-b=b or carol.write ok)
       and (knob b-or-d=b or carol.read ok))+1
   d:
-    label: Carol looks
+    label: Carol looks in turn
     tells: ""
     do: >-
       set(n-or-d=d)@when(knob n-or-d=open)

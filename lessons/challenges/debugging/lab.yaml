@@ -41,6 +41,7 @@ panels:
         marks:
           - { when: 'sent reply like "tickets=" to east', text: { text: "gets {db.tickets}", tint: lit } }
           - { when: sent reply like committed to east, text: "saves {db.tickets}" }
+          - { when: lost request from east, text: lost, sign: bad }
       - { label: DB, bar: { text: "{db.tickets} left", tint: blue } }
       - label: { text: West, tint: magenta }
         thin: true
@@ -54,6 +55,7 @@ panels:
         marks:
           - { when: 'sent reply like "tickets=" to west', text: { text: "gets {db.tickets}", tint: lit } }
           - { when: sent reply like committed to west, text: "saves {db.tickets}" }
+          - { when: lost request from west, text: lost, sign: bad }
     # The claims "seed-103", "seed-104" and "seed-105" check the first three lines.
     notes:
       - { text: "seed 103: East 211 ms, West 665 ms, ✓ 8 left", when: knob setup=random }

@@ -36,21 +36,25 @@ panels:
         bar:
           - { text: has lock, when: alice is paused and (knob guard=lock or knob guard=both), tint: cyan }
           - text: ""
-            when: knob setup=steady and not ever (alice is paused or bob is paused) and alice open and not ever (sent reply like "points=" to alice)
+            when: knob setup=steady and not ever (alice is paused or bob is paused) and alice open and not ever (sent reply like "points=" to alice or lost request from alice or lost reply to alice)
             tint: cyan
-        marks: [{ when: 'sent reply like "points=" to alice', text: { text: "{n1.points}", tint: cyan } }]
+        marks:
+          - { when: 'sent reply like "points=" to alice', text: { text: "{n1.points}", tint: cyan } }
+          - { when: lost request like read from alice, text: lost, sign: bad }
       - for: alice
         label: { text: Alice writes, tint: cyan }
         thin: true
         bar:
           - { text: frozen, when: alice is paused, tint: cyan }
           - text: ""
-            when: knob setup=steady and not ever (alice is paused or bob is paused) and alice open and ever (sent reply like "points=" to alice) and not ever (sent reply like committed to alice)
+            when: knob setup=steady and not ever (alice is paused or bob is paused) and alice open and ever (sent reply like "points=" to alice) and not ever (sent reply like committed to alice or lost request from alice or lost reply to alice)
             tint: cyan
         marks:
           - { when: sent reply like conflict to alice, text: "", sign: bad }
           - { outcome: unknown, text: gives up, sign: bad }
           - { when: sent reply like committed to alice, text: { text: "{n1.points}", tint: cyan } }
+          - { when: lost request like commit from alice, text: lost, sign: bad }
+          - { when: 'lost reply like "points=" to alice', text: answer lost, sign: bad }
       - for: bob
         label: { text: Bob reads, tint: magenta }
         thin: true
@@ -58,18 +62,22 @@ panels:
           - { text: sleeps, when: bob is paused and bob open, tint: magenta }
           - { text: waits, when: bob open and alice open and (knob guard=lock or knob guard=both), tint: magenta }
           - text: ""
-            when: knob setup=steady and not ever (alice is paused or bob is paused) and bob open and not ever (sent reply like "points=" to bob)
+            when: knob setup=steady and not ever (alice is paused or bob is paused) and bob open and not ever (sent reply like "points=" to bob or lost request from bob or lost reply to bob)
             tint: magenta
-        marks: [{ when: 'sent reply like "points=" to bob', text: { text: "{n1.points}", tint: magenta } }]
+        marks:
+          - { when: 'sent reply like "points=" to bob', text: { text: "{n1.points}", tint: magenta } }
+          - { when: lost request like read from bob, text: lost, sign: bad }
       - for: bob
         label: { text: Bob writes, tint: magenta }
         thin: true
         bar:
           - text: ""
-            when: knob setup=steady and not ever (alice is paused or bob is paused) and bob open and ever (sent reply like "points=" to bob) and not ever (sent reply like committed to bob)
+            when: knob setup=steady and not ever (alice is paused or bob is paused) and bob open and ever (sent reply like "points=" to bob) and not ever (sent reply like committed to bob or lost request from bob or lost reply to bob)
             tint: magenta
         marks:
           - { when: sent reply like committed to bob, text: { text: "{n1.points}", tint: magenta } }
+          - { when: lost request like commit from bob, text: lost, sign: bad }
+          - { when: 'lost reply like "points=" to bob', text: answer lost, sign: bad }
           - { outcome: unknown, text: gives up, sign: bad }
       - { for: c1, label: colleagues, thin: true, bar: { text: add their points, latest: c1..c20 open } }
       - {
@@ -132,13 +140,23 @@ panels:
     rows:
       - { label: "", thin: true, bar: { text: Alice is frozen, when: alice is paused, tint: cyan } }
       - label: { text: Alice reads, tint: cyan }
-        marks: [{ when: 'sent reply like "points=" to alice', text: { text: "{n1.points}", tint: cyan } }]
+        marks:
+          - { when: 'sent reply like "points=" to alice', text: { text: "{n1.points}", tint: cyan } }
+          - { when: lost request like read from alice, text: lost, sign: bad }
       - label: { text: Alice writes, tint: cyan }
-        marks: [{ when: sent reply like committed to alice, text: { text: "{n1.points}", tint: cyan } }]
+        marks:
+          - { when: sent reply like committed to alice, text: { text: "{n1.points}", tint: cyan } }
+          - { when: lost request like commit from alice, text: lost, sign: bad }
+          - { when: 'lost reply like "points=" to alice', text: answer lost, sign: bad }
       - label: { text: Bob reads, tint: magenta }
-        marks: [{ when: 'sent reply like "points=" to bob', text: { text: "{n1.points}", tint: magenta } }]
+        marks:
+          - { when: 'sent reply like "points=" to bob', text: { text: "{n1.points}", tint: magenta } }
+          - { when: lost request like read from bob, text: lost, sign: bad }
       - label: { text: Bob writes, tint: magenta }
-        marks: [{ when: sent reply like committed to bob, text: { text: "{n1.points}", tint: magenta } }]
+        marks:
+          - { when: sent reply like committed to bob, text: { text: "{n1.points}", tint: magenta } }
+          - { when: lost request like commit from bob, text: lost, sign: bad }
+          - { when: 'lost reply like "points=" to bob', text: answer lost, sign: bad }
       - { label: card, bar: { text: "{n1.points}", tint: blue } }
     notes:
       - { text: "writes: {applied}; card: was 100, now {n1.points}", anyRun: true }
@@ -280,6 +298,8 @@ story:
 refusals:
   z: { when: alice is paused, because: Alice is already frozen. }
   o: { when: alice is up, because: Alice is already awake. }
+# A switch also answers to its lower case, and a and b buy the coffees.
+screenLetters: { A: x, B: v }
 keys:
   a: { do: 'txn(alice [{"f":"add","key":"points","value":1}])', label: Alice buys }
   b: { do: 'txn(bob [{"f":"add","key":"points","value":1}])', label: Bob buys }

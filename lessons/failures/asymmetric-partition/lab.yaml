@@ -130,7 +130,7 @@ keys:
   p: { do: "cut(others>n1)", label: n1 goes deaf, tells: n1 no longer hears the others }
   d: { do: "cut(n4,n5>n1)", label: n1 goes half deaf, tells: n1 no longer hears n4 and n5 }
   O: { do: "cut(others>n3)", label: n3 goes deaf, tells: n3 no longer hears the others }
-  o: { do: "cut(others>n3)@0 heal(others>n3)@2000", label: n3 goes deaf, tells: n3 is deaf for 2 s }
+  o: { do: "cut(others>n3)@0 heal(others>n3)@2000", label: n3 goes deaf for 2 s, tells: n3 is deaf for 2 s }
   e: { do: "cut(n1|n3,n4,n5) cut(n3|n4,n5) cut(n4|n5)", label: only n2 reaches all, tells: Only n2 reaches everybody }
   z:
     do: cut(others>n1)@100 heal(others>n1)@500 cut(others>n1)@1500 write(bob seat)@1500

@@ -182,7 +182,7 @@ keys:
   o:
     {
       do: omit(office receive 0.3) omit(office send 0.3),
-      label: lose 30 %,
+      label: lose 30 % both ways,
       tells: The office loses 30 % of its messages,
     }
 predictions:

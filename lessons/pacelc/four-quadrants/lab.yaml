@@ -71,12 +71,7 @@ panels:
           - { text: "$350: no OK", when: alice.write unknown =350 or alice.write fail =350, tint: bad }
           - { text: "$350: waits", when: alice.write open =350, tint: lit }
       n3:
-        - - {
-              text: "Bob, {latency of bob max|ms}",
-              when: bob.read ok and (measure latency of bob max >= 100 or not bob.write invoked),
-              latest: measure operations of bob <= 2 and not bob.read#2 invoked,
-            }
-          - Bob
+        - ["Bob, {took bob.read}", Bob]
         - - { text: "stale: $200", latest: see stale-read by bob and bob.read ok =200, tint: bad }
           - { text: asks, when: bob.read open, tint: lit }
           - { text: sells at $300, latest: bob.read ok =300, tint: ok }

@@ -3,7 +3,7 @@ import type { Condition } from '../language/condition.ts'
 import { conditionHolds, matchingFindings, matchingOperations } from '../run/condition-holds.ts'
 import type { RunView } from '../run/run-view.ts'
 
-const isLatest = ({ id, client, kind, key }: Operation, { history }: RunView): boolean =>
+export const isLatest = ({ id, client, kind, key }: Operation, { history }: RunView): boolean =>
   history.findLast(other => other.client === client && other.kind === kind && other.key === key)?.id === id
 
 /**

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
-import { isRead, type Operation } from '../../kernel/operation.ts'
+import { isRead, OPERATION_KINDS, type Operation } from '../../kernel/operation.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import { formatInUnit } from '../../kernel/units.ts'
 import type { NodeView } from '../../kernel/view.ts'
@@ -136,7 +136,20 @@ const capacityPlaceholder = (name: string, lab: Lab, path: DefinitionPath): Plac
   }
 }
 
+const tookPlaceholder = (text: string, lab: Lab, path: DefinitionPath): Placeholder => {
+  const [, name = '', kind] = /^(.+)\.(\w+)$/.exec(text) ?? []
+  if (!OPERATION_KINDS.some(known => known === kind))
+    throw new LabError(path, `"${text}" names no request; write it like {took bob.read}.`)
+  const client = requireNode(name, lab.nodes, path)
+  return ({ history }) => {
+    const op = history.findLast(one => one.client === client && one.kind === kind)
+    return op?.outcome === 'ok' ? formatQuantity((op.returnedUs! - op.invokedUs) / 1000, 'ms') : undefined
+  }
+}
+
 export const compilePlaceholder = (text: string, lab: Lab, path: DefinitionPath): Placeholder => {
+  const [, request] = /^took\s+(.+)$/.exec(text) ?? []
+  if (request !== undefined) return tookPlaceholder(request, lab, path)
   const [, option] = /^option\s+(.+)$/.exec(text) ?? []
   if (option !== undefined) return optionPlaceholder(option, lab, path)
   const [, server] = /^capacity\s+(.+)$/.exec(text) ?? []
@@ -228,6 +241,7 @@ export const compileLabel = (
  * The placeholders are:
  * - `{n1.x}`: what n1 stores or reports under the name `x`. `role` and `term` work too.
  * - `{bob.answer}`: the result of Bob's latest successful operation.
+ * - `{took bob.read}`: how long his latest read took, if it succeeded.
  * - `{knob reads}`: the setting of the knob `reads`.
  * - `{option shop.timeoutMs}`: a node's option, as the lab, a knob or a what-if has set it. `|count` omits its unit.
  * - `{capacity n1}`: how many requests a second n1's workers can handle.

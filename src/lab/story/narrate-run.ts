@@ -155,6 +155,9 @@ const narrateDelayedFault = (
     !entry.isScheduledByKeyPress && entry.atUs === atUs && entry.events.includes(index)
   if (!template || commandLog.some(isAlreadyNarrated)) return story
   const text = formatSentence(template, { node: cause.nodes.map(node => storyNameOf(lab, node)) })
+  // Nodes that share a name are one machine, but each has an event of its own.
+  const last = story.entries.at(-1)
+  if (last?.atUs === atUs && last.template === text) return story
   return withActionEntry(story, text, { name: nameOfFault(cause), atUs, index })
 }
 

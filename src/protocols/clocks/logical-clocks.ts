@@ -103,6 +103,13 @@ const mergeVersion = (memory: Memory, version: Version): void => {
   memory.versions = [...versions.filter(known => !isSameOrOlder(clock, known, version)), version]
 }
 
+/** Of two values with equal stamps from different nodes, the one that wins. */
+const winnerOfTie = ({ clock, versions: [own] }: Memory, rival: Version | undefined): Version | undefined => {
+  if (clock === 'vector' || !own || !rival || own.by === rival.by || own.value === rival.value) return undefined
+  if (formatStamp(clock, own.stamps) !== formatStamp(clock, rival.stamps)) return undefined
+  return isSameOrOlder(clock, rival, own) ? own : rival
+}
+
 const valuesOf = (versions: readonly Version[]): string[] => [...new Set(versions.map(({ value }) => value))].sort()
 
 const lastWriteFacts = ({ lastWriteStamps }: Memory): readonly Fact[] =>
@@ -120,6 +127,7 @@ export const logicalClockPeer: Protocol<null, Memory, Message, never, Config> = 
   },
   on({ memory }, event, out) {
     if (event.type === 'configured') memory.clock = event.config.clock
+    if (event.type === 'started' && event.restarted) out.note('forgets')
     if (event.type !== 'message' && event.type !== 'request') return
     if (event.type === 'request' && event.request.kind !== 'write')
       return out.complete(event.request.id, { outcome: 'fail', reason: 'it only takes writes' })
@@ -127,8 +135,11 @@ export const logicalClockPeer: Protocol<null, Memory, Message, never, Config> = 
     const stamp = formatStamp(memory.clock, stamps)
     memory.stamps = stamps
     if (event.type === 'message') {
+      const winner = winnerOfTie(memory, event.message.versions[0])
       for (const version of event.message.versions) mergeVersion(memory, version)
-      return out.note('receives', { mark: NO_EVENT_NAME, stamp, from: event.from, values: valuesOf(memory.versions) })
+      out.note('receives', { mark: NO_EVENT_NAME, stamp, from: event.from, values: valuesOf(memory.versions) })
+      if (winner) out.note('breaks a tie', { at: formatStamp(memory.clock, winner.stamps), by: winner.by })
+      return
     }
     const { id, key, input } = event.request
     const value = textOf(input)
@@ -174,5 +185,7 @@ export const logicalClockPeer: Protocol<null, Memory, Message, never, Config> = 
     writes: '{node} writes {mark}, stamp {stamp}',
     sends: '{node} tells {to}, stamp {stamp}',
     receives: '{node} hears from {from} and keeps {values}, stamp {stamp}',
+    forgets: '{node} {has|have} forgotten all values and stamps',
+    'breaks a tie': 'The values tie at stamp {at}. {by} wins, as the later name in the alphabet',
   },
 }

@@ -38,6 +38,8 @@ describe('experiments in the tracks on failures, challenges and what comes next'
     ['failures/timing your-turn B', /Bob lets somebody in at n2,n2 has the lease and reads 2/],
     ['failures/proof-of-work who-writes-the-next-block d /block', /Drop m2's block to m1/],
     ['challenges/physical-clocks the-price-of-doubt d /n1', /refuses: it does not know the time/],
+    ['challenges/logical-clocks count-instead b k /Bob h b A', /Bob has forgotten.*tie at stamp 1. Bob wins/],
+    ['challenges/logical-clocks count-instead c b A', /keeps sushi, stamp 5$/],
     ['challenges/containing-failure your-turn k /db space', /kiosks? gets? an error/],
     ['challenges/releasing-safely it-passed-every-test k /lb', /\d+ requests time out/],
   ])('tell what follows: %s', (script, story) => {
@@ -46,6 +48,13 @@ describe('experiments in the tracks on failures, challenges and what comes next'
   })
 
   it.each([
+    ['challenges/non-determinism two-coffees d /Alice.s.write a', /Alice writes +─+✗ lost +● 102/],
+    ['challenges/non-determinism two-coffees d /Bob.s.read b', /Bob reads +✗ lost +● 101/],
+    ['challenges/non-determinism two-coffees d /balance.to.Alice', /Alice writes +✗ answer lost/],
+    ['challenges/non-determinism nothing-broke k left left enter h b', /Bob writes +─+✗ +● 101/],
+    ['challenges/non-determinism who-goes-first d /Bob.s.write b', /Bob writes +✗ lost +● 102/],
+    ['challenges/debugging one-ticket-too-many k /DB a h a', /OK ✓ +OK ✓/, /waits/],
+    ['challenges/debugging one-ticket-too-many k /DB a', /waits +OK ✓/],
     ['failures/crash the-disk-remembers k /n2', /dead/, /in both/],
     ['failures/crash the-disk-remembers p /n2.*Bob r', /gave up/, /in both/],
     ['failures/symmetric-partition the-cable-is-repaired w', /(A B.*){5}/],

@@ -49,7 +49,7 @@ it('the puzzle draws each change of the stock later than the one before', () => 
 
 it("slow Wi-Fi moves Alice's read to the right", () => {
   const columnOfRead = ({ rows }: Trial): number => rows.find(row => row.includes('Alice reads'))!.indexOf('●')
-  expect(columnOfRead(open('two-coffees').press('A').play())).toBeGreaterThan(columnOfRead(open('two-coffees').play()))
+  expect(columnOfRead(open('two-coffees').press('x').play())).toBeGreaterThan(columnOfRead(open('two-coffees').play()))
 })
 
 it("Bob's place is agreed before he is refused", () => {

@@ -9,7 +9,9 @@ import { formatCount } from '../../../kernel/plural.ts'
 import type { MessageInfo, MessagePurpose } from '../../../kernel/protocol.ts'
 import { FACT_LABELS } from '../../../kernel/trace-texts.ts'
 import type { Fact, NodeView } from '../../../kernel/view.ts'
+import { hasWorkload } from '../../../lab/definition/has-workload.ts'
 import type { Lab, Zone } from '../../../lab/definition/lab.ts'
+import { isLatest } from '../../../lab/panels/latest-condition.ts'
 import { formatStoredValue } from '../../../lab/panels/value-text.ts'
 import type { SelectableMapItem } from '../../../lab/session/command-menu.ts'
 import type { LabSession } from '../../../lab/session/session.ts'
@@ -117,9 +119,12 @@ const REQUEST_STATE_TEXTS: { readonly [state: string]: string } = {
 }
 
 /** Ignores requests that completed before the learner started watching. */
-const latestRequestOf = ({ lab, history }: LabSession, client: string): Operation | undefined => {
+const latestRequestOf = (session: LabSession, client: NodeId): Operation | undefined => {
+  const { lab, history } = session
   const clientOps = history.filter(op => op.client === client && (op.returnedUs ?? Infinity) > setupEndUsOf(lab))
-  return clientOps.findLast(isAwaitingReply) ?? clientOps.at(-1)
+  // A request that a fault has left hanging would otherwise hide the answer to each new try.
+  const skipsRepeated = lab.departures !== undefined && !hasWorkload(lab, client)
+  return clientOps.findLast(op => isAwaitingReply(op) && (!skipsRepeated || isLatest(op, session))) ?? clientOps.at(-1)
 }
 
 /** Lab files refer to these strings, so they must not change. */
