@@ -145,6 +145,6 @@ goals:
     why: The retry had the same idempotency key, so the server only repeated its answer.
     tips:
       - How could the server recognise a retry?
-      - Give each request an idempotency key.
+      - Give a request and its retries the same idempotency key.
       - Press i, then d, then w, then space.
     solution: { knobs: { names: "on" }, do: d@0 w@10, untilMs: 3000 }

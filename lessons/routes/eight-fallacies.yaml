@@ -7,7 +7,7 @@ minutes: 60
 stops:
   - lesson: fallacies/reliable
     title: "Fallacy 1: The network is reliable"
-    remedy: Give each call a timeout and an idempotency key, and retry in one layer.
+    remedy: Set timeouts, and retry in one layer, with the same idempotency key.
     pages:
       - one-click-three-machines
       - the-bank-freezes
@@ -43,8 +43,7 @@ stops:
         scene: Your messages cross machines that other people own.
       - now-it-is-encrypted
       - check-who-answers
-      - page: your-turn
-        scene: A nonce is a one-time ID that makes a replayed message fail.
+      - your-turn
   - lesson: fallacies/topology
     title: "Fallacy 5: Topology does not change"
     remedy: Look addresses up again, and try the next one if you cannot connect.

@@ -33,6 +33,15 @@ export const describeHarmlessSkew = ({ falseLeads, dbs }: Incident): string | nu
 export const failedButCharged = ({ symptoms, appliedTimesMs }: CompletedCustomerRequest): boolean =>
   symptoms.includes('payment failed') && appliedTimesMs.length > 0
 
+/** The cause does not explain double charges that began only with the recovery. */
+export const explainLateDamage = ({ requests, changeLog }: IncidentSimulation): string => {
+  const repeated = requests.filter(({ symptoms }) => symptoms.includes('charged again'))
+  const fixedMs = changeLog.at(-1)?.atMs ?? Infinity
+  return repeated.length > 0 && repeated.every(({ appliedTimesMs }) => appliedTimesMs[0]! > fixedMs)
+    ? 'After the fix, a backlog slowed the bank, so pay retried. '
+    : ''
+}
+
 /** Names only the worst damage that outlasts the fix. */
 export const describeLastingDamage = ({ requests }: IncidentSimulation): string => {
   const repeated = requests.filter(({ symptoms }) => symptoms.includes('charged again')).length

@@ -86,7 +86,7 @@ test('the layer that the summary recommends for retries is the one that wins', (
   const after = keys =>
     new Trial(course).openPage('fallacies/reliable', 'who-should-ask-again').press(keys).rows.join('\n')
   expect(after('r r r n')).toContain('✓ Ride out the freeze')
-  expect(after('r r n')).toContain('✗ paid within 1 s')
+  expect(after('r r n')).toContain('✗ her OK within 1 s')
 })
 
 test.each([
@@ -100,5 +100,19 @@ test.each([
 test('the move to a new kitchen waits for the learner after each key', () => {
   const trial = new Trial(course).openPage('fallacies/topology', 'your-turn').play().press('f').play()
   expect(trial.rows.join('\n')).toContain('41.00 s  1 move lined up')
+  expect(trial.press('space').play().words).toContain('Move now, or wait?')
   expect(trial.press('space').play().press('m space').play().lesson.verdict.kind).toBe('solved')
+})
+
+test.each([
+  ['topology', 'your-turn', 'f space m space', /✗ no order fails/, /Solved/],
+  ['topology', 'a-shorter-memory', 'o f f', /n2, dead +✓+\?.*Failed orders: 0/s, /✓✗/],
+  ['administrator', 'change-without-a-gap', 'g', /mismatch.*for 24 h/, /now \d/],
+  ['administrator', 'somebody-else-s-setting', 'e w', /✗ refuses/, /✗│/],
+  ['homogeneous', 'your-turn', 'w r e r', /ü: C3 BC.*Ã¼: C3 83 C2 BC/s, /✗/],
+])('the picture of %s %s agrees with its result after %s', (lesson, page, keys, shown, hidden) => {
+  const trial = new Trial(course).openPage(`fallacies/${lesson}`, page).play()
+  for (const key of keys.split(' ')) trial.press(key).play()
+  expect(trial.rows.join('\n')).toMatch(shown)
+  expect(trial.rows.join('\n')).not.toMatch(hidden)
 })

@@ -36,7 +36,7 @@ describe('words agree with the picture', () => {
   })
 
   it('names no address beside an expired DNS answer', () => {
-    const screen = screenOf(played('fallacies/topology', 'your-turn', 'f space'))
+    const screen = screenOf(played('fallacies/topology', 'your-turn', 'f space space'))
     expect(screen).toMatch(/shop +·+ expired.*kiosk +·+ expired/s)
   })
 

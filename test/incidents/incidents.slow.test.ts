@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { allLessons } from '../../src/course/catalogue/course.ts'
 import { INCIDENT_CAUSES } from '../../src/incidents/causes.ts'
-import { describeLastingDamage } from '../../src/incidents/debrief.ts'
+import { describeLastingDamage, explainLateDamage } from '../../src/incidents/debrief.ts'
 import { describeAlert, EVIDENCE_SOURCES } from '../../src/incidents/evidence.ts'
 import { type Incident, incidentOf, remediesFor } from '../../src/incidents/incident.ts'
 import { playRemedy, startIncidentSimulation } from '../../src/incidents/incident-simulation.ts'
@@ -144,4 +144,12 @@ describe('the command line', () => {
       err: expect.stringContaining('there is no incident'),
     })
   })
+})
+
+it.each([
+  ['9', /^After the fix/],
+  ['6', /^$/],
+])('incident %s blames the recovery only for double charges that began with it', (id, explanation) => {
+  const incident = incidentOf(id)
+  expect(explainLateDamage(applyRemedy(startIncidentSimulation(incident), incident.cause.remedy, ''))).toMatch(explanation)
 })

@@ -34,7 +34,7 @@ words:
     nothing: "",
     add 1: buy,
     put 1: buy,
-    control: hello,
+    control: handshake,
     old: old cert,
     ready: both certs,
     moved: shows new,
@@ -48,6 +48,7 @@ called: { cdn: the CDN, shop: the shop, depot: the depot, bank: the bank, team: 
 story:
   asks put: "{client} buys a book"
   answered put: "{client} has paid"
+  refused put: "{client}'s purchase fails"
   asks add: ""
   answered add: ""
   refused add: "A purchase fails // {times} purchases fail"
@@ -71,7 +72,7 @@ panels:
         lines:
           - { text: UTC, tint: old }
           - "{cdn.time}"
-          - - { text: refuses, when: cdn shows default="strict", tint: bad }
+          - - { text: ✗ refuses, when: cdn shows default="strict", tint: bad }
             - { text: new cert, when: cdn shows shows="new", tint: magenta }
             - { text: old cert, when: knob scene=certificate, tint: cyan }
       - name: shop
@@ -98,15 +99,14 @@ panels:
       - - from: CDN
           to: shop
           label:
-            - { text: refused, when: cdn shows default="strict", tint: bad }
             - {
                 text: refused,
                 tint: bad,
                 when: '(cdn shows shows="new" and shop shows shows="old") or (cdn shows shows="old" and shop shows shows="new")',
               }
             - { text: paid, when: measure ok >= 1 and not cdn shows default="strict", tint: ok }
-            - { text: "", when: alice invoked }
-          stopped: cdn shows default="strict" or (cdn shows shows="new" and shop shows shows="old") or (cdn shows shows="old" and shop shows shows="new")
+            - { text: "", when: alice invoked and not cdn shows default="strict" }
+          stopped: (cdn shows shows="new" and shop shows shows="old") or (cdn shows shows="old" and shop shows shows="new")
         - from: shop
           to: depot
           label:
@@ -116,7 +116,7 @@ panels:
                 when: '(shop shows shows="new" and depot shows shows="old") or (shop shows shows="old" and depot shows shows="new")',
               }
             - { text: paid, when: measure ok >= 1 and not cdn shows default="strict", tint: ok }
-            - { text: "", when: alice invoked }
+            - { text: "", when: alice invoked and not cdn shows default="strict" }
           stopped: (shop shows shows="new" and depot shows shows="old") or (shop shows shows="old" and depot shows shows="new")
         - from: depot
           to: bank
@@ -127,7 +127,7 @@ panels:
                 when: '(depot shows shows="new" and bank shows shows="old") or (depot shows shows="old" and bank shows shows="new")',
               }
             - { text: paid, when: measure ok >= 1 and not cdn shows default="strict", tint: ok }
-            - { text: "", when: alice invoked }
+            - { text: "", when: alice invoked and not cdn shows default="strict" }
           stopped: (depot shows shows="new" and bank shows shows="old") or (depot shows shows="old" and bank shows shows="new")
     notes:
       - - text: The old certificates have expired.
@@ -136,6 +136,46 @@ panels:
         - text: "Purchases: {ok of customers} paid, {unserved of customers} failed."
           when: customers invoked
           anyRun: true
+        - { text: No purchase gets past the CDN., when: cdn shows default="strict", tint: bad }
+  neighbours:
+    kind: timeline
+    title: two neighbours
+    aside: one sale every 4 h
+    axisUnit: h
+    fromMs: 0
+    axisMs: 96000
+    windowMs: 192000
+    dense: true
+    rows:
+      - label: depot shows
+        bar:
+          - { text: old, when: depot shows shows="old", tint: cyan }
+          - { text: new, when: depot shows shows="new", tint: magenta }
+      - label: bank trusts
+        bar:
+          - { text: old, when: bank shows trusts="old", tint: cyan }
+          - { text: new, when: bank shows trusts="new", tint: magenta }
+          - { text: both, when: bank shows trusts="old+new", tint: plain }
+      - label: bank shows
+        bar:
+          - { text: old, when: bank shows shows="old", tint: cyan }
+          - { text: new, when: bank shows shows="new", tint: magenta }
+      - label: depot trusts
+        bar:
+          - { text: old, when: depot shows trusts="old", tint: cyan }
+          - { text: new, when: depot shows trusts="new", tint: magenta }
+          - { text: both, when: depot shows trusts="old+new", tint: plain }
+      - label: mismatch
+        timed: true
+        bar:
+          text: ""
+          when: (depot shows shows="new" and bank shows trusts="old") or (bank shows shows="old" and depot shows trusts="new")
+          tint: bad
+      - label: failed sales
+        marks: [{ outcome: fail, text: "", sign: bad }, { outcome: unknown, text: "", sign: bad }]
+    notes:
+      - - { text: Only side by side uses the planned gap., when: knob method=swap }
+        - Each must trust what the other shows.
   rotation:
     kind: timeline
     title: rotating certificates
@@ -164,10 +204,6 @@ panels:
         - { text: All aim to swap at the same moment., when: knob plan=utc }
         - { text: Each swaps at its own fixed time of day., when: knob plan=windows }
         - { text: The old certificates expire after 90 h., when: knob scene=rotation }
-      - - {
-            text: Only side by side uses the planned gap.,
-            when: knob delay=day and (knob method=swap or not knob plan=overlap),
-          }
   rollout:
     kind: still
     title: moving to a partner's new API
@@ -323,6 +359,20 @@ knobs:
       late:
         { label: "two days late, and all wait for their neighbours", set: { owner.plan: evidence, bank.expandH: 54 } }
       day: { label: a day late, set: { bank.expandH: 30, bank.momentH: 50 } }
+      # Without maintenance windows, the steps are exactly one gap apart.
+      throughout:
+        label: a day late with every step
+        set:
+          bank.lateH: 24
+          bank.momentH: 50
+          owner.retireH: 66
+          cdn.windowFromH: 0
+          cdn.windowToH: 24
+          shop.windowFromH: 0
+          depot.windowFromH: 0
+          depot.windowToH: 24
+          bank.windowFromH: 0
+          bank.windowToH: 24
   # With plan=overlap, this offers the two plans that the goal compares. Released scripts use all five of `plan`.
   method:
     key: i
@@ -372,12 +422,12 @@ predictions:
     run: { knobs: { scene: setting, fix-kept: disk }, do: e@12000, untilMs: 24000 }
     options:
       - id: red-because-purchases-fail
-        say: Red, because sales stop
+        say: Red, with no sales
         why: The purchases fail before they reach the shop, so it never sees them.
         truth: shop shows dashboard="red"
         misconceptions: [green-means-users-are-fine]
       - id: green-there-are-no-errors
-        say: Green, although sales stop
+        say: Green, with no sales
         why: The shop answered every request that reached it. The lost ones never did.
         truth: shop shows dashboard="green" and measure fail of customers >= 8
       - id: green-because-the-cdn-repaired-it
@@ -455,15 +505,14 @@ goals:
         untilMs: 20000
   - id: no-gap
     say: Rotate without an outage
-    why: Somebody can always be late, so no common moment is safe. With this gap, nobody takes a step before its neighbours have taken the previous one.
+    why: A gap longer than the delay lets the bank catch up before each step.
     needs: [method, gap]
     tradeoff: true
     steps:
       - say: no sale fails
         when: measure operations >= 24 and measure fail = 0
         denies: true
-        now: "{fail}"
-        column: failed
+        column: no outage
         because:
           - when: knob method=swap
             text: Whoever swaps first no longer trusts the neighbours that swap later.
@@ -472,13 +521,13 @@ goals:
       - While some have changed and others have not, each must accept what the other shows.
       - Go side by side, and plan a gap that lets the bank catch up.
       - Set "method" to "side by side" and "planned gap" to 30 h.
-    solution: { knobs: { scene: rotation, delay: day, plan: overlap, method: steps, gap: medium } }
+    solution: { knobs: { scene: rotation, delay: throughout, plan: overlap, method: steps, gap: medium } }
     wrong:
-      - knobs: { scene: rotation, delay: day, plan: overlap, method: swap, gap: medium }
+      - knobs: { scene: rotation, delay: throughout, plan: overlap, method: swap, gap: medium }
         because: Whoever swaps first no longer trusts the neighbours that are late.
-      - knobs: { scene: rotation, delay: day, plan: overlap, method: steps, gap: short }
+      - knobs: { scene: rotation, delay: throughout, plan: overlap, method: steps, gap: short }
         because: The depot takes its next step before the bank has caught up.
-      - knobs: { scene: rotation, delay: day, plan: overlap, method: steps, gap: long }
+      - knobs: { scene: rotation, delay: throughout, plan: overlap, method: steps, gap: long }
         because: Nothing fails, but after 96 h everybody still trusts the old certificates.
   - id: lost-sale
     anyRun: not ever (owners notes "refused a certificate")
@@ -526,8 +575,8 @@ whatIf:
   change-without-a-gap:
     - ask: What if the old certificates expire after 40 h?
       change: owners.oldEndsH=40
-      why: Everybody trusts the new certificates by then, but still shows an old one. Purchases fail until the last owner shows the new, at 57 h. A safe rotation is slow, so start early.
-      truth: not measure fail >= 1 before 40000 and not owners shows shows="new" before 56900 and measure fail >= 4 and measure fail <= 5
+      why: Everybody trusts the new certificates by then, but still shows an old one. Purchases fail until the last owner shows the new, at 60 h. A safe rotation is slow, so start early.
+      truth: not measure fail >= 1 before 40000 and not owners shows shows="new" before 59900 and measure fail = 5
   old-and-new-side-by-side:
     - ask: What if the bank forgets the last step?
       change: bank.retireH=1000

@@ -94,7 +94,7 @@ panels:
             when: ever (measure fact "on the way" of backup >= 500),
           }
         - { text: A heartbeat waits for one small piece at most., when: backup.put invoked }
-        - A heartbeat goes straight through.
+        - The backup has not started yet.
   beats:
     kind: timeline
     title: one shared link

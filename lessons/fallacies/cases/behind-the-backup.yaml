@@ -2,7 +2,7 @@ numbers: { speed: [5, 8, 10], window: [2, 3], share: [80, 90] }
 question:
   kind: repair
   stem: >-
-    A backup keeps {{window}} MB in flight on a short link of {{speed}} MB/s. While it runs, tiny calls over that link take
+    A backup sends {{window}} MB at a time over a short link of {{speed}} MB/s. While it runs, tiny calls over that link take
     about {{1000 * window / speed}} ms instead of 2 ms. Which change keeps every call under 30 ms during the backup?
   show: panel=link
   goal: measure latency of calls max <= 30
@@ -17,7 +17,7 @@ question:
       why: >-
         The backup ends sooner, but while it runs the queue is as long as before: up to {latency of calls max|ms}.
       misconception: compression-always-helps
-    - say: Keeping only {{window / 4}} MB in flight
+    - say: Sending only {{window / 4}} MB at a time
       run: { knobs: { change: window } }
       why: >-
         Nearly all of that still waits in the link's queue, ahead of each call. The slowest takes {latency of calls max|ms}.

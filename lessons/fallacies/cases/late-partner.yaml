@@ -44,7 +44,6 @@ panels:
   rotation:
     kind: timeline
     title: a new issuer
-    aside: each second stands for an hour
     axisUnit: h
     fromMs: 0
     axisMs: "{{1000 * (3 + 3 * gap + extra)}}"

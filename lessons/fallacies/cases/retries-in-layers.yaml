@@ -2,8 +2,8 @@ numbers: { browser: [1, 2], gateway: [1, 2], orders: [1, 2], price: [20, 30] }
 question:
   kind: estimate
   stem: >-
-    A browser calls a gateway, which calls the order service, which calls a bank that has stopped answering. Their retry
-    limits are {{browser}}, {{gateway}} and {{orders}}, in that order, and each waits until the layer below has given up.
+    A browser calls a gateway, which calls the order service, which calls a bank that has stopped answering. They make
+    {{browser + 1}}, {{gateway + 1}} and {{orders + 1}} attempts, in that order, and each waits until the layer below has given up.
     How many calls does one payment of ${{price}} send to the bank?
   show: panel=calls
   answer: '{fact "calls made" of orders}'
@@ -11,9 +11,9 @@ question:
   unit: calls
   within: 1
   why: >-
-    Each layer makes one attempt more than it has retries, and each attempt starts afresh below:
+    Each attempt starts afresh in the layer below:
     {{browser + 1}} × {{gateway + 1}} × {{orders + 1}}. Retry in one layer only.
-  low: The first attempt counts too, and the layers multiply.
+  low: The layers' attempts multiply instead of adding up.
   high: Only three layers repeat their calls. The bank does not.
 nodes:
   alice: { role: client, at: gateway }

@@ -127,13 +127,13 @@ panels:
         limitLabel: his path's limit is
         value: [{ text: his packets fit, when: bob.read ok, tint: ok }, he is waiting]
       - label:
-          - { text: "40 of headers + 1,360 of data", when: alice.read ok and s1 shows payload=1360 }
-          - { text: "40 of headers + 1,240 of data", when: alice.read ok and s1 shows payload=1240 }
-          - text: "40 of headers + 1,400 of data"
+          - { text: "headers 40 + data 1,360", when: alice.read ok and s1 shows payload=1360 }
+          - { text: "headers 40 + data 1,240", when: alice.read ok and s1 shows payload=1240 }
+          - text: "headers 40 + data 1,400"
             when: measure fact dropped of tunnel >= 1 and knob data=mtu and not alice.read ok
-          - text: "40 of headers + 1,380 of data"
+          - text: "headers 40 + data 1,380"
             when: measure fact dropped of tunnel >= 1 and knob data=near and not alice.read ok
-          - text: "40 of headers + 1,460 of data"
+          - text: "headers 40 + data 1,460"
             when: measure fact dropped of tunnel >= 1 and not alice.read ok
         parts:
           - { amount: 40, tint: magenta }
@@ -266,11 +266,11 @@ knobs:
       new: { set: { s1.version: 2 } }
   words:
     key: i
-    label: '"too big"'
+    label: firewall
     restarts: on-screen
     values:
-      dropped: { label: dropped }
-      passed: { label: allowed, set: { firewall.filtersTooBig: false } }
+      dropped: { label: drops warnings }
+      passed: { label: passes warnings, set: { firewall.filtersTooBig: false } }
   packets:
     key: g
     label: server MTU
@@ -411,7 +411,7 @@ goals:
         }
   - id: arrives
     say: Alice gets the report in 1 s
-    why: The server now sends packets that fit. With "too big" allowed, it shrinks them only for the paths that need it.
+    why: The server now sends packets that fit. If it gets the warnings, it shrinks them only for the paths that need it.
     knobs: { scene: size }
     steps:
       - say: it arrives within 1 s
@@ -421,7 +421,7 @@ goals:
     tips:
       - The server does not know that its packets are too big.
       - Somebody has to tell it, or it has to send smaller packets anyway.
-      - Set "too big" to "allowed".
+      - Set "firewall" to "passes warnings".
     solution: { knobs: { words: passed }, do: r@500, untilMs: 4000 }
     wrong:
       - { because: "The same packets are lost again.", do: r@500 r@4000, untilMs: 8000 }
@@ -464,14 +464,14 @@ goals:
       - when: bob.get ok ="MÃ¼ller"
         because: Nobody told the server that these bytes are UTF-8, so it read them as Latin-1.
       - when: alice.put fail
-        because: The server now knows that it cannot read the name, and refuses it.
+        because: This server cannot read UTF-8, so it refuses the name rather than garble it.
     tips:
       - Bob reads Latin-1, whatever he is sent. Who can convert the name?
       - Leave the server alone, and let Alice's app find out what it accepts.
       - Set "her app" to "negotiates".
     solution: { knobs: { scene: letters, app: negotiates }, do: n@500, untilMs: 3000 }
     wrong:
-      - because: The server now knows that it cannot read the name, and refuses it.
+      - because: This server cannot read UTF-8, so it refuses the name rather than garble it.
         knobs: { scene: letters, app: declares }
         do: n@500
       - because: The server stores the right name, but sends Bob UTF-8.
@@ -482,16 +482,17 @@ goals:
     why: The tunnel drops the large packets, and your firewall drops its warnings. Such a black hole never shows in the office.
     knobs: { scene: size }
     steps:
-      - say: her report times out
+      - say: make her report hang
         when: alice.read unknown
-        column: times out
+        now: [{ text: it arrives, when: alice.read ok }, { text: it times out, when: alice.read unknown }]
+        column: report
         because:
           - { when: knob packets=small, text: These packets fit through the tunnel. }
           - { text: 'The server hears "too big", and sends smaller packets.' }
     tips:
       - Which packets does the tunnel drop, and how does the server find out?
       - Send packets that are too large, and keep the warning from the server.
-      - Set "too big" to "dropped" and "server MTU" to 1,500.
+      - Set "firewall" to "drops warnings" and "server MTU" to 1,500.
     solution: { knobs: { words: dropped, packets: usual }, do: r@500, untilMs: 4000 }
     wrong:
       - knobs: { words: passed, packets: usual }

@@ -38,8 +38,8 @@ panels:
           - "stores {server.name}"
     arrows:
       - [{ from: Alice, to: server, label: { text: "saves ü as C3 BC", when: alice.put invoked } }]
-      - [{ from: server, to: Alice, label: { text: C3 BC, latest: alice.get ok ="Müller" } }]
-      - [{ from: server, to: Alice, label: { text: C3 83 C2 BC, latest: alice.get ok ="MÃ¼ller", tint: bad } }]
+      - [{ from: server, to: Alice, label: { text: "ü: C3 BC", when: alice.get ok ="Müller" } }]
+      - [{ from: server, to: Alice, label: { text: "Ã¼: C3 83 C2 BC", latest: alice.get ok ="MÃ¼ller", tint: bad } }]
     notes:
       - { text: "UTF-8: ü = C3 BC, Ã = C3 83, ¼ = C2 BC", tint: cyan }
       - { text: "Latin-1: ü = FC, Ã = C3, ¼ = BC", tint: magenta }

@@ -186,13 +186,13 @@ items:
         text = raw.decode("latin-1")
         name = text.strip()
         db.insert("names", name)
-        return "OK".encode("utf-8")
+        return "OK".encode("latin-1")
     options:
       - line: 2
         why: These are exactly the bytes that the client sent. They are not letters yet.
       - line: 3
         right: true
-        why: It ignores what the client declared, and reads the two bytes of ü as two letters.
+        why: It reads the two bytes of ü as two letters. A server must use the declared encoding, or refuse the request if it cannot.
         misconception: same-protocol-same-behaviour
       - line: 5
         why: The database stores the letters that it gets, and they are already wrong.

@@ -49,6 +49,9 @@ panels:
     maxCalls: 4
     axisMs: 400
     notes: [{ text: "Bandwidth: 100 Gb/s instead of 1 Gb/s", when: knob wire=wide, tint: lit }]
+  # The line keeps the scale about the same wherever the shop is.
+  distance:
+    { kind: waterfall, title: loading the page, of: alice.read, maxCalls: 4, limit: { ms: 500, text: as tested } }
   nearby: { kind: waterfall, title: loading the page next door, of: carol.read, maxCalls: 4, axisMs: 3 }
   chain:
     kind: waterfall

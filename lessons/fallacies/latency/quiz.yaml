@@ -32,7 +32,7 @@ items:
         why: The prices are in memory by now, so this loop makes no calls.
   - id: rounds
     page: how-big-a-batch
-    assumed: Whoever does not count the rounds assumes that a call takes no time.
+    assumed: Code that makes call after call assumes that a round trip takes no time.
     optional: true
     reasoning: true
     kind: estimate

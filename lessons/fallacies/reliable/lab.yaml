@@ -81,7 +81,7 @@ panels:
         when: measure operations of alice >= 2 and measure applied of bank >= 2
         anyRun: true
       - { text: "The bank has charged her ${bank.charged}.", when: see duplicate-applied, tint: bad, anyRun: true }
-      - text: "$ is the one charge, and = a repeated key."
+      - text: "One call charges ($). 26 repeat its key (=)."
         when: knob numbers=on and measure calls of bank = 27 and bank has charged=30 and alice unknown
         tint: lit
       - text: "Pauses before retries: 0.1 s, then 0.2 s."
@@ -347,10 +347,10 @@ goals:
     say: Ride out the freeze
     why: A layer's timeout must cover the retries below it. Orders is next to the fault, so it can retry soonest. With pauses, it outlasts the freeze.
     steps:
-      - say: paid within 1 s
+      - say: her OK within 1 s
         when: alice ok and measure latency of alice max <= 1000
-        now: [{ text: never, when: alice unknown }, { text: "{latency of alice max} ms" }]
-        column: paid after
+        now: [{ text: none, when: alice unknown }, { text: "{latency of alice max} ms" }]
+        column: OK after
         because:
           - { when: knob retrier=browser, text: The browser notices the silence only after 2.3 s. }
           - { when: knob retrier=gateway, text: The gateway notices the silence only after 1.2 s. }

@@ -123,8 +123,15 @@ panels:
         label: [{ text: "*, dead", when: "* is down and measure lost >= 1", tint: bad }, "*"]
         marks:
           - { when: delivered reply from *, text: "", sign: ok }
-          - { when: lost control from shop to * or lost request from shop to *, text: "", sign: bad }
-    notes: [{ text: "Failed orders: {unserved}.", anyRun: true }]
+          - when: lost control from shop to * or lost request from shop to *
+            text: { text: "", when: not knob again=yes }
+            sign: bad
+          - when: lost control from shop to * or lost request from shop to *
+            text: { text: "", when: knob again=yes }
+            sign: unknown
+    notes:
+      - - { text: "Failed orders: {unserved}. A ? is one lost attempt.", when: knob again=yes, anyRun: true }
+        - { text: "Failed orders: {unserved}.", anyRun: true }
   pool:
     kind: still
     title: connections that stay open for ever

@@ -86,7 +86,7 @@ puzzle:
   tips:
     - When does a client learn of a new TTL?
     - Lower the TTL first, and move only after both old answers have expired.
-    - Press f and space. When both 60 s answers have expired, press m and space.
+    - Press f, space and space. Both 60 s answers have then expired, so press m and space.
   why:
     works: You waited until both 60 s answers had expired. No cache could then outlast n1's final 10 s.
     tempting: A lower TTL does not shorten an answer that is already cached.

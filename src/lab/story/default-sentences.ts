@@ -20,7 +20,7 @@ export const DEFAULT_SENTENCE_TEMPLATES: { readonly [key: string]: string } = {
   'answered read': '{client} {reads|read} {value}',
   'answered get': '{client} {reads|read} {value}',
   answered: '{client} {gets|get} an OK',
-  refused: '{client} {gets|get} a no',
+  refused: '{client} {is|are} refused',
   unanswered: '{client} {gives|give} up without an answer',
   // For a server that forwards a request to another server.
   'passes on': '',

@@ -64,6 +64,7 @@ export const administrativeDomainOptions = defineOptions({
     doc: 'With dates: from this hour on the service no longer accepts the old root CA.',
     whatIf: { label: 'earliest hour to drop the old root', unit: 'hours' },
   }),
+  lateH: numberOption({ min: 0, default: 0, doc: 'Hours added to `expandH`, `presentH` and `retireH`.' }),
   quietH: numberOption({
     min: 0,
     default: 24,

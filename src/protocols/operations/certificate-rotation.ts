@@ -98,8 +98,8 @@ const phaseInGradualRotation = (
   const hasWaitedSinceLastChange =
     enteredUs === null || now - enteredUs >= MIN_HOURS_BETWEEN_PHASES * US_PER_COMPRESSED_HOUR
   if (phase === 'new' || !hasWaitedSinceLastChange || !isInMaintenanceWindow(config, now)) return phase
-  const { plan, expandH, presentH, retireH } = config
-  const dateH = { old: expandH, ready: presentH, moved: retireH }[phase]
+  const { plan, expandH, presentH, retireH, lateH } = config
+  const dateH = { old: expandH, ready: presentH, moved: retireH }[phase] + lateH
   const isDue =
     phase === 'old' || plan === 'dates'
       ? compressedHoursSinceStart(now) >= dateH

@@ -65,6 +65,7 @@ export const OPERATIONS: readonly RegisteredProtocol[] = [
       expandH: own('plan', 'dates', 'evidence'),
       presentH: own('plan', 'dates'),
       retireH: own('plan', 'dates'),
+      lateH: own('plan', 'dates', 'evidence'),
       quietH: own('plan', 'evidence'),
     },
     semantics: null,

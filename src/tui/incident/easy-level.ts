@@ -3,6 +3,7 @@ import { INCIDENT_CAUSES, type IncidentCause } from '../../incidents/causes.ts'
 import {
   describeHarmlessSkew,
   describeLastingDamage,
+  explainLateDamage,
   explainFailedRemedy,
   explainWrongCause,
   failedButCharged,
@@ -106,11 +107,15 @@ const remedyOption = (state: EasyState, guess: IncidentCause, remedy: RemedyName
   }
 }
 
-const remedyMenu = (state: EasyState, guess: IncidentCause, preface: string): IncidentPage => ({
+const remedyMenu = (state: EasyState, guess: IncidentCause, preface: string): IncidentPage => {
+  const remedies = remediesFor(state.simulation.incident, guess)
+  // Printed sheets name the remedy, so its label has to stay.
+  const terms = remedies.includes('retryBudget') ? ['Backoff spaces retries out, and a budget caps them.'] : []
+  return {
   heading: 'What do you do?',
-  paragraphs: [`${preface}: ${guess.label}.`, ...describeWhatIsUndone(state.simulation)],
-  options: remediesFor(state.simulation.incident, guess).map(remedy => remedyOption(state, guess, remedy)),
-})
+  paragraphs: [`${preface}: ${guess.label}.`, ...describeWhatIsUndone(state.simulation), ...terms],
+  options: remedies.map(remedy => remedyOption(state, guess, remedy)),
+}}
 
 const causeMenu = (state: EasyState): IncidentPage => ({
   heading: 'What is the cause?',
@@ -160,7 +165,7 @@ const debriefPages = (context: ScreenContext, state: EasyState): readonly Incide
       paragraphs: [...guesses, `${leads} ${describeHarmlessSkew(simulation.incident) ?? ''}`.trim()],
       stage: 'result',
     },
-    followUpPage(context, state, describeLastingDamage(simulation), cause.preventionAdvice),
+    followUpPage(context, state, explainLateDamage(simulation) + describeLastingDamage(simulation), cause.preventionAdvice),
   ]
 }
 

@@ -35,7 +35,7 @@ describe('the layers panel', () => {
       orders  0.2 s xxxxxxxxx xxxxxxxxx xxxxxxxxx 27
       bank          $======== ========= =========
 
-      $ is the one charge, and = a repeated key.
+      One call charges ($). 26 repeat its key (=).
       "
     `)
   })

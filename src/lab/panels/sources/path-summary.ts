@@ -1,6 +1,8 @@
 import { isProbe, type MessageId } from '../../../kernel/ids.ts'
+import { isAwaitingReply } from '../../../kernel/operation.ts'
 import { sum } from '../../../kernel/sum.ts'
 import type { MessageRecord, TraceEvent } from '../../../kernel/trace.ts'
+import { hasWorkload } from '../../definition/has-workload.ts'
 import type { RunView } from '../../run/run-view.ts'
 import type { PanelPageContext } from '../data-source.ts'
 import { isCopy, isOverhead, originalOf, sentMessageOf } from '../message-content.ts'
@@ -58,6 +60,16 @@ const withFate = (summary: Summary, message: MessageRecord, fate: 'arrived' | 'l
   return withMessage(isCopy(message) ? summary : summary.toSpliced(index, 1, ...rest), message, { ...old, fate })
 }
 
+/** Totals suit a workload or several people. When the only person repeats a request, the old arrows would mislead. */
+const startsAfresh = ({ cause }: TraceEvent, { lab, history, clients }: RunView): boolean => {
+  if (!lab.isHandsOn || cause.type !== 'invoke' || clients.some(id => hasWorkload(lab, id))) return false
+  const earlier = history.filter(({ id }) => id !== cause.request.id)
+  return (
+    earlier.some(({ kind }) => kind === cause.request.kind) &&
+    earlier.every(one => one.client === cause.node && !isAwaitingReply(one))
+  )
+}
+
 export const observeSummary = (
   before: Summary,
   event: TraceEvent,
@@ -65,6 +77,7 @@ export const observeSummary = (
   boxes: readonly MessageBox[],
 ): Summary => {
   let summary = event.cause.type === 'deliver' ? withFate(before, event.cause.message, 'arrived') : before
+  if (startsAfresh(event, run)) summary = summary.filter(({ fate }) => fate === undefined)
   for (const effect of event.effects) {
     const message = sentMessageOf(effect, event)
     const link = message && linkOf(message, boxes)
@@ -126,8 +139,12 @@ export const summaryRowsOf = (
   const main = shown.filter(one => !(one.isOverhead || one.isProbe) || one.fate !== 'arrived')
   // A call that never got past its handshake would otherwise have no arrow at all.
   const isAlone = ({ from, to }: Bundle): boolean => !main.some(one => one.from === from && one.to === to)
+  const answersDrawnCall = ({ from, to, isOverhead }: Bundle): boolean => {
+    const first = shown.find(one => [from, to].every(end => end === one.from || end === one.to))
+    return isOverhead && first?.from === to && !isAlone(first)
+  }
   const rows =
-    [shown, shown.filter(one => main.includes(one) || isAlone(one))]
+    [shown, shown.filter(one => main.includes(one) || (isAlone(one) && !answersDrawnCall(one)))]
       .map(rowsOf)
       .find(({ length }) => length <= count) ?? rowsOf(main)
   // A request that the learner has just repeated joins an early row, which must not scroll away.
