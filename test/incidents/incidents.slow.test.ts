@@ -151,5 +151,7 @@ it.each([
   ['6', /^$/],
 ])('incident %s blames the recovery only for double charges that began with it', (id, explanation) => {
   const incident = incidentOf(id)
-  expect(explainLateDamage(applyRemedy(startIncidentSimulation(incident), incident.cause.remedy, ''))).toMatch(explanation)
+  expect(explainLateDamage(applyRemedy(startIncidentSimulation(incident), incident.cause.remedy, ''))).toMatch(
+    explanation,
+  )
 })

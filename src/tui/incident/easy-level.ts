@@ -3,8 +3,8 @@ import { INCIDENT_CAUSES, type IncidentCause } from '../../incidents/causes.ts'
 import {
   describeHarmlessSkew,
   describeLastingDamage,
-  explainLateDamage,
   explainFailedRemedy,
+  explainLateDamage,
   explainWrongCause,
   failedButCharged,
 } from '../../incidents/debrief.ts'
@@ -112,10 +112,11 @@ const remedyMenu = (state: EasyState, guess: IncidentCause, preface: string): In
   // Printed sheets name the remedy, so its label has to stay.
   const terms = remedies.includes('retryBudget') ? ['Backoff spaces retries out, and a budget caps them.'] : []
   return {
-  heading: 'What do you do?',
-  paragraphs: [`${preface}: ${guess.label}.`, ...describeWhatIsUndone(state.simulation), ...terms],
-  options: remedies.map(remedy => remedyOption(state, guess, remedy)),
-}}
+    heading: 'What do you do?',
+    paragraphs: [`${preface}: ${guess.label}.`, ...describeWhatIsUndone(state.simulation), ...terms],
+    options: remedies.map(remedy => remedyOption(state, guess, remedy)),
+  }
+}
 
 const causeMenu = (state: EasyState): IncidentPage => ({
   heading: 'What is the cause?',
@@ -165,7 +166,12 @@ const debriefPages = (context: ScreenContext, state: EasyState): readonly Incide
       paragraphs: [...guesses, `${leads} ${describeHarmlessSkew(simulation.incident) ?? ''}`.trim()],
       stage: 'result',
     },
-    followUpPage(context, state, explainLateDamage(simulation) + describeLastingDamage(simulation), cause.preventionAdvice),
+    followUpPage(
+      context,
+      state,
+      explainLateDamage(simulation) + describeLastingDamage(simulation),
+      cause.preventionAdvice,
+    ),
   ]
 }
 
