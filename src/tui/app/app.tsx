@@ -54,7 +54,7 @@ const CurrentScreen = ({ model, send }: AppProps): ReactNode => {
     case 'incident':
       return <IncidentScreen context={model} state={screen.state} />
     case 'design':
-      return <DesignScreen context={model} state={screen.state} />
+      return <DesignScreen context={model} state={screen.state} nextOnRoute={labelAfterPractice(model)} />
     case 'own-design':
       return <OwnDesignScreen context={model} state={screen.state} />
     case 'sandbox':

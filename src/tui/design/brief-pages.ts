@@ -36,6 +36,9 @@ const describeShares = ({ challenge: { served, brief } }: DesignState): string =
     }),
   )
 
+const labelOfShares = ({ challenge }: DesignState): string =>
+  challenge.days.some(({ served }) => served) ? 'usual target' : 'every day'
+
 const describeSettled = ({ challenge, choices }: DesignState, ids: readonly string[]): string =>
   challenge.decisions
     .filter(({ id }) => ids.includes(id))
@@ -51,7 +54,7 @@ export const drawBrief = (state: DesignState, context: ScreenContext): readonly 
     paragraph(round.demand, 'strong'),
     [
       ...labelled('budget', `$${round.budget}`),
-      ...(index === 0 ? labelled('every day', `Serve ${describeShares(state)}.`) : []),
+      ...(index === 0 ? labelled(labelOfShares(state), `Serve ${describeShares(state)}.`) : []),
       ...liftedSayingsOf(state.challenge).flatMap(says => labelled('dropped', says)),
       ...sayingsOf(round.promises).flatMap(says => labelled('promise', says)),
       ...round.days.flatMap(day => labelled(day.title, describeDay(brief.design, day, false))),
@@ -81,7 +84,7 @@ export const drawFacts = (state: DesignState, context: ScreenContext): readonly 
       ...labelled('budget', `$${round.budget}`),
       ...labelled('usual load', describeLoad(design)),
       ...labelled(
-        'every day',
+        labelOfShares(state),
         `Serve ${describeShares(state)}: answer before the client gives up${limits}. Each day is run ${SEEDS.length} times, and every run has to pass.`,
       ),
       ...sayingsOf(promises).flatMap(says => labelled('promise', says)),

@@ -3,7 +3,7 @@ import { costOf, isOpen } from '../../briefs/brief.ts'
 import { resultTitlesOf } from '../../design/judge-design.ts'
 import { StyledText } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
-import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
+import type { PracticeScreenProps, ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { isPanel, layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
@@ -60,7 +60,7 @@ const boardKeysOf = (state: DesignState): readonly KeyHint[] => {
   return [change, ...why, days, TIP]
 }
 
-const keysOf = (state: DesignState, context: ScreenContext): readonly KeyHint[] => {
+const keysOf = (state: DesignState, context: ScreenContext, nextOnRoute: string | null): readonly KeyHint[] => {
   const { view, challenge } = state
   const tab = { key: 'tab', label: viewAfterTab(state, context), priority: 2 }
   const back = { key: 'esc', label: 'back', priority: 4 }
@@ -86,7 +86,8 @@ const keysOf = (state: DesignState, context: ScreenContext): readonly KeyHint[] 
       ]
     case 'win': {
       const isLast = challenge.index === challenge.brief.rounds.length - 1
-      return [{ key: 'enter', label: isLast ? 'done' : 'next round', priority: 4 }, back]
+      const afterBrief = nextOnRoute ? `next: ${nextOnRoute}` : 'done'
+      return [{ key: 'enter', label: isLast ? afterBrief : 'next round', priority: 4 }, back]
     }
   }
 }
@@ -106,14 +107,14 @@ const describePlace = ({ challenge, view }: DesignState): string => {
   return `day ${view.day + 1} of ${resultTitlesOf(challenge).length}: ${view.report.day.result.title}`
 }
 
-export const DesignScreen = ({ context, state }: ScreenComponentProps<DesignState>): ReactNode => {
+export const DesignScreen = ({ context, state, nextOnRoute }: PracticeScreenProps<DesignState>): ReactNode => {
   const { view, challenge, pending } = state
   const { brief, round } = challenge
   const { subtitle, lines, keys = [] } = drawBody(state, context)
   const notice = context.notice ?? (pending?.status || null)
   const isBoard = view.kind === 'board' || view.kind === 'week'
   // The board's status has the row of the notices, and yields it to one.
-  const status = isBoard && (notice === null || context.theme.screenReader) ? [drawStatus(state, context.theme)] : []
+  const status = isBoard && (notice === null || context.theme.screenReader) ? [drawStatus(state, context)] : []
   const layout = layoutOf(context.size)
   const cost = costOf(brief, state.choices)
   const isOver = cost > round.budget
@@ -133,7 +134,7 @@ export const DesignScreen = ({ context, state }: ScreenComponentProps<DesignStat
       {...((isBoard || isPanel(layout)) && { keptRows: layout.rows })}
       readsOn={designReadsOn(state, context)}
       notice={notice && sanitizeLine(notice)}
-      commonKeyHints={[...keys.map(key => ({ ...key, priority: 3 })), ...keysOf(state, context)]}
+      commonKeyHints={[...keys.map(key => ({ ...key, priority: 3 })), ...keysOf(state, context, nextOnRoute)]}
     />
   )
 }

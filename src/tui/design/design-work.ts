@@ -53,8 +53,13 @@ const weekOf = ({ challenge, choices }: DesignState): DesignWork => {
       judging.results = results
     })
     const ids = { brief: challenge.brief.id, round: challenge.round.id }
+    const failedDay = challenge.days.findIndex((_, day) => tried.results[day]?.passes === false)
     return state => ({
-      state: { ...state, tries: [...state.tries, { ...tried, usedLastTip: state.sawLastTip }] },
+      state: {
+        ...state,
+        loadDay: failedDay < 0 ? state.loadDay : failedDay,
+        tries: [...state.tries, { ...tried, usedLastTip: state.sawLastTip }],
+      },
       events: [{ kind: 'design-tried', ...ids, choices: formatChoices(choices), passed: tried.wins }],
     })
   }

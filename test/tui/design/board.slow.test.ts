@@ -90,7 +90,7 @@ it('a choice without an effect is marked', () => {
 })
 
 it('a request that nobody sent has no share', () => {
-  expect(textOf(open('viral', VIRAL).press('space'))).toMatch(/db restarts ✓ +\d+ % none/)
+  expect(textOf(open('viral', VIRAL).press('space'))).toMatch(/db restarts ✓ +\d+ % no load/)
 })
 
 it('a share that hides long waits is marked', () => {

@@ -46,6 +46,15 @@ it.each([100, 140])('both pictures of a report keep their verdict and their caus
   }
 })
 
+it("the board gives a day's own target, and describes the first day that fails", () => {
+  const trial = openRound('opening-night', 1, '', { columns: 140, rows: 14 })
+  const board = textOf(trial.press('right right down right down right space'))
+  expect(board).toMatch(/needed +90 % +40-90 %/)
+  expect(board).toContain('Day 3 needs 40 % of the orders.')
+  expect(board).toContain('the last seat no load')
+  expect(board).toContain('far-away fans: Nothing is broken')
+})
+
 it('enter pages through the words after a win', () => {
   const trial = openRound('tickets', 1, '', PANEL).press('right down right space enter')
   expect(trial.readsOn).toBe(true)

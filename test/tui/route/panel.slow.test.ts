@@ -57,6 +57,7 @@ const TASKS = {
   design(trial) {
     trial.readOn().press('enter right right down right down right down right down right space')
     expect(trial.rows.join()).toContain('Your design passes')
+    expect(trial.press('enter').readOn().rows.at(-1)).toMatch(/enter next: .*quiz/)
   },
   quiz(trial) {
     expect(answer(trial, () => true).rows.join()).toMatch(/(\d+) of \1 right/)

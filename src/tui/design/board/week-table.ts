@@ -5,7 +5,9 @@ import type { Share } from '../../../design/judging/shares.ts'
 import { formatCount, pluralOf } from '../../../kernel/plural.ts'
 import { sum } from '../../../kernel/sum.ts'
 import { formatSeconds } from '../../../kernel/time.ts'
-import { type Line, line } from '../../line.ts'
+import { type Line, line, lineWidth } from '../../line.ts'
+import type { ScreenContext } from '../../screen/context.ts'
+import { bodyColumnsOf } from '../../screen/layout.ts'
 import type { Theme } from '../../theme.ts'
 import { currentTryOf, type DesignState } from '../design-state.ts'
 import { markOf, VERDICT_TONES, verdictIf } from '../verdicts.ts'
@@ -29,7 +31,7 @@ const drawResult = (result: DayResult, requests: readonly string[], isStale: boo
     const share = result.shares.find(each => each.request === request)
     if (share === undefined) return line(' '.repeat(theme.screenReader ? 0 : SHARE_COLUMNS))
     if (share.sent === 0)
-      return line(theme.screenReader ? `No ${pluralOf(request)}. ` : '   none'.padEnd(SHARE_COLUMNS), 'dim')
+      return line(theme.screenReader ? `No ${pluralOf(request)}. ` : 'no load'.padEnd(SHARE_COLUMNS), 'dim')
     if (result.scenario.day.served?.[request] === 0)
       return line(
         theme.screenReader
@@ -60,6 +62,12 @@ export const weekColumnsOf = ({ challenge }: DesignState): number =>
 /** The heading, and a row for each day. */
 export const minWeekRowsOf = ({ challenge }: DesignState): number => 1 + resultTitlesOf(challenge).length
 
+/** A range, if some days have their own target. Those on which the request may fail do not count. */
+const formatNeeded = ({ challenge: { days, served } }: DesignState, request: string): string => {
+  const targets = days.map(day => day.served?.[request] || (served[request] ?? 0))
+  return `${[...new Set([Math.min(...targets), Math.max(...targets)])].join('-')} %`
+}
+
 /** The day whose load the diagram shows has the colour of the selection. */
 export const drawWeek = (state: DesignState, rows: number, theme: Theme): readonly Line[] => {
   const { challenge, partialResults, loadDay } = state
@@ -70,7 +78,7 @@ export const drawWeek = (state: DesignState, rows: number, theme: Theme): readon
     line(`${title.padEnd(TITLE_COLUMNS - 1)}${cells.map(cell => cell.padEnd(SHARE_COLUMNS)).join('')}`.trimEnd(), 'dim')
   const heading = [
     row('  served', [...requests.map(request => pluralOf(request).padStart(7)), 'promises']),
-    row('  needed', [...requests.map(request => `${challenge.served[request]} %`.padStart(7)), '  kept']),
+    row('  needed', [...requests.map(request => formatNeeded(state, request).padStart(7)), '  kept']),
   ]
   const days = resultTitlesOf(challenge).map((title, index): Line => {
     const result = results[index]
@@ -119,8 +127,15 @@ const describeWeek = (state: DesignState, theme: Theme): Line => {
   return line(`${markOf('failed', theme)} ${text}`, 'bad')
 }
 
-export const drawStatus = (state: DesignState, theme: Theme): Line => {
+export const drawStatus = (state: DesignState, { size, theme }: ScreenContext): Line => {
   const slow = theme.screenReader ? [] : shownResultsOf(state, theme).flatMap(({ shares }) => shares.filter(isSlow))
   const legend = `   * up to ${formatSeconds(Math.max(...slow.map(share => share.slowestMs)))}`
-  return [...describeWeek(state, theme), ...(slow.length === 0 ? [] : line(legend, 'dim'))]
+  const status = [...describeWeek(state, theme), ...(slow.length === 0 ? [] : line(legend, 'dim'))]
+  const ownTargets = state.challenge.days.flatMap(({ served = {} }, index) =>
+    Object.entries(served).flatMap(([request, percent]) =>
+      percent === 0 ? [] : line(`   Day ${index + 1} needs ${percent} % of the ${pluralOf(request)}.`, 'dim'),
+    ),
+  )
+  const full = [...status, ...ownTargets]
+  return theme.screenReader || lineWidth(full) <= bodyColumnsOf(size) ? full : status
 }
