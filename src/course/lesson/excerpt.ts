@@ -46,6 +46,7 @@ export const excerptOf = (lesson: Lesson, selection: readonly SelectedPage[]): L
         ...page.blocks,
         ...paragraphIfAny(entryFor(page)?.closing),
       ],
+      ...(page.askingParagraph && entryFor(page)?.introduction && { askingParagraph: page.askingParagraph + 1 }),
     }),
   )
   // An excerpt is never marked as finished, so a selection that covers the whole main path must not count as one.

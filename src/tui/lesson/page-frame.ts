@@ -52,6 +52,10 @@ export const wideVerdictOf = (
   return { lines: [...lines.slice(0, rows - 1), truncateLine(rest, columns, theme)], isCut: true }
 }
 
+/** Without a blank row above it, a message would look like the end of the text that the learner has already read. */
+const setApart = (row: Line): Line =>
+  row.map(span => ((span.style ?? 'plain') === 'plain' ? { ...span, style: 'accent' } : span))
+
 /** The page's text and task, and under them what it says about its run. A prompt comes only if there is room for it. */
 export const pageWordsOf = (
   state: LessonState,
@@ -72,7 +76,7 @@ export const pageWordsOf = (
   const room = theme.screenReader ? Number.POSITIVE_INFINITY : rows - lines.length
   const message = fullest.length <= room || (verdict.length > 0 && !layout.isLow) ? fullest : verdict
   const hasGap = message.length > 0 && (message.length < room || (message.length > room && !layout.isLow))
-  return { lines, pinned: hasGap ? [blankLine, ...message] : message }
+  return { lines, pinned: hasGap ? [blankLine, ...message] : message.map(setApart) }
 }
 
 /** Rows reserved for a verdict, so that the keys for further reading do not move when one appears. */

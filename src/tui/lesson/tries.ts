@@ -112,6 +112,8 @@ const MIN_CELL_COLUMNS = 10
 const MAX_CELL_COLUMNS = 24
 const MIN_SETTING_COLUMNS = 15
 const GAP = 2
+/** A lower table cuts a long setting short, so that there are still tries to compare. */
+const MIN_ROWS_TO_WRAP = 5
 
 /** Cuts a heading at a space, and not between a number and its unit. */
 const shorten = (text: string, columns: number): string =>
@@ -180,23 +182,22 @@ export const drawTries = (table: TriesTable, { columns, rows }: Size, theme: The
       ...line(setting, isCurrent ? 'strong' : 'plain'),
     ]
     const marked = (holds: boolean, text: string): Line => [...conditionMark(holds, theme), ...line(sanitizeLine(text))]
-    const results = row(
-      label,
-      cells.slice(0, count).map(({ holds, text }) => marked(holds, text)),
-    )
+    const shownCells = cells.slice(0, count).map(({ holds, text }) => marked(holds, text))
+    const needsOwnRow = lineWidth(label) > first && rows >= MIN_ROWS_TO_WRAP && !theme.screenReader
+    const results = needsOwnRow ? [label, row([], shownCells)] : [row(label, shownCells)]
     const showsFailure = cells.slice(0, count).some(({ holds }) => !holds)
     const otherFailures = cells.flatMap(({ holds, text }, column) =>
       holds || column < count
         ? []
         : [...line('  '), ...marked(false, [table.headings[column], text].filter(Boolean).join(': '))],
     )
-    if (otherFailures.length > 0 && (isCurrent || !showsFailure)) return [results, [...line('  '), ...otherFailures]]
-    if (isReached || showsFailure) return [results]
+    if (otherFailures.length > 0 && (isCurrent || !showsFailure)) return [...results, [...line('  '), ...otherFailures]]
+    if (isReached || showsFailure) return results
     // Ticks alone would look like a success, so the step that failed takes their place, or a second line.
     const miss = marked(false, `not met: ${missedStep}`)
     const forms = [row(label, [miss]), [...label, ...line(' '.repeat(GAP)), ...miss]]
     const fitting = forms.find(form => theme.screenReader || lineWidth(form) <= columns)
-    return fitting ? [fitting] : [results, truncateLine([...line('    '), ...miss], columns, theme)]
+    return fitting ? [fitting] : [...results, truncateLine([...line('    '), ...miss], columns, theme)]
   }
   const drawn = tries.map(one => ({ order: one.order, lines: linesOf(one) }))
   const shown = drawn.filter((_, index) => sum(drawn.slice(index).map(({ lines }) => lines.length)) < rows)

@@ -73,6 +73,8 @@ const countCharacters = (row: Line): number => plainText(row).replace(/\s/g, '')
 
 const isBlank = (row: Line): boolean => countCharacters(row) === 0
 
+const endsSentence = (row: Line): boolean => /[.?!]$/.test(plainText(row).trimEnd())
+
 const positionOf = (lines: readonly Line[], index: number): number => sum(lines.slice(index).map(countCharacters))
 
 /** Takes the pinned lines' rows from the window. If that would leave too few, it appends those lines to the text. */
@@ -103,7 +105,10 @@ const paragraphTopOf = (
   end: number,
   charactersAtTurn: number,
 ): number => {
-  const start = lines.findIndex((row, index) => index >= top && !isBlank(row) && isBlank(lines[index - 1]!))
+  const firstAfter = (isEnd: (row: Line) => boolean): number =>
+    lines.findIndex((row, index) => index >= top && !isBlank(row) && isEnd(lines[index - 1]!))
+  // A panel's text may have given up its blank rows.
+  const start = firstAfter(isBlank) < 0 ? firstAfter(endsSentence) : firstAfter(isBlank)
   if (
     use === 'question' ||
     use === 'log' ||

@@ -39,6 +39,7 @@ const row = z.strictObject({
     .describe('Repeats the row for these nodes, `n1..n3`. In its labels and conditions, `*` is the node.'),
   when: text.optional().describe('The condition under which the row is shown (default: always).'),
   bar: liveLabelSchema.optional().describe('A live label. A bar lasts for as long as it applies and stays the same.'),
+  optional: z.boolean().optional().describe('Leaves the row out on a screen that is too low for all rows.'),
   thin: z.boolean().optional().describe('Draws the bars as lines.'),
   timed: z.boolean().optional().describe('Adds the length of each bar to its text: `differ for 2.7 s`.'),
   marks: z

@@ -30,6 +30,8 @@ export interface PointMark extends TintedLabel {
 }
 
 export interface SpanRow {
+  /** Left out, without a trace, if the rows do not all fit. */
+  readonly isOptional?: boolean | undefined
   readonly label: TintedLabel
   /** Sorted by start time. Bars that overlap are drawn one below the other. */
   readonly bars: readonly SpanBar[]

@@ -55,6 +55,7 @@ interface Row {
   readonly node: NodeId | undefined
   readonly label: LiveLabel
   readonly visibility: LiveLabel
+  readonly isOptional: boolean | undefined
   readonly isThin: boolean | undefined
   /** Undefined if the bars do not state their length. */
   readonly formatLength: ((us: number) => string) | undefined
@@ -198,13 +199,14 @@ const compileBar = (row: RowDefinition, lab: Lab, path: DefinitionPath, node: No
 }
 
 const compileRows = (
-  { label, bar, thin, timed, marks = [], for: nodes, when }: RowDefinition,
+  { label, bar, optional, thin, timed, marks = [], for: nodes, when }: RowDefinition,
   lab: Lab,
   path: DefinitionPath,
   formatLength: (us: number) => string,
 ): readonly Row[] =>
   (nodes === undefined ? [undefined] : parseStaticNodeSet(nodes, lab.names, [...path, 'for'])).map(node => ({
     node,
+    isOptional: optional,
     isThin: thin,
     formatLength: timed ? formatLength : undefined,
     visibility: compileLiveLabel({ text: '', when }, lab, path, node),
@@ -225,6 +227,7 @@ const spanRow = (
   maxUs: number,
 ): SpanRow => ({
   label: row.label(run, pageContext) ?? BLANK,
+  isOptional: row.isOptional,
   bars: (allSeries.get(row.bar) ?? EMPTY_SERIES).entries.flatMap(({ atUs, label }, index, entries) => {
     const endUs = entries[index + 1]?.atUs
     const isHidden = endUs === undefined ? run.nowUs < startUs : endUs <= Math.max(atUs, startUs) + MIN_BAR_US

@@ -64,9 +64,11 @@ const keptRows = (rows: readonly SpanRow[], count: number): readonly SpanRow[] =
 const isBlank = ({ label, bars, marks = [] }: SpanRow): boolean =>
   label.text.trim() === '' && bars.length + marks.length === 0
 
+const isRequired = (row: SpanRow): boolean => !row.isOptional && !isBlank(row)
+
 /** One row stands for all that do not fit. It takes the place of the first of them, and spans their time. */
 const withRowsFolded = (all: readonly SpanRow[], count: number): readonly SpanRow[] => {
-  const rows = all.length > count ? all.filter(row => !isBlank(row)) : all
+  const rows = [all, all.filter(row => !isBlank(row))].find(({ length }) => length <= count) ?? all.filter(isRequired)
   if (rows.length <= count) return rows
   const kept = keptRows(rows, count - 1)
   const hidden = rows.filter(row => !kept.includes(row))
@@ -313,8 +315,7 @@ const heightRangeOf = (shape: SpansShape, width: number): HeightRange => {
   const min = frame + Math.min(MAX_REQUIRED_BAR_LINES, rowCount(shape) * (shape.isDense ? 1 : 2))
   const max = frame + rowCount(shape) * maxSubrowHeight(shape)
   if (!shape.fitsContent) return { min, max }
-  if (shape.axis.kind === 'time')
-    return { min: Math.max(min, frame + shape.rows.filter(row => !isBlank(row)).length), max }
+  if (shape.axis.kind === 'time') return { min: Math.max(min, frame + shape.rows.filter(isRequired).length), max }
   const plotWidth = width - 1 - maxTextWidth(shape.rows.map(({ label }) => label.text))
   const { scale, subrows } = arrangeSubrows(shape, Math.min(MAX_PLOT_COLUMNS, plotWidth), Infinity)
   const barHeight = [...scale.placedBars.values()][0]?.lines.length ?? 1
@@ -325,7 +326,7 @@ const heightRangeOf = (shape: SpansShape, width: number): HeightRange => {
 export const timeSpansPanel = (shape: SpansShape): Panel => ({
   rowsToUnfold:
     shape.axis.kind === 'time' && !shape.fitsContent
-      ? Math.max(0, shape.rows.filter(row => !isBlank(row)).length - MAX_REQUIRED_BAR_LINES)
+      ? Math.max(0, shape.rows.filter(isRequired).length - MAX_REQUIRED_BAR_LINES)
       : 0,
   heightRange: width => heightRangeOf(shape, width),
   draw: (width, height, theme) => drawSpans(shape, width, height, theme),
