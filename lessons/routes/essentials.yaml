@@ -84,7 +84,7 @@ stops:
       - the-cable-is-repaired
       - let-them-vote
       - page: two-leaders-one-majority
-        closing: A majority is not enough if nodes can lie, which is called a Byzantine failure.
+        closing: This assumes honest votes. Nodes that lie (Byzantine failures) have their own lesson.
       - your-turn
   - lesson: fallacies/reliable
     title: "Fallacy: the network is reliable"

@@ -112,19 +112,17 @@ panels:
     kind: still
     title: BASE, at a hotel desk
     lines:
-      - "     the computer       the computer"
-      - "     goes down          is back"
+      - "     computer down      computer back"
       - "─────┬──────────────────┬──────────────▶"
-      - ""
       - "BA   ├─ check-in stays open ───────────▶"
       - "     basically available"
       - ""
-      - "S    ├─ a room list ────┤ thrown away"
+      - "S    ✗ list lost ├─ rebuilt ───────────▶"
       - "     soft state: it can be rebuilt"
       - ""
       - "E    ├─ records differ ─────┤ all agree"
       - "     eventually consistent"
-    alt: While the computer is down, check-in stays open, the staff keep a list of free rooms, and the records differ. Once it is back, the list is thrown away, and a little later all records agree.
+    alt: While the computer is down, check-in stays open, the lost list of free rooms is rebuilt, and the records differ. A little after it is back, all records agree.
 story:
   asks read: "{client} opens the shop"
   answered read: "{client} sees the cart: {value}"
@@ -235,7 +233,7 @@ goals:
         when: ann.read ok and measure latency of ann max <= 280
         now: [{ text: no page, when: ann.read fail }, { text: "{latency max} ms" }]
         column: slowest
-      - { say: Mia's page has ads, when: 'mia.read ok and not shop shows "left out"=ads', column: Mia's ads }
+      - { say: Mia's page has ads, when: 'mia.read ok and not shop shows "left out"=ads', column: has ads }
       - { say: Ann gets a page, when: ann.read ok, column: Ann's page }
     why: A timeout must outlast a slow answer. But while the ads are dead, every page is delayed by the full timeout.
     lost:

@@ -45,6 +45,7 @@ panels:
       - { label: n2, bar: "{n2.begins}" }
       - label: ""
         for: n2
+        optional: true
         marks:
           - note: applied
             text:
@@ -55,6 +56,7 @@ panels:
       - { label: n3, bar: "{n3.begins}" }
       - label: ""
         for: n3
+        optional: true
         marks:
           - note: applied
             text:
@@ -65,6 +67,7 @@ panels:
       - { label: n4, bar: "{n4.begins}" }
       - label: ""
         for: n4
+        optional: true
         marks:
           - note: applied
             text:
@@ -93,7 +96,7 @@ panels:
             sign: bad
           - { outcome: ok, text: { text: gets 8pm, latest: bob.read ok ="8pm" }, sign: ok }
           - { outcome: unknown, text: no answer, sign: bad }
-      - label: live
+      - label: lag
         thin: true
         timed: true
         bar:
@@ -195,11 +198,11 @@ predictions:
         why: n5 tries to sync every second, but reaches nobody.
         truth: bob.read ok ="8pm"
       - id: until-it-notices-and-stops-answering
-        say: Until its syncs time out
-        why: n5 has a value, and no rule tells it to stop answering.
+        say: For half a minute
+        why: n5 has a value, and no timeout tells it to stop answering.
         truth: bob.read fail or bob.read unknown
       - id: as-long-as-the-cable-is-cut
-        say: Until the partition heals
+        say: For hours
         why: After a minute n5 still says 7pm, and it would after ten hours.
         truth: bob.read ok ="7pm"
   - id: on-what

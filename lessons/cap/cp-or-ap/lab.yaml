@@ -57,7 +57,7 @@ panels:
     above:
       n1:
         - Alice
-        - - { text: "OK, lost", latest: see acked-write-lost by alice, tint: bad }
+        - - { text: ✗ erased, latest: see acked-write-lost by alice, tint: bad }
           - { text: refused, latest: alice mismatched, tint: lit }
           - { text: replaced, when: "alice wrote and leader has room=Bob and n1..n4 has room=Bob", tint: lit }
           - { text: replaced, latest: alice wrote and leader has room=Bob and not servers is up, tint: lit }
@@ -66,7 +66,7 @@ panels:
           - { text: gave up, when: alice unknown, tint: bad }
       n4:
         - Bob
-        - - { text: "OK, lost", latest: see acked-write-lost by bob, tint: bad }
+        - - { text: ✗ erased, latest: see acked-write-lost by bob, tint: bad }
           - { text: refused, latest: bob mismatched, tint: lit }
           - { text: replaced, when: "bob wrote and leader has room=Alice and n1..n4 has room=Alice", tint: lit }
           - { text: replaced, latest: bob wrote and leader has room=Alice and not servers is up, tint: lit }
@@ -208,7 +208,7 @@ predictions:
         truth: bob wrote and alice unknown
   - id: who-has-it
     exact: true
-    ask: Every node confirms at once if its own copy says that the room is free, and replicas compare later. In a partition Alice books, then Bob. Who has the room after it heals?
+    ask: Every node confirms at once if its own copy says that the room is free, and replicas later keep the newer value. In a partition Alice books, then Bob. Who has the room after it heals?
     run:
       knobs: { check: on, policy: AP }
       do: "p@500 w@1000 b@1020 h@2000"

@@ -132,7 +132,7 @@ predictions:
         truth: n1 is leader and not see two-leaders
       - id: only-one-machine-in-rome
         say: Only one in Rome
-        why: n1 would have to know that it was replaced, and nobody can tell it.
+        why: n1 steps down only when it hears of a newer leader.
         truth: not n1 is leader and bob.write ok
       - id: nobody-until-the-cable-is-repaired
         say: Nobody

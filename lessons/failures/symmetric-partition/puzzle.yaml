@@ -23,10 +23,17 @@ panels:
     kind: cluster
     title: can Alice reach a quorum?
     nodes: { Berlin: n1..n3, Oslo: n6, Rome: n4..n5 }
+    aside: { text: none in Oslo, when: knob oslo=none }
     timers: true
+    above:
+      n1: [{ text: Alice, when: alice reaches n1 and not alice reaches n4 and not did crash }]
+      n4: [{ text: Alice, when: alice reaches n4 and not alice reaches n1 and not did crash }]
     keys: [a]
     notes:
       - - { text: "Alice's order is confirmed", latest: alice.write ok, tint: ok }
+        - text: "No answer: Alice cannot reach Berlin"
+          when: knob day=berlin and alice.write unknown
+          tint: bad
         - { text: Alice gets no answer, latest: alice.write unknown, tint: bad }
         - { text: Alice waits, when: alice.write open }
 story:

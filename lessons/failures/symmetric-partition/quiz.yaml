@@ -6,10 +6,10 @@ items:
     stem: A monitor reports split brain in a database. Which finding would prove that?
     misconceptions: [partition-means-split-brain]
     options:
-      - say: The machines lost contact.
+      - say: Two halves of the cluster lost contact.
         why: Losing contact is a partition. With a quorum there can be a partition without split brain.
         misconception: partition-means-split-brain
-      - say: Two machines both thought that they led.
+      - say: Two rival leaders both claimed to be in charge.
         why: Two leaders lose no write as long as only one can confirm. The old leader may still serve stale reads.
       - say: Two rival leaders both confirmed writes.
         right: true

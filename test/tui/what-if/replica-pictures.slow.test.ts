@@ -54,7 +54,7 @@ describe('cluster', () => {
   })
 
   it('gives a lost booking no tick', () => {
-    expect(whatIfScreen('cap/cp-or-ap', 'the-other-way', 'n2.requestTimeoutMs=1000')).toMatch(/OK, lost +✓ booked/)
+    expect(whatIfScreen('cap/cp-or-ap', 'the-other-way', 'n2.requestTimeoutMs=1000')).toMatch(/✗ erased +✓ booked/)
     expect(whatIfScreen('cap/cp-or-ap', 'move-the-partition', 'check=off heal@10500')).toMatch(/replaced +gave up/)
     expect(whatIfScreen('cap/cp-or-ap', 'the-other-way', 'w@3500')).toMatch(/refused +✓ booked/)
     expect(whatIfScreen('cap/cp-or-ap', 'lose-nothing', 'n4.requestTimeoutMs=5000')).toMatch(/✓ booked +✓ booked/)
