@@ -94,7 +94,7 @@ stops:
       - page: 27-calls-27-charges
         closing: The shop assumed that calls rarely fail. That is the first of eight fallacies about networks.
       - page: who-should-ask-again
-        scene: Now every attempt carries the same idempotency key.
+        scene: Now all attempts share one idempotency key.
     practice:
       - exercise: pay-once
   - lesson: fallacies/latency
