@@ -25,6 +25,8 @@ export const NOTE_TEXTS = {
   refusesVote: 'refuses a vote',
   becomesLeader: 'becomes leader',
   becomesPrimary: 'becomes primary',
+  /** A replica got a write that `from` had kept for it as a hint. */
+  handedOver: 'handed over',
   /** A merchant on a blockchain handed over the goods for a confirmed payment. */
   deliversGoods: 'delivers',
   /** A server stopped waiting for the nodes that it had called on a client's behalf. */

@@ -16,7 +16,7 @@ describe('words agree with the picture', () => {
     expect(screen).toContain(`no false alarm (now ${marks.length})`)
   })
 
-  it.each(['W R R', 'W W R R'])("quotes Bob's measured wait, after %s", keys => {
+  it.each(['a s s', 'a a s s'])("quotes Bob's measured wait, after %s", keys => {
     const trial = played('base/tunable-consistency', 'turn-the-numbers', keys)
     const [, wait] = screenOf(trial).match(/Bob gets Sunday \((\d+ ms)\)/)
     expect(trial.words).toContain(`Bob had to wait ${wait}`)

@@ -15,7 +15,7 @@ test.each([
   ['failures/proof-of-work', 'your-turn', 'h', 'Nothing happened: no link is cut.'],
   ['start/one-click', 'alice-pays', 'd d', '"lose the next answer" is already in effect.'],
   ['scaling/sharding', 'your-turn', 'a a', '"add server D" is already in effect.'],
-  ['challenges/releasing-safely', 'it-passed-every-test', 's s', 'v2 is already live on all four servers.'],
+  ['challenges/releasing-safely', 'it-passed-every-test', 's s', 'You have already deployed v2.'],
   ['challenges/debugging', 'your-turn', 'o', 'No refund is waiting for the bank.'],
   ['base/soft-state', 'a-list-of-free-taxis', 'k k', 't3 has already gone home.'],
   ['base/tunable-consistency', 'the-wrong-day', 'r w w', 'Alice has already chosen Sunday.'],

@@ -66,7 +66,8 @@ story:
   converged: ""
 refusals:
   w: { when: alice.write ok =Sunday or alice.write open =Sunday, because: Alice has already chosen Sunday. }
-screenLetters: { d: x }
+# A switch also answers to its lower case, and w and r belong to Alice and Bob.
+screenLetters: { d: x, W: a, R: s }
 keys:
   w: { do: write(alice ticket Sunday), label: Alice takes Sunday, tells: Alice prefers Sunday }
   # Bob looks once Alice has her OK, whichever key is pressed first.
@@ -81,17 +82,11 @@ keys:
   h: { do: heal, label: heal, tells: The partition heals }
 handsOn:
   people:
-    # The switches W and R take w and r.
     - on: [turn-the-numbers, the-odds-of-a-stale-read]
       keys:
-        - { key: a, do: write(alice ticket Sunday), label: Alice takes Sunday }
-        - { key: b, do: read(bob ticket), label: Bob looks }
-    - on: [repair-what-you-meet]
-      keys:
-        - { key: a, do: write(alice ticket Sunday), label: Alice takes Sunday }
-        - { key: c, do: read(carol ticket), label: Carol looks }
+        - { key: w, do: write(alice ticket Sunday), label: Alice takes Sunday }
         - { key: r, do: read(bob ticket), label: Bob looks }
-    - on: [on-its-way]
+    - on: [on-its-way, repair-what-you-meet]
       keys:
         - { key: w, do: write(alice ticket Sunday), label: Alice takes Sunday }
         - { key: c, do: read(carol ticket), label: Carol looks }

@@ -45,6 +45,10 @@ story:
   asks write: "{client} wants to sell the bike"
   answered write: "{client} gets an OK"
   refused write: "n1 says: not now, try later"
+  asks cas: "{client} wants to sell the bike"
+  answered cas: "{client} gets an OK"
+  refused cas: "n1 says: not now, try later"
+  mismatched: "n1 says: it is already sold"
   asks read: ""
   answered read: ""
   refused read: ""
@@ -66,6 +70,7 @@ panels:
         - Alice
         - - { text: ✗ refused, latest: alice.write fail, tint: bad }
           - { text: ✗ no answer, latest: alice.write unknown, tint: bad }
+          - { text: already sold, latest: alice mismatched }
           - text: ✓ OK after {latency of alice max|ms}
             when: measure latency of alice max >= 5000 and measure operations of alice = 1
             tint: ok
@@ -73,12 +78,16 @@ panels:
           - { text: waits…, when: alice.write open }
       n2:
         - { text: shoppers, when: knob who=crowd }
-        - - { text: ✗ some fail, when: measure unserved of customers >= 1 and measure ok of customers >= 1, tint: bad }
+        - - { text: "", when: n2 is down, latest: customers ok }
+          - { text: ✓ now served, when: measure unserved of customers >= 1, latest: customers ok, tint: ok }
+          - { text: ✗ some failed, when: measure unserved of customers >= 1 and measure ok of customers >= 1, tint: bad }
           - { text: ✗ all fail, when: measure unserved of customers >= 1, tint: bad }
           - { text: ✓ served, when: measure ok of customers >= 1 and n2 is up, tint: ok }
       n3:
         - { text: shoppers, when: knob who=crowd }
-        - - { text: ✗ some fail, when: measure unserved of customers >= 1 and measure ok of customers >= 1, tint: bad }
+        - - { text: "", when: n3 is down, latest: customers ok }
+          - { text: ✓ now served, when: measure unserved of customers >= 1, latest: customers ok, tint: ok }
+          - { text: ✗ some failed, when: measure unserved of customers >= 1 and measure ok of customers >= 1, tint: bad }
           - { text: ✗ all fail, when: measure unserved of customers >= 1, tint: bad }
           - { text: ✓ served, when: measure ok of customers >= 1 and n3 is up, tint: ok }
     notes:
@@ -101,7 +110,7 @@ panels:
           }
         - {
             text: "dashboard: {ok} of {operations} requests served",
-            when: knob who=crowd and customers ok,
+            when: customers ok or measure unserved of customers >= 1,
             anyRun: true,
           }
   # A row's downtime is a year times the product of its parts' shares. The claims check the sums.
@@ -209,11 +218,16 @@ knobs:
           links: { visitors>balancer: { loss: 0.001 } },
         }
       two: { label: a pair, links: { visitors>balancer: { loss: 0.000001 } } }
+  # It starts off, as released scripts and run codes expect. Every page with the till turns it on.
+  check:
+    values:
+      "off": {}
+      "on": { set: { alice.writeIfAbsent: true, store.localCas: true } }
 
 predictions:
   - id: two-measures
     ask: 500 people look at bikes online. They come through a balancer, which skips nodes that fail. n1 is cut off, and Alice tries to sell the last one. Who notices?
-    run: { knobs: { who: crowd }, do: p@500 w@2000, untilMs: 4500 }
+    run: { knobs: { who: crowd, check: "on" }, do: p@500 w@2000, untilMs: 4500 }
     options:
       - id: everybody-the-store-needs-n1
         say: Everybody
@@ -255,16 +269,18 @@ goals:
       - { say: n1 is isolated, when: not (n1 reaches n2 or n1 reaches n3) }
       - { say: "n1 runs, but says no", when: see refused-at-live-node by alice }
     remarks:
+      - when: alice mismatched and calm
+        text: '"Already sold" is a proper answer. Make her request fail.'
       - when: alice.write ok and calm
         text: n1 reached a second replica, so that sale counted. Make the next one fail.
     tips:
       - n1 confirms a sale only when another node has it, too.
       - Partition the network first. Then let Alice sell.
       - Press p, then w.
-    solution: p@500 w@1000
+    solution: { knobs: { check: "on" }, do: p@500 w@1000 }
     wrong:
-      - { do: w@1000, because: "n1 reaches the others, and the sale counts." }
-      - { do: crash(n1..n3)@500 w@1000, because: "n1 is down, so it cannot refuse anything." }
+      - { knobs: { check: "on" }, do: w@1000, because: "n1 reaches the others, and the sale counts." }
+      - { knobs: { check: "on" }, do: crash(n1..n3)@500 w@1000, because: "n1 is down, so it cannot refuse anything." }
   - id: sold
     say: Sell during the partition
     why: n1 no longer needs anybody else, so it can always answer. But n2 and n3 still say "for sale", so they could sell the same bike again.
@@ -276,9 +292,9 @@ goals:
       - n1 cannot reach anybody. What does it wait for?
       - Let n1 confirm a sale by itself.
       - Choose 1 replica.
-    solution: { knobs: { saves: alone }, do: p@500 w@1000 }
+    solution: { knobs: { saves: alone, check: "on" }, do: p@500 w@1000 }
     wrong:
-      - { do: p@500 w@1000, because: "n1 needs another node and reaches none." }
+      - { knobs: { check: "on" }, do: p@500 w@1000, because: "n1 needs another node and reaches none." }
   - id: hour
     say: Five nines on a budget
     why: Three basic servers are all down for 1 % of 1 % of 1 % of the time. That matches two premium ones, if they fail independently.
@@ -341,15 +357,17 @@ goals:
     lost:
       - { when: see refused-at-live-node, because: "n1 was running and did not serve Alice, which breaks the rule." }
     remarks:
+      - when: alice mismatched and calm
+        text: '"Already sold" is a proper answer. Make her request fail.'
       - when: alice.write ok and calm
         text: n1 reached a second replica, so that sale counted. Make the next one fail.
     tips:
       - Which nodes does the rule apply to?
       - A node that has crashed does not have to answer.
       - Press k and w.
-    solution: k@500 w@500
+    solution: { knobs: { check: "on" }, do: k@500 w@500 }
     wrong:
-      - { do: j@500 w@500, because: "n1 was running and refused, whatever happened to the others." }
+      - { knobs: { check: "on" }, do: j@500 w@500, because: "n1 was running and refused, whatever happened to the others." }
 
 results:
   - { say: Shoppers served, served: customers, on: [who-notices] }

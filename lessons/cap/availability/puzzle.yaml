@@ -62,7 +62,7 @@ handsOn:
   messages: { request from alice: sale }
   people:
     - keys:
-        - { key: w, do: write(alice bike sold), label: Alice sells the bike }
+        - { key: w, do: write(alice bike sold), label: Alice resends the sale }
         - { key: r, do: read(bob bike), label: Bob looks }
 knobs:
   needs:

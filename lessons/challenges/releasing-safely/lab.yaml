@@ -29,11 +29,14 @@ panels:
       - { text: green is live, when: knob deployed=standby }
       - { text: "flag: {knob flag}", when: knob deployed=all and not did set }
       - text: no canary
+        anyRun: true
         when: not knob verdict=none and users ok and not ever (knob deployed=one or knob deployed=two or knob deployed=three)
-      - { text: "canary missed it, rolled back", when: knob verdict=passed and knob deployed=none, tint: bad }
+      - { text: "canary missed it, rolled back", when: knob verdict=passed and knob deployed=none, tint: bad, anyRun: true }
       - text: canary caught it, rolled back
-        when: users fail and knob verdict=pending and knob deployed=none and recs is down
-      - { text: rolled back after 2 s, when: users fail and knob deployed=none }
+        anyRun: true
+        when: measure calls of recs >= 10 and knob verdict=pending and knob deployed=none and recs is down
+      - text: rolled back after 2 s
+        when: measure fail >= 1 and knob deployed=none and ever (not knob deployed=none)
       - { text: deployed despite failures, when: ever (users fail and knob deployed=none and did set) }
       - { text: rolling back, when: users fail and did set and (knob recs=fragile or knob deployed=three) }
       - { text: "canary passed, so all get v2", when: knob verdict=passed }
@@ -52,6 +55,9 @@ panels:
       node: recs
       state:
         - { text: "down after {calls of recs} calls", when: recs is down, tint: bad }
+        - text: "gets {rate recs}/s, max {capacity recs}/s"
+          when: knob recs=slow and (did crash or did cut or did drop)
+          anyRun: true
         - {
             text: "has had {calls of recs} calls",
             when: knob recs=fragile or did crash or did cut or did drop,
@@ -97,12 +103,13 @@ cards:
   app: ["{version}"]
   db: [shared]
   recs: ["queue {queue}"]
-called: { recs: recs }
+called: { recs: recs, db: the shared db }
 words: { nothing: a page, reads: get, waits: waiting }
 story:
   asks read: ""
   answered read: ""
   refused: "A request fails // {times} requests fail"
+  set deployed=none: The rollback puts every server on v1
   after crash: "The {node} {service crashes|services crash}"
   after restart: "{node} {is|are} up"
   unanswered: "A request times out // {times} requests time out"
@@ -183,9 +190,12 @@ knobs:
     label: on errors undo
     restarts: true
     values: { code: {}, setting: {} }
+  # Whether a restarted recs crashes again, which released scripts do not expect. The rollback precedes a 30th call.
+  bug:
+    values: { once: {}, recurs: {} }
 refusals:
   n: { when: did set, because: The new setting has already gone out. }
-  d: { when: knob deployed=all, because: v2 is already live on all four servers. }
+  d: { when: knob deployed=all or (knob bug=recurs and did set), because: You have already deployed v2. }
 keys:
   a: { do: set(deployed=all), label: v2 on all, tells: v2 goes live on all four servers }
   m: { do: set(deployed=three), label: v2 on three, tells: "v2 goes live on n1, n2 and n3" }
@@ -203,6 +213,7 @@ keys:
   d:
     do: >-
       set(deployed=all) crash(recs)@when(measure calls of recs >= 10)
+      crash(recs)@when(knob bug=recurs and did restart and measure calls of recs >= 20)
       set(deployed=none)@when(users fail)+2000
     label: deploy v2
     tells: v2 goes live on all four servers
@@ -219,6 +230,7 @@ keys:
   p:
     do: >-
       crash(recs)@when(measure calls of recs >= 10)
+      crash(recs)@when(knob bug=recurs and did restart and measure calls of recs >= 20)
       set(verdict=pending)
       set(deployed=one)@when(knob canaries=one and users invoked)
       set(deployed=two)@when(knob canaries=two and users invoked)
@@ -236,6 +248,7 @@ keys:
   j:
     do: >-
       crash(recs)@when(measure calls of recs >= 10)
+      crash(recs)@when(knob bug=recurs and did restart and measure calls of recs >= 20)
       set(deployed=all)@when(not knob back=standby and users invoked)
       set(deployed=standby)@when(knob back=standby and users invoked)
       set(live=green)@when(knob back=standby and users invoked)
@@ -333,15 +346,15 @@ goals:
       - Each v2 server calls recs twice a second. When does the tenth call come?
       - One server needs 5 s for ten calls, and two need half that.
       - Set "canary" to 2 servers and "watch" to 3 s.
-    solution: { knobs: { recs: fragile, canaries: two, watch: three }, do: p@0 }
+    solution: { knobs: { recs: fragile, bug: recurs, canaries: two, watch: three }, do: p@0 }
     wrong:
-      - knobs: { recs: fragile, watch: three }
+      - knobs: { recs: fragile, bug: recurs, watch: three }
         do: p@0
         because: The canary passed before the tenth call, so the fault hit everybody.
-      - knobs: { recs: fragile, watch: five }
+      - knobs: { recs: fragile, bug: recurs, watch: five }
         do: p@0
         because: That is safe, but every good release waits 5 s too.
-      - knobs: { recs: fragile, canaries: three, watch: two }
+      - knobs: { recs: fragile, bug: recurs, canaries: three, watch: two }
         do: p@0
         because: The canary found the fault, but three servers failed until the rollback.
   - id: typo

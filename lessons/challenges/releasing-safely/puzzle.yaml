@@ -38,6 +38,9 @@ panels:
       state:
         - { text: down, when: recs is down, tint: bad }
         - { text: is up, when: knob capacity=ample }
+        - text: "gets {rate recs}/s, max 3/s"
+          when: did crash or did cut or did drop
+          anyRun: true
         - { text: "has had {calls of recs} calls", when: did crash or did cut or did drop, anyRun: true }
         - { text: "gets 0/s, max 3/s", when: knob deployed=none }
         - { text: "gets 2/s, max 3/s", when: knob deployed=one }
@@ -52,6 +55,7 @@ cards:
 called: { recs: recs }
 words: { nothing: a page, reads: get, waits: waiting }
 story:
+  set deployed=none: The rollback puts every server on v1
   asks read: ""
   answered read: ""
   refused: "A request fails // {times} requests fail"

@@ -32,8 +32,9 @@ panels:
       - label: monitor
         when: knob acks=off
         bar:
+          - { text: '"up"', when: monitor shows office=up and ever (monitor notes suspect), tint: cyan }
           - { text: 'says "office is up"', when: monitor shows office=up, tint: cyan }
-          - { text: 'says "down"', when: monitor shows office=silent, tint: bad }
+          - { text: '"down"', when: monitor shows office=silent, tint: bad }
       - label: booked
         marks: [{ note: applied, text: "", sign: ok }]
       - label: ignored
@@ -71,10 +72,10 @@ panels:
       - { text: "{office.kept} booked", tint: strong }
     caption:
       - text: 'office: "{office.missing} sales are missing."'
-        when: knob counts=on and measure fact missing of office >= 2
+        when: measure fact missing of office >= 2
         tint: lit
         anyRun: true
-      - { text: 'office: "#{office.gap} is missing."', when: knob counts=on, tint: lit, anyRun: true }
+      - { text: 'office: "#{office.gap} is missing."', tint: lit, anyRun: true }
       - { text: 'office: "no gaps"', when: office shows missing=0 and measure fact kept of office >= 1, anyRun: true }
 map:
   - "till tills        office "
@@ -86,15 +87,16 @@ cards:
 words: { nothing: "?", silent: "??", no missing: "", copy: sale, got it: ack, alive: heartbeat }
 called: { till: the till, tills: a till, office: the office }
 story:
-  asks: "{client} sends a sale // {times} sales are sent"
+  asks: "{client} makes a sale // {times} sales are made"
   answered: ""
   unanswered: "A sale is never confirmed // {times} sales are never confirmed"
   applied: The office books a sale // The office books {times} sales
   resends: "No ack, so {node} {retries|retry} // {times} attempts time out and are retried"
   lost request: "The {message|messages} to {to} {is|are} lost"
+  lost request send-omission: "{from} drops a message instead of sending it"
   misses: The office notices that a sale is missing
   checksum does not fit: The office drops a damaged sale
-  suspect: ""
+  suspect: The monitor reports that the office is silent
   false-suspicion: ""
   acked-write-lost: One sale was never booked // {times} sales were never booked
   duplicate-applied: A sale is booked again // {times} bookings are duplicates

@@ -80,6 +80,7 @@ story:
   unacked-but-kept: ""
   false-suspicion: ""
   refused-at-live-node: ""
+# After a fault of the learner, neither `faulty` nor `calm` counts, so a column shows both the wait and the failures.
 panels:
   shop:
     kind: replicas
@@ -109,6 +110,8 @@ panels:
       - heading: ""
         text:
           - { text: fails, when: faulty and measure unserved of * >= 1, tint: bad }
+          - { text: "{unserved of *} failed", when: calm and measure unserved of * >= 1, tint: bad }
+          - { text: "{latency of * max|ms}, ✗ {unserved of *}", when: measure unserved of * >= 1, tint: bad }
           - { text: "{unserved of *} failed", when: measure unserved of * >= 1, tint: bad }
           - { text: stale, when: see stale-read by *, tint: lit, anyRun: true }
           - { text: "waits {latency of * max|ms}", when: measure latency of * max >= 11 }
@@ -139,6 +142,8 @@ panels:
       - heading: ""
         text:
           - { text: fails, when: faulty and measure unserved of * >= 1, tint: bad }
+          - { text: "{unserved of *} failed", when: calm and measure unserved of * >= 1, tint: bad }
+          - { text: "{latency of * max|ms}, ✗ {unserved of *}", when: measure unserved of * >= 1, tint: bad }
           - { text: "{unserved of *} failed", when: measure unserved of * >= 1, tint: bad }
           - { text: stale, when: see stale-read by *, tint: lit, anyRun: true }
           - { text: "waits {latency of * max|ms}", when: measure latency of * max >= 11 }
@@ -167,6 +172,8 @@ panels:
       - heading: ""
         text:
           - { text: fails, when: faulty and measure unserved of * >= 1, tint: bad }
+          - { text: "{unserved of *} failed", when: calm and measure unserved of * >= 1, tint: bad }
+          - { text: "{latency of * max|ms}, ✗ {unserved of *}", when: measure unserved of * >= 1, tint: bad }
           - { text: "{unserved of *} failed", when: measure unserved of * >= 1, tint: bad }
           - { text: stale, when: see stale-read by *, tint: lit, anyRun: true }
           - { text: "waits {latency of * max|ms}", when: measure latency of * max >= 11 }
@@ -193,6 +200,8 @@ panels:
       - heading: ""
         text:
           - { text: fails, when: faulty and measure unserved of * >= 1, tint: bad }
+          - { text: "{unserved of *} failed", when: calm and measure unserved of * >= 1, tint: bad }
+          - { text: "{latency of * max|ms}, ✗ {unserved of *}", when: measure unserved of * >= 1, tint: bad }
           - { text: "{unserved of *} failed", when: measure unserved of * >= 1, tint: bad }
           - { text: stale, when: see stale-read by *, tint: lit, anyRun: true }
           - { text: "waits {latency of * max|ms}", when: measure latency of * max >= 11 }

@@ -84,6 +84,9 @@ const storyKeysOf = (lab: Lab, { notes, faults }: ObservedNames): readonly strin
     // An experiment can drop any message.
     'lost request dropped',
     'lost answer dropped',
+    'lost request send-omission',
+    'mismatched',
+    ...lab.knobs.flatMap(({ name, values }) => values.map(value => `set ${name}=${value.name}`)),
     ...[...faults].map(kind => `after ${kind}`),
     ...[...REQUEST_EVENTS, ...narrated, ...notes].flatMap(key => [key, ...nodes.map(({ id }) => `${id} ${key}`)]),
   ]

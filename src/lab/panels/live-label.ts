@@ -3,6 +3,7 @@ import type { Json } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { isRead, OPERATION_KINDS, type Operation } from '../../kernel/operation.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
+import { msToUs } from '../../kernel/time.ts'
 import { formatInUnit } from '../../kernel/units.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import type { OfferedNumber } from '../../protocols/options.ts'
@@ -147,6 +148,19 @@ const tookPlaceholder = (text: string, lab: Lab, path: DefinitionPath): Placehol
   }
 }
 
+const ratePlaceholder = (name: string, lab: Lab, path: DefinitionPath): Placeholder => {
+  const node = requireNode(name, lab.nodes, path)
+  return run => {
+    const fromUs = run.nowUs - msToUs(1000)
+    if (!run.lab.isHandsOn || fromUs < 0) return undefined
+    const arrivals = run.recorded.view.trace.filter(
+      ({ atUs, cause }) =>
+        atUs > fromUs && cause.type === 'deliver' && cause.node === node && cause.message.info.purpose === 'request',
+    )
+    return formatQuantity(arrivals.length, 'count')
+  }
+}
+
 export const compilePlaceholder = (text: string, lab: Lab, path: DefinitionPath): Placeholder => {
   const [, request] = /^took\s+(.+)$/.exec(text) ?? []
   if (request !== undefined) return tookPlaceholder(request, lab, path)
@@ -154,6 +168,8 @@ export const compilePlaceholder = (text: string, lab: Lab, path: DefinitionPath)
   if (option !== undefined) return optionPlaceholder(option, lab, path)
   const [, server] = /^capacity\s+(.+)$/.exec(text) ?? []
   if (server !== undefined) return capacityPlaceholder(server, lab, path)
+  const [, receiver] = /^rate\s+(.+)$/.exec(text) ?? []
+  if (receiver !== undefined) return ratePlaceholder(receiver, lab, path)
   const [, node, field] = /^([^\s.]+)\.(.+)$/.exec(text) ?? []
   if (node !== undefined && field !== undefined) return nodePlaceholder(node, field, lab, path)
   const [, knob] = /^knob\s+(.+)$/.exec(text) ?? []
@@ -244,6 +260,7 @@ export const compileLabel = (
  * - `{took bob.read}`: how long his latest read took, if it succeeded.
  * - `{knob reads}`: the setting of the knob `reads`.
  * - `{option shop.timeoutMs}`: a node's option, as the lab, a knob or a what-if has set it. `|count` omits its unit.
+ * - `{rate n1}`: how many requests reached n1 in the last second. It has a value only in an experiment.
  * - `{capacity n1}`: how many requests a second n1's workers can handle.
  * - `{latency of bob max|ms}`: a measure of the run, with an optional unit after the `|`.
  *

@@ -107,7 +107,8 @@ const completionEntries = (
   const op = operationOf(context, effect.op)
   if (op === undefined) return []
   const verb = outcomeNameOf({ ...op, outcome: effect.outcome })
-  const own = requestTemplate(verb, op, context)
+  const isMismatch = verb === 'refused' && effect.outcome === 'ok'
+  const own = (isMismatch && context.templateFor('mismatched', null)) || requestTemplate(verb, op, context)
   if (!own) return []
   const template = verb === 'answered' ? answerTemplateOf(own, op, context) : own
   const reason = effect.reason === undefined ? [] : [effect.reason]
@@ -134,7 +135,8 @@ const lossEntries = (
 ): readonly NewStoryEntry[] => {
   const { message, reason } = effect
   const op = operationOf(context, message.info.op)
-  if (op === undefined || !(isAwaitingReply(op) || (reason === 'dropped' && op.client === message.from))) return []
+  const isOwnLoss = (reason === 'dropped' || reason === 'send-omission') && op?.client === message.from
+  if (op === undefined || !(isAwaitingReply(op) || isOwnLoss)) return []
   const key = reason === 'cut' ? 'cannot reach' : message.info.purpose === 'reply' ? 'lost answer' : 'lost request'
   const template = context.templateFor(`${key} ${reason}`, null) ?? context.templateFor(key, null)
   if (!template) return []
@@ -145,6 +147,8 @@ const lossEntries = (
   return [{ kind: 'lost', name: 'lost', template, values, arrows, ...marksOf(op, context) }]
 }
 
+const HANDOFF = '{from} kept a write for {node}, and {has|have} now handed it over'
+
 /** A note is narrated only if the protocol or the lab has a template for its text. */
 const noteEntries = (
   effect: Extract<TraceEffect, { type: 'note' }>,
@@ -154,7 +158,8 @@ const noteEntries = (
   const { node, text, data } = effect
   const resumesLead = context.isHandsOn && text === NOTE_TEXTS.becomesPrimary && event.cause.type === 'start'
   if (resumesLead && event.atUs === 0) return []
-  const template = resumesLead ? '{node} {starts|start} up as a leader' : context.templateFor(text, node)
+  const fallback = context.isHandsOn && text === NOTE_TEXTS.handedOver ? HANDOFF : undefined
+  const template = resumesLead ? '{node} {starts|start} up as a leader' : (context.templateFor(text, node) ?? fallback)
   if (!template) return []
   const fields = data !== null && typeof data === 'object' && !Array.isArray(data) ? Object.entries(data) : []
   const fieldValues = new Map(fields.map(([name, value]) => [name, toPlaceholderValues(value)]))

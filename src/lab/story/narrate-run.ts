@@ -90,7 +90,8 @@ const describeKnobChange = ({ lab }: RunConstants, settings: KnobSettings, comma
     command.verb === 'key' ? key === command.key : command.verb === 'set' && name === command.knob,
   )
   const value = knob?.values.find(({ name }) => name === settings[knob.name])
-  return knob === undefined || value === undefined ? undefined : formatSentence(`${knob.label}: ${value.label}`, {})
+  if (knob === undefined || value === undefined) return undefined
+  return formatSentence(lab.story[`set ${knob.name}=${value.name}`] ?? `${knob.label}: ${value.label}`, {})
 }
 
 /**

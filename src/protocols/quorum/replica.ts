@@ -92,7 +92,7 @@ export const receiveReplicaWriteRequest = (
 ): void => {
   const { id, slot: intendedReplica, key, item, op } = m
   storeLocallyOrAsHint(state, intendedReplica, key, item, out)
-  if (isHandoff(m)) out.note('handed over', { from, key })
+  if (isHandoff(m)) out.note(NOTE_TEXTS.handedOver, { from, key })
   acknowledgeWrite(state.memory, from, { t: 'stored', id, slot: intendedReplica, key, op }, out)
 }
 

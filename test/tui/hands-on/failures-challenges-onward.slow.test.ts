@@ -79,7 +79,7 @@ describe('experiments in the tracks on failures, challenges and what comes next'
     ['challenges/debugging your-turn k /DB', /under way/, /frozen/],
     ['challenges/logical-clocks dinner-for-three k /Alice', /down/, /before the story/],
     ['challenges/non-determinism most-of-them k /n1 h a', /3 coffees, but the card says 102/],
-    ['challenges/releasing-safely your-turn k /n1', /has had \d+ calls/],
+    ['challenges/releasing-safely your-turn k /n1', /gets \d\/s, max 3\/s/],
     ['failures/symmetric-partition one-leader p /n1 w', /Berlin/, /\w┃/],
     ['failures/asymmetric-partition give-up-when-nobody-answers h w', /Alice has a ticket/, /Bob asks.*✓/],
     ['failures/byzantine a-signature-stops-no-liar k /s3', /s1 lies/],

@@ -1,5 +1,5 @@
 import type { NodeId, RequestId } from '../../../kernel/ids.ts'
-import type { Json } from '../../../kernel/json.ts'
+import { isSameJson, type Json } from '../../../kernel/json.ts'
 import { isAwaitingReply, isRead, type Operation } from '../../../kernel/operation.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
@@ -37,6 +37,8 @@ export interface ObservedQuorumOperation {
   readonly lostAt: readonly NodeId[]
   /** The nodes that got this write from a repair instead of from its coordinator. */
   readonly repaired: readonly NodeId[]
+  /** Whether all replicas were up and held the same value when the request arrived. */
+  readonly didReplicasAgree: boolean
   /** Once this is true, further replies from replicas do not count towards the quorum. */
   readonly hasRepliedToClient: boolean
   /** Whether the coordinator asked the replicas and gave up waiting, as opposed to refusing at once. */
@@ -122,6 +124,7 @@ const startOperation = (op: RequestId, coordinator: NodeId, run: RunView): Obser
     timestampUs,
   } = quorum.pending.findLast(pending => pending.op === op) ?? {}
   const storedValues = { [coordinator]: heldBy(run, coordinator, clientOp.key) }
+  const copies = quorum.replicasOf(clientOp.key).map(node => heldBy(run, node, clientOp.key))
   return {
     clientOp,
     coordinator,
@@ -133,6 +136,7 @@ const startOperation = (op: RequestId, coordinator: NodeId, run: RunView): Obser
     unreachableReasons: {},
     lostAt: [],
     repaired: [],
+    didReplicasAgree: copies.every(copy => copy && isSameJson(copy.value, copies[0]!.value)),
     hasRepliedToClient: false,
     hasTimedOut: false,
   }

@@ -225,8 +225,9 @@ const verdictOf = ({ run, write }: QuorumContext, read: ObservedQuorumOperation)
   if (overlap === undefined) return { text: hasGivenUp ? '' : ' during the write', tint: 'dim' }
   if (!isSameJson(output, write.clientOp.input)) return { text: '' }
   if (overlap.length > 0) return { text: ' ✓ the quorums overlap', tint: 'ok' }
-  const wasRepaired = read.quorumMembers.every(node => write.repaired.includes(node))
-  return { text: wasRepaired ? ' ✓ after the repair' : ' ✓ by luck: no overlap', tint: 'ok' }
+  if (read.quorumMembers.every(node => write.repaired.includes(node)))
+    return { text: ' ✓ after the repair', tint: 'ok' }
+  return { text: read.didReplicasAgree ? ' ✓ all replicas had it' : ' ✓ by luck: no overlap', tint: 'ok' }
 }
 
 const lostToTimestamp = ({ run, key, hasTimestamps }: QuorumContext, write: ObservedQuorumOperation): TintedLabel => {

@@ -98,7 +98,9 @@ const drawDependency = (
   }
   const [title, { text, style }] = [textSpanOfLabel(name), textSpanOfLabel(state)]
   const left = Math.max(0, x - (stringWidth(title.text) >> 1))
-  const queue = glyph.event.repeat(Math.max(0, Math.min(queued, left - 1)))
+  const room = Math.max(0, left - 1)
+  const queue =
+    queued > room ? `${queued} queued `.padEnd(room, glyph.event).slice(0, room) : glyph.event.repeat(queued)
   canvas.text(left - 1 - queue.length, y + 1, queue, 'cyan')
   canvas.text(left, y + 1, title.text, title.style)
   canvas.text(left + stringWidth(title.text) + 1, y + 1, text, style)
