@@ -235,12 +235,10 @@ export interface Lab extends FieldsCopiedFromDefinition {
   readonly claims: readonly Claim[]
   readonly whatIfsByPage: ReadonlyMap<string, readonly WhatIfQuestion[]>
   readonly deadlines: Deadlines
-  /** Set only in the lab of a what-if. */
+  /** Unset where the lab plays the runs that its author wrote for. */
+  readonly variation?: 'what-if' | 'hands-on'
+  /** Unset if a `variation` changes nothing, or only the page's switches. */
   readonly departures?: Departures
-  /** Unlike `departures`, it is also set if a what-if changes nothing, or only the page's switches. */
-  readonly isWhatIf?: true
-  /** Set, besides `isWhatIf`, while the learner experiments with a page's run. */
-  readonly isHandsOn?: true
   /** The requests that end within the set-up of the unchanged run. They stay hidden if a what-if delays them. */
   readonly setupRequests?: ReadonlySet<string>
   hash(): string

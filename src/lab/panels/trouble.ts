@@ -36,7 +36,7 @@ export const troubleOf = (run: RunView, node: NodeId): Trouble | undefined => {
 
 /** A sandbox pauses a node, whereas a what-if freezes it. */
 export const statusWordOf = (run: RunView, node: NodeId): string =>
-  run.status(node) === 'paused' && run.lab.isWhatIf ? 'frozen' : run.status(node)
+  run.status(node) === 'paused' && run.lab.variation ? 'frozen' : run.status(node)
 
 /** On a page, the author draws the faults that its keys cause. In a what-if, nobody has foreseen them. */
 export const troubleLabelOf = (run: RunView, node: NodeId | undefined): TintedLabel | undefined => {
@@ -96,7 +96,9 @@ const isStoppedSilently = (run: RunView, node: NodeId): boolean =>
 
 const hasLeftInSetup = ({ story, lab }: RunView, node: NodeId): boolean => {
   const last = story.findLastIndex(({ atUs }) => atUs < lab.openAtMs * 1000)
-  return lab.isWhatIf === true && last >= 0 && story.slice(last).every(({ statuses }) => statuses?.[node] === 'down')
+  return (
+    lab.variation !== undefined && last >= 0 && story.slice(last).every(({ statuses }) => statuses?.[node] === 'down')
+  )
 }
 
 /** Clauses about the present crashes, freezes and cuts, without the trouble of the machines in `drawn`. */

@@ -60,7 +60,7 @@ const commandToNarrate = (run: RunState, entry: CommandLogEntry): Command | unde
   // A knob without a label is not meant for the learner.
   const turnsSwitch =
     command.verb === 'set' && lab.knobs.some(({ name, label }) => name === command.knob && label !== name)
-  if (lab.isWhatIf && turnsSwitch && keyPress.atUs !== run.world.nowUs) return command
+  if (lab.variation && turnsSwitch && keyPress.atUs !== run.world.nowUs) return command
   // The story has already described the key press, so add a line only to say that the whole network works again.
   const isDelayedHeal = keyPress.atUs !== run.world.nowUs && isHealOfAllLinks(command)
   if (!isDelayedHeal) return undefined
@@ -160,7 +160,8 @@ export const assignDueTimes = (run: RunState): void => {
     const { command, isCheckingCondition, dueUs } = waiting
     const { when } = command
     // The steps of a key that a what-if has taken apart no longer wait for its press, and would find their nodes down.
-    const needsNodes = view.lab.departures && !view.lab.isHandsOn && ('clients' in command.do || 'nodes' in command.do)
+    const needsNodes =
+      view.lab.departures && view.lab.variation !== 'hands-on' && ('clients' in command.do || 'nodes' in command.do)
     if (dueUs !== null || (needsNodes && !haveAllNodesStarted)) return waiting
     if (when.type === 'when' && isCheckingCondition && conditionHolds(when.condition, view))
       return { ...waiting, dueUs: nowUs + when.delayUs }

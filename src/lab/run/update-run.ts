@@ -67,7 +67,7 @@ const wakeDetectors = (run: RunState): void => {
  */
 export const detectInSilence = (run: RunState, toUs: number): void => {
   const { lab } = run.constants
-  if (!lab.isHandsOn || run.event === null) return
+  if (lab.variation !== 'hands-on' || run.event === null) return
   const settledUs = run.event.atUs + lab.settlingUs + 1
   if (settledUs <= run.world.nowUs || settledUs > toUs) return
   idleUntil(run.world, settledUs)

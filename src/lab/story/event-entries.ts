@@ -15,7 +15,7 @@ export type NewStoryEntry = Pick<
 const marksOf = (op: Operation | undefined, context: StoryContext): Pick<StoryEntry, 'isSetup' | 'requestIds'> => {
   if (op === undefined) return {}
   if (context.isSetup(op)) return { isSetup: true }
-  return context.isHandsOn ? { requestIds: [op.id] } : {}
+  return context.variation === 'hands-on' ? { requestIds: [op.id] } : {}
 }
 
 const withClient = (
@@ -156,9 +156,10 @@ const noteEntries = (
   context: StoryContext,
 ): readonly NewStoryEntry[] => {
   const { node, text, data } = effect
-  const resumesLead = context.isHandsOn && text === NOTE_TEXTS.becomesPrimary && event.cause.type === 'start'
+  const resumesLead =
+    context.variation === 'hands-on' && text === NOTE_TEXTS.becomesPrimary && event.cause.type === 'start'
   if (resumesLead && event.atUs === 0) return []
-  const fallback = context.isHandsOn && text === NOTE_TEXTS.handedOver ? HANDOFF : undefined
+  const fallback = context.variation === 'hands-on' && text === NOTE_TEXTS.handedOver ? HANDOFF : undefined
   const template = resumesLead ? '{node} {starts|start} up as a leader' : (context.templateFor(text, node) ?? fallback)
   if (!template) return []
   const fields = data !== null && typeof data === 'object' && !Array.isArray(data) ? Object.entries(data) : []
@@ -167,7 +168,7 @@ const noteEntries = (
   if (text === NOTE_TEXTS.cacheFill && fields.some(([name, value]) => name === 'value' && value === null)) return []
   const op = operationOf(context, fieldValues.get('op')?.[0])
   // A what-if plays on past the lab's deadline, after which a client's protocol may still retry.
-  if (context.isWhatIf && op?.client === node && typeof op.gaveUpUs === 'number') return []
+  if (context.variation && op?.client === node && typeof op.gaveUpUs === 'number') return []
   const values: Record<string, readonly string[]> = {}
   for (const [name, words] of fieldValues) values[name] = words.map(word => context.nameOf(word as NodeId))
   if (op) Object.assign(values, valuesOf(op, context))

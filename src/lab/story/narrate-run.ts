@@ -66,8 +66,7 @@ const storyContextOf = (
   history: StoryContext['history'],
 ): StoryContext => ({
   history,
-  isWhatIf: lab.isWhatIf === true,
-  isHandsOn: lab.isHandsOn === true,
+  variation: lab.variation,
   isSetup: ({ id, invokedUs }) => invokedUs < msToUs(lab.openAtMs) && lab.setupRequests?.has(id) === true,
   nameOf: node => storyNameOf(lab, node),
   crowdMemberOf: (client, request) => {
@@ -121,7 +120,7 @@ export const storyAfterCommand = (
   const { lab } = run.constants
   // The story's own repair may have come first.
   if (lab.departures && command.verb === 'heal' && run.story.network.at(-1)?.cuts.size === 0) return run.story
-  if (lab.isHandsOn && event && strikesOnlyTheDead(event, run.world)) return run.story
+  if (lab.variation === 'hands-on' && event && strikesOnlyTheDead(event, run.world)) return run.story
   const key = labKeyBindingOf(lab, command)
   const description = key?.label ?? describeCommand(command)
   // Commands are compared by identity, because the learner may issue one that equals a scripted command.
@@ -138,7 +137,7 @@ export const storyAfterCommand = (
     name,
     atUs: run.world.nowUs,
     index: event?.index ?? run.world.nextIndex,
-    ...(lab.isHandsOn && { commandId }),
+    ...(lab.variation === 'hands-on' && { commandId }),
   })
 }
 
@@ -189,7 +188,7 @@ const withNewContacts = (story: Story, { effects }: TraceEvent): Story => {
 
 /** A what-if tells of the message that it loses, so the loss needs no second line. */
 const isToldLoss = ({ story, constants: { lab } }: RunState, { cause, index }: TraceEvent): boolean =>
-  lab.isWhatIf === true &&
+  lab.variation !== undefined &&
   cause.type === 'act' &&
   cause.kind === 'message-drop' &&
   story.entries.at(-1)?.index === index
@@ -243,7 +242,7 @@ export const storyLinesOfRun = (
     findings.every((finding, index) => hasSameNarration(finding, cached.findings[index]))
   if (isCacheValid) return cached.lines
   const { lab } = constants
-  const told = lab.isWhatIf ? findings.filter(finding => !isAboutReplacedSetup(finding, world.history, lab)) : findings
+  const told = lab.variation ? findings.filter(finding => !isAboutReplacedSetup(finding, world.history, lab)) : findings
   const lines = storyLinesWithFindings(story, told, storyContextOf(constants, world.history))
   linesCache.set(constants, { story, findings, lines })
   return lines

@@ -115,7 +115,7 @@ const findingEntry = (finding: Finding, context: StoryContext): StoryEntry => {
   // A label such as `Customers` is no proper name.
   const by = [finding.by ?? []].flat().map(client => {
     const name = context.nameOf(client)
-    return context.isWhatIf && context.isGroupOfPeople(client) && name === capitalise(client) ? client : name
+    return context.variation && context.isGroupOfPeople(client) && name === capitalise(client) ? client : name
   })
   const entry: StoryEntry = {
     atUs: finding.atUs,

@@ -2,6 +2,7 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import type { History, Operation } from '../../kernel/operation.ts'
 import type { NodeStatus } from '../../kernel/trace.ts'
+import type { Lab } from '../definition/lab.ts'
 import type { RelayedReply, StoryArrow } from './arrows.ts'
 import { type CrowdMembers, placeholdersIn, type TemplateValues } from './sentence.ts'
 
@@ -82,8 +83,7 @@ export const EMPTY_STORY: Story = {
 
 export interface StoryContext {
   readonly history: History
-  readonly isWhatIf: boolean
-  readonly isHandsOn: boolean
+  readonly variation: Lab['variation']
   isSetup(op: Operation): boolean
   /**
    * Looks up a sentence template, preferring the lab's own. Undefined if there is none of that name. A lab gives an

@@ -255,7 +255,7 @@ export const applyChange = (baseline: Baseline, steps: readonly Step[], change: 
     lab: {
       ...lab,
       script: [],
-      isWhatIf: true,
+      variation: 'what-if',
       deadlineUs: deadlineUsWith(lab, spec, numbers),
       goals: question?.kind === 'goal' ? [question.goal] : [],
       knobs: numbers.length === 0 ? lab.knobs : [...lab.knobs, knobThatSets(numbers)],

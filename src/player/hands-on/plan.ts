@@ -169,8 +169,7 @@ const labOf = ({ baseline: { lab }, goal }: Scene, { acts }: Plan): Lab => {
   }
   return {
     ...lab,
-    isWhatIf: true,
-    isHandsOn: true,
+    variation: 'hands-on',
     goals: goal ? [goal] : [],
     script: lab.script.map(command => withSentence(lab, command)),
     story: templatesOf(lab, departures),

@@ -250,7 +250,9 @@ const compileBox = (
     const struck = gone ? struckLabel(withTimestamp(valueText(lab, gone.value), gone)) : BLANK
     // In an experiment, a restart can bring the value back.
     const second: TintedLabel =
-      gone && isDown && run.lab.isHandsOn ? { text: `had ${valueText(lab, gone.value)}`, tint: 'dim' } : struck
+      gone && isDown && run.lab.variation === 'hands-on'
+        ? { text: `had ${valueText(lab, gone.value)}`, tint: 'dim' }
+        : struck
     const isWalledIn =
       run.status(node) === 'up' && [0, 1].every(side => run.isSplitAt(nodes, nodes.indexOf(node) + side))
     const leads = !isDown && LEADING_ROLES.includes(run.view(node).role)

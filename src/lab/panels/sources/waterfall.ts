@@ -285,7 +285,7 @@ const selectorAfter = (
   run: RunView,
 ): OperationSelector => {
   const { nth: _, ...repeats } = selector
-  return run.lab.isHandsOn && traces.length > 0 ? repeats : selector
+  return run.lab.variation === 'hands-on' && traces.length > 0 ? repeats : selector
 }
 
 export const createWaterfallDataSource: PanelDataSourceFactory<Definition, readonly DistributedTrace[]> = (
