@@ -75,7 +75,7 @@ keys:
     {
       do: "read(bob ticket)@when(alice.write ok and not alice.write open)+5",
       label: Bob looks,
-      tells: Bob will look once Alice has her OK,
+      tells: Bob looks as soon as Alice has her OK,
     }
   p: { do: "cut(n1,n2|n3,n4,n5)", label: partition, tells: The network is partitioned }
   k: { do: crash(n4), label: kill n4, tells: n4 dies }

@@ -80,14 +80,22 @@ panels:
         - { text: shoppers, when: knob who=crowd }
         - - { text: "", when: n2 is down, latest: customers ok }
           - { text: ✓ now served, when: measure unserved of customers >= 1, latest: customers ok, tint: ok }
-          - { text: ✗ some failed, when: measure unserved of customers >= 1 and measure ok of customers >= 1, tint: bad }
+          - {
+              text: ✗ some failed,
+              when: measure unserved of customers >= 1 and measure ok of customers >= 1,
+              tint: bad,
+            }
           - { text: ✗ all fail, when: measure unserved of customers >= 1, tint: bad }
           - { text: ✓ served, when: measure ok of customers >= 1 and n2 is up, tint: ok }
       n3:
         - { text: shoppers, when: knob who=crowd }
         - - { text: "", when: n3 is down, latest: customers ok }
           - { text: ✓ now served, when: measure unserved of customers >= 1, latest: customers ok, tint: ok }
-          - { text: ✗ some failed, when: measure unserved of customers >= 1 and measure ok of customers >= 1, tint: bad }
+          - {
+              text: ✗ some failed,
+              when: measure unserved of customers >= 1 and measure ok of customers >= 1,
+              tint: bad,
+            }
           - { text: ✗ all fail, when: measure unserved of customers >= 1, tint: bad }
           - { text: ✓ served, when: measure ok of customers >= 1 and n3 is up, tint: ok }
     notes:
@@ -95,7 +103,7 @@ panels:
         - { text: "CAP: ✗ not available: n1 runs, but is silent", when: see refused-at-live-node, tint: bad }
         - { text: "CAP: ✓ a dead node need not answer", when: n1 is down and measure unserved of alice >= 1, tint: ok }
         - { text: "CAP: ✓ an answer without an error", when: alice.write ok after cut, tint: ok }
-        - { text: "CAP: ✗ not available: a live node refused", when: alice.write fail, tint: bad, anyRun: true }
+        - { text: "CAP: ✗ a live node has refused a request", when: alice.write fail, tint: bad, anyRun: true }
       - - { text: "dashboard: ✓ {ok} of {operations} requests served", when: knob who=crowd and customers ok, tint: ok }
         - {
             text: "customer: ✗ {latency of alice max|ms} is too long to wait",
@@ -367,7 +375,11 @@ goals:
       - Press k and w.
     solution: { knobs: { check: "on" }, do: k@500 w@500 }
     wrong:
-      - { knobs: { check: "on" }, do: j@500 w@500, because: "n1 was running and refused, whatever happened to the others." }
+      - {
+          knobs: { check: "on" },
+          do: j@500 w@500,
+          because: "n1 was running and refused, whatever happened to the others.",
+        }
 
 results:
   - { say: Shoppers served, served: customers, on: [who-notices] }

@@ -207,7 +207,7 @@ panels:
     notes:
       - { text: "✓ one is done before the other reads", when: measure calls of n1 >= 1, tint: ok }
       - { text: "✗ both read 100, so both write 101", when: measure calls of n1 >= 1, tint: bad }
-      - The run below is one of these six.
+      - Every run takes one of these six orders.
   cakes:
     kind: path
     title: two cakes at 70, one card with 100

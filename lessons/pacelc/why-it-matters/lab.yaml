@@ -90,6 +90,8 @@ panels:
       - { text: Chicago was cut off, when: did heal and ever (not (n3 reaches n1 or n3 reaches n2)) }
     nodes: n1..n3
     holds:
+      # A like stores its number, which is the count only while none has failed.
+      - { text: "like #{*.likes}", when: knob traffic=likes and measure unserved of eu1 >= 1 }
       - { text: 1 like, when: knob traffic=likes and * has likes=1 }
       - { text: "{*.likes} likes", when: knob traffic=likes }
       - { text: 0 likes, when: knob traffic=likes }
@@ -113,7 +115,7 @@ panels:
           - { text: "{unserved of *} failed", when: calm and measure unserved of * >= 1, tint: bad }
           - { text: "{latency of * max|ms}, ✗ {unserved of *}", when: measure unserved of * >= 1, tint: bad }
           - { text: "{unserved of *} failed", when: measure unserved of * >= 1, tint: bad }
-          - { text: stale, when: see stale-read by *, tint: lit, anyRun: true }
+          - { text: "{stale-reads of *} stale", when: see stale-read by *, tint: lit, anyRun: true }
           - { text: "waits {latency of * max|ms}", when: measure latency of * max >= 11 }
           - { text: instant, when: "* ok", tint: ok }
     notes:
@@ -134,7 +136,11 @@ panels:
       - { text: Chicago is cut off, when: not (n3 reaches n1 or n3 reaches n2) }
       - { text: Chicago was cut off, when: did heal and ever (not (n3 reaches n1 or n3 reaches n2)) }
     nodes: n1..n3
-    holds: [{ text: 1 like, when: "* has likes=1" }, "{*.likes} likes", 0 likes]
+    holds:
+      - { text: "like #{*.likes}", when: measure unserved of eu1 >= 1 }
+      - { text: 1 like, when: "* has likes=1" }
+      - "{*.likes} likes"
+      - 0 likes
     requests:
       - { of: eu1, kind: write, label: like }
       - { of: us1, kind: read, label: see likes }
@@ -145,7 +151,7 @@ panels:
           - { text: "{unserved of *} failed", when: calm and measure unserved of * >= 1, tint: bad }
           - { text: "{latency of * max|ms}, ✗ {unserved of *}", when: measure unserved of * >= 1, tint: bad }
           - { text: "{unserved of *} failed", when: measure unserved of * >= 1, tint: bad }
-          - { text: stale, when: see stale-read by *, tint: lit, anyRun: true }
+          - { text: "{stale-reads of *} stale", when: see stale-read by *, tint: lit, anyRun: true }
           - { text: "waits {latency of * max|ms}", when: measure latency of * max >= 11 }
           - { text: instant, when: "* ok", tint: ok }
     caption:
@@ -175,7 +181,7 @@ panels:
           - { text: "{unserved of *} failed", when: calm and measure unserved of * >= 1, tint: bad }
           - { text: "{latency of * max|ms}, ✗ {unserved of *}", when: measure unserved of * >= 1, tint: bad }
           - { text: "{unserved of *} failed", when: measure unserved of * >= 1, tint: bad }
-          - { text: stale, when: see stale-read by *, tint: lit, anyRun: true }
+          - { text: "{stale-reads of *} stale", when: see stale-read by *, tint: lit, anyRun: true }
           - { text: "waits {latency of * max|ms}", when: measure latency of * max >= 11 }
           - { text: instant, when: "* ok", tint: ok }
     caption: A login waits for Berlin, Lisbon and Chicago.
@@ -203,7 +209,7 @@ panels:
           - { text: "{unserved of *} failed", when: calm and measure unserved of * >= 1, tint: bad }
           - { text: "{latency of * max|ms}, ✗ {unserved of *}", when: measure unserved of * >= 1, tint: bad }
           - { text: "{unserved of *} failed", when: measure unserved of * >= 1, tint: bad }
-          - { text: stale, when: see stale-read by *, tint: lit, anyRun: true }
+          - { text: "{stale-reads of *} stale", when: see stale-read by *, tint: lit, anyRun: true }
           - { text: "waits {latency of * max|ms}", when: measure latency of * max >= 11 }
           - { text: instant, when: "* ok", tint: ok }
 charts:

@@ -147,7 +147,15 @@ const lossEntries = (
   return [{ kind: 'lost', name: 'lost', template, values, arrows, ...marksOf(op, context) }]
 }
 
-const HANDOFF = '{from} kept a write for {node}, and {has|have} now handed it over'
+/** What an experiment tells although its lab has no sentence for it, because the lab's own story never gets there. */
+const experimentTemplateOf = (text: string, { effects }: TraceEvent, isOfPerson: boolean): string | undefined => {
+  if (text === NOTE_TEXTS.rolledBack && isOfPerson) return "{node} {undoes|undo} {client}'s write"
+  // A hint is sent until it is acknowledged, so it can arrive twice.
+  const isNew = effects.some(effect => effect.type === 'note' && effect.text === NOTE_TEXTS.applied)
+  return text === NOTE_TEXTS.handedOver && isNew
+    ? '{from} kept a write for {node}, and {has|have} now handed it over'
+    : undefined
+}
 
 /** A note is narrated only if the protocol or the lab has a template for its text. */
 const noteEntries = (
@@ -159,14 +167,15 @@ const noteEntries = (
   const resumesLead =
     context.variation === 'hands-on' && text === NOTE_TEXTS.becomesPrimary && event.cause.type === 'start'
   if (resumesLead && event.atUs === 0) return []
-  const fallback = context.variation === 'hands-on' && text === NOTE_TEXTS.handedOver ? HANDOFF : undefined
-  const template = resumesLead ? '{node} {starts|start} up as a leader' : (context.templateFor(text, node) ?? fallback)
-  if (!template) return []
+  const own = resumesLead ? '{node} {starts|start} up as a leader' : context.templateFor(text, node)
+  if (!own && context.variation !== 'hands-on') return []
   const fields = data !== null && typeof data === 'object' && !Array.isArray(data) ? Object.entries(data) : []
   const fieldValues = new Map(fields.map(([name, value]) => [name, toPlaceholderValues(value)]))
   // A key that the lab has never filled has no value worth a line.
   if (text === NOTE_TEXTS.cacheFill && fields.some(([name, value]) => name === 'value' && value === null)) return []
   const op = operationOf(context, fieldValues.get('op')?.[0])
+  const template = own ?? experimentTemplateOf(text, event, op !== undefined && !context.isGroupOfPeople(op.client))
+  if (!template) return []
   // A what-if plays on past the lab's deadline, after which a client's protocol may still retry.
   if (context.variation && op?.client === node && typeof op.gaveUpUs === 'number') return []
   const values: Record<string, readonly string[]> = {}

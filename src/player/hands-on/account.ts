@@ -62,12 +62,17 @@ const foldRepeats = (lines: readonly StoryLine[], lab: Lab): readonly Repeats[] 
     .sort((a, b) => placeOf(a) - placeOf(b))
 }
 
-/** For several requests, the most frequent reason. `repairUs` is set if the line stands under a repair. */
+/** Only the first of a crowd's failures are examined, so this many reasons stand for any number of them. */
+const ENOUGH_REASONS = 10
+
+/**
+ * For several requests, the most frequent reason, unless most of them have none: it would be taken for their cause.
+ * `repairUs` is set if the line stands under a repair.
+ */
 const explain = (ids: readonly RequestId[], remarks: readonly Remark[], run: RunView, repairUs?: number): string => {
-  const reasons = groupBy(
-    remarks.filter(({ requestId }) => requestId && ids.includes(requestId)),
-    ({ text }) => text,
-  )
+  const explained = remarks.filter(({ requestId }) => requestId && ids.includes(requestId))
+  const isTypical = explained.length >= Math.min(ids.length / 2, ENOUGH_REASONS)
+  const reasons = groupBy(isTypical ? explained : [], ({ text }) => text)
   const [reason, cases] = [...reasons].sort(([, a], [, b]) => b.length - a.length)[0] ?? []
   const areOlder =
     repairUs !== undefined &&

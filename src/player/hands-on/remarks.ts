@@ -1,5 +1,6 @@
 import { groupBy } from '../../kernel/group-by.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
+import { isProbe } from '../../kernel/ids.ts'
 import type { Operation } from '../../kernel/operation.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { Sliced } from '../../kernel/sliced.ts'
@@ -19,6 +20,7 @@ import type { Plan, TimedAct } from './plan.ts'
 import { commandsOfAct } from './plan.ts'
 import { reasonsOf } from './reasons.ts'
 import type { Outlook } from './rest.ts'
+import { repairsReplica } from './rest.ts'
 
 /** A fact of the trace that the narrator does not tell. */
 export interface Remark {
@@ -174,6 +176,42 @@ const remarksOnLateReports = (acts: Plan['acts'], run: Traffic): readonly Remark
   })
 }
 
+/** After each repair, the first time that a replica gets what it has missed, if the narrator keeps quiet about it. */
+const remarksOnCatchingUp = (acts: Plan['acts'], run: Traffic): readonly Remark[] => {
+  const repairsUs = acts.flatMap(({ kind, atUs }) => (kind === 'repair' ? atUs : []))
+  const repairsBefore = ({ handled }: Flight): number => repairsUs.filter(us => us <= handled!.atUs).length
+  const isOfProbe = ({ handled }: Flight): boolean =>
+    run.notesOf(NOTE_TEXTS.applied).every(({ event, data }) => event !== handled || isProbe(data.op as RequestId))
+  const catchUps = run.flights.filter(
+    flight => repairsReplica(flight) && repairsBefore(flight) > 0 && !isOfProbe(flight),
+  )
+  return [...groupBy(catchUps, flight => `${flight.to} ${repairsBefore(flight)}`).values()].flatMap(
+    ([{ from, to, handled }]) =>
+      isTold(handled!.index, run)
+        ? []
+        : {
+            index: handled!.index,
+            text: capitalise(`${nameOfEnd(run.lab, [to])} gets a missed write from ${nameOfEnd(run.lab, [from])}`),
+          },
+  )
+}
+
+/** The narrator tells a loss only while somebody waits for an answer, and nobody waits for this message. */
+const remarksOnSilentLosses = (run: Traffic, startUs: number): readonly Remark[] => {
+  const { trace } = run.view
+  const isUnawaited = ({ sentAt, sentUs, from }: Flight): boolean =>
+    sentUs >= startUs &&
+    !hasWorkload(run.lab, from) &&
+    trace[sentAt]!.cause.type === 'invoke' &&
+    trace[sentAt]!.effects.some(({ type }) => type === 'completed')
+  return run.flights
+    .filter(flight => flight.loss && flight.loss.reason !== 'dropped' && isUnawaited(flight))
+    .map(flight => ({
+      index: trace.findIndex(({ effects }) => effects.some(one => one.type === 'lost' && one.message.id === flight.id)),
+      text: capitalise(`${nameOfMessage(flight, run)} is lost`),
+    }))
+}
+
 export function* remarksOf({ acts }: Plan, outlook: Outlook, startUs: number): Sliced<readonly Remark[]> {
   const run = outlook.traffic
   const struck = acts.flatMap(act =>
@@ -198,6 +236,8 @@ export function* remarksOf({ acts }: Plan, outlook: Outlook, startUs: number): S
   return [
     ...onActs,
     ...remarksOnLateReports(acts, run),
+    ...remarksOnCatchingUp(acts, run),
+    ...remarksOnSilentLosses(run, startUs),
     ...[...groupBy(undoings, ({ index }) => index).values()].map(([first]) => first),
     ...run.view.history
       .filter(({ client, invokedUs }) => invokedUs >= startUs && !hasWorkload(run.lab, client))

@@ -184,7 +184,7 @@ export const logicalClockPeer: Protocol<null, Memory, Message, never, Config> = 
   noteSentences: {
     writes: '{node} writes {mark}, stamp {stamp}',
     sends: '{node} tells {to}, stamp {stamp}',
-    receives: '{node} hears from {from} and keeps {values}, stamp {stamp}',
+    receives: '{node} hears from {from} at stamp {stamp}, and keeps {values}',
     forgets: '{node} {has|have} forgotten all values and stamps',
     'breaks a tie': 'The values tie at stamp {at}. {by} wins, as the later name in the alphabet',
   },

@@ -15,7 +15,7 @@ import { offeredKeyFor, offeredScreenLettersOf } from '../lesson/lesson-state.ts
 import { inShownOrder } from '../stage/value-order.ts'
 import { originOfPage } from '../what-if/origins.ts'
 import { openWhatIf } from '../what-if/what-if-state.ts'
-import { AT_LIMIT, judge, letPersonAct, replayWithFaults } from './act.ts'
+import { AT_LIMIT, hasWon, judge, letPersonAct, replayWithFaults } from './act.ts'
 import { describeEdge, momentAfterKey, onListKey, openList, TIME_KEYS } from './fault-list.ts'
 import type { HandsOnState, HandsOnTransition } from './hands-on-state.ts'
 import { hasBegun, isUnderWay, phaseOf, runAt, versionOf, withPlan, withStops, withVersion } from './hands-on-state.ts'
@@ -94,7 +94,14 @@ function* onLetter(state: HandsOnState, key: PressedKey): Sliced<HandsOnTransiti
   return yield* knob ? onSwitch(state, knob, 1) : letPersonAct(state, moveOf(scene.baseline.lab, letter))
 }
 
-function* onKey(state: HandsOnState, key: PressedKey): Sliced<HandsOnTransition> {
+/** An experiment is not saved, and enter is also the key that chooses and skips, so it is easily pressed once too often. */
+const goOn = (state: HandsOnState, wasWarned: boolean): HandsOnTransition =>
+  wasWarned || (state.scene.goal && hasWon(state.scene.goal, state.run.session))
+    ? { state, leaves: 'back', keyForPage: 'enter' }
+    : { state: { ...state, wasWarned: true }, notice: 'Press enter again to leave your experiment and go on.' }
+
+function* onKey(before: HandsOnState, key: PressedKey): Sliced<HandsOnTransition> {
+  const state = { ...before, wasWarned: false }
   const { list, scene, plan, run, future, page } = state
   if (list) return yield* onListKey(state, list, key)
   if ([...TIME_KEYS, 'up', 'down'].includes(key.id)) return yield* onArrow(state, key.id)
@@ -103,7 +110,7 @@ function* onKey(state: HandsOnState, key: PressedKey): Sliced<HandsOnTransition>
     case 'previous':
       return { state, leaves: 'back' }
     case 'next':
-      return isUnderWay(state) ? yield* skipAhead(state) : { state, leaves: 'back', keyForPage: 'enter' }
+      return isUnderWay(state) ? yield* skipAhead(state) : goOn(state, before.wasWarned)
     case 'toggle-playback':
       return yield* onSpaceKey(state)
     case 'undo':

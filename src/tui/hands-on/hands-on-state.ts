@@ -60,6 +60,8 @@ export interface HandsOnState {
   readonly list: FaultList | null
   readonly chosenRow: number
   readonly showsMap: boolean
+  /** Whether the latest key was an enter that has only warned of leaving. */
+  readonly wasWarned: boolean
   /** What is left to do for the latest key. Further keys are held until that is done. */
   readonly work: SharedWork<HandsOnTransition> | null
 }
@@ -103,6 +105,7 @@ export const initialHandsOnState = (page: LessonState): HandsOnState => {
     list: null,
     chosenRow: page.chosenRow,
     showsMap: page.stageMode === 'map',
+    wasWarned: false,
     work: null,
   }
 }

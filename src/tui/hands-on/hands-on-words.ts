@@ -97,8 +97,12 @@ export const blocksOf = (
   ]
 }
 
+/** A move such as "heal" may end with a request, but does more than the advice says. */
 const requestKeysOf = ({ baseline: { lab }, moves, people }: Scene): readonly string[] => [
-  ...moves.filter(key => requestsIn(lab, { verb: 'key', key }).length > 0).map(key => screenLetterOf(lab, key)),
+  ...moves
+    .filter(key => requestsIn(lab, { verb: 'key', key }).length > 0)
+    .map(key => screenLetterOf(lab, key))
+    .filter(letter => !Object.hasOwn(FAULT_KEYS, letter)),
   ...people.map(({ key }) => key),
 ]
 
@@ -113,7 +117,7 @@ const describeUnnoticed = (state: HandsOnState): string | null => {
   const waiting = plan.acts.findLast(act => act.kind === 'drop' && logEntryOf(act, session)?.state === 'waiting')
   if (waiting) return `The message to drop has not been sent. Press ${request || 'u to take that back'}.`
   const open = describeOpenRequests(session)
-  if (open !== null) return open
+  if (open !== null) return keys.length > 0 ? `${open} Press ${joinWithOr(keys)} for a new one.` : open
   const { act, lines } = sectionsOf(state).at(-1)!
   if (act?.kind !== 'fault' || lines.length > 0 || plan.waitsUntilUs > act.atUs) return null
   const requests = session.history.filter(({ invokedUs }) => invokedUs >= scene.baseline.setupEndUs)

@@ -28,6 +28,7 @@ const listHintsOf = ({ offers, letter, cursor }: FaultList): readonly KeyHint[] 
           },
         ]),
     { key: '← →', label: 'earlier, later', short: 'when' },
+    { key: 'home', label: 'start', priority: -1 },
     { key: 'esc', label: 'cancel', priority: 1 },
   ]
 }

@@ -73,7 +73,7 @@ const REASONS = {
     'cap/cp-or-ap who-gets-the-room cut(n5|others)@1030': "n5 needed 3 nodes for Bob's request and had only 1",
     'cap/cp-or-ap who-gets-the-room crash(n3)@900':
       "n5 needed 3 nodes for Bob's request and had only 2. n1 and n2 were cut off, and n3 was dead.",
-    'start/why-distribute your-turn pause(front)@300 resume(front)@800': 'n2 and n3 were taken for dead',
+    'start/why-distribute your-turn pause(front)@300 resume(front)@800': 'n2 and n3 were presumed dead',
   },
   absorbed: {
     'start/one-click keys-expire without(drop(reply from bank)@when(not knob lost=request and sent reply from bank)) without(drop(reply from bank)@when(knob lost=both and sent reply from bank and measure calls of bank >= 2))':

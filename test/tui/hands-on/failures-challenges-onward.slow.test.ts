@@ -39,7 +39,7 @@ describe('experiments in the tracks on failures, challenges and what comes next'
     ['failures/proof-of-work who-writes-the-next-block d /block', /Drop m2's block to m1/],
     ['challenges/physical-clocks the-price-of-doubt d /n1', /refuses: it does not know the time/],
     ['challenges/logical-clocks count-instead b k /Bob h b A', /Bob has forgotten.*tie at stamp 1. Bob wins/],
-    ['challenges/logical-clocks count-instead c b A', /keeps sushi, stamp 5$/],
+    ['challenges/logical-clocks count-instead c b A', /at stamp 5, and keeps sushi$/],
     ['challenges/containing-failure your-turn k /db space', /kiosks? gets? an error/],
     ['challenges/releasing-safely it-passed-every-test k /lb', /\d+ requests time out/],
   ])('tell what follows: %s', (script, story) => {

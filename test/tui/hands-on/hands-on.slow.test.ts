@@ -292,8 +292,7 @@ describe('the account', () => {
 
   it('does not make one lost request the example for many failures', () => {
     const story = storyOn('start/why-distribute', 'nobody-told-front', 'd 1')
-    expect(story).toContain('In one case:')
-    expect(story).not.toContain('For example')
+    expect(story).toMatch(/A request to front is lost\|28 requests fail$/)
   })
 
   it('does not blame a timeout through which the client has waited', () => {
@@ -340,4 +339,43 @@ describe('the story of an experiment', () => {
     const side = open('cap/consistency', 1, 'k 1 w', { columns: 140, rows: 14 }).rows.map(row => row.slice(100))
     expect(side.join()).toMatch(/Alice has her OK.*your latest actions.*Alice puts the flight/)
   })
+})
+
+describe('enter', () => {
+  it('asks once before it leaves an experiment, and again after any other key', () => {
+    const trial = open(PARTITION, 2, '1 k 1 enter')
+    expect(textOf(trial)).toContain('Press enter again to leave your experiment')
+    expect(play(trial, 'b enter').screen.kind).toBe('hands-on')
+    expect(trial.press('enter').screen.kind).toBe('lesson')
+  })
+})
+
+describe('what the narrator leaves out', () => {
+  it('is told for a replica that catches up, once for each repair', () => {
+    const story = storyOf(open('cap/availability', 4, 'right k 1 h 2 h'))
+    expect(story.slice(story.indexOf('> Restart n1') + 1)).toEqual([
+      'n2 gets a missed write from n1',
+      'n3 gets a missed write from n1',
+    ])
+  })
+
+  it('is told for a write that is undone while a dead machine keeps it from being reported as lost', () => {
+    expect(storyOf(open('pacelc/four-quadrants', 3, '2 k home 1'))).toContain("Frankfurt undoes Alice's write")
+  })
+
+  it('is told for a lost message for which nobody waits', () => {
+    const trial = open('challenges/logical-clocks', 1, 'p')
+    expect(storyOf(play(choose(trial, 'cut off Bob'), 'B'))).toContain("Bob's message to Carol is lost")
+  })
+
+  it('does not include a hint that arrives a second time', () => {
+    const trial = choose(open('base/tunable-consistency', 2, 'd'), "n1's copy to n5")
+    expect(storyOf(play(trial, 'space'))).toContain('n1 kept a write for n5, and has now handed it over')
+  })
+})
+
+it("a crowd's failures get no reason that holds for only a few of them", () => {
+  const story = storyOf(open('challenges/releasing-safely', 3, '1 k 7 h'))
+  expect(story.slice(story.indexOf('> Kill recs'), story.indexOf('> Restart recs')).join()).toContain('found recs dead')
+  expect(story.slice(story.indexOf('> Restart recs') + 1)).toEqual(['20 requests fail'])
 })

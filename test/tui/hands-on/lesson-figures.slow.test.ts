@@ -31,6 +31,10 @@ it.each([
   [OMISSION, 'number-the-sales', 'd 2 w', /office: "2 sales are missing/],
   [CART, 'the-wrong-day', 'k 3 w h r', /n1 kept a write for n3.*all replicas had it/s, /by luck/],
   [CART, 'turn-the-numbers', 'k 2 w', /w Alice takes Sunday.*r Bob looks.*\[W3\]|\[W3\].*w Alice takes Sunday/s],
+  ['pacelc/why-it-matters', 'an-old-like-harms-nobody', 'right right k left 1 h enter', /like #20/, /20 likes/],
+  [SHOP, 'the-shop-is-open', 'p w h w', /✓ OK.*a live node has refused/s, /not available/],
+  ['cap/misconceptions', 'old-but-it-makes-sense', `d ${'down '.repeat(3)}enter`, /Press a, b or s for a request/],
+  ['challenges/debugging', 'one-ticket-too-many', 'k enter b h', /no answer yet. Press a or b for a new one/],
   ['pacelc/why-it-matters', 'a-day-in-the-shop', 'k 2', /1\d\d ms, ✗ 9.*1\d\d ms, ✗ 11/s],
 ])('%s %s keeps its figure and stays true after %s', (lesson, page, keys, shown, absent = undefined) => {
   const trial = new Trial(bundledCourse, { columns: 80, rows: 40 })

@@ -63,10 +63,10 @@ const isLinked = (story: Replay, { contacts }: RunView, ends: Ends): boolean =>
 const cutOf = (sides: Cut['sides']): Cut => ({ verb: 'cut', sides, oneWay: false })
 
 const isolationsOf = (story: Replay): readonly PossibleCut[] =>
-  machinesOf(story).map(({ name, digit, ids, nodes: [{ id, peers }] }) => {
+  machinesOf(story).map(({ name, digit, ids, nodes: [{ id, kind, peers }] }) => {
     const others = castOf(story).nodes.filter(other => !ids.includes(other.id))
     // A replica keeps its own clients, as in the partitions of the lessons. Any other machine loses everybody.
-    const isReplica = isLinked(story, story.view, [ids, peers.filter(peer => peer !== id)])
+    const isReplica = kind !== 'client' && isLinked(story, story.view, [ids, peers.filter(peer => peer !== id)])
     const ends: Ends = [ids, others.flatMap(other => (isReplica && other.kind === 'client' ? [] : other.id))]
     return { label: `cut off ${name}`, digit, cut: cutOf(isReplica ? [ids] : ends), ends, names: [name] }
   })

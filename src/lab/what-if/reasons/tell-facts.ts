@@ -207,7 +207,7 @@ const tellTooFew = ({ message, needed, had, absences }: TooFew, lab: Lab): Sente
   [...groupBy(absences, ({ state }) => state)]
     .map(
       ([state, group]) =>
-        `${whoWas(group.map(({ node }) => node).sort(), lab)} ${state === 'suspected' ? 'taken for dead' : state}`,
+        `${whoWas(group.map(({ node }) => node).sort(), lab)} ${state === 'suspected' ? 'presumed dead' : state}`,
     )
     .join(', and '),
 ]
