@@ -3,6 +3,7 @@ suits: You run services, and want to avoid the next outage.
 about: >-
   Eight false assumptions that programmers make about networks. You break a system that was built on each of them, and
   see the remedy. You need no earlier lesson.
+recap: You have seen remedies such as idempotency keys, batching, TLS, and expand and contract.
 minutes: 60
 stops:
   - lesson: fallacies/reliable

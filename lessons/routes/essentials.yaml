@@ -3,6 +3,7 @@ suits: You are new to this, and want the big ideas first.
 about: >-
   The big ideas of the whole course, each in a cluster that you break yourself: CAP, PACELC, BASE, the challenges,
   failures and the fallacies. You need no earlier lesson.
+recap: You have seen why retries need idempotency keys, what CP and AP give up, and why leaders need quorums.
 minutes: 60
 stops:
   - lesson: start/one-click

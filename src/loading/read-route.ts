@@ -179,7 +179,7 @@ export const readRoute = (
         throw errorAt([...listPath, at], `${nameOf(entry)} is listed twice; keep one entry for it`)
       return read(entry, context, (path, sentence) => errorAt([...listPath, at, ...path], sentence))
     })
-  const { title, suits, about, minutes } = definition
+  const { title, suits, about, recap, minutes } = definition
   const stops = parseUniqueEntries(['stops'], definition.stops, ({ lesson }) => lesson, stopOf)
   const formerEditions = definition.formerly.map((edition, at) =>
     parseUniqueEntries(['formerly', at, 'stops'], edition.stops, ({ lesson }) => lesson, stopOf),
@@ -191,7 +191,7 @@ export const readRoute = (
     questionOf,
   )
   const next = parseUniqueEntries(['next'], definition.next, ({ open }) => open, recommendationOf)
-  return { route: { id, title, suits, about, minutes, stops, formerEditions, questions, next }, errorAt }
+  return { route: { id, title, suits, about, recap, minutes, stops, formerEditions, questions, next }, errorAt }
 }
 
 /** Invalid routes go into `brokenRoutes`, and are removed from the other routes' recommendations. */

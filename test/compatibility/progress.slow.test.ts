@@ -119,7 +119,11 @@ describe('a route that was half finished with 3e44a86b', () => {
   it('goes on in its closing quiz, and can be finished', () => {
     const trial = continued('half-quiz.jsonl')
     expect(trial.screen.kind).toBe('quiz')
-    expect(answer(trial, () => true).rows.join()).toContain('You have finished this route')
+    expect(
+      answer(trial, () => true)
+        .press('enter')
+        .rows.join(),
+    ).toContain('Route finished')
   })
 })
 

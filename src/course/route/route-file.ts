@@ -50,6 +50,8 @@ export const routeSchema = z.strictObject({
   /** Whom the route suits, for somebody who is choosing one. It has a row of the smallest screen. */
   suits: text.max(56).optional(),
   about: text.max(400),
+  /** What the route has taught, for its end. */
+  recap: text.max(160).optional(),
   /** Without the practice. */
   minutes: z.int().min(1).max(600),
   stops: z.array(stop).min(1),

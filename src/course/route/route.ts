@@ -61,6 +61,7 @@ export interface Route {
   readonly title: string
   readonly suits?: string | undefined
   readonly about: string
+  readonly recap?: string | undefined
   /** Without the practice. */
   readonly minutes: number
   /** No lesson appears twice. */

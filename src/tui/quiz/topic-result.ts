@@ -1,5 +1,4 @@
 import { fallacyOfLesson } from '../../course/catalogue/course.ts'
-import { hasReadAllPages, isQuizDone } from '../../course/learner/route-progress.ts'
 import { CERTAINTY_FAIRLY_SURE } from '../../course/questions/grade.ts'
 import {
   flawlessUnstartedLessons,
@@ -7,7 +6,6 @@ import {
   lessonScores,
   type ScorableAnswer,
 } from '../../course/quiz/scores.ts'
-import { findRoute } from '../../course/route/route.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { type Line, line } from '../line.ts'
 import { headingWithBlocksThatFit, joinWithBlankRows, type LineBlock, takeBlocksThatFit } from '../prose/line-blocks.ts'
@@ -29,12 +27,6 @@ const formatScoresByCertainty = (answers: readonly ScorableAnswer[]): readonly s
         const name = label === null ? 'the rest' : `marked as ${label}`
         return matching.length === 0 ? [] : `${name}: ${formatScore(matching)}`
       })
-
-/** A learner can take the quiz without reading the route. */
-const endsRoute = ({ topic }: TopicQuizState, { course, progress }: ScreenContext): boolean => {
-  const route = findRoute(course, topic.id)
-  return route !== undefined && hasReadAllPages(route, progress) && isQuizDone(route, progress)
-}
 
 const drawScore = (state: TopicQuizState, columns: number): LineBlock => {
   const answers = firstTryResults(state)
@@ -61,11 +53,11 @@ const drawFlawlessLessons = (
   const subjectOf = ({ id }: LessonOrTrackScore): string => fallacyOfLesson(course, id)?.id ?? id
   const missedSubjects = scores.filter(({ asked, right }) => right < asked).map(subjectOf)
   const flawless = scores.filter(score => !missedSubjects.includes(subjectOf(score)))
-  const titleOf = ({ title }: LessonOrTrackScore): string => sanitizeLine(title)
+  const titleOf = ({ title }: LessonOrTrackScore): string => `"${sanitizeLine(title)}"`
   const list = (heading: string, lessons: readonly LessonOrTrackScore[]): LineBlock =>
     lessons.length === 0
       ? []
-      : wrapAfterPrefix([], [...line(`${heading}: `, 'strong'), ...line(lessons.map(titleOf).join('; '))], columns)
+      : wrapAfterPrefix([], [...line(`${heading}: `, 'strong'), ...line(lessons.map(titleOf).join(', '))], columns)
   const caveat = line('That is too little evidence to skip a lesson.', 'dim')
   return takeBlocksThatFit(
     [
@@ -108,9 +100,8 @@ export const drawTopicQuizResult = (state: TopicQuizState, context: ScreenContex
     room => drawCorrectlyAnsweredQuestions(correctlyAnswered, room, theme),
   ]
   const rows = layoutOf(size).rows
-  const finished = endsRoute(state, context) ? [line('You have finished this route. Well done!', 'ok')] : []
   return sections.reduce(
     (above, draw) => joinWithBlankRows([above, draw({ columns, rows: rows - above.length - 1 })]),
-    joinWithBlankRows([finished, drawScore(state, columns)]),
+    drawScore(state, columns),
   )
 }

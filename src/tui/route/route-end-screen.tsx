@@ -20,8 +20,7 @@ interface RouteEndProps extends ScreenComponentProps<{ readonly highlighted: str
 }
 
 const MENU_COLUMNS = 33
-/** Enough for the fallacies in two columns. */
-const SUMMARY_COLUMNS_IN_PANEL = 60
+const MIN_MENU_ROWS = 4
 
 /** The summary, the menu, and a description of the highlighted entry. Two of them share a row where there is room. */
 export const RouteEndScreen = ({ context, state, route, entries, send }: RouteEndProps): ReactNode => {
@@ -29,7 +28,7 @@ export const RouteEndScreen = ({ context, state, route, entries, send }: RouteEn
   const layout = layoutOf(size)
   const columns = bodyColumnsOf(size)
   const besideMenu = theme.screenReader || !layout.isSideBySide ? 'nothing' : isPanel(layout) ? 'summary' : 'about'
-  const blocks = routeSummaryBlocks(route, context, besideMenu === 'summary' ? SUMMARY_COLUMNS_IN_PANEL : columns)
+  const summaryColumns = besideMenu === 'summary' ? columns - MENU_COLUMNS - PANE_GAP_COLUMNS : columns
   const aboutColumns =
     besideMenu === 'about' ? Math.min(MAX_PROSE_COLUMNS, columns - MENU_COLUMNS - PANE_GAP_COLUMNS) : columns
   const describe = ({ label, about }: DescribedMenuEntries[number]): readonly Line[] => [
@@ -38,6 +37,12 @@ export const RouteEndScreen = ({ context, state, route, entries, send }: RouteEn
   ]
   const about = <Lines lines={describe(entries.find(({ value }) => value === state.highlighted) ?? entries[0]!)} />
   const aboutRows = besideMenu === 'about' ? 0 : Math.max(...entries.map(entry => describe(entry).length))
+  // Below the summary stand a blank row and the menu with its heading, or else a blank row and the description.
+  const rowsBelow = aboutRows + (besideMenu === 'summary' ? 1 : 2 + MIN_MENU_ROWS)
+  const blocks = routeSummaryBlocks(route, context, {
+    columns: summaryColumns,
+    rows: theme.screenReader ? Number.POSITIVE_INFINITY : layout.rows - rowsBelow - Number(!layout.isLow),
+  })
   const summary = layout.isLow ? blocks.flat() : joinWithBlankRows(blocks)
   const summaryRows = besideMenu === 'summary' ? 0 : summary.length
   // Less a row for the menu's heading, and a blank one.
@@ -52,11 +57,7 @@ export const RouteEndScreen = ({ context, state, route, entries, send }: RouteEn
       prose={
         <Box flexDirection="column" rowGap={besideMenu === 'summary' ? 1 : 0}>
           <Box flexDirection={besideMenu === 'summary' ? 'row' : 'column'} columnGap={PANE_GAP_COLUMNS} rowGap={1}>
-            <Box
-              flexDirection="column"
-              flexShrink={0}
-              width={besideMenu === 'summary' ? SUMMARY_COLUMNS_IN_PANEL : columns}
-            >
+            <Box flexDirection="column" flexShrink={0} width={summaryColumns}>
               <Lines lines={summary} />
             </Box>
             <Box flexDirection="column">

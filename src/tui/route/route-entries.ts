@@ -96,7 +96,8 @@ export const menuEntriesAtRouteEnd = (context: ScreenContext, id: string): Descr
   }
   const suggestions = suggestionsAfter(route, context).map(({ kind, id, title, why }) => ({
     value: menuValueOf(kind, id),
-    label: sanitizeLine(title),
+    // A track can have nearly the name of the route that has just ended.
+    label: `${kind === 'track' ? 'Lessons: ' : ''}${sanitizeLine(title)}`,
     about: `${sanitizeLine(why)} ${KIND_DESCRIPTIONS[kind]}`,
   }))
   const skipped = routeListOf(id, context).entries.filter(entry => isPractice(entry) && !entry.isDone)

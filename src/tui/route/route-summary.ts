@@ -9,6 +9,7 @@ import { sum } from '../../kernel/sum.ts'
 import { joinColumns, type Line, line, lineWidth } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
+import type { Size } from '../size.ts'
 import { wrapToWidth } from '../wrap-text.ts'
 import { routeListOf } from './route-list.ts'
 
@@ -101,18 +102,19 @@ const fallacyLines = (track: Track, { progress, theme }: ScreenContext, columns:
   ]
 }
 
-/** What the learner did on a route and, if it visits the fallacies, a list of them all. */
+/** What the learner did on a route and, if it visits the fallacies, a list of them all. The recap needs spare `rows`. */
 export const routeSummaryBlocks = (
   route: Route,
   context: ScreenContext,
-  columns: number,
+  { columns, rows }: Size,
 ): readonly (readonly Line[])[] => {
   const track = findFallacyTrack(route, context.course)
-  return [
-    [
-      statusLine(route, context),
-      ...packIntoRows(achievementsOn(route, context), context.theme.screenReader ? 0 : columns),
-    ],
-    ...(track === undefined ? [] : [fallacyLines(track, context, columns)]),
-  ]
+  const achievements = packIntoRows(achievementsOn(route, context), context.theme.screenReader ? 0 : columns)
+  const fallacies = track === undefined ? [] : [fallacyLines(track, context, columns)]
+  const recap =
+    route.recap && hasFinishedRoute(route, context.progress)
+      ? wrapToWidth(line(sanitizeLine(route.recap)), columns)
+      : []
+  const fits = 1 + recap.length + achievements.length + fallacies.flat().length <= rows
+  return [[statusLine(route, context), ...achievements, ...(fits ? recap : [])], ...fallacies]
 }

@@ -114,10 +114,10 @@ describe.each(course.index.routes)('the route $id', route => {
     if (remedies.length > 0) trial.press('enter')
     const result = answer(trial, () => true).rows.join('\n')
     expect(result).toContain(`${route.questions.length} of ${route.questions.length} right`)
-    expect(result).toMatch(/^(?!.*skip).*You have finished this route/s)
+    expect(result).not.toContain('skip')
     expect(result).toContain("enter next: the route's end")
     trial.press('enter')
-    expect(trial.rows.join()).toContain('Where to go next')
+    expect(trial.rows.join()).toMatch(/Route finished.*Where to go next/)
     expect(trial.rows.join()).toContain('Practice that you skipped')
     const puzzles = pages.filter(({ page }) => page === 'your-turn').length
     const goals = new Set(

@@ -72,3 +72,10 @@ it("a route's end names no task that was skipped, and tells a watched puzzle fro
   expect(text).toContain('1 puzzle solved with help')
   expect(text).not.toContain('★')
 })
+
+it("a route's end gives its recap where that leaves room for the menu", () => {
+  const recap = 'why leaders need quorums.'
+  expect(textOn(atEnd(essentials))).toContain(recap)
+  expect(textOn(atEnd(essentials, { columns: 140, rows: 14 }))).toContain(recap)
+  expect(textOn(atEnd(essentials, { columns: 60, rows: 18 }))).not.toContain(recap)
+})

@@ -221,7 +221,7 @@ describe('practice', () => {
 
 it('the final quiz can be taken first, which does not finish the route', () => {
   const trial = answer(new Trial(course).choose('route essentials').press('end enter'), () => true)
-  expect(text(trial)).not.toContain('finished this route')
+  expect(text(trial)).not.toContain("the route's end")
   expect(text(trial.press('enter'))).toMatch(/\d+ pages\. About \d+ min.*✓ The final quiz/s)
   expect(place(trial.press('escape').choose('continue'))).toBe('start/one-click alice-pays')
 })
